@@ -11,7 +11,8 @@ const VIEWPORTS = [PHONE, { width: 1366, height: 650 }, { width: 1440, height: 9
 const PATH = 'learn/neither/';
 const OPENING = 'pay-in-silence';
 
-const listIds = (slug: string) => listPlacedIds(readFileSync(new URL(`../lessons/${slug}/lesson.mdx`, import.meta.url), 'utf8'));
+const listIds = (slug: string) =>
+  listPlacedIds(readFileSync(new URL(`../lessons/${slug}/lesson.mdx`, import.meta.url), 'utf8'));
 const box = (page: Page, id = OPENING) => page.locator(`#puzzle-${id}`);
 const frame = (page: Page, id = OPENING) => box(page, id).locator('[data-part=panel]');
 const explanation = (page: Page, id = OPENING) => page.locator(`#explanation-${id}`);
@@ -29,13 +30,18 @@ const measureBoxes = (page: Page) =>
 
 /** Scrolls the first explanation's top to a share of the window's height. */
 const scrollExplanationTo = (page: Page, share: number) =>
-  explanation(page).evaluate((element, share) => scrollBy(0, element.getBoundingClientRect().top - share * innerHeight), share);
+  explanation(page).evaluate(
+    (element, share) => scrollBy(0, element.getBoundingClientRect().top - share * innerHeight),
+    share,
+  );
 
 test.use({ viewport: PHONE, contextOptions: { reducedMotion: 'reduce' } });
 
 for (const slug of lessonSlugs.filter((other) => listIds(other).length > 0))
   for (const viewport of VIEWPORTS)
-    test(`${slug} at ${viewport.width} px: the opening fits, and no puzzle moves the page`, async ({ page }) => {
+    test(`${slug} at ${viewport.width} px: the opening fits, and no puzzle moves the page`, async ({
+      page,
+    }) => {
       await page.setViewportSize(viewport);
       let releaseScripts = () => {};
       const released = new Promise<void>((resolve) => {
@@ -46,7 +52,12 @@ for (const slug of lessonSlugs.filter((other) => listIds(other).length > 0))
       await waitForShell(page);
       await page.evaluate(() => document.fonts.ready);
       const opening = getByPart(page, 'opening');
-      for (const part of [page.locator('h1'), page.locator('#the-first-puzzle'), opening, opening.getByRole('img')])
+      for (const part of [
+        page.locator('h1'),
+        page.locator('#the-first-puzzle'),
+        opening,
+        opening.getByRole('img'),
+      ])
         await expect(part).toBeInViewport({ ratio: 1 });
       const before = await measureBoxes(page);
 
@@ -65,7 +76,11 @@ const reveals: Record<string, (page: Page) => Promise<unknown>> = {
   'a win': (page) => frame(page).getByRole('slider').press('End'),
   'Show me': (page) => button(frame(page), 'Show me').click(),
   'its button': (page) => button(page, 'Show the explanation').first().click(),
-  'the focus': (page) => explanation(page).getByRole('button').first().evaluate((term) => term.focus({ preventScroll: true })),
+  'the focus': (page) =>
+    explanation(page)
+      .getByRole('button')
+      .first()
+      .evaluate((term) => term.focus({ preventScroll: true })),
   printing: (page) => page.emulateMedia({ media: 'print' }),
 };
 
@@ -100,7 +115,9 @@ test('a link reveals only the explanation that it leads to', async ({ page }) =>
 
 test('the Tab key skips no puzzle', async ({ page }) => {
   await open(page);
-  await button(page, 'Show the explanation').last().evaluate((element) => element.focus({ preventScroll: true }));
+  await button(page, 'Show the explanation')
+    .last()
+    .evaluate((element) => element.focus({ preventScroll: true }));
   await page.keyboard.press('Shift+Tab');
   await expect(box(page, 'exactly-once')).toBeFocused();
   await expect(frame(page, 'exactly-once')).toBeVisible();
@@ -111,11 +128,13 @@ test('says that the puzzles didn’t load, and shows the whole text', async ({ p
   await page.route(/lesson\.neither\.puzzles\./, (route) => route.abort());
   await page.goto(PATH);
   await expect(page.locator('#load-failure')).toBeVisible();
-  await page.locator('#load-failure').getByRole('button').last().click();
+  await button(page, 'Dismiss').click();
   await expect(explanation(page)).toHaveCSS('opacity', '1');
 });
 
-test('the recap leads to what is left, Show me counts, and a restart reopens the lesson', async ({ page }) => {
+test('the recap leads to what is left, Show me counts, and a restart reopens the lesson', async ({
+  page,
+}) => {
   await open(page);
   const recap = getByPart(page, 'recap');
   await expect(recap.locator('..')).toHaveCSS('opacity', '0');

@@ -2,6 +2,8 @@
 
 import { posix } from 'node:path';
 import { DESIGN_SLUG, parseExerciseFolder } from '../../course/exercises/exercise-folders';
+import { getExplanationAnchor, getPuzzleAnchor } from '../../course/heading-id';
+import { listPlacedIds } from '../../course/puzzles/placed-puzzles';
 import { PAGE_PATHS } from '../../web/router/route';
 import {
   blankCode,
@@ -14,8 +16,6 @@ import {
   type SourceFile,
   type Violation,
 } from './rule';
-import { getExplanationAnchor, getPuzzleAnchor } from '../../course/heading-id';
-import { listPlacedIds } from '../../course/puzzles/placed-puzzles';
 
 /** Inline links, HTML attributes and link definitions. The first group is the target. */
 const LINK_PATTERNS = [
@@ -125,7 +125,11 @@ export const linkRule: Rule = {
         { path: 'lessons/a/project/1-log/exercise.ts', text: '' },
       ],
     },
-    example('a puzzle', 'lessons/a/lesson.mdx', '<Puzzle id="b" /> [Play](#puzzle-b), [read](#explanation-b).'),
+    example(
+      'a puzzle',
+      'lessons/a/lesson.mdx',
+      '<Puzzle id="b" /> [Play](#puzzle-b), [read](#explanation-b).',
+    ),
     example('a lesson', 'lessons/a/lesson.mdx', 'Again: [the start](/learn/a/).'),
   ],
 };

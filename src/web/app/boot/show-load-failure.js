@@ -4,6 +4,8 @@
     Object.assign(document.createElement(tag), { textContent }, properties);
   const show = () => {
     if (document.getElementById('load-failure')) return;
+    // It outlasts the message, so that styles can show what only a script would have revealed.
+    document.documentElement.dataset.loadFailed = '';
     const message = create('div', '', { id: 'load-failure' });
     message.setAttribute('role', 'alert');
     const advice =

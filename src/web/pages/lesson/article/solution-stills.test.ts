@@ -13,6 +13,8 @@ it.each([
 ])('shows %s', async (_, id, trial, amounts) => {
   const loaded = await loadPuzzle({ lesson: 'neither', id });
   if (!loaded?.module) throw new Error(`There is no simulated puzzle called ${id}.`);
-  const texts = listSolutionStills(loaded, trial).map(({ run }) => describeStage(run, createStageModel(run, 'narrow'), false));
+  const texts = listSolutionStills(loaded, trial).map(({ run }) =>
+    describeStage(run, createStageModel(run, 'narrow'), false),
+  );
   expect(texts).toEqual(amounts.map((amount) => expect.stringContaining(`${amount} charged`)));
 });

@@ -1,10 +1,15 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { expect, it } from 'vitest';
-import { emptyLessonProgress, emptyProgress, type LessonProgress, restartLesson } from '#/web/progress/progress';
+import { neitherLesson } from '#/course/neither-lesson.fixture';
+import {
+  emptyLessonProgress,
+  emptyProgress,
+  type LessonProgress,
+  restartLesson,
+} from '#/web/progress/progress';
 import { storyLesson } from '../story-lesson.fixture';
 import { listLessonSteps } from './use-lesson-steps';
-import { neitherLesson } from '#/course/neither-lesson.fixture';
 
 const listSteps = (slug: string) => listLessonSteps(slug, storyLesson, emptyProgress);
 
@@ -23,14 +28,20 @@ it('puts an optional puzzle last, and does not require it', () => {
 
 it('leaves the puzzles of an article out of its quiz, but requires them', () => {
   const steps = listLessonSteps('neither', neitherLesson, emptyProgress);
-  expect(steps.filter(({ isInQuiz }) => isInQuiz).map(({ id }) => id)).toEqual(neitherLesson.quiz.map(({ id }) => id));
+  expect(steps.filter(({ isInQuiz }) => isInQuiz).map(({ id }) => id)).toEqual(
+    neitherLesson.quiz.map(({ id }) => id),
+  );
   expect(steps[0]).toMatchObject({ kind: 'puzzle', isLeftToDo: true });
 });
 
 it('requires new answers after a restart, although the marks stay', () => {
-  const credits = Object.fromEntries(neitherLesson.quiz.map(({ id }) => [id, { mark: 'unaided', aidedOn: null } as const]));
+  const credits = Object.fromEntries(
+    neitherLesson.quiz.map(({ id }) => [id, { mark: 'unaided', aidedOn: null } as const]),
+  );
   const listOpenQuestions = (neither: LessonProgress) =>
-    listLessonSteps('neither', neitherLesson, { ...emptyProgress, lessons: { neither } }).filter(({ isInQuiz, isLeftToDo }) => isInQuiz && isLeftToDo);
+    listLessonSteps('neither', neitherLesson, { ...emptyProgress, lessons: { neither } }).filter(
+      ({ isInQuiz, isLeftToDo }) => isInQuiz && isLeftToDo,
+    );
   const answered = { ...emptyLessonProgress, credits };
   expect(listOpenQuestions(answered)).toEqual([]);
   expect(listOpenQuestions(restartLesson(answered))).toHaveLength(neitherLesson.quiz.length);
