@@ -5,6 +5,7 @@ import { type Design, formatDesign, getInitialDesign, listDesigns } from '#/cour
 import { findAttack } from '#/course/puzzles/find-attack';
 import { getLiveResult, judgeTry, parseTry, setUpTry } from '#/course/puzzles/live';
 import { getBreakOutcome, getTrialOutcome, type Outcome } from '#/course/puzzles/outcome';
+import type { Play } from '#/course/puzzles/play';
 import { getTrialResults, type LoadedPuzzle } from '#/course/puzzles/solution';
 import { getDayEnding } from '#/course/puzzles/timed-ending';
 import type { DefendPuzzle, SimulatedPuzzle, Trial } from '#/course/schema/puzzle';
@@ -17,6 +18,8 @@ interface SolutionStill {
   readonly label?: string;
   /** Stands at the frame. */
   readonly run: Player;
+  /** Set if messages are delivered by hand. */
+  readonly play?: Play;
   readonly outcome: Outcome;
 }
 
@@ -28,6 +31,7 @@ function getTrialStill(loaded: LoadedPuzzle<DefendPuzzle>, design: Design, trial
     return {
       label,
       run: createPlayPlayer(attack),
+      play: attack,
       outcome: getTrialOutcome(puzzle, trial, attack.createJudge()),
     };
   const { setup, stopUs, outcome } = getDayEnding(puzzle, module, design, trial);
@@ -79,7 +83,7 @@ export function listSolutionStills(
     }
     case 'break': {
       const win = startBreak(puzzle, module).replay(solution.moves);
-      return [{ run: createPlayPlayer(win), outcome: getBreakOutcome(puzzle, win) }];
+      return [{ run: createPlayPlayer(win), play: win, outcome: getBreakOutcome(puzzle, win) }];
     }
     case 'defend':
       return listDefendStills({ puzzle, module, solution }, trialTitle);
