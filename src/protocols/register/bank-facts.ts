@@ -26,6 +26,8 @@ export interface Decision {
   readonly replica: NodeId;
   readonly at: Micros;
   readonly isApproved: boolean;
+  /** True for an approval that waited for no other replica. The policy may have changed since. */
+  readonly isApprovedAlone: boolean;
   /** The balance that the replica went by. */
   readonly balance: number;
 }
@@ -33,15 +35,27 @@ export interface Decision {
 /** Returns the first decision about each withdrawal, oldest first. */
 export function getDecisions(run: RunSnapshot, initial: number): readonly Decision[] {
   const decisions = new Map<RequestRecord, Decision>();
-  for (const { node: replica, at, value } of getEffects<ReplicaRecord>(run, 'register'))
+  const changeCounts = new Map<NodeId, number>();
+  for (const { node: replica, at, value } of getEffects<ReplicaRecord>(run, 'register')) {
+    // Only asynchronous replication counts its changes.
+    const isAsynchronous = value.changes !== (changeCounts.get(replica) ?? 0);
+    changeCounts.set(replica, value.changes);
     for (const [client, { serial, answer }] of Object.entries(value.served)) {
       const request = run.requests.find(({ id }) => id === `${client}/${serial}`);
       if (!request || answer === undefined || getDebit(request) <= 0 || decisions.has(request)) continue;
       const isApproved = answer === true;
       const stored = Number(getLatestVersion(value.cells[''] ?? createCell(initial)).value);
       const balance = stored + (isApproved ? getDebit(request) : 0);
-      decisions.set(request, { request, replica, at, isApproved, balance });
+      decisions.set(request, {
+        request,
+        replica,
+        at,
+        isApproved,
+        isApprovedAlone: isApproved && isAsynchronous,
+        balance,
+      });
     }
+  }
   return [...decisions.values()];
 }
 
