@@ -22,9 +22,7 @@ function describeProblem({ puzzle, isDamaged }: DefendState): ResultLine {
   if (isDamaged) return { text: 'A design that you saved is no longer on offer. Choose again.' };
   if (puzzle.viewpoint)
     return { headline: puzzle.choices[0]?.label, text: 'Your choice plays in both worlds.' };
-  const instruction = puzzle.choices.every(({ isSlider }) => isSlider)
-    ? 'Drag a slider to change it'
-    : 'Pick an option to test it';
+  const instruction = puzzle.choices.every(({ isSlider }) => isSlider) ? 'Drag a slider' : 'Pick an option';
   return { text: `This is the system before your fix. ${instruction}.` };
 }
 
@@ -132,7 +130,7 @@ export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
   const [attacked, setAttacked] = useState<Design | null>(null);
   if (attacked) return <FreePlayPanel panel={props} design={attacked} onClose={() => setAttacked(null)} />;
 
-  const attack = { id: 'attack', label: 'Attack it', onSelect: () => setAttacked(showing.design) };
+  const attack = { id: 'attack', label: 'Try other faults', onSelect: () => setAttacked(showing.design) };
   // Of two worlds, the lab gets the one that fails. It can't replay an attack, whose messages wait.
   const labRun = runs.find(({ index }) => !state.results[index]?.holds) ?? runs[0];
   const canAttack = state.isSound && flow.matches('judged');

@@ -6,6 +6,7 @@ import { findAttack } from '#/course/puzzles/find-attack';
 import { getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
 import { getTrialResults } from '#/course/puzzles/solution';
 import type { Choice, Trial } from '#/course/schema/puzzle';
+import { getScene } from '#/engine/presentation/scenes';
 import { CompactSlider } from '#/web/figure/controls/CompactSlider';
 import { attachUnits, cx, VisuallyHidden } from '#/web/ui';
 import styles from './Controls.module.css';
@@ -47,6 +48,7 @@ function TestButton({ state, design, index, children }: TestProps & { children: 
       className={cx(styles.test, result && (result.holds ? styles.passed : styles.failed))}
       aria-current={isPicked(state, design) && state.showing.trialIndex === index}
       data-part="test"
+      disabled={design.options.length === 0}
       onClick={() => state.test(design, index)}
     >
       {result ? <TrialMark holds={result.holds} /> : <VisuallyHidden>Not tested: </VisuallyHidden>}
@@ -171,20 +173,36 @@ export function DesignControls({ state }: ControlProps) {
       It can’t be done
     </OptionButton>
   );
-  if (hasSingleChoice(puzzle) && !listsTrials) {
+  const tests = listsTrials && (
+    <fieldset className={styles.group} aria-label="Tests">
+      {trials.map(({ title, limits }, index) => (
+        <TestButton key={title} state={state} design={showing.design} index={index}>
+          {attachUnits(title)}{' '}
+          {limits?.map((limit, i) => (
+            <span key={limit.number} className={styles.limit}>
+              {formatLimit(
+                limit,
+                state.isKnown(showing.design, index) ? state.results[index]?.values?.[i] : null,
+              )}
+            </span>
+          ))}
+        </TestButton>
+      ))}
+    </fieldset>
+  );
+  if (!hasSingleChoice(puzzle)) {
     return (
-      <fieldset
-        className={cx(styles.group, !viewpoint && hasLongLabels(designs) && styles.pairs)}
-        aria-label={choices[0]?.label}
-      >
-        {designs.map((design) => (
-          <DesignButton key={design.id} state={state} design={design} />
+      <>
+        {choices.map((choice, index) => (
+          <ChoiceControl key={choice.label} state={state} choice={choice} index={index} />
         ))}
+        {tests}
         {impossible}
-      </fieldset>
+      </>
     );
   }
-  if (hasSingleChoice(puzzle)) {
+  // Only a compact scene leaves a phone the room for a grid.
+  if (listsTrials && getScene(puzzle.scenario, state.loaded.module).size) {
     return (
       <>
         <TestGrid state={state} />
@@ -194,27 +212,16 @@ export function DesignControls({ state }: ControlProps) {
   }
   return (
     <>
-      {choices.map((choice, index) => (
-        <ChoiceControl key={choice.label} state={state} choice={choice} index={index} />
-      ))}
-      {listsTrials && (
-        <fieldset className={styles.group} aria-label="Tests">
-          {trials.map(({ title, limits }, index) => (
-            <TestButton key={title} state={state} design={showing.design} index={index}>
-              {attachUnits(title)}{' '}
-              {limits?.map((limit, i) => (
-                <span key={limit.number} className={styles.limit}>
-                  {formatLimit(
-                    limit,
-                    state.isKnown(showing.design, index) ? state.results[index]?.values?.[i] : null,
-                  )}
-                </span>
-              ))}
-            </TestButton>
-          ))}
-        </fieldset>
-      )}
-      {impossible}
+      <fieldset
+        className={cx(styles.group, !viewpoint && hasLongLabels(designs) && styles.pairs)}
+        aria-label={choices[0]?.label}
+      >
+        {designs.map((design) => (
+          <DesignButton key={design.id} state={state} design={design} />
+        ))}
+        {impossible}
+      </fieldset>
+      {tests}
     </>
   );
 }

@@ -1,19 +1,24 @@
 // @vitest-environment happy-dom
 import { act, useState } from 'react';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { sliderChoice } from '#/course/author';
+import { computeSolution } from '#/course/puzzles/compute-solution';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
 import type { LoadedPuzzle, SavedPlay } from '#/course/puzzles/solution';
-import type { SimulatedPuzzle } from '#/course/schema/puzzle';
+import type { DefendPuzzle, SimulatedPuzzle } from '#/course/schema/puzzle';
 import { click, type Rendered, render } from '#/web/ui/render.fixture';
 import { PuzzlePanel } from './PuzzlePanel';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 
 const payTwice = await loadCoursePuzzle('neither', 'pay-twice');
 const beatTheKey = await loadCoursePuzzle('idempotency-keys', 'beat-the-key');
-const distrustTheLock = await loadCoursePuzzle('split-brain', 'distrust-the-lock');
+const live = await loadCoursePuzzle('neither', 'pay-in-silence');
+const grid = await loadCoursePuzzle<DefendPuzzle>('cap', 'count-approvals');
+const attacked = await loadCoursePuzzle('linearizability', 'act-as-one-copy');
+const receipt = await loadCoursePuzzle<DefendPuzzle>('neither', 'get-a-receipt');
 const dilemma = await loadCoursePuzzle('neither', 'exactly-once');
 const extraPizza = await loadCoursePuzzle('network-is-reliable', 'extra-pizza');
-const reconnect = await loadCoursePuzzle('retries', 'reconnect');
+const limited = await loadCoursePuzzle('bulkheads', 'size-the-pools');
 
 let page: Rendered;
 let saved: SavedPlay;
@@ -57,9 +62,10 @@ function open(
 function press(...names: string[]): void {
   for (const name of names) {
     const buttons = [...page.container.querySelectorAll('button')];
-    const button = buttons.find((element) =>
-      (element.getAttribute('aria-label') ?? element.textContent).startsWith(name),
-    );
+    const getName = (element: Element) => element.getAttribute('aria-label') ?? element.textContent;
+    const button =
+      buttons.find((element) => getName(element) === name) ??
+      buttons.find((element) => getName(element).startsWith(name));
     if (!button) throw new Error(`There is no button “${name}”.`);
     click(button);
   }
@@ -71,16 +77,38 @@ async function readFeedback(): Promise<string> {
   return page.get('[data-part=feedback]').textContent;
 }
 
+/** The test's DOM has no popovers. */
+function openMenu(): void {
+  const menu = page.get('[data-part=toolbar] [popover]');
+  act(() => {
+    for (const type of ['beforetoggle', 'toggle'])
+      menu.dispatchEvent(Object.assign(new Event(type), { newState: 'open' }));
+  });
+}
+
+/** `input` holds the slider, and `change` lets go. */
+function slide(value: number, ...types: ('input' | 'change')[]): void {
+  const input = page.get('input[type=range]');
+  for (const type of types)
+    act(() => {
+      Reflect.set(HTMLInputElement.prototype, 'value', String(value), input);
+      input.dispatchEvent(new Event(type, { bubbles: true }));
+    });
+}
+
+const readAll = (part: string) =>
+  [...page.container.querySelectorAll(`[data-part=${part}]`)].map(({ textContent }) => textContent);
+const readStage = () => readAll('stage-text').join();
 const readHeadline = () => page.container.querySelector('[data-part=headline]')?.textContent;
 
 describe('a Break', () => {
   test('compares a win with par, and keeps the shortest', async () => {
     open(payTwice);
     press('Wait', 'Wait', 'Deliver “charge', 'Deliver “charge');
-    expect(readHeadline()).toBe('You win in 4 moves $20 charged for a $10 pizza');
+    expect(readHeadline()).toBe('You win in 4 moves $20 charged for a $10 pizza.');
     expect(await readFeedback()).toContain('It can be done in 3 moves.');
-    press('Start over', 'Wait', 'Deliver “charge', 'Deliver “charge');
-    press('Start over', 'Wait', 'Wait', 'Deliver “charge', 'Deliver “charge');
+    press('Reset', 'Wait', 'Deliver “charge', 'Deliver “charge');
+    press('Reset', 'Wait', 'Wait', 'Deliver “charge', 'Deliver “charge');
     expect([saved.moves.length, saved.best?.length]).toEqual([4, 3]);
   });
 
@@ -93,15 +121,26 @@ describe('a Break', () => {
     expect([readHeadline(), saved.moves.length, saved.hints]).toEqual([undefined, 2, 1]);
   });
 
-  test('heads a lost play with the goal that it missed, and offers no Undo', async () => {
+  test('says which move lost a play, and leads back to it', async () => {
     open(payTwice);
     press('Deliver “charge', 'Deliver the receipt');
-    expect(await readFeedback()).toContain('You can’t win now.');
-    expect(readHeadline()).toBe('Not yet The customer didn’t pay twice Charged once: $10');
-    expect(page.get('[data-part=panel]').dataset.tone).toBe('failure');
-    expect(page.container.textContent).not.toMatch(/Undo|Go back/);
-    press('Hint: which move');
-    await expect.poll(readFeedback).toContain('Move 2 was a dead end.');
+    await expect.poll(readFeedback).toContain('Not yet Move 2 was a dead end.');
+    press('Go back 1 move');
+    expect(saved).toMatchObject({ moves: ['deliver charge 1 browser>payment'], hints: 0 });
+  });
+
+  test('names only the missed goal of a lost play in a test, and can’t undo it', async () => {
+    open(payTwice, {}, { isExam: true });
+    press('Deliver “charge', 'Deliver the receipt', 'Undo');
+    expect(await readFeedback()).toContain('Not yet The customer didn’t pay twice. Charged once: $10');
+    expect(saved.moves).toHaveLength(2);
+  });
+
+  test('keeps the learner’s moves when it shows the solution', () => {
+    open(payTwice, { moves: ['wait'] });
+    press('Show me', ...Array(4).fill('Step forward'));
+    expect(readHeadline()).toBe('A solution: $20 charged for a $10 pizza.');
+    expect(saved).toMatchObject({ hasGivenUp: true, best: null, moves: ['wait'] });
   });
 
   test('marks what a tap would drop, and keeps a dropped message crossed out at the end', () => {
@@ -110,25 +149,26 @@ describe('a Break', () => {
     expect(page.get('[data-move^=drop]').textContent).toContain('drop');
     press('Drop the receipt', 'Wait', 'Deliver “charge');
     expect(page.get('[data-part=stage]').textContent).toContain('lost');
-    const onLinks = [...page.container.querySelectorAll<HTMLElement>('[data-move]')];
+    const onLinks = [...page.container.querySelectorAll<HTMLElement>('[data-part=stage] [data-move]')];
     expect(onLinks.map(({ dataset }) => dataset.move)).toEqual(['deliver receipt 2 payment>browser']);
   });
 
-  test('undoes Start over', () => {
+  test('undoes Reset', () => {
     open(payTwice);
-    press('Wait', 'Wait', 'Start over', 'Undo');
+    press('Wait', 'Wait', 'Reset', 'Undo');
     expect(saved.moves).toEqual(['wait', 'wait']);
   });
 
   test('doesn’t praise a win that needed hints', async () => {
     open(payTwice, { moves: payTwice.solution.moves, hints: 2 });
-    expect(readHeadline()).toContain('You win with 2 hints');
+    expect(readHeadline()).toContain('You win in 3 moves');
     expect(await readFeedback()).not.toContain('No way is shorter');
   });
 
   test('shares a dare with the result, and no moves', async () => {
     const writeText = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
     open(payTwice, { moves: payTwice.solution.moves });
+    openMenu();
     press('Share');
     await readFeedback();
     expect(writeText).toHaveBeenCalledWith(
@@ -139,10 +179,10 @@ describe('a Break', () => {
   test('has no hints in a test, and shows the solution without credit when it is given up', () => {
     open(payTwice, {}, { isExam: true });
     expect(page.container.textContent).not.toContain('Hint');
-    press('Give up', 'Keep trying');
+    press('Give up');
     expect(saved.hasGivenUp).toBeUndefined();
     press('Give up', 'Show the solution');
-    expect(readHeadline()).toContain('our solution');
+    expect(readHeadline()).toContain('A solution');
     expect(saved).toMatchObject({ hasGivenUp: true, best: null, moves: [] });
   });
 
@@ -194,7 +234,7 @@ describe('a Break', () => {
   });
 });
 
-test.each([beatTheKey, reconnect])('$puzzle.id explains the term in its rules', (loaded) => {
+test.each([beatTheKey, limited, live])('$puzzle.id explains the term in its rules', (loaded) => {
   const puzzle = { ...loaded.puzzle, rules: beatTheKey.puzzle.rules };
   open({ ...loaded, puzzle, definitions: { 'idempotency key': 'Marks a retry.' } });
   expect(page.get('dfn button').textContent).toBe('key');
@@ -202,55 +242,126 @@ test.each([beatTheKey, reconnect])('$puzzle.id explains the term in its rules', 
   expect(page.container.textContent).not.toContain('Term');
 });
 
-test('a Defend saves a win whose trial was interrupted by a reload', () => {
-  open(distrustTheLock, { moves: ['compare'] });
-  expect(saved.best).toEqual(['compare']);
+describe('a Live puzzle', () => {
+  test('has no verdict until it is touched, and keeps each fault until it is repaired', async () => {
+    open(live);
+    expect(readHeadline()).toBeUndefined();
+    press('Crash payment', 'Delay', 'Delay browser');
+    expect(await readFeedback()).toContain('Not yet Nora hasn’t paid. The service was down');
+    expect([saved.moves.length, saved.best]).toEqual([2, null]);
+    press('Crash', 'Restart payment');
+    expect(readHeadline()).toContain('You win');
+    expect(saved.best).toEqual(['delay payment browser 100ms']);
+  });
+
+  test('follows a held slider with picture and sentence, and saves when it is let go', () => {
+    open(live);
+    slide(150, 'input');
+    expect(readHeadline()).toContain('You win');
+    expect(readStage()).toContain('no answer');
+    slide(60, 'input');
+    expect(readHeadline()).toContain('Nora has her receipt');
+    expect(readStage()).not.toContain('no answer');
+    expect(saved).toMatchObject({ moves: [], best: null });
+    slide(150, 'input', 'change');
+    expect(readHeadline()).toContain('You win');
+    expect(saved.best).toEqual(['slider 150']);
+  });
+
+  test('gives no verdict before the run has reached its end', () => {
+    vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
+    open(live);
+    press('Delay', 'Delay browser');
+    expect([readHeadline(), saved.best]).toEqual([undefined, null]);
+    press('Skip');
+    expect(readHeadline()).toContain('You win');
+  });
+
+  test('shows a solution without a win, and Undo brings the learner’s try back', () => {
+    open(live, { moves: ['crash payment'] });
+    press('Show me');
+    expect(readHeadline()).toContain('A solution');
+    expect(saved).toMatchObject({ moves: ['crash payment'], hasGivenUp: true, best: null });
+    press('Undo', 'Reset', 'Undo');
+    expect(readHeadline()).toContain('Not yet');
+    expect(saved.moves).toEqual(['crash payment']);
+  });
+
+  test('starts healthy after a damaged save', async () => {
+    open(live, { moves: ['crash nobody'] });
+    expect(await readFeedback()).toContain('starts from the beginning');
+    press('Crash payment');
+    expect(saved.moves).toEqual(['crash payment']);
+  });
 });
 
-test('a dilemma plays its trials in order, and marks only those that were seen', () => {
-  open(dilemma);
-  click(page.get('[data-design=retry]'));
-  expect(readHeadline()).toContain('Here, this choice works');
-  expect(page.get('[data-part=panel]').dataset.tone).toBeUndefined();
-  expect(saved.prediction).toBe('possible');
-  expect(page.container.textContent).not.toContain('(failed)');
-  press('See the other world');
-  expect(readHeadline()).toContain('Here, this choice fails');
-  expect(page.container.textContent).toMatch(/Request lost\(passed\).*Receipt lost\(failed\)/);
-});
+describe('a Defend', () => {
+  const pick = (id: string | undefined) => click(page.get(`[data-design="${id}"]`));
 
-test('a Defend steps through the attack on a false fix, and is solved only by a sound one', async () => {
-  open(distrustTheLock);
-  click(page.get('[data-design=longer]'));
-  press('Step forward');
-  expect(await readFeedback()).toContain('The lease ends');
-  press('Skip');
-  expect(await readFeedback()).toContain(distrustTheLock.solution.designs?.longer?.[0]?.text);
-  expect(saved.best).toBeNull();
-  press('Try another design');
-  click(page.get('[data-design=compare]'));
-  expect(saved.best).toBeNull();
-  press('Skip', 'Next test', 'Skip');
-  expect(saved.best).not.toBeNull();
-  press('Continue');
-  expect(readHeadline()).toContain('You win: it holds');
-  expect(saved.best).toEqual(['longer', 'compare']);
-});
+  test('saves a win whose trial was interrupted by a reload', () => {
+    open(attacked, { moves: attacked.solution.moves });
+    expect(saved.best).toEqual(attacked.solution.moves);
+  });
 
-test('a dilemma hides the other side, and judges the prediction at its end', () => {
-  open(dilemma);
-  expect(page.get('[data-part=stage-text]').textContent).not.toContain('charged');
-  press('Neither', 'Ask again');
-  expect(page.get('[data-part=stage-text]').textContent).toContain('charged');
-  press('See the other world', 'Compare the choices');
-  expect(readHeadline()).toBe('Right, as you predicted No choice is always right');
-  expect(saved.prediction).toBe('impossible');
-});
+  test('is won only once the tests of a sound design have been seen', () => {
+    open(attacked);
+    pick(attacked.solution.moves[0]);
+    press('Step forward');
+    expect([readHeadline(), saved.best]).toEqual([undefined, null]);
+    press('Skip');
+    expect(readHeadline()).toBe('You win Both tests pass.');
+    expect(saved.best).toEqual(attacked.solution.moves);
+  });
 
-test('a failed design shows its limit, and stops before everything is calm again', async () => {
-  open(reconnect);
-  press('Test this design');
-  await expect.poll(readHeadline).toContain('650');
-  expect(page.get('[data-part=limit]').textContent).toMatch(/400.calls.250.calls over/);
-  expect(page.get('[data-part=stage-text]').textContent).toContain('75 of 100');
+  test('keeps a row of the grid filled if the learner moves on in mid-run', () => {
+    vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
+    const countKnown = () => readAll('test').filter((text) => !text.startsWith('Not tested')).length;
+    const [first, , last] = grid.puzzle.choices[0]?.options ?? [];
+    open(grid);
+    pick(first?.id);
+    expect(countKnown()).toBe(0);
+    pick(last?.id);
+    expect(countKnown()).toBe(grid.puzzle.trials.length);
+    pick(first?.id);
+    expect(countKnown()).toBe(2 * grid.puzzle.trials.length);
+  });
+
+  test('shows both worlds of a dilemma, which ends only when the learner says so', () => {
+    open(dilemma);
+    expect(page.get('button[inert]').textContent).toBe('It can’t be done');
+    press('Don’t ask again', 'Ask again');
+    expect(readAll('outcome')).toEqual(['Passed: Charged once: $10', 'Failed: $20 charged for a $10 pizza']);
+    expect([readHeadline(), saved.best]).toEqual(['Not yet', null]);
+    expect(page.container.querySelector('button[inert]')).toBeNull();
+    press('It can’t be done');
+    expect(saved.best).toEqual(dilemma.solution.moves);
+  });
+
+  test('judges a held slider at once, and saves only where it is let go', () => {
+    const choices = [
+      sliderChoice('Retries', [0, 1, 2], 0, (retries) => [`${retries}`, { knobs: { retries } }]),
+    ];
+    const puzzle = { ...receipt.puzzle, choices } as DefendPuzzle;
+    open({ ...receipt, puzzle, solution: computeSolution(puzzle, receipt.module) });
+    slide(2, 'input');
+    expect([readHeadline(), saved.moves]).toEqual(['You win', []]);
+    expect(readStage()).toContain('$10 charged');
+    slide(1, 'input', 'change');
+    expect(saved.best).toEqual(['1']);
+  });
+
+  test('lets the learner attack a winning design, without changing their win', () => {
+    open(receipt, {}, { isInArticle: true });
+    press('Ask again', 'Try other faults', 'Delay', 'Delay browser');
+    expect(readHeadline()).toBe('The card was charged twice for one payment.');
+    press('Back to the tests');
+    expect([readHeadline(), saved.moves]).toEqual(['You win', ['retry']]);
+  });
+
+  test('draws the limit that a design has missed', () => {
+    open(limited);
+    press('18 shared');
+    expect(readHeadline()).toBe('Not yet');
+    expect(page.get('[data-part=limit]').textContent).toMatch(/(Limit|Needed): \d/);
+  });
 });

@@ -1,24 +1,26 @@
 import { useMemo } from 'react';
 import { formatDesign, listDesigns } from '#/course/puzzles/defend';
 import { findAttack } from '#/course/puzzles/find-attack';
-import { getTrialOutcome, judgeDay, type Outcome } from '#/course/puzzles/outcome';
+import { failsTrial, getTrialOutcome, judgeDay, type Outcome } from '#/course/puzzles/outcome';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { drawPerson } from '#/web/drawing/people';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
-import { toneClass } from '#/web/drawing/tones';
-import { attachUnits, CheckIcon, CloseIcon } from '#/web/ui';
+import { attachUnits } from '#/web/ui';
+import controlStyles from './Controls.module.css';
 import styles from './Puzzle.module.css';
+import { TrialMark } from './TrialView';
 
-function Cell({ text, status, reaction }: Outcome) {
+function Cell({ outcome: { text, reaction }, holds }: { outcome: Outcome; holds: boolean }) {
   return (
-    <td className={toneClass(status === 'violated' ? 'harm' : 'plain')}>
+    <td className={holds ? controlStyles.passed : controlStyles.failed}>
       {reaction && (
         <svg className={styles.face} viewBox="-50 -50 100 100" aria-hidden="true">
           <SvgShapes shapes={[drawPerson(reaction.person, reaction.mood, [0, 0], 100)]} />
         </svg>
       )}
-      {status === 'ok' ? <CheckIcon /> : <CloseIcon />} {attachUnits(text)}
+      <TrialMark holds={holds} />
+      {attachUnits(text)}
     </td>
   );
 }
@@ -33,7 +35,13 @@ export function TradeOff({ puzzle, module, solution }: LoadedPuzzle<DefendPuzzle
           {puzzle.trials.map((trial, i) => {
             const attack = findAttack({ puzzle, module, solution }, design, i);
             const judge = attack?.createJudge() ?? judgeDay(puzzle, module, design, trial);
-            return <Cell key={trial.title} {...getTrialOutcome(puzzle, trial, judge)} />;
+            return (
+              <Cell
+                key={trial.title}
+                outcome={getTrialOutcome(puzzle, trial, judge)}
+                holds={!failsTrial(trial, judge)}
+              />
+            );
           })}
         </tr>
       )),

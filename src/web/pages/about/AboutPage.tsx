@@ -13,9 +13,8 @@ export function AboutPage() {
       <div className="prose">
         <p>
           {`The ${lessons.length} lessons are for engineers and students who can read a little code.`} Each
-          has a small system that runs in your browser. You predict what it will do, crash its servers or cut
-          its links, and see what happens. Then you practise with <Link to="/puzzles/">puzzles</Link> and a
-          short quiz.
+          has a small system that runs in your browser. You crash its servers or cut its links, and see what
+          happens. Then you practise with <Link to="/puzzles/">puzzles</Link> and a short quiz.
         </p>
         <h2>How claims are checked</h2>
         <p>
