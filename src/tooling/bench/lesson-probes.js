@@ -30,7 +30,7 @@
     /** Presses a node's button. Returns how many frames it takes until the stage shows the crash. */
     async crashNode(button) {
       const stage = button.closest('[data-part=stage]');
-      const countCrashes = () => stage.textContent.split('crashed').length;
+      const countCrashes = () => stage.textContent.split(/crashed|will crash/).length;
       const before = countCrashes();
       await afterPaint();
       button.click();
@@ -41,8 +41,9 @@
 
     /** Drags a slider to a share of its range, and times the change of the stage or result before it is released. */
     async moveSlider(slider, share) {
-      const views = slider.closest('figure').querySelectorAll('[data-part=stage], [data-part=result]');
-      const readViews = () => [...views].map((view) => view.textContent).join();
+      const figure = slider.closest('figure, [data-part=panel]');
+      const views = '[data-part=stage], [data-part=result], [data-part=feedback]';
+      const readViews = () => [...figure.querySelectorAll(views)].map((view) => view.textContent).join();
       // A long run seeks over several frames.
       for (let last = null; last !== readViews(); await sleep(300)) last = readViews();
       const before = readViews();

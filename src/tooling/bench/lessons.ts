@@ -1,6 +1,6 @@
 // Measures the built lessons: late frames, layouts and the delay of a fault on each stage beside an idle page, and
-// how fast every lesson redraws after slider input. Run `npm run build` first.
-import { readdirSync } from 'node:fs';
+// how fast each stage redraws after slider input. Run `npm run build` first.
+import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type Browser, chromium, type Locator, type Page } from '@playwright/test';
 import { ensureBrowser } from '../scripts/browsers.mjs';
@@ -40,9 +40,48 @@ const dist = fileURLToPath(new URL('../../../dist/', import.meta.url));
 const probes = fileURLToPath(new URL('./lesson-probes.js', import.meta.url));
 const formatPercent = (fraction: number) => `${(100 * fraction).toFixed(1)} %`;
 
-async function withLesson<T>(
+/** A puzzle in a lesson's article, or the figure of a lesson that opens with a story. */
+interface Subject {
+  readonly name: string;
+  readonly url: string;
+  readonly puzzleIndex: number | null;
+}
+
+function listSubjects(siteUrl: string, slug: string): Subject[] {
+  const url = `${siteUrl}learn/${slug}/`;
+  const puzzles = readFileSync(`${dist}learn/${slug}/index.html`, 'utf8').match(
+    /data-part="article-puzzle"/g,
+  );
+  if (!puzzles) return [{ name: slug, url, puzzleIndex: null }];
+  return puzzles.map((_, puzzleIndex) => ({ name: `${slug} #${puzzleIndex + 1}`, url, puzzleIndex }));
+}
+
+/** Scrolls past all puzzles first, so that the other stages are on the page too. */
+async function openPuzzle(page: Page, index: number): Promise<Locator> {
+  const boxes = page.locator('[data-part=article-puzzle]');
+  for (const box of [...(await boxes.all()), boxes.nth(index)]) {
+    await box.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
+    await box.locator('[data-part=toolbar]').waitFor();
+  }
+  await page.waitForTimeout(1_000);
+  const frame = boxes.nth(index).locator('[data-part=panel]');
+  await frame.evaluate((element) => element.querySelector<HTMLElement>('[aria-label=Pause]')?.click());
+  return frame;
+}
+
+const isPuzzle = async (figure: Locator) => (await figure.getAttribute('data-part')) === 'panel';
+
+/** Plays a puzzle's solution. Two worlds have none, so they play their last option. */
+async function startPlaying(figure: Locator): Promise<void> {
+  if (!(await isPuzzle(figure))) return figure.getByRole('button', { name: /^Play/ }).click();
+  if ((await figure.locator('[data-part=trial]').count()) > 1)
+    return figure.locator('[data-design]').last().click();
+  return figure.getByRole('button', { name: 'Show me' }).click();
+}
+
+async function withSubject<T>(
   browser: Browser,
-  url: string,
+  { url, puzzleIndex }: Subject,
   measure: (page: Page, figure: Locator) => Promise<T>,
 ): Promise<T> {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, serviceWorkers: 'block' });
@@ -50,6 +89,7 @@ async function withLesson<T>(
     await page.addInitScript({ path: probes });
     await page.goto(url);
     await page.waitForSelector('html[data-hydrated]', { state: 'attached' });
+    if (puzzleIndex !== null) return await measure(page, await openPuzzle(page, puzzleIndex));
     // Lets the opening animation, which takes up to two seconds, and lazy scripts finish.
     await page.waitForTimeout(2_500);
     const figure = page.locator('[data-lesson-figure] figure').first();
@@ -65,7 +105,7 @@ async function withLesson<T>(
 async function sampleIdleAndPlaying(page: Page, figure: Locator) {
   // Seeking ends the narration, which would otherwise hold at its first step.
   const time = figure.getByRole('slider', { name: 'Time', exact: true });
-  await time.press('Home');
+  if (!(await isPuzzle(figure))) await time.press('Home');
   // The middle of a steady run's first window, which in `cascading` is the outage.
   if (await figure.locator('[data-mode=steady]').count()) await time.fill('250');
   const devTools = await page.context().newCDPSession(page);
@@ -75,7 +115,7 @@ async function sampleIdleAndPlaying(page: Page, figure: Locator) {
       ?.value ?? 0;
   await devTools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
   const idleMs = await page.evaluate((ms) => window.lessonProbes.sampleFrames(ms), SAMPLE_MS / 2);
-  await figure.getByRole('button', { name: /^Play/ }).click();
+  await startPlaying(figure);
   const pause = await figure.getByRole('button', { name: 'Pause', exact: true }).elementHandle();
   await figure.evaluate((element) => window.lessonProbes.countUpdates(element));
   const layoutsBefore = await countLayouts();
@@ -85,7 +125,8 @@ async function sampleIdleAndPlaying(page: Page, figure: Locator) {
   );
   const layouts = (await countLayouts()) - layoutsBefore;
   const updates = await page.evaluate(() => window.lessonProbes.getUpdateCount());
-  await time.press('Home');
+  if (await isPuzzle(figure)) await figure.getByRole('button', { name: 'Reset' }).click();
+  else await time.press('Home');
   const node = figure.locator('[data-target]').first();
   const faultFrames = (await node.count())
     ? await node.evaluate((button) => window.lessonProbes.crashNode(button))
@@ -95,13 +136,17 @@ async function sampleIdleAndPlaying(page: Page, figure: Locator) {
 
 /** Moves the first slider while the run is at its end, which starts a new try. */
 async function moveFirstSlider(_page: Page, figure: Locator): Promise<SliderMove[]> {
-  const slider = figure.locator('[data-part=primary-controls]').getByRole('slider').first();
+  const slider = figure
+    .locator('[data-part=primary-controls], [data-part=controls]')
+    .getByRole('slider')
+    .first();
   const moves: SliderMove[] = [];
   if ((await slider.count()) === 0) return moves;
   for (const position of SLIDER_POSITIONS) {
     const time = figure.getByRole('slider', { name: 'Time', exact: true });
     // The end of a steady run's scrubber is always further on.
-    await time.press((await figure.locator('[data-mode=steady]').count()) ? 'ArrowRight' : 'End');
+    if (!(await isPuzzle(figure)))
+      await time.press((await figure.locator('[data-mode=steady]').count()) ? 'ArrowRight' : 'End');
     moves.push(
       await slider.evaluate((input, share) => window.lessonProbes.moveSlider(input, share), position),
     );
@@ -112,38 +157,40 @@ async function moveFirstSlider(_page: Page, figure: Locator): Promise<SliderMove
 export async function* run(): AsyncIterable<ReportRow> {
   const server = await serve({ root: dist, port: 0 });
   const browser = await chromium.launch({ executablePath: (await ensureBrowser('chromium')).path });
-  const getUrl = (slug: string) => `${server.url}learn/${slug}/`;
   try {
     const idleFramesMs: number[] = [];
     const slugs = process.env.FAULTLINE_BENCH_LESSONS?.split(',') ?? readdirSync(`${dist}learn`);
-    const stages: { slug: string; layouts: number; updates: number; faultFrames: number }[] = [];
-    for (const slug of slugs) {
-      const { idleMs, playingMs, faultFrames, ...counts } = await withLesson(
+    const subjects = slugs.flatMap((lesson) => listSubjects(server.url, lesson));
+    const stages: { name: string; layouts: number; updates: number; faultFrames: number }[] = [];
+    for (const subject of subjects) {
+      const { name } = subject;
+      const { idleMs, playingMs, faultFrames, ...counts } = await withSubject(
         browser,
-        getUrl(slug),
+        subject,
         sampleIdleAndPlaying,
       );
-      if (faultFrames !== null) stages.push({ slug, faultFrames, ...counts });
+      if (faultFrames !== null) stages.push({ name, faultFrames, ...counts });
       idleFramesMs.push(...idleMs);
       const lateMs = LATE_FACTOR * median(idleMs);
       const getLateFraction = (intervalsMs: number[]) =>
         intervalsMs.filter((ms) => ms > lateMs).length / intervalsMs.length;
       yield {
-        label: `late frames, ${slug}, CPU ${CPU_SLOWDOWN} times slower`,
+        label: `late frames, ${name}, CPU ${CPU_SLOWDOWN} times slower`,
         measured: `${formatPercent(getLateFraction(playingMs))} of ${playingMs.length}, idle page ${formatPercent(getLateFraction(idleMs))}`,
         goal: `under ${100 * goals.lateFraction} %`,
         isMet: getLateFraction(playingMs) < goals.lateFraction,
       };
     }
 
-    const lessons: { slug: string; frames: number; longestTaskMs: number }[] = [];
-    for (const slug of slugs) {
-      const moves = await withLesson(browser, getUrl(slug), moveFirstSlider);
+    const lessons: { name: string; frames: number; longestTaskMs: number }[] = [];
+    for (const subject of subjects) {
+      const { name } = subject;
+      const moves = await withSubject(browser, subject, moveFirstSlider);
       // Some lessons have only choices and switches.
       if (moves.length === 0) continue;
       const redrawsMs = moves.flatMap(({ redrawMs }) => redrawMs ?? []);
       lessons.push({
-        slug,
+        name,
         frames: redrawsMs.length > 0 ? median(redrawsMs) / median(idleFramesMs) : Number.POSITIVE_INFINITY,
         longestTaskMs: Math.max(...moves.map((move) => move.longestTaskMs)),
       });
@@ -152,24 +199,24 @@ export async function* run(): AsyncIterable<ReportRow> {
       lessons
         .toSorted((a, b) => b[key] - a[key])
         .slice(0, 5)
-        .map((lesson) => `${lesson.slug} ${lesson[key].toFixed(digits)}`)
+        .map((lesson) => `${lesson.name} ${lesson[key].toFixed(digits)}`)
         .join(', ');
     const medianFrames = median(lessons.map(({ frames }) => frames));
     yield* [
       {
         label: 'layouts while playing, against updates of the figure',
-        measured: stages.map(({ slug, layouts, updates }) => `${slug} ${layouts}/${updates}`).join(', '),
+        measured: stages.map(({ name, layouts, updates }) => `${name} ${layouts}/${updates}`).join(', '),
         goal: 'none without an update',
         isMet: stages.every(({ layouts, updates }) => layouts <= updates),
       },
       {
         label: 'frames until a crash is on the stage',
-        measured: stages.map(({ slug, faultFrames }) => `${slug} ${faultFrames}`).join(', '),
+        measured: stages.map(({ name, faultFrames }) => `${name} ${faultFrames}`).join(', '),
         goal: '1',
         isMet: stages.every(({ faultFrames }) => faultFrames === 1),
       },
       {
-        label: 'slider input to redraw, median lesson',
+        label: 'slider input to redraw, median stage',
         measured: `${medianFrames.toFixed(1)} idle frames (slowest: ${listWorst('frames', 1)})`,
         goal: `at most ${goals.redrawFrames}`,
         isMet: medianFrames <= goals.redrawFrames,
