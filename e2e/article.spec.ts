@@ -86,8 +86,10 @@ const reveals: Record<string, (page: Page) => Promise<unknown>> = {
 
 for (const [cause, reveal] of Object.entries(reveals))
   test(`${cause} reveals an explanation`, async ({ page }) => {
-    await page.setViewportSize({ width: 1440, height: 900 });
+    // So high that the explanation starts above the middle.
+    await page.setViewportSize({ width: 1440, height: 1400 });
     await open(page);
+    await expect(frame(page)).toBeVisible();
     await expect(explanation(page)).toHaveCSS('opacity', '0');
     await reveal(page);
     await expect(explanation(page)).toHaveCSS('opacity', '1');

@@ -63,7 +63,7 @@ const docs: ComponentDocs = {
   },
   Still: {
     description:
-      'Inside an `<Explanation>`: the computed last frame of that puzzle’s solution, with its outcome. A Defend shows its winning design in the first trial that needed a fix, or in both of two worlds. A dilemma shows each trial with the first design that fails it. A brief has no still.',
+      'Inside an `<Explanation>`: the computed last frame of that puzzle’s solution, with its outcome. A Defend shows its winning design in the first trial that needed a fix, or in both of two worlds. A dilemma shows each trial with the first design that fails it. A still has no chart, and a brief has no still.',
     reads: [],
     props: {
       caption: 'One sentence that says what to see in it.',

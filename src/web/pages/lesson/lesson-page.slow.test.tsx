@@ -262,7 +262,7 @@ describe('puzzles', () => {
   it('prints the solutions in the answer key', async () => {
     await render(<div key="key">{await loadAnswerKey('neither')}</div>);
     expect(getPart('answer-key').textContent).toMatch(
-      /Puzzle 1: .*\(1\) Deliver .*\(2\) Wait\..*Puzzle 2: .*No design holds\..*Question 1: A slow requestOnce\. A timeout/,
+      /Puzzle 1: .*Dropped: the receipt.*Puzzle 3: .*\(1\) Deliver .*\(2\) Wait\..*Puzzle 4: .*No design holds\..*Question 1: A slow requestOnce\. A timeout/,
     );
   });
 });
@@ -288,7 +288,7 @@ describe('Quiz', () => {
       questions: { 'refund-handler': { responses: ['longer', 'unknown'], hints: 1, isFinished: true } },
       firstAnswers: { 'refund-handler': { isCorrect: false, hints: 1 } },
     });
-    expect(getPart('feedback').querySelector('a')?.hash).toBe('#silence-isnt-an-error-message');
+    expect(getPart('feedback').querySelector('a')?.hash).toBe('#which-errors-can-you-trust');
     press('Next question');
     expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Step 5 of 5/);
   });
