@@ -51,8 +51,7 @@ export const sides = picture.quorums({
       ];
     return [`Only ${first.isQuorum ? 'Nora' : 'Bob'}’s side may book.`, 'The other side has less than half.'];
   },
-  caption:
-    'Press + to move a server across the partition. Then try two servers: a pair can’t fail over safely by itself.',
+  caption: 'Press + to move a server across the partition. Then try two servers.',
   checks: [
     { expect: [run.counts('quorums', 2)], count: 0 },
     { where: ({ size }) => size === 2, expect: [run.counts('quorums', 0)] },
@@ -203,7 +202,7 @@ export const reads = picture.timeline({
   extraScenario: 'frozen-lease',
   controls: {
     checks: control.choice(
-      'Check tokens on',
+      'Raise the token on',
       { 'write tokens': 'writes only', 'all tokens': 'reads too' },
       'write tokens',
     ),
