@@ -65,18 +65,11 @@ export const together = picture.callTree({
   checks: [{ expect: numbers({ back: 100, seconds: 8.3 }) }],
 });
 
-const waves = {
-  stepUs: 250 * ms,
-  charts: [
-    { title: 'Calls', unit: 'per 250 ms', series: [{ count: CALL, tone: 'waiting' }] },
-    { title: 'Connected', unit: 'phones', series: [{ count: CONNECTED, isCumulative: true, tone: 'ok' }] },
-  ],
-} as const;
-
 const [FIXED, DOUBLING] = ['Fixed waits', 'Doubling waits'];
 
 export const longerWaits = picture.timeline({
-  ...waves,
+  stepUs: 250 * ms,
+  charts: [{ title: 'Calls', unit: 'per 250 ms', series: [{ count: CALL, tone: 'waiting' }] }],
   runs: { [FIXED]: variants.fixedBackoff, [DOUBLING]: variants.exponentialBackoff },
   verdict: (doubling, _, fixed) => [
     `${fixed.number('calls')} calls with fixed waits, and ${doubling.number('calls')} with doubling.`,
@@ -94,7 +87,8 @@ export const jitter = picture.callTree({
     hasJitter ? 'Each phone retries at its own time, and finds room.' : 'The phones call in four waves.',
     `All 100 are back after ${facts.number('seconds')} s, with ${facts.number('calls')} calls.`,
   ],
-  caption: 'The same five phones. With a random wait of 0 to 2 s, no retry is rejected.',
+  caption:
+    'The same five phones, with the service up from the start. With a random wait of 0 to 2 s, no retry is rejected.',
   checks: [
     { at: { hasJitter: true }, expect: numbers({ back: 100, calls: 175 }) },
     { at: { hasJitter: false }, expect: numbers({ back: 100, calls: 250 }) },
@@ -110,6 +104,8 @@ export const outage = picture.curve({
     range: control.choice('Range of the waits', { fixed: 'stays', doubling: 'doubles' }, 'doubling'),
   },
   variant: ({ x, range }) => ({ knobs: { ...randomWait, down: x, growth: range === 'fixed' ? 0 : 100 } }),
+  // The phones that are back late are the next section's subject.
+  properties: [],
   plots: [{ title: 'Calls to a service that is down', value: (facts) => facts.number('callsWhileDown') }],
   verdict: (facts, { range }) => [
     `Each phone wastes about ${Math.round(facts.number('callsWhileDown') / 100)} calls.`,
@@ -128,6 +124,8 @@ export const longestWait = picture.curve({
   extraScenario: 'scores-long-outage',
   x: { label: 'Longest wait', values: [2, 4, 6, 8, 10, 12, 20, 30], start: 10, unit: 's' },
   variant: ({ x }) => ({ knobs: { ...randomWait, growth: 100, 'longest-wait': x } }),
+  // A trade-off: no setting is right or wrong.
+  properties: [],
   plots: [
     { title: 'Calls', value: (facts) => facts.number('calls') },
     { title: 'Seconds until all phones are back', value: (facts) => facts.number('seconds') },

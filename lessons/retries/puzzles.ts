@@ -11,7 +11,8 @@ import {
   sliderChoice,
   used,
 } from '#/course/author';
-import liveScores, { longOutage, shortOutage } from '#/protocols/service/scenarios/live-scores';
+import liveScores, { shortOutage } from '#/protocols/service/scenarios/live-scores';
+import longOutage from '#/protocols/service/scenarios/scores-long-outage';
 
 const chart = {
   title: 'Calls',

@@ -16,7 +16,9 @@ const checkLiveScores: SceneOracle = (run) => {
   }
   const connected = run.isDown('phones') ? 0 : Number(params.users) - offline.size;
   const reasons: Reasons = {
+    'They make no calls until they restart.': run.isDown('phones'),
     'The service had no room for *.': (calls) => Number(calls.replace(/\D/g, '')) === count('no room'),
+    '* went to a service that was down.': (calls) => Number(calls.replace(/\D/g, '')) === count('down'),
   };
   return [
     reasons,

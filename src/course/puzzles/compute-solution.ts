@@ -1,12 +1,13 @@
 /** Computes what `solutions.json` records. */
 
+import { least, sum } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
 import { buildConfig } from '#/engine/scenario/build-config';
 import { canonicalJson, formatDigest, SimulationError } from '#/engine/sim';
 import { DIGEST_START, hashValue } from '#/engine/sim/trace/digest';
 import type { BreakPuzzle, DefendPuzzle, SimulatedPuzzle, Trial } from '../schema/puzzle';
 import { createBreakSearch, MAX_BREAK_STATES, startBreak } from './break';
-import { type Design, isAttack, listDesigns, startAttack } from './defend';
+import { type Design, getInitialDesign, isAttack, listDesigns, startAttack } from './defend';
 import type { Judge } from './judge';
 import { toCheck } from './limits';
 import { failsTrial, judgeDay } from './outcome';
@@ -87,6 +88,14 @@ function runTrial(puzzle: DefendPuzzle, module: ProtocolModule, design: Design, 
   }
 }
 
+/** Counts the stops between the start and a design, so that the solution moves no slider without need. */
+function countSliderSteps(puzzle: DefendPuzzle, design: Design): number {
+  return sum(puzzle.choices, ({ options, isSlider }, i) => {
+    const findStop = (other: Design) => options.findIndex(({ id }) => id === other.options[i]?.id);
+    return isSlider ? Math.abs(findStop(design) - findStop(getInitialDesign(puzzle))) : 0;
+  });
+}
+
 /** @throws {SimulationError} If a Break has no win, or a search doesn't finish. The message says what to change. */
 export function computeSolution(puzzle: SimulatedPuzzle, module: ProtocolModule): Solution {
   const digest = getPuzzleDigest(puzzle, module);
@@ -98,5 +107,9 @@ export function computeSolution(puzzle: SimulatedPuzzle, module: ProtocolModule)
   );
   const solution = { digest, moves: all.map(({ id }) => id), designs };
   if (puzzle.isDilemma) return solution;
-  return { ...solution, moves: solution.moves.filter((id) => isSoundDesign(solution, id)).slice(0, 1) };
+  const nearest = least(
+    all.filter(({ id }) => isSoundDesign(solution, id)),
+    (design) => countSliderSteps(puzzle, design),
+  );
+  return { ...solution, moves: nearest ? [nearest.id] : [] };
 }

@@ -69,13 +69,19 @@ test('takes the spec’s sentence and status if no outcome fits', () => {
 describe('a scripted day', () => {
   const { puzzle, module } = waves;
   const findDesign = (id: string) => listDesigns(puzzle).find((design) => design.id === id) as Design;
-  /** Ends a day without a chart, which fails unless the check holds. */
+  /** Ends a day without a chart or sliders, which fails unless the check holds. */
   function end(id: string, check: Condition) {
     const failure = { when: [{ not: [check] }], text: 'Missed' };
     const outcomes = [{ ...failure, status: 'degraded', unit: '# units' } as const];
     const trial = { title: 'A day', success: 'Met', failures: [failure], outcomes };
     return getDayEnding(
-      { ...puzzle, scenario: retries as Scenario, variant: { knobs: { wait: 'fixed' } }, chart: undefined },
+      {
+        ...puzzle,
+        scenario: retries as Scenario,
+        variant: { knobs: { wait: 'fixed' } },
+        chart: undefined,
+        choices: [],
+      },
       module,
       findDesign(id),
       trial,

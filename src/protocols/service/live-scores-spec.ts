@@ -35,7 +35,7 @@ export const liveScoresSpec = defineSpec({
               involved: waiting,
             }
           : null,
-      isExercised: ({ connected }) => connected > 0,
+      isExercised: () => true,
     },
   },
   describeProgress: ({ connected }) => `${formatCount(connected, 'phone is', 'phones are')} connected.`,
@@ -44,6 +44,11 @@ export const liveScoresSpec = defineSpec({
     if (calls === 0) return 'No phone had to reconnect.';
     return `Reconnecting took ${seconds} s and ${formatCount(calls, 'call')}.`;
   },
-  findCaveat: ({ callsWithoutRoom }) =>
-    callsWithoutRoom > 0 ? `The service had no room for ${formatCount(callsWithoutRoom, 'call')}.` : null,
+  findCaveat({ offline, callsWithoutRoom, callsWhileDown }) {
+    if (offline > 0) return 'They make no calls until they restart.';
+    if (callsWithoutRoom > 0) return `The service had no room for ${formatCount(callsWithoutRoom, 'call')}.`;
+    return callsWhileDown > 0
+      ? `${formatCount(callsWhileDown, 'call')} went to a service that was down.`
+      : null;
+  },
 });

@@ -5,7 +5,8 @@ import { runToEnd } from '#/engine/runs/finished-run';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { service } from '.';
-import liveScores, { longOutage } from './scenarios/live-scores';
+import liveScores from './scenarios/live-scores';
+import longOutage from './scenarios/scores-long-outage';
 
 function simulate(scenario: unknown, knobs: Variant['knobs'], commands?: Parameters<typeof runToEnd>[3]) {
   const run = runToEnd(scenario as Scenario, service, { knobs }, commands);

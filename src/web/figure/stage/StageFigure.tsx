@@ -32,7 +32,7 @@ import type { StageTool } from './gestures';
 import { Scrubber } from './Scrubber';
 import styles from './StageFigure.module.css';
 import { Story } from './Story';
-import { MAIN_TOOLS, TOOL_HINTS, TOOL_ICONS, TOOL_LABELS } from './stage-tools';
+import { getToolHint, MAIN_TOOLS, TOOL_ICONS, TOOL_LABELS } from './stage-tools';
 
 const GESTURE_HINT = 'Click a node to crash it. Draw a line to cut. Drag a link to delay.';
 
@@ -242,7 +242,7 @@ export function StageFigure({
           </button>
         ))}
         <p className={cx(styles.hint, tool && isToolNew && styles.activeHint)} aria-live="polite">
-          {tool ? TOOL_HINTS[tool] : canBreak && GESTURE_HINT}
+          {tool ? getToolHint(tool, run.scene) : canBreak && GESTURE_HINT}
         </p>
         <div className={cx(styles.runControls, isCalm && styles.deferred)}>
           {!locked && <HistoryButtons onReset={reset} />}

@@ -1,3 +1,4 @@
+import type { Scene } from '#/engine/contracts';
 import { CrashIcon, DelayIcon, DropIcon, PartitionIcon } from '#/web/ui';
 import type { StageTool } from './gestures';
 
@@ -13,10 +14,14 @@ export const TOOL_ICONS = {
   drop: <DropIcon size={18} />,
 };
 
-export const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
+const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
   crash: 'Pick a node to crash or restart.',
   partition: 'Draw a line across links, or pick a node to cut off.',
   delay: 'Drag a link aside to delay it. Pick it again to repair it.',
   drop: 'Pick a message, or a link to choose from its messages.',
   menu: 'Pick a node, link or message to see all its faults.',
 };
+
+/** Says how to use a tool. In heavy traffic, no single message can be picked. */
+export const getToolHint = (tool: StageTool, { sampleEvery }: Scene): string =>
+  tool === 'drop' && sampleEvery ? 'Pick a link to lose half of its messages.' : TOOL_HINTS[tool];
