@@ -17,6 +17,7 @@ const readStorage = (page: Page) => page.evaluate(() => JSON.stringify(localStor
 const currentStep = (page: Page) => getByPart(page, 'presentation').locator('[aria-current=step]');
 
 test('presents a puzzle with a clicker, there and back', async ({ page, axe }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   const panel = await open(page, 'learn/cap/');
   await selectInMenu(panel, 'Present');
   const screen = getByPart(page, 'presentation');
@@ -30,7 +31,7 @@ test('presents a puzzle with a clicker, there and back', async ({ page, axe }) =
   await expect(currentStep(page)).toHaveText('Vote');
   await expect(slider).toHaveValue(value);
   await page.keyboard.press('ArrowRight');
-  await expect(getByPart(screen, 'headline')).toContainText('A solution');
+  await expect(getByPart(screen, 'headline')).toContainText('A solution: $120');
   for (let i = 0; i < 2; i++) await page.keyboard.press('PageDown');
   await expect(screen.getByRole('heading')).toHaveText('Network partition');
   await axe('the explanation', 'dialog[open]');
@@ -69,8 +70,8 @@ for (const [kind, id] of Object.entries(PUZZLES)) {
   });
 
   test(`embeds a ${kind} puzzle`, async ({ page }) => {
-    const panel = await open(page, `play/${id}/`);
     const readClipboard = await watchClipboard(page);
+    const panel = await open(page, `play/${id}/`);
     const title = await panel.getByRole('heading', { level: 1 }).innerText();
     await selectInMenu(panel, 'Copy embed code');
     await expect.poll(readClipboard).toContain('<iframe');

@@ -31,7 +31,8 @@ export async function routeFigureScripts(
 }
 
 /** Finds an element by its `data-part` attribute, which the app uses as a test ID. */
-export const getByPart = (page: Page, name: string): Locator => page.locator(`[data-part=${name}]`);
+export const getByPart = (scope: Locator | Page, name: string): Locator =>
+  scope.locator(`[data-part=${name}]`);
 export const lessonFigure = (page: Page): Locator => page.locator('[data-lesson-figure] figure').first();
 /** Scrolls to a part of a lesson, and returns its figure, which mounts only near the window. */
 export async function revealFigure(part: Locator): Promise<Locator> {

@@ -74,7 +74,7 @@ export default definePuzzles(
     id: 'flood-the-service',
     title: 'Flood an idle service',
     situation:
-      '100 phones get live football scores. If the scores stop, a phone calls to reconnect. If that call fails, it waits 1 s and retries.',
+      '100 phones get live football scores. If the scores stop, a phone calls to reconnect. If that call fails, it waits 1 s and retries. The service has room for 25 calls.',
     rules: 'Break something for 1 s, so that the service gets more calls than it has room for.',
     concept: 'Thundering herd',
     hints: [

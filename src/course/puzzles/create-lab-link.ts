@@ -1,3 +1,5 @@
+import { command as commandSchema } from '#/engine/scenario/schema/command';
+import { variant as variantSchema } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig } from '#/engine/scenario/time-limit';
 import { TRACE_WINDOW } from '#/engine/share-links/adapt-run';
 import { encodeLink } from '#/engine/share-links/codec';
@@ -19,9 +21,11 @@ export function createLabLink(
 ): string | null {
   if (commands.length > MAX_STEPS) return null;
   const scenario = getLabScenario(puzzle);
-  const config = buildInteractiveConfig(scenario, module, variant);
+  // The digest depends on the order of keys, so simulate what the lab will read from the link.
+  const config = buildInteractiveConfig(scenario, module, variantSchema.parse(variant));
   const recording = new Recording(config, module.protocol, { window: TRACE_WINDOW });
-  for (const { at, command } of commands) recording.applyCommand(recording.advance(at), at, command);
+  for (const { at, command } of commands)
+    recording.applyCommand(recording.advance(at), at, commandSchema.parse(command));
   const at = scenario.stop.atUs;
   return encodeLink(
     createPayload({ scenario, module, variant, recording, index: recording.advance(at), at }),

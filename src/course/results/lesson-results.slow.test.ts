@@ -2,6 +2,10 @@
 
 import { expect, it } from 'vitest';
 import { sample, testSeed } from '#/engine/sim/testing/sample.fixture';
+import { listAuditedTries } from '../puzzles/audit-live';
+import { describeTry } from '../puzzles/describe-try';
+import { getFullRules } from '../puzzles/full-rules';
+import { judgeTry } from '../puzzles/live';
 import { expectTrueResults, lessons, sampledLessons } from './lesson-results.fixture';
 import { listPuzzleRuns, loadArticlePuzzles } from './puzzle-runs.fixture';
 
@@ -26,5 +30,31 @@ it.each(sampledLessons)('%s gives true results in a sample of its puzzles’ tri
   for (const loaded of await loadArticlePuzzles(slug)) {
     const runs = listPuzzleRuns(loaded, loaded.module.meter ? 3 : 12).map(({ scenario, ...trial }) => trial);
     if (runs.length > 0) await expectTrueResults(loaded.puzzle.scenario, () => runs);
+  }
+});
+
+const listNumbers = (text: string) =>
+  (text.match(/\b\d+(?:[.,]\d+)*/g) ?? []).map((digits) => Number(digits.replaceAll(',', '')));
+
+it.each(sampledLessons)('%s explains a Live win only with numbers from its rules or runs', async (slug) => {
+  for (const { puzzle, module } of await loadArticlePuzzles(slug)) {
+    if (puzzle.kind !== 'live') continue;
+    const unbacked = new Map(
+      puzzle.explanations.filter(({ unreached }) => !unreached).map(({ text }) => [text, listNumbers(text)]),
+    );
+    for (const moves of listAuditedTries(puzzle, module)) {
+      if ([...unbacked.values()].flat().length === 0) break;
+      const judge = judgeTry(puzzle, module, moves);
+      const found = judge.meets(puzzle.goal) && judge.findCase(puzzle.explanations);
+      if (!found) continue;
+      const { text, why, numbers } = judge.getResult();
+      const texts = [getFullRules(puzzle), puzzle.healthy, describeTry(puzzle, module, moves), text, why];
+      const shown = [...listNumbers(texts.join(' ')), ...Object.values(numbers)];
+      unbacked.set(found.text, unbacked.get(found.text)?.filter((number) => !shown.includes(number)) ?? []);
+    }
+    expect(
+      [...unbacked].filter(([, numbers]) => numbers.length > 0),
+      puzzle.id,
+    ).toEqual([]);
   }
 });
