@@ -1,4 +1,4 @@
-// Accessibility checks of the home page, Review and the first lesson, in each figure and quiz state and in both themes.
+// Accessibility checks of the home page, Review, the first lesson and a story, in each figure and quiz state and in both themes.
 
 import {
   button,
@@ -13,7 +13,9 @@ import {
   waitForPage,
 } from './support/actions';
 import { expect, test } from './support/fixtures';
+import { skipToResult } from './support/frame';
 import { pointerDriver } from './support/input-driver';
+import { openArticle } from './support/lesson-puzzles';
 import { answerCorrectly, answerIncorrectly } from './support/quiz';
 import { markers } from './support/stage';
 import { selectTheme, themes } from './support/themes';
@@ -50,10 +52,31 @@ for (const theme of themes) {
   });
 
   test(`the first lesson has no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
-    await page.goto('learn/neither/');
+    const frame = await openArticle(page, 'neither');
+    await selectTheme(page, theme);
+    await axe(`lesson, ${theme}`);
+    const scanFrame = (state: string) => axe(`lesson, ${theme}, ${state}`, '[data-part=opening]');
+    await button(frame, 'More').click();
+    await expect(page.getByRole('menuitem').first()).toBeVisible();
+    await scanFrame('menu open');
+    await page.keyboard.press('Escape');
+    await button(frame, 'Crash').click();
+    await scanFrame('a tool picked');
+    await button(frame, 'Crash payment').click();
+    await scanFrame('a fault playing');
+    await skipToResult(frame);
+    await scanFrame('a miss');
+    await answerIncorrectly(page, pointerDriver(page));
+    await axe(`lesson, ${theme}, quiz wrong`, '[data-part=quiz]');
+    await answerCorrectly(page, pointerDriver(page));
+    await axe(`lesson, ${theme}, quiz right`);
+  });
+
+  test(`a story has no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
+    await page.goto('learn/network-is-reliable/');
     await waitForPage(page);
     await selectTheme(page, theme);
-    // Scan the whole page at the start and the end, and only the changed part in between.
+    // Scan the whole page at the start, and then only the figure.
     await axe(`lesson, ${theme}`);
     const scanFigure = (state: string) => axe(`lesson, ${theme}, ${state}`, '[data-lesson-figure]');
     const figure = lessonFigure(page);
@@ -64,7 +87,7 @@ for (const theme of themes) {
     await page.keyboard.press('Escape');
     await button(figure, 'Crash').click();
     await scanFigure('a tool picked');
-    await button(figure, 'Crash payment').click();
+    await button(figure, 'Crash Sam').click();
     await seekToEnd(figure, pointerDriver(page));
     await markers(figure).click();
     await expect(page.getByRole('menuitem', { name: 'Remove' })).toBeVisible();
@@ -73,13 +96,9 @@ for (const theme of themes) {
     await expect(page.getByRole('menuitem')).toHaveCount(0);
     await forEachPanel(figure, (name) => scanFigure(`${name} open`));
     await closeDetails(figure);
-    await predict(page, 'Once');
+    await predict(page, '7 to 11');
     await narrateUntil(figure, getByPart(page, 'prediction-feedback'), pointerDriver(page));
     await scanFigure('prediction answered');
-    await answerIncorrectly(page, pointerDriver(page));
-    await axe(`lesson, ${theme}, quiz wrong`, '[data-part=quiz]');
-    await answerCorrectly(page, pointerDriver(page));
-    await axe(`lesson, ${theme}, quiz right`);
   });
 }
 

@@ -13,7 +13,9 @@ import {
   watchClipboard,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { feedback, skipToResult } from './support/frame';
 import { modelButton, openHistoryLab, operationBar } from './support/history-lab';
+import { openArticle } from './support/lesson-puzzles';
 import { markers, nodeTarget, previousTry, scrubTo, stageText } from './support/stage';
 
 async function leaveAndGoBack(page: Page): Promise<void> {
@@ -58,21 +60,39 @@ for (const [name, restorePage] of Object.entries({ Back: leaveAndGoBack, reload 
   });
 
   test(`${name} restores a lesson's faults, previous try and ticked tasks`, async ({ page }) => {
-    const figure = await openLesson(page, 'neither');
-    await taskButton(page, 2).click();
-    await figure.getByRole('slider', { name: 'Retries' }).press('ArrowRight');
+    const figure = await openLesson(page, 'network-is-reliable');
+    await taskButton(page, 4).click();
+    await figure.getByRole('radio', { name: 'IDs' }).press('Space');
     await timeSlider(figure).press('End');
-    await button(figure, 'Crash payment').click();
+    await button(figure, 'Crash Sam').click();
     await timeSlider(figure).press('End');
-    await expect(previousTry(figure)).toContainText('charged twice');
+    await expect(previousTry(figure)).toContainText('6 orders, 6 pizzas');
     const state = await readFigureState(figure);
 
     await restorePage(page);
-    await expect(previousTry(figure)).toContainText('charged twice');
+    await expect(previousTry(figure)).toContainText('6 orders, 6 pizzas');
     await expect.poll(() => readFigureState(figure)).toEqual(state);
-    await expect(markers(figure)).toHaveAccessibleName(/^Crash payment/);
-    await expect(taskButton(page, 2)).toHaveAccessibleName('Task 2, done');
-    await expect(taskButton(page, 2)).toHaveAttribute('aria-current', 'step');
+    await expect(markers(figure)).toHaveAccessibleName(/^Crash Sam/);
+    await expect(taskButton(page, 4)).toHaveAccessibleName('Task 4, done');
+    await expect(taskButton(page, 4)).toHaveAttribute('aria-current', 'step');
+  });
+
+  test(`${name} restores a Live puzzle's faults, slider and result`, async ({ page }) => {
+    const frame = await openArticle(page, 'neither');
+    await button(frame, 'Crash payment').click();
+    await frame.getByRole('slider').press('End');
+    await expect(feedback(frame)).toContainText('Not yet');
+
+    await restorePage(page);
+    await expect(feedback(frame)).toContainText('Not yet');
+    await expect(frame.getByRole('slider')).toHaveValue('400');
+    await button(frame, 'Restart payment').click();
+    await skipToResult(frame);
+    await expect(feedback(frame)).toContainText('You win');
+
+    await restorePage(page);
+    await expect(feedback(frame)).toContainText('You win');
+    await expect(getByPart(frame, 'rules')).toContainText('Solved');
   });
 
   test(`${name} restores the fuzz lab and its result`, async ({ page }) => {

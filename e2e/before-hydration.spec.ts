@@ -10,6 +10,7 @@ import {
   waitForShell,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { openingFrame } from './support/lesson-puzzles';
 import { markers, nodeTarget } from './support/stage';
 
 /** Opens a page with its scripts blocked. Returns a function that unblocks them. */
@@ -30,50 +31,50 @@ async function openWithScriptsBlocked(page: Page, route: string): Promise<() => 
 test('replays clicks and slider changes made before hydration', {
   tag: '@firefox',
 }, async ({ page }) => {
-  const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
+  const unblockScripts = await openWithScriptsBlocked(page, 'learn/network-is-reliable/');
   const figure = lessonFigure(page);
-  await figure.getByRole('slider', { name: 'Replies lost' }).press('Home');
+  await figure.getByRole('slider', { name: 'Messages lost' }).press('Home');
   await button(figure, 'Crash').click();
   unblockScripts();
   await waitForPage(page);
   await expect(button(figure, 'Crash')).toHaveAttribute('aria-pressed', 'true');
-  await expect(figure.getByRole('slider', { name: 'Replies lost' })).toHaveValue('0');
+  await expect(figure.getByRole('slider', { name: 'Messages lost' })).toHaveValue('0');
   await timeSlider(figure).press('End');
-  await expect(resultLine(figure)).toHaveText('Charged once, and the browser has the receipt.');
+  await expect(resultLine(figure)).toContainText('6 orders, 6 pizzas');
 });
 
 test('opens the quiz step that was pressed before hydration', async ({ page }) => {
   const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
-  await button(page, /^Step 3: /).click();
+  await button(page, /^Step 2: /).click();
   unblockScripts();
-  await expect(page.locator('[data-step=slow-request] [data-part=panel]')).toBeVisible();
+  await expect(page.locator('[data-step=refund-handler] [data-part=panel]')).toBeVisible();
 });
 
 /** A second click would add a restart. */
-async function expectBrowserCrashed(page: Page): Promise<void> {
-  await expect(markers(lessonFigure(page))).toHaveAccessibleName(/^Crash browser at/);
+async function expectAppCrashed(page: Page): Promise<void> {
+  await expect(markers(lessonFigure(page))).toHaveAccessibleName(/^Crash App at/);
 }
 
 test('replays a click on the prerendered stage', { tag: '@firefox' }, async ({ page }) => {
   const [x, y] = await findNodeCenter(page);
-  const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
+  const unblockScripts = await openWithScriptsBlocked(page, 'learn/network-is-reliable/');
   await page.mouse.click(x, y);
   unblockScripts();
-  await expectBrowserCrashed(page);
+  await expectAppCrashed(page);
 });
 
-/** Returns the centre of the first lesson's first node, once the figure has loaded. */
+/** Returns the centre of a story's first node, once the figure has loaded. */
 async function findNodeCenter(page: Page): Promise<[number, number]> {
-  await page.goto('learn/neither/');
+  await page.goto('learn/network-is-reliable/');
   await waitForPage(page);
-  const box = await nodeTarget(lessonFigure(page), 'browser').boundingBox();
+  const box = await nodeTarget(lessonFigure(page), 'app').boundingBox();
   if (!box) throw new Error('The node has no bounding box.');
   return [Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2)];
 }
 
 test('replays a click at its place on the page, after scrolling away', async ({ page }) => {
   const [x, y] = await findNodeCenter(page);
-  const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
+  const unblockScripts = await openWithScriptsBlocked(page, 'learn/network-is-reliable/');
   await page.mouse.click(x, y);
   const clicks = await lessonFigure(page)
     .locator('[data-part=stage-row]')
@@ -85,18 +86,18 @@ test('replays a click at its place on the page, after scrolling away', async ({ 
     });
   unblockScripts();
   await expect.poll(() => clicks.jsonValue()).toEqual([[x, y, 1]]);
-  await expectBrowserCrashed(page);
+  await expectAppCrashed(page);
 });
 
 test('keeps a click whose press began before hydration', async ({ page }) => {
   const [x, y] = await findNodeCenter(page);
-  const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
+  const unblockScripts = await openWithScriptsBlocked(page, 'learn/network-is-reliable/');
   await page.mouse.move(x, y);
   await page.mouse.down();
   unblockScripts();
   await waitForPage(page);
   await page.mouse.up();
-  await expectBrowserCrashed(page);
+  await expectAppCrashed(page);
 });
 
 test('replays a fault tool and its target while only the shell has hydrated', async ({ page }) => {
@@ -105,13 +106,15 @@ test('replays a fault tool and its target while only the shell has hydrated', as
   const unblocked = new Promise<void>((resolve) => {
     unblock = resolve;
   });
-  await routeFigureScripts(page, 'learn/neither/', (route) => unblocked.then(() => route.continue()));
-  await page.goto('learn/neither/');
+  await routeFigureScripts(page, 'learn/network-is-reliable/', (route) =>
+    unblocked.then(() => route.continue()),
+  );
+  await page.goto('learn/network-is-reliable/');
   await waitForShell(page);
   await button(lessonFigure(page), 'Crash').click();
   await page.mouse.click(x, y);
   unblock();
-  await expectBrowserCrashed(page);
+  await expectAppCrashed(page);
 });
 
 const PHONE = { width: 390, height: 844 };
@@ -141,7 +144,7 @@ for (const size of VIEWPORTS) {
       return box.offsetWidth - box.clientWidth;
     });
     await page.setViewportSize({ width: width + (size === PHONE ? scrollbarPx : 0), height });
-    for (const slug of ['neither', 'cascading', 'idempotency-keys', 'paxos']) {
+    for (const slug of ['network-is-reliable', 'cascading', 'idempotency-keys', 'paxos']) {
       const unblockScripts = await openWithScriptsBlocked(page, `learn/${slug}/`);
       await page.evaluate(() => document.fonts.ready);
       const before = await page.evaluate(measureParts);
@@ -161,7 +164,7 @@ for (const size of VIEWPORTS) {
 }
 
 test('shows Play as busy before hydration, and plays once', async ({ page }) => {
-  const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
+  const unblockScripts = await openWithScriptsBlocked(page, 'learn/network-is-reliable/');
   const figure = lessonFigure(page);
   const play = button(figure, 'Play');
   // Replaying both clicks would pause again.
@@ -169,13 +172,14 @@ test('shows Play as busy before hydration, and plays once', async ({ page }) => 
   await expect(play).toHaveAttribute('aria-busy', 'true');
   unblockScripts();
   await waitForPage(page);
-  await expect(figure.getByRole('group', { name: 'Your prediction' })).toBeVisible();
+  await expect(button(figure, 'Continue 1 of 5')).toBeVisible();
   await expect(figure.locator('[aria-busy]')).toHaveCount(0);
 });
 
-test('hydrates the figure without any input', async ({ page }) => {
+test('hydrates and plays the first puzzle without any input', async ({ page }) => {
   await page.goto('learn/neither/');
   await expect(page.locator('html')).toHaveAttribute('data-hydrated', '');
+  await expect(button(openingFrame(page), 'Pause')).toBeVisible();
 });
 
 test('keeps the text visible if the figure’s scripts fail, and recovers with a reload', async ({
@@ -188,7 +192,7 @@ test('keeps the text visible if the figure’s scripts fail, and recovers with a
   await page.goto('learn/neither/');
   await waitForShell(page);
   await failure;
-  await expect(page.getByText('Two processes that talk over a network')).toBeVisible();
+  await expect(page.getByText('Inside one process, a call')).toBeVisible();
   await expect(page.locator('html')).not.toHaveAttribute('data-hydrated');
   await page.unrouteAll();
   await page.getByRole('button', { name: 'Reload', exact: true }).click();

@@ -1,8 +1,9 @@
 // Load charts and the circuit breaker's statechart.
 import type { Locator, Page } from '@playwright/test';
-import { button, getByPart, openLabScenario, openPanel, waitForPage } from './support/actions';
+import { button, getByPart, openLabScenario, openPanel } from './support/actions';
 import { expect, test } from './support/fixtures';
 import { keyboardDriver } from './support/input-driver';
+import { openArticle } from './support/lesson-puzzles';
 import { scrubTo } from './support/stage';
 import { selectTheme, themes } from './support/themes';
 
@@ -150,9 +151,7 @@ test('distinguishes lines by dash pattern in forced-colours mode', async ({ page
 test('does not download chart code for a lesson without load metrics', async ({ page }) => {
   const requestedUrls: string[] = [];
   page.on('request', (request) => requestedUrls.push(request.url()));
-  await page.goto('learn/neither/');
-  await waitForPage(page);
-  await expect(page.getByRole('figure').first()).toBeVisible();
+  await openArticle(page, 'neither');
   await expect(getByPart(page, 'charts')).toHaveCount(0);
   expect(requestedUrls.filter((url) => /\/(Charts|Statechart|load-chart)-/.test(url))).toEqual([]);
 });

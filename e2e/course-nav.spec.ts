@@ -3,6 +3,7 @@ import { button, openLesson, waitForPage, waitForShell } from './support/actions
 import { expect, type Page, test } from './support/fixtures';
 import { openHistoryLab } from './support/history-lab';
 import { startIsolatedSite } from './support/isolated-site';
+import { openArticle } from './support/lesson-puzzles';
 import { coreSlugs, lessonSlugs } from './support/lesson-slugs';
 import { selectTheme, themes } from './support/themes';
 
@@ -156,8 +157,8 @@ test('Enter opens the best match, even if it is pressed before the search has lo
 });
 
 test('slash works on a Cyrillic layout, but not while typing', async ({ page }) => {
-  const figure = await openLesson(page, 'neither');
-  await figure.getByRole('slider').dispatchEvent('keydown', { key: '.', code: 'Slash' });
+  const frame = await openArticle(page, 'neither');
+  await frame.getByRole('slider').dispatchEvent('keydown', { key: '.', code: 'Slash' });
   await expect(searchField(page)).toBeFocused();
 
   await openHistoryLab(page);

@@ -3,16 +3,15 @@
 import {
   button,
   closeDetails,
-  lessonFigure,
-  predict,
+  openLabScenario,
   resultLine,
   selectInMenu,
   timeSlider,
-  waitForPage,
   watchClipboard,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { pointerDriver } from './support/input-driver';
+import { solveFirstPuzzle } from './support/lesson-puzzles';
 
 /** Opens a same-origin page that contains only an iframe, as a blog would. */
 async function openInFrame(page: Page, url: string) {
@@ -57,9 +56,7 @@ test('ignores unknown panel names', async ({ page }) => {
 
 test('the embed code reproduces the current run', async ({ page }) => {
   const readClipboard = await watchClipboard(page);
-  await page.goto('learn/neither/');
-  await waitForPage(page);
-  const figure = lessonFigure(page);
+  const figure = await openLabScenario(page, 'neither');
   await figure.getByRole('slider', { name: 'Replies lost' }).press('Home');
   await timeSlider(figure).press('End');
   await pointerDriver(page).selectMenuItem(button(figure, 'More'), 'Copy embed code');
@@ -99,6 +96,6 @@ test.describe('with storage blocked', () => {
     await expect(page.locator('html')).toHaveAttribute('data-ready', '');
     const warning = page.locator('article').getByText('This browser does not let the lab keep anything.');
     await expect(warning).toBeVisible();
-    await predict(page, 'Once');
+    await solveFirstPuzzle(page, pointerDriver(page));
   });
 });

@@ -13,6 +13,7 @@ import {
   waitForPage,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { openArticle } from './support/lesson-puzzles';
 import { getBox } from './support/stage';
 
 type FrameCounter = { frames: number; realFrame: typeof requestAnimationFrame };
@@ -39,7 +40,7 @@ const countRequestedFrames = (page: Page): Promise<number> =>
   });
 
 /** A lesson with tries, and one with a steady run. */
-const LESSONS = ['neither', 'cascading'];
+const LESSONS = ['network-is-reliable', 'cascading'];
 
 for (const slug of LESSONS) {
   test(`${slug}: requests no animation frames while paused or off screen`, { tag: '@firefox' }, async ({
@@ -61,6 +62,20 @@ for (const slug of LESSONS) {
     await expect.poll(() => countRequestedFrames(page), 'paused').toBe(0);
   });
 }
+
+test('a Live puzzle requests no animation frames while paused or off screen', { tag: '@firefox' }, async ({
+  page,
+}) => {
+  await countFrames(page);
+  const frame = await openArticle(page, 'neither');
+  await expect.poll(() => countRequestedFrames(page), 'playing').toBeGreaterThan(15);
+  await page.getByRole('contentinfo').scrollIntoViewIfNeeded();
+  await expect.poll(() => countRequestedFrames(page), 'off screen').toBe(0);
+  await frame.scrollIntoViewIfNeeded();
+  await expect.poll(() => countRequestedFrames(page), 'on screen again').toBeGreaterThan(15);
+  await button(frame, 'Pause').click();
+  await expect.poll(() => countRequestedFrames(page), 'paused').toBe(0);
+});
 
 test('undoes and redoes a fault by keyboard', async ({ page }) => {
   const figure = await openLabScenario(page, 'call');
@@ -90,7 +105,7 @@ for (const slug of LESSONS) {
 }
 
 for (const [slug, width, height] of [
-  ['neither', 1280, 800],
+  ['network-is-reliable', 1280, 800],
   ['idempotency-keys', 1024, 768],
 ] as const) {
   test(`fits in full screen (${width} × ${height}) and steps with PageUp and PageDown`, async ({ page }) => {
@@ -134,7 +149,7 @@ for (const [width, height] of [
 ] as const) {
   test(`Details covers neither the stage nor the result (${width} px)`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    const figure = await openLessonWithControls(page, 'neither');
+    const figure = await openLessonWithControls(page, 'network-is-reliable');
     await timeSlider(figure).press('End');
     const panel = await openPanel(figure, 'Failures');
     const drawer = await getBox(figure.locator('[data-part=drawer]'));

@@ -7,7 +7,6 @@ import {
   getByPart,
   lessonFigure,
   openLabScenario,
-  openLesson,
   openLessonWithControls,
   readFigureState,
   selectInMenu,
@@ -15,6 +14,7 @@ import {
   waitForPage,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { openArticle } from './support/lesson-puzzles';
 import { lessonSlugs } from './support/lesson-slugs';
 
 const dist = fileURLToPath(new URL('../dist/', import.meta.url));
@@ -26,7 +26,7 @@ async function search(page: Page): Promise<void> {
 }
 
 async function expectWorkingSite(page: Page): Promise<void> {
-  await openLesson(page, 'neither');
+  await openArticle(page, 'neither');
   await getByPart(page, 'quiz').scrollIntoViewIfNeeded();
   await expect(getByPart(page, 'quiz').locator('[data-part=stage]').first()).toBeVisible();
   await search(page);
@@ -135,7 +135,7 @@ test.describe('a script that fails to load', () => {
 
   test('details, the quiz and the search each get a message', async ({ page, axe }) => {
     for (const name of ['Details', 'StepPanel', 'search-lessons']) await removeScript(page, name);
-    await selectInMenu(await openLessonWithControls(page, 'neither'), 'Details');
+    await selectInMenu(await openLessonWithControls(page, 'network-is-reliable'), 'Details');
     await expect(page.getByText(LOAD_FAILURE)).toBeInViewport();
     await axe('the message', '#load-failure');
     await button(page, 'Dismiss').click();
@@ -239,7 +239,7 @@ test('a lesson links to a report with its run, only if the build knows its repos
   const repository = /href="([^"]+)">the repository/.exec(
     readFileSync(`${dist}about/index.html`, 'utf8'),
   )?.[1];
-  await timeSlider(await openLessonWithControls(page, 'neither')).press('End');
+  await timeSlider(await openLessonWithControls(page, 'network-is-reliable')).press('End');
   const link = page.getByRole('link', { name: 'Report a mistake' });
   await expect(link).toHaveCount(repository ? 1 : 0);
   if (!repository) return;

@@ -17,9 +17,11 @@ import {
   timeSlider,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { feedback, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
 import { pointerDriver } from './support/input-driver';
-import { revealPuzzle } from './support/lesson-puzzles';
-import { lessonSlugs, sampleSlugs } from './support/lesson-slugs';
+import { openArticle, revealPuzzle, revealQuiz } from './support/lesson-puzzles';
+import { articleSlugs, listArticlePuzzleIds, sampleSlugs, storySlugs } from './support/lesson-slugs';
+import { getBox } from './support/stage';
 import { findClippedText, findOverlaps, findTruncatedLabels } from './support/text-layout';
 import { selectTheme, themes } from './support/themes';
 
@@ -117,18 +119,18 @@ test('findOverlaps detects overlapping text', async ({ page }) => {
 });
 
 test('findClippedText detects scrolling parts and clipped text', async ({ page }) => {
-  const figure = await openLesson(page, 'neither');
+  const figure = await openLesson(page, 'network-is-reliable');
   await revealControls(figure);
   await figure.locator('[data-part=primary-controls]').evaluate(({ style }) => {
     Object.assign(style, { height: '10px', minHeight: '0', overflow: 'auto' });
   });
   const problems = await findClippedText(figure);
   expect(problems).toContainEqual(expect.stringMatching(/^scrolls: /));
-  expect(problems).toContain('cut off: Retries');
+  expect(problems).toContain('cut off: Messages lost');
 });
 
 test('findTruncatedLabels detects overflowing labels', async ({ page }) => {
-  const figure = await openLesson(page, 'neither');
+  const figure = await openLesson(page, 'network-is-reliable');
   await figure
     .locator('[data-part=stage] text')
     .first()
@@ -153,7 +155,7 @@ test('a snippet fits a phone, and Copy copies its code', async ({ page, context 
 /** Also run in Firefox: the first lesson, and the one with the longest run. */
 const FIREFOX_LESSONS = ['neither', 'cascading'];
 
-for (const slug of lessonSlugs) {
+for (const slug of storySlugs) {
   const tag = FIREFOX_LESSONS.includes(slug) ? '@firefox' : [];
   test(`lesson ${slug}: layout, story and puzzles`, { tag }, async ({ page, axe }) => {
     await page.setViewportSize(PHONE);
@@ -208,7 +210,7 @@ for (const slug of lessonSlugs) {
       }
       expect(new Set(times).size, 'distinct times in the story').toBeGreaterThan(1);
     });
-    await test.step('the puzzles load', () => revealPuzzle(page));
+    await test.step('the puzzles load', () => revealQuiz(page));
     await expect(resultLine(figure).or(caption(figure)).first()).not.toBeEmpty();
 
     // The dark theme only changes colours, which all lessons share.
@@ -217,4 +219,79 @@ for (const slug of lessonSlugs) {
       await axe(`${slug}, after its story and puzzles, ${theme}`);
     }
   });
+}
+
+const LOW_PHONE = { width: 390, height: 664 };
+const LAPTOP = { width: 1366, height: 650 };
+
+/** Wins each puzzle of an article as a new learner, and visits its frame at each step. */
+async function solveArticle(
+  page: Page,
+  slug: string,
+  visit: (frame: Locator, state: string) => Promise<void>,
+): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openArticle(page, slug);
+  for (const solved of await readSolvedPuzzles(slug)) {
+    if (!listArticlePuzzleIds(slug).includes(solved.puzzle.id)) continue;
+    const frame = await revealPuzzle(page, solved.puzzle.id);
+    await solvePuzzle(frame, solved, pointerDriver(page), (state) => visit(frame, state));
+  }
+}
+
+for (const slug of articleSlugs) {
+  for (const size of [LOW_PHONE, LAPTOP, { width: 844, height: 390 }]) {
+    test(`lesson ${slug}: its puzzles fit the window and are readable (${size.width} px)`, async ({
+      page,
+      axe,
+    }) => {
+      await page.setViewportSize(size);
+      await solveArticle(page, slug, async (frame, state) => {
+        softExpect((await getBox(frame)).height, `height of ${state}`).toBeLessThanOrEqual(size.height);
+        softExpect(
+          await page.evaluate(() => document.documentElement.scrollWidth),
+          `page width of ${state}`,
+        ).toBeLessThanOrEqual(size.width);
+        await expectReadableText(frame, state);
+      });
+      softExpect(await page.evaluate(findSmallText), 'text smaller than 13 px').toEqual([]);
+      if (size !== LAPTOP) return;
+      await revealQuiz(page);
+      for (const theme of themes) {
+        await selectTheme(page, theme);
+        await axe(`${slug}, after its puzzles, ${theme}`);
+      }
+    });
+  }
+
+  for (const size of [LOW_PHONE, LAPTOP]) {
+    /** Checks the opening before a fault and after one. */
+    const expectReadableOpening = async (page: Page) => {
+      await page.setViewportSize(size);
+      const frame = await openArticle(page, slug);
+      await button(frame, 'Pause').click();
+      await expectReadableText(frame, 'while healthy');
+      await frame.locator('[data-target][aria-label^="Crash "]').first().press('Enter');
+      await skipToResult(frame);
+      await expectReadableText(frame, 'with a fault');
+      return frame;
+    };
+
+    test(`lesson ${slug}: its opening is readable with a 24 px default font (${size.width} px)`, async ({
+      page,
+    }) => {
+      const cdp = await page.context().newCDPSession(page);
+      await cdp.send('Page.setFontSizes', { fontSizes: { standard: 24 } });
+      await expectReadableOpening(page);
+      await expect(page.locator('html')).toHaveCSS('font-size', '24px');
+    });
+
+    const tag = FIREFOX_LESSONS.includes(slug) ? '@firefox' : [];
+    test(`lesson ${slug}: its opening is readable from right to left (${size.width} px)`, { tag }, async ({
+      page,
+    }) => {
+      await page.addInitScript(() => addEventListener('DOMContentLoaded', () => (document.dir = 'rtl')));
+      await expect(feedback(await expectReadableOpening(page))).toHaveCSS('direction', 'rtl');
+    });
+  }
 }

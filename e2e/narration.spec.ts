@@ -46,8 +46,10 @@ test('a control’s name in a task highlights the control', async ({ page }) => 
 });
 
 test('the focus moves from Play to the prediction, and back', async ({ page }) => {
-  const figure = await openLesson(page, 'neither');
+  const figure = await openLesson(page, 'outbox');
   await startButton(figure).press('Enter');
+  await expect(button(figure, 'Continue 1 of 4')).toBeVisible();
+  await page.keyboard.press('Enter');
   await expect(predictionOptions(figure)).toBeFocused();
   await page.keyboard.press('Tab');
   await expect(predictionOptions(figure).getByRole('button').first()).toBeFocused();

@@ -13,6 +13,8 @@ import {
 import { expect, type Page, test } from './support/fixtures';
 import { pointerDriver } from './support/input-driver';
 import { startIsolatedSite } from './support/isolated-site';
+import { openArticle } from './support/lesson-puzzles';
+import { articleSlugs } from './support/lesson-slugs';
 import { completeLesson, copyRunLink, expectLinkOpens, expectProgressRestored } from './support/user-journey';
 
 test('a new user completes the first lesson offline after one visit', { tag: '@firefox' }, async ({
@@ -44,6 +46,11 @@ const OFFLINE_ERRORS = /learn\/|assets\/lesson\.|REFUSED|ERR_FAILED/;
 const downloadButton = (page: Page) => button(page, /^Download the course \(\d(\.\d)? MB\)$/);
 
 async function expectLessonWorks(page: Page, slug: string): Promise<void> {
+  if (articleSlugs.includes(slug)) {
+    const frame = await openArticle(page, slug);
+    await frame.getByRole('slider').press('End');
+    return expect(frame).toHaveAttribute('data-tone');
+  }
   const figure = await openLessonWithControls(page, slug);
   await timeSlider(figure).press('End');
   await expect(resultLine(figure)).not.toBeEmpty();

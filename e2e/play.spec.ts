@@ -1,20 +1,17 @@
 // The game at /play/, the puzzles' own addresses, and their list.
 import { fileURLToPath } from 'node:url';
 import { readCourse } from '../src/course/node/read-course';
-import { readPuzzles } from '../src/course/node/read-puzzles';
 import { stripTerms } from '../src/course/term-markup';
-import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
-import { solveBrief } from './support/cards';
+import { button, getByPart, selectInMenu, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { type InputDriver, keyboardDriver, pointerDriver } from './support/input-driver';
+import { readSolvedPuzzles, solvePuzzle } from './support/frame';
+import { keyboardDriver, pointerDriver } from './support/input-driver';
 import { startIsolatedSite } from './support/isolated-site';
-
-const escapeRegExp = (text: string) => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const { slugs, game: chapters, finalBreaks } = readCourse(root);
 const game = chapters.flatMap(({ levels }) => levels);
-const puzzles = (await Promise.all(slugs.map((slug) => readPuzzles(root, slug)))).flat();
+const puzzles = (await Promise.all(slugs.map(readSolvedPuzzles))).flat();
 
 const PHONE = { width: 390, height: 664 };
 const PHONE_ON_ITS_SIDE = { width: 667, height: 320 };
@@ -25,9 +22,9 @@ const link = (page: Page, name: string | RegExp) => page.getByRole('link', { nam
 const moveButton = (page: Page, id: string) => page.locator(`[data-move="${id}"]`);
 
 function getLevel(id: string) {
-  const { puzzle, solution } = puzzles.find((entry) => entry.puzzle.id === id) ?? {};
-  if (!puzzle || !solution) throw new Error(`There is no solved puzzle ${id}.`);
-  return { puzzle, moves: solution.moves };
+  const level = puzzles.find(({ puzzle }) => puzzle.id === id);
+  if (!level) throw new Error(`There is no puzzle ${id}.`);
+  return level;
 }
 
 async function open(page: Page, path: string): Promise<void> {
@@ -42,39 +39,15 @@ async function expectNoScrolling(page: Page, state: string): Promise<void> {
   expect.soft(overflow, `overflow of ${state}`).toEqual([0, 0]);
 }
 
-async function tryDesign(page: Page, design: string, input: InputDriver): Promise<void> {
-  const options = design.split(' ');
-  for (const [i, choice] of (await getByPart(page, 'panel').locator('fieldset').all()).entries())
-    await choice.locator(`label:has([value="${options[i]}"])`).click();
-  await input.press(page.locator(`[data-design="${design}"]`));
-  const goOn = getByPart(page, 'go-on');
-  do {
-    await expectNoScrolling(page, `a trial of ${design}`);
-    await input.press(goOn);
-  } while (await goOn.isVisible());
-}
-
 /** Plays the recorded solution of the puzzle on the page. */
 async function solve(page: Page, id: string, input = pointerDriver(page)): Promise<void> {
-  const { puzzle, moves } = getLevel(id);
-  await expect(heading(page)).toHaveText(puzzle.title);
+  const level = getLevel(id);
+  await expect(heading(page)).toHaveText(level.puzzle.title);
+  await solvePuzzle(getByPart(page, 'panel'), level, input, (state) => expectNoScrolling(page, state));
   // A board of cards may scroll on a phone.
-  if (puzzle.kind === 'brief') return solveBrief(page, moves[0] ?? '', input);
-  const actions = puzzle.kind === 'break' ? (puzzle.network.actions ?? []) : [];
-  const isDilemma = puzzle.kind === 'defend' && puzzle.isDilemma;
-  if (isDilemma) await input.press(button(page, 'Neither'));
-  // A dilemma's first design leads on to the others.
-  for (const move of isDilemma ? moves.slice(0, 1) : moves) {
-    await expectNoScrolling(page, `${id} before ${move}`);
-    const action = actions.find((candidate) => `do ${candidate.id}` === move);
-    if (puzzle.kind === 'defend') await tryDesign(page, move, input);
-    else if (action?.menu && actions.filter(({ menu }) => menu === action.menu).length > 1)
-      await input.selectMenuItem(button(page, `${action.menu}…`), escapeRegExp(action.label));
-    else await input.press(moveButton(page, move));
-  }
+  if (level.puzzle.kind === 'brief') return;
   await expect(getByPart(page, 'next')).toBeVisible();
   await expect(getByPart(page, 'headline')).toBeInViewport();
-  await expectNoScrolling(page, `${id} when won`);
 }
 
 async function playOpening(page: Page, input = pointerDriver(page)): Promise<void> {
@@ -136,7 +109,7 @@ for (const viewport of [PHONE, PHONE_ON_ITS_SIDE, LAPTOP]) {
       await getByPart(page, 'next').click();
       await playEndingAfter(page, id);
     }
-    await expect(page.getByText(`${game.length} levels, ${game.length} with no hint`)).toBeVisible();
+    await expect(page.getByText(`${game.length} levels, ${game.length} unaided`)).toBeVisible();
     await expect(page.getByRole('list', { name: 'Your results' }).locator('b')).toHaveText(
       game.map((id) => getLevel(id).puzzle.concept),
     );
@@ -145,7 +118,7 @@ for (const viewport of [PHONE, PHONE_ON_ITS_SIDE, LAPTOP]) {
     await expect(getByPart(page, 'suggestion')).toHaveCount(3);
     await link(page, 'Play again').click();
     await link(page, 'Skip').click();
-    await expect(button(page, '0 moves')).toBeVisible();
+    await expect(button(page, 'Reset')).toBeDisabled();
     await open(page, 'play/end/');
     await link(page, `All ${puzzles.length - finalBreaks.length} puzzles`).click();
     await expect(heading(page)).toHaveText('Puzzles');
@@ -157,13 +130,21 @@ for (const slug of slugs) {
   test(`lesson ${slug}: its puzzles can be won on a phone, with everything in sight`, async ({ page }) => {
     await page.setViewportSize(PHONE);
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    for (const { puzzle } of await readPuzzles(root, slug)) {
+    for (const { puzzle } of await readSolvedPuzzles(slug)) {
       if (finalBreaks.includes(puzzle.id)) continue;
       await open(page, `play/${puzzle.id}/`);
       await button(page, 'Hint').click();
       await expect(getByPart(page, 'feedback')).toContainText('Hint:');
       await solve(page, puzzle.id);
     }
+  });
+}
+
+for (const { puzzle } of puzzles.filter((level) => level.puzzle.kind === 'live')) {
+  test(`the Live puzzle ${puzzle.id} can be won on a laptop, with everything in sight`, async ({ page }) => {
+    await page.setViewportSize(LAPTOP);
+    await open(page, `play/${puzzle.id}/`);
+    await solve(page, puzzle.id);
   });
 }
 
@@ -176,21 +157,29 @@ test('finds a dead end in a worker, and leads back to a win', { tag: '@firefox' 
   await solve(page, 'beat-the-key');
 });
 
-test('lets a lost play go on, and marks a win after its hint as one to revisit', async ({ page }) => {
+test('lets a lost play go on, says which move lost, and counts a win after that as unaided', async ({
+  page,
+}) => {
   await open(page, 'play/unpaid-pizza/');
   for (const move of ['deliver order 1 phone>till', 'wait', 'deliver confirmation 1 till>phone']) {
     await expect(getByPart(page, 'headline')).toBeHidden();
     await moveButton(page, move).click();
   }
   await expect(getByPart(page, 'headline')).toContainText('Not yet');
-  await button(page, 'Hint: which move lost?').click();
+  await expect(getByPart(page, 'feedback')).toContainText('Move 2 was a dead end');
   await button(page, /^Go back/).click();
   // The first move was right, and stays.
   for (const move of getLevel('unpaid-pizza').moves.slice(1)) await moveButton(page, move).click();
+  await expect(link(page, /free pizza, done unaided$/)).toBeVisible();
+});
+
+test('marks a puzzle to revisit after Show me', async ({ page }) => {
+  await open(page, 'play/unpaid-pizza/');
+  await button(page, 'Show me').click();
   await expect(link(page, /free pizza, to revisit$/)).toBeVisible();
 });
 
-test('shows the moves as a diagram: beside the stage on a laptop, and after a tap on a phone', async ({
+test('shows the moves as a diagram: beside the stage on a laptop, and from the menu on a phone', async ({
   page,
 }) => {
   await page.setViewportSize(LAPTOP);
@@ -199,8 +188,8 @@ test('shows the moves as a diagram: beside the stage on a laptop, and after a ta
   for (const part of ['diagram', 'deciding-event']) await expect(getByPart(page, part)).toBeVisible();
   await page.setViewportSize(PHONE);
   await expect(getByPart(page, 'diagram')).toBeHidden();
-  await button(page, 'Show diagram').click();
-  await expect(getByPart(page, 'diagram')).toBeVisible();
+  await selectInMenu(getByPart(page, 'panel'), 'Show the diagram');
+  await expect(getByPart(page.getByRole('dialog'), 'diagram')).toBeVisible();
   await expectNoScrolling(page, 'the diagram');
 });
 
@@ -219,7 +208,7 @@ test('keeps a play across a reload, and lets a returning player continue', async
     await moveButton(page, move).click();
     await page.reload();
     await waitForPage(page);
-    await expect(button(page, 'Start over')).toBeEnabled();
+    await expect(button(page, 'Reset')).toBeEnabled();
   }
   await expect(getByPart(page, 'next')).toBeVisible();
   await open(page, 'play/');
@@ -231,7 +220,7 @@ test('works offline once entered, and names only what was solved', async ({ brow
   const { server, monitor, page, cleanUp } = await startIsolatedSite(browser, undefined, 'play/');
   const lessons = await Promise.all(
     slugs.map(async (slug) =>
-      (await readPuzzles(root, slug)).some(({ puzzle }) => game.includes(puzzle.id)) ? slug : [],
+      (await readSolvedPuzzles(slug)).some(({ puzzle }) => game.includes(puzzle.id)) ? slug : [],
     ),
   );
   const listCached = () =>
@@ -306,7 +295,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     await button(page, 'Don’t pay again').click();
     expect(await getByPart(page, 'panel').ariaSnapshot()).toContain('$10 charged');
     await axe('the opening, uncovered');
-    for (const id of ['pay-twice', 'charge-once']) {
+    for (const id of ['pay-in-silence', 'pay-twice', 'count-approvals', 'charge-once']) {
       await open(page, `play/${id}/`);
       await axe(id);
       await solve(page, id);

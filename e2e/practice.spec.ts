@@ -31,8 +31,8 @@ test('a review follows a miss with an unseen question, links to its section, and
 
   await page.reload();
   await expect(page.getByRole('heading', { name: '0 of 1 right' })).toBeVisible();
-  await page.getByRole('link', { name: 'Silence isn’t an error message' }).click();
-  await expect(page.getByRole('heading', { name: 'Silence isn’t an error message' })).toBeInViewport();
+  await page.getByRole('link', { name: 'Which errors can you trust?' }).click();
+  await expect(page.getByRole('heading', { name: 'Which errors can you trust?' })).toBeInViewport();
   await page.goBack();
   await expect(page.getByRole('heading', { name: '2 questions to review' })).toBeVisible();
 });
@@ -48,9 +48,7 @@ test('the final test fits a phone, survives a reload, and names the section to r
   await expect(page.locator('[data-part=headline]')).toContainText('Not quite');
   await button(page, 'Stop').click();
   await expect(page.getByRole('heading', { name: 'Your results so far' })).toBeFocused();
-  await expect(page.getByRole('region', { name: 'Worth another look' })).toContainText(
-    'A retry can charge the card twice',
-  );
+  await expect(page.getByRole('region', { name: 'Worth another look' })).toContainText('Attack your fix');
   await button(page, 'Continue the test').click();
   await expect(
     page.getByRole('heading', { name: `Test: 1 of ${core.length - 1 + finalBreaks.length}` }),

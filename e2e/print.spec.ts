@@ -1,7 +1,9 @@
-// A printed lesson has its text, its prediction, its story, its pictures and its quiz.
+// A printed lesson has its text, its puzzles or its story, its pictures and its quiz.
 
 import { getByPart, lessonFigure, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { openArticle } from './support/lesson-puzzles';
+import { listArticlePuzzleIds } from './support/lesson-slugs';
 
 /**
  * Emulates printing by rewriting the `print` media rules and dispatching the print events, because Debian's
@@ -24,18 +26,8 @@ async function emulatePrint(page: Page, isPrinting: boolean): Promise<void> {
   }, isPrinting);
 }
 
-test('a lesson prints as a handout', { tag: '@firefox' }, async ({ page }) => {
-  await page.goto('learn/neither/');
-  await waitForPage(page);
-  const narration = getByPart(page, 'narration-text');
-  const prediction = narration.getByText('Make a prediction.');
-  await expect(prediction).toBeHidden();
-  const stepImages = narration.getByRole('img', { name: /^The figure at step/ });
-  await expect(stepImages).toHaveCount(0);
-  await emulatePrint(page, true);
-  await expect(prediction).toBeVisible();
+async function expectHandout(page: Page): Promise<void> {
   await expect(page.locator('main h1')).toBeVisible();
-  await expect(page.getByText('Two processes that talk over a network')).toBeVisible();
   // A term is a button on screen, and a word of its sentence in print.
   await expect(page.locator('dfn > button').first()).toBeVisible();
   // Controls are not printed.
@@ -44,15 +36,39 @@ test('a lesson prints as a handout', { tag: '@firefox' }, async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Play', exact: true }).filter({ visible: true })).toHaveCount(
     0,
   );
+  for (const picture of await page.locator('[data-picture]').all()) await expect(picture).toBeVisible();
+  await expect(getByPart(page, 'answer-key')).toHaveCount(0);
+}
+
+test('a lesson prints as a handout', { tag: '@firefox' }, async ({ page }) => {
+  const frame = await openArticle(page, 'neither');
+  await emulatePrint(page, true);
+  await expectHandout(page);
+  await expect(frame).toBeHidden();
+  await expect(getByPart(page, 'puzzle-placeholder').getByRole('img')).toHaveCount(4);
+  await expect(page.getByText('Inside one process, a call')).toBeVisible();
+  for (const id of listArticlePuzzleIds('neither'))
+    await expect(page.locator(`#explanation-${id}`)).toHaveCSS('opacity', '1');
+});
+
+test('a story prints as text and images', { tag: '@firefox' }, async ({ page }) => {
+  await page.goto('learn/network-is-reliable/');
+  await waitForPage(page);
+  const narration = getByPart(page, 'narration-text');
+  const prediction = narration.getByText('Make a prediction.');
+  await expect(prediction).toBeHidden();
+  const stepImages = narration.getByRole('img', { name: /^The figure at step/ });
+  await expect(stepImages).toHaveCount(0);
+  await emulatePrint(page, true);
+  await expect(prediction).toBeVisible();
+  await expectHandout(page);
   // The story is printed as text, with an image before the prediction and one at its end.
   await expect(lessonFigure(page)).toBeHidden();
-  for (const text of ['The browser asks', 'The service charges the card', 'The receipt is lost'])
+  for (const text of ['A confirmation gets lost', 'An order gets lost', 'Repeating doubles order #1'])
     await expect(narration.getByText(text, { exact: true })).toBeVisible();
   await expect(stepImages).toHaveCount(2);
   // The answer is on the page after the prediction.
   await expect(narration.locator('ol').last()).toHaveCSS('break-before', 'page');
-  for (const picture of await page.locator('[data-picture]').all()) await expect(picture).toBeVisible();
-  await expect(getByPart(page, 'answer-key')).toHaveCount(0);
 });
 
 test('a handout is compact, and its key adds a page of its own', async ({ page }) => {

@@ -106,12 +106,12 @@ test('a save that fails in the quiz warns there, once', async ({ page }) => {
       throw new DOMException('Full.', 'QuotaExceededError');
     };
   });
-  await button(page, /^Step 4: /).click();
+  await button(page, /^Step 2: /).click();
   await page.locator('[data-option=longer]').click();
   const warning = page.getByText('This browser can’t save your progress.');
   await expect(warning).toBeInViewport({ ratio: 1 });
   await button(page, 'Dismiss').click();
   await page.locator('[data-option=unknown]').click();
-  await expect(button(page, /^Step 4: .*to revisit$/)).toBeVisible();
+  await expect(button(page, /^Step 2: .*to revisit$/)).toBeVisible();
   await expect(warning).toHaveCount(0);
 });

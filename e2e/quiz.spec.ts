@@ -2,9 +2,11 @@
 
 import { button, getByPart, openLesson, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
+import { readSolvedPuzzles, solvePuzzle } from './support/frame';
 import { pointerDriver } from './support/input-driver';
-import { revealPuzzle, solveFirstLessonPuzzles } from './support/lesson-puzzles';
-import { answerCorrectly, answerIncorrectly, quizPanel } from './support/quiz';
+import { revealPuzzle, revealQuiz, solveFirstLessonPuzzles } from './support/lesson-puzzles';
+import { listArticlePuzzleIds } from './support/lesson-slugs';
+import { answerCorrectly, answerIncorrectly, goToNextStep, quizPanel } from './support/quiz';
 
 for (const size of [
   { width: 390, height: 664 },
@@ -14,7 +16,7 @@ for (const size of [
     page,
   }) => {
     await page.setViewportSize(size);
-    await openLesson(page, 'neither');
+    await openLesson(page, 'network-is-reliable');
     await expect(getByPart(page, 'quiz').locator('[data-part=panel]')).toHaveCount(0);
     const getHeight = () => getByPart(page, 'quiz').evaluate(({ clientHeight }) => clientHeight);
     const height = await getHeight();
@@ -23,8 +25,11 @@ for (const size of [
     await link.click();
     await expect(quizPanel(page)).toBeInViewport({ ratio: 0.99 });
     expect(await getHeight()).toBe(height);
-    await solveFirstLessonPuzzles(page, pointerDriver(page));
-    await expect(page.locator('[data-step=slow-request]')).toBeFocused();
+    for (const solved of await readSolvedPuzzles('network-is-reliable')) {
+      await solvePuzzle(quizPanel(page), solved);
+      await goToNextStep(page, pointerDriver(page));
+    }
+    await expect(page.locator('[data-step=three-losses]')).toBeFocused();
     await expect(getByPart(page, 'quiz')).toBeInViewport({ ratio: 0.99 });
   });
 }
@@ -34,26 +39,26 @@ test('wins survive a reload, and count in an assignment', async ({ page }) => {
   await solveFirstLessonPuzzles(page, pointerDriver(page));
   await page.reload();
   await waitForPage(page);
-  await button(page, /^Step 1: /).click();
-  await expect(quizPanel(page)).toHaveAttribute('data-tone', 'success');
+  for (const id of listArticlePuzzleIds('neither'))
+    await expect(await revealPuzzle(page, id)).toHaveAttribute('data-tone', 'success');
   await page.goto('teach/');
   await waitForPage(page);
   await page.getByText(/^Choose lessons/).click();
   await page.getByRole('checkbox', { name: 'Unknown outcomes', exact: true }).check();
   await page.getByRole('link', { name: 'See it as a student' }).click();
-  await expect(page.getByRole('link', { name: /^Puzzle .* Solved$/ })).toHaveCount(2);
+  await expect(page.getByRole('link', { name: /^Puzzle .* Solved$/ })).toHaveCount(4);
   await page.getByLabel('Your name').fill('Ann');
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download my work').click()]);
   await page.goBack();
-  await expect(page.getByText('Assignment: 1 lesson, 2 puzzles and 0 exercises')).toBeVisible();
+  await expect(page.getByText('Assignment: 1 lesson, 4 puzzles and 0 exercises')).toBeVisible();
   await page.locator('main input[type=file]').setInputFiles(await file.path());
-  await expect(page.getByText('2 of 2 puzzles solved')).toBeVisible();
+  await expect(page.getByText('4 of 4 puzzles solved')).toBeVisible();
 });
 
-test('every puzzle prints unsolved, with its rules and its picture', async ({ page }) => {
-  await openLesson(page, 'neither');
-  const panel = await revealPuzzle(page);
-  const firstMove = '[data-move="deliver charge 1 browser>payment"]';
+test('every puzzle of a quiz prints unsolved, with its rules and its picture', async ({ page }) => {
+  await openLesson(page, 'network-is-reliable');
+  const panel = await revealQuiz(page);
+  const firstMove = '[data-move="deliver order 1 app>kitchen"]';
   await panel.locator(firstMove).click();
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   await page.emulateMedia({ media: 'print' });
@@ -69,7 +74,7 @@ test('a miss survives a reload, and still leads to its twin', async ({ page }) =
   await answerIncorrectly(page, pointerDriver(page));
   await page.reload();
   await waitForPage(page);
-  await button(page, /^Step 3: /).click();
+  await button(page, /^Step 1: /).click();
   await expect(quizPanel(page)).toHaveAttribute('data-tone', 'failure');
   await answerCorrectly(page, pointerDriver(page));
 });

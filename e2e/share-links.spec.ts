@@ -2,9 +2,7 @@
 
 import {
   button,
-  expectEnded,
   lessonFigure,
-  predict,
   readFigureState,
   resultLine,
   skipNarration,
@@ -14,6 +12,7 @@ import {
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { pointerDriver } from './support/input-driver';
+import { solveFirstPuzzle } from './support/lesson-puzzles';
 
 interface FrameLog {
   /** The result text of each frame, without consecutive duplicates. */
@@ -85,7 +84,7 @@ async function recordPageLoad(page: Page, url: string, resultText: string): Prom
 }
 
 test('a shared run is the first run shown in the lab', async ({ page }) => {
-  for (const slug of ['neither', 'clocks']) {
+  for (const slug of ['network-is-reliable', 'clocks']) {
     const { text, resultText } = await copyRun(page, slug, 'Copy link');
     const frameLog = await recordPageLoad(page, text, resultText);
     expect(frameLog.results).toEqual([resultText]);
@@ -94,14 +93,14 @@ test('a shared run is the first run shown in the lab', async ({ page }) => {
 });
 
 test('an embedded run is the first run shown', async ({ page }) => {
-  const { text, resultText } = await copyRun(page, 'neither', 'Copy embed code');
+  const { text, resultText } = await copyRun(page, 'network-is-reliable', 'Copy embed code');
   const frameLog = await recordPageLoad(page, /src="([^"]+)"/.exec(text)?.[1] ?? '', resultText);
   expect(frameLog.results).toEqual([resultText]);
   expect(frameLog.settings).toHaveLength(1);
 });
 
 test('the frame recorder detects a prerendered run that is shown first', async ({ page }) => {
-  const { text, resultText } = await copyRun(page, 'neither', 'Copy embed code');
+  const { text, resultText } = await copyRun(page, 'network-is-reliable', 'Copy embed code');
   // Disable the CSS rule that hides the prerendered run.
   await page.context().route('**/*.css', async (route) => {
     const response = await route.fetch();
@@ -162,13 +161,10 @@ test.describe('a corrupt or malicious link', () => {
     test(`shows an error and leaves progress unchanged (${i + 1} of ${links.length})`, async ({ page }) => {
       await page.goto('learn/neither/');
       await waitForPage(page);
-      await predict(page, 'Once');
-      // Otherwise the story would reach its next stop, and save its progress.
-      await timeSlider(lessonFigure(page)).press('End');
-      await expectEnded(lessonFigure(page));
+      await solveFirstPuzzle(page, pointerDriver(page));
       const readStorage = () => page.evaluate(() => JSON.stringify(localStorage));
+      await expect.poll(readStorage).toMatch(/best\W+slider/);
       const before = await readStorage();
-      expect(before).toContain('once');
       await page.goto(`lab/${link}`);
       await waitForPage(page);
       await expect(page.getByText('That run cannot be shown')).toBeVisible();

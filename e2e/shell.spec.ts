@@ -33,33 +33,42 @@ test.describe('prerendered pages', () => {
     });
   }
 
-  test('a lesson can be read without JavaScript', { tag: '@firefox' }, async ({ browser, baseURL }) => {
-    const context = await browser.newContext({ javaScriptEnabled: false, ...(baseURL ? { baseURL } : {}) });
-    const page = await context.newPage();
-    // Debian's Firefox ignores `javaScriptEnabled`, so also strip the scripts.
-    await page.route('**/learn/neither/', async (route) => {
-      const body = await (await route.fetch()).text();
-      await route.fulfill({ contentType: 'text/html', body: body.replace(/<script[\s\S]*?<\/script>/g, '') });
+  for (const [slug, stepCount] of [
+    ['neither', 0],
+    ['network-is-reliable', 5],
+  ] as const)
+    test(`${slug} can be read without JavaScript`, { tag: '@firefox' }, async ({ browser, baseURL }) => {
+      const context = await browser.newContext({ javaScriptEnabled: false, ...(baseURL ? { baseURL } : {}) });
+      const page = await context.newPage();
+      // Debian's Firefox ignores `javaScriptEnabled`, so also strip the scripts.
+      await page.route(`**/learn/${slug}/`, async (route) => {
+        const body = await (await route.fetch()).text();
+        await route.fulfill({
+          contentType: 'text/html',
+          body: body.replace(/<script[\s\S]*?<\/script>/g, ''),
+        });
+      });
+      await page.goto(`learn/${slug}/`);
+      await expect(page.locator('main h1')).toBeVisible();
+      const wordCount = (await page.locator('main').innerText()).split(/\s+/).length;
+      expect(wordCount).toBeGreaterThan(500);
+      await expect(page.locator('[data-part=recap] pre:visible')).toHaveCount(2);
+      // Each story step has a lazy-loaded image.
+      const stepImages = page.getByRole('img', { name: /^The figure at step/ });
+      await expect(stepImages).toHaveCount(stepCount);
+      for (const image of await stepImages.all()) {
+        await image.scrollIntoViewIfNeeded();
+        await expect
+          .poll(() => image.evaluate((img: HTMLImageElement) => img.naturalWidth))
+          .toBeGreaterThan(0);
+      }
+      // Controls that need JavaScript are hidden.
+      await expect(page.getByRole('group', { name: 'Theme' })).toBeHidden();
+      await expect(page.getByRole('button', { name: 'Play', exact: true })).toHaveCount(0);
+      await page.getByRole('link', { name: 'Lab' }).first().click();
+      await expect(page).toHaveURL(/\/lab\/$/);
+      await context.close();
     });
-    await page.goto('learn/neither/');
-    await expect(page.locator('main h1')).toBeVisible();
-    const wordCount = (await page.locator('main').innerText()).split(/\s+/).length;
-    expect(wordCount).toBeGreaterThan(500);
-    await expect(page.locator('[data-part=recap] pre:visible')).toHaveCount(2);
-    // Each story step has a lazy-loaded image.
-    const stepImages = page.getByRole('img', { name: /^The figure at step/ });
-    await expect(stepImages).toHaveCount(4);
-    for (const image of await stepImages.all()) {
-      await image.scrollIntoViewIfNeeded();
-      await expect.poll(() => image.evaluate((img: HTMLImageElement) => img.naturalWidth)).toBeGreaterThan(0);
-    }
-    // Controls that need JavaScript are hidden.
-    await expect(page.getByRole('group', { name: 'Theme' })).toBeHidden();
-    await expect(page.getByRole('button', { name: 'Play', exact: true })).toHaveCount(0);
-    await page.getByRole('link', { name: 'Lab' }).first().click();
-    await expect(page).toHaveURL(/\/lab\/$/);
-    await context.close();
-  });
 
   test('pages have only the boot script, and no inline styles or missing assets', async ({
     page,

@@ -1,6 +1,6 @@
 import { getByPart, openLesson, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { revealPuzzle } from './support/lesson-puzzles';
+import { revealQuiz } from './support/lesson-puzzles';
 
 /** Returns the heights, in pixels, of the visible elements that stay in place when the page scrolls vertically. */
 const getPinnedHeights = (page: Page) =>
@@ -14,19 +14,20 @@ const getPinnedHeights = (page: Page) =>
       .filter((height) => height > 0),
   );
 
-test('a lesson pins nothing, in any window', async ({ page }) => {
-  await openLesson(page, 'raft');
-  for (const [width, height] of [
-    [390, 844],
-    [844, 390],
-    [1366, 650],
-    [1440, 900],
-  ] as const) {
-    await page.setViewportSize({ width, height });
-    await revealPuzzle(page);
-    expect(await getPinnedHeights(page), `${width} × ${height}`).toEqual([]);
-  }
-});
+for (const slug of ['neither', 'raft'])
+  test(`${slug} pins nothing, in any window`, async ({ page }) => {
+    await openLesson(page, slug);
+    for (const [width, height] of [
+      [390, 844],
+      [844, 390],
+      [1366, 650],
+      [1440, 900],
+    ] as const) {
+      await page.setViewportSize({ width, height });
+      await revealQuiz(page);
+      expect(await getPinnedHeights(page), `${width} × ${height}`).toEqual([]);
+    }
+  });
 
 test('the fuzz lab pins nothing in a short viewport', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 400 });

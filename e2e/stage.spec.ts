@@ -7,9 +7,11 @@ import {
   expectEnded,
   getByPart,
   narrateUntil,
+  openLabScenario,
   openLesson,
   openLessonWithControls,
   openPanel,
+  predict,
   predictionOptions,
   readFigureState,
   restartNarration,
@@ -23,12 +25,17 @@ import {
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { keyboardDriver, pointerDriver } from './support/input-driver';
-import { lessonSlugs } from './support/lesson-slugs';
+import { storySlugs } from './support/lesson-slugs';
 import {
+  drag,
+  dragAndHold,
   dropRequest,
   getBox,
+  getCentre,
+  getLinkCentre,
   linkTarget,
   markers,
+  move,
   nodeTarget,
   previousTry,
   readTimeUs,
@@ -45,43 +52,16 @@ const TOO_LATE = 'The reply came after the timeout.';
 /** The first lesson's request is halfway along its link. */
 const HALFWAY_US = 35_000;
 
-type Point = { readonly x: number; readonly y: number };
-
-const move = ({ x, y }: Point, dx: number, dy: number): Point => ({ x: x + dx, y: y + dy });
 const slider = (figure: Locator, name: string) => figure.getByRole('slider', { name });
-
-/** Returns the point in the middle of these elements. */
-async function getCentre(...elements: Locator[]): Promise<Point> {
-  const boxes = await Promise.all(elements.map(getBox));
-  return boxes.reduce(
-    (sum, { x, y, width, height }) =>
-      move(sum, (x + width / 2) / boxes.length, (y + height / 2) / boxes.length),
-    { x: 0, y: 0 },
-  );
-}
-
-const getLinkCentre = (figure: Locator, a = 'browser', b = 'payment') =>
-  getCentre(nodeTarget(figure, a), nodeTarget(figure, b));
-
-async function dragAndHold({ mouse }: Page, from: Point, to: Point): Promise<void> {
-  await mouse.move(from.x, from.y);
-  await mouse.down();
-  await mouse.move(to.x, to.y, { steps: 4 });
-}
-
-async function drag(page: Page, from: Point, to: Point): Promise<void> {
-  await dragAndHold(page, from, to);
-  await page.mouse.up();
-}
 
 async function expectOutcome(figure: Locator, text: string): Promise<void> {
   await timeSlider(figure).press('End');
   await expect(resultLine(figure)).toContainText(text);
 }
 
-/** Opens the first lesson at the end of a try without faults. */
+/** Opens the first lesson's scenario in the lab, at the end of a try without faults. */
 async function openHealthyTry(page: Page): Promise<Locator> {
-  const figure = await openLesson(page, 'neither');
+  const figure = await openLabScenario(page, 'neither');
   await slider(figure, 'Replies lost').press('Home');
   await expectOutcome(figure, RECEIPT);
   return figure;
@@ -121,7 +101,7 @@ test('a mouse crashes, partitions, delays and drops', { tag: ['@slow', '@firefox
 });
 
 test('the keyboard alone crashes, partitions, delays and drops', { tag: '@firefox' }, async ({ page }) => {
-  const figure = await openLesson(page, 'neither');
+  const figure = await openLabScenario(page, 'neither');
   const input = keyboardDriver(page);
   const useTool = async (tool: string, target: Locator) => {
     await input.press(button(figure, tool));
@@ -152,13 +132,13 @@ test('the keyboard alone crashes, partitions, delays and drops', { tag: '@firefo
 });
 
 test('keeps the focus in the figure when a key removes the focused button', async ({ page }) => {
-  const figure = await openLesson(page, 'neither');
+  const figure = await openLesson(page, 'network-is-reliable');
   const input = keyboardDriver(page);
   await startButton(figure).press('ArrowRight');
   await expect(button(figure, 'Play')).toBeFocused();
 
   await input.press(button(figure, 'Partition'));
-  await input.press(linkTarget(figure, 'browser', 'payment'));
+  await input.press(linkTarget(figure, 'app', 'kitchen'));
   await input.seekToEnd(timeSlider(figure));
   await input.press(button(figure, 'Repair the partition'));
   await expect(markers(figure)).toHaveCount(2);
@@ -168,7 +148,7 @@ test('keeps the focus in the figure when a key removes the focused button', asyn
 test('shows the result while a slider or a link is held, and plays on release', {
   tag: '@firefox',
 }, async ({ page }) => {
-  const figure = await openLesson(page, 'neither');
+  const figure = await openLabScenario(page, 'neither');
   const box = await getBox(slider(figure, 'Replies lost'));
   const min = { x: box.x + 2, y: box.y + box.height / 2 };
   const max = move(min, box.width - 12, 0);
@@ -274,7 +254,7 @@ test.describe('on a touch screen', () => {
   });
 
   for (const [slug, node, sliderCount] of [
-    ['neither', 'payment', 4],
+    ['network-is-reliable', 'kitchen', 2],
     ['cascading', 'stock', 3],
   ] as const) {
     test(`twenty swipes over ${slug} only scroll`, async ({ page }) => {
@@ -363,22 +343,34 @@ test('the story asks its prediction, answers it and leads to the next task', { t
   page,
   axe,
 }) => {
-  const figure = await openLesson(page, 'neither');
+  const figure = await openLesson(page, 'network-is-reliable');
   await startButton(figure).click();
-  await expect(caption(figure)).toContainText('How many times is the card charged?');
-  await expect(stageText(figure)).toContainText('$0 charged');
+  await button(figure, 'Continue 1 of 5').click();
+  await expect(caption(figure)).toContainText('How many pizzas will six orders make?');
+  await expect(stageText(figure)).not.toContainText('#1 ×2');
   await axe('the prediction', '[data-lesson-figure]');
-  await button(predictionOptions(figure), 'Once').click();
-  await expect(getByPart(page, 'prediction-feedback')).toContainText('Right. The answer: Once');
-  await expect(stageText(figure)).toContainText('$10 charged');
-  await button(figure, 'Continue 2 of 4').click();
-  await expect(button(figure, 'Continue 3 of 4')).toBeVisible();
+  await button(predictionOptions(figure), '7 to 11').click();
+  await button(figure, 'Continue 3 of 5').click();
+  await expect(button(figure, 'Continue 4 of 5')).toBeVisible();
   await button(figure, 'Step').click();
-  await button(figure, 'Your turn 4 of 4').click();
-  await expect(resultLine(figure)).toContainText(CHARGED);
+  await expect(getByPart(page, 'prediction-feedback')).toContainText('Right. The answer: 7 to 11');
+  await expect(stageText(figure)).toContainText('#1 ×2');
+  await button(figure, 'Your turn 5 of 5').click();
+  await expect(resultLine(figure)).toContainText('6 orders, 8 pizzas');
   await expect(previousTry(figure)).toHaveCount(0);
   await expect(taskButton(page, 1)).toHaveAccessibleName('Task 1, done');
   await expect(taskButton(page, 2)).toHaveAttribute('aria-current', 'step');
+});
+
+test('the story corrects a wrong prediction, and stays ticked after a reload', async ({ page }) => {
+  const figure = await openLesson(page, 'network-is-reliable');
+  const input = keyboardDriver(page);
+  await predict(page, 'Exactly 6', input);
+  await restartNarration(figure, input);
+  await narrateUntil(figure, button(figure, /^Your turn/), input);
+  await expect(getByPart(page, 'prediction-feedback')).toContainText('Not quite. The answer: 7 to 11');
+  await page.reload();
+  await expect(taskButton(page, 1)).toHaveAccessibleName('Task 1, done');
 });
 
 test('with reduced motion, the story goes by stills and nothing starts by itself', async ({ page }) => {
@@ -396,7 +388,10 @@ test('with reduced motion, the story goes by stills and nothing starts by itself
     expect(await readFrame()).toEqual(before);
     await expect(button(figure, 'Pause')).toHaveCount(0);
   };
-  for (const slug of ['neither', 'cascading']) {
+  for (const [slug, setting] of [
+    ['network-is-reliable', 'Messages lost'],
+    ['cascading', 'Retries'],
+  ] as const) {
     const figure = await openLesson(page, slug);
     await expectStill(figure);
     await startButton(figure).click();
@@ -409,20 +404,20 @@ test('with reduced motion, the story goes by stills and nothing starts by itself
     }
     expect(captions.size).toBe(await getByPart(page, 'narration-text').locator('ol > li').count());
     await expectStill(figure);
-    await slider(figure, 'Retries').press('ArrowRight');
+    await slider(figure, setting).press('ArrowRight');
     await expect(resultLine(figure)).not.toHaveText('Running…');
     await expectStill(figure);
   }
 });
 
-for (const [slug, node] of [
-  ['neither', 'payment'],
-  ['cascading', 'stock'],
+for (const [slug, node, setting] of [
+  ['network-is-reliable', 'app', 'Messages lost'],
+  ['cascading', 'stock', 'Retries'],
 ] as const) {
   test(`a link and an embed of ${slug} draw the frame that was shared`, async ({ page }) => {
     const readClipboard = await watchClipboard(page);
     const figure = await openLessonWithControls(page, slug);
-    await slider(figure, 'Retries').press('ArrowRight');
+    await slider(figure, setting).press('ArrowRight');
     await nodeTarget(figure, node).click();
     await expect(stageText(figure)).toContainText(`${node}: crashed`, { ignoreCase: true });
     await button(figure, 'Step').click();
@@ -462,11 +457,11 @@ for (const size of [LAPTOP, PHONE]) {
     tag: size === PHONE ? '@slow' : [],
   }, async ({ page }) => {
     await page.setViewportSize(size);
-    const figure = await openLesson(page, 'neither');
+    const figure = await openLesson(page, 'network-is-reliable');
     await expect(startButton(figure)).toBeInViewport({ ratio: 1 });
     const controls = figure.locator('button:not([data-target])').filter({ visible: true });
     await expect(controls).toHaveText(['Crash', 'Partition', 'Delay', 'Drop', 'Play']);
-    await expect(figure.getByRole('slider')).toHaveAccessibleName('Replies lost');
+    await expect(figure.getByRole('slider')).toHaveAccessibleName('Messages lost');
     // Playing scrolls the figure into view.
     const measureStage = () =>
       figure.locator('[data-part=stage]').evaluate((stage) => {
@@ -476,12 +471,13 @@ for (const size of [LAPTOP, PHONE]) {
     const before = await measureStage();
     await startButton(figure).click();
     await expect(figure.getByRole('slider')).toHaveCount(2);
+    await expect(figure.getByRole('radio')).toHaveCount(0);
     for (const name of ['Undo', 'Reset', 'More', 'Step']) await expect(button(figure, name)).toBeVisible();
     await expect(startButton(figure)).toHaveCount(0);
     expect(await measureStage()).toEqual(before);
     // A seek ends the story, which brings the other settings.
-    await timeSlider(figure).press('Home');
-    await expect(figure.getByRole('slider')).toHaveCount(4);
+    await timeSlider(figure).press('End');
+    await expect(figure.getByRole('radio')).toHaveCount(4);
     expect(await measureStage()).toEqual(before);
   });
 }
@@ -526,8 +522,8 @@ async function expectReadable(figure: Locator, state: string): Promise<void> {
   if ((await findProblems()).length > 0) await softExpect.poll(findProblems, state).toEqual([]);
 }
 
-for (const slug of lessonSlugs) {
-  const tag = slug === 'neither' ? '@firefox' : [];
+for (const slug of storySlugs) {
+  const tag = slug === 'network-is-reliable' ? '@firefox' : [];
   test(`lesson ${slug}: the stage fits a low window and a phone`, { tag }, async ({ page }) => {
     for (const size of [LAPTOP, PHONE, PHONE_ON_ITS_SIDE]) {
       await page.setViewportSize(size);
@@ -591,7 +587,7 @@ for (const slug of lessonSlugs) {
 }
 
 test('cuts one direction of a link by keyboard, and tells a screen reader which', async ({ page }) => {
-  const figure = await openLessonWithControls(page, 'neither');
+  const figure = await openLabScenario(page, 'neither');
   const input = keyboardDriver(page);
   await selectInMenu(figure, 'Other faults', input);
   await input.selectMenuItem(linkTarget(figure, 'browser', 'payment'), 'Cut only from payment to browser');

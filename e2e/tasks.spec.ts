@@ -3,29 +3,12 @@
 import type { Locator } from '@playwright/test';
 import { button, getByPart, openLesson, resultLine, taskButton } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { getBox, linkTarget } from './support/stage';
+import { getBox, linkTarget, watchPosition } from './support/stage';
 import { touch } from './support/touch';
 
 /** Skips the rest of a try. A real key press would scroll to the button. */
 const finish = (figure: Locator) =>
   figure.locator('[data-control=Play]').dispatchEvent('keydown', { key: 'End' });
-
-/** Samples an element's place in the window on every frame. The returned function gives its largest move, in pixels. */
-async function watchPosition(element: Locator): Promise<() => Promise<number>> {
-  const watcher = await element.evaluateHandle((node) => {
-    const start = node.getBoundingClientRect();
-    const state = { maxMove: 0 };
-    const sample = () => {
-      const box = node.getBoundingClientRect();
-      const moves = (['left', 'top', 'right'] as const).map((edge) => Math.abs(box[edge] - start[edge]));
-      state.maxMove = Math.max(state.maxMove, ...moves);
-      requestAnimationFrame(sample);
-    };
-    sample();
-    return state;
-  });
-  return () => watcher.evaluate(({ maxMove }) => maxMove);
-}
 
 async function dragTo(slider: Locator, target: number): Promise<void> {
   const { from, to } = await slider.evaluate(({ min, max, value }: HTMLInputElement, target) => {
@@ -37,7 +20,6 @@ async function dragTo(slider: Locator, target: number): Promise<void> {
 }
 
 const SLIDER_TASKS = [
-  { slug: 'cap', task: 3, name: 'Partition lasts', wrong: 1.5, right: 0 },
   { slug: 'failover', task: 2, name: 'Replication lag', wrong: 600, right: 100 },
   { slug: 'job-queues', task: 2, name: 'Visibility timeout', wrong: 5, right: 9 },
   { slug: 'partial-failure', task: 2, name: 'Missed answers', wrong: 7, right: 11 },

@@ -3,7 +3,7 @@ import { button, openLessonWithControls, openPanel, timeSlider } from './support
 import { expect, test } from './support/fixtures';
 
 test('dragging scrubs, Ctrl and the wheel zoom, and a plain wheel scrolls the page', async ({ page }) => {
-  const figure = await openLessonWithControls(page, 'split-brain');
+  const figure = await openLessonWithControls(page, 'failover');
   const timeline = await openPanel(figure, 'Timeline');
   await timeSlider(figure).press('Home');
   const box = await timeline.locator('[data-scrubber]').boundingBox();

@@ -2,19 +2,21 @@
 
 import {
   button,
+  expectEnded,
   lessonFigure,
   openCoursePage,
   openPanel,
   predict,
-  resultLine,
   revealIntroFigure,
   taskButton,
   timeSlider,
   waitForPage,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { feedback } from './support/frame';
 import { modelButton, waitForCheck } from './support/history-lab';
 import { pointerDriver } from './support/input-driver';
+import { openArticle, openingFrame, revealPuzzle, solveFirstPuzzle } from './support/lesson-puzzles';
 import { answerCorrectly, answerIncorrectly } from './support/quiz';
 
 type Strategy = 'wrap' | 'merge' | 'edit';
@@ -78,13 +80,22 @@ const seek =
 const journeys: Record<string, Step[]> = {
   lesson: [
     visit('learn/neither/'),
+    press('Crash payment'),
+    press('Hint'),
+    press('Restart payment'),
+    (page) => solveFirstPuzzle(page, pointerDriver(page)),
+    async (page) => button(await revealPuzzle(page, 'get-a-receipt'), 'Wait a second').click(),
+    press('Ask again'),
+  ],
+  story: [
+    visit('learn/network-is-reliable/'),
     press('Play'),
     seek('End'),
-    (page) => lessonFigure(page).getByRole('slider', { name: 'Retries' }).press('End'),
-    press('Crash payment'),
-    press('Restart payment'),
+    (page) => lessonFigure(page).getByRole('slider', { name: 'Messages lost' }).press('Home'),
+    press('Crash Sam'),
+    press('Restart Sam'),
     (page) => taskButton(page, 3).click(),
-    (page) => predict(page, 'Once'),
+    (page) => predict(page, '7 to 11'),
     (page) => revealIntroFigure(page).then((figure) => button(figure, 'Step').click()),
   ],
   quiz: [
@@ -164,14 +175,14 @@ test('translates a new result again and leaves other translations in place', asy
   await page.addInitScript(installTranslator, 'wrap' as const);
   await visit('learn/neither/')(page);
   const heading = await page.locator('main h1 font').elementHandle();
-  await press('Play')(page);
-  await seek('End')(page);
-  await expect(resultLine(lessonFigure(page)).locator('font').first()).toContainText('The card was charged');
+  await solveFirstPuzzle(page, pointerDriver(page));
+  await expect(feedback(openingFrame(page)).locator('font').first()).toContainText('You win');
   expect(await heading?.evaluate((node) => node.isConnected)).toBe(true);
 });
 
 test('hydrates sentences whose text and inline elements were reordered', async ({ page }) => {
-  await visit('learn/neither/')(page);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await expectEnded(await openArticle(page, 'neither'));
   const original = await readText(page);
   await page.addInitScript(() =>
     addEventListener('DOMContentLoaded', () => {

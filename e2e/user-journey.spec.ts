@@ -24,8 +24,7 @@ test('a new user completes the first lesson by pointer, returns and shares a run
   // Opening a shared run does not count as progress.
   await recipientPage.goto('learn/neither/');
   await waitForPage(recipientPage);
-  await button(recipientPage, 'Recap').click();
-  await expect(button(recipientPage, 'Play the story')).toBeVisible();
+  await expect(button(recipientPage, 'Solve 4 puzzles')).toBeAttached();
 });
 
 test('a new user completes the first lesson by keyboard, returns and copies a link', {

@@ -4,8 +4,10 @@ import { GOLDEN } from '../src/engine/sim/testing/golden';
 import { bundleGoldenRuns } from './support/golden-bundle';
 import { type WebKitPage, withWebKitPage } from './support/webkit-page';
 
+const OPENING = '[data-part=opening]';
 const FIGURE = '[data-lesson-figure]';
 const PLAY = `${FIGURE} [data-part=start]`;
+const NARRATION = `${FIGURE} [data-part=narration]`;
 const PREDICTION = `${FIGURE} [aria-label="Your prediction"]`;
 
 const expectText = (page: WebKitPage, selector: string) =>
@@ -14,18 +16,35 @@ const expectText = (page: WebKitPage, selector: string) =>
   });
 
 test.describe('WebKit', { tag: '@webkit' }, () => {
-  test('plays a lesson, and a slider changes the result', ({ baseURL }) =>
+  test('plays a Live puzzle, and a slider wins it', ({ baseURL }) =>
     withWebKitPage(async (page) => {
       await page.goto(`${baseURL}learn/neither/`);
+      await expectText(page, `${OPENING} [data-part=feedback]`).toContain('All is well');
+      await page.press(`${OPENING} [data-target=payment]`, 'Enter');
+      await expectText(page, `${OPENING} [data-part=feedback]`).toContain('Not yet');
+      await page.press(`${OPENING} [data-target=payment]`, 'Enter');
+      await page.press(`${OPENING} input[type=range]`, 'End');
+      await expectText(page, `${OPENING} [data-part=feedback]`).toContain('You win');
+    }));
+
+  test('plays a story, and a slider changes the result', ({ baseURL }) =>
+    withWebKitPage(async (page) => {
+      await page.goto(`${baseURL}learn/network-is-reliable/`);
       await page.press(PLAY, 'Enter');
-      await expectText(page, PREDICTION).toContain('Not at all');
+      await expectText(page, NARRATION).toContain('Continue');
+      await page.press(`${NARRATION} button`, 'Enter');
+      await expectText(page, PREDICTION).toContain('Fewer than 6');
       await page.press(`${PREDICTION} button`, 'Enter');
-      await expectText(page, `${FIGURE} [data-part=prediction-feedback]`).toContain('The answer: Once');
+      for (const step of [3, 4]) {
+        await expectText(page, NARRATION).toContain(`${step} of 5`);
+        await page.press(`${NARRATION} button`, 'Enter');
+      }
+      await expectText(page, `${FIGURE} [data-part=prediction-feedback]`).toContain('The answer: 7 to 11');
       await page.press(`${FIGURE} [aria-label=Time]`, 'End');
-      await expectText(page, `${FIGURE} [data-part=result] p`).toContain('The card was charged');
-      await page.press(`${FIGURE} [data-control=Retries] input[type=range]`, 'End');
+      await expectText(page, `${FIGURE} [data-part=result] p`).toMatch(/8\spizzas/);
+      await page.press(`${FIGURE} [data-part=primary-controls] input[type=range]`, 'Home');
       await page.press(`${FIGURE} [aria-label=Time]`, 'End');
-      await expectText(page, `${FIGURE} [data-part=result] p`).toContain('charged 4 times');
+      await expectText(page, `${FIGURE} [data-part=result] p`).toMatch(/6\spizzas/);
     }));
 
   test('computes the same digests as Node', () =>

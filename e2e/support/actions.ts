@@ -155,15 +155,6 @@ export async function cutLinkOnHomePage(page: Page, input: InputDriver): Promise
   await expect(button(figure, 'Repair the link')).toBeVisible();
 }
 
-/** Follows the first lesson's story until it judges the prediction "Not at all". */
-export async function expectWrongPrediction(page: Page, input: InputDriver): Promise<void> {
-  const feedback = getByPart(page, 'prediction-feedback');
-  const figure = await revealIntroFigure(page);
-  await restartNarration(figure, input);
-  await narrateUntil(figure, feedback, input);
-  await expect(feedback).toContainText('Not quite. The answer: Once');
-}
-
 export async function seekToEnd(figure: Locator, input: InputDriver): Promise<void> {
   await input.seekToEnd(timeSlider(figure));
 }

@@ -1,27 +1,42 @@
-// Plays the puzzles on a lesson's page.
+// Finds and plays the puzzles on a lesson's page.
 
 import { expect, type Locator, type Page } from '@playwright/test';
-import { button, getByPart } from './actions';
+import { getByPart, openLesson } from './actions';
+import { readSolvedPuzzles, solvePuzzle } from './frame';
 import type { InputDriver } from './input-driver';
 
-/** Scrolls to the puzzles, and returns their panel once it has loaded. */
-export async function revealPuzzle(page: Page): Promise<Locator> {
-  const section = getByPart(page, 'quiz');
-  await section.scrollIntoViewIfNeeded();
-  const panel = section.locator('[data-part=panel]');
+/** Finds the Live puzzle on a lesson's first screen. */
+export const openingFrame = (page: Page): Locator => getByPart(getByPart(page, 'opening'), 'panel');
+
+/** Opens a lesson whose puzzles are in its article, and returns the first. */
+export async function openArticle(page: Page, slug: string): Promise<Locator> {
+  await openLesson(page, slug);
+  await expect(openingFrame(page)).toBeVisible();
+  return openingFrame(page);
+}
+
+async function revealPanel(box: Locator): Promise<Locator> {
+  await box.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
+  const panel = getByPart(box, 'panel');
   await expect(panel).toBeVisible();
   return panel;
 }
 
+/** Scrolls to the quiz, and returns the panel of its current step once that has loaded. */
+export const revealQuiz = (page: Page): Promise<Locator> => revealPanel(getByPart(page, 'quiz'));
+
+/** Scrolls to a puzzle of the article, and returns its frame once that has loaded. */
+export const revealPuzzle = (page: Page, id: string): Promise<Locator> =>
+  revealPanel(page.locator(`#puzzle-${id}`));
+
+/** Wins the first lesson's first puzzle, by making its messages late. */
+export async function solveFirstPuzzle(page: Page, input: InputDriver): Promise<void> {
+  await input.maximize(openingFrame(page).getByRole('slider', { name: 'Network delay' }));
+  await expect(getByPart(openingFrame(page), 'headline')).toContainText('You win');
+}
+
 export async function solveFirstLessonPuzzles(page: Page, input: InputDriver): Promise<void> {
-  const panel = await revealPuzzle(page);
-  for (const move of ['deliver charge 1 browser>payment', 'wait', 'deliver charge 2 browser>payment'])
-    await input.press(panel.locator(`[data-move="${move}"]`));
-  await input.press(button(panel, 'Next puzzle'));
-  await expect(page.getByRole('region', { name: /^Step 2 of 5: / })).toBeFocused();
-  for (const name of ['Neither', 'Ask again', 'See the other world', 'Compare the choices']) {
-    await button(panel, name).waitFor();
-    await input.press(button(panel, name));
-  }
-  await input.press(button(panel, 'Next question'));
+  await solveFirstPuzzle(page, input);
+  for (const solved of (await readSolvedPuzzles('neither')).slice(1))
+    await solvePuzzle(await revealPuzzle(page, solved.puzzle.id), solved, input);
 }

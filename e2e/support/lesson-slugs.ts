@@ -1,9 +1,20 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { core, parts } from '../../lessons/course';
+import { listPlacedIds } from '../../src/course/puzzles/placed-puzzles';
 import { sample } from '../../src/engine/sim/testing/sample.fixture';
 
 /** The slugs of all lessons, in course order. Start a test's title with `lesson <slug>:`, so that `--lesson` selects it. */
 export const lessonSlugs = parts.flatMap(({ lessons }) => lessons);
+
+/** Lists the puzzles that a lesson places in its article, in order. */
+export const listArticlePuzzleIds = (slug: string): readonly string[] =>
+  listPlacedIds(readFileSync(new URL(`../../lessons/${slug}/lesson.mdx`, import.meta.url), 'utf8'));
+
+/** The lessons that open with a Live puzzle. */
+export const articleSlugs = lessonSlugs.filter((slug) => listArticlePuzzleIds(slug).length > 0);
+
+/** The lessons that open with a story and tasks, and have their puzzles in the quiz. */
+export const storySlugs = lessonSlugs.filter((slug) => !articleSlugs.includes(slug));
 
 /** The slugs of the core course, in order. */
 export const coreSlugs = lessonSlugs.filter((slug) => core.includes(slug));

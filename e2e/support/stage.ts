@@ -1,5 +1,5 @@
 // Locators and actions for the stage.
-import type { Locator } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { button, timeSlider } from './actions';
 import type { InputDriver } from './input-driver';
 
@@ -54,4 +54,49 @@ export async function getBox(element: Locator) {
   const box = await element.boundingBox();
   if (!box) throw new Error(`${element} has no bounding box.`);
   return box;
+}
+
+export type Point = { readonly x: number; readonly y: number };
+
+export const move = ({ x, y }: Point, dx: number, dy: number): Point => ({ x: x + dx, y: y + dy });
+
+/** Returns the point in the middle of these elements. */
+export async function getCentre(...elements: Locator[]): Promise<Point> {
+  const boxes = await Promise.all(elements.map(getBox));
+  return boxes.reduce(
+    (sum, { x, y, width, height }) =>
+      move(sum, (x + width / 2) / boxes.length, (y + height / 2) / boxes.length),
+    { x: 0, y: 0 },
+  );
+}
+
+export const getLinkCentre = (figure: Locator, a = 'browser', b = 'payment') =>
+  getCentre(nodeTarget(figure, a), nodeTarget(figure, b));
+
+export async function dragAndHold({ mouse }: Page, from: Point, to: Point): Promise<void> {
+  await mouse.move(from.x, from.y);
+  await mouse.down();
+  await mouse.move(to.x, to.y, { steps: 4 });
+}
+
+export async function drag(page: Page, from: Point, to: Point): Promise<void> {
+  await dragAndHold(page, from, to);
+  await page.mouse.up();
+}
+
+/** Samples an element's place in the window on every frame. The returned function gives its largest move, in pixels. */
+export async function watchPosition(element: Locator): Promise<() => Promise<number>> {
+  const watcher = await element.evaluateHandle((node) => {
+    const start = node.getBoundingClientRect();
+    const state = { maxMove: 0 };
+    const sample = () => {
+      const box = node.getBoundingClientRect();
+      const moves = (['left', 'top', 'right'] as const).map((edge) => Math.abs(box[edge] - start[edge]));
+      state.maxMove = Math.max(state.maxMove, ...moves);
+      requestAnimationFrame(sample);
+    };
+    sample();
+    return state;
+  });
+  return () => watcher.evaluate(({ maxMove }) => maxMove);
 }

@@ -1,5 +1,6 @@
 // Real touch input, sent through CDP.
-import type { Locator } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
+import type { Point } from './stage';
 
 const MOVE_COUNT = 12;
 /** Drifts sideways, as a real thumb does. */
@@ -9,20 +10,25 @@ export const SWIPE_UP = { x: 14, y: -180 };
 export async function touch(
   target: Locator,
   fraction: number,
-  distance?: { x: number; y: number },
+  distance?: Point,
   block: ScrollLogicalPosition = 'center',
 ): Promise<number> {
-  const page = target.page();
   const start = await target.evaluate(
     (element, { fraction, block }) => {
       element.scrollIntoView({ block, behavior: 'instant' });
       const { left, top, width, height } = element.getBoundingClientRect();
-      return { x: left + 8 + fraction * (width - 16), y: top + height / 2, scrollY };
+      return { x: left + 8 + fraction * (width - 16), y: top + height / 2 };
     },
     { fraction, block },
   );
+  return touchAt(target.page(), start, distance);
+}
+
+/** Like `touch`, from a point of the window. */
+export async function touchAt(page: Page, start: Point, distance?: Point): Promise<number> {
+  const startScrollY = await page.evaluate(() => scrollY);
   const cdp = await page.context().newCDPSession(page);
-  const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', touchPoints: { x: number; y: number }[]) =>
+  const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', touchPoints: Point[]) =>
     cdp.send('Input.dispatchTouchEvent', { type, touchPoints });
   await send('touchStart', [{ x: start.x, y: start.y }]);
   for (let i = 1; distance && i <= MOVE_COUNT; i++) {
@@ -34,5 +40,5 @@ export async function touch(
   await page.evaluate(
     () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
   );
-  return (await page.evaluate(() => scrollY)) - start.scrollY;
+  return (await page.evaluate(() => scrollY)) - startScrollY;
 }

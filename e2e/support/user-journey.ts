@@ -3,27 +3,16 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import {
   button,
   cutLinkOnHomePage,
-  expectWrongPrediction,
   getByPart,
-  lessonFigure,
-  narrateUntil,
-  predict,
   readFigureState,
-  resultLine,
   seekToEnd,
   selectInMenu,
-  startButton,
-  taskButton,
   waitForPage,
 } from './actions';
+import { feedback } from './frame';
 import type { InputDriver } from './input-driver';
-import { solveFirstLessonPuzzles } from './lesson-puzzles';
+import { openingFrame, revealPuzzle, solveFirstLessonPuzzles } from './lesson-puzzles';
 import { completeQuiz } from './quiz';
-
-type Action = (figure: Locator, input: InputDriver) => Promise<void>;
-
-const slider = (figure: Locator, name: string) => figure.getByRole('slider', { name });
-const allowRetry: Action = (figure, input) => input.pressKey(slider(figure, 'Retries'), 'ArrowRight');
 
 const expectLessonDone = (page: Page) =>
   expect(page.getByText('You have finished this lesson.')).toBeVisible();
@@ -34,16 +23,10 @@ export async function completeLesson(page: Page, input: InputDriver): Promise<vo
   await expect(page).toHaveURL(/\/learn\/neither\/$/);
   await expect(page.getByRole('heading', { level: 1, name: 'Unknown outcomes' })).toBeFocused();
 
-  const figure = lessonFigure(page);
-  await input.press(startButton(figure));
-  await seekToEnd(figure, input);
-  await expect(resultLine(figure)).toContainText('The card was charged. The browser doesn’t know.');
-  await allowRetry(figure, input);
-  await seekToEnd(figure, input);
-  await expect(resultLine(figure)).toContainText('The card was charged twice for one payment.');
-  await predict(page, 'Not at all', input);
-  await expectWrongPrediction(page, input);
-  await narrateUntil(figure, button(figure, /^Your turn/), input);
+  const frame = openingFrame(page);
+  await input.press(button(frame, 'Crash payment'));
+  await expect(feedback(frame)).toContainText('Nora hasn’t paid');
+  await input.press(button(frame, 'Reset'));
   await solveFirstLessonPuzzles(page, input);
   await completeQuiz(page, input);
   await expectLessonDone(page);
@@ -52,15 +35,17 @@ export async function completeLesson(page: Page, input: InputDriver): Promise<vo
 export async function expectProgressRestored(page: Page): Promise<void> {
   await page.reload();
   await waitForPage(page);
-  await expect(taskButton(page, 1)).toHaveAccessibleName('Task 1, done');
-  await expect(button(getByPart(page, 'quiz'), /, (done unaided|to revisit)$/)).toHaveCount(5);
+  await expect(feedback(await revealPuzzle(page, 'pay-in-silence'))).toContainText('You win');
+  await expect(button(getByPart(page, 'quiz'), /, (done unaided|to revisit)$/)).toHaveCount(3);
   await expectLessonDone(page);
 }
 
-/** Changes the opening run and copies its link. Returns the link and the figure's state. */
+/** Takes the opening's run to the lab, changes it and copies its link. Returns the link and the figure's state. */
 export async function copyRunLink(page: Page, input: InputDriver, readClipboard: () => Promise<string>) {
-  const figure = lessonFigure(page);
-  await input.pressKey(slider(figure, 'Replies lost'), 'Home');
+  await selectInMenu(openingFrame(page), 'Open in the lab', input);
+  await expect(page).toHaveURL(/\/lab\//);
+  const figure = page.getByRole('figure', { name: 'One charge, one link' });
+  await input.pressKey(figure.getByRole('slider', { name: 'Network delay' }), 'Home');
   await seekToEnd(figure, input);
   await selectInMenu(figure, 'Copy link', input);
   await expect.poll(readClipboard).toContain('/lab/#s=v2.');
@@ -74,6 +59,8 @@ export async function expectLinkOpens(
   link: string,
   snapshot: Awaited<ReturnType<typeof readFigureState>>,
 ): Promise<Locator> {
+  // From the lab, only the hash would change.
+  await page.goto('about/');
   await page.goto(link);
   await waitForPage(page);
   const figure = page.getByRole('figure', { name: 'One charge, one link' });

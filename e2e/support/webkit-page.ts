@@ -7,7 +7,7 @@ import { expect, webkit } from '@playwright/test';
 import { ensureBrowser } from '../../src/tooling/scripts/browsers.mjs';
 
 /** Key codes from the W3C WebDriver specification. */
-const KEY_CODES = { End: '\uE010', Enter: '\uE007' };
+const KEY_CODES = { End: '\uE010', Enter: '\uE007', Home: '\uE011' };
 
 export interface WebKitPage {
   goto(url: string): Promise<unknown>;

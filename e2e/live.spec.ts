@@ -1,0 +1,234 @@
+// A Live puzzle by mouse, touch and keyboard. play.spec.ts wins each one, and back-and-reload.spec.ts restores one.
+
+import type { Locator } from '@playwright/test';
+import { button, expectEnded, getByPart } from './support/actions';
+import { expect, type Page, test } from './support/fixtures';
+import { feedback, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
+import { keyboardDriver } from './support/input-driver';
+import { openArticle, revealPuzzle } from './support/lesson-puzzles';
+import { articleSlugs } from './support/lesson-slugs';
+import {
+  drag,
+  dragAndHold,
+  getBox,
+  getLinkCentre,
+  linkTarget,
+  move,
+  nodeTarget,
+  stageText,
+  watchPosition,
+} from './support/stage';
+import { SWIPE_UP, touch, touchAt } from './support/touch';
+
+const PHONE = { width: 390, height: 664 };
+const LAPTOP = { width: 1366, height: 650 };
+
+const HEALTHY = 'All is well';
+const CRASHED = /Not yet.*The service was down/;
+const CUT = /Not yet.*The cut stopped the request/;
+const LATE = /You win.*after the browser had given up/;
+const LOST = /You win.*the receipt was lost/;
+
+async function expectResultAndReset(frame: Locator, result: RegExp): Promise<void> {
+  await skipToResult(frame);
+  await expect(feedback(frame)).toHaveText(result);
+  await button(frame, 'Reset').click();
+  await expect(feedback(frame)).toContainText(HEALTHY);
+}
+
+/** Returns the pixels of all that moves on a stage. */
+const readMotion = (frame: Locator) =>
+  frame
+    .locator('canvas')
+    .evaluateAll((all: HTMLCanvasElement[]) => all.map((canvas) => canvas.toDataURL()).join());
+
+/** Opens the first lesson with a clock that moves only in `page.clock.runFor`. */
+async function openWithStoppedClock(page: Page): Promise<Locator> {
+  await page.clock.install({ time: 0 });
+  const frame = await openArticle(page, 'neither');
+  await page.clock.pauseAt(3_600_000);
+  await button(frame, 'Reset').click();
+  return frame;
+}
+
+async function dropFlyingReceipt(page: Page, press: (x: number, y: number) => Promise<void>): Promise<void> {
+  const frame = await openWithStoppedClock(page);
+  while (!(await stageText(frame).textContent())?.includes('$10')) await page.clock.runFor(100);
+  // The receipt leaves with the charge, and flies for about a second.
+  await page.clock.runFor(450);
+  await expect(button(frame, 'Pause')).toBeVisible();
+  const { x, y } = await getLinkCentre(frame);
+  await press(x, y);
+  await expect(feedback(frame)).toContainText(/drop/i);
+  await expect(frame, 'the verdict waits for the run').not.toHaveAttribute('data-tone');
+  await page.clock.resume();
+  await expect(feedback(frame)).toHaveText(LOST);
+}
+
+test('a mouse crashes a node, draws a cut, and pulls a link until it sags', {
+  tag: ['@slow', '@firefox'],
+}, async ({ page }) => {
+  const frame = await openArticle(page, 'neither');
+  await nodeTarget(frame, 'payment').click();
+  await expectResultAndReset(frame, CRASHED);
+
+  const link = await getLinkCentre(frame);
+  await drag(page, move(link, 0, -70), move(link, 10, 70));
+  await expectResultAndReset(frame, CUT);
+
+  const held = move(link, 0, 70);
+  await dragAndHold(page, link, held);
+  await expect(feedback(frame)).toHaveText(LATE);
+  await expect(getByPart(frame, 'rules')).not.toContainText('Solved');
+  await page.mouse.up();
+  await expect(button(frame, 'Pause')).toBeVisible();
+  await expect(getByPart(frame, 'rules')).toContainText('Solved');
+  await button(frame, 'Delay').click();
+  const sagging = await getBox(linkTarget(frame, 'browser', 'payment'));
+  expect(sagging.y + sagging.height / 2 - link.y, 'sag').toBeGreaterThan(30);
+});
+
+test('a click drops a message in flight', ({ page }) =>
+  dropFlyingReceipt(page, (x, y) => page.mouse.click(x, y)));
+
+test('the result follows a held slider, and stays when it is let go', { tag: '@firefox' }, async ({
+  page,
+}) => {
+  const frame = await openArticle(page, 'neither');
+  const box = await getBox(frame.getByRole('slider'));
+  const min = { x: box.x + 2, y: box.y + box.height / 2 };
+  await dragAndHold(page, min, move(min, box.width - 4, 0));
+  await expect(feedback(frame)).toHaveText(LATE);
+  const lateStage = await stageText(frame).innerText();
+  await page.mouse.move(min.x, min.y, { steps: 4 });
+  await expect(feedback(frame)).toContainText('Nora has her receipt');
+  await expect(stageText(frame)).not.toHaveText(lateStage);
+  await page.mouse.up();
+  await expectEnded(frame);
+  await expect(feedback(frame)).toContainText('Nora has her receipt');
+  await expect(getByPart(frame, 'rules')).not.toContainText('Solved');
+});
+
+test('the keyboard alone crashes, partitions, delays, drops and undoes', { tag: '@firefox' }, async ({
+  page,
+}) => {
+  const frame = await openArticle(page, 'neither');
+  const input = keyboardDriver(page);
+  const link = linkTarget(frame, 'browser', 'payment');
+  for (const [tool, apply, result] of [
+    ['Crash', () => input.press(nodeTarget(frame, 'payment')), CRASHED],
+    ['Partition', () => input.press(link), CUT],
+    ['Delay', () => input.press(link), LATE],
+    ['Drop', () => input.selectMenuItem(link, 'Drop the receipt.*'), LOST],
+  ] as const) {
+    await input.press(button(frame, tool));
+    await apply();
+    await expect(frame.locator(':focus'), tool).toHaveCount(1);
+    await input.press(button(frame, 'Skip to the result'));
+    await expect(feedback(frame)).toHaveText(result);
+    await input.press(button(frame, 'Undo'));
+    await expect(feedback(frame)).toContainText(HEALTHY);
+  }
+  await expect(link).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(link).toHaveCount(0);
+});
+
+test.describe('on a touch screen', () => {
+  test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
+
+  test('a finger crashes a node, draws a cut, pulls a link and drags the slider', async ({ page }) => {
+    const frame = await openArticle(page, 'neither');
+    const link = linkTarget(frame, 'browser', 'payment');
+    await nodeTarget(frame, 'payment').tap();
+    await expectResultAndReset(frame, CRASHED);
+
+    await button(frame, 'Partition').tap();
+    const above = move(await getLinkCentre(frame), 0, -60);
+    expect(await touchAt(page, above, { x: 10, y: 120 }), 'scrolled').toBe(0);
+    await expectResultAndReset(frame, CUT);
+
+    await button(frame, 'Delay').tap();
+    expect(await touch(link, 0.5, { x: 4, y: -60 }), 'scrolled').toBe(0);
+    await expectResultAndReset(frame, LATE);
+
+    expect(await touch(frame.getByRole('slider'), 0.1, { x: 100, y: 4 }), 'scrolled').toBe(0);
+    await expect(feedback(frame)).toHaveText(LATE);
+  });
+
+  test('a tap drops a message in flight', ({ page }) =>
+    dropFlyingReceipt(page, (x, y) => page.touchscreen.tap(x, y)));
+
+  test('swipes over the stage and the slider only scroll', async ({ page }) => {
+    const frame = await openArticle(page, 'neither');
+    for (const target of [getByPart(frame, 'stage'), nodeTarget(frame, 'payment'), frame.getByRole('slider')])
+      for (const fraction of [0.05, 0.3, 0.5, 0.9])
+        expect(await touch(target, fraction, SWIPE_UP), `${target} at ${fraction}`).toBeGreaterThan(50);
+    await expect(feedback(frame)).toContainText(HEALTHY);
+    await expect(button(frame, 'Undo')).toBeDisabled();
+  });
+});
+
+for (const slug of articleSlugs)
+  for (const size of [PHONE, LAPTOP])
+    test(`lesson ${slug}: no control of a Live puzzle moves between start, miss and win (${size.width} px)`, async ({
+      page,
+    }) => {
+      await page.setViewportSize(size);
+      await openArticle(page, slug);
+      for (const solved of await readSolvedPuzzles(slug)) {
+        if (solved.puzzle.kind !== 'live') continue;
+        const frame = await revealPuzzle(page, solved.puzzle.id);
+        const controls = frame.locator(
+          ':is([data-part=controls], [data-part=toolbar]) :is(button, input):visible',
+        );
+        const watchers = await Promise.all((await controls.all()).map(watchPosition));
+        expect(watchers.length).toBeGreaterThan(4);
+        await frame.getByRole('slider').press('ArrowRight');
+        await expect(frame).toHaveAttribute('data-tone', 'failure');
+        for (const name of ['Hint', 'Reset']) await button(frame, name).click();
+        await solvePuzzle(frame, solved);
+        for (const [i, getMaxMove] of watchers.entries())
+          expect.soft(await getMaxMove(), `${solved.puzzle.id}, control ${i + 1}`).toBeLessThan(1);
+      }
+    });
+
+test('of two puzzles in sight, only the one that was touched last plays', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 2400 });
+  const first = await openWithStoppedClock(page);
+  const second = getByPart(page.locator('#puzzle-get-a-receipt'), 'panel');
+  for (const frame of [first, second]) await expect(frame).toBeInViewport({ ratio: 1 });
+  const findMoving = async () => {
+    await page.clock.runFor(200);
+    const before = [await readMotion(first), await readMotion(second)];
+    await page.clock.runFor(500);
+    return [before[0] !== (await readMotion(first)), before[1] !== (await readMotion(second))];
+  };
+  await button(second, 'Ask again').click();
+  expect(await findMoving()).toEqual([false, true]);
+  await button(first, 'Hint').click();
+  expect(await findMoving()).toEqual([true, false]);
+});
+
+test('the healthy run loops by itself', async ({ page }) => {
+  const frame = await openWithStoppedClock(page);
+  for (const name of ['Play again', 'Pause'])
+    await expect(async () => {
+      await page.clock.runFor(1_000);
+      expect(await button(frame, name).count()).toBe(1);
+    }).toPass({ intervals: [0], timeout: 60_000 });
+  await expect(feedback(frame)).toContainText(HEALTHY);
+});
+
+test('with reduced motion, nothing moves, and a fault shows its result at once', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const frame = await openWithStoppedClock(page);
+  await expectEnded(frame);
+  const before = await readMotion(frame);
+  for (let second = 0; second < 5; second++) {
+    await page.clock.runFor(1_000);
+    expect(await readMotion(frame)).toBe(before);
+  }
+  await nodeTarget(frame, 'payment').click();
+  await expect(feedback(frame)).toHaveText(CRASHED);
+});

@@ -1,0 +1,149 @@
+// Plays puzzles in their frame, on any page.
+import { fileURLToPath } from 'node:url';
+import { expect, type Locator } from '@playwright/test';
+import { readPuzzles } from '../../src/course/node/read-puzzles';
+import { parseLiveMove } from '../../src/course/puzzles/live-moves';
+import type { BreakPuzzle, DefendPuzzle, LivePuzzle, Puzzle } from '../../src/course/schema/puzzle';
+import { formatDuration } from '../../src/engine/text';
+import { button, getByPart, selectInMenu } from './actions';
+import { solveBrief } from './cards';
+import { type InputDriver, pointerDriver } from './input-driver';
+import { linkTarget, nodeTarget } from './stage';
+
+export interface SolvedPuzzle {
+  readonly puzzle: Puzzle;
+  readonly moves: readonly string[];
+}
+
+/** Inspects a frame on the way to a win. `state` is for failure messages. */
+type Visit = (state: string) => Promise<void>;
+
+/** @throws If one of the lesson's puzzles has no recorded solution. */
+export async function readSolvedPuzzles(slug: string): Promise<readonly SolvedPuzzle[]> {
+  const entries = await readPuzzles(fileURLToPath(new URL('../..', import.meta.url)), slug);
+  return entries.map(({ puzzle, solution }) => {
+    if (!solution) throw new Error(`${puzzle.id} has no solution.`);
+    return { puzzle, moves: solution.moves };
+  });
+}
+
+export const feedback = (frame: Locator): Locator => getByPart(frame, 'feedback');
+
+export async function skipToResult(frame: Locator): Promise<void> {
+  // A real click would wait for ever if the run had just ended.
+  await button(frame, 'Skip to the result').dispatchEvent('click');
+  await expect(frame).toHaveAttribute('data-tone');
+}
+
+/** Returns the source of a regular expression for a label, whose spaces may be non-breaking. */
+const toPattern = (label: string) => label.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&').replace(/\s/g, '\\s');
+
+async function playLiveMove(
+  frame: Locator,
+  puzzle: LivePuzzle,
+  id: string,
+  input: InputDriver,
+): Promise<void> {
+  const move = parseLiveMove(id);
+  if (!move) throw new Error(`“${id}” is not a move.`);
+  const pickFault = async (target: Locator, label: string) => {
+    await selectInMenu(frame, 'Pick a fault from a list', input);
+    await input.selectMenuItem(target, label);
+  };
+  switch (move.type) {
+    case 'crash':
+      await input.press(button(frame, 'Crash'));
+      return input.press(nodeTarget(frame, move.node));
+    case 'cut':
+      await input.press(button(frame, 'Partition'));
+      return input.press(linkTarget(frame, move.a, move.b));
+    case 'lose':
+      return pickFault(linkTarget(frame, move.a, move.b), 'Lose half .*');
+    case 'delay':
+      return pickFault(
+        linkTarget(frame, move.a, move.b),
+        `Delay .* by ${toPattern(formatDuration(move.delayUs))}`,
+      );
+    case 'drop': {
+      const { from, to, kind, nth } = move.message;
+      await input.press(button(frame, 'Drop'));
+      // A click on the link could hit a message that is passing.
+      await linkTarget(frame, from, to).press('Enter');
+      const name = new RegExp(`^Drop .*${kind}[^,]*${nth > 1 ? `, number ${nth}` : ''}$`);
+      return frame.getByRole('menuitem', { name }).press('Enter');
+    }
+    case 'action':
+      return input.press(button(frame, puzzle.action?.label ?? id));
+    case 'moment':
+      return input.press(button(frame, puzzle.moments?.find((moment) => moment.id === move.id)?.label ?? id));
+    case 'slider':
+      return frame.getByRole('slider').fill(String(move.value));
+  }
+}
+
+function playBreakMove(frame: Locator, puzzle: BreakPuzzle, move: string, input: InputDriver): Promise<void> {
+  const { actions = [] } = puzzle.network;
+  const action = actions.find(({ id }) => `do ${id}` === move);
+  return action?.menu && actions.filter(({ menu }) => menu === action.menu).length > 1
+    ? input.selectMenuItem(button(frame, `${action.menu}…`), toPattern(action.label))
+    : input.press(frame.locator(`[data-move="${move}"]`));
+}
+
+async function solveDefend(
+  frame: Locator,
+  puzzle: DefendPuzzle,
+  design: string,
+  input: InputDriver,
+  visit: Visit,
+): Promise<void> {
+  async function finishTest(name: string): Promise<void> {
+    await visit(`while testing ${name}`);
+    await skipToResult(frame);
+    await visit(`after testing ${name}`);
+  }
+
+  // Some options, and a dilemma's answer, are held back until a first try.
+  const first = getByPart(frame, 'controls').locator(':is(button, input):not([inert], [inert] *)').first();
+  if ((await first.getAttribute('type')) === 'range') {
+    await input.maximize(first);
+    await input.pressKey(first, 'Home');
+  } else await input.press(first);
+  await finishTest('the first option');
+  if (puzzle.isDilemma) return input.press(button(frame, 'It can’t be done'));
+
+  for (const [i, { label, options, isSlider }] of puzzle.choices.entries()) {
+    const id = design.split(' ')[i];
+    const stop = options.findIndex((option) => option.id === id);
+    if (isSlider) await frame.getByRole('slider', { name: label }).fill(String(stop));
+    else await input.press(frame.locator(`[data-design="${id}"], [data-option="${i} ${id}"]`));
+    await finishTest(`${label}: ${id}`);
+  }
+  const trials = getByPart(frame.locator('tr:has([aria-pressed=true]), [aria-label=Tests]'), 'test');
+  for (const [i, trial] of (await trials.all()).entries()) {
+    await input.press(trial);
+    await finishTest(`trial ${i + 1}`);
+  }
+}
+
+/** Plays a puzzle's recorded solution, and waits for the win. Doesn't visit a brief, whose board may scroll. */
+export async function solvePuzzle(
+  frame: Locator,
+  { puzzle, moves }: SolvedPuzzle,
+  input = pointerDriver(frame.page()),
+  visit: Visit = async () => {},
+): Promise<void> {
+  if (puzzle.kind === 'brief') return solveBrief(frame.page(), moves[0] ?? '', input);
+  const visitState: Visit = (state) => visit(`${puzzle.id} ${state}`);
+  await visitState('at its start');
+  if (puzzle.kind === 'defend') await solveDefend(frame, puzzle, moves[0] ?? '', input, visitState);
+  else
+    for (const move of moves) {
+      if (puzzle.kind === 'live') {
+        await playLiveMove(frame, puzzle, move, input);
+        await skipToResult(frame);
+      } else await playBreakMove(frame, puzzle, move, input);
+      await visitState(`after ${move}`);
+    }
+  await expect(frame, `${puzzle.id} is won`).toHaveAttribute('data-tone', 'success');
+  await visitState('when won');
+}
