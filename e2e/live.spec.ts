@@ -53,13 +53,13 @@ async function openWithStoppedClock(page: Page): Promise<Locator> {
 
 async function dropFlyingReceipt(page: Page, press: (x: number, y: number) => Promise<void>): Promise<void> {
   const frame = await openWithStoppedClock(page);
-  while (!(await stageText(frame).textContent())?.includes('$10')) await page.clock.runFor(100);
+  while (!(await stageText(frame).textContent())?.includes('$10 charged')) await page.clock.runFor(100);
   // The receipt leaves with the charge, and flies for about a second.
   await page.clock.runFor(450);
   await expect(button(frame, 'Pause')).toBeVisible();
   const { x, y } = await getLinkCentre(frame);
   await press(x, y);
-  await expect(feedback(frame)).toContainText(/drop/i);
+  await expect(feedback(frame)).toContainText('Dropped: the receipt');
   await expect(frame, 'the verdict waits for the run').not.toHaveAttribute('data-tone');
   await page.clock.resume();
   await expect(feedback(frame)).toHaveText(LOST);
@@ -132,6 +132,10 @@ test('the keyboard alone crashes, partitions, delays, drops and undoes', { tag: 
   await expect(link).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(link).toHaveCount(0);
+  await input.maximize(frame.getByRole('slider'));
+  await expect(feedback(frame)).toHaveText(LATE);
+  await page.keyboard.press('Control+z');
+  await expect(feedback(frame)).toContainText(HEALTHY);
 });
 
 test.describe('on a touch screen', () => {
@@ -212,10 +216,10 @@ test('of two puzzles in sight, only the one that was touched last plays', async 
 
 test('the healthy run loops by itself', async ({ page }) => {
   const frame = await openWithStoppedClock(page);
-  for (const name of ['Play again', 'Pause'])
+  for (const text of ['$10 charged', '$0 charged'])
     await expect(async () => {
-      await page.clock.runFor(1_000);
-      expect(await button(frame, name).count()).toBe(1);
+      await page.clock.runFor(500);
+      expect(await stageText(frame).textContent()).toContain(text);
     }).toPass({ intervals: [0], timeout: 60_000 });
   await expect(feedback(frame)).toContainText(HEALTHY);
 });

@@ -356,7 +356,7 @@ test('the story asks its prediction, answers it and leads to the next task', { t
   await expect(getByPart(page, 'prediction-feedback')).toContainText('Right. The answer: 7 to 11');
   await expect(stageText(figure)).toContainText('#1 ×2');
   await button(figure, 'Your turn 5 of 5').click();
-  await expect(resultLine(figure)).toContainText('6 orders, 8 pizzas');
+  await expect(resultLine(figure)).toContainText('The run waits here for your move.');
   await expect(previousTry(figure)).toHaveCount(0);
   await expect(taskButton(page, 1)).toHaveAccessibleName('Task 1, done');
   await expect(taskButton(page, 2)).toHaveAttribute('aria-current', 'step');

@@ -44,7 +44,7 @@ export async function expectProgressRestored(page: Page): Promise<void> {
 export async function copyRunLink(page: Page, input: InputDriver, readClipboard: () => Promise<string>) {
   await selectInMenu(openingFrame(page), 'Open in the lab', input);
   await expect(page).toHaveURL(/\/lab\//);
-  const figure = page.getByRole('figure', { name: 'One charge, one link' });
+  const figure = page.getByRole('figure', { name: 'Take the money in silence' });
   await input.pressKey(figure.getByRole('slider', { name: 'Network delay' }), 'Home');
   await seekToEnd(figure, input);
   await selectInMenu(figure, 'Copy link', input);
@@ -63,7 +63,7 @@ export async function expectLinkOpens(
   await page.goto('about/');
   await page.goto(link);
   await waitForPage(page);
-  const figure = page.getByRole('figure', { name: 'One charge, one link' });
+  const figure = page.getByRole('figure', { name: 'Take the money in silence' });
   await expect.poll(() => readFigureState(figure)).toEqual(snapshot);
   return figure;
 }

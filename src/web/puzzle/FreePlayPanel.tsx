@@ -4,7 +4,14 @@ import { useMemo, useState } from 'react';
 import { type Design, formatDesign, getDesignVariant } from '#/course/puzzles/defend';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { Button } from '#/web/ui';
-import { describeActivity, LiveControls, LiveStage, LiveTools, listLiveMenuItems } from './live-parts';
+import {
+  describeActivity,
+  handleLiveKey,
+  LiveControls,
+  LiveStage,
+  LiveTools,
+  listLiveMenuItems,
+} from './live-parts';
 import { PuzzleFrame } from './PuzzleFrame';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { useLiveRun } from './use-live-run';
@@ -49,6 +56,7 @@ export function FreePlayPanel({ panel, design, onClose }: FreePlayPanelProps) {
       onShowSolution={undefined}
       onOpenInLab={onOpenInLab && (() => onOpenInLab(run.setup))}
       menuItems={listLiveMenuItems(run)}
+      onKeyDown={(event) => handleLiveKey(event, run)}
     />
   );
 }
