@@ -53,8 +53,15 @@ async function openWithStoppedClock(page: Page): Promise<Locator> {
 
 async function dropFlyingReceipt(page: Page, press: (x: number, y: number) => Promise<void>): Promise<void> {
   const frame = await openWithStoppedClock(page);
-  while (!(await stageText(frame).textContent())?.includes('$10 charged')) await page.clock.runFor(100);
-  // The receipt leaves with the charge, and flies for about a second.
+  // The stage lists its messages only while it is paused.
+  await expect(async () => {
+    await page.clock.runFor(150);
+    await button(frame, 'Pause').press('Enter');
+    const text = await stageText(frame).textContent();
+    await button(frame, 'Play').press('Enter');
+    expect(text).toContain('On the way: receipt');
+  }).toPass({ intervals: [0], timeout: 60_000 });
+  // The receipt flies for about a second.
   await page.clock.runFor(450);
   await expect(button(frame, 'Pause')).toBeVisible();
   const { x, y } = await getLinkCentre(frame);
@@ -188,7 +195,10 @@ for (const slug of articleSlugs)
         );
         const watchers = await Promise.all((await controls.all()).map(watchPosition));
         expect(watchers.length).toBeGreaterThan(4);
-        await frame.getByRole('slider').press('ArrowRight');
+        // If every node is down, no goal is met.
+        const running = frame.locator('[data-target][aria-label^="Crash "]');
+        for (let left = await running.count(); left > 0; left--) await running.first().press('Enter');
+        await skipToResult(frame);
         await expect(frame).toHaveAttribute('data-tone', 'failure');
         for (const name of ['Hint', 'Reset']) await button(frame, name).click();
         await solvePuzzle(frame, solved);
