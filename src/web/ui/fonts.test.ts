@@ -6,7 +6,7 @@ const require = createRequire(import.meta.url);
 const read = (file: string): string => readFileSync(new URL(file, import.meta.url), 'utf8');
 
 const findFontPaths = (source: string): string[] =>
-  [...source.matchAll(/["'](@fontsource-variable\/[^"'?]+\.woff2)/g)].map(([, path = '']) => path);
+  [...source.matchAll(/["'](@fontsource(?:-variable)?\/[^"'?]+\.woff2)/g)].map(([, path = '']) => path);
 
 /** Returns the total size in bytes. Throws if a file is missing. */
 const getTotalBytes = (paths: readonly string[]): number =>

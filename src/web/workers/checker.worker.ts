@@ -1,4 +1,7 @@
-import * as jobs from './checker-jobs';
-import { exposeJobs } from './jobs';
+/** Checks and parses histories. One script does both, because the two share much of their code. */
 
-exposeJobs(jobs);
+import * as checkerJobs from './checker-jobs';
+import { exposeJobs } from './jobs';
+import * as parserJobs from './parser-jobs';
+
+exposeJobs({ ...checkerJobs, ...parserJobs });

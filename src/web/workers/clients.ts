@@ -11,8 +11,9 @@ export type CheckerClient = WorkerClient<typeof checkerJobs>;
 export const createSimulationClient = (): SimulationClient =>
   new WorkerClient(() => new Worker(new URL('./simulation.worker.ts', import.meta.url), { type: 'module' }));
 
-export const createCheckerClient = (): CheckerClient =>
-  new WorkerClient(() => new Worker(new URL('./checker.worker.ts', import.meta.url), { type: 'module' }));
+const startCheckerWorker = () =>
+  new Worker(new URL('./checker.worker.ts', import.meta.url), { type: 'module' });
 
-export const createParserClient = (): WorkerClient<typeof parserJobs> =>
-  new WorkerClient(() => new Worker(new URL('./parser.worker.ts', import.meta.url), { type: 'module' }));
+export const createCheckerClient = (): CheckerClient => new WorkerClient(startCheckerWorker);
+
+export const createParserClient = (): WorkerClient<typeof parserJobs> => new WorkerClient(startCheckerWorker);

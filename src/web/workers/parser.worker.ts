@@ -1,4 +1,0 @@
-import { exposeJobs } from './jobs';
-import * as jobs from './parser-jobs';
-
-exposeJobs(jobs);
