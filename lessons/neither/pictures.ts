@@ -126,7 +126,7 @@ export const patience = picture.timeline({
           `For the lost one, the browser waits ${timeout} ms and learns nothing.`,
         ],
   caption:
-    'Each arrow is a message, and takes 150 ms here. Drag the timeout: the slow receipt needs 300 ms, but no setting brings back the lost one.',
+    'Each message takes 150 ms here. Drag the timeout: the slow receipt needs 300 ms, but no setting brings back the lost one.',
   checks: [
     { of: RECEIPT_LOST, expect: [run.hasFacts({ response: 'timeout', charges: 1 })] },
     { of: SLOW, where: ({ timeout }) => timeout < 300, expect: [run.hasFacts({ response: 'timeout' })] },
@@ -139,7 +139,7 @@ export const retry = picture.timeline({
   lanes: [BROWSER, SERVICE],
   messages: { charge: ({ nth }) => (nth === 1 ? 'charge $10' : 'retry'), receipt: 'receipt' },
   bands: getBands,
-  verdict: () => ['One receipt, but two charges.', 'The service takes the retry for a new payment.'],
+  verdict: () => ['One receipt, but two charges.', 'The service treats the retry as a new payment.'],
   caption: 'The browser gets its receipt and reports success. It never learns of the first charge.',
   checks: [{ expect: [run.hasFacts({ response: 'receipt', charges: 2 })] }],
 });

@@ -158,7 +158,7 @@ export default definePuzzles(
             now.params({ backoffBaseUs: 0 }),
           ),
           say(
-            'Doubling pushed the waves further apart, but made none smaller. All phones double in step.',
+            'Doubling pushed the waves further apart, but made none smaller. All phones still retry at the same moment.',
             breaks(spread.time),
             isGrowing,
           ),

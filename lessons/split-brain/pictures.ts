@@ -159,17 +159,17 @@ function describeFreeze(facts: PictureRun): Wording {
 }
 
 const drawFreeze = (
-  checks: 'nothing' | 'write tokens',
+  checks: 'nothing' | 'all tokens',
   claim: Pick<Parameters<typeof picture.crashPoint>[0], 'caption' | 'checks'>,
 ) => {
-  const token = checks === 'nothing' ? '' : ', lease.token';
+  const token = checks === 'nothing' ? '' : 'lease.token';
   return picture.crashPoint({
     extraScenario: 'frozen-lease',
     code: [
       'const lease = await locks.acquire();',
-      'if (await db.isTaken()) return;',
+      `if (await db.isTaken(${token})) return;`,
       'if (lease.hasExpired()) return;',
-      `await db.book('Nora'${token});`,
+      `await db.book('Nora'${token && `, ${token}`});`,
     ],
     start: 3,
     fault: 'Freeze here',
@@ -190,8 +190,8 @@ export const pause = drawFreeze('nothing', {
   ],
 });
 
-export const fenced = drawFreeze('write tokens', {
-  caption: 'The same code, with a token on the write. Drag the freeze: A always wakes after B has finished.',
+export const fenced = drawFreeze('all tokens', {
+  caption: 'A’s code, with the token on its read and its write. Drag the freeze to any line.',
   checks: [
     { expect: [run.hasStatus('ok'), run.counts('bookings', 1)] },
     { at: { gap: 3 }, expect: [run.has({ type: 'sent', to: 'A', kind: 'rejected' })] },
@@ -216,7 +216,7 @@ export const reads = picture.timeline({
       ? ['Only Bob gets the table.', 'B’s read has raised the token to 2, so A is refused.']
       : [
           'The table is booked twice.',
-          'Token 1 arrives before token 2, so the storage accepts both bookings.',
+          'The read’s token isn’t saved, so the storage accepts write 1, and then write 2.',
         ],
   caption: 'A wakes up just after B has read that the table is free.',
   checks: [
