@@ -92,7 +92,7 @@ for (const [name, restorePage] of Object.entries({ Back: leaveAndGoBack, reload 
 
     await restorePage(page);
     await expect(feedback(frame)).toContainText('You win');
-    await expect(getByPart(frame, 'rules')).toContainText('Solved');
+    await expect(getByPart(frame, 'rules')).toContainText('Done');
   });
 
   test(`${name} restores the fuzz lab and its result`, async ({ page }) => {

@@ -86,10 +86,10 @@ test('a mouse crashes a node, draws a cut, and pulls a link until it sags', {
   const held = move(link, 0, 70);
   await dragAndHold(page, link, held);
   await expect(feedback(frame)).toHaveText(LATE);
-  await expect(getByPart(frame, 'rules')).not.toContainText('Solved');
+  await expect(getByPart(frame, 'rules')).not.toContainText('Done');
   await page.mouse.up();
   await expect(button(frame, 'Pause')).toBeVisible();
-  await expect(getByPart(frame, 'rules')).toContainText('Solved');
+  await expect(getByPart(frame, 'rules')).toContainText('Done');
   await button(frame, 'Delay').click();
   const sagging = await getBox(linkTarget(frame, 'browser', 'payment'));
   expect(sagging.y + sagging.height / 2 - link.y, 'sag').toBeGreaterThan(30);
@@ -113,7 +113,7 @@ test('the result follows a held slider, and stays when it is let go', { tag: '@f
   await page.mouse.up();
   await expectEnded(frame);
   await expect(feedback(frame)).toContainText('Nora has her receipt');
-  await expect(getByPart(frame, 'rules')).not.toContainText('Solved');
+  await expect(getByPart(frame, 'rules')).not.toContainText('Done');
 });
 
 test('the keyboard alone crashes, partitions, delays, drops and undoes', { tag: '@firefox' }, async ({

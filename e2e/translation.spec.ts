@@ -84,7 +84,7 @@ const journeys: Record<string, Step[]> = {
     press('Hint'),
     press('Restart payment'),
     (page) => solveFirstPuzzle(page, pointerDriver(page)),
-    async (page) => button(await revealPuzzle(page, 'get-a-receipt'), 'Wait a second').click(),
+    async (page) => button(await revealPuzzle(page, 'get-a-receipt'), 'Wait 1 s').click(),
     press('Ask again'),
   ],
   story: [

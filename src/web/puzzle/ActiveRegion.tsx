@@ -1,6 +1,6 @@
 /** Lets only one puzzle of a page play: the one that was touched last, or else the one that has come into sight. */
 
-import { createContext, type ReactNode, useContext, useEffect, useId, useRef } from 'react';
+import { createContext, type ReactNode, useContext, useEffect, useEffectEvent, useId, useRef } from 'react';
 import { create } from 'zustand';
 
 /** A region is in sight while it reaches into this middle band of the window. */
@@ -18,6 +18,17 @@ const IsActiveContext = createContext(true);
 
 /** False while playback must wait. Always true outside an `ActiveRegion`. */
 export const useIsActive = (): boolean => useContext(IsActiveContext);
+
+/** Calls `onLeave` when the learner moves on from the region. */
+export function useOnLeave(onLeave: () => void): void {
+  const isActive = useIsActive();
+  const wasActive = useRef(isActive);
+  const leave = useEffectEvent(onLeave);
+  useEffect(() => {
+    if (wasActive.current && !isActive) leave();
+    wasActive.current = isActive;
+  }, [isActive]);
+}
 
 export function ActiveRegion({ children }: { children: ReactNode }) {
   const id = useId();

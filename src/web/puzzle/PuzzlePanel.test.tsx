@@ -7,6 +7,7 @@ import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
 import type { LoadedPuzzle, SavedPlay } from '#/course/puzzles/solution';
 import type { DefendPuzzle, SimulatedPuzzle } from '#/course/schema/puzzle';
 import { click, type Rendered, render } from '#/web/ui/render.fixture';
+import { ActiveRegion } from './ActiveRegion';
 import { PuzzlePanel } from './PuzzlePanel';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 
@@ -295,6 +296,26 @@ describe('a Live puzzle', () => {
   });
 });
 
+test.each([
+  [live, ['Delay', 'Delay browser'], true],
+  [receipt, ['Ask again'], true],
+  [live, ['Delay'], false],
+  [receipt, ['Hint'], false],
+])('reading on in mid-run wins only for a winning move (%#)', (loaded, buttons, isWon) => {
+  vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
+  open(loaded);
+  press(...buttons);
+  expect(saved.best).toBeNull();
+  const next = render(
+    <ActiveRegion>
+      <p>The next puzzle</p>
+    </ActiveRegion>,
+  );
+  click(next.get('p'));
+  next.unmount();
+  expect(saved.best !== null).toBe(isWon);
+});
+
 describe('a Defend', () => {
   const pick = (id: string | undefined) => click(page.get(`[data-design="${id}"]`));
 
@@ -335,6 +356,12 @@ describe('a Defend', () => {
     expect(page.container.querySelector('button[inert]')).toBeNull();
     press('It can’t be done');
     expect(saved.best).toEqual(dilemma.solution.moves);
+  });
+
+  test('offers what is held back after a hint, so that nobody has to lose on purpose', () => {
+    open(dilemma);
+    press('Hint');
+    expect(page.container.querySelector('button[inert]')).toBeNull();
   });
 
   test('judges a held slider at once, and saves only where it is let go', () => {

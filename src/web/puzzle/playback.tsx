@@ -9,6 +9,7 @@ import { useReducedMotion } from '#/web/figure/use-reduced-motion';
 import type { Player } from '#/web/player';
 import { BackIcon, IconButton, PauseIcon, PlayIcon, ResetIcon, SkipIcon, StepIcon } from '#/web/ui';
 import { useIsActive } from './ActiveRegion';
+import { seekAtOnce } from './create-timed-player';
 import styles from './Puzzle.module.css';
 
 /** A move stays for this long, plus the time to read its sentence. */
@@ -102,7 +103,7 @@ export function useTimedPlayback(player: Player | null, stopUs: Micros | null = 
     },
     step: player.step,
     stepBack: player.stepBack,
-    skip: () => player.seek(stopUs ?? player.timeLimit()),
+    skip: () => seekAtOnce(player, stopUs ?? player.timeLimit()),
   };
 }
 

@@ -5,12 +5,16 @@ import { useEffect, useMemo } from 'react';
 import { type Design, getInitialDesign, getTryMove, listDesigns } from '#/course/puzzles/defend';
 import { getTrialResults, isSolvedBy, isSoundDesign } from '#/course/puzzles/solution';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
+import { useOnLeave } from './ActiveRegion';
 import { type DefendInput, defendMachine, type Showing } from './defend-machine';
 import { recordShownSolution } from './help';
 import { combinePlaybacks } from './playback';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { usePendingResult } from './use-pending-result';
 import { type TrialRun, useTrial } from './use-trial';
+
+/** The trials after a design's first repeat much of it, so they play faster. */
+const MAX_LATER_TRIAL_MS = 4_500;
 
 export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
   const { loaded, saved, onChange, onPendingChange, startsWithSolution } = props;
@@ -80,6 +84,14 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
   }, [isWinDue, saved, onChange]);
   usePendingResult(isTesting, onPendingChange);
 
+  const skipTest = () => send({ type: 'review', showing: { ...showing, ...showEnd(design) } });
+  // A learner who has seen enough and reads on must still get their win.
+  useOnLeave(() => isTesting && playback.state !== 'paused' && skipTest());
+  const isLaterTrial = isTesting && seenTrials.length > 0;
+  useEffect(() => {
+    if (isLaterTrial) first.player?.limitDuration(MAX_LATER_TRIAL_MS);
+  }, [isLaterTrial, first.player]);
+
   /** Whether the learner knows how a design does in a trial. Moving on before a test has ended reveals its rest. */
   function isKnown({ id }: Design, trialIndex: number): boolean {
     if (id === design.id && isTesting) return seenTrials.includes(trialIndex);
@@ -108,10 +120,14 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
     results: getTrialResults(solution, design.id),
     isSound: isSoundDesign(solution, design.id),
     isDamaged: tried.length < saved.moves.length,
-    holdsBack: !(saved.best || saved.hasGivenUp || showing.isSolution || tried.length > (isTesting ? 1 : 0)),
-    playback: isTesting
-      ? { ...playback, skip: () => send({ type: 'review', showing: { ...showing, ...showEnd(design) } }) }
-      : playback,
+    holdsBack: !(
+      saved.best ||
+      saved.hints > 0 ||
+      saved.hasGivenUp ||
+      showing.isSolution ||
+      tried.length > (isTesting ? 1 : 0)
+    ),
+    playback: isTesting ? { ...playback, skip: skipTest } : playback,
     /** @param trialIndex The trial to play first. */
     test(chosen: Design, trialIndex?: number): void {
       const plan = planTest(chosen, trialIndex);

@@ -59,7 +59,7 @@ const RunChart = memo(function RunChart(props: RunChartProps) {
             {label}
           </span>
         ))}
-        <span className={cx(styles.previous, previous.length === 0 && styles.unused)}>last try</span>
+        <span className={cx(styles.previous, previous.length === 0 && styles.unused)}>previous run</span>
       </div>
       <ChartDrawing
         chart={chart}

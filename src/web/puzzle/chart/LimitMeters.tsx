@@ -20,7 +20,9 @@ const formatBound = (limit: Limit) =>
 
 /** Returns a text such as "Time 7.4 s, max 10 s", with a question mark for an unknown value. */
 export const formatLimit = (limit: Limit, value: number | null | undefined): string =>
-  `${limit.label} ${typeof value === 'number' ? formatValue(limit, value) : '?'}, ${formatBound(limit)}`;
+  typeof value === 'number'
+    ? `${limit.label} ${formatValue(limit, value)}, ${formatBound(limit)}`
+    : `${limit.label}: ${formatBound(limit)}`;
 
 function LimitMeter({ limit, value, hasEnded }: { limit: Limit; value: number; hasEnded: boolean }) {
   const isMet = isInRange(toCheck(limit), value);
