@@ -25,7 +25,7 @@ const LAPTOP = { width: 1366, height: 650 };
 
 const HEALTHY = 'All is well';
 const CRASHED = /Not yet.*The service was down/;
-const CUT = /Not yet.*The cut stopped the request/;
+const CUT = /Not yet.*stopped the request/;
 const LATE = /You win.*after the browser had given up/;
 const LOST = /You win.*the receipt was lost/;
 

@@ -75,7 +75,7 @@ export default definePuzzles(
     title: 'Flood an idle service',
     situation:
       '100 phones get live football scores. If the scores stop, a phone calls to reconnect. If that call fails, it waits 1 s and retries. The service has room for 25 calls.',
-    rules: 'Break something for 1 s, so that the service gets more calls than it has room for.',
+    rules: 'Make the service get more calls than it has room for. Each tool’s fault lasts 1 s.',
     concept: 'Thundering herd',
     hints: [
       'A phone calls only when its scores stop. What would stop them for every phone?',
@@ -168,7 +168,7 @@ export default definePuzzles(
             not(hasJitter),
           ),
           say(
-            'Each phone now picks a wait between 0 and your setting. That range is too narrow: {callsWithoutRoom} calls found no room.',
+            'Each phone now picks a wait between 0 and your setting. Too short: {callsWhileDown} calls found no service, and {callsWithoutRoom} no room.',
             breaks(spread.calls),
           ),
           say(
@@ -215,6 +215,7 @@ export default definePuzzles(
             'The waits got long too soon. The outage lasted 2 s, but the last phone needed {seconds} s.',
             breaks(spare.time),
             isGrowing,
+            not(anyOf(...[8, 12].map((seconds) => now.params({ backoffBaseUs: seconds * second })))),
           ),
           say(
             'With long waits, an outage of 2 s cost the last phone {seconds} s. Could the waits start short?',
@@ -238,7 +239,7 @@ export default definePuzzles(
             breaks(spare.calls),
           ),
         ],
-        success: 'Only {calls} calls in a minute. But some phones stayed offline long after the outage.',
+        success: 'Only {calls} calls in a minute. But how late was the last phone?',
       },
     ],
     explanation:

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import { MAX_MOVES } from '#/course/puzzles/play-limits';
-import type { SavedPlay } from '#/course/puzzles/solution';
+import { isUnaided, type SavedPlay } from '#/course/puzzles/solution';
 import { deliverAllEvents, FakeBrowser } from './fake-browser.fixture';
 import { parseProgress } from './parse-progress';
 import { getPuzzleMark, getPuzzleProgress } from './progress';
 import type { ProgressStore } from './progress-store';
+import { emptyPuzzleProgress, recordPlay } from './puzzle-progress';
 
 const read = (tab: ProgressStore, id = 'pay') => getPuzzleProgress(tab.store.getState().progress, id);
 const save = (tab: ProgressStore, change: Partial<SavedPlay>, id = 'pay') =>
@@ -157,3 +158,18 @@ it.each([
       expect(result.ok && getPuzzleMark(result.progress, puzzle)).toBe(mark);
   },
 );
+
+const win = { moves: ['x'], best: ['x'] };
+
+it.each<[string, string, Partial<SavedPlay>, Partial<SavedPlay>[]]>([
+  ['a win', 'unaided', {}, [win]],
+  ['a hint and a win', 'unaided', {}, [{ hints: 1 }, win]],
+  ['Show me and a win', 'revisit', {}, [{ hasGivenUp: true }, win]],
+  ['one more try beside yesterday’s win', 'revisit', win, [{ moves: ['x', 'y'] }]],
+])('on the day after Show me, marks %s as %s', (_, mark, yesterday, changes) => {
+  const grader = { isWin: (moves: readonly string[]) => moves.includes('x'), isUnaided };
+  const shown = { ...emptyPuzzleProgress, ...yesterday, hasGivenUp: true } as const;
+  let stored = recordPlay(emptyPuzzleProgress, shown, grader, '2026-03-09');
+  for (const change of changes) stored = recordPlay(stored, { ...stored, ...change }, grader, '2026-03-10');
+  expect(stored.credit.mark).toBe(mark);
+});

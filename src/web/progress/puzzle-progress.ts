@@ -65,8 +65,9 @@ export function recordPlay(
   const { moves, hints, best, prediction, hasGivenUp } = play;
   if (moves.length === 0 && grader.isWin(stored.moves)) return restartPuzzle(stored);
   // A solution that was shown on an earlier day is no help for today's moves.
-  if (stored.hasGivenUp && !hasSameMoves(moves, stored.moves) && canEarnTick(stored.credit, today))
-    return recordPlay(restartPuzzle(stored), { ...play, hints: 0, hasGivenUp: undefined }, grader, today);
+  const isWorking = !hasSameMoves(moves, stored.moves) || hints > stored.hints;
+  if (stored.hasGivenUp && isWorking && canEarnTick(stored.credit, today) && !grader.isWin(stored.moves))
+    return recordPlay(restartPuzzle(stored), { ...play, hasGivenUp: undefined }, grader, today);
   const isOutdated = best && stored.best && !hasSameMoves(best, stored.best) && !grader.isWin(stored.best);
   // A Defend sets `best` only once its trials have played.
   const isFinished = hasGivenUp ?? (best !== null && grader.isWin(moves));

@@ -41,7 +41,7 @@ function describeProgress({ puzzle, showing, runs }: DefendState): ResultLine {
 }
 
 function describeFailure({ puzzle, results, runs, isSolved }: DefendState): ResultLine {
-  const line = { verdict: isSolved ? 'This one fails' : 'Not yet', tone: 'failure' } as const;
+  const line = { verdict: isSolved ? 'Solved before, but this fails' : 'Not yet', tone: 'failure' } as const;
   const failed = runs.find(({ index }) => !results[index]?.holds);
   if (!failed) {
     const other = puzzle.trials.find((_, index) => !results[index]?.holds);
