@@ -159,8 +159,6 @@ it.each([
   },
 );
 
-const win = { moves: ['x'], best: ['x'] };
-
 it.each<[string, string, Partial<SavedPlay>, Partial<SavedPlay>[]]>([
   ['a win', 'unaided', {}, [win]],
   ['a hint and a win', 'unaided', {}, [{ hints: 1 }, win]],
