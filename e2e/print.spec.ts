@@ -6,24 +6,22 @@ import { openArticle } from './support/lesson-puzzles';
 import { listArticlePuzzleIds } from './support/lesson-slugs';
 
 /**
- * Emulates printing by rewriting the `print` media rules and dispatching the print events, because Debian's
+ * Emulates printing by rewriting the media rules and dispatching the print event, because Debian's
  * Firefox ignores emulated media.
  */
-async function emulatePrint(page: Page, isPrinting: boolean): Promise<void> {
-  await page.evaluate((isPrinting) => {
-    const alwaysMatches = 'all and (min-width: 0px)';
-    const [from, to] = isPrinting ? ['print', alwaysMatches] : [alwaysMatches, 'print'];
+async function emulatePrint(page: Page): Promise<void> {
+  await page.evaluate(() => {
     const rewriteRules = (rules: CSSRuleList): void => {
       for (const rule of rules) {
-        if (rule instanceof CSSMediaRule && rule.media.mediaText === from) {
-          rule.media.mediaText = to;
+        if (rule instanceof CSSMediaRule) {
+          rule.media.mediaText = rule.media.mediaText.replace(/screen|print/g, (type) => type === 'print' ? 'screen' : 'print');
         }
         if (rule instanceof CSSGroupingRule) rewriteRules(rule.cssRules);
       }
     };
     for (const sheet of document.styleSheets) rewriteRules(sheet.cssRules);
-    window.dispatchEvent(new Event(isPrinting ? 'beforeprint' : 'afterprint'));
-  }, isPrinting);
+    window.dispatchEvent(new Event('beforeprint'));
+  });
 }
 
 async function expectHandout(page: Page): Promise<void> {
@@ -42,7 +40,7 @@ async function expectHandout(page: Page): Promise<void> {
 
 test('a lesson prints as a handout', { tag: '@firefox' }, async ({ page }) => {
   const frame = await openArticle(page, 'neither');
-  await emulatePrint(page, true);
+  await emulatePrint(page);
   await expectHandout(page);
   await expect(frame).toBeHidden();
   await expect(getByPart(page, 'puzzle-placeholder').getByRole('img')).toHaveCount(4);
@@ -59,7 +57,7 @@ test('a story prints as text and images', { tag: '@firefox' }, async ({ page }) 
   await expect(prediction).toBeHidden();
   const stepImages = narration.getByRole('img', { name: /^The figure at step/ });
   await expect(stepImages).toHaveCount(0);
-  await emulatePrint(page, true);
+  await emulatePrint(page);
   await expect(prediction).toBeVisible();
   await expectHandout(page);
   // The story is printed as text, with an image before the prediction and one at its end.

@@ -25,11 +25,12 @@ for (const size of [
     await link.click();
     await expect(quizPanel(page)).toBeInViewport({ ratio: 0.99 });
     expect(await getHeight()).toBe(height);
+    await button(page, /^Step 2: /).click();
     for (const solved of await readSolvedPuzzles('network-is-reliable')) {
       await solvePuzzle(quizPanel(page), solved);
       await goToNextStep(page, pointerDriver(page));
     }
-    await expect(page.locator('[data-step=three-losses]')).toBeFocused();
+    await expect(page.getByRole('region', { name: /^Step 4 of 4: / })).toBeFocused();
     await expect(getByPart(page, 'quiz')).toBeInViewport({ ratio: 0.99 });
   });
 }
@@ -58,6 +59,7 @@ test('wins survive a reload, and count in an assignment', async ({ page }) => {
 test('every puzzle of a quiz prints unsolved, with its rules and its picture', async ({ page }) => {
   await openLesson(page, 'network-is-reliable');
   const panel = await revealQuiz(page);
+  await button(page, /^Step 2: /).click();
   const firstMove = '[data-move="deliver order 1 app>kitchen"]';
   await panel.locator(firstMove).click();
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));

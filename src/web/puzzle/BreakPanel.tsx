@@ -88,7 +88,7 @@ function describeWin(state: BreakState, outcome: Outcome, { saved, loaded, next 
   };
 }
 
-function describePlayback(state: BreakState, watched: Play, { next }: Props): ResultLine {
+function describePlayback(state: BreakState, watched: Play, { next, isExam, saved }: Props): ResultLine {
   const { puzzle, flow, send, result } = state;
   const yourTurn = <Button onClick={() => send({ type: 'stop watching' })}>Your turn</Button>;
   const getVerdict = () => {
@@ -96,7 +96,10 @@ function describePlayback(state: BreakState, watched: Play, { next }: Props): Re
     return flow.matches({ watching: 'solution' }) ? 'A solution:' : 'Replay:';
   };
   const verdict = getVerdict();
-  if (!result) return { verdict, text: describeOutcome(watched) || describeEvents(watched).join(' ') };
+  if (!result) {
+    const text = describeOutcome(watched) || describeEvents(watched).join(' ');
+    return { verdict, text, action: isExam && saved.hasGivenUp ? next : undefined };
+  }
   if (flow.matches({ watching: 'oldTrick' }))
     return { verdict, text: puzzle.oldTrick?.text, action: yourTurn };
   return { verdict, headline: result.text, explanation: explainWin(state), action: next ?? yourTurn };
