@@ -1,7 +1,7 @@
 // A Live puzzle by mouse, touch and keyboard. play.spec.ts wins each one, and back-and-reload.spec.ts restores one.
 
 import type { Locator } from '@playwright/test';
-import { button, expectEnded, getByPart } from './support/actions';
+import { selectInMenu, button, expectEnded, getByPart } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
 import { keyboardDriver } from './support/input-driver';
@@ -195,9 +195,13 @@ for (const slug of articleSlugs)
         );
         const watchers = await Promise.all((await controls.all()).map(watchPosition));
         expect(watchers.length).toBeGreaterThan(4);
-        // If every node is down, no goal is met.
-        const running = frame.locator('[data-target][aria-label^="Crash "]');
-        for (let left = await running.count(); left > 0; left--) await running.first().press('Enter');
+        // The shortest delay meets no goal.
+        await selectInMenu(frame, 'Pick a fault from a list');
+        await frame.locator('[data-target^="link "]').first().press('Enter');
+        await frame
+          .getByRole('menuitem', { name: /^Delay / })
+          .first()
+          .press('Enter');
         await skipToResult(frame);
         await expect(frame).toHaveAttribute('data-tone', 'failure');
         for (const name of ['Hint', 'Reset']) await button(frame, name).click();
@@ -208,7 +212,7 @@ for (const slug of articleSlugs)
     });
 
 test('of two puzzles in sight, only the one that was touched last plays', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 2400 });
+  await page.setViewportSize({ width: 1280, height: 3200 });
   const first = await openWithStoppedClock(page);
   const second = getByPart(page.locator('#puzzle-get-a-receipt'), 'panel');
   for (const frame of [first, second]) await expect(frame).toBeInViewport({ ratio: 1 });

@@ -14,7 +14,9 @@ async function emulatePrint(page: Page): Promise<void> {
     const rewriteRules = (rules: CSSRuleList): void => {
       for (const rule of rules) {
         if (rule instanceof CSSMediaRule) {
-          rule.media.mediaText = rule.media.mediaText.replace(/screen|print/g, (type) => type === 'print' ? 'screen' : 'print');
+          rule.media.mediaText = rule.media.mediaText.replace(/screen|print/g, (type) =>
+            type === 'print' ? 'screen' : 'print',
+          );
         }
         if (rule instanceof CSSGroupingRule) rewriteRules(rule.cssRules);
       }

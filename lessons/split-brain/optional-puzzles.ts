@@ -95,8 +95,7 @@ export const optionalPuzzles = definePuzzles(
     title: 'Never book the table twice',
     situation:
       'Two servers each take a lease, read a restaurant’s table, and book it if free. The storage checks each booking’s fencing token.',
-    rules:
-      'Choose one change so that only one server books, even if we delay requests or wipe the lock service.',
+    rules: 'Let only one server book, even if we delay requests or wipe the lock service.',
     concept: 'Compare-and-set',
     hints: ['Which token does an empty lock service give out first? Which designs rely on that service?'],
     isOptional: true,
@@ -136,11 +135,10 @@ export const optionalPuzzles = definePuzzles(
             isBookedTwice,
           ),
         ],
-        success:
-          'The lab tried every order and loss of two reads and two bookings, with delays of up to 11 s.',
+        success: 'The lab tried each order and loss of 4 requests, up to 11 s late.',
       },
       {
-        title: 'New lock service',
+        title: 'Lock wiped',
         variant: { workload: withBobAt(100 * ms) },
         network: {
           holds: ['read', 'write'],
@@ -176,10 +174,9 @@ export const optionalPuzzles = definePuzzles(
         when: [not(isBookedTwice)],
         text: 'No double booking',
         status: 'ok',
-        reaction: { person: 'Waiter', mood: 'pleased', says: 'No fight over the table.' },
       },
     ],
     explanation:
-      'With compare-and-set, the storage checks “still free” and books in one step, whichever server has the lock. Work beyond one transaction still needs fencing. Its tokens must never go back, even after you restore the lock service from a backup.',
+      'The storage checks “still free” and books in one step, whoever has the lock. Work beyond one transaction still needs fencing tokens that never go back.',
   },
 );
