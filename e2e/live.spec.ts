@@ -1,7 +1,7 @@
 // A Live puzzle by mouse, touch and keyboard. play.spec.ts wins each one, and back-and-reload.spec.ts restores one.
 
 import type { Locator } from '@playwright/test';
-import { selectInMenu, button, expectEnded, getByPart } from './support/actions';
+import { button, expectEnded, getByPart, selectInMenu } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
 import { keyboardDriver } from './support/input-driver';
@@ -180,6 +180,20 @@ test.describe('on a touch screen', () => {
   });
 });
 
+/** Tries the faults of a link, from the end of their list, until one misses the goal. */
+async function playMiss(frame: Locator): Promise<void> {
+  for (let i = 1; (await frame.getAttribute('data-tone')) !== 'failure'; i++) {
+    await button(frame, 'Reset').click();
+    await selectInMenu(frame, 'Pick a fault from a list');
+    await frame.locator('[data-target^="link "]').last().press('Enter');
+    const faults = frame.getByRole('menuitem');
+    await expect(faults.first()).toBeVisible();
+    expect(await faults.count(), 'faults left to try').toBeGreaterThanOrEqual(i);
+    await faults.nth((await faults.count()) - i).press('Enter');
+    await skipToResult(frame);
+  }
+}
+
 for (const slug of articleSlugs)
   for (const size of [PHONE, LAPTOP])
     test(`lesson ${slug}: no control of a Live puzzle moves between start, miss and win (${size.width} px)`, async ({
@@ -195,15 +209,7 @@ for (const slug of articleSlugs)
         );
         const watchers = await Promise.all((await controls.all()).map(watchPosition));
         expect(watchers.length).toBeGreaterThan(4);
-        // The shortest delay meets no goal.
-        await selectInMenu(frame, 'Pick a fault from a list');
-        await frame.locator('[data-target^="link "]').first().press('Enter');
-        await frame
-          .getByRole('menuitem', { name: /^Delay / })
-          .first()
-          .press('Enter');
-        await skipToResult(frame);
-        await expect(frame).toHaveAttribute('data-tone', 'failure');
+        await playMiss(frame);
         for (const name of ['Hint', 'Reset']) await button(frame, name).click();
         await solvePuzzle(frame, solved);
         for (const [i, getMaxMove] of watchers.entries())
