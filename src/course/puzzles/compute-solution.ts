@@ -7,12 +7,13 @@ import { canonicalJson, formatDigest, SimulationError } from '#/engine/sim';
 import { DIGEST_START, hashValue } from '#/engine/sim/trace/digest';
 import type { BreakPuzzle, DefendPuzzle, SimulatedPuzzle, Trial } from '../schema/puzzle';
 import { createBreakSearch, MAX_BREAK_STATES, startBreak } from './break';
-import { type Design, getInitialDesign, isAttack, listDesigns, startAttack } from './defend';
+import { type Design, getInitialDesign, hasSlider, isAttack, listDesigns, startAttack } from './defend';
 import type { Judge } from './judge';
 import { toCheck } from './limits';
 import { failsTrial, judgeDay } from './outcome';
 import { isSoundDesign, type Solution, type TrialResult } from './solution';
 import { type Search, solve } from './solver';
+import { getDayEnding } from './timed-ending';
 
 /** The budget of a search that no learner waits for. */
 export const MAX_OFFLINE_STATES = 100_000;
@@ -62,6 +63,13 @@ function findWin(puzzle: BreakPuzzle, module: ProtocolModule): readonly string[]
   );
 }
 
+function recordEnding(puzzle: DefendPuzzle, module: ProtocolModule, design: Design, trial: Trial) {
+  if (!hasSlider(puzzle) || isAttack(trial)) return {};
+  const { outcome, stopUs } = getDayEnding(puzzle, module, design, trial);
+  const { text, status, reaction, missedLimit } = outcome;
+  return { ending: { outcome: { text, status, reaction, missedLimit }, stopUs } };
+}
+
 function runTrial(puzzle: DefendPuzzle, module: ProtocolModule, design: Design, trial: Trial): TrialResult {
   const { failures, success, limits } = trial;
   if (!isAttack(trial)) {
@@ -103,7 +111,13 @@ export function computeSolution(puzzle: SimulatedPuzzle, module: ProtocolModule)
   if (puzzle.kind === 'break') return { digest, moves: findWin(puzzle, module) };
   const all = listDesigns(puzzle);
   const designs = Object.fromEntries(
-    all.map((design) => [design.id, puzzle.trials.map((trial) => runTrial(puzzle, module, design, trial))]),
+    all.map((design) => [
+      design.id,
+      puzzle.trials.map((trial) => ({
+        ...runTrial(puzzle, module, design, trial),
+        ...recordEnding(puzzle, module, design, trial),
+      })),
+    ]),
   );
   const solution = { digest, moves: all.map(({ id }) => id), designs };
   if (puzzle.isDilemma) return solution;

@@ -43,6 +43,8 @@ export const formatDesign = (puzzle: DefendPuzzle, { options }: Design): string 
 export const hasSingleChoice = ({ choices }: DefendPuzzle): boolean =>
   choices.length === 1 && !choices[0]?.isSlider;
 
+export const hasSlider = ({ choices }: DefendPuzzle): boolean => choices.some(({ isSlider }) => isSlider);
+
 /** Returns the design that is drawn before the learner chooses. */
 export function getInitialDesign(puzzle: DefendPuzzle): Design {
   if (hasSingleChoice(puzzle) && !puzzle.choices[0]?.start) return UNCHANGED_DESIGN;

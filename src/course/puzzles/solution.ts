@@ -6,6 +6,7 @@ import type { TermDefinitions } from '../term-markup';
 import { meetsGoals, startBreak } from './break';
 import { listDesigns } from './defend';
 import { judgeTry, parseTry } from './live';
+import type { Outcome } from './outcome';
 
 export interface TrialResult {
   readonly holds: boolean;
@@ -13,6 +14,8 @@ export interface TrialResult {
   readonly text: string;
   /** The final number for each of the trial's `limits`, or null if the run has none. */
   readonly values?: readonly (number | null)[];
+  /** With a slider: how playback ends, so that a held slider simulates each stop only for the picture. */
+  readonly ending?: { readonly outcome: Outcome; readonly stopUs: number | null };
   /** A shortest attack, if one succeeds. */
   readonly moves?: readonly string[];
   /** The number of positions, if no attack succeeds in any of them. */

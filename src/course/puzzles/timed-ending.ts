@@ -12,7 +12,7 @@ import type { Check } from '#/engine/scenario/schema/check';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { extractHistory, type Micros } from '#/engine/sim';
 import type { Condition, DefendPuzzle, Trial } from '../schema/puzzle';
-import { type Design, getTrialVariant } from './defend';
+import { type Design, getTrialVariant, hasSlider } from './defend';
 import { flattenConditions, Judge } from './judge';
 import { getTrialOutcome, type Outcome } from './outcome';
 
@@ -119,7 +119,7 @@ export function getDayEnding(
   const judged = outcome.when?.length ? outcome.when : trial.failures.flatMap(({ when }) => when);
   const ending = { setup, outcome, end, conditions: judged };
   // Tries that are compared, along a slider or side by side, must all play to their end.
-  const isCompared = puzzle.viewpoint || puzzle.choices.some(({ isSlider }) => isSlider);
+  const isCompared = puzzle.viewpoint || hasSlider(puzzle);
   if (puzzle.chart || trial.limits) return { ...ending, stopUs: findChartEnd(end, scenario) };
   if (!failure || isCompared || judge.getResult().status === 'violated') return { ...ending, stopUs: null };
   const conditions = flattenConditions(failure.when);

@@ -33,14 +33,13 @@ export function FreePlayPanel({ panel, design, onClose }: FreePlayPanelProps) {
   const run = useLiveRun({ system, module, moveIds, onChange: setMoveIds });
   const result = useMemo(() => run.judge?.getResult(), [run.judge]);
   const invitation = {
-    verdict: 'Your design:',
-    headline: formatDesign(puzzle, design),
-    text: 'Try any fault on it.',
+    text: 'It has passed our tests, but those are only a few cases. Try any fault on it.',
   };
   return (
     <PuzzleFrame
       panel={panel}
       hasStarted
+      goals={<p>{`Your design: ${formatDesign(puzzle, design)}`}</p>}
       stage={<LiveStage run={run} />}
       result={describeActivity(run) ?? (result ? { headline: result.text, text: result.why } : invitation)}
       controls={

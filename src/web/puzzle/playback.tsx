@@ -1,10 +1,11 @@
 /** Plays what the learner only watches: a replay, an attack or a bad day. */
 
-import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { describeOutcome } from '#/course/puzzles/describe-play';
 import type { Play } from '#/course/puzzles/play';
 import type { Micros } from '#/engine/sim';
-import { useCursorSelector } from '#/web/figure/cursor-hooks';
+import { usePainter } from '#/web/figure/cursor-hooks';
+import { useRun } from '#/web/figure/run';
 import { useReducedMotion } from '#/web/figure/use-reduced-motion';
 import type { Player } from '#/web/player';
 import { BackIcon, IconButton, PauseIcon, PlayIcon, ResetIcon, SkipIcon, StepIcon } from '#/web/ui';
@@ -122,21 +123,20 @@ export function combinePlaybacks(all: readonly Playback[]): Playback {
   };
 }
 
-const PROGRESS_STEPS = 25;
-
+/** Moves by a transform. A `<progress>` would lay out the page at each step, which makes frames late. */
 export function RunProgress() {
-  const value = useCursorSelector((run) => {
+  const run = useRun();
+  const barRef = useRef<HTMLSpanElement>(null);
+  usePainter((atUs) => {
     const scale = run.timeScale();
-    return Math.round((PROGRESS_STEPS * scale.msAt(run.now())) / scale.lengthMs);
+    const startMs = scale.msAt(run.scenario.tryStartUs ?? 0);
+    const share = (scale.msAt(atUs) - startMs) / (scale.lengthMs - startMs);
+    barRef.current?.style.setProperty('transform', `translateX(${Math.round(100 * share) - 100}%)`);
   });
   return (
-    <progress
-      className={styles.progress}
-      value={value}
-      max={PROGRESS_STEPS}
-      aria-hidden="true"
-      tabIndex={-1}
-    />
+    <span className={styles.progress} data-part="run-progress">
+      <span ref={barRef} />
+    </span>
   );
 }
 

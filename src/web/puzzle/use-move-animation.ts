@@ -1,6 +1,5 @@
 /** Animates the last move of a play. The move itself takes no virtual time, so this runs on the wall clock. */
 
-import { sum } from 'd3-array';
 import { useEffect, useMemo, useState } from 'react';
 import { isSameMessage } from '#/course/puzzles/deciding-event';
 import { getToken } from '#/course/puzzles/describe-play';
@@ -60,8 +59,8 @@ function listPhases(play: Play): readonly Phase[] {
 const getDurationMs = ({ crash }: Phase) => (crash ? CRASH_MS : PHASE_MS);
 
 export interface AnimationFrame extends Phase {
-  /** Within the phase, from 0 to 1. */
-  readonly progress: number;
+  /** Within the phase, from 0 to 1. The canvas asks on each frame, so React renders only once per phase. */
+  readonly getProgress: () => number;
   /** True if the play came about by one move, and not by a jump such as Undo. */
   readonly isAnimated: boolean;
   readonly isOver: boolean;
@@ -70,28 +69,25 @@ export interface AnimationFrame extends Phase {
 /** Returns what to draw now. A new move cuts the last animation short, so that a tap never waits. */
 export function useMoveAnimation(play: Play): AnimationFrame {
   const prefersReducedMotion = useReducedMotion();
-  let [state, setState] = useState({ play, isAnimated: false, elapsedMs: 0 });
+  let [state, setState] = useState({ play, isAnimated: false, index: 0 });
   if (state.play !== play) {
-    state = { play, isAnimated: play.previous === state.play && !prefersReducedMotion, elapsedMs: 0 };
+    state = { play, isAnimated: play.previous === state.play && !prefersReducedMotion, index: 0 };
     setState(state);
   }
-  const { isAnimated, elapsedMs } = state;
+  const { isAnimated, index } = state;
   const phases = useMemo(() => (isAnimated ? listPhases(play) : []), [play, isAnimated]);
-  useEffect(() => {
-    if (phases.length === 0) return;
+  const phase = phases[index];
+  const getProgress = useMemo(() => {
     const startMs = performance.now();
-    let handle = requestAnimationFrame(function onFrame() {
-      const sinceMs = performance.now() - startMs;
-      setState((current) => (current.play === play ? { ...current, elapsedMs: sinceMs } : current));
-      if (sinceMs < sum(phases, getDurationMs)) handle = requestAnimationFrame(onFrame);
-    });
-    return () => cancelAnimationFrame(handle);
-  }, [play, phases]);
-  let restMs = elapsedMs;
-  for (const phase of phases) {
-    const progress = restMs / getDurationMs(phase);
-    if (progress < 1) return { ...phase, progress, isAnimated, isOver: false };
-    restMs -= getDurationMs(phase);
-  }
-  return { view: play.view, untilUs: play.view.at, flights: [], progress: 1, isAnimated, isOver: true };
+    return () => (phase ? Math.min(1, (performance.now() - startMs) / getDurationMs(phase)) : 1);
+  }, [phase]);
+  useEffect(() => {
+    if (!phase) return;
+    const advance = () =>
+      setState((current) => (current.play === play ? { ...current, index: index + 1 } : current));
+    const timer = setTimeout(advance, (1 - getProgress()) * getDurationMs(phase));
+    return () => clearTimeout(timer);
+  }, [play, phase, index, getProgress]);
+  const shown = phase ?? { view: play.view, untilUs: play.view.at, flights: [] };
+  return { ...shown, getProgress, isAnimated, isOver: !phase };
 }

@@ -5,7 +5,7 @@ import { getTrialVariant } from '#/course/puzzles/defend';
 import { findAttack } from '#/course/puzzles/find-attack';
 import type { RunSetup } from '#/course/puzzles/live';
 import { getTrialOutcome } from '#/course/puzzles/outcome';
-import type { LoadedPuzzle } from '#/course/puzzles/solution';
+import { getTrialResults, type LoadedPuzzle, type TrialResult } from '#/course/puzzles/solution';
 import { getDayEnding } from '#/course/puzzles/timed-ending';
 import type { DefendPuzzle, Trial } from '#/course/schema/puzzle';
 import { createTimedPlayer } from './create-timed-player';
@@ -34,10 +34,14 @@ function prepareTrial(loaded: LoadedPuzzle<DefendPuzzle>, { design, part }: Show
       stopUs: choiceUs,
       ending: null,
     };
+  const open = ({ outcome, stopUs }: NonNullable<TrialResult['ending']>) => {
+    const atUs = part === 'end' ? (stopUs ?? scenario.stop.atUs) : choiceUs;
+    return { ...common, outcome, stopUs, player: createTimedPlayer(setup, module, atUs) };
+  };
+  const recorded = getTrialResults(loaded.solution, design.id)[index]?.ending;
+  if (recorded) return { ...open(recorded), ending: null };
   const ending = getDayEnding(puzzle, module, design, trial);
-  const { outcome, stopUs } = ending;
-  const player = createTimedPlayer(setup, module, part === 'end' ? (stopUs ?? scenario.stop.atUs) : choiceUs);
-  return { ...common, outcome, player, stopUs, ending };
+  return { ...open(ending), ending };
 }
 
 /** @returns Null without an index. `outcome` and `history` are set once the stage shows the trial's end. */
@@ -58,9 +62,7 @@ export function useTrial(
   const timedPlayback = useTimedPlayback(player, stopUs);
   const playback = movePlayback ?? timedPlayback;
   const hasEnded = playback?.state === 'ended';
-  // Finding a diagram's excerpt replays the run many times, which a held slider can't wait for.
-  const needsHistory =
-    hasEnded && showing.part !== 'problem' && !puzzle.choices.some(({ isSlider }) => isSlider);
+  const needsHistory = hasEnded && showing.part !== 'problem';
   const title = prepared?.trial.title;
   const history = useMemo((): HistorySource | undefined => {
     if (!needsHistory) return undefined;

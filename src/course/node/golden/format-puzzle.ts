@@ -11,7 +11,7 @@ import { type CasePlays, getCaseKey } from '../../puzzles/audit-break';
 import { TRY_SEPARATOR } from '../../puzzles/audit-live';
 import { listDeadEndCases, startBreak } from '../../puzzles/break';
 import { findDecidingEvent } from '../../puzzles/deciding-event';
-import { type Design, formatDesign, getTrialVariant, listDesigns } from '../../puzzles/defend';
+import { type Design, formatDesign, getTrialVariant, hasSlider, listDesigns } from '../../puzzles/defend';
 import { describeMoves, formatMove, getToken } from '../../puzzles/describe-play';
 import { CASE_FIELDS } from '../../puzzles/explore-plays';
 import { findAttack } from '../../puzzles/find-attack';
@@ -173,13 +173,12 @@ function drawTrial(loaded: LoadedPuzzle<DefendPuzzle>, design: Design, trial: Tr
 function formatDefend(loaded: LoadedPuzzle<DefendPuzzle>): string[] {
   const { puzzle, solution } = loaded;
   const keepNew = createNewItemFilter();
-  const hasSlider = puzzle.choices.some(({ isSlider }) => isSlider);
   const trials = puzzle.trials.flatMap((trial, index) => [
     `## ${trial.title}`,
     ...listDesigns(puzzle).flatMap((design) => {
       const { holds, text } = getTrialResults(solution, design.id)[index] ?? {};
       // Sliders have many designs, so only the first with each wording is drawn.
-      if (hasSlider && keepNew([`${index} ${text?.replace(/[\d.,]+/g, '#')}`]).length === 0)
+      if (hasSlider(puzzle) && keepNew([`${index} ${text?.replace(/[\d.,]+/g, '#')}`]).length === 0)
         return `${formatDesign(puzzle, design)}: ${holds ? 'holds' : 'fails'}, ${text}`;
       const { attack, runHash, judge, lines } = drawTrial(loaded, design, trial, keepNew);
       const outcome = formatOutcome(getTrialOutcome(puzzle, trial, judge), attack);

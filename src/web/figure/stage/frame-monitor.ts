@@ -1,6 +1,6 @@
 /** Thins out the drawing while frames are late. Nothing that decides a result reads it. */
 
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { type Run, useRun } from '../run';
 
 /** One and a half frames at 60 Hz. */
@@ -40,12 +40,13 @@ export const getThinning = (run: Run): number =>
 /** Measures the frames of the run's playback, for `getThinning`. */
 export function useFrameMonitor(): void {
   const run = useRun();
+  // A puzzle makes a new run for each try, but the device stays as slow as it was.
+  const [monitor] = useState(() => new FrameMonitor());
   useEffect(() => {
-    const monitor = new FrameMonitor();
     monitors.set(run, monitor);
     return run.onPaint(() => {
       // The start of the frame, which unlike `performance.now()` doesn't vary with the work before this call.
       if (run.store.getState().mode === 'playing') monitor.recordFrame(Number(document.timeline.currentTime));
     });
-  }, [run]);
+  }, [run, monitor]);
 }

@@ -18,7 +18,7 @@ const formatValue = ({ unit }: Limit, value: number) => [formatNumber(value), un
 const formatBound = (limit: Limit) =>
   `${'atMost' in limit ? 'max' : 'min'} ${formatValue(limit, getBound(limit))}`;
 
-/** Returns a text such as "Time 7.4 s, max 10 s", with a question mark for an unknown value. */
+/** Returns a text such as "Time 7.4 s, max 10 s", or only the bound if the value is unknown. */
 export const formatLimit = (limit: Limit, value: number | null | undefined): string =>
   typeof value === 'number'
     ? `${limit.label} ${formatValue(limit, value)}, ${formatBound(limit)}`
@@ -49,10 +49,17 @@ export function LimitMeters({ limits, hasEnded }: { limits: readonly Limit[]; ha
   usePosition();
   const { numbers } = useRun().result(false);
   return (
-    <div className={styles.meters}>
-      {limits.map((limit) => (
-        <LimitMeter key={limit.number} limit={limit} value={numbers[limit.number] ?? 0} hasEnded={hasEnded} />
-      ))}
+    <div className={styles.meterBox}>
+      <div className={styles.meters}>
+        {limits.map((limit) => (
+          <LimitMeter
+            key={limit.number}
+            limit={limit}
+            value={numbers[limit.number] ?? 0}
+            hasEnded={hasEnded}
+          />
+        ))}
+      </div>
     </div>
   );
 }
