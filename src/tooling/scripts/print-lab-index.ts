@@ -5,20 +5,10 @@
 
 import { basename, dirname } from 'node:path';
 import { loadRawContent } from '#/cli/load-content';
-import type { NamedDesign } from '#/course/designs/design-link';
-import { TEMPLATES } from '#/course/designs/templates';
 import { readCourse } from '#/course/node/read-course';
 import { parseContent } from '#/course/parse-content';
 import { sortByPlacement } from '#/course/puzzles/placed-puzzles';
 import { rateDifficulty } from '#/course/puzzles/solution';
-import { compileDesign } from '#/engine/designs/compile-design';
-import { formatStep } from '#/engine/designs/format-design';
-import { isHarmful } from '#/engine/designs/review/endings';
-import { reviewDesign } from '#/engine/designs/review/review-design';
-import { surveyDesign } from '#/engine/designs/review/survey-design';
-import { finishSearch } from '#/engine/designs/search/check-design';
-import { runToEnd } from '#/engine/runs/finished-run';
-import { capitalize } from '#/engine/text';
 import { protocolNames } from '#/protocols';
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { LabIndex } from '../vite/lab-index';
@@ -66,39 +56,12 @@ const practiceMinutes = Object.fromEntries(
   raw.lessons.map((lesson) => [lesson.slug, estimatePracticeMinutes(lesson)]),
 );
 
-const BUCKET_US = 100_000;
-
-/** Counts the requests per 100 ms in a run of the scenario on retries, for the home page. */
-async function countRetries(wait: string): Promise<number[]> {
-  const scenario = content.scenarios.retries;
-  if (!scenario) throw new Error('The home page needs a valid scenario called retries.');
-  const { trace } = runToEnd(scenario, await loadProtocol(scenario.protocol), { knobs: { wait } });
-  const times = trace.flatMap((entry) => (entry.type === 'sent' && entry.kind === 'request' ? entry.at : []));
-  const buckets = times.map((at) => Math.floor((at - Math.min(...times)) / BUCKET_US));
-  return Array.from(
-    { length: Math.max(...buckets) + 1 },
-    (_, i) => buckets.filter((bucket) => bucket === i).length,
-  );
-}
-
-const retryRuns = { fixed: await countRetries('fixed'), jitter: await countRetries('full jitter') };
-
-const sample = compileDesign((TEMPLATES[0] as NamedDesign).design);
-const designSample = {
-  cards: sample.steps.map((step) => capitalize(formatStep(step))),
-  harms: reviewDesign(sample, finishSearch(surveyDesign(sample)))
-    .endings.filter(isHarmful)
-    .map(({ title }) => title),
-};
-
 console.log(
   JSON.stringify({
-    designSample,
     protocols,
     scenarios,
     puzzles,
     chapterMinutes,
     practiceMinutes,
-    retryRuns,
   } satisfies LabIndex),
 );

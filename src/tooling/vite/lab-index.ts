@@ -13,8 +13,6 @@ export interface LabIndex {
   readonly chapterMinutes: number[];
   /** For each lesson, by slug. */
   readonly practiceMinutes: Record<string, number>;
-  readonly designSample: Record<'cards' | 'harms', string[]>;
-  readonly retryRuns: Record<'fixed' | 'jitter', number[]>;
   /** Those of the lessons come first, in course order. */
   readonly scenarios: readonly {
     name: string;
@@ -62,8 +60,6 @@ export function generateLabIndexModule(index: LabIndex, lessons: readonly Lesson
   return [
     `export const protocols = ${JSON.stringify(protocols)};`,
     `export const chapterMinutes = ${JSON.stringify(index.chapterMinutes)};`,
-    `export const designSample = ${JSON.stringify(index.designSample)};`,
-    `export const retryRuns = ${JSON.stringify(index.retryRuns)};`,
     `export const systems = ${JSON.stringify(listSystems(index, lessons))};`,
   ].join('\n');
 }

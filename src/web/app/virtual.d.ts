@@ -60,10 +60,6 @@ declare module 'virtual:lesson-lab-index' {
   export const protocols: { name: string; title: string; bugCount: number }[];
   /** How long a beginner plays each chapter of the game, from `tooling/scripts/playing-time.ts`. */
   export const chapterMinutes: number[];
-  /** The cards of the first template, and the endings that look harmful, for the home page. */
-  export const designSample: Record<'cards' | 'harms', string[]>;
-  /** The requests per 100 ms in two runs of the scenario on retries, for the home page. */
-  export const retryRuns: Record<'fixed' | 'jitter', number[]>;
   /** The scenarios that have a textbook name: those of the lessons in course order, then the others. */
   export const systems: {
     scenario: string;

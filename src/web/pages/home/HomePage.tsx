@@ -5,13 +5,11 @@ import { formatCount } from '#/engine/text';
 import { countDone, formatDone } from '#/web/pages/course/learning-paths';
 import { NextSteps } from '#/web/pages/course/NextSteps';
 import { PathLink } from '#/web/pages/course/PathLink';
-import { pathSummaries } from '#/web/pages/course/path-summaries';
 import { getLessonDrawing, Thumbnail } from '#/web/pages/course/Thumbnail';
 import { emptyProgress, useAllProgress, useHasStartedCourse } from '#/web/progress';
 import { Link } from '#/web/router';
 import { ArrowRightIcon } from '#/web/ui';
 import styles from './HomePage.module.css';
-import { DesignSample, ExerciseSample, RetrySample } from './Samples';
 import { TOPIC_VIEW_BOX, topics } from './topics';
 
 export function HomePage({ hero }: { hero: ReactNode }) {
@@ -52,41 +50,6 @@ export function HomePage({ hero }: { hero: ReactNode }) {
           ))}
         </ul>
       </section>
-      <Feature title="What happens when each part of your design fails?" sample={<DesignSample />} isReversed>
-        <p>
-          Put a flow from your own work into cards, without any code. The lab crashes each service and loses
-          each message, and shows what your user saw and what was left behind.
-        </p>
-        <MoreLink to="/design/">Design your own</MoreLink>
-      </Feature>
-      <Feature title="Write the fix, and the lab breaks it" sample={<ExerciseSample />}>
-        <p>
-          Write a short program in JavaScript. The lab runs it through hundreds of schedules of crashes and
-          lost messages, and plays the smallest failure that it finds. When you want more,{' '}
-          <Link to="/exercises/#project">build a Raft key-value store</Link>.
-        </p>
-        <MoreLink to="/exercises/idempotency-keys/">Try this exercise</MoreLink>
-      </Feature>
-      <Feature title="Most pictures are real runs" sample={<RetrySample />} isReversed>
-        <p>
-          One simulator computes them, at every position of their sliders and switches. You can open those
-          runs in the lab, and add faults of your own.
-        </p>
-        <MoreLink to="/lab/#scenario=retries">Open this system in the lab</MoreLink>
-      </Feature>
-      <section className={styles.section}>
-        <h2 className={styles.heading}>Start from what you need</h2>
-        <ul className={styles.paths}>
-          {pathSummaries.map(({ id, Icon, title, description, action }) => (
-            <li key={id}>
-              <Icon size={26} />
-              <h3>{title}</h3>
-              <p>{description}</p>
-              <MoreLink to={id === 'game' ? '/play/' : `/course/#${id}`}>{action}</MoreLink>
-            </li>
-          ))}
-        </ul>
-      </section>
     </>
   );
 }
@@ -96,25 +59,5 @@ function MoreLink({ to, children }: { to: string; children: string }) {
     <Link to={to} className={styles.more}>
       {children} <ArrowRightIcon size={16} />
     </Link>
-  );
-}
-
-interface FeatureProps {
-  title: string;
-  sample: ReactNode;
-  /** Puts the sample on the left, where there are two columns. */
-  isReversed?: boolean;
-  children: ReactNode;
-}
-
-function Feature({ title, sample, isReversed, children }: FeatureProps) {
-  return (
-    <section className={styles.feature} data-reversed={isReversed}>
-      <div className={styles.featureText}>
-        <h2>{title}</h2>
-        {children}
-      </div>
-      {sample}
-    </section>
   );
 }
