@@ -30,14 +30,18 @@ export function loadDare(dare: Dare): LoadedDare | null {
 }
 
 /** Makes a dare of a learner's design. Returns null unless `design` is the id of one that can run. */
-export function loadSharedDare({ puzzle: brief, solution }: LoadedBrief, design: string): LoadedDare | null {
+export function loadSharedDare(
+  { puzzle: brief, solution }: LoadedBrief,
+  design: string,
+  title = 'A colleague’s design',
+): LoadedDare | null {
   const arrangement = parseArrangement(brief, design);
   if (!arrangement) return null;
   const id = formatArrangement(brief, arrangement);
   return loadDare({
     ...brief,
     id: `${brief.id}/${id}`,
-    title: 'A colleague’s design',
+    title,
     situation: stripTerms(getFullRules(brief)),
     arrangement,
     isSafe: solution.holding?.includes(id) ?? false,

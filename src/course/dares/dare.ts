@@ -5,7 +5,7 @@ import type { Deck } from '../schema/puzzle';
 
 export const DARES_TITLE = 'Safe, or broken?';
 
-interface Reason {
+export interface Reason {
   readonly text: string;
   /** Why this isn't the reason. The right reason has none. */
   readonly rebuttal?: string;

@@ -11,7 +11,6 @@ import { DEFAULT_MAX_FAILURES, type DesignReport } from '#/engine/designs/search
 import { formatCount } from '#/engine/text';
 import { Panel, type PanelProps } from '#/web/puzzle/Panel';
 import { ShareButton } from '#/web/puzzle/ShareButton';
-import { OptionButtons } from '#/web/question/OptionButtons';
 import { hrefTo, useRouteContext } from '#/web/router';
 import { Button, ButtonLink, cx, Disclosure, UndoIcon } from '#/web/ui';
 import { ChoiceList } from './ChoiceList';
@@ -20,6 +19,7 @@ import styles from './Dare.module.css';
 import { DareBoard } from './DareBoard';
 import { DesignStage, EventCaption, ReplayControls } from './DesignStage';
 import { getAttackPath } from './dare-link';
+import { ReasonQuestion } from './ReasonQuestion';
 import { type DareSession, type DareState, GUIDING_HINT, useDare } from './use-dare';
 
 interface DarePanelProps extends DareSession, Pick<PanelProps, 'renderTitle'> {
@@ -271,29 +271,15 @@ function renderSafe(view: View, report: DesignReport): Content {
       controls: view.next,
       tools: renderEndTools(view),
     };
-  const question = 'Why is it safe?';
-  const rebuttal = reasons[answers.at(-1) ?? -1]?.rebuttal;
-  const options = reasons.map((reason, i) => ({
-    id: String(i),
-    text: reason.text,
-    isStruck: answers.includes(i),
-  }));
   return {
     ...(isRight ? { headline: { text } } : miss),
-    ...(rebuttal && {
-      tone: 'failure',
-      headline: { verdict: 'Not quite', text: 'It holds for another reason' },
-    }),
-    feedback: (
-      <p>
-        {rebuttal} <strong>{question}</strong>
-      </p>
-    ),
+    feedback: null,
     controls: (
-      <OptionButtons
-        prompt={{ id: dare.id, text: question, options, isScale: false }}
-        shuffleScope={dare.id}
-        onChoose={view.play}
+      <ReasonQuestion
+        id={dare.id}
+        reasons={reasons}
+        answers={answers}
+        onAnswer={(index) => view.play(String(index))}
       />
     ),
   };

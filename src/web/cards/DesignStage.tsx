@@ -4,7 +4,7 @@ import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { RunDescription, RunEvent } from '#/engine/designs/describe-run';
 import { formatList } from '#/engine/text';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
-import { ChevronLeftIcon, ChevronRightIcon, cx, IconButton, PauseIcon, PlayIcon, StepIcon } from '#/web/ui';
+import { Button, ChevronLeftIcon, ChevronRightIcon, cx, IconButton, PauseIcon, PlayIcon } from '#/web/ui';
 import styles from './DesignStage.module.css';
 import {
   countFramesPerLayout,
@@ -107,12 +107,9 @@ export function ReplayControls({ run: { events }, replay }: { run: RunDescriptio
           unavailable={isLast}
           onClick={() => seek(position + 1)}
         />
-        <IconButton
-          label="Skip to the end"
-          icon={<StepIcon size={18} />}
-          unavailable={isLast}
-          onClick={() => seek(events.length)}
-        />
+        <Button variant="quiet" unavailable={isLast} onClick={() => seek(events.length)}>
+          Skip
+        </Button>
       </div>
     </div>
   );

@@ -11,6 +11,8 @@ export interface Replay {
   /** Whether the last of them is still on its way. */
   readonly isInFlight: boolean;
   readonly isPlaying: boolean;
+  /** Whether the end has been reached or skipped to. It stays true while the run is watched again. */
+  readonly isFinished: boolean;
   readonly seek: (position: number) => void;
   readonly toggle: () => void;
 }
@@ -29,6 +31,9 @@ export function useReplay(run: RunDescription | null, startsAtEnd: boolean, firs
   const initial = isStill || startsAtEnd || length === 0 ? standAt(length) : startEvent(firstEvent, true);
   const [stored, setStored] = useState(initial);
   const { position, isPlaying, isInFlight } = stored.run === run ? stored : initial;
+  const [finishedRun, setFinishedRun] = useState<RunDescription | null>(null);
+  const isFinished = finishedRun === run || (position === length && !isInFlight);
+  if (isFinished && finishedRun !== run) setFinishedRun(run);
 
   useEffect(() => {
     if (!run || !(isPlaying || isInFlight)) return;
@@ -53,6 +58,7 @@ export function useReplay(run: RunDescription | null, startsAtEnd: boolean, firs
     position,
     isInFlight,
     isPlaying,
+    isFinished,
     seek: (target) => setStored(target === position + 1 ? startEvent(target, false) : standAt(target)),
     toggle() {
       const next = (position % length) + 1;

@@ -1,0 +1,36 @@
+import { useMemo, useState } from 'react';
+import { loadSharedDare } from '#/course/dares/dare-play';
+import type { LoadedBrief, SavedPlay } from '#/course/puzzles/solution';
+import type { PanelProps } from '#/web/puzzle/Panel';
+import { Button } from '#/web/ui';
+import { DarePanel } from './DarePanel';
+import { getDarePath } from './dare-link';
+
+const UNPLAYED: SavedPlay = { moves: [], hints: 0, best: null };
+
+interface OwnAttackPanelProps extends Pick<PanelProps, 'renderTitle'> {
+  loaded: LoadedBrief;
+  /** The id of a design that can run, from `formatArrangement`. */
+  design: string;
+  onBack: () => void;
+}
+
+/** Lets learners attack their own design for a brief by hand. It asks for no verdict, and saves nothing. */
+export function OwnAttackPanel({ loaded, design, renderTitle, onBack }: OwnAttackPanelProps) {
+  const dare = useMemo(() => loadSharedDare(loaded, design, loaded.puzzle.title), [loaded, design]);
+  const [saved, setSaved] = useState(UNPLAYED);
+  if (!dare) throw new Error(`The design "${design}" can't run.`);
+  return (
+    <DarePanel
+      loaded={dare}
+      isOwn
+      saved={saved}
+      onChange={setSaved}
+      sent={null}
+      darePath={getDarePath(loaded.puzzle.id, design)}
+      renderTitle={renderTitle}
+      next={<Button onClick={onBack}>Back</Button>}
+      onRestart={() => setSaved(UNPLAYED)}
+    />
+  );
+}
