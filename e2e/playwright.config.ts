@@ -25,8 +25,10 @@ const useChromium = {
 } as const;
 
 export default defineConfig({
-  testDir: '.',
-  testMatch: '*.spec.ts',
+  // Each side tool has an `e2e` folder of its own.
+  testDir: '..',
+  testMatch: '**/e2e/*.spec.ts',
+  respectGitIgnore: true,
   outputDir: '../.cache/playwright',
   fullyParallel: true,
   workers: Math.max(2, Math.floor(availableParallelism() / 2)),

@@ -47,6 +47,12 @@ export interface CommandContext extends Environment {
 /** Adds a command's arguments, options and action. */
 export type ConfigureCommand = (command: Command, context: CommandContext) => void | Promise<void>;
 
+export type CommandEntry = readonly [
+  name: string,
+  description: string,
+  load: () => Promise<{ readonly configure: ConfigureCommand }>,
+];
+
 /** Invalid input. The CLI prints the message and exits with 2. */
 export class UsageError extends Error {}
 

@@ -1,7 +1,7 @@
 import { Command, InvalidArgumentError } from 'commander';
 import { escapeInvisible } from '#/engine/history-formats/escape-invisible';
 import {
-  type ConfigureCommand,
+  type CommandEntry,
   collect,
   type Environment,
   ExitCode,
@@ -11,14 +11,8 @@ import {
 } from './command';
 import { readTextFile } from './read-text-file';
 
-type CommandModule = { readonly configure: ConfigureCommand };
-
 /** Commands are imported on demand, so that `lab check` does not load the simulator or the course. */
-const COMMANDS: readonly (readonly [
-  name: string,
-  description: string,
-  load: () => Promise<CommandModule>,
-])[] = [
+const COMMANDS: readonly CommandEntry[] = [
   ['list', 'list protocols, lessons and scenarios', () => import('./commands/list')],
   [
     'protocol',
@@ -62,10 +56,12 @@ export interface CliOutput {
  * Runs one `lab` command. Returns the output instead of printing it, with terminal control characters escaped.
  * Never throws: invalid input exits with 2, and any other error with 1.
  * @param argv The arguments after `lab`.
+ * @param toolCommands The commands that side tools add.
  */
 export async function runCli(
   argv: readonly string[],
   overrides: Partial<Environment> = {},
+  toolCommands: readonly CommandEntry[] = [],
 ): Promise<CliOutput> {
   let stdout = '';
   let stderr = '';
@@ -90,7 +86,7 @@ export async function runCli(
   try {
     const operands = findOperands(argv);
     const [commandName, firstOperand] = operands[0] === 'help' ? operands.slice(1) : operands;
-    for (const [name, description, load] of COMMANDS) {
+    for (const [name, description, load] of [...COMMANDS, ...toolCommands]) {
       const command = program.command(name).description(description);
       if (name !== commandName) continue;
       const { configure } = await load();

@@ -1,7 +1,6 @@
 /** Checks links in Markdown and MDX. External links are not fetched, because tests use no network. */
 
 import { posix } from 'node:path';
-import { DESIGN_SLUG, parseExerciseFolder } from '../../course/exercises/exercise-folders';
 import { getExplanationAnchor, getPuzzleAnchor } from '../../course/heading-id';
 import { listPlacedIds } from '../../course/puzzles/placed-puzzles';
 import { PAGE_PATHS } from '../../web/router/route';
@@ -62,15 +61,13 @@ function checkLink(file: SourceFile, target: string, files: readonly SourceFile[
   if (path.startsWith('/')) {
     if (!file.path.endsWith('.mdx')) return `${target} is absolute, which works only in lesson pages.`;
     const slugs = files.flatMap((other) => /^lessons\/([^/]+)\/lesson\.mdx$/.exec(other.path)?.[1] ?? []);
-    const exercises = files
-      .filter((other) => /^lessons\/.+\/exercise\.ts$/.test(other.path))
-      .map((other) => parseExerciseFolder(posix.dirname(other.path)).slug);
     const routes = [
       ...Object.values(PAGE_PATHS).map((pagePath) => `/${pagePath}`),
       ...slugs.map((slug) => `/learn/${slug}/`),
-      ...[...exercises, DESIGN_SLUG].map((slug) => `/exercises/${slug}/`),
     ];
-    return routes.includes(path.endsWith('/') ? path : `${path}/`) ? null : `There is no page ${path}.`;
+    return routes.includes(path.endsWith('/') ? path : `${path}/`)
+      ? null
+      : `The course has no page ${path}. Links to side tools go in SIDE_TOOLS.`;
   }
 
   const resolvedPath = posix.join(posix.dirname(file.path), path).replace(/\/$/, '');
@@ -103,7 +100,7 @@ export const linkRule: Rule = {
     example('a missing file', 'README.md', 'See [the simulator](src/engine/sim/README.md).'),
     example('a missing heading', 'README.md', '# Start\n\nSee [below](#finish).'),
     example('a missing lesson', 'lessons/a/lesson.mdx', 'Next: [clocks](/learn/clocks/).'),
-    example('a missing stage', 'lessons/a/lesson.mdx', 'Next: [the log](/exercises/a-log/).'),
+    example('a side tool', 'lessons/a/lesson.mdx', 'Next: [the exercises](/exercises/).'),
     example('an http URL', 'README.md', 'See [Lamport](http://lamport.org).'),
     example('a missing image', 'README.md', '![The figure](public/nowhere.png)'),
   ],
@@ -116,13 +113,6 @@ export const linkRule: Rule = {
       files: [
         { path: 'README.md', text: 'See [time](src/engine/sim/README.md#virtual-time), [src](src/).' },
         { path: 'src/engine/sim/README.md', text: '# Simulator\n\n## Virtual time\n' },
-      ],
-    },
-    {
-      title: 'a stage',
-      files: [
-        { path: 'lessons/a/lesson.mdx', text: 'Next: [the log](/exercises/a-log/).' },
-        { path: 'lessons/a/project/1-log/exercise.ts', text: '' },
       ],
     },
     example(

@@ -225,7 +225,7 @@ const generateScenariosModule = (lessons: readonly LessonFolder[]): string =>
   ].join('\n');
 
 /** Generates the `LessonModule` for one lesson, which becomes one chunk. */
-function generateLessonModule({ folder, takeaways, errors, exercises }: LessonFolder): string {
+function generateLessonModule({ folder, takeaways, errors }: LessonFolder): string {
   return [
     `import Body from '/${folder}/lesson.mdx';`,
     `import * as lesson from '/${folder}/lesson.ts';`,
@@ -233,7 +233,6 @@ function generateLessonModule({ folder, takeaways, errors, exercises }: LessonFo
     `export { Body };`,
     `export const takeaways = ${JSON.stringify(takeaways)};`,
     `export const errors = ${JSON.stringify(errors)};`,
-    `export const hasExercise = ${exercises.some(({ stage }) => stage === null)};`,
     `export const data = { ...lesson, scenario };`,
   ].join('\n');
 }

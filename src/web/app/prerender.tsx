@@ -2,16 +2,16 @@
 
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
+import type { FunctionComponent } from 'react';
 import { renderToString } from 'react-dom/server';
 import { PREPARED_DARES } from '#/course/dares/prepared-dares';
-import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { listIds } from '#/course/grading/successors';
-import { capitalize } from '#/engine/text';
 import { PAGE_PATHS } from '#/web/router/route';
 import { preloadedFonts } from '#/web/ui';
 import { App } from './App';
 import { findPreview, type LinkPreview, renderPreviews } from './link-previews';
 import { loadPage } from './load-page';
+import { listToolPaths } from './side-tool-pages';
 import './styles';
 
 export interface RenderedPage {
@@ -25,21 +25,22 @@ export interface RenderedPage {
 
 export { preloadedFonts, renderPreviews };
 
-const pageModules = Object.keys(import.meta.glob('/src/web/pages/**/*Page.tsx'));
+const pageModules = Object.keys(
+  import.meta.glob(['/src/web/pages/**/*Page.tsx', '/src/side-tools/*/web/*Page.tsx']),
+);
 
 export const slugs = lessons.map(({ slug }) => slug);
 
 /** Returns every path that is prerendered to a file. */
 export async function listPaths(): Promise<string[]> {
   const { loadScenarioNames } = await import('#/web/pages/lab/load-content');
-  const { exercises } = await import('#/web/workers/bundled-exercises');
   const scenarios = await loadScenarioNames();
   return [
     ...Object.values(PAGE_PATHS),
     ...lessons.map((lesson) => `learn/${lesson.slug}/`),
     ...puzzles.flatMap(listIds).map((id) => `play/${id}/`),
     ...PREPARED_DARES.map(({ id }) => `dare/${id}/`),
-    ...[...exercises.keys(), DESIGN_SLUG].map((slug) => `exercises/${slug}/`),
+    ...(await listToolPaths()),
     ...scenarios.map((name) => `embed/${name}/`),
   ];
 }
@@ -47,8 +48,8 @@ export async function listPaths(): Promise<string[]> {
 /** Renders a page to HTML. An unknown path gives the 404 page. */
 export async function renderPage(path: string): Promise<RenderedPage> {
   const page = await loadPage(path);
-  const componentName = capitalize(page.route.page);
-  const modules = pageModules.filter((path) => path.endsWith(`/${componentName}Page.tsx`));
+  const { name } = page.element.type as FunctionComponent;
+  const modules = pageModules.filter((path) => path.endsWith(`/${name}.tsx`));
   return {
     html: renderToString(<App page={page} />),
     title: page.title,

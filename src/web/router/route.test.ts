@@ -7,8 +7,6 @@ describe('matchRoute', () => {
     expect(matchRoute('course/')).toEqual({ page: 'course' });
     expect(matchRoute('learn/neither/')).toEqual({ page: 'lesson', slug: 'neither' });
     expect(matchRoute('lab/')).toEqual({ page: 'lab' });
-    expect(matchRoute('history/')).toEqual({ page: 'history' });
-    expect(matchRoute('chaos/')).toEqual({ page: 'fuzz' });
     expect(matchRoute('embed/rpc-charge/')).toEqual({ page: 'embed', scenario: 'rpc-charge' });
   });
 

@@ -1,4 +1,4 @@
-/** The pages that the search lists besides lessons and exercises, by route. The descriptions are also for link previews. */
+/** The pages that the search lists besides lessons and side tools, by route. The descriptions are also for link previews. */
 export const sitePages = {
   course: {
     title: 'Course',
@@ -30,33 +30,8 @@ export const sitePages = {
     title: 'Review',
     description: 'Review the lessons that you have finished, or practise any topic now.',
   },
-  teach: {
-    title: 'For teachers',
-    description:
-      'Present, assign, grade and print lessons on distributed systems, without accounts or a server.',
-  },
-  exercises: {
-    title: 'Exercises',
-    description:
-      'Write the fix yourself, and watch the lab break it with lost messages, partitions and crashes.',
-  },
-  design: {
-    title: 'Your own design',
-    description:
-      'Put a flow from your work into cards, and see what happens when each part fails. No code is needed.',
-  },
   lab: {
     title: 'Lab',
     description: 'Run any scenario with every fault and setting, and share the run as a link.',
-  },
-  history: {
-    title: 'History checker',
-    description:
-      'Draw a history of operations or open one from a file, and see which consistency models it satisfies, and why.',
-  },
-  fuzz: {
-    title: 'Fuzzer',
-    description:
-      'Pick a protocol and a bug. The lab tries random fault schedules until one violates it, then shrinks that run.',
   },
 } as const;

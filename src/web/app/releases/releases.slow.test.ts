@@ -92,17 +92,18 @@ async function gradeRelease(folder: string, edit = (question: Question) => quest
 
 it.each(links)('opens the link in %s', async (_, link) => {
   const { pathname, hash } = new URL(link, 'https://example.org/');
-  const route = matchRoute(pathname.slice(1));
+  const path = pathname.slice(1);
+  const route = matchRoute(path);
   if (route.page === 'lab' || route.page === 'embed') return expectScenarioToOpen(hash);
-  if (route.page === 'design')
+  if (path === 'design/')
     return expect(review(decodeDesign(hash.replace('#cards=', '')).design).status).toBe('holds');
   if (route.page === 'picture') return expectPictureToOpen(hash);
   if (route.page === 'puzzle') return expect(findCurrent(puzzles, route.id)).toBeDefined();
   if (route.page === 'lesson') return expect(lessons.map(({ slug }) => slug)).toContain(route.slug);
-  if (route.page === 'assignment')
+  if (path === 'assignment/')
     return expect(parseGradingLink(hash, courseItems)).toMatchObject({ isDamaged: false });
-  if (route.page !== 'exercise') throw new Error(`No test opens a link to the page “${route.page}”.`);
-  expect(courseItems.exercises).toContain(route.slug);
+  if (route.page !== 'tool') throw new Error(`No test opens a link to the page “${route.page}”.`);
+  expect(courseItems.exercises).toContain(path.split('/')[1] ?? '');
   expect(decodeSharedCode(hash)).toMatchObject({ source: expect.stringContaining('node.on') });
 });
 

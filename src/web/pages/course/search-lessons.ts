@@ -3,6 +3,7 @@
 import { lessons } from 'virtual:lesson-search';
 import { loadSections } from 'virtual:search-passages';
 import type { Passage, Section } from '#/course/passage';
+import { SIDE_TOOLS } from '#/course/side-tools';
 import { type GlossaryEntry, glossaryEntries } from '#/web/pages/glossary/glossary-entries';
 import type { SearchableLesson } from '#/web/pages/lesson/lesson-module';
 import { PAGE_PATHS } from '#/web/router/route';
@@ -79,8 +80,15 @@ function listSectionEntries({ texts, errors = [], ...place }: Section): Entry[] 
   ];
 }
 
-const pageEntries = Object.entries(sitePages).flatMap(([page, { title, description }]) => {
-  const path = `/${PAGE_PATHS[page as keyof typeof sitePages]}`;
+const listedPages = [
+  ...Object.entries(sitePages).map(([page, text]) => ({
+    ...text,
+    path: `/${PAGE_PATHS[page as keyof typeof sitePages]}`,
+  })),
+  ...SIDE_TOOLS.map(({ name, description, address }) => ({ title: name, description, path: address })),
+];
+
+const pageEntries = listedPages.flatMap(({ title, description, path }) => {
   const passage = { slug: null, title, path, section: '', text: description };
   return [
     toPhraseEntry(passage, `${title} ${path}`, BOOSTS.name),

@@ -13,7 +13,7 @@ import { type LessonPictures, PicturesContext } from './lesson-pictures';
 import { mdxComponents } from './mdx-components';
 import { RecapContext } from './quiz/Recap';
 
-interface Props extends Pick<LessonModule, 'Body' | 'takeaways' | 'errors' | 'hasExercise'> {
+interface Props extends Pick<LessonModule, 'Body' | 'takeaways' | 'errors'> {
   frontMatter: ListedLesson;
   /** The lesson's data with its protocol loaded, so that the first render includes the figures. */
   prepared: PreparedLesson;
@@ -22,7 +22,7 @@ interface Props extends Pick<LessonModule, 'Body' | 'takeaways' | 'errors' | 'ha
 
 const components = { ...mdxComponents, a: ProseLink };
 
-export function LessonBody({ frontMatter, Body, takeaways, errors, hasExercise, prepared, pictures }: Props) {
+export function LessonBody({ frontMatter, Body, takeaways, errors, prepared, pictures }: Props) {
   const restartKey = useRestartKey(frontMatter.slug);
   return (
     <LessonProvider key={restartKey} lesson={prepared} slug={frontMatter.slug}>
@@ -32,7 +32,7 @@ export function LessonBody({ frontMatter, Body, takeaways, errors, hasExercise, 
             <LessonText
               Body={Body}
               components={components}
-              footer={<LessonFooter frontMatter={frontMatter} hasExercise={hasExercise} />}
+              footer={<LessonFooter frontMatter={frontMatter} />}
             />
           </RecapContext>
         </ErrorMessagesContext>

@@ -2,6 +2,7 @@
 
 import type { ListedLesson } from 'virtual:lessons';
 import { lessons } from 'virtual:lessons';
+import { listToolLinks } from '#/course/side-tools';
 import {
   corePath,
   findNeighbours,
@@ -77,10 +78,9 @@ export function NextLessonLink({ frontMatter }: { frontMatter: ListedLesson }) {
 
 interface Props {
   frontMatter: ListedLesson;
-  hasExercise: boolean;
 }
 
-export function LessonFooter({ frontMatter, hasExercise }: Props) {
+export function LessonFooter({ frontMatter }: Props) {
   const progress = useAllProgress();
   const path = getActivePath(frontMatter, progress ?? emptyProgress);
   const pathToKeep = progress ? path : undefined;
@@ -109,9 +109,11 @@ export function LessonFooter({ frontMatter, hasExercise }: Props) {
         )}
         <p className={styles.links}>
           <AssignmentLink kind="lessons" slug={frontMatter.slug} />
-          {hasExercise && (
-            <Link to={`/exercises/${frontMatter.slug}/`}>Exercise: write the fix yourself</Link>
-          )}
+          {listToolLinks(frontMatter.slug).map(({ text, to }) => (
+            <Link key={to} to={to}>
+              {text}
+            </Link>
+          ))}
           {previous && (
             <PathLink
               path={pathToKeep}

@@ -12,8 +12,6 @@ export interface LessonModule {
   /** The three lines of "What to remember". */
   takeaways: readonly string[];
   errors: readonly ErrorMessage[];
-  /** True if the lesson's folder has a coding exercise. */
-  hasExercise: boolean;
 }
 
 /** An error message of a real system, from a lesson's front matter. */

@@ -1,9 +1,9 @@
 // The fuzz lab: finding, shrinking, replaying and sharing a counterexample.
 import type { Page } from '@playwright/test';
-import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
-import { expect, test } from './support/fixtures';
-import { keyboardDriver } from './support/input-driver';
-import { selectTheme, themes } from './support/themes';
+import { button, getByPart, waitForPage, watchClipboard } from '#e2e/support/actions';
+import { expect, test } from '#e2e/support/fixtures';
+import { keyboardDriver } from '#e2e/support/input-driver';
+import { selectTheme, themes } from '#e2e/support/themes';
 
 test("finds a mutant's bug, marks the violation and shares the run by link", { tag: '@slow' }, async ({
   page,

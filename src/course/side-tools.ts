@@ -1,0 +1,111 @@
+/**
+ * All that the course knows about the tools in `src/side-tools`. Every link to a tool comes from this list, so the
+ * course is complete with an empty one.
+ */
+
+/** The tool's folder. */
+export type SideToolId = 'design-editor' | 'exercises' | 'history-checker' | 'fuzzer' | 'teaching';
+
+/** A link at the end of a lesson. */
+interface LessonLink {
+  /** The lesson's slug. */
+  readonly lesson: string;
+  readonly text: string;
+  /** Appended to the tool's address. */
+  readonly suffix?: string;
+}
+
+interface SideTool {
+  readonly id: SideToolId;
+  readonly name: string;
+  /** Its main page, such as `/history/`. The tool also gets the addresses one level below. */
+  readonly address: string;
+  /** Its pages that are not below the main one. */
+  readonly otherAddresses?: readonly string[];
+  readonly audience: string;
+  /** For the Tools page, the search and link previews. */
+  readonly description: string;
+  readonly lessonLinks: readonly LessonLink[];
+}
+
+export const SIDE_TOOLS: readonly SideTool[] = [
+  {
+    id: 'design-editor',
+    name: 'Your own design',
+    address: '/design/',
+    audience: 'For engineers with a flow to review',
+    description:
+      'Put a flow from your work into cards, and see what happens when each part fails. No code is needed.',
+    lessonLinks: [
+      { lesson: 'correct', text: 'Test a design from your own work' },
+      { lesson: 'starting-small', text: 'Test a design from your own work' },
+    ],
+  },
+  {
+    id: 'exercises',
+    name: 'Exercises',
+    address: '/exercises/',
+    audience: 'For readers who learn by writing code',
+    description:
+      'Write the fix yourself, and watch the lab break it with lost messages, partitions and crashes.',
+    lessonLinks: [
+      ...[
+        'caches',
+        'crdts',
+        'eventual',
+        'idempotency-keys',
+        'lamport',
+        'linearizability',
+        'logs-and-consumers',
+        'neither',
+        'network-is-reliable',
+        'outbox',
+        'raft',
+        'sagas',
+        'split-brain',
+        'vector-clocks',
+      ].map((lesson) => ({ lesson, text: 'Exercise: write the fix yourself', suffix: `${lesson}/` })),
+      { lesson: 'raft', text: 'Project: write a Raft election', suffix: 'raft-election/' },
+      { lesson: 'raft-log', text: 'Project: build a Raft key-value store', suffix: '#project' },
+    ],
+  },
+  {
+    id: 'history-checker',
+    name: 'History checker',
+    address: '/history/',
+    audience: 'For students of consistency models, and database testers',
+    description:
+      'Draw a history of operations or open one from a file, and see which consistency models it satisfies, and why.',
+    lessonLinks: [{ lesson: 'linearizability', text: 'Draw and check a history of your own' }],
+  },
+  {
+    id: 'fuzzer',
+    name: 'Fuzzer',
+    address: '/chaos/',
+    audience: 'For readers who want to see how protocols are tested',
+    description:
+      'Pick a protocol and a bug. The lab tries random fault schedules until one violates it, then shrinks that run.',
+    lessonLinks: [{ lesson: 'paxos', text: 'Fuzzer: choose Paxos and a bug' }],
+  },
+  {
+    id: 'teaching',
+    name: 'For teachers',
+    address: '/teach/',
+    otherAddresses: ['/assignment/'],
+    audience: 'For a class or a study group',
+    description:
+      'Present, assign, grade and print lessons on distributed systems, without accounts or a server.',
+    lessonLinks: [],
+  },
+];
+
+/** Returns undefined if the site is built without that tool. Show no link to it then. */
+export const findSideTool = (id: SideToolId) => SIDE_TOOLS.find((tool) => tool.id === id);
+
+/** Returns the links from a lesson to the tools. */
+export const listToolLinks = (slug: string) =>
+  SIDE_TOOLS.flatMap(({ address, lessonLinks }) =>
+    lessonLinks
+      .filter(({ lesson }) => lesson === slug)
+      .map(({ text, suffix = '' }) => ({ text, to: address + suffix })),
+  );

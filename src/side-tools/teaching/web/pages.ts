@@ -1,0 +1,17 @@
+import { createElement } from 'react';
+import type { ToolPages } from '#/web/router/tool-pages';
+
+export const pages: ToolPages = {
+  async load(path) {
+    if (path === 'teach/') {
+      const { TeachPage } = await import('#/web/pages/teach/TeachPage');
+      return { element: createElement(TeachPage) };
+    }
+    const { AssignmentPage } = await import('#/web/pages/teach/AssignmentPage');
+    return {
+      title: 'Assignment',
+      description: 'Lessons and exercises on distributed systems, chosen by your teacher.',
+      element: createElement(AssignmentPage),
+    };
+  },
+};
