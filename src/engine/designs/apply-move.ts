@@ -20,6 +20,7 @@ import {
   type Input,
   type Message,
   type State,
+  type StepResult,
   satisfies,
   type UserState,
   type Value,
@@ -180,13 +181,23 @@ class TransitionBuilder implements Transition {
       key,
       value,
       messageId,
+      runKey: getFlow(this.program, { flow }).needsRunKey ? this.createRunKey(flow, user) : null,
       status: 'awaited',
       unreachable: [],
       reads: new Map(),
+      pendingResults: [],
       locks: [],
     };
     this.state.executions = [...this.state.executions, execution];
     this.advance(execution, 'ok');
+  }
+
+  /** `end` forgets a key that can't be sent again, so it is as good as new, and a timer has finitely many states. */
+  private createRunKey(flow: number, user: number): string {
+    for (let number = 0; ; number++) {
+      const key = JSON.stringify([flow, user, number]);
+      if (this.state.executions.every(({ runKey }) => runKey !== key)) return key;
+    }
   }
 
   /** Answers the execution's user, if one still waits for it. */
@@ -205,11 +216,16 @@ class TransitionBuilder implements Transition {
   private end(execution: Execution, told: Answer): void {
     this.answer(execution, told);
     this.isRolledBack ||= execution.locks.length > 0;
-    this.state.executions = this.state.executions.filter((other) => other !== execution);
+    const { state } = this;
+    const { runKey } = execution;
+    state.executions = state.executions.filter((other) => other !== execution);
+    if (runKey && state.executions.every((other) => other.runKey !== runKey))
+      state.usedKeys = state.usedKeys.filter((key) => !key.startsWith(runKey));
   }
 
   /** Follows branches to the execution's next step, or to its end. */
-  private advance(execution: Draft<Execution>, last: 'ok' | 'refused' | 'unknown'): void {
+  private advance(execution: Draft<Execution>, result: StepResult): void {
+    let last = result;
     const { code } = getFlow(this.program, execution);
     execution.pc++;
     for (;;) {
@@ -218,6 +234,11 @@ class TransitionBuilder implements Transition {
       if (next.kind === 'stop') return this.end(execution, 'nothing');
       if (next.kind === 'jump') execution.pc = next.target;
       else {
+        if (next.firstTest < execution.pc) {
+          last = execution.pendingResults.at(-1) as StepResult;
+          execution.pendingResults = execution.pendingResults.slice(0, -1);
+        }
+        if (next.hasNextTest) execution.pendingResults = [...execution.pendingResults, last];
         const actual = next.card.if === 'last' ? last : (execution.reads.get(next.card.if) ?? null);
         const isTrue = satisfies(actual, next.card, (operand) => evaluate(operand, execution));
         execution.pc = isTrue ? execution.pc + 1 : next.target;
@@ -287,13 +308,14 @@ class TransitionBuilder implements Transition {
   }
 
   private call(
-    { user, key }: Execution,
+    { user, key, runKey }: Execution,
     { call: name, at, key: scope = 'none', undoes }: CardOf<'call'>,
   ): Outcome {
     const { state } = this;
     // Each provider knows only the keys that it has seen itself.
+    const prefix = scope === 'run' ? runKey : '';
     const idempotencyKey =
-      scope !== 'none' && JSON.stringify([at, name, user, scope === 'request' ? key : null]);
+      scope !== 'none' && prefix + JSON.stringify([at, name, user, scope === 'request' ? key : null]);
     if (idempotencyKey && state.usedKeys.includes(idempotencyKey)) return 'duplicate';
     if (undoes && countEffects(state, undoes, user) === 0) return 'refused';
     if (idempotencyKey) state.usedKeys = [...state.usedKeys, idempotencyKey].sort();
@@ -331,6 +353,8 @@ export function handlesTimeout(program: Program, execution: Execution): boolean 
   let next = code[execution.pc + 1];
   // Tests for "ok" and "refused" may come first.
   while (next?.kind === 'jump' || (next?.kind === 'branch' && next.card.if === 'last' && next.card.is)) {
+    // This test is about an earlier step, whose block has just ended.
+    if (next.kind === 'branch' && next.firstTest < execution.pc) return false;
     if (next.kind === 'branch' && next.card.is === 'unknown') return true;
     next = code[next.target];
   }

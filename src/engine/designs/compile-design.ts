@@ -2,16 +2,27 @@ import {
   assertKnown,
   compileFlow,
   formatCardPlace,
+  getOperand,
   isReservedValue,
   listParts,
   RESERVED_VALUE,
 } from './compile-flow';
-import { type Item, isStep, MAX_KEYS, MIN_MESSAGE_COPIES, NO_USER, type Program, type Slot } from './program';
+import {
+  type Item,
+  isStep,
+  MAX_KEYS,
+  MIN_MESSAGE_COPIES,
+  NO_USER,
+  type Program,
+  type Slot,
+  type Step,
+} from './program';
 import { listFactItems, listFacts } from './promises';
 import { type Design, DesignError, FAILURE_KINDS } from './schema';
+import { validateNumbers } from './validate-numbers';
 
 const TRIGGERS = ['request', 'timer'];
-/** How far a sum can go beyond the largest number in the design. */
+/** How many of its largest amounts a sum can go beyond the largest number in the design. */
 const NUMBER_MARGIN = 7;
 
 function assertUnique(noun: string, entries: readonly { readonly name: string }[]): void {
@@ -43,6 +54,8 @@ function validateDeclarations(design: Design): void {
     if (removes && !queues.includes(on))
       throw new DesignError(`${place}: No message starts it. Leave out "removes".`);
   }
+  for (const part of design.reliable ?? [])
+    assertKnown('"reliable"', 'part', part, Object.keys(design.parts));
   const requestFlows = flows.filter(({ on }) => on === 'request').map(({ name }) => name);
   for (const { name, asks, value } of users) {
     assertKnown(`User “${name}”`, 'request flow', asks, requestFlows);
@@ -88,6 +101,16 @@ function findLargestNumber(data: unknown): number {
     : 1;
 }
 
+function getMaxNumber({ items, users, flows, promises }: Design, steps: readonly Step[]): number {
+  const largest = findLargestNumber([items, users, flows, promises]);
+  const amounts = steps.map(({ card }) => {
+    const operand = getOperand(card);
+    if ('change' in card) return typeof operand === 'number' ? operand : largest;
+    return typeof operand === 'object' && 'read' in operand ? operand.plus : 0;
+  });
+  return largest + NUMBER_MARGIN * findLargestNumber(amounts);
+}
+
 /**
  * Prepares a design for the interpreter.
  * @param otherEffects Calls that a promise may name although no card makes them, such as those in a brief's tray.
@@ -97,6 +120,7 @@ export function compileDesign(design: Design, otherEffects: readonly string[] = 
   validateDeclarations(design);
   const { items, slots } = allocateSlots(design);
   const flows = design.flows.map((flow) => compileFlow(design, items, flow));
+  const steps = flows.flatMap(({ code }) => code.filter(isStep));
   const limits = design.promises.map((promise) => ('atMost' in promise ? promise.atMost : 0));
   const maxCopies = Math.max(1, ...limits) + 1;
   const program: Program = {
@@ -105,12 +129,13 @@ export function compileDesign(design: Design, otherEffects: readonly string[] = 
     slots,
     flows,
     users: design.users ?? [],
-    steps: flows.flatMap(({ code }) => code.filter(isStep)),
+    steps,
     failureKinds: new Set(FAILURE_KINDS.filter((kind) => !design.without?.includes(kind))),
     maxCopies,
     maxMessageCopies: Math.max(MIN_MESSAGE_COPIES, maxCopies),
-    maxNumber: findLargestNumber([design.items, design.users, design.flows, design.promises]) + NUMBER_MARGIN,
+    maxNumber: getMaxNumber(design, steps),
   };
   validateReferences(program, otherEffects);
+  validateNumbers(program);
   return program;
 }

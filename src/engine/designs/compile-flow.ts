@@ -1,4 +1,5 @@
 import { formatSuggestion } from '#/engine/sim';
+import { getSide, isNumeric } from './comparison';
 import { formatCard } from './format-design';
 import type { CardPlace, CompiledFlow, Instruction, Item } from './program';
 import {
@@ -63,7 +64,8 @@ export function getItemName(card: StoreCard): string {
 }
 
 export function getOperand(card: Card): Operand | undefined {
-  if ('if' in card) return card.is ?? card.isNot;
+  if ('if' in card) return getSide(card);
+  if ('change' in card) return card.by;
   return 'value' in card ? card.value : undefined;
 }
 
@@ -75,6 +77,10 @@ function listUsedReads(card: Card): string[] {
   if ('only' in card && card.only === 'unchanged') used.push(getItemName(card));
   return used;
 }
+
+/** A test of the last step's outcome belongs to the card before it. */
+export const isOutcomeTest = (card: Card | undefined): boolean =>
+  card !== undefined && 'if' in card && card.if === 'last';
 
 class FlowCompiler {
   readonly code: Instruction[] = [];
@@ -94,17 +100,21 @@ class FlowCompiler {
   }
 
   addCards(cards: readonly Card[]): void {
-    for (const card of cards) {
+    let firstTest = this.code.length;
+    for (const [index, card] of cards.entries()) {
+      const hasNextTest = isOutcomeTest(card) && isOutcomeTest(cards[index + 1]);
       const place = { flow: this.flow.name, cardNumber: ++this.cardCount };
       this.validate(card, place);
-      if ('if' in card) this.addIf(card);
+      if ('if' in card) this.addIf(card, firstTest, hasNextTest);
       else if ('transaction' in card) this.addTransaction(card, place);
       else if (isStoreCard(card)) this.addStatement(card, place);
-      else if ('call' in card) this.code.push({ ...place, kind: 'call', card, part: card.at });
+      else if ('call' in card)
+        this.code.push({ ...place, kind: 'call', card, part: card.at, on: this.flow.on });
       else if ('publish' in card) this.code.push({ ...place, kind: 'publish', card, part: card.publish });
       else if ('ack' in card) this.code.push({ ...place, kind: 'ack', card, part: this.flow.on });
       else if ('reply' in card) this.code.push({ ...place, kind: 'reply', card });
       if ('stop' in card && card.stop) this.addStop();
+      if (!hasNextTest) firstTest = this.code.length;
     }
   }
 
@@ -126,7 +136,10 @@ class FlowCompiler {
       if (!this.readItems.includes(item)) throw new UnreadItemError(cardPlace, card, item);
     }
     if ('if' in card && card.if === 'last') {
-      assert(OUTCOMES.includes(getOperand(card)), 'The last step can be "ok", "refused" or "unknown".');
+      assert(
+        OUTCOMES.includes(getOperand(card)) && !isNumeric(card),
+        'The last step can be "ok", "refused" or "unknown".',
+      );
       assert(this.code.length > 0, 'There is no step to test. Put this card after one.');
     }
     if ('value' in card) assert(!isReservedValue(card.value), RESERVED_VALUE);
@@ -148,8 +161,8 @@ class FlowCompiler {
     if ('reply' in card) assert(flow.on === 'request', 'No request starts this flow. Remove this card.');
   }
 
-  private addIf(card: IfCard): void {
-    const branch = { kind: 'branch' as const, card, target: 0 };
+  private addIf(card: IfCard, firstTest: number, hasNextTest: boolean): void {
+    const branch = { kind: 'branch' as const, card, target: 0, firstTest, hasNextTest };
     const jump = { kind: 'jump' as const, target: 0 };
     const readBefore = this.readItems;
     this.code.push(branch);
@@ -196,5 +209,6 @@ export function compileFlow(design: Design, items: ReadonlyMap<string, Item>, fl
     code,
     liveReads: code.map((_, pc) => [...new Set(usedReads.slice(pc).flat())]),
     needsSubject: code.some((step) => step.kind === 'statement' && step.item.per !== undefined),
+    needsRunKey: code.some((step) => step.kind === 'call' && step.card.key === 'run'),
   };
 }

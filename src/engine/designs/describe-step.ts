@@ -4,7 +4,7 @@ import { handlesTimeout, type Transition } from './apply-move';
 import type { ExecutionMove } from './moves';
 import type { Program, Statement } from './program';
 import type { Constant } from './schema';
-import { type Execution, evaluate, getFlow, getStep } from './state';
+import { type Execution, evaluate, getAmount, getFlow, getStep } from './state';
 
 /** Words a value of an item. */
 export type ValueFormat = (item: string, value: Constant) => string;
@@ -24,7 +24,11 @@ type Action = readonly [verb: string, object: string];
 
 function getStatementAction({ execution, formatValue }: ActionContext, { card, item }: Statement): Action {
   if ('read' in card) return ['read', card.lock ? `${item.name} with a lock` : item.name];
-  if ('change' in card) return [card.by > 0 ? 'increase' : 'decrease', item.name];
+  if ('change' in card) {
+    const amount = getAmount(card, execution);
+    const size = Math.abs(amount) === 1 ? '' : ` by ${formatValue(item.name, Math.abs(amount))}`;
+    return [amount < 0 ? 'decrease' : 'increase', item.name + size];
+  }
   if ('delete' in card) return ['delete', item.name];
   if (card.value === undefined) return ['save', item.name];
   const value = evaluate(card.value, execution);

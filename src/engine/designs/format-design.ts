@@ -1,9 +1,10 @@
 /** The wording of cards and promises. */
 
 import { formatList, formatTimes } from '#/engine/text';
+import { getOperator, getSide, isNumeric, type Operator } from './comparison';
 import type { Step } from './program';
 import type { Property } from './promises';
-import type { Answer, Card, Fact, Operand, Times, User } from './schema';
+import type { Answer, Card, CardOf, Fact, Operand, Times, User } from './schema';
 
 export const ANSWER_TEXTS: Readonly<Record<Answer, string>> = {
   ok: 'was told ok',
@@ -12,11 +13,27 @@ export const ANSWER_TEXTS: Readonly<Record<Answer, string>> = {
   nothing: 'has no answer',
 };
 
+export const OPERATOR_TEXTS: Readonly<Record<Operator, string>> = {
+  is: 'is',
+  isNot: 'is not',
+  isBelow: 'is less than',
+  isAbove: 'is more than',
+};
+
 const KEY_TEXTS = {
   none: 'without a key',
   request: 'with the request’s key',
   user: 'with a key that outlives a reload',
+  run: 'with a new key on each run',
 };
+
+/** @param on What starts the call's flow. A timer has no request of its own. */
+export const formatKey = (key: keyof typeof KEY_TEXTS, on: string | undefined): string =>
+  key === 'request' && on === 'timer' ? 'with the same key on each run' : KEY_TEXTS[key];
+
+/** Returns the same change without a negative number: adding -1 is subtracting 1. */
+export const normalizeChange = ({ by, subtracts = false }: CardOf<'change'>) =>
+  typeof by === 'number' && by < 0 ? { by: -by, subtracts: !subtracts } : { by, subtracts };
 
 function formatOperand(operand: Operand): string {
   if (typeof operand !== 'object') return String(operand);
@@ -24,20 +41,24 @@ function formatOperand(operand: Operand): string {
   return `the ${operand.read} that was read${operand.plus ? ` plus ${operand.plus}` : ''}`;
 }
 
-function formatAction(card: Card): string {
+function formatAction(card: Card, on: string | undefined): string {
   const condition = 'only' in card && card.only ? `, only if ${card.only}` : '';
   if ('if' in card) {
     const subject = card.if === 'last' ? 'the last step' : card.if;
-    return `if ${subject} ${card.is === undefined ? 'is not' : 'is'} ${formatOperand((card.is ?? card.isNot) as Operand)}`;
+    return `if ${subject} ${OPERATOR_TEXTS[getOperator(card)]} ${formatOperand(getSide(card))}`;
   }
   if ('transaction' in card) return 'transaction';
   if ('read' in card) return `${card.lock ? 'read and lock' : 'read'} ${card.read}`;
   if ('write' in card)
     return `save ${card.write}${card.value === undefined ? '' : ` as ${formatOperand(card.value)}`}${card.expires ? ' until it expires' : ''}${condition}`;
   if ('delete' in card) return `delete ${card.delete}${condition}`;
-  if ('change' in card) return `${card.by > 0 ? 'add 1 to' : 'take 1 from'} ${card.change}${condition}`;
+  if ('change' in card) {
+    const { by, subtracts } = normalizeChange(card);
+    const amount = formatOperand(by);
+    return `${subtracts ? `take ${amount} from` : `add ${amount} to`} ${card.change}${condition}`;
+  }
   if ('call' in card)
-    return `call “${card.call}” ${KEY_TEXTS[card.key ?? 'none']}${card.undoes ? `, to undo “${card.undoes}”` : ''}`;
+    return `call “${card.call}” ${formatKey(card.key ?? 'none', on)}${card.undoes ? `, to undo “${card.undoes}”` : ''}`;
   if ('publish' in card)
     return `publish ${card.value === undefined ? 'a message' : formatOperand(card.value)}`;
   if ('ack' in card) return 'acknowledge the message';
@@ -48,12 +69,17 @@ function formatAction(card: Card): string {
 export const stopsAfterwards = (card: Card): boolean =>
   'stop' in card && card.stop === true && Object.keys(card).length > 1;
 
-/** Formats a card without the cards inside it, in lower case: "read and lock stock". */
-export const formatCard = (card: Card): string =>
-  `${formatAction(card)}${stopsAfterwards(card) ? ', and stop' : ''}`;
+/**
+ * Formats a card without the cards inside it, in lower case: "read and lock stock".
+ * @param on What starts its flow.
+ */
+export const formatCard = (card: Card, on?: string): string =>
+  `${formatAction(card, on)}${stopsAfterwards(card) ? ', and stop' : ''}`;
 
-export const formatStep = (step: Step): string =>
-  step.kind === 'commit' ? 'commit' : formatAction(step.card);
+export function formatStep(step: Step): string {
+  if (step.kind === 'commit') return 'commit';
+  return formatAction(step.card, step.kind === 'call' ? step.on : undefined);
+}
 
 export function formatHappened(times: Times | undefined): string {
   if (times === 'never') return 'has not happened';
@@ -66,10 +92,10 @@ export function formatFact(fact: Fact): string {
   if ('effect' in fact) return `“${fact.effect}” ${formatHappened(fact.times)}${owner}`;
   if ('unsaved' in fact) return `${fact.unsaved}${owner} is missing without having expired`;
   if ('duplicated' in fact) return `${fact.duplicated}${owner} is saved under several keys`;
-  const side = fact.is ?? fact.isNot;
-  const verb = fact.is === undefined ? 'is not' : 'is';
+  const side = getSide(fact);
+  const verb = OPERATOR_TEXTS[getOperator(fact)];
   if (typeof side !== 'object') return `${fact.item}${owner} ${verb} ${side}`;
-  if ('item' in side) return `${fact.item}${owner} ${verb} equal to ${side.item}`;
+  if ('item' in side) return `${fact.item}${owner} ${verb} ${isNumeric(fact) ? '' : 'equal to '}${side.item}`;
   return `${fact.item} ${verb} ${fact.user ?? 'the user'}’s value`;
 }
 

@@ -74,8 +74,14 @@ export function listFreeMoves(program: Program, state: State): Move[] {
 export const listExpiries = ({ rows }: State): Move[] =>
   rows.flatMap((row, slot) => (row?.expires ? [{ kind: 'expiry', slot }] : []));
 
+const isReliable = ({ design }: Program, part: string | undefined): boolean =>
+  part !== undefined && design.reliable?.includes(part) === true;
+
 function listNetworkFailures(program: Program, state: State, execution: Execution): ExecutionFailureKind[] {
   const step = getStep(program, execution);
+  if (isReliable(program, step.part)) return [];
+  // A reliable service gets its own work done, but it can't vouch for an outside service.
+  if (step.kind !== 'call' && isReliable(program, getFlow(program, execution).service)) return [];
   if (step.kind === 'reply') return execution.status === 'awaited' ? ['lost reply'] : [];
   if (isUnreachable(program, execution)) return [];
   // Whether these arrive makes no difference: a read changes nothing, and a timeout rolls a transaction back.
@@ -88,25 +94,30 @@ function listNetworkFailures(program: Program, state: State, execution: Executio
 export const isRunningOn = (program: Program, execution: Execution, service: string): boolean =>
   execution.status !== 'late' && getFlow(program, execution).service === service;
 
-/** Lists the moves that cost one failure each, except for the kinds that the design excludes. */
+/** Lists the moves that cost one failure each, except for the kinds and parts that the design excludes. */
 export function listFailureMoves(program: Program, state: State): FailureMove[] {
   const { executions, rows } = state;
   const moves: FailureMove[] = [];
   for (const [index, execution] of executions.entries()) {
     if (execution.status === 'late') continue;
-    moves.push({ kind: 'crash', execution: index });
+    const { service, removes } = getFlow(program, execution);
+    const canFail = !isReliable(program, service);
+    if (canFail) moves.push({ kind: 'crash', execution: index });
     for (const kind of listNetworkFailures(program, state, execution)) moves.push({ kind, execution: index });
-    if (execution.status === 'awaited' && !getFlow(program, execution).removes)
-      moves.push({ kind: 'slow', execution: index });
+    if (canFail && execution.status === 'awaited' && !removes) moves.push({ kind: 'slow', execution: index });
   }
   for (const service of new Set(program.flows.map((flow) => flow.service)))
-    if (executions.filter((execution) => isRunningOn(program, execution, service)).length > 1)
+    if (
+      !isReliable(program, service) &&
+      executions.filter((execution) => isRunningOn(program, execution, service)).length > 1
+    )
       moves.push({ kind: 'service crash', service });
   for (const [slot, row] of rows.entries()) {
     if (!row || executions.some(({ locks }) => locks.some((lock) => lock.slot === slot))) continue;
     const { item } = program.slots[slot] as Slot;
     if (row.expires) moves.push({ kind: 'early expiry', slot });
-    if (program.design.parts[item.store] === 'cache') moves.push({ kind: 'eviction', slot });
+    if (program.design.parts[item.store] === 'cache' && !isReliable(program, item.store))
+      moves.push({ kind: 'eviction', slot });
   }
   return moves.filter((move) => program.failureKinds.has(getFailureKind(move)));
 }

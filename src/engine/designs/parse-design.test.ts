@@ -15,7 +15,7 @@ it.each([
   [{ write: 'x', expire: true }, 'has no member called expire'],
   [{ write: 'y', value: { read: 'x' } }, 'without reading “x”'],
   [{ write: 'x', only: 'unchanged' }, 'without reading “x”'],
-  [{ if: 'y', then: [] }, 'needs either "is" or "isNot"'],
+  [{ if: 'y', then: [] }, 'needs exactly one of "is", "isNot"'],
   [{ if: 'last', is: 'failed', then: [] }, 'The last step can be'],
   [{ read: 'x', lock: true }, 'card 2 (read and lock x): A lock needs a transaction'],
   [{ transaction: [{ read: 'copy', lock: true }] }, 'card 3 (read and lock copy): A lock needs'],

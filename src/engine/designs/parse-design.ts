@@ -60,15 +60,14 @@ function validateCards(flowName: string, steps: readonly unknown[]): number {
  */
 export function parseDesign(text: string): Design {
   const json = parseJson(text);
-  if (!isRecord(json))
-    throw new DesignError('Write a design as an object with "parts", "flows" and "promises".');
+  if (!isRecord(json)) throw new DesignError('Write a design as an object with "parts" and "flows".');
   if ('lessons' in json)
     throw new DesignError('This is a progress file. Open it under “Your progress”, at the foot of any page.');
   if (typeof json.version === 'number' && json.version > DESIGN_VERSION)
     throw new DesignError(
       `The design has version ${json.version}, and this release reads version ${DESIGN_VERSION}. Update Faultline.`,
     );
-  const result = designSchema.safeParse(json);
+  const result = designSchema.safeParse({ promises: [], ...json });
   if (!result.success) throw new DesignError(formatProblems(result.error));
   const { flows, promises } = result.data;
   const cardCount = flows.reduce((sum, { name, steps }) => sum + validateCards(name, steps), 0);

@@ -51,15 +51,30 @@ export type Step =
   | (CardPlace &
       (
         | { readonly kind: 'commit' | 'ack'; readonly card: Card; readonly part: string }
-        | { readonly kind: 'call'; readonly card: CardOf<'call'>; readonly part: string }
+        | {
+            readonly kind: 'call';
+            readonly card: CardOf<'call'>;
+            readonly part: string;
+            readonly on: Flow['on'];
+          }
         | { readonly kind: 'publish'; readonly card: CardOf<'publish'>; readonly part: string }
         | { readonly kind: 'reply'; readonly card: CardOf<'reply'>; readonly part?: undefined }
       ));
 
+/** Goes to `target` if the card's test fails. */
+export interface Branch {
+  readonly kind: 'branch';
+  readonly card: IfCard;
+  readonly target: number;
+  /** Tests of the last step that follow each other all ask about one step. This is the index of the first, or else its own. */
+  readonly firstTest: number;
+  /** Whether another test of the same step follows its blocks. */
+  readonly hasNextTest: boolean;
+}
+
 export type Instruction =
   | Step
-  /** Goes to `target` if the card's test fails. */
-  | { readonly kind: 'branch'; readonly card: IfCard; readonly target: number }
+  | Branch
   | { readonly kind: 'jump'; readonly target: number }
   | { readonly kind: 'stop' };
 
@@ -70,6 +85,8 @@ export interface CompiledFlow extends Omit<Flow, 'steps'> {
   readonly liveReads: readonly (readonly string[])[];
   /** Whether it touches an item that isn't shared. A timer then starts it for each user and key. */
   readonly needsSubject: boolean;
+  /** Whether a call has a new key on each run. */
+  readonly needsRunKey: boolean;
 }
 
 export interface Program {

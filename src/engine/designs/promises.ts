@@ -1,5 +1,6 @@
 /** Judges one state against a design's promises. The search decides which states are endings. */
 
+import { getSide } from './comparison';
 import { getSlot, type Item, NO_USER, type Program, type Slot } from './program';
 import type { Design, DesignPromise, Fact, Times } from './schema';
 import { countEffects, type State, satisfies, type Value } from './state';
@@ -123,6 +124,6 @@ export function listFactItems(fact: Fact): string[] {
   if ('unsaved' in fact) return [fact.unsaved];
   if ('duplicated' in fact) return [fact.duplicated];
   if (!('item' in fact)) return [];
-  const side = fact.is ?? fact.isNot;
+  const side = getSide(fact);
   return typeof side === 'object' && 'item' in side ? [fact.item, side.item] : [fact.item];
 }

@@ -1,6 +1,7 @@
 /** The file format of a design. README.md says what each field means. */
 
 import { z } from '#/engine/scenario/schema/zod';
+import { type Comparison, OPERATORS } from './comparison';
 
 export const DESIGN_VERSION = 1;
 export const MAX_PROMISES = 40;
@@ -27,12 +28,13 @@ const constant = z.union([integer, name, z.boolean()]);
 export type Constant = z.infer<typeof constant>;
 
 const requestValue = z.strictObject({ request: z.literal(true) });
-const operand = z.union([constant, requestValue, z.strictObject({ read: name, plus: z.optional(integer) })]);
+const readValue = z.strictObject({ read: name, plus: z.optional(integer) });
+const operand = z.union([constant, requestValue, readValue]);
 export type Operand = z.infer<typeof operand>;
 
-const hasOneComparison = z.refine<{ is?: unknown; isNot?: unknown }>(
-  ({ is, isNot }) => (is === undefined) !== (isNot === undefined),
-  'needs either "is" or "isNot"',
+const hasOneComparison = z.refine<Comparison<unknown>>(
+  (comparison) => OPERATORS.filter((operator) => comparison[operator] !== undefined).length === 1,
+  'needs exactly one of "is", "isNot", "isBelow" and "isAbove"',
 );
 
 /** `parseDesign` checks cards one by one, so that an error can name its card. */
@@ -46,6 +48,8 @@ export const cardSchemas = {
       if: name,
       is: z.optional(operand),
       isNot: z.optional(operand),
+      isBelow: z.optional(operand),
+      isAbove: z.optional(operand),
       then: block,
       else: z.optional(block),
     })
@@ -60,11 +64,11 @@ export const cardSchemas = {
     stop: flag,
   }),
   delete: z.strictObject({ delete: name, only: rowCondition, stop: flag }),
-  change: z.strictObject({ change: name, by: z.literal([1, -1]), only: rowCondition, stop: flag }),
+  change: z.strictObject({ change: name, by: operand, subtracts: flag, only: rowCondition, stop: flag }),
   call: z.strictObject({
     call: name,
     at: name,
-    key: z.optional(z.enum(['none', 'request', 'user'])),
+    key: z.optional(z.enum(['none', 'request', 'user', 'run'])),
     undoes: z.optional(name),
     stop: flag,
   }),
@@ -105,7 +109,14 @@ const fact = z.union([
   z.strictObject({ unsaved: name, user: z.optional(name) }),
   z.strictObject({ duplicated: name, user: z.optional(name) }),
   z
-    .strictObject({ item: name, is: comparand, isNot: comparand, user: z.optional(name) })
+    .strictObject({
+      item: name,
+      is: comparand,
+      isNot: comparand,
+      isBelow: comparand,
+      isAbove: comparand,
+      user: z.optional(name),
+    })
     .check(hasOneComparison),
 ]);
 export type Fact = z.infer<typeof fact>;
@@ -166,6 +177,7 @@ export const designSchema = z.strictObject({
   flows: z.array(flowSchema).check(z.minLength(1), z.maxLength(12)),
   promises: z.array(promiseSchema).check(z.maxLength(MAX_PROMISES)),
   accepts: z.optional(z.array(acceptance).check(z.maxLength(200))),
+  reliable: z.optional(z.array(name).check(z.maxLength(40))),
   without: z.optional(z.array(z.enum(FAILURE_KINDS))),
 });
 

@@ -1,7 +1,8 @@
 /** The state of a running design. It is immutable, and a move shares with it every member that it doesn't change. */
 
+import { type Comparison, getSide } from './comparison';
 import { type CompiledFlow, NO_USER, type Program, type Step, type Subject } from './program';
-import type { Answer, Constant, Operand } from './schema';
+import type { Answer, CardOf, Constant, Operand } from './schema';
 
 /** Null stands for a missing row. */
 export type Value = Constant | null;
@@ -23,6 +24,9 @@ export interface Message extends Input {
   readonly queue: string;
 }
 
+/** How a step went, as its execution sees it. */
+export type StepResult = 'ok' | 'refused' | 'unknown';
+
 /** One pass through a flow's cards. */
 export interface Execution extends Input {
   /** Counts executions as they start, so that a story can tell them apart. It has no effect on a run. */
@@ -31,6 +35,8 @@ export interface Execution extends Input {
   /** The index of its next step in the flow's code. */
   readonly pc: number;
   readonly messageId: string | null;
+  /** Its own idempotency key, if a call needs one. Only its late requests share it. */
+  readonly runKey: string | null;
   /**
    * `awaited`: its user, queue or timer waits for it.
    * `detached`: it goes on, but nothing waits for it.
@@ -40,6 +46,8 @@ export interface Execution extends Input {
   /** The parts that an outage has cut it off from, sorted. */
   readonly unreachable: readonly string[];
   readonly reads: ReadonlyMap<string, Value>;
+  /** The results that a further test will ask about, after the blocks that it is in. The innermost is last. */
+  readonly pendingResults: readonly StepResult[];
   /** Sorted by slot. */
   readonly locks: readonly Lock[];
 }
@@ -94,23 +102,30 @@ export const getStep = (program: Program, execution: Execution) =>
 export const countEffects = ({ effects }: State, name: string, user?: number): number =>
   effects.filter((effect) => effect.name === name && (user === undefined || effect.user === user)).length;
 
-/** Adds to a value. Anything but a number counts as 0. */
-export const add = (value: Value, amount: number): number => (typeof value === 'number' ? value : 0) + amount;
+/** Anything but a number counts as 0. */
+export const toNumber = (value: Value): number => (typeof value === 'number' ? value : 0);
 
 export function evaluate(operand: Operand, execution: Execution): Value {
   if (typeof operand !== 'object') return operand;
   if ('request' in operand) return execution.value;
   const value = execution.reads.get(operand.read) ?? null;
-  return operand.plus ? add(value, operand.plus) : value;
+  return operand.plus ? toNumber(value) + operand.plus : value;
 }
 
-/** Decides the `is` or `isNot` of an If or a fact. `resolve` gives the value of its right side. */
+/** Returns what a card adds to its row, which is negative if it takes something away. */
+export const getAmount = ({ by, subtracts }: CardOf<'change'>, execution: Execution): number =>
+  toNumber(evaluate(by, execution)) * (subtracts ? -1 : 1);
+
+/** Decides the comparison of an If or a fact. `resolve` gives the value of its right side. */
 export function satisfies<Side>(
   actual: Value,
-  { is, isNot }: { readonly is?: Side | undefined; readonly isNot?: Side | undefined },
+  comparison: Comparison<Side>,
   resolve: (side: Side) => Value,
 ): boolean {
-  const side = (is ?? isNot) as Side;
+  const { is, isBelow, isAbove } = comparison;
+  if (isBelow !== undefined) return toNumber(actual) < toNumber(resolve(isBelow));
+  if (isAbove !== undefined) return toNumber(actual) > toNumber(resolve(isAbove));
+  const side = getSide(comparison);
   const expected = side === 'missing' ? null : resolve(side);
   const isMatch = side === 'present' ? actual !== null : actual === expected;
   return is === undefined ? !isMatch : isMatch;

@@ -5,7 +5,16 @@
 
 import { getSlot, type Program, type Statement } from './program';
 import type { StoreCard } from './schema';
-import { add, type Execution, evaluate, getStep, type Row, type State, type Value } from './state';
+import {
+  type Execution,
+  evaluate,
+  getAmount,
+  getStep,
+  type Row,
+  type State,
+  toNumber,
+  type Value,
+} from './state';
 
 /** What a statement does if it runs now. */
 interface StatementPlan {
@@ -20,7 +29,11 @@ interface StatementPlan {
 
 function getWrittenRow(card: Exclude<StoreCard, { read: string }>, execution: Execution, row: Row): Row {
   if ('delete' in card) return null;
-  if ('change' in card) return { value: add(row?.value ?? null, card.by), expires: row?.expires ?? false };
+  if ('change' in card)
+    return {
+      value: toNumber(row?.value ?? null) + getAmount(card, execution),
+      expires: row?.expires ?? false,
+    };
   const value = evaluate(card.value ?? 1, execution);
   return value === null ? null : { value, expires: card.expires ?? false };
 }

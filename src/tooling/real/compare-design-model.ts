@@ -27,6 +27,8 @@ const STATEMENTS: readonly Card[] = [
   { write: 'x', value: 0, only: 'higher' },
   { change: 'x', by: 1 },
   { change: 'x', by: -1, only: 'present' },
+  { change: 'x', by: { request: true }, subtracts: true },
+  { change: 'x', by: { read: 'x' } },
   { delete: 'x' },
   { delete: 'x', only: 'unchanged' },
 ];

@@ -5,7 +5,14 @@ import pg from 'pg';
 import { applyMove, type Transition } from '#/engine/designs/apply-move';
 import { listFreeMoves, type Move } from '#/engine/designs/moves';
 import { getSlot, type Program, type Statement } from '#/engine/designs/program';
-import { createInitialState, type Execution, evaluate, getStep, type State } from '#/engine/designs/state';
+import {
+  createInitialState,
+  type Execution,
+  evaluate,
+  getAmount,
+  getStep,
+  type State,
+} from '#/engine/designs/state';
 import { findBlocker, isDeadlocked } from '#/engine/designs/statements';
 
 export const SCHEMA = 'CREATE UNLOGGED TABLE items (id int PRIMARY KEY, value jsonb NOT NULL)';
@@ -21,8 +28,8 @@ function toSql({ card, item }: Statement, execution: Execution): string {
   const where = `WHERE id = ${id} ${card.only === 'unchanged' ? `AND value = ${quote(seen)}` : ''}`;
   if ('delete' in card) return `DELETE FROM items ${where} RETURNING NULL AS value`;
 
-  const first = quote('change' in card ? card.by : evaluate(card.value ?? 1, execution));
-  const set = `SET value = ${'change' in card ? `to_jsonb(items.value::int + ${card.by})` : first}`;
+  const first = quote('change' in card ? getAmount(card, execution) : evaluate(card.value ?? 1, execution));
+  const set = `SET value = ${'change' in card ? `to_jsonb(items.value::int + ${getAmount(card, execution)})` : first}`;
   const insert = `INSERT INTO items SELECT ${id}, ${first}`;
   if (!card.only) return `${insert} ON CONFLICT (id) DO UPDATE ${set} RETURNING value`;
   if (card.only === 'absent' || (card.only === 'unchanged' && seen === null))

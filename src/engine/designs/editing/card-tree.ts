@@ -1,6 +1,6 @@
 /** Addresses within a flow's nested cards. */
 
-import { listParts } from '../compile-flow';
+import { isOutcomeTest, listParts } from '../compile-flow';
 import type { Card, Design, TransactionCard } from '../schema';
 
 /** A copy that an edit may change in place. */
@@ -45,10 +45,6 @@ export function getBlock(design: Design, { flow, path }: BlockAddress): Draft<Ca
     design.flows[flow]?.steps as Draft<Card>[],
   );
 }
-
-/** A test of the last step's outcome belongs to the card before it. */
-const isOutcomeTest = (card: Card | undefined): boolean =>
-  card !== undefined && 'if' in card && card.if === 'last';
 
 interface Place {
   readonly address: Address;

@@ -40,6 +40,7 @@ function removeUnused(draft: Draft<Design>): void {
   const implied = cards.some((card) => 'transaction' in card && !card.in) && listParts(draft, 'database')[0];
   for (const name of listNames(draft, 'part'))
     if (name !== implied && countUses(draft, 'part', name) === 0) delete draft.parts[name];
+  draft.reliable = draft.reliable?.filter((part) => Object.hasOwn(draft.parts, part));
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Finds and changes a name everywhere in a design. */
 
+import { getSide } from '../comparison';
 import { getOperand } from '../compile-flow';
 import { listFacts } from '../promises';
 import { type Design, DesignError } from '../schema';
@@ -31,7 +32,7 @@ function listReferences(design: Design, kind: NameKind, name: string) {
     ...cards,
     ...cards.map(getOperand),
     ...facts,
-    ...facts.map((fact) => 'item' in fact && (fact.is ?? fact.isNot)),
+    ...facts.map((fact) => 'item' in fact && getSide(fact)),
     ...design.promises,
     ...design.flows,
     ...(design.users ?? []),
@@ -93,7 +94,10 @@ export function rename(draft: Draft<Design>, kind: NameKind, from: string, to: s
     for (const accepted of draft.accepts ?? [])
       accepted.expiring = accepted.expiring.map((item) => (item === from ? to : item));
   }
-  if (kind === 'part') draft.parts = renameKey(draft.parts);
+  if (kind === 'part') {
+    draft.parts = renameKey(draft.parts);
+    draft.reliable = draft.reliable?.map((part) => (part === from ? to : part));
+  }
   if (kind === 'user' || kind === 'flow')
     for (const entry of draft[`${kind}s`] ?? []) if (entry.name === from) entry.name = to;
 }

@@ -28,7 +28,7 @@ function listChanges({ steps, flows }: Program, name: string) {
     .filter((step) => step.kind === 'statement')
     .filter(({ item, card }) => item.name === name && !('read' in card));
   const values = changes.flatMap(({ card, flow }): Operand[] => {
-    if ('change' in card) return [{ read: name, plus: card.by }];
+    if ('change' in card) return [{ read: name, plus: 1 }];
     if (!('write' in card)) return [];
     const trigger = flows.find((other) => other.name === flow)?.on;
     const publishes = steps.filter(({ kind, part }) => kind === 'publish' && part === trigger);

@@ -84,8 +84,22 @@ export class StateStore {
 
   private readonly serializeExecution = (execution: Execution): string => {
     const { flow, pc, user, key, value, messageId, status, unreachable, reads, locks } = execution;
+    const { runKey, pendingResults } = execution;
     const { liveReads } = getFlow(this.program, execution);
     const readValues = this.isReduced ? liveReads[pc]?.map((item) => reads.get(item)) : [...reads];
-    return JSON.stringify([flow, pc, user, key, value, messageId, status, unreachable, readValues, locks]);
+    return JSON.stringify([
+      flow,
+      pc,
+      user,
+      key,
+      value,
+      messageId,
+      status,
+      unreachable,
+      readValues,
+      locks,
+      runKey,
+      pendingResults,
+    ]);
   };
 }
