@@ -171,36 +171,6 @@ test('the next stage of the project starts from your code, and folds heartbeats'
   await expect(editor(page)).not.toContainText('// My own Raft');
 });
 
-test('a design without a failure is not called passed', async ({ page }) => {
-  await openExercise(page, 'exercises/design/');
-  const source = `design({ nodes: ['a', 'b'], calls: [['a', 'put']], faults: [], outputs: { errors: ['a'] },
-    always: { Quiet: ({ outputs }) => outputs.errors.length === 0 } });
-    node.on('put', (body) => body && errors.add(body));`;
-  await testCode(page, source, 'No failure found');
-  await expect(report(page)).toContainText('Warning: “Quiet” on line 2 may have judged nothing');
-  await expect(report(page)).not.toContainText('Passed');
-});
-
-test('a design is tested, debugged, saved and shared', async ({ page }) => {
-  const readClipboard = await watchClipboard(page);
-  await openExercise(page, 'exercises/design/');
-  await button(page, 'Test').click();
-  await expect(report(page)).toContainText('That breaks', TEST_TIMEOUT);
-  const sentence = await report(page).locator('b').first().innerText();
-  await expect(panel(page, 'Summary')).toContainText(sentence.slice(0, -1), TEST_TIMEOUT);
-  await button(page, 'Copy link').click();
-  await expect(page.getByText('Link copied.')).toBeVisible();
-  const link = await readClipboard();
-  await testCode(page, "\ndesign({ nodes: ['a', 'b'], faults: ['crahs'] });", 'Line 2');
-  await page.reload();
-  await expect(editor(page)).toContainText('crahs');
-
-  await page.goto(link);
-  await button(page, 'Show its run').click();
-  await openFigure(page);
-  await expectEnding(page, sentence);
-});
-
 test('faults, the console and the failure table work on the learner’s code', {
   tag: '@firefox',
 }, async ({ page }) => {

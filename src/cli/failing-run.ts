@@ -4,9 +4,9 @@ import { CodeError } from '#/course/exercises/code-error';
 import { debugRun } from '#/course/exercises/debugger/debug-run';
 import type { Comparison, DebugStep } from '#/course/exercises/debugger/debug-trace';
 import { formatStepTime } from '#/course/exercises/debugger/format-step-time';
-import { loadSource } from '#/course/exercises/design/load-design';
 import type { Exercise } from '#/course/exercises/exercise';
 import type { ExerciseRun } from '#/course/exercises/exercise-run';
+import { loadProgram } from '#/course/exercises/program';
 import type { SandboxHost } from '#/course/exercises/sandbox/sandbox';
 import { formatTable } from './command';
 import type { JsonOutput } from './output-schemas';
@@ -21,8 +21,8 @@ type FailingRun = Pick<
 const MAX_LINES = 60;
 const MAX_LINES_AFTER_VIOLATION = 10;
 
-const isInSchedule = ({ type, isScheduled, isCause }: DebugStep) =>
-  isScheduled || isCause || type === 'answer' || type === 'output' || type === 'violation';
+const isInSchedule = ({ type, isScheduled }: DebugStep) =>
+  isScheduled || type === 'answer' || type === 'output' || type === 'violation';
 
 /** What a long schedule leaves out, first to last. Faults matter most. */
 const OPTIONAL_STEPS: readonly DebugStep['type'][] = ['output', 'answer', 'call'];
@@ -48,13 +48,13 @@ const toTextTables = ({ columns, tables }: Comparison): string[][][] =>
 /** Returns nothing if the code breaks its sandbox. The verdict stands without the details. */
 export async function describeFailingRun(
   host: SandboxHost,
-  exercise: Exercise | null,
+  exercise: Exercise,
   source: string,
   run: ExerciseRun,
 ): Promise<FailingRun> {
   try {
-    const program = await loadSource(withDeadline(host), exercise, source);
-    const { steps, messages, isTruncated, comparison } = await debugRun(program, run);
+    const program = await loadProgram(withDeadline(host), exercise, source);
+    const { steps, isTruncated, comparison } = await debugRun(program, run);
     const end = steps.findIndex(({ type }) => type === 'violation') + 1 || steps.length;
     let isAbridged = isTruncated || (comparison?.tables ?? []).some(({ omittedRows }) => omittedRows > 0);
     function select(isWanted: (step: DebugStep) => boolean) {
@@ -74,13 +74,10 @@ export async function describeFailingRun(
     const schedule = select((step) => wantedSet.has(step));
     const logs = select(({ type }) => type === 'log');
     return {
-      steps: schedule.map(({ at, type, text, message }) => {
-        const body = type === 'send' && messages[message ?? -1]?.body;
-        return { atMs: at / 1000, type, text: body ? `${text}: ${body}` : text };
-      }),
+      steps: schedule.map(({ at, type, text }) => ({ atMs: at / 1000, type, text })),
       console: logs.map(({ at, node, lines: [line], logged = '' }) => ({
         atMs: at / 1000,
-        node: program.exercise.nodes.find(({ id }) => id === node)?.label ?? '',
+        node: exercise.nodes.find(({ id }) => id === node)?.label ?? '',
         ...(line !== undefined && { line }),
         text: logged,
       })),

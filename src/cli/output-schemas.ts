@@ -454,10 +454,6 @@ const exerciseOutput = z.union([
               'passed: no failure was found. error: the code does not compile or stopped its sandbox. unknown: a limit on events or time was reached before there was a verdict.',
             ),
           result: z.string(),
-          warnings: z
-            .array(z.string())
-            .optional()
-            .describe('The checks of a design that may have judged nothing.'),
           line: count.optional().describe('The line of an error in the code.'),
           schedules: count.optional().describe('The number of fault schedules that passed.'),
           cost: z

@@ -1,7 +1,6 @@
 /** Tests one file of untrusted code for the CLI. */
 
 import { CodeError } from '#/course/exercises/code-error';
-import { loadSource } from '#/course/exercises/design/load-design';
 import type { Exercise } from '#/course/exercises/exercise';
 import { type Cost, measureCost } from '#/course/exercises/measure-cost';
 import { loadProgram } from '#/course/exercises/program';
@@ -9,20 +8,17 @@ import type { SandboxHost } from '#/course/exercises/sandbox/sandbox';
 import { type TestResult, testProgram, toErrorResult } from '#/course/exercises/test-program';
 import { runWatched } from './run-watched';
 
-/**
- * Never throws: whatever the code breaks is its own `error` verdict, and a batch can go on.
- * @param exercise Null for a design, which declares its own.
- */
+/** Never throws: whatever the code breaks is its own `error` verdict, and a batch can go on. */
 export async function testSource(
   host: SandboxHost,
-  exercise: Exercise | null,
+  exercise: Exercise,
   source: string,
   seed?: number,
 ): Promise<TestResult> {
   const options = seed === undefined ? {} : { seed };
   try {
     return await runWatched(host, async (watched) =>
-      testProgram(await loadSource(watched, exercise, source), options),
+      testProgram(await loadProgram(watched, exercise, source), options),
     );
   } catch (error) {
     if (error instanceof CodeError) return toErrorResult(error);

@@ -181,29 +181,3 @@ it('tests the other files of a batch after a missing one', async () => {
     },
   );
 });
-
-it('sets up a design whose declarations fit, and reports its failure and a mistake', async () => {
-  const folder = join(root, 'design');
-  expect(await runCli(['exercise', 'init', 'design', folder, '--example', 'lease'])).toMatchObject({
-    exitCode: 2,
-  });
-  expect(await runJson('init', 'design', folder, '--example', 'lease-lock')).toMatchObject({ exitCode: 0 });
-  const file = join(folder, 'solution.js');
-  write('design/typed.ts', `${readFileSync(file, 'utf8')}`.replace("'pause'", "'paws'"));
-  const { stdout } = spawnSync(process.execPath, ['node_modules/typescript/bin/tsc', '-p', folder], {
-    encoding: 'utf8',
-  });
-  expect(stdout.match(/error TS.*/g)).toEqual([expect.stringContaining('paws')]);
-
-  expect(await runJson('test', 'design', file, join(folder, 'typed.ts'))).toMatchObject({
-    exitCode: 1,
-    results: [
-      {
-        verdict: 'failed',
-        steps: expect.arrayContaining([expect.objectContaining({ type: 'violation' })]),
-        link: expect.stringContaining('/exercises/design/#code='),
-      },
-      { verdict: 'error', result: expect.stringContaining('no fault `paws`') },
-    ],
-  });
-});

@@ -3,9 +3,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
-import { DESIGN_TEXT } from '#/course/exercises/design/design-api';
 import type { Exercise } from '#/course/exercises/exercise';
-import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { encodeSharedCode } from '#/course/exercises/link';
 import { listCostRows } from '#/course/exercises/list-cost-rows';
 import type { Cost, CostComparison } from '#/course/exercises/measure-cost';
@@ -30,7 +28,6 @@ import {
   UsageError,
   withUsageErrors,
 } from '../command';
-import { createDesignFiles, EXAMPLE_IDS, formatApi } from '../create-design-files';
 import { describeFailingRun, formatFailingRun } from '../failing-run';
 import type { JsonOutput } from '../output-schemas';
 import { measureSource, testSource } from '../test-source';
@@ -38,7 +35,6 @@ import { measureSource, testSource } from '../test-source';
 type FileReport = Extract<JsonOutput<'exercise'>, { results: unknown }>['results'][number];
 
 interface InitOptions {
-  example?: string;
   fromSolution?: boolean;
 }
 
@@ -49,20 +45,21 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
   function getFolder(name: string) {
     const folder = folders.find(({ slug }) => slug === name);
     if (folder) return folder;
-    const suggestion = formatSuggestion(name, [...folders.map(({ slug }) => slug), DESIGN_SLUG]);
+    const suggestion = formatSuggestion(
+      name,
+      folders.map(({ slug }) => slug),
+    );
     throw new UsageError(
       `There is no exercise called ${name}.${suggestion} \`lab exercise list\` shows them all.`,
     );
   }
 
-  const isLaterStage = (name: string) => name !== DESIGN_SLUG && (getFolder(name).stage ?? 0) > 1;
+  const isLaterStage = (name: string) => (getFolder(name).stage ?? 0) > 1;
 
-  function createFiles(name: string, { example, fromSolution }: InitOptions) {
+  function createFiles(name: string, { fromSolution }: InitOptions) {
     if (fromSolution && !isLaterStage(name))
       throw new UsageError('Only a project’s later stages build on a solution. Remove --from-solution.');
-    if (name === DESIGN_SLUG) return createDesignFiles(example);
     const { starterPath, exercise, path, lesson } = getFolder(name);
-    if (example !== undefined) throw new UsageError(`Only ${DESIGN_SLUG} has examples. Remove --example.`);
     // A later stage's `starterPath` is the solution of the stage before it.
     const firstStage = folders.find((other) => other.lesson === lesson && other.stage === 1);
     const source = readFileSync(
@@ -77,14 +74,12 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
     .command('list')
     .description('list the exercises')
     .action(() => {
-      const listed = folders.map(({ slug, stage, exercise: { title, summary, difficulty } }) => ({
+      const exercises = folders.map(({ slug, stage, exercise: { title, summary, difficulty } }) => ({
         name: slug,
         level: difficulty ?? `stage ${stage}`,
         title,
         summary,
       }));
-      const { title, summary } = DESIGN_TEXT;
-      const exercises = [...listed, { name: DESIGN_SLUG, level: 'your own', title, summary }];
       const json: JsonOutput<'exercise'> = { exercises };
       print({ json, lines: formatTable(exercises.map(Object.values)), exitCode: ExitCode.ok });
     });
@@ -94,13 +89,12 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
     .description('create a folder with the task, the starter code and type declarations')
     .argument('<name>', NAME_HELP)
     .argument('[folder]', 'where to put the files (default: a new folder with the exercise’s name)')
-    .option('--example <id>', `for ${DESIGN_SLUG}, the code to start from: ${EXAMPLE_IDS.join(', ')}`)
     .option(
       '--from-solution',
       'for a later stage of a project, start from our solution of the stage before it',
     )
-    .action(async (name: string, folder: string = name, options: InitOptions) => {
-      const { source, declarations, readme } = await createFiles(name, options);
+    .action((name: string, folder: string = name, options: InitOptions) => {
+      const { source, declarations, readme } = createFiles(name, options);
       const compilerOptions = {
         lib: ['ES2023'],
         types: [],
@@ -147,8 +141,8 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
       process.env.FAULTLINE_URL ?? 'http://localhost:5173/',
     )
     .action(async (name: string, files: string[], { seed, site }: { seed: number; site: string }) => {
-      const folder = name === DESIGN_SLUG ? null : getFolder(name);
-      const exercise = folder?.exercise ?? null;
+      const folder = getFolder(name);
+      const { exercise } = folder;
       const host = await createSandboxHost();
       const pageUrl = `${site.replace(/\/*$/, '/')}exercises/${name}/`;
       const results: FileReport[] = [];
@@ -157,10 +151,10 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
         try {
           const source = readFile(resolveUserPath(file));
           let result = await testSource(host, exercise, source, seed);
-          if (result.verdict === 'passed' && folder) {
+          if (result.verdict === 'passed') {
             reference ??= await measureSource(
               host,
-              folder.exercise,
+              exercise,
               readFileSync(join(folder.path, 'solution.js'), 'utf8'),
             );
             result = { ...result, cost: { ...result.cost, reference } };
@@ -172,7 +166,7 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
           if (!(error instanceof UsageError)) throw error;
           results.push({ file, verdict: 'unreadable', result: getErrorMessage(error) });
         }
-        printEarly(results.slice(-1).flatMap((report) => formatReport(report, name === DESIGN_SLUG)));
+        printEarly(results.slice(-1).flatMap(formatReport));
       }
       const json: JsonOutput<'exercise'> = { exercise: name, results };
       print({ json, lines: [], exitCode: getBatchExitCode(results) });
@@ -188,8 +182,7 @@ function toReport(file: string, source: string, result: TestResult, pageUrl: str
       verdict,
       schedules,
       cost: result.cost,
-      ...(result.warnings && { warnings: [...result.warnings] }),
-      result: `Every property held in ${schedules} runs. That is not a proof.${result.note ? ` ${result.note}` : ''}`,
+      result: `Every property held in ${schedules} runs. That is not a proof.`,
     };
   }
   const report = {
@@ -214,12 +207,18 @@ const formatCost = (cost: CostComparison): string[] =>
     ({ label, own, reference }) => `  ${label}: ${own.text}${reference ? ` (ours: ${reference.text})` : ''}`,
   );
 
-const formatReport = (
-  { file, verdict, result, line, property, foundWith, link, cost, warnings = [], ...run }: FileReport,
-  isDesign: boolean,
-): string[] => [
-  `${file}${line ? `:${line}` : ''}: ${isDesign && verdict === 'passed' ? 'No failure found' : verdict}. ${result}`,
-  ...warnings.map((text) => `  Warning: ${text}`),
+const formatReport = ({
+  file,
+  verdict,
+  result,
+  line,
+  property,
+  foundWith,
+  link,
+  cost,
+  ...run
+}: FileReport): string[] => [
+  `${file}${line ? `:${line}` : ''}: ${verdict}. ${result}`,
   ...(cost ? formatCost(cost) : []),
   ...(property ? [`  That breaks “${property}”. It was first found with ${foundWith}.`] : []),
   ...formatFailingRun(run).map((text) => `  ${text}`),
@@ -247,7 +246,7 @@ function formatTask(name: string, exercise: Exercise): string {
     describeTiming(exercise),
     '## What you can use',
     'Your file runs on every node that the lab doesn’t run itself. A crash loses its variables, keeps the disk, and runs the file again.',
-    formatApi([...specific, ...general]),
+    [...specific, ...general].map(({ usage, description }) => `- \`${usage}\`: ${description}`).join('\n'),
     '## Testing',
     `In Faultline’s folder, run \`npm run -s lab -- exercise test ${name} <path of solution.js>\`.`,
   ];

@@ -25,8 +25,6 @@ export class EffectCache {
   readonly rows: CacheRow[] = [];
   /** The approximate memory use, in characters. */
   size = 0;
-  /** Called with each row that `getRow` returns. */
-  onRow: ((row: CacheRow) => void) | null = null;
   private readonly rowsByKey = new Map<string, number>();
   /** The last row that each node's sandbox has executed. */
   private readonly positions = new Map<string, number>();
@@ -45,24 +43,7 @@ export class EffectCache {
   getRow(node: string, parent: number, input: string, environment: string): number {
     const row = this.find(parent, input, environment) ?? this.run(node, parent, input, environment);
     this.budget?.spend((this.rows[row] as CacheRow).work);
-    this.onRow?.(this.rows[row] as CacheRow);
     return row;
-  }
-
-  /** Like `getRow`, for a caller that reads the same rows again and again. Each row's work counts once. */
-  getSharedRow(node: string, parent: number, input: string, environment: string): number {
-    const index = this.find(parent, input, environment) ?? this.run(node, parent, input, environment);
-    const row = this.rows[index] as CacheRow;
-    this.budget?.spendOnce(row, row.work);
-    return index;
-  }
-
-  /**
-   * Counts work that the program causes outside its sandboxes.
-   * @throws {CodeError} If the budget is used up.
-   */
-  spend(units: number): void {
-    this.budget?.spend(Math.ceil(units));
   }
 
   private run(node: string, parent: number, input: string, environment: string): number {

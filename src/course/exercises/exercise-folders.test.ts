@@ -22,7 +22,6 @@ it('orders by difficulty, then by lesson, and puts the stages last', () => {
 it('rejects a stage without a number, a missing difficulty and a name that is taken', () => {
   expect(() => createEntry('a/project/log')).toThrow('must be named like');
   expect(() => sortCatalog([createEntry('a/exercise')], [])).toThrow('has no difficulty');
-  expect(() => sortCatalog([createEntry('design/exercise', 'easy')], [])).toThrow('called design');
   const sameName = [createEntry('a-log/exercise', 'easy'), createEntry('a/project/1-log')];
   expect(() => sortCatalog(sameName, [])).toThrow('called a-log');
 });

@@ -2,9 +2,6 @@
 
 import { DIFFICULTIES, type Exercise } from './exercise.ts';
 
-/** The blank exercise, in which learners test a design of their own. It has no folder, and is never solved. */
-export const DESIGN_SLUG = 'design';
-
 export interface ExerciseFolder {
   /** The exercise's name in URLs, in the CLI, in progress and in assignments. */
   readonly slug: string;
@@ -55,7 +52,7 @@ export function getStarterPath(
  * @throws If an exercise that stands alone has no difficulty, or its name is taken.
  */
 export function sortCatalog(entries: readonly CatalogEntry[], lessons: readonly string[]): CatalogEntry[] {
-  const slugs = [DESIGN_SLUG];
+  const slugs: string[] = [];
   for (const { slug, folder, stage, exercise } of entries) {
     if (stage === null && !exercise.difficulty) throw new Error(`${folder}/exercise.ts has no difficulty.`);
     if (slugs.includes(slug)) throw new Error(`${folder} would be a second exercise called ${slug}.`);

@@ -16,8 +16,6 @@ export interface ExerciseRun {
   /** Each fault is applied after `index` events. */
   readonly steps: readonly { readonly index: number; readonly at: Micros; readonly command: Command }[];
   readonly endUs: Micros;
-  /** What every wall clock shows at the start, as the time since the sandbox's epoch. The default is 0. */
-  readonly startUs?: Micros | undefined;
 }
 
 export const DEFAULT_SEED = 1;
@@ -37,7 +35,7 @@ export const getFaultFreeRun = (exercise: Exercise, calls = exercise.calls): Exe
   seed: DEFAULT_SEED,
   calls: calls.map((call) => ({ index: listAllCalls(exercise).indexOf(call), at: call[0] * 1000 })),
   steps: [],
-  endUs: Math.max(10_000_000, exercise.faultFreeEndUs ?? 0),
+  endUs: 10_000_000,
 });
 
 /** A call's `id` is its index in the exercise. Unknown indexes are skipped. */
@@ -68,7 +66,6 @@ export function createScenario(exercise: Exercise, run: ExerciseRun): Scenario {
     summary: 'A run of the code.',
     protocol: 'exercise',
     seed: run.seed,
-    params: { startUs: run.startUs ?? 0 },
     nodes: exercise.nodes.map(({ id, label, service }) => ({
       id: id as NodeId,
       label,

@@ -3,10 +3,7 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import type { IconName } from '#/engine/contracts/labels';
 import type { TimedCommand } from '#/engine/scenario/faults';
-import type { Json, Micros, Verb } from '#/engine/sim';
-import type { CodeError } from './code-error';
-import type { BlockKey } from './design/blocks/blocks';
-import type { Declaration } from './design/declaration';
+import type { Json, Verb } from '#/engine/sim';
 
 /** The required type of a value. An object may have further fields. */
 export type Shape = 'any' | 'string' | 'string[]' | Readonly<Record<string, 'string' | 'number'>>;
@@ -57,14 +54,10 @@ interface ExerciseNode {
   readonly id: string;
   readonly label: string;
   readonly icon: IconName;
-  /** Set if the test never crashes it, although it runs the learner's code. */
-  readonly isReliable?: boolean;
   /** If set, the lab runs this node instead of the learner's code. Keyed by message kind. */
   readonly service?: Readonly<Record<string, Endpoint>>;
   /** Makes a service without endpoints send its users' calls to the learner's nodes: see `client-role.ts`. */
   readonly isClient?: boolean;
-  /** Makes a service without endpoints one of a design's building blocks. */
-  readonly block?: BlockKey;
 }
 
 /** Something that happened in a run. */
@@ -119,14 +112,7 @@ export interface RunFacts {
 }
 
 /** A sentence that says how a run breaks a property, alone or with the calls and outputs that the stage marks. */
-export type Finding =
-  | string
-  | {
-      readonly sentence: string;
-      readonly evidence: readonly RunEvent<unknown>[];
-      /** Set if a learner's check threw instead of judging. It is thrown if the run ends like this. */
-      readonly mistake?: CodeError;
-    };
+export type Finding = string | { readonly sentence: string; readonly evidence: readonly RunEvent<unknown>[] };
 
 export interface ExerciseProperty {
   /** The rule, as the learner reads it. Backticks mark code. */
@@ -191,11 +177,11 @@ export interface Exercise {
   readonly title: string;
   /** One sentence for the list of exercises. */
   readonly summary: string;
-  /** Its group in the list of exercises. Only the stages of a project and learners' designs have none. */
+  /** Its group in the list of exercises. Only the stages of a project have none. */
   readonly difficulty?: Difficulty;
   /** Paragraphs. Backticks mark code, here and in `hints` and `explanation`. */
   readonly task: readonly string[];
-  /** Two to five nodes, and a design's building blocks. */
+  /** Two to five nodes. */
   readonly nodes: readonly ExerciseNode[];
   /** Defaults to a link between every two nodes. */
   readonly links?: readonly (readonly [string, string])[];
@@ -237,10 +223,6 @@ export interface Exercise {
   readonly safety: Readonly<Record<string, ExerciseProperty>>;
   /** That every call returns once the faults have ended is required without being listed. */
   readonly liveness: Readonly<Record<string, LivenessProperty>>;
-  /** Set if a learner's design declares this exercise. */
-  readonly declaration?: Declaration;
-  /** When the run without faults ends, if its timers need more than the usual 10 s. */
-  readonly faultFreeEndUs?: Micros;
   readonly hints: readonly string[];
   /** Paragraphs that explain `solution.js`. */
   readonly explanation: readonly string[];

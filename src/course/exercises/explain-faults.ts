@@ -39,20 +39,15 @@ function getFaultVerbs(command: Command): readonly Verb[] {
 }
 
 /** The toolbar offers every fault, so the result must say when one goes beyond the task. */
-function findBrokenAssumption(
-  { nodes, faults, declaration }: Exercise,
-  { outages, commands }: RunHistory,
-): string | null {
+function findBrokenAssumption({ nodes, faults }: Exercise, { outages, commands }: RunHistory): string | null {
   const excluded = commands.flatMap(getFaultVerbs).filter((verb) => !faults.includes(verb));
   const assumption = [
     outages.some(({ isDiskLost }) => isDiskLost) && 'no disk is lost',
     outages.some(({ node }) => nodes.some(({ id, service }) => id === node && service)) &&
       'the lab’s own nodes don’t crash',
-    outages.some(({ node }) => nodes.some(({ id, isReliable }) => id === node && isReliable)) &&
-      'its reliable nodes don’t crash',
     ...excluded.map((verb) => ASSUMPTIONS[verb]),
   ].find(Boolean);
-  return assumption ? `The ${declaration ? 'design' : 'exercise'} assumes that ${assumption}.` : null;
+  return assumption ? `The exercise assumes that ${assumption}.` : null;
 }
 
 /** Whether two results are the same kind of failure, whatever its size. */

@@ -1,12 +1,9 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { DESIGN_COMPLETIONS } from './design/design-api';
 import { catalog } from './exercises.fixture';
 import { findUnknownNames } from './find-unknown-names';
 import { getApiMembers, NODE_API } from './node-api';
 
-const PATHS = [...NODE_API, ...DESIGN_COMPLETIONS].map(({ path }) => path);
+const PATHS = NODE_API.map(({ path }) => path);
 const find = (source: string) =>
   findUnknownNames(source, PATHS).map(({ line, message }) => `${line}: ${message}`);
 
@@ -16,7 +13,6 @@ describe('findUnknownNames', () => {
     ['const x: number = 1;\nnode.disk\n  .sett("x", x)', '3: node.disk has no sett. Did you mean set?'],
     ['let count = 0; cuont++', '1: cuont is not defined. Did you mean count?'],
     ['await fetch("/pay")', '1: fetch is not defined.'],
-    ['design({ outputs: { sent: [] } }); sent.push(1)', '1: sent has no push.'],
     ['[].map(({ node }) => node.length); node.ids', '1: node has no ids. Did you mean id?'],
   ])('finds the mistake in %j', (source, expected) => {
     expect(find(source)).toEqual([expected]);
@@ -35,12 +31,5 @@ describe('findUnknownNames', () => {
     const paths = getApiMembers(exercise).map(({ path }) => path);
     for (const { source } of [starter, ...right.slice(0, 1)])
       expect(findUnknownNames(source, paths)).toEqual([]);
-  });
-
-  it('accepts every example of a design', () => {
-    const folder = join(import.meta.dirname, 'design', 'examples');
-    const files = readdirSync(folder).filter((name) => name.endsWith('.js'));
-    expect(files.length).toBeGreaterThan(0);
-    expect(files.flatMap((name) => find(readFileSync(join(folder, name), 'utf8')))).toEqual([]);
   });
 });

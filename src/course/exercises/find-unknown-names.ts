@@ -1,10 +1,8 @@
 /** Finds misspelled names in a learner's code without running it, for the editor to underline. */
 
-import { type AnyNode, parse } from 'acorn';
+import { type AnyNode, type Identifier, parse } from 'acorn';
 import { full, fullAncestor } from 'acorn-walk';
 import { findClosestName } from '#/engine/sim';
-import { lineOf } from './design/name-uses';
-import { getDeclared, getLocals } from './design/slice-declaration';
 import { stripTypes } from './sandbox/syntax';
 
 export interface UnknownName {
@@ -29,21 +27,32 @@ const SANDBOX_GLOBALS: readonly string[] = `
 
 const getName = (node: AnyNode | null | undefined) => (node?.type === 'Identifier' ? node.name : null);
 
-function getKeyAndValue(node: AnyNode): readonly (AnyNode | null | undefined)[] {
-  if (node.type === 'Property') return [node.key, node.value];
-  if (node.type === 'VariableDeclarator') return [node.id, node.init];
-  return [];
+/** Returns the variables that a pattern binds. */
+function getTargets(node: AnyNode | null | undefined): Identifier[] {
+  if (!node) return [];
+  if (node.type === 'Identifier') return [node];
+  if (node.type === 'ObjectPattern') return node.properties.flatMap(getTargets);
+  if (node.type === 'ArrayPattern') return node.elements.flatMap(getTargets);
+  if (node.type === 'Property') return getTargets(node.value);
+  if (node.type === 'AssignmentPattern') return getTargets(node.left);
+  return node.type === 'RestElement' ? getTargets(node.argument) : [];
 }
 
-/** A design's `outputs: { delivered: … }` creates the global `delivered`. */
-function listOutputPaths(node: AnyNode): readonly string[] {
-  const [key, value] = getKeyAndValue(node);
-  if (getName(key) !== 'outputs' || value?.type !== 'ObjectExpression') return [];
-  return value.properties.flatMap((field) => {
-    if (field.type !== 'Property') return [];
-    const name = field.key.type === 'Literal' ? field.key.value : getName(field.key);
-    return [`${name}.add`, `${name}.list`];
-  });
+/** Returns the variables that a statement declares. */
+function getDeclared(node: AnyNode | null | undefined): Identifier[] {
+  if (node?.type === 'VariableDeclaration') return node.declarations.flatMap(({ id }) => getTargets(id));
+  return node?.type === 'FunctionDeclaration' || node?.type === 'ClassDeclaration' ? getTargets(node.id) : [];
+}
+
+/** Returns the variables whose scope is this node. */
+function getLocals(node: AnyNode): Identifier[] {
+  if ('params' in node) return node.params.flatMap(getTargets);
+  if (node.type === 'BlockStatement') return node.body.flatMap(getDeclared);
+  if (node.type === 'SwitchStatement')
+    return node.cases.flatMap((item) => item.consequent.flatMap(getDeclared));
+  if (node.type === 'ForStatement') return getDeclared(node.init);
+  if (node.type === 'ForOfStatement' || node.type === 'ForInStatement') return getDeclared(node.left);
+  return node.type === 'CatchClause' ? getTargets(node.param) : [];
 }
 
 /**
@@ -59,7 +68,6 @@ export function findUnknownNames(source: string, apiPaths: readonly string[]): r
   full(program, (node) => {
     for (const { name } of [...getDeclared(node), ...getLocals(node)]) declared.add(name);
     if ('id' in node && node.id?.type === 'Identifier') declared.add(node.id.name);
-    paths.push(...listOutputPaths(node));
   });
   const listMembers = (prefix: string) => [
     ...new Set(
@@ -74,7 +82,7 @@ export function findUnknownNames(source: string, apiPaths: readonly string[]): r
     const closest = findClosestName(name, known);
     found.push({
       name,
-      line: lineOf(node),
+      line: node.loc?.start.line ?? 1,
       message: closest ? `${problem} Did you mean ${closest}?` : problem,
     });
   }

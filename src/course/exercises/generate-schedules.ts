@@ -8,7 +8,6 @@ import { createNemesisConfig } from '#/engine/search/fuzz/nemesis';
 import { createRng } from '#/engine/search/fuzz/rng';
 import type { FuzzCase } from '#/engine/search/trial';
 import { type Entry, type Micros, type NodeId, Simulation } from '#/engine/sim';
-import { planDesign } from './design/plan-design';
 import type { Exercise, PlannedCall, Search } from './exercise';
 import { getCallPool, getFaultFreeRun, getWorkload } from './exercise-run';
 import { createConfig, getLastFaultEnd, judgeTrial, MAX_EVENTS_PER_RUN } from './judge-trial';
@@ -206,9 +205,7 @@ export function planTest(program: Program, { seed = 1, randomSchedules }: Schedu
   const config = createConfig(program, baseline, (baseline.calls.at(-1)?.at ?? 0) + FAULT_WINDOW_US);
   const model: FaultModel = {
     verbs: exercise.faults,
-    mayCrash: exercise.nodes.flatMap(({ id, service, isReliable }) =>
-      service || isReliable ? [] : (id as NodeId),
-    ),
+    mayCrash: exercise.nodes.flatMap(({ id, service }) => (service ? [] : (id as NodeId))),
     links: config.links.flatMap(({ between: [a, b] }) => [
       { from: a, to: b },
       { from: b, to: a },
@@ -221,7 +218,6 @@ export function planTest(program: Program, { seed = 1, randomSchedules }: Schedu
     calls: getCalls(exercise, schedule.calls),
   }));
   const context = { program, seed, baseline, trace, config, model, authored };
-  if (exercise.declaration) return [faultFree, ...planDesign(context, outcome, planSearch, randomSchedules)];
   const searches = (exercise.searches ?? DEFAULT_SEARCHES).map((search) =>
     'count' in search ? { ...search, count: randomSchedules ?? search.count } : search,
   );

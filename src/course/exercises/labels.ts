@@ -4,8 +4,6 @@ import type { Labels, LaneLabels, ListLines, RunAtCursor } from '#/engine/contra
 import { fitMessage, TIMEOUT, withOperand } from '#/engine/contracts/labels';
 import { getEffects } from '#/engine/contracts/spec';
 import type { Json, NodeView } from '#/engine/sim';
-import { readRecords } from './design/blocks/block-role';
-import type { BlockChange, BlockKey, BlockRecord } from './design/blocks/blocks';
 import type { Exercise, Output } from './exercise';
 import type { LearnerState } from './roles';
 import { type Envelope, REPLY_SUFFIX, RESERVED_PREFIX } from './sandbox/effects';
@@ -52,29 +50,6 @@ function listOutput(
   }));
 }
 
-/** Lists a collection of a building block. A queue shows only the messages that it still has. */
-function listRecords(
-  block: BlockKey,
-  name: string,
-  { durable }: NodeView,
-  { history, mark }: RunAtCursor,
-): Lines {
-  const writes = getEffects(history, `${RESERVED_PREFIX}${block}.${name}`);
-  const format = (record: BlockRecord) =>
-    block === 'tables'
-      ? formatBriefly(record)
-      : `${record.status === 'dead' ? 'dead: ' : ''}${formatBriefly(record.body) || record.id}`;
-  return readRecords(durable, name)
-    .filter(({ status }) => block !== 'queues' || status !== 'done')
-    .map((record) => ({
-      text: truncate(format(record)),
-      tone: mark(
-        writes.findLast(({ value }) => (value as BlockChange).id === record.id),
-        'stored',
-      ),
-    }));
-}
-
 /** Lists the calls that have started. A node runs one at a time. */
 function listCalls({ id }: NodeView, { history, mark }: RunAtCursor): Lines {
   const requests = history.requests.filter(({ node }) => node === id);
@@ -92,29 +67,13 @@ function listCalls({ id }: NodeView, { history, mark }: RunAtCursor): Lines {
 }
 
 /** Shares the lines of a node's box among its outputs and calls. Each shows its latest entries. */
-export function listLines(
-  { outputs, nodes, declaration }: Exercise,
-  node: NodeView,
-  run: RunAtCursor,
-  maxLines: number,
-): Lines {
+export function listLines({ outputs }: Exercise, node: NodeView, run: RunAtCursor, maxLines: number): Lines {
   const state = node.state as LearnerState | null;
   const status = state?.hasFailed ? 'error' : state?.label;
   const head: Lines = status ? [{ text: status, tone: 'plain' }] : [];
   const lists = Object.entries(outputs)
     .filter(([, { nodes }]) => nodes.includes(node.id))
     .map(([name, output]) => ({ label: output.label, lines: listOutput(name, output, node, run) }));
-  const block = nodes.find(({ id }) => id === node.id)?.block;
-  if (block && declaration) {
-    for (const label of Object.keys(declaration.blocks[block]))
-      lists.push({ label, lines: listRecords(block, label, node, run) });
-    // Without room for headings, a count says more than an unnamed record.
-    if (maxLines < 2 * lists.length)
-      return lists.map(({ label, lines }) => ({
-        text: `${label}: ${lines.length}`,
-        tone: lines.at(-1)?.tone,
-      }));
-  }
   const calls = listCalls(node, run);
   const callCount = Math.min(calls.length, lists.length > 0 ? 1 : maxLines - head.length);
   const share = Math.floor((maxLines - head.length - callCount) / lists.length);

@@ -26,7 +26,6 @@ const sharedCode = z.strictObject({
       .check(z.maxLength(200)),
     steps: z.array(longStep).check(z.maxLength(200)),
     endUs: longMicros.check(z.minimum(1)),
-    startUs: z.optional(longMicros),
   }),
 });
 

@@ -1,14 +1,7 @@
 /** Measures how many messages a solution sends without faults, and how long its work takes. */
 
 import { type FuzzCase, runTrial } from '#/engine/search/trial';
-import {
-  type Entry,
-  extractHistory,
-  type HistoryEvent,
-  MAX_TIME_US,
-  type Micros,
-  type View,
-} from '#/engine/sim';
+import { type Entry, extractHistory, type HistoryEvent, type Micros, type View } from '#/engine/sim';
 import { getFaultFreeRun, getWorkload } from './exercise-run';
 import { createConfig, getTimeLimit, MAX_EVENTS_PER_RUN } from './judge-trial';
 import type { Program } from './program';
@@ -32,7 +25,7 @@ export interface Cost {
 
 export interface CostComparison {
   readonly own: Cost;
-  /** Null if there is no reference solution, or it was not measured. */
+  /** Null if it was not measured. */
   readonly reference: Cost | null;
 }
 
@@ -46,8 +39,6 @@ const SEEDS = [1, 2, 3, 4];
 /** Leaves time for the last acknowledgements before idle traffic is counted. */
 const DRAIN_US = 2_000_000;
 const IDLE_US = 6_000_000;
-/** A design's work may take days, so events limit the wait for it. */
-const MAX_DESIGN_COST_EVENTS = 2_000;
 
 const getMean = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / values.length;
@@ -72,11 +63,8 @@ function findEndOfWork(program: Program, trial: FuzzCase): Micros | null {
     if (isDone(getRunFacts(exercise, extractHistory(history), view))) end = view.at;
     return end !== null;
   }
-  const [endUs, maxEvents] = exercise.declaration
-    ? [MAX_TIME_US / 2, MAX_DESIGN_COST_EVENTS]
-    : [getTimeLimit(trial), MAX_EVENTS_PER_RUN];
-  const checks = { properties: [], interval: 1, maxEvents, history, shouldStop };
-  runTrial(createConfig(program, trial, endUs), module.protocol, [], checks);
+  const checks = { properties: [], interval: 1, maxEvents: MAX_EVENTS_PER_RUN, history, shouldStop };
+  runTrial(createConfig(program, trial, getTimeLimit(trial)), module.protocol, [], checks);
   return end;
 }
 

@@ -5,9 +5,6 @@ import { defineSpec, type LivenessProperty as SpecLivenessProperty } from '#/eng
 import type { Role } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { clientRole } from './client-role';
-import { createBlockRoles } from './design/blocks/create-block-roles';
-import { getCheckResults } from './design/check-runner';
-import { listCheckWarnings } from './design/coverage';
 import type { EffectCache } from './effect-cache';
 import type { Exercise, ExerciseProperty, Finding, LivenessProperty } from './exercise';
 import { createLabels, listLines } from './labels';
@@ -32,27 +29,6 @@ function toViolation(finding: Finding | null, { effects, requests }: RunSnapshot
     text: sentence,
     involved: [...involved, ...requests.filter(({ id }) => callIds.includes(String(id)))],
   };
-}
-
-/** A design's handler must catch its errors, so only what it returns says that a call has failed. */
-function isFailedAnswer(value: unknown): boolean {
-  if (typeof value === 'string') return /^(unknown|error|fail|time[d ]*out|unavailable)/i.test(value);
-  if (typeof value !== 'object' || value === null) return false;
-  return ('ok' in value && value.ok === false) || ('error' in value && Boolean(value.error));
-}
-
-/** A design has nothing to check if every call has failed, or if none of its checks has seen any data. */
-function hasWorkToCheck(
-  { calls, declaration }: Exercise,
-  cache: EffectCache,
-  { run, snapshot }: Facts,
-): boolean {
-  if (calls.length === 0) return true;
-  if (snapshot.counts.answered === 0) return false;
-  if (!declaration) return true;
-  if (run.getCalls().every(({ answer }) => !answer || isFailedAnswer(answer.value))) return false;
-  const checkReads = getCheckResults(declaration, cache, run).map(({ reads }) => Object.fromEntries(reads));
-  return checkReads.length === 0 || listCheckWarnings(declaration, { checkReads }).length < checkReads.length;
 }
 
 type IsExercised = (facts: Facts) => boolean;
@@ -100,10 +76,10 @@ const toLivenessProperties = (properties: readonly [string, LivenessProperty][],
     ]),
   );
 
-function createSpec(exercise: Exercise, cache: EffectCache) {
+function createSpec(exercise: Exercise) {
   const { safety, liveness } = getProperties(exercise);
   const hasCalls = exercise.calls.length > 0;
-  const isExercised = (facts: Facts) => hasWorkToCheck(exercise, cache, facts);
+  const isExercised = ({ snapshot }: Facts) => !hasCalls || snapshot.counts.answered > 0;
   return defineSpec<Facts>({
     requests: { noun: ['call', 'calls'] },
     measure: (snapshot) => ({
@@ -121,25 +97,21 @@ function createSpec(exercise: Exercise, cache: EffectCache) {
 }
 
 export function createModule(exercise: Exercise, cache: EffectCache): ProtocolModule {
-  const services = exercise.nodes.flatMap(({ id, service, isClient, block }) =>
-    service && !block ? [[id, isClient ? clientRole : createServiceRole(service)]] : [],
+  const services = exercise.nodes.flatMap(({ id, service, isClient }) =>
+    service ? [[id, isClient ? clientRole : createServiceRole(service)]] : [],
   );
-  const { declaration } = exercise;
-  const blocks = declaration && createBlockRoles(declaration.blocks, (units) => cache.spend(units));
   return {
     protocol: {
       name: 'exercise',
       roles: {
         [LEARNER_ROLE]: createLearnerRole(exercise, cache) as Role,
         ...Object.fromEntries(services),
-        ...blocks,
       },
       assumes: exercise.faults,
-      // Not an offset of the clocks, which a clock fault or its repair would replace.
-      params: { startUs: 0 },
+      params: {},
       configKeys: Object.keys(exercise.outputs).map((name) => RESERVED_PREFIX + name),
     },
-    specs: { exercise: createSpec(exercise, cache) },
+    specs: { exercise: createSpec(exercise) },
     listLines: (node, run, maxLines) => listLines(exercise, node, run, maxLines),
     labels: createLabels(exercise),
     ...(exercise.history && { history: exercise.history }),

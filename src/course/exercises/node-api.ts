@@ -70,7 +70,7 @@ export const NODE_API: readonly ApiMember[] = [
   },
 ];
 
-export const TRANSACTION: ApiMember = {
+const TRANSACTION: ApiMember = {
   path: 'node.transaction',
   usage: 'node.transaction(() => { … })',
   type: '(writes: () => void) => void',
@@ -144,8 +144,8 @@ declare function queueMicrotask(callback: () => void): void;
 declare function structuredClone<T>(value: T): T;
 `;
 
-/** Returns the text of a `.d.ts` file that declares an exercise's globals, and `others`. */
-export function createDeclarations(exercise: Exercise, others: readonly ApiMember[] = []): string {
+/** Returns the text of a `.d.ts` file that declares an exercise's globals. */
+export function createDeclarations(exercise: Exercise): string {
   const declare = (members: readonly ApiMember[], depth: number): string[] => {
     const getName = ({ path }: ApiMember) => path.split('.')[depth];
     const indent = '  '.repeat(depth);
@@ -158,16 +158,12 @@ export function createDeclarations(exercise: Exercise, others: readonly ApiMembe
         : [`${start} {`, ...declare(group, depth + 1), `${indent}};`];
     });
   };
-  return `${declare([...getApiMembers(exercise), ...others], 0).join('\n')}\n${STANDARD_GLOBALS}`;
+  return `${declare(getApiMembers(exercise), 0).join('\n')}\n${STANDARD_GLOBALS}`;
 }
 
 const USUAL_LATENCY = 'Normally a message takes 20 to 40 ms.';
 
-const CALL_RULES = `Users’ calls come at any time, but on one node they run one after another. ${USUAL_LATENCY}`;
-
-export const DESIGN_TIMING_RULES = `${CALL_RULES} Use your real timeouts: idle time is free, even for days. Repeated work isn’t. A heartbeat or a redelivery every minute beside a timeout of a day makes the test too long, and the result then names both.`;
-
-const TIMING_RULES = `${CALL_RULES} Your code has 30 s after the last call to finish. If a fault ends at time t, it has at least until 2 × t + 30 s, so a wait that doubles needs no cap.`;
+const TIMING_RULES = `Users’ calls come at any time, but on one node they run one after another. ${USUAL_LATENCY} Your code has 30 s after the last call to finish. If a fault ends at time t, it has at least until 2 × t + 30 s, so a wait that doubles needs no cap.`;
 
 export const describeTiming = ({ calls }: Exercise): string =>
   calls.length > 0

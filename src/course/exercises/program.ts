@@ -4,16 +4,13 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { retimeCommands } from '#/engine/runs/retime-commands';
 import { buildInteractiveConfig } from '#/engine/scenario/time-limit';
-import { extractHistory, type HistoryEvent, type View } from '#/engine/sim';
+import type { View } from '#/engine/sim';
 import { CodeError } from './code-error';
-import { runChecks } from './design/check-runner';
-import { assertRunFits } from './design/design-run';
 import { type CacheRow, EffectCache } from './effect-cache';
 import type { Exercise } from './exercise';
 import type { Faults } from './exercise-run';
 import { createScenario, type ExerciseRun } from './exercise-run';
 import { createModule } from './module';
-import { getRunFacts } from './properties';
 import { compile } from './sandbox/compile';
 import { RESERVED_PREFIX } from './sandbox/effects';
 import { Sandbox, type SandboxHost } from './sandbox/sandbox';
@@ -30,26 +27,17 @@ export interface Program {
   createProbedSandbox(): Promise<Sandbox>;
 }
 
-/**
- * @param others Further sandboxes for the effect cache, by id.
- * @throws {CodeError} If the source doesn't compile.
- */
-export async function loadProgram(
-  host: SandboxHost,
-  exercise: Exercise,
-  source: string,
-  others: ReadonlyMap<string, Sandbox> = new Map(),
-): Promise<Program> {
-  const outputs = exercise.declaration && Object.keys(exercise.declaration.outputs);
-  const code = host.watch(() => compile(source, false, outputs));
-  const sandboxes = new Map(others);
+/** @throws {CodeError} If the source doesn't compile. */
+export async function loadProgram(host: SandboxHost, exercise: Exercise, source: string): Promise<Program> {
+  const code = host.watch(() => compile(source));
+  const sandboxes = new Map<string, Sandbox>();
   for (const { id, service } of exercise.nodes)
     if (!service) sandboxes.set(id, await Sandbox.create(host, code));
   const budget = new WorkBudget(exercise.workLimit);
   const cache = new EffectCache(sandboxes, budget);
   let probedCode: string | undefined;
   async function createProbedSandbox() {
-    probedCode ??= host.watch(() => compile(source, true, outputs));
+    probedCode ??= host.watch(() => compile(source, true));
     return Sandbox.create(host, probedCode);
   }
   return { exercise, cache, budget, module: createModule(exercise, cache), createProbedSandbox };
@@ -72,11 +60,6 @@ const countOutputs = ({ outputs }: Exercise, { nodes }: View): number =>
     ),
   ).length;
 
-const countBlockWrites = ({ nodes }: Exercise, history: readonly HistoryEvent[]): number =>
-  history.filter(
-    ({ type, node }) => type === 'persisted' && nodes.some(({ id, block }) => block && id === node),
-  ).length;
-
 /**
  * Returns the effect cache of a run with these faults. It also covers the runs that Undo and Reset lead to,
  * which have a prefix of the faults.
@@ -88,8 +71,6 @@ export function recordRun(
   run: ExerciseRun,
   faults: Faults,
 ): readonly CacheRow[] {
-  const { declaration } = exercise;
-  if (declaration) assertRunFits(declaration, run, faults);
   const scenario = createScenario(exercise, run);
   cache.clear();
   budget.refill();
@@ -99,11 +80,8 @@ export function recordRun(
     : retimeCommands(buildInteractiveConfig(scenario, module, {}), module.protocol, faults);
   for (let length = 0; length <= steps.length; length++) {
     if (length > 0 && steps.length - length > MAX_RECORDED_PREFIXES) continue;
-    const { view, history } = simulateFullRun(scenario, module, {}, steps.slice(0, length));
-    if (countOutputs(exercise, view) + countBlockWrites(exercise, history) > MAX_PLAYED_OUTPUTS)
-      throw new CodeError(TOO_MANY_OUTPUTS);
-    // Adds the rows of the checks, for every moment of the run.
-    if (declaration) runChecks(declaration, cache, getRunFacts(exercise, extractHistory(history), view));
+    const { view } = simulateFullRun(scenario, module, {}, steps.slice(0, length));
+    if (countOutputs(exercise, view) > MAX_PLAYED_OUTPUTS) throw new CodeError(TOO_MANY_OUTPUTS);
   }
   return [...cache.rows];
 }

@@ -1,8 +1,6 @@
 /** The simulator roles of an exercise: one that applies the effects of a learner's code, and one per service. */
 
 import type { Context, Json, NodeId, Role } from '#/engine/sim';
-import { BLOCKS, listBlockKeys } from './design/blocks/blocks';
-import type { Declaration } from './design/declaration';
 import { type CacheRow, type EffectCache, NO_ROW } from './effect-cache';
 import type { Endpoint, Exercise, Shape } from './exercise';
 import { type HeartbeatLog, isHeartbeat, isQuiet, noteArrival } from './heartbeats';
@@ -49,9 +47,6 @@ export interface LearnerState {
 }
 
 const MAX_EFFECTS_PER_SECOND = 1_500;
-/** After a long pause, a design's node handles all its waiting messages at once, which is no flood. */
-const BACKLOG_EFFECTS_PER_SECOND = 300;
-const MAX_BACKLOG_EFFECTS = 30_000;
 const MAX_OUTPUT_LENGTH = 16_000_000;
 const TOO_MANY_EFFECTS = `The node caused more than ${MAX_EFFECTS_PER_SECOND} messages, timers or writes in one second. Look for messages that multiply, such as refusals that each cause a retry at once.`;
 const FORGED_ANSWER =
@@ -68,11 +63,6 @@ function hasShape(value: Json | undefined, shape: Shape): boolean {
 
 const formatMismatch = (receiver: string, shape: Shape, value: Json | undefined): string =>
   `${receiver} needs ${formatShapeType(shape)}, but got ${String(JSON.stringify(value)).slice(0, 80)}.`;
-
-const getBlockOptions = ({ blocks }: Declaration) => ({
-  ids: listBlockKeys(blocks).map((key) => BLOCKS[key].id),
-  queues: Object.keys(blocks.queues),
-});
 
 export const recordError = (ctx: Context, value: ErrorRecord): void =>
   ctx.record({ kind: 'effect', name: ERROR_RECORD, value });
@@ -139,14 +129,12 @@ export function createLearnerRole(exercise: Exercise, cache: EffectCache): Role<
   function handle(ctx: Context, state: LearnerState, input: Input, cause?: RoutineCause): void {
     if (state.hasFailed) return;
     const monotonicUs = ctx.monotonic();
-    const environment = `[${Number(ctx.params.startUs) + ctx.now()},${monotonicUs},${state.seed}]`;
+    const environment = `[${ctx.now()},${monotonicUs},${state.seed}]`;
     state.row = cache.getRow(ctx.self, state.row, JSON.stringify(input), environment);
     const { effects, size } = cache.rows[state.row] as CacheRow;
 
     const second = Math.floor(monotonicUs / 1_000_000);
-    const idleSeconds = exercise.declaration ? Math.max(0, second - state.second - 1) : 0;
-    const backlog = Math.min(MAX_BACKLOG_EFFECTS, idleSeconds * BACKLOG_EFFECTS_PER_SECOND);
-    state.effectsInSecond = (second === state.second ? state.effectsInSecond : 0 - backlog) + effects.length;
+    state.effectsInSecond = (second === state.second ? state.effectsInSecond : 0) + effects.length;
     state.second = second;
     state.outputLength += size;
     if (state.effectsInSecond > MAX_EFFECTS_PER_SECOND) return fail(ctx, state, TOO_MANY_EFFECTS);
@@ -191,7 +179,6 @@ export function createLearnerRole(exercise: Exercise, cache: EffectCache): Role<
         incarnation,
         outputs,
         hasTransactions: exercise.hasTransactions ?? false,
-        ...(exercise.declaration && { isDesign: true, blocks: getBlockOptions(exercise.declaration) }),
       },
     ]);
     return state;

@@ -12,8 +12,6 @@ import { getCrashPoints, getDelayedCopy, isSameMessage, toMessageRef } from './s
 interface TargetingOptions extends FaultModel {
   /** The trials from which a sequence of changes may start. */
   readonly starts: readonly FuzzCase[];
-  /** Picks the length of half of the faults, instead of at most `MAX_FAULT_US`. */
-  readonly pickLength?: (rng: Rng) => Micros;
 }
 
 interface Context extends TargetingOptions {
@@ -38,8 +36,7 @@ const withFaults = (trial: FuzzCase, faults: readonly FaultEvent[]): FuzzCase =>
   faults: [...trial.faults, ...faults].sort(byTime),
 });
 
-const pickDuration = ({ rng, pickLength }: Context): Micros =>
-  pickLength && rng(2) === 0 ? pickLength(rng) : Math.floor(pickLogUniform(rng, 60_000, MAX_FAULT_US));
+const pickDuration = (rng: Rng): Micros => Math.floor(pickLogUniform(rng, 60_000, MAX_FAULT_US));
 
 /** Picks how long after another event something happens. */
 const pickOffset = (rng: Rng): Micros => pickOne(rng, [1, 1, 1_000, 1 + rng(30_000)]);
@@ -119,7 +116,7 @@ const postponeMessages: Mutation = (context) => {
   const group = deliveries.filter(({ to, at }) => to === first.to && Math.abs(at - first.at) <= windowUs);
   const last = group.at(-1) as Entry;
   const target = rng(5) > 0 ? pickLaterHandler(context, last) : undefined;
-  const arrivesAt = target ? target.at + pickOffset(rng) : last.at + pickDuration(context);
+  const arrivesAt = target ? target.at + pickOffset(rng) : last.at + pickDuration(rng);
   return group
     .slice(0, MAX_REPLAYED_MESSAGES)
     .reduce((changed, delivery) => addDelay(changed, trace, delivery, arrivesAt - delivery.at), trial);
@@ -150,7 +147,7 @@ const crashInHandler: Mutation = (context) => {
     (other): other is Entry =>
       other.type === type && other.event > 0 && mayCrash.includes(other.node as NodeId),
   );
-  const downtimeUs = pickOne(rng, [1_000, 1_000, 50_000, pickDuration(context)]);
+  const downtimeUs = pickOne(rng, [1_000, 1_000, 50_000, pickDuration(rng)]);
   const crashes = entry ? getCrashPoints(trace, entry, downtimeUs) : [];
   return crashes.length > 0 ? withFaults(trial, pickOne(rng, crashes)) : null;
 };
@@ -166,7 +163,7 @@ const cutLinks: Mutation = (context) => {
   const links = pickOne(rng, [selected, incoming, [...selected, ...incoming]]);
   return withFaults(trial, [
     { at: start.at, command: { verb: 'cut', links } },
-    { at: start.at + pickDuration(context), command: { verb: 'heal', links } },
+    { at: start.at + pickDuration(rng), command: { verb: 'heal', links } },
   ]);
 };
 
@@ -175,7 +172,7 @@ const pauseNode: Mutation = (context) => {
   if (!start?.node) return null;
   return withFaults(context.trial, [
     { at: start.at, command: { verb: 'pause', node: start.node } },
-    { at: start.at + pickDuration(context), command: { verb: 'resume', node: start.node } },
+    { at: start.at + pickDuration(context.rng), command: { verb: 'resume', node: start.node } },
   ]);
 };
 

@@ -1,10 +1,10 @@
 import type { FuzzCase } from '#/engine/search/trial';
 import type { Entry, SimulationConfig } from '#/engine/sim';
-import type { DatedTrial, TrialResult } from './judge-trial';
+import type { TrialResult } from './judge-trial';
 import type { Program } from './program';
 import type { FaultModel } from './random-workload';
 
-export interface NamedTrial extends DatedTrial {
+export interface NamedTrial extends FuzzCase {
   /** Completes "It failed with …". */
   readonly name: string;
   /** Replaces `judgeTrial`, for example to add faults that react to the run. It receives the run's trace. */
@@ -20,7 +20,6 @@ export interface NamedTrial extends DatedTrial {
 interface RunFeedback {
   readonly trace: readonly Entry[];
   readonly events: number;
-  readonly isCutShort?: boolean | undefined;
 }
 
 /** The number of schedules of each kind, besides the fault-free run. */
@@ -30,16 +29,12 @@ export interface ScheduleCounts {
   random: number;
 }
 
-/**
- * The caller runs each trial, and passes what it did to `next`. A design's part returns `incomplete` if it couldn't
- * finish the runs that a pass needs.
- */
-// biome-ignore lint/suspicious/noConfusingVoidType: most generators return nothing.
-export type Schedules = Generator<NamedTrial, 'incomplete' | void, RunFeedback>;
+/** The caller runs each trial, and passes what it did to `next`. */
+export type Schedules = Generator<NamedTrial, void, RunFeedback>;
 
 /** Schedules that one worker runs in order. They depend only on the program, the seed and each other's runs. */
 export interface TestPart {
-  /** Null for the fault-free run, and for a part without schedules. */
+  /** Null for the fault-free run. */
   readonly category: keyof ScheduleCounts | null;
   /** The number of schedules, without those that are derived from its own runs. */
   readonly size: number;

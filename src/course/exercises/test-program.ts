@@ -7,22 +7,9 @@ import { shrink } from '#/engine/search/shrink/shrink';
 import type { FuzzCase } from '#/engine/search/trial';
 import type { Entry, Micros } from '#/engine/sim';
 import { CodeError, TestTimeoutError } from './code-error';
-import {
-  type Coverage,
-  describeCoverage,
-  describeInconclusive,
-  listCheckWarnings,
-  listMissedDates,
-  mergeCoverage,
-  NO_COVERAGE,
-} from './design/coverage';
-import type { Declaration } from './design/declaration';
-import { describeStart, WORKLOAD_NOTE } from './design/design-run';
-import { removeFaults } from './design/remove-faults';
 import { DEFAULT_SEED, type ExerciseRun } from './exercise-run';
 import { planTest, type ScheduleOptions } from './generate-schedules';
 import {
-  type DatedTrial,
   getLastFaultEnd,
   getTimeLimit,
   judgeTrial,
@@ -43,19 +30,12 @@ export interface TestProgress {
   readonly total: number;
 }
 
-/** Set for a design. Nothing says which bugs it could have, so its `passed` is shown as "No failure found". */
-interface DesignRemarks {
-  /** What was tried, and what never ran. */
-  readonly note?: string;
-  readonly warnings?: readonly string[];
-}
-
 export type TestResult =
-  | (DesignRemarks & {
+  | {
       readonly verdict: 'passed';
       readonly schedules: Readonly<ScheduleCounts>;
       readonly cost: CostComparison;
-    })
+    }
   | (Violation & {
       readonly verdict: 'failed';
       /** Completes "It failed with …". */
@@ -73,7 +53,7 @@ type Unfinished = Extract<TestResult, { verdict: 'error' | 'unknown' }>;
 
 /** What the parts of a test add up to. A pass still needs its cost, and a failure is still to be shrunk. */
 export type Decision =
-  | (DesignRemarks & { readonly verdict: 'passed'; readonly schedules: ScheduleCounts })
+  | { readonly verdict: 'passed'; readonly schedules: ScheduleCounts }
   | { readonly verdict: 'failed'; readonly index: number; readonly passed: number }
   | Unfinished;
 
@@ -81,7 +61,6 @@ export type Decision =
 export interface TestOutline {
   readonly parts: readonly Pick<TestPart, 'category' | 'size'>[];
   readonly workLimit: number;
-  readonly declaration?: Declaration;
 }
 
 /** What happened in one part, as plain data. */
@@ -92,10 +71,6 @@ export interface PartResult {
   readonly work: number;
   /** Null if all its schedules passed. */
   readonly problem: Unfinished | { readonly verdict: 'failed' } | null;
-  /** Set for a design. */
-  readonly coverage?: Coverage;
-  /** True if the part couldn't finish the runs that a pass needs. A later part may still find a failure. */
-  readonly isIncomplete?: boolean;
 }
 
 interface Failure {
@@ -103,7 +78,7 @@ interface Failure {
   readonly outcome: TrialResult;
 }
 
-type LimitedTrial = DatedTrial & { readonly endUs: Micros };
+type LimitedTrial = FuzzCase & { readonly endUs: Micros };
 
 const MAX_SHRINK_RUNS = 900;
 const MAX_SHRINK_EVENTS = 160_000;
@@ -117,10 +92,9 @@ export const toErrorResult = (error: CodeError): Unfinished => ({
   line: error.line,
 });
 
-export const getOutline = ({ budget, exercise }: Program, parts: readonly TestPart[]): TestOutline => ({
+export const getOutline = ({ budget }: Program, parts: readonly TestPart[]): TestOutline => ({
   parts: parts.map(({ category, size }) => ({ category, size })),
   workLimit: budget.limit,
-  ...(exercise.declaration && { declaration: exercise.declaration }),
 });
 
 /** Collects the results of the parts in any order, and judges them as if the parts had run one after another. */
@@ -166,34 +140,18 @@ export class TestTally {
   /** Returns null while an unfinished part matters. */
   decide(): Decision | null {
     const schedules = { authored: 0, singleFault: 0, random: 0 };
-    let [work, passed, coverage, isIncomplete] = [0, 0, NO_COVERAGE, false];
-    const { declaration } = this.outline;
-    const getInconclusive = (): Unfinished => ({
-      verdict: 'unknown',
-      sentence: describeInconclusive(declaration as Declaration, coverage),
-      line: null,
-    });
+    let [work, passed] = [0, 0];
     for (const [index, { category }] of this.outline.parts.entries()) {
       const result = this.results[index];
       if (!result) return null;
       work += result.work;
       passed += result.passed;
-      coverage = mergeCoverage(coverage, result.coverage);
-      isIncomplete ||= result.isIncomplete ?? false;
-      if (work > this.outline.workLimit)
-        return isIncomplete ? getInconclusive() : toErrorResult(new CodeError(TOO_MUCH_WORK));
+      if (work > this.outline.workLimit) return toErrorResult(new CodeError(TOO_MUCH_WORK));
       if (result.problem?.verdict === 'failed') return { verdict: 'failed', index, passed };
       if (result.problem) return result.problem;
       if (category) schedules[category] += result.passed;
     }
-    if (!declaration) return { verdict: 'passed', schedules };
-    if (isIncomplete || listMissedDates(declaration.code, coverage).length > 0) return getInconclusive();
-    return {
-      verdict: 'passed',
-      schedules,
-      note: describeCoverage(declaration, coverage),
-      warnings: listCheckWarnings(declaration, coverage),
-    };
+    return { verdict: 'passed', schedules };
   }
 }
 
@@ -251,16 +209,8 @@ export function* runPart(
 ): Generator<number, { result: PartResult; failure: Failure | null }> {
   program.budget.refill(workBefore);
   let passed = 0;
-  let coverage: Coverage | undefined;
-  let isIncomplete = false;
   const finish = (problem: PartResult['problem'], failure: Failure | null = null) => ({
-    result: {
-      passed,
-      work: program.budget.spent - workBefore,
-      problem,
-      ...(coverage && { coverage }),
-      ...(isIncomplete && { isIncomplete }),
-    },
+    result: { passed, work: program.budget.spent - workBefore, problem },
     failure,
   });
   try {
@@ -274,11 +224,9 @@ export function* runPart(
       if (outcome.violation) return finish({ verdict: 'failed' }, { trial, outcome });
       if (outcome.events >= MAX_EVENTS_PER_RUN)
         return finish({ verdict: 'unknown', sentence: TOO_MANY_EVENTS, line: null });
-      if (outcome.coverage) coverage = mergeCoverage(coverage ?? NO_COVERAGE, outcome.coverage);
-      if (!outcome.isCutShort) passed++;
-      next = schedules.next({ trace, events: outcome.events, isCutShort: outcome.isCutShort });
+      passed++;
+      next = schedules.next({ trace, events: outcome.events });
     }
-    isIncomplete = next.value === 'incomplete';
     return finish(null);
   } catch (error) {
     if (error instanceof CodeError) return finish(toErrorResult(error));
@@ -311,22 +259,13 @@ function* reportFailure(
   const { trial, outcome } = failure.trial.shrink ? yield* failure.trial.shrink(failure.outcome) : failure;
   const shrunk = yield* shrinkFailure(program, trial, outcome);
   const report = recordFailure(program, shrunk, outcome.isSafetyViolation);
-  const { steps, calls, startUs } = report.run;
-  const needsOtherCalls =
-    program.exercise.declaration && passed > 0 && steps.length === 0 && calls.length > 0;
-  const sentence = [report.sentence, startUs && describeStart(startUs), needsOtherCalls && WORKLOAD_NOTE]
-    .filter(Boolean)
-    .join(' ');
-  // The name of the first schedule would blame faults that shrinking has removed.
-  const hasLostFaults = program.exercise.declaration && steps.length === 0 && trial.faults.length > 0;
-  const schedule = hasLostFaults ? 'other timing of the calls and messages' : failure.trial.name;
-  return { verdict: 'failed', schedule, passed, ...report, sentence };
+  return { verdict: 'failed', schedule: failure.trial.name, passed, ...report };
 }
 
 /** Returns a smaller trial that violates the same property, with its time limit. Yields between runs. */
 function* shrinkFailure(
   program: Program,
-  trial: DatedTrial,
+  trial: FuzzCase,
   { violation, isSafetyViolation, steps, stoppedAt, endUs }: TrialResult,
 ): Generator<undefined, LimitedTrial> {
   const { property } = violation as Violation;
@@ -340,49 +279,28 @@ function* shrinkFailure(
     shortRecoveryUs === null
       ? getEnd(candidate)
       : shortRecoveryUs + Math.max(getLastFaultEnd(candidate), candidate.calls.at(-1)?.at ?? 0);
-  const { calendar } = trial;
-  const isDesign = program.exercise.declaration !== undefined;
   let events = 0;
-  let skipsConfirmation = true;
   function fails(candidate: FuzzCase): boolean {
     // The other half of the budget is for recording the failure.
     if (events > maxEvents || program.budget.spent > program.budget.limit / 2) return false;
-    const outcome = judgeTrial(
-      program,
-      { ...candidate, calendar },
-      { endUs: getCandidateEnd(candidate), settlesAfterUs, skipsConfirmation },
-    );
+    const outcome = judgeTrial(program, candidate, { endUs: getCandidateEnd(candidate), settlesAfterUs });
     events += outcome.events;
     return outcome.violation?.property === property;
   }
   const resolved = { ...trial, faults: steps.map(({ at, command }) => ({ at, command })) };
   // An endless loop costs a whole budget in every run.
   const maxRuns = MAX_SHRINK_RUNS / (property === NO_ERRORS ? 30 : 1);
-  function* minimize(): Generator<undefined, FuzzCase> {
-    events = 0;
-    const smaller = yield* shrink(resolved, fails, maxRuns);
-    if (!isDesign || property === NO_ERRORS) return smaller;
-    // Even if shrinking has used up its events, a fault must not stay untried.
-    events = Math.min(events, maxEvents / 2);
-    const retimed = yield* removeFaults(smaller, fails);
-    return retimed === smaller ? smaller : yield* shrink(retimed, fails, maxRuns);
-  }
-  let shrunk = yield* minimize();
-  const recoversLater = () => judgeTrial(program, { ...shrunk, calendar }).violation?.property !== property;
-  if (isDesign && !isSafetyViolation && recoversLater()) {
-    skipsConfirmation = false;
-    shrunk = yield* minimize();
-  }
+  const shrunk = yield* shrink(resolved, fails, maxRuns);
+  const recoversLater = () => judgeTrial(program, shrunk).violation?.property !== property;
   return shrunk === resolved || (shortRecoveryUs !== null && recoversLater())
     ? { ...trial, endUs }
-    : { ...shrunk, calendar, endUs: getEnd(shrunk) };
+    : { ...shrunk, endUs: getEnd(shrunk) };
 }
 
 /** Runs a failing trial again, and returns what its report and the figure need. */
 function recordFailure(program: Program, trial: LimitedTrial, isSafetyViolation: boolean) {
   const { violation, steps, stoppedAt, endUs } = judgeTrial(program, trial, {
     endUs: trial.endUs,
-    skipsConfirmation: true,
     ...(isSafetyViolation && { stopAt: 'violation' }),
   });
   const playedUs = Math.max(MIN_PLAYED_US, Math.ceil(stoppedAt / 1_000_000 + 1) * 1_000_000);
@@ -391,7 +309,6 @@ function recordFailure(program: Program, trial: LimitedTrial, isSafetyViolation:
     calls: trial.calls.map(({ id, at }) => ({ index: Number(id), at })),
     steps,
     endUs: isSafetyViolation ? playedUs : endUs,
-    ...(trial.calendar && { startUs: trial.calendar.startUs }),
   };
   // The figure plays on after the violation, and may then show another one. The report must say the same.
   const shown = isSafetyViolation

@@ -15,9 +15,6 @@ export const WORK = {
   jobs: 2,
   /** One character that goes in or out. */
   character: 1 / 400,
-  /** One record that a design's building block looks at, and one that it writes. */
-  recordRead: 1 / 4,
-  recordWrite: 20,
 } as const;
 
 /** About three times what the most expensive right solution in `attempts/` needs. */
@@ -28,7 +25,6 @@ export const TOO_MUCH_WORK =
 
 export class WorkBudget {
   spent = 0;
-  private paid = new WeakSet<object>();
 
   constructor(readonly limit = DEFAULT_WORK_LIMIT) {}
 
@@ -38,16 +34,8 @@ export class WorkBudget {
     if (this.spent > this.limit) throw new CodeError(TOO_MUCH_WORK);
   }
 
-  /** Like `spend`, unless `key` has been paid for since the last refill. */
-  spendOnce(key: object, units: number): void {
-    if (this.paid.has(key)) return;
-    this.paid.add(key);
-    this.spend(units);
-  }
-
   /** @param spent Work that was done elsewhere, and counts towards the limit. */
   refill(spent = 0): void {
     this.spent = spent;
-    this.paid = new WeakSet();
   }
 }

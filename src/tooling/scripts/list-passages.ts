@@ -8,8 +8,7 @@ import { flatGroup } from 'd3-array';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkGfm from 'remark-gfm';
 import type { Exercise } from '#/course/exercises/author';
-import { DESIGN_TEXT } from '#/course/exercises/design/design-api';
-import { DESIGN_SLUG, type ExerciseFolder } from '#/course/exercises/exercise-folders';
+import type { ExerciseFolder } from '#/course/exercises/exercise-folders';
 import { getExplanationAnchor, getHeadingId, getPuzzleAnchor } from '#/course/heading-id';
 import { readCourse } from '#/course/node/read-course';
 import { readPuzzles } from '#/course/node/read-puzzles';
@@ -165,16 +164,8 @@ async function readExerciseSection(root: string, entry: ExerciseFolder): Promise
   };
 }
 
-const designSection: Section = {
-  slug: null,
-  title: DESIGN_TEXT.title,
-  path: `/exercises/${DESIGN_SLUG}/`,
-  section: '',
-  texts: [DESIGN_TEXT.summary, ...DESIGN_TEXT.task],
-};
-
 /** Lists the sections of all lessons and exercises under `<root>/lessons`, in course order. */
 export async function listSections(root: string): Promise<Section[]> {
   const sections = await Promise.all(readLessons(root).map((lesson) => listLessonSections(root, lesson)));
-  return [...sections.flat(), designSection];
+  return sections.flat();
 }

@@ -65,7 +65,7 @@ export function chunkFileNames({
   if (hasModuleIn(/web[\\/]pictures[\\/]/) && !hasModuleIn(/web[\\/]pages[\\/]/))
     return 'assets/pictures.[name]-[hash].js';
   const isForExercises = hasModuleIn(
-    /node_modules.*(?:codemirror|quickjs)|(?:ExercisePage|exercise-client|design-api)\.ts/,
+    /node_modules.*(?:codemirror|quickjs)|(?:ExercisePage|exercise-client)\.ts/,
   );
   // A virtual module's name starts with `_`, and some hosts hide such files, as GitHub Pages does from a branch.
   const visibleName = name.replace(/[^\w.-]/g, '_').replace(/^[_.]+/, '');

@@ -39,15 +39,6 @@ it('exports drafts, and imports them beside the existing ones', async () => {
   expect(getExercise(target)).toMatchObject({ isSolved: true, hints: 2 });
 });
 
-it('keeps and exports a design that passed, without marking anything as solved', async () => {
-  const [source, target] = [await new FakeBrowser().open(), await new FakeBrowser().open()];
-  source.savePassingDraft('design', 'my lock');
-  await target.importJson(source.exportJson());
-  expect(JSON.parse(target.exportJson()).exercises).toMatchObject({
-    design: { isSolved: false, drafts: [{ source: 'my lock', hasPassed: true }] },
-  });
-});
-
 it('loads a draft beside a corrupt one', async () => {
   const browser = new FakeBrowser();
   const drafts = [{ id: 'a', revision: 0, source: 'kept', updatedAtMs: 1, hasPassed: false }, { id: 'b' }];

@@ -4,7 +4,6 @@
  */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { MAX_MOVES } from '#/course/puzzles/play-limits';
 import type { SavedPlay } from '#/course/puzzles/solution';
 import { MAX_STEPS } from '#/engine/share-links/constants';
@@ -83,7 +82,7 @@ export interface ProgressStore {
   /** Saves the code of one draft, which becomes the exercise's latest. */
   saveDraft(slug: string, id: string, source: string): void;
   /**
-   * Marks the exercise as solved, unless it is a design, and keeps the code that passed as a draft that later
+   * Marks the exercise as solved, and keeps the code that passed as a draft that later
    * edits don't change.
    */
   savePassingDraft(slug: string, source: string): void;
@@ -221,7 +220,7 @@ export function createProgressStore(
           updatedAtMs: nowMs,
           hasPassed: true,
         }),
-        isSolved: slug !== DESIGN_SLUG,
+        isSolved: true,
       })),
     deleteDraft: (slug, id) => updateExercise(slug, (exercise) => deleteDraft(exercise, id)),
     showHints: (slug, count) =>

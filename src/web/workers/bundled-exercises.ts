@@ -18,3 +18,10 @@ export const bundledEntries: readonly CatalogEntry[] = Object.entries(modules).m
 export const exercises: ReadonlyMap<string, Exercise> = new Map(
   bundledEntries.map(({ slug, exercise }) => [slug, exercise]),
 );
+
+/** @throws If there is no such exercise. */
+export function getCatalogEntry(slug: string): CatalogEntry {
+  const entry = bundledEntries.find((other) => other.slug === slug);
+  if (!entry) throw new Error(`There is no exercise called ${slug}.`);
+  return entry;
+}

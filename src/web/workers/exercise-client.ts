@@ -1,12 +1,8 @@
 /** Runs learners' code in workers, and terminates a worker if the code stops responding. */
 
 import { CodeError, WATCHDOG_MESSAGE, WATCHDOG_MS } from '#/course/exercises/code-error';
-import { createDesignExercise } from '#/course/exercises/design/design-exercise';
-import { EffectCache } from '#/course/exercises/effect-cache';
-import type { Exercise } from '#/course/exercises/exercise';
 import { type TestWorker, testInParallel } from '#/course/exercises/test-in-parallel';
 import { type TestProgress, type TestResult, toErrorResult } from '#/course/exercises/test-program';
-import { exercises } from './bundled-exercises';
 import type * as exerciseJobs from './exercise-jobs';
 import type { CodeOutcome } from './exercise-jobs';
 import { JobTimeoutError, type RunOptions, WorkerClient } from './worker-client';
@@ -112,21 +108,4 @@ export async function testCode(
     if (error instanceof CodeError) return toErrorResult(error);
     throw error;
   }
-}
-
-/**
- * Returns the bundled exercise, or for `design` the one that the source declares. Only a player of
- * `createExercisePlayer` can judge a design's runs, because the page never runs its checks.
- * @throws Like `runCode`. A mistake in the declaration is a `CodeError`.
- */
-export async function loadExercise(
-  request: Parameters<Jobs['readDeclaration']>[0],
-  options: { readonly signal?: AbortSignal } = {},
-): Promise<Exercise> {
-  const bundled = exercises.get(request.slug);
-  if (bundled) return bundled;
-  const design = await runCode('readDeclaration', request, options);
-  if (!design) throw new Error(`${request.slug} declares no design.`);
-  const { declaration, faultFreeEndUs } = design;
-  return { ...createDesignExercise(declaration, () => new EffectCache()), faultFreeEndUs };
 }

@@ -6,25 +6,21 @@
 import wasmUrl from '@jitl/quickjs-wasmfile-release-sync/wasm?url';
 import { CodeError } from '#/course/exercises/code-error';
 import { debugRun } from '#/course/exercises/debugger/debug-run';
-import { loadSource } from '#/course/exercises/design/load-design';
-import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import type { Faults } from '#/course/exercises/exercise-run';
 import { createScenario, type ExerciseRun } from '#/course/exercises/exercise-run';
 import { explainFaults } from '#/course/exercises/explain-faults';
 import { findUnknownNames, type UnknownName } from '#/course/exercises/find-unknown-names';
 import { planTest } from '#/course/exercises/generate-schedules';
-import { findFaultFreeEnd } from '#/course/exercises/judge-trial';
 import { type Cost, type CostComparison, measureCost } from '#/course/exercises/measure-cost';
 import { loadProgram, type Program, recordRun } from '#/course/exercises/program';
 import { compile } from '#/course/exercises/sandbox/compile';
-import designRuntimeSource from '#/course/exercises/sandbox/design-runtime.js?raw';
 import inspectorSource from '#/course/exercises/sandbox/inspector.js?raw';
 import runtimeSource from '#/course/exercises/sandbox/runtime.js?raw';
 import type { TestPart } from '#/course/exercises/test-part';
 import { getOutline, runPart, shrinkPart } from '#/course/exercises/test-program';
 import { computeFailureTable, type FailureTable } from '#/engine/analysis/failure-table';
 import type { Step } from '#/engine/sim';
-import { bundledEntries, exercises } from './bundled-exercises';
+import { getCatalogEntry } from './bundled-exercises';
 import type { JobContext } from './jobs';
 
 interface CodeRequest {
@@ -77,26 +73,19 @@ export async function loadSandbox(): Promise<void> {
   wasm ??= await WebAssembly.compile(await (await fetch(wasmUrl)).arrayBuffer());
 }
 
-const getHost = () => ({
-  wasm: wasm as WebAssembly.Module,
-  runtimeSource,
-  inspectorSource,
-  designRuntimeSource,
-  watch,
-});
+const getHost = () => ({ wasm: wasm as WebAssembly.Module, runtimeSource, inspectorSource, watch });
 
 async function withProgram<T>(
   { slug, source }: CodeRequest,
   heartbeat: () => void,
   work: (program: Program) => T | Promise<T>,
 ): Promise<CodeOutcome<T>> {
-  const exercise = exercises.get(slug);
-  if (!exercise && slug !== DESIGN_SLUG) throw new Error(`There is no exercise called ${slug}.`);
+  const { exercise } = getCatalogEntry(slug);
   await loadSandbox();
   sendHeartbeat = heartbeat;
   try {
     if (cached?.slug !== slug || cached.source !== source) {
-      cached = { slug, source, program: await loadSource(getHost(), exercise ?? null, source) };
+      cached = { slug, source, program: await loadProgram(getHost(), exercise, source) };
     }
     cached.program.budget.refill();
     return { value: await work(cached.program) };
@@ -182,10 +171,8 @@ export const shrinkFailure = (
       runToEnd(shrinkPart(program, getParts(program, request)[request.index] as TestPart, request.passed)),
   );
 
-async function getReferenceCost(slug: string): Promise<Cost | null> {
-  const entry = bundledEntries.find((other) => other.slug === slug);
-  // A learner's own design has no reference.
-  if (!entry) return null;
+async function getReferenceCost(slug: string): Promise<Cost> {
+  const entry = getCatalogEntry(slug);
   const source = solutions[`/${entry.folder}/solution.js`];
   if (source === undefined) throw new Error(`${entry.folder} has no solution.js.`);
   const cost =
@@ -207,17 +194,6 @@ export async function compareCost(
     ? own
     : { value: { own: own.value, reference: await getReferenceCost(request.slug) } };
 }
-
-/** Returns a design's declaration and the end of its run without faults, or null for any other exercise. */
-export const readDeclaration = (request: CodeRequest, { report }: JobContext<null>) =>
-  withProgram(
-    request,
-    () => report(null),
-    (program) => {
-      const { declaration } = program.exercise;
-      return declaration ? { declaration, faultFreeEndUs: findFaultFreeEnd(program) } : null;
-    },
-  );
 
 /** Returns the effect cache that the page needs in order to play a run. */
 export const record = (

@@ -74,8 +74,6 @@ export interface DebugStep {
   readonly isScheduled: boolean;
   /** True for a heartbeat, or for other periodic work that repeats its previous round and changes nothing. */
   readonly isRoutine: boolean;
-  /** Set in a design on the messages and timers that lead to the violation. A summary lists them. */
-  readonly isCause?: boolean;
 }
 
 export interface ComparisonEntry {

@@ -1,7 +1,6 @@
 /** Finds the moment at which a finished run first breaks a property. */
 
 import { extractHistory, type HistoryEvent, type View } from '#/engine/sim';
-import { CodeError } from '../code-error';
 import type { Exercise, ExerciseProperty } from '../exercise';
 import { getProperties, getRunFacts, getSentence } from '../properties';
 
@@ -54,15 +53,7 @@ export function findViolation(
   const getLength = (event: number) => history.findLastIndex((item) => item.event <= event) + 1;
   const event = bisect(0, history.at(-1)?.event ?? 0, (last) => judge(safety, getLength(last)) !== null);
   const end = getLength(event);
-  const length = bisect(getLength(event - 1) + 1, end, (prefix) => {
-    try {
-      return judge(safety, prefix) !== null;
-    } catch (error) {
-      // A design's check never sees half an event in the test, so it may throw here.
-      if (error instanceof CodeError) return false;
-      throw error;
-    }
-  });
+  const length = bisect(getLength(event - 1) + 1, end, (prefix) => judge(safety, prefix) !== null);
   // An answer's record comes just before its entry.
   const entry = history.slice(length - 1, end).find((item) => item.type !== 'recorded')?.id ?? Infinity;
   return { ...(judge(safety, length) as Pick<FirstViolation, 'property' | 'sentence'>), event, entry };

@@ -5,5 +5,5 @@ it.each([
   [0, '0 ms'],
   [5_201_400, '5.201 s'],
   [59_999_700, '1 min'],
-  [205_200_031_000, '2 d 9 h 0.031 s'],
+  [4_140_031_000, '1 h 9 min 0.031 s'],
 ])('formats %i µs as %s', (us, text) => expect(formatStepTime(us)).toBe(text));

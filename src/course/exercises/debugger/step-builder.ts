@@ -2,8 +2,6 @@
 
 import type { Command, Entry, EntryOf, HistoryEvent, Json, Micros } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
-import type { BlockRecord } from '../design/blocks/blocks';
-import { describeChange } from '../design/blocks/describe-change';
 import type { CacheRow } from '../effect-cache';
 import type { Exercise } from '../exercise';
 import { formatBriefly } from '../labels';
@@ -19,7 +17,6 @@ import type { DebugMessage, DebugStep, DebugTrace, ValueText } from './debug-tra
 import { describeFault, formatKind, formatMessage, type GetName } from './describe-fault';
 import type { FirstViolation } from './find-violation';
 import { countItems, describeValue, formatLiteral, shorten } from './format-value';
-import { markCauses } from './mark-causes';
 import { type DraftStep, type Handler, markRoutine } from './mark-routine';
 import type { Probe } from './probe';
 
@@ -95,8 +92,6 @@ export class StepBuilder {
   private readonly nodes = new Map<string, NodeRecord>();
   private handler: Handler | null = null;
   private lastFault: { readonly step: DraftStep; readonly command: Command } | null = null;
-  /** The sender of the message that is being handled. */
-  private sender: string | undefined;
   private lastSent: Flight | undefined;
   private crashSite: [number | null, number | null] = [null, null];
   private diskItems = 0;
@@ -139,12 +134,7 @@ export class StepBuilder {
     this.addViolation(end);
     const messages = [...this.messages.keys()];
     markRoutine(this.steps, this.handlers, messages);
-    if (this.exercise.declaration) markCauses(this.steps, messages);
     return { steps: this.steps, messages, isTruncated: this.isTruncated };
-  }
-
-  private getBlock(id: string | null) {
-    return this.exercise.nodes.find((node) => node.id === id)?.block;
   }
 
   private getNode(id: string): NodeRecord {
@@ -188,7 +178,6 @@ export class StepBuilder {
   }
 
   private addInput(entry: Entry, fields: Fields, flight?: Flight, delayUs?: Micros): void {
-    this.sender = flight?.from;
     this.handler = this.isKept ? { steps: [], delayUs } : null;
     if (this.handler) this.handlers.push(this.handler);
     this.add(entry, fields, flight);
@@ -399,7 +388,6 @@ export class StepBuilder {
       [label, text] = ['timeout', `${name}’s call of “${call.kind}” to ${this.getName(call.to)} times out`];
     else if (getTimerKind(entry.name) === 'sleep')
       [label, text] = ['wakes up', `${name} wakes up after ${delay}`];
-    else if (this.getBlock(entry.node)) text = `The ${entry.name} ends`;
     this.addInput(entry, { type: 'timeout', label, text, lines }, undefined, delayUs);
   }
 
@@ -417,19 +405,7 @@ export class StepBuilder {
     const output =
       key.startsWith(RESERVED_PREFIX) && this.exercise.outputs[key.slice(RESERVED_PREFIX.length)];
     const text = formatLiteral(value, 80);
-    const block = this.getBlock(entry.node);
-    if (block) {
-      if (value === null) disk.delete(key);
-      const { present } = describeChange(block, key, value as BlockRecord | null);
-      // A table's initial rows are no news.
-      const type = entry.event === 0 ? 'write' : 'output';
-      const sender = block === 'services' ? undefined : this.sender;
-      this.add(entry, {
-        type,
-        label: key,
-        text: `${name} ${present}${sender ? `, after a request from ${this.getName(sender)}` : ''}`,
-      });
-    } else if (output) {
+    if (output) {
       const label = output.format?.(value as never) ?? formatBriefly(value);
       const action = output.showsLatest ? `shows ${text}` : `adds ${text} to “${output.label}”`;
       this.add(entry, { type: 'output', label: label || 'empty', text: `${name} ${action}`, lines });

@@ -30,7 +30,6 @@ export async function createSandboxHost(): Promise<SandboxHost> {
     wasm: await WebAssembly.compile(readFileSync(wasmPath)),
     runtimeSource: readFileSync(new URL('../sandbox/runtime.js', import.meta.url), 'utf8'),
     inspectorSource: readFileSync(new URL('../sandbox/inspector.js', import.meta.url), 'utf8'),
-    designRuntimeSource: readFileSync(new URL('../sandbox/design-runtime.js', import.meta.url), 'utf8'),
     watch(work) {
       const result = runWithTimeout(work, WATCHDOG_MS);
       if (!result) throw new CodeError(WATCHDOG_MESSAGE);

@@ -3,7 +3,6 @@
 import { type AnyNode, type Function as FunctionNode, type Pattern, type Program, parse } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { CodeError, MAX_SOURCE_LENGTH } from '../code-error';
-import { type CodeOutline, findCodeSites, getOutcomeId } from './code-sites';
 import { explainSyntaxError, stripTypes } from './syntax';
 
 /** Replaces the text from `start` to `end`. */
@@ -20,16 +19,13 @@ const isTracked = (node: FunctionNode) => node.async && !node.generator;
 /**
  * Returns the source of an async function that takes the runtime's hooks and runs the program.
  * @param isProbed Also shows the runtime the top-level variables, and where functions return and wait.
- * @param designOutputs The names of a design's outputs. If set, the code also shows the runtime its sites and its
- * arithmetic, from which it learns deadlines and countdowns.
  * @throws {CodeError} If the source is too long, has a syntax error, or imports or exports anything.
  */
-export function compile(source: string, isProbed = false, designOutputs?: readonly string[]): string {
+export function compile(source: string, isProbed = false): string {
   if (source.length > MAX_SOURCE_LENGTH)
     throw new CodeError(`The code is longer than ${MAX_SOURCE_LENGTH} characters. Make it shorter.`);
   try {
-    const stripped = stripTypes(source);
-    const code = designOutputs ? instrumentOperators(instrumentSites(stripped, designOutputs)) : stripped;
+    const code = stripTypes(source);
     const program = parseCode(code);
     const edits = [...removeModuleSyntax(program), ...instrument(program, code, isProbed)];
     const probe = isProbed ? `__lab.startProbe(${formatReaders(listVariables(program))});` : '';
@@ -49,93 +45,6 @@ const parseCode = (code: string): Program =>
     preserveParens: true,
     locations: true,
   });
-
-/** Returns the sites that `compile` instruments in a design. The source must compile. */
-export const outlineCode = (source: string, outputs: readonly string[]): CodeOutline =>
-  findCodeSites(parseCode(stripTypes(source)), outputs).outline;
-
-function instrumentSites(code: string, outputs: readonly string[]): string {
-  const { outline, targets } = findCodeSites(parseCode(code), outputs);
-  const edits: Edit[] = [];
-  for (const [site, target] of targets.entries()) {
-    const [ifTrue, ifFalse] = [getOutcomeId(site, true), getOutcomeId(site, false)];
-    const type = outline.sites[site]?.type;
-    let [expression, ids] = [target, [ifTrue, type === 'effect' || type === 'call' ? ifTrue : ifFalse]];
-    if (target.type === 'SwitchCase') {
-      [expression, ids] = [target.test as AnyNode, [ifFalse, ifFalse]];
-      edits.unshift(insert((target.consequent[0] as AnyNode).start, `__lab.reach(${ifTrue},${ifTrue});`));
-    }
-    if (code.startsWith('?.', target.end) && target.type === 'MemberExpression') {
-      // Wrapping the whole lookup would lose the `this` of its call.
-      edits.unshift(insert(target.start, ` __lab.reachMethod(${ids},`));
-      const { object, property } = target;
-      const comma = `,${code.slice(object.end, property.start).replace(/[^\n]/g, '')}`;
-      edits.push(
-        { start: object.end, end: property.start, text: comma },
-        { start: target.end - 1, end: target.end, text: ')' },
-      );
-      continue;
-    }
-    const hook = type === 'job' ? 'reachJob' : 'reach';
-    // Inner sites are listed first, and must open last.
-    edits.unshift(insert(expression.start, ` __lab.${hook}(${ids},(`));
-    edits.push(insert(expression.end, '))'));
-  }
-  return applyEdits(code, edits);
-}
-
-const mayBeNumber = (node: AnyNode): boolean => node.type !== 'Literal' || typeof node.value === 'number';
-
-/** Returns the hook and its argument, if the node may count down without a comparison. */
-function findCounter(node: AnyNode): readonly [hook: string, counter: AnyNode] | null {
-  if (node.type === 'ForOfStatement') return ['countItems', node.right];
-  // As in `while (queue.length)`.
-  if (node.type === 'WhileStatement' && node.test.type === 'MemberExpression')
-    return ['countDown', node.test];
-  const isDecrement =
-    (node.type === 'UpdateExpression' && node.operator === '--') ||
-    (node.type === 'AssignmentExpression' && node.operator === '-=') ||
-    (node.type === 'BinaryExpression' && node.operator === '-' && node.right.type === 'Literal');
-  return isDecrement ? ['countDown', node] : null;
-}
-
-/**
- * Turns `a + b` into `operate(a, '+', b)`, for the operators that can combine a time with a duration. Those that can
- * end a countdown also pass their position and line. So does what `findCounter` finds.
- */
-function instrumentOperators(code: string): string {
-  const edits: Edit[] = [];
-  const readsClock = /Date|now/.test(code);
-  fullAncestor(parseCode(code), (node: AnyNode, _, ancestors) => {
-    const counter = findCounter(node);
-    if (node.type !== 'BinaryExpression' && !counter) return;
-    // A loop that never waits counts within one event, and watching it would only use up that event's budget.
-    const loop =
-      node.type === 'ForOfStatement'
-        ? node
-        : ancestors.findLast(({ type }) => /^(For|While|DoWhile)Statement$/.test(type));
-    const canWait = !loop || code.slice(loop.start, loop.end).includes('await');
-    const place = `,${node.end},${node.loc?.start.line}`;
-    if (node.type === 'BinaryExpression') {
-      const { left, right, operator } = node;
-      const mayCount = canWait && /^(%|[<>]=?|[!=]==?)$/.test(operator) && [left, right].every(mayBeNumber);
-      if (mayCount || (readsClock && /^([-+/%]|[<>]=?)$/.test(operator))) {
-        const lineBreaks = code.slice(left.end, right.start).replace(/[^\n]/g, '');
-        edits.unshift(insert(node.start, ' __lab.operate('));
-        edits.push(
-          { start: left.end, end: right.start, text: `,'${operator}',${lineBreaks}` },
-          insert(node.end, mayCount ? `${place})` : ')'),
-        );
-      }
-    }
-    if (!canWait || !counter) return;
-    const [hook, counted] = counter;
-    edits.unshift(insert(counted.start, ` __lab.${hook}(`));
-    // The position is negative, because a comparison may end at the same place, as in `0 < n - 1`.
-    edits.push(insert(counted.end, `,${-counted.end},${node.loc?.start.line})`));
-  });
-  return applyEdits(code, edits);
-}
 
 /** Allows `export {}`, which editors need in order to accept `await` at the top level. */
 function removeModuleSyntax({ body }: Program): readonly Edit[] {
@@ -161,7 +70,7 @@ function instrument(program: Program, code: string, isProbed: boolean): readonly
   };
   // Children are visited first, so their closing brackets come first.
   fullAncestor(program, (node: AnyNode, _, ancestors) => {
-    if (isProbed) edits.push(...probeExits(node, ancestors.findLast(isFunction)), ...probeRole(node));
+    if (isProbed) edits.push(...probeExits(node, ancestors.findLast(isFunction)));
     if (node.type === 'ThrowStatement') {
       const { start, end } = node.argument;
       edits.push(insert(start, ` __lab.noteThrow(${node.loc?.start.line},(`), insert(end, '))'));
@@ -226,18 +135,6 @@ function probeExits(node: AnyNode, owner: FunctionNode | undefined): readonly Ed
 
 const formatReaders = (names: readonly string[]) => `[${names.map((name) => `['${name}',()=>${name}]`)}]`;
 
-/** The variables of a `node.role` are a node's state, like those at the top level. */
-function probeRole(node: AnyNode): readonly Edit[] {
-  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return [];
-  const { object, property } = node.callee;
-  const isNamed = (part: AnyNode, name: string) => part.type === 'Identifier' && part.name === name;
-  const setUp = node.arguments[1];
-  if (!isNamed(object, 'node') || !isNamed(property, 'role') || !setUp || !isFunction(setUp)) return [];
-  const { body } = setUp;
-  if (body.type !== 'BlockStatement') return [];
-  return [insert(body.start + 1, `__lab.addVariables(${formatReaders(listVariables(body))});`)];
-}
-
 function listNames(pattern: Pattern | null): readonly string[] {
   switch (pattern?.type) {
     case 'Identifier':
@@ -259,7 +156,7 @@ function listNames(pattern: Pattern | null): readonly string[] {
 }
 
 /** Returns the names of the top-level variables, in the order of the source. */
-function listVariables(program: AnyNode): readonly string[] {
+function listVariables(program: Program): readonly string[] {
   const names: string[] = [];
   fullAncestor(program, (node: AnyNode, _, ancestors) => {
     if (node.type !== 'VariableDeclaration') return;

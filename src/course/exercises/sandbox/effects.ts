@@ -11,8 +11,6 @@ export type Envelope = {
   readonly replyTo?: string;
   /** The message of the error that the handler threw. */
   readonly error?: string;
-  /** Set with `error` if a building block got a request that no retry can fix. It stops the caller. */
-  readonly isMisuse?: true;
   /** The number of users' calls at each node that happened before the message. Not passed to the code. */
   readonly past?: Readonly<Record<string, number>>;
   /** Set on a heartbeat and on its reply, for the figure. Not passed to the code. */
@@ -27,13 +25,9 @@ interface BootOptions {
   readonly disk: Readonly<Record<string, Json>>;
   /** Differs after each restart, so that a reply to an earlier process matches no call. */
   readonly incarnation: number;
-  /** For `design-runtime.js`: a design's building blocks, and the names of its queues. */
-  readonly blocks?: { readonly ids: readonly string[]; readonly queues: readonly string[] };
   /** `entries` is null on a node that doesn't have the output. */
   readonly outputs: readonly { name: string; method: string; entries: Json | null }[];
   readonly hasTransactions: boolean;
-  /** Defines `design`, which does nothing on a node, and reports `CodeFact`s. */
-  readonly isDesign?: boolean;
 }
 
 export type Input =
@@ -55,17 +49,6 @@ export type SandboxEffect =
   | readonly [type: 'answer', id: string, value: Json]
   | readonly [type: 'log' | 'show', text: string]
   | readonly [type: 'error', message: string, line: number | null];
-
-/**
- * What a design's test learns about the code, besides its effects: a duration in microseconds, or the kind of a
- * handler that is added or runs. A `deadline` is a duration that the code combines with a reading of a clock.
- * A `countdown` is a comparison that will change its result if it goes on like this. For `outcome`, see `CodeSite`.
- */
-export type CodeFact =
-  | readonly [type: 'timer' | 'interval' | 'sleep' | 'timeout' | 'deadline', us: number, line: number | null]
-  | readonly [type: 'countdown', roundsLeft: number, line: number | null]
-  | readonly [type: 'outcome', id: number, line: null]
-  | readonly [type: 'handler' | 'handled', kind: string, line: number | null];
 
 /** Where the code was at an effect, and the top-level variables that have changed since the previous note. */
 export interface ProbeNote {
@@ -113,17 +96,6 @@ export const isProbeReport = ({ inputLines, notes }: ProbeReport): boolean =>
       areLines(lines) &&
       changes.every(([name, value]) => isText(name) && (value === null || isValueText(value, 2))),
   );
-
-/** Validates a fact, which is as untrusted as an effect. May throw if it is no array. */
-export function isCodeFact([type, value, line]: readonly unknown[]): boolean {
-  if (!isLine(line)) return false;
-  if (type === 'handler' || type === 'handled') return isName(value);
-  if (!Number.isSafeInteger(value)) return false;
-  if (type === 'countdown' || type === 'outcome') return (value as number) >= 0;
-  return (
-    ['timer', 'interval', 'sleep', 'timeout', 'deadline'].includes(type as string) && (value as number) > 0
-  );
-}
 
 /** Validates an effect. The runtime shares its realm with the learner's code, so its output is untrusted. */
 export function isEffect(value: unknown): value is SandboxEffect {

@@ -1,7 +1,7 @@
 // Runs inside QuickJS, before the learner's code. It defines the node API and the simulated globals. No host
 // function is reachable from here: `put` takes one input as JSON, and `take` returns the effects as JSON. Both
 // formats are in `effects.ts`.
-(createFactRecorder, createInspector) => {
+(createInspector) => {
   const { parse, stringify } = JSON;
   const MAX_EFFECTS = 1000;
   const MAX_LOG_LENGTH = 500;
@@ -19,8 +19,6 @@
   let usesEnvironment = false;
   /** Null except in the debugger's sandbox. */
   let probe = null;
-  /** Null except in a design: see `fact-recorder.ts`. */
-  let facts = null;
 
   // Errors
 
@@ -230,7 +228,6 @@
     const name = `${label} ${number}`;
     const delayUs = Math.round(Math.min(Math.max(Number(ms) || 1, 1), MAX_DELAY_MS) * 1000);
     emitOutsideTransaction('setTimer', name, delayUs);
-    facts?.report(label, delayUs);
     timersByName.set(name, { id: ++lastTimerId, callback, delayUs, isRepeating, lines: probe && getLines() });
     timerNamesById.set(lastTimerId, name);
     return lastTimerId;
@@ -417,7 +414,7 @@
         rejectWith(TimeoutError, `${to} didn’t reply to '${kind}' within ${timeout} ms`);
       };
       const timerId = setTimer('timeout', onTimeout, timeout);
-      pendingCalls.set(callId, { resolve, rejectWith, timerId, stack, lines: probe && getLines() });
+      pendingCalls.set(callId, { resolve, rejectWith, timerId, lines: probe && getLines() });
     });
     return track(promise);
   }
@@ -502,7 +499,6 @@
   }
 
   function getHandler(kind) {
-    facts?.report('handled', kind);
     if (probe) probe.inputLines = probe.handlerLines.get(kind);
     if (handlers.has(kind)) return handlers.get(kind);
     const known = handlers.size > 0 ? `, or use one of these: ${[...handlers.keys()].join(', ')}` : '';
@@ -648,7 +644,6 @@
   const toVariable = ([name, read]) => ({ name, read, list: [], reported: 'null' });
 
   let main;
-  let setUpDesign;
   const hooks = {
     loopLine: null,
     exitLine: null,
@@ -661,9 +656,6 @@
         calls: new WeakMap(),
         variables: readers.map(toVariable),
       };
-    },
-    addVariables(readers) {
-      probe.variables.push(...readers.map(toVariable));
     },
     trackCall(body) {
       const call = { exitLine: null };
@@ -691,8 +683,6 @@
       options = bootOptions;
       storage = new Map(Object.entries(options.disk));
       for (const output of options.outputs) globalThis[output.name] = createOutput(output);
-      if (options.isDesign) globalThis.design = () => {};
-      if (options.isDesign) facts = createFactRecorder(hooks, findLine);
       globalThis.node = {
         id: options.id,
         peers: options.peers,
@@ -700,7 +690,6 @@
           checkKind(kind);
           if (typeof handler !== 'function') reject('node.on needs a function as its second argument.');
           handlers.set(kind, handler);
-          facts?.report('handler', kind);
           probe?.handlerLines.set(kind, getLines().slice(0, 1));
         },
         call,
@@ -709,17 +698,15 @@
         show: (text) => emitOutsideTransaction('show', formatLogValue(text).slice(0, 40)),
         ...(options.hasTransactions && { transaction }),
       };
-      if (options.blocks) setUpDesign({ options, handlers, call, send, track, reject, isBug, inspect, log });
       return main(hooks);
     },
 
-    async message(from, kind, { body, callId, replyTo, error, isMisuse }) {
+    async message(from, kind, { body, callId, replyTo, error }) {
       if (replyTo !== undefined) {
         const pending = pendingCalls.get(replyTo);
         if (!pending) return;
         if (probe) probe.inputLines = pending.lines;
         pendingCalls.delete(replyTo);
-        if (isMisuse) return fail(error, findLine({ stack: pending.stack }));
         clearTimer(pending.timerId);
         return error === undefined ? pending.resolve(body) : pending.rejectWith(Error, error);
       }
@@ -759,9 +746,8 @@
   };
 
   return {
-    load(program, designRuntime) {
+    load(program) {
       main = program;
-      setUpDesign = designRuntime;
     },
     /** @param text The environment and the input, separated by a line break. */
     put(text) {
@@ -780,13 +766,13 @@
       readsVariables = isOn;
     },
     takeReport,
-    /** Returns `[usesEnvironment, effects, loopLine, facts?]`. An error is the last effect. */
+    /** Returns `[usesEnvironment, effects, loopLine]`. An error is the last effect. */
     take() {
       for (const { promise, error } of rejections) if (!handled.has(promise)) reportError(error);
       for (const { error, isSuspect } of rejections)
         if (isSuspect && !firstError) reportHiddenBug(error, 'The code that handles its promise');
       if (firstError) effects.push(firstError);
-      const text = `[${usesEnvironment},[${effects.join()}],${hooks.loopLine}${facts?.take() ?? ''}]`;
+      const text = `[${usesEnvironment},[${effects.join()}],${hooks.loopLine}]`;
       hooks.loopLine = null;
       effects = [];
       rejections = [];

@@ -9,15 +9,7 @@ import {
 } from 'quickjs-emscripten-core';
 import { CodeError } from '../code-error';
 import { WORK } from '../work-budget';
-import {
-  type CodeFact,
-  isCodeFact,
-  isEffect,
-  isProbeReport,
-  type ProbeReport,
-  type SandboxEffect,
-} from './effects';
-import { FACT_RECORDER, MAX_FACTS } from './fact-recorder';
+import { isEffect, isProbeReport, type ProbeReport, type SandboxEffect } from './effects';
 
 /** What the browser and Node provide in different ways. */
 export interface SandboxHost {
@@ -27,8 +19,6 @@ export interface SandboxHost {
   readonly runtimeSource: string;
   /** The text of `inspector.js`. */
   readonly inspectorSource: string;
-  /** The text of `design-runtime.js`. */
-  readonly designRuntimeSource: string;
   /**
    * Runs work that may never end: a slow built-in function can't be interrupted by a counted budget.
    * The host must terminate it after `WATCHDOG_MS`.
@@ -41,8 +31,6 @@ export interface StepResult {
   readonly usesEnvironment: boolean;
   /** An `error` ends the process. Reset the sandbox before the next step. */
   readonly effects: readonly SandboxEffect[];
-  /** Only for a design, and only those that are new to the process. */
-  readonly facts?: readonly CodeFact[];
   /** The length of the effects as JSON. */
   readonly size: number;
 }
@@ -120,11 +108,8 @@ export class Sandbox {
     this.context = context;
     const evaluate = (source: string, file: string) => context.unwrapResult(context.evalCode(source, file));
     const createApi = evaluate(host.runtimeSource, 'runtime.js');
-    const factRecorder = evaluate(FACT_RECORDER, 'fact-recorder.js');
     const inspector = evaluate(host.inspectorSource, 'inspector.js');
-    const api = context.unwrapResult(
-      context.callFunction(createApi, context.undefined, factRecorder, inspector),
-    );
+    const api = context.unwrapResult(context.callFunction(createApi, context.undefined, inspector));
     this.put = context.getProp(api, 'put');
     this.take = context.getProp(api, 'take');
     this.setProbe = context.getProp(api, 'setProbe');
@@ -134,10 +119,7 @@ export class Sandbox {
       const { message, lineNumber } = context.dump(main.error);
       throw new CodeError(`Syntax error: ${message}.`, lineNumber);
     }
-    const designRuntime = context.unwrapResult(
-      context.evalCode(host.designRuntimeSource, 'design-runtime.js'),
-    );
-    context.callFunction(context.getProp(api, 'load'), context.undefined, main.value, designRuntime);
+    context.callFunction(context.getProp(api, 'load'), context.undefined, main.value);
 
     const words = new Int32Array(memory.buffer);
     let end = words.length;
@@ -238,16 +220,10 @@ export class Sandbox {
     taken.dispose();
     if (text.length > MAX_OUTPUT_LENGTH) return createFailure(TOO_MUCH_OUTPUT);
     try {
-      const [usesEnvironment, effects, line, facts] = JSON.parse(text);
+      const [usesEnvironment, effects, line] = JSON.parse(text);
       if (isDeeperThan(effects, MAX_DEPTH)) return createFailure(TOO_DEEP);
-      if (effects.every(isEffect) && (!facts || (facts.length <= MAX_FACTS && facts.every(isCodeFact))))
-        return {
-          usesEnvironment,
-          effects,
-          size: text.length,
-          loopLine: Number(line) || null,
-          ...(facts && { facts }),
-        };
+      if (effects.every(isEffect))
+        return { usesEnvironment, effects, size: text.length, loopLine: Number(line) || null };
     } catch {
       // Reported below.
     }

@@ -173,7 +173,7 @@ export const step = z.strictObject({
 /** Like `micros`, up to the longest run. Only for runs that have a limit on their events. */
 export const longMicros = intRange(0, MAX_TIME_US);
 
-/** Like `step`, in a run of a learner's design, whose times, delays and clock jumps may be years. */
+/** Like `step`, in a run whose times, delays and clock jumps may exceed two hours. */
 export const longStep = z.extend(step, {
   at: longMicros,
   command: z.union([

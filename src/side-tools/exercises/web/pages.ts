@@ -1,5 +1,4 @@
 import { createElement } from 'react';
-import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import type { ToolPages } from '#/web/router/tool-pages';
 
 export const pages: ToolPages = {
@@ -10,15 +9,14 @@ export const pages: ToolPages = {
   children: {
     async listSlugs() {
       const { exercises } = await import('#/web/workers/bundled-exercises');
-      return [...exercises.keys(), DESIGN_SLUG];
+      return [...exercises.keys()];
     },
     async load(slug) {
-      const [{ ExercisePage }, { exercises }, { DESIGN_TEXT }] = await Promise.all([
+      const [{ ExercisePage }, { exercises }] = await Promise.all([
         import('#/web/pages/exercise/ExercisePage'),
         import('#/web/workers/bundled-exercises'),
-        import('#/course/exercises/design/design-api'),
       ]);
-      const exercise = slug === DESIGN_SLUG ? DESIGN_TEXT : exercises.get(slug);
+      const exercise = exercises.get(slug);
       if (!exercise) return null;
       return {
         title: exercise.title,

@@ -2,10 +2,9 @@ import { useCallback, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { NamedDesign } from '#/course/designs/design-link';
 import { TEMPLATES } from '#/course/designs/templates';
-import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { DesignError } from '#/engine/designs/schema';
 import { getProgressStore, ProgressWarning, useAllProgress } from '#/web/progress';
-import { Link, useHash } from '#/web/router';
+import { useHash } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { Button, Notice } from '#/web/ui';
 import { DesignBar } from './DesignBar';
@@ -85,8 +84,7 @@ export function DesignPage() {
       )}
       <p className={styles.limits}>
         <strong>Cards can’t model</strong> clocks, durations, loops, lists, load, or isolation above Read
-        Committed. For clocks, durations and protocols between nodes,{' '}
-        <Link to={`/exercises/${DESIGN_SLUG}/`}>test your design in JavaScript</Link>.
+        Committed.
       </p>
     </div>
   );

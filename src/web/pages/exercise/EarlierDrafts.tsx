@@ -16,7 +16,7 @@ interface Props {
 function formatDraft({ source, updatedAtMs, hasPassed }: Draft): string {
   const date = new Date(updatedAtMs).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'medium' });
   const lineCount = source.trimEnd().split('\n').length;
-  return `${date} · ${lineCount} ${lineCount === 1 ? 'line' : 'lines'}${hasPassed ? ' · no failure found' : ''}`;
+  return `${date} · ${lineCount} ${lineCount === 1 ? 'line' : 'lines'}${hasPassed ? ' · passed' : ''}`;
 }
 
 /** Returns the first lines of a draft that the editor's code doesn't have, since drafts tend to start alike. */
@@ -70,9 +70,7 @@ export function EarlierDrafts({ slug, progress, source, onOpen }: Props) {
                     Open
                   </Button>
                   {draft === lastPassing ? (
-                    <span className={styles.note}>
-                      Your last draft that was tested without a failure is always kept.
-                    </span>
+                    <span className={styles.note}>Your last passing draft is always kept.</span>
                   ) : (
                     <Button variant="quiet" onClick={() => handleDelete(draft.id)}>
                       {draft.id === confirmingId ? 'Delete permanently' : 'Delete'}

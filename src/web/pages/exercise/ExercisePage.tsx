@@ -5,8 +5,6 @@
 
 import { lessons } from 'virtual:lessons';
 import { lazy, Suspense, useState } from 'react';
-import { DESIGN_TEXT } from '#/course/exercises/design/design-api';
-import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { AssignmentLink } from '#/web/pages/teach/AssignmentLink';
 import { emptyProgress, getExerciseProgress, ProgressWarning, useAllProgress } from '#/web/progress';
 import { Link } from '#/web/router';
@@ -16,7 +14,7 @@ import { type CatalogEntry, catalog, getCatalogEntry } from './catalog';
 import styles from './Exercise.module.css';
 import { Guide } from './Guide';
 import { Pane, TABS_ID, type View } from './Pane';
-import { DesignTask, Task } from './Task';
+import { Task } from './Task';
 
 const Workbench = lazy(async () => ({ default: (await import('./Workbench')).Workbench }));
 
@@ -49,8 +47,8 @@ function StageLinks({ entry }: { entry: CatalogEntry }) {
 
 export function ExercisePage({ slug }: { slug: string }) {
   const allProgress = useAllProgress();
-  const entry = slug === DESIGN_SLUG ? null : getCatalogEntry(slug);
-  const { title, summary } = entry?.exercise ?? DESIGN_TEXT;
+  const entry = getCatalogEntry(slug);
+  const { title, summary } = entry.exercise;
   const isOneColumn = useMediaQuery(ONE_COLUMN);
   const [chosenView, setView] = useState<View>('task');
   const view = chosenView === 'code' && !isOneColumn ? 'task' : chosenView;
@@ -59,8 +57,8 @@ export function ExercisePage({ slug }: { slug: string }) {
 
   const tabs: readonly { value: View; label: string }[] = [
     { value: 'task', label: 'Task' },
-    ...(entry?.stage ? [{ value: 'guide', label: 'Guide' } as const] : []),
-    ...(entry ? [{ value: 'hints', label: 'Hints' } as const] : []),
+    ...(entry.stage ? [{ value: 'guide', label: 'Guide' } as const] : []),
+    { value: 'hints', label: 'Hints' },
     ...(isOneColumn ? [{ value: 'code', label: 'Code' } as const] : []),
     { value: 'run', label: 'Run' },
   ];
@@ -74,19 +72,12 @@ export function ExercisePage({ slug }: { slug: string }) {
             <CheckIcon size={16} /> Solved
           </span>
         )}
-        {!entry && (
-          <Link to="/design/" className={styles.lesson}>
-            Use cards instead
-          </Link>
-        )}
-        {entry?.stage ? (
+        {entry.stage ? (
           <StageLinks entry={entry} />
         ) : (
-          entry && (
-            <Link to={`/learn/${entry.lesson}/`} className={styles.lesson}>
-              Lesson: {lessons.find((lesson) => lesson.slug === entry.lesson)?.term}
-            </Link>
-          )
+          <Link to={`/learn/${entry.lesson}/`} className={styles.lesson}>
+            Lesson: {lessons.find((lesson) => lesson.slug === entry.lesson)?.term}
+          </Link>
         )}
         <p className={styles.summary}>
           <span>{summary}</span> <AssignmentLink kind="exercises" slug={slug} />
@@ -104,9 +95,9 @@ export function ExercisePage({ slug }: { slug: string }) {
         onChange={setView}
       />
       <Pane name="task" view={view}>
-        {entry ? <Task exercise={entry.exercise} /> : <DesignTask />}
+        <Task exercise={entry.exercise} />
       </Pane>
-      {entry?.stage && (
+      {entry.stage && (
         <Pane name="guide" view={view}>
           {hasOpenedGuide && <Guide slug={slug} />}
         </Pane>
@@ -114,7 +105,6 @@ export function ExercisePage({ slug }: { slug: string }) {
       {allProgress ? (
         <Suspense fallback={placeholder}>
           <Workbench
-            slug={slug}
             entry={entry}
             allProgress={allProgress}
             view={view}

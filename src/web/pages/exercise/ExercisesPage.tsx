@@ -60,7 +60,6 @@ export function ExercisesPage() {
         </TileGroup>
       ))}
       <Project stages={items.filter(({ stage }) => stage !== null)} />
-      <OwnDesign />
       <p className={styles.footnote}>
         To use your own editor, or to test the files of a whole class, clone Faultline and run{' '}
         <code translate="no">npm run lab -- exercise --help</code>.
@@ -132,25 +131,6 @@ function Project({ stages }: { stages: readonly Item[] }) {
           </li>
         ))}
       </ol>
-    </section>
-  );
-}
-
-function OwnDesign() {
-  const { path } = useRouteContext();
-  return (
-    <section className={styles.design} aria-labelledby="own-design">
-      <div>
-        <h2 id="own-design" tabIndex={-1}>
-          Test your own design
-        </h2>
-        <p className={styles.lead}>
-          Build a flow from cards, or write a protocol in JavaScript. The lab looks for a run that breaks it.
-        </p>
-        <ButtonLink isLarge href={hrefTo(path, '/design/')}>
-          Open the editor
-        </ButtonLink>
-      </div>
     </section>
   );
 }

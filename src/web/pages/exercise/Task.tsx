@@ -1,16 +1,7 @@
 /** What an exercise asks for: its task, properties and faults, and the API. */
 
-import { Fragment } from 'react';
-import { BLOCK_SECTIONS, BLOCKS_INTRO } from '#/course/exercises/design/blocks/block-api';
-import { DESIGN_API, DESIGN_TEXT } from '#/course/exercises/design/design-api';
 import type { ApiEntry, Exercise } from '#/course/exercises/exercise';
-import {
-  DESIGN_TIMING_RULES,
-  describeFaults,
-  describeTiming,
-  getApiReference,
-  NODE_API,
-} from '#/course/exercises/node-api';
+import { describeFaults, describeTiming, getApiReference } from '#/course/exercises/node-api';
 import { getProperties, NO_ERRORS } from '#/course/exercises/properties';
 import { InlineCode } from '#/web/question/InlineCode';
 import { Kbd } from '#/web/ui';
@@ -41,24 +32,6 @@ function ApiList({ entries }: { entries: readonly ApiEntry[] }) {
   );
 }
 
-function GeneralApi({ entries }: { entries: readonly ApiEntry[] }) {
-  return (
-    <>
-      <h2>Messages, disk and time</h2>
-      <p>
-        Your file runs on every node that the lab doesn’t run itself. Each node has its own variables. A crash
-        loses them, keeps the disk, and runs the file again.
-      </p>
-      <ApiList entries={entries} />
-      <p className={styles.note}>
-        Write JavaScript or TypeScript. Types aren’t checked. This browser saves your code as you type. In the
-        editor, <Kbd>Ctrl</Kbd> or <Kbd>Cmd</Kbd> with <Kbd>Enter</Kbd> starts the test. To leave the editor,
-        press <Kbd>Esc</Kbd> and then <Kbd>Tab</Kbd>.
-      </p>
-    </>
-  );
-}
-
 export function Task({ exercise }: { exercise: Exercise }) {
   const { safety, liveness } = getProperties(exercise);
   const { specific, general } = getApiReference(exercise);
@@ -81,39 +54,17 @@ export function Task({ exercise }: { exercise: Exercise }) {
       <Paragraphs texts={[describeFaults(exercise), describeTiming(exercise)]} />
       <h2>What you can use</h2>
       <ApiList entries={specific} />
-      <GeneralApi entries={general} />
-    </div>
-  );
-}
-
-export function DesignTask() {
-  return (
-    <div className={styles.text}>
-      <div className={styles.task}>
-        <Paragraphs texts={DESIGN_TEXT.task} />
-        <p>
-          Each example has a flaw. Press Test to find it, or choose another example or a blank file under
-          “Start from”.
-        </p>
-      </div>
-      <h2>The declaration</h2>
-      <ApiList entries={DESIGN_API} />
-      <p>{DESIGN_TIMING_RULES}</p>
-      <h2>Building blocks</h2>
-      <Paragraphs texts={[BLOCKS_INTRO]} />
-      {BLOCK_SECTIONS.map(({ title, promises, failures, entries }) => (
-        <Fragment key={title}>
-          <h2>{title}</h2>
-          <p>
-            <b>What it promises.</b> <InlineCode text={promises} />
-          </p>
-          <p>
-            <b>How it fails.</b> <InlineCode text={failures} />
-          </p>
-          <ApiList entries={entries} />
-        </Fragment>
-      ))}
-      <GeneralApi entries={NODE_API} />
+      <h2>Messages, disk and time</h2>
+      <p>
+        Your file runs on every node that the lab doesn’t run itself. Each node has its own variables. A crash
+        loses them, keeps the disk, and runs the file again.
+      </p>
+      <ApiList entries={general} />
+      <p className={styles.note}>
+        Write JavaScript or TypeScript. Types aren’t checked. This browser saves your code as you type. In the
+        editor, <Kbd>Ctrl</Kbd> or <Kbd>Cmd</Kbd> with <Kbd>Enter</Kbd> starts the test. To leave the editor,
+        press <Kbd>Esc</Kbd> and then <Kbd>Tab</Kbd>.
+      </p>
     </div>
   );
 }

@@ -6,7 +6,7 @@ import type { TestProgress, TestResult } from '#/course/exercises/test-program';
 import { formatDuration, groupDigits } from '#/engine/text';
 import { InlineCode } from '#/web/question/InlineCode';
 import { Link } from '#/web/router';
-import { ArrowRightIcon, CheckIcon, CloseIcon, SearchIcon } from '#/web/ui';
+import { ArrowRightIcon, CheckIcon, CloseIcon } from '#/web/ui';
 import { CostComparison } from './CostComparison';
 import styles from './Exercise.module.css';
 import type { TestStatus } from './use-code-runner';
@@ -20,8 +20,6 @@ interface Props {
   status: TestStatus;
   /** The code that is in the editor now. */
   source: string;
-  /** True for the learner's own design. */
-  isDesign: boolean;
   /** Where a pass leads. */
   next: NextExercise | undefined;
 }
@@ -62,34 +60,21 @@ function formatUnfinishedTitle(result: { readonly line: number | null; readonly 
 function Verdict({
   result,
   passedRuns,
-  isDesign,
   next,
-}: Pick<Props, 'isDesign' | 'next'> & { result: TestResult; passedRuns: number }) {
+}: Pick<Props, 'next'> & { result: TestResult; passedRuns: number }) {
   switch (result.verdict) {
     case 'passed':
       return (
         <>
           <div className={styles.passed}>
-            {isDesign ? (
-              <Headline icon={SearchIcon}>No failure found</Headline>
-            ) : (
-              <Headline icon={CheckIcon}>Passed</Headline>
-            )}
+            <Headline icon={CheckIcon}>Passed</Headline>
             {next && (
               <Link to={`/exercises/${next.slug}/`} className={styles.next}>
                 Next: {next.title} <ArrowRightIcon size={16} />
               </Link>
             )}
           </div>
-          {result.warnings?.map((warning) => (
-            <p key={warning}>
-              <b>Warning:</b> <InlineCode text={warning} />
-            </p>
-          ))}
-          <p>
-            Every property held in {groupDigits(String(passedRuns))} runs. That is evidence, not a proof.{' '}
-            {result.note && <InlineCode text={result.note} />}
-          </p>
+          <p>Every property held in {groupDigits(String(passedRuns))} runs. That is evidence, not a proof.</p>
           <CostComparison cost={result.cost} />
         </>
       );
@@ -124,7 +109,7 @@ function Verdict({
   }
 }
 
-export function TestReport({ status, source, isDesign, next }: Props) {
+export function TestReport({ status, source, next }: Props) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
     <section className={styles.report} aria-label="Verdict" data-part="test-report" tabIndex={0}>
@@ -134,7 +119,7 @@ export function TestReport({ status, source, isDesign, next }: Props) {
         {status.state === 'testing' && <p className="visually-hidden">Testing.</p>}
         {status.state === 'stopped' && <p>The test was stopped.</p>}
         {status.state === 'finished' && (
-          <Verdict result={status.result} passedRuns={status.passedRuns} isDesign={isDesign} next={next} />
+          <Verdict result={status.result} passedRuns={status.passedRuns} next={next} />
         )}
       </div>
       {status.state === 'finished' && status.source !== source && (

@@ -1,16 +1,13 @@
 /** The interactive part of a workspace: the editor, the test, the hints and the run. */
 
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
-import { DESIGN_COMPLETIONS, DESIGN_TEXT } from '#/course/exercises/design/design-api';
-import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
-import { DEFAULT_SEED, type ExerciseRun, getFaultFreeRun } from '#/course/exercises/exercise-run';
+import { getFaultFreeRun } from '#/course/exercises/exercise-run';
 import { decodeSharedCode, encodeSharedCode, LINK_PREFIX, type SharedCode } from '#/course/exercises/link';
-import { getApiMembers, NODE_API } from '#/course/exercises/node-api';
+import { getApiMembers } from '#/course/exercises/node-api';
 import type { Player } from '#/web/player';
 import { getExerciseProgress, getProgressStore, type Progress } from '#/web/progress';
 import { Link, useHash } from '#/web/router';
 import { Button, CopyButton, getPanelProps, Menu, Notice, useToast } from '#/web/ui';
-import { loadExercise } from '#/web/workers/exercise-client';
 import { CodeEditor } from './CodeEditor';
 import { type CatalogEntry, catalog } from './catalog';
 import { findNextStepOfLine, getCodeMarks } from './debugger/trace-queries';
@@ -26,17 +23,12 @@ import { useCodeRunner } from './use-code-runner';
 import { useDraft } from './use-draft';
 
 interface Props {
-  slug: string;
-  /** Null for the blank exercise. */
-  entry: CatalogEntry | null;
+  entry: CatalogEntry;
   allProgress: Progress;
   view: View;
   isOneColumn: boolean;
   onViewChange: (view: View) => void;
 }
-
-/** Lets a design be shared while its declaration has a mistake. */
-const EMPTY_RUN: ExerciseRun = { seed: DEFAULT_SEED, calls: [], steps: [], endUs: 1 };
 
 /** Returns the code in the URL, a message if the link is damaged, or null if there is none. */
 function useSharedCode(): [SharedCode | string | null, close: () => void] {
@@ -52,12 +44,12 @@ function useSharedCode(): [SharedCode | string | null, close: () => void] {
   return [useMemo(() => (link ? decodeSharedCode(link) : null), [link]), close];
 }
 
-/** Returns the next stage, or the next unsolved exercise. After the last one comes the blank exercise. */
-function findNext(entry: CatalogEntry, progress: Progress): NextExercise {
+/** Returns the next stage, or the next unsolved exercise, if there is one. */
+function findNext(entry: CatalogEntry, progress: Progress): NextExercise | undefined {
   const next = catalog
     .slice(catalog.indexOf(entry) + 1)
     .find(({ slug }) => entry.stage !== null || !getExerciseProgress(progress, slug).isSolved);
-  if (!next) return { slug: DESIGN_SLUG, title: DESIGN_TEXT.title };
+  if (!next) return undefined;
   return {
     slug: next.slug,
     title: `${next.stage ? `${entry.stage ? '' : 'Raft, '}stage ${next.stage}, ` : ''}${next.exercise.title}`,
@@ -123,11 +115,12 @@ function ResetButtons({ startingPoints, draft }: ResetProps) {
   );
 }
 
-export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewChange }: Props) {
+export function Workbench({ entry, allProgress, view, isOneColumn, onViewChange }: Props) {
+  const { slug, exercise } = entry;
   const progress = getExerciseProgress(allProgress, slug);
   const startingPoints = listStartingPoints(entry, allProgress);
   const draft = useDraft(slug, (startingPoints[0] as StartingPoint).source, progress);
-  const runner = useCodeRunner(slug);
+  const runner = useCodeRunner(entry);
   const { status, shown, position } = runner;
   const [player, setPlayer] = useState<Player | null>(null);
   const [link, closeLink] = useSharedCode();
@@ -168,13 +161,10 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
     if (outcome?.verdict === 'failed' && !isOneColumn) onViewChange('run');
   }
 
-  async function createLink(): Promise<string | null> {
+  function createLink(): string | null {
     // Faults are recorded by event number, so they only fit the code that they were made with.
     const shownRun = shown?.source === source && (player ? getEditedRun(shown, player) : shown.run);
-    const run =
-      shownRun ||
-      shared?.run ||
-      (await loadExercise({ slug, source }, {}).then(getFaultFreeRun, () => EMPTY_RUN));
+    const run = shownRun || shared?.run || getFaultFreeRun(exercise);
     const fragment = encodeSharedCode({ source, run });
     return fragment && location.origin + location.pathname + fragment;
   }
@@ -198,11 +188,10 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
   const testLabel = hasPassed ? 'Test more' : 'Test';
   return (
     <>
-      {entry && (
-        <Pane name="hints" view={view}>
-          <Hints entry={entry} progress={progress} />
-        </Pane>
-      )}
+      <Pane name="hints" view={view}>
+        <Hints entry={entry} progress={progress} />
+      </Pane>
+
       <section className={styles.workbench} aria-label={shared ? 'Shared code' : 'Your code'}>
         <div className={styles.code} {...(isOneColumn && getPanelProps(TABS_ID, 'code', view))}>
           {typeof link === 'string' && (
@@ -256,7 +245,7 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
             className={styles.editor}
             label={shared ? 'Shared code' : 'Your code. Press Escape and then Tab to leave.'}
             value={source}
-            api={entry ? getApiMembers(entry.exercise) : [...NODE_API, ...DESIGN_COMPLETIONS]}
+            api={getApiMembers(exercise)}
             errorLine={result && result.verdict !== 'passed' ? result.line : null}
             marks={marks}
             onSubmit={() => void test()}
@@ -264,19 +253,14 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
             {...(!shared && { onChange: draft.edit })}
           />
         </div>
-        <div className={styles.verdict} data-design={!entry || undefined} data-verdict={result?.verdict}>
+        <div className={styles.verdict} data-verdict={result?.verdict}>
           <div className={styles.test}>
             <Button variant="primary" onClick={isTesting ? runner.stop : () => void test()}>
               {isTesting ? 'Stop' : testLabel}
             </Button>
             <span className={styles.shortcut}>Ctrl + Enter</span>
           </div>
-          <TestReport
-            isDesign={!entry}
-            status={status}
-            source={source}
-            next={entry ? findNext(entry, allProgress) : undefined}
-          />
+          <TestReport status={status} source={source} next={findNext(entry, allProgress)} />
           <div className={styles.actions}>
             {result?.verdict === 'failed' &&
               !runner.isLoading &&

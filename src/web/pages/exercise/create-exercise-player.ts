@@ -1,6 +1,5 @@
 /** Plays a run of a learner's code from its effect cache, and fetches more of the cache when the faults change. */
 
-import { createDesignExercise } from '#/course/exercises/design/design-exercise';
 import { EffectCache } from '#/course/exercises/effect-cache';
 import type { Exercise } from '#/course/exercises/exercise';
 import type { Faults } from '#/course/exercises/exercise-run';
@@ -34,11 +33,9 @@ export async function createExercisePlayer({
     cache.merge(await runCode('record', { slug, source, run, faults }, { signal }));
   await record(run.steps);
 
-  // A design's checks read their recorded results from this cache.
-  const played = exercise.declaration ? createDesignExercise(exercise.declaration, () => cache) : exercise;
   const player = new Player({
     scenario: createScenario(exercise, run),
-    module: withConsistencyChecker(createModule(played, cache)),
+    module: withConsistencyChecker(createModule(exercise, cache)),
     steps: run.steps,
     ticker: animationTicker,
   });

@@ -3,7 +3,6 @@
 import { findLastPassingDraft, getExerciseProgress, type Progress } from '#/web/progress';
 import type { ProgressStore } from '#/web/progress/progress-store';
 import { type CatalogEntry, catalog } from './catalog';
-import { designExamples } from './design-examples';
 import { getSource } from './exercise-sources';
 
 export interface StartingPoint {
@@ -24,12 +23,8 @@ export function recordSolutionView(entry: CatalogEntry, store: Pick<ProgressStor
   for (const { slug } of [...listEarlierStages(entry), entry]) store.viewSolution(slug);
 }
 
-/**
- * Returns at least one. The first opens while the exercise has no draft, and is never a solution of ours.
- * @param entry Null for the blank exercise.
- */
-export function listStartingPoints(entry: CatalogEntry | null, progress: Progress): readonly StartingPoint[] {
-  if (!entry) return designExamples;
+/** Returns at least one. The first opens while the exercise has no draft, and is never a solution of ours. */
+export function listStartingPoints(entry: CatalogEntry, progress: Progress): readonly StartingPoint[] {
   const earlierStages = listEarlierStages(entry);
   const [first, previous] = [earlierStages[0], earlierStages.at(-1)];
   if (!first || !previous) return [{ title: 'The starter code', source: getSource(entry.slug, 'starter') }];

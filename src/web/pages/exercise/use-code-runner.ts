@@ -7,7 +7,8 @@ import type { DebugTrace } from '#/course/exercises/debugger/debug-trace';
 import type { Exercise } from '#/course/exercises/exercise';
 import { type ExerciseRun, getFaultFreeRun } from '#/course/exercises/exercise-run';
 import type { TestProgress, TestResult } from '#/course/exercises/test-program';
-import { loadExercise, runCode, testCode } from '#/web/workers/exercise-client';
+import { runCode, testCode } from '#/web/workers/exercise-client';
+import type { CatalogEntry } from './catalog';
 import { findOpeningStep } from './debugger/trace-queries';
 
 export type TestStatus =
@@ -38,7 +39,7 @@ export const getErrorMessage = (error: unknown): string =>
   `${error instanceof CodeError && error.line ? `Line ${error.line}: ` : ''}${error instanceof Error ? error.message : error}`;
 
 /** Each action cancels the previous one. */
-export function useCodeRunner(slug: string) {
+export function useCodeRunner({ slug, exercise }: CatalogEntry) {
   const [status, setStatus] = useState(IDLE);
   const [shown, setShown] = useState<ShownRun | null>(null);
   /** The debugger's step, and which of its lines the editor shows. */
@@ -68,7 +69,6 @@ export function useCodeRunner(slug: string) {
     setIsLoading(true);
     setRunError(null);
     try {
-      const exercise = await loadExercise({ slug, source }, { signal });
       const run = givenRun ?? getFaultFreeRun(exercise);
       const trace = await runCode('debug', { slug, source, run, steps: run.steps }, { signal });
       signal.throwIfAborted();

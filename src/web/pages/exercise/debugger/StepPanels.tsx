@@ -72,7 +72,6 @@ function StepList({
       if (message && !`${message.kind} ${message.body}`.toLowerCase().includes(filter.trim().toLowerCase()))
         return false;
       if (step.type === 'violation' && steps[index - 1]?.type === 'error') return false;
-      if (step.isCause && list === 'summary') return true;
       if (step.type === 'start') return step.at > 0 && list !== 'console';
       if (step.type === 'loss')
         return list === 'summary' && (step.isScheduled || losses.length <= MAX_LISTED_LOSSES);
