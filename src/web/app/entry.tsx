@@ -3,6 +3,7 @@ import { type ReactElement, startTransition } from 'react';
 import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
 import { canonicalPath, startRouter } from '#/web/router';
 import { App } from './App';
+import { installCompositionGuard } from './composition-guard';
 import { installDoubleTapGuard } from './double-tap-guard';
 import { hideLoadFailure, reportLoadFailure } from './load-failure';
 import { loadNotDownloadedPage, loadPage, type Page } from './load-page';
@@ -31,6 +32,7 @@ async function start(): Promise<void> {
 
   installTranslationGuard();
   installDoubleTapGuard();
+  installCompositionGuard();
   const container = document.getElementById('root');
   if (container === null) throw new Error('The page has no element with the id "root".');
   const isPrerendered = container.dataset.path === path;

@@ -109,7 +109,7 @@ export function OutlineDialog({ initialFocus, initialQuery = '', onClose }: Prop
   /** Moves focus through the search field and the lessons with the up and down arrows. */
   function handleArrowKey(event: KeyboardEvent<HTMLElement>): void {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (step === undefined || event.nativeEvent.isComposing) return;
+    if (step === undefined) return;
     event.preventDefault();
     const stops: (HTMLElement | null)[] = [input.current, ...(list.current?.querySelectorAll('a') ?? [])];
     stops[stops.indexOf(event.currentTarget) + step]?.focus();

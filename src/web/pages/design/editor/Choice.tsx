@@ -63,7 +63,7 @@ function TextEntry({
     if (text.trim()) option.onEnter(text.trim());
   }
   function handleKeyDown(event: KeyboardEvent<HTMLInputElement>): void {
-    if (event.nativeEvent.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
+    if (event.key !== 'Enter' && event.key !== 'Escape') return;
     event.preventDefault();
     close(event.key === 'Enter' ? event.currentTarget.value : '', true);
   }
