@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { CASE_NAMES, readCase } from '#/engine/designs/designs.fixture';
 import { DesignError } from '#/engine/designs/schema';
 import { toBase64 } from '#/engine/share-links/base64';
-import { decodeDesign, encodeDesign } from './design-link';
+import { DAMAGED_LINK, decodeDesign, encodeDesign } from './design-link';
 import { BLANK_DESIGN } from './templates';
 
 const pack = (text: string) => toBase64(deflateSync(strToU8(text)));
@@ -18,7 +18,21 @@ it('carries every recorded design unchanged, also at the end of a sentence', () 
 it('rejects a link that is cut short anywhere', () => {
   const text = encodeDesign({ name: 'Blank', design: BLANK_DESIGN });
   for (let length = 0; length < text.length; length++)
-    expect(() => decodeDesign(text.slice(0, length))).toThrow(DesignError);
+    expect(() => decodeDesign(text.slice(0, length))).toThrow(DAMAGED_LINK);
+});
+
+it('calls a link damaged if any one character is changed, dropped or doubled', () => {
+  const text = encodeDesign({ name: 'Blank', design: BLANK_DESIGN });
+  for (const [i, original] of [...text].entries())
+    for (const other of ['', original + original, ...'Aaz07-_. %'.replace(original, '')])
+      expect(() => decodeDesign(text.slice(0, i) + other + text.slice(i + 1))).toThrow(DAMAGED_LINK);
+});
+
+it('blames a link without a checksum for whatever is wrong, and an intact link for nothing', () => {
+  for (const json of ['{"parts";', '{"parks":{}}'])
+    expect(() => decodeDesign(pack(`x\n${json}`))).toThrow(DAMAGED_LINK);
+  const design = { ...BLANK_DESIGN, version: 99 as never };
+  expect(() => decodeDesign(encodeDesign({ name: 'x', design }))).toThrow('Update Faultline');
 });
 
 it.each([

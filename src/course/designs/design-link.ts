@@ -4,9 +4,10 @@ import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { parseDesign } from '#/engine/designs/parse-design';
 import { type Design, DesignError } from '#/engine/designs/schema';
 import { fromBase64, toBase64 } from '#/engine/share-links/base64';
+import { formatDigest, hashString } from '#/engine/sim/trace/digest';
 
 export const MAX_DESIGN_NAME_LENGTH = 80;
-/** Less than a saved draft may have. Ordinary designs take about 1,000. */
+/** Less than the progress accepts. Ordinary designs take about 1,000. */
 export const MAX_ENCODED_LENGTH = 40_000;
 /** More than the longest design that `parseDesign` accepts. */
 export const MAX_DESIGN_BYTES = 1_000_000;
@@ -23,27 +24,41 @@ export const cleanDesignName = (name: string): string =>
     .replace(/[\p{Cc}\p{Bidi_Control}]/gu, ' ')
     .trim() || 'Untitled';
 
-/** Returns base64url of a line with the name, followed by the file. */
-export const encodeDesign = ({ name, design }: NamedDesign): string =>
-  toBase64(deflateSync(strToU8(`${cleanDesignName(name)}\n${JSON.stringify(design)}`)));
+export const DAMAGED_LINK = 'The link is cut short or damaged. Ask for it again.';
 
-function inflate(text: string): Uint8Array | null {
-  // A link in a sentence often takes the closing punctuation with it.
-  const packed = fromBase64(text.replace(/[).,;:!?'\]]{1,3}$/, ''));
-  try {
-    return packed?.length ? inflateSync(packed, { out: new Uint8Array(MAX_DESIGN_BYTES) }) : null;
-  } catch {
-    return null;
-  }
+/** Deflate has no checksum, so a changed character often still decodes, to another design. */
+const getChecksum = (packed: string): string => formatDigest(hashString(0, packed));
+
+/** Returns a checksum, a dot, and base64url of the deflated text: a line with the name, followed by the file. */
+export function encodeDesign({ name, design }: NamedDesign): string {
+  const packed = toBase64(deflateSync(strToU8(`${cleanDesignName(name)}\n${JSON.stringify(design)}`)));
+  return `${getChecksum(packed)}.${packed}`;
 }
 
-/** @throws {DesignError} If the text is damaged, too long, or not a design. */
+function unpack(packed: string): NamedDesign {
+  const bytes = fromBase64(packed);
+  const content = bytes?.length
+    ? strFromU8(inflateSync(bytes, { out: new Uint8Array(MAX_DESIGN_BYTES) }))
+    : '';
+  const end = content.indexOf('\n');
+  if (end < 0) throw new DesignError(DAMAGED_LINK);
+  return { name: cleanDesignName(content.slice(0, end)), design: parseDesign(content.slice(end + 1)) };
+}
+
+/**
+ * Also reads the texts of 1.2.0, which have no checksum.
+ * @throws {DesignError} If the text is damaged, too long, or not a design.
+ */
 export function decodeDesign(text: string): NamedDesign {
   if (text.length > MAX_ENCODED_LENGTH)
-    throw new DesignError('The link is longer than any that the lab makes. Ask for the design as a file.');
-  const bytes = inflate(text);
-  const content = bytes ? strFromU8(bytes) : '';
-  const end = content.indexOf('\n');
-  if (end < 0) throw new DesignError('The link is cut short or damaged. Ask for it again.');
-  return { name: cleanDesignName(content.slice(0, end)), design: parseDesign(content.slice(end + 1)) };
+    throw new DesignError('The link is longer than any that Faultline makes. Ask for the design as a file.');
+  // A link in a sentence often takes the closing punctuation with it.
+  const [, checksum, packed = ''] = /^(?:(\w+)\.)?([\w-]+)[).,;:!?'\]]{0,3}$/.exec(text) ?? [];
+  if (checksum && checksum !== getChecksum(packed)) throw new DesignError(DAMAGED_LINK);
+  try {
+    return unpack(packed);
+  } catch (error) {
+    // Only of an intact link is the parser's complaint true, such as that it needs a newer release.
+    throw checksum && error instanceof DesignError ? error : new DesignError(DAMAGED_LINK);
+  }
 }

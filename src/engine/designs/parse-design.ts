@@ -25,7 +25,9 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw new DesignError(`The design is not valid JSON. ${(error as SyntaxError).message}.`);
+    throw new DesignError(`The design is not valid JSON. ${(error as SyntaxError).message}.`, {
+      cause: error,
+    });
   }
 }
 

@@ -5,6 +5,7 @@ import { getStartArrangement, parseArrangement } from '#/course/briefs/arrangeme
 import { exportBrief } from '#/course/briefs/compile-brief';
 import {
   cleanDesignName,
+  DAMAGED_LINK,
   decodeDesign,
   MAX_DESIGN_BYTES,
   type NamedDesign,
@@ -24,7 +25,16 @@ const fail = (message: string): never => {
 export async function readDesignFile(file: File): Promise<NamedDesign> {
   if (file.size > MAX_DESIGN_BYTES) fail('The file is too large to be a design. Choose another.');
   const text = await file.text().catch(() => fail('The file can’t be read. Choose it again.'));
-  return { name: cleanDesignName(file.name.replace(/\.json$/i, '')), design: parseDesign(text) };
+  try {
+    return { name: cleanDesignName(file.name.replace(/\.json$/i, '')), design: parseDesign(text) };
+  } catch (error) {
+    if (!(error instanceof DesignError)) throw error;
+    const reason =
+      error.cause instanceof SyntaxError
+        ? 'It is cut short, damaged or not JSON. Ask for it again.'
+        : error.message;
+    return fail(`The file can’t be read as a design. ${reason}`);
+  }
 }
 
 /** @param cards The id of an arrangement, or null for the brief's first design. */
@@ -44,10 +54,11 @@ export async function loadBriefDesign(id: string, cards: string | null = null): 
   };
 }
 
-/** Resolves with null if the fragment holds no design. */
+/** Resolves with null if the fragment is only an anchor, such as `#main`. */
 export async function readDesignLink(hash: string): Promise<NamedDesign | null> {
-  const fields = new URLSearchParams(hash.slice(1));
-  const [cards, brief] = [fields.get('cards'), fields.get('brief')];
-  if (cards !== null) return decodeDesign(cards);
-  return brief === null ? null : loadBriefDesign(brief, fields.get('design'));
+  if (/^#?[a-z-]*$/.test(hash)) return null;
+  const { cards, brief, design, ...unknown } = Object.fromEntries(new URLSearchParams(hash.slice(1)));
+  if (cards) return decodeDesign(cards);
+  const hasLostCards = design === undefined && Object.keys(unknown).length > 0;
+  return brief && !hasLostCards ? loadBriefDesign(brief, design) : fail(DAMAGED_LINK);
 }
