@@ -69,7 +69,7 @@ test('a core lesson offers deeper ones, which lead back to the core', async ({ p
 test('the core course ends with what the learner has done, and what to do next', async ({ page, axe }) => {
   await page.addInitScript(() =>
     localStorage.setItem(
-      'faultline.progress.6',
+      'faultline.progress.7',
       JSON.stringify({ version: 5, lessons: { neither: { isDone: true } } }),
     ),
   );
@@ -87,7 +87,7 @@ test('the core course ends with what the learner has done, and what to do next',
 test('the outline shows progress and the current lesson, and Escape closes it', async ({ page, axe }) => {
   await page.addInitScript(() =>
     localStorage.setItem(
-      'faultline.progress.6',
+      'faultline.progress.7',
       JSON.stringify({ version: 5, lessons: { neither: { isDone: true } } }),
     ),
   );

@@ -317,7 +317,7 @@ test('drafts survive a reload, a reset and a second tab', async ({ page, context
   await expect(editor(page)).toHaveText('// second tab');
 });
 
-const readProgress = (page: Page) => page.evaluate(() => localStorage.getItem('faultline.progress.6'));
+const readProgress = (page: Page) => page.evaluate(() => localStorage.getItem('faultline.progress.7'));
 
 async function importDrafts(page: Page, sources: readonly string[], firstAtMs: number): Promise<void> {
   const drafts = sources.map((source, i) => ({

@@ -14,7 +14,7 @@ test('a review follows a miss with an unseen question, links to its section, and
   await page.addInitScript(
     // This also runs on a reload, which must keep the new answer.
     (text) =>
-      localStorage.setItem('faultline.progress.6', localStorage.getItem('faultline.progress.6') ?? text),
+      localStorage.setItem('faultline.progress.7', localStorage.getItem('faultline.progress.7') ?? text),
     JSON.stringify({ version: 5, lessons }),
   );
   for (const path of ['', 'course/']) {

@@ -36,6 +36,10 @@ const validProgress = {
       hasComparedSolution: true,
     },
   },
+  designs: [
+    { id: 'c', revision: 1, source: null, updatedAtMs: 2 },
+    { id: 'd', revision: 2, source: 'cards', updatedAtMs: 3 },
+  ],
   puzzles: {
     'pay-twice': {
       moves: ['wait'],

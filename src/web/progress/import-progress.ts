@@ -31,6 +31,7 @@ import {
 } from './progress';
 import { emptyPuzzleProgress, hasSameMoves, mergePuzzles, type PuzzleProgress } from './puzzle-progress';
 import { extendsResponses } from './question-progress';
+import { listMissingDesigns, mergeDesigns, type StoredDesigns } from './stored-designs';
 
 /** The singular and plural of everything that an import counts. */
 const ITEM_NAMES = {
@@ -38,6 +39,7 @@ const ITEM_NAMES = {
   answer: ['1 answer', '# answers'],
   run: ['1 run', '# runs'],
   draft: ['1 draft', '# drafts'],
+  design: ['1 design', '# designs'],
   exercise: ['the hints or result of 1 exercise', 'the hints or results of # exercises'],
   puzzle: ['progress in 1 puzzle', 'progress in # puzzles'],
   checklist: ['1 checklist entry', '# checklist entries'],
@@ -121,6 +123,16 @@ class Importer {
     return mergeExercises(own, { ...file, drafts, removed: [] });
   }
 
+  importDesigns(own: StoredDesigns, file: StoredDesigns): StoredDesigns {
+    const ownCount = own.filter(({ source }) => source !== null).length;
+    const designs = this.admit('design', listMissingDesigns(file, own), ownCount);
+    // Like a draft, each needs a new id.
+    return mergeDesigns(
+      own,
+      designs.map((design) => ({ ...design, id: createDraftId() })),
+    );
+  }
+
   importPuzzle(own: PuzzleProgress, file: PuzzleProgress): PuzzleProgress {
     const takesMoves = own.moves.length === 0 && file.moves.length > 0;
     const isOtherAttempt = !takesMoves && file.restarts < own.restarts;
@@ -197,6 +209,7 @@ export function importProgress(
     exercises: importRecord(own.exercises, file.exercises, emptyExerciseProgress, (a, b) =>
       importer.importExercise(a, b),
     ),
+    designs: importer.importDesigns(own.designs, file.designs),
     puzzles: importRecord(own.puzzles, file.puzzles, emptyPuzzleProgress, (a, b) =>
       importer.importPuzzle(a, b),
     ),

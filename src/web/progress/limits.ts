@@ -7,7 +7,7 @@ import { MAX_STEPS } from '#/engine/share-links/constants';
 import { coalesceSteps } from '#/web/player';
 import type { SavedRun } from './answer';
 
-/** An import adds drafts to an exercise, runs to a scenario or answers to a question up to this total. */
+/** An import adds designs, drafts to an exercise, runs to a scenario or answers to a question up to this total. */
 export const MAX_ITEMS_AFTER_IMPORT = 100;
 
 /** Maximum keys per record, far above any real number of lessons, scenarios or questions. */

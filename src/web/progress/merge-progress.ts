@@ -21,6 +21,7 @@ import {
 } from './progress';
 import { mergePuzzles } from './puzzle-progress';
 import { mergeQuestions } from './question-progress';
+import { mergeDesigns } from './stored-designs';
 
 const contentKeys = new WeakMap<object, string>();
 
@@ -148,6 +149,7 @@ export function mergeProgress(first: Progress, second: Progress): Progress {
       second.checklist.updatedAtMs > first.checklist.updatedAtMs ? second.checklist : first.checklist,
     practice: mergeRecords(first.practice, second.practice, mergePracticeAnswers),
     exercises: mergeRecords(first.exercises, second.exercises, mergeExercises),
+    designs: mergeDesigns(first.designs, second.designs),
     puzzles: mergeRecords(first.puzzles, second.puzzles, mergePuzzles),
     resetAtMs: first.resetAtMs,
     runsDeletedAtMs: lastToDeleteRuns.runsDeletedAtMs,

@@ -35,9 +35,11 @@ import {
   practiceAnswerSchema,
   questionProgressSchema,
   routeNameSchema,
+  storedDesignSchema,
   storedRunSchema,
   timestampSchema,
 } from './schema';
+import { listMissingDesigns, mergeDesigns, type StoredDesigns } from './stored-designs';
 import { upgradeProgress } from './upgrade-progress';
 
 export type ParseResult =
@@ -194,6 +196,13 @@ class FieldParser {
     return [exercise];
   }
 
+  parseDesigns(value: unknown): StoredDesigns {
+    const parsed = this.parseList(storedDesignSchema, value, 'designs');
+    const designs = mergeDesigns(parsed, []);
+    if (listMissingDesigns(parsed, designs).length > 0) this.invalidPaths.push('designs');
+    return designs;
+  }
+
   parsePuzzle(value: unknown, path: string): PuzzleProgress[] {
     if (!isJsonObject(value)) {
       this.invalidPaths.push(path);
@@ -295,6 +304,7 @@ function parseFields(value: JsonObject, maxKeys: number): ParseResult {
     exercises: parser.parseRecord(value.exercises, 'exercises', (item, path) =>
       parser.parseExercise(item, path),
     ),
+    designs: parser.parseDesigns(value.designs),
     puzzles: parser.parseRecord(value.puzzles, 'puzzles', (item, path) => parser.parsePuzzle(item, path)),
     resetAtMs: parseTimestamp(value.resetAtMs, 'resetAtMs'),
     runsDeletedAtMs: parseTimestamp(value.runsDeletedAtMs, 'runsDeletedAtMs'),
@@ -303,7 +313,7 @@ function parseFields(value: JsonObject, maxKeys: number): ParseResult {
   for (const key of Object.keys(value)) if (!knownKeys.has(key)) parser.invalidPaths.push(key);
   return {
     ok: true,
-    progress: value.version === VERSION ? progress : upgradeProgress(progress),
+    progress: upgradeProgress(progress, value.version as number),
     invalidPaths: parser.invalidPaths,
   };
 }

@@ -35,6 +35,7 @@ import {
   restartPuzzle,
 } from './puzzle-progress';
 import { formatStorageWarning, healthyStatus, type StorageStatus } from './storage-status';
+import { listMissingDesigns, type StoredDesigns } from './stored-designs';
 import { clampTimestamps, formatLocalDate, nextLogicalTime } from './timestamps';
 
 export interface ProgressState {
@@ -67,6 +68,11 @@ export const hasUnsavedDrafts = (state: ProgressState): boolean =>
     drafts.some(({ source }) => !isDraftSaved(state, slug, source)),
   );
 
+/** Returns true if closing the page would lose a draft or a design. */
+export const hasUnsavedWork = (state: ProgressState): boolean =>
+  hasUnsavedDrafts(state) ||
+  listMissingDesigns(state.progress.designs, state.savedProgress.designs).length > 0;
+
 export interface ProgressStore {
   readonly store: StoreApi<ProgressState>;
   /** Resolves once stored progress has loaded. Earlier changes stay in memory until then. */
@@ -77,6 +83,8 @@ export interface ProgressStore {
   chooseRoute(name: string | null): void;
   /** Applies `update` to the latest checklist, so that edits from two tabs combine. */
   updateChecklist(update: (checklist: Checklist) => Checklist): void;
+  /** Applies `update` to the latest designs, which are all dated before `nowMs`. */
+  updateDesigns(update: (designs: StoredDesigns, nowMs: number) => StoredDesigns): void;
   /** Stores an answer with the current time. `key` is `<lesson slug>/<question id>`. */
   addPracticeAnswer(key: string, answer: Omit<PracticeAnswer, 'answeredAtMs'>): void;
   /** Saves the code of one draft, which becomes the exercise's latest. */
@@ -112,7 +120,7 @@ export interface ProgressStore {
   /** Parses quarantined values again. */
   retryQuarantined(): Promise<void>;
   reset(): void;
-  /** Follows other tabs' changes, and asks before unsaved drafts are lost. */
+  /** Follows other tabs' changes, and asks before unsaved drafts or designs are lost. */
   listen(target: Pick<Window, 'addEventListener'>): void;
 }
 
@@ -203,6 +211,8 @@ export function createProgressStore(
         const updatedAtMs = nextLogicalTime(progress.checklist.updatedAtMs, nowMs);
         return { ...progress, checklist: { ...update(progress.checklist), updatedAtMs } };
       }),
+    updateDesigns: (update) =>
+      updateProgress((progress, nowMs) => ({ ...progress, designs: update(progress.designs, nowMs) })),
     addPracticeAnswer: (key, answer) =>
       updateProgress((progress, answeredAtMs) => {
         const answers = [...(getOwn(progress.practice, key) ?? []), { answeredAtMs, ...answer }];
@@ -305,7 +315,7 @@ export function createProgressStore(
       // A page in the back/forward cache receives no storage events.
       const onPageShow = (): void => void sync.sync();
       const onBeforeUnload = (event: Event): void => {
-        if (hasUnsavedDrafts(store.getState())) event.preventDefault();
+        if (hasUnsavedWork(store.getState())) event.preventDefault();
       };
       target.addEventListener('storage', onStorage);
       target.addEventListener('pageshow', onPageShow);

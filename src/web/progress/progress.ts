@@ -9,9 +9,10 @@ import { type Checklist, emptyChecklist } from './checklist';
 import { type Credit, getBestMark, type Mark } from './credit';
 import { type ExerciseProgress, emptyExerciseProgress } from './exercise-progress';
 import { emptyPuzzleProgress, type PuzzleProgress } from './puzzle-progress';
+import type { StoredDesigns } from './stored-designs';
 
 /** Raise it with each release that changes the format, or a tab of the release before would undo the change. */
-export const VERSION = 6;
+export const VERSION = 7;
 /** The format of 1.0.0. */
 export const MIN_VERSION = 5;
 
@@ -72,8 +73,10 @@ export interface Progress {
   readonly checklist: Checklist;
   /** Keyed by `<lesson slug>/<question id>`, oldest first. Answers to removed questions are retained. */
   readonly practice: Readonly<Record<string, readonly PracticeAnswer[]>>;
-  /** Keyed by the exercise's slug. The learner's own designs are under `design` (code) and `card-designs`. */
+  /** Keyed by the exercise's slug. The learner's own design in JavaScript is under `design`. */
   readonly exercises: Readonly<Record<string, ExerciseProgress>>;
+  /** The learner's designs of cards, oldest first. */
+  readonly designs: StoredDesigns;
   /** Keyed by the puzzle's id, wherever it was played. Plays of removed puzzles are retained. */
   readonly puzzles: Readonly<Record<string, PuzzleProgress>>;
   /**
@@ -92,6 +95,7 @@ export const emptyProgress: Progress = {
   checklist: emptyChecklist,
   practice: {},
   exercises: {},
+  designs: [],
   puzzles: {},
   resetAtMs: 0,
   runsDeletedAtMs: 0,

@@ -9,6 +9,7 @@ import { type Call, checklistAnswers, MAX_CALL_NAME_LENGTH, MAX_CUSTOM_ITEM_LENG
 import { MARKS } from './credit';
 import type { Draft, DraftVersion } from './exercise-progress';
 import type { PracticeAnswer, QuestionProgress, StoredRun } from './progress';
+import type { StoredDesign } from './stored-designs';
 
 z.config({ jitless: true });
 
@@ -55,6 +56,13 @@ export const draftSchema: z.ZodMiniType<Draft> = z.strictObject({
   source: z.string().check(z.maxLength(MAX_SOURCE_LENGTH)),
   updatedAtMs: timestampSchema,
   hasPassed: z.boolean(),
+});
+
+export const storedDesignSchema: z.ZodMiniType<StoredDesign> = z.strictObject({
+  id: stringSchema,
+  revision: countSchema,
+  source: z.nullable(z.string().check(z.maxLength(MAX_SOURCE_LENGTH))),
+  updatedAtMs: timestampSchema,
 });
 
 export const storedRunSchema: z.ZodMiniType<StoredRun> = z.strictObject({

@@ -72,6 +72,12 @@ export function clampTimestamps(progress: Progress, nowMs: number): Progress {
         },
       ),
     ),
+    designs: clampList(
+      progress.designs,
+      nowMs,
+      (design) => design.updatedAtMs,
+      (design, updatedAtMs) => ({ ...design, updatedAtMs }),
+    ),
     exercises: mapValuesStable(progress.exercises, (exercise) => {
       const drafts = clampList(
         exercise.drafts,

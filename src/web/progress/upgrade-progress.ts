@@ -1,10 +1,11 @@
-/** Gives the work that 1.0.0 saved its marks. */
+/** Converts what earlier releases saved to the present format. */
 
 import { wasUnaidedInFirstRelease } from '#/course/grading/first-release';
 import { creditAttempt, emptyCredit } from './credit';
 import type { LessonProgress, Progress } from './progress';
 import type { PuzzleProgress } from './puzzle-progress';
 import { getQuestionProgress } from './question-progress';
+import { mergeDesigns } from './stored-designs';
 import { formatLocalDate } from './timestamps';
 
 /** A damaged timestamp must still give a date that can be read back. */
@@ -34,7 +35,8 @@ function upgradePuzzle(id: string, play: PuzzleProgress): PuzzleProgress {
   };
 }
 
-export const upgradeProgress = (progress: Progress): Progress => ({
+/** 1.0.0 has no marks. */
+const addMarks = (progress: Progress): Progress => ({
   ...progress,
   lessons: Object.fromEntries(
     Object.entries(progress.lessons).map(([slug, lesson]) => [slug, upgradeLesson(lesson)]),
@@ -43,3 +45,21 @@ export const upgradeProgress = (progress: Progress): Progress => ({
     Object.entries(progress.puzzles).map(([id, play]) => [id, upgradePuzzle(id, play)]),
   ),
 });
+
+/** 1.2.0 saves designs as an exercise's drafts. They keep their ids, so the edits of a tab that still runs it merge. */
+function moveDesigns(progress: Progress): Progress {
+  const { 'card-designs': old, ...exercises } = progress.exercises;
+  if (!old) return progress;
+  const saved = old.drafts.map(({ id, revision, source, updatedAtMs }) => ({
+    id,
+    revision,
+    source,
+    updatedAtMs,
+  }));
+  const deleted = old.removed.map(({ id, revision }) => ({ id, revision, source: null, updatedAtMs: 0 }));
+  return { ...progress, exercises, designs: mergeDesigns(progress.designs, [...saved, ...deleted]) };
+}
+
+/** @param version The format in which `progress` was saved. */
+export const upgradeProgress = (progress: Progress, version: number): Progress =>
+  moveDesigns(version < 6 ? addMarks(progress) : progress);

@@ -10,7 +10,10 @@
   try {
     theme = localStorage.getItem('faultline.theme');
     const saved =
-      localStorage.getItem('faultline.progress.6') ?? localStorage.getItem('faultline.progress.5') ?? '';
+      localStorage.getItem('faultline.progress.7') ??
+      localStorage.getItem('faultline.progress.6') ??
+      localStorage.getItem('faultline.progress.5') ??
+      '';
     if (STARTED_PATTERN.test(saved)) root.dataset.visitor = 'returning';
   } catch {
     // Storage may be blocked, for example in a frame. The system theme then applies.

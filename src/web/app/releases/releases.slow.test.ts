@@ -123,6 +123,11 @@ it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
     ])
       delete lesson[tick];
   }
+  // 1.2.0 saves designs as drafts.
+  work.designs ??= (work.exercises['card-designs']?.drafts ?? []).map(({ source }: { source: string }) => ({
+    source,
+  }));
+  delete work.exercises['card-designs'];
   expect(parseProgress(text)).toMatchObject({ ok: true, invalidPaths: [], progress: work });
 });
 

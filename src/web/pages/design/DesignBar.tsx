@@ -1,7 +1,7 @@
 /** The open design's name, and the ways to open, undo and share one. */
 
-import { useEffect, useRef } from 'react';
-import { cleanDesignName, encodeDesign, MAX_DESIGN_NAME_LENGTH } from '#/course/designs/design-link';
+import { useEffect, useRef, useState } from 'react';
+import { encodeDesign, MAX_DESIGN_NAME_LENGTH } from '#/course/designs/design-link';
 import { BLANK_DESIGN, TEMPLATES } from '#/course/designs/templates';
 import { hrefTo, useRouteContext } from '#/web/router';
 import {
@@ -22,30 +22,28 @@ import {
   useToast,
 } from '#/web/ui';
 import styles from './DesignPage.module.css';
-import type { DesignLibrary, OpenDesign, SavedDesign } from './design-library';
+import type { DesignState, OpenDesign, SavedDesign } from './design-store';
 import { BRIEFS, loadBriefDesign, readDesignFile } from './open-design';
 
 interface DesignBarProps {
-  library: DesignLibrary;
-  open: OpenDesign;
-  saved: readonly SavedDesign[];
+  state: DesignState;
   /** Runs an action, and shows its `DesignError`. */
   attempt: (action: () => unknown) => void;
 }
 
-function useUndoKeys(library: DesignLibrary): void {
+function useUndoKeys({ undo, redo }: DesignState): void {
   useEffect(() => {
     function handleKeyDown(event: KeyboardEvent): void {
       if (!(event.ctrlKey || event.metaKey) || (event.target as Element).matches('input, textarea')) return;
       const key = getShortcutKey(event);
       if (key !== 'z' && !(key === 'y' && event.ctrlKey)) return;
       event.preventDefault();
-      if (key === 'y' || event.shiftKey) library.redo();
-      else library.undo();
+      if (key === 'y' || event.shiftKey) redo();
+      else undo();
     }
     addEventListener('keydown', handleKeyDown);
     return () => removeEventListener('keydown', handleKeyDown);
-  }, [library]);
+  }, [undo, redo]);
 }
 
 function SharePanel({ open }: { open: OpenDesign }) {
@@ -81,10 +79,42 @@ function SharePanel({ open }: { open: OpenDesign }) {
   );
 }
 
-export function DesignBar({ library, open, saved, attempt }: DesignBarProps) {
+function NameField({ name, onRename }: { name: string; onRename: (name: string) => void }) {
+  const [draft, setDraft] = useState<string | null>(null);
+  function commit(): void {
+    if (draft !== null) onRename(draft);
+    setDraft(null);
+  }
+  return (
+    <input
+      className={styles.name}
+      aria-label="Name of the design"
+      value={draft ?? name}
+      maxLength={MAX_DESIGN_NAME_LENGTH}
+      onChange={({ target }) => setDraft(target.value)}
+      onKeyDown={({ key, currentTarget }) => {
+        if (key === 'Enter') currentTarget.blur();
+        if (key === 'Escape') setDraft(null);
+      }}
+      onBlur={commit}
+    />
+  );
+}
+
+/** Among versions with one name, the plain name goes to the open one, or else to the newest. */
+function formatSavedName(entry: SavedDesign, { open, saved }: DesignState): string {
+  const versions = saved.filter(({ name }) => name === entry.name);
+  const main = versions.find(({ source }) => source === open.source) ?? versions[0];
+  if (entry === main) return entry.name;
+  const others = versions.filter((version) => version !== main);
+  return `${entry.name} (other version${others.length > 1 ? ` ${others.indexOf(entry) + 1}` : ''})`;
+}
+
+export function DesignBar({ state, attempt }: DesignBarProps) {
+  const { open, saved } = state;
   const showToast = useToast();
   const fileInput = useRef<HTMLInputElement>(null);
-  useUndoKeys(library);
+  useUndoKeys(state);
   const createEntry = (label: string, action: () => unknown) => ({
     id: label,
     label,
@@ -92,57 +122,45 @@ export function DesignBar({ library, open, saved, attempt }: DesignBarProps) {
   });
   const starts: MenuEntry[] = [
     { heading: 'Start from' },
-    createEntry('A blank page', () => library.start({ name: 'Untitled', design: BLANK_DESIGN })),
-    ...TEMPLATES.map((template) => createEntry(template.name, () => library.start(template))),
+    createEntry('A blank page', () => state.start({ name: 'Untitled', design: BLANK_DESIGN })),
+    ...TEMPLATES.map((template) => createEntry(template.name, () => state.start(template))),
     createEntry('A file…', () => fileInput.current?.click()),
     { heading: 'Or from a puzzle' },
-    ...BRIEFS.map(({ id, title }) =>
-      createEntry(title, async () => library.start(await loadBriefDesign(id))),
-    ),
+    ...BRIEFS.map(({ id, title }) => createEntry(title, async () => state.start(await loadBriefDesign(id)))),
   ];
   const designs: MenuEntry[] = [
     { heading: 'Saved in this browser' },
-    ...saved.map(({ name, source, updatedAtMs }) => ({
-      ...createEntry(name, () => library.openSaved(source)),
-      id: source,
-      checked: source === open.source,
-      aside: new Date(updatedAtMs).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' }),
+    ...saved.map((entry) => ({
+      ...createEntry(formatSavedName(entry, state), () => state.openSaved(entry)),
+      id: entry.source,
+      checked: entry.source === open.source,
+      aside: new Date(entry.updatedAtMs).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' }),
     })),
     { heading: 'This design' },
-    createEntry('Make a copy', () => library.addCopy(open)),
+    createEntry('Make a copy', () => state.addCopy(open)),
     createEntry('Delete', () => {
-      library.deleteOpen();
+      state.deleteOpen();
       showToast({
         text: `“${open.name}” was deleted.`,
-        action: { label: 'Undo', onSelect: () => library.add(open) },
+        action: { label: 'Undo', onSelect: () => state.addCopy(open) },
       });
     }),
   ];
   return (
     <>
-      <input
-        key={`${open.id} ${open.name}`}
-        className={styles.name}
-        aria-label="Name of the design"
-        defaultValue={open.name}
-        maxLength={MAX_DESIGN_NAME_LENGTH}
-        onKeyDown={(event) => event.key === 'Enter' && event.currentTarget.blur()}
-        onBlur={({ target: { value } }) =>
-          value !== open.name && attempt(() => library.change({ name: cleanDesignName(value) }))
-        }
-      />
+      <NameField key={open.id} name={open.name} onRename={(name) => attempt(() => state.rename(name))} />
       <div className={styles.tools}>
         <IconButton
           label="Undo"
           icon={<UndoIcon />}
           unavailable={open.past.length === 0}
-          onClick={() => library.undo()}
+          onClick={state.undo}
         />
         <IconButton
           label="Redo"
           icon={<RedoIcon />}
           unavailable={open.future.length === 0}
-          onClick={() => library.redo()}
+          onClick={state.redo}
         />
         <Menu label="New" icon={<PlusIcon size={16} />} align="end" hasColumns items={starts} />
         <Menu label="Saved" align="end" items={designs} />
@@ -158,7 +176,7 @@ export function DesignBar({ library, open, saved, attempt }: DesignBarProps) {
         hidden
         onChange={({ target }) => {
           const [file] = target.files ?? [];
-          if (file) attempt(async () => library.add(await readDesignFile(file)));
+          if (file) attempt(async () => state.add(await readDesignFile(file)));
           target.value = '';
         }}
       />

@@ -1,31 +1,49 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { NamedDesign } from '#/course/designs/design-link';
-import { TEMPLATES } from '#/course/designs/templates';
 import { DesignError } from '#/engine/designs/schema';
 import { getProgressStore, ProgressWarning, useAllProgress } from '#/web/progress';
 import { useHash } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { Button, Notice } from '#/web/ui';
+import { createSafeStorage } from '#/web/ui/safe-storage';
 import { DesignBar } from './DesignBar';
 import styles from './DesignPage.module.css';
 import { DesignWorkbench } from './DesignWorkbench';
-import { DesignLibrary, listSavedDesigns } from './design-library';
+import { createDesignStore, type DesignState, type DesignStore, listOtherVersions } from './design-store';
 import { readDesignLink } from './open-design';
 
 /** Outlives the page, so that the open design and its undo steps are still there after an attack by hand. */
-const library = new DesignLibrary(getProgressStore);
+let designStore: DesignStore | undefined;
 
-function openLatest(): void {
-  const [latest] = library.listSaved();
-  // The template stays if the latest design can't be read.
-  library.start(TEMPLATES[0] as NamedDesign);
-  if (latest) library.openSaved(latest.source);
+function getDesignStore(): DesignStore {
+  designStore ??= createDesignStore(
+    getProgressStore(),
+    createSafeStorage(() => window.sessionStorage),
+  );
+  return designStore;
 }
 
-export function DesignPage() {
-  const progress = useAllProgress();
-  const open = useStore(library.store);
+function VersionsNotice({ state }: { state: DesignState }) {
+  const others = listOtherVersions(state);
+  const [newest] = others;
+  if (!newest) return null;
+  const isSaved = state.saved.some(({ source }) => source === state.open.source);
+  return (
+    <Notice
+      live="polite"
+      title={`This design has ${others.length + 1} versions`}
+      actions={<Button onClick={() => state.openSaved(newest)}>Open the other version</Button>}
+    >
+      {isSaved
+        ? 'It was also edited in another tab or browser. Each version is kept until you delete it. Rename this one to tell them apart.'
+        : 'The saved version differs from the one in this tab. If you edit this one, both are kept.'}
+    </Notice>
+  );
+}
+
+function LoadedEditor() {
+  const state = useStore(getDesignStore());
+  const { open, add } = state;
   const hash = useHash();
   const [problem, setProblem] = useState<string | null>(null);
   const attempt = useCallback(async (action: () => unknown) => {
@@ -36,52 +54,59 @@ export function DesignPage() {
       setProblem(error.message);
     }
   }, []);
-  useEffect(() => library.store.subscribe(() => setProblem(null)), []);
-
-  const isLoaded = progress !== null;
+  useEffect(
+    () => getDesignStore().subscribe((next, previous) => next.open !== previous.open && setProblem(null)),
+    [],
+  );
   useEffect(() => {
-    if (isLoaded && !open) void attempt(openLatest);
-  }, [isLoaded, open, attempt]);
-  useEffect(() => {
-    if (!isLoaded || !hash) return;
     void attempt(async () => {
       const named = await readDesignLink(hash);
       if (!named || hash !== location.hash) return;
-      library.add(named);
+      add(named);
       // After an edit, a reload must not bring back the link's version.
       history.replaceState(history.state, '', location.pathname + location.search);
     });
-  }, [isLoaded, hash, attempt]);
+  }, [hash, add, attempt]);
 
   return (
-    <div className={styles.page} data-wide="">
-      <div className={styles.bar}>
-        <PageTitle className={styles.title}>Your design</PageTitle>
-        {open && progress && (
-          <DesignBar library={library} open={open} saved={listSavedDesigns(progress)} attempt={attempt} />
+    <>
+      <DesignBar state={state} attempt={attempt} />
+      <div className={styles.body}>
+        <ProgressWarning isLive />
+        <VersionsNotice state={state} />
+        {problem && (
+          <Notice
+            tone="warning"
+            live="polite"
+            title="That design can’t be used"
+            actions={<Button onClick={() => setProblem(null)}>Dismiss</Button>}
+          >
+            {`${problem} Your saved designs are unchanged.`}
+          </Notice>
         )}
-      </div>
-      <ProgressWarning isLive />
-      {problem && (
-        <Notice
-          tone="warning"
-          live="polite"
-          title="That design can’t be used"
-          actions={<Button onClick={() => setProblem(null)}>Dismiss</Button>}
-        >
-          {`${problem} Your saved designs are unchanged.`}
-        </Notice>
-      )}
-      {open ? (
         <DesignWorkbench
           key={open.id}
           design={open.design}
           name={open.name}
-          onChange={(design) => attempt(() => library.change({ design }))}
+          onChange={(design) => attempt(() => state.edit(design))}
         />
-      ) : (
-        <p className={styles.placeholder}>The editor is loading. It needs JavaScript.</p>
-      )}
+      </div>
+    </>
+  );
+}
+
+export function DesignPage() {
+  const isLoaded = useAllProgress() !== null;
+  return (
+    <div className={styles.page} data-wide="">
+      <div className={styles.editor}>
+        <PageTitle className={styles.title}>Your design</PageTitle>
+        {isLoaded ? (
+          <LoadedEditor />
+        ) : (
+          <p className={styles.placeholder}>The editor is loading. It needs JavaScript.</p>
+        )}
+      </div>
       <p className={styles.limits}>
         <strong>Cards can’t model</strong> clocks, durations, loops, lists, load, or isolation above Read
         Committed.
