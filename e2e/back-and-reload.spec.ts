@@ -1,5 +1,6 @@
 // Back and reload bring each tool back as the user left it.
 
+import { modelButton, openHistoryLab, operationBar } from '../src/side-tools/history-checker/e2e/history-lab';
 import {
   button,
   getByPart,
@@ -12,7 +13,6 @@ import {
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback, skipToResult } from './support/frame';
-import { modelButton, openHistoryLab, operationBar } from './support/history-lab';
 import { openArticle } from './support/lesson-puzzles';
 import { markers, nodeTarget, scrubTo, stageText } from './support/stage';
 

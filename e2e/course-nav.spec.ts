@@ -1,7 +1,8 @@
 // Course navigation: the outline and search in the header, and Previous and Next at the end of a lesson.
+
+import { openHistoryLab } from '../src/side-tools/history-checker/e2e/history-lab';
 import { button, openLesson, waitForPage, waitForShell } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { openHistoryLab } from './support/history-lab';
 import { startIsolatedSite } from './support/isolated-site';
 import { openArticle } from './support/lesson-puzzles';
 import { coreSlugs, lessonSlugs } from './support/lesson-slugs';

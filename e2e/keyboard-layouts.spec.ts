@@ -1,7 +1,7 @@
 import type { Locator } from '@playwright/test';
+import { openHistoryLab, operationBar } from '../src/side-tools/history-checker/e2e/history-lab';
 import { button, openLabScenario } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { openHistoryLab, operationBar } from './support/history-lab';
 import { markers, nodeTarget } from './support/stage';
 
 // Playwright's keyboard has only the US layout.

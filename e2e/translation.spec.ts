@@ -1,5 +1,6 @@
 // The same actions must produce the same text with and without a translator.
 
+import { modelButton, waitForCheck } from '../src/side-tools/history-checker/e2e/history-lab';
 import {
   button,
   expectEnded,
@@ -11,7 +12,6 @@ import {
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback } from './support/frame';
-import { modelButton, waitForCheck } from './support/history-lab';
 import { pointerDriver } from './support/input-driver';
 import { openArticle, openingFrame, revealPuzzle, solveFirstPuzzle } from './support/lesson-puzzles';
 import { answerCorrectly, answerIncorrectly } from './support/quiz';

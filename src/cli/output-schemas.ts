@@ -1,11 +1,9 @@
 /**
  * Schemas of the commands' `--json` output. They give the commands their types, and tests validate real output against them.
- * Commands import only their types, which keeps zod out of `lab check`.
  */
 
 import { z } from 'zod';
 import { verdictKinds } from '#/course/verify/verdict';
-import { modelNames } from '#/engine/checkers';
 import { ENDING_STATUSES } from '#/engine/designs/review/ending-classifier';
 import { FAILURE_KINDS } from '#/engine/designs/schema';
 import { NODE_FAULTS } from '#/engine/scenario/faults';
@@ -390,34 +388,6 @@ const fuzzReportOutput = z.array(
   }),
 );
 
-const checkOutput = z
-  .array(
-    z.strictObject({
-      name: z.string(),
-      results: z
-        .partialRecord(
-          z.enum(modelNames),
-          z.strictObject({
-            verdict: z.enum(['ok', 'violated', 'unknown', 'not-applicable']),
-            reason: z.string(),
-            operations: z
-              .array(count)
-              .describe('The 0-based indices of the operations that cause a violation.'),
-            lines: z.array(z.int().min(1)).describe('Their line numbers, if the format is line-based.'),
-            warnings: z
-              .array(z.string())
-              .optional()
-              .describe('The remarks that the verdict may depend on, such as ignored operations.'),
-          }),
-        )
-        .describe('By model. Without --models, only the applicable ones.'),
-      remarks: z.array(z.string()).optional().describe('What the parser assumed or skipped.'),
-      error: z.string().optional().describe('Why the file could not be read or parsed.'),
-      notChecked: z.string().optional().describe('Why a recognized kind of input cannot be checked.'),
-    }),
-  )
-  .describe('One element per history or unreadable file, in input order.');
-
 const cost = z.strictObject({
   messagesPerCall: measurement.describe(
     'Periodic messages count only while a call’s work is unfinished. Null without calls.',
@@ -499,25 +469,6 @@ const exerciseOutput = z.union([
     .describe('From `test`.'),
 ]);
 
-const gradeOutput = z.strictObject({
-  csv: z.string().describe('The path of the table that was written.'),
-  files: z.array(
-    z.strictObject({
-      file: z.string(),
-      student: z.string(),
-      studentId: z.string().describe('Empty if the student gave none.'),
-      warnings: z
-        .readonly(z.array(z.string()))
-        .describe('What to check, such as missing work or a duplicate name.'),
-      error: z.string().describe('Why the file was not graded. Empty if it was.'),
-      summary: z.string(),
-      cells: z
-        .record(z.string(), z.union([z.string(), z.number()]))
-        .describe('The other columns of its row.'),
-    }),
-  ),
-});
-
 export const outputSchemas = {
   list: listOutput,
   protocol: protocolOutput,
@@ -532,9 +483,7 @@ export const outputSchemas = {
   explore: exploreOutput,
   fuzz: fuzzOutput,
   'fuzz-report': fuzzReportOutput,
-  check: checkOutput,
   exercise: exerciseOutput,
-  grade: gradeOutput,
 } as const;
 
 /** The type of a command's `--json` output. */

@@ -1,5 +1,5 @@
 import { readFileSync, statSync } from 'node:fs';
-import { decodeText } from '#/engine/history-formats/decode-text';
+import { decodeText } from '#/engine/text-input/decode-text';
 import { UsageError } from './command';
 
 /** Larger than the input limit of every parser, at three bytes of UTF-8 per UTF-16 code unit. */

@@ -1,5 +1,5 @@
 import { Command, InvalidArgumentError } from 'commander';
-import { escapeInvisible } from '#/engine/history-formats/escape-invisible';
+import { escapeInvisible } from '#/engine/text-input/escape-invisible';
 import {
   type CommandEntry,
   collect,
@@ -11,7 +11,7 @@ import {
 } from './command';
 import { readTextFile } from './read-text-file';
 
-/** Commands are imported on demand, so that `lab check` does not load the simulator or the course. */
+/** Commands are imported on demand, so that each loads only what it needs. */
 const COMMANDS: readonly CommandEntry[] = [
   ['list', 'list protocols, lessons and scenarios', () => import('./commands/list')],
   [
@@ -28,9 +28,7 @@ const COMMANDS: readonly CommandEntry[] = [
   ['explore', 'model-check a scenario within bounds', () => import('./commands/explore')],
   ['fuzz', 'find and shrink a fault schedule that violates a property', () => import('./commands/fuzz')],
   ['fuzz-report', 'fuzz and model-check every property of scenarios', () => import('./commands/fuzz-report')],
-  ['check', 'check recorded histories against consistency models', () => import('./commands/check')],
   ['exercise', 'list, set up and test the coding exercises', () => import('./commands/exercise')],
-  ['grade', 'grade the files of an assignment, and write a CSV file', () => import('./commands/grade')],
 ];
 
 const EXIT_CODE_HELP = `

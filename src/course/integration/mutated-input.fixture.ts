@@ -1,19 +1,15 @@
-/**
- * Property tests that inject hostile values into valid links and history files. Limits are on work, not on
- * time.
- */
+/** Injects hostile values into valid links. Limits are on work, not on time. */
 
 import fc from 'fast-check';
 import { strToU8, zlibSync } from 'fflate';
 import { expect } from 'vitest';
 import type { ProtocolModule } from '#/engine/contracts';
-import { escapeInvisible } from '#/engine/history-formats/escape-invisible';
-import { parseInput } from '#/engine/history-formats/parse-input';
 import { buildConfig } from '#/engine/scenario/build-config';
 import { toBase64 } from '#/engine/share-links/base64';
 import { openLink } from '#/engine/share-links/open';
 import { createPayload } from '#/engine/share-links/payload';
 import { Recording } from '#/engine/sim';
+import { applyMutations, expectSafeMessage, mutations } from '#/engine/text-input/hostile-values.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { loadScenario } from '#/protocols/scenarios.fixture';
 import { parseContent } from '../parse-content';
@@ -39,59 +35,6 @@ const payloads = await Promise.all(
     return createPayload({ scenario, module, variant, recording, index, at: 200_000 });
   }),
 );
-
-/** Extreme numbers, JavaScript built-in names, long or control-character strings, and arbitrary JSON. */
-const hostileValue = fc.oneof(
-  fc.constantFrom<unknown>(
-    0,
-    1,
-    -1,
-    0.5,
-    1e9,
-    1e12,
-    9_007_199_254_740_992,
-    1e308,
-    true,
-    false,
-    null,
-    '',
-    [],
-    {},
-  ),
-  fc.constantFrom(
-    'constructor',
-    '__proto__',
-    'toString',
-    '\u202e\u001b[2J',
-    'W'.repeat(5_000),
-    'tm',
-    'alice',
-  ),
-  fc.jsonValue({ maxDepth: 3 }),
-);
-
-/** Returns a copy of `data` with `value` at a path of key indexes, one per level. */
-function setAtPath(data: unknown, [at = 0, ...rest]: readonly number[], value: unknown): unknown {
-  if (data === null || typeof data !== 'object' || Object.keys(data).length === 0) return value;
-  const keys = Object.keys(data);
-  const key = keys[at % keys.length] as string;
-  const child = rest.length === 0 ? value : setAtPath((data as Record<string, unknown>)[key], rest, value);
-  if (Array.isArray(data)) return data.map((item, i) => (String(i) === key ? child : item));
-  return { ...data, [key]: child };
-}
-const mutations = fc.array(fc.tuple(fc.array(fc.nat(40), { minLength: 1, maxLength: 6 }), hostileValue), {
-  minLength: 1,
-  maxLength: 3,
-});
-const applyMutations = (data: unknown, edits: readonly (readonly [readonly number[], unknown])[]): unknown =>
-  edits.reduce((current, [path, value]) => setAtPath(current, path, value), data);
-
-/** Asserts that an error message is a sentence of bounded length without control characters. */
-function expectSafeMessage(reason: string): void {
-  expect(reason).toMatch(/^[^\s].*[.?)]$/su);
-  expect(escapeInvisible(reason)).toBe(reason);
-  expect(reason.length).toBeLessThan(8_000);
-}
 
 /** A run is replayed for up to 20,000 events. If that fails, it is retimed for 20,000 and adapted for 40,000. */
 const MAX_HANDLER_CALLS = 120_000;
@@ -140,30 +83,3 @@ export async function fuzzLinks(numRuns: number): Promise<void> {
     { numRuns },
   );
 }
-
-const history = {
-  name: 'a history',
-  initial: null,
-  ops: [
-    { process: 'a', type: 'write', value: 1, start: 0, end: 1 },
-    { process: 'b', type: 'read', value: 1, start: 2, end: 3 },
-    { process: 'b', type: 'cas', value: [1, 2], start: 4, end: null },
-  ],
-};
-const jepsenLog = 'INFO  jepsen.util - 0\t:invoke\t:write\t1\nINFO  jepsen.util - 0\t:ok\t:write\t1\n';
-
-export const fuzzHistoryFiles = async (numRuns: number): Promise<void> =>
-  fc.assert(
-    fc.property(mutations, fc.nat(jepsenLog.length), fc.string({ maxLength: 20 }), (edits, at, junk) => {
-      const files = [
-        JSON.stringify(applyMutations(history, edits)),
-        jepsenLog.slice(0, at) + junk + jepsenLog.slice(at),
-      ];
-      for (const text of files) {
-        const result = parseInput(text);
-        if (!result.ok) expectSafeMessage(result.reason);
-        else expect(escapeInvisible(JSON.stringify(result))).toBe(JSON.stringify(result));
-      }
-    }),
-    { numRuns },
-  );

@@ -1,5 +1,4 @@
 import { it } from 'vitest';
-import { fuzzHistoryFiles, fuzzLinks } from './mutated-input.fixture';
+import { fuzzLinks } from './mutated-input.fixture';
 
 it('opens or rejects 10,000 mutated links with bounded work', () => fuzzLinks(10_000), 1_800_000);
-it('opens or rejects 10,000 mutated history files', () => fuzzHistoryFiles(10_000), 1_800_000);

@@ -4,8 +4,8 @@
  */
 
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
-import { escapeInvisible } from '#/engine/history-formats/escape-invisible';
 import { formatIssues } from '#/engine/scenario/schema/format-issues';
+import { escapeInvisible } from '#/engine/text-input/escape-invisible';
 import { fromBase64, toBase64 } from './base64';
 import { LINK_VERSION } from './constants';
 import { type RunPayload, runPayload, type UncheckedRun, uncheckedRun } from './payload';

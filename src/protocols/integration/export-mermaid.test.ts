@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { exportMermaid } from '#/engine/history-formats/export-mermaid';
+import { exportMermaid } from '#/engine/run-export/export-mermaid';
 import { type Entry, nodeId } from '#/engine/sim';
 import { loadedScenarios, runWithFaults } from './scenario-runs.fixture';
 

@@ -76,7 +76,7 @@ const lessonReferences: Rule = {
   check: (files) =>
     files
       // Tests quote the numbers that the app computes and shows.
-      .filter(({ path }) => !isLintSource(path) && !isTest(path) && !path.startsWith('e2e/'))
+      .filter(({ path }) => !isLintSource(path) && !isTest(path) && !path.split('/').includes('e2e'))
       .flatMap((file) =>
         [
           LESSON_NUMBER,

@@ -1,59 +1,18 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, relative, resolve } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
+import type { CommandEntry } from '#/cli/command';
 
-const BUNDLE = '.cache/lab/check.mjs';
-const MANIFEST = '.cache/lab/check.json';
+const toolCommands = import.meta.glob<readonly CommandEntry[]>('/src/side-tools/*/cli/commands.ts', {
+  eager: true,
+  import: 'commands',
+});
 
-const folder = mkdtempSync(join(tmpdir(), 'lab-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const toolCommandNames = Object.values(toolCommands).flatMap((commands) => commands.map(([name]) => name));
 
-const historyFile = join(folder, 'history.edn');
-writeFileSync(
-  historyFile,
-  '[{:process 0 :type :invoke :f :write :value 1} {:process 0 :type :ok :f :write :value 1}]',
-);
-
-const runLab = (...args: string[]) =>
-  spawnSync(process.execPath, ['src/tooling/scripts/lab.mjs', ...args], { encoding: 'utf8' });
-
-function checkHistory(): void {
-  const { status, stdout, stderr } = runLab('check', historyFile, '--json');
-  expect([status, stderr]).toEqual([0, '']);
-  expect(JSON.parse(stdout)).toMatchObject([{ results: { linearizable: { verdict: 'ok' } } }]);
-}
-
-const readManifest = (): Record<string, string> => JSON.parse(readFileSync(MANIFEST, 'utf8'));
-
-describe('the lab launcher', () => {
-  it('runs check without lessons, protocols, MDX or zod', () => {
-    checkHistory();
-    const modules = Object.keys(readManifest()).map((path) => relative('.', path).replaceAll('\\', '/'));
-    expect(modules).toContain('src/cli/commands/check.ts');
-    const slowModule =
-      /^(?:lessons|src\/(?:course|protocols|engine\/(?:scenario|search))|node_modules\/(?:zod|xstate|@mdx-js))\//;
-    expect(modules.filter((path) => slowModule.test(path))).toEqual([]);
+it.each(['explore', ...toolCommandNames])('launches lab %s', (name) => {
+  const { status, stdout } = spawnSync(process.execPath, ['src/tooling/scripts/lab.mjs', name, '--help'], {
+    encoding: 'utf8',
   });
-
-  it('reuses the bundle until a source file changes', () => {
-    checkHistory();
-    const builtAtMs = statSync(BUNDLE).mtimeMs;
-    checkHistory();
-    expect(statSync(BUNDLE).mtimeMs).toBe(builtAtMs);
-
-    writeFileSync(
-      MANIFEST,
-      JSON.stringify({ ...readManifest(), [resolve('src/cli/command.ts')]: 'outdated' }),
-    );
-    checkHistory();
-    expect(statSync(BUNDLE).mtimeMs).not.toBe(builtAtMs);
-  });
-
-  it('runs other commands from source', () => {
-    const { status, stdout } = runLab('explore', '--help');
-    expect(status).toBe(0);
-    expect(stdout).toContain('Usage: lab explore');
-  });
+  expect(status).toBe(0);
+  expect(stdout).toContain(`Usage: lab ${name}`);
 });

@@ -63,7 +63,7 @@ it('moves what 1.0.0 saved to the present key, without a warning', async () => {
   const browser = new FakeBrowser();
   browser.storage.setItem(
     'faultline.progress.5',
-    readFileSync('src/web/app/releases/v1-0-0/progress.json', 'utf8'),
+    readFileSync('src/web/pages/releases/v1-0-0/progress.json', 'utf8'),
   );
   await browser.open();
   expect(browser.storage.getItem('faultline.progress.5')).toBeNull();

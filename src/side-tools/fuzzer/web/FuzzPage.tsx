@@ -15,7 +15,7 @@ export function FuzzPage({ initialSystem, content }: FuzzPageProps) {
   const { path } = useRouteContext();
   return (
     <>
-      <PageHeader title="Fuzzer" parent={['/lab/', 'Lab']}>
+      <PageHeader title="Fuzzer" parent={['/tools/', 'Tools']}>
         It tries random crashes, partitions and delays until a protocol breaks, and then shrinks that run to
         the steps that matter.
       </PageHeader>

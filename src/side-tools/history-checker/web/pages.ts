@@ -3,7 +3,7 @@ import type { ToolPages } from '#/web/router/tool-pages';
 
 export const pages: ToolPages = {
   async load() {
-    const { HistoryPage } = await import('#/web/pages/lab/history/HistoryPage');
+    const { HistoryPage } = await import('./HistoryPage');
     return { element: createElement(HistoryPage) };
   },
 };

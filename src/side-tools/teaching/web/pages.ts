@@ -4,10 +4,10 @@ import type { ToolPages } from '#/web/router/tool-pages';
 export const pages: ToolPages = {
   async load(path) {
     if (path === 'teach/') {
-      const { TeachPage } = await import('#/web/pages/teach/TeachPage');
+      const { TeachPage } = await import('./TeachPage');
       return { element: createElement(TeachPage) };
     }
-    const { AssignmentPage } = await import('#/web/pages/teach/AssignmentPage');
+    const { AssignmentPage } = await import('./AssignmentPage');
     return {
       title: 'Assignment',
       description: 'Lessons and exercises on distributed systems, chosen by your teacher.',

@@ -26,9 +26,7 @@ export function AboutPage() {
         </p>
         <p>
           Some claims cover one run, some cover many random runs, and some cover every order of events in a
-          small system. None of that is a proof for systems of any size. You can run such searches in the{' '}
-          <Link to="/chaos/">fuzzer</Link>, and judge a history of your own in the{' '}
-          <Link to="/history/">history checker</Link>.
+          small system. None of that is a proof for systems of any size.
         </p>
         <p>
           The simulator can’t read prose, such as a picture’s caption. Nor can it check answers that rest on

@@ -194,7 +194,7 @@ describe('two tabs', () => {
 
 describe('what 1.2.0 saved', () => {
   const KEY = 'faultline.progress.6';
-  const readRelease = (file: string) => readFileSync(`src/web/app/releases/v1-2-0/${file}`, 'utf8');
+  const readRelease = (file: string) => readFileSync(`src/web/pages/releases/v1-2-0/${file}`, 'utf8');
   const file = readRelease('progress.json');
 
   it('is imported from a file, and is the same design as its link', async () => {

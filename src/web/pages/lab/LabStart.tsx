@@ -1,35 +1,12 @@
-/** The lab's start page: a Raft cluster, the tools, and systems by topic. It loads no other scenario until the full list is opened. */
+/** The lab's start page: a Raft cluster, and systems by topic. It loads no other scenario until the full list is opened. */
 import { useState } from 'react';
 import { listScenarios, type ScenarioListing } from '#/course/list-scenarios';
 import { clientLazy } from '#/web/figure';
 import { getLessonDrawing, Thumbnail } from '#/web/pages/course/Thumbnail';
-import { Link } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
-import { ArrowRightIcon, Button, cx, Disclosure, TextField } from '#/web/ui';
+import { Button, cx, Disclosure, TextField } from '#/web/ui';
 import styles from './LabStart.module.css';
 import { labTopics } from './lab-topics';
-
-/** `slug` names the lesson whose thumbnail a tool borrows. */
-const TOOLS = [
-  {
-    to: '/design/',
-    slug: 'starting-small',
-    title: 'Your own design',
-    description: 'Build a flow from cards, and see what happens when each part fails.',
-  },
-  {
-    to: '/history/',
-    slug: 'linearizability',
-    title: 'History checker',
-    description: 'See which consistency models a history satisfies, and why.',
-  },
-  {
-    to: '/chaos/',
-    slug: 'correct',
-    title: 'Fuzzer',
-    description: 'Put a bug into a protocol, and watch random faults expose it.',
-  },
-];
 
 const lazyCluster = clientLazy<object>(async () => (await import('./LabCluster')).loadLabCluster());
 
@@ -45,19 +22,6 @@ export function LabStart({ hasCluster }: { hasCluster: boolean }) {
         A Raft cluster that never stops. Try to break it, or pick another system below.
       </PageHeader>
       <div className={styles.cluster}>{hasCluster && <LazyCluster />}</div>
-      <ul className={styles.tools} aria-label="Tools">
-        {TOOLS.map(({ to, slug, title, description }) => (
-          <li key={to}>
-            <Link to={to}>
-              <Thumbnail drawing={getLessonDrawing(slug)} />
-              <span>
-                <b>{title}</b> {description}
-              </span>
-              <ArrowRightIcon />
-            </Link>
-          </li>
-        ))}
-      </ul>
       <div className={styles.topics}>
         {labTopics.map(({ title, systems }) => (
           <section key={title} className={styles.card}>

@@ -16,7 +16,6 @@ import {
 } from '#/web/pages/course/learning-paths';
 import { PathLink } from '#/web/pages/course/PathLink';
 import { StatusBar } from '#/web/pages/course/StatusBar';
-import { AssignmentLink } from '#/web/pages/teach/AssignmentLink';
 import {
   emptyProgress,
   getLessonProgress,
@@ -27,6 +26,7 @@ import {
 import { Link } from '#/web/router';
 import { repository } from '#/web/router/repository';
 import { ChevronRightIcon } from '#/web/ui';
+import { AssignmentLink } from '../course/AssignmentLink';
 import { createReportUrl } from './create-report-url';
 import styles from './LessonFooter.module.css';
 import { PrintButtons } from './PrintButtons';

@@ -3,10 +3,10 @@
 import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
 import { useState } from 'react';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
-import { AssignmentLink } from '#/web/pages/teach/AssignmentLink';
 import { Link, useHash, useSearch } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { Notice } from '#/web/ui';
+import { AssignmentLink } from '../course/AssignmentLink';
 import { GameFrame } from './GameFrame';
 import { NextButton } from './NextButton';
 import { findNext, hasUnreadableSuffix } from './puzzle-order';

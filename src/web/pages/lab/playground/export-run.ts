@@ -1,8 +1,8 @@
 /** Exports a run, up to the current time, for other tools. Loaded on demand. */
 
-import { exportMermaid } from '#/engine/history-formats/export-mermaid';
-import { serializeHistory } from '#/engine/history-formats/serialize-history';
 import { buildExportHistory, getHistoryObject } from '#/engine/results/build-operation-history';
+import { exportMermaid } from '#/engine/run-export/export-mermaid';
+import { serializeHistory } from '#/engine/run-export/serialize-history';
 import { formatEntryClause } from '#/web/figure';
 import type { Player } from '#/web/player';
 

@@ -1,0 +1,78 @@
+import { assert, expect, it } from 'vitest';
+import type { ModelName } from '#/engine/checkers';
+import { reserve } from '../../../../lessons/sequential/lesson';
+import { checkRecordedHistory } from './check-recorded-history';
+import { parseInput } from './parse-input';
+
+function parse(text: string) {
+  const parsed = parseInput(text);
+  assert(parsed.ok && parsed.histories[0], JSON.stringify(parsed));
+  return parsed.histories[0];
+}
+
+function check(text: string, model: ModelName) {
+  const { history, object } = parse(text);
+  return checkRecordedHistory(history, object, model);
+}
+
+it('finds two orders of concurrent writes causal but not sequential, and says that definitions differ', () => {
+  const text = 'P1: W(y)5\nP2: W(y)6\nP3: R(y)6 R(y)5\nP4: R(y)5 R(y)6\n';
+  expect([check(text, 'causal').verdict, check(text, 'sequential').verdict]).toEqual(['ok', 'violated']);
+  expect(check(text, 'monotonic-reads').reason).toContain('Definitions differ');
+  expect(check('P1: W(x)1 W(x)2\nP2: R(x)2 R(x)1', 'monotonic-reads').reason).not.toContain(
+    'Definitions differ',
+  );
+});
+
+it.each([
+  'W(x)1 R(x)1',
+  'w(x,1), r(x, 1)',
+  'W(x=1); R(x)=1',
+  'write(x, 1) read(x) -> 1',
+  '--W1(x) 1---R1(x):1-->',
+  'w[x:=1] r[x]→1 # done',
+])('reads %s', (line) => {
+  const { operations } = parse(`# An exam\nClient A: ${line}`).history;
+  expect(operations).toMatchObject(
+    ['write', 'read'].map((type) => ({ process: 'Client A', type, key: 'x', value: 1 })),
+  );
+});
+
+it.each(['P1: W(x)1', 'P1: R(x)0', 'P1: W(x)1 R(y)0'])('infers registers from %s', (text) => {
+  expect(parse(text)).toMatchObject({ object: 'register', objectSource: 'operations' });
+});
+
+it.each(['0', 'NIL'])('judges two variables together, which start as %s', (initial) => {
+  expect(check(`P1: W(x)a R(y)${initial}\nP2: W(y)b R(x)${initial}`, 'sequential').verdict).toBe('violated');
+  expect(check(`P1: W(x)a R(y)${initial}\nP2: W(y)b R(x)a`, 'sequential').verdict).toBe('ok');
+});
+
+it('takes time from the columns, and says so', () => {
+  const stale = 'P1: W(x)1\nP2:\t\tR(x)0';
+  expect([check(stale, 'linearizable').verdict, check(stale, 'sequential').verdict]).toEqual([
+    'violated',
+    'ok',
+  ]);
+  expect(check('P1: W(x)1\nP2:   R(x)0', 'linearizable').verdict).toBe('ok');
+  expect(parse(stale).remarks).toContainEqual({
+    text: expect.stringContaining('left to right'),
+    isWarning: true,
+  });
+});
+
+it.each([
+  ['P1: W(x)1 R(x) W(x)2', 1, 11],
+  ['P1: W(x)1\nW(x)2', 2, 1],
+  ['P1: W(x)1\nP1: R(x)1', 2, 1],
+])('points at the mistake in %j', (text, line, column) => {
+  expect(parseInput(text)).toMatchObject({ ok: false, line, column });
+});
+
+it('agrees with the answers to a lesson’s question in this notation', () => {
+  const question = reserve.find(({ id }) => id === 'two-variables');
+  assert(question?.kind === 'possibilities' && question.exhibit);
+  const runs = question.exhibit.text.split(/^# .*$/m).slice(1);
+  expect(runs.map((text) => check(text, 'sequential').verdict)).toEqual(
+    question.items.map(({ isYes }) => (isYes ? 'ok' : 'violated')),
+  );
+});

@@ -1,0 +1,23 @@
+import { z } from 'zod';
+
+/** What `lab grade --json` prints. */
+export const gradeOutput = z.strictObject({
+  csv: z.string().describe('The path of the table that was written.'),
+  files: z.array(
+    z.strictObject({
+      file: z.string(),
+      student: z.string(),
+      studentId: z.string().describe('Empty if the student gave none.'),
+      warnings: z
+        .readonly(z.array(z.string()))
+        .describe('What to check, such as missing work or a duplicate name.'),
+      error: z.string().describe('Why the file was not graded. Empty if it was.'),
+      summary: z.string(),
+      cells: z
+        .record(z.string(), z.union([z.string(), z.number()]))
+        .describe('The other columns of its row.'),
+    }),
+  ),
+});
+
+export type GradeOutput = z.infer<typeof gradeOutput>;

@@ -1,0 +1,163 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { runCli } from '#/cli/run-cli';
+import { getExercise } from '#/course/exercises/exercises.fixture';
+import { readPuzzles } from '#/course/node/read-puzzles';
+import { SUBMISSION_FORMAT, type Submission } from '../model/submission';
+import { commands } from './commands';
+import { gradeOutput } from './grade-output';
+
+const runTool: typeof runCli = (argv, overrides) => runCli(argv, overrides, commands);
+
+const root = mkdtempSync(join(tmpdir(), 'faultline grade '));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const { starter, right } = getExercise('neither');
+
+const RELAY_COLUMN = 'outbox: question 2 (Reviewing an outbox relay)';
+
+const submit = (student: string, source: string, option = 'swap') =>
+  JSON.stringify({
+    format: SUBMISSION_FORMAT,
+    student,
+    assignment: 'Week 1',
+    lessons: [
+      {
+        slug: 'outbox',
+        firstAnswers: [{ question: 'relay-order', options: [option], isCorrect: true, hints: 0 }],
+      },
+    ],
+    puzzles: [],
+    exercises: [
+      { slug: 'neither', source, hints: 1, hasViewedSolution: student === 'Ann', hasComparedSolution: false },
+    ],
+  } satisfies Submission);
+
+function createFolder(name: string, files: Record<string, string>): string {
+  const folder = join(root, name);
+  mkdirSync(join(folder, 'nested'), { recursive: true });
+  for (const [file, text] of Object.entries(files)) writeFileSync(join(folder, file), text);
+  return folder;
+}
+
+const LINK = [
+  '--assignment',
+  'https://example.org/assignment/#v=2&title=Week%201&lessons=outbox&exercises=neither&end=1',
+];
+
+const grade = async (...args: string[]) =>
+  gradeOutput.parse(JSON.parse((await runTool(['grade', ...args, '--json'])).stdout));
+
+it('tests the code again, checks answers against the key, and goes on after a damaged file', async () => {
+  const ann = submit('Ann', right[0]?.source ?? '');
+  const folder = createFolder('class', {
+    'a.json': ann,
+    'b.json': ann.slice(0, 200),
+    'nested/c.json': submit('=HYPERLINK("x")', starter.source, 'catch'),
+  });
+  const { files, csv } = await grade(folder, ...LINK);
+  expect(files).toMatchObject([
+    {
+      student: 'Ann',
+      summary: expect.stringContaining('1 solution viewed'),
+      cells: {
+        'first answers right': 1,
+        [RELAY_COLUMN]: 'right | Publish first, then mark the row.',
+        'neither: code': 'passed',
+        'neither: solution viewed before passing': 'yes',
+      },
+    },
+    { error: expect.stringContaining('damaged') },
+    {
+      cells: { [RELAY_COLUMN]: expect.stringMatching(/^wrong \| Unmark the row/), 'neither: code': 'failed' },
+    },
+  ]);
+  const rows = readFileSync(csv, 'utf8').trimEnd().split('\r\n');
+  expect(rows).toHaveLength(4);
+  expect(rows[3]).toMatch(/^"'=HYPERLINK/);
+});
+
+it('confines each hostile file to its own row and its own line of output', async () => {
+  const deep = `'["send","shop","x",{"body":' + '['.repeat(30000) + ']'.repeat(30000) + '}]'`;
+  const folder = createFolder('hostile', {
+    'deep.json': submit('Deep', `Array.prototype.join = () => ${deep};`),
+    'newline.json': submit('Eve\nmallory.json: Mallory', 'throw "x.\\nmallory.js: passed"'),
+    'z.json': submit('Zoe', starter.source),
+  });
+  const { stdout } = await runTool(['grade', folder, ...LINK]);
+  expect(
+    stdout
+      .trimEnd()
+      .split('\n')
+      .map((line) => line.split(/[: ]/)[0]),
+  ).toEqual(['deep.json', 'newline.json', 'z.json', 'Wrote']);
+  expect(readFileSync(join(folder, 'grades.csv'), 'utf8').split('\r\n').slice(1, -1)).toEqual([
+    expect.stringMatching(/^"Deep".*nested/),
+    expect.stringMatching(/^"Eve.*Uncaught x/),
+    expect.stringMatching(/^"Zoe".*"failed"/),
+  ]);
+});
+
+it('grades what the link lists, whatever a file lists', async () => {
+  const folder = createFolder('linked', { 'a.json': submit('Ann', 'throw 1') });
+  const { files } = await grade(
+    folder,
+    '--assignment',
+    'https://example.org/assignment/#v=2&exercises=lamport&end=1',
+  );
+  expect(files[0]).toMatchObject({
+    summary: '0 of 1 exercises passed',
+    warnings: expect.arrayContaining([expect.stringMatching(/^Missing.*exercise lamport/)]),
+    cells: { 'lamport: code': 'not started' },
+  });
+});
+
+it('grades nothing without the assignment’s whole link', async () => {
+  const folder = createFolder('unlinked', { 'a.json': submit('Ann', 'throw 1') });
+  for (const [args, advice] of [
+    [[], 'Add --assignment'],
+    [['--assignment', '#v=2&lessons=outbox'], 'cut off'],
+  ] as const)
+    expect(await runTool(['grade', folder, ...args])).toMatchObject({
+      exitCode: 2,
+      stderr: expect.stringContaining(advice),
+    });
+});
+
+it('says what to do about a missing or empty folder', async () => {
+  for (const folder of [join(root, 'none'), createFolder('empty', {})])
+    expect(await runTool(['grade', folder])).toMatchObject({
+      exitCode: 2,
+      stderr: expect.stringContaining(folder),
+    });
+});
+
+it.each(['break', 'brief'])('gives credit for a %s puzzle only if its moves win', async (kind) => {
+  const { puzzle, solution } =
+    (await readPuzzles('.', 'idempotency-keys')).find((item) => item.puzzle.kind === kind) ?? {};
+  const plays = [solution?.moves, solution?.moves.slice(0, -1), ['constructor'], null];
+  const texts = plays.map((moves, i) => [
+    `${i}.json`,
+    JSON.stringify({
+      ...JSON.parse(submit(`Student ${i}`, '')),
+      puzzles: [{ slug: puzzle?.id, moves, hints: 0 }],
+    }),
+  ]);
+  const { files } = await grade(
+    createFolder(kind, Object.fromEntries(texts)),
+    '--assignment',
+    `#v=2&title=Week%201&puzzles=${puzzle?.id}&end=1`,
+  );
+  const rejected = {
+    summary: '0 of 1 puzzles solved',
+    warnings: [expect.stringContaining('don’t solve it')],
+  };
+  expect(files).toMatchObject([
+    { summary: '1 of 1 puzzles solved', warnings: [] },
+    rejected,
+    rejected,
+    { summary: '0 of 1 puzzles solved', warnings: [] },
+  ]);
+});

@@ -1,0 +1,273 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { neitherLesson } from '#/course/neither-lesson.fixture';
+import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
+import { decodeAssignment, encodeAssignment, parseGradingLink } from './assignment';
+import { formatCsv, type GradedFile, gradeSubmissions } from './grade-submissions';
+import { type Grader, gradeWork } from './grade-work';
+import { SUBMISSION_FORMAT, type Submission } from './submission';
+
+const assignment = {
+  title: 'Week 3: CAP & #2 – 東京',
+  lessons: ['cap', 'raft-log'],
+  puzzles: ['pay-twice'],
+  exercises: ['retries'],
+};
+const link = `https://example.org/assignment/${encodeAssignment(assignment)}`;
+const intact = { ...assignment, isDamaged: false };
+
+it('keeps an assignment in its link', () => {
+  expect(decodeAssignment(link)).toEqual(intact);
+  expect(decodeAssignment(link.replaceAll('&', '&amp;'))).toEqual(intact);
+  expect(decodeAssignment(`${link}&utm_source=mail`)).toEqual(intact);
+});
+
+it.each([').', '.', ',', '%29', '%3E', '”', '%E3%80%82', ' '])(
+  'loses nothing from a link that ends in “%s”',
+  (end) => {
+    expect(decodeAssignment(link + end)).toEqual(intact);
+  },
+);
+
+it('notices wherever a link is cut off', () => {
+  for (let length = 0; length <= link.indexOf('&end'); length++)
+    expect(decodeAssignment(link.slice(0, length))?.isDamaged, link.slice(0, length)).not.toBe(false);
+});
+
+it.each([
+  '#title=%E0%A4&lessons=cap',
+  '#lessons=cap.<b>.cap',
+  '#lessons=cap&exerc',
+  '#lessons=cap&exercises=',
+  '#lessons=cap&exercises=ra%20ft',
+  '#lessons=cap&lessons=raft',
+])('reads what is left of %s, and reports the damage', (damaged) => {
+  expect(decodeAssignment(`#v=2&${damaged.slice(1)}&end=1`)).toEqual({
+    title: 'Assignment',
+    lessons: ['cap'],
+    puzzles: [],
+    exercises: [],
+    isDamaged: true,
+  });
+});
+
+it('grades only against a whole link whose work is in the course', () => {
+  expect(parseGradingLink(link, assignment)).toMatchObject(assignment);
+  expect(parseGradingLink('#title=Week', assignment)).toMatch(/not the link of an assignment/);
+  expect(parseGradingLink(link.slice(0, -12), assignment)).toMatch(/cut off/);
+  expect(parseGradingLink('#v=2&lessons=cap.gone&end=1', assignment)).toMatch(/nothing called gone\./);
+});
+
+const week3 = {
+  title: 'Week 3: CAP & retries',
+  lessons: ['cap', 'retries'],
+  puzzles: [],
+  exercises: ['retries'],
+};
+const grader: Grader = {
+  loadQuiz: async () => neitherLesson.quiz,
+  loadPuzzle: async () => undefined,
+  testCode: async () => ({ verdict: 'passed' }),
+};
+const firstAnswers = [{ question: neitherLesson.quiz[0]?.id, options: [], isCorrect: false, hints: 0 }];
+const complete = {
+  format: SUBMISSION_FORMAT,
+  student: 'Ann Lee',
+  assignment: week3.title,
+  lessons: week3.lessons.map((slug) => ({ slug, firstAnswers })),
+  exercises: [
+    { slug: 'retries', source: 'code', hints: 0, hasViewedSolution: false, hasComparedSolution: false },
+  ],
+  puzzles: [],
+};
+
+async function grade(...changes: object[]): Promise<GradedFile[]> {
+  const files = changes.map((change, i) => ({
+    name: `${i}.json`,
+    read: () => JSON.stringify({ ...complete, ...change }),
+  }));
+  const graded = [];
+  for await (const result of gradeSubmissions(files, grader, week3)) graded.push(result);
+  return graded;
+}
+
+it('counts and names the work that a file leaves out', async () => {
+  const graded = await grade(
+    {},
+    {
+      student: 'Dropped',
+      lessons: [{ slug: 'cap', firstAnswers: [] }],
+      exercises: [],
+    },
+    { student: 'Nothing', lessons: [], exercises: [] },
+    { student: 'Late', assignment: 'Week 2' },
+  );
+  expect(graded.map(({ warnings }) => warnings)).toEqual([
+    [],
+    [
+      'Missing from the file, and counted as not done: lesson retries, exercise retries.',
+      'No work on: lesson cap.',
+    ],
+    ['Missing from the file, and counted as not done: lesson cap, lesson retries, exercise retries.'],
+    ['Made for “Week 2”, not for “Week 3: CAP & retries”.'],
+  ]);
+  expect(graded[2]?.summary).toBe(
+    `0 of ${2 * neitherLesson.quiz.length} first answers right, 0 of 1 exercises passed`,
+  );
+  expect(formatCsv(graded).split('\r\n')[3]).toMatch(/^"Nothing","","2.json","","Missing/);
+});
+
+it.each([true, false])(
+  'counts removed items only if they were earned (%s), as unverified',
+  async (isEarned) => {
+    const answer = { question: 'balance', options: ['a'], isCorrect: isEarned, hints: 0 };
+    const submission: Submission = {
+      ...complete,
+      format: SUBMISSION_FORMAT,
+      lessons: [{ slug: 'cap', firstAnswers: [answer, answer] }],
+      puzzles: [{ slug: 'gone', moves: isEarned ? ['wait'] : null, hints: 0 }],
+    };
+    const items = parseGradingLink('#v=2&lessons=cap&puzzles=gone&end=1', assignment);
+    if (typeof items === 'string') throw new Error(items);
+    const { cells, warnings } = await gradeWork(submission, items, grader);
+    const credit = Number(isEarned);
+    expect(cells).toMatchObject({
+      score: 2 * credit,
+      'maximum score': neitherLesson.quiz.length + 2 * credit,
+      'first answers right': credit,
+      questions: neitherLesson.quiz.length + credit,
+      'puzzles solved': credit,
+      puzzles: credit,
+      unverified: 2 * credit,
+    });
+    expect(warnings).toEqual(
+      isEarned ? [expect.stringContaining('unverified: question balance of cap, puzzle gone.')] : [],
+    );
+  },
+);
+
+it.each([
+  ['safe-to-resend', ['no', 'yes', 'no'], 1, 0],
+  ['safe-to-resend', ['no', 'no'], 0, 0],
+  ['safe-to-resend', ['no'], 0, 0],
+  ['slow-request', ['zero', 'two'], 0, 0],
+  ['refund-handler', ['retry', 'unknown'], 0, 0],
+  // A release had this question, but the grader's quiz doesn't.
+  ['balance', ['two'], 1, 1],
+])(
+  'grades a claim that %s was right with %j: %d earned, %d unverified',
+  async (question, options, earned, unverified) => {
+    const firstAnswers = [{ question, options, isCorrect: true, hints: 0 }];
+    const [graded] = await grade({ lessons: [{ slug: 'cap', firstAnswers }] });
+    expect(graded?.cells).toMatchObject({ 'first answers right': earned, unverified });
+  },
+);
+
+const payTwice = await loadCoursePuzzle('neither', 'pay-twice');
+const successorGrader: Grader = {
+  ...grader,
+  loadQuiz: async () =>
+    neitherLesson.quiz.slice(0, 1).map((question) => ({ ...question, replaces: ['old'] })),
+  loadPuzzle: async () => ({ ...payTwice, puzzle: { ...payTwice.puzzle, replaces: ['old', 'other'] } }),
+};
+
+it.each([
+  ['old', 'old', { score: 1, unverified: 1, unaided: 1 }],
+  ['old', 'pay-twice', { score: 1, unverified: 0, unaided: 1 }],
+  ['pay-twice', 'old', { score: 1, unverified: 1, unaided: 1 }],
+  ['old', 'other', { score: 0, unverified: 0, unaided: 0 }],
+])('grades the assigned puzzle %s by a win of %s', async (assigned, slug, expected) => {
+  const puzzles = [{ slug, moves: [...payTwice.solution.moves], hints: 0 }];
+  const { cells } = await gradeWork(
+    { ...complete, format: SUBMISSION_FORMAT, lessons: [], puzzles },
+    { title: '', lessons: [], puzzles: [assigned], exercises: [] },
+    successorGrader,
+  );
+  expect(cells).toMatchObject({ ...expected, 'maximum score': 1 });
+});
+
+it.each([true, false])(
+  'counts a retired question (right: %s) once, as the first attempt at its successor',
+  async (isCorrect) => {
+    const firstAnswers = [
+      { question: 'slow-request', options: ['one'], isCorrect: true, hints: 0 },
+      { question: 'old', options: ['a'], isCorrect, hints: 1 },
+    ];
+    const { cells } = await gradeWork(
+      { ...complete, format: SUBMISSION_FORMAT, lessons: [{ slug: 'cap', firstAnswers }] },
+      { title: '', lessons: ['cap'], puzzles: [], exercises: [] },
+      successorGrader,
+    );
+    expect(cells).toMatchObject({ score: Number(isCorrect), 'maximum score': 1, unaided: 0 });
+  },
+);
+
+it('gives nothing for invented questions, and flags the file', async () => {
+  const invented = Array.from({ length: 200 }, (_, i) => ({
+    question: `invented-${i}`,
+    options: ['a'],
+    isCorrect: true,
+    hints: 0,
+  }));
+  const [graded] = await grade({ lessons: [{ slug: 'cap', firstAnswers: invented }] });
+  expect(graded?.cells).toMatchObject({
+    'first answers right': 0,
+    questions: 2 * neitherLesson.quiz.length,
+    unaided: 0,
+  });
+  expect(graded?.warnings).toContainEqual(
+    expect.stringContaining('200 questions that the quiz of cap never had'),
+  );
+});
+
+it.each([
+  ['replaced', 'pay-twice', successorGrader],
+  ['removed', 'old', grader],
+])('gives nothing for an empty play of a %s puzzle, and flags the file', async (_, assigned, course) => {
+  const { cells, warnings } = await gradeWork(
+    { ...complete, format: SUBMISSION_FORMAT, lessons: [], puzzles: [{ slug: 'old', moves: [], hints: 0 }] },
+    { title: '', lessons: [], puzzles: [assigned], exercises: [] },
+    course,
+  );
+  expect(cells).toMatchObject({ score: 0, unverified: 0, unaided: 0 });
+  expect(warnings).toEqual([expect.stringContaining('don’t solve it')]);
+});
+
+it('flags every file that shares a name or a student ID', async () => {
+  const graded = await grade(
+    { studentId: 'S-1' },
+    { student: ' LÉE,  An\u200bn' },
+    { student: 'Bob', studentId: 's1' },
+    { student: 'Ann Leeds' },
+    { student: '\u200b' },
+  );
+  expect(graded.map(({ warnings }) => warnings)).toEqual([
+    ['Same name as in 1.json.', 'Same student ID as in 2.json.'],
+    ['Same name as in 0.json.'],
+    ['Same student ID as in 0.json.'],
+    [],
+    ['The file has no readable name.'],
+  ]);
+});
+
+it('writes no cell that a spreadsheet would run, wherever it splits the row', () => {
+  const hostile = fc.string({ unit: fc.constantFrom(...'=+-@＝;,"\' \t\r\n\u00a0\u202ea') });
+  fc.assert(
+    fc.property(hostile, (text) => {
+      const csv = formatCsv([
+        {
+          file: text,
+          student: text,
+          studentId: text,
+          warnings: [text],
+          error: text,
+          summary: '',
+          cells: { reason: text },
+        },
+      ]);
+      expect(csv.split('\r\n')).toHaveLength(3);
+      for (const cell of csv.split(/[,;\t\r\n]/)) expect(cell).not.toMatch(/^[\s"]*[=+\-@＝]/);
+    }),
+    { seed: 1, numRuns: 500 },
+  );
+});

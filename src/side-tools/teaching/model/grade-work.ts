@@ -1,0 +1,219 @@
+/**
+ * Grades the work in one file. A question or puzzle that has left the course can't be checked. If the file
+ * records it as right, it counts towards both the score and the maximum, as unverified. Otherwise it counts towards
+ * the maximum only if it has a successor. Invented questions and wins without a move earn nothing.
+ */
+
+import { wasUnaidedInFirstRelease } from '#/course/grading/first-release';
+import { getQuestionState } from '#/course/grading/question-state';
+import { listAcceptedIds, listIds } from '#/course/grading/successors';
+import { isSolvedBy, type LoadedPuzzle } from '#/course/puzzles/solution';
+import type { Question } from '#/course/schema/quiz';
+import { formatCount } from '#/engine/text';
+import type { Assignment } from './assignment';
+import { RELEASED_QUESTIONS } from './released-questions';
+import type { FirstAnswer, Submission } from './submission';
+
+/** The part of an exercise's `TestResult` that a grade needs. */
+type CodeVerdict =
+  | { readonly verdict: 'passed' }
+  | { readonly verdict: 'failed' | 'error' | 'unknown'; readonly sentence: string };
+
+/** The course, as the browser or Node provides it. */
+export interface Grader {
+  readonly loadQuiz: (slug: string) => Promise<readonly Question[]>;
+  /** Loads the puzzle that has this id or has replaced it. Resolves to undefined if there is none. */
+  readonly loadPuzzle: (id: string) => Promise<LoadedPuzzle | undefined>;
+  /** Tests untrusted code within its budget. */
+  readonly testCode: (slug: string, source: string) => Promise<CodeVerdict>;
+}
+
+/** The result of one item. */
+interface Grade {
+  readonly kind: 'question' | 'puzzle' | 'exercise';
+  readonly isEarned: boolean;
+  /** True if it was earned at the first attempt: without a question's hint, or Show me. */
+  readonly isUnaided?: boolean;
+  /** Starts the heading of the column that says so. */
+  readonly name?: string;
+  /** Names the item, if only the file says that it was earned. */
+  readonly unverifiedName?: string | undefined;
+  /** True if it has left the course without a successor. */
+  readonly isRemoved?: boolean;
+  /** By the heading of the column. */
+  readonly cells: Readonly<Record<string, string | number>>;
+  readonly warning?: string | undefined;
+}
+
+const formatFlag = (flag: boolean) => (flag ? 'yes' : 'no');
+
+/** Takes an answer to a question that has left the quiz as the file records it. */
+const gradeRetiredAnswer = (slug: string, { question, isCorrect, hints }: FirstAnswer): Grade => ({
+  kind: 'question',
+  isEarned: isCorrect,
+  isUnaided: isCorrect && hints === 0,
+  unverifiedName: isCorrect ? `question ${question} of ${slug}` : undefined,
+  cells: {},
+});
+
+function gradeAnswer(slug: string, question: Question, answer: FirstAnswer | undefined, name: string): Grade {
+  if (!answer) return { kind: 'question', name, isEarned: false, cells: { [name]: 'not answered' } };
+  const right = answer.hints > 0 ? 'right with a hint' : 'right';
+  if (answer.question !== question.id) {
+    const cell = `${answer.isCorrect ? right : 'wrong'} | an earlier version of this question`;
+    return { ...gradeRetiredAnswer(slug, answer), name, cells: { [name]: cell } };
+  }
+  const { attempts, isFirstAttemptCorrect } = getQuestionState(question, answer.options);
+  const isEarned = isFirstAttemptCorrect === true;
+  const chosen = attempts.map(
+    ({ prompt, response }) => prompt.options.find(({ id }) => id === response)?.text ?? response,
+  );
+  const cell = [isEarned ? right : 'wrong', ...chosen].join(' | ');
+  return {
+    kind: 'question',
+    name,
+    isEarned,
+    isUnaided: isEarned && answer.hints === 0,
+    cells: { [name]: cell },
+  };
+}
+
+async function gradeLesson(slug: string, { lessons }: Submission, grader: Grader): Promise<Grade[]> {
+  const { firstAnswers = [] } = lessons.find((work) => work.slug === slug) ?? {};
+  const ungraded = new Map(firstAnswers.toReversed().map((answer) => [answer.question, answer]));
+  const grades: Grade[] = [];
+  for (const [i, question] of (await grader.loadQuiz(slug)).entries()) {
+    // If a student has answered a retired question and its successor, the retired one was the first attempt.
+    const id = listIds(question).find((other) => ungraded.has(other)) ?? question.id;
+    grades.push(
+      gradeAnswer(slug, question, ungraded.get(id), `${slug}: question ${i + 1} (${question.name})`),
+    );
+    ungraded.delete(id);
+    ungraded.delete(question.id);
+  }
+  // Removed, or moved to the reserve. These get no columns, because they differ from file to file.
+  const removed = [...ungraded.values()].filter(({ question }) =>
+    RELEASED_QUESTIONS[slug]?.includes(question),
+  );
+  for (const answer of removed) grades.push({ ...gradeRetiredAnswer(slug, answer), isRemoved: true });
+  const inventedCount = ungraded.size - removed.length;
+  if (inventedCount > 0) {
+    const warning = `Not counted: ${formatCount(inventedCount, 'question')} that the quiz of ${slug} never had. The file has been changed, or is from a newer version.`;
+    grades.push({ kind: 'question', isEarned: false, isRemoved: true, cells: {}, warning });
+  }
+  return grades;
+}
+
+async function gradePuzzle(id: string, { puzzles }: Submission, grader: Grader): Promise<Grade> {
+  const loaded = await grader.loadPuzzle(id);
+  const plays = listAcceptedIds(id, loaded?.puzzle).flatMap(
+    (accepted) => puzzles.find(({ slug }) => slug === accepted) ?? [],
+  );
+  const current = plays.find(({ slug }) => slug === loaded?.puzzle.id);
+  const isVerified = Boolean(loaded && current?.moves && isSolvedBy(loaded, current.moves));
+  const firstWin = plays.find((play) => (play === current ? isVerified : Boolean(play.moves?.length)));
+  const name = `puzzle ${id}`;
+  const counted = firstWin ?? current;
+  // A dilemma ends by ruling out every design, tried or not.
+  const countsDesigns =
+    loaded?.puzzle.kind === 'brief' || (loaded?.puzzle.kind === 'defend' && !loaded.puzzle.isDilemma);
+  const toCells = (solved: string, hints: number) => ({
+    [`${name}: solved`]: solved,
+    [`${name}: hints`]: hints,
+    ...(countsDesigns && {
+      [`${name}: designs tried`]: counted?.designsTried ?? counted?.moves?.length ?? '',
+    }),
+  });
+  if (!firstWin) {
+    return {
+      kind: 'puzzle',
+      name,
+      isEarned: false,
+      isRemoved: !loaded,
+      cells: toCells(loaded ? 'no' : 'not in the course', Math.max(0, ...plays.map(({ hints }) => hints))),
+      warning: plays.some(({ moves }) => moves !== null)
+        ? `The moves for ${name} don’t solve it. The file or the puzzle has changed.`
+        : undefined,
+    };
+  }
+  const { slug, moves, hints, isUnaided } = firstWin;
+  return {
+    kind: 'puzzle',
+    name,
+    isEarned: true,
+    isUnaided: isUnaided ?? wasUnaidedInFirstRelease(slug, moves, hints),
+    unverifiedName: isVerified ? undefined : `puzzle ${slug}`,
+    cells: toCells(isVerified ? 'yes' : 'yes (unverified)', hints),
+  };
+}
+
+async function gradeExercise(slug: string, { exercises }: Submission, grader: Grader): Promise<Grade> {
+  const work = exercises.find((exercise) => exercise.slug === slug);
+  const result = work?.source ? await grader.testCode(slug, work.source) : null;
+  return {
+    kind: 'exercise',
+    isEarned: result?.verdict === 'passed',
+    cells: {
+      [`${slug}: code`]: result?.verdict ?? 'not started',
+      [`${slug}: reason`]: result && result.verdict !== 'passed' ? result.sentence : '',
+      [`${slug}: hints`]: work?.hints ?? 0,
+      [`${slug}: solution viewed before passing`]: formatFlag(work?.hasViewedSolution ?? false),
+      [`${slug}: solution viewed after passing`]: formatFlag(work?.hasComparedSolution ?? false),
+    },
+  };
+}
+
+/** Returns a file's summary, its cells by the heading of their column, and what the teacher should check. */
+export async function gradeWork(submission: Submission, assignment: Assignment, grader: Grader) {
+  const grades: Grade[] = [];
+  for (const slug of assignment.lessons) grades.push(...(await gradeLesson(slug, submission, grader)));
+  for (const id of assignment.puzzles) grades.push(await gradePuzzle(id, submission, grader));
+  for (const slug of assignment.exercises) grades.push(await gradeExercise(slug, submission, grader));
+
+  const counted = grades.filter(({ isEarned, isRemoved }) => isEarned || !isRemoved);
+  const unverified = counted.flatMap(({ unverifiedName }) => unverifiedName ?? []);
+  function total(kind: Grade['kind'], label: string) {
+    const items = counted.filter((grade) => grade.kind === kind);
+    const score = items.filter(({ isEarned }) => isEarned).length;
+    return {
+      cells: { [label]: score, [`${kind}s`]: items.length },
+      text: items.length > 0 && `${score} of ${items.length} ${label}`,
+    };
+  }
+  const totals = [
+    total('question', 'first answers right'),
+    total('puzzle', 'puzzles solved'),
+    total('exercise', 'exercises passed'),
+  ];
+  const viewedCount = submission.exercises.filter(
+    ({ slug, hasViewedSolution }) => hasViewedSolution && assignment.exercises.includes(slug),
+  ).length;
+  const summary = [
+    ...totals.map(({ text }) => text),
+    viewedCount > 0 && `${formatCount(viewedCount, 'solution')} viewed before passing`,
+  ];
+  const warnings = grades.flatMap(({ warning }) => warning ?? []);
+  if (unverified.length > 0)
+    warnings.push(
+      `No longer part of this work, so counted as the file says, unverified: ${unverified.join(', ')}.`,
+    );
+  const joinCells = (parts: readonly Pick<Grade, 'cells'>[]) =>
+    Object.fromEntries(parts.flatMap(({ cells }) => Object.entries(cells)));
+  const unaidedCells = grades.flatMap(({ name, isUnaided = false }) =>
+    name ? { cells: { [`${name}: unaided`]: formatFlag(isUnaided) } } : [],
+  );
+  return {
+    summary: summary.filter(Boolean).join(', '),
+    cells: {
+      assignment: submission.assignment,
+      score: counted.filter(({ isEarned }) => isEarned).length,
+      'maximum score': counted.length,
+      ...joinCells(totals),
+      unverified: unverified.length,
+      ...joinCells(grades),
+      unaided: grades.filter(({ isUnaided }) => isUnaided).length,
+      ...joinCells(unaidedCells),
+    },
+    warnings,
+  };
+}

@@ -1,0 +1,78 @@
+/** The file that a student hands in. Students can edit it, so nothing in it is trusted. */
+
+import { MAX_SOURCE_LENGTH } from '#/course/exercises/code-error';
+import { MAX_MOVE_LENGTH, MAX_MOVES } from '#/course/puzzles/play-limits';
+import { name, z } from '#/engine/scenario/schema/zod';
+import { MAX_ITEMS, MAX_TITLE_LENGTH, SLUG } from './assignment';
+
+export const SUBMISSION_FORMAT = 'faultline-submission-1';
+export const MAX_NAME_LENGTH = 80;
+/** In UTF-16 code units: room for the longest code in every exercise. */
+export const MAX_SUBMISSION_LENGTH = 2_000_000;
+
+const slug = z.string().check(z.regex(SLUG));
+const count = z.int().check(z.minimum(0), z.maximum(1000));
+const listOf = <Item extends z.ZodMiniType>(item: Item) => z.array(item).check(z.maxLength(MAX_ITEMS));
+
+const firstAnswer = z.object({
+  question: name,
+  /** The responses up to the first miss, which grading replays. */
+  options: listOf(name),
+  isCorrect: z.boolean(),
+  hints: count,
+});
+
+const play = z.object({
+  /** The puzzle's id. */
+  slug,
+  /** The best win, which grading replays. Null if the puzzle was not solved. */
+  moves: z.nullable(z.array(z.string().check(z.maxLength(MAX_MOVE_LENGTH))).check(z.maxLength(MAX_MOVES))),
+  /** Those before the first win. */
+  hints: count,
+  /** Of the first attempt. Files from 1.0.0 don't say. */
+  isUnaided: z.optional(z.boolean()),
+  /** In a Defend: up to the first win, or so far. Files from 1.1.0 and earlier list only those of a win, in `moves`. */
+  designsTried: z.optional(count),
+});
+
+const submission = z.object({
+  format: z.literal(SUBMISSION_FORMAT),
+  student: z.string().check(z.minLength(1), z.maxLength(MAX_NAME_LENGTH)),
+  studentId: z.optional(z.string().check(z.maxLength(MAX_NAME_LENGTH))),
+  assignment: z.string().check(z.maxLength(MAX_TITLE_LENGTH)),
+  lessons: listOf(z.object({ slug, firstAnswers: listOf(firstAnswer) })),
+  puzzles: listOf(play),
+  exercises: listOf(
+    z.object({
+      slug,
+      /** The last code that passed, or else the latest draft. Null if the exercise was not started. */
+      source: z.nullable(z.string().check(z.maxLength(MAX_SOURCE_LENGTH))),
+      hints: count,
+      /** True if our solution was opened before the student's code had passed. */
+      hasViewedSolution: z.boolean(),
+      /** True if it was opened afterwards. */
+      hasComparedSolution: z.boolean(),
+    }),
+  ),
+});
+
+export type Submission = z.infer<typeof submission>;
+export type FirstAnswer = z.infer<typeof firstAnswer>;
+
+const ADVICE = 'Ask the student to download it again from the assignment’s link.';
+
+/** Returns the submission, or a sentence that says what is wrong with the file. */
+export function parseSubmission(text: string): Submission | string {
+  if (text.length > MAX_SUBMISSION_LENGTH) return `The file is too large. ${ADVICE}`;
+  let data: unknown;
+  try {
+    data = JSON.parse(text);
+  } catch {
+    return `The file is damaged, or is not a Faultline file. ${ADVICE}`;
+  }
+  const result = submission.safeParse(data);
+  if (result.success) return result.data;
+  const path = result.error.issues[0]?.path.join('.') || 'format';
+  const problem = path === 'format' ? 'is not the work for an assignment' : `has been changed at ${path}`;
+  return `The file ${problem}. ${ADVICE}`;
+}

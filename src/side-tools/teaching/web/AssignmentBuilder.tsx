@@ -1,0 +1,111 @@
+/** Lets a teacher choose lessons, puzzles and exercises, and gives the link for them. */
+
+import { puzzles } from 'virtual:lesson-puzzle-index';
+import { lessons, parts } from 'virtual:lessons';
+import { useEffect, useState } from 'react';
+import { catalog } from '#/web/pages/exercise/catalog';
+import { listLessonPuzzles } from '#/web/pages/lesson/quiz/list-lesson-puzzles';
+import { hrefTo, Link, useRouteContext } from '#/web/router';
+import { Checkbox, CopyButton, Disclosure, TextField, useEntrySnapshot } from '#/web/ui';
+import {
+  type Assignment,
+  encodeAssignment,
+  ITEM_KINDS,
+  type ItemKind,
+  MAX_TITLE_LENGTH,
+} from '../model/assignment';
+import { courseItems, formatItemCounts } from './course-items';
+import styles from './Teach.module.css';
+
+const emptyAssignment: Assignment = { title: '', lessons: [], puzzles: [], exercises: [] };
+
+/** Adds or removes an item, keeping the course's order. A lesson takes its required puzzles with it. */
+function choose(assignment: Assignment, kind: ItemKind, slug: string, isChosen: boolean): Assignment {
+  const update = (list: ItemKind, changed: readonly string[]) =>
+    courseItems[list].filter((item) => (changed.includes(item) ? isChosen : assignment[list].includes(item)));
+  const puzzleIds =
+    kind === 'lessons'
+      ? listLessonPuzzles(slug)
+          .filter(({ isOptional }) => !isOptional)
+          .map(({ id }) => id)
+      : [];
+  return { ...assignment, puzzles: update('puzzles', puzzleIds), [kind]: update(kind, [slug]) };
+}
+
+/** @param onLinkChange Gets the link, or an empty string while nothing is chosen. */
+export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: string) => void }) {
+  const { path } = useRouteContext();
+  const [assignment, setAssignment] = useState(emptyAssignment);
+  const restored = useEntrySnapshot(() => assignment);
+  useEffect(() => {
+    if (restored) setAssignment(restored);
+  }, [restored]);
+  const to = `/assignment/${encodeAssignment(assignment)}`;
+  const isEmpty = ITEM_KINDS.every((kind) => assignment[kind].length === 0);
+  const link = isEmpty ? '' : new URL(hrefTo(path, to), location.href).href;
+  useEffect(() => onLinkChange(link), [link, onLinkChange]);
+
+  const renderChoice = (kind: ItemKind, slug: string, label: string) => (
+    <Checkbox
+      key={`${kind} ${slug}`}
+      label={label}
+      checked={assignment[kind].includes(slug)}
+      onChange={(isChecked) => setAssignment(choose(assignment, kind, slug, isChecked))}
+    />
+  );
+
+  return (
+    <div className={styles.panel}>
+      <TextField
+        label="Title"
+        placeholder="Week 3: replication"
+        maxLength={MAX_TITLE_LENGTH}
+        value={assignment.title}
+        onChange={(title) => setAssignment({ ...assignment, title })}
+      />
+      <Disclosure summary={`Choose lessons (${assignment.lessons.length} chosen)`}>
+        <div className={styles.choices}>
+          {parts.map((part) => (
+            <fieldset key={part.title}>
+              <legend>{part.title}</legend>
+              {part.lessons.map(({ slug, term }) => renderChoice('lessons', slug, term))}
+            </fieldset>
+          ))}
+        </div>
+      </Disclosure>
+      <Disclosure summary={`Choose puzzles (${assignment.puzzles.length} chosen)`}>
+        <div className={styles.choices}>
+          {puzzles.map(({ id, lesson, title, concept, difficulty }) =>
+            renderChoice(
+              'puzzles',
+              id,
+              `${title} (${lessons.find(({ slug }) => slug === lesson)?.term}). ${concept}. ${difficulty}.`,
+            ),
+          )}
+        </div>
+      </Disclosure>
+      <Disclosure summary={`Choose coding exercises (${assignment.exercises.length} chosen)`}>
+        <div className={styles.choices}>
+          {catalog.map(({ slug, lesson, stage, exercise }) => {
+            const term = lessons.find((other) => other.slug === lesson)?.term;
+            const note = stage === null ? term : `project, stage ${stage}`;
+            return renderChoice('exercises', slug, `${exercise.title} (${note})`);
+          })}
+        </div>
+      </Disclosure>
+      {isEmpty ? (
+        <p>The link appears here when you have chosen a lesson, a puzzle or an exercise.</p>
+      ) : (
+        <>
+          <TextField label={`The link, with ${formatItemCounts(assignment)}`} value={link} readOnly mono />
+          <div className={styles.actions}>
+            <CopyButton text={() => link} successMessage="Copied.">
+              Copy the link
+            </CopyButton>
+            <Link to={to}>See it as a student</Link>
+          </div>
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,231 @@
+/** What a student sees at an assignment's link: the work to do, and the file to hand in. */
+
+import { puzzles } from 'virtual:lesson-puzzle-index';
+import { lessons } from 'virtual:lessons';
+import { type ReactNode, type SyntheticEvent, useEffect, useEffectEvent, useState } from 'react';
+import { findCurrent, listIds, type Replaceable } from '#/course/grading/successors';
+import { rememberAssignment } from '#/web/pages/course/AssignmentLink';
+import {
+  getExerciseProgress,
+  getLessonProgress,
+  type Progress,
+  ProgressWarning,
+  useAllProgress,
+} from '#/web/progress';
+import { Link, useHash } from '#/web/router';
+import { PageHeader } from '#/web/router/PageHeader';
+import { Button, CheckIcon, describeDownload, downloadText, Notice, TextField } from '#/web/ui';
+import { exercises } from '#/web/workers/bundled-exercises';
+import {
+  type Assignment,
+  type DecodedAssignment,
+  decodeAssignment,
+  listUnknownItems,
+} from '../model/assignment';
+import { MAX_NAME_LENGTH } from '../model/submission';
+import { getExerciseItemStatus, getLessonItemStatus, getPuzzleItemStatus } from './assignment-status';
+import { courseItems } from './course-items';
+import { createSubmission, getFileName } from './create-submission';
+import styles from './Teach.module.css';
+
+export function AssignmentPage() {
+  const hash = useHash();
+  const assignment = decodeAssignment(hash);
+  useEffect(() => {
+    if (decodeAssignment(hash)) rememberAssignment(hash);
+  }, [hash]);
+  const progress = useAllProgress();
+  return (
+    <div className={styles.page}>
+      <PageHeader title={assignment?.title ?? 'Assignment'}>
+        Do the work below, and then open this link again to download the file that you hand in.
+      </PageHeader>
+      <ProgressWarning isLive />
+      {progress && assignment && <Work key={hash} assignment={assignment} progress={progress} />}
+      {progress && !assignment && (
+        <Notice tone="warning" title="This link lists no work">
+          Part of it may have been cut off. Copy the whole link from your teacher’s message. If you are the
+          teacher, <Link to="/teach/#assign">make an assignment</Link>.
+        </Notice>
+      )}
+    </div>
+  );
+}
+
+/** Loads each lesson's questions and the puzzles. */
+function useWorkDetails(assignment: Assignment) {
+  const [quizzes, setQuizzes] = useState<ReadonlyMap<string, readonly Replaceable[]>>(new Map());
+  const [winChecks, setWinChecks] = useState<ReadonlyMap<string, (moves: readonly string[]) => boolean>>(
+    new Map(),
+  );
+  const load = useEffectEvent((signal: AbortSignal) => {
+    const grader = import('./browser-grader').then(({ createGrader }) => createGrader(signal));
+    async function loadQuiz(slug: string): Promise<void> {
+      const quiz = await (await grader).loadQuiz(slug);
+      setQuizzes((loaded) => new Map(loaded).set(slug, quiz));
+    }
+    async function loadWinCheck(id: string): Promise<void> {
+      const puzzle = await (await grader).loadPuzzle(id);
+      const { isSolvedBy } = await import('#/course/puzzles/solution');
+      if (puzzle) setWinChecks((loaded) => new Map(loaded).set(id, (moves) => isSolvedBy(puzzle, moves)));
+    }
+    // Offline, each item's status says what is known without these.
+    void Promise.allSettled([
+      grader,
+      ...assignment.lessons.map(loadQuiz),
+      ...assignment.puzzles.map(loadWinCheck),
+    ]);
+  });
+  useEffect(() => {
+    const controller = new AbortController();
+    load(controller.signal);
+    return () => controller.abort();
+  }, []);
+  return { quizzes, winChecks };
+}
+
+function Work({ assignment, progress }: { assignment: DecodedAssignment; progress: Progress }) {
+  // Removed puzzles stay in the file, because a win keeps its credit.
+  const known = {
+    ...assignment,
+    lessons: assignment.lessons.filter((slug) => courseItems.lessons.includes(slug)),
+    exercises: assignment.exercises.filter((slug) => courseItems.exercises.includes(slug)),
+  };
+  const unknown = listUnknownItems(assignment, { ...courseItems, puzzles: puzzles.flatMap(listIds) });
+  const { quizzes, winChecks } = useWorkDetails(known);
+  const items = [
+    ...known.lessons.map((slug) => ({
+      path: `/learn/${slug}/`,
+      title: lessons.find((lesson) => lesson.slug === slug)?.term,
+      kind: 'Lesson',
+      ...getLessonItemStatus(getLessonProgress(progress, slug), quizzes.get(slug)),
+    })),
+    ...assignment.puzzles.flatMap((id) => {
+      const puzzle = findCurrent(puzzles, id);
+      if (!puzzle) return [];
+      return {
+        path: `/play/${id}/`,
+        title: puzzle.title,
+        kind: 'Puzzle',
+        ...getPuzzleItemStatus(progress, id, puzzle, winChecks.get(id)),
+      };
+    }),
+    ...known.exercises.map((slug) => ({
+      path: `/exercises/${slug}/`,
+      title: exercises.get(slug)?.title,
+      kind: 'Exercise',
+      ...getExerciseItemStatus(getExerciseProgress(progress, slug)),
+    })),
+  ];
+  const doneCount = items.filter(({ isDone }) => isDone).length;
+  return (
+    <>
+      <p>
+        Your work is saved only in this browser, so use the same one throughout. In a quiz, your teacher sees
+        your first answer, and how many hints you took. A puzzle counts once you solve it yourself, and your
+        teacher sees whether you pressed Show me first.
+      </p>
+      {assignment.isDamaged && (
+        <Notice tone="warning" title="This link is damaged">
+          Part of it is cut off or unreadable, so work may be missing from this list. Copy the whole link from
+          your teacher’s message, or ask for it again.
+        </Notice>
+      )}
+      {unknown.length > 0 && (
+        <Notice tone="warning" title="Part of this link is not in the course">
+          {`There is nothing called ${unknown.join(', ')}. Check that you have the whole link, or ask your teacher.`}
+        </Notice>
+      )}
+      <ol className={styles.items}>
+        {items.map(({ path, title, kind, text, isDone }) => (
+          <li key={path}>
+            <Link to={path}>
+              <small>{kind}</small> <b>{title}</b>{' '}
+              <span data-done={isDone || undefined}>
+                {isDone && <CheckIcon size={16} />} {text}
+              </span>
+            </Link>
+          </li>
+        ))}
+      </ol>
+      <HandIn assignment={known} progress={progress}>
+        <b>{`${doneCount} of ${items.length} done.`}</b>{' '}
+        {doneCount < items.length &&
+          'The list above shows what is left. If you hand in now, your teacher sees that work as unfinished.'}
+      </HandIn>
+    </>
+  );
+}
+
+interface HandInProps {
+  assignment: Assignment;
+  progress: Progress;
+  /** How much of the work is done. */
+  children: ReactNode;
+}
+
+function HandIn({ assignment, progress, children }: HandInProps) {
+  const [name, setName] = useState('');
+  const [studentId, setStudentId] = useState('');
+  const [error, setError] = useState<string>();
+  const [file, setFile] = useState<{ name: string; text: string }>();
+
+  function handleSubmit(event: SyntheticEvent): void {
+    event.preventDefault();
+    if (name.trim() === '') {
+      setError('Enter your name, so that your teacher knows whose file this is.');
+      return;
+    }
+    const identity = { student: name.trim(), ...(studentId.trim() && { studentId: studentId.trim() }) };
+    const submission = createSubmission(assignment, identity, progress);
+    const text = JSON.stringify(submission, null, 2);
+    downloadText(getFileName(submission), text);
+    setError(undefined);
+    setFile({ name: getFileName(submission), text });
+  }
+
+  return (
+    <form className={styles.panel} aria-labelledby="hand-in" onSubmit={handleSubmit}>
+      <h2 id="hand-in">Hand it in</h2>
+      <p>{children}</p>
+      <p>
+        The file has your name, your first answers, your winning moves, your code, the hints that you opened,
+        and whether you opened our solution, before or after your code passed. Nothing is sent anywhere.
+      </p>
+      <TextField
+        label="Your name"
+        autoComplete="name"
+        maxLength={MAX_NAME_LENGTH}
+        value={name}
+        error={error}
+        onChange={setName}
+      />
+      <TextField
+        label="Student ID (optional)"
+        autoComplete="off"
+        maxLength={MAX_NAME_LENGTH}
+        value={studentId}
+        onChange={setStudentId}
+      />
+      <div>
+        {/* A sandboxed frame may forbid forms, and then fires the click but no submit event. */}
+        <Button type="submit" onClick={handleSubmit} variant="primary">
+          Download my work
+        </Button>
+      </div>
+      <p role="status">{file && `${describeDownload(file.name)} Give this file to your teacher.`}</p>
+      {file && (
+        <label className={styles.fileText}>
+          No file? Copy this text into a plain text file, and hand that in.
+          <textarea
+            readOnly
+            rows={3}
+            translate="no"
+            value={file.text}
+            onFocus={({ target }) => target.select()}
+          />
+        </label>
+      )}
+    </form>
+  );
+}

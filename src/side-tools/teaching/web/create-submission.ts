@@ -1,0 +1,63 @@
+import { puzzles } from 'virtual:lesson-puzzle-index';
+import { listTriedDesigns } from '#/course/briefs/saved-designs';
+import { findCurrent, listAcceptedIds } from '#/course/grading/successors';
+import {
+  findLastPassingDraft,
+  getExerciseProgress,
+  getLessonProgress,
+  getPuzzleProgress,
+  type Progress,
+} from '#/web/progress';
+import type { Assignment } from '../model/assignment';
+import { SUBMISSION_FORMAT, type Submission } from '../model/submission';
+
+/** Collects a student's work on an assignment, and nothing else from their progress. */
+export function createSubmission(
+  assignment: Assignment,
+  identity: Pick<Submission, 'student' | 'studentId'>,
+  progress: Progress,
+): Submission {
+  const puzzleIds = new Set(
+    assignment.puzzles.flatMap((id) => listAcceptedIds(id, findCurrent(puzzles, id))),
+  );
+  return {
+    format: SUBMISSION_FORMAT,
+    ...identity,
+    assignment: assignment.title,
+    lessons: assignment.lessons.map((slug) => {
+      const lesson = getLessonProgress(progress, slug);
+      const firstAnswers = Object.entries(lesson.firstAnswers).map(([question, first]) => {
+        return {
+          question,
+          options: [...first.answer.responses],
+          isCorrect: first.isCorrect,
+          hints: first.hints,
+        };
+      });
+      return { slug, firstAnswers };
+    }),
+    puzzles: Array.from(puzzleIds, (slug) => {
+      const { best, moves, firstAttempt } = getPuzzleProgress(progress, slug);
+      const hasDesigns = puzzles.some(
+        ({ id, kind }) => id === slug && (kind === 'defend' || kind === 'brief'),
+      );
+      const designsTried = hasDesigns ? listTriedDesigns(best ?? moves).length : undefined;
+      return { slug, moves: best && [...best], ...firstAttempt, designsTried };
+    }),
+    exercises: assignment.exercises.map((slug) => {
+      const exercise = getExerciseProgress(progress, slug);
+      const draft = findLastPassingDraft(exercise) ?? exercise.drafts.at(-1);
+      return {
+        slug,
+        source: draft?.source ?? null,
+        hints: exercise.hints,
+        hasViewedSolution: exercise.hasViewedSolution,
+        hasComparedSolution: exercise.hasComparedSolution,
+      };
+    }),
+  };
+}
+
+/** Returns a name such as `ann-lee-week-3.json`, in the student's own alphabet. */
+export const getFileName = ({ student, studentId = '', assignment }: Submission): string =>
+  `${(`${student} ${studentId} ${assignment}`.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['work']).join('-').slice(0, 80)}.json`;

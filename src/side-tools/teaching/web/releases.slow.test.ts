@@ -1,0 +1,117 @@
+import { expect, it } from 'vitest';
+import { listIds } from '#/course/grading/successors';
+import type { Question } from '#/course/schema/quiz';
+import { listReleaseLinks, readReleaseFiles } from '#/web/pages/releases/releases.fixture';
+import { parseProgress } from '#/web/progress/parse-progress';
+import { parseGradingLink } from '../model/assignment';
+import { gradeSubmissions } from '../model/grade-submissions';
+import { createGrader } from './browser-grader';
+import { courseItems } from './course-items';
+import { createSubmission } from './create-submission';
+
+const links = listReleaseLinks(/^assignment/);
+
+/** Grades a release's hand-in, and a new one made from its progress file, against its assignment. */
+async function gradeRelease(folder: string, edit = (question: Question) => question) {
+  const link = links.find(({ release }) => release === folder);
+  const assignment = parseGradingLink(link?.hash ?? '', courseItems);
+  const saved = parseProgress(readReleaseFiles('progress.json')[folder] ?? '');
+  if (typeof assignment === 'string' || !saved.ok) throw new Error('The link or the progress doesn’t open.');
+  const oldSubmission = readReleaseFiles('submission.json')[folder] ?? '';
+  const newSubmission = JSON.stringify(createSubmission(assignment, { student: 'Bob' }, saved.progress));
+  const files = [oldSubmission, newSubmission].map((text) => ({ name: 'work.json', read: () => text }));
+  const course = createGrader(new AbortController().signal);
+  const grader = { ...course, loadQuiz: async (slug: string) => (await course.loadQuiz(slug)).map(edit) };
+  const rows = [];
+  for await (const { cells } of gradeSubmissions(files, grader, assignment)) rows.push(cells);
+  return rows;
+}
+
+it.each(links)('opens the assignment of $release', ({ hash }) => {
+  expect(parseGradingLink(hash, courseItems)).toMatchObject({ isDamaged: false });
+});
+
+it('keeps the full score for every question and puzzle of 1.0.0, from a hand-in and from progress', async () => {
+  // If this fails, a goal or key has changed. Give that item a new id, and list the old one in its `replaces`.
+  const expected = {
+    score: 209,
+    unaided: 209,
+    'maximum score': 209,
+    'first answers right': 140,
+    'puzzles solved': 69,
+  };
+  for (const cells of await gradeRelease('v1-0-0-everything')) {
+    const lost = Object.entries(cells).filter(([column, cell]) =>
+      column.endsWith(': solved') ? cell === 'no' : /^(wrong|not answered)/.test(String(cell)),
+    );
+    expect(lost).toEqual([]);
+    expect(cells).toMatchObject(expected);
+  }
+});
+
+it('keeps the credit for puzzles and guided questions, from a hand-in and from progress', async () => {
+  // The first question was missed before its twin was answered, and one puzzle is half played.
+  const expected = {
+    'first answers right': 1,
+    'puzzles solved': 2,
+    'puzzle overdraw: unaided': 'yes',
+    'puzzle fix-the-key: unaided': 'no',
+    'puzzle fix-the-key: designs tried': 2,
+    'puzzle majority: solved': 'no',
+    'puzzle majority: hints': 1,
+  };
+  expect(await gradeRelease('v1-0-0')).toMatchObject([expected, expected]);
+});
+
+it('keeps the scores of 1.1.0, from a hand-in and from progress', async () => {
+  // Of three questions, one is right, and one was missed before its twin was answered. One of two puzzles is solved.
+  const expected = {
+    score: 2,
+    unaided: 2,
+    'maximum score': 5,
+    'first answers right': 1,
+    'puzzles solved': 1,
+    'puzzle pay-twice: unaided': 'yes',
+    'puzzle hotel-without-flight: solved': 'no',
+    'puzzle hotel-without-flight: unaided': 'no',
+  };
+  expect(await gradeRelease('v1-1-0')).toMatchObject([expected, expected]);
+});
+
+it('keeps the scores for the briefs of 1.2.0, from a hand-in and from progress', async () => {
+  // One brief is won with the second design, and the other was attacked once.
+  const expected = {
+    score: 1,
+    unaided: 1,
+    'maximum score': 2,
+    'puzzle last-seat: designs tried': 2,
+    'puzzle charge-once: solved': 'no',
+    'puzzle charge-once: designs tried': 1,
+  };
+  expect(await gradeRelease('v1-2-0-briefs')).toMatchObject([expected, expected]);
+});
+
+const removeTwin = (question: Question): Question =>
+  question.kind === 'predict' ? { ...question, twin: undefined } : question;
+
+function rewriteTwin(question: Question): Question {
+  if (question.kind !== 'predict' || !question.twin) return question;
+  const options = question.twin.options.map((option) => ({ ...option, id: `new-${option.id}` }));
+  return { ...question, twin: { ...question.twin, options, key: `new-${question.twin.key}` } };
+}
+
+function replaceQuestion(question: Question): Question {
+  const successor = { ...question, id: `new-${question.id}`, replaces: listIds(question) };
+  if (successor.kind !== 'possibilities') return successor;
+  return { ...successor, items: successor.items.map((item) => ({ ...item, isYes: !item.isYes })) };
+}
+
+it.each([
+  ['twin is removed', removeTwin],
+  ['twin is rewritten', rewriteTwin],
+  ['question is replaced', replaceQuestion],
+])('keeps the scores of right and wrong first answers if every %s', async (_, edit) => {
+  const getScores = (rows: Awaited<ReturnType<typeof gradeRelease>>) =>
+    rows.map((cells) => [cells.score, cells['maximum score'], cells.unaided]);
+  expect(getScores(await gradeRelease('v1-0-0', edit))).toEqual(getScores(await gradeRelease('v1-0-0')));
+});

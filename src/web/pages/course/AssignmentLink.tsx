@@ -1,0 +1,36 @@
+/** Leads a student from a lesson, a puzzle or an exercise back to the assignment that they opened last. */
+
+import { useEffect, useState } from 'react';
+import { findSideTool } from '#/course/side-tools';
+import { Link } from '#/web/router';
+import { createSafeStorage } from '#/web/ui/safe-storage';
+import styles from './AssignmentLink.module.css';
+
+const KEY = 'faultline.assignment';
+const storage = createSafeStorage(() => window.localStorage);
+
+/** @param hash The fragment of the assignment's link, such as `#v=2&title=Week&lessons=cap.pacelc&end=1`. */
+export const rememberAssignment = (hash: string): void => void storage.write(KEY, hash);
+
+interface Props {
+  kind: 'lessons' | 'puzzles' | 'exercises';
+  slug: string;
+  /** The item's retired ids. */
+  replaces?: readonly string[] | undefined;
+}
+
+/** Renders nothing unless that assignment lists this item. */
+export function AssignmentLink({ kind, slug, replaces = [] }: Props) {
+  const [hash, setHash] = useState('');
+  useEffect(() => setHash(storage.read(KEY) ?? ''), []);
+  const [address] = findSideTool('teaching')?.otherAddresses ?? [];
+  const fields = new URLSearchParams(hash.slice(1).replaceAll('&amp;', '&'));
+  const ids = fields.get(kind)?.split('.') ?? [];
+  if (!address || !ids.some((id) => id === slug || replaces.includes(id))) return null;
+  return (
+    <Link
+      to={address + hash}
+      className={styles.link}
+    >{`Back to your assignment: ${fields.get('title') || 'Assignment'}`}</Link>
+  );
+}

@@ -1,0 +1,84 @@
+/** Opens the links and progress files of earlier releases. A link must open its scenario, but need not replay. */
+
+import { lessonLoaders } from 'virtual:lesson-loaders';
+import { puzzles } from 'virtual:lesson-puzzle-index';
+import { lessons } from 'virtual:lessons';
+import { expect, it } from 'vitest';
+import { decodeDesign } from '#/course/designs/design-link';
+import { findCurrent } from '#/course/grading/successors';
+import { review } from '#/engine/designs/review/review.fixture';
+import { decodeLink } from '#/engine/share-links/codec';
+import { openLink } from '#/engine/share-links/open';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { parseEmbedHash } from '#/web/pictures/picture-source';
+import { nullTicker, Player } from '#/web/player';
+import { parseProgress } from '#/web/progress/parse-progress';
+import { matchRoute } from '#/web/router';
+import { loadContent } from '../lab/load-content';
+import { listReleaseLinks, readReleaseFiles } from './releases.fixture';
+
+const progressFiles = readReleaseFiles('progress.json');
+/** The side tools test the links to their own pages. */
+const links = listReleaseLinks(/^(?!assignment|design|exercises)/);
+const content = await loadContent();
+
+async function expectScenarioToOpen(hash: string): Promise<void> {
+  const name = new URLSearchParams(hash.slice(1)).get('scenario');
+  if (name) return expect(content.scenarios).toHaveProperty([name]);
+  const result = await openLink(hash, content, loadProtocol);
+  const run = result.ok ? result : result.fallback;
+  if (!run) throw new Error(`The link opens nothing: ${JSON.stringify(result)}`);
+  const { scenario, payload } = run;
+  const player = new Player({
+    scenario,
+    module: await loadProtocol(scenario.protocol),
+    ticker: nullTicker,
+    ...(payload && { variant: payload.variant ?? {}, steps: payload.steps, opening: payload.cursor }),
+  });
+  expect(player.scenario.name).toBe(decodeLink(hash).payload?.scenario);
+}
+
+async function expectPictureToOpen(hash: string): Promise<void> {
+  const { slug, name } = parseEmbedHash(hash);
+  const lesson = await lessonLoaders[slug]?.();
+  expect(await lesson?.loadPictures()).toHaveProperty([name]);
+}
+
+it.each(links)('opens $path of $release', async ({ path, hash }) => {
+  const route = matchRoute(path);
+  if (route.page === 'lab' || route.page === 'embed') return expectScenarioToOpen(hash);
+  if (route.page === 'picture') return expectPictureToOpen(hash);
+  if (route.page === 'puzzle') return expect(findCurrent(puzzles, route.id)).toBeDefined();
+  if (route.page === 'lesson') return expect(lessons.map(({ slug }) => slug)).toContain(route.slug);
+  throw new Error(`No test opens a link to the page “${route.page}”.`);
+});
+
+it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
+  const { version, ...work } = JSON.parse(text);
+  for (const lesson of Object.values<Record<string, unknown>>(work.lessons)) {
+    // 1.0.0 writes these, but puts nothing into them.
+    delete lesson.answers;
+    delete lesson.challenge;
+    // Lessons no longer have stories and tasks.
+    for (const tick of [
+      'prediction',
+      'isPredictionRevealed',
+      'storyStepsSeen',
+      'isStoryFinished',
+      'doneTasks',
+    ])
+      delete lesson[tick];
+  }
+  expect(parseProgress(text)).toMatchObject({ ok: true, invalidPaths: [], progress: work });
+});
+
+it.each(Object.entries(progressFiles))(
+  'has every puzzle in %s, or a successor for its address',
+  (_, text) => {
+    expect(Object.keys(JSON.parse(text).puzzles).filter((id) => !findCurrent(puzzles, id))).toEqual([]);
+  },
+);
+
+it.each(listReleaseLinks(/^design/))('reads the cards in a link of $release', ({ hash }) => {
+  expect(review(decodeDesign(hash.replace('#cards=', '')).design).status).toBe('holds');
+});
