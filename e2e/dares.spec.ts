@@ -36,7 +36,7 @@ test('breaks a design by keyboard, across a reload, and earns its mark', async (
   await expect(getByPart(page, 'feedback')).toContainText('1 failure left');
   await press(page, 'Let the rest run');
   await expect(headline(page)).toHaveText('You broke it Nora pays twice');
-  await page.getByRole('link', { name: 'All puzzles' }).click();
+  await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
   await expect(page.getByRole('link', { name: /: The gym membership/ })).toBeVisible();
 });
 
@@ -44,7 +44,7 @@ test('gives no mark for "broken" without an attack', async ({ page }) => {
   await open(page, 'dare/room-12/');
   await press(page, 'Broken', 'I can’t break it');
   await expect(headline(page)).toContainText('Not yet');
-  await page.getByRole('link', { name: 'All puzzles' }).click();
+  await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
   await expect(page.getByRole('link', { name: 'Room 12', exact: true })).toBeVisible();
 });
 

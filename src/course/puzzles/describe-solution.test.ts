@@ -21,7 +21,7 @@ it('gives a slider’s winning stops as ranges, and keeps their gaps', () => {
 });
 
 it('doesn’t rate a slider as hard for its many stops', () => {
-  expect(rateDifficulty(withSlider, [])).toBe('Easy');
+  expect(rateDifficulty(withSlider)).toBe('Easy');
 });
 
 it('puts the situation before the goal', async () => {

@@ -62,11 +62,15 @@ export interface ListedPuzzle
 const SLIDER_CASES = 3;
 
 /**
- * Rates a puzzle by how much there is to think through: a Defend by its number of designs, and others by their moves.
- * @param moves Those of its solution.
+ * Rates a puzzle by how much there is to think through: a brief by how rare and how long its solutions are, a Defend
+ * by its number of designs, and others by their moves.
  */
-export function rateDifficulty(puzzle: Puzzle, moves: readonly string[]): ListedPuzzle['difficulty'] {
-  if (puzzle.kind === 'brief') return 'Medium';
+export function rateDifficulty(puzzle: Puzzle, { moves = [], holding = [] }: Partial<Solution> = {}): ListedPuzzle['difficulty'] {
+  if (puzzle.kind === 'brief') {
+    if (holding.length <= 2) return 'Hard';
+    const cardCount = (moves[0] ?? '').split(/[ /]/).length;
+    return cardCount <= 3 ? 'Easy' : 'Medium';
+  }
   const size =
     puzzle.kind === 'defend'
       ? puzzle.choices.reduce(

@@ -40,7 +40,7 @@ for (const { slug, puzzles: own = [], files } of raw.lessons)
   for (const { puzzle, solution } of sortByPlacement(own, files?.['lesson.mdx'] ?? '')) {
     const { id, replaces, kind, title, concept, isOptional } = puzzle;
     const par = kind === 'break' && solution ? solution.moves.length : null;
-    const difficulty = rateDifficulty(puzzle, solution?.moves ?? []);
+    const difficulty = rateDifficulty(puzzle, solution);
     puzzles.push({ id, replaces, lesson: slug, kind, title, concept, isOptional, par, difficulty });
   }
 

@@ -3,6 +3,7 @@ export {
   Link,
   RouteContext,
   type RouteContextValue,
+  replaceSearch,
   useHash,
   useRouteContext,
   useSearch,

@@ -35,9 +35,11 @@ export function Link({ to, ...rest }: Props) {
 function subscribe(listener: () => void): () => void {
   addEventListener('popstate', listener);
   addEventListener('hashchange', listener);
+  addEventListener('faultline:replacestate', listener);
   return () => {
     removeEventListener('popstate', listener);
     removeEventListener('hashchange', listener);
+    removeEventListener('faultline:replacestate', listener);
   };
 }
 
@@ -46,6 +48,12 @@ const getServerSnapshot = () => '';
 /** Returns `location.search`. It is empty on the server and in the first render. */
 export function useSearch(): string {
   return useSyncExternalStore(subscribe, () => location.search, getServerSnapshot);
+}
+
+/** Changes the query of the current history entry, without moving the focus or scrolling, and notifies `useSearch`. */
+export function replaceSearch(search: string): void {
+  history.replaceState(history.state, '', location.pathname + search);
+  dispatchEvent(new Event('faultline:replacestate'));
 }
 
 /** Returns `location.hash`. It is empty on the server and in the first render. */

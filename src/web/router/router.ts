@@ -88,6 +88,10 @@ export function startRouter<Page>({ base, load, show }: Options<Page>): Navigate
     else void navigate(url, false);
   });
 
+  addEventListener('faultline:replacestate', () => {
+    currentUrl = location.pathname + location.search;
+  });
+
   watchScroll();
   return (to, onShown) => void navigate(new URL(base + to.replace(/^\//, ''), location.href), true, onShown);
 }

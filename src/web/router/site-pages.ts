@@ -12,11 +12,15 @@ export const sitePages = {
   },
   puzzles: {
     title: 'Puzzles',
-    description: 'All puzzles, by lesson. Break a system, or defend it against the lab.',
+    description: 'The game and all puzzles. Break a system, defend it, or build one from cards.',
   },
   sharedDare: {
     title: 'Safe, or broken?',
     description: 'Give your verdict on a small design, and then attack it by hand.',
+  },
+  tools: {
+    title: 'Tools',
+    description: 'What Faultline offers besides its lessons and puzzles.',
   },
   about: {
     title: 'About',

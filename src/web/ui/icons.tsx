@@ -81,9 +81,7 @@ export const RestartIcon = fromLucide(lucide.RotateCw);
 export const CrashIcon = fromLucide(lucide.Power);
 export const PartitionIcon = fromLucide(lucide.Scissors);
 export const DropIcon = fromLucide(lucide.MailX);
-export const ClockIcon = fromLucide(lucide.Clock);
 export const ArrowRightIcon = fromLucide(lucide.ArrowRight);
-export const TeachIcon = fromLucide(lucide.Presentation);
 export const DelayIcon = fromLucide(lucide.Snail);
 export const DuplicateIcon = fromLucide(lucide.CopyPlus);
 

@@ -1,18 +1,20 @@
-/** Lists all lessons, grouped by part of the course. */
+/** Lists the lessons of some topics. */
 import type { ListedLesson } from 'virtual:lessons';
 import { emptyProgress, getLessonProgress, getLessonStatus, useAllProgress } from '#/web/progress';
 import {
   findCoursePath,
   findLessonToContinue,
   formatDone,
+  getActivePath,
   type LearningPath,
+  mainTopicsPath,
   topicPaths,
 } from './learning-paths';
 import { formatLessonTime } from './lesson-time';
 import { PathLink } from './PathLink';
 import { Tile, TileGroup } from './Tiles';
 
-export function CourseMap() {
+export function CourseMap({ topics }: { topics: readonly LearningPath[] }) {
   const progress = useAllProgress() ?? emptyProgress;
   const getStatus = ({ slug }: ListedLesson) => getLessonStatus(getLessonProgress(progress, slug));
   const isOnCourse = findCoursePath(progress) !== undefined;
@@ -26,12 +28,12 @@ export function CourseMap() {
       )
     );
   }
-  return topicPaths.map((topic, index) => (
+  return topics.map((topic) => (
     <TileGroup
       key={topic.id}
-      id={`part-${index + 1}`}
+      id={`part-${topicPaths.indexOf(topic) + 1}`}
       title={topic.title}
-      kicker={`Part ${index + 1} · ${formatDone(topic, progress)}`}
+      kicker={formatDone(topic, progress)}
       action={renderAction(topic)}
       statuses={topic.lessons.map(getStatus)}
     >
@@ -39,7 +41,7 @@ export function CourseMap() {
         <Tile
           key={lesson.slug}
           to={`/learn/${lesson.slug}/`}
-          path={isOnCourse ? undefined : topic}
+          path={isOnCourse || getActivePath(lesson, progress) === mainTopicsPath ? undefined : topic}
           slug={lesson.slug}
           title={lesson.term}
           description={lesson.title}

@@ -1,5 +1,9 @@
-/** Two cards: the lesson to continue with, and the review. Loading progress doesn't change their size. */
+/**
+ * The lesson to start or continue with and, for a returning learner, the review. `boot/boot.js` recognises that
+ * learner before the first paint, so that loading the progress changes no size.
+ */
 import { lessons } from 'virtual:lessons';
+import { useLayoutEffect } from 'react';
 import { formatCount } from '#/engine/text';
 import { type ReviewPlan, useReviewPlan } from '#/web/pages/review/use-review-plan';
 import {
@@ -10,6 +14,7 @@ import {
   hasStartedCourse,
   type Progress,
   useAllProgress,
+  useHasStartedCourse,
 } from '#/web/progress';
 import { hrefTo, useRouteContext } from '#/web/router';
 import { ArrowRightIcon, ButtonLink, cx } from '#/web/ui';
@@ -21,7 +26,9 @@ import { getLessonDrawing, Thumbnail } from './Thumbnail';
 function describeStart(slug: string, progress: Progress): { reason: string; action: string } {
   switch (getLessonStatus(getLessonProgress(progress, slug))) {
     case 'new':
-      return { reason: hasStartedCourse(progress) ? 'up next' : 'start here', action: 'Open lesson' };
+      return hasStartedCourse(progress)
+        ? { reason: 'up next', action: 'Open lesson' }
+        : { reason: 'start here', action: 'Start' };
     case 'started':
       return { reason: 'started', action: 'Continue' };
     case 'done':
@@ -64,6 +71,13 @@ export function NextSteps() {
   const progress = useAllProgress();
   const step = describeNextStep(progress ?? emptyProgress);
   const reviewTitle = describeReview(useReviewPlan(progress));
+  const hasStarted = useHasStartedCourse();
+  useLayoutEffect(() => {
+    // Keep the boot script's choice until progress has loaded.
+    if (hasStarted === null) return;
+    if (hasStarted) document.documentElement.dataset.visitor = 'returning';
+    else delete document.documentElement.dataset.visitor;
+  }, [hasStarted]);
   if (!step) return null;
   return (
     <div className={styles.steps} data-loading={progress === null || undefined}>
@@ -83,7 +97,7 @@ export function NextSteps() {
           {step.action} <ArrowRightIcon size={18} />
         </ButtonLink>
       </div>
-      <div className={styles.card}>
+      <div className={cx(styles.card, styles.review)}>
         <div className={styles.text}>
           <p className={styles.title}>{reviewTitle}</p>
           <p>From lessons you finished</p>

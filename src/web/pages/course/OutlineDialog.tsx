@@ -171,11 +171,10 @@ export function OutlineDialog({ initialFocus, initialQuery = '', onClose }: Prop
   );
 }
 
-function formatMatchCount({ matches, terms, isExact }: SearchResults): string {
+function formatMatchCount({ matches, terms }: SearchResults): string {
   if (matches.length === 0)
     return 'Nothing in the course matches. Try fewer words, or describe what went wrong.';
   const pagesText = formatCount(matches.length, 'page');
-  if (!isExact) return `No exact match. ${pagesText} with similar words:`;
   if (terms.length === 0) return `${pagesText} ${matches.length === 1 ? 'matches' : 'match'}.`;
   return `${pagesText} and ${formatCount(terms.length, 'term')} match.`;
 }
@@ -248,7 +247,7 @@ function Matches({ matches, onOpen, onKeyDown }: MatchesProps) {
               <span className={styles.name}>
                 <b>{match.title}</b> <span>{lesson?.term}</span>
               </span>
-              <Excerpt {...match} />
+              {match.text && <Excerpt {...match} />}
             </Link>
           </li>
         );

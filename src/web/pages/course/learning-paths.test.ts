@@ -8,6 +8,7 @@ import {
   findStepToContinue,
   formatWeeks,
   getActivePath,
+  mainTopicsPath,
   symptoms,
   topicPaths,
 } from './learning-paths';
@@ -16,6 +17,10 @@ const getLesson = (slug: string) => lessons.find((lesson) => lesson.slug === slu
 
 it('names only existing lessons', () => {
   expect(symptoms.map(([slug]) => slug).filter((slug) => !getLesson(slug))).toEqual([]);
+});
+
+it('has all eight fallacies on the path of the five topics', () => {
+  expect(mainTopicsPath.lessons.filter(({ term }) => term.startsWith('Fallacy'))).toHaveLength(8);
 });
 
 /** The learner chose a path, and then worked on the lessons in this order. */
@@ -47,6 +52,9 @@ it.each([
   // A topic leads to the next one, and the last topic to the core.
   ['central-time', 'clocks', 'hybrid-clocks', 'timeouts'],
   ['starting-small', null, 'correct', 'neither'],
+  // The five topics skip the parts between them, and end in the core.
+  ['central-time', 'five-topics', 'hybrid-clocks', 'partial-failure'],
+  ['cascading', 'five-topics', 'byzantine', 'neither'],
   // Stored progress may name a path that no longer exists.
   ['cap', 'minutes', 'failover', 'pacelc'],
   ['cap', 'semester', 'failover', 'pacelc'],

@@ -1,4 +1,4 @@
-/** The paths through the course: the core, the semester, and a topic for each part of `lessons/course.ts`. */
+/** The paths through the course: the core, the five topics, the semester, and a topic for each part of `lessons/course.ts`. */
 import { type ListedLesson, lessons, parts } from 'virtual:lessons';
 import { getHeadingId } from '#/course/heading-id';
 import { findLastVisited, getLessonProgress, getLessonStatus, type Progress } from '#/web/progress/progress';
@@ -72,15 +72,33 @@ export const countDone = (path: LearningPath, progress: Progress): number =>
 export const formatDone = (path: LearningPath, progress: Progress): string =>
   `${countDone(path, progress)} of ${path.lessons.length} done`;
 
-function getTopic({ slug }: ListedLesson): LearningPath {
+function getTopic({ slug }: Pick<ListedLesson, 'slug'>): LearningPath {
   const topic = topicPaths.find((path) => getPosition(path, slug) > 0);
   if (!topic) throw new Error(`The lesson ${slug} is in no part of the course.`);
   return topic;
 }
 
+/** The topics on the home page. Each is the part that has the lesson `slug`, and shows that lesson's thumbnail. */
+export const mainTopics = [
+  { slug: 'network-is-reliable', title: 'The eight fallacies', question: 'Can you trust the network?' },
+  { slug: 'cap', title: 'CAP', question: 'The link is cut. Do you answer?' },
+  { slug: 'linearizability', title: 'Consistency models', question: 'What may a read return?' },
+  { slug: 'clocks', title: 'Clocks', question: 'Which write came first?' },
+  { slug: 'cascading', title: 'Failure modes', question: 'Is it dead, slow or lying?' },
+].map((topic) => ({ ...topic, path: getTopic(topic) }));
+
+export const mainTopicsPath: LearningPath = {
+  id: 'five-topics',
+  title: 'The five topics',
+  url: '/course/#five-topics',
+  lessons: mainTopics.flatMap(({ path }) => path.lessons),
+};
+
 /** Without a saved choice, or with one that no longer exists, work on the first lesson counts as choosing the core. */
 function findChosenPath(progress: Progress): LearningPath | undefined {
-  const saved = [corePath, semesterPath, ...topicPaths].find(({ id }) => id === progress.route.name);
+  const saved = [corePath, mainTopicsPath, semesterPath, ...topicPaths].find(
+    ({ id }) => id === progress.route.name,
+  );
   const [first] = coreLessons;
   const hasStartedCore = first && getLessonStatus(getLessonProgress(progress, first.slug)) !== 'new';
   return saved ?? (hasStartedCore ? corePath : undefined);
@@ -118,7 +136,8 @@ function findUnfinished(paths: readonly LearningPath[], progress: Progress, exce
   );
 }
 
-const listPathsAfter = (path: LearningPath) => [...topicPaths.slice(topicPaths.indexOf(path) + 1), corePath];
+const listPathsAfter = (path: LearningPath) =>
+  path === mainTopicsPath ? [corePath] : [...topicPaths.slice(topicPaths.indexOf(path) + 1), corePath];
 
 /** Returns where a lesson leads, and the way from a topic to the core or back, if that leads elsewhere. */
 export function findNextSteps(
@@ -128,8 +147,8 @@ export function findNextSteps(
   const path = getActivePath(lesson, progress);
   const topic = getTopic(lesson);
   const stepAlong = (along: LearningPath) => ({ path: along, lesson: findNeighbours(lesson, along).next });
-  const isEndOfTopic = path === topic && !stepAlong(topic).lesson;
-  const next = isEndOfTopic ? findUnfinished(listPathsAfter(topic), progress, lesson.slug) : stepAlong(path);
+  const isEndOfTopic = [topic, mainTopicsPath].includes(path) && !stepAlong(path).lesson;
+  const next = isEndOfTopic ? findUnfinished(listPathsAfter(path), progress, lesson.slug) : stepAlong(path);
   const other = path === topic ? findUnfinished([corePath], progress, lesson.slug) : stepAlong(topic);
   return { next, alternative: other.lesson && other.lesson !== next.lesson ? other : undefined };
 }

@@ -18,8 +18,6 @@ export interface IndexResults<Entry> {
   readonly pages: readonly { entry: Entry; words: readonly string[] }[];
   /** The entries whose own text has every keyword, perhaps misspelt. Best first. */
   readonly completeEntries: readonly Entry[];
-  /** True if an entry has every keyword as it was typed. */
-  readonly isExact: boolean;
 }
 
 interface Keyword {
@@ -200,9 +198,9 @@ export function createIndex<Entry extends IndexEntry>(
     const pageShares = getPageShares(results.filter(isInOwnText).map(({ id }) => entries[id] as Entry));
     // Unknown IDs, times and addresses don't count against a match.
     if (results.length === 0)
-      return { results, pageShares, isGuess: false, rarity: /\d/.test(word) ? 0 : UNKNOWN_WORD_RARITY };
+      return { results, pageShares, rarity: /\d/.test(word) ? 0 : UNKNOWN_WORD_RARITY };
     const rarity = Math.log(entries.length / results.length) * (word.length >= MIN_NAME_LENGTH ? 2 : 1);
-    return { results, pageShares, isGuess, rarity };
+    return { results, pageShares, rarity };
   }
 
   const analyses = new Map<Entry, ReturnType<typeof analyze>>();
@@ -268,7 +266,6 @@ export function createIndex<Entry extends IndexEntry>(
     return {
       pages: pages.map(({ entry, words }) => ({ entry, words })),
       completeEntries: hits.filter(({ ownCount }) => ownCount === keywords.length).map(({ entry }) => entry),
-      isExact: pages.some(({ isComplete }) => isComplete) && !keywords.some(({ isGuess }) => isGuess),
     };
   };
 }

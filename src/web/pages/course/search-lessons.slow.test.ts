@@ -1,6 +1,8 @@
+import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lesson-search';
 import { loadSections } from 'virtual:search-passages';
 import { expect, it } from 'vitest';
+import { findCurrent } from '#/course/grading/successors';
 import { symptoms as outageSymptoms } from './learning-paths';
 import reportedQueries from './reported-queries.fixture.tsv?raw';
 import { loadSearch } from './search-lessons';
@@ -201,9 +203,24 @@ it('finds a passage by eight of its words in a row', () => {
   }
 });
 
-it('says when its matches are guesses', () => {
-  expect(search('idempotnecy').isExact).toBe(false);
-  expect(search('idempotency').isExact).toBe(true);
+it('finds each puzzle by its title', () => {
+  for (const { id, title } of puzzles)
+    expect
+      .soft(
+        search(title).matches.map(({ path }) => path),
+        title,
+      )
+      .toContain(`/play/${id}/`);
+});
+
+it.each([
+  ['slow webhook overwrote newer status', 'two-statuses'],
+  ['two customers bought the last seat', 'last-seat'],
+  ['cache keeps the old price after an update', 'two-readers'],
+  ['worker died and the job was lost', 'survive-the-worker'],
+])('lists a fitting puzzle among the first five results for "%s"', (query, id) => {
+  const paths = search(query).matches.map(({ path }) => path);
+  expect(paths.slice(0, 5)).toContain(`/play/${findCurrent(puzzles, id)?.id}/`);
 });
 
 it('cuts a long passage to the words around the match', () => {

@@ -1,7 +1,9 @@
 /** Full-text search over the course. Import it lazily: it brings MiniSearch, the glossary and every lesson's text. */
 
+import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lesson-search';
 import { loadSections } from 'virtual:search-passages';
+import { getExplanationAnchor, getPuzzleAnchor } from '#/course/heading-id';
 import type { Passage, Section } from '#/course/passage';
 import { SIDE_TOOLS } from '#/course/side-tools';
 import { type GlossaryEntry, glossaryEntries } from '#/web/pages/glossary/glossary-entries';
@@ -21,12 +23,10 @@ export interface SearchMatch extends Passage {
 }
 
 export interface SearchResults {
-  /** Best first. Each lesson and each page is listed once, and at most one exercise of each lesson. */
+  /** Best first, with the best puzzles after the first few. Each lesson and each page is listed once, and at most one exercise of each lesson. */
   readonly matches: readonly SearchMatch[];
   /** The few glossary entries whose term or synonym matches best. */
   readonly terms: readonly GlossaryEntry[];
-  /** False if nothing has all the words as typed. */
-  readonly isExact: boolean;
 }
 
 interface Entry extends IndexEntry {
@@ -38,6 +38,8 @@ interface Entry extends IndexEntry {
 /** A reference or an exercise would otherwise outrank the paragraph that explains the topic. */
 const BOOSTS = { name: 5, symptom: 2.5, error: 2.5, title: 2, prose: 1, exercise: 0.5, source: 0.3 };
 const MAX_TERM_MATCHES = 5;
+const MAX_PUZZLE_MATCHES = 2;
+const PAGES_BEFORE_PUZZLES = 3;
 
 const topics = new Map<string | null, string>(lessons.map(({ slug, term }) => [slug, term]));
 
@@ -96,25 +98,50 @@ const pageEntries = listedPages.flatMap(({ title, description, path }) => {
   ];
 });
 
+/** A puzzle is also found by its concept and explanation. Its result shows neither, because they give the answer away. */
+function listPuzzleEntries(sections: readonly Section[]): Entry[] {
+  const textsByPath = new Map(sections.map(({ path, texts }) => [path, texts]));
+  return puzzles.flatMap(({ id, lesson, title, concept }) => {
+    const getTexts = (anchor: string) => textsByPath.get(`/learn/${lesson}/#${anchor}`) ?? [];
+    const passage = { slug: lesson, title: `Puzzle: ${title}`, path: `/play/${id}/`, section: '', text: '' };
+    const toEntry = (text: string, boost: number) => ({
+      ...toPhraseEntry(passage, text, boost),
+      pageKey: id,
+    });
+    return [
+      toEntry(title, BOOSTS.name),
+      toEntry(concept, BOOSTS.title),
+      ...[getPuzzleAnchor(id), getExplanationAnchor(id)]
+        .flatMap(getTexts)
+        .map((text) => ({ ...toEntry(text, BOOSTS.prose), kind: 'prose' as const })),
+    ];
+  });
+}
+
 /** Builds the index, and returns a function that searches it. It tolerates other forms of a word, typos and extra words. */
 export async function loadSearch(): Promise<(query: string) => SearchResults> {
+  const sections = await loadSections();
+  // An index of their own, so that puzzles change neither the rarity of words nor the order of lessons.
+  const searchPuzzles = createIndex(listPuzzleEntries(sections));
   const search = createIndex([
     ...lessons.flatMap(listLessonEntries),
-    ...(await loadSections()).flatMap(listSectionEntries),
+    ...sections.flatMap(listSectionEntries),
     ...pageEntries,
   ]);
   return (query) => {
     // Not in the index, because log lines are full of numbers.
     const numbered = lessons.find(({ number }) => number === Number(query));
-    const { pages, completeEntries, isExact } = search(numbered?.term ?? query);
+    const { pages, completeEntries } = search(numbered?.term ?? query);
+    const puzzlePages = searchPuzzles(numbered?.term ?? query).pages.slice(0, MAX_PUZZLE_MATCHES);
     return {
-      matches: pages.map(({ entry: { passage }, words }) => ({
-        ...passage,
-        words,
-        excerpt: getExcerpt(passage.text, words),
-      })),
+      matches: pages
+        .toSpliced(PAGES_BEFORE_PUZZLES, 0, ...puzzlePages)
+        .map(({ entry: { passage }, words }) => ({
+          ...passage,
+          words,
+          excerpt: getExcerpt(passage.text, words),
+        })),
       terms: [...new Set(completeEntries.flatMap(({ term }) => term ?? []))].slice(0, MAX_TERM_MATCHES),
-      isExact,
     };
   };
 }

@@ -17,7 +17,7 @@ export function DarePage({ dare }: { dare: Dare }) {
     ? { to: getPreparedDarePath(following), label: following.title }
     : { to: '/puzzles/', label: 'See all puzzles' };
   return (
-    <GameFrame isGame={false} links={<Link to={next.to}>Skip</Link>}>
+    <GameFrame filter={{ kind: 'dare' }} links={<Link to={next.to}>Skip</Link>}>
       <SavedDare loaded={loaded} darePath={getPreparedDarePath(dare)} next={next} />
     </GameFrame>
   );

@@ -35,7 +35,7 @@ export function DesignDare({ named, isOwn }: { named: NamedDesign; isOwn: boolea
   );
   const [play, setPlay] = useState(NEW_PLAY);
   return (
-    <GameFrame isGame={false} links={<Link to={editor.to}>{editor.label}</Link>}>
+    <GameFrame filter={{ kind: 'dare' }} links={<Link to={editor.to}>{editor.label}</Link>}>
       {typeof opened === 'string' ? (
         <>
           <PageHeader title={DARES_TITLE}>{named.name}</PageHeader>

@@ -61,7 +61,7 @@ export function SharedDarePage() {
   const link = settled?.hash === hash ? settled.link : undefined;
   if (typeof link === 'object' && 'named' in link) return <DesignDare key={hash} {...link} />;
   return (
-    <GameFrame isGame={false} links={null}>
+    <GameFrame filter={{ kind: 'dare' }} links={null}>
       {typeof link === 'object' ? (
         <SavedDare {...link} />
       ) : (

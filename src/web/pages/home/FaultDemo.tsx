@@ -1,15 +1,17 @@
 /** The home page's figure: two nodes, three faults, and what A observes under each. */
+import type { ProtocolModule } from '#/engine/contracts';
+import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { RunProvider, Stage, StatusIcon } from '#/web/figure';
 import { Button, CrashIcon, CutIcon, DelayIcon } from '#/web/ui';
 import styles from './FaultDemo.module.css';
 import { ObservationTimeline } from './ObservationTimeline';
-import { type Fault, type FaultDemoState, faults } from './use-fault-demo';
+import { type Fault, faults, useFaultDemo } from './use-fault-demo';
 
 const icons: Readonly<Record<Fault, typeof CutIcon>> = { cut: CutIcon, crash: CrashIcon, slow: DelayIcon };
 
-export function FaultDemo(demo: FaultDemoState) {
+export function FaultDemo({ scenario, module }: { scenario: Scenario; module: ProtocolModule }) {
+  const demo = useFaultDemo(scenario, module);
   const { player, condition, isPlaying, isComplete, result, toggleFault } = demo;
-  const { scenario } = player;
   /** The active fault's button shows its undo action. */
   const getButtonLabel = (fault: Fault): string => {
     const action = scenario.actions.find(({ id }) => id === fault);
@@ -49,7 +51,7 @@ export function FaultDemo(demo: FaultDemoState) {
         <ObservationTimeline {...demo} />
         <p role="status" className={styles.result}>
           <StatusIcon status={showsConclusion ? 'degraded' : result.status} />
-          <span>{showsConclusion ? 'Three different faults look the same to A.' : result.text}</span>
+          <span>{showsConclusion ? 'A can’t tell: all three faults look the same.' : result.text}</span>
         </p>
       </figure>
     </RunProvider>

@@ -1,63 +1,62 @@
-/** The home page. `boot/boot.js` decides before the first paint whether it shows where to continue. */
+/** The home page. A returning learner sees where to continue, in place of the first lesson's button. */
 import { lessons } from 'virtual:lessons';
-import { type ReactNode, useEffect } from 'react';
-import { formatCount } from '#/engine/text';
-import { countDone, formatDone } from '#/web/pages/course/learning-paths';
+import type { ReactNode } from 'react';
+import { coreLessons, corePath, mainTopics } from '#/web/pages/course/learning-paths';
 import { NextSteps } from '#/web/pages/course/NextSteps';
 import { PathLink } from '#/web/pages/course/PathLink';
 import { getLessonDrawing, Thumbnail } from '#/web/pages/course/Thumbnail';
-import { emptyProgress, useAllProgress, useHasStartedCourse } from '#/web/progress';
-import { Link } from '#/web/router';
-import { ArrowRightIcon } from '#/web/ui';
+import { getProgressStore } from '#/web/progress';
+import { hrefTo, Link, useRouteContext } from '#/web/router';
+import { PageTitle } from '#/web/router/PageTitle';
+import { ArrowRightIcon, ButtonLink } from '#/web/ui';
 import styles from './HomePage.module.css';
-import { TOPIC_VIEW_BOX, topics } from './topics';
 
-export function HomePage({ hero }: { hero: ReactNode }) {
-  const hasStarted = useHasStartedCourse();
-  const progress = useAllProgress() ?? emptyProgress;
-  useEffect(() => {
-    // Keep the boot script's choice until progress has loaded.
-    if (hasStarted === null) return;
-    if (hasStarted) document.documentElement.dataset.visitor = 'returning';
-    else delete document.documentElement.dataset.visitor;
-  }, [hasStarted]);
+/** @param demo The figure, which hydrates later than the page. */
+export function HomePage({ demo }: { demo: ReactNode }) {
+  const { path } = useRouteContext();
   return (
     <>
-      <div className={styles.resume}>
-        <NextSteps />
-      </div>
-      {hero}
-      <section className={styles.section}>
-        <div className={styles.heading}>
-          <h2>Pick a topic, and break it</h2>
-          <MoreLink to="/course/">{`All ${lessons.length} lessons`}</MoreLink>
+      <div className={styles.hero}>
+        <div>
+          <PageTitle className={styles.title}>
+            <span>A asks B: are you there?</span> <span>Nothing comes back.</span> <span>Is B down?</span>
+          </PageTitle>
+          <div className={styles.start}>
+            <p>Faultline teaches distributed systems by letting you break small ones.</p>
+            <ButtonLink
+              isLarge
+              variant="primary"
+              href={hrefTo(path, `/learn/${coreLessons[0]?.slug}/`)}
+              onClick={() => getProgressStore().chooseRoute(corePath.id)}
+            >
+              Start the first lesson <ArrowRightIcon size={18} />
+            </ButtonLink>
+            <small>Free, no account</small>
+          </div>
+          <div className={styles.resume}>
+            <NextSteps />
+          </div>
         </div>
-        <ul className={styles.topics}>
-          {topics.map(({ title, description, slug, drawing, topic }) => (
-            <li key={title}>
-              <PathLink path={topic} to={topic.url}>
-                <Thumbnail drawing={drawing} viewBox={TOPIC_VIEW_BOX} className={styles.wideDrawing} />
-                <Thumbnail drawing={getLessonDrawing(slug)} className={styles.narrowDrawing} />
-                <h3>{title}</h3>
-                <small>
-                  {countDone(topic, progress) > 0
-                    ? formatDone(topic, progress)
-                    : formatCount(topic.lessons.length, 'lesson')}
-                </small>
-                <p>{description}</p>
-              </PathLink>
-            </li>
-          ))}
-        </ul>
-      </section>
+        <div>{demo}</div>
+      </div>
+      <ul className={styles.topics} aria-label="Topics">
+        {mainTopics.map((topic) => (
+          <li key={topic.slug}>
+            <PathLink path={topic.path} to={topic.path.url}>
+              <Thumbnail drawing={getLessonDrawing(topic.slug)} />
+              <div>
+                <h2>{topic.title}</h2>
+                <p>{topic.question}</p>
+              </div>
+            </PathLink>
+          </li>
+        ))}
+      </ul>
+      <p className={styles.more}>
+        The course goes on to retries, transactions and Raft. See{' '}
+        <Link to="/course/">{`all ${lessons.length} lessons`}</Link>, or{' '}
+        <Link to="/play/">play a short game</Link> first.
+      </p>
     </>
-  );
-}
-
-function MoreLink({ to, children }: { to: string; children: string }) {
-  return (
-    <Link to={to} className={styles.more}>
-      {children} <ArrowRightIcon size={16} />
-    </Link>
   );
 }

@@ -11,6 +11,7 @@ import {
   getActivePath,
   getPosition,
   type LearningPath,
+  mainTopicsPath,
   type PathStep,
   semesterPath,
 } from '#/web/pages/course/learning-paths';
@@ -38,6 +39,7 @@ function formatNextLabel({ path, lesson }: PathStep, current: LearningPath): str
   if (!lesson) return 'The end of the course';
   const position = `${getPosition(path, lesson.slug)} of ${path.lessons.length}`;
   if (path === corePath) return `Next in the core course, ${position}`;
+  if (path === mainTopicsPath) return `Next in the five topics, ${position}`;
   if (path === semesterPath) return `Next in the course, ${position}`;
   return path === current ? `Next in this topic, ${position}` : `Next topic: ${path.title}`;
 }

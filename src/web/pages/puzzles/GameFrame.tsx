@@ -9,6 +9,7 @@ import { ProgressWarning } from '#/web/progress/ProgressWarning';
 import { Link } from '#/web/router';
 import { Logo } from '#/web/ui';
 import styles from './GameFrame.module.css';
+import { getListPath, listPuzzles, type PuzzleFilter } from './puzzle-filter';
 import {
   ENDING_PATH,
   findChapterIndex,
@@ -16,16 +17,18 @@ import {
   GAME_TITLE,
   getPuzzlePath,
   listChapterLevels,
-  listLessonPuzzles,
 } from './puzzle-order';
 
+/** As many as a chapter has levels. A longer list shows the group that has the current puzzle. */
+const LIST_DOT_COUNT = 3;
+
 interface Props {
-  /** The puzzle on the page. If it is no level of the game, the dots are the puzzles of its lesson. */
+  /** The puzzle on the page. */
   current?: ListedPuzzle;
   /** The chapter whose levels are the dots. Defaults to that of `current`. */
   chapterIndex?: number;
-  /** False for a page outside the game, whose bar leads to all puzzles. */
-  isGame?: boolean;
+  /** The list that the page belongs to. Without it, the page is part of the game. */
+  filter?: PuzzleFilter | undefined;
   /** Hides the current puzzle's mark, which would give the result away while a trial plays. */
   isResultPending?: boolean;
   /** At the end of the bar. */
@@ -35,15 +38,19 @@ interface Props {
 
 export function GameFrame({
   current,
-  chapterIndex = current ? findChapterIndex(current.id) : -1,
-  isGame = !current || levels.includes(current),
+  filter,
+  chapterIndex = current && !filter ? findChapterIndex(current.id) : -1,
   isResultPending,
   links,
   children,
 }: Props) {
   const progress = useAllProgress() ?? emptyProgress;
   const chapter = chapters[chapterIndex];
-  const series = isGame || !current ? listChapterLevels(chapterIndex) : listLessonPuzzles(current.lesson);
+  const isGame = !filter;
+  const list = isGame ? levels : listPuzzles(filter);
+  const position = current ? list.indexOf(current) : 0;
+  const firstDot = position - (position % LIST_DOT_COUNT);
+  const series = isGame ? listChapterLevels(chapterIndex) : list.slice(firstDot, firstDot + LIST_DOT_COUNT);
   useEffect(() => {
     if (isGame) for (const slug of new Set(levels.map(({ lesson }) => lesson))) cacheLesson(slug);
     else if (current) cacheLesson(current.lesson);
@@ -61,7 +68,7 @@ export function GameFrame({
               <span className={styles.shortName}>{chapter.title}</span>
             </Link>
           ) : (
-            <Link to={isGame ? '/play/' : '/puzzles/'}>{isGame ? GAME_TITLE : 'All puzzles'}</Link>
+            <Link to={isGame ? '/play/' : getListPath(filter)}>{isGame ? GAME_TITLE : 'Puzzles'}</Link>
           )}
         </div>
         <ol className={styles.dots}>
@@ -70,12 +77,9 @@ export function GameFrame({
             return (
               <li key={puzzle.id}>
                 <Link
-                  to={getPuzzlePath(puzzle)}
+                  to={getPuzzlePath(puzzle, filter)}
                   title={puzzle.title}
-                  aria-label={formatMarkedName(
-                    `Level ${(isGame ? levels : series).indexOf(puzzle) + 1}: ${puzzle.title}`,
-                    mark,
-                  )}
+                  aria-label={formatMarkedName(`Level ${list.indexOf(puzzle) + 1}: ${puzzle.title}`, mark)}
                   aria-current={puzzle === current ? 'page' : undefined}
                 >
                   <MarkIcon mark={mark} />

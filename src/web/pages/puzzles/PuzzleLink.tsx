@@ -7,6 +7,7 @@ import { MARK_LABELS, MarkIcon } from '#/web/progress/MarkIcon';
 import { Link } from '#/web/router';
 import { VisuallyHidden } from '#/web/ui';
 import styles from './PuzzleLink.module.css';
+import { KIND_LABELS } from './puzzle-filter';
 import { getPuzzlePath } from './puzzle-order';
 
 interface Props {
@@ -17,8 +18,6 @@ interface Props {
   /** The name of what the puzzle shows. It stays hidden until the win. */
   concept?: string | undefined;
 }
-
-const KIND_LABELS = { live: 'Live', break: 'Break', defend: 'Defend', brief: 'Build' };
 
 function formatNote({ kind, par, difficulty }: ListedPuzzle, best: Props['best']): string {
   if (!best) return `${KIND_LABELS[kind]} · ${difficulty}`;

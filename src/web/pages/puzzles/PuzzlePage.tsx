@@ -9,7 +9,7 @@ import { Notice } from '#/web/ui';
 import { AssignmentLink } from '../course/AssignmentLink';
 import { GameFrame } from './GameFrame';
 import { NextButton } from './NextButton';
-import { findNext, hasUnreadableSuffix } from './puzzle-order';
+import { findActiveFilter, findNext, hasUnreadableSuffix } from './puzzle-order';
 import { SavedPuzzle } from './SavedPuzzle';
 
 interface Props {
@@ -20,9 +20,11 @@ interface Props {
 }
 
 export function PuzzlePage({ listed, loaded, isGuess }: Props) {
-  const isDamaged = hasUnreadableSuffix(useSearch(), useHash()) || isGuess;
+  const search = useSearch();
+  const isDamaged = hasUnreadableSuffix(search, useHash()) || isGuess;
   const [isResultPending, setIsResultPending] = useState(false);
-  const next = findNext(listed);
+  const filter = findActiveFilter(listed, search);
+  const next = findNext(listed, filter);
   const links = (
     <>
       <Link to={`/learn/${listed.lesson}/`}>Lesson</Link>
@@ -30,7 +32,7 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
     </>
   );
   return (
-    <GameFrame current={listed} isResultPending={isResultPending} links={links}>
+    <GameFrame current={listed} filter={filter} isResultPending={isResultPending} links={links}>
       {isDamaged && (
         <Notice tone="warning" live="polite">
           Part of this link is damaged. This puzzle matches the rest, or you can{' '}

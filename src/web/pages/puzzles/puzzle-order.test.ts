@@ -1,8 +1,10 @@
 import { chapterMinutes } from 'virtual:lesson-lab-index';
-import { chapters, levels, puzzles } from 'virtual:lesson-puzzle-index';
+import { chapters, type ListedPuzzle, levels, puzzles } from 'virtual:lesson-puzzle-index';
 import { expect, it } from 'vitest';
 import { matchRoute } from '#/web/router';
+import { listPuzzles, parseFilter } from './puzzle-filter';
 import {
+  findActiveFilter,
   findNext,
   findPuzzle,
   findResumeIndex,
@@ -36,16 +38,37 @@ it('keeps the first chapter’s estimate under the ten minutes that the README s
   expect(chapterMinutes[0]).toBeLessThan(10);
 });
 
-it('names the next puzzle of a lesson, and says so when it leaves the lesson', () => {
-  const steps = puzzles.slice(0, -1).flatMap((puzzle, i) => {
-    const next = puzzles[i + 1];
-    return levels.includes(puzzle) || !next ? [] : { puzzle, next, label: findNext(puzzle).label };
-  });
-  const within = steps.filter(({ puzzle, next }) => puzzle.lesson === next.lesson);
-  const across = steps.filter((step) => !within.includes(step));
-  expect(within.length).toBeGreaterThan(0);
-  expect(within.map(({ label }) => label)).toEqual(within.map(({ next }) => next.title));
-  expect(new Set(across.map(({ label }) => label))).toEqual(new Set(['Try the next topic']));
+/** Follows Next by its addresses alone, as after a reload. */
+function followNext(path: string): ListedPuzzle[] {
+  const { pathname, search } = new URL(path, 'https://example.org');
+  const puzzle = puzzles.find((other) => getPuzzlePath(other) === pathname);
+  return puzzle ? [puzzle, ...followNext(findNext(puzzle, findActiveFilter(puzzle, search)).to)] : [];
+}
+
+it.each(['?kind=brief', '?kind=break', '?topic=consensus', '?kind=defend&topic=clocks'])(
+  'leads through the whole list %s, also past levels of the game',
+  (search) => {
+    const list = listPuzzles(parseFilter(search));
+    expect(list.length).toBeGreaterThan(1);
+    expect(list.length).toBeLessThan(puzzles.length);
+    expect(followNext(`/play/${list[0]?.id}/${search}`)).toEqual(list);
+  },
+);
+
+it.each(['', '?kind=dare', '?kind=x&topic=%'])('leads to its own kind with the query "%s"', (search) => {
+  for (const puzzle of puzzles)
+    expect(findActiveFilter(puzzle, search)).toEqual(
+      levels.includes(puzzle) ? undefined : { kind: puzzle.kind },
+    );
+});
+
+it('starts the list with the briefs, easiest first', () => {
+  const labels = listPuzzles({}).map(({ kind, difficulty }) => `${difficulty} ${kind}`);
+  expect(labels.filter((label, i) => label !== labels[i - 1]).slice(0, 3)).toEqual([
+    'Easy brief',
+    'Medium brief',
+    'Hard brief',
+  ]);
 });
 
 it.each([
@@ -66,6 +89,7 @@ it.each([
 it.each([
   ['', '', false],
   ['?utm_source=mail&fbclid=1', '', false],
+  ['?kind=break&topic=clocks', '', false],
   ['?moves=%', '', true],
   ['', '#s=%', true],
 ])('judges the query "%s" with the fragment "%s" unreadable: %s', (search, hash, expected) => {

@@ -4,6 +4,7 @@ import { chapterMinutes } from 'virtual:lesson-lab-index';
 import { chapters, type ListedPuzzle, levels, puzzles } from 'virtual:lesson-puzzle-index';
 import { findCurrent, listIds } from '#/course/grading/successors';
 import type { Mark } from '#/web/progress';
+import { formatFilter, listPuzzles, type PuzzleFilter, parseFilter } from './puzzle-filter';
 
 export const GAME_TITLE = 'You are the network';
 export const ENDING_PATH = '/play/end/';
@@ -13,8 +14,8 @@ export interface Destination {
   readonly label: string;
 }
 
-export const getPuzzlePath = ({ id }: Pick<ListedPuzzle, 'id'>): string => `/play/${id}/`;
-export const listLessonPuzzles = (slug: string) => puzzles.filter(({ lesson }) => lesson === slug);
+export const getPuzzlePath = ({ id }: Pick<ListedPuzzle, 'id'>, filter: PuzzleFilter = {}): string =>
+  `/play/${id}/${formatFilter(filter)}`;
 
 /** Returns a level of the game by its index from 0. After the last come the results. */
 export function getLevelDestination(index: number): Destination {
@@ -41,17 +42,28 @@ export function getChapterDestination(index: number): Destination {
     : getLevelDestination(levels.length);
 }
 
-/** A level leads on through its chapter to that chapter's ending, and any other puzzle through the course. */
-export function findNext(puzzle: ListedPuzzle): Destination {
+/**
+ * Finds the list in which a puzzle is played: the one that the query names, if it has the puzzle, or else its own kind.
+ * @returns Undefined for a level that was opened from no list, and so is played in the game.
+ */
+export function findActiveFilter(puzzle: ListedPuzzle, search: string): PuzzleFilter | undefined {
+  const filter = parseFilter(search);
+  if ((filter.kind || filter.topic) && listPuzzles(filter).includes(puzzle)) return filter;
+  return levels.includes(puzzle) ? undefined : { kind: puzzle.kind };
+}
+
+/** Leads through a list, and at its end back to all puzzles. Without a filter, leads through a chapter to its ending. */
+export function findNext(puzzle: ListedPuzzle, filter?: PuzzleFilter): Destination {
+  if (filter) {
+    const list = listPuzzles(filter);
+    const next = list[list.indexOf(puzzle) + 1];
+    return next
+      ? { to: getPuzzlePath(next, filter), label: next.title }
+      : { to: '/puzzles/', label: 'See all puzzles' };
+  }
   const ended = chapters.find((chapter) => chapter.levels.at(-1) === puzzle.id);
   if (ended) return { to: `/play/${ended.ending}/`, label: 'Play the chapter’s ending' };
-  if (levels.includes(puzzle)) return getLevelDestination(levels.indexOf(puzzle) + 1);
-  const next = puzzles[puzzles.indexOf(puzzle) + 1];
-  if (!next) return { to: '/puzzles/', label: 'See all puzzles' };
-  return {
-    to: getPuzzlePath(next),
-    label: next.lesson === puzzle.lesson ? next.title : 'Try the next topic',
-  };
+  return getLevelDestination(levels.indexOf(puzzle) + 1);
 }
 
 /** Finds the puzzle that an address means, also if its id is retired, was cut short, or took in the punctuation after it. */
@@ -64,12 +76,12 @@ export function findPuzzle(
   return matches.length === 1 ? matches[0] : findCurrent(matches, start);
 }
 
-/** Parameters that social sites and newsletters add to healthy links. */
-const TRACKING_PARAMETER = /^(utm_.+|mc_.+|.+clid|igsh.*|ref|ref_src|source|trk)$/;
+/** A filter's parameters, and those that social sites and newsletters add to healthy links. */
+const KNOWN_PARAMETER = /^(kind|topic|utm_.+|mc_.+|.+clid|igsh.*|ref|ref_src|source|trk)$/;
 
-/** A puzzle's address has neither a query nor a fragment. */
+/** A puzzle's address has no fragment, and no query but a filter. */
 export const hasUnreadableSuffix = (search: string, hash: string): boolean =>
-  hash !== '' || [...new URLSearchParams(search).keys()].some((key) => !TRACKING_PARAMETER.test(key));
+  hash !== '' || [...new URLSearchParams(search).keys()].some((key) => !KNOWN_PARAMETER.test(key));
 
 /**
  * Finds where a returning player goes on: at the level last played or, if that is solved, the next unsolved one.
