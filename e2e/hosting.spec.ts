@@ -1,11 +1,11 @@
 // The site where teachers put it: on restrictive hosts, in a course platform's frame, and as a link in a chat.
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { serve } from '../src/tooling/scripts/serve.mjs';
 import { button, getByPart, openLabScenario, openLesson, selectInMenu, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { openArticle } from './support/lesson-puzzles';
 import { lessonSlugs } from './support/lesson-slugs';
+import { withPolicy } from './support/with-policy';
 
 const dist = fileURLToPath(new URL('../dist/', import.meta.url));
 const LOAD_FAILURE = 'Part of this page didn’t load';
@@ -32,22 +32,6 @@ async function expectWorkingSite(page: Page): Promise<void> {
   await openLabScenario(page, 'neither');
 }
 
-async function testStarterCode(page: Page): Promise<void> {
-  await page.goto('exercises/neither/');
-  await button(page, 'Test').click();
-}
-
-/** Returns a `test` whose server sends this policy with every file. A route would miss the workers' scripts. */
-const withPolicy = (policy: string) =>
-  test.extend({
-    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern.
-    baseURL: async ({}, use) => {
-      const server = await serve({ root: dist, headers: { 'content-security-policy': policy } });
-      await use(server.url);
-      await server.close();
-    },
-  });
-
 test('works on a host that hides names with a leading underscore or dot', { tag: '@slow' }, async ({
   page,
   context,
@@ -60,33 +44,9 @@ test('works on a host that hides names with a leading underscore or dot', { tag:
   await expectWorkingSite(page);
 });
 
-withPolicy("script-src 'self'")(
-  'works without inline scripts, and an exercise asks for WebAssembly',
-  { tag: '@slow' },
-  async ({ page }) => {
-    await expectWorkingSite(page);
-    await testStarterCode(page);
-    await expect(page.getByText("add 'wasm-unsafe-eval'").filter({ visible: true }).first()).toBeVisible();
-    await expect(page.getByText('Check your connection')).toHaveCount(0);
-  },
-);
-
-withPolicy("worker-src 'none'")(
-  'an exercise asks for workers if the host forbids them',
-  async ({ page, monitor }) => {
-    monitor.allow(/worker/i, 'the policy forbids workers');
-    await testStarterCode(page);
-    await expect(page.getByText("allow worker-src 'self'").filter({ visible: true }).first()).toBeVisible();
-  },
-);
-
-withPolicy("default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self' data:")(
-  'runs code under the policy that the guide recommends',
-  async ({ page }) => {
-    await testStarterCode(page);
-    await expect(getByPart(page, 'step')).toBeVisible();
-  },
-);
+withPolicy("script-src 'self'")('works without inline scripts', { tag: '@slow' }, async ({ page }) => {
+  await expectWorkingSite(page);
+});
 
 test.describe('a script that fails to load', () => {
   test.beforeEach(({ monitor }) =>
@@ -103,7 +63,6 @@ test.describe('a script that fails to load', () => {
     ['LabCluster', 'lab/'],
     ['LabRun', 'lab/#scenario=neither'],
     ['EmbedPage', 'embed/neither/'],
-    ['exercises.Workbench', 'exercises/neither/'],
   ] as const) {
     test(`${name} on /${path} gets a message, whose button recovers`, async ({ page }) => {
       await removeScript(page, name);

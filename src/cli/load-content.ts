@@ -1,16 +1,15 @@
 /**
  * Loads lessons from `lessons/<slug>/` and scenarios from `src/protocols/<protocol>/scenarios/`.
  * A scenario is its file's default export. A lesson's `scenario.ts` also exports its variants, and
- * `lesson.ts` exports the rest of its data. `pictures.ts` is optional, also in the folder of a project's stage.
+ * `lesson.ts` exports the rest of its data. `pictures.ts` is optional.
  */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { listExerciseFolders } from '#/course/node/list-exercise-folders';
 import { readCourse } from '#/course/node/read-course';
 import { readPuzzles } from '#/course/node/read-puzzles';
-import type { RawContent, RawGuide, RawLesson } from '#/course/parse-content';
+import type { RawContent, RawLesson } from '#/course/parse-content';
 import { getErrorMessage, UsageError, withUsageErrors } from './command';
 
 export const projectRoot = fileURLToPath(new URL('../../', import.meta.url));
@@ -22,7 +21,7 @@ export const projectRoot = fileURLToPath(new URL('../../', import.meta.url));
  */
 export async function loadRawContent(root = projectRoot, onlySlug?: string): Promise<RawContent> {
   const scenarios = await loadScenarios(root);
-  return { lessons: await loadLessons(root, scenarios, onlySlug), scenarios };
+  return { lessons: await loadLessons(root, onlySlug), scenarios };
 }
 
 const listFolders = (path: string): string[] =>
@@ -34,28 +33,19 @@ const listFolders = (path: string): string[] =>
     : [];
 
 /** Loads the lessons in course order. */
-async function loadLessons(
-  root: string,
-  labScenarios: RawContent['scenarios'],
-  onlySlug: string | undefined,
-): Promise<RawContent['lessons']> {
-  const scenarios = new Map(labScenarios.map(({ source, data }) => [basename(source, '.ts'), data]));
+async function loadLessons(root: string, onlySlug: string | undefined): Promise<RawContent['lessons']> {
   const lessons: RawLesson[] = [];
   const { slugs, finalBreaks } = withUsageErrors(() => readCourse(root));
   for (const slug of onlySlug && slugs.includes(onlySlug) ? [onlySlug] : slugs) {
-    lessons.push(await loadLesson(root, slug, scenarios, finalBreaks));
+    lessons.push(await loadLesson(root, slug, finalBreaks));
   }
   return lessons;
 }
 
-/**
- * Imports one lesson's folder, which the course need not list.
- * @param scenarios The lab's scenarios by name, for the guides of a project.
- */
+/** Imports one lesson's folder, which the course need not list. */
 export async function loadLesson(
   root: string,
   slug: string,
-  scenarios: RawGuide['scenarios'],
   finalBreaks: readonly string[],
 ): Promise<RawLesson> {
   const directory = join(root, 'lessons', slug);
@@ -64,17 +54,7 @@ export async function loadLesson(
     existsSync(join(directory, file)) ? importModule(join(directory, file), `lessons/${slug}/${file}`) : {};
   const { default: scenario, ...variants } = await importIfPresent('scenario.ts');
   const data = { ...(await importIfPresent('lesson.ts')), scenario };
-  const stages = withUsageErrors(() => listExerciseFolders(root, slug))
-    .filter(({ stage }) => stage !== null)
-    .map((stage) => ({ slug: stage.slug, prefix: `project/${basename(stage.folder)}/` }));
-  const guides: RawGuide[] = [];
-  for (const { slug: stageSlug, prefix } of stages) {
-    const pictures = await importIfPresent(`${prefix}pictures.ts`);
-    guides.push({ slug: stageSlug, file: `${prefix}guide.mdx`, pictures, scenarios });
-  }
-  const names = ['', ...(stages.length > 0 ? ['project/'] : []), ...stages.map(({ prefix }) => prefix)]
-    .flatMap((prefix) => readdirSync(join(directory, prefix)).map((name) => prefix + name))
-    .filter((name) => /\.(?:ts|mdx)$/.test(name));
+  const names = readdirSync(directory).filter((name) => /\.(?:ts|mdx)$/.test(name));
   const texts = Object.fromEntries(
     names.sort().map((name) => [name, readFileSync(join(directory, name), 'utf8')]),
   );
@@ -83,7 +63,6 @@ export async function loadLesson(
     data,
     variants,
     pictures: await importIfPresent('pictures.ts'),
-    guides,
     puzzles: await readPuzzles(root, slug).catch((error: unknown) => {
       throw new UsageError(
         `lessons/${slug}/puzzles.ts or its solutions.json cannot be read: ${getErrorMessage(error)}`,

@@ -28,7 +28,6 @@ const COMMANDS: readonly CommandEntry[] = [
   ['explore', 'model-check a scenario within bounds', () => import('./commands/explore')],
   ['fuzz', 'find and shrink a fault schedule that violates a property', () => import('./commands/fuzz')],
   ['fuzz-report', 'fuzz and model-check every property of scenarios', () => import('./commands/fuzz-report')],
-  ['exercise', 'list, set up and test the coding exercises', () => import('./commands/exercise')],
 ];
 
 const EXIT_CODE_HELP = `

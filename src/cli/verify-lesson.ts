@@ -3,7 +3,6 @@
 import type { RawLesson } from '#/course/parse-content';
 import { verifyArticle } from '#/course/verify/article';
 import type { ComponentUsage } from '#/course/verify/component-usage';
-import { verifyGuide } from '#/course/verify/guide';
 import { verifyLesson } from '#/course/verify/lesson';
 import { verifyLessonPuzzles } from '#/course/verify/lesson-puzzles';
 import type { PageOutline } from '#/course/verify/page-components';
@@ -19,7 +18,7 @@ export async function verifyRawLesson(
   lesson: RawLesson,
   onlyKinds?: readonly ItemVerdict['kind'][],
 ): Promise<readonly ItemVerdict[]> {
-  const { slug, data, pictures, guides = [], files = {} } = lesson;
+  const { slug, data, pictures, files = {} } = lesson;
   const verdicts = findPlaceholders(slug, files);
   const { scenario } = (data ?? {}) as { scenario?: { protocol?: unknown } };
   const page = files['lesson.mdx'];
@@ -36,12 +35,6 @@ export async function verifyRawLesson(
       ...(outline ? verifyArticle(lesson, outline.components) : []),
     );
     if (!onlyKinds || onlyKinds.includes('puzzle')) verdicts.push(...(await verifyLessonPuzzles(lesson)));
-    for (const guide of !onlyKinds || onlyKinds.includes('picture') ? guides : []) {
-      const source = files[guide.file];
-      if (source === undefined) throw new Error(`lessons/${slug} has no ${guide.file}.`);
-      const { components } = await parseOutline(source, guide.file);
-      verdicts.push(...verifyGuide(slug, guide, components, scenario, module));
-    }
     return verdicts;
   } catch (error) {
     return [...verdicts, { lesson: slug, kind: 'schema', id: 'lesson', ...failed(getErrorMessage(error)) }];

@@ -25,18 +25,6 @@ export interface RawContent {
   readonly scenarios: readonly { readonly source: string; readonly data: unknown }[];
 }
 
-/** The guide to a stage of a lesson's project. */
-export interface RawGuide {
-  /** The stage's slug. */
-  readonly slug: string;
-  /** The name of its `guide.mdx` among the lesson's `files`. */
-  readonly file: string;
-  /** The exports of the stage's `pictures.ts`. */
-  readonly pictures: Readonly<Record<string, unknown>>;
-  /** The lab's scenarios, by name. A picture chooses one with `extraScenario`. */
-  readonly scenarios: ReadonlyMap<string, unknown>;
-}
-
 export interface RawLesson {
   readonly slug: string;
   readonly data: unknown;
@@ -44,8 +32,6 @@ export interface RawLesson {
   readonly variants?: Readonly<Record<string, unknown>>;
   /** The exports of the lesson's `pictures.ts`. Only set when loaded from disk. */
   readonly pictures?: Readonly<Record<string, unknown>>;
-  /** Only set when loaded from disk. */
-  readonly guides?: readonly RawGuide[];
   /** The items of `puzzles.ts`, each with its entry in `solutions.json`. Only set when loaded from disk. */
   readonly puzzles?: readonly { readonly puzzle: Puzzle; readonly solution: Solution | undefined }[];
   /** The ids of the puzzles that the final test sets instead of a lesson. Only set when loaded from disk. */

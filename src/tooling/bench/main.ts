@@ -16,7 +16,6 @@ const benchmarks: Benchmarks = {
   simulator: () => import('./simulator'),
   explore: () => import('./explore'),
   fuzz: () => import('./fuzz'),
-  exercises: () => import('./exercises'),
   solver: () => import('./solver'),
   designs: () => import('./designs'),
   checkers: () => import('./checkers'),

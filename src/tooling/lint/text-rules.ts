@@ -41,7 +41,7 @@ const todoComments: Rule = {
   invalid: [example('a TODO', 'src/engine/sim/a.ts', '// TODO: bandwidth')],
   valid: [
     example('a documented limitation', 'src/engine/sim/a.ts', '// Does not model bandwidth.'),
-    example('a task for the learner', 'lessons/a/exercise/starter.js', '// TODO: retry'),
+    example('a task for the learner', 'src/side-tools/a/content/starter.js', '// TODO: retry'),
   ],
 };
 

@@ -1,4 +1,4 @@
-/** Splits the lessons and exercises into the passages that the search indexes. */
+/** Splits the lessons into the passages that the search indexes. */
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,8 +7,7 @@ import { createProcessor } from '@mdx-js/mdx';
 import { flatGroup } from 'd3-array';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkGfm from 'remark-gfm';
-import type { Exercise } from '#/course/exercises/author';
-import type { ExerciseFolder } from '#/course/exercises/exercise-folders';
+import { importFromTools } from '#/cli/import-from-tools';
 import { getExplanationAnchor, getHeadingId, getPuzzleAnchor } from '#/course/heading-id';
 import { readCourse } from '#/course/node/read-course';
 import { readPuzzles } from '#/course/node/read-puzzles';
@@ -104,7 +103,7 @@ export function splitPage(
 }
 
 async function listLessonSections(root: string, lesson: LessonFolder): Promise<Section[]> {
-  const { slug, folder, summary, takeaways, errors, exercises } = lesson;
+  const { slug, folder, summary, takeaways, errors } = lesson;
   const read = (file: string) => readFileSync(join(root, folder, file), 'utf8');
   const load = (file: string) => import(pathToFileURL(join(root, folder, file)).href);
   const { quiz }: LessonData = await load('lesson.ts');
@@ -137,7 +136,7 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
     ({ section }) => section,
     ({ section, anchor }) => anchor ?? getHeadingId(section),
   );
-  const sections = places.map(([section, anchor, own]) => ({
+  return places.map(([section, anchor, own]) => ({
     slug,
     path: `/learn/${slug}/${anchor && `#${anchor}`}`,
     section,
@@ -146,26 +145,17 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
       errors: errors.map(({ system, message }) => [system, message] as const),
     }),
   }));
-  return [...sections, ...(await Promise.all(exercises.map((entry) => readExerciseSection(root, entry))))];
 }
 
-async function readExerciseSection(root: string, entry: ExerciseFolder): Promise<Section> {
-  const { slug, lesson, stage, folder } = entry;
-  const url = pathToFileURL(join(root, folder, 'exercise.ts'));
-  const { title, summary, task }: Exercise = (await import(url.href)).default;
-  const guide =
-    stage === null ? [] : splitPage(readFileSync(join(root, folder, 'guide.mdx'), 'utf8'), () => []);
-  return {
-    slug: lesson,
-    title: `${stage === null ? 'Exercise' : `Project, stage ${stage}`}: ${title}`,
-    path: `/exercises/${slug}/`,
-    section: '',
-    texts: [summary, ...task, ...guide.map(({ text }) => text)],
-  };
-}
-
-/** Lists the sections of all lessons and exercises under `<root>/lessons`, in course order. */
+/** Lists the sections of all lessons in course order, each followed by what the side tools have on its topic. */
 export async function listSections(root: string): Promise<Section[]> {
-  const sections = await Promise.all(readLessons(root).map((lesson) => listLessonSections(root, lesson)));
+  const tools = await importFromTools<{ sections: readonly Section[] }>('build/passages.ts');
+  const toolSections = tools.flatMap(({ sections }) => sections);
+  const sections = await Promise.all(
+    readLessons(root).map(async (lesson) => [
+      ...(await listLessonSections(root, lesson)),
+      ...toolSections.filter(({ slug }) => slug === lesson.slug),
+    ]),
+  );
   return sections.flat();
 }

@@ -1,7 +1,7 @@
 /**
  * Generates virtual modules from `lessons/`: `virtual:lessons` (the parts, and the front matter that every page needs),
  * `virtual:lesson-search` (the text for search and the glossary), `virtual:lesson-loaders` (a lazy import per slug),
- * `virtual:lesson-guides` (a lazy import per stage of a project), those of `puzzle-modules.ts`,
+ * those of `puzzle-modules.ts`,
  * `virtual:lesson-scenarios` (only the scenarios) and `virtual:lesson-lab-index` (the names in the lab's lists).
  * Front matter is not exported from the MDX, because Fast Refresh needs a module that exports only
  * components.
@@ -17,7 +17,6 @@ import {
   computePictures,
   DEV_PICTURES_PATH,
   loadVerifiedPictures,
-  selectPictures,
 } from './lesson-verification.ts';
 import {
   generatePuzzleIndexModule,
@@ -33,11 +32,9 @@ const searchId = '\0virtual:lesson-search';
 const loadersId = '\0virtual:lesson-loaders';
 const scenariosId = '\0virtual:lesson-scenarios';
 const labIndexId = '\0virtual:lesson-lab-index';
-const guidesId = '\0virtual:lesson-guides';
 const puzzleIndexId = '\0virtual:lesson-puzzle-index';
 const puzzleLoadersId = '\0virtual:lesson-puzzle-loaders';
 const puzzlesIdPrefix = '\0virtual:lesson-puzzles/';
-const guideIdPrefix = '\0virtual:lesson-guide/';
 const lessonIdPrefix = '\0virtual:lesson/';
 const picturesIdPrefix = '\0virtual:lesson-pictures/';
 
@@ -59,13 +56,11 @@ export function chunkFileNames({
     return `assets/lesson.${id.slice(picturesIdPrefix.length)}.pictures.[hash].js`;
   if (id?.startsWith(puzzlesIdPrefix))
     return `assets/lesson.${id.slice(puzzlesIdPrefix.length)}.puzzles.[hash].js`;
-  if (id?.startsWith(guideIdPrefix))
-    return `assets/exercises.guide-${id.slice(guideIdPrefix.length)}.[hash].js`;
   const hasModuleIn = (folder: RegExp) => moduleIds.some((moduleId) => folder.test(moduleId));
   if (hasModuleIn(/web[\\/]pictures[\\/]/) && !hasModuleIn(/web[\\/]pages[\\/]/))
     return 'assets/pictures.[name]-[hash].js';
   const isForExercises = hasModuleIn(
-    /node_modules.*(?:codemirror|quickjs)|(?:ExercisePage|exercise-client)\.ts/,
+    /node_modules.*(?:codemirror|quickjs)|(?:ExercisePage|exercise-client)\.ts|guide\.mdx|tool-data\/exercises/,
   );
   // A virtual module's name starts with `_`, and some hosts hide such files, as GitHub Pages does from a branch.
   const visibleName = name.replace(/[^\w.-]/g, '_').replace(/^[_.]+/, '');
@@ -102,16 +97,7 @@ export function lessonModules(): Plugin {
         // Vitest resolves watched paths as imports, which fails for a folder.
         if (
           !isTest &&
-          [
-            indexId,
-            searchId,
-            loadersId,
-            guidesId,
-            scenariosId,
-            labIndexId,
-            puzzleIndexId,
-            puzzleLoadersId,
-          ].includes(id)
+          [indexId, searchId, loadersId, scenariosId, labIndexId, puzzleIndexId, puzzleLoadersId].includes(id)
         )
           this.addWatchFile(join(root, 'lessons'));
         this.addWatchFile(join(root, COURSE_FILE));
@@ -151,27 +137,7 @@ export function lessonModules(): Plugin {
         if (id.startsWith(picturesIdPrefix)) {
           const load = isBuild ? loadVerifiedPictures : computePictures;
           const pictures = await load(root, id.slice(picturesIdPrefix.length));
-          return `export default ${toJsonExpression(selectPictures(pictures, null))};`;
-        }
-        if (id === guidesId) {
-          const loaders = listStages(root).map(
-            ({ slug }) => `${JSON.stringify(slug)}: () => import('virtual:lesson-guide/${slug}')`,
-          );
-          return `export const guideLoaders = { ${loaders.join(', ')} };`;
-        }
-        if (id.startsWith(guideIdPrefix)) {
-          const stage = listStages(root).find(({ slug }) => slug === id.slice(guideIdPrefix.length));
-          if (!stage) throw new Error(`There is no stage called ${id.slice(guideIdPrefix.length)}.`);
-          const { slug, lesson, folder } = stage;
-          const load = isBuild ? loadVerifiedPictures : computePictures;
-          const picturesSource =
-            isBuild || isTest
-              ? toJsonExpression(selectPictures(await load(root, lesson), slug))
-              : `(await fetch('${DEV_PICTURES_PATH}/${lesson}/${slug}')).json()`;
-          return [
-            `export { default as Body } from '/${folder}/guide.mdx';`,
-            `export const loadPictures = async () => ${picturesSource};`,
-          ].join('\n');
+          return `export default ${toJsonExpression(pictures)};`;
         }
         if (!id.startsWith(lessonIdPrefix)) return undefined;
         const lesson = readLessons(root, id.slice(lessonIdPrefix.length))[0];
@@ -194,9 +160,6 @@ export function lessonModules(): Plugin {
     },
   };
 }
-
-const listStages = (root: string) =>
-  readLessons(root).flatMap(({ exercises }) => exercises.filter(({ stage }) => stage !== null));
 
 /** Browsers parse JSON faster than an object literal. */
 const toJsonExpression = (value: unknown): string => `JSON.parse(${JSON.stringify(JSON.stringify(value))})`;

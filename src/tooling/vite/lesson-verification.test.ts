@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { assertPassed, liveVerification, selectPictures } from './lesson-verification';
+import { assertPassed, liveVerification } from './lesson-verification';
 
 const createVerdict = (kind: string, id: string, status: string) => ({
   lesson: 'x',
@@ -19,12 +19,6 @@ it('ignores other lessons, and throws if the lesson has no verdicts', () => {
   const verdicts = [createVerdict('claim', 'a', 'passed'), other];
   expect(() => assertPassed(verdicts, 'x')).not.toThrow();
   expect(() => assertPassed(verdicts, 'z')).toThrow('no verdicts for z');
-});
-
-it('keeps the pictures of guides apart from those of their lesson', () => {
-  const pictures = { votes: 1, 'a-log/votes': 2, 'a-read/round': 3 };
-  expect(selectPictures(pictures, null)).toEqual({ votes: 1 });
-  expect(selectPictures(pictures, 'a-log')).toEqual({ votes: 2 });
 });
 
 it('prints why a saved lesson fails, without an open page', async () => {

@@ -54,18 +54,6 @@ export async function computePictures(root: string, slug: string): Promise<Recor
   return collectPictures(await runLab(root, ['pictures', slug]), slug);
 }
 
-/**
- * Returns the pictures of a stage's guide by name. Their ids start with the stage's slug and a slash.
- * @param stage Null selects those of the lesson's own page.
- */
-export const selectPictures = (pictures: Record<string, unknown>, stage: string | null) =>
-  Object.fromEntries(
-    Object.entries(pictures).flatMap(([id, picture]) => {
-      const [name, owner = null] = id.split('/').reverse();
-      return owner === stage ? [[name, picture]] : [];
-    }),
-  );
-
 const collectPictures = (verdicts: readonly Verdict[], slug: string) =>
   Object.fromEntries(
     verdicts.flatMap(({ lesson, id, picture }) => (lesson === slug && picture ? [[id, picture]] : [])),
@@ -100,7 +88,7 @@ function runLab(root: string, args: readonly string[], signal?: AbortSignal): Pr
 
 const SAVE_DEBOUNCE_MS = 300;
 const SLUG = /^[a-z0-9][a-z0-9-]*$/;
-/** The development server answers `<path>/<slug>` with the lesson's computed pictures, and `<path>/<slug>/<stage>` with a guide's. */
+/** The development server answers `<path>/<slug>` with the lesson's computed pictures. */
 export const DEV_PICTURES_PATH = '/@pictures';
 
 /**
@@ -126,7 +114,7 @@ export function liveVerification(): Plugin {
         saveTimer = setTimeout(() => verify(slug), SAVE_DEBOUNCE_MS).unref();
       };
       middlewares.use(DEV_PICTURES_PATH, async ({ url = '' }, response, next) => {
-        const [slug = '', stage = null] = url.slice(1).split('/');
+        const slug = url.slice(1);
         if (!SLUG.test(slug)) return next();
         // The page shows the error when it verifies the lesson.
         if (!pictures.has(slug))
@@ -134,8 +122,9 @@ export function liveVerification(): Plugin {
             slug,
             computePictures(config.root, slug).catch(() => ({})),
           );
-        const selected = selectPictures((await pictures.get(slug)) ?? {}, stage);
-        response.setHeader('Content-Type', 'application/json').end(JSON.stringify(selected));
+        response
+          .setHeader('Content-Type', 'application/json')
+          .end(JSON.stringify((await pictures.get(slug)) ?? {}));
       });
       const running = new Map<string, AbortController>();
       async function verify(lesson: unknown): Promise<void> {

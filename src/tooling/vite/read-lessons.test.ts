@@ -109,29 +109,4 @@ describe('readLessons', () => {
     writeCourse('a');
     expect(() => readLessons(root)).toThrow('lessons/a has no lesson.ts');
   });
-
-  it('needs a guide for each stage, and a starter only for the first', () => {
-    writeLesson('a');
-    writeCourse('a');
-    const project = join(root, 'lessons/a/project');
-    for (const stage of ['1-vote', '2-log']) {
-      mkdirSync(join(project, stage), { recursive: true });
-      for (const file of ['exercise.ts', 'solution.js', 'thumbnail.ts', 'guide.mdx'])
-        writeFileSync(join(project, stage, file), '');
-    }
-    expect(() => readLessons(root)).toThrow('lessons/a has no project/1-vote/starter.js');
-    writeFileSync(join(project, '1-vote/starter.js'), '');
-    expect(readLessons(root)[0]?.exercises.map(({ slug }) => slug)).toEqual(['a-vote', 'a-log']);
-    rmSync(join(project, '2-log/guide.mdx'));
-    expect(() => readLessons(root)).toThrow('lessons/a has no project/2-log/guide.mdx');
-  });
-
-  it('rejects an exercise without a solution', () => {
-    writeLesson('a');
-    writeCourse('a');
-    mkdirSync(join(root, 'lessons/a/exercise'));
-    for (const file of ['exercise.ts', 'starter.js'])
-      writeFileSync(join(root, 'lessons/a/exercise', file), '');
-    expect(() => readLessons(root)).toThrow('lessons/a has no exercise/solution.js');
-  });
 });

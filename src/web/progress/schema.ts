@@ -1,7 +1,7 @@
 /** Schemas for the individual fields of stored progress. Loaded lazily with the parser. */
 
 import * as z from 'zod/mini';
-import { MAX_SOURCE_LENGTH } from '#/course/exercises/code-error';
+import { MAX_SOURCE_LENGTH } from '#/course/max-source-length';
 import { MAX_MOVE_LENGTH, MAX_MOVES } from '#/course/puzzles/play-limits';
 import { step } from '#/engine/scenario/schema/command';
 import type { Attempt } from './answer';

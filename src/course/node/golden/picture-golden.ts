@@ -45,7 +45,8 @@ function formatPicture(id: string, picture: ComputedPicture): string {
   ].join('\n');
 }
 
-const formatPictures = (verdicts: readonly ItemVerdict[]): string =>
+/** @public Side tools pin their pictures in the same format. */
+export const formatPictures = (verdicts: readonly ItemVerdict[]): string =>
   verdicts.flatMap(({ id, picture }) => (picture ? formatPicture(id, picture) : [])).join('\n');
 
 /** Writes a lesson's `pictures.txt` from the pictures that its verification has computed. */

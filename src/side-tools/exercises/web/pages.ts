@@ -3,18 +3,18 @@ import type { ToolPages } from '#/web/router/tool-pages';
 
 export const pages: ToolPages = {
   async load() {
-    const { ExercisesPage } = await import('#/web/pages/exercise/ExercisesPage');
+    const { ExercisesPage } = await import('./ExercisesPage');
     return { element: createElement(ExercisesPage) };
   },
   children: {
     async listSlugs() {
-      const { exercises } = await import('#/web/workers/bundled-exercises');
+      const { exercises } = await import('./bundled-exercises');
       return [...exercises.keys()];
     },
     async load(slug) {
       const [{ ExercisePage }, { exercises }] = await Promise.all([
-        import('#/web/pages/exercise/ExercisePage'),
-        import('#/web/workers/bundled-exercises'),
+        import('./ExercisePage'),
+        import('./bundled-exercises'),
       ]);
       const exercise = exercises.get(slug);
       if (!exercise) return null;

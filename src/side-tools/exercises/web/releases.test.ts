@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { decodeSharedCode } from '#/course/exercises/link';
-import { catalog } from '#/web/pages/exercise/catalog';
+import { decodeSharedCode } from '#/side-tools/exercises/model/link';
+import { catalog } from '#/side-tools/exercises/web/catalog';
 import { listReleaseLinks } from '#/web/pages/releases/releases.fixture';
 
 it.each(listReleaseLinks(/^exercises/))('opens $path of $release', ({ path, hash }) => {

@@ -3,13 +3,13 @@
 import { readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { type ConfigureCommand, ExitCode, resolveUserPath, UsageError, withUsageErrors } from '#/cli/command';
-import { testSource } from '#/cli/test-source';
-import type { Exercise } from '#/course/exercises/exercise';
-import { loadExercises } from '#/course/exercises/node/load-exercises';
-import { createSandboxHost } from '#/course/exercises/node/sandbox-host';
 import { listIds } from '#/course/grading/successors';
 import { loadModule } from '#/course/puzzles/load-module';
 import type { LessonData } from '#/course/schema/lesson';
+import { testSource } from '#/side-tools/exercises/cli/test-source';
+import type { Exercise } from '#/side-tools/exercises/model/exercise';
+import { loadExercises } from '#/side-tools/exercises/model/node/load-exercises';
+import { createSandboxHost } from '#/side-tools/exercises/model/node/sandbox-host';
 import { parseGradingLink } from '../model/assignment';
 import { formatCsv, formatTotals, type GradedFile, gradeSubmissions } from '../model/grade-submissions';
 import type { Grader } from '../model/grade-work';

@@ -38,10 +38,7 @@ test('a teacher assigns work, and grades three files of which one is damaged', a
 
   await page.evaluate(() => history.go(-3));
   await expect(page.getByLabel('Title')).toHaveValue('Week 1');
-  const source = readFileSync(
-    new URL('../../../../lessons/outbox/exercise/solution.js', import.meta.url),
-    'utf8',
-  );
+  const source = readFileSync(new URL('../../exercises/content/outbox/solution.js', import.meta.url), 'utf8');
   const exercises = [
     { slug: 'outbox', source, hints: 0, hasViewedSolution: false, hasComparedSolution: false },
   ];

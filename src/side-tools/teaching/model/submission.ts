@@ -1,6 +1,6 @@
 /** The file that a student hands in. Students can edit it, so nothing in it is trusted. */
 
-import { MAX_SOURCE_LENGTH } from '#/course/exercises/code-error';
+import { MAX_SOURCE_LENGTH } from '#/course/max-source-length';
 import { MAX_MOVE_LENGTH, MAX_MOVES } from '#/course/puzzles/play-limits';
 import { name, z } from '#/engine/scenario/schema/zod';
 import { MAX_ITEMS, MAX_TITLE_LENGTH, SLUG } from './assignment';

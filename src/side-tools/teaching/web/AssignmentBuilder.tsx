@@ -3,7 +3,7 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons, parts } from 'virtual:lessons';
 import { useEffect, useState } from 'react';
-import { catalog } from '#/web/pages/exercise/catalog';
+import { catalog } from '#/side-tools/exercises/web/catalog';
 import { listLessonPuzzles } from '#/web/pages/lesson/quiz/list-lesson-puzzles';
 import { hrefTo, Link, useRouteContext } from '#/web/router';
 import { Checkbox, CopyButton, Disclosure, TextField, useEntrySnapshot } from '#/web/ui';

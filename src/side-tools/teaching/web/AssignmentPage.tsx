@@ -4,6 +4,7 @@ import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { type ReactNode, type SyntheticEvent, useEffect, useEffectEvent, useState } from 'react';
 import { findCurrent, listIds, type Replaceable } from '#/course/grading/successors';
+import { exercises } from '#/side-tools/exercises/web/bundled-exercises';
 import { rememberAssignment } from '#/web/pages/course/AssignmentLink';
 import {
   getExerciseProgress,
@@ -15,7 +16,6 @@ import {
 import { Link, useHash } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
 import { Button, CheckIcon, describeDownload, downloadText, Notice, TextField } from '#/web/ui';
-import { exercises } from '#/web/workers/bundled-exercises';
 import {
   type Assignment,
   type DecodedAssignment,

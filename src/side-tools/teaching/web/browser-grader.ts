@@ -2,11 +2,11 @@
 
 import { lessonLoaders } from 'virtual:lesson-loaders';
 import { puzzles } from 'virtual:lesson-puzzle-index';
-import { MAX_TEST_MS, TEST_TIMEOUT_MESSAGE } from '#/course/exercises/code-error';
 import { findCurrent } from '#/course/grading/successors';
 import type { LessonData } from '#/course/schema/lesson';
+import { MAX_TEST_MS, TEST_TIMEOUT_MESSAGE } from '#/side-tools/exercises/model/code-error';
+import { testCode } from '#/side-tools/exercises/web/exercise-client';
 import { loadPuzzle } from '#/web/pages/puzzles/load-puzzles';
-import { testCode } from '#/web/workers/exercise-client';
 import type { Grader } from '../model/grade-work';
 
 export const createGrader = (signal: AbortSignal): Grader => ({

@@ -1,7 +1,7 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { formatCount } from '#/engine/text';
-import { catalog } from '#/web/pages/exercise/catalog';
+import { catalog } from '#/side-tools/exercises/web/catalog';
 import type { CourseItems } from '../model/assignment';
 
 /** The slugs of everything that can be assigned, in course order. */

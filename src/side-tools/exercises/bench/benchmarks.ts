@@ -1,0 +1,1 @@
+export const benchmarks = { exercises: () => import('./exercises') };

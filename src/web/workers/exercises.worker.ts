@@ -1,4 +1,0 @@
-import * as jobs from './exercise-jobs';
-import { exposeJobs } from './jobs';
-
-exposeJobs(jobs);
