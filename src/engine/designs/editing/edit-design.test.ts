@@ -3,9 +3,9 @@ import { compileDesign } from '../compile-design';
 import { CASE_NAMES, createDesign, readCase } from '../designs.fixture';
 import { acceptEnding } from '../review/endings';
 import { confirm, review } from '../review/review.fixture';
-import { type Card, DesignError } from '../schema';
+import { type Card, type Design, DesignError, type Flow } from '../schema';
 import { type Address, listDestinations, moveCard } from './card-tree';
-import { editDesign, insertCard, setItem, setStore } from './edit-design';
+import { editDesign, getTriggerSettings, insertCard, setItem, setStore, setTrigger } from './edit-design';
 import { listNames, rename } from './names';
 
 const at = (index: number): Address => ({ flow: 0, path: [], index });
@@ -27,7 +27,7 @@ it('moves a step with its test, and nothing between them', () => {
 });
 
 it('declares what a card names, and drops it with the card', () => {
-  const blank = editDesign(createDesign([OK]), () => {});
+  const blank = editDesign(createDesign([OK], { items: {} }), () => {});
   const design = editDesign(blank, (draft) => {
     insertCard(draft, at(0), 'publish');
     insertCard(draft, at(0), 'write');
@@ -38,9 +38,67 @@ it('declares what a card names, and drops it with the card', () => {
   expect(editDesign(design, (draft) => draft.flows[0]?.steps.splice(0, 2))).toEqual(blank);
 });
 
+const removeFirstCard = (design: Design) => editDesign(design, (draft) => draft.flows[0]?.steps.shift());
+
+it.each([{ per: 'user' }, { start: 5 }, { ignored: true }, { in: 'cache' }] as const)(
+  'keeps %o while no card uses the item',
+  (settings) => {
+    const item = { in: 'db', ...settings };
+    let design = removeFirstCard(createDesign([{ write: 'x' }, OK], { items: { x: item } }));
+    design = editDesign(design, (draft) => rename(draft, 'item', 'x', 'order'));
+    design = editDesign(design, (draft) => insertCard(draft, at(0), 'delete'));
+    design = editDesign(design, (draft) => setItem(draft, at(0), 'order'));
+    expect(design.items).toEqual({ order: item });
+  },
+);
+
+it('keeps a part that doesn’t fail while no card uses it', () => {
+  const design = removeFirstCard(createDesign([{ call: 'charge', at: 'bank' }, OK], { reliable: ['bank'] }));
+  expect(editDesign(design, (draft) => insertCard(draft, at(0), 'call'))).toMatchObject({
+    flows: [{ steps: [{ at: 'bank' }, OK] }],
+    reliable: ['bank'],
+  });
+});
+
+it.each([{ removes: true }, { name: 'ship' }])(
+  'keeps a consumer with %o while nothing publishes',
+  (settings) => {
+    const design = editDesign(
+      editDesign(createDesign([OK]), () => {}),
+      (draft) => {
+        insertCard(draft, at(0), 'publish');
+        Object.assign(draft.flows[1] as Flow, settings);
+      },
+    );
+    expect(editDesign(removeFirstCard(design), (draft) => insertCard(draft, at(0), 'publish'))).toEqual(
+      design,
+    );
+  },
+);
+
+it('gives a flow its users and answer back with its trigger', () => {
+  const design = createDesign([{ reply: 'error' }], {
+    users: [{ name: 'Zoe', asks: 'main', retries: 'new key' }],
+  });
+  const timer = editDesign(design, (draft) => setTrigger(draft, 0, 'timer'));
+  expect(timer).toMatchObject({ users: [], flows: [{ steps: [] }] });
+  const earlier = getTriggerSettings(design, design.flows[0] as Flow);
+  expect(editDesign(timer, (draft) => setTrigger(draft, 0, 'request', earlier))).toMatchObject({
+    users: design.users,
+    flows: design.flows,
+  });
+});
+
+it('gives a card its item back with its store', () => {
+  const design = createDesign([{ read: 'x' }, { write: 'x' }]);
+  const moved = editDesign(design, (draft) => setStore(draft, at(1), 'cache'));
+  expect(editDesign(moved, (draft) => setStore(draft, at(1), 'db')).flows).toEqual(design.flows);
+});
+
 it('leaves other cards in their store', () => {
-  const { items } = editDesign(createDesign([{ read: 'x' }, { write: 'x' }]), (draft) =>
-    setStore(draft, at(1), 'cache'),
+  const { items } = editDesign(
+    createDesign([{ read: 'x' }, { write: 'x' }], { items: { x: { in: 'db' } } }),
+    (draft) => setStore(draft, at(1), 'cache'),
   );
   expect(items).toEqual({ x: { in: 'db' }, 'cached x': { in: 'cache' } });
 });

@@ -1,14 +1,18 @@
-/** Edits that need no declarations: parts and items appear when a card names them, and go when nothing does. */
+/**
+ * Edits that need no declarations: parts and items appear when a card names them, and go when nothing does, unless
+ * a setting would go with them.
+ */
 
 import { getItemName, isStoreCard, listParts } from '../compile-flow';
 import { parseDesign } from '../parse-design';
-import type { Card, cardSchemas, Design, Flow, PartKind, StoreCard } from '../schema';
+import type { Card, cardSchemas, Design, Flow, PartKind, StoreCard, User } from '../schema';
 import {
   type Address,
   type Draft,
   findTransactionStore,
   getBlock,
   listAllCards,
+  listCards,
   listCardsBefore,
 } from './card-tree';
 import { assertFree, countUses, findFreeName, listNames } from './names';
@@ -18,6 +22,7 @@ export type CardKind = keyof typeof cardSchemas;
 /** An item that is first named by a Delete card must exist for that card to do anything. */
 const FIRST_VALUES: Partial<Record<CardKind, number>> = { change: 0, delete: 1 };
 
+const CONSUMER_NAME = 'consumer';
 const USER_NAMES = ['Ann', 'Bob', 'Cy', 'Dee', 'Eli', 'Fay', 'Gus', 'Hal'];
 
 export const DEFAULT_PART_NAMES: Readonly<Record<PartKind, string>> = {
@@ -28,18 +33,42 @@ export const DEFAULT_PART_NAMES: Readonly<Record<PartKind, string>> = {
   outside: 'Provider',
 };
 
-function removeUnused(draft: Draft<Design>): void {
+/** Whether an item differs from what a card that names it would declare. */
+function hasSettings(design: Design, name: string): boolean {
+  const item = design.items?.[name];
+  if (!item) return false;
+  if (item.per || item.ignored) return true;
+  const [database] = listParts(design, 'database');
+  const place = design.flows
+    .flatMap((_, flow) => listCards(design, flow))
+    .find(({ card }) => isStoreCard(card) && getItemName(card) === name);
+  const store = (place && findTransactionStore(design, place.address)) ?? database;
+  const start = place && FIRST_VALUES[getStoreCardKind(place.card as StoreCard)];
+  return item.in !== store || item.start !== start;
+}
+
+/** Whether a consumer's heading is still as `addFlow` made it. */
+const isDefaultConsumer = ({ name, service, removes }: Flow): boolean =>
+  !removes && name.startsWith(CONSUMER_NAME) && service.startsWith(DEFAULT_PART_NAMES.service);
+
+export const listUnusedItems = (design: Design): string[] =>
+  listNames(design, 'item').filter((name) => countUses(design, 'item', name) === 0);
+
+function removeUnused(draft: Draft<Design>, before: Design): void {
   const cards = listAllCards(draft);
   const isOrphan = ({ on, steps }: Flow) =>
     draft.parts[on] === 'queue' &&
+    !draft.reliable?.includes(on) &&
     steps.every((card) => 'ack' in card) &&
     !cards.some((card) => 'publish' in card && card.publish === on);
-  draft.flows = draft.flows.filter((flow) => !isOrphan(flow));
-  for (const name of listNames(draft, 'item'))
-    if (countUses(draft, 'item', name) === 0) delete draft.items?.[name];
+  draft.flows = draft.flows.filter((flow) => !(isOrphan(flow) && isDefaultConsumer(flow)));
+  // An item that this edit hasn't freed may just have been renamed or set.
+  for (const name of listUnusedItems(draft))
+    if (!hasSettings(countUses(before, 'item', name) > 0 ? before : draft, name)) delete draft.items?.[name];
   const implied = cards.some((card) => 'transaction' in card && !card.in) && listParts(draft, 'database')[0];
   for (const name of listNames(draft, 'part'))
-    if (name !== implied && countUses(draft, 'part', name) === 0) delete draft.parts[name];
+    if (name !== implied && !draft.reliable?.includes(name) && countUses(draft, 'part', name) === 0)
+      delete draft.parts[name];
   draft.reliable = draft.reliable?.filter((part) => Object.hasOwn(draft.parts, part));
 }
 
@@ -50,7 +79,7 @@ function removeUnused(draft: Draft<Design>): void {
 export function editDesign(design: Design, edit: (draft: Draft<Design>) => void): Design {
   const draft: Draft<Design> = JSON.parse(JSON.stringify(design));
   edit(draft);
-  removeUnused(draft);
+  removeUnused(draft, design);
   return parseDesign(JSON.stringify(draft));
 }
 
@@ -84,15 +113,22 @@ export function setItem(draft: Draft<Design>, address: Address, name: string): v
   Object.assign(card, { [kind]: ensureItem(draft, address, name, kind) });
 }
 
+const getCopyName = (design: Design, name: string, store: string): string =>
+  design.parts[store] === 'cache' ? `cached ${name}` : `${name} copy`;
+
 /** Points one card at another store. If other cards use its item, they keep it, and this card gets a copy. */
 export function setStore(draft: Draft<Design>, address: Address, store: string): void {
   const name = getItemName(getBlock(draft, address)[address.index] as StoreCard);
   const item = draft.items?.[name];
+  const original = listNames(draft, 'item').find(
+    (other) => item && draft.items?.[other]?.in === store && getCopyName(draft, other, item.in) === name,
+  );
+  if (original) return setItem(draft, address, original);
   if (listAllCards(draft).filter((card) => isStoreCard(card) && getItemName(card) === name).length === 1) {
     draft.items = { ...draft.items, [name]: { ...item, in: store } };
     return;
   }
-  const copy = draft.parts[store] === 'cache' ? `cached ${name}` : `${name} copy`;
+  const copy = getCopyName(draft, name, store);
   if (draft.items?.[copy]?.in === store) return setItem(draft, address, copy);
   const free = findFreeName(draft, 'item', copy);
   draft.items = { ...draft.items, [free]: { in: store, per: item?.per } };
@@ -111,7 +147,13 @@ function createTest(draft: Draft<Design>, address: Address): Draft<Card> {
 }
 
 function createCard(draft: Draft<Design>, address: Address, kind: CardKind): Draft<Card> {
-  const addItem = (name: string) => ensureItem(draft, address, findFreeName(draft, 'item', name), kind);
+  const addItem = (name: string) =>
+    ensureItem(
+      draft,
+      address,
+      listUnusedItems(draft).includes(name) ? name : findFreeName(draft, 'item', name),
+      kind,
+    );
   // An answer inside an If is nearly always an early return.
   const stop = address.path.some(([, block]) => block !== 'transaction') || undefined;
   switch (kind) {
@@ -172,7 +214,7 @@ export function addFlow(draft: Draft<Design>, on: string): void {
   };
   if (on === 'request') addUser(draft, add('submit', ensurePart(draft, 'service'), [{ reply: 'ok' }]));
   else if (on === 'timer') add('job', addService('Scheduler'), []);
-  else add('consumer', addService('Worker'), [{ ack: true }]);
+  else add(CONSUMER_NAME, addService('Worker'), [{ ack: true }]);
 }
 
 export function removeFlow(draft: Draft<Design>, index: number): void {
@@ -180,14 +222,36 @@ export function removeFlow(draft: Draft<Design>, index: number): void {
   draft.users = draft.users?.filter(({ asks }) => asks !== flow?.name);
 }
 
-/** Only a request flow has users, and a flow's last card answers its trigger. */
-export function setTrigger(draft: Draft<Design>, index: number, on: string): void {
+/** What a flow loses with its trigger. */
+export interface TriggerSettings {
+  readonly users: readonly User[];
+  readonly removes: boolean | undefined;
+  /** Its last card, if that replies or acknowledges. */
+  readonly answer: Card | undefined;
+}
+
+export function getTriggerSettings({ users = [] }: Design, { name, steps, removes }: Flow): TriggerSettings {
+  const last = steps.at(-1);
+  const answer = last && ('reply' in last || 'ack' in last) ? last : undefined;
+  return { users: users.filter(({ asks }) => asks === name), removes, answer };
+}
+
+/**
+ * Only a request flow has users, and a flow's last card answers its trigger.
+ * @param earlier The settings from when the flow last had this trigger.
+ */
+export function setTrigger(draft: Draft<Design>, index: number, on: string, earlier?: TriggerSettings): void {
   const flow = draft.flows[index] as Draft<Flow>;
-  const last = flow.steps.at(-1);
-  if (last && ('reply' in last || 'ack' in last)) flow.steps.pop();
-  if (on !== 'timer') flow.steps.push(on === 'request' ? { reply: 'ok' } : { ack: true });
+  if (getTriggerSettings(draft, flow).answer) flow.steps.pop();
   flow.on = on;
-  flow.removes = undefined;
-  draft.users = draft.users?.filter(({ asks }) => asks !== flow.name);
-  if (on === 'request') addUser(draft, flow.name);
+  flow.removes = earlier?.removes;
+  draft.users = (draft.users ?? []).filter(({ asks }) => asks !== flow.name);
+  if (earlier) {
+    if (earlier.answer) flow.steps.push(earlier.answer as Draft<Card>);
+    for (const user of earlier.users)
+      draft.users.push({ ...user, name: findFreeName(draft, 'user', user.name) });
+  } else if (on === 'request') {
+    flow.steps.push({ reply: 'ok' });
+    addUser(draft, flow.name);
+  } else if (on !== 'timer') flow.steps.push({ ack: true });
 }

@@ -11,7 +11,7 @@ import {
   type NamedDesign,
 } from '#/course/designs/design-link';
 import { MAX_MOVE_LENGTH } from '#/course/puzzles/play-limits';
-import { editDesign } from '#/engine/designs/editing/edit-design';
+import { editDesign, listUnusedItems } from '#/engine/designs/editing/edit-design';
 import { parseDesign } from '#/engine/designs/parse-design';
 import { DesignError } from '#/engine/designs/schema';
 import { loadPuzzle } from '#/web/pages/puzzles/load-puzzles';
@@ -47,10 +47,12 @@ export async function loadBriefDesign(id: string, cards: string | null = null): 
   const { puzzle } = loaded;
   const arrangement =
     cards === null ? getStartArrangement(puzzle) : parseArrangement(puzzle, cards.slice(0, MAX_MOVE_LENGTH));
-  // An empty edit drops the items that only the tray uses.
   return {
     name: puzzle.title,
-    design: editDesign(exportBrief(puzzle, arrangement ?? fail(damaged)), () => {}),
+    design: editDesign(exportBrief(puzzle, arrangement ?? fail(damaged)), (draft) => {
+      // Only the tray's cards use these.
+      for (const name of listUnusedItems(draft)) delete draft.items?.[name];
+    }),
   };
 }
 

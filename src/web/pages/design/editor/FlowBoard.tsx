@@ -8,7 +8,7 @@ import {
   useSensor,
   useSensors,
 } from '@dnd-kit/core';
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { listParts } from '#/engine/designs/compile-flow';
 import {
@@ -20,7 +20,14 @@ import {
   listDestinations,
   moveCard,
 } from '#/engine/designs/editing/card-tree';
-import { addFlow, insertCard, removeFlow, setTrigger } from '#/engine/designs/editing/edit-design';
+import {
+  addFlow,
+  getTriggerSettings,
+  insertCard,
+  removeFlow,
+  setTrigger,
+  type TriggerSettings,
+} from '#/engine/designs/editing/edit-design';
 import { formatCard } from '#/engine/designs/format-design';
 import type { Card, Design, Flow } from '#/engine/designs/schema';
 import { capitalize } from '#/engine/text';
@@ -58,6 +65,12 @@ function FlowHeading({ flow, index }: { flow: Flow; index: number }) {
   const { design, edit } = useEditor();
   const assign = (draft: Draft<Design>, changes: Partial<Flow>) =>
     Object.assign(draft.flows[index] as Flow, changes);
+  // A design has no place for the settings of a trigger that isn't chosen.
+  const earlierSettings = useRef(new Map<string, TriggerSettings>()).current;
+  function changeTrigger(on: string): void {
+    earlierSettings.set(`${flow.name} on ${flow.on}`, getTriggerSettings(design, flow));
+    edit((draft) => setTrigger(draft, index, on, earlierSettings.get(`${flow.name} on ${on}`)));
+  }
   const triggers = [
     { value: 'request', label: 'on a request' },
     { value: 'timer', label: 'every so often' },
@@ -76,12 +89,7 @@ function FlowHeading({ flow, index }: { flow: Flow; index: number }) {
       />
       runs
       <OwnName label="Flow" kind="flow" value={flow.name} />
-      <Choice
-        label="Trigger"
-        value={flow.on}
-        options={triggers}
-        onChange={(on) => edit((draft) => setTrigger(draft, index, on))}
-      />
+      <Choice label="Trigger" value={flow.on} options={triggers} onChange={changeTrigger} />
       {design.parts[flow.on] === 'queue' && (
         <span className={styles.options}>
           <Choice

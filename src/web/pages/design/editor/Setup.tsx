@@ -1,12 +1,13 @@
 /** All of a design but its flows and promises: who uses it, how its items start, and which failures count. */
 
 import type { Draft } from '#/engine/designs/editing/card-tree';
-import { addUser } from '#/engine/designs/editing/edit-design';
+import { addUser, listUnusedItems } from '#/engine/designs/editing/edit-design';
 import { formatRetries } from '#/engine/designs/format-design';
 import { type Design, FAILURE_KINDS, type User } from '#/engine/designs/schema';
 import { capitalize, formatList } from '#/engine/text';
 import { Button, ChevronDownIcon, Menu, PlusIcon } from '#/web/ui';
 import { Choice, toOptions } from './Choice';
+import styles from './Editor.module.css';
 import { useEditor } from './editor-context';
 import { createConstantEntry, listConstantOptions, OwnName, PartChoice } from './NameChoices';
 import { Row, Section } from './Row';
@@ -98,6 +99,7 @@ export function Items() {
   const { design, edit } = useEditor();
   const items = Object.entries(design.items ?? {});
   if (items.length === 0) return null;
+  const unused = listUnusedItems(design);
   return (
     <Section title="Items">
       {[...items.entries()].map(([index, [name, item]]) => {
@@ -105,7 +107,11 @@ export function Items() {
           Object.assign(draft.items?.[name] as ItemSettings, changes);
         const update = (changes: Partial<ItemSettings>) => edit((draft) => assign(draft, changes));
         return (
-          <Row key={index}>
+          <Row
+            key={index}
+            removeLabel={`Remove the item “${name}”`}
+            onRemove={unused.includes(name) ? (draft) => delete draft.items?.[name] : undefined}
+          >
             <OwnName label="Item" kind="item" value={name} />
             in
             <PartChoice
@@ -134,6 +140,7 @@ export function Items() {
               ]}
               onChange={(ignored) => update({ ignored })}
             />
+            {unused.includes(name) && <span className={styles.options}>No card uses it</span>}
           </Row>
         );
       })}
