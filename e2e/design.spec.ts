@@ -34,10 +34,10 @@ test('builds a flow, finds its bug, and holds after the fix and a reload', {
   await openEditor(page);
   await choose(page, button(page, 'New'), 'A blank page');
   await addCard(page, /^Call/, 'pay out');
-  await expect(verdict(page)).toHaveText('1 ending looks harmful.');
-  await button(page, 'Yes, that is right').click();
+  await expect(verdict(page)).toHaveText('1 problem found.');
   await button(page, 'Must not happen').click();
-  await expect(verdict(page)).toHaveText('It breaks with 1 failure.');
+  await expect(verdict(page)).toHaveText('1 promise breaks.');
+  await page.getByRole('tab', { name: 'If one part fails' }).click();
 
   const cell = button(page.getByRole('row', { name: /^Provider/ }), /more than once/);
   await cell.click();
@@ -47,9 +47,20 @@ test('builds a flow, finds its bug, and holds after the fix and a reload', {
   await expect(cell).toBeFocused();
 
   await page.getByLabel('Idempotency key').selectOption('"request"');
-  await expect(verdict(page)).toContainText('It holds for 1 user and up to 2 failures.');
+  await expect(verdict(page)).toContainText('Your promise holds.');
+  await expect(page.locator('[data-part="removed"]')).toContainText('Cured');
   await page.reload();
-  await expect(verdict(page)).toContainText('It holds');
+  await expect(verdict(page)).toContainText('Your promise holds.');
+});
+
+test('adds a second user and retries in one tap, and shows the bug without scrolling', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openEditor(page);
+  await page.getByLabel('A design file').setInputFiles(`${CASES}reported/one-user.json`);
+  await button(page, 'Add a second user and retries').click();
+  await expect(page.getByRole('heading', { name: /^Lost update.* New$/ }).first()).toBeInViewport();
+  await expect(page.getByRole('heading', { name: /balance is 3 instead of 2/ })).toBeInViewport();
+  await expect(page.getByText('Your edit has changed the good day.')).toBeInViewport();
 });
 
 test('drags a card into a transaction, and undoes it', async ({ page }) => {
@@ -140,7 +151,7 @@ test('starts from every brief, with its bug', async ({ page }) => {
   for (const title of titles) {
     await choose(page, button(page, 'New'), title);
     await expect(nameField(page)).toHaveValue(title);
-    await expect(verdict(page)).toContainText('It breaks');
+    await expect(verdict(page)).toContainText(/promises? break/);
   }
 });
 

@@ -4,7 +4,8 @@
 
 import { z } from 'zod';
 import { verdictKinds } from '#/course/verify/verdict';
-import { ENDING_STATUSES } from '#/engine/designs/review/ending-classifier';
+import { SEVERITIES } from '#/engine/designs/review/ending-classifier';
+import { DESIGN_STATUSES } from '#/engine/designs/review/judge-design';
 import { FAILURE_KINDS } from '#/engine/designs/schema';
 import { NODE_FAULTS } from '#/engine/scenario/faults';
 
@@ -31,39 +32,34 @@ const listOutput = z.strictObject({
   scenarios: z.array(z.string()).describe('The names of all scenarios, including those of lessons.'),
 });
 
-const designAttack = z.strictObject({
-  promise: z.string().describe('The promise that it breaks.'),
-  failures: count,
+const designProblem = z.strictObject({
+  title: z.string(),
+  severity: z
+    .enum(SEVERITIES)
+    .describe('broken: it breaks a promise. minor: it doesn’t affect the exit code.'),
+  failures: count.describe('The fewest that lead to it, unless it was sampled.'),
+  details: descriptions.describe('The lines below its title on the page, by their labels.'),
   story: z.array(z.strictObject({ text: z.string(), failure: z.enum(FAILURE_KINDS).nullable() })),
-  finalState: z.array(z.string()),
+  sites: z
+    .array(z.strictObject({ place: z.string(), failure: z.enum(FAILURE_KINDS) }))
+    .describe('Each single failure that is enough. A crash comes just before its card.'),
 });
 
 const designOutput = z.strictObject({
-  verdict: z.enum(['holds', 'breaks', 'too large']),
+  verdict: z.enum(DESIGN_STATUSES),
   headline: z.string(),
-  caveats: z
-    .array(z.string())
-    .describe('Excluded failures, bounds that were met, and cards that never took effect.'),
+  caveats: z.array(z.string()).describe('The sentences that narrow the headline.'),
   promises: z.array(z.string()),
+  goodDays: z.array(z.string()),
+  problems: z.array(designProblem).describe('The worst first.'),
+  table: z
+    .array(z.strictObject({ part: z.string(), cells: descriptions }))
+    .describe('For each part and kind of failure, the problems that it causes alone.'),
   maxFailures: count,
   searchedFailures: z.int().min(-1).describe('The most failures with which every run was explored, or -1.'),
   states: count,
   sampledRuns: count.describe('The random runs that were tried beyond `searchedFailures`.'),
-  attack: designAttack
-    .nullable()
-    .describe('Null unless it breaks. Unless it was sampled, no attack has fewer failures.'),
-  endings: z.array(
-    z.strictObject({
-      status: z.enum(ENDING_STATUSES),
-      failures: count,
-      title: z.string(),
-      finalState: z.string(),
-    }),
-  ),
-  failureMap: z.array(
-    z.strictObject({ place: z.string(), failure: z.enum(FAILURE_KINDS), attacks: z.array(designAttack) }),
-  ),
-  assumptions: z.array(z.string()),
+  coverage: z.array(z.string()),
 });
 
 const protocolOutput = z.strictObject({

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { readCase } from '#/engine/designs/designs.fixture';
 import { outputSchemas } from '../output-schemas';
 import { runCli } from '../run-cli';
 
@@ -8,12 +9,12 @@ const example = /```json([^`]+)```/.exec(guide)?.[1] as string;
 const run = (text: string, ...options: string[]) =>
   runCli(['design', 'pay.json', ...options], { readFile: () => text });
 
-it('prints the verdict, story and failure map of the guide’s example', async () => {
+it('prints the verdict, story and failure table of the guide’s example', async () => {
   const { stdout, exitCode } = await run(example);
   expect(exitCode).toBe(1);
-  expect(stdout).toMatch(/^It breaks with 1 failure\./);
+  expect(stdout).toMatch(/^1 promise breaks\./);
   expect(stdout).toContain('Ann retries with a new key.');
-  expect(stdout).toMatch(/lost reply, late, slow: +BREAKS: “charge” happens at most once\./);
+  expect(stdout).toMatch(/bank +No problem +Problem 1 +Problem 1/);
 });
 
 it('passes the guide’s fix, and the bug only without failures', async () => {
@@ -30,7 +31,26 @@ it('passes the guide’s fix, and the bug only without failures', async () => {
 
 it('prints JSON that fits its schema', async () => {
   const json = outputSchemas.design.parse(JSON.parse((await run(example, '--json')).stdout));
-  expect(json).toMatchObject({ verdict: 'breaks', attack: { failures: 1 } });
+  expect(json).toMatchObject({ verdict: 'breaks', problems: [{ failures: 1 }] });
+});
+
+it.each([
+  ['ack-first', 1, /^1 problem found\.[\s\S]*“consume”, card 2 \(save handled\): .*crash/],
+  ['conflict', 0, /^1 minor problem found/],
+  ['no-promises', 0, /^No problem found so far/],
+])('judges %s, which has no promise, by its problems', async (name, code, text) => {
+  const { stdout, exitCode } = await run(JSON.stringify(readCase(`reported/${name}`)));
+  expect(exitCode).toBe(code);
+  expect(stdout).toMatch(text);
+  expect(stdout).not.toContain('holds');
+});
+
+it('exits with 0 if the promises hold, and counts the other problems beside them', async () => {
+  const design = { ...readCase('reported/ack-first'), promises: [{ possible: [{ told: 'ok' }] }] };
+  expect(await run(JSON.stringify(design))).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringMatching(/^Your promise holds, but 1 other problem was found\./),
+  });
 });
 
 it('exits with 2 and names the card of a damaged design', async () => {

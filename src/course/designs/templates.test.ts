@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { review } from '#/engine/designs/review/review.fixture';
+import { judge } from '#/engine/designs/review/judge.fixture';
 import { TEMPLATES } from './templates';
 
 it.each(TEMPLATES)('$name works on a good day, and has a bug', ({ design }) => {
-  const { status, goodDays, doubts } = review(design, { maxFailures: 1 });
-  expect(new Set(goodDays.map((day) => day.status))).toEqual(new Set(['good']));
-  expect([status, doubts]).toEqual(['suspect', []]);
+  const { status, problems, caveats } = judge(design, { maxFailures: 1 });
+  expect([status, caveats]).toEqual(['has problems', []]);
+  for (const { expected } of problems) expect(expected).not.toEqual([]);
 });

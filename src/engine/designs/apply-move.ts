@@ -205,6 +205,10 @@ class TransitionBuilder implements Transition {
     if (execution.status !== 'awaited' || getFlow(this.program, execution).on !== 'request') return;
     const mayRetry = (told === 'error' || told === 'nothing') && this.program.users[execution.user]?.retries;
     this.updateUser(execution.user, { told, phase: mayRetry ? 'unsure' : 'done' });
+    if (told !== 'ok' || !this.program.tracksOrder) return;
+    for (const [user, { phase, askedAfter = [] }] of this.state.users.entries())
+      if (phase === 'new')
+        this.updateUser(user, { askedAfter: [...askedAfter, execution.user].sort((a, b) => a - b) });
   }
 
   private detach(execution: Draft<Execution>, told: Answer): void {

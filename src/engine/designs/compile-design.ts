@@ -74,6 +74,7 @@ function validateReferences({ design, items, users, steps }: Program, otherEffec
     const place = `Promise ${index + 1}`;
     for (const fact of listFacts(promise)) {
       if (fact.user) assertKnown(place, 'user', fact.user, userNames);
+      if ('askedAfter' in fact) assertKnown(place, 'user', fact.askedAfter, userNames);
       if ('told' in fact && users.length === 0)
         throw new DesignError(`${place}: It is about a user, so add one.`);
       if ('effect' in fact) assertKnown(place, 'call', fact.effect, effects);
@@ -131,6 +132,7 @@ export function compileDesign(design: Design, otherEffects: readonly string[] = 
     users: design.users ?? [],
     steps,
     failureKinds: new Set(FAILURE_KINDS.filter((kind) => !design.without?.includes(kind))),
+    tracksOrder: design.promises.flatMap(listFacts).some((fact) => 'askedAfter' in fact),
     maxCopies,
     maxMessageCopies: Math.max(MIN_MESSAGE_COPIES, maxCopies),
     maxNumber: getMaxNumber(design, steps),

@@ -88,6 +88,7 @@ export function formatHappened(times: Times | undefined): string {
 
 export function formatFact(fact: Fact): string {
   if ('told' in fact) return `${fact.user ?? 'a user'} ${ANSWER_TEXTS[fact.told]}`;
+  if ('askedAfter' in fact) return `${fact.user ?? 'a user'} asked after ${fact.askedAfter} was told ok`;
   const owner = fact.user ? ` for ${fact.user}` : '';
   if ('effect' in fact) return `“${fact.effect}” ${formatHappened(fact.times)}${owner}`;
   if ('unsaved' in fact) return `${fact.unsaved}${owner} is missing without having expired`;

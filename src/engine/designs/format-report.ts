@@ -69,7 +69,7 @@ function formatBound({ maxMessageCopies, maxNumber }: Program, bound: Bound): st
 export const listBounds = (program: Program, { bounds }: DesignReport): string[] =>
   bounds.map((bound) => `The search met a bound: ${formatBound(program, bound)}.`);
 
-function listOwnerlessTimers({ users, flows }: Program): string[] {
+export function listOwnerlessTimers({ users, flows }: Program): string[] {
   if (users.length < 2) return [];
   return flows
     .filter(
@@ -83,7 +83,7 @@ function listOwnerlessTimers({ users, flows }: Program): string[] {
 }
 
 /** A misspelt text would make a promise that nothing can break. */
-function listUnwrittenTexts({ design, items, users, steps }: Program): string[] {
+export function listUnwrittenTexts({ design, items, users, steps }: Program): string[] {
   const written = new Set<unknown>([
     ...[...items.values()].map(({ start }) => start),
     ...users.map(({ value }) => value),

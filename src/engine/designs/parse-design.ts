@@ -69,6 +69,8 @@ export function parseDesign(text: string): Design {
     throw new DesignError(
       `The design has version ${json.version}, and this release reads version ${DESIGN_VERSION}. Update Faultline.`,
     );
+  // Release 1.2 recorded here which endings were accepted.
+  delete json.accepts;
   const result = designSchema.safeParse({ promises: [], ...json });
   if (!result.success) throw new DesignError(formatProblems(result.error));
   const { flows, promises } = result.data;

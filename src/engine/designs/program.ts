@@ -97,6 +97,8 @@ export interface Program {
   readonly flows: readonly CompiledFlow[];
   readonly steps: readonly Step[];
   readonly failureKinds: ReadonlySet<FailureKind>;
+  /** Whether a state records who asked after whom was told ok. That takes more states. */
+  readonly tracksOrder: boolean;
   /** Effects are counted up to this, which is more than any promise allows. */
   readonly maxCopies: number;
   readonly maxMessageCopies: number;

@@ -48,6 +48,10 @@ const hasExpired = ({ slots }: Program, { expiredSlots }: State, name: string, u
 export function isTrue(program: Program, state: State, fact: Fact, defaultUser: number): boolean {
   const user = fact.user ? program.users.findIndex(({ name }) => name === fact.user) : defaultUser;
   if ('told' in fact) return state.users[user]?.told === fact.told;
+  if ('askedAfter' in fact)
+    return (state.users[user]?.askedAfter ?? []).some(
+      (other) => program.users[other]?.name === fact.askedAfter,
+    );
   if ('unsaved' in fact)
     return (
       lookUp(program, state, fact.unsaved, user) === null && !hasExpired(program, state, fact.unsaved, user)

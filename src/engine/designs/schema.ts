@@ -106,6 +106,7 @@ const comparand = z.optional(z.union([constant, requestValue, z.strictObject({ i
 const fact = z.union([
   z.strictObject({ told: answer, user: z.optional(name) }),
   z.strictObject({ effect: name, times: z.optional(times), user: z.optional(name) }),
+  z.strictObject({ askedAfter: name, user: z.optional(name) }),
   z.strictObject({ unsaved: name, user: z.optional(name) }),
   z.strictObject({ duplicated: name, user: z.optional(name) }),
   z
@@ -131,10 +132,6 @@ export const promiseSchema = z.union([
   z.strictObject({ possible: facts }),
 ]);
 export type DesignPromise = z.infer<typeof promiseSchema>;
-
-/** A final state, as long as it takes this many failures or more, and these items still expire. */
-const acceptance = z.strictObject({ facts: z.array(fact), failures: z.int(), expiring: z.array(name) });
-export type Acceptance = z.infer<typeof acceptance>;
 
 const partKind = z.enum(['service', 'database', 'cache', 'queue', 'outside']);
 export type PartKind = z.infer<typeof partKind>;
@@ -176,7 +173,6 @@ export const designSchema = z.strictObject({
   users: z.optional(z.array(user).check(z.maxLength(8))),
   flows: z.array(flowSchema).check(z.minLength(1), z.maxLength(12)),
   promises: z.array(promiseSchema).check(z.maxLength(MAX_PROMISES)),
-  accepts: z.optional(z.array(acceptance).check(z.maxLength(200))),
   reliable: z.optional(z.array(name).check(z.maxLength(40))),
   without: z.optional(z.array(z.enum(FAILURE_KINDS))),
 });

@@ -57,6 +57,8 @@ export interface UserState {
   readonly phase: 'new' | 'waiting' | 'unsure' | 'done';
   readonly told: Answer;
   readonly key: number;
+  /** The users who were told ok before this one first asked, sorted. Left out if none, or unless `tracksOrder`. */
+  readonly askedAfter?: readonly number[];
 }
 
 interface Effect {

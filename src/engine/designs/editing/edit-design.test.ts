@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
 import { compileDesign } from '../compile-design';
 import { CASE_NAMES, createDesign, readCase } from '../designs.fixture';
-import { acceptEnding } from '../review/endings';
-import { confirm, review } from '../review/review.fixture';
+import { forbid, judge } from '../review/judge.fixture';
 import { type Card, type Design, DesignError, type Flow } from '../schema';
 import { type Address, listDestinations, moveCard } from './card-tree';
 import { editDesign, getTriggerSettings, insertCard, setItem, setStore, setTrigger } from './edit-design';
@@ -103,14 +102,13 @@ it('leaves other cards in their store', () => {
   expect(items).toEqual({ x: { in: 'db' }, 'cached x': { in: 'cache' } });
 });
 
-it('keeps the decisions about endings through a rename', () => {
-  const confirmed = confirm(createDesign([{ call: 'charge', at: 'bank' }, { write: 'x' }, OK]));
-  const renamed = editDesign(acceptEnding(confirmed, review(confirmed).first), (draft) => {
-    rename(draft, 'item', 'x', 'order');
-    rename(draft, 'call', 'charge', 'bill');
+it('keeps a forbidden ending through a rename', () => {
+  const design = readCase('reported/late-write');
+  const renamed = editDesign(forbid(design, judge(design).first), (draft) => {
+    rename(draft, 'item', 'address', 'city');
     rename(draft, 'user', 'Ann', 'Zoe');
   });
-  expect(review(renamed).status).toBe('holds');
+  expect(judge(renamed).problems).toMatchObject([{ severity: 'broken', title: expect.stringMatching(/Zoe.*city/) }]);
 });
 
 it.each(['y', 'last', '__proto__'])('refuses to rename an item to %s', (name) => {

@@ -5,6 +5,7 @@
 
 import { getItemName, isStoreCard, listParts } from '../compile-flow';
 import { parseDesign } from '../parse-design';
+import type { Untried } from '../review/coverage';
 import type { Card, cardSchemas, Design, Flow, PartKind, StoreCard, User } from '../schema';
 import {
   type Address,
@@ -202,6 +203,13 @@ export function addUser(draft: Draft<Design>, asks: string): void {
   const numbers = users.map(({ value = 1 }) => (typeof value === 'number' ? value : 0));
   const model = users.find((user) => user.asks === asks) ?? { retries: 'same key' as const };
   draft.users = [...users, { ...model, name, asks, value: Math.max(0, ...numbers) + 1 }];
+}
+
+/** Adds what the verdict says that the users don't do. */
+export function addUntried(draft: Draft<Design>, untried: readonly Untried[]): void {
+  const { users = [] } = draft;
+  if (untried.includes('retries')) for (const user of users) user.retries = 'same key';
+  if (untried.includes('a second user') && users[0]) addUser(draft, users[0].asks);
 }
 
 /** @param on `request`, which also adds a user, `timer`, or a queue. */

@@ -13,7 +13,7 @@ const FIELDS: Readonly<Record<NameKind, readonly string[]>> = {
   item: ['read', 'write', 'delete', 'change', 'if', 'item', 'duplicated', 'unsaved'],
   part: ['in', 'at', 'publish', 'service', 'on'],
   call: ['call', 'undoes', 'effect'],
-  user: ['user'],
+  user: ['user', 'askedAfter'],
   flow: ['asks'],
 };
 
@@ -24,10 +24,7 @@ const RESERVED: Partial<Record<NameKind, readonly string[]>> = {
 
 function listReferences(design: Design, kind: NameKind, name: string) {
   const cards = listAllCards(design);
-  const facts = [
-    ...design.promises.flatMap(listFacts),
-    ...(design.accepts ?? []).flatMap((accepted) => accepted.facts),
-  ];
+  const facts = design.promises.flatMap(listFacts);
   const holders: unknown[] = [
     ...cards,
     ...cards.map(getOperand),
@@ -45,9 +42,9 @@ function listReferences(design: Design, kind: NameKind, name: string) {
     );
 }
 
-/** Counts the cards, flows, items and promises that use a name. Accepted endings keep nothing alive. */
+/** Counts the cards, flows, items and promises that use a name. */
 export const countUses = (design: Design, kind: NameKind, name: string): number =>
-  listReferences({ ...design, accepts: [] }, kind, name).length;
+  listReferences(design, kind, name).length;
 
 export function listNames(design: Design, kind: NameKind): string[] {
   switch (kind) {
@@ -81,7 +78,7 @@ export function assertFree(design: Design, kind: NameKind, name: string): void {
 }
 
 /**
- * Renames something in its cards, promises and accepted endings.
+ * Renames something in its cards and promises.
  * @throws {DesignError} If the new name is taken or reserved.
  */
 export function rename(draft: Draft<Design>, kind: NameKind, from: string, to: string): void {
@@ -89,11 +86,7 @@ export function rename(draft: Draft<Design>, kind: NameKind, from: string, to: s
   for (const { holder, field } of listReferences(draft, kind, from)) holder[field] = to;
   const renameKey = <Value>(record: Record<string, Value>) =>
     Object.fromEntries(Object.entries(record).map(([key, value]) => [key === from ? to : key, value]));
-  if (kind === 'item') {
-    draft.items = renameKey(draft.items ?? {});
-    for (const accepted of draft.accepts ?? [])
-      accepted.expiring = accepted.expiring.map((item) => (item === from ? to : item));
-  }
+  if (kind === 'item') draft.items = renameKey(draft.items ?? {});
   if (kind === 'part') {
     draft.parts = renameKey(draft.parts);
     draft.reliable = draft.reliable?.map((part) => (part === from ? to : part));

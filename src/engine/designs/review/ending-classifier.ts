@@ -1,118 +1,165 @@
 /**
- * Guesses which final states are harmful. A state is expected if serving some of the users one after another could
- * have left it, or if the design accepts it. Every other state is suspect, so harm needs no promise to be found.
+ * Decides which final states are problems. A state is expected if serving some of the users one after another could
+ * have left it, in an order that respects who was told ok first. Any other is a problem, so none needs a promise.
  */
 
-import { formatList } from '#/engine/text';
-import { ANSWER_TEXTS, formatFact } from '../format-design';
+import { isReservedValue } from '../compile-flow';
 import { NO_USER, type Slot } from '../program';
-import { listFactItems, lookUp, matchesFacts } from '../promises';
-import type { Acceptance, Answer, Fact } from '../schema';
+import { listFactItems, listFacts, lookUp, matchesFacts, type Property } from '../promises';
+import type { Answer, Fact } from '../schema';
 import type { State } from '../state';
-import { describeViolation } from './describe-violation';
-import { type FactReader, isUnsure, type View, type Wording } from './fact-reader';
+import { type FactReader, isUnsure, type View } from './fact-reader';
 import type { Outcome } from './outcomes';
 
 /**
- * Worst first. `broken` breaks a promise, and `accepted` is listed in the design. `suspect` and `harmless` are
- * guesses. `good` is as on a good day.
+ * Worst first. `broken` breaks a promise. `unexpected` differs from every good day. `minor` differs only in a refusal
+ * that leaves no trace, a token or a lease.
  */
-export const ENDING_STATUSES = ['broken', 'suspect', 'accepted', 'harmless', 'good'] as const;
-export type EndingStatus = (typeof ENDING_STATUSES)[number];
+export const SEVERITIES = ['broken', 'unexpected', 'minor'] as const;
+export type Severity = (typeof SEVERITIES)[number];
 
-/** What one view of an outcome amounts to. Findings with the same key are one ending. */
-export interface Finding extends Wording {
+/** What is wrong with one outcome. Findings with the same key are one problem, also before and after an edit. */
+export interface Finding {
   readonly key: string;
-  readonly status: EndingStatus;
-  /** The few facts that set it apart. To forbid the ending is to forbid these. */
+  readonly severity: Severity;
+  /** All that a minor one differs in. Undefined if its work only waits for a lease. */
+  readonly difference?: 'refusal' | 'lease' | 'token';
+  readonly outcome: Outcome;
+  readonly view: View;
+  /** The few facts that set it apart. Empty if it breaks a promise. */
   readonly pattern: readonly Fact[];
-  /** Its whole state. To accept the ending is to accept exactly this. */
-  readonly finalState: Acceptance;
+  /** The promise that it breaks, or else one that would rule it out. */
+  readonly property: Property;
 }
 
-/** Returns a text that doesn't depend on the order of the facts or their fields. */
-export const getFactsKey = (facts: readonly Fact[]): string => JSON.stringify(facts.map(formatFact).sort());
-
-const GOOD_TITLE = 'It ends as on a good day';
-const ANY_NUMBER = 'a number';
-
-export const getStateKey = ({ facts, expiring }: Acceptance): string =>
-  getFactsKey(facts) + JSON.stringify(expiring.toSorted());
+/** Returns a view in which the users who weren't served were refused. */
+function refuseUnserved(view: View): View {
+  const users = view.state.users.map((user) =>
+    user.phase === 'new' ? { ...user, told: 'refused' as const } : user,
+  );
+  return { ...view, state: { ...view.state, users } };
+}
 
 export class EndingClassifier {
-  private readonly serial: readonly View[];
-  private readonly accepted: readonly { readonly view: View; readonly finalState: Acceptance }[];
   private readonly expected: readonly View[];
-  /** By the key of an accepted state. */
-  private readonly acceptedFailures: ReadonlyMap<string, number>;
+  private readonly goodDays: readonly State[];
 
   constructor(
     private readonly reader: FactReader,
     serialStates: readonly State[],
-    outcomes: readonly Outcome[],
   ) {
-    this.acceptedFailures = new Map(
-      reader.program.design.accepts?.map((each) => [getStateKey(each), each.failures]),
-    );
-    this.serial = serialStates
+    this.expected = serialStates
       .flatMap((state) => reader.listViews(state))
       .flatMap((view) => this.listDecays(view));
-    this.accepted = outcomes
-      .filter(({ broken }) => broken.length === 0 && this.acceptedFailures.size > 0)
-      .flatMap((outcome) =>
-        reader
-          .listViews(outcome.state)
-          .map((view) => ({ view, finalState: this.getFinalState(view, outcome) })),
-      )
-      .filter(({ finalState }) => this.isAccepted(finalState));
-    this.expected = [...this.serial, ...this.accepted.map(({ view }) => view)];
+    this.goodDays = serialStates.filter(({ users }) => users.every(({ phase }) => phase !== 'new'));
   }
 
-  /** An acceptance lapses if an edit makes its state permanent, or reachable with fewer failures. */
-  isAccepted(finalState: Acceptance): boolean {
-    return finalState.failures >= (this.acceptedFailures.get(getStateKey(finalState)) ?? Infinity);
-  }
-
-  /** Returns one finding for each view, or a single one if the outcome breaks a promise. */
+  /** Returns a finding for each promise that an outcome breaks, or else for each user whose ending is unexpected. */
   classify(outcome: Outcome): Finding[] {
-    const {
-      state,
-      broken: [property],
-    } = outcome;
-    const views = this.reader.listViews(state);
-    if (!property) return views.map((view) => this.classifyView(view, outcome));
-    const pattern = typeof property === 'object' && 'forbid' in property ? property.forbid : [];
-    const view = views.find((each) => this.matches(each, pattern)) ?? (views[0] as View);
-    return [
-      {
-        key: pattern.length > 0 ? `forbidden ${this.getPatternKey(pattern)}` : JSON.stringify(property),
-        status: 'broken',
-        ...describeViolation(this.reader, state, property),
-        pattern,
-        finalState: this.getFinalState(view, outcome),
-      },
-    ];
+    if (outcome.broken.length > 0)
+      return outcome.broken.map((property) => this.classifyViolation(outcome, property));
+    return this.reader.listViews(outcome.state).flatMap((view) => this.classifyView(view, outcome) ?? []);
   }
 
-  /** Returns the facts that set a view apart from the serial runs that don't end like it. */
-  distinguish(view: View, facts: readonly Fact[]): readonly Fact[] {
-    const decays = this.listDecays(view).map((each) => this.reader.listFacts(each));
-    const others = this.expected.filter(
-      (other) => ![facts, ...decays].some((same) => this.matches(other, same)),
-    );
-    return this.findPattern(view, facts, others) ?? facts;
+  /** Finds what is unlikely to be meant even on a good day: a stale copy, or a repeated call. */
+  classifyGoodDay(outcome: Outcome): Finding[] {
+    const { reader } = this;
+    const { promises } = reader.program.design;
+    const findOddity = (clue: Fact): Fact[] | undefined => {
+      if ('effect' in clue && clue.times === 'more than once')
+        return promises.some((each) => 'atMost' in each && each.effect === clue.effect) ? undefined : [clue];
+      if (!('item' in clue) || listFactItems(clue).length < 2) return undefined;
+      const { isNot: original, ...row } = clue;
+      const present = { ...row, is: 'present' };
+      const isEverEqual = this.expected.some((view) =>
+        reader.matches(view, [present, { ...row, is: original }]),
+      );
+      return isEverEqual ? [clue, present] : undefined;
+    };
+    return reader.listViews(outcome.state).flatMap((view) => {
+      const pattern = reader.listClues(view, reader.listFacts(view)).map(findOddity).find(Boolean);
+      return pattern ? this.createFinding('unexpected', outcome, view, pattern) : [];
+    });
+  }
+
+  /** Returns the good day that is most like a view: in the users' order, then in their answers, then in the rest. */
+  findNearestGoodDay(view: View, pattern: readonly Fact[]): View {
+    const { reader } = this;
+    const facts = reader.listFacts(view);
+    const criteria = [reader.listOrder(view), facts.filter((fact) => 'told' in fact), pattern, facts];
+    let days = this.goodDays.map((state) => ({ state, user: view.user }));
+    for (const wanted of criteria) {
+      const scores = days.map((day) => wanted.filter((fact) => reader.isTrue(day, fact)).length);
+      days = days.filter((_, i) => scores[i] === Math.max(...scores));
+    }
+    return days[0] as View;
+  }
+
+  private classifyViolation(outcome: Outcome, property: Property): Finding {
+    const views = this.reader.listViews(outcome.state);
+    const facts = typeof property === 'string' ? [] : listFacts(property);
+    const view = views.find((each) => this.reader.matches(each, facts)) ?? (views[0] as View);
+    const isProhibition = typeof property === 'object' && 'forbid' in property;
+    const key = isProhibition ? this.getKey(view, facts, property.promptly) : JSON.stringify(property);
+    return { key, severity: 'broken', outcome, view, pattern: [], property };
+  }
+
+  private classifyView(view: View, outcome: Outcome): Finding | undefined {
+    const { reader } = this;
+    const facts = this.listUnexcusedFacts(view, outcome);
+    const order = reader.listOrder(view);
+    const comparable = this.listComparable(view, facts);
+    const isAmong = (others: readonly View[], wanted: readonly Fact[]) =>
+      others.some((other) => reader.matches(other, wanted));
+    if (isAmong(comparable, [...order, ...facts])) return undefined;
+
+    // A refusal, token or lease is the title only if nothing worse has happened.
+    const lenient = [...comparable, ...comparable.map(refuseUnserved)];
+    const essentials = facts.filter((fact) => !listFactItems(fact).some((item) => reader.isGuard(item)));
+    if (isAmong(lenient, [...order, ...essentials])) {
+      const isRefusal = isAmong(lenient, [...order, ...facts]);
+      const pattern = this.findPattern(view, facts, isRefusal ? comparable : lenient);
+      const guard = pattern.flatMap(listFactItems).some((item) => reader.isLease(item)) ? 'lease' : 'token';
+      const difference = isRefusal ? 'refusal' : guard;
+      return { ...this.createFinding('minor', outcome, view, pattern), key: difference, difference };
+    }
+
+    const pattern = this.findPattern(view, essentials, lenient);
+    const expiring = reader.listStored({ state: view.state, user: NO_USER }, true);
+    const isWaitingForLease = outcome.isBeforeExpiry && expiring.every((item) => reader.isLease(item));
+    return this.createFinding(isWaitingForLease ? 'minor' : 'unexpected', outcome, view, [
+      ...pattern,
+      ...this.listOtherRepeats(essentials, pattern, comparable),
+    ]);
+  }
+
+  private createFinding(severity: Severity, outcome: Outcome, view: View, pattern: readonly Fact[]): Finding {
+    const { isBeforeExpiry } = outcome;
+    const forbid = [...this.generalize(pattern)];
+    const property = { forbid, ...(isBeforeExpiry && { promptly: true }) };
+    return { key: this.getKey(view, forbid, isBeforeExpiry), severity, outcome, view, pattern, property };
   }
 
   /** A failure excuses an error or silence. Without one, only an error from a Reply card is intended. */
-  private getFinalState(view: View, { failures, moves }: Outcome): Acceptance {
+  private listUnexcusedFacts(view: View, { failures, moves }: Outcome): Fact[] {
     const isExcused = (told: Answer) =>
       failures > 0 ? isUnsure(told) : told === 'error' && !moves.some(({ kind }) => kind === 'deadlock');
-    const facts = this.reader.listFacts(view).filter((fact) => !('told' in fact && isExcused(fact.told)));
-    return { facts, failures, expiring: this.reader.listStored(view, true) };
+    return this.reader.listFacts(view).filter((fact) => !('told' in fact && isExcused(fact.told)));
   }
 
-  private matches(view: View, facts: readonly Fact[]): boolean {
-    return facts.every((fact) => this.reader.isTrue(view, fact));
+  /** Lists the expected views that could excuse this one. */
+  private listComparable(view: View, facts: readonly Fact[]): View[] {
+    const { reader } = this;
+    // In a serial run, a user who isn't served has no answer. That excuses no silence without a failure.
+    const isSilent = facts.some((fact) => 'told' in fact && fact.told === 'nothing');
+    const isServed = (other: View) =>
+      reader.listOwners(other).every(([user]) => other.state.users[user]?.phase !== 'new');
+    // A row that is expected until it expires is not expected for ever.
+    const expiring = reader.listStored(view, true);
+    const permanent = reader.listStored(view, false).filter((item) => !expiring.includes(item));
+    return this.expected
+      .filter((other) => !isSilent || isServed(other))
+      .filter((other) => !reader.listStored(other, true).some((item) => permanent.includes(item)));
   }
 
   /** Lists a view with what becomes of it when one or all of its cached copies and expiring rows vanish. */
@@ -136,19 +183,18 @@ export class EndingClassifier {
     ];
   }
 
-  /** Returns a minimal set of a view's facts that none of `others` has in full, or null if there is none. */
-  private findPattern(view: View, facts: readonly Fact[], others: readonly View[]): Fact[] | null {
-    if (others.length === 0 || others.some((other) => this.matches(other, facts))) return null;
-    const clues = this.reader.listClues(view, facts);
-    const differences = others.map(
-      (other) => new Set(clues.filter((clue) => !this.reader.isTrue(other, clue))),
-    );
+  /** Returns a minimal set of a view's facts that none of `others` has in full. It has the users' order only if it must. */
+  private findPattern(view: View, facts: readonly Fact[], others: readonly View[]): Fact[] {
+    const { reader } = this;
+    const needsOrder = others.some((other) => reader.matches(other, facts));
+    const clues = reader.listClues(view, needsOrder ? [...reader.listOrder(view), ...facts] : facts);
+    const differences = others.map((other) => new Set(clues.filter((clue) => !reader.isTrue(other, clue))));
     const pattern: Fact[] = [];
     for (const clue of clues) {
       if (differences.some((left) => left.size === 1 && left.has(clue))) pattern.unshift(clue);
       else for (const left of differences) left.delete(clue);
     }
-    return pattern;
+    return pattern.length > 0 ? pattern : [...facts];
   }
 
   /** A second email must not hide a second charge, so every other unexpected call or count joins the pattern. */
@@ -169,124 +215,28 @@ export class EndingClassifier {
 
   /** Drops the name from a pattern about one user, if it would be just as unexpected for any other. */
   private generalize(pattern: readonly Fact[]): readonly Fact[] {
-    if (new Set(pattern.flatMap(({ user }) => user ?? [])).size !== 1) return pattern;
+    const names = new Set(pattern.flatMap(({ user }) => user ?? []));
+    if (names.size !== 1 || pattern.some((fact) => 'askedAfter' in fact)) return pattern;
     const general = pattern.map(({ user: _, ...fact }) => fact);
     return this.expected.some(({ state }) => matchesFacts(this.reader.program, state, general))
       ? pattern
       : general;
   }
 
-  /** A counter that is one too high has the same cause as one that is two too high. */
-  private getPatternKey(pattern: readonly Fact[]): string {
-    return this.reader.getMirrorKey(
-      pattern.map((fact) =>
-        'item' in fact && typeof fact.is === 'number' ? { ...fact, is: ANY_NUMBER } : fact,
-      ),
-    );
-  }
-
-  /** "count is 1" says little without the value that it should have. */
-  private formatContrast(pattern: readonly Fact[]): string {
-    const { program } = this.reader;
-    const last = pattern.find((fact) => !('told' in fact && fact.told === 'ok'));
-    if (!last || !('item' in last) || last.user || typeof last.is !== 'number' || last !== pattern.at(-1))
-      return '';
-    const complete = this.serial.filter(({ state }) => state.users.every(({ phase }) => phase !== 'new'));
-    const [value, another] = new Set(
-      complete.map(({ state, user }) => lookUp(program, state, last.item, user)),
-    );
-    return typeof value === 'number' && another === undefined && value !== last.is ? `, not ${value}` : '';
-  }
-
-  /** One fact alone may not sound like harm, so its title says that it lasts, or that the user was told ok. */
-  private describe(view: View, pattern: readonly Fact[], expiry: string): Wording & Pick<Finding, 'pattern'> {
-    const [only] = pattern.length === 1 ? pattern : [];
-    const isLeftOver = only && 'item' in only && only.is === 'present' && !expiry;
-    const served: Fact = { told: 'ok', user: only?.user };
-    const isSurprise = only && 'effect' in only && !only.times && this.reader.isTrue(view, served);
-    const suffix = isLeftOver ? ', and stays for ever' : this.formatContrast(pattern) + expiry;
-    return {
-      ...this.reader.createWording(isSurprise ? [served, only] : pattern, view.user, suffix),
-      pattern: this.generalize(pattern),
+  /** A counter that is one too high has the same cause as one that is two too high, but not as one that is too low. */
+  private getKey(view: View, pattern: readonly Fact[], isBeforeExpiry = false): string {
+    const { program, roles } = this.reader;
+    const blur = (fact: Fact): Fact => {
+      if (!('item' in fact) || isReservedValue(fact.is) || listFactItems(fact).length > 1) return fact;
+      const role = roles.get(fact.item);
+      if (role?.holdsUserValue && !role.item.per) return { item: fact.item, is: 'a value' };
+      if (typeof fact.is !== 'number') return fact;
+      const user = fact.user
+        ? program.users.findIndex(({ name }) => name === fact.user)
+        : Math.max(0, view.user);
+      const expected = lookUp(program, this.findNearestGoodDay(view, []).state, fact.item, user);
+      return { ...fact, is: fact.is > Number(expected) ? 'high' : 'low' };
     };
-  }
-
-  private classifyView(view: View, outcome: Outcome): Finding {
-    const { reader } = this;
-    const { isBeforeExpiry, state } = outcome;
-    const finalState = this.getFinalState(view, outcome);
-    const { facts } = finalState;
-    // In a serial run, a user who isn't served has no answer. That excuses no silence without a failure.
-    const isComparable = (other: View) =>
-      !facts.some((fact) => 'told' in fact && fact.told === 'nothing') ||
-      reader.listOwners(other).every(([user]) => other.state.users[user]?.phase !== 'new');
-    // A row that is expected until it expires is not expected for ever.
-    const permanent = reader.listStored(view, false).filter((item) => !finalState.expiring.includes(item));
-    const isSame = (other: View) =>
-      this.matches(other, facts) && !reader.listStored(other, true).some((item) => permanent.includes(item));
-    const equals = this.serial.filter((other) => isComparable(other) && isSame(other));
-    if (equals.length > 0) return { ...this.classifyExpected(view, facts, equals), finalState };
-
-    const expiring = reader.listStored({ state, user: NO_USER }, true);
-    const suffix = isBeforeExpiry ? `, before the expiry of ${formatList(expiring)}` : '';
-    const describe = (pattern: readonly Fact[]) => this.describe(view, pattern, suffix);
-    const accepted = this.accepted.find(
-      (other) => other.finalState.failures <= outcome.failures && isSame(other.view),
-    );
-    if (accepted) {
-      const pattern = this.findPattern(view, facts, this.serial) ?? facts;
-      const key = `accepted ${reader.getMirrorKey(accepted.finalState.facts)}`;
-      return { ...describe(pattern), key, status: 'accepted', finalState: accepted.finalState };
-    }
-
-    const others = this.expected.filter((other) => isComparable(other) && !this.matches(other, facts));
-    // A refusal that changes nothing is the title only if nothing worse has happened.
-    const refusals = others.map((other) => {
-      const users = other.state.users.map((user) =>
-        user.phase === 'new' ? { ...user, told: 'refused' as const } : user,
-      );
-      return { ...other, state: { ...other.state, users } };
-    });
-    const pattern =
-      this.findPattern(view, facts, [...others, ...refusals]) ??
-      this.findPattern(view, facts, others) ??
-      facts;
-    const description = describe([...pattern, ...this.listOtherRepeats(facts, pattern, others)]);
-    const isWaitingForLease = isBeforeExpiry && expiring.every((item) => reader.isLease(item));
-    const status = isWaitingForLease ? 'harmless' : 'suspect';
-    return {
-      ...description,
-      key: `${status} ${this.getPatternKey(description.pattern)}${suffix}`,
-      status,
-      finalState,
-    };
-  }
-
-  /** @param equals The serial views that have its facts. */
-  private classifyExpected(
-    view: View,
-    facts: readonly Fact[],
-    equals: readonly View[],
-  ): Omit<Finding, 'finalState'> {
-    const { reader } = this;
-    const getAnswer = (user: number) => view.state.users[user]?.told as Answer;
-    const isServed = (other: View, user: number) =>
-      other.state.users[other.user === NO_USER ? user : other.user]?.phase !== 'new';
-    const hasTakenEffect = (user: number) => equals.every((other) => isServed(other, user));
-    const unsure = reader.listOwners(view).filter(([user]) => isUnsure(getAnswer(user)));
-    const owner = unsure.find(([user]) => hasTakenEffect(user)) ?? unsure[0];
-    if (!owner) return { key: 'good', status: 'good', title: GOOD_TITLE, summary: GOOD_TITLE, pattern: [] };
-
-    const [user, naming] = owner;
-    const [told, isDone] = [getAnswer(user), hasTakenEffect(user)];
-    const opposites = this.serial.filter((other) => isServed(other, user) !== isDone);
-    const name = reader.program.users[user]?.name;
-    return {
-      key: isDone ? `done ${told}` : 'not done',
-      status: 'harmless',
-      title: `${name} ${ANSWER_TEXTS[told]}, ${isDone ? 'but the request took effect' : 'and no trace of the request remains'}`,
-      summary: isDone ? `${name}’s request took full effect` : `No trace of ${name}’s request remains`,
-      pattern: this.generalize([{ told, ...naming }, ...(this.findPattern(view, facts, opposites) ?? [])]),
-    };
+    return `${this.reader.getMirrorKey(pattern.map(blur))}${isBeforeExpiry ? ' before an expiry' : ''}`;
   }
 }

@@ -1,15 +1,12 @@
-/** Turns a final state into facts, and those into words. */
+/** Turns a final state into facts. */
 
-import { formatList } from '#/engine/text';
 import { getOperand } from '../compile-flow';
-import type { ValueFormat } from '../describe-step';
-import { ANSWER_TEXTS, formatFact } from '../format-design';
+import { formatFact } from '../format-design';
 import { NO_USER, type Program } from '../program';
-import { getTimes, isTrue, listFactItems, lookUp } from '../promises';
+import { getTimes, isTrue, lookUp } from '../promises';
 import type { Answer, Fact } from '../schema';
 import type { State } from '../state';
 import { getItemRoles, type ItemRole } from './item-roles';
-import type { Run } from './serial-runs';
 
 /** One user's part of a state. With `NO_USER` it is the whole state, and its facts name their users. */
 export interface View {
@@ -17,32 +14,8 @@ export interface View {
   readonly user: number;
 }
 
-export interface Wording {
-  readonly title: string;
-  /** The title without what users saw. Empty if that leaves nothing. */
-  readonly summary: string;
-}
-
 /** After these answers, a user can't know whether the request took effect. */
 export const isUnsure = (told: Answer): boolean => told === 'error' || told === 'nothing';
-
-function isNegative(fact: Fact): boolean {
-  if ('told' in fact) return fact.told !== 'ok';
-  if ('effect' in fact) return fact.times === 'never';
-  if ('unsaved' in fact) return true;
-  return 'item' in fact && (fact.is === undefined || fact.is === 'missing');
-}
-
-/** Words a value with the user whose it is, such as "2 (Bob’s)". */
-export function createValueFormat(program: Program): ValueFormat {
-  const roles = getItemRoles(program);
-  return (name, value) => {
-    const { holdsUserValue, item } = roles.get(name) as ItemRole;
-    const text = typeof value === 'string' ? `“${value}”` : String(value);
-    const [owner, another] = program.users.filter((user) => (user.value ?? 1) === value);
-    return holdsUserValue && owner && !another && value !== item.start ? `${text} (${owner.name}’s)` : text;
-  };
-}
 
 export class FactReader {
   readonly roles: ReadonlyMap<string, ItemRole>;
@@ -52,10 +25,9 @@ export class FactReader {
   /** The items that a good day leaves to expire. It matters whether they were ever saved. */
   private readonly expiringItems: ReadonlySet<string>;
   private readonly calls: readonly string[];
-  private readonly ownerlessCalls: readonly string[];
-  /** The facts that say that a call is missing for a user who never makes it, as texts. */
-  private readonly trivialFacts: ReadonlySet<string>;
-  private readonly formatValue: ValueFormat;
+  readonly ownerlessCalls: readonly string[];
+  /** The calls that the users of a flow make in some run, by that flow. */
+  private readonly callsByFlow: ReadonlyMap<string, ReadonlySet<string>>;
 
   /** The two lists have all states that it will read. */
   constructor(
@@ -65,8 +37,9 @@ export class FactReader {
   ) {
     const { users, steps, flows, design } = program;
     this.roles = getItemRoles(program);
-    this.formatValue = createValueFormat(program);
-    const roles = [...this.roles.values()];
+    const findFirstChange = ({ item }: ItemRole) =>
+      steps.findIndex((step) => step.kind === 'statement' && step.item === item && !('read' in step.card));
+    const roles = [...this.roles.values()].sort((a, b) => findFirstChange(a) - findFirstChange(b));
     this.relevantRoles = roles.filter(
       ({ item, isChanged }) =>
         (isChanged || (this.isCached(item.name) && item.start !== undefined)) &&
@@ -84,15 +57,11 @@ export class FactReader {
       return made.length > 0 && made.every(({ user }) => user === NO_USER);
     });
 
-    this.trivialFacts = new Set(
-      users.flatMap(({ name, asks }) =>
-        this.calls
-          .filter((call) => effects.some((effect) => effect.name === call))
-          .filter(
-            (call) => !effects.some((effect) => effect.name === call && users[effect.user]?.asks === asks),
-          )
-          .map((effect) => formatFact({ effect, times: 'never', user: name })),
-      ),
+    this.callsByFlow = new Map(
+      users.map(({ asks }) => [
+        asks,
+        new Set(effects.filter(({ user }) => users[user]?.asks === asks).map(({ name }) => name)),
+      ]),
     );
 
     const tests = flows.flatMap(({ code }) => code.filter((instruction) => instruction.kind === 'branch'));
@@ -115,8 +84,21 @@ export class FactReader {
     return Boolean(this.roles.get(item)?.isLease) && !this.expiringItems.has(item);
   }
 
+  /** Whether an item is a lease or a token, and so only guards other work. */
+  isGuard(item: string): boolean {
+    return this.isLease(item) || Boolean(this.roles.get(item)?.isToken);
+  }
+
   isCachedCopy(item: string): boolean {
-    return this.isCached(item) && Boolean(this.roles.get(item)?.originals.length);
+    return Boolean(this.roles.get(item)?.isCachedCopy);
+  }
+
+  /** Whether a fact is about a call that only the users of another flow make. */
+  isTrivial(fact: Fact): boolean {
+    const user = this.program.users.find(({ name }) => name === fact.user);
+    if (!user || !('effect' in fact) || fact.times !== 'never') return false;
+    const isMade = [...this.callsByFlow.values()].some((calls) => calls.has(fact.effect));
+    return isMade && !this.callsByFlow.get(user.asks)?.has(fact.effect);
   }
 
   private isCached(item: string): boolean {
@@ -145,6 +127,18 @@ export class FactReader {
 
   isTrue({ state, user }: View, fact: Fact): boolean {
     return isTrue(this.program, state, fact, user);
+  }
+
+  matches(view: View, facts: readonly Fact[]): boolean {
+    return facts.every((fact) => this.isTrue(view, fact));
+  }
+
+  /** Lists who asked after whom was told ok. */
+  listOrder({ state }: View): Fact[] {
+    const names = this.program.users.map(({ name }) => name);
+    return state.users.flatMap(({ askedAfter = [] }, user) =>
+      askedAfter.map((other) => ({ askedAfter: names[other] as string, user: names[user] })),
+    );
   }
 
   /** Lists all that a view consists of: answers, calls and rows. */
@@ -199,13 +193,16 @@ export class FactReader {
       ...present,
       ...ownership,
       ...effects.filter(({ times }) => times === 'once'),
-      ...rows.map((row) => (row.is === 'missing' ? row : { ...row, is: 'present' })),
+      // Work that is half done is best named by its last row that exists, and its first one that doesn't.
+      ...present.toReversed().map((row) => ({ ...row, is: 'present' })),
+      ...rows.filter(({ is }) => is === 'missing'),
       ...facts.filter((fact) => 'unsaved' in fact),
       ...mismatches,
       ...facts.filter((fact) => 'told' in fact).reverse(),
       ...effects.map(({ times, ...effect }) => (times === 'never' ? { ...effect, times } : effect)),
       ...facts.filter((fact) => 'duplicated' in fact),
       ...effects.filter(({ times }) => times === 'more than once'),
+      ...facts.filter((fact) => 'askedAfter' in fact),
     ];
     return clues.filter((fact) => this.isTrue(view, fact));
   }
@@ -214,6 +211,7 @@ export class FactReader {
   getMirrorKey(facts: readonly Fact[]): string {
     const { users } = this.program;
     const owned = facts.map((fact): Fact => {
+      if ('askedAfter' in fact) return { ...fact, askedAfter: 'another' };
       if (!('item' in fact) || fact.user || !this.roles.get(fact.item)?.holdsUserValue) return fact;
       const [owner, another] = users.filter(({ value = 1 }) => value === fact.is);
       return owner && !another ? { item: fact.item, is: { request: true }, user: owner.name } : fact;
@@ -224,93 +222,5 @@ export class FactReader {
         .map((fact) => formatFact({ ...fact, user: undefined }))
         .sort();
     return JSON.stringify([describe(), users.map(({ name, asks }) => [asks, describe(name)]).sort()]);
-  }
-
-  /** Formats a fact about `defaultUser`, and names its owner wherever there could be doubt. */
-  private format(fact: Fact, defaultUser: number): string {
-    const { users, items } = this.program;
-    const name = fact.user ?? users[defaultUser]?.name;
-    const side = 'item' in fact ? (fact.is ?? fact.isNot) : undefined;
-    const isOwned =
-      'effect' in fact
-        ? !this.ownerlessCalls.includes(fact.effect)
-        : listFactItems(fact).some((item) => items.get(item)?.per);
-    const needsName =
-      'told' in fact || (typeof side === 'object' && 'request' in side) || (isOwned && users.length > 1);
-    const named = { ...fact, user: needsName ? name : undefined };
-    if (!('item' in named) || side === undefined || typeof side === 'object' || side === 'missing')
-      return formatFact(named);
-    const text = side === 'present' ? 'saved' : this.formatValue(named.item, side);
-    return formatFact({ ...named, [named.is === undefined ? 'isNot' : 'is']: text });
-  }
-
-  /** Users who were all told ok share one phrase. */
-  private formatAll(facts: readonly Fact[], user: number): string[] {
-    const served = facts.filter((fact) => 'told' in fact && fact.told === 'ok' && fact.user);
-    const names = [...new Set(served.flatMap((fact) => fact.user ?? []))];
-    const together = `${formatList(names)} were ${names.length === 2 ? 'both' : 'all'} told ok`;
-    return [
-      ...new Set(
-        facts.map((fact) => (names.length > 1 && served.includes(fact) ? together : this.format(fact, user))),
-      ),
-    ];
-  }
-
-  /** Returns facts that are unlikely to be meant even on a good day: a stale copy, or a repeated call. */
-  findOddity(view: View): Fact[] | undefined {
-    for (const clue of this.listClues(view, this.listFacts(view))) {
-      if ('effect' in clue && clue.times === 'more than once') return [clue];
-      if (!('item' in clue) || listFactItems(clue).length < 2) continue;
-      const { isNot: _, ...row } = clue;
-      return [clue, { ...row, is: 'present' }];
-    }
-    return undefined;
-  }
-
-  /** Formats facts as "a and b, but c". It leaves out that an item is present if it says more about it. */
-  formatTitle(facts: readonly Fact[], user: number): string {
-    const isImplied = (fact: Fact) =>
-      'item' in fact &&
-      fact.is === 'present' &&
-      facts.some(
-        (other) =>
-          'item' in other && other.item === fact.item && other.user === fact.user && other.is !== 'present',
-      );
-    const stated = facts.filter((fact) => !isImplied(fact));
-    return [stated.filter((fact) => !isNegative(fact)), stated.filter(isNegative)]
-      .filter((side) => side.length > 0)
-      .map((side) => formatList(this.formatAll(side, user)))
-      .join(', but ');
-  }
-
-  /** Words the facts that set an ending apart. */
-  createWording(facts: readonly Fact[], user: number, suffix = ''): Wording {
-    const left = this.formatTitle(
-      facts.filter((fact) => !('told' in fact)),
-      user,
-    );
-    return { title: this.formatTitle(facts, user) + suffix, summary: left && left + suffix };
-  }
-
-  /** Says what the users saw, and what is left in outside services, stores and queues. */
-  describe({ state, moves }: Run): { readonly seen: string; readonly left: readonly string[] } {
-    const answers = state.users.flatMap(({ phase, told }, user) => {
-      const text = phase === 'waiting' ? 'is still waiting' : ANSWER_TEXTS[told];
-      const tries = moves.filter((move) => move.kind === 'request' && move.user === user).length;
-      const hasGivenUp = moves.some((move) => move.kind === 'give up' && move.user === user);
-      const story = `${text}${tries > 1 ? ' after a retry' : ''}${hasGivenUp ? ', and gave up' : ''}`;
-      return phase === 'new' ? [] : `${this.program.users[user]?.name} ${story}`;
-    });
-    const facts = this.listFacts({ state, user: NO_USER }).filter(
-      (fact) =>
-        !('told' in fact) &&
-        !this.trivialFacts.has(formatFact(fact)) &&
-        state.users[this.program.users.findIndex(({ name }) => name === fact.user)]?.phase !== 'new',
-    );
-    const messages = state.messages.map(({ queue }) => `a message is still in ${queue}`);
-    return {
-      seen: answers.join('. '),
-      left: [...new Set([...facts.map((fact) => this.format(fact, NO_USER)), ...messages])],
-    };
   }
 }

@@ -1,39 +1,19 @@
+import { describeRun } from '../describe-run';
 import { formatCard, formatProperty } from '../format-design';
-import { ASSUMPTIONS } from '../format-report';
-import { listBuiltInProperties } from '../promises';
-import type { Card, Design } from '../schema';
-import type { EndingStatus } from './ending-classifier';
-import type { SiteStory, Story } from './endings';
-import { FAILURE_COLUMNS, formatMoment } from './failure-table';
-import { formatFailureCount, type Review } from './review-design';
-
-export const STATUS_LABELS: Readonly<Record<EndingStatus, string>> = {
-  broken: 'Breaks a promise',
-  suspect: 'Looks harmful',
-  accepted: 'Accepted',
-  harmless: 'Looks harmless',
-  good: 'As on a good day',
-};
+import type { Program } from '../program';
+import type { Card } from '../schema';
+import { createValueFormat } from './explainer';
+import { formatEnding, listDetails } from './format-problem';
+import type { DesignVerdict } from './judge-design';
+import type { Problem } from './problems';
 
 /** Names are only ever text, also in Markdown. */
 const escapeText = (text: string): string => text.replace(/[\\`*_[\]<>|#&~$]/g, '\\$&');
 
-export const formatFinalState = ({ seen, left }: Story): string =>
-  [seen && `${seen}.`, left.length > 0 && `Afterwards, ${left.join('; ')}.`].filter(Boolean).join(' ');
-
-function formatCell(stories: readonly SiteStory[]): string {
-  const notable = stories.filter(({ status }, i) => i === 0 || (status !== 'good' && status !== 'harmless'));
-  const texts = notable.map(
-    (story) =>
-      `**${STATUS_LABELS[story.status]}** ${escapeText(`(${formatMoment(story.site)}): ${formatFinalState(story)}`)}`,
-  );
-  return texts.join('<br>') || 'No such run';
-}
-
-function formatCards(cards: readonly Card[], indent: string): string[] {
+function formatCards(cards: readonly Card[], trigger: string, indent: string): string[] {
   return cards.flatMap((card) => {
-    const line = `${indent}- ${escapeText(formatCard(card))}`;
-    const nest = (block: readonly Card[]) => formatCards(block, `${indent}  `);
+    const line = `${indent}- ${escapeText(formatCard(card, trigger))}`;
+    const nest = (block: readonly Card[]) => formatCards(block, trigger, `${indent}  `);
     if ('transaction' in card) return [line, ...nest(card.transaction)];
     if (!('if' in card)) return [line];
     return [
@@ -44,42 +24,39 @@ function formatCards(cards: readonly Card[], indent: string): string[] {
   });
 }
 
-/** Formats a review for a design document, in GitHub's Markdown: the verdict, the table, and what they cover. */
-export function formatMarkdown(name: string, design: Design, review: Review): string {
-  const { headline, doubts, table, goodDays, endings, coverage, untested } = review;
-  const list = (texts: readonly string[]) => texts.map((text) => `- ${escapeText(text)}`);
-  const rows = table && [
-    ['Part', ...FAILURE_COLUMNS],
-    ['---', ...FAILURE_COLUMNS.map(() => '---')],
-    ...table.map(({ part, cells }) => [escapeText(part), ...cells.map(formatCell)]),
+function formatRow(program: Program, problem: Problem, index: number): string {
+  const { events } = describeRun(program, problem.moves, createValueFormat(program));
+  const cells = [
+    [`${index + 1}`],
+    [
+      `**${escapeText(problem.title)}**${problem.severity === 'minor' ? ' (minor)' : ''}`,
+      ...listDetails(problem).map(([label, text]) => `${label}: ${escapeText(text)}`),
+    ],
+    events.map(
+      ({ text, failure }, i) => `${i + 1}. ${failure ? `**${escapeText(text)}**` : escapeText(text)}`,
+    ),
   ];
+  return `| ${cells.map((lines) => lines.join('<br>')).join(' | ')} |`;
+}
+
+/**
+ * Formats a verdict for a design review, in GitHub's Markdown, with one row per problem.
+ * @param link The absolute address that opens the design.
+ */
+export function formatMarkdown(name: string, link: string, program: Program, verdict: DesignVerdict): string {
+  const { design } = program;
+  const { headline, caveats, goodDays, problems, coverage } = verdict;
+  const list = (texts: readonly string[]) => texts.map((text) => `- ${escapeText(text)}`);
+  const rows = problems.map((problem, index) => formatRow(program, problem, index));
   const sections: [heading: string, lines: string[]][] = [
-    ['Gaps in the check', list(doubts)],
-    [
-      'On a good day',
-      list(
-        goodDays.map(
-          (day) => `${formatFinalState(day)}${day.status === 'accepted' ? '' : ' Not confirmed.'}`,
-        ),
-      ),
-    ],
-    ['If one part fails', rows?.map((row) => `| ${row.join(' | ')} |`) ?? []],
-    [
-      'Endings',
-      list(
-        endings.map(
-          (ending) =>
-            `${STATUS_LABELS[ending.status]}, ${formatFailureCount(ending.failures)}: ${ending.title}.`,
-        ),
-      ),
-    ],
-    ['Promises', list([...design.promises, ...listBuiltInProperties(design)].map(formatProperty))],
+    ['Problems', rows.length > 0 ? ['| | Problem | Steps |', '| --- | --- | --- |', ...rows] : []],
+    ['Promises', list(design.promises.map(formatProperty))],
     [
       'The design',
       [
         ...design.flows.flatMap((flow) => [
           ...list([`“${flow.name}” in ${flow.service}, on ${flow.on}`]),
-          ...formatCards(flow.steps, '  '),
+          ...formatCards(flow.steps, flow.on, '  '),
         ]),
         ...list(
           Object.entries(design.items ?? {}).map(
@@ -89,11 +66,15 @@ export function formatMarkdown(name: string, design: Design, review: Review): st
         ),
       ],
     ],
-    ['What this covers', list([...coverage, ...untested.map((text) => `Not checked: ${text}.`)])],
-    ['Assumptions', list(ASSUMPTIONS)],
+    ['What this covers', list(coverage)],
   ];
-  const body = sections
-    .filter(([, lines]) => lines.length > 0)
-    .flatMap(([heading, lines]) => [`### ${heading}`, lines.join('\n')]);
-  return `${[`## ${escapeText(name)}`, `**${headline}**`, ...body].join('\n\n')}\n`;
+  const paragraphs = [
+    `## ${escapeText(name)}`,
+    [`**${escapeText(headline)}**`, ...caveats.map(escapeText), `[Open the design](<${link}>)`].join(' '),
+    ...goodDays.map((day) => escapeText(`${day.title}: ${formatEnding(day)}`)),
+    ...sections
+      .filter(([, lines]) => lines.length > 0)
+      .flatMap(([heading, lines]) => [`### ${heading}`, lines.join('\n')]),
+  ];
+  return `${paragraphs.join('\n\n')}\n`;
 }

@@ -46,7 +46,8 @@ function playOut(program: Program, moves: readonly Move[]): Run {
 function getKey(program: Program, state: State, broken: readonly Property[]): string {
   if (broken.length > 0 && (!isFinished(state) || listBrokenInvariants(program, state).length > 0))
     return JSON.stringify(broken);
-  return JSON.stringify([state.users.map(({ told }) => told), state.effects, state.rows, state.expiredSlots]);
+  const users = state.users.map(({ told, askedAfter }) => [told, askedAfter]);
+  return JSON.stringify([users, state.effects, state.rows, state.expiredSlots]);
 }
 
 function groupFinalStates({ program, states, violations, endings, idleStates }: StateSpace) {

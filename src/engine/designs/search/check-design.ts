@@ -19,6 +19,8 @@ export interface CheckOptions {
   readonly maxBytes?: number;
   /** False stops at the first attack, which has the fewest failures but may not be the shortest. */
   readonly needsMap?: boolean;
+  /** True goes on to failures although a stated promise breaks without any. */
+  readonly passesRaces?: boolean;
   /** False turns the reductions off, to test and measure them. */
   readonly isReduced?: boolean;
 }
@@ -53,7 +55,9 @@ export function* explore(space: StateSpace, options: CheckOptions): Generator<nu
   const mapBytes = needsMap ? MAP_BYTES : 0;
   let limitBytes = maxBytes;
   let count = 0;
-  const hasRace = () => space.searchedFailures <= 0 && space.violations.size > 0;
+  const hasRace = () =>
+    space.searchedFailures <= 0 &&
+    [...space.violations.keys()].some((property) => !options.passesRaces || typeof property === 'string');
   while (space.searchedFailures < maxFailures && !hasRace()) {
     for (const _ of space.exploreLayer()) {
       if (space.violations.size > 0) limitBytes = Math.min(limitBytes, space.estimatedBytes + mapBytes);
@@ -96,7 +100,7 @@ export function createReport(space: StateSpace, options: CheckOptions): DesignRe
     stateCount: space.states.size,
     sampleCount: 0,
     attack,
-    failureMap: needsMap ? createFailureMap(space) : [],
+    failureMap: needsMap && attack?.failures !== 0 ? createFailureMap(space) : [],
     bounds: [...space.bounds],
     ineffectiveSteps: [],
     delayedProperties: [],

@@ -7,8 +7,8 @@ import { CardError } from '#/engine/designs/compile-flow';
 import { describeRun } from '#/engine/designs/describe-run';
 import { editDesign } from '#/engine/designs/editing/edit-design';
 import type { Program } from '#/engine/designs/program';
-import { isHarmful, type Story } from '#/engine/designs/review/endings';
-import { createValueFormat } from '#/engine/designs/review/fact-reader';
+import { createValueFormat } from '#/engine/designs/review/explainer';
+import type { Story } from '#/engine/designs/review/problems';
 import { type Design, DesignError } from '#/engine/designs/schema';
 import { getStep } from '#/engine/designs/state';
 import { getActor } from '#/web/cards/draw-design';
@@ -19,10 +19,11 @@ import { type Editor, EditorContext } from './editor/editor-context';
 import { FlowBoard } from './editor/FlowBoard';
 import { Promises } from './editor/Promises';
 import { Failures, Items, Users } from './editor/Setup';
-import { createCardNotes } from './review/card-notes';
-import { getVerdict, ReviewPane, type Verdict, VerdictView } from './review/ReviewPane';
-import { StoryView } from './review/StoryView';
-import { type ReviewState, useReview } from './review/use-review';
+import { createCardNotes } from './result/card-notes';
+import { Headline, type HeadlineContent } from './result/Headline';
+import { ResultPane } from './result/ResultPane';
+import { StoryView } from './result/StoryView';
+import { useVerdict, type VerdictState } from './result/use-verdict';
 
 interface DesignWorkbenchProps {
   design: Design;
@@ -42,27 +43,30 @@ function attempt<Result>(action: () => Result): Result | DesignError {
 
 const isBlank = ({ steps }: Program): boolean => steps.every(({ kind }) => kind === 'reply');
 
-function describeState(compiled: Program | DesignError, state: ReviewState | null): Verdict {
-  if (compiled instanceof DesignError) return { headline: 'This can’t run yet.', notes: [compiled.message] };
+function describeState(compiled: Program | DesignError, state: VerdictState | null): HeadlineContent {
+  if (compiled instanceof DesignError)
+    return { headline: 'This can’t run yet.', caveats: [compiled.message] };
   if (isBlank(compiled))
     return {
       headline: 'What does your service do first?',
-      notes: ['Add a card for each step. The lab then makes every part fail, and shows here what happens.'],
+      caveats: [
+        'Add a card for each step. The search then makes every part fail, and shows here what happens.',
+      ],
     };
-  if (state?.program !== compiled) return { headline: 'Trying every order of events…', notes: [] };
-  if (state.review instanceof Error)
+  if (state?.program !== compiled) return { headline: 'Trying every order of events…', caveats: [] };
+  if (state.verdict instanceof Error)
     return {
       headline: 'The search didn’t finish.',
-      notes: ['Reload the page, or try fewer users or cards.'],
+      caveats: ['Reload the page, or try fewer users or cards.'],
     };
-  return getVerdict(state.review, state.isFinal);
+  return state.isFinal ? state.verdict : { headline: 'Still trying 2 failures at once…', caveats: [] };
 }
 
 /** Plays a story of a program. An edit makes another program, and so ends it. */
 function useStory(program: Program | null) {
-  const [watched, setWatched] = useState<{ program: Program | null; stories: readonly Story[] }>();
+  const [watched, setWatched] = useState<{ program: Program | null; story: Story | undefined }>();
   const opener = useRef<HTMLElement | null>(null);
-  const [story, ...others] = watched?.program === program ? watched.stories : [];
+  const story = watched?.program === program ? watched.story : undefined;
   const run = useMemo(
     () => (program && story ? describeRun(program, story.moves, createValueFormat(program)) : null),
     [program, story],
@@ -70,14 +74,13 @@ function useStory(program: Program | null) {
   const replay = useReplay(run, false);
   const event = run?.events[replay.position - 1];
   const actor = event && getActor(event);
-  function onWatch(stories: readonly Story[]): void {
+  function onWatch(next: Story | undefined): void {
     if (!story) opener.current = document.activeElement as HTMLElement;
-    flushSync(() => setWatched({ program, stories }));
-    if (stories.length === 0) opener.current?.focus();
+    flushSync(() => setWatched({ program, story: next }));
+    if (!next) opener.current?.focus();
   }
   return {
     story,
-    others,
     run,
     replay,
     onWatch,
@@ -92,11 +95,11 @@ export function DesignWorkbench({ design, name, onChange }: DesignWorkbenchProps
   const json = JSON.stringify(design);
   const compiled = useMemo(() => attempt(() => compileDesign(JSON.parse(json))), [json]);
   const program = compiled instanceof DesignError || isBlank(compiled) ? null : compiled;
-  const state = useReview(program);
-  const review = program && state && !(state.review instanceof Error) ? state.review : null;
+  const state = useVerdict(program);
+  const verdict = program && state && !(state.verdict instanceof Error) ? state.verdict : null;
   const isStale = state?.program !== program;
-  const verdict = describeState(compiled, state);
-  const { story, others, run, replay, onWatch, litPlace } = useStory(program);
+  const content = describeState(compiled, state);
+  const { story, run, replay, onWatch, litPlace } = useStory(program);
 
   const editor: Editor = {
     design,
@@ -106,15 +109,15 @@ export function DesignWorkbench({ design, name, onChange }: DesignWorkbenchProps
         showToast({ text: `Not changed. ${edited.message}` });
         return false;
       }
-      // A decision replaces its own button.
+      // An edit from the result replaces its own button.
       if (result.current?.contains(document.activeElement)) result.current.focus({ preventScroll: true });
       onChange(edited);
       return true;
     },
   };
   const getNotes = createCardNotes(design, {
-    ending: review?.endings.find(
-      (ending) => ending.key === story?.key && isHarmful(ending) && ending.failures > 0,
+    problem: verdict?.problems.find((problem) =>
+      [problem, ...problem.siteStories].some((each) => each === story),
     ),
     error: compiled instanceof CardError ? compiled : undefined,
     litPlace,
@@ -131,26 +134,25 @@ export function DesignWorkbench({ design, name, onChange }: DesignWorkbenchProps
           <Promises />
           <Failures />
           <button type="button" className={styles.jump} onClick={() => result.current?.scrollIntoView()}>
-            {verdict.headline}
+            {content.headline}
             <ChevronDownIcon size={18} />
           </button>
         </div>
         <section ref={result} tabIndex={-1} className={styles.result} aria-label="Result">
           {program && story && run && (
-            <StoryView
-              program={program}
-              story={story}
-              others={others}
-              run={run}
-              replay={replay}
-              onWatch={onWatch}
-            />
+            <StoryView program={program} story={story} run={run} replay={replay} onWatch={onWatch} />
           )}
           <div hidden={story !== undefined}>
-            <VerdictView verdict={verdict} />
-            {review && (
+            <Headline content={content} />
+            {state && verdict && (
               <div className={cx(isStale && styles.stale)} inert={isStale}>
-                <ReviewPane name={name} review={review} onWatch={onWatch} />
+                <ResultPane
+                  name={name}
+                  program={state.program}
+                  verdict={verdict}
+                  changes={state.changes}
+                  onWatch={onWatch}
+                />
               </div>
             )}
           </div>

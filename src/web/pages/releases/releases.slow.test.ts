@@ -6,7 +6,7 @@ import { lessons } from 'virtual:lessons';
 import { expect, it } from 'vitest';
 import { decodeDesign } from '#/course/designs/design-link';
 import { findCurrent } from '#/course/grading/successors';
-import { review } from '#/engine/designs/review/review.fixture';
+import { judge } from '#/engine/designs/review/judge.fixture';
 import { decodeLink } from '#/engine/share-links/codec';
 import { openLink } from '#/engine/share-links/open';
 import { loadProtocol } from '#/protocols/load-protocol';
@@ -80,5 +80,5 @@ it.each(Object.entries(progressFiles))(
 );
 
 it.each(listReleaseLinks(/^design/))('reads the cards in a link of $release', ({ hash }) => {
-  expect(review(decodeDesign(hash.replace('#cards=', '')).design).status).toBe('holds');
+  expect(judge(decodeDesign(hash.replace('#cards=', '')).design).status).toBe('holds');
 });

@@ -30,6 +30,7 @@ const LIMITS = Array.from({ length: 10 }, (_, value) => ({ value, label: formatT
 function getSubject(fact: Fact): Option<Fact> {
   if ('told' in fact) return { value: { told: 'ok' }, label: fact.user ?? 'the user' };
   if ('effect' in fact) return { value: { effect: fact.effect }, label: `“${fact.effect}”` };
+  if ('askedAfter' in fact) return { value: fact, label: formatFact(fact) };
   if ('unsaved' in fact)
     return { value: { unsaved: fact.unsaved }, label: formatFact({ unsaved: fact.unsaved }) };
   if ('duplicated' in fact)
@@ -57,7 +58,7 @@ function listSubjects(design: Design): Fact[] {
 
 function Predicate({ value: fact, onChange }: Editable<Fact>) {
   const { design } = useEditor();
-  if ('duplicated' in fact || 'unsaved' in fact) return null;
+  if ('duplicated' in fact || 'unsaved' in fact || 'askedAfter' in fact) return null;
   if ('told' in fact)
     return (
       <Choice

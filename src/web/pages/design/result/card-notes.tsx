@@ -1,24 +1,24 @@
-/** Puts a result on the cards: the failures that lead to an ending, the replay's card, and what is wrong with a card. */
+/** Puts a result on the cards: the failures that lead to a problem, the replay's card, and what is wrong with a card. */
 
 import type { CardError } from '#/engine/designs/compile-flow';
 import { type Address, getAddressId, listCards } from '#/engine/designs/editing/card-tree';
 import type { CardPlace } from '#/engine/designs/program';
-import type { Ending, SiteStory } from '#/engine/designs/review/endings';
+import type { Problem, SiteStory } from '#/engine/designs/review/problems';
 import type { Design } from '#/engine/designs/schema';
 import { capitalize, formatList } from '#/engine/text';
 import { FAILURE_LABELS } from '#/web/cards/draw-design';
 import { Mark } from '#/web/cards/Mark';
 import type { CardNotes } from '../editor/CardList';
-import type { Watch } from './EndingCard';
+import type { Watch } from './ProblemList';
 
 interface Annotations {
-  readonly ending: Ending | undefined;
+  readonly problem: Problem | undefined;
   readonly litPlace: CardPlace | undefined;
   readonly error: CardError | undefined;
   readonly onWatch: Watch;
 }
 
-export function createCardNotes(design: Design, { ending, litPlace, error, onWatch }: Annotations) {
+export function createCardNotes(design: Design, { problem, litPlace, error, onWatch }: Annotations) {
   const idsByFlow = new Map(
     design.flows.map(({ name }, flow) => [
       name,
@@ -31,14 +31,14 @@ export function createCardNotes(design: Design, { ending, litPlace, error, onWat
       : undefined;
 
   function renderMark(id: string, isBefore: boolean) {
-    const stories = (ending?.siteStories ?? []).filter(
+    const stories = (problem?.siteStories ?? []).filter(
       ({ site }) => getId(site.place) === id && (site.kind === 'crash') === isBefore,
     );
     const [first] = stories;
     if (!first) return null;
     const failures = formatList([...new Set(stories.map(({ site }) => FAILURE_LABELS[site.kind]))], 'or');
     return (
-      <Mark isBefore={isBefore} onWatch={() => onWatch([first])}>
+      <Mark isBefore={isBefore} onWatch={() => onWatch(first)}>
         {capitalize(failures)}
       </Mark>
     );

@@ -1,0 +1,97 @@
+/** The wording of the failures that lead to a problem. */
+
+import { formatList } from '#/engine/text';
+import { applyMove } from '../apply-move';
+import { isFailure, type Move } from '../moves';
+import type { Program, Step } from '../program';
+import type { FailureKind } from '../schema';
+import { type FailureSite, getFailureSite } from '../search/state-space';
+import { createInitialState } from '../state';
+
+const PREDICATES: Readonly<Record<FailureKind, string>> = {
+  crash: 'crashes',
+  'lost request': 'is unreachable',
+  outage: 'is unreachable',
+  'lost reply': 'loses a reply',
+  late: 'is too slow',
+  slow: 'is too slow',
+  'early expiry': 'expires early',
+  eviction: 'is evicted',
+};
+
+/** One kind of failure of one part or item, wherever it strikes: "Bank", "is unreachable". */
+export interface Cause {
+  readonly subject: string;
+  readonly predicate: string;
+}
+
+/** Returns the part that fails. A network failure counts against the part that was called. */
+export function getPart({ flows }: Program, { kind, place }: FailureSite): string | undefined {
+  if (typeof place === 'string') return place;
+  if ('store' in place) return place.store;
+  const isOwn = kind === 'crash' || kind === 'slow' || place.kind === 'reply';
+  return isOwn ? flows.find(({ name }) => name === place.flow)?.service : place.part;
+}
+
+function formatAction(step: Step): string {
+  switch (step.kind) {
+    case 'statement': {
+      const { card, item } = step;
+      if ('read' in card) return `reading ${item.name}`;
+      if ('write' in card) return `saving ${item.name}`;
+      return `${'delete' in card ? 'deleting' : 'changing'} ${item.name}`;
+    }
+    case 'call':
+      return `calling “${step.card.call}”`;
+    case 'commit':
+      return 'committing';
+    case 'publish':
+      return 'publishing';
+    case 'ack':
+      return 'acknowledging';
+    case 'reply':
+      return 'replying';
+  }
+}
+
+export function getCause(program: Program, site: FailureSite): Cause {
+  const { place, kind } = site;
+  const subject = typeof place === 'object' && 'store' in place ? place.name : getPart(program, site);
+  return { subject: subject as string, predicate: PREDICATES[kind] };
+}
+
+/** Formats alternatives, with one clause for the parts that fail in the same ways. */
+export function formatCauses(causes: readonly Cause[]): string {
+  const subjectsByText = new Map<string, string[]>();
+  for (const subject of new Set(causes.map((cause) => cause.subject))) {
+    const predicates = [...new Set(Object.values(PREDICATES))].filter((predicate) =>
+      causes.some((cause) => cause.subject === subject && cause.predicate === predicate),
+    );
+    const text = formatList(predicates, 'or');
+    subjectsByText.set(text, [...(subjectsByText.get(text) ?? []), subject]);
+  }
+  return [...subjectsByText].map(([text, subjects]) => `${formatList(subjects, 'or')} ${text}`).join('; ');
+}
+
+/** Formats a failure with its moment: "Shop crashes before saving order". */
+export function formatFailure(program: Program, site: FailureSite): string {
+  const { place, kind } = site;
+  const { subject, predicate } = getCause(program, site);
+  if (typeof place === 'string' || 'store' in place) return `${subject} ${predicate}`;
+  if (kind === 'crash') return `${subject} crashes before ${formatAction(place)}`;
+  if (kind === 'slow') return `${subject} stalls before ${formatAction(place)}`;
+  if (place.kind === 'reply') return 'the reply to the user is lost';
+  if (kind === 'lost reply') return `${formatAction(place)} works, but the reply from ${subject} is lost`;
+  if (kind === 'late') return `${formatAction(place)} times out, but ${subject} does it later`;
+  return `${subject} is unreachable when ${formatAction(place)}`;
+}
+
+/** Lists the failures of a run, in order. */
+export function listFailureSites(program: Program, moves: readonly Move[]): FailureSite[] {
+  let state = createInitialState(program);
+  return moves.flatMap((move) => {
+    const sites = isFailure(move) ? [getFailureSite(program, state, move)] : [];
+    state = applyMove(program, state, move).state;
+    return sites;
+  });
+}

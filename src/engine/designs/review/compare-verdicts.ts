@@ -1,0 +1,60 @@
+/** What an edit has changed in the result. */
+
+import { canonicalJson } from '#/engine/sim';
+import { formatCount } from '#/engine/text';
+import { type Cause, formatCauses } from './causes';
+import { formatEnding } from './format-problem';
+import type { DesignVerdict } from './judge-design';
+import type { Problem } from './problems';
+
+export interface VerdictChanges {
+  /** By key: the problems that are new, or have other causes. `detail` may be empty. */
+  readonly changed: ReadonlyMap<string, { readonly label: 'New' | 'Other causes'; readonly detail: string }>;
+  /** Only a promise that is still stated, and now holds, is cured. Any other harm may just have another title. */
+  readonly removed: readonly { readonly label: 'Cured' | 'No longer listed'; readonly problem: Problem }[];
+  readonly isGoodDayChanged: boolean;
+}
+
+const subtract = (causes: readonly Cause[], others: readonly Cause[]) =>
+  causes.filter((cause) => !others.some((other) => canonicalJson(other) === canonicalJson(cause)));
+
+/** Returns an empty text if the causes are the same. */
+function compareCauses(before: Problem, after: Problem): string {
+  if (before.failures !== after.failures)
+    return `It now takes ${after.failures === 0 ? 'no failure' : formatCount(after.failures, 'failure')}, instead of ${before.failures || 'none'}.`;
+  const [gone, added] = [subtract(before.causes, after.causes), subtract(after.causes, before.causes)];
+  const sentences = [
+    gone.length > 0 && `No longer if ${formatCauses(gone)}.`,
+    added.length > 0 && `Now also if ${formatCauses(added)}.`,
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
+
+/** Making a promise of a problem, or removing that promise, leaves it the same problem. */
+const isSameProblem = (a: Problem, b: Problem): boolean =>
+  a.key === b.key ||
+  [a.property, ...a.prohibitions].some((promise) =>
+    [b.property, ...b.prohibitions].some((other) => canonicalJson(other) === canonicalJson(promise)),
+  );
+
+/** Compares the final verdicts before and after an edit. */
+export function compareVerdicts(before: DesignVerdict, after: DesignVerdict): VerdictChanges {
+  const changed = after.problems.flatMap((problem) => {
+    const earlier = before.problems.find((other) => isSameProblem(other, problem));
+    const detail = earlier ? compareCauses(earlier, problem) : '';
+    if (earlier && !detail) return [];
+    return [[problem.key, { label: earlier ? 'Other causes' : 'New', detail }] as const];
+  });
+  const isCured = ({ severity, property }: Problem) =>
+    severity === 'broken' &&
+    after.keptPromises.some((promise) => canonicalJson(promise) === canonicalJson(property));
+  const listGoodFacts = ({ goodDays }: DesignVerdict) =>
+    goodDays.map((day) => formatEnding({ ...day, left: day.left.toSorted() })).join();
+  return {
+    changed: new Map(changed),
+    removed: before.problems
+      .filter((problem) => !after.problems.some((other) => isSameProblem(other, problem)))
+      .map((problem) => ({ label: isCured(problem) ? 'Cured' : 'No longer listed', problem })),
+    isGoodDayChanged: listGoodFacts(before) !== listGoodFacts(after),
+  };
+}

@@ -1,0 +1,46 @@
+import { describeRun } from '../describe-run';
+import type { Move } from '../moves';
+import { getSlot, type Program } from '../program';
+import { type Execution, getFlow, type Value } from '../state';
+
+export interface StaleRead {
+  readonly item: string;
+  /** Whether the reader then saves that item over the change that it has missed. */
+  readonly isLostUpdate: boolean;
+  /** One sentence, with both executions. */
+  readonly text: string;
+}
+
+/** Finds an execution in a run that changes something after another has changed a row that it read. A lost update comes first. */
+export function findStaleRead(program: Program, moves: readonly Move[]): StaleRead | undefined {
+  const { events, qualifiers } = describeRun(program, moves);
+  const getName = (execution: Execution) => {
+    const qualifier = qualifiers.get(execution.serial);
+    return `${getFlow(program, execution).service}${qualifier ? ` (${qualifier})` : ''}`;
+  };
+  let reads: { serial: number; item: string; slot: number; value: Value; writer?: Execution }[] = [];
+  const found: StaleRead[] = [];
+  for (const { move, before, state, step, outcome, value } of events) {
+    if (!step || !('execution' in move)) continue;
+    const actor = before.executions[move.execution] as Execution;
+    const slot = step.kind === 'statement' ? getSlot(step.item, actor) : undefined;
+    const isRead = 'read' in step.card;
+    const isChange = outcome === 'ok' && !isRead && ['statement', 'call', 'publish'].includes(step.kind);
+    for (const { serial, item, writer, slot: readSlot } of reads)
+      if (isChange && writer && serial === actor.serial)
+        found.push({
+          item,
+          isLostUpdate: 'write' in step.card && slot === readSlot,
+          text: `${getName(actor)} reads ${item}, and acts on it after ${getName(writer)} has changed it.`,
+        });
+    reads = reads.filter((read) => read.serial !== actor.serial || read.slot !== slot);
+    for (const read of reads) {
+      const row = state.rows[read.slot];
+      const isChanged = row !== before.rows[read.slot] && (row?.value ?? null) !== read.value;
+      if (isChanged && read.serial !== actor.serial) read.writer = actor;
+    }
+    if (isRead && step.kind === 'statement')
+      reads.push({ serial: actor.serial, item: step.item.name, slot: getSlot(step.item, actor), value });
+  }
+  return found.find(({ isLostUpdate }) => isLostUpdate) ?? found[0];
+}

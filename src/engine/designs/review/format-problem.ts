@@ -1,0 +1,22 @@
+/** The lines of a problem's row, which the page, the command line and the Markdown share. */
+
+import { formatProperty } from '../format-design';
+import type { Problem, Story } from './problems';
+
+const formatFacts = (facts: readonly string[]): string => (facts.length > 0 ? `${facts.join('; ')}.` : '');
+
+/** Says what the users saw, and what is left. */
+export const formatEnding = ({ seen, left }: Story): string =>
+  [seen, formatFacts(left)].filter(Boolean).join(' ') || 'Nothing is left behind.';
+
+/** Lists the lines below a problem's title. */
+export function listDetails(problem: Problem): [label: string, text: string][] {
+  const { severity, property, reason, expected } = problem;
+  const lines: [string, string][] = [
+    ['Promise', severity === 'broken' ? formatProperty(property) : ''],
+    ['When', reason],
+    ['Result', formatEnding(problem)],
+    ['Good day', formatFacts(expected)],
+  ];
+  return lines.filter(([, text]) => text !== '');
+}

@@ -1,0 +1,65 @@
+import process from 'node:process';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { compileDesign } from '../compile-design';
+import { CASE_NAMES, randomDesign, readCase } from '../designs.fixture';
+import { isFailure } from '../moves';
+import type { Design } from '../schema';
+import { checkDesign } from '../search/check-design';
+import { listDetails } from './format-problem';
+import { forbid, judge } from './judge.fixture';
+
+/** Each row must have words and a run that fits them, and forbidding it must break the design. */
+function expectSoundProblems(design: Design, maxFailures: number): number {
+  const { problems, report } = judge(design, { maxFailures });
+  for (const problem of problems) {
+    expect([problem.title, listDetails(problem)].join()).not.toMatch(/undefined|null|\[object|^,/);
+    for (const { moves } of [problem, ...problem.siteStories])
+      expect(moves.filter(isFailure)).toHaveLength(problem.failures);
+  }
+  for (const problem of report.attack ? [] : problems.slice(0, 3)) {
+    const { attack } = checkDesign(compileDesign(forbid(design, problem)), { needsMap: false });
+    expect(attack?.failures, problem.title).toBeLessThanOrEqual(problem.failures);
+  }
+  return problems.length;
+}
+
+it.each(CASE_NAMES.filter((name) => readCase(name).expected !== 'holds'))(
+  'lists a problem of %s without any promise',
+  (name) => {
+    expect(expectSoundProblems({ ...readCase(name), promises: [] }, 1)).toBeGreaterThan(0);
+  },
+);
+
+it('lists sound problems of random designs', () => {
+  const property = fc.property(randomDesign, (design) => {
+    const bare = { ...design, promises: [] };
+    fc.pre(checkDesign(compileDesign(bare), { maxFailures: 1, maxBytes: 1_000_000 }).verdict !== 'too large');
+    expectSoundProblems(bare, 1);
+  });
+  fc.assert(property, { seed: Number(process.env.FAULTLINE_SEED ?? 1), numRuns: 40 });
+});
+
+it.each(['probe-outbox.one-user', 'probe-idempotency.completer', 'long-job.fix'])(
+  'finds no problem in %s',
+  (name) => {
+    expect(judge(readCase(name))).toMatchObject({ status: 'holds', problems: [] });
+  },
+);
+
+it('samples beyond its budget, finds only real outcomes, and is not green', () => {
+  const design = { ...readCase('new-key.false-fix'), promises: [] };
+  const listKeys = (maxBytes: number) =>
+    judge(design, { maxBytes })
+      .problems.map(({ key }) => key)
+      .sort();
+  expect(listKeys(0)).toEqual(listKeys(Infinity));
+  const sampled = judge(readCase('probe-idempotency.completer'), { maxBytes: 0 });
+  expect(sampled).toMatchObject({ status: 'too large', isGreen: false, problems: [] });
+  expect(sampled.caveats.join()).toMatch(/only a sample of [\d,]+ random runs/);
+});
+
+it('breaks a promise in a sample', () => {
+  const { report } = judge(readCase('long-job.false-fix'), { maxBytes: 0 });
+  expect(report).toMatchObject({ verdict: 'breaks', searchedFailures: -1, attack: { failures: 1 } });
+});

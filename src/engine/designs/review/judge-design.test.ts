@@ -1,0 +1,263 @@
+import { describe, expect, it } from 'vitest';
+import { createDesign, readCase } from '../designs.fixture';
+import type { Card, Design } from '../schema';
+import { compareVerdicts } from './compare-verdicts';
+import { formatCell } from './failure-table';
+import { formatMarkdown } from './format-markdown';
+import { listDetails } from './format-problem';
+import { forbid, judge } from './judge.fixture';
+
+const OK: Card = { reply: 'ok' };
+const CHARGE: Card = { call: 'charge', at: 'bank' };
+const KEYED_CHARGE: Card = { ...CHARGE, key: 'user' };
+const ANN = { name: 'Ann', asks: 'main' };
+const BOB = { name: 'Bob', asks: 'main', value: 2 };
+const RETRYING: Partial<Design> = { users: [{ ...ANN, retries: 'same key' }] };
+const INSISTING: Partial<Design> = { users: [{ ...ANN, retries: 'same key', insists: true }] };
+const ONE_CHARGE: Partial<Design> = { ...RETRYING, promises: [{ effect: 'charge', atMost: 1 }] };
+const withoutPromises = (name: string): Design => ({ ...readCase(name), promises: [] });
+const judgeReported = (name: string, changes: Partial<Design> = {}) =>
+  judge({ ...readCase(`reported/${name}`), ...changes }, { maxFailures: 1 });
+
+describe('green', () => {
+  it('needs a stated promise', () => {
+    expect(judge(createDesign([KEYED_CHARGE, OK], RETRYING))).toMatchObject({
+      isGreen: false,
+      headline: 'No problem found.',
+      caveats: [expect.stringContaining('1 user and up to 2 failures')],
+    });
+    expect(judge(createDesign([KEYED_CHARGE, OK], ONE_CHARGE)).isGreen).toBe(true);
+  });
+
+  it('is withheld while there are other problems', () => {
+    expect(judge(createDesign([KEYED_CHARGE, { write: 'x' }, OK], ONE_CHARGE))).toMatchObject({
+      status: 'holds',
+      isGreen: false,
+      headline: 'Your promise holds, but 1 other problem was found.',
+    });
+  });
+
+  it.each<[string, Design, string]>([
+    ['does nothing', createDesign([{ read: 'x' }, OK]), 'No card changes'],
+    [
+      'never writes a higher value',
+      createDesign([{ write: 'y', value: 0, only: 'higher' }, OK]),
+      'never took effect',
+    ],
+    [
+      'copies only a missing row',
+      createDesign([{ read: 'x' }, { write: 'copy', value: { read: 'x' } }, OK]),
+      'never took effect',
+    ],
+    [
+      'always rolls a write back',
+      createDesign([{ transaction: [{ write: 'x' }, { reply: 'ok', stop: true }] }]),
+      'card 2 (save x)',
+    ],
+    [
+      'publishes to a consumer that does nothing',
+      createDesign([], {
+        flows: [
+          { name: 'main', service: 'app', on: 'request', steps: [{ write: 'x' }, { publish: 'jobs' }, OK] },
+          { name: 'consumer', service: 'app', on: 'jobs', steps: [{ ack: true }] },
+        ],
+      }),
+      'The consumer of jobs',
+    ],
+    ['excludes a failure', createDesign([{ write: 'x' }, OK], { without: ['crash'] }), 'excludes'],
+    [
+      'promises a misspelt text',
+      createDesign([{ write: 'x', value: 'paid' }, OK], {
+        promises: [{ never: [{ item: 'x', is: 'payed' }] }],
+      }),
+      '“payed”',
+    ],
+    ['saves none of its users’ values', readCase('reported/unstored-values'), 'in product or index'],
+    ['depends on the order of calls', readCase('reported/call-order'), 'The order of the calls'],
+  ])('is withheld from a design that %s', (_, design, gap) => {
+    const promises: Design['promises'] = [...design.promises, { possible: [{ told: 'ok' }] }];
+    const { status, isGreen, caveats, keptPromises } = judge({ ...design, promises }, { maxFailures: 0 });
+    expect([status, isGreen, keptPromises]).toEqual(['holds', false, []]);
+    expect(caveats.join()).toContain(gap);
+  });
+
+  it('is not withheld for a branch that the fix has made dead', () => {
+    const { isGreen, caveats } = judgeReported('dead-branch', {
+      items: { row: { in: 'db', per: 'user' } },
+      users: [{ name: 'Ann', asks: 'save', retries: 'same key' }],
+      promises: [{ effect: 'not found', atMost: 0 }],
+    });
+    expect(isGreen).toBe(true);
+    expect(caveats.join()).toContain('never took effect');
+  });
+});
+
+describe('the headline', () => {
+  it('reads as no pass for one user who never retries', () => {
+    expect(judgeReported('one-user').headline).toContain('you haven’t tried a second user or retries');
+  });
+
+  it('names the parts that don’t fail', () => {
+    const { problems, caveats } = judgeReported('reliable-provider', { reliable: ['stripe'] });
+    expect(problems).toEqual([]);
+    expect(caveats).toContain('This assumes that stripe never fails.');
+  });
+
+  it('names an ignored item', () => {
+    const design = createDesign([CHARGE, { write: 'x' }, OK], { items: { x: { in: 'db', ignored: true } } });
+    const { problems, caveats } = judge(design);
+    expect(problems).toEqual([]);
+    expect(caveats).toContain('You ignore the final value of x.');
+  });
+});
+
+describe('the list', () => {
+  it.each([
+    ['ack-first', 1, 'Ann was told ok, but handled is missing'],
+    ['bids', 0, 'Lost update: Bob was told ok, but highest bid is 120 (Ann’s) instead of 200 (Bob’s)'],
+    ['inventory', 0, 'Ann and Bob were both told ok, but one of them should be refused'],
+    ['late-write', 1, 'Bob asked after Ann was told ok, but address is 1 (Ann’s) instead of 2 (Bob’s)'],
+    ['lease.bug', 1, 'Lost update: Ann and Bob were both told ok, but report is 1 instead of 2'],
+    [
+      'lost-update',
+      0,
+      'Lost update: Ann and Bob were both told ok, but fields in document is 1 instead of 2',
+    ],
+    [
+      'revoked-access',
+      0,
+      'Bob asked after Admin was told ok, but “send file” happened for Bob when it shouldn’t',
+    ],
+    ['wrong-owner', 1, 'Stale cache: cached is 1 while price is 2 (Ann’s), until cached expires'],
+  ])('starts with the bug of %s, which can be forbidden', (name, failures, title) => {
+    const design = readCase(`reported/${name}`);
+    const { first } = judgeReported(name);
+    expect(first).toMatchObject({ title, failures, severity: 'unexpected' });
+    expect(judgeReported(name, forbid(design, first)).first).toMatchObject({ failures, severity: 'broken' });
+  });
+
+  it('says in a row what leads there, what is left, and what a good day leaves', () => {
+    expect(listDetails(judge(createDesign([CHARGE, { write: 'x' }, OK])).first)).toEqual([
+      [
+        'When',
+        'If app crashes before saving x. Also if db is unreachable; bank loses a reply or is too slow.',
+      ],
+      ['Result', 'Ann has no answer. “charge” happened once; x is missing.'],
+      ['Good day', 'Ann was told ok; x is saved.'],
+    ]);
+  });
+
+  it('has one row for both mirror images', () => {
+    const value = { request: true } as const;
+    const design = createDesign([{ write: 'x', value }, { write: 'y', value }, OK], { users: [ANN, BOB] });
+    expect(judge(design, { maxFailures: 0 }).problems).toHaveLength(1);
+    expect(judgeReported('late-write').problems).toHaveLength(1);
+  });
+
+  it('hides no failure behind a race, even one that breaks a promise', () => {
+    const design = forbid(readCase('reported/inventory'), judgeReported('inventory').first);
+    expect(judgeReported('inventory', design).titles).toContain(
+      'Ann was refused, although reservation for Ann is saved',
+    );
+  });
+
+  it('takes an item for a cached copy only if a card fills it from a read', () => {
+    expect(judgeReported('evicted-cart').titles).toContain('Ann was told ok, but cart is missing');
+  });
+
+  it('names half-done work by where it stopped', () => {
+    expect(judgeReported('upload').titles).toEqual([
+      'blob is saved, but row is missing',
+      'row is saved, but thumb is missing',
+    ]);
+  });
+
+  it('counts a harmless refusal, a lease and a token as minor', () => {
+    const { status, problems } = judgeReported('lease.fix');
+    expect(status).toBe('no problem found');
+    expect(problems.map(({ items }) => items.toSorted())).toEqual([[], ['lease'], ['fence', 'token']]);
+    expect(judgeReported('conflict').first.reason).toContain('since it was read');
+  });
+
+  it('takes a version that guards nothing for no token', () => {
+    const design = createDesign([
+      { change: 'y', by: 1 },
+      { write: 'x', value: { read: 'y' }, only: 'higher' },
+      OK,
+    ]);
+    expect(judge(design).status).toBe('has problems');
+  });
+
+  it('finds a row that a new key has saved twice', () => {
+    const design = createDesign([{ write: 'order' }, OK], {
+      items: { order: { in: 'db', per: 'key' } },
+      users: [{ ...ANN, retries: 'new key' }],
+    });
+    expect(judge(design).titles).toEqual(['order is saved more than once, under different keys']);
+  });
+
+  it('finds a stale cache or a repeated call on a good day', () => {
+    for (const design of [withoutPromises('probe-cache.never-cleared'), createDesign([CHARGE, CHARGE, OK])])
+      expect(judge(design).first.reason).toContain('a good day ends like this');
+  });
+
+  it('tells a row that was never saved from one that has expired', () => {
+    const design = createDesign([KEYED_CHARGE, { write: 'x', expires: true }, OK]);
+    const forbidden = forbid(design, judge(design).first);
+    expect(judge(forbidden).titles).toEqual(['“charge” happened, but x is missing']);
+    expect(judge({ ...forbidden, ...INSISTING }).status).toBe('holds');
+  });
+
+  it('hides no second charge behind a second email', () => {
+    const design = createDesign([{ call: 'email', at: 'backup' }, CHARGE, OK], INSISTING);
+    expect(judge(design).titles.join()).toContain('“charge” happened more than once');
+  });
+});
+
+describe('after an edit', () => {
+  const compare = (before: Design, after: Design) => {
+    const { changed, removed, isGoodDayChanged } = compareVerdicts(judge(before), judge(after));
+    return [...[...changed.values(), ...removed].map(({ label }) => label), isGoodDayChanged];
+  };
+  const bug = createDesign([CHARGE, OK], RETRYING);
+  const fix = createDesign([KEYED_CHARGE, OK], RETRYING);
+
+  it('only a promise that now holds is cured', () => {
+    expect(compare(bug, fix)).toEqual(['No longer listed', false]);
+    expect(compare({ ...bug, ...ONE_CHARGE }, fix)).toEqual(['No longer listed', false]);
+    expect(compare({ ...bug, ...ONE_CHARGE }, { ...bug, ...ONE_CHARGE, users: [ANN] })).toEqual([
+      'No longer listed',
+      false,
+    ]);
+    expect(compare({ ...bug, ...ONE_CHARGE }, { ...fix, ...ONE_CHARGE })).toEqual(['Cured', false]);
+  });
+
+  it('a row is new, but not for having become a promise', () => {
+    expect(compare(fix, createDesign([KEYED_CHARGE, { write: 'x' }, OK], RETRYING))).toEqual(['New', true]);
+    expect(compare(bug, forbid(bug, judge(bug).first))).toEqual([false]);
+  });
+
+  it('a row says which causes are gone', () => {
+    const after = judgeReported('reminders.fix');
+    const { changed } = compareVerdicts(judgeReported('reminders.bug'), after);
+    expect(changed.get(after.first.key)?.detail).toMatch(/No longer if .*smtp is unreachable/);
+  });
+});
+
+it('refers to the list in the failure table', () => {
+  const { table, problems } = judge(createDesign([CHARGE, { write: 'x' }, OK]));
+  expect(table.map(({ part, cells }) => [part, ...cells.map((cell) => formatCell(cell, problems))])).toEqual([
+    ['app', 'Problem 1', 'No problem', 'No problem'],
+    ['db', 'Problem 1', 'No problem', 'No problem'],
+    ['bank', 'No problem', 'Problem 1', 'Problem 1'],
+  ]);
+});
+
+it('writes Markdown with a row per problem and the link, in which names are only text', () => {
+  const verdict = judge(createDesign([{ call: '<img>|[a](b)', at: 'bank' }, OK], RETRYING));
+  const markdown = formatMarkdown('<b>', 'https://example.org/', verdict.program, verdict);
+  expect(markdown).toMatch(/^\| 1 \|.*more than once.*\| 1\. Ann sends/m);
+  expect(markdown).toContain('(<https://example.org/>)');
+  expect(markdown).toContain('\\<img\\>\\|\\[a\\](b)');
+  expect(markdown).not.toMatch(/<img>|<b>/);
+});

@@ -1,0 +1,181 @@
+/** The one verdict on a design, for the page and the command line. */
+
+import { formatCount, formatList } from '#/engine/text';
+import { formatFailureLimit, formatReach } from '../format-report';
+import type { Program } from '../program';
+import type { DesignPromise } from '../schema';
+import type { CheckOptions, DesignReport } from '../search/check-design';
+import {
+  changesSharedItem,
+  listCoverage,
+  listGaps,
+  listNotes,
+  listUnchecked,
+  listUntried,
+  type Untried,
+} from './coverage';
+import { createFailureTable, type FailureRow } from './failure-table';
+import { MAX_OUTCOMES } from './outcomes';
+import { type Problem, ProblemFinder, type Story } from './problems';
+import { type Survey, surveyDesign } from './survey-design';
+
+/** `listSerialRuns` has room for every order of this many users. */
+const MAX_ORDERED_USERS = 4;
+
+const METHOD =
+  'A problem is an ending that serving the users one by one couldn’t leave. A stale read that leaves no trace isn’t one, and only a “never” promise catches what is wrong for a moment.';
+
+/**
+ * `breaks`: a run breaks a promise. `holds`: there are stated promises, and no run breaks one. Without stated
+ * promises, it `has problems`, or else `no problem found`; minor ones don't count. `too large`: the search didn't
+ * finish, and neither `breaks` nor `has problems` applies.
+ */
+export const DESIGN_STATUSES = ['breaks', 'has problems', 'too large', 'no problem found', 'holds'] as const;
+
+/** Plain data, so that a worker can send it. */
+export interface DesignVerdict {
+  readonly status: (typeof DESIGN_STATUSES)[number];
+  /** Whether it holds, and there is no other problem, no gap and nothing untried. */
+  readonly isGreen: boolean;
+  readonly headline: string;
+  /** The sentences that must be read with the headline, because they narrow it. */
+  readonly caveats: readonly string[];
+  readonly untried: readonly Untried[];
+  /** The stated promises that no run breaks, if there is no gap and nothing untried. */
+  readonly keptPromises: readonly DesignPromise[];
+  readonly goodDays: readonly Story[];
+  /** The worst first. */
+  readonly problems: readonly Problem[];
+  /** Empty unless every run with one failure was tried. */
+  readonly table: readonly FailureRow[];
+  /** What was tried, for whom, and what it assumes. */
+  readonly coverage: readonly string[];
+  /** The search's own answer, which knows only promises. */
+  readonly report: DesignReport;
+}
+
+interface JudgeOptions extends CheckOptions {
+  /** Gets the verdict for single failures, before the search goes on to more. */
+  readonly onInterim?: (verdict: DesignVerdict) => void;
+}
+
+const count = (problems: readonly Problem[], severity: Problem['severity']): number =>
+  problems.filter((problem) => problem.severity === severity).length;
+
+function getStatus(
+  { design }: Program,
+  { report, outcomes }: Survey,
+  problems: readonly Problem[],
+): DesignVerdict['status'] {
+  if (design.promises.length > 0) return report.verdict;
+  if (problems.length > count(problems, 'minor')) return report.attack ? 'breaks' : 'has problems';
+  return report.verdict === 'holds' && outcomes.length < MAX_OUTCOMES ? 'no problem found' : 'too large';
+}
+
+/** Returns the clause that keeps a headline from reading as a pass. */
+function formatLimit(gaps: readonly string[], untried: readonly Untried[]): string {
+  if (gaps.length > 0) return ' so far, but the check has gaps';
+  return untried.length > 0 ? ` so far, but you haven’t tried ${formatList(untried, 'or')}` : '';
+}
+
+function formatHeadline(
+  { design }: Program,
+  status: DesignVerdict['status'],
+  problems: readonly Problem[],
+  limit: string,
+): string {
+  const broken = count(problems, 'broken');
+  const isOnlyMinor = count(problems, 'unexpected') === 0;
+  const rest = problems.length - broken;
+  const others = formatCount(rest, isOnlyMinor ? 'minor problem' : 'other problem');
+  switch (status) {
+    case 'breaks':
+      return `${formatCount(broken, 'promise breaks', 'promises break')}.${rest > 0 ? ` ${others} found.` : ''}`;
+    case 'has problems':
+      return `${formatCount(rest, 'problem')} found.`;
+    case 'too large':
+      return `The search didn’t finish.${rest > 0 ? ` ${formatCount(rest, 'problem')} found so far.` : ''}`;
+    case 'no problem found':
+      return `${rest > 0 ? others : 'No problem'} found${limit}.`;
+    case 'holds': {
+      const holds = design.promises.length > 1 ? 'Your promises hold' : 'Your promise holds';
+      if (!isOnlyMinor) return `${holds}, but ${others} ${rest > 1 ? 'were' : 'was'} found.`;
+      return `${holds}${limit}.${rest > 0 ? ` ${others} found.` : ''}`;
+    }
+  }
+}
+
+/** A run stops at a broken invariant, and an unfinished one isn't judged, so either can hide another broken promise. */
+function listKeptPromises({ design }: Program, { outcomes }: Survey): DesignPromise[] {
+  const broken = outcomes.flatMap((outcome) => outcome.broken);
+  const hidesOthers = broken.some(
+    (property) => typeof property === 'string' || 'never' in property || 'atMost' in property,
+  );
+  if (hidesOthers) return [];
+  return design.promises.filter(
+    (promise) => !broken.includes(promise) && (broken.length === 0 || !('possible' in promise)),
+  );
+}
+
+function formatScope(program: Program, report: DesignReport): string {
+  const { users } = program;
+  const unchecked = listUnchecked(program);
+  const who = users.length > 0 ? `${formatCount(users.length, 'user')} and ` : '';
+  const rest = unchecked.length > 0 ? ` Not checked: ${formatList(unchecked)}.` : '';
+  return `Checked with ${who}${formatFailureLimit(report.maxFailures)}.${rest}`;
+}
+
+function createVerdict(program: Program, survey: Survey): DesignVerdict {
+  const { report, outcomes } = survey;
+  const { reliable = [] } = program.design;
+  const finder = new ProblemFinder(program, outcomes);
+  const problems = finder.listProblems();
+  const status = getStatus(program, survey, problems);
+  const isComplete = report.searchedFailures === report.maxFailures;
+  const gaps = [
+    ...(isComplete ? [] : [formatReach(report)]),
+    ...(outcomes.length >= MAX_OUTCOMES
+      ? ['There are too many endings to list them all. Try fewer users.']
+      : []),
+    ...listGaps(program, report),
+  ];
+  const untried = listUntried(program);
+  const limit = formatLimit(gaps, untried);
+  const isPass = status === 'holds' || status === 'no problem found';
+  return {
+    status,
+    isGreen: status === 'holds' && limit === '' && count(problems, 'unexpected') === 0,
+    headline: formatHeadline(program, status, problems, limit),
+    caveats: [
+      ...(isPass ? [formatScope(program, report)] : []),
+      ...(reliable.length > 0
+        ? [`This assumes that ${formatList(reliable)} never ${reliable.length > 1 ? 'fail' : 'fails'}.`]
+        : []),
+      ...gaps,
+      ...listNotes(program, report),
+    ],
+    untried,
+    keptPromises: limit ? [] : listKeptPromises(program, survey),
+    goodDays: finder.listGoodDays(),
+    problems,
+    table: report.searchedFailures >= 1 ? createFailureTable(program, outcomes, problems) : [],
+    coverage: [...listCoverage(program, report), METHOD],
+    report,
+  };
+}
+
+/** Searches a design, and lists its problems. It works in slices, as `searchDesign` does. */
+export function* judgeDesign(
+  compiled: Program,
+  options: JudgeOptions = {},
+): Generator<number, DesignVerdict> {
+  const { onInterim, ...checkOptions } = options;
+  const needsOrder = compiled.users.length <= MAX_ORDERED_USERS && changesSharedItem(compiled);
+  const program = { ...compiled, tracksOrder: compiled.tracksOrder || needsOrder };
+  const survey = yield* surveyDesign(program, {
+    ...checkOptions,
+    passesRaces: true,
+    ...(onInterim && { onInterim: (interim: Survey) => onInterim(createVerdict(program, interim)) }),
+  });
+  return createVerdict(program, survey);
+}

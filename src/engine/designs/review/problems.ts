@@ -1,0 +1,271 @@
+/** Groups a survey's outcomes into one list of problems. */
+
+import { formatList } from '#/engine/text';
+import { describeRun } from '../describe-run';
+import type { Move } from '../moves';
+import { NO_USER, type Program } from '../program';
+import { listFactItems, listFacts, matchesFacts, type Property } from '../promises';
+import type { DesignPromise } from '../schema';
+import type { FailureSite } from '../search/state-space';
+import { type Cause, formatCauses, formatFailure, getCause, listFailureSites } from './causes';
+import { EndingClassifier, type Finding, SEVERITIES, type Severity } from './ending-classifier';
+import { Explainer, type Wording } from './explainer';
+import { FactReader, type View } from './fact-reader';
+import { findStaleRead, type StaleRead } from './find-stale-read';
+import type { Outcome } from './outcomes';
+import { listSerialRuns, type Run } from './serial-runs';
+
+/** A run to show, with words for its own final state. */
+export interface Story {
+  readonly title: string;
+  readonly moves: readonly Move[];
+  /** What the users saw, as sentences. Empty if there are no users. */
+  readonly seen: string;
+  /** What is left in stores, queues and outside services. */
+  readonly left: readonly string[];
+  /** The promise that it breaks, or one that would rule it out. A good day has none. */
+  readonly property?: Property;
+}
+
+export interface SiteStory extends Story {
+  readonly site: FailureSite;
+}
+
+/** Final states that are wrong in the same way. Its story has the fewest failures. */
+export interface Problem extends Story, Wording {
+  /** Stays the same after an edit, if the same thing is still wrong. */
+  readonly key: string;
+  readonly severity: Severity;
+  readonly property: Property;
+  readonly failures: number;
+  /** What the nearest good day has instead. */
+  readonly expected: readonly string[];
+  /** Sentences on what leads there. */
+  readonly reason: string;
+  /** If it takes exactly one failure: each that is enough, and a run for each place of one. */
+  readonly causes: readonly Cause[];
+  readonly siteStories: readonly SiteStory[];
+  /** The promises that would rule it out, and the items that set it apart. Empty if it breaks a promise. */
+  readonly prohibitions: readonly DesignPromise[];
+  readonly items: readonly string[];
+}
+
+const compareSeverity = (a: { severity: Severity }, b: { severity: Severity }): number =>
+  SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity);
+
+/** A lost reply or a late step is two things in one move, so a crash is easier to follow. */
+const EXTRA_MOVES: Partial<Record<Move['kind'], number>> = {
+  'lost reply': 2,
+  late: 3,
+  slow: 2,
+  'service crash': 4,
+};
+
+/** Harm after an ok is worse than after an error, so that is the story to tell. Of those, it is the simplest. */
+function compareStories(a: Run, b: Run): number {
+  const isServed = ({ state }: Run) => Number(state.users.every(({ told }) => told === 'ok'));
+  const measure = ({ moves }: Run) => moves.reduce((sum, { kind }) => sum + 1 + (EXTRA_MOVES[kind] ?? 0), 0);
+  return isServed(b) - isServed(a) || measure(a) - measure(b);
+}
+
+function dedupe<T>(list: readonly T[], getKey: (entry: T) => unknown = (entry) => entry): T[] {
+  const firsts = new Map<string, T>();
+  for (const entry of list) {
+    const key = JSON.stringify(getKey(entry));
+    if (!firsts.has(key)) firsts.set(key, entry);
+  }
+  return [...firsts.values()];
+}
+
+const formatOrder = ({ users }: Program, moves: readonly Move[]): string =>
+  moves.flatMap((move) => (move.kind === 'request' ? users[move.user]?.name : [])).join(', then ');
+
+const listItems = (property: Property): string[] =>
+  typeof property === 'string' ? [] : listFacts(property).flatMap(listFactItems);
+
+/** Returns the sentence of a run's last refused statement, which says why. */
+const describeRefusal = (program: Program, moves: readonly Move[]): string | undefined =>
+  describeRun(program, moves).events.findLast(
+    ({ step, outcome }) => step?.kind === 'statement' && outcome === 'refused',
+  )?.text;
+
+/** One run to a finding's final state. */
+interface Example {
+  readonly finding: Finding;
+  readonly run: Run;
+}
+
+/** Compares the outcomes of a design with its good days. */
+export class ProblemFinder {
+  private readonly reader: FactReader;
+  private readonly classifier: EndingClassifier;
+  private readonly explainer: Explainer;
+  private readonly goodDays: readonly Outcome[];
+
+  /** @param outcomes By failures, and then by moves. */
+  constructor(
+    private readonly program: Program,
+    private readonly outcomes: readonly Outcome[],
+  ) {
+    const serialRuns = listSerialRuns(program);
+    const serialStates = serialRuns.map(({ state }) => state);
+    this.reader = new FactReader(
+      program,
+      serialStates,
+      outcomes.map(({ state }) => state),
+    );
+    this.classifier = new EndingClassifier(this.reader, serialStates);
+    this.explainer = new Explainer(this.reader);
+    this.goodDays = serialRuns
+      .filter(({ state }) => state.users.every(({ phase }) => phase !== 'new'))
+      .map((run) => ({
+        ...run,
+        key: this.reader.getMirrorKey(this.reader.listFacts({ state: run.state, user: NO_USER })),
+        failures: 0,
+        broken: [],
+        isBeforeExpiry: run.state.rows.some((row) => row?.expires),
+        siteRuns: [],
+      }));
+  }
+
+  /** Lists each order of the users that ends differently, except for mirror images, because the order may be the bug. */
+  listGoodDays(): Story[] {
+    const { program } = this;
+    return dedupe(this.goodDays, ({ key }) => key).map((run) => ({
+      ...this.describeEnd(run),
+      title: program.users.length > 1 ? `Good day (${formatOrder(program, run.moves)})` : 'Good day',
+    }));
+  }
+
+  /** Lists the problems by severity, then by failures, and then by the length of their shortest run. */
+  listProblems(): Problem[] {
+    const { classifier, program } = this;
+    const found = this.outcomes.flatMap((outcome) => classifier.classify(outcome));
+    const shows = (other: Finding, { outcome, pattern }: Finding) =>
+      other.outcome.failures <= outcome.failures && matchesFacts(program, other.outcome.state, pattern);
+    const oddities = this.goodDays
+      .flatMap((day) => classifier.classifyGoodDay(day))
+      .filter((oddity) => !found.some((other) => other.severity === 'broken' && shows(other, oddity)));
+    // A state before an expiry is a problem of its own only if it shows something that doesn't last.
+    const lasting = found.filter(({ outcome }) => !outcome.isBeforeExpiry);
+    const isRedundant = (finding: Finding) =>
+      finding.outcome.isBeforeExpiry &&
+      finding.severity !== 'broken' &&
+      lasting.some((other) => compareSeverity(other, finding) <= 0 && shows(other, finding));
+    const groups = new Map<string, Finding[]>();
+    for (const finding of [...oddities, ...found].sort(compareSeverity))
+      if (!isRedundant(finding)) groups.set(finding.key, [...(groups.get(finding.key) ?? []), finding]);
+    return [...groups.values()].map((group) => this.createProblem(group));
+  }
+
+  private describeEnd(run: Run): Omit<Story, 'title'> {
+    const { explainer } = this;
+    return {
+      moves: run.moves,
+      seen: explainer.describeAnswers(run),
+      left: explainer.describeState(run.state),
+    };
+  }
+
+  private describeFinding(finding: Finding, view: View, good: View, items: readonly string[]): Wording {
+    const { severity, difference, pattern, property, outcome } = finding;
+    const { explainer, reader, program } = this;
+    if (difference) {
+      const user = view.state.users.findIndex(
+        ({ told }, i) => told === 'refused' && good.state.users[i]?.told !== told,
+      );
+      const title = {
+        refusal: `${program.users[user]?.name ?? 'A user'} was refused unnecessarily, and that request changed nothing`,
+        lease: `${formatList(items.filter((item) => reader.isLease(item)))} stays taken until it expires`,
+        token: `Only ${formatList(items)} ${items.length > 1 ? 'differ' : 'differs'} from a good day`,
+      }[difference];
+      return { title, summary: `only a ${difference}` };
+    }
+    const { title, summary } =
+      severity === 'broken'
+        ? explainer.describeViolation(view.state, property, good.state)
+        : explainer.describePattern(view, pattern, good);
+    const expiring = outcome.isBeforeExpiry ? reader.listStored({ ...view, user: NO_USER }, true) : [];
+    const until = `, until ${formatList(expiring)} ${expiring.length > 1 ? 'expire' : 'expires'}`;
+    return { title: expiring.length > 0 ? title + until : title, summary };
+  }
+
+  private createProblem(findings: readonly Finding[]): Problem {
+    const { program, reader } = this;
+    const {
+      key,
+      severity,
+      difference,
+      outcome: { failures },
+    } = findings[0] as Finding;
+    const nearest = findings.filter(
+      (each) => each.severity === severity && each.outcome.failures === failures,
+    );
+    const items = dedupe(findings.flatMap(({ property }) => listItems(property))).filter(
+      (item) => !difference || reader.isGuard(item),
+    );
+    const tell = ({ finding, run }: Example) => {
+      const view = { state: run.state, user: finding.view.user };
+      const good = this.classifier.findNearestGoodDay(view, finding.pattern);
+      return {
+        ...this.describeEnd(run),
+        ...this.describeFinding(finding, view, good, items),
+        property: finding.property,
+        expected: this.explainer.describeDifference(run.state, good.state),
+      };
+    };
+    const siteExamples = (failures === 1 ? nearest : [])
+      .flatMap((finding) => finding.outcome.siteRuns.map((run) => ({ finding, run })))
+      .sort((a, b) => compareStories(a.run, b.run));
+    const examples = [...nearest.map((finding) => ({ finding, run: finding.outcome })), ...siteExamples];
+    const example = examples.sort((a, b) => compareStories(a.run, b.run))[0] as Example;
+    const story = tell(example);
+    const causes = dedupe(siteExamples.map(({ run }) => getCause(program, run.site)));
+    const staleRead = difference ? undefined : findStaleRead(program, story.moves);
+    const detail = difference === 'refusal' ? describeRefusal(program, story.moves) : staleRead?.text;
+    return {
+      ...story,
+      title: this.getLabel(example.finding, staleRead) + story.title,
+      key,
+      severity,
+      failures,
+      reason: this.explainCauses(example.run, causes, detail),
+      causes,
+      siteStories: dedupe(siteExamples, ({ run }) => run.site).map((each) => ({
+        ...tell(each),
+        site: each.run.site,
+      })),
+      prohibitions:
+        severity === 'broken' ? [] : dedupe(findings.map(({ property }) => property as DesignPromise)),
+      items: severity === 'broken' ? [] : items,
+    };
+  }
+
+  /** Returns the field's name for a problem, where its run shows that the name fits. */
+  private getLabel({ property, severity }: Finding, staleRead: StaleRead | undefined): string {
+    const items = severity === 'minor' ? [] : listItems(property);
+    const copy = items.find((item) => this.reader.isCachedCopy(item));
+    if (copy)
+      return this.reader.roles.get(copy)?.originals.some((item) => items.includes(item))
+        ? 'Stale cache: '
+        : '';
+    return staleRead?.isLostUpdate && items.includes(staleRead.item) ? 'Lost update: ' : '';
+  }
+
+  private explainCauses(run: Run, causes: readonly Cause[], detail: string | undefined): string {
+    const { program } = this;
+    if (this.goodDays.some((day) => day === run))
+      return 'Nothing has to fail or overlap: a good day ends like this.';
+    const sites = listFailureSites(program, run.moves);
+    const [site] = sites;
+    const failures = sites.map((each) => formatFailure(program, each)).join('; and then ');
+    const others = site ? dedupe([getCause(program, site), ...causes]).slice(1) : [];
+    const start = sites.length > 1 ? `With ${sites.length} failures, for example if` : 'If';
+    const sentences = [
+      site ? `${start} ${failures}.` : 'Nothing has to fail.',
+      detail,
+      others.length > 0 && `Also if ${formatCauses(others)}.`,
+    ];
+    return sentences.filter(Boolean).join(' ');
+  }
+}

@@ -1,0 +1,28 @@
+import type { DesignVerdict } from '#/engine/designs/review/judge-design';
+import { CheckIcon, cx } from '#/web/ui';
+import styles from './Result.module.css';
+
+/** A verdict, or the words that stand in its place while there is none. */
+export type HeadlineContent = Pick<DesignVerdict, 'headline' | 'caveats'> & Partial<DesignVerdict>;
+
+export function Headline({
+  content: { status, isGreen, headline, caveats, problems },
+}: {
+  content: HeadlineContent;
+}) {
+  const tone = isGreen ? 'holds' : problems?.[0]?.severity;
+  return (
+    <div
+      role="status"
+      className={cx(styles.verdict, tone && styles[tone])}
+      data-part="verdict"
+      data-status={status}
+    >
+      <h2>
+        {isGreen && <CheckIcon size={22} />}
+        {headline}
+      </h2>
+      {caveats.length > 0 && <p>{caveats.join(' ')}</p>}
+    </div>
+  );
+}

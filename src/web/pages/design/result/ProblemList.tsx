@@ -1,0 +1,99 @@
+/** The problems, worst first, and then those that the last edit has removed. */
+
+import { Fragment } from 'react';
+import type { VerdictChanges } from '#/engine/designs/review/compare-verdicts';
+import { listDetails } from '#/engine/designs/review/format-problem';
+import type { Problem, Story } from '#/engine/designs/review/problems';
+import { cx, PlayIcon } from '#/web/ui';
+import { useEditor } from '../editor/editor-context';
+import styles from './Result.module.css';
+
+/** Plays a story, or with undefined goes back to the list. */
+export type Watch = (story: Story | undefined) => void;
+
+export function WatchButton({ story, onWatch }: { story: Story; onWatch: Watch }) {
+  return (
+    <button
+      type="button"
+      className={styles.action}
+      aria-label={`Watch: ${story.title}`}
+      onClick={() => onWatch(story)}
+    >
+      <PlayIcon size={10} />
+      Watch
+    </button>
+  );
+}
+
+interface ProblemListProps {
+  problems: readonly Problem[];
+  changes: VerdictChanges | undefined;
+  onWatch: Watch;
+}
+
+function ProblemRow({
+  problem,
+  changes,
+  onWatch,
+}: { problem: Problem } & Omit<ProblemListProps, 'problems'>) {
+  const { edit } = useEditor();
+  const { key, title, severity, prohibitions, items } = problem;
+  const change = changes?.changed.get(key);
+  const ignore = (name: string) =>
+    edit((draft) => {
+      const item = draft.items?.[name];
+      if (item) item.ignored = true;
+    });
+  return (
+    <li className={cx(styles.problem, styles[severity])} data-part="problem">
+      <h3>
+        {title} {severity === 'minor' && <span className={styles.tag}>Minor</span>}{' '}
+        {change && <span className={styles.badge}>{change.label}</span>}
+      </h3>
+      {change?.detail && <p className={styles.change}>{change.detail}</p>}
+      <dl>
+        {listDetails(problem).map(([label, text]) => (
+          <Fragment key={label}>
+            <dt>{label}</dt>
+            <dd>{text}</dd>
+          </Fragment>
+        ))}
+      </dl>
+      <div className={styles.actions}>
+        <WatchButton story={problem} onWatch={onWatch} />
+        {prohibitions.length > 0 && (
+          <button
+            type="button"
+            className={styles.action}
+            onClick={() => edit((draft) => draft.promises.push(...prohibitions))}
+          >
+            Must not happen
+          </button>
+        )}
+        {items.map((item) => (
+          <button key={item} type="button" className={styles.action} onClick={() => ignore(item)}>
+            {`Ignore ${item}`}
+          </button>
+        ))}
+      </div>
+    </li>
+  );
+}
+
+export function ProblemList({ problems, changes, onWatch }: ProblemListProps) {
+  return (
+    <>
+      <ol className={styles.problems}>
+        {problems.map((problem) => (
+          <ProblemRow key={problem.key} problem={problem} changes={changes} onWatch={onWatch} />
+        ))}
+      </ol>
+      {changes?.removed.map(({ label, problem }) => (
+        <p key={problem.key} className={styles.removed} data-part="removed">
+          <strong className={cx(label === 'Cured' && styles.cured)}>{`${label}: `}</strong>
+          {problem.title}
+        </p>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,115 @@
+/** All that stands below the headline: the good day, the problems, and as a second view the failure table. */
+
+import { useId, useState } from 'react';
+import { encodeDesign } from '#/course/designs/design-link';
+import { addUntried } from '#/engine/designs/editing/edit-design';
+import type { Program } from '#/engine/designs/program';
+import type { VerdictChanges } from '#/engine/designs/review/compare-verdicts';
+import { formatMarkdown } from '#/engine/designs/review/format-markdown';
+import { formatEnding } from '#/engine/designs/review/format-problem';
+import type { DesignVerdict } from '#/engine/designs/review/judge-design';
+import { type Design, MAX_PROMISES } from '#/engine/designs/schema';
+import { formatList } from '#/engine/text';
+import { getDesignDarePath } from '#/web/cards/design-dare-link';
+import { hrefTo, useRouteContext } from '#/web/router';
+import {
+  Button,
+  ButtonLink,
+  ButtonRow,
+  CopyButton,
+  CopyIcon,
+  Disclosure,
+  getPanelProps,
+  Tabs,
+} from '#/web/ui';
+import { useEditor } from '../editor/editor-context';
+import { FailureTable } from './FailureTable';
+import { ProblemList, type Watch, WatchButton } from './ProblemList';
+import styles from './Result.module.css';
+
+const TABS = [
+  { value: 'problems', label: 'Problems' },
+  { value: 'table', label: 'If one part fails' },
+];
+
+/** An attack by hand knows only promises, so the problems become its goals too. */
+function forbidProblems(design: Design, { problems }: DesignVerdict): Design {
+  const goals = problems.flatMap(({ severity, prohibitions }) => (severity === 'minor' ? [] : prohibitions));
+  return { ...design, promises: [...design.promises, ...goals].slice(0, MAX_PROMISES) };
+}
+
+interface ResultPaneProps {
+  name: string;
+  program: Program;
+  verdict: DesignVerdict;
+  changes: VerdictChanges | undefined;
+  onWatch: Watch;
+}
+
+export function ResultPane({ name, program, verdict, changes, onWatch }: ResultPaneProps) {
+  const { design, edit } = useEditor();
+  const { path } = useRouteContext();
+  const id = useId();
+  const [tab, setTab] = useState('problems');
+  const { goodDays, problems, untried, coverage } = verdict;
+  const getLink = () => new URL(`#cards=${encodeDesign({ name, design })}`, location.href).href;
+  const hasFindings = problems.some(({ severity }) => severity !== 'minor');
+  const untriedButton = untried.length > 0 && (
+    <ButtonRow className={styles.tools}>
+      <Button
+        variant={hasFindings ? 'plain' : 'primary'}
+        onClick={() => edit((draft) => addUntried(draft, untried))}
+      >
+        {`Add ${formatList(untried)}`}
+      </Button>
+    </ButtonRow>
+  );
+  return (
+    <div className={styles.pane}>
+      {!hasFindings && untriedButton}
+      <div className={styles.goodDays} data-part="good-day">
+        {changes?.isGoodDayChanged && <p className={styles.change}>Your edit has changed the good day.</p>}
+        {goodDays.map((day) => (
+          <p key={day.title}>
+            <strong>{`${day.title}: `}</strong>
+            {formatEnding(day)} <WatchButton story={day} onWatch={onWatch} />
+          </p>
+        ))}
+      </div>
+      <Tabs id={id} label="Result" tabs={TABS} value={tab} onChange={setTab} />
+      <div {...getPanelProps(id, 'problems', tab)}>
+        {problems.length === 0 && (
+          <p className={styles.removed}>
+            Each run was compared with the good day. Check that the good day is what you want.
+          </p>
+        )}
+        <ProblemList problems={problems} changes={changes} onWatch={onWatch} />
+      </div>
+      <div {...getPanelProps(id, 'table', tab)}>
+        <FailureTable verdict={verdict} onWatch={onWatch} />
+      </div>
+      {hasFindings && untriedButton}
+      <Disclosure summary="What the search covered">
+        <ul className={styles.events}>
+          {coverage.map((text) => (
+            <li key={text}>{text}</li>
+          ))}
+        </ul>
+      </Disclosure>
+      <ButtonRow className={styles.tools}>
+        <ButtonLink
+          href={hrefTo(path, getDesignDarePath({ name, design: forbidProblems(design, verdict) }, true))}
+        >
+          Break it by hand
+        </ButtonLink>
+        <CopyButton
+          icon={<CopyIcon size={16} />}
+          text={() => formatMarkdown(name, getLink(), program, verdict)}
+          successMessage="Copied, with each problem’s steps and a link."
+        >
+          Copy as Markdown
+        </CopyButton>
+      </ButtonRow>
+    </div>
+  );
+}

@@ -1,0 +1,48 @@
+import { useEffect, useRef, useState } from 'react';
+import type { Program } from '#/engine/designs/program';
+import { compareVerdicts, type VerdictChanges } from '#/engine/designs/review/compare-verdicts';
+import type { DesignVerdict } from '#/engine/designs/review/judge-design';
+import { designClient } from '#/web/cards/use-design-report';
+
+/** Edits often come in quick succession, and each cancels the worker. */
+const DEBOUNCE_MS = 150;
+
+export interface VerdictState {
+  /** The program that was judged, which may be an earlier one. */
+  readonly program: Program;
+  readonly verdict: DesignVerdict | Error;
+  /** False while it covers only single failures. */
+  readonly isFinal: boolean;
+  /** Since the previous final verdict, if there was one. */
+  readonly changes?: VerdictChanges | undefined;
+}
+
+const fallback = async () => (await import('#/web/workers/design-jobs')).findProblems;
+
+/** Judges a design in a worker, and returns the latest verdict. Another program, or null, cancels the search. */
+export function useVerdict(program: Program | null): VerdictState | null {
+  const [state, setState] = useState<VerdictState | null>(null);
+  const previous = useRef<DesignVerdict>(undefined);
+  useEffect(() => {
+    if (!program) return;
+    const controller = new AbortController();
+    const { signal } = controller;
+    const finish = (verdict: DesignVerdict) => {
+      if (signal.aborted) return;
+      const changes = previous.current && compareVerdicts(previous.current, verdict);
+      previous.current = verdict;
+      setState({ program, verdict, isFinal: true, changes });
+    };
+    const fail = (error: Error) => signal.aborted || setState({ program, verdict: error, isFinal: true });
+    const onProgress = (verdict: DesignVerdict) => setState({ program, verdict, isFinal: false });
+    const timer = setTimeout(
+      () => designClient.run('findProblems', program, { signal, fallback, onProgress }).then(finish, fail),
+      DEBOUNCE_MS,
+    );
+    return () => {
+      clearTimeout(timer);
+      controller.abort();
+    };
+  }, [program]);
+  return state;
+}
