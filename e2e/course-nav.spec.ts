@@ -18,7 +18,7 @@ const searchField = (page: Page) => outline(page).getByRole('searchbox');
 async function followCore(page: Page): Promise<void> {
   await page.goto('course/');
   await waitForPage(page);
-  await page.getByRole('link', { name: 'Follow this path' }).click();
+  await page.getByRole('link', { name: 'Start', exact: true }).click();
   await expect(page).toHaveURL(/learn\//);
 }
 
@@ -81,7 +81,7 @@ test('the core course ends with what the learner has done, and what to do next',
     .click();
   const getLinks = (name: string) => page.getByRole('region', { name }).getByRole('link');
   await expect(getLinks('Not finished yet')).toHaveCount(coreSlugs.length - 1);
-  await expect(getLinks('What to do next')).toHaveText(['Review', 'Build Raft', 'Test your own design']);
+  await expect(getLinks('What to do next')).toHaveText(['Review', 'Puzzles', 'Tools']);
   await axe('the summary');
 });
 

@@ -20,7 +20,7 @@ test('the selected learning path determines the next lesson', async ({ page }) =
     .getByRole('link', { name: /^Next/ });
   await page.goto('course/');
   await waitForPage(page);
-  await page.getByRole('button', { name: 'I teach a class' }).click();
+  await page.getByText('Plan a semester').click();
   await page.getByRole('link', { name: 'Start week 1' }).click();
   await expect(page).toHaveURL(/learn\/neither\/$/);
   await page.goto('learn/cap/');
@@ -29,13 +29,21 @@ test('the selected learning path determines the next lesson', async ({ page }) =
   await expect(nextLessonLink).toHaveAttribute('href', /learn\/pacelc\/$/);
 });
 
-test('opens the learning path that the hash names or that is pressed', async ({ page }) => {
+test('opens only the list that the hash names', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('course/#outage');
   await waitForPage(page);
   await expect(page.getByText('It stayed down after the fix')).toBeVisible();
-  const followPathLink = page.getByRole('link', { name: 'Follow this path' });
-  await expect(followPathLink).toBeHidden();
-  await page.getByRole('button', { name: 'The core course' }).click();
-  await expect(followPathLink).toBeVisible();
+  await expect(page.getByText('Start week 1')).toBeHidden();
+});
+
+test('stays on the path of the five topics when one of its lessons is picked', async ({ page, axe }) => {
+  await page.goto('course/');
+  await waitForPage(page);
+  await axe('the course page');
+  await page.getByRole('link', { name: 'Follow them as one path' }).click();
+  await expect(page.getByRole('banner')).toContainText('The five topics 1 of');
+  await page.goBack();
+  await page.getByRole('region', { name: 'Clocks' }).getByRole('link').last().click();
+  await expect(page.getByRole('link', { name: /^Next in the five topics/ }).last()).toHaveAttribute('href', /learn\/partial-failure\/$/);
 });

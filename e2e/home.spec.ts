@@ -1,8 +1,12 @@
 // The home page, for new and for returning visitors.
 
+import { SIDE_TOOLS } from '../src/course/side-tools';
 import { button, waitForPage, waitForShell } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 
+const LAPTOP = { width: 1366, height: 650 };
+
+const topicList = (page: Page) => page.getByRole('list', { name: 'Topics' });
 const startLink = (page: Page) => page.getByRole('link', { name: 'Start the first lesson' });
 const getObservationRows = (page: Page) => page.locator('[data-observation-row]');
 
@@ -64,6 +68,7 @@ test('the layout does not shift on the first tap on a phone', { tag: '@firefox' 
 test('shows a returning visitor where they stopped and the demo, from the first paint', {
   tag: '@firefox',
 }, async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
   await page.goto('learn/neither/');
   await waitForPage(page);
   await page.evaluate(() => {
@@ -82,6 +87,7 @@ test('shows a returning visitor where they stopped and the demo, from the first 
   expect((await card.boundingBox())?.height).toBe(before?.height);
   const continueLink = card.getByRole('link', { name: 'Continue' });
   await expect(startLink(page)).toBeHidden();
+  await expect(topicList(page)).toBeInViewport({ ratio: 1 });
   await continueLink.click();
   await expect(page).toHaveURL(/learn\/neither\/$/);
 });
@@ -95,9 +101,24 @@ test('shows the first-visit page without JavaScript', async ({ browser, baseURL 
   await context.close();
 });
 
-test('names the topics, and leads from each to its part of the course', async ({ page }) => {
+test('shows the five topics on a laptop without scrolling, and leads to their lessons', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
   await page.goto('');
   await waitForPage(page);
-  await page.getByRole('link', { name: /^Raft and Paxos/ }).click();
-  await expect(page.getByRole('heading', { name: 'Consensus', exact: true })).toBeInViewport();
+  await expect(topicList(page).getByRole('heading')).toHaveText(['The eight fallacies', 'CAP', 'Consistency models', 'Clocks', 'Failure modes']);
+  await expect(topicList(page)).toBeInViewport({ ratio: 1 });
+  await page.getByRole('link', { name: /^CAP/ }).click();
+  await expect(page.getByRole('heading', { name: 'Replication and CAP' })).toBeInViewport();
+});
+
+test('leads to one page that says whom each tool is for', async ({ page, axe }) => {
+  await page.goto('');
+  await waitForPage(page);
+  await axe('the home page');
+  const links = page.getByRole('navigation', { name: 'Main' }).getByRole('link');
+  await expect(links).toHaveText(['Course', 'Puzzles', 'Tools']);
+  await links.last().click();
+  const names = ['Lab', 'Review', 'Glossary', ...SIDE_TOOLS.map(({ name }) => name)];
+  await expect(page.getByRole('main').getByRole('listitem')).toContainText(names.map((name) => `${name} For`));
+  await axe('the tools');
 });

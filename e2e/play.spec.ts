@@ -87,9 +87,10 @@ async function playEndingAfter(page: Page, id: string): Promise<void> {
 test('leads from the home page’s first screen to a first win', { tag: '@slow' }, async ({ page }) => {
   await page.setViewportSize(PHONE);
   await open(page, '');
-  for (const name of ['Play chapter 1', 'Start the first lesson'])
-    await expect(link(page, name)).toBeInViewport({ ratio: 1 });
-  await link(page, 'Play chapter 1').click();
+  await expect(link(page, 'Start the first lesson')).toBeInViewport({ ratio: 1 });
+  await link(page, 'Puzzles').click();
+  await expect(link(page, 'Play the game')).toBeInViewport({ ratio: 1 });
+  await link(page, 'Play the game').click();
   await playOpening(page);
   await solve(page, 'pay-twice');
   await expect(getByPart(page, 'next')).toHaveText(getLevel('beat-the-key').puzzle.title);
@@ -122,7 +123,8 @@ for (const viewport of [PHONE, PHONE_ON_ITS_SIDE, LAPTOP]) {
     await open(page, 'play/end/');
     await link(page, `All ${puzzles.length - finalBreaks.length} puzzles`).click();
     await expect(heading(page)).toHaveText('Puzzles');
-    await expect(link(page, /^(Done unaided|To revisit):/)).toHaveCount(game.length);
+    await expect(page.getByText(`${game.length} of ${puzzles.length - finalBreaks.length} solved`)).toBeVisible();
+    await expect(page.getByRole('listitem').filter({ hasText: getLevel('charge-once').puzzle.title })).toContainText('Done unaided');
   });
 }
 
@@ -242,6 +244,41 @@ test('works offline once entered, and names only what was solved', async ({ brow
     getLevel('beat-the-key').puzzle.concept,
   ]);
   await cleanUp();
+});
+
+test('follows the filtered list, also after a reload and Back', async ({ page }) => {
+  await open(page, 'puzzles/');
+  await page.getByRole('group', { name: 'Kind' }).getByText('Break').click();
+  await page.getByLabel('Topic').selectOption('Consensus');
+  const links = page.getByRole('main').getByRole('region').getByRole('link');
+  const titles = await links.allInnerTexts();
+  expect(titles).toContain(getLevel('pick-the-leader').puzzle.title);
+  expect(titles).not.toContain(getLevel('pay-twice').puzzle.title);
+  const [first = '', second = '', third = ''] = titles;
+  await links.first().click();
+  await expect(heading(page)).toHaveText(first);
+  await page.goBack();
+  await expect(links).toHaveText(titles);
+  await page.goForward();
+  await expect(heading(page)).toHaveText(first);
+  await page.reload();
+  await waitForPage(page);
+  await expect(page.getByText('Part of this link is damaged.')).toBeHidden();
+  for (const title of [second, third]) {
+    await link(page, 'Skip').click();
+    await expect(heading(page)).toHaveText(title);
+  }
+  await link(page, 'Puzzles').click();
+  await expect(links).toHaveText(titles);
+});
+
+test('leads from a dare to the next one in the list', async ({ page }) => {
+  await open(page, 'puzzles/?kind=dare');
+  const links = page.getByRole('region', { name: 'Judge' }).getByRole('link');
+  const second = await links.nth(1).innerText();
+  await links.first().click();
+  await link(page, 'Skip').click();
+  await expect(heading(page)).toContainText(second);
 });
 
 test('explains a term in the rules on a tap', async ({ page }) => {

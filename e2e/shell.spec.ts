@@ -19,6 +19,8 @@ const routes = [
   'chaos/',
   'glossary/',
   'design/',
+  'puzzles/',
+  'tools/',
   'about/',
 ];
 
@@ -53,8 +55,8 @@ test.describe('prerendered pages', () => {
       // Controls that need JavaScript are hidden.
       await expect(page.getByRole('group', { name: 'Theme' })).toBeHidden();
       await expect(page.getByRole('button', { name: 'Play', exact: true })).toHaveCount(0);
-      await page.getByRole('link', { name: 'Lab' }).first().click();
-      await expect(page).toHaveURL(/\/lab\/$/);
+      await page.getByRole('link', { name: 'Tools' }).first().click();
+      await expect(page).toHaveURL(/\/tools\/$/);
       await context.close();
     });
 
@@ -115,8 +117,8 @@ test.describe('navigation', () => {
     await expect(page).toHaveURL(/\/learn\/neither\/$/);
     await expect(page).toHaveTitle('Unknown outcomes · Faultline');
     await expect(page.locator('main h1')).toBeFocused();
-    await page.getByRole('link', { name: 'Lab' }).first().click();
-    await expect(page).toHaveURL(/base\/lab\/$/);
+    await page.getByRole('link', { name: 'Tools' }).first().click();
+    await expect(page).toHaveURL(/base\/tools\/$/);
     await page.getByRole('link', { name: 'Faultline', exact: true }).click();
     await expect(page).toHaveURL(/base\/$/);
     expect(await page.evaluate(() => 'sameDocument' in window)).toBe(true);
@@ -126,7 +128,7 @@ test.describe('navigation', () => {
     await page.goto('learn/neither/');
     await waitForPage(page);
     const home = page.getByRole('link', { name: 'Faultline', exact: true });
-    // Click after the URL has changed, but before the lab has rendered.
+    // Click after the URL has changed, but before the next page has rendered.
     await home.evaluate((link) => {
       const push = history.pushState.bind(history);
       history.pushState = (...entry) => {
@@ -135,7 +137,7 @@ test.describe('navigation', () => {
         (link as HTMLAnchorElement).click();
       };
     });
-    await page.getByRole('link', { name: 'Lab' }).first().click();
+    await page.getByRole('link', { name: 'Tools' }).first().click();
     await expect(page).toHaveURL(/base\/$/);
     await expect(page).toHaveTitle(/^Faultline/);
   });
@@ -189,8 +191,8 @@ test.describe('navigation', () => {
     const mainNav = page.getByRole('navigation', { name: 'Main' });
     await expect(mainNav).toBeHidden();
     await page.getByRole('button', { name: 'Menu', exact: true }).click();
-    await mainNav.getByRole('link', { name: 'Lab' }).click();
-    await expect(page).toHaveURL(/\/lab\/$/);
+    await mainNav.getByRole('link', { name: 'Tools' }).click();
+    await expect(page).toHaveURL(/\/tools\/$/);
     await expect(page.locator('#menu:popover-open')).toHaveCount(0);
     // Without a lesson's outline button, the links fit.
     await expect(mainNav).toBeVisible();
@@ -293,9 +295,9 @@ test.describe('offline', () => {
   test('client-side navigation works after the first visit', async ({ browser }) => {
     const { server, page, cleanUp } = await startIsolatedSite(browser);
     await server.close();
+    await page.getByRole('link', { name: 'Tools', exact: true }).click();
     await page.getByRole('link', { name: 'Lab', exact: true }).click();
-    await page.getByRole('link', { name: /^History checker/ }).click();
-    await expect(page).toHaveTitle(/History checker/);
+    await expect(page).toHaveTitle('Lab · Faultline');
     await cleanUp();
   });
 });

@@ -32,18 +32,8 @@ const MAX_DEEPER_LESSONS = 3;
 /** The path, the lesson that lends its thumbnail, the title and the description. */
 const NEXT_STEPS = [
   ['/practice/', 'correct', 'Review', 'Questions from your lessons, at growing intervals.'],
-  [
-    '/exercises/#project',
-    'raft-log',
-    'Build Raft',
-    'Write a key-value store that survives crashes and partitions.',
-  ],
-  [
-    '/design/',
-    'starting-small',
-    'Test your own design',
-    'Model a system from work, and let the lab break it.',
-  ],
+  ['/puzzles/', 'idempotency-keys', 'Puzzles', 'Build a design from cards, or break another system.'],
+  ['/tools/', 'starting-small', 'Tools', 'Run experiments of your own.'],
 ] as const;
 
 /** The whole core at a glance. The lists below it say the same in words. */

@@ -3,6 +3,7 @@ import { lessons } from 'virtual:lesson-search';
 import { loadSections } from 'virtual:search-passages';
 import { expect, it } from 'vitest';
 import { findCurrent } from '#/course/grading/successors';
+import { SIDE_TOOLS } from '#/course/side-tools';
 import { symptoms as outageSymptoms } from './learning-paths';
 import reportedQueries from './reported-queries.fixture.tsv?raw';
 import { loadSearch } from './search-lessons';
@@ -133,12 +134,9 @@ it.each([
 });
 
 it.each([
-  ['teacher', '/teach/'],
   ['review', '/practice/'],
-  ['fuzzer', '/chaos/'],
-  ['history checker', '/history/'],
-  ['exercises', '/exercises/'],
-  ['own design', '/design/'],
+  ['tools', '/tools/'],
+  ...SIDE_TOOLS.map(({ name, address }) => [name, address]),
 ])('ranks the right page first for "%s"', (query, path) => {
   expect(search(query).matches[0]?.path).toBe(path);
 });
@@ -215,7 +213,7 @@ it('finds each puzzle by its title', () => {
 
 it.each([
   ['slow webhook overwrote newer status', 'two-statuses'],
-  ['two customers bought the last seat', 'last-seat'],
+  ['two leaders both paid', 'both-leaders-pay'],
   ['cache keeps the old price after an update', 'two-readers'],
   ['worker died and the job was lost', 'survive-the-worker'],
 ])('lists a fitting puzzle among the first five results for "%s"', (query, id) => {

@@ -131,8 +131,10 @@ export async function loadSearch(): Promise<(query: string) => SearchResults> {
   return (query) => {
     // Not in the index, because log lines are full of numbers.
     const numbered = lessons.find(({ number }) => number === Number(query));
-    const { pages, completeEntries } = search(numbered?.term ?? query);
-    const puzzlePages = searchPuzzles(numbered?.term ?? query).pages.slice(0, MAX_PUZZLE_MATCHES);
+    const text = numbered?.term ?? query;
+    const { pages, completeEntries } = search(text);
+    // The lessons have the puzzles' texts too, and their larger index is better at rejecting nonsense.
+    const puzzlePages = pages.length > 0 ? searchPuzzles(text).pages.slice(0, MAX_PUZZLE_MATCHES) : [];
     return {
       matches: pages
         .toSpliced(PAGES_BEFORE_PUZZLES, 0, ...puzzlePages)

@@ -1,0 +1,124 @@
+/**
+ * Records the README's animation on the built site: `npm run build`, then `npx tsx e2e/record-readme.ts`.
+ * It needs ffmpeg on the PATH. The page's clock moves only between frames, so a slow machine drops none.
+ */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { chromium, expect, type Locator, type Page } from '@playwright/test';
+import { ensureBrowser } from '../src/tooling/scripts/browsers.mjs';
+import { serve } from '../src/tooling/scripts/serve.mjs';
+import { button } from './support/actions';
+import { feedback } from './support/frame';
+import { openArticle } from './support/lesson-puzzles';
+import { getBox, getCentre, getLinkCentre, move, type Point } from './support/stage';
+
+const DIST = fileURLToPath(new URL('../dist/', import.meta.url));
+const OUTPUT = fileURLToPath(new URL('../.github/lesson.gif', import.meta.url));
+const FRAME_MS = 80;
+const MAX_FRAMES = 400;
+
+/** Runs in the page. Screenshots don't show the real pointer. */
+function drawPointer(): void {
+  const pointer = document.body.appendChild(document.createElement('div'));
+  pointer.style.cssText = `position: fixed; z-index: 9999; width: 28px; height: 28px; margin: -14px;
+    border: 3px solid #111; border-radius: 50%; box-shadow: 0 0 0 2px #fff; pointer-events: none`;
+  for (const type of ['pointermove', 'pointerdown', 'pointerup'] as const)
+    addEventListener(type, ({ x, y, buttons }) => {
+      Object.assign(pointer.style, { left: `${x}px`, top: `${y}px`, background: buttons ? '#1119' : '#fff5' });
+    }, { capture: true });
+}
+
+/** Runs in the page. CSS animations ignore Playwright's clock. */
+function advanceAnimations(elapsedMs: number): void {
+  for (const animation of document.getAnimations()) {
+    if (animation.playState === 'finished') continue;
+    const timeMs = (animation.playState === 'paused' ? Number(animation.currentTime) : 0) + elapsedMs;
+    animation.pause();
+    animation.currentTime = timeMs;
+    if (timeMs >= Number(animation.effect?.getComputedTiming().endTime)) animation.finish();
+  }
+}
+
+/** Moves the mouse and the clock, and collects a PNG image of `panel` for each frame. */
+async function createRecorder(panel: Locator) {
+  const page = panel.page();
+  const clip = await getBox(panel);
+  const frames: Buffer[] = [];
+  let position = await getCentre(panel);
+
+  async function captureFrame(): Promise<void> {
+    if (frames.length >= MAX_FRAMES) throw new Error(`The recording hasn't ended after ${MAX_FRAMES} frames.`);
+    await page.clock.runFor(FRAME_MS);
+    await page.evaluate(advanceAnimations, FRAME_MS);
+    frames.push(await page.screenshot({ clip }));
+  }
+
+  async function moveTo(target: Point, durationMs: number): Promise<void> {
+    const count = Math.round(durationMs / FRAME_MS);
+    for (let i = 1; i <= count; i++) {
+      const share = (1 - Math.cos((Math.PI * i) / count)) / 2;
+      const { x, y } = move(position, (target.x - position.x) * share, (target.y - position.y) * share);
+      await page.mouse.move(x, y);
+      await captureFrame();
+    }
+    position = target;
+  }
+
+  return { frames, captureFrame, moveTo, wait: (durationMs: number) => moveTo(position, durationMs) };
+}
+
+/** Robs the bank of the CAP lesson twice: with a partition, and with slow links. */
+async function recordLesson(page: Page): Promise<Buffer[]> {
+  await page.clock.install({ time: 0 });
+  const panel = await openArticle(page, 'cap');
+  await page.clock.pauseAt(3_600_000);
+  await page.evaluate(drawPointer);
+  await button(panel, 'Reset').click();
+  const { frames, captureFrame, moveTo, wait } = await createRecorder(panel);
+
+  await moveTo(move(await getLinkCentre(panel, 'A', 'B'), 20, -60), 480);
+  await page.mouse.down();
+  await moveTo(move(await getLinkCentre(panel, 'C', 'B'), 36, 30), 800);
+  await page.mouse.up();
+  await moveTo(move(await getCentre(button(panel, 'Reset')), 70, 0), 640);
+  while (!(await panel.getAttribute('data-tone'))) await captureFrame();
+  await expect(feedback(panel)).toContainText('You win');
+  await wait(2400);
+
+  await moveTo(await getCentre(button(panel, 'Reset')), 320);
+  await page.mouse.down();
+  await wait(160);
+  await page.mouse.up();
+  const { x, y, width, height } = await getBox(panel.getByRole('slider'));
+  const getSliderPoint = (share: number) => ({ x: x + width * share, y: y + height / 2 });
+  await moveTo(getSliderPoint(0.25), 640);
+  await page.mouse.down();
+  await moveTo(getSliderPoint(0.1), 480);
+  await wait(800);
+  await moveTo(getSliderPoint(0.85), 1600);
+  await wait(2400);
+  await expect(feedback(panel)).toContainText('You win');
+  return frames;
+}
+
+function writeGif(frames: readonly Buffer[]): void {
+  const palette = 'split[a][b];[a]palettegen=max_colors=128[p];[b][p]paletteuse=dither=none';
+  const input = ['-f', 'image2pipe', '-framerate', String(1000 / FRAME_MS), '-i', '-'];
+  execFileSync('ffmpeg', ['-v', 'error', '-y', ...input, '-vf', palette, OUTPUT], { input: Buffer.concat(frames) });
+}
+
+if (spawnSync('ffmpeg', ['-version']).status !== 0) throw new Error('The recording needs ffmpeg. Install it, and put it on your PATH.');
+if (!existsSync(DIST)) throw new Error('There is no site to record. Run `npm run build` first.');
+
+const browser = await chromium.launch({ executablePath: (await ensureBrowser('chromium')).path });
+const server = await serve({ root: DIST });
+try {
+  const viewport = { width: 1366, height: 650 };
+  const frames = await recordLesson(await browser.newPage({ baseURL: server.url, viewport, serviceWorkers: 'block' }));
+  writeGif(frames);
+  console.log(`Wrote ${frames.length} frames to ${OUTPUT}. Look at them before you commit.`);
+} finally {
+  await browser.close();
+  await server.close();
+}
