@@ -27,13 +27,15 @@ const FULL_SIZE_TITLE_LENGTH = 38;
 const getLessonFile = (slug: string) => `learn/${slug}/preview.png`;
 const getPuzzleFile = (id: string) => `play/${id}/preview.png`;
 
-/** Returns a page's image. An exercise shares that of its lesson. A page without a run of its own has none. */
+/** Returns a page's image. A side tool's page that is named after a lesson shares its image. A page without a run of its own has none. */
 export function findPreview(route: Route): LinkPreview | null {
   if (route.page === 'home' || route.page === 'game' || route.page === 'course')
     return { file: 'preview.png', alt: 'A asked B to pay. Nothing came back. Did B pay?' };
   if (route.page === 'puzzle')
     return { file: getPuzzleFile(route.id), alt: 'The puzzle’s system, before the first move.' };
-  const lesson = 'slug' in route && lessons.find(({ slug }) => slug === route.slug);
+  const lesson = lessons.find(({ slug }) =>
+    route.page === 'tool' ? route.path.endsWith(`/${slug}/`) : route.page === 'lesson' && route.slug === slug,
+  );
   return lesson
     ? { file: getLessonFile(lesson.slug), alt: `The simulated system of the lesson “${lesson.term}”.` }
     : null;

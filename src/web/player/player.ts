@@ -44,8 +44,14 @@ export class Player {
   private readonly navigator: RunNavigator;
   private readonly editor: RunEditor;
 
-  /** @throws If the variant is invalid or a step cannot be replayed. */
-  constructor(readonly options: PlayerOptions) {
+  /**
+   * @param createTries Lets a subclass change how the run is edited.
+   * @throws If the variant is invalid or a step cannot be replayed.
+   */
+  constructor(
+    readonly options: PlayerOptions,
+    createTries = (...parts: ConstructorParameters<typeof Tries>) => new Tries(...parts),
+  ) {
     const store = new PlayerStore();
     const session = new Session(options, store);
     const preview = new RunPreview(session);
@@ -60,7 +66,7 @@ export class Player {
     this.editor = new RunEditor(store, session, cursor, this.reader, this.playback, this.navigator);
     this.tries = session.isEndless
       ? null
-      : new Tries(store, session, cursor, this.reader, preview, this.playback, this.navigator, this.editor);
+      : createTries(store, session, cursor, this.reader, preview, this.playback, this.navigator, this.editor);
     this.store = store.api;
     this.module = options.module;
     this.hasOperationHistory = options.module.history !== undefined;

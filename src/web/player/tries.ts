@@ -43,12 +43,12 @@ export class Tries {
   constructor(
     private readonly store: PlayerStore,
     private readonly session: Session,
-    private readonly cursor: Cursor,
+    protected readonly cursor: Cursor,
     private readonly reader: RunReader,
     private readonly runPreview: RunPreview,
     private readonly playback: Playback,
     private readonly navigator: RunNavigator,
-    private readonly editor: RunEditor,
+    protected readonly editor: RunEditor,
   ) {
     let recordedRevision: number | null = null;
     store.api.subscribe(({ revision, hasStarted, hasEnded, mode, isPreviewing, simulationError }) => {

@@ -35,7 +35,7 @@ it('fails a wrong caption, an unknown scenario, an unused picture and another co
     { id: 'guide.mdx', verdict: 'failed', detail: expect.stringMatching(/<Quiz>.*"unused"/) },
     { id: 'a-log/right', verdict: 'passed', picture: { kind: 'logs' } },
     { id: 'a-log/wrong', verdict: 'failed' },
-    { id: 'a-log/unused', verdict: 'failed', detail: 'The lab has no scenario called nowhere.' },
+    { id: 'a-log/unused', verdict: 'failed', detail: 'The Lab has no scenario called nowhere.' },
   ]);
 });
 

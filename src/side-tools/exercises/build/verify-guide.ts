@@ -29,7 +29,7 @@ interface RawGuide {
 
 /**
  * Returns a verdict for the page, and one for each picture, with an id such as `raft-reads/noOp`.
- * @param lessonScenario What a picture runs unless it names one of the lab's scenarios.
+ * @param lessonScenario What a picture runs unless it names one of the Lab's scenarios.
  * @param module The protocol of all these scenarios.
  */
 export function verifyGuide(
@@ -48,7 +48,7 @@ export function verifyGuide(
   const verify = (definition: unknown) => {
     const { extraScenario: name } = definition as PictureDefinition;
     if (name !== undefined && !scenarios.has(name))
-      throw new Error(`The lab has no scenario called ${name}.`);
+      throw new Error(`The Lab has no scenario called ${name}.`);
     const scenario = scenarioSchema.parse(name === undefined ? lessonScenario : scenarios.get(name));
     const runner = new ScenarioRunner(scenario, module);
     return verifyPicture(definition, runner, new Map([[scenario.name, runner]]));

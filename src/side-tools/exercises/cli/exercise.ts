@@ -132,7 +132,7 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
     .option('--seed <n>', 'selects the random fault schedules', parseSeed, 1)
     .option(
       '--site <url>',
-      'the address of the lab, for links',
+      'the address of Faultline, for links',
       process.env.FAULTLINE_URL ?? 'http://localhost:5173/',
     )
     .action(async (name: string, files: string[], { seed, site }: { seed: number; site: string }) => {
@@ -240,7 +240,7 @@ function formatTask(name: string, exercise: Exercise): string {
     describeFaults(exercise),
     describeTiming(exercise),
     '## What you can use',
-    'Your file runs on every node that the lab doesn’t run itself. A crash loses its variables, keeps the disk, and runs the file again.',
+    'Your file runs on every node that Faultline doesn’t run itself. A crash loses its variables, keeps the disk, and runs the file again.',
     [...specific, ...general].map(({ usage, description }) => `- \`${usage}\`: ${description}`).join('\n'),
     '## Testing',
     `In Faultline’s folder, run \`npm run -s lab -- exercise test ${name} <path of solution.js>\`.`,

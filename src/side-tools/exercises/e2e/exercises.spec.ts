@@ -12,6 +12,7 @@ import {
 import { expect, type Page, test } from '#e2e/support/fixtures';
 import { startIsolatedSite } from '#e2e/support/isolated-site';
 import { selectTheme, themes } from '#e2e/support/themes';
+import { encodeSharedCode } from '../model/link';
 
 const PATH = 'exercises/neither/';
 const TEST_TIMEOUT = { timeout: 90_000 };
@@ -466,4 +467,17 @@ test('the editor and the sandbox load only with an exercise, and then work offli
   await button(page, 'Test').click();
   await expect(report(page)).toContainText('That breaks', TEST_TIMEOUT);
   await cleanUp();
+});
+
+test('an old link to a design in JavaScript leads to the cards, and offers its code', async ({ page }) => {
+  const source = "design({ nodes: ['a', 'b'] });";
+  const fragment = encodeSharedCode({ source, run: { seed: 1, calls: [], steps: [], endUs: 1 } });
+  await page.goto(`exercises/design/${fragment}`);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    button(page, 'Download the link’s code').click(),
+  ]);
+  expect(readFileSync(await download.path(), 'utf8')).toBe(source);
+  await expect(page).toHaveURL(/(?<!exercises)\/design\/#code=/);
+  await expect(button(page, 'Download your drafts')).toHaveCount(0);
 });

@@ -9,7 +9,7 @@ export type { Exercise, PlannedCall, RunEvent, RunFacts, UserCall } from './exer
 /** Loss, delay, duplication, reordering and partitions. */
 export const NETWORK_FAULTS: readonly Verb[] = ['drop', 'delay', 'duplicate', 'cut', 'heal', 'rule'];
 export const CRASHES: readonly Verb[] = ['crash', 'restart'];
-/** After this time without an answer, one of the lab's clients tries the next server. */
+/** After this time without an answer, one of Faultline's clients tries the next server. */
 export const CLIENT_TIMEOUT_MS = 400;
 
 type Faults = readonly TimedCommand[];

@@ -1,5 +1,5 @@
 /**
- * The simulator role of a client that the lab owns. It sends each user's call to a server as `request`, and
+ * The simulator role of a client that Faultline owns. It sends each user's call to a server as `request`, and
  * retries until a server answers `{ ok: true }`, like the clients in section 8 of the Raft paper.
  */
 

@@ -17,7 +17,7 @@ export interface ApiEntry {
 }
 
 /**
- * An append-only record that the lab owns, such as a ledger. It survives crashes, and learners' code can't
+ * An append-only record that Faultline owns, such as a ledger. It survives crashes, and learners' code can't
  * change or delete its entries. Properties are judged on these records.
  */
 export interface Output {
@@ -54,7 +54,7 @@ interface ExerciseNode {
   readonly id: string;
   readonly label: string;
   readonly icon: IconName;
-  /** If set, the lab runs this node instead of the learner's code. Keyed by message kind. */
+  /** If set, Faultline runs this node instead of the learner's code. Keyed by message kind. */
   readonly service?: Readonly<Record<string, Endpoint>>;
   /** Makes a service without endpoints send its users' calls to the learner's nodes: see `client-role.ts`. */
   readonly isClient?: boolean;

@@ -14,7 +14,7 @@ describeSolutions(
   { randomSchedules: 5 },
 );
 
-describe('records that the lab owns', () => {
+describe('records that Faultline owns', () => {
   const { exercise, starter } = getExercise('idempotency-keys');
   const withCharge = (body: string) => `${starter.source}\nnode.on('charge', ({ amount }) => { ${body} });`;
 

@@ -44,7 +44,7 @@ function findBrokenAssumption({ nodes, faults }: Exercise, { outages, commands }
   const assumption = [
     outages.some(({ isDiskLost }) => isDiskLost) && 'no disk is lost',
     outages.some(({ node }) => nodes.some(({ id, service }) => id === node && service)) &&
-      'the lab’s own nodes don’t crash',
+      'Faultline’s own nodes don’t crash',
     ...excluded.map((verb) => ASSUMPTIONS[verb]),
   ].find(Boolean);
   return assumption ? `The exercise assumes that ${assumption}.` : null;

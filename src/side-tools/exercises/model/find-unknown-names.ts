@@ -14,7 +14,7 @@ export interface UnknownName {
 
 const MAX_NAMES = 20;
 
-/** What the sandbox has besides the lab's API. */
+/** What the sandbox has besides Faultline's API. */
 const SANDBOX_GLOBALS: readonly string[] = `
   AggregateError Array ArrayBuffer BigInt BigInt64Array BigUint64Array Boolean DataView Date Error EvalError
   Float32Array Float64Array Function Infinity Int8Array Int16Array Int32Array JSON Map Math NaN Number Object
@@ -56,7 +56,7 @@ function getLocals(node: AnyNode): Identifier[] {
 }
 
 /**
- * Returns the first few globals that don't exist, and members that the lab's objects don't have. A name that the
+ * Returns the first few globals that don't exist, and members that Faultline's objects don't have. A name that the
  * file declares anywhere counts as known, so that right code is never underlined.
  * @param apiPaths What the code may use, such as `node.disk.get`.
  * @throws If the source has a syntax error.

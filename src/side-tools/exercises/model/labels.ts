@@ -1,4 +1,4 @@
-/** The wording of an exercise's runs. It is generic, because the lab doesn't know the learner's protocol. */
+/** The wording of an exercise's runs. It is generic, because Faultline doesn't know the learner's protocol. */
 
 import type { Labels, LaneLabels, ListLines, RunAtCursor } from '#/engine/contracts';
 import { fitMessage, TIMEOUT, withOperand } from '#/engine/contracts/labels';

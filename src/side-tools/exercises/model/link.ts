@@ -39,7 +39,7 @@ export function encodeSharedCode(shared: SharedCode): string | null {
 export function decodeSharedCode(fragment: string): SharedCode | string {
   const body = fragment.slice(LINK_PREFIX.length);
   if (/^v\d+\./.test(body) && !body.startsWith(VERSION))
-    return 'This link was made by another version of the lab. Reload the page, or ask for a new link.';
+    return 'This link was made by another version of Faultline. Reload the page, or ask for a new link.';
   try {
     const packed = fragment.length <= MAX_LINK_LENGTH ? fromBase64(body.slice(VERSION.length)) : null;
     // A longer text is cut off, and then fails to parse.

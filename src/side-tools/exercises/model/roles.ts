@@ -15,7 +15,7 @@ import {
 
 export const LEARNER_ROLE = 'your code';
 
-/** The names of the lab's own history records. An output is the durable list `@<name>`. */
+/** The names of Faultline's own history records. An output is the durable list `@<name>`. */
 export const CALL_RECORD = `${RESERVED_PREFIX}call`;
 export const ANSWER_RECORD = `${RESERVED_PREFIX}answer`;
 export const ERROR_RECORD = `${RESERVED_PREFIX}error`;
@@ -50,7 +50,7 @@ const MAX_EFFECTS_PER_SECOND = 1_500;
 const MAX_OUTPUT_LENGTH = 16_000_000;
 const TOO_MANY_EFFECTS = `The node caused more than ${MAX_EFFECTS_PER_SECOND} messages, timers or writes in one second. Look for messages that multiply, such as refusals that each cause a retry at once.`;
 const FORGED_ANSWER =
-  'The code answered a call that isn’t running. It has changed a built-in object that the lab needs. Remove that change.';
+  'The code answered a call that isn’t running. It has changed a built-in object that Faultline needs. Remove that change.';
 const TOO_MUCH_OUTPUT = 'The node sent or saved more than 16 MB. Look for data that keeps growing.';
 
 function hasShape(value: Json | undefined, shape: Shape): boolean {

@@ -35,7 +35,7 @@ export function ExercisesPage() {
   return (
     <>
       <PageHeader title="Exercises" status={`${solved.length} of ${exercises.length} solved`}>
-        Write the fix in JavaScript or TypeScript. The lab tries to break it.
+        Write the fix in JavaScript or TypeScript. The test tries to break it.
       </PageHeader>
       {DIFFICULTIES.map((difficulty, level) => (
         <TileGroup

@@ -56,8 +56,8 @@ export function Task({ exercise }: { exercise: Exercise }) {
       <ApiList entries={specific} />
       <h2>Messages, disk and time</h2>
       <p>
-        Your file runs on every node that the lab doesn’t run itself. Each node has its own variables. A crash
-        loses them, keeps the disk, and runs the file again.
+        Your file runs on every node that Faultline doesn’t run itself. Each node has its own variables. A
+        crash loses them, keeps the disk, and runs the file again.
       </p>
       <ApiList entries={general} />
       <p className={styles.note}>

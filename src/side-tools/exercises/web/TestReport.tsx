@@ -90,7 +90,7 @@ function Verdict({
             ) : (
               <>
                 That breaks “{result.property}”{result.run.steps.length === 0 && ', without any fault'}.{' '}
-                {result.hasTimedOut && `The lab waited ${formatDuration(result.run.endUs)}.`}
+                {result.hasTimedOut && `The test waited ${formatDuration(result.run.endUs)}.`}
               </>
             )}
           </p>

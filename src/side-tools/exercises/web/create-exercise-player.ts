@@ -1,7 +1,10 @@
 /** Plays a run of a learner's code from its effect cache, and fetches more of the cache when the faults change. */
 
 import { withConsistencyChecker } from '#/engine/results/consistency-checker';
-import { animationTicker, Player, type Tries } from '#/web/player';
+import type { Command } from '#/engine/sim';
+import { animationTicker, Player, type Try } from '#/web/player';
+import type { FailureTableOptions } from '#/web/player/compute-failures';
+import { Tries } from '#/web/player/tries';
 import { EffectCache } from '../model/effect-cache';
 import type { Exercise } from '../model/exercise';
 import type { Faults } from '../model/exercise-run';
@@ -19,70 +22,100 @@ interface Options {
   readonly onError: (error: unknown) => void;
 }
 
-/** Rejects like `runCode`, or if the run's faults don't fit the code. */
-export async function createExercisePlayer({
-  slug,
-  exercise,
-  source,
-  run,
-  signal,
-  onError,
-}: Options): Promise<Player> {
-  const cache = new EffectCache();
-  const record = async (faults: Faults) =>
-    cache.merge(await runCode('record', { slug, source, run, faults }, { signal }));
-  await record(run.steps);
+/** Has the worker run the code with these faults, and adds its effects to the cache. */
+async function record(
+  { slug, source, run, signal }: Options,
+  cache: EffectCache,
+  faults: Faults,
+): Promise<void> {
+  cache.merge(await runCode('record', { slug, source, run, faults }, { signal }));
+}
 
-  const player = new Player({
-    scenario: createScenario(exercise, run),
-    module: withConsistencyChecker(createModule(exercise, cache)),
-    steps: run.steps,
-    ticker: animationTicker,
-  });
+/** The player simulates synchronously, so each edit waits until the cache covers the run that it leads to. */
+class ExerciseTries extends Tries {
+  private queue = Promise.resolve();
 
-  // The player simulates synchronously, so each edit waits until the cache covers the run that it leads to.
-  let queue = Promise.resolve();
-  const enqueue = (edit: () => Promise<void>) => {
-    queue = queue.then(edit).catch((error) => {
-      if (!signal.aborted) onError(error);
-    });
-  };
-  // An exercise's run has an end, so it is played in tries.
-  const tries = player.tries as Tries;
-  const add = tries.add.bind(tries);
-  const play = tries.play.bind(tries);
-  const continueWith = tries.continueWith.bind(tries);
+  constructor(
+    private readonly request: Options,
+    private readonly cache: EffectCache,
+    parts: ConstructorParameters<typeof Tries>,
+  ) {
+    super(...parts);
+  }
 
-  tries.add = (command) => {
-    if (player.validateCommand(command) !== null) return add(command);
+  override add(command: Command): string | null {
+    if (this.editor.validateCommand(command) !== null) return super.add(command);
     // The cursor moves on while the worker is busy. The fault still belongs where it was made.
-    const at = Math.round(player.now());
-    enqueue(async () => {
-      const commands = [...tries.current.commands, { at, command }];
-      await record(commands);
-      continueWith({ commands }, at);
-    });
+    const at = Math.round(this.cursor.time);
+    this.enqueue(
+      () => ({ commands: [...this.current.commands, { at, command }] }),
+      (changes) => super.continueWith(changes, at),
+    );
     return null;
-  };
-  tries.play = (changes) =>
-    enqueue(async () => {
-      await record(changes.commands ?? tries.current.commands);
-      play(changes);
-    });
-  tries.continueWith = (changes, at = Math.round(player.now())) =>
-    enqueue(async () => {
-      await record(changes.commands ?? tries.current.commands);
-      continueWith(changes, at);
-    });
-  // Running the code for every position of a drag would only build a backlog.
-  tries.preview = () => {};
-  // The run's own faults are what the report is about, so Reset discards only those added by hand.
-  player.restoreDefaults = () => player.load(run.steps, {});
-  player.computeFailures = ({ signal: tableSignal, onProgress }) =>
-    runCode(
+  }
+
+  override play(changes: Partial<Try>): void {
+    this.enqueue(
+      () => changes,
+      () => super.play(changes),
+    );
+  }
+
+  override continueWith(changes: Partial<Try>, at = Math.round(this.cursor.time)): void {
+    this.enqueue(
+      () => changes,
+      () => super.continueWith(changes, at),
+    );
+  }
+
+  /** Does nothing, because running the code for every position of a drag would only build a backlog. */
+  override preview(): void {}
+
+  /** @param getChanges Called once the earlier edits are done. */
+  private enqueue(getChanges: () => Partial<Try>, apply: (changes: Partial<Try>) => void): void {
+    const { request, cache } = this;
+    this.queue = this.queue
+      .then(async () => {
+        const changes = getChanges();
+        await record(request, cache, changes.commands ?? this.current.commands);
+        apply(changes);
+      })
+      .catch((error) => {
+        if (!request.signal.aborted) request.onError(error);
+      });
+  }
+}
+
+class ExercisePlayer extends Player {
+  constructor(
+    private readonly request: Options,
+    cache: EffectCache,
+  ) {
+    const { exercise, run } = request;
+    const scenario = createScenario(exercise, run);
+    const module = withConsistencyChecker(createModule(exercise, cache));
+    super(
+      { scenario, module, steps: run.steps, ticker: animationTicker },
+      (...parts) => new ExerciseTries(request, cache, parts),
+    );
+  }
+
+  /** The run's own faults are what the report is about, so Reset discards only those added by hand. */
+  override restoreDefaults = () => this.load(this.request.run.steps, {});
+
+  override computeFailures = ({ signal, onProgress }: FailureTableOptions) => {
+    const { slug, source, run } = this.request;
+    return runCode(
       'computeFailures',
       { slug, source, run },
-      { signal: tableSignal, onProgress: (cell) => cell && onProgress(cell) },
+      { signal, onProgress: (table) => table && onProgress(table) },
     );
-  return player;
+  };
+}
+
+/** Rejects like `runCode`, or if the run's faults don't fit the code. */
+export async function createExercisePlayer(options: Options): Promise<Player> {
+  const cache = new EffectCache();
+  await record(options, cache, options.run.steps);
+  return new ExercisePlayer(options, cache);
 }

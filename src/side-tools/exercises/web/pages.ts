@@ -1,5 +1,10 @@
 import { createElement } from 'react';
+import { findSideTool } from '#/course/side-tools';
 import type { ToolPages } from '#/web/router/tool-pages';
+
+/** In 1.x, this page tested designs in JavaScript. It now leads to the editor of cards. */
+const RETIRED_SLUG = 'design';
+const editor = findSideTool('design-editor');
 
 export const pages: ToolPages = {
   async load() {
@@ -9,9 +14,14 @@ export const pages: ToolPages = {
   children: {
     async listSlugs() {
       const { exercises } = await import('./bundled-exercises');
-      return [...exercises.keys()];
+      return [...exercises.keys(), ...(editor ? [RETIRED_SLUG] : [])];
     },
     async load(slug) {
+      if (slug === RETIRED_SLUG && editor) {
+        const { MovedPage } = await import('./MovedPage');
+        const { name, description, address } = editor;
+        return { title: name, description, element: createElement(MovedPage, { name, address }) };
+      }
       const [{ ExercisePage }, { exercises }] = await Promise.all([
         import('./ExercisePage'),
         import('./bundled-exercises'),

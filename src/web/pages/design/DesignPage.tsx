@@ -11,6 +11,7 @@ import styles from './DesignPage.module.css';
 import { DesignWorkbench } from './DesignWorkbench';
 import { createDesignStore, type DesignState, type DesignStore, listOtherVersions } from './design-store';
 import { readDesignLink } from './open-design';
+import { RetiredCodeNotice } from './RetiredCodeNotice';
 
 /** Outlives the page, so that the open design and its undo steps are still there after an attack by hand. */
 let designStore: DesignStore | undefined;
@@ -74,6 +75,7 @@ function LoadedEditor() {
       <div className={styles.body}>
         <ProgressWarning isLive />
         <VersionsNotice state={state} />
+        <RetiredCodeNotice />
         {problem && (
           <Notice
             tone="warning"

@@ -33,7 +33,7 @@ function getEdits(run: RunFacts, item: string) {
 }
 
 /**
- * Returns whether the list must have an item in the end, or null if both are allowed. The lab can't see which
+ * Returns whether the list must have an item in the end, or null if both are allowed. Faultline can't see which
  * additions a phone knows, only which ones could have reached it, and what it shows.
  */
 function mustBeListed(run: RunFacts, item: string): boolean | null {

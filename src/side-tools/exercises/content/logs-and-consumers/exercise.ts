@@ -31,7 +31,7 @@ export default {
   summary: 'Consume a log without skipping or repeating a message, across crashes and rebalances.',
   difficulty: 'medium',
   task: [
-    'A broker holds a log of refunds, and the lab runs it. You write two consumers and the database. A `consume` call assigns the log to a consumer, which must get the refunds paid in order.',
+    'A broker holds a log of refunds, and Faultline runs it. You write two consumers and the database. A `consume` call assigns the log to a consumer, which must get the refunds paid in order.',
     'The starter code commits its offset after each batch. But a consumer or the database can crash at any point. And after a rebalance, the old consumer isn’t told: it may still be working when the new one starts.',
   ],
   nodes: [

@@ -23,7 +23,7 @@ export default {
   difficulty: 'easy',
   task: [
     "You write the shop. For each `pay` call, ask the bank to charge the order, and return `'paid'`, `'failed'` or `'unknown'`.",
-    'The lab runs the bank. It charges every request that it receives, also a repeated one. The starter code sometimes tells the customer something that isn’t true. Fix that.',
+    'Faultline runs the bank. It charges every request that it receives, also a repeated one. The starter code sometimes tells the customer something that isn’t true. Fix that.',
   ],
   nodes: [
     { id: 'shop', label: 'Shop', icon: 'store' },

@@ -45,7 +45,7 @@ export default {
   summary: 'Run Raft’s election, so that no term ever has two leaders.',
   difficulty: 'medium',
   task: [
-    'The lab calls `campaign` on a server when its election timer fires. The server must then run elections until it wins one, and return the term that it leads. There is no log and there are no heartbeats here.',
+    'The test calls `campaign` on a server when its election timer fires. The server must then run elections until it wins one, and return the term that it leads. There is no log and there are no heartbeats here.',
     'The starter code has Raft’s rules: a server votes once per term, and three of five votes win. It still elects two leaders for one term, in two different ways. Find both.',
   ],
   nodes: IDS.map((id) => ({ id, label: id.toUpperCase(), icon: 'server' })),

@@ -75,7 +75,7 @@ export default {
   summary: 'Book a flight and a room at two companies, and never leave half a trip.',
   difficulty: 'hard',
   task: [
-    "You write the travel site. For each `trip` call, book a flight and a room. Return `'booked'`, or `'cancelled'` if the trip can’t take place. The lab runs the airline and the hotel, and either may be full.",
+    "You write the travel site. For each `trip` call, book a flight and a room. Return `'booked'`, or `'cancelled'` if the trip can’t take place. Faultline runs the airline and the hotel, and either may be full.",
     'In the end, a trip must have both bookings or neither, also if the site crashes halfway. After a restart, your file runs again from the top, and the customer’s call is gone.',
   ],
   nodes: [

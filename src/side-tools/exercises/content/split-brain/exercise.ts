@@ -27,7 +27,7 @@ export default {
   summary: 'Stop a worker whose lease has expired from overwriting its successor’s work.',
   difficulty: 'medium',
   task: [
-    'Two workers save texts in a shared file. A worker must first get a lease from the lock service, which the lab runs. Each lease has a token, and a later lease has a larger one.',
+    'Two workers save texts in a shared file. A worker must first get a lease from the lock service, which Faultline runs. Each lease has a token, and a later lease has a larger one.',
     'A worker can pause, or its message can be late, until its lease has expired. You write the workers and the store. Make sure that an older lease never writes after a newer one has. Writing a text twice is allowed.',
   ],
   nodes: [

@@ -35,7 +35,7 @@ export interface DebugMessage {
 export type DebugStepType =
   /** Inputs. `start` is also a restart. Each starts a handler, and the effects of that handler follow it. */
   | ('start' | 'call' | 'receive' | 'timeout')
-  /** Effects. `write` is to the disk, and `output` is to one of the lab's records. */
+  /** Effects. `write` is to the disk, and `output` is to one of Faultline's records. */
   | ('send' | 'write' | 'output' | 'timer' | 'log' | 'answer' | 'error')
   /** The code has changed variables since its last effect, and now returns or waits. */
   | 'return'

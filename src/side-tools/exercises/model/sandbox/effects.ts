@@ -65,7 +65,7 @@ export interface ProbeReport {
   readonly notes: readonly ProbeNote[];
 }
 
-/** Starts the durable keys and history records that the lab owns. Code can't write such keys. */
+/** Starts the durable keys and history records that Faultline owns. Code can't write such keys. */
 export const RESERVED_PREFIX = '@';
 /** Ends the kind of a reply. */
 export const REPLY_SUFFIX = ' reply';

@@ -64,7 +64,7 @@ const OUT_OF_MEMORY =
   'The node ran out of memory. It has 16 MiB. Look for an array or object that keeps growing.';
 const TOO_MUCH_OUTPUT = 'One event sent or saved more than 200 kB. Send less.';
 const TOO_DEEP = `One event sent or saved data that is nested more than ${MAX_DEPTH} levels deep. Use a flat list.`;
-const INVALID_OUTPUT = 'The code has changed a built-in object that the lab needs. Remove that change.';
+const INVALID_OUTPUT = 'The code has changed a built-in object that Faultline needs. Remove that change.';
 
 export class Sandbox {
   /** The cost of the last step, in the units of `WORK`. */

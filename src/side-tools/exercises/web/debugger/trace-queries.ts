@@ -23,7 +23,7 @@ export function findOpeningStep({ steps, messages }: DebugTrace): number {
   );
   const event = steps[violation]?.event;
   if (steps[cause]?.event === event) {
-    // One of the lab's nodes has no lines, so the line to look at is the one that sent it a message.
+    // One of Faultline's nodes has no lines, so the line to look at is the one that sent it a message.
     const input = steps.find((step) => step.event === event && step.type === 'receive');
     const sentIn = messages[input?.message ?? -1]?.sentIn;
     return steps[cause]?.lines.length === 0 && sentIn !== undefined ? sentIn : cause;

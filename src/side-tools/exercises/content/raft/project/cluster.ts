@@ -38,7 +38,7 @@ export const ELECTION_CLUSTER = {
   },
 } satisfies Partial<Exercise>;
 
-/** The servers with the lab's two clients. */
+/** The servers with Faultline's two clients. */
 export const STORE_CLUSTER = {
   ...LIMITS,
   nodes: [

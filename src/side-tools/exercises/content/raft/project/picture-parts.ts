@@ -1,4 +1,4 @@
-/** What the guides' pictures share. They run the lab's Raft, mostly on three servers like the project. */
+/** What the guides' pictures share. They run Faultline's Raft, mostly on three servers like the project. */
 
 import { bothWays, constantLatency, ms, type Variant } from '#/course/author';
 import type { LogRow } from '#/course/author/pictures';
