@@ -9,7 +9,7 @@ import { emptyProgress, getExerciseProgress, ProgressWarning, useAllProgress } f
 import { Link } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { CheckIcon, Tabs, useMediaQuery } from '#/web/ui';
-import { AssignmentLink } from '../course/AssignmentLink';
+import { AssignmentLink } from '#/web/pages/course/AssignmentLink';
 import { type CatalogEntry, catalog, getCatalogEntry } from './catalog';
 import styles from './Exercise.module.css';
 import { Guide } from './Guide';
