@@ -36,7 +36,18 @@ function getInitialContents(history: History, object: ObjectName, key: string | 
 }
 
 const DEFINITIONS_DIFFER =
-  'Definitions differ: if each client may order concurrent writes in its own way, every causal history has this guarantee, and so has this one.';
+  'Definitions differ: if each client may order concurrent writes in its own way, every causal or PRAM history has this guarantee, and so has this one.';
+
+const PRAM_GUARANTEES = ['read-your-writes', 'monotonic-reads', 'monotonic-writes'] as const;
+
+/** Textbooks equate these models with session guarantees, which holds only if one execution meets them all. */
+const GUARANTEES_BY_MODEL: Partial<Record<ModelName, readonly ModelName[]>> = {
+  pram: PRAM_GUARANTEES,
+  causal: [...PRAM_GUARANTEES, 'writes-follow-reads'],
+};
+
+const CHECKED_ALONE =
+  'Its session guarantees still hold, because each is checked alone, and may explain the reads in a different way.';
 
 const TIMEOUT_ADVICE =
   'If it timed out, it may have happened: record it as unknown, which is :info in a Jepsen history.';
@@ -128,9 +139,10 @@ export function checkRecordedHistory(
         : eventualConsistencyHints[object];
     if (weakerModelHint) sentences.push(weakerModelHint);
   }
+  const holds = (other: ModelName) => checkHistory(history, object, other, hintOptions).verdict === 'ok';
   const assumesOneOrder = model === 'monotonic-reads' || model === 'read-your-writes';
-  if (assumesOneOrder && checkHistory(history, object, 'causal', hintOptions).verdict === 'ok')
-    sentences.push(DEFINITIONS_DIFFER);
+  if (assumesOneOrder && holds('pram')) sentences.push(DEFINITIONS_DIFFER);
+  if (GUARANTEES_BY_MODEL[model]?.every(holds)) sentences.push(CHECKED_ALONE);
   if (initialHint !== null) sentences.push(initialHint);
   return { ...checkResult, reason: sentences.join(' ') };
 }

@@ -26,6 +26,9 @@ it('finds two orders of concurrent writes causal but not sequential, and says th
 
 it.each([
   'W(x)1 R(x)1',
+  'W(x)1 | R(x)1',
+  'Wx1 Rx=1',
+  '|-W(x)1-|-R(x)1-|',
   'w(x,1), r(x, 1)',
   'W(x=1); R(x)=1',
   'write(x, 1) read(x) -> 1',
@@ -62,6 +65,10 @@ it('takes time from the columns, and says so', () => {
 
 it.each([
   ['P1: W(x)1 R(x) W(x)2', 1, 11],
+  ['P1: |--W(x)1---->', 1, 8],
+  ['P1: W(x)1 |------|', 1, 5],
+  ['P1: |-W(x)1--R(x)1-|', 1, 7],
+  ['P1: --W(x)1--------\nP2:        --R(x)0--', 2, 14],
   ['P1: W(x)1\nW(x)2', 2, 1],
   ['P1: W(x)1\nP1: R(x)1', 2, 1],
 ])('points at the mistake in %j', (text, line, column) => {
@@ -75,4 +82,36 @@ it('agrees with the answers to a lesson’s question in this notation', () => {
   expect(runs.map((text) => check(text, 'sequential').verdict)).toEqual(
     question.items.map(({ isYes }) => (isYes ? 'ok' : 'violated')),
   );
+});
+
+it.each(['|-|', '[-]', '[ ]', '<->', '├─┤', '|=|', '(.)'])(
+  'reads bars drawn with %s as intervals',
+  (marks) => {
+    const [start, stroke = '', end] = marks;
+    const draw = (call: string, before: number, after: number) =>
+      start + stroke.repeat(before) + call + stroke.repeat(after) + end;
+    const judge = (write: string, indent: number, read: string) =>
+      check(`A: ${write}\nB: ${' '.repeat(indent)}${read}`, 'linearizable').verdict;
+    expect(judge(draw('W(x)1', 1, 17), 11, draw('R(x)0', 1, 1))).toBe('ok');
+    expect(judge(draw('W(x)1', 17, 1), 2, draw('R(x)1', 1, 1))).toBe('ok');
+    expect(judge(draw('Wx1', 2, 2), 3, draw('Rx1', 2, 2))).toBe('ok');
+    expect(judge(draw('W(x)1', 1, 1), 8, draw('R(x)0', 1, 1))).toBe('ok');
+    expect(judge(draw('W(x)1', 1, 1), 9, draw('R(x)0', 1, 1))).toBe('violated');
+  },
+);
+
+it('tells bars from the time axis that they lie on', () => {
+  const { operations } = parse('A:\t--|-Wx1-|---|Rx1|-->').history;
+  expect(operations).toMatchObject([
+    { start: 10, end: 16 },
+    { start: 20, end: 24 },
+  ]);
+});
+
+it('says that each session guarantee is checked alone, if those that make up PRAM hold without it', () => {
+  const text = 'P1: W(x)1\nP2: R(x)1 W(x)2 R(x)1';
+  const reason = expect.stringContaining('checked alone');
+  expect(check(text, 'pram')).toMatchObject({ verdict: 'violated', reason });
+  expect(check(text, 'causal')).toMatchObject({ verdict: 'violated', reason });
+  expect(check('P1: W(x)1 W(x)2 R(x)1', 'pram').reason).not.toEqual(reason);
 });

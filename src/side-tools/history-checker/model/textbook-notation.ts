@@ -8,8 +8,14 @@ import { type ParsedHistory, validateHistory } from './validate-history';
 const TAB_WIDTH = 8;
 const PROCESS = /^\s*([\p{L}\p{N}][\p{L}\p{N}_ ]{0,39}):/u;
 const COMMENT = /^\s*(#|\/\/|$)/;
-/** Some books draw a line between operations. */
-const SEPARATOR = /[\s,;|.–—→>-]*/y;
+/** What may be drawn between operations: punctuation, a time axis, or the bars of intervals. */
+const GAP = /[\s,;.=~–—─━═→←|│├┤<>[\]()-]*/y;
+const BAR_START = /[|│├<←[(](?=[^|│├┤<←[\]()]*$)/;
+const BAR_END = /[|│┤\])]/;
+/** An arrowhead ends only a bar that starts with one. Otherwise it belongs to a time axis. */
+const [ARROW_START, ARROW_END] = [/[<←]/, /[>→]/];
+/** An end of a bar, or dashes that start too late to be a time axis. */
+const BAR_PART = /[|│├┤<←[\]()]|(?:\s{3}|[–—─=-]\s{1,2})[–—─=-]{2}/;
 const VERB = String.raw`(?:write|read|wr|rd|put|get|w|r)_?\p{N}{0,3} ?[(\[]`;
 const VALUE = String.raw`["']?(-?[\p{L}\p{N}_⊥∅]+(?:\.\d+)?)["']?`;
 const SIGN = '(?::=|->|=>|<-|==|[=:→←])';
@@ -18,10 +24,15 @@ const OPERATION = new RegExp(
   String.raw`${VERB} *([\p{L}\p{N}_]+) *(?:(?:,|${SIGN}) *${VALUE} *[)\]]|[)\]] ?(?:${SIGN} *)?(?!${VERB})${VALUE})`,
   'iuy',
 );
-const FIRST_OPERATION = new RegExp(`${PROCESS.source}${SEPARATOR.source}${VERB}`, 'iu');
+/** `Wx1` or `Rx=a`. Its groups are the key and the value. */
+const SHORT_OPERATION = new RegExp(String.raw`[wr] ?([a-z]) ?(?:${SIGN} *|(?=\d|⊥|∅|nil))${VALUE}`, 'iuy');
+const FIRST_OPERATION = new RegExp(
+  `${PROCESS.source}${GAP.source}(?:${VERB}|${SHORT_OPERATION.source})`,
+  'iu',
+);
 
 const TIME_WARNING =
-  'This notation has no times. The lab assumes that time runs from left to right, so operations that stand above each other overlap. Only linearizability depends on that.';
+  'Time is read from left to right. An operation lasts as long as its bar, as in |--W(x)1--|, or else as long as its text. Operations that share a column overlap. Only linearizability depends on that.';
 
 /** Looks only at the start, which keeps it fast for large logs. */
 export const isTextbookNotation = (text: string): boolean =>
@@ -35,44 +46,92 @@ function parseValue(text: string): string | number | null {
   return /^-?\d{1,15}(\.\d+)?$/.test(text) ? Number(text) : text;
 }
 
-function parseLine({ text, offset, number }: Line): { operation: HistoryOperation; offset: number }[] {
-  const [label, process] = PROCESS.exec(text) ?? [];
-  if (!label || !process)
-    throw new ParseError(offset, 'Start each line with a process and a colon, as in “P1: W(x)1 R(y)0”.');
-  const operations = [];
-  let index = label.length;
-  let column = index;
+/** Indices of a line's characters, both inclusive. */
+interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+function matchAt(pattern: RegExp, text: string, index: number) {
+  pattern.lastIndex = index;
+  return pattern.exec(text);
+}
+
+/** Returns the column of each character. */
+function listColumns(text: string): number[] {
+  const columns = [];
+  let column = 0;
+  for (const character of text.split('')) {
+    columns.push(column);
+    column += character === '\t' ? TAB_WIDTH - (column % TAB_WIDTH) : 1;
+  }
+  return columns;
+}
+
+/** Widens an operation's text to its bar, given the gaps on both sides. Returns null if an end is missing. */
+function findBar({ start, end }: Span, before = '', after = ''): Span | null {
+  const opening = BAR_START.exec(before);
+  if (!opening) return null;
+  const closing = (ARROW_START.test(opening[0]) ? ARROW_END : BAR_END).exec(after);
+  return closing && { start: start - before.length + opening.index, end: end + 1 + closing.index };
+}
+
+/** Splits a line, from `from` on, into operations and the gaps before, between and after them. */
+function scanLine({ text, offset }: Line, from: number) {
+  const calls = [];
+  const gaps: string[] = [];
+  let index = from;
   for (;;) {
-    SEPARATOR.lastIndex = index;
-    for (const character of SEPARATOR.exec(text)?.[0] ?? '')
-      column += character === '\t' ? TAB_WIDTH - (column % TAB_WIDTH) : 1;
-    index = SEPARATOR.lastIndex;
-    if (COMMENT.test(text.slice(index))) return operations;
-    OPERATION.lastIndex = index;
-    const [whole, key, inside, after] = OPERATION.exec(text) ?? [];
+    const gap = matchAt(GAP, text, index)?.[0] ?? '';
+    gaps.push(gap);
+    index += gap.length;
+    if (COMMENT.test(text.slice(index))) return { calls, gaps };
+    const [whole, key, inside, after] =
+      matchAt(OPERATION, text, index) ?? matchAt(SHORT_OPERATION, text, index) ?? [];
     if (!whole || !key)
       throw new ParseError(
         offset + index,
         'Write an operation with its variable and value, such as W(x)1, R(x)1 or W(x,1).',
       );
-    const operation: HistoryOperation = {
-      process: process.trim(),
+    calls.push({
       type: /^[wp]/i.test(whole) ? 'write' : 'read',
       key,
       value: parseValue((inside ?? after) as string),
-      start: column,
-      end: column + whole.length - 1,
-      outcome: 'ok',
-      line: number,
-    };
-    operations.push({ operation, offset: offset + index });
+      start: index,
+      end: index + whole.length - 1,
+    });
     index += whole.length;
-    column += whole.length;
   }
 }
 
+function parseLine(line: Line): { operation: HistoryOperation; offset: number }[] {
+  const [label, process] = PROCESS.exec(line.text) ?? [];
+  if (!label || !process)
+    throw new ParseError(line.offset, 'Start each line with a process and a colon, as in “P1: W(x)1 R(y)0”.');
+  const { calls, gaps } = scanLine(line, label.length);
+  const isDivider = (gap: string, i: number) => gap.trim() === '|' && i > 0 && i < calls.length;
+  const hasBars = gaps.some((gap, i) => BAR_PART.test(gap) && !isDivider(gap, i));
+  const columns = listColumns(line.text);
+  return calls.map((call, i) => {
+    const offset = line.offset + call.start;
+    const span = hasBars ? findBar(call, gaps[i], gaps[i + 1]) : call;
+    // A guess at the missing end could give a false verdict.
+    if (!span)
+      throw new ParseError(offset, 'Put each operation inside a bar with two ends, as in |--W(x)1--|.');
+    const operation: HistoryOperation = {
+      ...call,
+      process: process.trim(),
+      start: columns[span.start] as number,
+      end: columns[span.end] as number,
+      outcome: 'ok',
+      line: line.number,
+    };
+    return { operation, offset };
+  });
+}
+
 /**
- * An operation lasts as long as its text. Variables start as 0 if one is read as 0 and none as NIL, and else empty.
+ * Times are columns. Variables start as 0 if one is read as 0 and none as NIL, and else empty.
  * @throws {ParseError} At the first thing that is not a process or an operation.
  */
 export function parseTextbookNotation(text: string, name: string, options: ParseOptions): ParsedHistory[] {
