@@ -1,6 +1,5 @@
 // Course navigation: the outline and search in the header, and Previous and Next at the end of a lesson.
 
-import { openHistoryLab } from '../src/side-tools/history-checker/e2e/history-lab';
 import { button, openLesson, waitForPage, waitForShell } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { startIsolatedSite } from './support/isolated-site';
@@ -162,8 +161,9 @@ test('slash works on a Cyrillic layout, but not while typing', async ({ page }) 
   await frame.getByRole('slider').dispatchEvent('keydown', { key: '.', code: 'Slash' });
   await expect(searchField(page)).toBeFocused();
 
-  await openHistoryLab(page);
-  const field = page.getByLabel('Paste a history');
+  await page.goto('lab/');
+  await waitForPage(page);
+  const field = page.getByLabel('Open a shared link');
   await field.pressSequentially('a/b');
   await expect(field).toHaveValue('a/b');
   await expect(outline(page)).toBeHidden();

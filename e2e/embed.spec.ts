@@ -1,5 +1,6 @@
 // Embedded figures: hidden panels, locked faults and blocked storage.
 
+import { readFileSync } from 'node:fs';
 import {
   button,
   closeDetails,
@@ -7,6 +8,7 @@ import {
   resultLine,
   selectInMenu,
   timeSlider,
+  waitForPage,
   watchClipboard,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
@@ -98,4 +100,29 @@ test.describe('with storage blocked', () => {
     await expect(warning).toBeVisible();
     await solveFirstPuzzle(page, pointerDriver(page));
   });
+});
+
+test('a picture is saved as an image, and embedded with a link back', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('learn/outbox/');
+  await waitForPage(page);
+  const picture = page.locator('[data-picture=saveFirst]');
+  await picture.scrollIntoViewIfNeeded();
+  await expect(picture).toHaveAttribute('data-awake');
+  await picture.getByRole('slider').press('Home');
+  const verdict = await picture.getByRole('status').textContent();
+  await button(picture, 'Save or embed').click();
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as an image').click()]);
+  expect(file.suggestedFilename()).toBe('faultline-outbox-saveFirst.png');
+  expect(readFileSync(await file.path(), 'utf8')).toMatch(/^.PNG/);
+  await button(page, 'Copy the embed code').click();
+  const code = await page.evaluate(() => navigator.clipboard.readText());
+  await page.goto(/src="([^"]+)"/.exec(code)?.[1] ?? '');
+  await expect(page.locator('[data-part=verdict]')).toHaveText(verdict ?? '');
+  await expect(page.getByRole('link', { name: /^From the lesson/ })).toHaveAttribute(
+    'href',
+    '../learn/outbox/',
+  );
+  await page.goto('picture/#outbox/constructor');
+  await expect(page.getByText('This picture is no longer in the course.')).toBeVisible();
 });

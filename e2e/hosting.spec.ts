@@ -1,4 +1,5 @@
 // The site where teachers put it: on restrictive hosts, in a course platform's frame, and as a link in a chat.
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { button, getByPart, openLabScenario, openLesson, selectInMenu, waitForPage } from './support/actions';
@@ -6,6 +7,7 @@ import { expect, type Page, test } from './support/fixtures';
 import { openArticle } from './support/lesson-puzzles';
 import { lessonSlugs } from './support/lesson-slugs';
 import { withPolicy } from './support/with-policy';
+import { openFramed } from './support/open-framed';
 
 const dist = fileURLToPath(new URL('../dist/', import.meta.url));
 const LOAD_FAILURE = 'Part of this page didn’t load';
@@ -98,30 +100,21 @@ test.describe('a script that fails to load', () => {
 });
 
 test.describe('in a course platform’s frame', () => {
-  const ASSIGNMENT = 'assignment/#v=2&title=Week&lessons=cap&end=1';
+  const RUN = 'lab/#scenario=neither';
   const WARNING = 'This page is inside another site';
   test.beforeEach(({ monitor }) =>
     monitor.allow(/\/\/localhost|404/, 'the platform is another site, without an icon'),
   );
 
-  async function openFramed(page: Page, url: string, attributes = '') {
-    // Any real document will do, because a browser may keep a routed one from framing a loopback address.
-    await page.goto(new URL('/', url.replace('127.0.0.1', 'localhost')).href);
-    await page.evaluate((html) => {
-      document.body.append(document.createRange().createContextualFragment(html));
-    }, `<iframe src="${url}" width="1000" height="700" ${attributes}></iframe>`);
-    return page.frameLocator('iframe');
-  }
-
-  test('an assignment warns, and links to itself in a tab', async ({ page, context, baseURL }) => {
-    const frame = await openFramed(page, baseURL + ASSIGNMENT);
+  test('a page warns, and links to itself in a tab', async ({ page, context, baseURL }) => {
+    const frame = await openFramed(page, baseURL + RUN);
     await expect(frame.getByText(WARNING)).toBeVisible();
     const [tab] = await Promise.all([
       context.waitForEvent('page'),
       frame.getByRole('link', { name: 'in a new tab' }).click(),
     ]);
-    await expect(tab).toHaveURL(baseURL + ASSIGNMENT);
-    await expect(button(tab, 'Download my work')).toBeVisible();
+    await expect(tab).toHaveURL(baseURL + RUN);
+    await expect(tab.getByRole('figure').first()).toBeVisible();
     await expect(tab.getByText(WARNING)).toHaveCount(0);
   });
 
@@ -132,36 +125,14 @@ test.describe('in a course platform’s frame', () => {
     await expect(embed.getByText(WARNING)).toHaveCount(0);
   });
 
-  test('a sandbox without downloads claims no success, and its text can be graded', async ({
-    page,
-    baseURL,
-    monitor,
-  }) => {
-    monitor.allow(/Download is disallowed/, 'the sandbox forbids downloads');
-    const frame = await openFramed(page, baseURL + ASSIGNMENT, 'sandbox="allow-scripts allow-same-origin"');
-    await expect(frame.getByLabel('copy this address')).toHaveValue(baseURL + ASSIGNMENT);
-    await frame.getByLabel('Your name').fill('Ann');
-    await frame.getByRole('button', { name: 'Download my work' }).click();
-    await expect(frame.getByText('may have blocked it')).toBeVisible();
-    await expect(frame.getByText('Saved as')).toHaveCount(0);
-    const buffer = Buffer.from(await frame.getByLabel('No file?').inputValue());
-    await page.goto('teach/');
-    await waitForPage(page);
-    await page.getByLabel('The assignment’s link').fill(baseURL + ASSIGNMENT);
-    await page
-      .locator('main input[type=file]')
-      .setInputFiles({ name: 'ann.txt', mimeType: 'text/plain', buffer });
-    await expect(page.getByText('1 file graded, 0 with an error')).toBeVisible();
-  });
-
   test('a sandbox that blocks modules gets a message with the address', async ({
     page,
     baseURL,
     monitor,
   }) => {
     monitor.allow(/CORS|ERR_FAILED/, 'the frame has no origin');
-    const frame = await openFramed(page, baseURL + ASSIGNMENT, 'sandbox="allow-scripts"');
-    await expect(frame.getByRole('alert').getByRole('link')).toHaveText(baseURL + ASSIGNMENT);
+    const frame = await openFramed(page, baseURL + RUN, 'sandbox="allow-scripts"');
+    await expect(frame.getByRole('alert').getByRole('link')).toHaveText(baseURL + RUN);
   });
 });
 

@@ -1,5 +1,4 @@
 import type { Locator } from '@playwright/test';
-import { openHistoryLab, operationBar } from '../src/side-tools/history-checker/e2e/history-lab';
 import { button, openLabScenario } from './support/actions';
 import { expect, test } from './support/fixtures';
 import { markers, nodeTarget } from './support/stage';
@@ -21,14 +20,4 @@ test('undo, redo and menu keys work on a Cyrillic layout', async ({ page }) => {
   await button(page, 'More').press('Enter');
   await press(page.getByRole('menuitem').first(), 'з', 'KeyP');
   await expect(page.getByRole('menuitem', { name: /^P/ }).first()).toBeFocused();
-});
-
-test('undo works in the history editor on a Cyrillic layout', async ({ page }) => {
-  await openHistoryLab(page);
-  const operations = operationBar(page, /./);
-  const count = await operations.count();
-  await button(page, 'Add operation').click();
-  await expect(operations).toHaveCount(count + 1);
-  await press(operations.first(), 'я', 'KeyZ', true);
-  await expect(operations).toHaveCount(count);
 });

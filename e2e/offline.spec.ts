@@ -1,6 +1,8 @@
 // The labs, and lessons that were opened or downloaded, work offline, also after an update.
+
 import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { SIDE_TOOLS } from '../src/course/side-tools';
 import { button, openLesson, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { pointerDriver } from './support/input-driver';
@@ -28,8 +30,11 @@ test('a new user completes the first lesson offline after one visit', { tag: '@f
   await page.getByRole('link', { name: 'All systems' }).click();
   await page.getByRole('link', { name: 'Paxos playground' }).click();
   await expect(page.getByRole('figure', { name: 'Paxos with 3 acceptors' })).toBeVisible();
-  await page.goto('chaos/');
-  await waitForPage(page);
+  for (const { address, name } of SIDE_TOOLS) {
+    await page.goto(`.${address}`);
+    await waitForPage(page);
+    await expect(page).toHaveTitle(`${name} · Faultline`);
+  }
   await cleanUp();
 });
 

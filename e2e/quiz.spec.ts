@@ -1,4 +1,4 @@
-// A lesson's quiz: loading, order, saved plays, printing and assignments.
+// A lesson's quiz: loading, order, saved plays and printing.
 
 import { button, getByPart, openLesson, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
@@ -31,25 +31,13 @@ for (const size of [
   });
 }
 
-test('wins survive a reload, and count in an assignment', async ({ page }) => {
+test('wins survive a reload', async ({ page }) => {
   await openLesson(page, 'neither');
   await solveFirstLessonPuzzles(page, pointerDriver(page));
   await page.reload();
   await waitForPage(page);
   for (const id of listArticlePuzzleIds('neither'))
     await expect(await revealPuzzle(page, id)).toHaveAttribute('data-tone', 'success');
-  await page.goto('teach/');
-  await waitForPage(page);
-  await page.getByText(/^Choose lessons/).click();
-  await page.getByRole('checkbox', { name: 'Unknown outcomes', exact: true }).check();
-  await page.getByRole('link', { name: 'See it as a student' }).click();
-  await expect(page.getByRole('link', { name: /^Puzzle .* Solved$/ })).toHaveCount(4);
-  await page.getByLabel('Your name').fill('Ann');
-  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download my work').click()]);
-  await page.goBack();
-  await expect(page.getByText('Assignment: 1 lesson, 4 puzzles and 0 exercises')).toBeVisible();
-  await page.locator('main input[type=file]').setInputFiles(await file.path());
-  await expect(page.getByText('4 of 4 puzzles solved')).toBeVisible();
 });
 
 test('a miss survives a reload, and still leads to its twin', async ({ page }) => {

@@ -1,7 +1,9 @@
 // The app shell: prerendering, deep links, CSP, themes, navigation, offline use and updates.
+
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { SIDE_TOOLS } from '../src/course/side-tools';
 import { serve } from '../src/tooling/scripts/serve.mjs';
 import { button, waitForPage } from './support/actions';
 import { createErrorMonitor, expect, test } from './support/fixtures';
@@ -15,12 +17,10 @@ const routes = [
   'practice/',
   'learn/neither/',
   'lab/',
-  'history/',
-  'chaos/',
   'glossary/',
-  'design/',
   'puzzles/',
   'tools/',
+  ...SIDE_TOOLS.map(({ address }) => address.slice(1)),
   'about/',
 ];
 

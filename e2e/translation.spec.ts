@@ -1,6 +1,5 @@
 // The same actions must produce the same text with and without a translator.
 
-import { modelButton, waitForCheck } from '../src/side-tools/history-checker/e2e/history-lab';
 import {
   button,
   expectEnded,
@@ -10,65 +9,21 @@ import {
   timeSlider,
   waitForPage,
 } from './support/actions';
-import { expect, type Page, test } from './support/fixtures';
+import { expect, test } from './support/fixtures';
 import { feedback } from './support/frame';
 import { pointerDriver } from './support/input-driver';
 import { openArticle, openingFrame, revealPuzzle, solveFirstPuzzle } from './support/lesson-puzzles';
 import { answerCorrectly, answerIncorrectly } from './support/quiz';
+import {
+  expectTranslatedJourney,
+  installTranslator,
+  press,
+  readText,
+  STRATEGIES,
+  type Step,
+  visit,
+} from './support/translator';
 
-type Strategy = 'wrap' | 'merge' | 'edit';
-
-/**
- * Runs in the page, from before hydration on. Changes text nodes as translators do, and marks what it has translated
- * with a zero-width space, so that the text differs for React but locators still match.
- */
-function installTranslator(strategy: Strategy): void {
-  const MARK = '\u200b';
-  const createFontElement = (text: string) =>
-    Object.assign(document.createElement('font'), { textContent: text + MARK });
-  const translate = {
-    wrap: (text: Text) => text.replaceWith(createFontElement(text.data)),
-    // Joins adjacent text nodes and splits them elsewhere, with the same DOM methods that React uses.
-    merge(text: Text) {
-      const parent = text.parentElement as Element;
-      const wrapper = parent.insertBefore(createFontElement(''), text);
-      let sentence = '';
-      while (wrapper.nextSibling instanceof Text) sentence += parent.removeChild(wrapper.nextSibling).data;
-      wrapper.append(...sentence.split(/(?= )/).map(createFontElement));
-    },
-    edit(text: Text) {
-      text.data += MARK;
-      text.parentNode?.normalize();
-    },
-  }[strategy];
-  function translatePage(): void {
-    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-    const texts: Text[] = [];
-    while (walker.nextNode()) texts.push(walker.currentNode as Text);
-    for (const text of texts) {
-      if (!text.isConnected || !text.data.trim() || text.data.includes(MARK)) continue;
-      if (!text.parentElement?.closest('font, script, noscript, svg, code, textarea, option, [translate=no]'))
-        translate(text);
-    }
-  }
-  addEventListener('DOMContentLoaded', () => {
-    translatePage();
-    setInterval(translatePage, 50);
-  });
-}
-
-type Step = (page: Page) => Promise<unknown>;
-
-const visit =
-  (path: string): Step =>
-  async (page) => {
-    await page.goto(path);
-    await waitForPage(page);
-  };
-const press =
-  (name: string): Step =>
-  (page) =>
-    button(page, name).first().click();
 const seek =
   (key: 'Home' | 'End'): Step =>
   (page) =>
@@ -98,12 +53,6 @@ const journeys: Record<string, Step[]> = {
     (page) => answerCorrectly(page, pointerDriver(page)),
     press('Next question'),
   ],
-  history: [
-    visit('history/'),
-    (page) => modelButton(page, 'sequential').click(),
-    (page) => press('Add operation')(page).then(() => waitForCheck(page)),
-    (page) => press('Undo')(page).then(() => waitForCheck(page)),
-  ],
   'lab and navigation': [
     visit('lab/'),
     (page) => page.locator('[href="#scenario=neither"]').click(),
@@ -120,47 +69,16 @@ const journeys: Record<string, Step[]> = {
       await page.waitForURL(/course\/$/);
     },
   ],
-  fuzz: [
-    visit('chaos/'),
-    press('Search for a run that breaks it'),
-    press('See the moment it breaks'),
-    (page) => page.getByLabel('Bug', { exact: true }).selectOption('none'),
-  ],
 };
 
-const readText = async (page: Page) =>
-  (await page.locator('main').innerText())
-    .replaceAll('\u200b', '')
-    .replace(/\s+/g, ' ')
-    .split(/(?<=\.) /);
-
 for (const [name, steps] of Object.entries(journeys)) {
-  for (const strategy of ['wrap', 'merge', 'edit'] as const) {
+  for (const strategy of STRATEGIES) {
     const tag = strategy === 'wrap' && name === 'lesson' ? '@slow' : [];
     test(`${name}: text stays current under a translator (${strategy})`, { tag }, async ({
       page,
       browser,
     }) => {
-      // A separate context, so that the two pages don't share progress.
-      const untranslatedPage = await browser.newPage({ reducedMotion: 'reduce', serviceWorkers: 'block' });
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      await page.addInitScript(installTranslator, strategy);
-      // Both pages must shuffle the options of questions in the same way.
-      for (const target of [page, untranslatedPage])
-        await target.addInitScript(() => {
-          if (location.protocol === 'http:') localStorage.setItem('faultline.shuffle-seed', 'learner');
-        });
-      try {
-        for (const [index, step] of steps.entries()) {
-          await Promise.all([step(untranslatedPage), step(page)]);
-          await expect.poll(() => page.locator('main h1').textContent()).toContain('\u200b');
-          await expect(async () => {
-            expect(await readText(page), `after step ${index + 1}`).toEqual(await readText(untranslatedPage));
-          }).toPass({ timeout: 60_000 });
-        }
-      } finally {
-        await untranslatedPage.close();
-      }
+      await expectTranslatedJourney(page, browser, strategy, steps);
     });
   }
 }

@@ -1,8 +1,11 @@
 // From the teachers' page to a table of grades.
 
 import { readFileSync } from 'node:fs';
-import { button, waitForPage } from '#e2e/support/actions';
+import { button, openLesson, waitForPage } from '#e2e/support/actions';
 import { expect, type Page, test } from '#e2e/support/fixtures';
+import { pointerDriver } from '#e2e/support/input-driver';
+import { solveFirstLessonPuzzles } from '#e2e/support/lesson-puzzles';
+import { openFramed } from '#e2e/support/open-framed';
 import { quiz } from '../../../../lessons/outbox/lesson';
 import puzzles from '../../../../lessons/outbox/puzzles';
 
@@ -12,9 +15,9 @@ async function download(page: Page, name: string) {
 }
 
 test('a teacher assigns work, and grades three files of which one is damaged', async ({ page, axe }) => {
-  await page.goto('');
+  await page.goto('tools/');
   await waitForPage(page);
-  await page.getByRole('contentinfo').getByRole('link', { name: /teach/i }).click();
+  await page.getByRole('main').getByRole('link', { name: /teach/i }).click();
   await page.getByLabel('Title').fill('Week 1');
   await page.getByText(/^Choose lessons/).click();
   await page.getByRole('checkbox', { name: 'Transactional outbox', exact: true }).check();
@@ -82,28 +85,43 @@ test('a cut-off link says so, and a title without spaces fits a phone', async ({
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });
 
-test('a picture is saved as an image, and embedded with a link back', async ({ page, context }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.goto('learn/outbox/');
+test('wins in a lesson count in an assignment', async ({ page }) => {
+  await openLesson(page, 'neither');
+  await solveFirstLessonPuzzles(page, pointerDriver(page));
+  await page.goto('teach/');
   await waitForPage(page);
-  const picture = page.locator('[data-picture=saveFirst]');
-  await picture.scrollIntoViewIfNeeded();
-  await expect(picture).toHaveAttribute('data-awake');
-  await picture.getByRole('slider').press('Home');
-  const verdict = await picture.getByRole('status').textContent();
-  await button(picture, 'Save or embed').click();
-  expect(await download(page, 'Save as an image')).toMatchObject({
-    name: 'faultline-outbox-saveFirst.png',
-    text: expect.stringMatching(/^.PNG/),
-  });
-  await button(page, 'Copy the embed code').click();
-  const code = await page.evaluate(() => navigator.clipboard.readText());
-  await page.goto(/src="([^"]+)"/.exec(code)?.[1] ?? '');
-  await expect(page.locator('[data-part=verdict]')).toHaveText(verdict ?? '');
-  await expect(page.getByRole('link', { name: /^From the lesson/ })).toHaveAttribute(
-    'href',
-    '../learn/outbox/',
-  );
-  await page.goto('picture/#outbox/constructor');
-  await expect(page.getByText('This picture is no longer in the course.')).toBeVisible();
+  await page.getByText(/^Choose lessons/).click();
+  await page.getByRole('checkbox', { name: 'Unknown outcomes', exact: true }).check();
+  await page.getByRole('link', { name: 'See it as a student' }).click();
+  await expect(page.getByRole('link', { name: /^Puzzle .* Solved$/ })).toHaveCount(4);
+  await page.getByLabel('Your name').fill('Ann');
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download my work').click()]);
+  await page.goBack();
+  await expect(page.getByText('Assignment: 1 lesson, 4 puzzles and 0 exercises')).toBeVisible();
+  await page.locator('main input[type=file]').setInputFiles(await file.path());
+  await expect(page.getByText('4 of 4 puzzles solved')).toBeVisible();
+});
+
+test('a sandbox without downloads claims no success, and its text can be graded', async ({
+  page,
+  baseURL,
+  monitor,
+}) => {
+  const path = 'assignment/#v=2&title=Week&lessons=cap&end=1';
+  monitor.allow(/\/\/localhost|404/, 'the platform is another site, without an icon');
+  monitor.allow(/Download is disallowed/, 'the sandbox forbids downloads');
+  const frame = await openFramed(page, baseURL + path, 'sandbox="allow-scripts allow-same-origin"');
+  await expect(frame.getByLabel('copy this address')).toHaveValue(baseURL + path);
+  await frame.getByLabel('Your name').fill('Ann');
+  await frame.getByRole('button', { name: 'Download my work' }).click();
+  await expect(frame.getByText('may have blocked it')).toBeVisible();
+  await expect(frame.getByText('Saved as')).toHaveCount(0);
+  const buffer = Buffer.from(await frame.getByLabel('No file?').inputValue());
+  await page.goto('teach/');
+  await waitForPage(page);
+  await page.getByLabel('The assignment’s link').fill(baseURL + path);
+  await page
+    .locator('main input[type=file]')
+    .setInputFiles({ name: 'ann.txt', mimeType: 'text/plain', buffer });
+  await expect(page.getByText('1 file graded, 0 with an error')).toBeVisible();
 });

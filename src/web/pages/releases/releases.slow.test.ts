@@ -12,6 +12,7 @@ import { openLink } from '#/engine/share-links/open';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { parseEmbedHash } from '#/web/pictures/picture-source';
 import { nullTicker, Player } from '#/web/player';
+import { FakeBrowser } from '#/web/progress/fake-browser.fixture';
 import { parseProgress } from '#/web/progress/parse-progress';
 import { matchRoute } from '#/web/router';
 import { loadContent } from '../lab/load-content';
@@ -69,7 +70,29 @@ it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
     ])
       delete lesson[tick];
   }
+  // 1.2.0 saves designs as drafts.
+  work.designs ??= (work.exercises['card-designs']?.drafts ?? []).map(({ source }: { source: string }) => ({
+    source,
+  }));
+  delete work.exercises['card-designs'];
   expect(parseProgress(text)).toMatchObject({ ok: true, invalidPaths: [], progress: work });
+});
+
+it.each([
+  ['code', 'v1-0-0'],
+  ['designs', 'v1-2-0'],
+])('keeps the side tools’ %s of %s through a lesson, a reload and an export', async (_, release) => {
+  const text = progressFiles[release] ?? '';
+  const drafts = Object.values<{ drafts: { source: string }[] }>(JSON.parse(text).exercises).flatMap(
+    ({ drafts }) => drafts,
+  );
+  expect(drafts).not.toEqual([]);
+  const browser = new FakeBrowser();
+  const tab = await browser.open();
+  await tab.importJson(text);
+  tab.update('neither', (lesson) => ({ ...lesson, isDone: true }));
+  const exported = (await browser.open()).exportJson();
+  for (const { source } of drafts) expect(exported).toContain(JSON.stringify(source));
 });
 
 it.each(Object.entries(progressFiles))(
