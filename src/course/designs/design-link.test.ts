@@ -1,10 +1,11 @@
 import { deflateSync, strToU8 } from 'fflate';
 import { expect, it } from 'vitest';
-import { CASE_NAMES, readCase } from '#/engine/designs/designs.fixture';
+import { CASE_NAMES, createDesign, readCase } from '#/engine/designs/designs.fixture';
 import { DesignError } from '#/engine/designs/schema';
 import { toBase64 } from '#/engine/share-links/base64';
 import { DAMAGED_LINK, decodeDesign, encodeDesign } from './design-link';
-import { BLANK_DESIGN } from './templates';
+
+const BLANK_DESIGN = createDesign([{ reply: 'ok' }]);
 
 const pack = (text: string) => toBase64(deflateSync(strToU8(text)));
 
