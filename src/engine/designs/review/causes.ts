@@ -1,12 +1,12 @@
 /** The wording of the failures that lead to a problem. */
 
 import { formatList } from '#/engine/text';
-import { applyMove } from '../apply-move';
+import { describeRun } from '../describe-run';
 import { isFailure, type Move } from '../moves';
 import type { Program, Step } from '../program';
-import type { FailureKind } from '../schema';
+import type { FailureKind, User } from '../schema';
 import { type FailureSite, getFailureSite } from '../search/state-space';
-import { createInitialState } from '../state';
+import type { Message } from '../state';
 
 const PREDICATES: Readonly<Record<FailureKind, string>> = {
   crash: 'crashes',
@@ -77,7 +77,8 @@ export function formatCauses(causes: readonly Cause[]): string {
 export function formatFailure(program: Program, site: FailureSite): string {
   const { place, kind } = site;
   const { subject, predicate } = getCause(program, site);
-  if (typeof place === 'string' || 'store' in place) return `${subject} ${predicate}`;
+  if (typeof place === 'string') return `${subject} crashes with several flows under way`;
+  if ('store' in place) return `${subject} ${predicate}`;
   if (kind === 'crash') return `${subject} crashes before ${formatAction(place)}`;
   if (kind === 'slow') return `${subject} stalls before ${formatAction(place)}`;
   if (place.kind === 'reply') return 'the reply to the user is lost';
@@ -86,12 +87,27 @@ export function formatFailure(program: Program, site: FailureSite): string {
   return `${subject} is unreachable when ${formatAction(place)}`;
 }
 
-/** Lists the failures of a run, in order. */
-export function listFailureSites(program: Program, moves: readonly Move[]): FailureSite[] {
-  let state = createInitialState(program);
-  return moves.flatMap((move) => {
-    const sites = isFailure(move) ? [getFailureSite(program, state, move)] : [];
-    state = applyMove(program, state, move).state;
-    return sites;
+/** Says what follows a run's failure: ", and Ann retries". Empty if nothing is repeated or given up. */
+export function formatReaction(program: Program, moves: readonly Move[]): string {
+  const { events } = describeRun(program, moves);
+  const failed = events
+    .filter(({ failure }) => failure)
+    .flatMap(({ move, before }) => ('execution' in move ? (before.executions[move.execution] ?? []) : []));
+  const reactions = events.slice(moves.findIndex(isFailure)).flatMap(({ move, before }) => {
+    if (move.kind === 'deliver') {
+      const { id, queue } = before.messages[move.message] as Message;
+      return failed.some(({ messageId }) => messageId === id) ? `${queue} delivers the message again` : [];
+    }
+    if (!('user' in move) || before.users[move.user]?.phase !== 'unsure') return [];
+    const { name, retries } = program.users[move.user] as User;
+    if (move.kind === 'give up') return `${name} gives up`;
+    return `${name} retries${retries === 'new key' ? ' with a new key' : ''}`;
   });
+  return [...new Set(reactions)].map((text) => `, and ${text}`).join('');
 }
+
+/** Lists the failures of a run, in order. */
+export const listFailureSites = (program: Program, moves: readonly Move[]): FailureSite[] =>
+  describeRun(program, moves).events.flatMap(({ move, before }) =>
+    isFailure(move) ? getFailureSite(program, before, move) : [],
+  );

@@ -7,7 +7,14 @@ import { NO_USER, type Program } from '../program';
 import { listFactItems, listFacts, matchesFacts, type Property } from '../promises';
 import type { DesignPromise } from '../schema';
 import type { FailureSite } from '../search/state-space';
-import { type Cause, formatCauses, formatFailure, getCause, listFailureSites } from './causes';
+import {
+  type Cause,
+  formatCauses,
+  formatFailure,
+  formatReaction,
+  getCause,
+  listFailureSites,
+} from './causes';
 import { EndingClassifier, type Finding, SEVERITIES, type Severity } from './ending-classifier';
 import { Explainer, type Wording } from './explainer';
 import { FactReader, type View } from './fact-reader';
@@ -262,7 +269,7 @@ export class ProblemFinder {
     const others = site ? dedupe([getCause(program, site), ...causes]).slice(1) : [];
     const start = sites.length > 1 ? `With ${sites.length} failures, for example if` : 'If';
     const sentences = [
-      site ? `${start} ${failures}.` : 'Nothing has to fail.',
+      site ? `${start} ${failures}${formatReaction(program, run.moves)}.` : 'Nothing has to fail.',
       detail,
       others.length > 0 && `Also if ${formatCauses(others)}.`,
     ];
