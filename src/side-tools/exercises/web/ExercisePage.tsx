@@ -5,11 +5,11 @@
 
 import { lessons } from 'virtual:lessons';
 import { lazy, Suspense, useState } from 'react';
+import { AssignmentLink } from '#/web/pages/course/AssignmentLink';
 import { emptyProgress, getExerciseProgress, ProgressWarning, useAllProgress } from '#/web/progress';
 import { Link } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { CheckIcon, Tabs, useMediaQuery } from '#/web/ui';
-import { AssignmentLink } from '#/web/pages/course/AssignmentLink';
 import { type CatalogEntry, catalog, getCatalogEntry } from './catalog';
 import styles from './Exercise.module.css';
 import { Guide } from './Guide';
