@@ -1,8 +1,9 @@
 import { type ReactNode, useState } from 'react';
+import { getCard } from '#/course/briefs/arrangement';
 import { findCardId } from '#/course/briefs/compile-brief';
 import { type BaseDare, type Dare, hasDeck } from '#/course/dares/dare';
 import type { LoadedDare } from '#/course/dares/dare-play';
-import type { RunDescription } from '#/engine/designs/describe-run';
+import type { RunDescription, RunEvent } from '#/engine/designs/describe-run';
 import type { Step } from '#/engine/designs/program';
 import { getFlow, getStep } from '#/engine/designs/state';
 import { cx } from '#/web/ui';
@@ -10,8 +11,8 @@ import board from './CardBoard.module.css';
 import { CardView } from './CardView';
 import styles from './Dare.module.css';
 import { DesignFlow } from './DesignFlow';
-import { getActor } from './draw-design';
 import { FlowList } from './FlowList';
+import { getActor } from './stage-workers';
 
 interface DareBoardProps {
   loaded: LoadedDare<BaseDare>;
@@ -20,6 +21,18 @@ interface DareBoardProps {
   /** Lights the card of this event, counted from 1. Without it, tags show where each execution goes on. */
   replayPosition: number | undefined;
   children: ReactNode;
+}
+
+/** Returns the author's text of the card that runs in an event. Other designs' cards say no more than the caption. */
+export function findRunningCard(
+  { dare, program }: LoadedDare<BaseDare>,
+  event: RunEvent | undefined,
+): string | undefined {
+  const actor = event && getActor(event);
+  if (!actor || !hasDeck(dare)) return undefined;
+  const flow = dare.flows[actor.flow];
+  const id = findCardId(dare, dare.arrangement, getStep(program, actor));
+  return flow && id && getCard(flow, id).text;
 }
 
 /** The cards of a finished design, beside its stage. */

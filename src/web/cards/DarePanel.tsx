@@ -12,28 +12,33 @@ import { formatCount } from '#/engine/text';
 import { Panel, type PanelProps } from '#/web/puzzle/Panel';
 import { ShareButton } from '#/web/puzzle/ShareButton';
 import { hrefTo, useRouteContext } from '#/web/router';
-import { Button, ButtonLink, cx, Disclosure, UndoIcon } from '#/web/ui';
+import { Button, ButtonLink, cx, Disclosure } from '#/web/ui';
+import { AttackStage } from './AttackStage';
 import { ChoiceList } from './ChoiceList';
 import { Coverage } from './Coverage';
 import styles from './Dare.module.css';
-import { DareBoard } from './DareBoard';
-import { DesignStage, EventCaption, ReplayControls } from './DesignStage';
+import { DareBoard, findRunningCard } from './DareBoard';
+import { EventCaption, ReplayControls } from './DesignStage';
 import { getAttackPath } from './dare-link';
+import { GUIDING_HINT } from './dare-machine';
 import { ReasonQuestion } from './ReasonQuestion';
-import { type DareSession, type DareState, GUIDING_HINT, useDare } from './use-dare';
+import { type DareSession, type DareState, useDare } from './use-dare';
 
 interface DarePanelProps extends DareSession, Pick<PanelProps, 'renderTitle'> {
   /** The site path of the unplayed dare. */
   darePath: string;
   /** The main button at the end, which leads on. */
   next: ReactNode;
+  /** Replaces the attack's hints and verdict, for a learner who knows the verdict already. */
+  exit?: ReactNode;
   onRestart: () => void;
 }
 
 type View = DareState & DarePanelProps & { readonly getHref: (path: string) => string };
 type Content = Omit<PanelProps, 'title' | 'stage'>;
 
-const JUDGING = 'The lab is working out what can happen next…';
+const SLOW = { attacking: { judging: 'slow' } } as const;
+const JUDGING = 'The search is working out what can happen next…';
 
 function renderList(heading: string, lines: readonly string[], className?: string) {
   return (
@@ -49,7 +54,8 @@ function renderList(heading: string, lines: readonly string[], className?: strin
 }
 
 /** A deck names the harms to bring about. Any other design has only its promises. */
-function renderGoals({ deck, program, hasStarted }: View) {
+function renderGoals({ deck, program, phase }: View) {
+  const hasStarted = !phase.matches('predicting');
   if (!deck) {
     const properties: Property[] = [...program.design.promises, 'completion'];
     if (program.users.length > 0) properties.push('success');
@@ -87,25 +93,25 @@ function renderQuestion(view: View): Content {
 
 const formatSearchStatus = ({ hasSearchFailed }: View): string =>
   hasSearchFailed
-    ? 'The lab’s search didn’t finish. Reload the page to try again.'
-    : 'The lab is trying every order of events…';
+    ? 'The search didn’t finish. Reload the page to try again.'
+    : 'The search is trying every order of events…';
 
 function formatHint(view: View): string {
   const { dare, report, choices, hintNumber, guidance } = view;
   if (hintNumber < GUIDING_HINT) return dare.hint;
   if (!report || view.isGuidancePending) return formatSearchStatus(view);
   if (!guidance && report.verdict !== 'holds') return formatHeadline(view.program, report);
-  if (!guidance) return 'The lab finds no attack. What stops yours?';
+  if (!guidance) return 'The search finds no attack. What stops yours?';
   const options = choices.flatMap(({ actor, action, move, failures }) => [
     { move, text: `Next is ${actor}: ${action}.` },
     ...failures.map((failure) => ({ move: failure.move, text: `Make ${actor} fail: “${failure.text}”.` })),
   ]);
   const option = options.find(({ move }) => move && getMoveId(move) === guidance.moveId);
-  return option?.text ?? 'The lab knows an attack from an earlier point. Go back to it.';
+  return option?.text ?? 'The search knows an attack from an earlier point. Go back to it.';
 }
 
-function formatPrompt({ saved, isOwn, isSlow }: View, { moves, isEnding }: Position): string {
-  if (isSlow) return JUDGING;
+function formatPrompt({ saved, isOwn, phase }: View, { moves, isEnding }: Position): string {
+  if (phase.matches(SLOW)) return JUDGING;
   if (isEnding) return 'This run has kept every promise.';
   if (isOwn || moves.length > 0) return 'Who moves next?';
   return saved.prediction === 'possible' ? 'You say broken. Prove it.' : 'You say safe. Now test it.';
@@ -117,11 +123,6 @@ function renderAttack(view: View, position: Position): Content {
   const canRetry = rewindTo !== undefined || position.isEnding;
   return {
     rules: renderGoals(view),
-    titleTool: (
-      <Button variant="quiet" onClick={view.reveal}>
-        {saved.prediction === 'impossible' ? 'It’s safe' : 'I can’t break it'}
-      </Button>
-    ),
     feedback: (
       <>
         {hintNumber > 0 && <p>{`Hint: ${formatHint(view)}`}</p>}
@@ -131,20 +132,23 @@ function renderAttack(view: View, position: Position): Content {
         </p>
       </>
     ),
-    controls: <ChoiceList choices={view.choices} isBusy={view.isPending} onMove={view.play} />,
+    controls: (
+      <ChoiceList
+        choices={view.choices}
+        isBusy={view.phase.matches({ attacking: 'judging' })}
+        onMove={view.play}
+      />
+    ),
     tools: (
       <>
-        <Button
-          variant="quiet"
-          icon={<UndoIcon />}
-          unavailable={saved.moves.length === 0}
-          onClick={view.undo}
-        >
+        <Button variant="quiet" unavailable={saved.moves.length === 0} onClick={view.undo}>
           Undo
         </Button>
-        <Button variant="quiet" unavailable={hintNumber === GUIDING_HINT} onClick={view.showHint}>
-          Hint
-        </Button>
+        {!view.exit && (
+          <Button variant="quiet" unavailable={hintNumber === GUIDING_HINT} onClick={view.showHint}>
+            Hint
+          </Button>
+        )}
         {canRetry ? (
           <Button variant="primary" onClick={() => view.rewind(rewindTo ?? 0)}>
             {rewindTo === undefined ? 'Try again' : 'Go back'}
@@ -153,6 +157,9 @@ function renderAttack(view: View, position: Position): Content {
           <Button variant="quiet" onClick={() => view.play(RUN_TO_END)}>
             Let the rest run
           </Button>
+        )}
+        {view.exit ?? (
+          <Button onClick={view.reveal}>{saved.prediction === 'possible' ? 'Give up' : 'It’s safe'}</Button>
         )}
       </>
     ),
@@ -194,7 +201,7 @@ function renderBroken(view: View, broken: Property): Content {
     ? explainHarm(deck, deck.arrangement, broken)
     : { harm: 'A promise is broken', reason: `The promise was: ${formatProperty(broken)}` };
   const isRight = isOwn || saved.prediction === 'possible';
-  if (view.sent)
+  if (view.phase.matches('sent'))
     return {
       headline: { text: harm },
       feedback: <p>{`This attack came with your link. ${reason}`}</p>,
@@ -205,7 +212,7 @@ function renderBroken(view: View, broken: Property): Content {
         </>
       ),
     };
-  if (view.isRevealed)
+  if (view.phase.matches('revealed'))
     return {
       tone: 'failure',
       headline: {
@@ -213,7 +220,7 @@ function renderBroken(view: View, broken: Property): Content {
         text: deck ? `It breaks. ${harm}` : 'It breaks',
       },
       feedback: (
-        <p>{`This is the lab’s attack. ${deck ? '“Broken” counts once you have played an attack yourself.' : reason}`}</p>
+        <p>{`This is the search’s attack. ${deck ? '“Broken” counts once you have played an attack yourself.' : reason}`}</p>
       ),
       controls: (
         <Button variant="primary" onClick={() => view.rewind(0)}>
@@ -235,7 +242,9 @@ function renderReport(view: View, report: DesignReport): Content {
   const text = formatHeadline(view.program, report);
   if (report.verdict !== 'holds')
     return {
-      headline: { text: report.attack ? 'The lab’s attack is too long to show' : 'The lab has no verdict' },
+      headline: {
+        text: report.attack ? 'The search’s attack is too long to show' : 'The search has no verdict',
+      },
       feedback: <p>{text}</p>,
       controls: view.next,
       tools: renderEndTools(view),
@@ -262,7 +271,7 @@ function renderSafe(view: View, report: DesignReport): Content {
   const text = formatHeadline(view.program, report).replace(/\.$/, '');
   const miss = { tone: 'failure', headline: { verdict: 'Not quite', text } } as const;
   const isRight = saved.prediction === 'impossible';
-  if (view.isSolved)
+  if (view.phase.matches({ revealed: 'safe' }))
     return {
       ...(isRight || dare.reasons
         ? { tone: 'success', headline: { verdict: dare.reasons ? 'Right reason' : 'Right', text } }
@@ -274,34 +283,14 @@ function renderSafe(view: View, report: DesignReport): Content {
   return {
     ...(isRight ? { headline: { text } } : miss),
     feedback: null,
-    controls: (
-      <ReasonQuestion
-        id={dare.id}
-        reasons={reasons}
-        answers={answers}
-        onAnswer={(index) => view.play(String(index))}
-      />
-    ),
+    controls: <ReasonQuestion id={dare.id} reasons={reasons} answers={answers} onAnswer={view.answer} />,
   };
 }
 
-function renderContent(view: View): Content {
-  const { broken, saved, position, report, isRevealed } = view;
-  if (broken) return renderBroken(view, broken);
-  if (!view.hasStarted) return renderQuestion(view);
-  if (isRevealed) {
-    if (!report)
-      return {
-        feedback: formatSearchStatus(view),
-        controls: !view.deck && <Button onClick={view.undo}>Back to your attack</Button>,
-      };
-    return view.deck && report.verdict === 'holds' ? renderSafe(view, report) : renderReport(view, report);
-  }
-  if (position) return renderAttack(view, position);
-  if (view.isPending)
-    return { rules: renderGoals(view), feedback: view.isSlow ? JUDGING : '', controls: null };
+function renderUnplayable(view: View): Content {
+  const { saved } = view;
   return {
-    feedback: view.isTooLarge
+    feedback: view.phase.context.isTooLarge
       ? 'From here, this design is too large to attack by hand. It needs fewer users or cards.'
       : 'These moves can’t be played. The design has changed, or the page needs a reload.',
     controls: (
@@ -312,15 +301,36 @@ function renderContent(view: View): Content {
             <Button onClick={() => view.rewind(0)}>Try again</Button>
           </>
         )}
-        <Button onClick={view.reveal}>Show the lab’s verdict</Button>
+        <Button onClick={view.reveal}>Show the search’s verdict</Button>
       </>
     ),
   };
 }
 
+function renderRevealed(view: View): Content {
+  const { phase, report } = view;
+  if (report)
+    return phase.matches({ revealed: 'reported' }) ? renderReport(view, report) : renderSafe(view, report);
+  return {
+    feedback: formatSearchStatus(view),
+    controls: !view.deck && <Button onClick={view.undo}>Back to your attack</Button>,
+  };
+}
+
+function renderContent(view: View): Content {
+  const { phase, broken, position } = view;
+  if (phase.matches('predicting')) return renderQuestion(view);
+  if (phase.hasTag('replaying')) return { rules: renderGoals(view), feedback: null, controls: null };
+  if (phase.hasTag('broken')) return renderBroken(view, broken as Property);
+  if (phase.matches('revealed')) return renderRevealed(view);
+  if (phase.matches({ attacking: 'unplayable' })) return renderUnplayable(view);
+  if (position) return renderAttack(view, position);
+  return { rules: renderGoals(view), feedback: phase.matches(SLOW) ? JUDGING : '', controls: null };
+}
+
 /** Scrolls the stage and its caption out from under a phone's controls. */
 function uncoverStage(panel: HTMLElement): void {
-  const [stage, caption, controls] = ['design-stage', 'caption', 'feedback'].map((part) =>
+  const [stage, caption, controls] = ['design-stage', 'narration', 'feedback'].map((part) =>
     panel.querySelector(`[data-part="${part}"]`)?.getBoundingClientRect(),
   );
   if (!stage || !caption || !controls || controls.right <= stage.left) return;
@@ -331,22 +341,22 @@ function uncoverStage(panel: HTMLElement): void {
 
 export function DarePanel(props: DarePanelProps) {
   const state = useDare(props);
-  const { dare, program, replay, position, broken, report, isRevealed } = state;
+  const { phase, dare, program, run, replay, broken, report } = state;
   const { path } = useRouteContext();
-  const run = isRevealed && !broken ? null : state.run;
-  const isOver = Boolean(broken || position?.isEnding);
+  const isReplay = phase.hasTag('replaying') || phase.hasTag('broken');
   const view: View = { ...props, ...state, getHref: (to) => hrefTo(path, to) };
   const content = renderContent(view);
 
   // On a phone, the learner has scrolled down to read the cards, and each phase starts at the top.
   const ref = useRef<HTMLDivElement>(null);
-  const phase = content.headline?.verdict ?? content.headline?.text ?? props.saved.prediction;
+  const step = content.headline?.verdict ?? content.headline?.text ?? props.saved.prediction;
   useEffect(() => {
-    if (phase && ref.current && ref.current.getBoundingClientRect().top < 0) ref.current.scrollIntoView();
-  }, [phase]);
+    if (step && ref.current && ref.current.getBoundingClientRect().top < 0) ref.current.scrollIntoView();
+  }, [step]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the controls come back after a replay.
   useEffect(() => {
-    if (ref.current && run?.events.length) uncoverStage(ref.current);
-  }, [run]);
+    if (ref.current && run) uncoverStage(ref.current);
+  }, [run, isReplay]);
 
   return (
     <div ref={ref} className={styles.dare}>
@@ -355,26 +365,37 @@ export function DarePanel(props: DarePanelProps) {
         renderTitle={props.renderTitle}
         isExhibit
         stage={
-          <DareBoard loaded={props.loaded} run={run} replayPosition={isOver ? replay.position : undefined}>
-            <DesignStage
+          <DareBoard loaded={props.loaded} run={run} replayPosition={isReplay ? replay.position : undefined}>
+            <AttackStage
+              choices={phase.matches({ attacking: 'choosing' }) ? state.choices : []}
+              onMove={state.play}
               program={program}
               looks={state.deck?.looks}
               run={run}
               replay={replay}
               broken={broken}
             />
-            {run &&
-              (isOver ? (
-                <ReplayControls run={run} replay={replay} />
-              ) : (
-                <EventCaption event={run.events.at(-1)} isLive />
-              ))}
-            {state.run && (
+            <div data-part="narration">
+              {run &&
+                run.events.length > 0 &&
+                (isReplay ? (
+                  <ReplayControls
+                    run={run}
+                    replay={replay}
+                    card={findRunningCard(props.loaded, run.events[replay.position - 1])}
+                  />
+                ) : (
+                  <EventCaption event={run.events.at(-1)} isLive />
+                ))}
+            </div>
+            {!phase.matches('predicting') && (
               <Disclosure summary="The story">
                 <p>{dare.situation}</p>
               </Disclosure>
             )}
-            {isRevealed && report?.verdict === 'holds' && <Coverage program={program} report={report} />}
+            {phase.matches('revealed') && report?.verdict === 'holds' && (
+              <Coverage program={program} report={report} />
+            )}
             {props.isOwn && !content.headline && renderShareButton(view)}
           </DareBoard>
         }

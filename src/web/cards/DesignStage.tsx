@@ -1,39 +1,37 @@
 /** A design's parts, and the replay of one of its runs. */
 
-import { useLayoutEffect, useMemo, useRef } from 'react';
+import { type ReactNode, useLayoutEffect, useMemo, useRef } from 'react';
 import type { RunDescription, RunEvent } from '#/engine/designs/describe-run';
 import { formatList } from '#/engine/text';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { Button, ChevronLeftIcon, ChevronRightIcon, cx, IconButton, PauseIcon, PlayIcon } from '#/web/ui';
+import { countFramesPerLayout, createStage, type Stage, type StageSource } from './create-stage';
 import styles from './DesignStage.module.css';
-import {
-  countFramesPerLayout,
-  createStage,
-  drawDesign,
-  type Flight,
-  getFlight,
-  type StageSource,
-} from './draw-design';
+import { drawDesign } from './draw-design';
+import { getFlightMs } from './replay-pace';
+import { type Flight, getFlight } from './stage-flights';
 import { TEXT_SIZE } from './stage-text';
-import { FLIGHT_MS, type Replay } from './use-replay';
+import type { Replay } from './use-replay';
 
 const MIN_TEXT_PX = 13;
 
 interface DesignStageProps extends StageSource {
   replay: Replay;
+  /** Draws on top of the last frame, in the stage's units. */
+  renderOverlay?: ((stage: Stage) => ReactNode) | undefined;
 }
 
-function FlyingMessage({ flight }: { flight: Flight }) {
+function FlyingMessage({ flight, durationMs }: { flight: Flight; durationMs: number }) {
   const ref = useRef<SVGGElement>(null);
   useLayoutEffect(() => {
     const keyframes = flight.route.map(([x, y]) => ({ transform: `translate(${x}px, ${y}px)` }));
     const animation = ref.current?.animate(keyframes, {
-      duration: FLIGHT_MS,
+      duration: durationMs,
       easing: 'ease-in-out',
       fill: 'forwards',
     });
     return () => animation?.cancel();
-  }, [flight]);
+  }, [flight, durationMs]);
   return (
     <g ref={ref}>
       <SvgShapes shapes={flight.shapes} />
@@ -41,8 +39,8 @@ function FlyingMessage({ flight }: { flight: Flight }) {
   );
 }
 
-export function DesignStage({ program, looks, broken, run, replay }: DesignStageProps) {
-  const { position, isInFlight } = replay;
+export function DesignStage({ program, looks, broken, run, replay, renderOverlay }: DesignStageProps) {
+  const { position, leg } = replay;
   const event = run?.events[position - 1];
   const previous = Math.max(0, position - 1);
   const firstFrame = previous - (previous % countFramesPerLayout(program));
@@ -50,9 +48,8 @@ export function DesignStage({ program, looks, broken, run, replay }: DesignStage
     () => createStage({ program, looks, run, broken }, firstFrame),
     [program, looks, run, broken, firstFrame],
   );
-  const flight = useMemo(() => (event ? getFlight(stage, event) : null), [stage, event]);
-  const eventCount = isInFlight && flight ? position - 1 : position;
-  const isAtEnd = eventCount === run?.events.length;
+  const flight = useMemo(() => event && leg && getFlight(stage, event, leg), [stage, event, leg]);
+  const isAtEnd = !leg && position === run?.events.length;
   const names = [...program.users.map(({ name }) => name), ...stage.parts.keys()];
   return (
     <div className={styles.stage}>
@@ -65,8 +62,9 @@ export function DesignStage({ program, looks, broken, run, replay }: DesignStage
         aria-label={isAtEnd ? `After the last event: ${run.finalState.join('; ')}.` : formatList(names)}
         data-part="design-stage"
       >
-        <SvgShapes shapes={drawDesign(stage, eventCount)} />
-        {isInFlight && flight && <FlyingMessage flight={flight} />}
+        <SvgShapes shapes={drawDesign(stage, position, leg)} />
+        {event && flight && <FlyingMessage flight={flight} durationMs={getFlightMs(event)} />}
+        {isAtEnd && renderOverlay?.(stage)}
       </svg>
     </div>
   );
@@ -80,13 +78,27 @@ export function EventCaption({ event, isLive }: { event: RunEvent | undefined; i
   );
 }
 
-export function ReplayControls({ run: { events }, replay }: { run: RunDescription; replay: Replay }) {
+interface ReplayControlsProps {
+  run: RunDescription;
+  replay: Replay;
+  /** The text of the running card, for a board that is too narrow to show its cards beside the stage. */
+  card?: string | undefined;
+}
+
+export function ReplayControls({ run: { events }, replay, card }: ReplayControlsProps) {
   const { position, isPlaying, seek, toggle } = replay;
   const event = events[position - 1];
   const isLast = position === events.length;
   return (
     <div>
-      <EventCaption event={event} isLive={!isPlaying} />
+      <div className={styles.narration}>
+        {card && !(isLast && !isPlaying) && (
+          <p className={styles.card} data-part="running-card">
+            {card}
+          </p>
+        )}
+        <EventCaption event={event} isLive={!isPlaying} />
+      </div>
       <div className={styles.buttons}>
         <IconButton
           label={isPlaying ? 'Pause' : 'Play'}
@@ -107,8 +119,8 @@ export function ReplayControls({ run: { events }, replay }: { run: RunDescriptio
           unavailable={isLast}
           onClick={() => seek(position + 1)}
         />
-        <Button variant="quiet" unavailable={isLast} onClick={() => seek(events.length)}>
-          Skip
+        <Button variant="quiet" unavailable={isLast && !isPlaying} onClick={() => seek(events.length)}>
+          Skip to end
         </Button>
       </div>
     </div>

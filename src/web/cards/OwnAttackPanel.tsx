@@ -20,6 +20,7 @@ export function OwnAttackPanel({ loaded, design, renderTitle, onBack }: OwnAttac
   const dare = useMemo(() => loadSharedDare(loaded, design, loaded.puzzle.title), [loaded, design]);
   const [saved, setSaved] = useState(UNPLAYED);
   if (!dare) throw new Error(`The design "${design}" can't run.`);
+  const back = <Button onClick={onBack}>Back</Button>;
   return (
     <DarePanel
       loaded={dare}
@@ -29,7 +30,8 @@ export function OwnAttackPanel({ loaded, design, renderTitle, onBack }: OwnAttac
       sent={null}
       darePath={getDarePath(loaded.puzzle.id, design)}
       renderTitle={renderTitle}
-      next={<Button onClick={onBack}>Back</Button>}
+      next={back}
+      exit={back}
       onRestart={() => setSaved(UNPLAYED)}
     />
   );

@@ -1,17 +1,26 @@
 import { expect, it } from 'vitest';
+import { getStartArrangement } from '#/course/briefs/arrangement';
+import { compileBrief } from '#/course/briefs/compile-brief';
+import { PREPARED_DARES } from '#/course/dares/prepared-dares';
+import type { Brief } from '#/course/schema/puzzle';
 import type { Point } from '#/engine/contracts';
 import { applyMove } from '#/engine/designs/apply-move';
 import { compileDesign } from '#/engine/designs/compile-design';
 import { describeRun } from '#/engine/designs/describe-run';
 import { CASE_NAMES, createDesign, readCase } from '#/engine/designs/designs.fixture';
 import { listFailureMoves, listFreeMoves, type Move } from '#/engine/designs/moves';
+import type { Program } from '#/engine/designs/program';
 import type { Design } from '#/engine/designs/schema';
+import { checkDesign } from '#/engine/designs/search/check-design';
 import { createInitialState } from '#/engine/designs/state';
 import { move } from '#/web/drawing/geometry';
 import { drawPerson } from '#/web/drawing/people';
 import type { Shape } from '#/web/drawing/shapes';
 import { textWidth } from '#/web/drawing/text-metrics';
-import { countFramesPerLayout, createStage, drawDesign, getFlight, type Stage } from './draw-design';
+import { countFramesPerLayout, createStage, getMoment, type Stage } from './create-stage';
+import { drawDesign, listFailureTags } from './draw-design';
+import { listLegs } from './replay-pace';
+import { getFlight } from './stage-flights';
 import { listPartTokens } from './stage-tokens';
 
 interface Box {
@@ -49,7 +58,11 @@ function createPlayedStage(design: Design, seed: number): Stage {
     moves.push(next);
     state = applyMove(program, state, next).state;
   }
-  return createStage({ program, run: describeRun(program, moves), broken: design.promises[0] });
+  return createStage({
+    program,
+    run: describeRun(program, moves),
+    broken: design.promises[0] ?? 'completion',
+  });
 }
 
 function expectLegible(source: Stage): void {
@@ -64,13 +77,27 @@ function expectLegibleFrames(stage: Stage, first: number, count: number): void {
   const listMisplaced = (boxes: readonly Box[]) =>
     boxes.filter((box) => !contains(whole, box) || boxes.some((other) => overlaps(box, other)));
   expect(listMisplaced(nodes)).toEqual([]);
+  const lanes = [...stage.parts.values()].flatMap((part) => part.lanes);
+  expect(listMisplaced(lanes)).toEqual([]);
+  expect(lanes.filter((lane) => !nodes.some((node) => contains(node, lane)))).toEqual([]);
   for (const [i, event] of stage.run?.events.slice(first, first + count).entries() ?? []) {
     const texts = listTexts(drawDesign(stage, first + i + 1));
     expect(listMisplaced(texts)).toEqual([]);
     expect(texts.filter(({ size }) => size[1] < 15)).toEqual([]);
-    const outside = texts.filter((text) => !nodes.some((node) => contains(node, text)));
-    expect(outside.filter(({ text }) => !text.startsWith('×'))).toEqual([]);
-    expect(getFlight(stage, event)?.route.flat() ?? []).not.toContain(Number.NaN);
+    const tags = listFailureTags(stage, first + i + 1);
+    const holders = [...nodes, ...tags, ...(stage.bubble ? [stage.bubble] : [])];
+    expect(texts.filter((text) => !holders.some((holder) => contains(holder, text)))).toEqual([]);
+    const workers = lanes.filter(({ lifetimes }) => lifetimes.some(({ start }) => start <= first + i + 1));
+    // No edge of a worker or a tag cuts through a text.
+    expect(
+      texts.filter((text) => [...workers, ...tags].some((box) => overlaps(box, text) && !contains(box, text))),
+    ).toEqual([]);
+    for (const leg of listLegs(event)) {
+      const { route = [], shapes = [] } = getFlight(stage, event, leg) ?? {};
+      expect(route.flatMap((at) => listTexts(shapes, at)).filter((text) => !contains(whole, text))).toEqual(
+        [],
+      );
+    }
   }
 }
 
@@ -107,6 +134,32 @@ it.each(CASE_NAMES)('draws %s without overlaps, clipping or small text', (name) 
   for (const seed of [1, 2, 5]) expectLegible(createPlayedStage(readCase(name), seed));
 });
 
+const DECKS = [
+  ...PREPARED_DARES,
+  ...Object.values(
+    import.meta.glob<Brief>('../../../lessons/*/*brief.ts', { eager: true, import: 'default' }),
+  ).map((brief) => ({ ...brief, arrangement: getStartArrangement(brief) })),
+];
+
+it.each(DECKS)(
+  'draws the attacks on $id legibly, with a complaint at the end',
+  ({ arrangement, ...deck }) => {
+    const program = compileBrief(deck, arrangement) as Program;
+    expectLegible({ ...createPlayedStage(program.design, 2), looks: deck.looks });
+    const { attack, failureMap } = checkDesign(program);
+    for (const { moves, property } of [attack ?? [], ...failureMap.map(({ attacks }) => attacks)].flat()) {
+      const stage = createStage({
+        program,
+        looks: deck.looks,
+        run: describeRun(program, moves),
+        broken: property,
+      });
+      expectLegible(stage);
+      expect(stage.bubble).not.toBeNull();
+    }
+  },
+);
+
 it.each([0, 1, 3, 4, 8])('draws %i users, each with parts of their own and the longest names', (count) => {
   for (const letters of ['W', ' word', '語'])
     expectLegible(createPlayedStage(createCrowdedDesign(count, letters), 3));
@@ -129,14 +182,14 @@ it('shows no cheering and nothing green beside the harm', () => {
     },
   );
   const stage = createPlayedStage(design, 99);
-  const moment = { ...stage, state: stage.run?.events.at(-1)?.state ?? expect.unreachable() };
+  const moment = getMoment(stage, 4);
   expect(listPartTokens(moment, 'bank').map(({ tone }) => tone)).toEqual(['wrong', 'plain']);
   expect(listPartTokens(moment, 'db')).toMatchObject([
     { tone: 'stored' },
     { text: 'x: missing', tone: 'wrong' },
   ]);
-  expect(drawDesign(stage, 4)).toContainEqual(drawPerson('Ann', 'upset', [190, 30], 58));
-  expect(drawDesign({ ...stage, broken: undefined }, 4)).toContainEqual(
-    drawPerson('Ann', 'pleased', [190, 30], 58),
+  expect(drawDesign(stage, 4)).toContainEqual(drawPerson('Ann', 'upset', [190, 28], 54));
+  expect(drawDesign(createStage({ ...stage, broken: undefined }), 4)).toContainEqual(
+    drawPerson('Ann', 'pleased', [190, 28], 54),
   );
 });

@@ -5,12 +5,12 @@ import { interpolate } from '#/web/drawing/geometry';
 
 export const STAGE_WIDTH = 380;
 const COLUMN_GAP = 7;
-const MAX_COLUMNS = 3;
+export const MAX_COLUMNS = 3;
 /** A band with more nodes has two columns, and its links run between them. */
 const AISLE_WIDTH = 22;
 /** Both leave room for a failure's tag. */
 const ROW_GAP = 26;
-const BAND_GAP = 40;
+const BAND_GAP = 36;
 
 export interface NodeRequest {
   readonly shape: NodePlace['shape'];
@@ -55,10 +55,10 @@ function placeBand(nodes: readonly NodeRequest[], top: number): StagePlace[] {
   return places.map((place) => ({ ...place, band: { top, bottom: y - ROW_GAP } }));
 }
 
-/** Stacks bands from the top. Returns the places of their nodes, in order. */
-export function layOutStage(bands: readonly (readonly NodeRequest[])[]) {
+/** Stacks bands from `top` downwards. Returns the places of their nodes, in order. */
+export function layOutStage(bands: readonly (readonly NodeRequest[])[], top: number) {
   const places: StagePlace[] = [];
-  const firstTop = bands[0]?.length ? 0 : ROW_GAP;
+  const firstTop = bands[0]?.length ? top : ROW_GAP;
   for (const nodes of bands) {
     const above = places.at(-1);
     places.push(...placeBand(nodes, above ? above.band.bottom + BAND_GAP : firstTop));

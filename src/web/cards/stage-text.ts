@@ -1,16 +1,16 @@
 /** Fits names and tokens into a width by wrapping them. Nothing is scaled down. */
 
 import type { Point, Token } from '#/engine/contracts';
-import { drawGlyph, group, type Shape } from '#/web/drawing/shapes';
+import { drawGlyph, group, path, polylinePath, type Shape } from '#/web/drawing/shapes';
 import { textWidth } from '#/web/drawing/text-metrics';
 import { drawToken, getColours, measureToken } from '#/web/figure/stage/draw-marks';
 
 /** The smallest text on the stage, in its units. */
 export const TEXT_SIZE = 15;
 export const LINE_HEIGHT = 17;
-const TOKEN_GAP = 4;
+export const TOKEN_GAP = 4;
 const TOKEN_PADDING = 5;
-const GLYPH_SIZE = 20;
+const GLYPH_SIZE = 17;
 
 /** Drawn downwards from the origin, and centred on it horizontally. */
 export interface Block {
@@ -49,44 +49,75 @@ export function fitLabel(text: string, maxWidth: number, fill = '--ink'): Block 
   };
 }
 
+export function fitGlyphLabel(glyph: Token['glyph'], text: string, maxWidth: number, fill: string): Block {
+  if (!glyph) return fitLabel(text, maxWidth, fill);
+  const indent = GLYPH_SIZE + 3;
+  const label = fitLabel(text, maxWidth - indent, fill);
+  const width = label.width + indent;
+  const glyphAt: Point = [(GLYPH_SIZE - width) / 2, label.height / 2];
+  return {
+    width,
+    height: label.height,
+    shapes: [drawGlyph(glyph, glyphAt, GLYPH_SIZE, fill), group([indent / 2, 0], label.shapes)],
+  };
+}
+
 export function fitToken(token: Token, maxWidth: number): Block {
   const pill = measureToken(token);
   if (pill.width <= maxWidth) return { ...pill, shapes: [group([0, pill.height / 2], drawToken(token))] };
   const { text = '', glyph, ...look } = token;
-  const ink = token.tone ? getColours(token.tone).text : '--ink';
-  const indent = glyph ? GLYPH_SIZE + 2 : 0;
-  const label = fitLabel(text, maxWidth - indent - 2 * TOKEN_PADDING, ink);
-  const width = label.width + indent + 2 * TOKEN_PADDING;
+  const colours = getColours(token.tone);
+  const ink = token.look === 'solid' ? colours.onShape : colours.text;
+  const label = fitGlyphLabel(glyph, text, maxWidth - 2 * TOKEN_PADDING, ink);
+  const width = label.width + 2 * TOKEN_PADDING;
   const height = label.height + 2 * TOKEN_PADDING;
-  const glyphAt: Point = [TOKEN_PADDING + (GLYPH_SIZE - width) / 2, height / 2];
   const shapes = [
     group([0, height / 2], drawToken({ ...look, width, height })),
-    ...(glyph ? [drawGlyph(glyph, glyphAt, GLYPH_SIZE, ink)] : []),
-    group([indent / 2, TOKEN_PADDING], label.shapes),
+    group([0, TOKEN_PADDING], label.shapes),
   ];
   return { width, height, shapes };
 }
 
-/** Centres tokens in as many rows as they need. */
-export function fitTokens(tokens: readonly Token[], maxWidth: number, size = TEXT_SIZE): Block {
+export function strikeOut(block: Block): Block {
+  const reach = block.width / 2 - TOKEN_PADDING;
+  const line = polylinePath([
+    [-reach, block.height / 2 + 1],
+    [reach, block.height / 2 + 1],
+  ]);
+  return { ...block, shapes: [...block.shapes, path(line, { stroke: '--ink-2', width: 1.3 })] };
+}
+
+/** Puts blocks below each other. Empty ones take no gap. */
+export function stackBlocks(blocks: readonly Block[], gap: number): Block {
+  const shapes: Shape[] = [];
+  let top = 0;
+  for (const block of blocks.filter(({ height }) => height > 0)) {
+    shapes.push(group([0, top], block.shapes));
+    top += block.height + gap;
+  }
+  return { shapes, width: Math.max(0, ...blocks.map(({ width }) => width)), height: Math.max(0, top - gap) };
+}
+
+/** Centres blocks in as many rows as they need. */
+export function wrapBlocks(blocks: readonly Block[], maxWidth: number): Block {
   const getWidth = (row: readonly Block[]) =>
     row.reduce((sum, { width }) => sum + TOKEN_GAP + width, -TOKEN_GAP);
   const rows: Block[][] = [];
-  for (const token of tokens) {
-    const block = fitToken({ ...token, size }, maxWidth);
+  for (const block of blocks) {
     const row = rows.at(-1);
     if (row && getWidth([...row, block]) <= maxWidth) row.push(block);
     else rows.push([block]);
   }
-  const shapes: Shape[] = [];
-  let top = 0;
-  for (const row of rows) {
-    let left = -getWidth(row) / 2;
-    for (const block of row) {
-      shapes.push(group([left + block.width / 2, top], block.shapes));
-      left += block.width + TOKEN_GAP;
-    }
-    top += Math.max(...row.map(({ height }) => height)) + TOKEN_GAP;
-  }
-  return { shapes, width: Math.max(0, ...rows.map(getWidth)), height: Math.max(0, top - TOKEN_GAP) };
+  const joinRow = (row: readonly Block[]): Block => {
+    const width = getWidth(row);
+    const height = Math.max(...row.map((block) => block.height));
+    const shapes = row.map((block, i) =>
+      group(
+        [getWidth(row.slice(0, i + 1)) - (block.width + width) / 2, (height - block.height) / 2],
+        block.shapes,
+      ),
+    );
+    return { shapes, width, height };
+  };
+  return stackBlocks(rows.map(joinRow), TOKEN_GAP);
 }

@@ -1,44 +1,24 @@
 /** Says what each part of a design holds in a state, and which of that is harm. */
 
-import type { Looks } from '#/course/schema/puzzle';
 import type { SceneTone, Token } from '#/engine/contracts';
-import type { ValueFormat } from '#/engine/designs/describe-step';
+import type { RunEvent } from '#/engine/designs/describe-run';
 import { NO_USER, type Program, type Slot } from '#/engine/designs/program';
 import { listFacts, matchesFacts, type Property } from '#/engine/designs/promises';
 import type { Fact } from '#/engine/designs/schema';
 import { countEffects, type Row, type State } from '#/engine/designs/state';
+import { dropArticle, formatKey, formatRow, getOwn, getStepKey, shorten, type Wording } from './stage-words';
+import { getActor } from './stage-workers';
 
 /** Used only for what the broken promise is about. */
-const HARM = 'wrong' as SceneTone;
+export const HARM = 'wrong' as SceneTone;
 const MAX_TOKENS = 12;
-const MAX_NAME_LENGTH = 28;
 
-export interface Moment {
-  readonly program: Program;
-  readonly looks?: Looks | undefined;
+export interface Moment extends Wording {
+  /** The events that have led to the state. */
+  readonly events: readonly RunEvent[];
   readonly state: State;
   /** Colours what this property is about. Set it only for the state that breaks it. */
   readonly broken?: Property | undefined;
-}
-
-/** Looks up a name, which may be "constructor". */
-export const getOwn = <Value>(record: Readonly<Record<string, Value>> | undefined, name: string) =>
-  record && Object.hasOwn(record, name) ? record[name] : undefined;
-
-export const createValueFormat =
-  (looks: Looks | undefined): ValueFormat =>
-  (item, value) =>
-    getOwn(getOwn(looks, item)?.values, String(value)) ?? String(value);
-
-/** Keeps both ends, because long names often differ in only one. */
-export function shorten(name: string): string {
-  const characters = [...name];
-  if (characters.length <= MAX_NAME_LENGTH) return name;
-  return [
-    ...characters.slice(0, MAX_NAME_LENGTH / 2),
-    '…',
-    ...characters.slice(1 - MAX_NAME_LENGTH / 2),
-  ].join('');
 }
 
 const getOwner = ({ users }: Program, user: number): string =>
@@ -92,26 +72,41 @@ function listHarmedThings(moment: Moment): Thing[] {
 
 const toThing = ({ item, user }: Slot): Thing => ({ kind: 'item', name: item.name, user });
 
-function listRowTokens({ program, looks, state }: Moment, slot: number, isHarmed: boolean): Token[] {
+export function formatSlotRow(moment: Moment, slot: number, row: Row): string {
+  const { program } = moment;
+  const { item, user, key } = program.slots[slot] as Slot;
+  const hasManyKeys = item.per === 'key' && program.users[user]?.retries === 'new key';
+  const value = row ? formatRow(moment, item.name, row.value) : `${shorten(dropArticle(item.name))} deleted`;
+  return formatOwned(program, user, hasManyKeys ? `${value} (${formatKey(user, key)})` : value);
+}
+
+export const listLocks = ({ executions }: State) => executions.flatMap(({ locks }) => locks);
+
+function listRowTokens(moment: Moment, slot: number, isHarmed: boolean): Token[] {
+  const { program, state, events } = moment;
   const { item, user, key } = program.slots[slot] as Slot;
   // A first value also fills the rows of keys that the user hasn't made.
   if (key > (state.users[user]?.key ?? 0)) return [];
-  const look = getOwn(looks, item.name);
-  const format = (row: Row) => {
-    const value = row ? shorten(createValueFormat(looks)(item.name, row.value)) : 'deleted';
-    const name = `${shorten(item.name)}${key > 0 ? ` (key ${key + 1})` : ''}`;
-    return formatOwned(program, user, look ? value : `${name}: ${value}`);
-  };
   const row = state.rows[slot] ?? null;
-  const lock = state.executions.flatMap(({ locks }) => locks).find((held) => held.slot === slot);
-  const glyph = lock && lock.pending === undefined ? 'lock' : look?.glyph;
-  const tokens: Token[] = row
-    ? [{ text: format(row), glyph, tone: isHarmed ? HARM : 'stored', look: isHarmed ? 'outline' : 'tint' }]
-    : [];
-  if (lock?.pending !== undefined)
-    tokens.push({ text: format(lock.pending), glyph, tone: 'waiting', look: 'ghost' });
-  return tokens;
+  const isChanged = (events.at(-1)?.before ?? state).rows[slot] !== row;
+  if (!row) return [];
+  const text = formatSlotRow(moment, slot, row);
+  const glyph = listLocks(state).some((lock) => lock.slot === slot)
+    ? 'lock'
+    : getOwn(moment.looks, item.name)?.glyph;
+  if (isHarmed) return [{ text, glyph, tone: HARM, look: 'outline' }];
+  return [{ text, glyph, tone: 'stored', look: isChanged && !moment.broken ? 'outline' : 'tint' }];
 }
+
+/** Names the key of each call that took effect for a user, in order. */
+const listEffectKeys = ({ events }: Moment, { name, user }: Thing) =>
+  events.flatMap((event) => {
+    const { step, outcome } = event;
+    const actor = getActor(event);
+    return step?.kind === 'call' && step.card.call === name && outcome === 'ok' && actor?.user === user
+      ? [getStepKey(step, actor)]
+      : [];
+  });
 
 /** Counts the tokens that are too many to read, and keeps the harm in sight. */
 export function limitTokens(tokens: readonly Token[]): readonly Token[] {
@@ -143,14 +138,16 @@ export function listPartTokens(moment: Moment, part: string): Token[] {
       .filter(({ queue }) => queue === part)
       .map(
         ({ user }): Token => ({
-          text: getOwner(program, user),
+          text: broken === 'completion' ? `${getOwner(program, user)} stuck`.trim() : getOwner(program, user),
           glyph: 'mail',
           look: 'outline',
           tone: broken === 'completion' ? HARM : 'waiting',
         }),
       ),
     ...effects.map((effect): Token => {
-      const text = formatOwned(program, effect.user, shorten(effect.name));
+      const copies = effects.filter(({ name, user }) => name === effect.name && user === effect.user);
+      const key = listEffectKeys(moment, effect)[copies.indexOf(effect)];
+      const text = formatOwned(program, effect.user, `${shorten(effect.name)}${key ? `, ${key}` : ''}`);
       const glyph = getOwn(looks, effect.name)?.glyph;
       if (isHarmed(effect)) return { text, glyph, tone: HARM, look: 'outline' };
       return { text, glyph, tone: broken ? 'plain' : 'ok', look: 'tint' };

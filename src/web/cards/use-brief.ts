@@ -23,7 +23,8 @@ import { getStep } from '#/engine/designs/state';
 import { recordShownSolution } from '#/web/puzzle/help';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { listCardMarks } from './card-marks';
-import { createQuotedFormat, getActor } from './draw-design';
+import { createQuotedFormat } from './stage-words';
+import { getActor } from './stage-workers';
 import { useDesignReport } from './use-design-report';
 import { useReplay } from './use-replay';
 

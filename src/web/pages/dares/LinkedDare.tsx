@@ -2,7 +2,7 @@ import { type ComponentProps, useMemo } from 'react';
 import { RUN_TO_END } from '#/engine/designs/by-hand/referee';
 import { DarePanel } from '#/web/cards/DarePanel';
 import { parseDareHash } from '#/web/cards/dare-link';
-import { usePosition } from '#/web/cards/use-dare';
+import { toRuling, useReferee } from '#/web/cards/use-referee';
 import { useHash } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { Notice } from '#/web/ui';
@@ -11,10 +11,13 @@ import { Notice } from '#/web/ui';
 export function LinkedDare(props: Omit<ComponentProps<typeof DarePanel>, 'sent' | 'renderTitle'>) {
   const hash = useHash();
   const { attack } = useMemo(() => parseDareHash(hash), [hash]);
-  const { position, isPending, isTooLarge } = usePosition(
-    props.loaded.program,
-    attack && !attack.includes(RUN_TO_END) ? attack : null,
+  const { program } = props.loaded;
+  const input = useMemo(
+    () => (attack && !attack.includes(RUN_TO_END) ? { program, ids: attack.filter(Boolean) } : null),
+    [program, attack],
   );
+  const { result, isPending } = useReferee('replayAttack', input);
+  const { position, isTooLarge } = toRuling(result);
   if (isPending) return <p role="status">Checking the attack in this link…</p>;
   const sent = position?.broken.length ? position : null;
   return (

@@ -11,7 +11,7 @@ import { createValueFormat } from '#/engine/designs/review/explainer';
 import type { Story } from '#/engine/designs/review/problems';
 import { type Design, DesignError } from '#/engine/designs/schema';
 import { getStep } from '#/engine/designs/state';
-import { getActor } from '#/web/cards/draw-design';
+import { getActor } from '#/web/cards/stage-workers';
 import { useReplay } from '#/web/cards/use-replay';
 import { ChevronDownIcon, cx, useToast } from '#/web/ui';
 import styles from './DesignWorkbench.module.css';

@@ -1,0 +1,68 @@
+/** Short names for the values and keys on a design's stage. */
+
+import type { Looks } from '#/course/schema/puzzle';
+import type { ValueFormat } from '#/engine/designs/describe-step';
+import type { Program, Step } from '#/engine/designs/program';
+import type { Execution, Value } from '#/engine/designs/state';
+
+const MAX_NAME_LENGTH = 28;
+
+export interface Wording {
+  readonly program: Program;
+  /** Drawings and wordings for items and calls. Any that has none is shown by its name. */
+  readonly looks?: Looks | undefined;
+}
+
+/** Looks up a name, which may be "constructor". */
+export const getOwn = <Value>(record: Readonly<Record<string, Value>> | undefined, name: string) =>
+  record && Object.hasOwn(record, name) ? record[name] : undefined;
+
+export const createValueFormat =
+  (looks: Looks | undefined): ValueFormat =>
+  (item, value) =>
+    getOwn(getOwn(looks, item)?.values, String(value)) ?? String(value);
+
+/** Keeps both ends, because long names often differ in only one. */
+export function shorten(name: string): string {
+  const characters = [...name];
+  if (characters.length <= MAX_NAME_LENGTH) return name;
+  return [
+    ...characters.slice(0, MAX_NAME_LENGTH / 2),
+    '…',
+    ...characters.slice(1 - MAX_NAME_LENGTH / 2),
+  ].join('');
+}
+
+/** Words values for use in a sentence. */
+export const createQuotedFormat =
+  (looks?: Looks): ValueFormat =>
+  (item, value) =>
+    `“${createValueFormat(looks)(item, value)}”`;
+
+export const dropArticle = (name: string): string => name.replace(/^the /, '');
+
+/** Words a row so that it can stand alone: "1 left", "seats: 1" or "no ticket". */
+export function formatRow({ looks }: Wording, item: string, value: Value): string {
+  if (value === null) return `no ${shorten(dropArticle(item))}`;
+  const text = shorten(createValueFormat(looks)(item, value));
+  return getOwn(looks, item) ? text : `${shorten(item)}: ${text}`;
+}
+
+/** Equal keys get equal names: the first user's own key is A, and the keys of that user's requests are A1 and A2. */
+export function formatKey(user: number, key?: number): string {
+  const letter = 'ABCDEFGHIJKLMNOPQRSTUVWXY'[user] ?? 'Z';
+  return `key ${letter}${key === undefined ? '' : key + 1}`;
+}
+
+/** Names the key that an execution uses in a step, if any. */
+export function getStepKey(step: Step, { user, key, serial }: Execution): string | undefined {
+  if (step.kind === 'statement' && step.item.per === 'key') return formatKey(user, key);
+  if (step.kind !== 'call') return undefined;
+  const names = {
+    none: undefined,
+    request: formatKey(user, key),
+    user: formatKey(user),
+    run: `key #${serial + 1}`,
+  };
+  return names[step.card.key ?? 'none'];
+}
