@@ -8,6 +8,8 @@ import { startIsolatedSite } from './support/isolated-site';
 
 test.use({ viewport: { width: 390, height: 664 } });
 
+const SKIP = 'Skip to end';
+
 async function open(page: Page, path: string): Promise<void> {
   await page.goto(path);
   await waitForPage(page);
@@ -26,7 +28,7 @@ const headline = (page: Page) => getByPart(page, 'headline');
 
 test('breaks a design by keyboard, across a reload, and earns its mark', async ({ page, axe }) => {
   await open(page, 'dare/gym-membership/');
-  await press(page, 'Broken', 'Let the rest run');
+  await press(page, 'Broken', 'Let the rest run', SKIP);
   await expect(getByPart(page, 'feedback')).toContainText('kept every promise');
   await press(page, 'Undo', /^Nora: send/, /^Gym: read/, /^Gym: send/);
   await axe('an attack');
@@ -34,15 +36,31 @@ test('breaks a design by keyboard, across a reload, and earns its mark', async (
   await page.getByRole('menuitem', { name: 'Crash before this step' }).press('Enter');
   await open(page, 'dare/gym-membership/');
   await expect(getByPart(page, 'feedback')).toContainText('1 failure left');
-  await press(page, 'Let the rest run');
+  await press(page, 'Let the rest run', SKIP);
   await expect(headline(page)).toHaveText('You broke it Nora pays twice');
   await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
   await expect(page.getByRole('link', { name: /: The gym membership/ })).toBeVisible();
 });
 
+test('breaks a design in the picture, and gives the verdict after the replay', async ({ page }) => {
+  await open(page, 'dare/gym-membership/');
+  await press(page, 'Broken');
+  await page.locator('[data-target="Nora"]').click();
+  for (const name of [/^Read/, /^Send/, /^Crash/]) {
+    await page.locator('[data-target="Gym"]').click();
+    await page.getByRole('menuitem', { name }).click();
+  }
+  await expect(getByPart(page, 'design-stage')).toContainText('crashed');
+  await press(page, 'Let the rest run');
+  await expect(getByPart(page, 'running-card')).toBeInViewport();
+  await expect(headline(page)).toHaveCount(0);
+  await expect(getByPart(page, 'design-stage')).toContainText('happened twice!');
+  await expect(headline(page)).toContainText('You broke it');
+});
+
 test('gives no mark for "broken" without an attack', async ({ page }) => {
   await open(page, 'dare/room-12/');
-  await press(page, 'Broken', 'I can’t break it');
+  await press(page, 'Broken', 'Give up', SKIP);
   await expect(headline(page)).toContainText('Not yet');
   await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
   await expect(page.getByRole('link', { name: 'Room 12', exact: true })).toBeVisible();
@@ -54,7 +72,7 @@ test('asks why a design is safe, also offline', { tag: '@slow' }, async ({ brows
   monitor.allow(/dare\/book-auction\/ \(|ERR_CONNECTION_REFUSED$/, 'pages try the network before the cache');
   await open(page, 'dare/book-auction/');
   await press(page, 'Safe', 'It’s safe', /^The read makes/);
-  await expect(headline(page)).toContainText('Not quite');
+  await expect(getByPart(page, 'reason-question')).toContainText('Not quite');
   await press(page, /^The update compares/);
   await expect(headline(page)).toContainText('Right reason');
   await cleanUp();
@@ -71,10 +89,11 @@ test('sends a design without its verdict, and an attack back', async ({ page }) 
   await followLink('/dare/#design=');
   await expect(button(page, 'Safe')).toBeVisible();
   await expect(getByPart(page, 'mark').or(headline(page))).toHaveCount(0);
-  await press(page, 'Safe', /^Ann: send/, /^Ben: send/, /^Shop \(Ben\): read/, 'Let the rest run');
+  await press(page, 'Safe', /^Ann: send/, /^Ben: send/, /^Shop \(Ben\): read/, 'Let the rest run', SKIP);
   await expect(headline(page)).toHaveText('Not quite The seat is sold twice');
   await press(page, 'Send your attack');
   await followLink('&attack=');
+  await press(page, SKIP);
   await expect(headline(page)).toHaveText('The seat is sold twice');
 });
 
@@ -108,11 +127,12 @@ test('sends your own design as a dare, which hints lead a colleague to break', a
   await open(page, (await readClipboard()).replace(/.* /, ''));
   await press(page, 'Broken', 'Hint', 'Hint');
   await expect(getByPart(page, 'feedback')).toContainText(/Next is (Ann|Bob): send/);
-  await press(page, 'Let the rest run');
+  await press(page, 'Let the rest run', SKIP);
   await expect(headline(page)).toContainText('You broke it');
   await press(page, 'Send your attack');
   await expect.poll(readClipboard).toContain('&attack=');
   await open(page, (await readClipboard()).replace(/.* /, ''));
+  await press(page, SKIP);
   await expect(getByPart(page, 'feedback')).toContainText(
     /came with your link.*“charge” happens at most once/,
   );
@@ -131,7 +151,7 @@ test('plays an outbox with two users, and says that eight are too many', async (
     return `${getCardsPath({ ...readCase('probe-outbox.one-user'), users })}&own`;
   };
   await open(page, getOutboxPath('AB'));
-  await press(page, /^A: send/, /^B: send/, 'Let the rest run');
+  await press(page, /^A: send/, /^B: send/, 'Let the rest run', SKIP);
   await expect(getByPart(page, 'feedback')).toContainText('kept every promise');
   await open(page, getOutboxPath('ABCDEFGH'));
   await expect(getByPart(page, 'feedback')).toContainText('working out');
