@@ -15,7 +15,7 @@ import {
   used,
   withoutNodes,
 } from '#/course/author';
-import { DAY_US, DAYS, lossSlider } from '#/protocols/checkout/scenarios/starting-small';
+import { DAYS, lossSlider, SHOP_DAY_US } from '#/protocols/checkout/scenarios/starting-small';
 import scenario from './scenario';
 
 const shop = adapt(withoutNodes(scenario, 'train'), {
@@ -42,7 +42,7 @@ const loseMessages = (from: string, to: string, at: number, durationUs: number) 
 /** Monday loses four charges. Each later day begins with its release's restart, and loses two receipts. */
 const threeDays = [
   ...loseMessages('shop', 'payments', 400 * ms, 1400 * ms),
-  ...[DAY_US, 2 * DAY_US].flatMap((at) => [
+  ...[SHOP_DAY_US, 2 * SHOP_DAY_US].flatMap((at) => [
     { at, command: crash('shop') },
     { at, command: restart('shop') },
     ...loseMessages('payments', 'shop', at + 400 * ms, 700 * ms),
@@ -138,7 +138,7 @@ export default definePuzzles(
     hints: [
       'Fix the earliest bad day first. Which change frees a waiting worker? Which change is dangerous without another?',
     ],
-    scenario: { ...shop, scene: 'releases', stop: { atUs: 3.5 * DAY_US } },
+    scenario: { ...shop, scene: 'releases', stop: { atUs: 3.5 * SHOP_DAY_US } },
     // Customers don't order again, so that each day's harm stays in that day.
     variant: { knobs: { incident: 'none' }, params: { tries: 1, resubmitAfterUs: 1000 * second } },
     choices: DAYS.map((name, day) => ({
@@ -147,7 +147,7 @@ export default definePuzzles(
       options: RELEASES.map(({ id, label, command }) => ({
         id,
         label,
-        variant: { script: [{ at: day * DAY_US, command }] },
+        variant: { script: [{ at: day * SHOP_DAY_US, command }] },
       })),
     })),
     trials: [

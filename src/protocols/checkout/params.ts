@@ -15,7 +15,7 @@ export type Incident = (typeof INCIDENTS)[number];
 
 /** The days of the `releases` scene, and the simulated time that stands for one. */
 export const DAYS = ['Monday', 'Tuesday', 'Wednesday'] as const;
-export const DAY_US = 4_000_000;
+export const SHOP_DAY_US = 4_000_000;
 
 export const PARAM_CHOICES = {
   notification: ['after saving', 'before saving', 'outbox'],

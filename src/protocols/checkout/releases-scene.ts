@@ -6,10 +6,10 @@ import { formatCount } from '#/engine/text';
 import { drawWorkers, incidentScene } from './busy-shop-scene';
 import { createReport, type Report } from './busy-shop-spec';
 import { formatCustomer } from './crowd';
-import { DAY_US, DAYS, DEFAULT_PARAMS } from './params';
+import { DAYS, DEFAULT_PARAMS, SHOP_DAY_US } from './params';
 import type { Order } from './types';
 
-const CUSTOMERS_PER_DAY = DAY_US / DEFAULT_PARAMS.purchaseIntervalUs;
+const CUSTOMERS_PER_DAY = SHOP_DAY_US / DEFAULT_PARAMS.purchaseIntervalUs;
 const PATTERN_BY_PARAM: Readonly<Record<string, string>> = {
   timeouts: 'timeout',
   deduplicates: 'key',
@@ -53,11 +53,11 @@ function getFate(
 
 function drawDay(run: SceneRun, report: Report, name: string, day: number): Mark[] {
   const x = 63 + 127 * day;
-  const hasBegun = run.now >= day * DAY_US;
+  const hasBegun = run.now >= day * SHOP_DAY_US;
   const fates = Array.from({ length: CUSTOMERS_PER_DAY }, (_, i) =>
     getFate(run, report, day * CUSTOMERS_PER_DAY + i),
   );
-  const patterns = hasBegun ? listPatterns(run, (day + 1) * DAY_US) : [];
+  const patterns = hasBegun ? listPatterns(run, (day + 1) * SHOP_DAY_US) : [];
   const marks: Mark[] = [
     { type: 'token', at: [x, 162], width: 122, height: 124, look: hasBegun ? 'outline' : 'ghost' },
     { type: 'text', at: [x, 113], text: name, size: 16 },

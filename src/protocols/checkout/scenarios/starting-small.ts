@@ -28,7 +28,7 @@ const createSafeguardToggle = (
   help: string,
 ) => toggle(id, label, param(safeguard), { help, default: false });
 
-export { DAY_US, DAYS } from '../params';
+export { DAYS, SHOP_DAY_US } from '../params';
 
 /** The slider of the puzzles. Unlike an incident, it holds for the whole run. */
 export const lossSlider = slider(
