@@ -209,7 +209,7 @@ export default definePuzzles(
     rules: 'Lost requests: 65 % must still pay. Outage: fail fast, and sell again soon after it.',
     concept: 'A breaker is a bet',
     hints: [
-      'With 30 % lost, about 3 of 10 calls fail, and sometimes a few more. With Payments dead, all 10 fail.',
+      'With 30 % lost, about 3 of 10 calls fail, and with bad luck many more. With Payments dead, all 10 fail.',
       'An open breaker sends nothing. It can notice that Payments is back only when it tries again.',
     ],
     scenario,
@@ -226,7 +226,8 @@ export default definePuzzles(
     trials: [
       {
         title: '30 % get lost',
-        variant: { knobs: { lost: 30 } },
+        // This seed packs the bad luck of a longer day into 10 s: once, 8 of 10 calls fail.
+        variant: { seed: 3, knobs: { lost: 30 } },
         limits: [paid.lossy],
         outcomes: listOutcomes('{share} % paid', paid.lossy),
         failures: [
@@ -252,6 +253,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'An open breaker bets that the next call would fail too. With 30 % lost, 7 or more failures in 10 are rare, but a dead service gets there in about a second. Test the bet often: each probe makes only one customer wait.',
+      'An open breaker bets that the next call would fail too. With 30 % lost, 9 failures in 10 are very rare, but a dead service gets there in about a second. Test the bet often: each probe makes only one customer wait.',
   },
 );
