@@ -6,6 +6,7 @@ import {
   dot,
   findCrossing,
   getDirection,
+  getDistanceToSegment,
   getNormal,
   interpolate,
   move,
@@ -17,6 +18,10 @@ import {
 const OVERHANG = 36;
 /** A crack through few links is made this long, to look like a wall. */
 const MIN_LENGTH = 130;
+/** A crack that ended nearer to an intact link would seem to cut it, or to stop the messages beside it. */
+const LINK_CLEARANCE = 24;
+/** How far a crack reaches to each side of a link, where there is no room for a longer one. */
+const SHORT_REACH = { min: 10, max: 20 };
 const ANGLE_COUNT = 36;
 const MAX_USEFUL_CLEARANCE = 36;
 const CLEARANCE_SAMPLES = 12;
@@ -43,6 +48,11 @@ export function getGap({ at, size, shape }: NodePlace, point: Point): number {
   return Math.max(Math.abs(x) - size[0] / 2, Math.abs(y) - size[1] / 2);
 }
 
+const getDistanceToLinks = (point: Point, links: readonly Crossable[]): number =>
+  Math.min(
+    ...links.filter(({ isQuiet }) => !isQuiet).map(({ segment }) => getDistanceToSegment(point, segment)),
+  );
+
 /** Returns the best straight line that crosses all of `links`, and no node or visible intact link. */
 function findLine(
   links: readonly Crossable[],
@@ -58,11 +68,7 @@ function findLine(
     const low = Math.max(...spans.map((span) => Math.min(...span)));
     const high = Math.min(...spans.map((span) => Math.max(...span)));
     if (high - low < 1) continue;
-    if (
-      minLength > 0 &&
-      links.length === 1 &&
-      Math.abs(dot(getDirection(links[0]?.segment as Segment), across)) < 0.9
-    )
+    if (links.length === 1 && Math.abs(dot(getDirection(links[0]?.segment as Segment), across)) < 0.9)
       continue;
     const squareness = links.reduce(
       (sum, { segment }) => sum + Math.abs(dot(getDirection(segment), across)),
@@ -88,7 +94,8 @@ function findLine(
       const clearance = Math.min(...places.flatMap((place) => samples.map((point) => getGap(place, point))));
       if (
         clearance < (minLength > 0 ? MAX_USEFUL_CLEARANCE / 2 : 0) ||
-        crossed.some(({ isQuiet }) => !isQuiet)
+        crossed.some(({ isQuiet }) => !isQuiet) ||
+        line.some((end) => getDistanceToLinks(end, intactLinks) < LINK_CLEARANCE)
       )
         continue;
       const score =
@@ -116,6 +123,11 @@ export function findCracks<Link extends Crossable>(
   return (visible.length > 0 ? visible : links).map((link) => {
     const [middle, normal] = [interpolate(link.segment, 0.5), getNormal(link.segment)];
     const hidden = links.filter(({ isQuiet }) => isQuiet && visible.length > 0);
-    return { line: [move(middle, normal, -20), move(middle, normal, 20)], links: [link, ...hidden] };
+    const reach = clamp(
+      getDistanceToLinks(middle, surroundings.intactLinks) / 2,
+      SHORT_REACH.min,
+      SHORT_REACH.max,
+    );
+    return { line: [move(middle, normal, -reach), move(middle, normal, reach)], links: [link, ...hidden] };
   });
 }
