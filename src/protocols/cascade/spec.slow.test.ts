@@ -9,6 +9,7 @@ import { type Scenario, scenario as schema, type Variant } from '#/engine/scenar
 import { nodeId } from '#/engine/sim';
 import { cascade } from '.';
 import fourTiers from './scenarios/cascading';
+import shortSlowdown from './scenarios/short-slowdown';
 import chainOfServices from './scenarios/timeouts';
 
 const SECOND_US = 1_000_000;
@@ -118,6 +119,20 @@ describe('goodput', () => {
       result: { harm: 'stuck' },
     });
   });
+
+  it.each([
+    [59, /^violated: stuck/, /Every call fails/],
+    [60, /^degraded: .*Every call now fails/, /Everybody gets an answer/],
+  ])(
+    'foretells whether a storm ends, if the database handles %i requests per second',
+    (rate, early, late) => {
+      const variant = { params: { databaseWorkUs: Math.round(SECOND_US / rate) } };
+      const stopAt = (seconds: number) =>
+        createScenario({ ...shortSlowdown, stop: { atUs: seconds * SECOND_US } });
+      expect(describeRun(stopAt(12), variant)).toMatch(early);
+      expect(describeRun(stopAt(40), variant)).toMatch(late);
+    },
+  );
 
   it('counts shed calls as failed, and keeps the rate of calls', () => {
     const commands = scenario.actions
