@@ -1,6 +1,7 @@
 // The game at /play/, the puzzles' own addresses, and their list.
 import { fileURLToPath } from 'node:url';
 import { readCourse } from '../src/course/node/read-course';
+import { getFullRules } from '../src/course/puzzles/full-rules';
 import { stripTerms } from '../src/course/term-markup';
 import { button, getByPart, selectInMenu, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
@@ -289,12 +290,15 @@ test('explains a term in the rules on a tap', async ({ page }) => {
 });
 
 test('gives a puzzle its own link preview, and a link to its lesson', async ({ page }) => {
-  const { title, rules } = getLevel('unpaid-pizza').puzzle;
+  const { puzzle } = getLevel('unpaid-pizza');
   await open(page, 'play/unpaid-pizza/');
-  await expect(page.locator('[property="og:title"]')).toHaveAttribute('content', `${title} · Faultline`);
+  await expect(page.locator('[property="og:title"]')).toHaveAttribute(
+    'content',
+    `${puzzle.title} · Faultline`,
+  );
   await expect(page.locator('[property="og:description"]')).toHaveAttribute(
     'content',
-    `A puzzle. ${stripTerms(rules)}`,
+    `A puzzle. ${stripTerms(getFullRules(puzzle))}`,
   );
   await expect(page.locator('[property="og:image"]')).toHaveAttribute(
     'content',

@@ -8,7 +8,7 @@ import { getTrialResults } from '#/course/puzzles/solution';
 import type { Choice, Trial } from '#/course/schema/puzzle';
 import { getScene } from '#/engine/presentation/scenes';
 import { CompactSlider } from '#/web/figure/controls/CompactSlider';
-import { attachUnits, cx, VisuallyHidden } from '#/web/ui';
+import { attachUnits, cx, useMediaQuery, VisuallyHidden } from '#/web/ui';
 import styles from './Controls.module.css';
 import { formatLimit } from './chart/LimitMeters';
 import { OptionButton, OptionRow } from './OptionButton';
@@ -19,6 +19,10 @@ import type { DefendState } from './use-defend';
 const MAX_SHORT_LABEL_LENGTH = 16;
 /** Two lines of a cell. */
 const MAX_CELL_LENGTH = 28;
+/** The controls stand below the stage, and the two share a low screen. */
+const PHONE_QUERY = '(width < 40rem) and (height < 50rem)';
+/** More rows of a grid would make the stage too small to read. */
+const MAX_PHONE_ROWS = 3;
 
 interface ControlProps {
   state: DefendState;
@@ -158,6 +162,7 @@ function ChoiceControl({ state, choice, index }: ControlProps & { choice: Choice
 export function DesignControls({ state }: ControlProps) {
   const { puzzle, designs, flow, showing } = state;
   const { choices, trials, viewpoint, isDilemma } = puzzle;
+  const isPhone = useMediaQuery(PHONE_QUERY);
   const listsTrials = trials.length > 1 && !viewpoint;
   const impossible = isDilemma && (
     <OptionButton
@@ -196,8 +201,9 @@ export function DesignControls({ state }: ControlProps) {
       </>
     );
   }
-  // Only a compact scene leaves a phone the room for a grid.
-  if (listsTrials && getScene(puzzle.scenario, state.loaded.module).size) {
+  const isSceneCompact = getScene(puzzle.scenario, state.loaded.module).size !== undefined;
+  const isGridTooTall = isPhone && designs.length + (isDilemma ? 1 : 0) > MAX_PHONE_ROWS;
+  if (listsTrials && isSceneCompact && !isGridTooTall) {
     return (
       <>
         <TestGrid state={state} />
