@@ -17,16 +17,20 @@
       return timestamps.slice(1).map((timestamp, i) => timestamp - timestamps[i]);
     },
 
-    /** Counts the tasks that change a figure's DOM from now on, other than by moving the playhead. */
-    countUpdates(figure) {
-      // Lays out an earlier change now, or its layout would be counted without it.
-      figure.getBoundingClientRect();
+    /**
+     * Counts the tasks that change a figure's DOM, other than by a style. Resolves once earlier changes have been laid
+     * out. Among them is the explanation that Show me fades in: the end of its fade takes a layout.
+     */
+    async countUpdates(figure) {
+      const transitions = document.getAnimations().filter((animation) => animation instanceof CSSTransition);
+      await Promise.allSettled(transitions.map(({ finished }) => finished));
       let count = 0;
       const observer = new MutationObserver((records) => {
         if (records.some(({ attributeName }) => attributeName !== 'style')) count++;
       });
       observer.observe(figure, { subtree: true, childList: true, attributes: true, characterData: true });
       window.lessonProbes.getUpdateCount = () => count;
+      await afterPaint();
     },
 
     /** Presses a node's button. Returns how many frames it takes until the stage shows the crash. */

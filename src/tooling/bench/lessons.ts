@@ -14,7 +14,7 @@ declare global {
     /** See lesson-probes.js. */
     lessonProbes: {
       sampleFrames(ms: number, pauseButton?: Element): Promise<number[]>;
-      countUpdates(figure: Element): void;
+      countUpdates(figure: Element): Promise<void>;
       getUpdateCount(): number;
       crashNode(button: Element): Promise<number>;
       moveSlider(slider: Element, share: number): Promise<SliderMove>;
@@ -30,6 +30,8 @@ interface SliderMove {
 }
 
 const SAMPLE_MS = 6_000;
+/** Enough for the median frame. */
+const IDLE_SAMPLE_MS = 1_000;
 /** Frames are sampled at about the speed of a mid-range phone. */
 const CPU_SLOWDOWN = 4;
 /** A frame is late if it takes this many times the idle page's median frame. */
@@ -98,6 +100,8 @@ async function withSubject<T>(
   }
 }
 
+const getSlider = (figure: Locator) => figure.locator('[data-part=controls]').getByRole('slider').first();
+
 /** Measures one page at rest, and then playing until the run or the sample ends. */
 async function sampleIdleAndPlaying(page: Page, figure: Locator) {
   const devTools = await page.context().newCDPSession(page);
@@ -106,15 +110,15 @@ async function sampleIdleAndPlaying(page: Page, figure: Locator) {
     (await devTools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'LayoutCount')
       ?.value ?? 0;
   await devTools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
-  const idleMs = await page.evaluate((ms) => window.lessonProbes.sampleFrames(ms), SAMPLE_MS / 2);
+  const idleMs = await page.evaluate((ms) => window.lessonProbes.sampleFrames(ms), IDLE_SAMPLE_MS);
+  // Resolving a locator during the sample would make a frame late.
+  const handle = await figure.elementHandle();
   await startPlaying(figure);
   const pause = await figure.getByRole('button', { name: 'Pause', exact: true }).elementHandle();
-  await figure.evaluate((element) => window.lessonProbes.countUpdates(element));
-  const layoutsBefore = await countLayouts();
-  const playingMs = await pause.evaluate(
-    (button, ms) => window.lessonProbes.sampleFrames(ms, button),
-    SAMPLE_MS,
-  );
+  const [playingMs, layoutsBefore] = await Promise.all([
+    pause.evaluate((button, ms) => window.lessonProbes.sampleFrames(ms, button), SAMPLE_MS),
+    handle.evaluate((element) => window.lessonProbes.countUpdates(element)).then(countLayouts),
+  ]);
   const layouts = (await countLayouts()) - layoutsBefore;
   const updates = await page.evaluate(() => window.lessonProbes.getUpdateCount());
   await figure.getByRole('button', { name: 'Reset' }).click();
@@ -122,14 +126,20 @@ async function sampleIdleAndPlaying(page: Page, figure: Locator) {
   const faultFrames = (await node.count())
     ? await node.evaluate((button) => window.lessonProbes.crashNode(button))
     : null;
-  return { idleMs, playingMs, layouts, updates, faultFrames };
+  return {
+    idleMs,
+    playingMs,
+    layouts,
+    updates,
+    faultFrames,
+    hasSlider: (await getSlider(figure).count()) > 0,
+  };
 }
 
-/** Moves the first slider to several stops. */
+/** Moves the first slider to several stops, at the CPU's full speed. */
 async function moveFirstSlider(_page: Page, figure: Locator): Promise<SliderMove[]> {
-  const slider = figure.locator('[data-part=controls]').getByRole('slider').first();
+  const slider = getSlider(figure);
   const moves: SliderMove[] = [];
-  if ((await slider.count()) === 0) return moves;
   for (const position of SLIDER_POSITIONS) {
     moves.push(
       await slider.evaluate((input, share) => window.lessonProbes.moveSlider(input, share), position),
@@ -145,15 +155,17 @@ export async function* run(): AsyncIterable<ReportRow> {
     const idleFramesMs: number[] = [];
     const slugs = process.env.FAULTLINE_BENCH_LESSONS?.split(',') ?? readdirSync(`${dist}learn`);
     const subjects = (await Promise.all(slugs.map((lesson) => listSubjects(server.url, lesson)))).flat();
+    const sliderSubjects: Subject[] = [];
     const stages: { name: string; layouts: number; updates: number; faultFrames: number }[] = [];
     for (const subject of subjects) {
       const { name } = subject;
-      const { idleMs, playingMs, faultFrames, ...counts } = await withSubject(
+      const { idleMs, playingMs, faultFrames, hasSlider, ...counts } = await withSubject(
         browser,
         subject,
         sampleIdleAndPlaying,
       );
       if (faultFrames !== null) stages.push({ name, faultFrames, ...counts });
+      if (hasSlider) sliderSubjects.push(subject);
       idleFramesMs.push(...idleMs);
       const lateMs = LATE_FACTOR * median(idleMs);
       const getLateFraction = (intervalsMs: number[]) =>
@@ -167,11 +179,9 @@ export async function* run(): AsyncIterable<ReportRow> {
     }
 
     const lessons: { name: string; frames: number; longestTaskMs: number }[] = [];
-    for (const subject of subjects) {
+    for (const subject of sliderSubjects) {
       const { name } = subject;
       const moves = await withSubject(browser, subject, moveFirstSlider);
-      // Some lessons have only choices and switches.
-      if (moves.length === 0) continue;
       const redrawsMs = moves.flatMap(({ redrawMs }) => redrawMs ?? []);
       lessons.push({
         name,
