@@ -1,7 +1,7 @@
 /** What the solver has found ahead of time, as recorded in a lesson's `solutions.json`, and grading by it. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import type { Brief, DefendPuzzle, Puzzle, SimulatedPuzzle } from '../schema/puzzle';
+import type { Brief, DefendPuzzle, LivePuzzle, Puzzle, SimulatedPuzzle } from '../schema/puzzle';
 import type { TermDefinitions } from '../term-markup';
 import { meetsGoals, startBreak } from './break';
 import { listDesigns } from './defend';
@@ -109,6 +109,19 @@ const isDefended = (puzzle: DefendPuzzle, solution: Solution, tried: readonly st
     ? listDesigns(puzzle).every(({ id }) => tried.includes(id))
     : tried.some((design) => isSoundDesign(solution, design));
 
+/** A page asks about the same moves with each change that it saves, and each answer takes a whole run. */
+const gradedTries = new WeakMap<LivePuzzle, Map<string, boolean>>();
+
+function isWinningTry(puzzle: LivePuzzle, module: ProtocolModule, moves: readonly string[]): boolean {
+  const parsed = parseTry(puzzle, moves);
+  if (!parsed) return false;
+  const grades = gradedTries.get(puzzle) ?? new Map<string, boolean>();
+  const key = JSON.stringify(moves);
+  const isWon = grades.get(key) ?? judgeTry(puzzle, module, parsed).meets(puzzle.goal);
+  gradedTries.set(puzzle, grades.set(key, isWon));
+  return isWon;
+}
+
 /**
  * Grades a play, which may come from outside.
  * @param moves The ids of the moves of a Live puzzle or a Break, which are replayed, or of the designs that were tried.
@@ -116,10 +129,7 @@ const isDefended = (puzzle: DefendPuzzle, solution: Solution, tried: readonly st
 export function isSolvedBy({ puzzle, solution, module }: LoadedPuzzle, moves: readonly string[]): boolean {
   if (!module) return moves.some((design) => solution.holding?.includes(design));
   if (puzzle.kind === 'defend') return isDefended(puzzle, solution, moves);
-  if (puzzle.kind === 'live') {
-    const parsed = parseTry(puzzle, moves);
-    return parsed !== null && judgeTry(puzzle, module, parsed).meets(puzzle.goal);
-  }
+  if (puzzle.kind === 'live') return isWinningTry(puzzle, module, moves);
   const play = startBreak(puzzle, module).tryReplay(moves);
   return play !== null && meetsGoals(puzzle, play.createJudge());
 }

@@ -1,6 +1,6 @@
 /**
- * Collects load metrics (rates, latencies and queue depths) from a recording. Imported lazily, and only for
- * protocols that define a `meter`.
+ * Collects load metrics (rates, latencies and queue depths) from a recording. The player imports it lazily, and
+ * only for protocols that define a `meter`.
  */
 
 import type { ProtocolModule } from '#/engine/contracts';

@@ -45,6 +45,7 @@ interface PositionCache {
   readonly index: number;
   trace?: readonly Entry[];
   operations?: readonly OperationRecord[];
+  checkpoint?: RunCheckpoint;
   snapshot?: SnapshotCache;
   meteredSnapshot?: SnapshotCache;
   cones?: CausalCones & { readonly entryId: number };
@@ -108,7 +109,11 @@ export class RunReader {
   /** Null before the end of the run, and after an error. */
   checkpoint(): RunCheckpoint | null {
     const { hasEnded, simulationError } = this.store.state;
-    return hasEnded && !simulationError ? this.session.recording.checkpointAtFrontier() : null;
+    if (!hasEnded || simulationError) return null;
+    // Results with the same checkpoint share one repaired copy of the run.
+    const cache = this.getCache();
+    cache.checkpoint ??= this.session.recording.checkpointAtFrontier();
+    return cache.checkpoint;
   }
 
   result(includeMetrics = true): Result {

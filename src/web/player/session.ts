@@ -6,6 +6,7 @@ import type { PlaygroundScenario } from '#/engine/scenario/playground-scenario';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig, getTimeLimit } from '#/engine/scenario/time-limit';
 import { DEFAULT_TIME_LIMIT_US, type Micros, type Step } from '#/engine/sim';
+import type { attachMetrics } from './attach-metrics';
 import type { Ticker } from './frame-loop';
 import { PlayerRecording } from './player-recording';
 import type { PlayerStore } from './store';
@@ -23,6 +24,10 @@ export interface PlayerOptions {
   readonly ticker: Ticker;
   /** A long trace is truncated to between this many entries and twice as many. */
   readonly traceWindow?: number;
+  /** False if no previous try is shown, which saves judging each try at its end. */
+  readonly recordsTries?: boolean;
+  /** Makes the metrics available at once, for a caller that has loaded their code anyway. */
+  readonly attachMetrics?: typeof attachMetrics;
 }
 
 export type KnobValues = Readonly<Record<string, Scalar>>;
@@ -87,7 +92,7 @@ export class Session {
       selectedEntryId: null,
       rejection: null,
       paintError: null,
-      hasMetrics: false,
+      hasMetrics: this.metricsAt !== null,
     });
   }
 
@@ -120,12 +125,15 @@ export class Session {
     return recording;
   }
 
-  /** Always asynchronous, so that the first render has no metrics on either the server or the client. */
   private async loadMetrics(recording: PlayerRecording): Promise<void> {
     this.metricsAt = null;
-    const { attachMetrics } = await import('./attach-metrics');
-    if (this.recording !== recording) return;
-    this.metricsAt = attachMetrics(recording, this.module, this.scenario);
+    let attach = this.options.attachMetrics;
+    if (!attach) {
+      // Waits even if the code is there, so that the first render has no metrics on either the server or the client.
+      attach = (await import('./attach-metrics')).attachMetrics;
+      if (this.recording !== recording) return;
+    }
+    this.metricsAt = attach(recording, this.module, this.scenario);
     this.store.update({ hasMetrics: this.metricsAt !== null });
   }
 }

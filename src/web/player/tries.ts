@@ -50,6 +50,7 @@ export class Tries {
     private readonly navigator: RunNavigator,
     protected readonly editor: RunEditor,
   ) {
+    if (session.options.recordsTries === false) return;
     let recordedRevision: number | null = null;
     store.api.subscribe(({ revision, hasStarted, hasEnded, mode, isPreviewing, simulationError }) => {
       if (!hasStarted || !hasEnded || mode === 'seeking' || isPreviewing || simulationError) return;

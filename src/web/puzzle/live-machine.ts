@@ -26,7 +26,7 @@ interface LiveContext {
 
 type LiveEvent =
   | { readonly type: 'change'; readonly opening: Opening; readonly undoStack: readonly MoveIds[] }
-  | { readonly type: 'preview'; readonly moves: MoveIds | null }
+  | { readonly type: 'preview' | 'slide'; readonly moves: MoveIds | null }
   | { readonly type: 'show solution'; readonly moves: MoveIds }
   | { readonly type: 'pick tool'; readonly tool: StageTool }
   | { readonly type: 'drop tool' };
@@ -36,6 +36,9 @@ export const liveMachine = setup({
     context: {} as LiveContext,
     events: {} as LiveEvent,
     input: {} as Pick<LiveContext, 'opening' | 'solution'>,
+  },
+  actions: {
+    preview: assign(({ event }) => ('moves' in event ? { preview: event.moves, opening: LAST_FRAME } : {})),
   },
 }).createMachine({
   context: ({ input }) => ({ ...input, preview: null, undoStack: [], tool: null }),
@@ -50,10 +53,8 @@ export const liveMachine = setup({
         preview: null,
       })),
     },
-    preview: {
-      target: '.watching',
-      actions: assign(({ event }) => ({ preview: event.moves, opening: LAST_FRAME })),
-    },
+    preview: { target: '.watching', actions: 'preview' },
+    slide: { target: '.sliding', actions: 'preview' },
     'show solution': {
       target: '.watching',
       actions: assign(({ event }) => ({ solution: event.moves, opening: {}, tool: null })),
@@ -62,5 +63,5 @@ export const liveMachine = setup({
     'drop tool': { target: '.watching', actions: assign({ tool: null }) },
   },
   // A tool stays picked after its first use, but its instruction gives way to the result.
-  states: { watching: {}, aiming: {} },
+  states: { watching: {}, aiming: {}, sliding: {} },
 });

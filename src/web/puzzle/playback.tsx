@@ -123,21 +123,27 @@ export function combinePlaybacks(all: readonly Playback[]): Playback {
   };
 }
 
-/** Moves by a transform. A `<progress>` would lay out the page at each step, which makes frames late. */
+const PROGRESS_STEPS = 100;
+/** The track shines through, so it suits both themes. */
+const PROGRESS_COLOUR = 'rgb(128 128 128 / 80%)';
+
+/** A canvas, because even a changed transform makes the browser walk the whole page, which makes frames late. */
 export function RunProgress() {
   const run = useRun();
-  const barRef = useRef<HTMLSpanElement>(null);
+  const ref = useRef<HTMLCanvasElement>(null);
+  const paintedSteps = useRef(0);
   usePainter((atUs) => {
     const scale = run.timeScale();
     const startMs = scale.msAt(run.scenario.tryStartUs ?? 0);
-    const share = (scale.msAt(atUs) - startMs) / (scale.lengthMs - startMs);
-    barRef.current?.style.setProperty('transform', `translateX(${Math.round(100 * share) - 100}%)`);
+    const steps = Math.round((PROGRESS_STEPS * (scale.msAt(atUs) - startMs)) / (scale.lengthMs - startMs));
+    const context = steps !== paintedSteps.current && ref.current?.getContext('2d');
+    if (!context) return;
+    paintedSteps.current = steps;
+    context.clearRect(0, 0, PROGRESS_STEPS, 1);
+    context.fillStyle = PROGRESS_COLOUR;
+    context.fillRect(0, 0, steps, 1);
   });
-  return (
-    <span className={styles.progress} data-part="run-progress">
-      <span ref={barRef} />
-    </span>
-  );
+  return <canvas ref={ref} className={styles.progress} width={PROGRESS_STEPS} height={1} />;
 }
 
 const TOGGLES = {

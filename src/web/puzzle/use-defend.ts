@@ -7,11 +7,13 @@ import { failsTrial, judgeDay } from '#/course/puzzles/outcome';
 import { getTrialResults, isSolvedBy, isSoundDesign } from '#/course/puzzles/solution';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import type { ProtocolModule } from '#/engine/contracts';
+import { getScene } from '#/engine/presentation/scenes';
 import { useOnLeave } from './ActiveRegion';
 import { type DefendInput, defendMachine, type Showing } from './defend-machine';
 import { recordShownSolution } from './help';
 import { combinePlaybacks } from './playback';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
+import { useDeferredSlide } from './use-deferred-slide';
 import { usePendingResult } from './use-pending-result';
 import { type TrialRun, useTrial } from './use-trial';
 
@@ -80,7 +82,8 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
     };
   }
 
-  const [flow, send] = useMachine(defendMachine, { input: getInput() });
+  const [latest, send] = useMachine(defendMachine, { input: getInput() });
+  const flow = useDeferredSlide(latest, latest.matches('sliding'), getScene(puzzle.scenario, module));
   const { showing, seenTrials } = flow.context;
   const { design } = showing;
   const isTesting = flow.matches('testing');
@@ -152,7 +155,10 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
       send(isJudged ? { type: 'review', showing: plan.showing } : { type: 'test', ...plan });
       saveTry(chosen);
     },
-    slide: (chosen: Design) => send({ type: 'slide', showing: showEnd(chosen) }),
+    slide(chosen: Design): void {
+      for (const { player } of runs) player?.pause();
+      send({ type: 'slide', showing: showEnd(chosen) });
+    },
     releaseSlider(chosen: Design): void {
       const isShown = flow.matches('sliding') && chosen.id === design.id;
       send({ type: 'review', showing: isShown ? showing : showEnd(chosen) });

@@ -181,9 +181,14 @@ export class Core {
     return hashInt(hashNumber(hashInt(state.digest, code + ((node + 1) << 8)), state.now), cause);
   }
 
-  /** Whether entry objects are needed, by a trace, a sink, the history or a pending script trigger. */
+  /** Whether entry objects of the history's types are needed. */
   private get needsEntries(): boolean {
-    if (this.trace !== null || this.sink !== null || this.history !== null) return true;
+    return this.history !== null || this.needsAllEntries;
+  }
+
+  /** Whether entry objects of every type are needed, by a trace, a sink or a pending script trigger. */
+  private get needsAllEntries(): boolean {
+    if (this.trace !== null || this.sink !== null) return true;
     return this.hasTriggers && this.state.pendingMatches.some((remaining) => remaining > 0);
   }
 
@@ -225,7 +230,7 @@ export class Core {
     digest = hashInt(hashInt(digest, message.nth), message.from + (message.to << 8) + (message.copy << 16));
     state.digest = type === 'sent' ? hashValue(hashCachedString(digest, message.kind), message.body) : digest;
     const id = state.entries++;
-    if (this.needsEntries) {
+    if (this.needsAllEntries) {
       this.write({
         id,
         event: state.index,
@@ -251,7 +256,7 @@ export class Core {
     const code = type === 'timer fired' ? TYPE_CODE['timer fired'] : TYPE_CODE['timer cancelled'];
     state.digest = hashName(this.digestHeader(code, node, cause), name);
     const id = state.entries++;
-    if (this.needsEntries) {
+    if (this.needsAllEntries) {
       const local = this.wallTime(node);
       const nodeId = this.names[node] as NodeId;
       this.write({ id, event: state.index, at: state.now, node: nodeId, local, cause, type, name });
@@ -264,7 +269,7 @@ export class Core {
     const digest = hashName(this.digestHeader(TYPE_CODE['timer set'], node, cause), name);
     state.digest = hashValue(digest, delayUs);
     const id = state.entries++;
-    if (this.needsEntries) {
+    if (this.needsAllEntries) {
       const nodeId = this.names[node] as NodeId;
       const local = this.wallTime(node);
       this.write({
