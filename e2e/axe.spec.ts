@@ -1,4 +1,4 @@
-// Accessibility checks of the home page, Review, the first lesson and the lab's figure, in each figure and quiz state and in both themes.
+// Accessibility checks of the home page, Review, the first lesson and the Lab's figure, in each figure and quiz state and in both themes.
 
 import {
   button,
@@ -69,7 +69,7 @@ for (const theme of themes) {
     await axe(`lesson, ${theme}, quiz right`);
   });
 
-  test(`the lab’s figure has no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
+  test(`the Lab’s figure has no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
     await openLabScenario(page, 'network-is-reliable');
     await selectTheme(page, theme);
     // Scan the whole page at the start, and then only the figure.

@@ -8,7 +8,7 @@ import { RESTORES } from './support/restore-page';
 import { markers, nodeTarget, scrubTo, stageText } from './support/stage';
 
 for (const [name, restorePage] of RESTORES) {
-  test(`${name} restores the lab's scenario, settings, faults and position`, {
+  test(`${name} restores the Lab's scenario, settings, faults and position`, {
     tag: '@firefox',
   }, async ({ page }) => {
     await openLabScenario(page, 'two-phase-commit-tla');
@@ -28,7 +28,7 @@ for (const [name, restorePage] of RESTORES) {
     await expect(setting).toHaveValue(value);
   });
 
-  test(`${name} restores a fault that is the only change in the lab`, async ({ page }) => {
+  test(`${name} restores a fault that is the only change in the Lab`, async ({ page }) => {
     const figure = await openLabScenario(page, 'neither');
     await button(figure, 'Crash payment').click();
     await timeSlider(figure).press('End');

@@ -96,7 +96,7 @@ test.describe('with storage blocked', () => {
   test('a lesson works, and warns that progress is not saved', async ({ page }) => {
     await page.goto('learn/neither/');
     await expect(page.locator('html')).toHaveAttribute('data-ready', '');
-    const warning = page.locator('article').getByText('This browser does not let the lab keep anything.');
+    const warning = page.locator('article').getByText('This browser does not let Faultline keep anything.');
     await expect(warning).toBeVisible();
     await solveFirstPuzzle(page, pointerDriver(page));
   });

@@ -1,4 +1,4 @@
-// The lab's Raft has no end: each fault and request happens at the playhead.
+// The Lab's Raft has no end: each fault and request happens at the playhead.
 
 import { button, openLabScenario, resultLine, timeSlider } from './support/actions';
 import { expect, test } from './support/fixtures';

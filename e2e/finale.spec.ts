@@ -68,8 +68,8 @@ for (const colorScheme of ['light', 'dark'] as const) {
     await open(page, 'finale');
     await button(page, 'Open the shop').click();
     await axe('the shop, broken');
-    await button(page, 'Now run the lab’s design').click();
-    await expect(heading(page)).toHaveText('The lab’s design works');
+    await button(page, 'Now run the sample design').click();
+    await expect(heading(page)).toHaveText('The sample design works');
     await expect(button(page, 'Send your design')).toHaveCount(0);
     await axe('the shop, fixed');
 

@@ -1,4 +1,4 @@
-// The lab's start page and its playgrounds.
+// The Lab's start page and its playgrounds.
 import {
   button,
   getByPart,

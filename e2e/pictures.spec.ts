@@ -120,7 +120,7 @@ test('a picture sleeps until it is near, and keeps the focus and an early choice
   await expect(relay).not.toHaveAttribute('data-awake');
 });
 
-test('after client-side navigation, a crash can be dragged and its run opened in the lab', async ({
+test('after client-side navigation, a crash can be dragged and its run opened in the Lab', async ({
   page,
 }) => {
   await page.goto('course/');
@@ -130,7 +130,7 @@ test('after client-side navigation, a crash can be dragged and its run opened in
   await expect(getVerdict(picture)).toHaveAttribute('data-status', 'violated');
   await picture.getByText('Crash here').dragTo(picture.locator('[data-gap]').last());
   await expect(getVerdict(picture)).toContainText('One order, one lamp.');
-  await picture.getByRole('link', { name: 'Open in the lab' }).click();
+  await picture.getByRole('link', { name: 'Open in the Lab' }).click();
   await expect(page).toHaveURL(/\/lab\/#s=/);
   await expect(picture).toHaveCount(0);
   await timeSlider(page.locator('main')).press('End');

@@ -39,7 +39,7 @@ test('names the unknown scenarios of saved runs, and keeps the runs', async ({ p
     JSON.stringify({ version: 5, runs }),
   );
   await page.goto('lab/#scenario=neither');
-  await expect(page.getByText('this version of the lab doesn’t have: “no-such-scenario”')).toBeVisible();
+  await expect(page.getByText('this version of Faultline doesn’t have: “no-such-scenario”')).toBeVisible();
   const saved = await page.evaluate(() => JSON.parse(localStorage.getItem('faultline.progress.7') ?? '{}'));
   expect(saved.runs).toEqual(runs);
 });
@@ -89,7 +89,7 @@ test('the game warns in sight if storage is blocked, until that is dismissed', a
     }),
   );
   await page.goto('play/');
-  const warning = page.getByRole('status').filter({ hasText: 'does not let the lab keep anything' });
+  const warning = page.getByRole('status').filter({ hasText: 'does not let Faultline keep anything' });
   await expect(warning).toBeInViewport({ ratio: 1 });
   await warning.getByRole('button', { name: 'Dismiss' }).click();
   const level = page.getByRole('link', { name: /^Level 2/ });

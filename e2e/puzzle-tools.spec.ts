@@ -1,4 +1,4 @@
-// What a puzzle offers besides playing it: Present, embedding, the lab and print.
+// What a puzzle offers besides playing it: Present, embedding, the Lab and print.
 import { button, getByPart, selectInMenu, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 
@@ -91,11 +91,11 @@ test('says so if an embedded puzzle doesn’t exist', async ({ page }) => {
   await expect(page.getByText('This puzzle is not in the course.')).toBeVisible();
 });
 
-test('opens the run on the stage in the lab, also after a reload', async ({ page }) => {
+test('opens the run on the stage in the Lab, also after a reload', async ({ page }) => {
   const panel = await open(page, 'play/rob-the-bank/');
   await button(panel, 'Show me').click();
   await expect(getByPart(panel, 'headline')).toContainText('$120');
-  await selectInMenu(panel, 'Open in the lab');
+  await selectInMenu(panel, 'Open in the Lab');
   await expect(page).toHaveURL(/lab\/#s=/);
   await expect(getByPart(page, 'result')).toContainText('$120');
   await expect(page.locator('main')).not.toContainText(/as it is now|came out differently|cannot be shown/);

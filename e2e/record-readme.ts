@@ -1,5 +1,6 @@
 /**
- * Records the README's animation on the built site: `npm run build`, then `npx tsx e2e/record-readme.ts`.
+ * Records the README's animation and the home page's link preview:
+ * `npm run build`, then `npx tsx e2e/record-readme.ts`.
  * It needs ffmpeg on the PATH. The page's clock moves only between frames, so a slow machine drops none.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -8,13 +9,14 @@ import { fileURLToPath } from 'node:url';
 import { chromium, expect, type Locator, type Page } from '@playwright/test';
 import { ensureBrowser } from '../src/tooling/scripts/browsers.mjs';
 import { serve } from '../src/tooling/scripts/serve.mjs';
-import { button } from './support/actions';
+import { button, waitForPage } from './support/actions';
 import { feedback } from './support/frame';
 import { openArticle } from './support/lesson-puzzles';
 import { getBox, getCentre, getLinkCentre, move, type Point } from './support/stage';
 
 const DIST = fileURLToPath(new URL('../dist/', import.meta.url));
-const OUTPUT = fileURLToPath(new URL('../.github/lesson.gif', import.meta.url));
+const GIF_FILE = fileURLToPath(new URL('../.github/lesson.gif', import.meta.url));
+const PREVIEW_FILE = fileURLToPath(new URL('../public/preview.png', import.meta.url));
 const FRAME_MS = 80;
 const MAX_FRAMES = 400;
 
@@ -24,9 +26,17 @@ function drawPointer(): void {
   pointer.style.cssText = `position: fixed; z-index: 9999; width: 28px; height: 28px; margin: -14px;
     border: 3px solid #111; border-radius: 50%; box-shadow: 0 0 0 2px #fff; pointer-events: none`;
   for (const type of ['pointermove', 'pointerdown', 'pointerup'] as const)
-    addEventListener(type, ({ x, y, buttons }) => {
-      Object.assign(pointer.style, { left: `${x}px`, top: `${y}px`, background: buttons ? '#1119' : '#fff5' });
-    }, { capture: true });
+    addEventListener(
+      type,
+      ({ x, y, buttons }) => {
+        Object.assign(pointer.style, {
+          left: `${x}px`,
+          top: `${y}px`,
+          background: buttons ? '#1119' : '#fff5',
+        });
+      },
+      { capture: true },
+    );
 }
 
 /** Runs in the page. CSS animations ignore Playwright's clock. */
@@ -48,7 +58,8 @@ async function createRecorder(panel: Locator) {
   let position = await getCentre(panel);
 
   async function captureFrame(): Promise<void> {
-    if (frames.length >= MAX_FRAMES) throw new Error(`The recording hasn't ended after ${MAX_FRAMES} frames.`);
+    if (frames.length >= MAX_FRAMES)
+      throw new Error(`The recording hasn't ended after ${MAX_FRAMES} frames.`);
     await page.clock.runFor(FRAME_MS);
     await page.evaluate(advanceAnimations, FRAME_MS);
     frames.push(await page.screenshot({ clip }));
@@ -70,6 +81,7 @@ async function createRecorder(panel: Locator) {
 
 /** Robs the bank of the CAP lesson twice: with a partition, and with slow links. */
 async function recordLesson(page: Page): Promise<Buffer[]> {
+  await page.setViewportSize({ width: 1366, height: 650 });
   await page.clock.install({ time: 0 });
   const panel = await openArticle(page, 'cap');
   await page.clock.pauseAt(3_600_000);
@@ -102,22 +114,33 @@ async function recordLesson(page: Page): Promise<Buffer[]> {
   return frames;
 }
 
+async function writePreview(page: Page): Promise<void> {
+  await page.setViewportSize({ width: 1200, height: 630 });
+  await page.goto('');
+  await waitForPage(page);
+  await page.screenshot({ path: PREVIEW_FILE, animations: 'disabled' });
+}
+
 function writeGif(frames: readonly Buffer[]): void {
   const palette = 'split[a][b];[a]palettegen=max_colors=128[p];[b][p]paletteuse=dither=none';
   const input = ['-f', 'image2pipe', '-framerate', String(1000 / FRAME_MS), '-i', '-'];
-  execFileSync('ffmpeg', ['-v', 'error', '-y', ...input, '-vf', palette, OUTPUT], { input: Buffer.concat(frames) });
+  execFileSync('ffmpeg', ['-v', 'error', '-y', ...input, '-vf', palette, GIF_FILE], {
+    input: Buffer.concat(frames),
+  });
 }
 
-if (spawnSync('ffmpeg', ['-version']).status !== 0) throw new Error('The recording needs ffmpeg. Install it, and put it on your PATH.');
+if (spawnSync('ffmpeg', ['-version']).status !== 0)
+  throw new Error('The recording needs ffmpeg. Install it, and put it on your PATH.');
 if (!existsSync(DIST)) throw new Error('There is no site to record. Run `npm run build` first.');
 
 const browser = await chromium.launch({ executablePath: (await ensureBrowser('chromium')).path });
 const server = await serve({ root: DIST });
 try {
-  const viewport = { width: 1366, height: 650 };
-  const frames = await recordLesson(await browser.newPage({ baseURL: server.url, viewport, serviceWorkers: 'block' }));
+  const page = await browser.newPage({ baseURL: server.url, serviceWorkers: 'block' });
+  await writePreview(page);
+  const frames = await recordLesson(page);
   writeGif(frames);
-  console.log(`Wrote ${frames.length} frames to ${OUTPUT}. Look at them before you commit.`);
+  console.log(`Wrote ${frames.length} frames to ${GIF_FILE}. Look at them before you commit.`);
 } finally {
   await browser.close();
   await server.close();

@@ -83,7 +83,7 @@ async function recordPageLoad(page: Page, url: string, resultText: string): Prom
   return frameLog;
 }
 
-test('a shared run is the first run shown in the lab', async ({ page }) => {
+test('a shared run is the first run shown in the Lab', async ({ page }) => {
   for (const slug of ['network-is-reliable', 'clocks']) {
     const { text, resultText } = await copyRun(page, slug, 'Copy link');
     const frameLog = await recordPageLoad(page, text, resultText);

@@ -48,7 +48,7 @@ async function expectOutcome(figure: Locator, text: string): Promise<void> {
   await expect(resultLine(figure)).toContainText(text);
 }
 
-/** Opens the first lesson's scenario in the lab, at the end of a try without faults. */
+/** Opens the first lesson's scenario in the Lab, at the end of a try without faults. */
 async function openHealthyTry(page: Page): Promise<Locator> {
   const figure = await openLabScenario(page, 'neither');
   await slider(figure, 'Replies lost').press('Home');

@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page, type Route } from '@playwright/test';
 import { type InputDriver, pointerDriver } from './input-driver';
 
-/** The lab loads every scenario, which is slow on a busy machine. */
+/** The Lab loads every scenario, which is slow on a busy machine. */
 const STARTUP_TIMEOUT = { timeout: 60_000 };
 
 /** Waits until the app shell has hydrated. Figures may still be loading. */
@@ -125,7 +125,7 @@ export async function openEmbed(page: Page, scenario: string): Promise<Locator> 
   return firstFigure(page);
 }
 
-/** Opens a scenario in the lab, and returns its figure. */
+/** Opens a scenario in the Lab, and returns its figure. */
 export async function openLabScenario(page: Page, scenario: string): Promise<Locator> {
   await page.goto(`lab/#scenario=${scenario}`);
   const figure = page.getByRole('figure').first();

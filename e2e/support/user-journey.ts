@@ -40,9 +40,9 @@ export async function expectProgressRestored(page: Page): Promise<void> {
   await expectLessonDone(page);
 }
 
-/** Takes the opening's run to the lab, changes it and copies its link. Returns the link and the figure's state. */
+/** Takes the opening's run to the Lab, changes it and copies its link. Returns the link and the figure's state. */
 export async function copyRunLink(page: Page, input: InputDriver, readClipboard: () => Promise<string>) {
-  await selectInMenu(openingFrame(page), 'Open in the lab', input);
+  await selectInMenu(openingFrame(page), 'Open in the Lab', input);
   await expect(page).toHaveURL(/\/lab\//);
   const figure = page.getByRole('figure', { name: 'Take the money in silence' });
   await input.pressKey(figure.getByRole('slider', { name: 'Network delay' }), 'Home');
@@ -59,7 +59,7 @@ export async function expectLinkOpens(
   link: string,
   snapshot: Awaited<ReturnType<typeof readFigureState>>,
 ): Promise<Locator> {
-  // From the lab, only the hash would change.
+  // From the Lab, only the hash would change.
   await page.goto('about/');
   await page.goto(link);
   await waitForPage(page);

@@ -173,7 +173,7 @@ export default definePuzzles(
     title: 'Make Ann’s last write win',
     situation:
       'Ann writes “on” at replica B, hears “done”, and writes “off” 60 ms later. The later stamp wins, or B’s in a tie. A counter stamps a write with its replica’s stored number plus 1.',
-    rules: 'Make “off” always win. The lab may delay updates, and move each clock by 120 ms.',
+    rules: 'Make “off” always win. An attack may delay updates, and move each clock by 120 ms.',
     concept: 'One replica numbers the writes',
     hints: [
       'A clock can also jump between the two writes.',
@@ -201,7 +201,7 @@ export default definePuzzles(
     ],
     trials: [
       {
-        title: 'The lab attacks',
+        title: 'Under attack',
         network,
         failures: [
           say(

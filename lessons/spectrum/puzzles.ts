@@ -177,7 +177,7 @@ export default definePuzzles(
           { when: [not(isReplyFirst)], text: 'Question first', status: 'ok' },
         ],
         success:
-          'The lab tried every order and loss of these messages. Cem never read the reply before its question.',
+          'The test tried every order and loss of these messages. Cem never read the reply before its question.',
       },
       {
         title: 'Bob is cut off',

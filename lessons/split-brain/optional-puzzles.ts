@@ -135,7 +135,7 @@ export const optionalPuzzles = definePuzzles(
             isBookedTwice,
           ),
         ],
-        success: 'The lab tried each order and loss of 4 requests, up to 11 s late.',
+        success: 'The test tried each order and loss of 4 requests, up to 11 s late.',
       },
       {
         title: 'Lock wiped',
@@ -165,7 +165,7 @@ export const optionalPuzzles = definePuzzles(
             text: 'New lock service reused token 1: 2 bookings',
           },
         ],
-        success: 'The lab replaced the lock service at every step of two bookings.',
+        success: 'The test replaced the lock service at every step of two bookings.',
       },
     ],
     outcomes: [

@@ -26,7 +26,7 @@ const hasSent = (contains: string) => run.has({ type: 'sent', kind: 'order', con
 const hasRestarted = run.has({ type: 'crashed' });
 const isClockSetBack = run.has({ type: 'clock changed' });
 
-/** Plays faster than the lab's run, on links that are slow enough to follow an order. */
+/** Plays faster than the Lab's run, on links that are slow enough to follow an order. */
 const scenario = adapt(lessonScenario, {
   knobs: { orders: { label: 'Orders in 1 s' } },
   playbackUsPerSecond: 150 * ms,

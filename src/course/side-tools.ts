@@ -47,7 +47,7 @@ export const SIDE_TOOLS: readonly SideTool[] = [
     address: '/exercises/',
     audience: 'For readers who learn by writing code',
     description:
-      'Write the fix yourself, and watch the lab break it with lost messages, partitions and crashes.',
+      'Write the fix yourself, and watch the tests attack it with lost messages, partitions and crashes.',
     lessonLinks: [
       ...[
         'caches',
@@ -84,7 +84,7 @@ export const SIDE_TOOLS: readonly SideTool[] = [
     address: '/chaos/',
     audience: 'For readers who want to see how protocols are tested',
     description:
-      'Pick a protocol and a bug. The lab tries random fault schedules until one violates it, then shrinks that run.',
+      'Pick a protocol and a bug. The fuzzer tries random fault schedules until one violates it, then shrinks that run.',
     lessonLinks: [{ lesson: 'paxos', text: 'Fuzzer: choose Paxos and a bug' }],
   },
   {

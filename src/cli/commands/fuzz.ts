@@ -173,6 +173,6 @@ function formatCounterexample(
     `Shrunk from ${steps} to ${shrunkSteps} commands, with ${calls} calls:`,
     ...run.commands.map((command) => `  ${command}`),
     `Violated at ${run.violatedAtMs} ms with seed ${run.seed}, after ${explanation.steps} steps: ${explanation.sentence}`,
-    link === null ? 'The run is too long for a link.' : `To replay it, append this to the lab’s URL: ${link}`,
+    link === null ? 'The run is too long for a link.' : `To replay it, append this to the Lab’s URL: ${link}`,
   ];
 }

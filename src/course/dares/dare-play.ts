@@ -12,7 +12,7 @@ import type { LoadedBrief, SavedPlay } from '../puzzles/solution';
 import { stripTerms } from '../term-markup';
 import type { BaseDare, Dare } from './dare';
 
-/** Ends the attack, and asks for the lab's verdict. */
+/** Ends the attack, and asks for the search's verdict. */
 export const REVEAL = 'reveal';
 
 export const GENERAL_HINT =

@@ -102,7 +102,7 @@ describe('invalid links are rejected with a reason', () => {
       'an unknown format',
       validLink.replace('#s=v2.', '#s=v1.'),
       'not a run',
-      /format that the lab can’t read/,
+      /format that Faultline can’t read/,
     ],
     ['an empty payload', '#s=', 'damaged', /part of it is missing/],
     [
@@ -113,7 +113,7 @@ describe('invalid links are rejected with a reason', () => {
     ],
     ['cut off early', validLink.slice(0, 40), 'damaged', /damaged/],
     ['cut off late', validLink.slice(0, -6), 'damaged', /damaged/],
-    ['too new', '#s=v3.AAAA', 'too new', /newer version of the lab/],
+    ['too new', '#s=v3.AAAA', 'too new', /newer version of Faultline/],
     ['too long', `#s=v2.${'A'.repeat(9_000)}`, 'damaged', /longer than any/],
     ['a decompression bomb', decompressionBomb, 'damaged', /unpacks to far more/],
     ['not JSON', toLink('{"v":1,'), 'damaged', /cannot be unpacked/],

@@ -28,7 +28,7 @@ export interface PictureOptions<V> {
   readonly checks: readonly PictureCheck<NoInfer<V>>[];
   /** Judges each run by these properties of its spec alone, as when a timeout is beside the point. */
   readonly properties?: readonly string[];
-  /** The name of one of the lesson's `extraScenarios`, which the lab must list too. In a guide, any of the lab's. Defaults to the lesson's scenario. */
+  /** The name of one of the lesson's `extraScenarios`, which the Lab must list too. In a guide, any of the Lab's. Defaults to the lesson's scenario. */
   readonly extraScenario?: string;
 }
 

@@ -118,7 +118,7 @@ export class PictureRun {
     return [subjects].flat().some(createSubjectMatcher(this.result.harmed)) ? 'harm' : otherwise;
   }
 
-  /** Returns the URL fragment that opens this run in the lab, at its start. */
+  /** Returns the URL fragment that opens this run in the Lab, at its start. */
   createLink(): string {
     const { scenario, module } = this.runner;
     const { variant } = this;

@@ -21,7 +21,7 @@ export function createLabLink(
 ): string | null {
   if (commands.length > MAX_STEPS) return null;
   const scenario = getLabScenario(puzzle);
-  // The digest depends on the order of keys, so simulate what the lab will read from the link.
+  // The digest depends on the order of keys, so simulate what the Lab will read from the link.
   const config = buildInteractiveConfig(scenario, module, variantSchema.parse(variant));
   const recording = new Recording(config, module.protocol, { window: TRACE_WINDOW });
   for (const { at, command } of commands)

@@ -1,4 +1,4 @@
-/** Defend: the learner chooses a design, and the lab is the network. */
+/** Defend: the learner chooses a design, and the trials attack it. */
 
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Variant } from '#/engine/scenario/schema/scenario';

@@ -1,4 +1,4 @@
-/** The lab opens a puzzle's runs in the puzzle's own scenario, under a name that says where to load it. */
+/** The Lab opens a puzzle's runs in the puzzle's own scenario, under a name that says where to load it. */
 
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Puzzle, SimulatedPuzzle } from '../schema/puzzle';
@@ -6,7 +6,7 @@ import type { Puzzle, SimulatedPuzzle } from '../schema/puzzle';
 /** Part of links and saved runs, so it must never change. */
 const NAME_PREFIX = 'puzzle-';
 
-/** True if a puzzle has runs that play in time. A Break's messages wait to be delivered, which the lab can't do. */
+/** True if a puzzle has runs that play in time. A Break's messages wait to be delivered, which the Lab can't do. */
 export const opensInLab = ({ kind }: Pick<Puzzle, 'kind'>): boolean => kind === 'live' || kind === 'defend';
 
 export const getLabScenarioName = (puzzleId: string): string => NAME_PREFIX + puzzleId;

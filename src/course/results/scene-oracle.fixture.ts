@@ -40,7 +40,7 @@ const oracles = import.meta.glob<{ default: SceneOracle }>(
   { eager: true },
 );
 
-/** A lesson's scenario is named after its folder. The lab's clusters, such as `raft-3`, belong to no lesson. */
+/** A lesson's scenario is named after its folder. The Lab's clusters, such as `raft-3`, belong to no lesson. */
 function getOraclePath(scenarioName: string): string {
   const clusterName = scenarioName.replace(/-\d$/, '-cluster');
   const clusterPath = `src/course/results/cluster-oracles/${clusterName}.fixture.ts`;

@@ -60,7 +60,7 @@ export function decodeLink(text: string): DecodeResult {
   if (body.length > MAX_LINK_LENGTH) {
     return createLinkError(
       'damaged',
-      `This link is longer than any the lab makes (${MAX_LINK_LENGTH} characters).`,
+      `This link is longer than any Faultline makes (${MAX_LINK_LENGTH} characters).`,
     );
   }
   // A link in a sentence often takes the closing punctuation with it.
@@ -70,7 +70,7 @@ export function decodeLink(text: string): DecodeResult {
   if (version > LINK_VERSION) {
     return createLinkError(
       'too new',
-      'This link was made by a newer version of the lab. Reload the page to get that version.',
+      'This link was made by a newer version of Faultline. Reload the page to get that version.',
     );
   }
   try {
@@ -103,7 +103,7 @@ function unpack(text: string, version: number): DecodeResult {
   const reason =
     parsed.error && isCurrent
       ? `This link holds something that is not a run: ${formatIssues(parsed.error, 2).join('; ')}.`
-      : 'This link has a format that the lab can’t read.';
+      : 'This link has a format that Faultline can’t read.';
   return { ...createLinkError('not a run', reason), payload: uncheckedRun.safeParse(data).data };
 }
 

@@ -58,7 +58,7 @@ export async function openLink(
 export const rejectUnknownScenario = (name: string): LinkFailure => ({
   ...createLinkError(
     'unknown scenario',
-    `This link is to a scenario called “${name}”, which this version of the lab doesn’t have.`,
+    `This link is to a scenario called “${name}”, which this version of Faultline doesn’t have.`,
   ),
   fallback: null,
   unknownScenario: name,

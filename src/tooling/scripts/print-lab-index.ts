@@ -20,7 +20,7 @@ for (const name of protocolNames) {
   protocols[name] = { title: labels.title, bugCount: Object.keys(mutants).length };
 }
 
-// Only scenarios are parsed, so that the lab also opens while a lesson is being written.
+// Only scenarios are parsed, so that the Lab also opens while a lesson is being written.
 const raw = await loadRawContent();
 const lessonScenarios = raw.lessons.map(({ slug, data }) => ({
   source: slug,

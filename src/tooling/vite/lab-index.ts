@@ -1,4 +1,4 @@
-/** Generates `virtual:lesson-lab-index`: what the lab shows of protocols and scenarios before it has loaded them. */
+/** Generates `virtual:lesson-lab-index`: what the Lab shows of protocols and scenarios before it has loaded them. */
 
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';

@@ -2,7 +2,7 @@
  * Generates virtual modules from `lessons/`: `virtual:lessons` (the parts, and the front matter that every page needs),
  * `virtual:lesson-search` (the text for search and the glossary), `virtual:lesson-loaders` (a lazy import per slug),
  * those of `puzzle-modules.ts`,
- * `virtual:lesson-scenarios` (only the scenarios) and `virtual:lesson-lab-index` (the names in the lab's lists).
+ * `virtual:lesson-scenarios` (only the scenarios) and `virtual:lesson-lab-index` (the names in the Lab's lists).
  * Front matter is not exported from the MDX, because Fast Refresh needs a module that exports only
  * components.
  */

@@ -101,7 +101,7 @@ function FigureError({ run, message, retry }: Failure & { run: Run }) {
       title="This figure stopped working"
       actions={<Button onClick={reload}>Reload the figure</Button>}
     >
-      <p>This is a fault in the lab, not something you did. The rest of the page still works.</p>
+      <p>This is a fault in Faultline, not something you did. The rest of the page still works.</p>
       <details>
         <summary>Details for a bug report</summary>
         <p>The error says: {message}</p>

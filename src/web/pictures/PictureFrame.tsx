@@ -54,12 +54,12 @@ export function PictureFrame({ state, verdict = state.frame.verdict, controls, c
       <figcaption className={styles.caption}>
         {attachUnits(picture.caption)}
         <span data-part="picture-links" className={styles.links}>
-          {frame.links.some(({ label }) => label) && ' Open in the lab:'}
+          {frame.links.some(({ label }) => label) && ' Open in the Lab:'}
           {frame.links.map(({ label, hash }) => (
             <Fragment key={label}>
               {' '}
               <Link className={styles.link} to={`/lab/${hash}`}>
-                {label || 'Open in the lab'}
+                {label || 'Open in the Lab'}
                 <span aria-hidden="true">{'\u00a0→'}</span>
               </Link>
             </Fragment>

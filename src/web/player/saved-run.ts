@@ -39,6 +39,6 @@ export function loadSavedRun(player: Player, { steps, knobs = {} }: SavedRun): s
     return null;
   } catch {
     player.restoreDefaults();
-    return 'This run was made with an earlier version of the lab, and the present one cannot replay it.';
+    return 'This run was made with an earlier version of Faultline, and the present one cannot replay it.';
   }
 }

@@ -133,7 +133,7 @@ interface Confirmation {
 const deleteQuarantinedConfirmation: Confirmation = {
   title: 'Delete the unreadable part?',
   description:
-    'What the lab could read of it is already part of your progress. The rest cannot be brought back, unless you have downloaded it.',
+    'What Faultline could read of it is already part of your progress. The rest cannot be brought back, unless you have downloaded it.',
   onConfirm: (quarantinedKeys) => {
     for (const key of quarantinedKeys) getProgressStore().deleteQuarantined(key);
   },
@@ -142,6 +142,6 @@ const deleteQuarantinedConfirmation: Confirmation = {
 const deleteRunsConfirmation: Confirmation = {
   title: 'Delete your saved runs?',
   description:
-    'The saved runs of all lessons and of the lab go. Your answers and puzzles stay. Export your progress first if you want to keep the runs.',
+    'The saved runs of all lessons and of the Lab go. Your answers and puzzles stay. Export your progress first if you want to keep the runs.',
   onConfirm: () => getProgressStore().deleteRuns(),
 };

@@ -16,7 +16,7 @@ export function UnknownRunsNotice({ scenarioNames }: { scenarioNames: readonly s
       actions={<Button onClick={downloadProgress}>Export my progress</Button>}
     >
       <p>
-        They belong to scenarios that this version of the lab doesn’t have:{' '}
+        They belong to scenarios that this version of Faultline doesn’t have:{' '}
         {names.slice(0, MAX_LISTED_NAMES).join(', ')}
         {names.length > MAX_LISTED_NAMES && ` and ${names.length - MAX_LISTED_NAMES} more`}. The runs are
         still part of your progress.

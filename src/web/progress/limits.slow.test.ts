@@ -91,8 +91,8 @@ describe('export and import', () => {
     ['a non-JSON file', 'PK\u0003\u0004', /not JSON/],
     ['other JSON', '{"name":"faultline"}', /not progress/],
     ['a list', '[]', /not progress/],
-    ['an earlier version', '{"version":4,"lessons":{}}', /format that the lab can’t read/],
-    ['a later version', '{"version":9,"lessons":{}}', /newer version of the lab/],
+    ['an earlier version', '{"version":4,"lessons":{}}', /format that Faultline can’t read/],
+    ['a later version', '{"version":9,"lessons":{}}', /newer version of Faultline/],
     ['an oversized file', ' '.repeat(10_000_001), /too large/],
   ])('rejects %s with a message and changes nothing', async (_title, text, message) => {
     const page = await new FakeBrowser().open();

@@ -320,22 +320,22 @@ function parseFields(value: JsonObject, maxKeys: number): ParseResult {
 
 /** Parses serialized progress. Never throws. */
 export function parseProgress(text: string, maxKeys = MAX_KEYS): ParseResult {
-  if (text.length > MAX_CHARACTERS) return reject('It is too large to be progress from this lab.');
+  if (text.length > MAX_CHARACTERS) return reject('It is too large to be progress from Faultline.');
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    return reject('It is not JSON, so it is not progress from this lab.');
+    return reject('It is not JSON, so it is not progress from Faultline.');
   }
   if (!isJsonObject(value) || typeof value.version !== 'number')
-    return reject('It is JSON, but not progress from this lab.');
+    return reject('It is JSON, but not progress from Faultline.');
   const { version } = value;
   if (version > VERSION) {
     return reject(
-      `It was written by a newer version of the lab (${version}; this one reads up to ${VERSION}). Reload the page to get the newer lab, then try again.`,
+      `It was written by a newer version of Faultline (${version}; this one reads up to ${VERSION}). Reload the page to get the newer version, then try again.`,
       true,
     );
   }
-  if (version < MIN_VERSION) return reject(`It has a format that the lab can’t read (version ${version}).`);
+  if (version < MIN_VERSION) return reject(`It has a format that Faultline can’t read (version ${version}).`);
   return parseFields(value, maxKeys);
 }

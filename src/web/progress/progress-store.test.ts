@@ -64,12 +64,12 @@ describe('progress store', () => {
     ],
   ])('falls back to memory with a warning if storage %s', async (_title, getStorage) => {
     const page = createProgressStore(createSafeStorage(getStorage));
-    expect(page.store.getState().warning).toMatch(/does not let the lab keep/);
+    expect(page.store.getState().warning).toMatch(/does not let Faultline keep/);
     page.update('neither', (lesson) => ({ ...lesson, firstAnswers }));
     expect(page.getLesson('neither').firstAnswers).toEqual(firstAnswers);
     page.reset();
     expect(page.getLesson('neither')).toEqual(emptyLessonProgress);
-    expect(page.store.getState().warning).toMatch(/does not let the lab keep/);
+    expect(page.store.getState().warning).toMatch(/does not let Faultline keep/);
   });
 });
 
@@ -184,7 +184,7 @@ describe('progress from a newer version', () => {
     const text = JSON.stringify({ version: 99, lessons: { neither: { mastered: 'yes' } } });
     const browser = createBrowserWith(key, text);
     const page = await browser.open();
-    expect(page.store.getState().warning).toMatch(/newer version of the lab/);
+    expect(page.store.getState().warning).toMatch(/newer version of Faultline/);
     expect(page.store.getState().warning).not.toMatch(/could not be read/);
     page.update('neither', (lesson) => ({ ...lesson, isIntroTouched: true }));
     expect(browser.storage.getItem(key)).toBe(text);

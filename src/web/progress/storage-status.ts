@@ -51,7 +51,7 @@ export function formatStorageWarning({
   const sentences: string[] = [];
   if (!isPersistent) {
     sentences.push(
-      'This browser does not let the lab keep anything. Your progress lasts until you close this page; save it as a file to take it with you.',
+      'This browser does not let Faultline keep anything. Your progress lasts until you close this page; save it as a file to take it with you.',
     );
   }
   if (parserFailed) {
@@ -61,12 +61,12 @@ export function formatStorageWarning({
   }
   if (hasNewerVersion) {
     sentences.push(
-      'This browser also keeps progress from a newer version of the lab. It was left as it is. Reload the page to get the newer version.',
+      'This browser also keeps progress from a newer version of Faultline. It was left as it is. Reload the page to get the newer version.',
     );
   }
   if (quarantinedKeys.length > 0) {
     sentences.push(
-      'Part of your progress could not be read. Everything else is here, and the unreadable part is kept as it was. Download it, or try again after the lab has been updated.',
+      'Part of your progress could not be read. Everything else is here, and the unreadable part is kept as it was. Download it, or try again after Faultline has been updated.',
     );
   }
   if (hasNewerVersion && isBlocked) {

@@ -123,7 +123,7 @@ export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
   if (attacked) return <FreePlayPanel panel={props} design={attacked} onClose={() => setAttacked(null)} />;
 
   const attack = { id: 'attack', label: 'Try other faults', onSelect: () => setAttacked(showing.design) };
-  // Of two worlds, the lab gets the one that fails. It can't replay an attack, whose messages wait.
+  // Of two worlds, the Lab gets the one that fails. It can't replay an attack, whose messages wait.
   const labRun = runs.find(({ index }) => !state.results[index]?.holds) ?? runs[0];
   const canAttack = state.isSound && flow.matches('judged');
   const action = next ?? (canAttack && <Button onClick={attack.onSelect}>{attack.label}</Button>);

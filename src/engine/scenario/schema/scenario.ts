@@ -203,7 +203,7 @@ export const scenario = z.strictObject({
   /** A unique name, used in links and on the command line. In a lesson, use the lesson's slug. */
   name,
   title: shortText,
-  /** A textbook name, such as "Quorum register". It lists a scenario without a lesson on the lab's start page. */
+  /** A textbook name, such as "Quorum register". It lists a scenario without a lesson on the Lab's start page. */
   term: z.optional(shortText),
   /** A description for screen readers and the playground's list. */
   summary: shortText,

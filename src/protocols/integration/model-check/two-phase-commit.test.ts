@@ -1,6 +1,6 @@
 /**
  * Validates the model checker against TwoPhase (Gray and Lamport, 2006) with redelivery, whose state counts
- * are known from TLC, Rumur and Spin. It uses the lab's regular implementation of the protocol.
+ * are known from TLC, Rumur and Spin. It uses the course's regular implementation of the protocol.
  */
 
 import { describe, expect, it } from 'vitest';

@@ -14,7 +14,7 @@ export type Phrase = readonly [text: string, tone: SceneTone];
 
 const MAX_VALUE_LENGTH = 7;
 
-/** In the lab, a learner can write any value. */
+/** In the Lab, a learner can write any value. */
 export function formatShort(value: Json): string {
   const text = formatResult(value);
   return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text;

@@ -1,4 +1,4 @@
-/** The lab's scene of a register: replicas in a ring, each with its value and the quorum that it waits for. */
+/** The Lab's scene of a register: replicas in a ring, each with its value and the quorum that it waits for. */
 
 import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { getNodeState, getRoleNodes } from '#/engine/contracts/selectors';

@@ -20,7 +20,7 @@ export const LIST_SCENE_SIZE: Point = [360, 250];
 /** Formats a timestamp to a tenth of a second. */
 export const formatClock = (us: Micros): string => `${Number((us / 1_000_000).toFixed(1))} s`;
 
-/** A learner can name any food in the lab. */
+/** A learner can name any food in the Lab. */
 export const getFood = (name: string): GlyphName => FOODS[name] ?? 'dish';
 
 /** Joins the items of a list for a message, or counts them if they are too long. */

@@ -89,7 +89,7 @@ export function CounterexampleView({
           >
             Copy link to this run
           </CopyButton>
-          {link && <ButtonLink href={`${labUrl}${link}`}>Open it in the lab</ButtonLink>}
+          {link && <ButtonLink href={`${labUrl}${link}`}>Open it in the Lab</ButtonLink>}
         </div>
       </div>
       <div ref={figure} className={styles.figure}>

@@ -9,8 +9,8 @@ import { expectVerdict, openFile, openHistoryLab, typeInto, waitForCheck } from 
 const casesDir = fileURLToPath(new URL('../model/cases/', import.meta.url));
 
 const ERROR_TITLES: Readonly<Record<string, string>> = {
-  rejected: 'The lab cannot read this',
-  unsupported: 'The lab cannot check this',
+  rejected: 'The checker cannot read this',
+  unsupported: 'The checker cannot check this',
 };
 
 async function expectResult(page: Page, verdict: string, text: RegExp): Promise<void> {

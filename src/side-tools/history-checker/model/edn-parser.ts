@@ -53,7 +53,7 @@ function createScanner(text: string, baseOffset: number) {
     TOKEN.lastIndex = offset;
     const match = TOKEN.exec(text)?.[0];
     if (match === undefined || match === '\\')
-      throw createError(start, 'The lab reads no characters here, only texts.');
+      throw createError(start, 'The checker reads no characters here, only texts.');
     offset += match.length;
     return { text: match, offset: baseOffset + start };
   };

@@ -34,7 +34,7 @@ const createNilRemark = (count: number): ParseRemark => ({
 const CAS_FAILURE_LABELS: Readonly<Record<CasFailure, string>> = {
   'mismatch-error': 'with an error that says the value did not match',
   'no-error': 'without a reason',
-  'unrecognized-error': 'with an error that the lab does not recognize',
+  'unrecognized-error': 'with an error that the checker does not recognize',
 };
 
 /** Says how failed compare-and-sets were interpreted, and offers the alternative. */

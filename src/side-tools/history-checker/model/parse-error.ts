@@ -104,7 +104,7 @@ export function tryParse<T extends { readonly ok: true }>(
   try {
     const isTooLong = text.length > MAX_CHARACTERS;
     if (isTooLong)
-      throw new ParseError(0, `This is longer than the lab reads: at most ${MAX_CHARACTERS} characters.`);
+      throw new ParseError(0, `This is longer than the checker reads: at most ${MAX_CHARACTERS} characters.`);
     const controlOffset = findControlCharacter(text);
     if (controlOffset >= 0)
       throw new ParseError(controlOffset, 'This is not text: it holds a control character.');

@@ -121,7 +121,7 @@ describe('native JSON', () => {
     );
   });
   it('enforces the size limits', () => {
-    expect(getError(' '.repeat(MAX_CHARACTERS + 1))).toMatch(/^1:1 This is longer than the lab reads/);
+    expect(getError(' '.repeat(MAX_CHARACTERS + 1))).toMatch(/^1:1 This is longer than the checker reads/);
     const oversizedHistory = `{"ops":[${'1,'.repeat(200_000)}1]}`;
     expect(getError(oversizedHistory)).toBe('1:1 More than 200000 operations.');
   });
@@ -290,7 +290,7 @@ describe('EDN', () => {
     ['{:a 1x}', '1:5 1x is no number.'],
     ['{:a 1/2}', '1:5 1/2 is no number.'],
     ['{:a ##NaN}', '1:5 ##NaN stands for nothing.'],
-    ['{:a \\b}', '1:5 The lab reads no characters here'],
+    ['{:a \\b}', '1:5 The checker reads no characters here'],
     ['{:a 1 :a 2}', '1:1 This map gives a name twice.'],
     ['[{:a 1}] 2', '1:10 Nothing may follow the closing ].'],
     ['; only\n; comments\n1', '3:1 Expected a map'],
@@ -310,7 +310,7 @@ it('rejects excessive nesting', () => {
 });
 
 it('rejects text in no known format', () => {
-  expect(getError('Dear diary')).toMatch(/^1:1 This does not begin as any history the lab knows: /);
+  expect(getError('Dear diary')).toMatch(/^1:1 This does not begin as any history the checker knows: /);
   expect(getError('Dear diary', { format: 'jepsen-log' })).toMatch(/^1:1 A line of a Jepsen log is/);
   expect(getError('  \n ')).toBe('1:1 There is nothing in it.');
   expect(getError('[INFO] a {"a":1} b')).toMatch(/does not begin as any/);

@@ -46,7 +46,7 @@ export function parseHistories(
     if (!format) {
       const supportedFormats =
         'lines such as “P1: W(x)1 R(y)0”, history JSON, Jepsen or Knossos EDN, or the log of a Jepsen run';
-      throw new ParseError(0, `This does not begin as any history the lab knows: ${supportedFormats}.`);
+      throw new ParseError(0, `This does not begin as any history the checker knows: ${supportedFormats}.`);
     }
     return { ok: true, format, histories: parsers[format](normalized, options.name ?? 'history', options) };
   });

@@ -151,7 +151,7 @@ export function parseTextbookNotation(text: string, name: string, options: Parse
   const isRead = (value: number | null) => operations.some((op) => op.type === 'read' && op.value === value);
   const startsAtZero = options.initial === undefined && isRead(0) && !isRead(null);
   const zeroRemark = {
-    text: 'The lab assumes that every variable starts as 0.',
+    text: 'The checker assumes that every variable starts as 0.',
     choice: { label: 'Start them empty', options: { initial: null } },
     isWarning: true,
   } as const;

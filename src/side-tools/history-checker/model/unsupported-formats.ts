@@ -90,5 +90,5 @@ const unsupportedFormats: readonly UnsupportedFormat[] = [
 export function describeUnsupportedFormat(text: string): string | null {
   const start = text.slice(0, SNIFF_LENGTH);
   const format = unsupportedFormats.find(({ patterns }) => patterns.every((pattern) => pattern.test(start)));
-  return format ? `This is ${format.label}, which the lab does not read. ${format.advice}` : null;
+  return format ? `This is ${format.label}, which the checker does not read. ${format.advice}` : null;
 }

@@ -85,7 +85,7 @@ export function findUnsupportedWorkload(
   const { label, choice } = workload;
   return new ParseError(
     events[0]?.offset ?? 0,
-    `These are the operations of ${label}. The lab does not check this yet.`,
+    `These are the operations of ${label}. The checker does not check this yet.`,
     {
       isUnsupported: true,
       ...(choice ? { choices: [choice] } : {}),

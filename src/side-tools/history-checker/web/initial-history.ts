@@ -1,4 +1,4 @@
-/** The history that the lab starts with: a stale read. */
+/** The history that the checker starts with: a stale read. */
 
 import { checkHistory, DEFAULT_BUDGET, type History, modelNames } from '#/engine/checkers';
 import { createDraft, type Draft } from './editor/draft';

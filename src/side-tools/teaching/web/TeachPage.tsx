@@ -92,7 +92,7 @@ export function TeachPage() {
       </p>
       <p>
         Every puzzle’s menu has <b>Copy embed code</b>. An embedded puzzle saves nothing, so use an assignment
-        for graded work. Where a puzzle’s run plays in time, <b>Open in the lab</b> shows that very run with
+        for graded work. Where a puzzle’s run plays in time, <b>Open in the Lab</b> shows that very run with
         its timeline and every setting.
       </p>
       <p>

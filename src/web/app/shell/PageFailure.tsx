@@ -25,7 +25,7 @@ export function PageFailure({ message }: Pick<Failure, 'message'>) {
         </>
       }
     >
-      <p>This is a fault in the lab, not something you did. Your progress is still kept in this browser.</p>
+      <p>This is a fault in Faultline, not something you did. Your progress is still kept in this browser.</p>
       <details>
         <summary>Details for a bug report</summary>
         <p>The error says: {message}</p>

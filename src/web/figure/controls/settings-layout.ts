@@ -65,7 +65,7 @@ function estimateWidth({ kind, label }: Knob, isSelect: boolean): number {
 
 /**
  * Fits the primary controls in one row. The widest choices become selects first, then the last knobs move to
- * More settings. The lab shows all actions, in a row of their own.
+ * More settings. The Lab shows all actions, in a row of their own.
  */
 export function layOutSettings(scenario: Scenario, isLab = false): SettingsLayout {
   const actions = isLab ? getAllActions(scenario) : getPrimaryActions(scenario);

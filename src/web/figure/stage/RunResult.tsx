@@ -27,7 +27,7 @@ function ResultSentence() {
   const error = useRunState((s) =>
     s.simulationError === null
       ? s.rejection
-      : 'The lab can’t continue this run. Undo your last change, or reset the run.',
+      : 'The simulator can’t continue this run. Undo your last change, or reset the run.',
   );
   const spoken = useHeldValue(result.text, result.text, isPlaying, SPOKEN_HOLD_MS);
   const progress = isSeeking && 'Running…';

@@ -1,4 +1,4 @@
-/** The figure with which the lab opens: an endless Raft cluster, which plays while it is in sight. */
+/** The figure with which the Lab opens: an endless Raft cluster, which plays while it is in sight. */
 
 import { useEffect, useState } from 'react';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';

@@ -1,4 +1,4 @@
-/** The lab page: the start page, or the scenario or shared run that the URL's hash names. */
+/** The Lab page: the start page, or the scenario or shared run that the URL's hash names. */
 import { lazy, Suspense, useState } from 'react';
 import { useHash } from '#/web/router';
 import { LabStart } from './LabStart';

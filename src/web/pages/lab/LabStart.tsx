@@ -1,4 +1,4 @@
-/** The lab's start page: a Raft cluster, and systems by topic. It loads no other scenario until the full list is opened. */
+/** The Lab's start page: a Raft cluster, and systems by topic. It loads no other scenario until the full list is opened. */
 import { useState } from 'react';
 import { listScenarios, type ScenarioListing } from '#/course/list-scenarios';
 import { clientLazy } from '#/web/figure';

@@ -1,4 +1,4 @@
-/** The systems on the lab's start page, grouped by part of the course. */
+/** The systems on the Lab's start page, grouped by part of the course. */
 
 import { systems } from 'virtual:lesson-lab-index';
 import { parts } from 'virtual:lessons';

@@ -13,7 +13,7 @@ import { loadPuzzleScenario } from './puzzle-scenarios';
 
 const puzzles = (await loadCoursePuzzles()).filter(({ puzzle }) => opensInLab(puzzle));
 
-it.each(puzzles)('opens the very runs of $puzzle.id in the lab, in its scene', async (loaded) => {
+it.each(puzzles)('opens the very runs of $puzzle.id in the Lab, in its scene', async (loaded) => {
   const scenario = await loadPuzzleScenario(getLabScenarioName(loaded.puzzle.id));
   assert(scenario && loaded.module);
   const { puzzle, module } = loaded;

@@ -1,4 +1,4 @@
-/** The scenarios of puzzles, which the lab doesn't list, and loads only when a link names one. */
+/** The scenarios of puzzles, which the Lab doesn't list, and loads only when a link names one. */
 
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { findCurrent, listIds } from '#/course/grading/successors';

@@ -23,7 +23,7 @@ export function PrintButtons({ slug }: { slug: string }) {
 
   return (
     <>
-      <p className="print-only">From Faultline, a lab for distributed systems. Licence: CC BY 4.0.</p>
+      <p className="print-only">From Faultline, a course on distributed systems. Licence: CC BY 4.0.</p>
       <div className={styles.print}>
         <Button variant="quiet" onClick={() => printWith(null)}>
           Print

@@ -8,7 +8,7 @@ import { type MenuAction, useToast } from '#/web/ui';
 import { useSiteUrl } from './use-site-url';
 
 /**
- * @param isEmbedded Opens the lab in a new tab, instead of inside another site's frame.
+ * @param isEmbedded Opens the Lab in a new tab, instead of inside another site's frame.
  * @returns Two of the panel's props, and `presentation`, which the caller must render.
  */
 export function usePuzzleTools(loaded: LoadedPuzzle, isEmbedded = false) {

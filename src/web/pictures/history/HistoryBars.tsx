@@ -1,4 +1,4 @@
-/** Draws a history: a lane for each client and a bar for each operation. Pictures, questions and the lab share it. */
+/** Draws a history: a lane for each client and a bar for each operation. Pictures, questions and the history checker share it. */
 
 import type { ReactNode, SVGProps } from 'react';
 import type { Tone } from '#/course/pictures/computed-picture';

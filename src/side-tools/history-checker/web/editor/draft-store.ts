@@ -15,12 +15,12 @@ const LATEST_KEY = `${STORAGE_KEY}.latest`;
 
 export const STORAGE_WARNINGS = {
   forbidden:
-    'This browser does not let the lab keep anything. Your drawing lasts until you leave this page; download it to take it with you.',
+    'This browser does not let Faultline keep anything. Your drawing lasts until you leave this page; download it to take it with you.',
   full: 'This browser has no room left to keep your drawing. It lasts until you leave this page. Download it, or delete other drawings to make room.',
   unreadable:
     'A drawing that this browser kept could not be read whole. What could be read is here, and the rest is kept as it was: download it to be safe.',
   newer:
-    'This browser also keeps a drawing from a newer version of the lab. It was left as it is. Reload the page to get the newer version.',
+    'This browser also keeps a drawing from a newer version of Faultline. It was left as it is. Reload the page to get the newer version.',
 } as const;
 
 interface SavedDraftInfo {

@@ -47,7 +47,7 @@ interface ParseErrorNoticeProps {
 function ParseErrorNotice({ error, sourceLabel, onChoose }: ParseErrorNoticeProps) {
   if (typeof error === 'string') {
     return (
-      <Notice tone="error" title="The lab cannot read this" live="assertive">
+      <Notice tone="error" title="The checker cannot read this" live="assertive">
         <p>{error}</p>
       </Notice>
     );
@@ -56,7 +56,7 @@ function ParseErrorNotice({ error, sourceLabel, onChoose }: ParseErrorNoticeProp
   return (
     <Notice
       tone={isUnsupported ? 'warning' : 'error'}
-      title={isUnsupported ? 'The lab cannot check this' : 'The lab cannot read this'}
+      title={isUnsupported ? 'The checker cannot check this' : 'The checker cannot read this'}
       live="assertive"
       actions={choices.map(({ label, options }) => (
         <Button key={label} onClick={() => onChoose(options)}>
@@ -81,7 +81,7 @@ const MAX_FILE_BYTES = 40_000_000;
 
 const importParser = () => import('./parse-text');
 const PARSER_LOAD_ERROR =
-  'The parser could not be loaded: you may be offline, or the lab may have been updated. Nothing was changed. Copy what you pasted, reload the page, and open it again.';
+  'The parser could not be loaded: you may be offline, or Faultline may have been updated. Nothing was changed. Copy what you pasted, reload the page, and open it again.';
 
 /** An opened text and its parse options. */
 interface Source {

@@ -64,7 +64,7 @@ export async function decodeDraftLink(
   if (!match) return damagedLinkError;
   if (match[1] !== '1') {
     return {
-      error: 'This link was made by a newer version of the lab. Reload the page to get that version.',
+      error: 'This link was made by a newer version of Faultline. Reload the page to get that version.',
     };
   }
   const compressed = fromBase64(match[2] ?? '');

@@ -64,7 +64,7 @@ export function CheckStatus({ check, operations }: { check: DraftCheck; operatio
       {(mode === 'cancelled' || mode === 'failed') && <Button onClick={check.retry}>Check again</Button>}
       {isOnMainThread && (
         <p className={styles.note}>
-          This browser runs no workers for the lab, so the page does a shorter check: at most{' '}
+          This browser runs no workers for Faultline, so the page does a shorter check: at most{' '}
           {formatNumber(MAIN_THREAD_BUDGET.steps)} steps a model. What it cannot decide it leaves unknown.
         </p>
       )}

@@ -8,7 +8,7 @@ export function FallbackNotice({ fallback, children }: { fallback: LinkFallback;
   return (
     <Notice
       tone="warning"
-      title="This link’s run can’t be repeated exactly in this version of the lab"
+      title="This link’s run can’t be repeated exactly in this version of Faultline"
       live="polite"
     >
       <p>

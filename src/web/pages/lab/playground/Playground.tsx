@@ -67,7 +67,7 @@ function DigestMismatchNotice({ player, payload }: DigestMismatchNoticeProps) {
     <Notice tone="warning" title="This run came out differently here" live="polite">
       <p>
         It has the same start and the same steps as the run in the link, but other things happened. The link
-        was probably made with another version of the lab.
+        was probably made with another version of Faultline.
       </p>
     </Notice>
   );

@@ -44,7 +44,7 @@ export function FinalePage({ loaded }: { loaded: LoadedBrief }) {
 
   const plan = isOwn
     ? 'The cards that you started with go first, and then yours.'
-    : 'You have no design here that can run, so the lab brings one.';
+    : 'You have no design here that can run, so you get a sample design.';
   const { title, text, action, onAction } = {
     ready: {
       title: 'Now take your hands off',

@@ -30,7 +30,7 @@ export function RaftFinalePage({ loaded }: { loaded: LoadedPuzzle<BreakPuzzle> }
     if (!playback)
       return {
         title: 'The bank wants a rematch',
-        text: `${isOwn ? 'You' : 'The lab'} robbed it by replacing S1, which forgot its vote. Now S1 crashes at the same moment, but restarts with its disk. Do the same moves still work?`,
+        text: `${isOwn ? 'You' : 'An attacker'} robbed it by replacing S1, which forgot its vote. Now S1 crashes at the same moment, but restarts with its disk. Do the same moves still work?`,
         controls: (
           <Button variant="primary" onClick={() => setIsStarted(true)}>
             {isOwn ? 'Replay your robbery' : 'Replay the robbery'}

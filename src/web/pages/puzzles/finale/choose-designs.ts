@@ -7,7 +7,7 @@ import type { Program } from '#/engine/designs/program';
 export interface ShopDesign {
   readonly id: string;
   readonly program: Program;
-  readonly source: 'first' | 'learner' | 'lab';
+  readonly source: 'first' | 'learner' | 'sample';
   /** The search's verdict, which no sample can give. */
   readonly holds: boolean;
 }
@@ -26,7 +26,7 @@ function compile(
 
 /**
  * Returns the brief's first design, and the one to compare with it: that on the learner's board, or else their best
- * win, or else the lab's solution. Cards that are unchanged or can't run are passed over.
+ * win, or else the recorded solution. Cards that are unchanged or can't run are passed over.
  */
 export function chooseDesigns(loaded: LoadedBrief, { moves, best }: Pick<SavedPlay, 'moves' | 'best'>) {
   const firstId = formatArrangement(loaded.puzzle, getStartArrangement(loaded.puzzle));
@@ -34,7 +34,7 @@ export function chooseDesigns(loaded: LoadedBrief, { moves, best }: Pick<SavedPl
   const own = [getCurrentDesign(moves), best?.findLast((id) => loaded.solution.holding?.includes(id))]
     .filter((id) => id !== firstId)
     .flatMap((id) => compile(loaded, id, 'learner') ?? []);
-  const second = own[0] ?? compile(loaded, loaded.solution.moves[0], 'lab');
+  const second = own[0] ?? compile(loaded, loaded.solution.moves[0], 'sample');
   if (!first || !second) throw new Error(`${loaded.puzzle.id} needs a first design and a solution that run.`);
   return { first, second };
 }

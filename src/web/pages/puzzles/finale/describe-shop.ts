@@ -5,7 +5,11 @@ import type { ShopDesign } from './choose-designs';
 import { CUSTOMER_COUNT } from './crowd';
 import { type Customer, countFate, getFate, MAX_TRIES } from './serve-customers';
 
-export const DESIGN_NAMES = { first: 'The first design', learner: 'Your design', lab: 'The lab’s design' };
+export const DESIGN_NAMES = {
+  first: 'The first design',
+  learner: 'Your design',
+  sample: 'The sample design',
+};
 
 export function formatShopHeadline(customers: readonly Customer[]): string {
   const [overcharged, unpaid] = [countFate(customers, 'overcharged'), countFate(customers, 'unpaid')];
@@ -50,7 +54,7 @@ export function describeShop(
   if (!isHarmful)
     return say(
       `${name} was lucky`,
-      'The lab can still break it. Here nothing crashed, and no two tries overlapped.',
+      'An attack can still break it. Here nothing crashed, and no two tries overlapped.',
       unanswered,
     );
   if (source === 'first')

@@ -28,9 +28,9 @@ describe('the shop', () => {
     describeShop(design, serveCustomers(design.program, loss), serveCustomers(first.program, loss));
 
   it.each([
-    ['a skipped level', [], null, { source: 'lab', holds: true }],
-    ['unchanged cards', [first.id], null, { source: 'lab' }],
-    ['cards that cannot run', ['draft:commit gone'], null, { source: 'lab' }],
+    ['a skipped level', [], null, { source: 'sample', holds: true }],
+    ['unchanged cards', [first.id], null, { source: 'sample' }],
+    ['cards that cannot run', ['draft:commit gone'], null, { source: 'sample' }],
     ['a broken draft', [SOUND, 'draft:charge receipt'], [SOUND], { id: 'charge receipt', holds: false }],
     ['a win before Play again', [], [first.id, SOUND], { source: 'learner', id: SOUND, holds: true }],
   ])('chooses a design after %s', (_, moves, best, expected) => {

@@ -16,7 +16,7 @@ function keepDisks(puzzle: BreakPuzzle): BreakPuzzle {
 
 /**
  * Plays a win of the last level twice: as it was, and with every move that is still possible if no disk is lost.
- * @param best The learner's moves. Unless they win, the lab's are played.
+ * @param best The learner's moves. Unless they win, the solution's are played.
  */
 export function replayRobbery(loaded: LoadedPuzzle<BreakPuzzle>, best: readonly string[] | null) {
   const { puzzle, module, solution } = loaded;
