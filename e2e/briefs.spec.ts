@@ -1,6 +1,7 @@
 // The cards of a brief. play.spec.ts wins every brief by taps.
+import lastPizza from '../lessons/isolation/brief';
 import { button, getByPart, waitForPage } from './support/actions';
-import { card, openTray, readOrder, solveBrief } from './support/cards';
+import { attack, buildDesign, card, openTray, readOrder, solveBrief } from './support/cards';
 import { expect, type Page, test } from './support/fixtures';
 import { keyboardDriver } from './support/input-driver';
 
@@ -16,10 +17,10 @@ async function getGrip(page: Page, id: string, dy = 0) {
 }
 
 test('wins a brief by keyboard', { tag: '@slow' }, async ({ page }) => {
-  await open(page, 'last-seat');
-  await solveBrief(page, 'begin lock take ticket commit thank', keyboardDriver(page));
+  await open(page, 'last-pizza');
+  await solveBrief(page, lastPizza, 'begin lock take ticket commit thank', keyboardDriver(page));
   await page.reload();
-  await expect(getByPart(page, 'headline')).toContainText('It holds for 2 users and up to 2 failures');
+  await expect(getByPart(page, 'feedback')).toContainText('It holds for 2 users and up to 2 failures');
 });
 
 test('drags cards in and out, undoes that, and keeps a draft', { tag: '@firefox' }, async ({ page }) => {
@@ -30,19 +31,19 @@ test('drags cards in and out, undoes that, and keeps a draft', { tag: '@firefox'
     await page.mouse.move(to.x, to.y, { steps: 15 });
     await page.mouse.up();
   };
-  await open(page, 'last-seat');
+  await open(page, 'charge-once');
   await openTray(page);
-  await drag('lock', 'take');
-  await expect.poll(() => readOrder(page)).toEqual(['check', 'lock', 'take', 'ticket', 'thank']);
-  await drag('check', 'set');
-  await expect.poll(() => readOrder(page)).toEqual(['lock', 'take', 'ticket', 'thank']);
+  await drag('lock', 'charge');
+  await expect.poll(() => readOrder(page)).toEqual(['look-up', 'lock', 'charge', 'save', 'receipt']);
+  await drag('look-up', 'insert');
+  await expect.poll(() => readOrder(page)).toEqual(['lock', 'charge', 'save', 'receipt']);
   // The library swallows clicks for a moment after a drag.
   await expect(async () => {
     await button(page, 'Undo').click();
-    expect(await readOrder(page)).toContain('check');
+    expect(await readOrder(page)).toContain('look-up');
   }).toPass();
   await page.reload();
-  await expect.poll(() => readOrder(page)).toEqual(['check', 'lock', 'take', 'ticket', 'thank']);
+  await expect.poll(() => readOrder(page)).toEqual(['look-up', 'lock', 'charge', 'save', 'receipt']);
 });
 
 test('shows one failure first, plays any mark of the map, and clears the marks on an edit', async ({
@@ -63,19 +64,20 @@ test('shows one failure first, plays any mark of the map, and clears the marks o
 });
 
 test('shows a solution, and then returns to the learner’s cards', async ({ page }) => {
-  await open(page, 'last-seat');
+  await open(page, 'last-pizza');
   await button(page, 'Show me').click();
-  await expect(getByPart(page, 'headline')).toContainText('A solution: It holds');
+  await button(page, 'Skip to end').click();
+  await expect(getByPart(page, 'headline')).toContainText('A solution: The same race');
   await button(page, 'Back to your cards').click();
-  await expect.poll(() => readOrder(page)).toEqual(['check', 'take', 'ticket', 'thank']);
+  await expect.poll(() => readOrder(page)).toEqual(['check', 'begin', 'set', 'ticket', 'commit', 'thank']);
 });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
 
   test('drags a card with a finger, and shows the whole replay with its verdict', async ({ page }) => {
-    await open(page, 'last-seat');
-    const [from, to] = [await getGrip(page, 'ticket'), await getGrip(page, 'take', -20)];
+    await open(page, 'last-pizza');
+    const [from, to] = [await getGrip(page, 'ticket'), await getGrip(page, 'set', -20)];
     const session = await page.context().newCDPSession(page);
     for (let i = 0; i <= 10; i++) {
       const touchPoints = [{ x: from.x, y: from.y + ((to.y - from.y) * i) / 10 }];
@@ -85,20 +87,53 @@ test.describe('on a phone', () => {
       });
     }
     await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-    await expect.poll(() => readOrder(page)).toEqual(['check', 'ticket', 'take', 'thank']);
+    await expect.poll(() => readOrder(page)).toEqual(['check', 'begin', 'ticket', 'set', 'commit', 'thank']);
     await page.reload();
     await button(page, 'Attack').tap();
-    for (const part of ['headline', 'board'])
+    await button(page, 'Pause').tap();
+    await expect(getByPart(page, 'headline')).toHaveCount(0);
+    await button(page, 'Skip to end').tap();
+    for (const part of ['headline', 'design-stage'])
       await expect(getByPart(page, part)).toBeInViewport({ ratio: 0.99 });
+  });
+
+  test('asks which card to replace, and keeps the move buttons under the finger', async ({ page }) => {
+    await open(page, 'last-pizza');
+    await openTray(page);
+    await card(page, 'lock').tap();
+    await expect(page.getByText('Which card should it replace?')).toBeInViewport();
+    await card(page, 'check').tap();
+    const box = await button(page, 'Move down').boundingBox();
+    for (const index of [1, 2, 3, 4]) {
+      await button(page, 'Move down').tap();
+      await expect.poll(async () => (await readOrder(page)).indexOf('lock')).toBe(index);
+      expect(await button(page, 'Move down').boundingBox()).toEqual(box);
+    }
   });
 });
 
-test('says at a card that it has no slot, until one is free', async ({ page }) => {
-  await open(page, 'last-seat');
-  await openTray(page);
-  for (const id of ['lock', 'set']) await card(page, id).getByRole('button').press('Enter');
-  const notice = getByPart(page, 'tray').getByRole('alert');
-  await expect(notice).toContainText('All slots are full');
-  await button(card(page, 'check'), /^Remove/).click();
-  await expect(notice).toHaveCount(0);
+test('hides an article’s explanation until the right reason, and then offers an attack by hand', async ({
+  page,
+  axe,
+}) => {
+  await page.goto('learn/isolation/');
+  await waitForPage(page);
+  await page
+    .getByRole('heading', { name: lastPizza.title })
+    .first()
+    .evaluate((heading) => heading.scrollIntoView());
+  const frame = page.locator('[data-kind=brief]');
+  const explanation = getByPart(page, 'spoiler').filter({ hasText: 'Reading twice' });
+  await buildDesign(frame, 'begin lock set ticket commit thank');
+  await attack(frame);
+  await button(frame, 'Now say why it is safe').click();
+  await button(frame, /one after another/).click();
+  await expect(frame).toContainText('They run at the same time');
+  await expect(explanation).toHaveAttribute('data-hidden');
+  await axe('the question');
+  await button(frame, /outdated read/).click();
+  await expect(explanation).not.toHaveAttribute('data-hidden');
+  await button(frame, 'Attack by hand').click();
+  await button(page, 'Back').click();
+  await expect(getByPart(frame, 'headline')).toContainText('You win');
 });

@@ -84,21 +84,22 @@ test('sends a design without its verdict, and an attack back', async ({ page }) 
     await expect.poll(readClipboard).toContain(part);
     await open(page, (await readClipboard()).replace(/.* /, ''));
   };
-  await open(page, 'play/last-seat/');
-  await press(page, 'Attack', 'Share');
+  await open(page, 'play/last-pizza/');
+  await press(page, 'Attack', SKIP, 'More');
+  await page.getByRole('menuitem', { name: 'Send your design' }).click();
   await followLink('/dare/#design=');
   await expect(button(page, 'Safe')).toBeVisible();
   await expect(getByPart(page, 'mark').or(headline(page))).toHaveCount(0);
   await press(page, 'Safe', /^Ann: send/, /^Ben: send/, /^Shop \(Ben\): read/, 'Let the rest run', SKIP);
-  await expect(headline(page)).toHaveText('Not quite The seat is sold twice');
+  await expect(headline(page)).toHaveText('Not quite The pizza is sold twice');
   await press(page, 'Send your attack');
   await followLink('&attack=');
   await press(page, SKIP);
-  await expect(headline(page)).toHaveText('The seat is sold twice');
+  await expect(headline(page)).toHaveText('The pizza is sold twice');
 });
 
 test('explains damaged links', async ({ page }) => {
-  await open(page, 'dare/#design=__proto__&brief=last-seat');
+  await open(page, 'dare/#design=__proto__&brief=last-pizza');
   await expect(page.getByText('This link can’t be opened')).toBeVisible();
   for (const attack of ['request.0+step.7', 'request.0', 'request.0+request.1+step.1+rest']) {
     await open(page, `dare/room-12/#attack=${attack}`);

@@ -1,5 +1,6 @@
 // The endings of the game's chapters. play.spec.ts reaches them from their levels, also offline.
 
+import chargeOnce from '../lessons/idempotency-keys/brief';
 import { getDarePath } from '../src/web/cards/dare-link';
 import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
 import { solveBrief } from './support/cards';
@@ -31,7 +32,7 @@ for (const viewport of [
     const readClipboard = await watchClipboard(page);
     await page.setViewportSize(viewport);
     await open(page, 'charge-once');
-    await solveBrief(page, design);
+    await solveBrief(page, chargeOnce, design);
     await getByPart(page, 'next').click();
     await expect(getByPart(page, 'customer')).toHaveCount(100);
     await button(page, 'Open the shop').press('Enter');

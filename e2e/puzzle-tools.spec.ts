@@ -48,7 +48,7 @@ test('presents a puzzle with a clicker, there and back', async ({ page, axe }) =
   await expect(screen).toHaveCount(0);
 });
 
-const PUZZLES = { live: 'rob-the-bank', break: 'majority', defend: 'count-approvals', brief: 'last-seat' };
+const PUZZLES = { live: 'rob-the-bank', break: 'majority', defend: 'count-approvals', brief: 'last-pizza' };
 
 for (const [kind, id] of Object.entries(PUZZLES)) {
   test(`presents a ${kind} puzzle without the Fullscreen API, and saves nothing`, async ({ page }) => {

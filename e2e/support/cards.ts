@@ -1,5 +1,6 @@
 import type { Locator } from '@playwright/test';
-import { BEGIN, COMMIT } from '../../src/course/briefs/arrangement';
+import { COMMIT } from '../../src/course/briefs/arrangement';
+import type { Brief } from '../../src/course/schema/puzzle';
 import { button, getByPart } from './actions';
 import { expect, type Page } from './fixtures';
 import { pointerDriver } from './input-driver';
@@ -16,15 +17,23 @@ export const readOrder = (scope: Scope, flowIndex = 0): Promise<string[]> =>
     .locator('[data-card]')
     .evaluateAll((cards) => cards.map((element) => element.getAttribute('data-card') ?? ''));
 
+/** Attacks the design on the board, and skips to the verdict. */
+export async function attack(scope: Scope, input = pointerDriver(getPage(scope))): Promise<void> {
+  await input.press(button(scope, 'Attack'));
+  // By key, because the replay may end first, and a click would then wait for the button for ever.
+  await button(scope, 'Skip to end').press('Enter');
+  await expect(getByPart(scope, 'headline')).toBeVisible();
+}
+
 /** Attacks a brief's first design, and opens the tray. */
 export async function openTray(scope: Scope, input = pointerDriver(getPage(scope))): Promise<void> {
-  await input.press(button(scope, 'Attack'));
+  await attack(scope, input);
   await expect(getByPart(scope, 'headline')).toContainText('Not yet');
   await input.press(button(scope, 'Change the cards'));
 }
 
-/** Builds a design with buttons only, and attacks it. The brief's editable flows must come first. */
-export async function solveBrief(
+/** Builds a design with buttons only. The brief's editable flows must come first. */
+export async function buildDesign(
   scope: Scope,
   design: string,
   input = pointerDriver(getPage(scope)),
@@ -37,14 +46,27 @@ export async function solveBrief(
     .entries()) {
     const start = await readOrder(scope, flow);
     for (const id of start) if (!wanted.includes(id)) await input.press(button(card(scope, id), /^Remove/));
-    for (const id of wanted) if (![...start, BEGIN, COMMIT].includes(id)) await input.press(face(id));
-    if (wanted.includes(BEGIN)) await input.press(face(BEGIN));
+    for (const id of wanted) if (![...start, COMMIT].includes(id)) await input.press(face(id));
     for (const [index, id] of wanted.entries())
       while ((await readOrder(scope, flow)).indexOf(id) > index) {
         if ((await face(id).getAttribute('aria-expanded')) === 'false') await input.press(face(id));
         await input.press(button(scope, 'Move up'));
       }
   }
-  await input.press(button(scope, 'Attack'));
-  await expect(getByPart(scope, 'headline')).toContainText('It holds');
+}
+
+/** Builds a design that holds, attacks it, and gives the right reason. */
+export async function solveBrief(
+  scope: Scope,
+  { reasons }: Brief,
+  design: string,
+  input = pointerDriver(getPage(scope)),
+): Promise<void> {
+  await buildDesign(scope, design, input);
+  await attack(scope, input);
+  await input.press(button(scope, 'Now say why it is safe'));
+  await input.press(
+    scope.getByRole('button', { name: reasons.find(({ rebuttal }) => !rebuttal)?.text ?? '' }),
+  );
+  await expect(getByPart(scope, 'headline')).toContainText('You win');
 }

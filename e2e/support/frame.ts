@@ -131,7 +131,7 @@ export async function solvePuzzle(
   input = pointerDriver(frame.page()),
   visit: Visit = async () => {},
 ): Promise<void> {
-  if (puzzle.kind === 'brief') return solveBrief(frame, moves[0] ?? '', input);
+  if (puzzle.kind === 'brief') return solveBrief(frame, puzzle, moves[0] ?? '', input);
   const visitState: Visit = (state) => visit(`${puzzle.id} ${state}`);
   await visitState('at its start');
   if (puzzle.kind === 'defend') await solveDefend(frame, puzzle, moves[0] ?? '', input, visitState);

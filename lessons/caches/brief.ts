@@ -128,6 +128,28 @@ export default defineBrief({
       reason: 'No run ends with $12 in the cache, so every reader would go to the database.',
     },
   ],
+  goodEnding: {
+    facts: [
+      { item: PRICE, is: 12 },
+      { item: ENTRY, isNot: 10 },
+    ],
+    text: 'the old price isn’t in the cache',
+  },
+  reasons: [
+    {
+      text: 'The ID locks the entry, so Sam’s delete has to wait',
+      rebuttal: 'Nothing waits. Sam can delete the entry at any moment.',
+    },
+    { text: 'The delete removes the ID that a late reader needs' },
+    {
+      text: 'The cache can tell that $10 is older than $12',
+      rebuttal: 'The cache compares only IDs. It doesn’t know which price is newer.',
+    },
+    {
+      text: 'A reader with an ID always reads the newest price there is',
+      rebuttal: 'A reader can still read $10, just before Sam saves $12.',
+    },
+  ],
   explanation:
     'Each reader leaves its own ID before it reads. If the price changes after that, the delete removes the ID, and the late fill is refused. No other reader can put that ID back.',
   production:

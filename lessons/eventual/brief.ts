@@ -105,6 +105,22 @@ export default defineBrief({
       reason: 'A confirmed update is never sent again, so it must be saved first.',
     },
   ],
+  goodEnding: { facts: [{ item: STATUS, is: 2 }], text: 'the tracker ends on “delivered”' },
+  reasons: [
+    {
+      text: 'Confirming late makes the updates arrive in order',
+      rebuttal: 'Sam and Kim don’t wait for each other, so v1 can still arrive last.',
+    },
+    {
+      text: 'Each update reaches the database exactly one time',
+      rebuttal: 'If a confirmation is lost, the same update arrives again.',
+    },
+    { text: 'The database compares and writes in one step' },
+    {
+      text: 'The tracker handles one update at a time',
+      rebuttal: 'It can handle both at once, and their steps can mix.',
+    },
+  ],
   explanation:
     'The database compares and writes in one step, and keeps the higher version. So neither the order of updates nor a repeat changes the result. You confirm only after that, so a lost update is sent again.',
   production:

@@ -37,7 +37,7 @@ export default defineBrief({
       service: 'Payments',
       on: 'request',
       trigger: 'When Nora presses Pay',
-      slots: 5,
+      slots: 6,
       offersTransaction: true,
       start: ['look-up', 'charge', 'save', 'receipt'],
       cards: [
@@ -124,6 +124,22 @@ export default defineBrief({
       ],
       reason:
         'The receipt went out while no charge was saved. A key proves a charge only if the two are committed together.',
+    },
+  ],
+  goodEnding: { facts: [{ item: TOTAL, is: 1 }, { told: 'ok' }], text: 'Nora pays only once' },
+  reasons: [
+    {
+      text: 'A transaction always finishes, even after a crash',
+      rebuttal: 'A crash before Commit undoes the whole transaction.',
+    },
+    { text: 'Key and charge are saved together, by one try at a time' },
+    {
+      text: 'A retry can’t start until the first try has finished its work',
+      rebuttal: 'If the first try is slow, Nora retries while it is still running.',
+    },
+    {
+      text: 'Begin locks the whole database against other tries',
+      rebuttal: 'Begin locks nothing. A try waits only for a row that another try has written or locked.',
     },
   ],
   explanation:

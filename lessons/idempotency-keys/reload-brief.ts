@@ -108,6 +108,22 @@ export default defineBrief({
       reason: 'The receipt went out before “paid” was saved, so Nora stopped trying.',
     },
   ],
+  goodEnding: { facts: [{ effect: 'charge', times: 'once' }, { told: 'ok' }], text: 'Nora pays only once' },
+  reasons: [
+    { text: 'The provider sees the same key on every try' },
+    {
+      text: 'The “paid” flag stops every second charge',
+      rebuttal: 'A crash can come after the charge, and before the flag is saved.',
+    },
+    {
+      text: 'Payments calls the provider only once',
+      rebuttal: 'After a crash, the retry calls the provider again.',
+    },
+    {
+      text: 'A crash undoes the unfinished charge',
+      rebuttal: 'The provider is another company. Your crash undoes nothing there.',
+    },
+  ],
   explanation:
     'The order’s ID outlives a reload, so every try has the same key, and the provider charges once. The receipt comes after the charge and its record, so Nora’s retry finishes what a failure has left.',
   production:

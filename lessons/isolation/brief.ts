@@ -1,95 +1,97 @@
 import { defineBrief, inTheEnd, when } from '#/course/author/briefs';
 
-const SEATS = 'the seat count';
+const STOCK = 'the stock';
 const TICKET = 'the ticket';
 const refuse = { reply: 'refused', stop: true } as const;
 const bothTickets = ['Ann', 'Ben'].map((user) => ({ item: TICKET, is: 'present', user }));
 
 export default defineBrief({
-  id: 'last-seat',
-  title: 'Sell the last seat once',
-  situation: 'Ann and Ben both want the last seat in a baking class. The shop can crash at any step.',
+  id: 'last-pizza',
+  replaces: ['last-seat'],
+  title: 'Sell the last pizza once',
+  situation:
+    'Ann and Ben each try to sell the last pizza. A sale lowers the stock, and saves a ticket for the kitchen. The shop can crash at any step.',
   rules:
-    'The seat must never be sold twice. The seat count must match the tickets, and a buyer who is thanked must have a ticket.',
+    'Never sell the pizza twice. The stock must match the tickets, and a confirmed sale must have a ticket.',
   concept: 'Row lock, or compare-and-set',
   hints: [
-    'Both buyers can check before either takes the seat. What would make the second buyer wait, or notice the change?',
-    'A lock lasts until Commit. Put the locking check, the seat and the ticket in one transaction, and thank the buyer after it.',
+    'Both sales can read the stock before either lowers it. What would make the second sale wait, or notice the change?',
+    'Lock the stock as you read it. A lock lasts until Commit, so take it inside the transaction.',
   ],
   system: {
     parts: { Shop: 'service', Database: 'database' },
-    items: { [SEATS]: { in: 'Database', start: 1 }, [TICKET]: { in: 'Database', per: 'user' } },
+    items: { [STOCK]: { in: 'Database', start: 1 }, [TICKET]: { in: 'Database', per: 'user' } },
     users: [
-      { name: 'Ann', asks: 'buy' },
-      { name: 'Ben', asks: 'buy' },
+      { name: 'Ann', asks: 'sell' },
+      { name: 'Ben', asks: 'sell' },
     ],
   },
   looks: {
-    [SEATS]: {
-      glyph: 'seat',
+    [STOCK]: {
+      glyph: 'pizza',
       values: { 1: '1 left', 0: '0 left', '-1': '−1 left', '-2': '−2 left', '-3': '−3 left' },
     },
     [TICKET]: { glyph: 'ticket', values: { 1: 'ticket' } },
   },
   flows: [
     {
-      name: 'buy',
+      name: 'sell',
       service: 'Shop',
       on: 'request',
-      trigger: 'When a buyer presses Buy',
-      slots: 5,
+      trigger: 'For each sale',
+      slots: 6,
       offersTransaction: true,
-      start: ['check', 'take', 'ticket', 'thank'],
+      start: ['check', 'begin', 'set', 'ticket', 'commit', 'thank'],
       cards: [
         {
           id: 'check',
-          text: 'Read the seat count. If it is 0, refuse',
-          code: 'SELECT seats FROM classes WHERE id = :class;\n-- If 0: reply "sold out", and stop.',
-          steps: [{ read: SEATS }, when(SEATS, 0, refuse)],
+          text: 'Read the stock. If it is 0, refuse',
+          code: 'SELECT stock FROM pizzas WHERE id = :pizza;\n-- If 0: reply "sold out", and stop.',
+          steps: [{ read: STOCK }, when(STOCK, 0, refuse)],
         },
         {
           id: 'take',
-          text: 'Take 1 from the seat count',
-          code: 'UPDATE classes SET seats = seats - 1\nWHERE id = :class;',
-          steps: [{ change: SEATS, by: -1 }],
+          text: 'Take 1 from the stock',
+          code: 'UPDATE pizzas SET stock = stock - 1\nWHERE id = :pizza;',
+          steps: [{ change: STOCK, by: -1 }],
         },
         {
           id: 'ticket',
           isRequired: true,
-          text: 'Save the buyer’s ticket',
-          code: 'INSERT INTO tickets VALUES (:class, :buyer);',
+          text: 'Save a ticket for the kitchen',
+          code: 'INSERT INTO tickets VALUES (:pizza, :seller);',
           steps: [{ write: TICKET }],
         },
         {
           id: 'thank',
           isRequired: true,
-          text: 'Thank the buyer',
+          text: 'Confirm the sale',
           code: '-- Reply "ok".',
           steps: [{ reply: 'ok' }],
         },
         {
           id: 'recheck',
-          text: 'Read the seat count once more, to be sure. If it is 0, refuse',
-          code: 'SELECT seats FROM classes WHERE id = :class;\n-- If 0: reply "sold out", and stop.',
-          steps: [{ read: SEATS }, when(SEATS, 0, refuse)],
+          text: 'Read the stock once more, to be sure. If it is 0, refuse',
+          code: 'SELECT stock FROM pizzas WHERE id = :pizza;\n-- If 0: reply "sold out", and stop.',
+          steps: [{ read: STOCK }, when(STOCK, 0, refuse)],
         },
         {
           id: 'lock',
-          text: 'Read and lock the seat count. If it is 0, refuse',
-          code: 'SELECT seats FROM classes WHERE id = :class\nFOR UPDATE;\n-- If 0: reply "sold out", and stop.',
-          steps: [{ read: SEATS, lock: true }, when(SEATS, 0, refuse)],
+          text: 'Read and lock the stock. If it is 0, refuse',
+          code: 'SELECT stock FROM pizzas WHERE id = :pizza\nFOR UPDATE;\n-- If 0: reply "sold out", and stop.',
+          steps: [{ read: STOCK, lock: true }, when(STOCK, 0, refuse)],
         },
         {
           id: 'set',
-          text: 'Save the count that you read, minus 1',
-          code: 'UPDATE classes SET seats = :read - 1\nWHERE id = :class;',
-          steps: [{ write: SEATS, value: { read: SEATS, plus: -1 } }],
+          text: 'Save the stock that you read, minus 1',
+          code: 'UPDATE pizzas SET stock = :read - 1\nWHERE id = :pizza;',
+          steps: [{ write: STOCK, value: { read: STOCK, plus: -1 } }],
         },
         {
           id: 'swap',
-          text: 'Take 1 if the count is unchanged. Otherwise refuse',
-          code: 'UPDATE classes SET seats = seats - 1\nWHERE id = :class AND seats = :read;\n-- If no row changed: refuse, and stop.',
-          steps: [{ change: SEATS, by: -1, only: 'unchanged' }, when('last', 'refused', refuse)],
+          text: 'Take 1 if the stock is unchanged. Otherwise refuse',
+          code: 'UPDATE pizzas SET stock = stock - 1\nWHERE id = :pizza AND stock = :read;\n-- If no row changed: refuse, and stop.',
+          steps: [{ change: STOCK, by: -1, only: 'unchanged' }, when('last', 'refused', refuse)],
         },
       ],
     },
@@ -97,38 +99,62 @@ export default defineBrief({
   promises: [
     {
       promise: { never: bothTickets },
-      harm: 'The seat is sold twice',
+      harm: 'The pizza is sold twice',
       reason:
-        'Nothing stopped the second buyer before the ticket was saved. Check the count and lower it, with no buyer in between.',
+        'Nothing stopped the second sale before the ticket was saved. Check the stock and lower it, with no sale in between.',
       cases: [
         {
-          cards: ['lock', 'take', 'ticket'],
+          cards: ['lock', 'begin', 'ticket'],
           reason: 'A lock lasts only until its transaction commits. Outside a transaction, it ends at once.',
         },
+        ...['set', 'take'].map((write) => ({
+          cards: ['begin', 'check', write, 'ticket', 'commit'],
+          reason: 'A transaction doesn’t make others wait for a plain read. Both sales saw 1 pizza left.',
+        })),
         {
-          cards: ['begin', 'check', 'take', 'ticket', 'commit'],
-          reason: 'A transaction doesn’t make others wait for a plain read. Both buyers saw 1 seat left.',
+          cards: ['check', 'begin', 'set', 'ticket', 'commit'],
+          reason: 'Both sales read “1 left” before either had lowered the stock.',
         },
       ],
     },
     {
       promise: inTheEnd([{ told: 'ok' }], { item: TICKET, is: 'present' }),
-      harm: 'Thanked, but no ticket',
-      reason: 'The shop thanked the buyer before the ticket was committed.',
+      harm: 'Confirmed, but no ticket',
+      reason: 'The shop confirmed the sale before the ticket was committed.',
     },
     {
-      promise: inTheEnd([{ item: SEATS, isNot: 1 }], ...bothTickets),
-      harm: 'A seat is gone, with no ticket',
-      reason: 'The count and the ticket were saved separately, and the shop stopped between them.',
+      promise: inTheEnd([{ item: STOCK, isNot: 1 }], ...bothTickets),
+      harm: 'A pizza is gone, with no ticket',
+      reason: 'The stock and the ticket were saved separately, and the shop stopped between them.',
     },
     {
-      promise: inTheEnd([{ item: TICKET, is: 'present' }], { item: SEATS, is: 0 }),
-      harm: 'The seat count is wrong',
-      reason: 'Each ticket must take exactly 1 from the count, and both must be saved together.',
+      promise: inTheEnd([{ item: TICKET, is: 'present' }], { item: STOCK, is: 0 }),
+      harm: 'The stock is wrong',
+      reason: 'Each ticket must take exactly 1 from the stock, and both must be saved together.',
     },
   ],
+  goodEnding: {
+    facts: [{ item: STOCK, is: 0 }, { told: 'ok' }, { item: TICKET, is: 'present' }],
+    text: 'the pizza is sold only once',
+  },
+  reasons: [
+    {
+      text: 'Transactions always run one after another',
+      rebuttal:
+        'They run at the same time. The first design had a transaction too, and sold the pizza twice.',
+    },
+    {
+      text: 'Any read in a transaction keeps others out',
+      rebuttal: 'A plain read locks nothing, even inside a transaction.',
+    },
+    {
+      text: 'The database never lets a number go below 0',
+      rebuttal: 'It has no such rule here. And two sales that both save 0 would obey it.',
+    },
+    { text: 'No sale can write from an outdated read' },
+  ],
   explanation:
-    'The second buyer can’t act on an old count: a lock makes that buyer wait, or a conditional update notices the change. The transaction saves the count and the ticket together, or neither.',
+    'The second sale can’t act on an old count: a lock makes that sale wait, or a conditional update notices the change. The transaction saves the stock and the ticket together, or neither.',
   production:
-    'A buyer whose reply is lost has a ticket without knowing it, so let a retry find that ticket. With more seats, a failed compare-and-set should read again, not refuse.',
+    'If a confirmation is lost, the seller doesn’t know about the ticket, so let a retry find that ticket. With more pizzas, a failed compare-and-set should read again, not refuse.',
 });

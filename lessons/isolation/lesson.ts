@@ -24,7 +24,7 @@ export const quiz = [
       '  await tx.setBalance(id, funds - price);',
       '});',
     ]),
-    section: 'Sell the last seat once',
+    section: 'Sell the last pizza once',
     hints: ['Both requests run line 2 before either runs line 4. Which changes prevent that, or notice it?'],
     reason: 'Either lock the row before you check it, or make the check part of the write.',
     items: [

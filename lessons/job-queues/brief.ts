@@ -6,11 +6,13 @@ const print = { call: 'print', at: 'Printer' };
 const skip = { ack: true, stop: true } as const;
 
 export default defineBrief({
-  id: 'survive-the-worker',
+  id: 'print-one-book',
+  replaces: ['survive-the-worker'],
   title: 'Let a job survive its worker',
   situation:
-    'A job prints Ann’s book. The queue offers it again until a worker deletes (acknowledges) it, and workers can crash or be slow. The printer ignores a request whose ID it has seen before.',
-  rules: 'Ann must get exactly one book, even if a worker crashes or is slow.',
+    'A job prints Ann’s book. The queue offers it again until a worker deletes (acknowledges) it. The printer ignores a request whose ID it has seen before.',
+  rules:
+    'Ann must get exactly one book, even if a worker crashes or is slow. Only a printed job may be marked as done.',
   concept: 'Idempotent job',
   hints: [
     'A job that is deleted early can be lost. A job that is deleted late can run twice. Which of these can you make harmless?',
@@ -107,9 +109,36 @@ export default defineBrief({
       harm: 'Ann never gets her book',
       reason: 'The job was deleted before the printer had printed, and the queue won’t offer it again.',
     },
+    {
+      promise: {
+        never: [
+          { item: DONE, is: 'present' },
+          { effect: 'print', times: 'never' },
+        ],
+      },
+      harm: 'Marked as done, but not printed',
+      reason:
+        'The database says “done” while there is no book. If the worker stops here, any code that trusts the mark skips the job.',
+    },
+  ],
+  goodEnding: { facts: [{ effect: 'print', times: 'once' }], text: 'Ann gets exactly one book' },
+  reasons: [
+    {
+      text: 'Deleting the job last means that it runs only once',
+      rebuttal: 'If a worker crashes before it deletes the job, the job runs again.',
+    },
+    { text: 'The job may run twice, but the printer knows its ID' },
+    {
+      text: 'The queue never gives a job to two workers at a time',
+      rebuttal: 'If a worker is slow, the queue offers its job to another worker.',
+    },
+    {
+      text: 'A new worker continues at the step where the old one crashed',
+      rebuttal: 'The new worker knows nothing of the old one. It starts at the first card.',
+    },
   ],
   explanation:
     'The job stays in the queue until the printer has answered, so a crash can’t lose it. It may run twice, but every try sends the same idempotency key, and the printer prints once.',
   production:
-    'Never mark a job as done before the printer answers. Limit the tries, and set aside a job that always fails. Check how long the printer remembers a key: a later try would print again.',
+    'Limit the tries, and set aside a job that always fails. Check how long the printer remembers a key: a later try would print again.',
 });

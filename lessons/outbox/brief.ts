@@ -6,15 +6,17 @@ const publish = { publish: 'Queue' };
 const isSaved = { item: ORDER, is: 'present' };
 
 export default defineBrief({
-  id: 'never-lose-an-order',
+  id: 'ship-every-order',
+  replaces: ['never-lose-an-order'],
   title: 'Never lose an order',
-  situation: 'Ben orders a lamp, and any step can fail.',
+  situation:
+    'Ben orders a lamp, and any step can fail. Without an answer, he may try again, or give up. The relay is a background process with no work yet.',
   rules:
     'Every saved order must ship, nothing may ship without an order, and Ben is thanked only for a saved order.',
   concept: 'Transactional outbox',
   hints: [
     'No order of two writes to two systems is safe, and a transaction can’t take a message back. Which flow keeps trying?',
-    'Leave the sending to the relay. Save the order and the relay’s note in one transaction, and thank Ben after it.',
+    'Save a note in the order’s transaction, and leave the sending to the relay. It must keep the note until it has sent it.',
   ],
   system: {
     parts: {
@@ -26,7 +28,7 @@ export default defineBrief({
       Courier: 'outside',
     },
     items: { [ORDER]: { in: 'Database', per: 'user' }, [NOTE]: { in: 'Database', per: 'user' } },
-    users: [{ name: 'Ben', asks: 'order' }],
+    users: [{ name: 'Ben', asks: 'order', retries: 'same key' }],
   },
   looks: {
     [ORDER]: { glyph: 'receipt', values: { 1: 'order' } },
@@ -39,9 +41,9 @@ export default defineBrief({
       service: 'Shop',
       on: 'request',
       trigger: 'When Ben orders',
-      slots: 4,
+      slots: 5,
       offersTransaction: true,
-      start: ['save', 'send', 'thank'],
+      start: ['begin', 'save', 'commit', 'send', 'thank'],
       cards: [
         {
           id: 'save',
@@ -77,10 +79,10 @@ export default defineBrief({
           steps: [publish, when('last', 'unknown', { delete: ORDER }, { reply: 'error', stop: true })],
         },
         {
-          id: 'call',
-          text: 'Skip the queue, and call the courier',
-          code: 'courier.ship(order, { key: id })',
-          steps: [{ call: 'ship', at: 'Courier', key: 'user' }],
+          id: 'fallback',
+          text: 'Send “ship it”. After a timeout, save it as a note',
+          code: 'try { queue.publish({ ship: id }) }\ncatch { db.saveNote({ ship: id }) }',
+          steps: [publish, when('last', 'unknown', { write: NOTE })],
         },
       ],
     },
@@ -89,10 +91,18 @@ export default defineBrief({
       service: 'Relay',
       on: 'timer',
       trigger: 'Every second',
+      slots: 1,
+      start: [],
       cards: [
         {
+          id: 'take',
+          text: 'Take each note out of the database, and send it',
+          code: 'for (note of db.readNotes()) {\n  db.deleteNote(note)\n  queue.publish(note)\n}',
+          steps: [{ read: NOTE }, when(NOTE, 'present', { delete: NOTE }, publish)],
+        },
+        {
           id: 'relay',
-          text: 'Send each saved note, and then delete it',
+          text: 'Send each note, and then delete it',
           code: 'for (note of db.readNotes()) {\n  queue.publish(note)\n  db.deleteNote(note)\n}',
           steps: [{ read: NOTE }, when(NOTE, 'present', publish, { delete: NOTE })],
         },
@@ -119,9 +129,19 @@ export default defineBrief({
       harm: 'The order never ships',
       cases: [
         {
-          cards: ['save', 'note'],
+          cards: ['note', 'relay'],
           reason:
             'The relay would have sent the note. But the order was saved without it, because they are two separate writes.',
+        },
+        {
+          cards: ['note', 'take'],
+          reason:
+            'The order is saved, but no note is there to send. A note must exist from the moment of the order until it has been sent.',
+        },
+        { cards: ['note'], reason: 'A note is only a row in the database, and no card sends it.' },
+        {
+          cards: ['save', 'fallback'],
+          reason: 'The shop can stop before it sends anything or saves a note.',
         },
         { cards: ['save', 'undo'], reason: 'The shop can stop before it sends or undoes anything.' },
         {
@@ -137,7 +157,7 @@ export default defineBrief({
       promise: inTheEnd([{ effect: 'ship' }], isSaved),
       harm: 'A parcel ships with no order',
       reason:
-        '“Ship it” took effect, and the order wasn’t kept. A transaction can join two writes to the database, but not a message or a call.',
+        '“Ship it” took effect, and the order wasn’t kept. A transaction can join two writes to the database, but not a message.',
       cases: [
         {
           cards: ['begin', 'send', 'commit'],
@@ -149,6 +169,22 @@ export default defineBrief({
       promise: inTheEnd([{ told: 'ok' }], isSaved),
       harm: 'Thanked, but no order',
       reason: 'The shop thanked Ben before his order was safe.',
+    },
+  ],
+  goodEnding: { facts: [isSaved, { effect: 'ship' }], text: 'the order still ships' },
+  reasons: [
+    {
+      text: 'The transaction also covers the message to the queue',
+      rebuttal: 'A transaction covers only its database. The relay sends the message later.',
+    },
+    {
+      text: 'The relay sends each message exactly once',
+      rebuttal: 'If the relay crashes before it deletes the note, it sends the note again.',
+    },
+    { text: 'A saved order has a note until its message is sent' },
+    {
+      text: 'Unlike the shop, the relay can’t crash between two steps',
+      rebuttal: 'The relay can crash at any step too. What does it find when it starts again?',
     },
   ],
   explanation:

@@ -9,7 +9,7 @@ export default defineBrief({
   id: 'undo-half-a-trip',
   title: 'Undo half a trip',
   situation:
-    'You are the airline. Ben, at the travel site, cancels Nora’s trip, and retries until you confirm. Her booking may arrive late, or never.',
+    'You are the airline. The travel site cancels Nora’s trip, and retries until you confirm. Her booking may arrive late, or never.',
   rules: 'Booking must work, but a cancelled trip must not stay booked.',
   concept: 'Compensation with a tombstone',
   hints: [
@@ -21,10 +21,13 @@ export default defineBrief({
     items: { [TRIP]: { in: 'Database' } },
     users: [
       { name: 'Nora', asks: 'book', retries: 'same key' },
-      { name: 'Ben', asks: 'cancel', retries: 'same key', insists: true },
+      { name: 'Site', asks: 'cancel', retries: 'same key', insists: true },
     ],
   },
-  looks: { [TRIP]: { glyph: 'plane', values: { booked: 'booked', cancelled: 'cancelled' } } },
+  looks: {
+    [TRIP]: { glyph: 'plane', values: { booked: 'booked', cancelled: 'cancelled' } },
+    Site: { glyph: 'browser' },
+  },
   flows: [
     {
       name: 'book',
@@ -81,7 +84,7 @@ export default defineBrief({
         {
           id: 'confirm',
           isRequired: true,
-          text: 'Confirm to Ben',
+          text: 'Confirm to the site',
           code: '-- Reply "ok".',
           steps: [{ reply: 'ok' }],
         },
@@ -99,7 +102,7 @@ export default defineBrief({
         },
         {
           id: 'insist',
-          text: 'Delete the trip. If there is none, make Ben retry',
+          text: 'Delete the trip. If there is none, make the site retry',
           code: 'DELETE FROM trips WHERE id = :id;\n-- If no row changed: reply with an error.',
           steps: [{ delete: TRIP }, when('last', 'refused', { reply: 'error', stop: true })],
         },
@@ -114,7 +117,7 @@ export default defineBrief({
       cases: [
         {
           cards: ['insert', 'confirm', 'mark'],
-          reason: 'You confirmed before “cancelled” was saved, so Ben didn’t retry.',
+          reason: 'You confirmed before “cancelled” was saved, so the site didn’t retry.',
         },
         { cards: ['book', 'mark'], reason: 'The late booking overwrote “cancelled”.' },
         {
@@ -127,6 +130,22 @@ export default defineBrief({
       promise: { possible: [{ told: 'ok', user: 'Nora' }] },
       harm: 'No flight can be booked',
       reason: 'Nora’s request needs a card that books the trip.',
+    },
+  ],
+  goodEnding: { facts: [{ item: TRIP, is: 'cancelled' }], text: 'the trip stays cancelled' },
+  reasons: [
+    {
+      text: 'The cancellation waits until the booking has arrived',
+      rebuttal: 'It doesn’t wait, because the booking may never arrive.',
+    },
+    { text: 'A late booking finds a record that it can’t overwrite' },
+    {
+      text: 'The site cancels again if a booking arrives late',
+      rebuttal: 'Once you confirm, the site never asks again.',
+    },
+    {
+      text: 'The request that arrives last decides the result',
+      rebuttal: 'Then a late booking would win, and the trip would stay booked.',
     },
   ],
   explanation:

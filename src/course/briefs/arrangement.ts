@@ -2,7 +2,7 @@
 
 import type { Brief, BriefCard, BriefFlow } from '../schema/puzzle';
 
-/** The two ends of a transaction. They are added and removed together, and take one slot. */
+/** The two ends of a transaction. They are added and removed together. */
 export const BEGIN = 'begin';
 export const COMMIT = 'commit';
 
@@ -31,7 +31,13 @@ const getStartOrder = ({ start, cards }: BriefFlow): readonly string[] => start 
 export const getStartArrangement = ({ flows }: Brief): Arrangement => flows.map(getStartOrder);
 
 export const countFreeSlots = ({ slots }: BriefFlow, ids: readonly string[]): number =>
-  slots === undefined ? 0 : slots - ids.filter((id) => id !== COMMIT).length;
+  slots === undefined ? 0 : slots - ids.length;
+
+/** Returns the cards that are added and removed with this one, including itself. */
+const listGroup = (id: string): readonly string[] => (id === BEGIN || id === COMMIT ? [BEGIN, COMMIT] : [id]);
+
+export const isRequired = (flow: BriefFlow, id: string): boolean =>
+  listGroup(id).includes(BEGIN) ? getStartOrder(flow).includes(BEGIN) : getCard(flow, id).isRequired === true;
 
 export const isInTransaction = (ids: readonly string[], index: number): boolean =>
   ids.indexOf(BEGIN) < index && index < ids.indexOf(COMMIT);
@@ -41,24 +47,22 @@ export function isValidOrder(flow: BriefFlow, ids: readonly string[]): boolean {
   if (flow.slots === undefined) return ids.join() === getStartOrder(flow).join();
   return (
     listCards(flow).filter(({ id }) => ids.includes(id)).length === ids.length &&
-    flow.cards.every(({ id, isRequired }) => !isRequired || ids.includes(id)) &&
+    listCards(flow).every(({ id }) => ids.includes(id) || !isRequired(flow, id)) &&
     countFreeSlots(flow, ids) >= 0 &&
     ids.includes(BEGIN) === ids.includes(COMMIT) &&
     ids.indexOf(BEGIN) <= ids.indexOf(COMMIT)
   );
 }
 
-export function removeCard(ids: readonly string[], id: string): readonly string[] {
-  const removed = id === BEGIN || id === COMMIT ? [BEGIN, COMMIT] : [id];
-  return ids.filter((other) => !removed.includes(other));
-}
+export const removeCard = (ids: readonly string[], id: string): readonly string[] =>
+  ids.filter((other) => !listGroup(id).includes(other));
 
 /**
- * Adds a card, or moves it. A new transaction wraps all cards after it. Check the result with `isValidOrder`.
+ * Adds a card, or moves it. A new transaction is empty. Check the result with `isValidOrder`.
  * @param gap The index in `ids` of the card that it goes before.
  */
 export function placeCard(ids: readonly string[], id: string, gap: number): readonly string[] {
-  if (id === BEGIN && !ids.includes(id)) return [...ids.toSpliced(gap, 0, BEGIN), COMMIT];
+  if (!ids.includes(id)) return ids.toSpliced(gap, 0, ...listGroup(id));
   return ids.toSpliced(gap, 0, id).filter((other, i) => other !== id || i === gap);
 }
 

@@ -9,19 +9,20 @@ import { compileBrief, findCardId } from './compile-brief';
 import { explainHarm } from './explain-harm';
 import { withDraft, withTriedDesign } from './saved-designs';
 
-const loaded = (await loadCoursePuzzle<LoadedBrief['puzzle']>('isolation', 'last-seat')) as LoadedBrief;
+const loaded = (await loadCoursePuzzle<LoadedBrief['puzzle']>('isolation', 'last-pizza')) as LoadedBrief;
 const { puzzle: brief, solution } = loaded;
 const WINNER = 'begin lock take ticket commit thank';
 const parse = (text: string) => parseArrangement(brief, text) as Arrangement;
 
 it.each([
-  'ticket',
-  'ticket thank thank',
-  'ticket thank constructor',
+  'begin ticket commit',
+  'ticket thank',
+  'begin ticket commit thank thank',
+  'begin ticket commit thank constructor',
   'commit ticket thank begin',
   'begin ticket thank',
-  'check recheck lock take ticket thank',
-  'ticket thank/ticket thank',
+  'check begin lock take ticket commit thank',
+  'begin ticket commit thank/ticket thank',
 ])('rejects the saved design "%s"', (text) => {
   expect(parseArrangement(brief, text)).toBeNull();
 });
@@ -29,15 +30,15 @@ it.each([
 it('moves a card, and adds and removes both ends of a transaction', () => {
   expect(placeCard(['a', 'b', 'c'], 'a', 2)).toEqual(['b', 'a', 'c']);
   expect(placeCard(['a', 'b', 'c'], 'c', 0)).toEqual(['c', 'a', 'b']);
-  expect(placeCard(['a', 'b'], 'begin', 1)).toEqual(['a', 'begin', 'b', 'commit']);
+  expect(placeCard(['a', 'b'], 'begin', 1)).toEqual(['a', 'begin', 'commit', 'b']);
   expect(removeCard(['begin', 'a', 'commit'], 'commit')).toEqual(['a']);
 });
 
 it.each([
-  ['lock take ticket thank', 'The seat is sold twice'],
-  ['begin check take ticket commit thank', 'The seat is sold twice'],
-  ['begin lock take ticket thank commit', 'Thanked, but no ticket'],
-  ['begin lock take commit ticket thank', 'A seat is gone, with no ticket'],
+  ['lock begin take ticket commit thank', 'The pizza is sold twice'],
+  ['begin check take ticket commit thank', 'The pizza is sold twice'],
+  ['begin lock take ticket thank commit', 'Confirmed, but no ticket'],
+  ['begin lock take commit ticket thank', 'A pizza is gone, with no ticket'],
 ])('breaks "%s"', (text, harm) => {
   const { attack } = structuredClone(checkDesign(compileBrief(brief, parse(text)) as Program));
   expect(attack && explainHarm(brief, parse(text), attack.property).harm).toBe(harm);
@@ -51,8 +52,8 @@ it('finds the card of each step', () => {
 });
 
 it('names a card that comes before the read that it needs', () => {
-  expect(compileBrief(brief, parse('ticket set check thank'))).toMatch(
-    /^“Save the count.*” needs the seat count/,
+  expect(compileBrief(brief, parse('begin ticket set check commit thank'))).toMatch(
+    /^“Save the stock.*” needs the stock/,
   );
 });
 

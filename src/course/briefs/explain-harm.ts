@@ -15,12 +15,25 @@ export function findReason(promise: Deck['promises'][number], arrangement: Arran
   );
 }
 
+/** Without a queue, only a user who never gives up can keep a run from finishing. Undefined if several could. */
+function findEndlessRetrier({ system: { parts, users = [] } }: Deck): string | undefined {
+  const [user, ...others] = users.filter(({ insists }) => insists);
+  return others.length > 0 || Object.values(parts).includes('queue') ? undefined : user?.name;
+}
+
 /** Returns what a broken property means for people, and the brief's first reason that fits the design. */
 export function explainHarm(
   deck: Deck,
   arrangement: Arrangement,
   property: Property,
 ): { harm: string; reason: string } {
+  const retrier = property === 'completion' && findEndlessRetrier(deck);
+  if (retrier)
+    return {
+      harm: `${retrier} retries for ever`,
+      reason:
+        'Every try fails in the same way. A retry can’t help if it waits for something that will never come.',
+    };
   if (typeof property === 'string')
     return {
       harm: DEFAULT_HARMS[property],

@@ -18,7 +18,8 @@ import {
 import { compileBrief } from './compile-brief';
 
 function listOrders(flow: BriefFlow, prefix: readonly string[] = []): (readonly string[])[] {
-  const next = countFreeSlots(flow, prefix) > 0 ? listTray(flow, prefix).map(({ id }) => id) : [];
+  if (countFreeSlots(flow, prefix) < 0) return [];
+  const next = listTray(flow, prefix).map(({ id }) => id);
   if (prefix.includes(BEGIN) && !prefix.includes(COMMIT)) next.push(COMMIT);
   const longer = next.flatMap((id) => listOrders(flow, [...prefix, id]));
   return isValidOrder(flow, prefix) ? [prefix, ...longer] : longer;

@@ -46,6 +46,8 @@ export function loadSharedDare(
     arrangement,
     isSafe: solution.holding?.includes(id) ?? false,
     hint: GENERAL_HINT,
+    // The brief's question is for the learner who builds the design.
+    reasons: undefined,
   });
 }
 

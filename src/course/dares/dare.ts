@@ -1,15 +1,9 @@
 /** "Safe, or broken?": a finished design, which the learner judges and then attacks. This module needs no interpreter. */
 
 import type { Arrangement } from '../briefs/arrangement';
-import type { Deck } from '../schema/puzzle';
+import type { Deck, Reason } from '../schema/puzzle';
 
 export const DARES_TITLE = 'Safe, or broken?';
-
-export interface Reason {
-  readonly text: string;
-  /** Why this isn't the reason. The right reason has none. */
-  readonly rebuttal?: string;
-}
 
 /** What every dare has. A design from the editor has no more than this. */
 export interface BaseDare {
@@ -23,7 +17,7 @@ export interface BaseDare {
   /** Why it holds. If it breaks, the broken promise has the reason. */
   readonly explanation: string;
   /** The options for "Why does it hold?". Saved answers are indexes. */
-  readonly reasons?: readonly Reason[];
+  readonly reasons?: readonly Reason[] | undefined;
 }
 
 /** A dare with cards and promises in an author's words. */

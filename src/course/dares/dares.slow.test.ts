@@ -72,7 +72,7 @@ it.each(briefs)('makes dares of the first design and the solution of $puzzle.id'
 
 it.each(['', '__proto__', 'ticket set check thank'])('makes no dare of the design "%s"', (design) => {
   expect(
-    loadSharedDare(briefs.find(({ puzzle }) => puzzle.id === 'last-seat') as LoadedBrief, design),
+    loadSharedDare(briefs.find(({ puzzle }) => puzzle.id === 'last-pizza') as LoadedBrief, design),
   ).toBeNull();
 });
 

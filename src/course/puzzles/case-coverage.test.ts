@@ -11,7 +11,7 @@ import type { LoadedBrief } from './solution';
 const beatTheKey = await loadCoursePuzzle<BreakPuzzle>('idempotency-keys', 'beat-the-key');
 const threeSales = await loadCoursePuzzle<BreakPuzzle>('isolation', 'three-sales-one-count');
 const keepACook = await loadCoursePuzzle<DefendPuzzle>('isolation', 'keep-a-cook');
-const worker = (await loadCoursePuzzle<Brief>('job-queues', 'survive-the-worker')) as LoadedBrief;
+const worker = (await loadCoursePuzzle<Brief>('job-queues', 'print-one-book')) as LoadedBrief;
 
 const UNSHOWN = [expect.stringContaining('No play shows “Added”')];
 const unreached = 'A reason';

@@ -1,4 +1,4 @@
-/** A brief's flows and tray. Cards move by drag, or by the buttons of the open card, which serve taps and keyboard. */
+/** A brief's flows and tray. Cards move by drag, and the open card also by the arrow keys and the panel's buttons. */
 
 import {
   type CollisionDetection,
@@ -12,21 +12,12 @@ import {
   useSensor,
   useSensors,
 } from '@dnd-kit/core';
-import { type ReactNode, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import {
-  type Arrangement,
-  BEGIN,
-  COMMIT,
-  countFreeSlots,
-  getCard,
-  isValidOrder,
-  listTray,
-  placeCard,
-  removeCard,
-} from '#/course/briefs/arrangement';
+import { BEGIN, countFreeSlots, getCard, isRequired, listTray } from '#/course/briefs/arrangement';
 import type { Brief, BriefFlow } from '#/course/schema/puzzle';
 import type { Attack } from '#/engine/designs/search/attacks';
+import { formatCount } from '#/engine/text';
 import { Button, cx, VisuallyHidden } from '#/web/ui';
 import styles from './CardBoard.module.css';
 import { CardFace, CardView } from './CardView';
@@ -34,36 +25,20 @@ import type { CardMark } from './card-marks';
 import { DRAG_OPTIONS, SILENT } from './drag-options';
 import { FlowList } from './FlowList';
 import { Mark } from './Mark';
+import type { CardEditor, Direction, FlowCard } from './use-card-editor';
 
 interface CardBoardProps {
   brief: Brief;
-  arrangement: Arrangement;
-  onEdit: (arrangement: Arrangement) => void;
+  editor: CardEditor;
   marks: readonly CardMark[];
   onWatch: (attack: Attack) => void;
   /** The card that the replay is at. */
   litCardId: string | undefined;
   /** Stands beside the flows, in place of the tray. */
   side: ReactNode;
-  /** Leaves the flows out where there is room for only one column. */
-  prefersSide: boolean;
 }
 
-/** One flow, with what its cards need to be edited. */
-interface FlowEditor {
-  readonly flow: BriefFlow;
-  readonly ids: readonly string[];
-  readonly openId: string | null;
-  /** The card in the tray for which there was no slot. */
-  readonly rejectedId: string | null;
-  readonly draggedId: string | null;
-  /** Where a card from the tray goes on a tap: where the last one was removed, or else first. */
-  readonly vacancy: number;
-  readonly toggle: (id: string) => void;
-  readonly place: (id: string, gap: number) => void;
-  readonly remove: (id: string) => void;
-}
-
+const ARROW_KEYS: Readonly<Record<string, Direction>> = { ArrowUp: 'up', ArrowDown: 'down' };
 const TRAY = 'tray';
 
 /** Finds the tray under the pointer, or else the nearest gap. */
@@ -73,11 +48,11 @@ const findDropTarget: CollisionDetection = (drag) => {
   return tray.length > 0 ? tray : closestCenter({ ...drag, droppableContainers: gaps });
 };
 
-function Gap({ editor: { flow, draggedId }, index }: { editor: FlowEditor; index: number }) {
+function Gap({ flow, dragged, index }: { flow: BriefFlow; dragged: FlowCard | null; index: number }) {
   const { setNodeRef, isOver } = useDroppable({
     id: `${flow.name} ${index}`,
     data: { gap: index },
-    disabled: draggedId === null,
+    disabled: dragged?.flow !== flow,
   });
   return <div ref={setNodeRef} className={cx(styles.gap, isOver && styles.over)} />;
 }
@@ -90,92 +65,113 @@ function Marks({ marks, onWatch }: Pick<CardBoardProps, 'marks' | 'onWatch'>) {
   ));
 }
 
-function MoveButtons({ editor: { flow, ids, place }, id }: { editor: FlowEditor; id: string }) {
-  const index = ids.indexOf(id);
-  const moves = [
-    ['Move up', index - 1],
-    ['Move down', index + 2],
-  ] as const;
-  return moves.map(([label, gap]) => (
-    <Button
-      key={label}
-      unavailable={gap < 0 || gap > ids.length || !isValidOrder(flow, placeCard(ids, id, gap))}
-      onClick={() => place(id, gap)}
-    >
-      {label}
-    </Button>
-  ));
+function ReplacePrompt({ card: { flow, id }, onCancel }: { card: FlowCard; onCancel: () => void }) {
+  const ref = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    ref.current?.focus({ preventScroll: true });
+    ref.current?.parentElement?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  return (
+    <div ref={ref} className={styles.prompt} tabIndex={-1}>
+      <span role="alert">
+        {id === BEGIN ? 'A transaction needs two slots.' : `No slot is free for: ${getCard(flow, id).text}.`}{' '}
+        <strong>Which card should it replace?</strong>
+      </span>
+      <Button variant="quiet" onClick={onCancel}>
+        Cancel
+      </Button>
+    </div>
+  );
 }
 
-function FlowView({ editor, board }: { editor: FlowEditor; board: CardBoardProps }) {
-  const { flow, ids, openId, draggedId, toggle, remove } = editor;
-  const { brief, marks, onWatch, litCardId } = board;
-  const { slots } = flow;
-  const isEditable = slots !== undefined;
+function FlowView({
+  flow,
+  dragged,
+  board,
+}: {
+  flow: BriefFlow;
+  dragged: FlowCard | null;
+  board: CardBoardProps;
+}) {
+  const { brief, editor, marks, onWatch, litCardId, side } = board;
+  const ids = editor.getOrder(flow);
+  const isEditable = flow.slots !== undefined;
+  const incoming = editor.incoming?.flow === flow ? editor.incoming : null;
+  const freeSlots = Array.from({ length: countFreeSlots(flow, ids) }, (_, i) => ids.length + i);
   const renderMarks = (id: string, isBefore: boolean) => (
     <Marks
       marks={marks.filter((mark) => mark.cardId === id && mark.isBefore === isBefore)}
       onWatch={onWatch}
     />
   );
+
+  function renderCard(id: string, index: number) {
+    const card = { flow, id };
+    const isRemovable = isEditable && !isRequired(flow, id);
+    const isReplaceable = isRemovable && incoming !== null;
+    return (
+      <>
+        <Gap flow={flow} dragged={dragged} index={index} />
+        {renderMarks(id, true)}
+        <CardView
+          deck={brief}
+          {...card}
+          isFixed={!isEditable}
+          isLit={id === litCardId}
+          isOpen={id === editor.selected?.id && id !== dragged?.id}
+          isReplaceable={isReplaceable}
+          onPress={() => (isReplaceable ? editor.replace(card) : editor.toggle(card))}
+          onRemove={isRemovable && !incoming ? () => editor.remove(card) : undefined}
+        >
+          {renderMarks(id, false)}
+        </CardView>
+      </>
+    );
+  }
+
   return (
-    <div data-part="flow">
+    <div className={cx(styles.flow, !isEditable && styles.readOnly)} data-part="flow">
+      {incoming && <ReplacePrompt key={incoming.id} card={incoming} onCancel={editor.clear} />}
       <FlowList
         flow={flow}
         ids={ids}
-        note={isEditable ? `${slots - countFreeSlots(flow, ids)} of ${slots} slots` : 'read-only'}
+        note={isEditable ? `${ids.length} of ${formatCount(flow.slots ?? 0, 'slot')}` : 'read-only'}
       >
-        {(id, index) => (
-          <>
-            <Gap editor={editor} index={index} />
-            {renderMarks(id, true)}
-            <CardView
-              deck={brief}
-              flow={flow}
-              id={id}
-              isFixed={!isEditable}
-              isLit={id === litCardId}
-              isOpen={id === openId && id !== draggedId}
-              onPress={() => toggle(id)}
-              onRemove={isEditable && !getCard(flow, id).isRequired ? () => remove(id) : undefined}
-              actions={isEditable && <MoveButtons editor={editor} id={id} />}
-            >
-              {renderMarks(id, false)}
-            </CardView>
-          </>
-        )}
+        {renderCard}
       </FlowList>
-      <Gap editor={editor} index={ids.length} />
+      <Gap flow={flow} dragged={dragged} index={ids.length} />
+      {!side &&
+        freeSlots.map((slot) => (
+          <div key={slot} className={styles.freeSlot}>
+            Free slot
+          </div>
+        ))}
     </div>
   );
 }
 
-function Tray({ brief, editors }: { brief: Brief; editors: readonly FlowEditor[] }) {
+function Tray({ brief, editor }: Pick<CardBoardProps, 'brief' | 'editor'>) {
   const { setNodeRef } = useDroppable({ id: TRAY });
+  const flows = brief.flows.filter(({ slots }) => slots !== undefined);
   return (
     <div ref={setNodeRef} className={styles.tray} data-part="tray">
-      {editors.map(({ flow, ids, place, vacancy, rejectedId }) => (
+      {flows.map((flow) => (
         <div key={flow.name}>
           <div className={styles.heading}>
             <span>
-              <strong>Cards to add</strong> {editors.length > 1 && flow.trigger}
+              <strong>Cards to add</strong> {flows.length > 1 && `${flow.service}: ${flow.trigger}`}
             </span>
           </div>
           <ul className={styles.cards}>
-            {listTray(flow, ids).map(({ id }) => (
+            {listTray(flow, editor.getOrder(flow)).map(({ id }) => (
               <li key={id}>
                 <CardView
                   deck={brief}
                   flow={flow}
                   id={id}
                   isInTray
-                  onPress={() => place(id, id === BEGIN ? 0 : vacancy)}
+                  onPress={() => editor.add({ flow, id })}
                 />
-                {id === rejectedId && countFreeSlots(flow, ids) === 0 && (
-                  <div role="alert" className={styles.rejection}>
-                    All slots are full. Remove a card with its × first.
-                  </div>
-                )}
               </li>
             ))}
           </ul>
@@ -186,59 +182,22 @@ function Tray({ brief, editors }: { brief: Brief; editors: readonly FlowEditor[]
 }
 
 export function CardBoard(props: CardBoardProps) {
-  const { brief, arrangement, onEdit, marks, onWatch, side, prefersSide } = props;
-  const [rejectedId, setRejectedId] = useState<string | null>(null);
+  const { brief, editor, marks, onWatch, side } = props;
   const sensors = useSensors(useSensor(PointerSensor, DRAG_OPTIONS));
-  const [open, setOpen] = useState<{ flow: BriefFlow; id: string } | null>(null);
-  const [dragged, setDragged] = useState<typeof open>(null);
-  const [vacancy, setVacancy] = useState(0);
-  const [announcement, setAnnouncement] = useState('');
-  const [hadSide, setHadSide] = useState(prefersSide);
-  if (hadSide !== prefersSide) {
-    setHadSide(prefersSide);
-    if (prefersSide) setOpen(null);
-  }
-
-  const editors = brief.flows.map((flow, i): FlowEditor => {
-    const ids = arrangement[i] ?? [];
-    const openId = open?.flow === flow ? open.id : null;
-    const edit = (order: readonly string[], id: string): boolean => {
-      setRejectedId(countFreeSlots(flow, order) < 0 ? id : null);
-      if (!isValidOrder(flow, order) || order.join() === ids.join()) return false;
-      const position = order.includes(id) ? `step ${order.indexOf(id) + 1} of ${order.length}` : 'removed';
-      setAnnouncement(`${getCard(flow, id).text}: ${position}.`);
-      setVacancy(order.includes(id) ? 0 : ids.indexOf(id));
-      onEdit(arrangement.with(i, order));
-      return true;
-    };
-    return {
-      flow,
-      ids,
-      openId,
-      rejectedId,
-      vacancy: Math.min(vacancy, ids.length),
-      draggedId: dragged?.flow === flow ? dragged.id : null,
-      toggle: (id) => setOpen(id === openId ? null : { flow, id }),
-      place(id, gap) {
-        // If only one card can go, there is no doubt about which to replace.
-        const removable = ids.filter((other) => !getCard(flow, other).isRequired);
-        const isSwap = !ids.includes(id) && countFreeSlots(flow, ids) === 0 && removable.length === 1;
-        const order = isSwap
-          ? ids.map((other) => (other === removable[0] ? id : other))
-          : placeCard(ids, id, gap);
-        if (edit(order, id) && !ids.includes(id) && !dragged)
-          setOpen({ flow, id: id === BEGIN ? COMMIT : id });
-      },
-      remove: (id) => edit(removeCard(ids, id), id),
-    };
-  });
+  const [dragged, setDragged] = useState<FlowCard | null>(null);
 
   function drop({ over }: DragEndEvent): void {
-    const editor = editors.find(({ flow }) => flow === dragged?.flow);
-    if (dragged && over?.id === TRAY) editor?.remove(dragged.id);
-    else if (dragged && over) editor?.place(dragged.id, over.data.current?.gap);
+    if (dragged && over?.id === TRAY) editor.remove(dragged);
+    else if (dragged && over) editor.drop(dragged, over.data.current?.gap);
     setDragged(null);
-    setOpen(null);
+  }
+
+  function handleKey(event: KeyboardEvent): void {
+    const direction = ARROW_KEYS[event.key];
+    if (event.key === 'Escape') editor.clear();
+    if (!direction || !editor.selected) return;
+    event.preventDefault();
+    editor.move(direction);
   }
 
   return (
@@ -250,10 +209,11 @@ export function CardBoard(props: CardBoardProps) {
       onDragEnd={drop}
       onDragCancel={() => setDragged(null)}
     >
-      <div className={cx(styles.board, prefersSide && styles.prefersSide)} data-part="board">
-        <div className={styles.flows}>
-          {editors.map((editor) => (
-            <FlowView key={editor.flow.name} editor={editor} board={props} />
+      <div className={styles.board} data-part="board">
+        {/* biome-ignore lint/a11y/noStaticElementInteractions: handles shortcuts for the cards inside. */}
+        <div className={styles.flows} onKeyDown={handleKey}>
+          {brief.flows.map((flow) => (
+            <FlowView key={flow.name} flow={flow} dragged={dragged} board={props} />
           ))}
           <Marks
             marks={marks.filter(({ cardId, attack }) => cardId === undefined && attack)}
@@ -261,11 +221,11 @@ export function CardBoard(props: CardBoardProps) {
           />
         </div>
         <div className={styles.side} data-part="board-side">
-          {side ?? <Tray brief={brief} editors={editors.filter(({ flow }) => flow.slots !== undefined)} />}
+          {side || <Tray brief={brief} editor={editor} />}
         </div>
       </div>
       <div aria-live="polite">
-        <VisuallyHidden>{announcement}</VisuallyHidden>
+        <VisuallyHidden>{editor.announcement}</VisuallyHidden>
       </div>
       {/* The panel is a query container, which some browsers make the frame of fixed elements. */}
       {createPortal(

@@ -20,9 +20,10 @@ interface CardViewProps extends CardProps {
   isFixed?: boolean;
   isInTray?: boolean;
   isLit?: boolean;
-  /** An open card shows its `actions` and its code. */
+  /** An open card shows its code. */
   isOpen?: boolean;
-  actions?: ReactNode;
+  /** Says that a press replaces it. */
+  isReplaceable?: boolean;
   onPress: () => void;
   onRemove?: (() => void) | undefined;
   children?: ReactNode;
@@ -81,7 +82,7 @@ export function CardView({
   isInTray,
   isLit,
   isOpen,
-  actions,
+  isReplaceable,
   onPress,
   onRemove,
   children,
@@ -130,6 +131,7 @@ export function CardView({
           {isInTray && <VisuallyHidden>Add: </VisuallyHidden>}
           <CardLabel {...card} />
           {isInTray && <PlusIcon className={styles.plus} size={18} />}
+          {isReplaceable && <span className={styles.replace}>Replace</span>}
         </button>
         {onRemove && (
           <IconButton label={`Remove: ${text}`} icon={<CloseIcon size={16} />} onClick={onRemove} />
@@ -137,7 +139,6 @@ export function CardView({
       </div>
       {isOpen && (
         <div className={styles.details}>
-          {actions && <div className={styles.actions}>{actions}</div>}
           <Listing code={code} />
         </div>
       )}

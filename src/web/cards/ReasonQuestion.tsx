@@ -1,4 +1,4 @@
-import type { Reason } from '#/course/dares/dare';
+import type { Reason } from '#/course/schema/puzzle';
 import { OptionButtons } from '#/web/question/OptionButtons';
 import styles from './ReasonQuestion.module.css';
 

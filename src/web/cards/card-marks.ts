@@ -4,9 +4,13 @@ import type { Arrangement } from '#/course/briefs/arrangement';
 import { findCardId } from '#/course/briefs/compile-brief';
 import { explainHarm } from '#/course/briefs/explain-harm';
 import type { Brief } from '#/course/schema/puzzle';
+import type { RunDescription, RunEvent } from '#/engine/designs/describe-run';
+import type { Program } from '#/engine/designs/program';
 import type { Attack, FailureMark } from '#/engine/designs/search/attacks';
+import { getStep } from '#/engine/designs/state';
 import { capitalize, formatList } from '#/engine/text';
 import { FAILURE_LABELS } from './draw-design';
+import { getActor } from './stage-workers';
 
 export interface CardMark {
   /** Undefined for a failure that belongs to no card, such as an eviction. */
@@ -67,4 +71,39 @@ export function listCardMarks(
       },
     ];
   });
+}
+
+/** Returns the card that an event runs or disturbs, or the first card of the flow that it starts. */
+export function findEventCardId(
+  brief: Brief,
+  arrangement: Arrangement,
+  program: Program,
+  event: RunEvent,
+): string | undefined {
+  const actor =
+    getActor(event) ?? event.state.executions.find(({ serial }) => serial === event.before.nextSerial);
+  return actor && findCardId(brief, arrangement, getStep(program, actor));
+}
+
+/** Marks one attack's own failures. If its run never finishes, marks the card at which it goes round instead. */
+export function listAttackMarks(
+  brief: Brief,
+  arrangement: Arrangement,
+  program: Program,
+  { events }: RunDescription,
+  attack: Attack,
+): CardMark[] {
+  const last = events.at(-1);
+  if (attack.property === 'completion' && last) {
+    const cardId = findEventCardId(brief, arrangement, program, last);
+    const consequence = explainHarm(brief, arrangement, attack.property).harm;
+    return [{ cardId, isBefore: false, failures: 'Every try ends here', consequence, attack }];
+  }
+  const failures = events.flatMap((event) => {
+    const actor = getActor(event);
+    return event.failure && actor
+      ? [{ kind: event.failure, place: getStep(program, actor), attacks: [attack] }]
+      : [];
+  });
+  return listCardMarks(brief, arrangement, failures);
 }

@@ -1,3 +1,4 @@
+import { attackBrief, type BriefAttempt, type BriefResult } from '#/course/briefs/attack-brief';
 import type { Program } from '#/engine/designs/program';
 import { type DesignVerdict, judgeDesign } from '#/engine/designs/review/judge-design';
 import { type DesignReport, searchDesign } from '#/engine/designs/search/check-design';
@@ -13,6 +14,9 @@ async function finish<Result>(
     await yieldToPage?.();
   }
 }
+
+export const attackBriefDesign = (attempt: BriefAttempt, context: JobContext): Promise<BriefResult> =>
+  finish(attackBrief(attempt), context);
 
 /** Searches a design with up to two failures. */
 export const attackDesign = (program: Program, context: JobContext): Promise<DesignReport> =>

@@ -1,37 +1,42 @@
 import { describeRun } from '#/engine/designs/describe-run';
-import { checkDesign } from '#/engine/designs/search/check-design';
+import { finishSearch } from '#/engine/designs/search/check-design';
 import {
+  type Arrangement,
   formatArrangement,
   getStartArrangement,
   listNeedlessCards,
   parseArrangement,
 } from '../../briefs/arrangement';
+import { attackBrief } from '../../briefs/attack-brief';
 import { compileBrief } from '../../briefs/compile-brief';
 import { explainHarm } from '../../briefs/explain-harm';
 import type { Solution } from '../../puzzles/solution';
 import type { Brief } from '../../schema/puzzle';
 
-function formatFirstAttack(brief: Brief): string[] {
-  const start = getStartArrangement(brief);
-  const program = compileBrief(brief, start);
+/** Formats the run that a learner watches after attacking a design. */
+function formatReplay(brief: Brief, solution: Solution, arrangement: Arrangement | null): string[] {
+  if (!arrangement) return [];
+  const program = compileBrief(brief, arrangement);
   if (typeof program === 'string') return [program];
-  const { attack } = checkDesign(program, { maxFailures: 1 });
-  if (!attack) return ['One failure doesn’t break the first design.'];
-  const { harm, reason } = explainHarm(brief, start, attack.property);
+  const loaded = { puzzle: brief, solution, module: null };
+  const { attack, rematch } = finishSearch(attackBrief({ loaded, arrangement, tried: [] }));
+  const loss = attack && explainHarm(brief, arrangement, attack.property);
   return [
-    `## ${formatArrangement(brief, start)}`,
-    ...describeRun(program, attack.moves).events.map(({ text }) => `  ${text}`),
-    `${harm}. ${reason}`,
+    `## ${formatArrangement(brief, arrangement)}`,
+    ...describeRun(program, (attack ?? rematch)?.moves ?? []).events.map(({ text }) => `  ${text}`),
+    loss ? `${loss.harm}. ${loss.reason}` : `${rematch?.name}, and ${brief.goodEnding.text}`,
   ];
 }
 
-/** Formats how the first design fails, and the designs that hold and have no needless card. */
-export function formatBrief(brief: Brief, { holding = [] }: Solution): string[] {
+/** Formats how the first design fails and the solution survives, and the designs that hold with no needless card. */
+export function formatBrief(brief: Brief, solution: Solution): string[] {
+  const { holding = [] } = solution;
   const minimal = holding.filter(
     (id) => listNeedlessCards(brief, parseArrangement(brief, id) ?? [], holding).length === 0,
   );
   return [
-    ...formatFirstAttack(brief),
+    ...formatReplay(brief, solution, getStartArrangement(brief)),
+    ...formatReplay(brief, solution, parseArrangement(brief, solution.moves[0] ?? '')),
     '## Holds',
     ...minimal.map((id) => `  ${id}`),
     `explanation: ${brief.explanation}`,

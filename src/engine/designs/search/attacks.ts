@@ -107,7 +107,9 @@ export function createFailureMap(space: StateSpace): FailureMark[] {
     for (let failures = 1; failures <= space.searchedFailures; failures++)
       for (const [site, edges] of findPathsBySite(space, targets, failures, markedSites)) {
         markedSites.add(site);
-        marks[site]?.attacks.push({ property, failures, moves: space.getMoves(edges) });
+        const end = space.graph.getTarget(edges.at(-1) as number);
+        const cycle = property === 'completion' ? findCycle(space, end) : [];
+        marks[site]?.attacks.push({ property, failures, moves: space.getMoves([...edges, ...cycle]) });
       }
   }
   for (const { attacks } of marks) attacks.sort((a, b) => a.failures - b.failures);

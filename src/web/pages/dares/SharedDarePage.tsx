@@ -5,6 +5,7 @@ import { type ComponentProps, useEffect, useState } from 'react';
 import { DARES_TITLE } from '#/course/dares/dare';
 import { loadSharedDare } from '#/course/dares/dare-play';
 import { decodeDesign } from '#/course/designs/design-link';
+import { listIds } from '#/course/grading/successors';
 import { MAX_MOVE_LENGTH } from '#/course/puzzles/play-limits';
 import { DesignError } from '#/engine/designs/schema';
 import { getDarePath, parseDareHash } from '#/web/cards/dare-link';
@@ -38,7 +39,7 @@ function openCards(cards: string, isOwn: boolean): OpenedLink {
 async function openLink(hash: string): Promise<OpenedLink> {
   const { briefId, design, cards, isOwn } = parseDareHash(hash);
   if (cards !== null) return openCards(cards, isOwn);
-  const listed = puzzles.find(({ id }) => id === briefId);
+  const listed = puzzles.find((puzzle) => listIds(puzzle).some((id) => id === briefId));
   if (!listed || design === null || design.length > MAX_MOVE_LENGTH) return DAMAGED;
   const brief = await loadPuzzle(listed).catch(() => undefined);
   if (!brief) return NOT_DOWNLOADED;

@@ -10,6 +10,7 @@ import {
   MAX_DESIGN_BYTES,
   type NamedDesign,
 } from '#/course/designs/design-link';
+import { listIds } from '#/course/grading/successors';
 import { MAX_MOVE_LENGTH } from '#/course/puzzles/play-limits';
 import { editDesign, listUnusedItems } from '#/engine/designs/editing/edit-design';
 import { parseDesign } from '#/engine/designs/parse-design';
@@ -40,7 +41,7 @@ export async function readDesignFile(file: File): Promise<NamedDesign> {
 /** @param cards The id of an arrangement, or null for the brief's first design. */
 export async function loadBriefDesign(id: string, cards: string | null = null): Promise<NamedDesign> {
   const damaged = 'The link is damaged, or has cards that this version doesn’t offer. Ask for it again.';
-  const listed = BRIEFS.find((brief) => brief.id === id) ?? fail(damaged);
+  const listed = BRIEFS.find((brief) => listIds(brief).includes(id)) ?? fail(damaged);
   const loaded = await loadPuzzle(listed).catch(() => undefined);
   if (!loaded || loaded.module)
     return fail('The puzzle couldn’t be downloaded. Check your connection, and reload the page.');

@@ -1,4 +1,4 @@
-import { BEGIN, listTray } from '#/course/briefs/arrangement';
+import { listCards } from '#/course/briefs/arrangement';
 import { findSlider } from '#/course/puzzles/live';
 import type { Choice, LivePuzzle, Puzzle } from '#/course/schema/puzzle';
 import { attachUnits } from '#/web/ui';
@@ -39,7 +39,7 @@ function listOptions(puzzle: Puzzle): OptionGroup[] {
     case 'brief':
       return puzzle.flows.map((flow) => [
         `${flow.service}. ${flow.trigger}${flow.slots ? `: put up to ${flow.slots} of these in order` : ''}`,
-        listTray(flow, []).map(({ id, text }) => (id === BEGIN ? 'A transaction around some cards' : text)),
+        listCards(flow).map(({ text }) => text),
       ]);
   }
 }

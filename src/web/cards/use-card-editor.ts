@@ -1,0 +1,84 @@
+/** Edits a brief's flows. A new card goes to the end of its flow. If the flow is full, it waits to replace a card. */
+
+import { useState } from 'react';
+import {
+  type Arrangement,
+  countFreeSlots,
+  getCard,
+  isValidOrder,
+  placeCard,
+  removeCard,
+} from '#/course/briefs/arrangement';
+import type { Brief, BriefFlow } from '#/course/schema/puzzle';
+
+export interface FlowCard {
+  readonly flow: BriefFlow;
+  readonly id: string;
+}
+
+export type Direction = 'up' | 'down';
+
+export function useCardEditor(brief: Brief, arrangement: Arrangement, onEdit: (next: Arrangement) => void) {
+  const [active, setActive] = useState<FlowCard | null>(null);
+  const [announcement, setAnnouncement] = useState('');
+  const getOrder = (flow: BriefFlow) => arrangement[brief.flows.indexOf(flow)] ?? [];
+  const selected = active && getOrder(active.flow).includes(active.id) ? active : null;
+  const incoming = selected ? null : active;
+
+  const isChange = (flow: BriefFlow, order: readonly string[]) =>
+    isValidOrder(flow, order) && order.join() !== getOrder(flow).join();
+
+  function save({ flow, id }: FlowCard, order: readonly string[]): void {
+    if (!isChange(flow, order)) return;
+    const position = order.includes(id) ? `step ${order.indexOf(id) + 1} of ${order.length}` : 'removed';
+    setAnnouncement(`${getCard(flow, id).text}: ${position}.`);
+    onEdit(arrangement.with(brief.flows.indexOf(flow), order));
+  }
+
+  function getMovedOrder({ flow, id }: FlowCard, direction: Direction): readonly string[] {
+    const ids = getOrder(flow);
+    const gap = ids.indexOf(id) + (direction === 'up' ? -1 : 2);
+    return gap < 0 || gap > ids.length ? ids : placeCard(ids, id, gap);
+  }
+
+  return {
+    /** The open card of a flow, which the move buttons act on. */
+    selected,
+    /** The card from the tray for which its flow has no room yet. */
+    incoming,
+    announcement,
+    getOrder,
+    clear: () => setActive(null),
+    toggle: (card: FlowCard) => setActive(card.id === active?.id ? null : card),
+    add(card: FlowCard) {
+      const ids = getOrder(card.flow);
+      setActive(card);
+      save(card, placeCard(ids, card.id, ids.length));
+    },
+    /** @param gap As in `placeCard`. */
+    drop(card: FlowCard, gap: number) {
+      const order = placeCard(getOrder(card.flow), card.id, gap);
+      setActive(countFreeSlots(card.flow, order) < 0 ? card : null);
+      save(card, order);
+    },
+    remove(card: FlowCard) {
+      setActive(null);
+      save(card, removeCard(getOrder(card.flow), card.id));
+    },
+    /** Puts the incoming card in this one's place. A transaction may have to wait for a second slot. */
+    replace(card: FlowCard) {
+      if (!incoming) return;
+      const ids = getOrder(card.flow);
+      const order = removeCard(placeCard(ids, incoming.id, ids.indexOf(card.id)), card.id);
+      if (countFreeSlots(card.flow, order) >= 0) save(incoming, order);
+      else save(card, removeCard(ids, card.id));
+    },
+    canMove: (direction: Direction) =>
+      selected !== null && isChange(selected.flow, getMovedOrder(selected, direction)),
+    move(direction: Direction) {
+      if (selected) save(selected, getMovedOrder(selected, direction));
+    },
+  };
+}
+
+export type CardEditor = ReturnType<typeof useCardEditor>;
