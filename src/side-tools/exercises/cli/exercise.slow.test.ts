@@ -68,7 +68,7 @@ it('writes the previous stage’s solution only on request', async () => {
     const folder = join(root, `recovery ${options.length}`);
     await runJson('init', 'raft-recovery', folder, ...options);
     expect(readFileSync(join(folder, 'solution.js'), 'utf8')).toBe(
-      readFileSync(`lessons/raft/project/${file}`, 'utf8'),
+      readFileSync(new URL(`../content/raft/project/${file}`, import.meta.url), 'utf8'),
     );
   }
 });
