@@ -1,5 +1,6 @@
 // "Safe, or broken?". The slow tests in src/course/dares play every dare's attacks.
 import { encodeDesign } from '../src/course/designs/design-link';
+import { findSideTool } from '../src/course/side-tools';
 import { createDesign, readCase } from '../src/engine/designs/designs.fixture';
 import type { Design } from '../src/engine/designs/schema';
 import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
@@ -110,7 +111,9 @@ test('explains damaged links', async ({ page }) => {
   await expect(page.getByText('This link can’t be opened')).toBeVisible();
   await open(page, getCardsPath(createDesign([{ read: 'seat' }])));
   await expect(page.getByText('There is no item “seat”')).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Open in the editor' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Open in the editor' })).toHaveCount(
+    findSideTool('design-editor') ? 1 : 0,
+  );
 });
 
 test('sends your own design as a dare, which hints lead a colleague to break', async ({ page, axe }) => {
@@ -121,7 +124,6 @@ test('sends your own design as a dare, which hints lead a colleague to break', a
   });
   await open(page, `${getCardsPath(design)}&own`);
   await expect(page.getByRole('heading', { name: '<b>Checkout</b>' })).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Back to your design' })).toHaveAttribute('href', /design\/$/);
   await press(page, /^Ann: send/, 'Send as a dare');
   await axe('an attack on your own design');
   await expect.poll(readClipboard).toContain('#cards=');

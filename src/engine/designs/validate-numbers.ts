@@ -2,7 +2,6 @@
 
 import { getSide, isNumeric } from './comparison';
 import { CardError } from './compile-flow';
-import { listCards } from './editing/card-tree';
 import type { Program } from './program';
 import { listFacts } from './promises';
 import { type Card, type Constant, DesignError, type Flow, type Operand } from './schema';
@@ -53,12 +52,19 @@ function listNumericOperands(card: Card): Operand[] {
 const formatComparisonProblem = (text: Text): string =>
   `Only numbers are higher or lower, and this can compare “${text}”. Use numbers, such as a version.`;
 
+/** Lists cards in reading order, which is the order of their numbers. */
+const flattenCards = (cards: readonly Card[]): Card[] =>
+  cards.flatMap((card) => {
+    if ('transaction' in card) return [card, ...flattenCards(card.transaction)];
+    return 'if' in card ? [card, ...flattenCards([...card.then, ...(card.else ?? [])])] : card;
+  });
+
 /** @throws {DesignError} Naming the first card or promise that needs a number, and can get something else. */
 export function validateNumbers(program: Program): void {
   const { design, users } = program;
   const texts = new TextTracker(program);
-  for (const [flowIndex, flow] of design.flows.entries())
-    for (const [index, { card }] of listCards(design, flowIndex).entries()) {
+  for (const flow of design.flows)
+    for (const [index, card] of flattenCards(flow.steps).entries()) {
       const text = findText(listNumericOperands(card).map((operand) => texts.find(operand, flow)));
       if (text === undefined) continue;
       const problem =

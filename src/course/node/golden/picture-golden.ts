@@ -45,7 +45,7 @@ function formatPicture(id: string, picture: ComputedPicture): string {
   ].join('\n');
 }
 
-/** @public Side tools pin their pictures in the same format. */
+/** @sideTools */
 export const formatPictures = (verdicts: readonly ItemVerdict[]): string =>
   verdicts.flatMap(({ id, picture }) => (picture ? formatPicture(id, picture) : [])).join('\n');
 

@@ -2,7 +2,7 @@
 
 import type { ModelName } from '#/engine/checkers';
 import type { ProtocolModule } from '#/engine/contracts';
-import { MODEL_LABELS } from '#/web/pages/lab/model-labels';
+import { MODEL_LABELS } from '#/side-tools/history-checker/web/verdicts/model-labels';
 
 export function describeProperty(
   module: ProtocolModule,

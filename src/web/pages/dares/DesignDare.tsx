@@ -3,6 +3,7 @@ import { DARES_TITLE } from '#/course/dares/dare';
 import { loadDesignDare } from '#/course/dares/design-dare';
 import { encodeDesign, type NamedDesign } from '#/course/designs/design-link';
 import type { SavedPlay } from '#/course/puzzles/solution';
+import { findSideTool } from '#/course/side-tools';
 import { DesignError } from '#/engine/designs/schema';
 import { getDesignDarePath } from '#/web/cards/design-dare-link';
 import { GameFrame } from '#/web/pages/puzzles/GameFrame';
@@ -23,19 +24,21 @@ function open(named: NamedDesign) {
   }
 }
 
+function getExit(named: NamedDesign, isOwn: boolean) {
+  const editor = findSideTool('design-editor');
+  if (!editor) return { to: '/puzzles/', label: 'More puzzles' };
+  return isOwn
+    ? { to: editor.address, label: 'Back to your design' }
+    : { to: `${editor.address}#cards=${encodeDesign(named)}`, label: 'Open in the editor' };
+}
+
 /** A design from the editor, for its author or a colleague. It earns no mark, so its play isn't saved. */
 export function DesignDare({ named, isOwn }: { named: NamedDesign; isOwn: boolean }) {
   const opened = useMemo(() => open(named), [named]);
-  const editor = useMemo(
-    () =>
-      isOwn
-        ? { to: '/design/', label: 'Back to your design' }
-        : { to: `/design/#cards=${encodeDesign(named)}`, label: 'Open in the editor' },
-    [named, isOwn],
-  );
+  const exit = useMemo(() => getExit(named, isOwn), [named, isOwn]);
   const [play, setPlay] = useState(NEW_PLAY);
   return (
-    <GameFrame filter={{ kind: 'dare' }} links={<Link to={editor.to}>{editor.label}</Link>}>
+    <GameFrame filter={{ kind: 'dare' }} links={<Link to={exit.to}>{exit.label}</Link>}>
       {typeof opened === 'string' ? (
         <>
           <PageHeader title={DARES_TITLE}>{named.name}</PageHeader>
@@ -50,7 +53,7 @@ export function DesignDare({ named, isOwn }: { named: NamedDesign; isOwn: boolea
           saved={play}
           onChange={setPlay}
           onRestart={() => setPlay(NEW_PLAY)}
-          next={<NextButton {...editor} />}
+          next={<NextButton {...exit} />}
         />
       )}
     </GameFrame>

@@ -4,12 +4,12 @@ import { useEffect, useState } from 'react';
 import type { ModelName } from '#/engine/checkers';
 import { modelNames } from '#/engine/checkers';
 import { formatCount, formatList, formatNumber } from '#/engine/text';
-import { MODEL_LABELS } from '#/web/pages/lab/model-labels';
 import { Button } from '#/web/ui';
 import styles from './CheckStatus.module.css';
 import type { Verdicts } from './check-machine';
 import { MAIN_THREAD_BUDGET } from './check-machine';
 import { findStrongest } from './lattice-layout';
+import { MODEL_LABELS } from './model-labels';
 import type { DraftCheck } from './use-draft-check';
 
 /** Progress is shown only after this delay, to avoid flicker. */

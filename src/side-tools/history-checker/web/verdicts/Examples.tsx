@@ -2,10 +2,10 @@
 
 import { anomalies, examples, type History, type ModelName } from '#/engine/checkers';
 import { capitalize } from '#/engine/text';
-import { MODEL_LABELS } from '#/web/pages/lab/model-labels';
 import { createDraft } from '../editor/draft';
 import type { EditorStore } from '../editor/editor-store';
 import styles from './Examples.module.css';
+import { MODEL_LABELS } from './model-labels';
 
 const getModelName = (model: ModelName): string => MODEL_LABELS[model].name;
 

@@ -4,11 +4,11 @@
  */
 
 import type { ModelName } from '#/engine/checkers';
-import { MODEL_LABELS, VERDICT_LABELS } from '#/web/pages/lab/model-labels';
 import { cx } from '#/web/ui';
 import type { Verdicts } from './check-machine';
 import styles from './Lattice.module.css';
 import { COLUMNS, edges, modelsInReadingOrder, positions, ROWS } from './lattice-layout';
+import { MODEL_LABELS, VERDICT_LABELS } from './model-labels';
 import { VerdictIcon } from './VerdictIcon';
 
 export interface LatticeProps {

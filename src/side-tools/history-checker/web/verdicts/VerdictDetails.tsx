@@ -2,7 +2,6 @@
 
 import type { ModelName } from '#/engine/checkers';
 import { capitalize } from '#/engine/text';
-import { MODEL_LABELS, VERDICT_LABELS } from '#/web/pages/lab/model-labels';
 import { Select } from '#/web/ui';
 import type { Draft, DraftOperation } from '../editor/draft';
 import type { EditorStore } from '../editor/editor-store';
@@ -10,6 +9,7 @@ import { useEditorState } from '../editor/editor-store';
 import { formatAction, formatHistoryTime } from '../editor/format-operation';
 import type { Annotations } from './annotations';
 import type { Verdict } from './check-machine';
+import { MODEL_LABELS, VERDICT_LABELS } from './model-labels';
 import styles from './VerdictDetails.module.css';
 
 const MAX_LISTED_OPERATIONS = 40;
