@@ -179,3 +179,48 @@ test('asks for a new queue’s name, and adds its consumer', async ({ page }) =>
     '"reindex"',
   );
 });
+
+test('shows each tab its own version after a reload, and says that there are two', async ({
+  page,
+  context,
+}) => {
+  await openEditor(page);
+  await addCard(page, /^Save/, 'original');
+  const other = await context.newPage();
+  await openEditor(other);
+  await addCard(page, /^Call/, 'first');
+  await addCard(other, /^Call/, 'second');
+  await page.reload();
+  for (const tab of [page, other]) await expect(tab.getByText('This design has 2 versions')).toBeVisible();
+  await expect(cards(page).nth(3)).toContainText('first');
+  await button(page, 'Saved').click();
+  await page.getByRole('menuitemcheckbox', { name: 'A payment (other version)' }).click();
+  await expect(cards(page).nth(3)).toContainText('second');
+});
+
+test('keeps a field open while an input method composes', async ({ page, context }) => {
+  await openEditor(page);
+  await nameField(page).fill('');
+  const session = await context.newCDPSession(page);
+  await session.send('Input.imeSetComposition', { text: 'しはらい', selectionStart: 4, selectionEnd: 4 });
+  await page.keyboard.press('Enter');
+  await expect(nameField(page)).toBeFocused();
+  await page.keyboard.insertText('支払い');
+  await page.keyboard.press('Enter');
+  await expect(nameField(page)).not.toBeFocused();
+  await expect(nameField(page)).toHaveValue('支払い');
+});
+
+test('takes a typed name and the press that ends it, and offers the names in use', async ({ page }) => {
+  await openEditor(page);
+  await addCard(page, /^Read/);
+  await page.keyboard.type('Order');
+  await addCard(page, /^Delete/);
+  await cards(page).nth(3).getByRole('button', { name: 'order', exact: true }).click();
+  await button(page, 'Rename “order”').click();
+  await page.keyboard.type('sale');
+  await button(page, /^Add a user/).click();
+  await expect(button(page, 'Rename “Bob”')).toBeVisible();
+  for (const index of [1, 2, 3])
+    await expect(cards(page).nth(index).getByLabel('Item', { exact: true })).toHaveValue('"sale"');
+});

@@ -17,6 +17,16 @@ it('inserts an If without changing its neighbours', () => {
   expect(flows[0]?.steps).toEqual([{ write: 'x' }, expect.objectContaining({ if: 'last' }), OK]);
 });
 
+it.each([
+  ['unknown', 'error'],
+  ['refused', 'ok'],
+])('starts a reply to the outcome %s as %s', (is, reply) => {
+  const { flows } = editDesign(createDesign([CLAIM, { if: 'last', is, then: [] }]), (draft) =>
+    insertCard(draft, { flow: 0, path: [[1, 'then']], index: 0 }, 'reply'),
+  );
+  expect(flows[0]?.steps[1]).toMatchObject({ then: [{ reply, stop: true }] });
+});
+
 it('moves a step with its test, and nothing between them', () => {
   const design = createDesign([CLAIM, TEST, { transaction: [] }, OK]);
   const [inside] = listDestinations(design, at(0)).below;

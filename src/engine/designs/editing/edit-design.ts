@@ -6,7 +6,7 @@
 import { getItemName, isStoreCard, listParts } from '../compile-flow';
 import { parseDesign } from '../parse-design';
 import type { Untried } from '../review/coverage';
-import type { Card, cardSchemas, Design, Flow, PartKind, StoreCard, User } from '../schema';
+import type { Card, cardSchemas, Design, Flow, IfCard, PartKind, StoreCard, User } from '../schema';
 import {
   type Address,
   type Draft,
@@ -147,6 +147,12 @@ function createTest(draft: Draft<Design>, address: Address): Draft<Card> {
   return read ? { if: getItemName(read), is: 'present', then: [] } : { if: 'last', is: 'unknown', then: [] };
 }
 
+function followsTimeout(design: Design, { flow, path }: Address): boolean {
+  const [index = -1, block] = path.at(-1) ?? [];
+  const test = getBlock(design, { flow, path: path.slice(0, -1) })[index] as IfCard;
+  return block === 'then' && test.if === 'last' && test.is === 'unknown';
+}
+
 function createCard(draft: Draft<Design>, address: Address, kind: CardKind): Draft<Card> {
   const addItem = (name: string) =>
     ensureItem(
@@ -182,7 +188,7 @@ function createCard(draft: Draft<Design>, address: Address, kind: CardKind): Dra
     case 'transaction':
       return { transaction: [], in: ensurePart(draft, 'database') };
     case 'reply':
-      return { reply: 'ok', stop };
+      return { reply: followsTimeout(draft, address) ? 'error' : 'ok', stop };
     case 'ack':
       return { ack: true, stop };
     case 'stop':

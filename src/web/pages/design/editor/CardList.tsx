@@ -242,7 +242,9 @@ export function CardList({ block, board }: { block: BlockAddress; board: Board }
   const cards = getBlock(design, block);
   const last = cards.at(-1);
   // A flow's work usually comes before its answer, so that is where the labelled button stands.
-  const mainIndex = cards.length - Number(last !== undefined && ('reply' in last || 'ack' in last));
+  const mainIndex =
+    cards.length - Number(last !== undefined && ('reply' in last || 'ack' in last || 'stop' in last));
+  const isEndReached = !(last && 'stop' in last && last.stop);
   const renderGap = (index: number) => (
     <Gap
       address={{ ...block, index }}
@@ -263,7 +265,7 @@ export function CardList({ block, board }: { block: BlockAddress; board: Board }
           );
         })}
       </ol>
-      {renderGap(cards.length)}
+      {isEndReached && renderGap(cards.length)}
     </div>
   );
 }

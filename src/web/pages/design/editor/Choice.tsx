@@ -1,6 +1,6 @@
 /** A word of a sentence that can be changed: a native select, which turns into a text field where a name is asked for. */
 
-import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react';
+import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { ChevronDownIcon, cx } from '#/web/ui';
 import styles from './Choice.module.css';
 
@@ -17,6 +17,7 @@ export interface Option<Value> {
 export interface TextOption {
   readonly label: string;
   readonly initial?: string;
+  /** Offered beside the field, to save typing. */
   readonly suggestions?: readonly string[];
   readonly onEnter: (text: string) => void;
 }
@@ -49,10 +50,27 @@ function TextEntry({
 }) {
   const input = useRef<HTMLInputElement>(null);
   const isClosed = useRef(false);
-  const listId = useId();
   useEffect(() => {
     input.current?.focus();
     input.current?.select();
+  }, []);
+
+  useEffect(() => {
+    // Closing the field moves what is below it, so a pressed button would be gone before its click.
+    function keepFocus(event: MouseEvent): void {
+      if ((event.target as Element).closest('button, a')) event.preventDefault();
+    }
+    function blurOutside(event: MouseEvent): void {
+      if (
+        !input.current?.parentElement?.contains(event.target as Node) &&
+        (event.target as Element).closest('button, a')
+      )
+        input.current?.blur();
+    }
+    const listeners = new AbortController();
+    addEventListener('mousedown', keepFocus, { signal: listeners.signal });
+    addEventListener('click', blurOutside, { capture: true, signal: listeners.signal });
+    return () => listeners.abort();
   }, []);
 
   function close(text: string, byKey: boolean): void {
@@ -68,26 +86,75 @@ function TextEntry({
     close(event.key === 'Enter' ? event.currentTarget.value : '', true);
   }
   return (
-    <>
+    <span className={styles.entry}>
       <input
         ref={input}
         className={styles.input}
         aria-label={label}
         placeholder={label}
         defaultValue={option.initial}
-        list={listId}
+        enterKeyHint="done"
         maxLength={MAX_NAME_LENGTH}
         autoCapitalize="none"
         spellCheck={false}
         onKeyDown={handleKeyDown}
         onBlur={(event) => close(event.currentTarget.value, false)}
       />
-      <datalist id={listId}>
-        {option.suggestions?.map((name) => (
-          <option key={name} value={name} />
-        ))}
-      </datalist>
-    </>
+      {option.suggestions && option.suggestions.length > 0 && (
+        <span className={styles.suggestions}>
+          Or use
+          {option.suggestions.map((name) => (
+            <button
+              key={name}
+              type="button"
+              tabIndex={-1}
+              translate="no"
+              className={cx(styles.choice, styles.name)}
+              onClick={() => close(name, false)}
+            >
+              {name}
+            </button>
+          ))}
+        </span>
+      )}
+    </span>
+  );
+}
+
+/** Returns a ref for the control that replaces a field, and a function that says whether it then takes the focus. */
+function useReturnFocus<Control extends HTMLElement>() {
+  const control = useRef<Control>(null);
+  const needsFocus = useRef(false);
+  useEffect(() => {
+    if (needsFocus.current) control.current?.focus();
+    needsFocus.current = false;
+  });
+  const setNeedsFocus = (value: boolean) => {
+    needsFocus.current = value;
+  };
+  return [control, setNeedsFocus] as const;
+}
+
+/** A name that turns into its field when pressed. */
+export function TypedName({ label, option }: { label: string; option: TextOption }) {
+  const [isTyping, setIsTyping] = useState(false);
+  const [button, setNeedsFocus] = useReturnFocus<HTMLButtonElement>();
+  function close(byKey: boolean): void {
+    setNeedsFocus(byKey);
+    setIsTyping(false);
+  }
+  if (isTyping) return <TextEntry label={label} option={option} onClose={close} />;
+  return (
+    <button
+      ref={button}
+      type="button"
+      translate="no"
+      className={cx(styles.choice, styles.name)}
+      aria-label={`Rename “${option.initial}”`}
+      onClick={() => setIsTyping(true)}
+    >
+      {option.initial}
+    </button>
   );
 }
 
@@ -101,16 +168,11 @@ export function Choice<const Value>({
   tone,
 }: ChoiceProps<Value>) {
   const [typingIndex, setTypingIndex] = useState(startsTyping ? textOptions.indexOf(startsTyping) : -1);
-  const select = useRef<HTMLSelectElement>(null);
-  const needsFocus = useRef(false);
-  useEffect(() => {
-    if (needsFocus.current) select.current?.focus();
-    needsFocus.current = false;
-  });
+  const [select, setNeedsFocus] = useReturnFocus<HTMLSelectElement>();
   const typing = textOptions[typingIndex];
   if (typing) {
     const close = (byKey: boolean) => {
-      needsFocus.current = byKey;
+      setNeedsFocus(byKey);
       setTypingIndex(-1);
     };
     return <TextEntry label={label} option={typing} onClose={close} />;

@@ -187,7 +187,9 @@ export function FlowBoard({ getNotes }: Pick<Board, 'getNotes'>) {
             icon={<PlusIcon size={16} />}
             items={newFlows.map((entry) => ({
               ...entry,
-              onSelect: () => edit((draft) => addFlow(draft, entry.id)),
+              onSelect: () =>
+                edit((draft) => addFlow(draft, entry.id)) &&
+                finishEdit({ flow: design.flows.length, path: [], index: 0 }, 'Flow added.'),
             }))}
           />
         </div>

@@ -5,10 +5,11 @@ import { type Draft, listAllCards } from '#/engine/designs/editing/card-tree';
 import { DEFAULT_PART_NAMES, ensurePart } from '#/engine/designs/editing/edit-design';
 import { findFreeName, listNames, type NameKind, rename } from '#/engine/designs/editing/names';
 import type { Constant, Design, PartKind } from '#/engine/designs/schema';
-import { Choice, type Option, type TextOption, toOptions } from './Choice';
+import { Choice, type Option, type TextOption, TypedName, toOptions } from './Choice';
 import { useEditor } from './editor-context';
 
 const MAX_SUGGESTED_VALUES = 20;
+const MAX_SUGGESTED_NAMES = 8;
 
 interface NameChoiceProps {
   label: string;
@@ -27,17 +28,7 @@ function useRenameOption(kind: NameKind, name: string): TextOption {
 
 /** The name of a user, flow or item in its own row, where it can only be renamed. */
 export function OwnName({ label, kind, value }: { label: string; kind: NameKind; value: string }) {
-  const option = useRenameOption(kind, value);
-  return (
-    <Choice
-      label={label}
-      tone="name"
-      value={value}
-      options={[]}
-      onChange={option.onEnter}
-      textOptions={[option]}
-    />
-  );
+  return <TypedName label={label} option={useRenameOption(kind, value)} />;
 }
 
 /** An item or a call. A new card asks for its name at once. */
@@ -53,8 +44,9 @@ export function NameChoice({
   const pick = (name: string) => edit((draft) => onPick(draft, name));
   const another = {
     label: `New ${kind}…`,
-    suggestions: names.filter((name) => name !== value),
-    onEnter: pick,
+    suggestions: names.filter((name) => name !== value).slice(-MAX_SUGGESTED_NAMES),
+    // “Lease” beside “lease” would silently be another row.
+    onEnter: (text: string) => pick(names.find((name) => name.toLowerCase() === text.toLowerCase()) ?? text),
   };
   return (
     <Choice
@@ -105,7 +97,9 @@ export function PartChoice({
 
 function parseConstant(text: string): Constant {
   if (text === 'true' || text === 'false') return text === 'true';
-  return /^-?\d+$/.test(text) ? Number(text) : text.replace(/^["“'](.+)["”']$/, '$1');
+  // An input method may type full-width digits.
+  const digits = text.normalize('NFKC').replace('−', '-');
+  return /^-?\d+$/.test(digits) ? Number(digits) : text.replace(/^["“'](.+)["”']$/, '$1');
 }
 
 export const createConstantEntry = (onChange: (value: Constant) => void): TextOption => ({
