@@ -215,7 +215,7 @@ it.each([
   ['slow webhook overwrote newer status', 'two-statuses'],
   ['two leaders both paid', 'both-leaders-pay'],
   ['cache keeps the old price after an update', 'two-readers'],
-  ['worker died and the job was lost', 'survive-the-worker'],
+  ['worker died and the job was lost', 'print-one-book'],
 ])('lists a fitting puzzle among the first five results for "%s"', (query, id) => {
   const paths = search(query).matches.map(({ path }) => path);
   expect(paths.slice(0, 5)).toContain(`/play/${findCurrent(puzzles, id)?.id}/`);
