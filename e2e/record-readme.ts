@@ -55,7 +55,7 @@ async function createRecorder(panel: Locator) {
   const page = panel.page();
   const clip = await getBox(panel);
   const frames: Buffer[] = [];
-  let position = await getCentre(panel);
+  let position = move(clip, clip.width / 2, 30);
 
   async function captureFrame(): Promise<void> {
     if (frames.length >= MAX_FRAMES)
@@ -88,23 +88,26 @@ async function recordLesson(page: Page): Promise<Buffer[]> {
   await page.evaluate(drawPointer);
   await button(panel, 'Reset').click();
   const { frames, captureFrame, moveTo, wait } = await createRecorder(panel);
+  const reset = await getCentre(button(panel, 'Reset'));
 
   await moveTo(move(await getLinkCentre(panel, 'A', 'B'), 20, -60), 480);
   await page.mouse.down();
   await moveTo(move(await getLinkCentre(panel, 'C', 'B'), 36, 30), 800);
   await page.mouse.up();
-  await moveTo(move(await getCentre(button(panel, 'Reset')), 70, 0), 640);
+  await moveTo(move(reset, 220, 0), 400);
   while (!(await panel.getAttribute('data-tone'))) await captureFrame();
   await expect(feedback(panel)).toContainText('You win');
   await wait(2400);
 
-  await moveTo(await getCentre(button(panel, 'Reset')), 320);
+  await moveTo(reset, 320);
   await page.mouse.down();
   await wait(160);
   await page.mouse.up();
   const { x, y, width, height } = await getBox(panel.getByRole('slider'));
   const getSliderPoint = (share: number) => ({ x: x + width * share, y: y + height / 2 });
-  await moveTo(getSliderPoint(0.25), 640);
+  // Around the stage, whose links would show their tooltips.
+  await moveTo({ ...reset, x }, 320);
+  await moveTo(getSliderPoint(0.25), 400);
   await page.mouse.down();
   await moveTo(getSliderPoint(0.1), 480);
   await wait(800);

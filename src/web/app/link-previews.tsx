@@ -31,7 +31,7 @@ const getPuzzleFile = (id: string) => `play/${id}/preview.png`;
 /** Returns a page's image. A side tool's page that is named after a lesson shares its image. A page without a run of its own has none. */
 export function findPreview(route: Route): LinkPreview | null {
   if (route.page === 'home' || route.page === 'game' || route.page === 'course')
-    return { file: 'preview.png', alt: 'A asked B to pay. Nothing came back. Did B pay?' };
+    return { file: 'preview.png', alt: 'The home page asks “Is B down?”, above the five topics.' };
   if (route.page === 'puzzle')
     return { file: getPuzzleFile(route.id), alt: 'The puzzle’s system, before the first move.' };
   const lesson = lessons.find(({ slug }) =>
