@@ -5,9 +5,9 @@ import { fileURLToPath } from 'node:url';
 import { button, getByPart, openLabScenario, openLesson, selectInMenu, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { openArticle } from './support/lesson-puzzles';
-import { lessonSlugs } from './support/lesson-slugs';
-import { withPolicy } from './support/with-policy';
+import { lessonSlugs, listArticlePuzzleIds } from './support/lesson-slugs';
 import { openFramed } from './support/open-framed';
+import { withPolicy } from './support/with-policy';
 
 const dist = fileURLToPath(new URL('../dist/', import.meta.url));
 const LOAD_FAILURE = 'Part of this page didn’t load';
@@ -137,9 +137,7 @@ test.describe('in a course platform’s frame', () => {
 });
 
 test('every lesson and puzzle has a preview image of its own', { tag: '@slow' }, async ({ request }) => {
-  // The list has no retired ids, whose pages share their successors' previews.
-  const links = readFileSync(`${dist}puzzles/index.html`, 'utf8').matchAll(/href="[./]*play\/([\w-]+)\/"/g);
-  const puzzleIds = [...new Set([...links].map(([, id]) => id))];
+  const puzzleIds = lessonSlugs.flatMap(listArticlePuzzleIds);
   expect(puzzleIds).toContain('pay-twice');
   const paths = ['', ...lessonSlugs.map((slug) => `learn/${slug}/`), ...puzzleIds.map((id) => `play/${id}/`)];
   const images = new Set<string>();

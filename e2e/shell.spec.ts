@@ -307,7 +307,7 @@ test('an update waits until the user accepts it', { tag: '@firefox' }, async ({ 
   await expect(page.getByRole('button', { name: 'Update' })).toHaveCount(0);
 
   // Simulate a release: change one page and its revision in the service worker.
-  const updatedHtml = readFileSync(join(root, 'index.html'), 'utf8').replace('<h2 ', '<h2 data-version="2" ');
+  const updatedHtml = readFileSync(join(root, 'index.html'), 'utf8').replace('<h2', '<h2 data-version="2"');
   writeFileSync(join(root, 'index.html'), updatedHtml);
   const workerSource = readFileSync(join(root, 'sw.js'), 'utf8');
   const updatedWorker = workerSource.replace(

@@ -8,6 +8,7 @@ import {
   findStepToContinue,
   formatWeeks,
   getActivePath,
+  mainTopics,
   mainTopicsPath,
   symptoms,
   topicPaths,
@@ -20,6 +21,7 @@ it('names only existing lessons', () => {
 });
 
 it('has all eight fallacies on the path of the five topics', () => {
+  expect(new Set(mainTopics.map(({ path }) => path)).size).toBe(5);
   expect(mainTopicsPath.lessons.filter(({ term }) => term.startsWith('Fallacy'))).toHaveLength(8);
 });
 

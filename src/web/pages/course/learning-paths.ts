@@ -72,7 +72,7 @@ export const countDone = (path: LearningPath, progress: Progress): number =>
 export const formatDone = (path: LearningPath, progress: Progress): string =>
   `${countDone(path, progress)} of ${path.lessons.length} done`;
 
-function getTopic({ slug }: Pick<ListedLesson, 'slug'>): LearningPath {
+function getTopic({ slug }: ListedLesson): LearningPath {
   const topic = topicPaths.find((path) => getPosition(path, slug) > 0);
   if (!topic) throw new Error(`The lesson ${slug} is in no part of the course.`);
   return topic;
@@ -85,7 +85,10 @@ export const mainTopics = [
   { slug: 'linearizability', title: 'Consistency models', question: 'What may a read return?' },
   { slug: 'clocks', title: 'Clocks', question: 'Which write came first?' },
   { slug: 'cascading', title: 'Failure modes', question: 'Is it dead, slow or lying?' },
-].map((topic) => ({ ...topic, path: getTopic(topic) }));
+].flatMap((topic) =>
+  // A course that is cut down, as in the development server's test, has fewer topics.
+  topicPaths.filter((path) => getPosition(path, topic.slug) > 0).map((path) => ({ ...topic, path })),
+);
 
 export const mainTopicsPath: LearningPath = {
   id: 'five-topics',
