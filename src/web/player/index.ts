@@ -13,4 +13,4 @@ export type { KnobValues, PlayerOptions } from './session';
 export { createShareLink } from './share-link';
 export { EFFECT_MS } from './stage-time-scale';
 export { getPositionKey, type PlayerState, type Try } from './store';
-export { getTryKey, type Tries } from './tries';
+export { getTryKey } from './tries';

@@ -81,7 +81,7 @@ test('a learner watches the starter fail, fixes it, and sees it solved', { tag: 
   await expect(report(page)).toContainText('per call');
   await page.getByRole('link', { name: /^Next: / }).click();
   await expect(page.getByRole('heading', { level: 1 })).not.toHaveText('Paid, failed or unknown');
-  await page.getByRole('banner').getByRole('link', { name: 'Exercises' }).click();
+  await page.getByRole('link', { name: 'All exercises' }).click();
   await expect(page.getByRole('listitem').filter({ hasText: 'Paid, failed or unknown' })).toContainText(
     'Solved',
   );
@@ -376,7 +376,7 @@ test('saved work: an import keeps your drafts, and its dates don’t hide new co
 
 test('saved work: with full storage, the editor says so and leaving asks', async ({ page }) => {
   await openExercise(page);
-  await page.getByRole('link', { name: 'Exercises' }).first().click();
+  await page.getByRole('link', { name: 'All exercises' }).click();
   await page.locator(`a[href$="${PATH}"]`).click();
   await page.evaluate(() => {
     let filler = '';
@@ -397,7 +397,7 @@ test('saved work: with full storage, the editor says so and leaving asks', async
 
   const dialogs: string[] = [];
   page.on('dialog', (dialog) => void dialog.dismiss().then(() => dialogs.push(dialog.type())));
-  await page.getByRole('link', { name: 'Exercises' }).first().click();
+  await page.getByRole('link', { name: 'All exercises' }).click();
   await expect.poll(() => dialogs).toEqual(['confirm']);
   await page.evaluate(() => history.back());
   await expect.poll(() => dialogs).toEqual(['confirm', 'confirm']);
@@ -480,4 +480,5 @@ test('an old link to a design in JavaScript leads to the cards, and offers its c
   expect(readFileSync(await download.path(), 'utf8')).toBe(source);
   await expect(page).toHaveURL(/(?<!exercises)\/design\/#code=/);
   await expect(button(page, 'Download your drafts')).toHaveCount(0);
+  await expect(page.getByText('damaged')).toHaveCount(0);
 });

@@ -6,7 +6,7 @@ import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Json, Verb } from '#/engine/sim';
 
 /** The required type of a value. An object may have further fields. */
-export type Shape = 'any' | 'string' | 'string[]' | Readonly<Record<string, 'string' | 'number'>>;
+export type Shape = 'string' | 'string[]' | Readonly<Record<string, 'string' | 'number'>>;
 
 /** Something that a learner can use or must handle. Shown on the page, in completions and in `lab exercise init`. */
 export interface ApiEntry {

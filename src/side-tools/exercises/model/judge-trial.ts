@@ -71,7 +71,7 @@ export function createConfig(
 }
 
 /** A delay lasts until the delayed messages have arrived. */
-export function getFaultEnd(fault: FaultEvent): Micros {
+function getFaultEnd(fault: FaultEvent): Micros {
   if (!('command' in fault)) return fault.at + ('afterUs' in fault ? fault.afterUs : fault.byUs);
   const { at, command } = fault;
   if (command.verb === 'delay') return at + command.byUs;

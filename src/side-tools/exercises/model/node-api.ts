@@ -79,7 +79,7 @@ const TRANSACTION: ApiMember = {
 
 /** Formats a shape as an argument, such as `{ order, amount }`. */
 function formatShape(shape: Shape): string {
-  if (typeof shape === 'string') return { any: 'value', string: 'text', 'string[]': 'texts' }[shape];
+  if (typeof shape === 'string') return { string: 'text', 'string[]': 'texts' }[shape];
   return `{ ${Object.keys(shape).join(', ')} }`;
 }
 

@@ -54,7 +54,6 @@ const FORGED_ANSWER =
 const TOO_MUCH_OUTPUT = 'The node sent or saved more than 16 MB. Look for data that keeps growing.';
 
 function hasShape(value: Json | undefined, shape: Shape): boolean {
-  if (shape === 'any') return true;
   if (shape === 'string') return typeof value === 'string';
   if (shape === 'string[]') return Array.isArray(value) && value.every((item) => typeof item === 'string');
   if (typeof value !== 'object' || value === null) return false;

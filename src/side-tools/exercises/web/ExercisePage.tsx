@@ -9,7 +9,7 @@ import { AssignmentLink } from '#/web/pages/course/AssignmentLink';
 import { emptyProgress, getExerciseProgress, ProgressWarning, useAllProgress } from '#/web/progress';
 import { Link } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
-import { CheckIcon, Tabs, useMediaQuery } from '#/web/ui';
+import { CheckIcon, ChevronLeftIcon, Tabs, useMediaQuery } from '#/web/ui';
 import { type CatalogEntry, catalog, getCatalogEntry } from './catalog';
 import styles from './Exercise.module.css';
 import { Guide } from './Guide';
@@ -66,6 +66,9 @@ export function ExercisePage({ slug }: { slug: string }) {
   return (
     <article className={styles.page} data-fills-window="" data-view={view}>
       <header className={styles.header}>
+        <Link to="/exercises/" className={styles.back} aria-label="All exercises" title="All exercises">
+          <ChevronLeftIcon size={20} />
+        </Link>
         <PageTitle className={styles.title}>{title}</PageTitle>
         {allProgress && getExerciseProgress(allProgress, slug).isSolved && (
           <span className={styles.solved}>

@@ -16,6 +16,7 @@ import { editDesign, listUnusedItems } from '#/engine/designs/editing/edit-desig
 import { parseDesign } from '#/engine/designs/parse-design';
 import { DesignError } from '#/engine/designs/schema';
 import { loadPuzzle } from '#/web/pages/puzzles/load-puzzles';
+import { readLinkedCode } from './retired-code';
 
 export const BRIEFS = puzzles.filter(({ kind }) => kind === 'brief');
 
@@ -57,9 +58,9 @@ export async function loadBriefDesign(id: string, cards: string | null = null): 
   };
 }
 
-/** Resolves with null if the fragment is only an anchor, such as `#main`. */
+/** Resolves with null if the fragment is only an anchor, such as `#main`, or holds JavaScript of 1.x. */
 export async function readDesignLink(hash: string): Promise<NamedDesign | null> {
-  if (/^#?[a-z-]*$/.test(hash)) return null;
+  if (/^#?[a-z-]*$/.test(hash) || readLinkedCode(hash) !== null) return null;
   const { cards, brief, design, ...unknown } = Object.fromEntries(new URLSearchParams(hash.slice(1)));
   if (cards) return decodeDesign(cards);
   const hasLostCards = design === undefined && Object.keys(unknown).length > 0;

@@ -4,14 +4,15 @@ import { inflateSync, strFromU8 } from 'fflate';
 import { fromBase64 } from '#/engine/share-links/base64';
 import { getExerciseProgress, type Progress } from '#/web/progress';
 
-export const CODE_LINK_PREFIX = '#code=v1.';
+const CODE_LINK_PREFIX = '#code=v1.';
 /** The limits that those links had. */
 const MAX_LINK_LENGTH = 32_000;
 const MAX_INFLATED_BYTES = 256 << 10;
 
-/** Returns the code in a fragment that starts with `CODE_LINK_PREFIX`, or null if the link is damaged. */
+/** Returns the code in a fragment, or null if it has none or is damaged. */
 export function readLinkedCode(hash: string): string | null {
-  const packed = hash.length <= MAX_LINK_LENGTH && fromBase64(hash.slice(CODE_LINK_PREFIX.length));
+  if (!hash.startsWith(CODE_LINK_PREFIX) || hash.length > MAX_LINK_LENGTH) return null;
+  const packed = fromBase64(hash.slice(CODE_LINK_PREFIX.length));
   if (!packed) return null;
   try {
     const { source } = JSON.parse(
