@@ -4,9 +4,6 @@
 
 import { z } from 'zod';
 import { verdictKinds } from '#/course/verify/verdict';
-import { SEVERITIES } from '#/engine/designs/review/ending-classifier';
-import { DESIGN_STATUSES } from '#/engine/designs/review/judge-design';
-import { FAILURE_KINDS } from '#/engine/designs/schema';
 import { NODE_FAULTS } from '#/engine/scenario/faults';
 
 const count = z.int().min(0);
@@ -30,36 +27,6 @@ const resultText = z.string().describe('The headline and reason that the stage s
 const listOutput = z.strictObject({
   lessons: z.array(z.string()),
   scenarios: z.array(z.string()).describe('The names of all scenarios, including those of lessons.'),
-});
-
-const designProblem = z.strictObject({
-  title: z.string(),
-  severity: z
-    .enum(SEVERITIES)
-    .describe('broken: it breaks a promise. minor: it doesn’t affect the exit code.'),
-  failures: count.describe('The fewest that lead to it, unless it was sampled.'),
-  details: descriptions.describe('The lines below its title on the page, by their labels.'),
-  story: z.array(z.strictObject({ text: z.string(), failure: z.enum(FAILURE_KINDS).nullable() })),
-  sites: z
-    .array(z.strictObject({ place: z.string(), failure: z.enum(FAILURE_KINDS) }))
-    .describe('Each single failure that is enough. A crash comes just before its card.'),
-});
-
-const designOutput = z.strictObject({
-  verdict: z.enum(DESIGN_STATUSES),
-  headline: z.string(),
-  caveats: z.array(z.string()).describe('The sentences that narrow the headline.'),
-  promises: z.array(z.string()),
-  goodDays: z.array(z.string()),
-  problems: z.array(designProblem).describe('The worst first.'),
-  table: z
-    .array(z.strictObject({ part: z.string(), cells: descriptions }))
-    .describe('For each part and kind of failure, the problems that it causes alone.'),
-  maxFailures: count,
-  searchedFailures: z.int().min(-1).describe('The most failures with which every run was explored, or -1.'),
-  states: count,
-  sampledRuns: count.describe('The random runs that were tried beyond `searchedFailures`.'),
-  coverage: z.array(z.string()),
 });
 
 const protocolOutput = z.strictObject({
@@ -389,7 +356,6 @@ export const outputSchemas = {
   protocol: protocolOutput,
   run: runOutput,
   failures: failuresOutput,
-  design: designOutput,
   verify: verifyOutput,
   pictures: verifyOutput,
   puzzles: z.array(

@@ -3,7 +3,7 @@ import type { ToolPages } from '#/web/router/tool-pages';
 
 export const pages: ToolPages = {
   async load() {
-    const { DesignPage } = await import('#/web/pages/design/DesignPage');
+    const { DesignPage } = await import('./DesignPage');
     return { element: createElement(DesignPage) };
   },
 };

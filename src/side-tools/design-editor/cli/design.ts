@@ -3,6 +3,14 @@
  * or if there is no promise and a problem that isn't minor, and with 3 if the design is too large.
  */
 
+import {
+  type ConfigureCommand,
+  formatTable,
+  getExitCode,
+  integerBetween,
+  resolveUserPath,
+  UsageError,
+} from '#/cli/command';
 import { compileDesign } from '#/engine/designs/compile-design';
 import { describeRun } from '#/engine/designs/describe-run';
 import { formatProperty } from '#/engine/designs/format-design';
@@ -16,17 +24,9 @@ import { type DesignVerdict, judgeDesign } from '#/engine/designs/review/judge-d
 import { DesignError } from '#/engine/designs/schema';
 import { DEFAULT_MAX_FAILURES, finishSearch } from '#/engine/designs/search/check-design';
 import { formatCount } from '#/engine/text';
-import {
-  type ConfigureCommand,
-  formatTable,
-  getExitCode,
-  integerBetween,
-  resolveUserPath,
-  UsageError,
-} from '../command';
-import type { JsonOutput } from '../output-schemas';
+import type { DesignOutput } from './design-output';
 
-type Output = JsonOutput<'design'>;
+type Output = DesignOutput;
 
 export const configure: ConfigureCommand = (command, context) => {
   command

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import type { Draft } from '#/engine/designs/editing/card-tree';
 import type { Design } from '#/engine/designs/schema';
 import { CloseIcon } from '#/web/ui';
+import type { Draft } from '../../model/card-tree';
 import styles from './Editor.module.css';
 import { useEditor } from './editor-context';
 

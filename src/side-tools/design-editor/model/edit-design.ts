@@ -3,10 +3,19 @@
  * a setting would go with them.
  */
 
-import { getItemName, isStoreCard, listParts } from '../compile-flow';
-import { parseDesign } from '../parse-design';
-import type { Untried } from '../review/coverage';
-import type { Card, cardSchemas, Design, Flow, IfCard, PartKind, StoreCard, User } from '../schema';
+import { getItemName, isStoreCard, listParts } from '#/engine/designs/compile-flow';
+import { parseDesign } from '#/engine/designs/parse-design';
+import type { Untried } from '#/engine/designs/review/coverage';
+import type {
+  Card,
+  cardSchemas,
+  Design,
+  Flow,
+  IfCard,
+  PartKind,
+  StoreCard,
+  User,
+} from '#/engine/designs/schema';
 import {
   type Address,
   type Draft,

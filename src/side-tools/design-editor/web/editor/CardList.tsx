@@ -4,6 +4,11 @@ import { useDraggable, useDroppable } from '@dnd-kit/core';
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { GlyphName } from '#/engine/contracts';
 import { getItemName, isStoreCard } from '#/engine/designs/compile-flow';
+import { formatCard } from '#/engine/designs/format-design';
+import type { Card, Design } from '#/engine/designs/schema';
+import { CardGlyph } from '#/web/cards/CardView';
+import cardStyles from '#/web/cards/CardView.module.css';
+import { cx, GripIcon, Menu, type MenuAction, MoreIcon, PlusIcon } from '#/web/ui';
 import {
   type Address,
   type BlockAddress,
@@ -16,13 +21,8 @@ import {
   isGap,
   listBlocks,
   listDestinations,
-} from '#/engine/designs/editing/card-tree';
-import { type CardKind, ensurePart } from '#/engine/designs/editing/edit-design';
-import { formatCard } from '#/engine/designs/format-design';
-import type { Card, Design } from '#/engine/designs/schema';
-import { CardGlyph } from '#/web/cards/CardView';
-import cardStyles from '#/web/cards/CardView.module.css';
-import { cx, GripIcon, Menu, type MenuAction, MoreIcon, PlusIcon } from '#/web/ui';
+} from '../../model/card-tree';
+import { type CardKind, ensurePart } from '../../model/edit-design';
 import { CardSentence } from './CardSentence';
 import styles from './Editor.module.css';
 import { type Editor, useEditor } from './editor-context';

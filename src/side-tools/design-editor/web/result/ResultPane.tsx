@@ -2,7 +2,6 @@
 
 import { useId, useState } from 'react';
 import { encodeDesign } from '#/course/designs/design-link';
-import { addUntried } from '#/engine/designs/editing/edit-design';
 import type { Program } from '#/engine/designs/program';
 import type { VerdictChanges } from '#/engine/designs/review/compare-verdicts';
 import { formatMarkdown } from '#/engine/designs/review/format-markdown';
@@ -22,6 +21,7 @@ import {
   getPanelProps,
   Tabs,
 } from '#/web/ui';
+import { addUntried } from '../../model/edit-design';
 import { useEditor } from '../editor/editor-context';
 import { FailureTable } from './FailureTable';
 import { ProblemList, type Watch, WatchButton } from './ProblemList';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { compileDesign } from '../compile-design';
-import { CASE_NAMES, createDesign, readCase } from '../designs.fixture';
-import { forbid, judge } from '../review/judge.fixture';
-import { type Card, type Design, DesignError, type Flow } from '../schema';
+import { compileDesign } from '#/engine/designs/compile-design';
+import { CASE_NAMES, createDesign, readCase } from '#/engine/designs/designs.fixture';
+import { forbid, judge } from '#/engine/designs/review/judge.fixture';
+import { type Card, type Design, DesignError, type Flow } from '#/engine/designs/schema';
 import { type Address, listDestinations, moveCard } from './card-tree';
 import { editDesign, getTriggerSettings, insertCard, setItem, setStore, setTrigger } from './edit-design';
 import { listNames, rename } from './names';
@@ -118,7 +118,9 @@ it('keeps a forbidden ending through a rename', () => {
     rename(draft, 'item', 'address', 'city');
     rename(draft, 'user', 'Ann', 'Zoe');
   });
-  expect(judge(renamed).problems).toMatchObject([{ severity: 'broken', title: expect.stringMatching(/Zoe.*city/) }]);
+  expect(judge(renamed).problems).toMatchObject([
+    { severity: 'broken', title: expect.stringMatching(/Zoe.*city/) },
+  ]);
 });
 
 it.each(['y', 'last', '__proto__'])('refuses to rename an item to %s', (name) => {

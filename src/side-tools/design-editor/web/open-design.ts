@@ -12,10 +12,10 @@ import {
 } from '#/course/designs/design-link';
 import { listIds } from '#/course/grading/successors';
 import { MAX_MOVE_LENGTH } from '#/course/puzzles/play-limits';
-import { editDesign, listUnusedItems } from '#/engine/designs/editing/edit-design';
 import { parseDesign } from '#/engine/designs/parse-design';
 import { DesignError } from '#/engine/designs/schema';
 import { loadPuzzle } from '#/web/pages/puzzles/load-puzzles';
+import { editDesign, listUnusedItems } from '../model/edit-design';
 import { readLinkedCode } from './retired-code';
 
 export const BRIEFS = puzzles.filter(({ kind }) => kind === 'brief');

@@ -12,12 +12,12 @@ import {
   MAX_ENCODED_LENGTH,
   type NamedDesign,
 } from '#/course/designs/design-link';
-import { TEMPLATES } from '#/course/designs/templates';
 import { type Design, DesignError } from '#/engine/designs/schema';
 import { createDraftId } from '#/web/progress/exercise-progress';
 import type { ProgressStore } from '#/web/progress/progress-store';
 import { deleteDesign, type StoredDesigns, writeDesign } from '#/web/progress/stored-designs';
 import type { SafeStorage } from '#/web/ui/safe-storage';
+import { TEMPLATES } from '../model/templates';
 
 const OPEN_DESIGN_KEY = 'faultline.open-design';
 export const MAX_UNDO_STEPS = 200;

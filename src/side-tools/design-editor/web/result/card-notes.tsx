@@ -1,13 +1,13 @@
 /** Puts a result on the cards: the failures that lead to a problem, the replay's card, and what is wrong with a card. */
 
 import type { CardError } from '#/engine/designs/compile-flow';
-import { type Address, getAddressId, listCards } from '#/engine/designs/editing/card-tree';
 import type { CardPlace } from '#/engine/designs/program';
 import type { Problem, SiteStory } from '#/engine/designs/review/problems';
 import type { Design } from '#/engine/designs/schema';
 import { capitalize, formatList } from '#/engine/text';
 import { FAILURE_LABELS } from '#/web/cards/draw-design';
 import { Mark } from '#/web/cards/Mark';
+import { type Address, getAddressId, listCards } from '../../model/card-tree';
 import type { CardNotes } from '../editor/CardList';
 import type { Watch } from './ProblemList';
 

@@ -1,9 +1,9 @@
 /** Finds and changes a name everywhere in a design. */
 
-import { getSide } from '../comparison';
-import { getOperand } from '../compile-flow';
-import { listFacts } from '../promises';
-import { type Design, DesignError } from '../schema';
+import { getSide } from '#/engine/designs/comparison';
+import { getOperand } from '#/engine/designs/compile-flow';
+import { listFacts } from '#/engine/designs/promises';
+import { type Design, DesignError } from '#/engine/designs/schema';
 import { type Draft, listAllCards } from './card-tree';
 
 export type NameKind = 'item' | 'part' | 'call' | 'user' | 'flow';

@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react';
-import type { Draft } from '#/engine/designs/editing/card-tree';
 import type { Design } from '#/engine/designs/schema';
+import type { Draft } from '../../model/card-tree';
 
 export interface Editor {
   readonly design: Design;

@@ -2,6 +2,8 @@
 
 import type { ReactNode } from 'react';
 import { getItemName, isStoreCard, listParts } from '#/engine/designs/compile-flow';
+import { stopsAfterwards } from '#/engine/designs/format-design';
+import type { Card, CardOf, Design, IfCard, Operand, StoreCard } from '#/engine/designs/schema';
 import {
   type Address,
   type Draft,
@@ -9,11 +11,9 @@ import {
   getBlock,
   listAllCards,
   listCardsBefore,
-} from '#/engine/designs/editing/card-tree';
-import { setItem, setStore } from '#/engine/designs/editing/edit-design';
-import { listNames } from '#/engine/designs/editing/names';
-import { stopsAfterwards } from '#/engine/designs/format-design';
-import type { Card, CardOf, Design, IfCard, Operand, StoreCard } from '#/engine/designs/schema';
+} from '../../model/card-tree';
+import { setItem, setStore } from '../../model/edit-design';
+import { listNames } from '../../model/names';
 import { Choice, type Option, type TextOption, toOptions } from './Choice';
 import styles from './Editor.module.css';
 import { useEditor } from './editor-context';

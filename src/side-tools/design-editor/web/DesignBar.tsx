@@ -2,7 +2,6 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { encodeDesign, MAX_DESIGN_NAME_LENGTH } from '#/course/designs/design-link';
-import { BLANK_DESIGN, TEMPLATES } from '#/course/designs/templates';
 import { hrefTo, useRouteContext } from '#/web/router';
 import {
   Button,
@@ -21,6 +20,7 @@ import {
   UndoIcon,
   useToast,
 } from '#/web/ui';
+import { BLANK_DESIGN, TEMPLATES } from '../model/templates';
 import styles from './DesignPage.module.css';
 import type { DesignState, OpenDesign, SavedDesign } from './design-store';
 import { BRIEFS, loadBriefDesign, readDesignFile } from './open-design';

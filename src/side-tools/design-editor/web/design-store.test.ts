@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { decodeDesign } from '#/course/designs/design-link';
-import { BLANK_DESIGN } from '#/course/designs/templates';
 import { parseDesign } from '#/engine/designs/parse-design';
 import { deliverAllEvents, FakeBrowser } from '#/web/progress/fake-browser.fixture';
 import { formatImportResult } from '#/web/progress/import-progress';
 import { createProgressStore, hasUnsavedWork } from '#/web/progress/progress-store';
 import { writeDesign } from '#/web/progress/stored-designs';
 import { createSafeStorage } from '#/web/ui/safe-storage';
+import { BLANK_DESIGN } from '../model/templates';
 import { createDesignStore, listOtherVersions, MAX_UNDO_STEPS } from './design-store';
 
 const createVersion = (about: string) => parseDesign(JSON.stringify({ ...BLANK_DESIGN, about }));

@@ -1,13 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { runCli } from '#/cli/run-cli';
 import { readCase } from '#/engine/designs/designs.fixture';
-import { outputSchemas } from '../output-schemas';
-import { runCli } from '../run-cli';
+import { commands } from './commands';
+import { designOutput } from './design-output';
 
-const guide = readFileSync(new URL('../../engine/designs/README.md', import.meta.url), 'utf8');
+const guide = readFileSync(new URL('../../../engine/designs/README.md', import.meta.url), 'utf8');
 const example = /```json([^`]+)```/.exec(guide)?.[1] as string;
 const run = (text: string, ...options: string[]) =>
-  runCli(['design', 'pay.json', ...options], { readFile: () => text });
+  runCli(['design', 'pay.json', ...options], { readFile: () => text }, commands);
 
 it('prints the verdict, story and failure table of the guide’s example', async () => {
   const { stdout, exitCode } = await run(example);
@@ -30,7 +31,7 @@ it('passes the guide’s fix, and the bug only without failures', async () => {
 });
 
 it('prints JSON that fits its schema', async () => {
-  const json = outputSchemas.design.parse(JSON.parse((await run(example, '--json')).stdout));
+  const json = designOutput.parse(JSON.parse((await run(example, '--json')).stdout));
   expect(json).toMatchObject({ verdict: 'breaks', problems: [{ failures: 1 }] });
 });
 

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { expect, test } from './support/fixtures';
+import { expect, test } from '#e2e/support/fixtures';
 
 const CASES = 'src/engine/designs/cases/';
 

@@ -1,7 +1,7 @@
 /** Addresses within a flow's nested cards. */
 
-import { isOutcomeTest, listParts } from '../compile-flow';
-import type { Card, Design, TransactionCard } from '../schema';
+import { isOutcomeTest, listParts } from '#/engine/designs/compile-flow';
+import type { Card, Design, TransactionCard } from '#/engine/designs/schema';
 
 /** A copy that an edit may change in place. */
 export type Draft<T> = { -readonly [Key in keyof T]: Draft<T[Key]> };

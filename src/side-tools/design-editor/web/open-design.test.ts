@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { encodeDesign } from '#/course/designs/design-link';
-import { BLANK_DESIGN } from '#/course/designs/templates';
+import { BLANK_DESIGN } from '../model/templates';
 import { readDesignFile, readDesignLink } from './open-design';
 
 const cards = encodeDesign({ name: 'Blank', design: BLANK_DESIGN });

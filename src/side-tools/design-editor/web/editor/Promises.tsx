@@ -1,13 +1,13 @@
 /** A design's promises as sentences, including the endings that it forbids. */
 
 import { Fragment } from 'react';
-import { listAllCards } from '#/engine/designs/editing/card-tree';
-import { listNames } from '#/engine/designs/editing/names';
 import { ANSWER_TEXTS, formatFact, formatHappened, formatProperty } from '#/engine/designs/format-design';
 import { listBuiltInProperties } from '#/engine/designs/promises';
 import type { Answer, Design, DesignPromise, Fact } from '#/engine/designs/schema';
 import { formatTimes } from '#/engine/text';
 import { Menu, PlusIcon } from '#/web/ui';
+import { listAllCards } from '../../model/card-tree';
+import { listNames } from '../../model/names';
 import { Choice, type Option, toOptions } from './Choice';
 import styles from './Editor.module.css';
 import { useEditor } from './editor-context';

@@ -11,6 +11,12 @@ import {
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { listParts } from '#/engine/designs/compile-flow';
+import { formatCard } from '#/engine/designs/format-design';
+import type { Card, Design, Flow } from '#/engine/designs/schema';
+import { capitalize } from '#/engine/text';
+import cardStyles from '#/web/cards/CardView.module.css';
+import { DRAG_OPTIONS, SILENT } from '#/web/cards/drag-options';
+import { cx, Menu, PlusIcon, VisuallyHidden } from '#/web/ui';
 import {
   type Address,
   countGroup,
@@ -19,7 +25,7 @@ import {
   getBlock,
   listDestinations,
   moveCard,
-} from '#/engine/designs/editing/card-tree';
+} from '../../model/card-tree';
 import {
   addFlow,
   getTriggerSettings,
@@ -27,13 +33,7 @@ import {
   removeFlow,
   setTrigger,
   type TriggerSettings,
-} from '#/engine/designs/editing/edit-design';
-import { formatCard } from '#/engine/designs/format-design';
-import type { Card, Design, Flow } from '#/engine/designs/schema';
-import { capitalize } from '#/engine/text';
-import cardStyles from '#/web/cards/CardView.module.css';
-import { DRAG_OPTIONS, SILENT } from '#/web/cards/drag-options';
-import { cx, Menu, PlusIcon, VisuallyHidden } from '#/web/ui';
+} from '../../model/edit-design';
 import { type Board, CardList, type FocusRequest } from './CardList';
 import { Choice } from './Choice';
 import styles from './Editor.module.css';

@@ -1,10 +1,10 @@
 /** Choices of names and values, which several sentences share. */
 
 import { getOperand, isReservedValue, listParts } from '#/engine/designs/compile-flow';
-import { type Draft, listAllCards } from '#/engine/designs/editing/card-tree';
-import { DEFAULT_PART_NAMES, ensurePart } from '#/engine/designs/editing/edit-design';
-import { findFreeName, listNames, type NameKind, rename } from '#/engine/designs/editing/names';
 import type { Constant, Design, PartKind } from '#/engine/designs/schema';
+import { type Draft, listAllCards } from '../../model/card-tree';
+import { DEFAULT_PART_NAMES, ensurePart } from '../../model/edit-design';
+import { findFreeName, listNames, type NameKind, rename } from '../../model/names';
 import { Choice, type Option, type TextOption, TypedName, toOptions } from './Choice';
 import { useEditor } from './editor-context';
 

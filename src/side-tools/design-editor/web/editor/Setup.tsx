@@ -1,11 +1,11 @@
 /** All of a design but its flows and promises: who uses it, how its items start, and which failures count. */
 
-import type { Draft } from '#/engine/designs/editing/card-tree';
-import { addUser, listUnusedItems } from '#/engine/designs/editing/edit-design';
 import { formatRetries } from '#/engine/designs/format-design';
 import { type Design, FAILURE_KINDS, type User } from '#/engine/designs/schema';
 import { capitalize, formatList } from '#/engine/text';
 import { Button, ChevronDownIcon, Menu, PlusIcon } from '#/web/ui';
+import type { Draft } from '../../model/card-tree';
+import { addUser, listUnusedItems } from '../../model/edit-design';
 import { Choice, toOptions } from './Choice';
 import styles from './Editor.module.css';
 import { useEditor } from './editor-context';
