@@ -98,7 +98,7 @@ export async function runCli(
         printEarly(lines) {
           if (program.opts().json) return;
           const text = lines.map((line) => `${line.replaceAll('\n', '\\n')}\n`).join('');
-          if (overrides.stream) overrides.stream(escapeInvisible(text));
+          if (overrides.stream) overrides.stream(escapeOutput(text));
           else stdout += text;
         },
         warn(message) {
@@ -115,7 +115,7 @@ export async function runCli(
     if (commanderExitCode === null)
       stderr += `${isUsageError ? '' : 'The run failed: '}${getErrorMessage(error)}\n`;
   }
-  return { stdout: escapeInvisible(stdout), stderr: escapeInvisible(stderr), exitCode };
+  return { stdout: escapeOutput(stdout), stderr: escapeOutput(stderr), exitCode };
 }
 
 /** Returns the arguments that are neither options nor their values. Only --json and --help take no value. */
@@ -136,4 +136,12 @@ function rejectRepeatedOptions(command: Command): void {
       return parse ? parse(text, previous) : text;
     });
   }
+}
+
+/** Keeps the isolates around a design's right-to-left name. A closed pair changes nothing outside itself. */
+function escapeOutput(text: string): string {
+  return text
+    .split(/\u2068([^\n\u2068\u2069]+)\u2069/)
+    .map((part, index) => (index % 2 === 0 ? escapeInvisible(part) : `\u2068${escapeInvisible(part)}\u2069`))
+    .join('');
 }

@@ -69,6 +69,9 @@ export function getOperand(card: Card): Operand | undefined {
   return 'value' in card ? card.value : undefined;
 }
 
+export const isReceivedValue = (operand: unknown): boolean =>
+  typeof operand === 'object' && operand !== null && 'request' in operand;
+
 /** Returns the items whose read value a card uses, without the cards inside it. */
 function listUsedReads(card: Card): string[] {
   const operand = getOperand(card);

@@ -2,7 +2,7 @@
 
 import { formatOrdinal, formatTimes } from '#/engine/text';
 import { applyMove, type Transition } from './apply-move';
-import { describeStep, type ValueFormat } from './describe-step';
+import { describeStep, formatMessage, type ValueFormat } from './describe-step';
 import { ANSWER_TEXTS } from './format-design';
 import { getFailureKind, isFailure, type Move } from './moves';
 import { NO_USER, type Program, type Slot } from './program';
@@ -24,6 +24,8 @@ export interface RunDescription {
   readonly events: readonly RunEvent[];
   /** By serial: what tells an execution from the others of its service, such as "Ann, try 2". May be empty. */
   readonly qualifiers: ReadonlyMap<number, string>;
+  /** For each message that is left: which of its user's messages to that queue it was, from 1. */
+  readonly messageNumbers: readonly number[];
   /** What users were told, and what is stored, done and queued after the last move. */
   readonly finalState: readonly string[];
 }
@@ -37,7 +39,30 @@ export function formatSlot(program: Program, slot: number): string {
   return `${item.name}${formatOwner(program, user)}${key > 0 ? ` under the ${formatOrdinal(key + 1)} key` : ''}`;
 }
 
-function qualifyExecutions(program: Program, played: readonly PlayedMove[]): Map<number, string> {
+/** A later message may get the id of one that is gone, so only identity tells them apart. */
+function numberMessages(played: readonly PlayedMove[]): Map<Message, number> {
+  const sent = [...new Set(played.flatMap(({ state }) => state.messages))];
+  return new Map(
+    sent.map((message) => {
+      const peers = sent.filter(({ queue, user }) => queue === message.queue && user === message.user);
+      return [message, peers.indexOf(message) + 1];
+    }),
+  );
+}
+
+/** Only the same request or message again is another try. A timer has runs. */
+function qualifyExecutions(
+  program: Program,
+  played: readonly PlayedMove[],
+  numbers: ReadonlyMap<Message, number>,
+): Map<number, string> {
+  const messageNumbers = new Map(
+    played.flatMap(({ move, before, bound }) =>
+      move.kind === 'deliver' && !bound
+        ? [[before.nextSerial, numbers.get(before.messages[move.message] as Message)] as const]
+        : [],
+    ),
+  );
   const bySerial = new Map(
     played.flatMap(({ state }) => state.executions.map((each) => [each.serial, each])),
   );
@@ -48,11 +73,14 @@ function qualifyExecutions(program: Program, played: readonly PlayedMove[]): Map
       const peers = all.filter(
         (other) => other.user === execution.user && getFlow(program, other).service === flow.service,
       );
-      const tries = peers.filter((other) => other.flow === execution.flow);
+      const runs = peers.filter((other) => other.flow === execution.flow);
+      const message = messageNumbers.get(execution.serial);
+      const tries = runs.filter(({ serial }) => messageNumbers.get(serial) === message);
       const words = [
         program.users.length > 1 && program.users[execution.user]?.name,
-        tries.length < peers.length && flow.name,
-        tries.length > 1 && `try ${tries.indexOf(execution) + 1}`,
+        runs.length < peers.length && flow.name,
+        tries.length < runs.length && `message ${message}`,
+        tries.length > 1 && `${flow.on === 'timer' ? 'run' : 'try'} ${tries.indexOf(execution) + 1}`,
       ];
       return [execution.serial, words.filter(Boolean).join(', ')];
     }),
@@ -87,8 +115,10 @@ function describeMove(
     }
     case 'give up':
       return `${program.users[move.user]?.name} gives up.`;
-    case 'deliver':
-      return `${(before.messages[move.message] as Message).queue} delivers a message to ${getName(move)}${getFlow(program, move).removes ? ', and removes it' : ''}.`;
+    case 'deliver': {
+      const message = before.messages[move.message] as Message;
+      return `${message.queue} delivers ${formatMessage(program, message, formatValue)} to ${getName(move)}${getFlow(program, move).removes ? ', and removes it' : ''}.`;
+    }
     case 'tick':
       return `A timer starts ${getName(move)}.`;
     case 'service crash':
@@ -144,8 +174,10 @@ export function describeRun(
     state = transition.state;
     return { ...transition, move, before };
   });
-  const qualifiers = qualifyExecutions(program, played);
+  const numbers = numberMessages(played);
+  const qualifiers = qualifyExecutions(program, played, numbers);
   return {
+    messageNumbers: state.messages.map((message) => numbers.get(message) as number),
     qualifiers,
     events: played.map((each) => ({
       ...each,

@@ -1,10 +1,11 @@
 /** Says what one execution did in a move, or what happened to it. */
 
 import { handlesTimeout, type Transition } from './apply-move';
+import { getItemName, getOperand, isReceivedValue, isStoreCard } from './compile-flow';
 import type { ExecutionMove } from './moves';
 import type { Program, Statement } from './program';
 import type { Constant } from './schema';
-import { type Execution, evaluate, getAmount, getFlow, getStep } from './state';
+import { type Execution, evaluate, getAmount, getFlow, getStep, type Value } from './state';
 
 /** Words a value of an item. */
 export type ValueFormat = (item: string, value: Constant) => string;
@@ -35,6 +36,25 @@ function getStatementAction({ execution, formatValue }: ActionContext, { card, i
   return value === null ? ['clear', item.name] : ['set', `${item.name} to ${formatValue(item.name, value)}`];
 }
 
+/** Returns "a message", with its value if a card chooses it or a consumer uses it. */
+export function formatMessage(
+  { steps, flows }: Program,
+  { queue, value }: { readonly queue: string; readonly value: Value },
+  formatValue: ValueFormat,
+): string {
+  const isChosen = steps.some(
+    ({ card }) => 'publish' in card && card.publish === queue && card.value !== undefined,
+  );
+  const uses = flows
+    .flatMap(({ on, code }) => (on === queue ? code : []))
+    .flatMap((instruction) => ('card' in instruction ? instruction.card : []))
+    .filter((card) => isReceivedValue(getOperand(card)));
+  if (!isChosen && uses.length === 0) return 'a message';
+  if (value === null) return 'an empty message';
+  const [item] = uses.filter(isStoreCard).map(getItemName);
+  return `a message with the value ${item === undefined ? value : formatValue(item, value)}`;
+}
+
 /** Returns what an execution does next. */
 export function getAction(context: ActionContext): Action {
   const { program, execution } = context;
@@ -46,13 +66,30 @@ export function getAction(context: ActionContext): Action {
       return ['commit', 'its transaction'];
     case 'call':
       return ['send', `“${step.card.call}” to ${step.part}`];
-    case 'publish':
-      return ['send', `a message to ${step.part}`];
+    case 'publish': {
+      const message = { queue: step.part, value: evaluate(step.card.value ?? { request: true }, execution) };
+      return ['send', `${formatMessage(program, message, context.formatValue)} to ${step.part}`];
+    }
     case 'ack':
       return ['acknowledge', 'the message'];
     case 'reply':
       return ['tell', `${program.users[execution.user]?.name} “${step.card.reply}”`];
   }
+}
+
+/** Says why a statement was refused. */
+function describeRefusal(
+  { execution, transition, formatValue }: StepContext,
+  { card, item }: Statement,
+): string {
+  const format = (value: Value) => (value === null ? 'missing' : formatValue(item.name, value));
+  const { value: found } = transition;
+  const only = 'only' in card ? card.only : undefined;
+  const read = execution.reads.get(item.name) ?? null;
+  if (only === 'unchanged' && found !== read)
+    return `the row has changed since it was read, from ${format(read)} to ${format(found)}`;
+  if (found === null) return 'the row is missing';
+  return only === 'higher' ? `that isn’t higher than the stored ${format(found)}` : 'the row already exists';
 }
 
 /** Describes a step that has arrived. */
@@ -67,7 +104,7 @@ function describeArrival(context: StepContext, name: string): string {
     return `${tries}, but ${step?.kind === 'reply' ? 'it is too late' : 'there is nothing to undo'}.`;
   }
   const found = value === null ? 'nothing' : context.formatValue(step.item.name, value);
-  if (outcome === 'refused') return `${tries}, but finds ${found}, so nothing changes.`;
+  if (outcome === 'refused') return `${tries}, but ${describeRefusal(context, step)}, so nothing happens.`;
   if ('read' in step.card) return `${does}, and finds ${found}.`;
   return `${does}${'change' in step.card ? ` to ${found}` : ''}${step.isTransactional ? ', not yet committed' : ''}.`;
 }

@@ -43,6 +43,21 @@ const fragment = fc.constantFrom<readonly Card[]>(
     { write: 'x', only: 'absent' },
     { if: 'last', is: 'ok', then: [{ change: 'y', by: 1 }] },
   ],
+  [{ read: 'y' }, { if: 'y', isBelow: { request: true }, then: [{ change: 'y', by: { request: true } }] }],
+  [
+    { read: 'x' },
+    { read: 'y' },
+    { if: 'y', isAbove: 0, then: [{ change: 'y', by: { read: 'x' }, subtracts: true }] },
+  ],
+  [
+    { call: 'charge', at: 'bank', key: 'run' },
+    { if: 'last', is: 'unknown', then: [{ call: 'charge', at: 'bank', key: 'run' }] },
+  ],
+  [
+    { delete: 'x' },
+    { if: 'last', is: 'ok', then: [{ delete: 'copy' }] },
+    { if: 'last', is: 'unknown', then: [{ write: 'x' }] },
+  ],
   [{ delete: 'x' }],
   [{ delete: 'copy' }],
   [{ read: 'x' }, { write: 'copy', value: { read: 'x' }, expires: true }],
@@ -68,8 +83,10 @@ export const randomDesign: fc.Arbitrary<Design> = fc
     other: body,
     on: fc.constantFrom('request', 'timer', 'jobs'),
     retries: fc.constantFrom(undefined, 'same key', 'new key'),
+    reliable: fc.constantFrom<Design['reliable']>(undefined, undefined, ['db'], ['cache', 'bank'], ['app']),
     promise: fc.constantFrom<DesignPromise>(
       { effect: 'charge', atMost: 1, each: true },
+      { never: [{ item: 'y', isAbove: 1 }] },
       { never: [{ item: 'y', is: 2 }] },
       { if: [{ told: 'ok' }], then: [{ item: 'x', is: 'present' }] },
       { if: [{ item: 'x', is: 'present' }], then: [{ effect: 'charge' }] },
@@ -82,7 +99,7 @@ export const randomDesign: fc.Arbitrary<Design> = fc
       },
     ),
   })
-  .map(({ main, other, on, retries, promise }) => {
+  .map(({ main, other, on, retries, reliable, promise }) => {
     const publish: Card[] = on === 'jobs' ? [{ publish: 'jobs' }] : [];
     const endings: Record<typeof on, Card> = {
       request: { reply: 'ok' },
@@ -105,5 +122,6 @@ export const randomDesign: fc.Arbitrary<Design> = fc
         { name: 'other', service: 'app', on, steps: [...other, endings[on]] },
       ],
       promises: [promise],
+      reliable,
     });
   });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { compileDesign } from './compile-design';
-import { createDesign } from './designs.fixture';
+import { createDesign, readCase } from './designs.fixture';
 import { parseDesign } from './parse-design';
 import { type Card, DesignError } from './schema';
 
@@ -21,6 +21,10 @@ it.each([
   [{ transaction: [{ read: 'copy', lock: true }] }, 'card 3 (read and lock copy): A lock needs'],
   [{ transaction: [{ transaction: [] }] }, 'card 3 (transaction): A transaction can’t contain another'],
   [{ if: 'y', is: 0, then: [{ stop: true }], else: [{ ack: true }] }, 'card 4 (acknowledge the message)'],
+  [{ if: 'y', isBelow: 'paid', then: [] }, 'card 2 (if y is less than paid): Only numbers'],
+  [{ if: 'last', isAbove: 'ok', then: [] }, 'The last step can be'],
+  [{ change: 'y', by: 'ten' }, 'The amount can be “ten”'],
+  [{ change: 'y', by: { read: 'x' } }, 'without reading “x”'],
   [{ publish: 'db' }, 'There is no queue “db”'],
   [{ call: 'refund', at: 'bank', undoes: 'charge' }, 'There is no call “charge”'],
 ])('names the damaged card %j', (card, message) => {
@@ -45,6 +49,9 @@ it.each([
   [{ users: [{ name: 'Ann', asks: 'pay' }] }, 'User “Ann”: There is no request flow “pay”'],
   [{ users: [{ name: 'Ann\nIt holds.', asks: 'main' }] }, 'users.0.name'],
   [{ items: { x: { in: 'app' } } }, 'Item “x”: There is no database or cache “app”'],
+  [{ promises: [{ never: [{ item: 'y', isAbove: 'missing' }] }] }, 'Promise 1: Only numbers'],
+  [{ reliable: ['bnak'] }, 'There is no part “bnak”'],
+  [{ users: [{ name: 'A'.repeat(61), asks: 'main' }] }, 'at most 60 characters'],
   [{ version: 2 }, 'has version 2'],
 ])('rejects %j', (changes, message) => {
   expect(() => load([{ call: 'charge', at: 'bank' }], changes)).toThrow(message);
@@ -55,4 +62,43 @@ it('rejects text that is cut short, huge or deeply nested', () => {
   const deep = JSON.stringify(createDesign([])).replace('"steps":[]', `"steps":[${nested}]`);
   for (const text of ['{"parts":', '[]', ' '.repeat(1_000_000), deep])
     expect(() => parseDesign(text)).toThrow(DesignError);
+});
+
+it('reads a file without promises', () => {
+  expect(readCase('reported/no-promises').promises).toEqual([]);
+});
+
+it('opens a design that orders a text, and refuses it on its card, however far the text travels', () => {
+  const withValue = (value: string | number) => {
+    const design = createDesign(
+      [{ write: 'y', value: { request: true } }, { read: 'y' }, { publish: 'jobs', value: { read: 'y' } }],
+      { users: [{ name: 'Ann', asks: 'main', value }] },
+    );
+    const steps = [{ write: 'x', value: { request: true }, only: 'higher' }];
+    return parseDesign(
+      JSON.stringify({
+        ...design,
+        flows: [{ name: 'job', service: 'app', on: 'jobs', steps }, ...design.flows],
+      }),
+    );
+  };
+  const design = withValue('paid');
+  expect(() => compileDesign(design)).toThrow(/“job”, card 1 .* can compare “paid”/);
+  expect(() => compileDesign(withValue(2))).not.toThrow();
+});
+
+it('removes direction controls from names', () => {
+  expect(readCase('reported/right-to-left-name').users?.[0]?.name).toBe('Ann');
+  expect(() => load([], { items: { x: { in: 'db' }, '\u202ex': { in: 'db' } } })).toThrow('invisible');
+});
+
+it('isolates a right-to-left name of full length everywhere, and only once', () => {
+  const name = 'ש'.repeat(60);
+  const { design, items } = load([{ read: `\u200f${name}` }], {
+    items: { [name]: { in: 'db' } },
+    about: name,
+  });
+  expect([...items.keys()]).toEqual([`\u2068${name}\u2069`]);
+  expect(design.about).toBe(name);
+  expect(parseDesign(JSON.stringify(design))).toEqual(design);
 });

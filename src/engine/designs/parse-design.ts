@@ -1,6 +1,7 @@
 import { formatIssues } from '#/engine/scenario/schema/format-issues';
 import { formatSuggestion } from '#/engine/sim';
 import { formatNumber } from '#/engine/text';
+import { normalizeName } from './normalize-name';
 import { listFacts } from './promises';
 import { cardSchemas, DESIGN_VERSION, type Design, DesignError, designSchema } from './schema';
 
@@ -9,6 +10,7 @@ const MAX_CHARACTERS = 200_000;
 const MAX_CARDS_PER_FLOW = 100;
 /** Far more than a search can finish, and few enough for the editor to draw at once. */
 const MAX_SIZE = 200;
+const NOTES = ['about', 'source', 'expected', 'inPractice'];
 const CARD_KINDS = Object.keys(cardSchemas) as (keyof typeof cardSchemas)[];
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
@@ -17,14 +19,25 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
 const formatProblems = (error: { readonly issues: readonly unknown[] }) =>
   `${formatIssues(error).join('; ').slice(0, 500)}.`;
 
+/** Every text but a note is a keyword, a name or a value. Parts and items have their names as keys. */
+function reviveNames(key: string, value: unknown): unknown {
+  if (typeof value === 'string') return NOTES.includes(key) ? value : normalizeName(value);
+  if (!isRecord(value)) return value;
+  const entries = new Map(Object.entries(value).map(([name, entry]) => [normalizeName(name), entry]));
+  if (entries.size < Object.keys(value).length)
+    throw new DesignError('Two names differ only in invisible characters. Rename one of them.');
+  return Object.fromEntries(entries);
+}
+
 function parseJson(text: string): unknown {
   if (text.length > MAX_CHARACTERS)
     throw new DesignError(
       `The design is too long. Keep it under ${formatNumber(MAX_CHARACTERS)} characters.`,
     );
   try {
-    return JSON.parse(text);
+    return JSON.parse(text, reviveNames);
   } catch (error) {
+    if (error instanceof DesignError) throw error;
     throw new DesignError(`The design is not valid JSON. ${(error as SyntaxError).message}.`, {
       cause: error,
     });

@@ -104,6 +104,8 @@ export interface Program {
   readonly maxMessageCopies: number;
   /** Sums stay between this and its negative, which lie beyond every number in the design. */
   readonly maxNumber: number;
+  /** If set, only this user asks, has timers and loses rows. See `splitByUser`. */
+  readonly soloUser?: number;
 }
 
 export const isStep = (instruction: Instruction): instruction is Step => 'cardNumber' in instruction;

@@ -2,6 +2,7 @@
 
 import { z } from '#/engine/scenario/schema/zod';
 import { type Comparison, OPERATORS } from './comparison';
+import { removeBidiControls } from './normalize-name';
 
 export const DESIGN_VERSION = 1;
 export const MAX_PROMISES = 40;
@@ -19,7 +20,11 @@ export const FAILURE_KINDS = [
 export type FailureKind = (typeof FAILURE_KINDS)[number];
 
 /** A line break in a name could forge a line of a report. */
-const name = z.string().check(z.minLength(1), z.maxLength(60), z.regex(/^\P{Cc}*$/u));
+const name = z.string().check(
+  z.minLength(1),
+  z.refine((text) => removeBidiControls(text).length <= 60, 'must have at most 60 characters'),
+  z.regex(/^\P{Cc}*$/u),
+);
 const integer = z.int().check(z.minimum(-1_000_000), z.maximum(1_000_000));
 const flag = z.optional(z.boolean());
 const note = z.optional(z.string());

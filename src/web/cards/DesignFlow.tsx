@@ -53,7 +53,7 @@ export function DesignFlow({ program, flow, renderSlot }: DesignFlowProps) {
   function renderCard(card: Card): ReactNode {
     const number = ++cardCount;
     const step = program.steps.find((each) => each.flow === flow.name && each.cardNumber === number);
-    const text = capitalize(formatCard(card));
+    const text = capitalize(formatCard(card, flow.on));
     if ('if' in card)
       return (
         <li key={number}>

@@ -62,7 +62,12 @@ const getRank = (program: Program, flow: number, user = 0): number =>
   getFlow(program, { flow }).on === 'request' ? user : program.users.length + flow;
 
 /** Returns the choice for a move of a user, a queue or a timer, and none for any other move. */
-function listTriggerChoices(program: Program, state: State, move: Move): Choice[] {
+function listTriggerChoices(
+  program: Program,
+  state: State,
+  move: Move,
+  messageNumbers: readonly number[],
+): Choice[] {
   const offer = (actor: string, action: string, rank: number) => [
     { actor, action, move, failures: [], rank },
   ];
@@ -87,14 +92,14 @@ function listTriggerChoices(program: Program, state: State, move: Move): Choice[
     );
   }
   const { queue, user } = state.messages[move.message] as Message;
-  const message = state.messages.length > 1 ? `message ${move.message + 1}` : 'the message';
+  const message = state.messages.length > 1 ? `message ${messageNumbers[move.message]}` : 'the message';
   return offer(queue, `deliver ${message}${formatOwner(program, user)} to ${target}`, rank);
 }
 
 /** Lists choices that together reach every state that the position's legal moves reach. */
 export function listChoices(program: Program, position: Position, formatValue: ValueFormat): Choice[] {
   const { state, moves, legalMoves } = position;
-  const { qualifiers } = describeRun(program, moves);
+  const { qualifiers, messageNumbers } = describeRun(program, moves);
   const free: Move[] = legalMoves.filter((move) => !isFailure(move));
   const failures = legalMoves
     .filter(isFailure)
@@ -125,7 +130,7 @@ export function listChoices(program: Program, position: Position, formatValue: V
   });
   return [
     ...executions,
-    ...free.flatMap((move) => listTriggerChoices(program, state, move)),
+    ...free.flatMap((move) => listTriggerChoices(program, state, move, messageNumbers)),
     ...rows.filter((row) => row.move || row.failures.length > 0),
   ].sort((a, b) => a.rank - b.rank);
 }

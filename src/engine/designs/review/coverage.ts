@@ -98,6 +98,11 @@ export function listGaps(program: Program, report: DesignReport): string[] {
     ...listUnorderedCalls(program),
     ...listUnwrittenTexts(program),
     ...listOwnerlessTimers(program),
+    ...(report.loopingFlow
+      ? [
+          `“${report.loopingFlow}” keeps working although nothing has failed, so the search was kept short. Check what should stop it.`,
+        ]
+      : []),
     ...listBounds(program, report),
     ...report.ineffectiveSteps.filter((step) => !isConditional(program, step)).map(formatIdleStep),
   ];

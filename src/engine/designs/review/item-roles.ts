@@ -1,6 +1,6 @@
 /** Guesses from its cards what an item is for. The guesses word and order problems, and never decide a promise. */
 
-import { getOperand } from '../compile-flow';
+import { getOperand, isReceivedValue } from '../compile-flow';
 import type { Instruction, Item, Program } from '../program';
 import type { Operand, StoreCard, User } from '../schema';
 
@@ -21,8 +21,6 @@ export interface ItemRole {
   readonly originals: readonly string[];
 }
 
-const isRequest = (value: Operand | undefined) => typeof value === 'object' && 'request' in value;
-
 const getCopiedItem = (value: Operand) =>
   typeof value === 'object' && 'read' in value && !value.plus ? value.read : undefined;
 
@@ -36,7 +34,7 @@ function listChanges({ steps, flows }: Program, name: string) {
     if (!('write' in card)) return [];
     const trigger = flows.find((other) => other.name === flow)?.on;
     const publishes = steps.filter(({ kind, part }) => kind === 'publish' && part === trigger);
-    if (!isRequest(card.value) || publishes.length === 0) return [card.value ?? 1];
+    if (!isReceivedValue(card.value) || publishes.length === 0) return [card.value ?? 1];
     return publishes.map((publish) => getOperand(publish.card) ?? { request: true });
   });
   return { cards: changes.map(({ card }) => card), values };
@@ -81,7 +79,9 @@ function listTokens(program: Program): string[] {
 /** Lists the users whose value a card can store or send. A reader's value goes nowhere. */
 export function listSenders({ users, steps, flows }: Program): User[] {
   const sending = steps
-    .filter(({ kind, card }) => isRequest(getOperand(card)) || (kind === 'publish' && !('value' in card)))
+    .filter(
+      ({ kind, card }) => isReceivedValue(getOperand(card)) || (kind === 'publish' && !('value' in card)),
+    )
     .map(({ flow }) => flow);
   const hasTimer = flows.some(({ name, on }) => on === 'timer' && sending.includes(name));
   return users.filter(({ asks }) => hasTimer || sending.includes(asks));
@@ -95,13 +95,16 @@ export function getItemRoles(program: Program): Map<string, ItemRole> {
   for (const _ of all)
     for (const { item, values } of all) {
       const others = values.filter((value) => typeof value !== 'string');
-      if (others.length > 0 && others.every((value) => isRequest(value) || holders.has(getCopiedItem(value))))
+      if (
+        others.length > 0 &&
+        others.every((value) => isReceivedValue(value) || holders.has(getCopiedItem(value)))
+      )
         holders.add(item.name);
     }
   const receivers = all
     .filter(
       ({ values, cards }) =>
-        values.some(isRequest) && !cards.some((card) => 'only' in card && card.only === 'absent'),
+        values.some(isReceivedValue) && !cards.some((card) => 'only' in card && card.only === 'absent'),
     )
     .map(({ item }) => item);
   const tokens = listTokens(program);

@@ -39,7 +39,7 @@ function walkRandomly(program: Program, maxFailures: number, rng: Rng) {
 }
 
 /** Keeps the shorter run, and a run for each site. */
-function merge(known: Outcome, found: Outcome): Outcome {
+export function mergeOutcomes(known: Outcome, found: Outcome): Outcome {
   const isShorter = (found.failures - known.failures || found.moves.length - known.moves.length) < 0;
   const newRuns = found.siteRuns.filter(
     ({ site }) => !known.siteRuns.some((run) => run.site.kind === site.kind && run.site.place === site.place),
@@ -51,17 +51,19 @@ function merge(known: Outcome, found: Outcome): Outcome {
  * Adds the outcomes of random runs to those of a search. A small search finishes each run, so that "in the end" means
  * the same as there. Yields after each run.
  * @param searchedFailures Runs with at most this many failures are known, and don't count.
+ * @param budgetShare How much of the usual budget it may spend, up to 1.
  */
 export function* sampleOutcomes(
   program: Program,
   searched: readonly Outcome[],
   searchedFailures: number,
   maxFailures: number,
+  budgetShare: number,
 ): Generator<number, { outcomes: Outcome[]; sampleCount: number }> {
   const outcomes = new Map(searched.map((outcome) => [outcome.key, outcome]));
   let sampleCount = 0;
   let totalBytes = 0;
-  for (let i = 0; i < MAX_SAMPLES && totalBytes < MAX_TOTAL_BYTES; i++) {
+  for (let i = 0; i < budgetShare * MAX_SAMPLES && totalBytes < budgetShare * MAX_TOTAL_BYTES; i++) {
     const failureLimit = maxFailures - (i % (maxFailures - searchedFailures));
     const { run, sites } = walkRandomly(program, failureLimit, createRng(SEED, i));
     const failures = sites.length;
@@ -76,7 +78,7 @@ export function* sampleOutcomes(
         failures === 1 ? sites.map((site) => ({ site, moves: end.moves, state: end.state })) : [];
       const found = { ...end, failures, siteRuns };
       const known = outcomes.get(end.key);
-      if (known) outcomes.set(end.key, merge(known, found));
+      if (known) outcomes.set(end.key, mergeOutcomes(known, found));
       else if (outcomes.size < MAX_OUTCOMES || end.broken.length > 0) outcomes.set(end.key, found);
     }
     yield sampleCount;

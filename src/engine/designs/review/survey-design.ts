@@ -1,14 +1,24 @@
+import { applyMove } from '../apply-move';
+import { listFreeMoves, type Move } from '../moves';
 import type { Program } from '../program';
+import type { Attack, FailureMark } from '../search/attacks';
 import {
   type CheckOptions,
   createReport,
+  DEFAULT_MAX_BYTES,
   DEFAULT_MAX_FAILURES,
   type DesignReport,
   explore,
 } from '../search/check-design';
 import { StateSpace } from '../search/state-space';
+import { createInitialState, getFlow, type State } from '../state';
 import { listOutcomes, type Outcome } from './outcomes';
-import { sampleOutcomes } from './sample-outcomes';
+import { mergeOutcomes, sampleOutcomes } from './sample-outcomes';
+import { type Run, settle } from './serial-runs';
+import { splitByUser } from './split-by-user';
+
+/** The share of each budget for a design that publishes or counts in a loop, which would spend any budget. */
+const LOOP_BUDGET_SHARE = 0.1;
 
 /** A verdict, with every way in which the runs have ended. It doesn't depend on what the design `accepts` or ignores. */
 export interface Survey {
@@ -22,32 +32,120 @@ interface SurveyOptions extends CheckOptions {
   readonly onInterim?: (survey: Survey) => void;
 }
 
-const sortOutcomes = (outcomes: readonly Outcome[]) =>
-  outcomes.toSorted((a, b) => a.failures - b.failures || a.moves.length - b.moves.length);
+const sortRuns = <Each extends Outcome | Attack>(runs: readonly Each[]): Each[] =>
+  runs.toSorted((a, b) => a.failures - b.failures || a.moves.length - b.moves.length);
+
+const unite = <Entry>(a: readonly Entry[], b: readonly Entry[]): Entry[] => [...new Set([...a, ...b])];
+
+function mergeMarks(marks: readonly FailureMark[]): FailureMark[] {
+  return marks.flatMap((mark) => {
+    const same = marks.filter(({ kind, place }) => kind === mark.kind && place === mark.place);
+    if (same[0] !== mark) return [];
+    const attacks = sortRuns(same.flatMap((each) => each.attacks)).filter(
+      (attack, _, all) => all.find(({ property }) => property === attack.property) === attack,
+    );
+    return [{ ...mark, attacks }];
+  });
+}
+
+/** Joins the reports on two users who were searched apart. */
+function mergeReports(a: DesignReport, b: DesignReport): DesignReport {
+  const [attack] = sortRuns([a.attack ?? [], b.attack ?? []].flat());
+  const isFirstWorse = attack ? attack === a.attack : b.verdict === 'holds';
+  const report = {
+    ...(isFirstWorse ? a : b),
+    searchedFailures: Math.min(a.searchedFailures, b.searchedFailures),
+    stateCount: a.stateCount + b.stateCount,
+    failureMap: mergeMarks([...a.failureMap, ...b.failureMap]),
+    bounds: unite(a.bounds, b.bounds),
+  };
+  if (report.verdict !== 'holds') return report;
+  return {
+    ...report,
+    ineffectiveSteps: a.ineffectiveSteps.filter((step) => b.ineffectiveSteps.includes(step)),
+    delayedProperties: unite(a.delayedProperties, b.delayedProperties),
+    finalAnswers: unite(a.finalAnswers, b.finalAnswers),
+  };
+}
+
+function readSurvey(spaces: readonly StateSpace[], options: CheckOptions): Survey {
+  const outcomes = new Map<string, Outcome>();
+  for (const found of spaces.flatMap((space) => listOutcomes(space))) {
+    const known = outcomes.get(found.key);
+    outcomes.set(found.key, known ? mergeOutcomes(known, found) : found);
+  }
+  return {
+    report: spaces.map((space) => createReport(space, options)).reduce(mergeReports),
+    outcomes: sortRuns([...outcomes.values()]),
+  };
+}
+
+/** Whether one run of a timer publishes or changes a row, or would but for a bound. */
+function hasWork(program: Program, before: State, tick: Move): boolean {
+  let { state } = applyMove(program, before, tick);
+  while (state.executions.length > 0) {
+    const next = applyMove(program, state, { kind: 'step', execution: 0 });
+    if (next.bound) return true;
+    state = next.state;
+  }
+  return state.messages !== before.messages || JSON.stringify(state.rows) !== JSON.stringify(before.rows);
+}
+
+/** Returns the name of a flow that still has work long after a good day, if any. */
+function findLoopingFlow(program: Program): string | undefined {
+  const start: Run = { moves: [], state: createInitialState(program) };
+  const served = program.users.reduce(
+    (run, _, user) => settle(program, run, { kind: 'request', user }),
+    start,
+  );
+  const { state } = settle(program, served);
+  const starts = listFreeMoves(program, state).filter((move) => 'flow' in move);
+  const looping =
+    starts.find((move) => move.kind === 'tick' && hasWork(program, state, move)) ??
+    starts.find(({ kind }) => kind === 'deliver');
+  return looping && getFlow(program, looping).name;
+}
 
 /** Searches as far as the budget allows, and samples the rest. It works in slices, as `searchDesign` does. */
 export function* surveyDesign(program: Program, options: SurveyOptions = {}): Generator<number, Survey> {
-  const { maxFailures = DEFAULT_MAX_FAILURES, onInterim } = options;
-  const space = new StateSpace(program);
-  const read = (): Survey => ({
-    report: createReport(space, options),
-    outcomes: sortOutcomes(listOutcomes(space)),
-  });
-  yield* explore(space, { ...options, maxFailures: Math.min(1, maxFailures) });
-  if (space.searchedFailures === 1 && maxFailures > 1) {
-    onInterim?.(read());
-    yield* explore(space, options);
+  const { maxFailures = DEFAULT_MAX_FAILURES, maxBytes = DEFAULT_MAX_BYTES, onInterim } = options;
+  const spaces = (options.isReduced !== false && splitByUser(program)) || [
+    new StateSpace(program, options.isReduced),
+  ];
+  const loopingFlow = findLoopingFlow(program);
+  let budgetShare = loopingFlow ? LOOP_BUDGET_SHARE : 1;
+  function* exploreAll(failures: number): Generator<number> {
+    const limits = { ...options, maxFailures: failures, maxBytes: maxBytes / spaces.length };
+    for (const space of spaces)
+      for (const stateCount of explore(space, limits)) {
+        // Many failures fill a queue without any loop.
+        const fillsQueue = space.bounds.has('copies') && space.searchedFailures < 1;
+        if (fillsQueue || space.bounds.has('numbers')) budgetShare = LOOP_BUDGET_SHARE;
+        if (space.estimatedBytes > budgetShare * limits.maxBytes) break;
+        yield stateCount;
+      }
   }
-  const searched = read();
+  yield* exploreAll(Math.min(1, maxFailures));
+  if (maxFailures > 1 && spaces.every((space) => space.searchedFailures === 1)) {
+    onInterim?.(readSurvey(spaces, options));
+    yield* exploreAll(maxFailures);
+  }
+  const searched = readSurvey(spaces, options);
   const { verdict, attack, searchedFailures } = searched.report;
   const lacksTable = attack?.failures === 1 && searchedFailures < 1;
   if (verdict !== 'too large' && !lacksTable) return searched;
 
-  const sampled = yield* sampleOutcomes(program, searched.outcomes, searchedFailures, maxFailures);
-  const outcomes = sortOutcomes(sampled.outcomes);
+  const sampled = yield* sampleOutcomes(
+    program,
+    searched.outcomes,
+    searchedFailures,
+    maxFailures,
+    budgetShare,
+  );
+  const outcomes = sortRuns(sampled.outcomes);
   const [found] = outcomes.flatMap(({ broken, failures, moves }) =>
     broken.map((property) => ({ property, failures, moves })),
   );
-  const report = { ...searched.report, sampleCount: sampled.sampleCount };
+  const report = { ...searched.report, loopingFlow, sampleCount: sampled.sampleCount };
   return { outcomes, report: found ? { ...report, verdict: 'breaks', attack: attack ?? found } : report };
 }

@@ -83,6 +83,127 @@ describe('cards', () => {
   });
 });
 
+describe('numbers', () => {
+  it('lets a lower bid replace a higher one', () => {
+    const bids = readCase('reported/bids');
+    const { attack, story } = check({
+      ...bids,
+      promises: [{ forbid: [{ told: 'ok' }, { item: 'highest bid', isBelow: { request: true } }] }],
+    });
+    expect(attack?.failures).toBe(0);
+    expect(story.findLast((text) => text.includes('sets'))).toBe('site (Ann) sets highest bid to 120.');
+  });
+
+  it.each([
+    [{ item: 'y', isBelow: 0 }, 'holds'],
+    [{ item: 'y', isAbove: 0 }, 'holds'],
+    [{ item: 'y', isAbove: -1 }, 'breaks'],
+    [{ item: 'x', isBelow: 1 }, 'breaks'],
+  ])('compares strictly, and takes a missing row for 0: never %j %s', (fact, verdict) => {
+    expect(check(createDesign([OK], { promises: [{ never: [fact] }] })).verdict).toBe(verdict);
+  });
+
+  it.each([
+    [false, 'breaks'],
+    [true, 'holds'],
+  ])('takes the user’s value from a balance: with lock %s, it %s', (lock, verdict) => {
+    const transaction: Card[] = [
+      { read: 'y', lock },
+      { if: 'y', isBelow: { request: true }, then: [{ reply: 'refused', stop: true }] },
+      { change: 'y', by: { request: true }, subtracts: true },
+    ];
+    const design = createDesign([{ transaction }, OK], {
+      items: { y: { in: 'db', start: 100 } },
+      users: ['Ann', 'Bob'].map((name) => ({ name, asks: 'main', value: 60 })),
+      promises: [{ never: [{ item: 'y', isBelow: 0 }] }],
+    });
+    expect(check(design).verdict).toBe(verdict);
+  });
+
+  it('has room for a large amount that retries add three times', () => {
+    const users = [{ name: 'Ann', asks: 'main', value: 500, retries: 'same key' as const }];
+    expect(check(createDesign([{ change: 'y', by: { request: true } }, OK], { users })).bounds).toEqual([]);
+  });
+});
+
+describe('a timer’s key', () => {
+  const charge: Card = { call: 'charge', at: 'bank', key: 'run' };
+  const checkTimer = (steps: Card[]) =>
+    check(
+      createDesign([], { users: [], promises, flows: [{ name: 'job', service: 'app', on: 'timer', steps }] }),
+    );
+
+  it('stays the same in an old file, and says so', () => {
+    const { verdict, failureMap } = check({ ...readCase('reported/timer-key'), promises });
+    expect(verdict).toBe('holds');
+    expect(failureMap.map(({ place }) => formatPlace(place)).join()).toContain(
+      'with the same key on each run',
+    );
+  });
+
+  it('charges twice if it is new on each run', () => {
+    const { attack, story } = checkTimer([
+      { read: 'y' },
+      { if: 'y', is: 'present', then: [charge, { delete: 'y' }] },
+    ]);
+    expect(attack?.failures).toBe(1);
+    expect(story).toContain('A timer starts app (run 2).');
+  });
+
+  it('covers a retry within one run, also if the first call arrives after the run has ended', () => {
+    const then: Card[] = [charge, { if: 'last', is: 'unknown', then: [charge] }];
+    expect(checkTimer([{ delete: 'y' }, { if: 'last', is: 'ok', then }]).verdict).toBe('holds');
+  });
+});
+
+describe('a reliable part', () => {
+  const listFailures = (reliable: string[]) =>
+    check(createDesign([{ write: 'copy' }, { call: 'charge', at: 'bank' }, OK], { reliable })).failureMap;
+
+  it('answers every step, and evicts nothing, while its caller can still fail', () => {
+    const failures = listFailures(['cache', 'bank']).filter(
+      ({ kind }) => kind !== 'crash' && kind !== 'slow',
+    );
+    expect(failures).toMatchObject([{ kind: 'lost reply', place: { kind: 'reply' } }]);
+  });
+
+  it('gets its own steps done, but for calls to an outside service', () => {
+    const failures = listFailures(['app']);
+    expect(failures.map(({ kind }) => kind)).toEqual([
+      'lost request',
+      'lost reply',
+      'late',
+      'outage',
+      'eviction',
+    ]);
+    expect(failures[0]?.place).toMatchObject({ kind: 'call' });
+  });
+});
+
+describe('tests of the last step in a row', () => {
+  it('catch no timeout inside an earlier one', () => {
+    expect(check(readCase('reported/unknown-after-branch')).verdict).toBe('holds');
+  });
+
+  it('all ask about the same step, also around other such tests', () => {
+    const wrong: Card[] = [{ write: 'copy' }];
+    const inner: Card[] = [
+      { read: 'y' },
+      { if: 'last', is: 'ok', then: [{ delete: 'x' }] },
+      { if: 'last', is: 'refused', then: wrong },
+    ];
+    const steps: Card[] = [
+      { delete: 'x' },
+      { if: 'last', is: 'refused', then: inner },
+      { if: 'last', is: 'ok', then: wrong },
+      OK,
+    ];
+    expect(
+      check(createDesign(steps, { promises: [{ never: [{ item: 'copy', is: 'present' }] }] })).verdict,
+    ).toBe('holds');
+  });
+});
+
 describe('the verdict', () => {
   it('rejects a design that does nothing', () => {
     expect(check(createDesign([])).attack?.property).toBe('success');

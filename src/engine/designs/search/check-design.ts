@@ -8,7 +8,7 @@ import { StateSpace } from './state-space';
 
 export const DEFAULT_MAX_FAILURES = 2;
 /** Leaves room within 256 MB for the passes over the finished graph. */
-const DEFAULT_MAX_BYTES = 200_000_000;
+export const DEFAULT_MAX_BYTES = 200_000_000;
 /** Once a design is known to break, this much more is spent on its failure map. */
 const MAP_BYTES = 30_000_000;
 const STATES_PER_SLICE = 500;
@@ -38,6 +38,8 @@ export interface DesignReport {
   readonly attack: Attack | null;
   /** Empty if it breaks without any failure. */
   readonly failureMap: readonly FailureMark[];
+  /** A flow that doesn't come to rest, if a survey has stopped early because of it. */
+  readonly loopingFlow?: string | undefined;
   readonly bounds: readonly Bound[];
   /** If it holds: the steps that no run reached, or that were refused or rolled back in every run. */
   readonly ineffectiveSteps: readonly Step[];

@@ -59,3 +59,9 @@ it('exits with 2 and names the card of a damaged design', async () => {
   expect(exitCode).toBe(2);
   expect(stderr).toContain('pay.json: Flow “pay”, card 2: There is no card “replay”. Did you mean reply?');
 });
+
+it('isolates a right-to-left name, and prints none of its own controls', async () => {
+  const { stdout } = await run(example.replace('Ann', '\u202eדנה'));
+  expect(stdout).toContain('\u2068דנה\u2069 retries with a new key.');
+  expect(stdout).not.toMatch(/\u202e|\\u/);
+});

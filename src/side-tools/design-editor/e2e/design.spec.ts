@@ -63,6 +63,18 @@ test('adds a second user and retries in one tap, and shows the bug without scrol
   await expect(page.getByText('Your edit has changed the good day.')).toBeInViewport();
 });
 
+test('gives a timer a new key on each run, and makes its parts reliable', async ({ page }) => {
+  await openEditor(page);
+  await page.getByLabel('A design file').setInputFiles(`${CASES}reported/timer-key.json`);
+  await expect(verdict(page)).toHaveText('No problem found.');
+  await expect(page.getByLabel('Idempotency key')).not.toContainText('request');
+  await page.getByLabel('Idempotency key').selectOption('"run"');
+  await expect(verdict(page)).toHaveText('1 problem found.');
+  await button(page, 'All parts can fail').click();
+  await page.getByRole('menuitemcheckbox', { name: 'App can fail' }).click();
+  await expect(page.getByText('This assumes that App never fails.')).toBeVisible();
+});
+
 test('drags a card into a transaction, and undoes it', async ({ page }) => {
   await openEditor(page);
   await addCard(page, /^Transaction/);

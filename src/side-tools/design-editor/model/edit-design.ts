@@ -4,6 +4,7 @@
  */
 
 import { getItemName, isStoreCard, listParts } from '#/engine/designs/compile-flow';
+import { normalizeName } from '#/engine/designs/normalize-name';
 import { parseDesign } from '#/engine/designs/parse-design';
 import type { Untried } from '#/engine/designs/review/coverage';
 import type {
@@ -124,7 +125,7 @@ export function setItem(draft: Draft<Design>, address: Address, name: string): v
 }
 
 const getCopyName = (design: Design, name: string, store: string): string =>
-  design.parts[store] === 'cache' ? `cached ${name}` : `${name} copy`;
+  normalizeName(design.parts[store] === 'cache' ? `cached ${name}` : `${name} copy`);
 
 /** Points one card at another store. If other cards use its item, they keep it, and this card gets a copy. */
 export function setStore(draft: Draft<Design>, address: Address, store: string): void {

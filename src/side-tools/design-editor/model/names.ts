@@ -2,6 +2,7 @@
 
 import { getSide } from '#/engine/designs/comparison';
 import { getOperand } from '#/engine/designs/compile-flow';
+import { normalizeName } from '#/engine/designs/normalize-name';
 import { listFacts } from '#/engine/designs/promises';
 import { type Design, DesignError } from '#/engine/designs/schema';
 import { type Draft, listAllCards } from './card-tree';
@@ -64,8 +65,8 @@ export function listNames(design: Design, kind: NameKind): string[] {
 /** Returns `name`, with a number if it is taken. */
 export function findFreeName(design: Design, kind: NameKind, name: string): string {
   const taken = listNames(design, kind);
-  let free = name;
-  for (let number = 2; taken.includes(free); number++) free = `${name} ${number}`;
+  let free = normalizeName(name);
+  for (let number = 2; taken.includes(free); number++) free = normalizeName(`${name} ${number}`);
   return free;
 }
 

@@ -103,7 +103,7 @@ function Gap({ address, board, isLabelled }: { address: Address; board: Board; i
   const next = getBlock(design, address)[address.index];
   const ref = useFocusRequest(!next && board.focus?.id === id, 'button');
   const where = next
-    ? `before “${formatCard(next)}”`
+    ? `before “${formatCard(next, design.flows[address.flow]?.on)}”`
     : `at the end of the ${address.path.length > 0 ? 'block' : 'flow'}`;
   const items = listCardKinds(design, address).map((kind) => {
     const [label, aside] = CARD_MENU[kind];
@@ -204,7 +204,7 @@ function EditableCard({ card, address, board }: { card: Card; address: Address; 
               <button
                 type="button"
                 className={styles.tool}
-                aria-label={`Move or remove “${formatCard(card)}”`}
+                aria-label={`Move or remove “${formatCard(card, editor.design.flows[address.flow]?.on)}”`}
                 {...trigger}
               >
                 <MoreIcon size={18} />

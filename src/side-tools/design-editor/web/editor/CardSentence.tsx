@@ -1,8 +1,9 @@
 /** Each kind of card as a sentence whose words can be changed. Its options follow in smaller type. */
 
 import type { ReactNode } from 'react';
+import { getOperator, getSide, isNumeric } from '#/engine/designs/comparison';
 import { getItemName, isStoreCard, listParts } from '#/engine/designs/compile-flow';
-import { stopsAfterwards } from '#/engine/designs/format-design';
+import { formatKey, normalizeChange, stopsAfterwards } from '#/engine/designs/format-design';
 import type { Card, CardOf, Design, IfCard, Operand, StoreCard } from '#/engine/designs/schema';
 import {
   type Address,
@@ -43,13 +44,7 @@ const ROW_CONDITIONS = [
 const WRITE_CONDITIONS = [
   ...ROW_CONDITIONS,
   { value: 'absent', label: 'only if absent', hint: 'a unique key, or a lock' },
-  { value: 'higher', label: 'only if higher', hint: 'a newer version' },
-] as const;
-
-const KEYS = [
-  { value: 'none', label: 'without an idempotency key' },
-  { value: 'request', label: 'with the request’s key', hint: 'changes if the user retries with a new key' },
-  { value: 'user', label: 'with a key that outlives a reload', hint: 'one per user, such as the order’s ID' },
+  { value: 'higher', label: 'only if higher', hint: 'a number, such as a newer version' },
 ] as const;
 
 const OUTCOMES = [
@@ -115,10 +110,11 @@ interface OperandChoiceProps {
   extras: readonly Option<Operand | undefined>[];
   /** Comes before every other label. */
   prefix: string;
+  needsNumber?: boolean;
   onChange: (value: Operand | undefined) => void;
 }
 
-function OperandChoice({ address, value, extras, prefix, onChange }: OperandChoiceProps) {
+function OperandChoice({ address, value, extras, prefix, needsNumber, onChange }: OperandChoiceProps) {
   const { design } = useEditor();
   const isConsumer = design.parts[design.flows[address.flow]?.on ?? ''] === 'queue';
   const current = typeof value === 'object' && 'read' in value ? value : undefined;
@@ -134,12 +130,12 @@ function OperandChoice({ address, value, extras, prefix, onChange }: OperandChoi
     {
       value: { request: true },
       label: isConsumer ? 'the message’s value' : 'this user’s value',
-      hint: 'their ID, or the data or version sent',
+      hint: needsNumber ? 'such as an amount' : 'their ID, or the data or version sent',
     },
     ...reads,
-    ...listConstantOptions(design, value),
+    ...listConstantOptions(design, value, needsNumber),
   ];
-  const textOptions: TextOption[] = [createConstantEntry(onChange)];
+  const textOptions: TextOption[] = [createConstantEntry(onChange, needsNumber)];
   if (current)
     textOptions.push({
       label: `Add another amount to ${current.read}…`,
@@ -240,24 +236,39 @@ function WriteSentence(props: SentenceProps<CardOf<'write'>>) {
   );
 }
 
+function AmountWords(props: SentenceProps<CardOf<'change'>>) {
+  const update = useUpdate(props);
+  const { by, subtracts } = normalizeChange(props.card);
+  return (
+    <>
+      <Choice
+        label="Change"
+        value={subtracts}
+        options={[
+          { value: false, label: 'Add' },
+          { value: true, label: 'Take' },
+        ]}
+        onChange={(value) => update({ by, subtracts: value || undefined })}
+      />
+      <OperandChoice
+        address={props.address}
+        value={by}
+        prefix=""
+        extras={[]}
+        needsNumber
+        onChange={(amount = by) => update({ by: amount, subtracts: subtracts || undefined })}
+      />
+      {subtracts ? 'from' : 'to'}
+    </>
+  );
+}
+
 function RowSentence(props: SentenceProps<CardOf<'delete' | 'change'>>) {
   const update = useUpdate(props);
   const { card } = props;
   return (
     <>
-      {'change' in card ? (
-        <Choice
-          label="Change"
-          value={card.by}
-          options={[
-            { value: 1, label: 'Add 1 to' },
-            { value: -1, label: 'Take 1 from' },
-          ]}
-          onChange={(by) => update({ by })}
-        />
-      ) : (
-        <strong>Delete</strong>
-      )}
+      {'change' in card ? <AmountWords {...props} card={card} /> : <strong>Delete</strong>}
       <ItemAndStore {...props} preposition={'change' in card ? 'in' : 'from'} />
       <Options>
         <Choice
@@ -270,6 +281,20 @@ function RowSentence(props: SentenceProps<CardOf<'delete' | 'change'>>) {
       </Options>
     </>
   );
+}
+
+type Key = NonNullable<CardOf<'call'>['key']>;
+
+function listKeyOptions({ flows, users = [] }: Design, address: Address, current: Key): Option<Key>[] {
+  const on = flows[address.flow]?.on;
+  const hasUsers = users.length > 0;
+  const offer = (value: Key, hint?: string) => ({ value, hint, label: formatKey(value, on) });
+  return [
+    { value: 'none', label: 'without an idempotency key' },
+    ...(on === 'timer' || current === 'run' ? [offer('run', 'such as a random ID')] : []),
+    offer('request', on === 'timer' ? 'saved with the work' : 'changes if the user retries with a new key'),
+    ...(hasUsers || current === 'user' ? [offer('user', 'one per user, such as the order’s ID')] : []),
+  ];
 }
 
 function CallSentence(props: SentenceProps<CardOf<'call'>>) {
@@ -300,7 +325,7 @@ function CallSentence(props: SentenceProps<CardOf<'call'>>) {
           label="Idempotency key"
           tone={key === 'none' ? 'default' : undefined}
           value={key}
-          options={KEYS}
+          options={listKeyOptions(design, address, key)}
           onChange={(value) => update({ key: value })}
         />
         {(undoes || others.length > 0) && (
@@ -328,7 +353,7 @@ function IfSentence(props: SentenceProps<IfCard>) {
   const { design } = useEditor();
   const update = useUpdate(props);
   const { card, address } = props;
-  const side = (card.is ?? card.isNot) as Operand;
+  const side = getSide(card);
   const isOutcome = card.if === 'last';
   const read = listReadItems(design, address);
   const items = listNames(design, 'item').map((name) => ({
@@ -337,7 +362,7 @@ function IfSentence(props: SentenceProps<IfCard>) {
     hint: read.includes(name) ? 'as it was read' : 'needs a Read first',
   }));
   function setSubject(subject: string): void {
-    if (subject === 'last') update({ if: subject, is: 'refused', isNot: undefined });
+    if (subject === 'last') update({ if: subject, [getOperator(card)]: undefined, is: 'refused' });
     else update(isOutcome ? { if: subject, is: 'present', isNot: undefined } : { if: subject });
   }
   return (
@@ -363,7 +388,8 @@ function IfSentence(props: SentenceProps<IfCard>) {
             address={address}
             value={side}
             prefix=""
-            extras={toOptions(['present', 'missing'])}
+            extras={toOptions(isNumeric(card) ? [] : ['present', 'missing'])}
+            needsNumber={isNumeric(card)}
             onChange={(value) => update(withSide(card, value))}
           />
         </>

@@ -1,6 +1,7 @@
 /** A word of a sentence that can be changed: a native select, which turns into a text field where a name is asked for. */
 
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { normalizeName, removeBidiControls } from '#/engine/designs/normalize-name';
 import { ChevronDownIcon, cx } from '#/web/ui';
 import styles from './Choice.module.css';
 
@@ -78,7 +79,8 @@ function TextEntry({
     if (isClosed.current) return;
     isClosed.current = true;
     onClose(byKey);
-    if (text.trim()) option.onEnter(text.trim());
+    const name = normalizeName(text.trim());
+    if (name) option.onEnter(name);
   }
   function handleKeyDown(event: KeyboardEvent<HTMLInputElement>): void {
     if (event.key !== 'Enter' && event.key !== 'Escape') return;
@@ -92,7 +94,7 @@ function TextEntry({
         className={styles.input}
         aria-label={label}
         placeholder={label}
-        defaultValue={option.initial}
+        defaultValue={removeBidiControls(option.initial ?? '')}
         enterKeyHint="done"
         maxLength={MAX_NAME_LENGTH}
         autoCapitalize="none"

@@ -120,7 +120,7 @@ export function FlowBoard({ getNotes }: Pick<Board, 'getNotes'>) {
   }, [focus]);
 
   const describe = (address: Address) =>
-    capitalize(formatCard(getBlock(design, address)[address.index] as Card));
+    capitalize(formatCard(getBlock(design, address)[address.index] as Card, design.flows[address.flow]?.on));
   function finishEdit(address: Address, message: string, isNew = false): void {
     setVersion(version + 1);
     setFocus({ id: getAddressId(address), isNew });

@@ -1,6 +1,16 @@
 /** Choices of names and values, which several sentences share. */
 
+import {
+  type Comparison,
+  getOperator,
+  getSide,
+  isNumeric,
+  OPERATORS,
+  type Operator,
+} from '#/engine/designs/comparison';
 import { getOperand, isReservedValue, listParts } from '#/engine/designs/compile-flow';
+import { OPERATOR_TEXTS } from '#/engine/designs/format-design';
+import { removeBidiControls } from '#/engine/designs/normalize-name';
 import type { Constant, Design, PartKind } from '#/engine/designs/schema';
 import { type Draft, listAllCards } from '../../model/card-tree';
 import { DEFAULT_PART_NAMES, ensurePart } from '../../model/edit-design';
@@ -99,16 +109,23 @@ function parseConstant(text: string): Constant {
   if (text === 'true' || text === 'false') return text === 'true';
   // An input method may type full-width digits.
   const digits = text.normalize('NFKC').replace('−', '-');
-  return /^-?\d+$/.test(digits) ? Number(digits) : text.replace(/^["“'](.+)["”']$/, '$1');
+  return /^-?\d+$/.test(digits) ? Number(digits) : removeBidiControls(text).replace(/^["“'](.+)["”']$/, '$1');
 }
 
-export const createConstantEntry = (onChange: (value: Constant) => void): TextOption => ({
-  label: 'Type a number or text…',
+export const createConstantEntry = (
+  onChange: (value: Constant) => void,
+  needsNumber = false,
+): TextOption => ({
+  label: needsNumber ? 'Type a number…' : 'Type a number or text…',
   onEnter: (text) => onChange(parseConstant(text)),
 });
 
 /** Lists the numbers and texts that the design has, so that none needs to be typed twice. */
-export function listConstantOptions(design: Design, current: unknown): Option<Constant>[] {
+export function listConstantOptions(
+  design: Design,
+  current: unknown,
+  needsNumber = false,
+): Option<Constant>[] {
   const values = [
     ...Object.values(design.items ?? {}).map(({ start }) => start),
     ...listAllCards(design).map(getOperand),
@@ -117,8 +134,8 @@ export function listConstantOptions(design: Design, current: unknown): Option<Co
   const outcomes = listAllCards(design)
     .filter((card) => 'if' in card && card.if === 'last')
     .map(getOperand);
-  const known = [...new Set(values)].filter(
-    (value) => typeof value !== 'object' && !outcomes.includes(value),
+  const known = [...new Set(values)].filter((value) =>
+    needsNumber ? typeof value === 'number' : typeof value !== 'object' && !outcomes.includes(value),
   );
   return [...new Set([0, 1, ...known.slice(0, MAX_SUGGESTED_VALUES), current])]
     .filter(
@@ -128,33 +145,29 @@ export function listConstantOptions(design: Design, current: unknown): Option<Co
     .map((value) => ({ value, label: typeof value === 'string' ? `“${value}”` : String(value) }));
 }
 
-interface Comparison<Side> {
-  readonly is?: Side | undefined;
-  readonly isNot?: Side | undefined;
-}
-
 /** Returns a comparison with another right side. */
-export const withSide = <Side,>({ is }: Comparison<unknown>, side: Side): Comparison<Side> =>
-  is === undefined ? { isNot: side } : { is: side };
+export const withSide = <Side,>(comparison: Comparison<unknown>, side: Side): Comparison<Side> => ({
+  [getOperator(comparison)]: side,
+});
 
 export function ComparisonChoice<Side>({
-  value: { is, isNot },
+  value,
   onChange,
 }: {
   value: Comparison<Side>;
   onChange: (value: Comparison<Side>) => void;
 }) {
+  function setOperator(operator: Operator): void {
+    const side = getSide(value);
+    const needsNumber = isNumeric({ [operator]: side }) && isReservedValue(side);
+    onChange({ [getOperator(value)]: undefined, [operator]: needsNumber ? 0 : side });
+  }
   return (
     <Choice
       label="Comparison"
-      value={is === undefined ? 'is not' : 'is'}
-      options={[
-        { value: 'is', label: 'is' },
-        { value: 'is not', label: 'is not' },
-      ]}
-      onChange={(verb) =>
-        onChange({ is: undefined, isNot: undefined, [verb === 'is' ? 'is' : 'isNot']: is ?? isNot })
-      }
+      value={getOperator(value)}
+      options={OPERATORS.map((operator) => ({ value: operator, label: OPERATOR_TEXTS[operator] }))}
+      onChange={setOperator}
     />
   );
 }

@@ -1,6 +1,7 @@
 /** A design's promises as sentences, including the endings that it forbids. */
 
 import { Fragment } from 'react';
+import { getSide, isNumeric } from '#/engine/designs/comparison';
 import { ANSWER_TEXTS, formatFact, formatHappened, formatProperty } from '#/engine/designs/format-design';
 import { listBuiltInProperties } from '#/engine/designs/promises';
 import type { Answer, Design, DesignPromise, Fact } from '#/engine/designs/schema';
@@ -77,13 +78,17 @@ function Predicate({ value: fact, onChange }: Editable<Fact>) {
         onChange={(times) => onChange({ ...fact, times })}
       />
     );
-  const side = fact.is ?? fact.isNot;
+  const side = getSide(fact);
+  const needsNumber = isNumeric(fact);
   const setSide = (value: typeof side) => onChange({ ...fact, ...withSide(fact, value) });
   const options: Option<typeof side>[] = [
-    ...toOptions(['present', 'missing']),
-    ...listNames(design, 'item').map((item) => ({ value: { item }, label: `equal to ${item}` })),
+    ...toOptions(needsNumber ? [] : ['present', 'missing']),
+    ...listNames(design, 'item').map((item) => ({
+      value: { item },
+      label: needsNumber ? item : `equal to ${item}`,
+    })),
     { value: { request: true }, label: `${fact.user ?? 'the user'}’s value` },
-    ...listConstantOptions(design, side),
+    ...listConstantOptions(design, side, needsNumber),
   ];
   return (
     <>
@@ -92,7 +97,7 @@ function Predicate({ value: fact, onChange }: Editable<Fact>) {
         label="Value"
         value={side}
         options={options}
-        textOptions={[createConstantEntry(setSide)]}
+        textOptions={[createConstantEntry(setSide, needsNumber)]}
         onChange={setSide}
       />
     </>
@@ -115,8 +120,7 @@ function FactWords({
     ...others.map(getSubject),
     ...(onRemove ? [{ value: null, label: 'Remove this condition' }] : []),
   ];
-  const isShared =
-    'item' in fact && !design.items?.[fact.item]?.per && typeof (fact.is ?? fact.isNot) !== 'object';
+  const isShared = 'item' in fact && !design.items?.[fact.item]?.per && typeof getSide(fact) !== 'object';
   return (
     <>
       <Choice<Fact | null>

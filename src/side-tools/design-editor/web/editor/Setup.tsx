@@ -148,18 +148,28 @@ export function Items() {
   );
 }
 
+const toggle = <Entry,>(list: readonly Entry[], entry: Entry): Entry[] =>
+  list.includes(entry) ? list.filter((other) => other !== entry) : [...list, entry];
+
 export function Failures() {
   const { design, edit } = useEditor();
-  const { without = [] } = design;
+  const { without = [], reliable = [] } = design;
   const items = FAILURE_KINDS.map((kind) => ({
     id: kind,
     label: capitalize(kind),
     checked: !without.includes(kind),
     onSelect: () =>
       edit((draft) => {
-        draft.without = without.includes(kind)
-          ? without.filter((other) => other !== kind)
-          : [...without, kind];
+        draft.without = toggle(without, kind);
+      }),
+  }));
+  const parts = Object.keys(design.parts).map((part) => ({
+    id: part,
+    label: `${part} can fail`,
+    checked: !reliable.includes(part),
+    onSelect: () =>
+      edit((draft) => {
+        draft.reliable = toggle(reliable, part);
       }),
   }));
   return (
@@ -169,6 +179,14 @@ export function Failures() {
         variant="quiet"
         icon={<ChevronDownIcon size={16} />}
         items={items}
+      />
+      <Menu
+        label={
+          reliable.length > 0 ? `All parts but ${formatList([...new Set(reliable)])}` : 'All parts can fail'
+        }
+        variant="quiet"
+        icon={<ChevronDownIcon size={16} />}
+        items={parts}
       />
     </Section>
   );
