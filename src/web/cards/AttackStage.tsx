@@ -34,12 +34,12 @@ export function AttackStage({ choices, onMove, ...stageProps }: AttackStageProps
     const reach = Math.max(MIN_TARGET_HEIGHT, height);
     return (
       <g key={target.at.join()} className={styles.target}>
-        <g transform={`translate(${x + width / 2 - 7} ${Math.max(12, y - height / 2 + 2)})`}>
+        <g transform={`translate(${x + width / 2 - 7} ${y + height / 2})`}>
           <circle r={12} />
           <path d={target.choices.some(({ move }) => move) ? 'M-3-4.5 4.5 0-3 4.5z' : 'M-4-4 4 4M4-4-4 4'} />
         </g>
         {/* A menu needs an HTML element as its anchor. It also covers the badge. */}
-        <foreignObject x={x - width / 2} y={y - reach / 2 - 10} width={width + 5} height={reach + 10}>
+        <foreignObject x={x - width / 2} y={y - reach / 2} width={width + 5} height={reach + 12}>
           <div
             aria-hidden="true"
             data-target={target.choices[0]?.actor}

@@ -328,15 +328,15 @@ function renderContent(view: View): Content {
   return { rules: renderGoals(view), feedback: phase.matches(SLOW) ? JUDGING : '', controls: null };
 }
 
-/** Scrolls the stage and its caption out from under a phone's controls. */
+/** Scrolls the stage and its caption into sight, above a phone's controls. */
 function uncoverStage(panel: HTMLElement): void {
   const [stage, caption, controls] = ['design-stage', 'narration', 'feedback'].map((part) =>
     panel.querySelector(`[data-part="${part}"]`)?.getBoundingClientRect(),
   );
   if (!stage || !caption || !controls || controls.right <= stage.left) return;
-  const distance = Math.min(stage.top, caption.bottom - controls.top);
+  const distance = Math.min(stage.top, Math.max(0, caption.bottom + 8 - controls.top));
   const isSticky = panel.querySelector('[data-tone="success"]') === null;
-  if (isSticky && distance > 0) window.scrollBy(0, distance);
+  if (isSticky) window.scrollBy(0, distance);
 }
 
 export function DarePanel(props: DarePanelProps) {
@@ -356,7 +356,7 @@ export function DarePanel(props: DarePanelProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the controls come back after a replay.
   useEffect(() => {
     if (ref.current && run) uncoverStage(ref.current);
-  }, [run, isReplay]);
+  }, [run, isReplay, step]);
 
   return (
     <div ref={ref} className={styles.dare}>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { listChoices } from '#/engine/designs/by-hand/choices';
-import { Referee } from '#/engine/designs/by-hand/referee';
+import { getMoveId, Referee } from '#/engine/designs/by-hand/referee';
 import { compileDesign } from '#/engine/designs/compile-design';
 import { describeRun } from '#/engine/designs/describe-run';
 import { createDesign } from '#/engine/designs/designs.fixture';
@@ -99,14 +99,8 @@ it('lets a user say that the retries never end', () => {
 it('offers a late request, a worker and a user as separate targets', () => {
   const users = TWO_USERS.users.map((user) => ({ ...user, retries: 'same key' as const }));
   const { targets } = play([{ write: 'x' }], { users }, 'request.0 late.0 request.1');
-  expect(targets.map(({ choices }) => choices.map(({ move }) => move))).toEqual([
-    [
-      { kind: 'request', user: 0 },
-      { kind: 'give up', user: 0 },
-    ],
-    [{ kind: 'step', execution: 1 }],
-    [{ kind: 'step', execution: 0 }],
-  ]);
+  const moves = targets.map(({ choices }) => choices.map(({ move }) => move && getMoveId(move)).join(' '));
+  expect(moves.sort()).toEqual(['request.0 give-up.0', 'step.0', 'step.1']);
 });
 
 it('lingers on the failure, on the last change and at the end', () => {

@@ -89,14 +89,17 @@ export function getFlight(stage: Stage, event: RunEvent, leg: Leg): Flight | nul
   const execution = actor ?? event.state.executions.find(({ serial }) => serial === event.before.nextSerial);
   if (!execution) return null;
   const { name, on, service } = getFlow(program, execution);
-  const worker = getWorkerPlace(stage, execution).at;
+  const { at, size } = getWorkerPlace(stage, execution);
+  // Messages stop at the worker's edge, so that they don't hide what it knows.
+  const isUpward = actor ? getStep(program, actor).kind === 'reply' : kind === 'request';
+  const worker: Point = [at[0], at[1] + (isUpward ? -1 : 1) * (size[1] / 2 + 8)];
   if (!actor) {
     const source = kind === 'request' ? (stage.users[execution.user] as StagePlace) : getPart(stage, on);
     const { route } = getLink(source, getPart(stage, service));
-    return createFlight(kind === 'request' ? { text: shorten(name) } : { glyph: 'mail' }, [...route, worker]);
+    return createFlight(kind === 'request' ? { text: shorten(name) } : { glyph: 'mail' }, [...route.slice(0, -1), worker]);
   }
   const { route: link, middle } = getStepLink(stage, actor);
-  const route = [worker, ...link];
+  const route = [worker, ...link.slice(1)];
   const halfway = route.indexOf(middle);
   const isLate = actor.status === 'late';
   if (leg === 'answer')

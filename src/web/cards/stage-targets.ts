@@ -15,7 +15,9 @@ function locateMove(stage: Stage, move: Move): Box | undefined {
   const { program, run } = stage;
   if ('user' in move) {
     const { at, size } = stage.users[move.user] as Box;
-    return { at, size: [1.6 * PERSON_SIZE, size[1]] };
+    // The badge at its corner must stay above the user's name.
+    const height = PERSON_SIZE - 10;
+    return { at: [at[0], at[1] + (height - size[1]) / 2], size: [1.6 * PERSON_SIZE, height] };
   }
   if ('slot' in move) return stage.parts.get((program.slots[move.slot] as Slot).item.store);
   if ('service' in move) return getPart(stage, move.service);
@@ -30,7 +32,7 @@ function locateMove(stage: Stage, move: Move): Box | undefined {
 }
 
 /**
- * Lists the targets from large to small, so that a worker lies on top of its service.
+ * Lists the targets from wide to narrow, so that a worker lies on top of its service.
  * @param choices Those after the last event of the stage's run.
  */
 export function listTargets(stage: Stage, choices: readonly Choice[]): Target[] {
@@ -42,5 +44,5 @@ export function listTargets(stage: Stage, choices: readonly Choice[]): Target[] 
     const id = box.at.join();
     targets.set(id, { at: box.at, size: box.size, choices: [...(targets.get(id)?.choices ?? []), choice] });
   }
-  return [...targets.values()].sort((a, b) => b.size[1] - a.size[1]);
+  return [...targets.values()].sort((a, b) => b.size[0] - a.size[0]);
 }

@@ -84,7 +84,7 @@ export function strikeOut(block: Block): Block {
     [-reach, block.height / 2 + 1],
     [reach, block.height / 2 + 1],
   ]);
-  return { ...block, shapes: [...block.shapes, path(line, { stroke: '--ink-2', width: 1.3 })] };
+  return { ...block, shapes: [...block.shapes, path(line, { stroke: '--ink-2', width: 1.2, opacity: 0.6 })] };
 }
 
 /** Puts blocks below each other. Empty ones take no gap. */
