@@ -55,7 +55,7 @@ test('breaks a design in the picture, and gives the verdict after the replay', a
   await press(page, 'Let the rest run');
   await expect(getByPart(page, 'running-card')).toBeInViewport();
   await expect(headline(page)).toHaveCount(0);
-  await expect(getByPart(page, 'design-stage')).toContainText('happened twice!');
+  await expect(getByPart(page, 'design-stage')).toContainText('happened twice');
   await expect(headline(page)).toContainText('You broke it');
 });
 

@@ -71,7 +71,7 @@ it.each([
 it.each([
   ['request', 'same key', 'try 2 / key A1 / key known', undefined],
   ['user', 'new key', 'try 2 / key A / key known', undefined],
-  ['request', 'new key', 'try 2 / key A2', 'But “charge” happened twice!'],
+  ['request', 'new key', 'try 2 / key A2', 'But “charge” happened twice.'],
 ] as const)('shows the %s’s key on a retry with the %s', (key, retries, retry, complaint) => {
   const { workers, speech, listTraces } = play(
     [{ call: 'charge', at: 'bank', key }],
@@ -93,7 +93,7 @@ it('shows the write that has lost', () => {
 
 it('lets a user say that the retries never end', () => {
   const users = [{ name: 'Ann', asks: 'main', retries: 'same key', insists: true } as const];
-  expect(play([{ read: 'x', stop: true }], { users }, 'rest').speech).toBe('I have to retry for ever!');
+  expect(play([{ read: 'x', stop: true }], { users }, 'rest').speech).toBe('I have to retry for ever.');
 });
 
 it('offers a late request, a worker and a user as separate targets', () => {

@@ -154,12 +154,14 @@ export function fitContents(
   );
 }
 
-/** Lists the parts other than services that a card or a promise uses. */
-function listUsedParts({ design, steps, flows, items }: Program): string[] {
+/** Lists the parts other than services that a card or the broken promise uses. */
+function listUsedParts({ program, broken }: StageSource): string[] {
+  const { design, steps, flows, items } = program;
+  const facts = typeof broken === 'object' ? listFacts(broken) : [];
   const used = new Set([
     ...steps.map(({ part }) => part),
     ...flows.map(({ on }) => on),
-    ...design.promises.flatMap(listFacts).map((fact) => 'item' in fact && items.get(fact.item)?.store),
+    ...facts.map((fact) => 'item' in fact && items.get(fact.item)?.store),
   ]);
   return listParts(design, 'database', 'cache', 'queue', 'outside').filter((name) => used.has(name));
 }
@@ -239,6 +241,8 @@ function requestService(source: StageSource, name: string, frames: readonly numb
 function requestPart(source: StageSource, name: string, frames: readonly number[]): PartRequest {
   const kind = source.program.design.parts[name];
   const contents = listDistinct(frames.map((frame) => getContents(source, name, frame)));
+  // A queue needs about 100 units, with one neighbour or with two.
+  const queueWeight = listUsedParts(source).length > 2 ? 3 : 1.6;
   const getTokenSize = (width: number) =>
     source.looks &&
     contents.every((each) => fitContents(each, Infinity, LARGE_TOKEN_SIZE).width <= width - 2 * PADDING)
@@ -247,7 +251,7 @@ function requestPart(source: StageSource, name: string, frames: readonly number[
   return {
     name,
     shape: kind === 'database' ? 'database' : 'box',
-    weight: kind === 'queue' ? 3 : 4,
+    weight: kind === 'queue' ? queueWeight : 4,
     maxWidth: 350,
     getHeight(width) {
       const { above, below } = fitHeading(source.program, name, width);
@@ -282,7 +286,7 @@ function fitSpeech(source: StageSource) {
     users.length > MAX_COLUMNS ? `${shorten(users[speech.user]?.name ?? '')}: ${speech.text}` : speech.text;
   const fitBubble = (width: number) => fitToken({ text, tone: HARM, look: 'solid', size: TEXT_SIZE }, width);
   const narrow = fitBubble((STAGE_WIDTH - PERSON_SIZE) / 2 - TAIL_LENGTH);
-  const isBeside = users.length === 1 && narrow.height <= PERSON_SIZE;
+  const isBeside = users.length === 1 && narrow.height <= PERSON_SIZE + TAIL_LENGTH;
   return { ...speech, isBeside, block: isBeside ? narrow : fitBubble(STAGE_WIDTH) };
 }
 
@@ -294,7 +298,7 @@ function placeBubble(
   const [x] = (users[speech.user] as StagePlace).at;
   const side = x > STAGE_WIDTH / 2 ? -1 : 1;
   const at: Point = speech.isBeside
-    ? [x + side * ((PERSON_SIZE + width) / 2 + TAIL_LENGTH), PERSON_SIZE / 2]
+    ? [x + side * ((PERSON_SIZE + width) / 2 + TAIL_LENGTH), Math.max(height, PERSON_SIZE) / 2]
     : [clamp(x, width / 2, STAGE_WIDTH - width / 2), height / 2];
   return { ...speech, at, size: [width, height] };
 }
@@ -306,11 +310,11 @@ export function createStage(source: StageSource, firstFrame = 0): Stage {
   const frames = Array.from({ length }, (_, i) => firstFrame + i);
   const users = program.users.map(({ name }) => requestUser(name, STAGE_WIDTH / 2));
   const services = listParts(program.design, 'service').map((name) => requestService(source, name, frames));
-  const others = listUsedParts(program).map((name) => requestPart(source, name, frames));
+  const others = listUsedParts(source).map((name) => requestPart(source, name, frames));
   const speech = fitSpeech(source);
   const { places, height } = layOutStage(
     [users, services, others],
-    speech && !speech.isBeside ? speech.block.height + TAIL_LENGTH : 0,
+    speech ? Math.max(0, speech.block.height + (speech.isBeside ? -PERSON_SIZE : TAIL_LENGTH)) : 0,
   );
   const parts = new Map(
     [...services, ...others].map(({ name, fill }, i) => [name, fill(places[users.length + i] as StagePlace)]),

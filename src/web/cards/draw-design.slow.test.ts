@@ -90,7 +90,9 @@ function expectLegibleFrames(stage: Stage, first: number, count: number): void {
     const workers = lanes.filter(({ lifetimes }) => lifetimes.some(({ start }) => start <= first + i + 1));
     // No edge of a worker or a tag cuts through a text.
     expect(
-      texts.filter((text) => [...workers, ...tags].some((box) => overlaps(box, text) && !contains(box, text))),
+      texts.filter((text) =>
+        [...workers, ...tags].some((box) => overlaps(box, text) && !contains(box, text)),
+      ),
     ).toEqual([]);
     for (const leg of listLegs(event)) {
       const { route = [], shapes = [] } = getFlight(stage, event, leg) ?? {};
@@ -171,6 +173,23 @@ it.each(['constructor', '__proto__'])('shows an item called %s by its name', (na
   );
   const texts = listTexts(drawDesign(createStage({ program, looks: {}, run: null }), 0));
   expect(texts.map(({ text }) => text)).toContain(`${name}: name`);
+});
+
+it('shows a timer’s new keys, an amount, and a part that never fails', () => {
+  const steps = [
+    { call: 'pay', at: 'bank', key: 'run' },
+    { change: 'y', by: 5, subtracts: true },
+  ] as const;
+  const design = createDesign([...steps], { users: [], reliable: ['bank'] });
+  const stage = createPlayedStage(
+    { ...design, flows: design.flows.map((flow) => ({ ...flow, on: 'timer' })) },
+    99,
+  );
+  expectLegible(stage);
+  const flight = getFlight(stage, stage.run?.events[2] ?? expect.unreachable(), 'request');
+  expect(listTexts([...drawDesign(stage, 5), ...(flight?.shapes ?? [])]).map(({ text }) => text)).toEqual(
+    expect.arrayContaining(['pay, key #1', 'pay, key #2', 'take 5', 'bank (never fails)']),
+  );
 });
 
 it('shows no cheering and nothing green beside the harm', () => {

@@ -18,6 +18,7 @@ import {
   getContents,
   getMoment,
   getPart,
+  getWorkerPlace,
   type Lane,
   PERSON_SIZE,
   type Stage,
@@ -115,6 +116,8 @@ function describeUser(moment: Moment, user: number): readonly [text: string, moo
   const { phase, told } = moment.state.users[user] as UserState;
   if (phase === 'new') return ['', 'calm'];
   if (phase === 'waiting') return ['waits', 'waiting'];
+  // A user who has stopped trying mustn't look like the harm of a run that has none.
+  if (phase === 'done' && told !== 'ok' && !moment.broken) return [ANSWERS[told][0], 'calm'];
   if (told !== 'ok' || !moment.broken) return ANSWERS[told];
   return [ANSWERS.ok[0], listHarmedUsers(moment).includes(user) ? 'upset' : 'calm'];
 }
@@ -158,8 +161,10 @@ function locateFailure(stage: Stage, event: RunEvent): Point | undefined {
   if ('service' in event.move) return getCorner(event.move.service);
   if ('slot' in event.move) return getCorner((program.slots[event.move.slot] as Slot).item.store);
   const actor = getActor(event) as Execution;
-  if (event.failure === 'crash' || event.failure === 'slow')
-    return getCorner(getFlow(program, actor).service);
+  if (event.failure === 'crash' || event.failure === 'slow') {
+    const [, y] = getCorner(getFlow(program, actor).service) as Point;
+    return [getWorkerPlace(stage, actor).at[0], y];
+  }
   return getStepLink(stage, actor).middle;
 }
 

@@ -96,7 +96,10 @@ export function getFlight(stage: Stage, event: RunEvent, leg: Leg): Flight | nul
   if (!actor) {
     const source = kind === 'request' ? (stage.users[execution.user] as StagePlace) : getPart(stage, on);
     const { route } = getLink(source, getPart(stage, service));
-    return createFlight(kind === 'request' ? { text: shorten(name) } : { glyph: 'mail' }, [...route.slice(0, -1), worker]);
+    return createFlight(kind === 'request' ? { text: shorten(name) } : { glyph: 'mail' }, [
+      ...route.slice(0, -1),
+      worker,
+    ]);
   }
   const { route: link, middle } = getStepLink(stage, actor);
   const route = [worker, ...link.slice(1)];

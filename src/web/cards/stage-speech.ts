@@ -26,34 +26,34 @@ function describeFact({ program, looks, state }: Moment, fact: Fact, speaker: nu
   };
   if ('told' in fact) {
     const told = state.users[user]?.told;
-    return `But ${user === speaker ? 'I' : name} ${told === 'nothing' ? 'got no answer' : `was told “${told}”`}!`;
+    return `But ${user === speaker ? 'I' : name} ${told === 'nothing' ? 'got no answer' : `was told “${told}”`}.`;
   }
   if ('duplicated' in fact)
-    return `But ${formatItem(fact.duplicated)} ${isTrue(program, state, fact, user) ? 'has a' : 'has no'} duplicate!`;
+    return `But ${formatItem(fact.duplicated)} ${isTrue(program, state, fact, user) ? 'has a' : 'has no'} duplicate.`;
   if ('effect' in fact) {
     const verb = { never: 'never happened', once: 'has happened', 'more than once': 'happened again' }[
       getTimes(state, fact.effect, user)
     ];
-    return `But “${shorten(fact.effect)}” ${verb}${user === speaker ? '' : ` for ${name}`}!`;
+    return `But “${shorten(fact.effect)}” ${verb}${user === speaker ? '' : ` for ${name}`}.`;
   }
   const item = 'unsaved' in fact ? fact.unsaved : fact.item;
   const value = lookUp(program, state, item, user);
   if (value === null) return `Where is ${formatItem(item)}?`;
   if ('is' in fact && (fact.is === 'missing' || fact.is === 'present'))
     return `Why is ${formatItem(item)} there?`;
-  return `But ${formatItem(item)} says “${shorten(createValueFormat(looks)(item, value))}”!`;
+  return `But ${formatItem(item)} says “${shorten(createValueFormat(looks)(item, value))}”.`;
 }
 
 /** Describes two users who have got what only one may have. */
 function describeClash(facts: readonly Fact[]): string | undefined {
   const [first, second] = facts;
   if (facts.length !== 2 || !first?.user || !second?.user || first.user === second.user) return undefined;
-  if (facts.every((fact) => 'told' in fact && fact.told === 'ok')) return 'We were both told ok!';
+  if (facts.every((fact) => 'told' in fact && fact.told === 'ok')) return 'We were both told ok.';
   if (
     'item' in first &&
     facts.every((fact) => 'item' in fact && fact.item === first.item && fact.is === 'present')
   )
-    return `We both got ${shorten(first.item)}!`;
+    return `We both got ${shorten(first.item)}.`;
   return undefined;
 }
 
@@ -61,7 +61,7 @@ function describePromise(moment: Moment, promise: DesignPromise, user: number): 
   const { program, state } = moment;
   if ('atMost' in promise) {
     const count = countEffects(state, promise.effect, promise.each ? user : undefined);
-    return `But “${shorten(promise.effect)}” happened ${formatTimes(count)}!`;
+    return `But “${shorten(promise.effect)}” happened ${formatTimes(count)}.`;
   }
   const isForbidden = 'never' in promise || 'forbid' in promise;
   const facts = ('then' in promise ? promise.then : listFacts(promise)).filter(
@@ -81,7 +81,7 @@ export function getSpeech(moment: Moment): Speech | null {
   if (!broken) return null;
   const stuck = state.users.findIndex(({ phase }) => phase === 'waiting' || phase === 'unsure');
   if (broken === 'completion' && stuck >= 0)
-    return { user: stuck, text: `I have to ${program.users[stuck]?.retries ? 'retry' : 'wait'} for ever!` };
+    return { user: stuck, text: `I have to ${program.users[stuck]?.retries ? 'retry' : 'wait'} for ever.` };
 
   const named = typeof broken === 'object' ? listFacts(broken).map(({ user }) => user) : [];
   const harmed = broken === 'completion' ? state.messages.map(({ user }) => user) : listHarmedUsers(moment);
@@ -97,7 +97,7 @@ export function getSpeech(moment: Moment): Speech | null {
   const user =
     candidates.find((each) => named.includes(program.users[each]?.name)) ?? candidates[0] ?? active[0];
   if (user === undefined) return null;
-  if (broken === 'completion') return { user, text: 'This never finishes!' };
-  const text = broken === 'success' ? 'I never get an ok!' : describePromise(moment, broken, user);
+  if (broken === 'completion') return { user, text: 'This never finishes.' };
+  const text = broken === 'success' ? 'I never get an ok.' : describePromise(moment, broken, user);
   return text ? { user, text } : null;
 }
