@@ -54,6 +54,7 @@ function TextEntry({
   useEffect(() => {
     input.current?.focus();
     input.current?.select();
+    input.current?.scrollIntoView({ block: 'nearest' });
   }, []);
 
   useEffect(() => {
