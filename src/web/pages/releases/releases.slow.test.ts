@@ -103,5 +103,6 @@ it.each(Object.entries(progressFiles))(
 );
 
 it.each(listReleaseLinks(/^design/))('reads the cards in a link of $release', ({ hash }) => {
-  expect(judge(decodeDesign(hash.replace('#cards=', '')).design).status).toBe('holds');
+  // It has no promise, and had accepted a charge without an order, which is now listed.
+  expect(judge(decodeDesign(hash.replace('#cards=', '')).design).status).toBe('has problems');
 });
