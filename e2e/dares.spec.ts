@@ -144,7 +144,7 @@ test('sends your own design as a dare, which hints lead a colleague to break', a
 test('gives no green to a pass with caveats', async ({ page }) => {
   await open(page, getCardsPath(createDesign([{ write: 'x', only: 'present' }, { reply: 'ok' }])));
   await press(page, 'Safe', 'It’s safe');
-  await expect(headline(page)).toHaveText(/^It holds .* within limits$/);
+  await expect(headline(page)).toHaveText('No problem found so far, but the check has gaps');
   await expect(page.getByText('This card never took effect')).toBeInViewport();
 });
 

@@ -106,12 +106,12 @@ it('crashes the shop before the relay moves', () => {
 });
 
 it('shows a retry in every attack in which the site retries for ever', () => {
-  const { brief, arrangement, report } = attack('undo-half-a-trip', 'insert/insist confirm');
-  const endless = report.failureMap
+  const { brief, arrangement, verdict } = attack('undo-half-a-trip', 'insert/insist confirm');
+  const endless = verdict.report.failureMap
     .flatMap(({ attacks }) => attacks)
     .filter(({ property }) => property === 'completion');
   expect(endless).not.toEqual([]);
   for (const { moves } of endless)
     expect(moves.filter((move) => move.kind === 'request' && move.user === 1).length).toBeGreaterThan(1);
-  expect(explainHarm(brief, arrangement, 'completion').harm).toBe('Site retries for ever');
+  for (const run of endless) expect(explainHarm(brief, arrangement, run).harm).toBe('Site retries for ever');
 });

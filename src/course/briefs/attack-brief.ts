@@ -8,6 +8,7 @@ import type { FailureKind } from '#/engine/designs/schema';
 import type { Attack } from '#/engine/designs/search/attacks';
 import { type DesignReport, searchDesign } from '#/engine/designs/search/check-design';
 import { findBlocker } from '#/engine/designs/statements';
+import { type DesignVerdict, judgePromises } from '#/engine/designs/verdict/judge-design';
 import type { LoadedBrief } from '../puzzles/solution';
 import type { Brief, BriefCard } from '../schema/puzzle';
 import { type Arrangement, getStartArrangement, listNeedlessCards, parseArrangement } from './arrangement';
@@ -28,7 +29,7 @@ export interface NamedRematch extends Rematch {
 }
 
 export interface BriefResult {
-  readonly report: DesignReport;
+  readonly verdict: DesignVerdict;
   /** Set if the design breaks. */
   readonly attack: Attack | null;
   /** Set if it holds. */
@@ -123,9 +124,9 @@ function compileLastLoss({ loaded: { puzzle: brief, solution }, tried }: BriefAt
 /** Searches a design in slices, like `searchDesign`. A design that holds then faces the attack of the last loss. */
 export function* attackBrief(attempt: BriefAttempt): Generator<number, BriefResult> {
   const { loaded, arrangement } = attempt;
-  const report = yield* searchDesign(compileBrief(loaded.puzzle, arrangement) as Program);
-  if (report.verdict !== 'holds') return { report, attack: selectAttack(report), rematch: null };
+  const verdict = yield* judgePromises(compileBrief(loaded.puzzle, arrangement) as Program);
+  if (verdict.status !== 'holds') return { verdict, attack: selectAttack(verdict.report), rematch: null };
   const oldProgram = compileLastLoss(attempt);
   const moves = selectAttack(yield* searchDesign(oldProgram))?.moves ?? [];
-  return { report, attack: null, rematch: playRematch(loaded, arrangement, oldProgram, moves) };
+  return { verdict, attack: null, rematch: playRematch(loaded, arrangement, oldProgram, moves) };
 }

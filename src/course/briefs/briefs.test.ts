@@ -41,7 +41,7 @@ it.each([
   ['begin lock take commit ticket thank', 'A pizza is gone, with no ticket'],
 ])('breaks "%s"', (text, harm) => {
   const { attack } = structuredClone(checkDesign(compileBrief(brief, parse(text)) as Program));
-  expect(attack && explainHarm(brief, parse(text), attack.property).harm).toBe(harm);
+  expect(attack && explainHarm(brief, parse(text), attack).harm).toBe(harm);
 });
 
 it('finds the card of each step', () => {

@@ -1,10 +1,19 @@
 import { formatProperty } from '#/engine/designs/format-design';
-import type { Property } from '#/engine/designs/promises';
+import type { Program } from '#/engine/designs/program';
+import type { Attack } from '#/engine/designs/search/attacks';
+import { explainAttack } from '#/engine/designs/verdict/problems';
 import { canonicalJson } from '#/engine/sim';
 import type { Deck } from '../schema/puzzle';
 import type { Arrangement } from './arrangement';
+import { compileBrief } from './compile-brief';
 
-const DEFAULT_HARMS = { completion: 'The work never finishes', success: 'No request succeeds' };
+type BrokenRun = Omit<Attack, 'failures'>;
+
+export interface Harm {
+  /** What it means for people, as a headline. */
+  readonly harm: string;
+  readonly reason: string;
+}
 
 /** Returns a promise's first case that fits a design, or else the promise, which has the general reason. */
 export function findReason(promise: Deck['promises'][number], arrangement: Arrangement) {
@@ -15,30 +24,16 @@ export function findReason(promise: Deck['promises'][number], arrangement: Arran
   );
 }
 
-/** Without a queue, only a user who never gives up can keep a run from finishing. Undefined if several could. */
-function findEndlessRetrier({ system: { parts, users = [] } }: Deck): string | undefined {
-  const [user, ...others] = users.filter(({ insists }) => insists);
-  return others.length > 0 || Object.values(parts).includes('queue') ? undefined : user?.name;
-}
+/** Words a broken promise for which no author has words. */
+export const explainOwnHarm = (program: Program, run: BrokenRun): Harm => ({
+  harm: explainAttack(program, run).title,
+  reason: `That breaks this promise: ${formatProperty(run.property)}`,
+});
 
-/** Returns what a broken property means for people, and the brief's first reason that fits the design. */
-export function explainHarm(
-  deck: Deck,
-  arrangement: Arrangement,
-  property: Property,
-): { harm: string; reason: string } {
-  const retrier = property === 'completion' && findEndlessRetrier(deck);
-  if (retrier)
-    return {
-      harm: `${retrier} retries for ever`,
-      reason:
-        'Every try fails in the same way. A retry can’t help if it waits for something that will never come.',
-    };
-  if (typeof property === 'string')
-    return {
-      harm: DEFAULT_HARMS[property],
-      reason: `Every design must keep this promise: ${formatProperty(property)}`,
-    };
+/** Returns the author's words for a broken promise, with the first reason that fits the design. */
+export function explainHarm(deck: Deck, arrangement: Arrangement, run: BrokenRun): Harm {
+  const { property } = run;
+  if (typeof property === 'string') return explainOwnHarm(compileBrief(deck, arrangement) as Program, run);
   // A report from a worker has copies of the promises.
   const promise = deck.promises.find((other) => canonicalJson(other.promise) === canonicalJson(property));
   if (!promise) throw new Error(`${deck.id} doesn't promise this: ${formatProperty(property)}`);

@@ -1,13 +1,13 @@
 /** "Safe, or broken?": the learner commits to a verdict, and then attacks the design by hand. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
-import { explainHarm } from '#/course/briefs/explain-harm';
+import { explainHarm, explainOwnHarm } from '#/course/briefs/explain-harm';
 import { DARES_TITLE } from '#/course/dares/dare';
 import { getMoveId, type Position, RUN_TO_END } from '#/engine/designs/by-hand/referee';
 import { formatProperty } from '#/engine/designs/format-design';
-import { formatHeadline, formatRemainingRisk, listCaveats } from '#/engine/designs/format-report';
 import type { Property } from '#/engine/designs/promises';
-import { DEFAULT_MAX_FAILURES, type DesignReport } from '#/engine/designs/search/check-design';
+import { DEFAULT_MAX_FAILURES } from '#/engine/designs/search/check-design';
+import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
 import { formatCount } from '#/engine/text';
 import { Panel, type PanelProps } from '#/web/puzzle/Panel';
 import { ShareButton } from '#/web/puzzle/ShareButton';
@@ -97,10 +97,10 @@ const formatSearchStatus = ({ hasSearchFailed }: View): string =>
     : 'The search is trying every order of events…';
 
 function formatHint(view: View): string {
-  const { dare, report, choices, hintNumber, guidance } = view;
+  const { dare, verdict, choices, hintNumber, guidance } = view;
   if (hintNumber < GUIDING_HINT) return dare.hint;
-  if (!report || view.isGuidancePending) return formatSearchStatus(view);
-  if (!guidance && report.verdict !== 'holds') return formatHeadline(view.program, report);
+  if (!verdict || view.isGuidancePending) return formatSearchStatus(view);
+  if (!guidance && verdict.status !== 'holds') return verdict.headline;
   if (!guidance) return 'The search finds no attack. What stops yours?';
   const options = choices.flatMap(({ actor, action, move, failures }) => [
     { move, text: `Next is ${actor}: ${action}.` },
@@ -197,9 +197,10 @@ function renderEndTools(view: View) {
 
 function renderBroken(view: View, broken: Property): Content {
   const { deck, saved, isOwn } = view;
+  const run = { property: broken, moves: view.moves ?? [] };
   const { harm, reason } = deck
-    ? explainHarm(deck, deck.arrangement, broken)
-    : { harm: 'A promise is broken', reason: `The promise was: ${formatProperty(broken)}` };
+    ? explainHarm(deck, deck.arrangement, run)
+    : explainOwnHarm(view.program, run);
   const isRight = isOwn || saved.prediction === 'possible';
   if (view.phase.matches('sent'))
     return {
@@ -217,7 +218,7 @@ function renderBroken(view: View, broken: Property): Content {
       tone: 'failure',
       headline: {
         verdict: isRight ? 'Not yet' : 'Not quite',
-        text: deck ? `It breaks. ${harm}` : 'It breaks',
+        text: `It breaks. ${harm}`,
       },
       feedback: (
         <p>{`This is the search’s attack. ${deck ? '“Broken” counts once you have played an attack yourself.' : reason}`}</p>
@@ -237,38 +238,31 @@ function renderBroken(view: View, broken: Property): Content {
   };
 }
 
-/** The search's answer where no verdict is recorded, or it has no attack to show. Caveats take the green away. */
-function renderReport(view: View, report: DesignReport): Content {
-  const text = formatHeadline(view.program, report);
-  if (report.verdict !== 'holds')
-    return {
-      headline: {
-        text: report.attack ? 'The search’s attack is too long to show' : 'The search has no verdict',
-      },
-      feedback: <p>{text}</p>,
-      controls: view.next,
-      tools: renderEndTools(view),
-    };
-  const caveats = listCaveats(view.program, report);
-  const headline = { text: `${text.replace(/\.$/, '')}${caveats.length > 0 ? ', within limits' : ''}` };
+/** The editor's verdict, where none is recorded, or its attack is too long to show. Only a green one is graded. */
+function renderVerdict(view: View, { headline: text, caveats, problems, isGreen }: DesignVerdict): Content {
+  const headline = { text: text.replace(/\.$/, '') };
   const content = {
     headline,
     // The phone's controls stay on the screen, so a long list can't be among them.
-    rules: caveats.length > 0 && renderList('The limits of this verdict:', caveats, styles.promises),
-    feedback: <p>{formatRemainingRisk(report)}</p>,
+    rules: renderList(
+      'The search’s result:',
+      [...problems.map(({ title }) => title), ...caveats],
+      styles.promises,
+    ),
+    feedback: null,
     controls: view.next,
     tools: renderEndTools(view),
   };
-  if (view.isOwn || caveats.length > 0) return content;
+  if (view.isOwn || !isGreen) return content;
   return view.saved.prediction === 'impossible'
     ? { ...content, tone: 'success', headline: { ...headline, verdict: 'Right' } }
     : { ...content, tone: 'failure', headline: { ...headline, verdict: 'Not quite' } };
 }
 
-function renderSafe(view: View, report: DesignReport): Content {
+function renderSafe(view: View, verdict: DesignVerdict): Content {
   const { dare, saved, answers } = view;
   const { reasons = [] } = dare;
-  const text = formatHeadline(view.program, report).replace(/\.$/, '');
+  const text = verdict.headline.replace(/\.$/, '');
   const miss = { tone: 'failure', headline: { verdict: 'Not quite', text } } as const;
   const isRight = saved.prediction === 'impossible';
   if (view.phase.matches({ revealed: 'safe' }))
@@ -276,7 +270,7 @@ function renderSafe(view: View, report: DesignReport): Content {
       ...(isRight || dare.reasons
         ? { tone: 'success', headline: { verdict: dare.reasons ? 'Right reason' : 'Right', text } }
         : miss),
-      feedback: <p>{`${dare.explanation} ${formatRemainingRisk(report)}`}</p>,
+      feedback: <p>{`${dare.explanation} ${verdict.caveats.join(' ')}`}</p>,
       controls: view.next,
       tools: renderEndTools(view),
     };
@@ -308,9 +302,9 @@ function renderUnplayable(view: View): Content {
 }
 
 function renderRevealed(view: View): Content {
-  const { phase, report } = view;
-  if (report)
-    return phase.matches({ revealed: 'reported' }) ? renderReport(view, report) : renderSafe(view, report);
+  const { phase, verdict } = view;
+  if (verdict)
+    return phase.matches({ revealed: 'reported' }) ? renderVerdict(view, verdict) : renderSafe(view, verdict);
   return {
     feedback: formatSearchStatus(view),
     controls: !view.deck && <Button onClick={view.undo}>Back to your attack</Button>,
@@ -341,7 +335,7 @@ function uncoverStage(panel: HTMLElement): void {
 
 export function DarePanel(props: DarePanelProps) {
   const state = useDare(props);
-  const { phase, dare, program, run, replay, broken, report } = state;
+  const { phase, dare, program, run, replay, broken, verdict } = state;
   const { path } = useRouteContext();
   const isReplay = phase.hasTag('replaying') || phase.hasTag('broken');
   const view: View = { ...props, ...state, getHref: (to) => hrefTo(path, to) };
@@ -393,9 +387,7 @@ export function DarePanel(props: DarePanelProps) {
                 <p>{dare.situation}</p>
               </Disclosure>
             )}
-            {phase.matches('revealed') && report?.verdict === 'holds' && (
-              <Coverage program={program} report={report} />
-            )}
+            {phase.matches('revealed') && verdict?.status === 'holds' && <Coverage verdict={verdict} />}
             {props.isOwn && !content.headline && renderShareButton(view)}
           </DareBoard>
         }

@@ -28,7 +28,7 @@ function toCardMark(
   arrangement: Arrangement,
   { kind, place, attacks: [attack] }: FailureMark,
 ): CardMark {
-  const harm = attack && explainHarm(brief, arrangement, attack.property).harm;
+  const harm = attack && explainHarm(brief, arrangement, attack).harm;
   const consequence = harm
     ? `${harm}${attack.failures > 1 ? ', with a second failure' : ''}`
     : 'no harm alone';
@@ -96,7 +96,7 @@ export function listAttackMarks(
   const last = events.at(-1);
   if (attack.property === 'completion' && last) {
     const cardId = findEventCardId(brief, arrangement, program, last);
-    const consequence = explainHarm(brief, arrangement, attack.property).harm;
+    const consequence = explainHarm(brief, arrangement, attack).harm;
     return [{ cardId, isBefore: false, failures: 'Every try ends here', consequence, attack }];
   }
   const failures = events.flatMap((event) => {

@@ -6,7 +6,8 @@ import { PREPARED_DARES } from '#/course/dares/prepared-dares';
 import type { SavedPlay } from '#/course/puzzles/solution';
 import { Referee } from '#/engine/designs/by-hand/referee';
 import { createDesign } from '#/engine/designs/designs.fixture';
-import { checkDesign } from '#/engine/designs/search/check-design';
+import { finishSearch } from '#/engine/designs/search/check-design';
+import { judgePromises } from '#/engine/designs/verdict/judge-design';
 import { type DareInput, dareMachine } from './dare-machine';
 import { toRuling } from './use-referee';
 
@@ -23,7 +24,9 @@ const createPlay = (moves: string): SavedPlay => ({
 
 const machine = dareMachine.provide({
   actors: {
-    referee: fromPromise(async ({ input }) => toRuling(new Referee(input.program).replay(input.ids) ?? undefined)),
+    referee: fromPromise(async ({ input }) =>
+      toRuling(new Referee(input.program).replay(input.ids) ?? undefined),
+    ),
   },
 });
 
@@ -43,7 +46,8 @@ function start(input: Partial<DareInput> = {}) {
     send,
     getContext,
     play: (moves: string) => send({ type: 'change play', saved: createPlay(moves) }),
-    search: () => send({ type: 'end search', report: checkDesign(getContext().loaded.program) }),
+    search: () =>
+      send({ type: 'end search', verdict: finishSearch(judgePromises(getContext().loaded.program)) }),
   };
 }
 

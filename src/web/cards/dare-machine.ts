@@ -10,7 +10,7 @@ import { MAX_MOVES } from '#/course/puzzles/play-limits';
 import type { SavedPlay } from '#/course/puzzles/solution';
 import type { Position } from '#/engine/designs/by-hand/referee';
 import type { Program } from '#/engine/designs/program';
-import type { DesignReport } from '#/engine/designs/search/check-design';
+import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
 import { askReferee, type Ruling, toRuling } from './use-referee';
 
 /** The first hint says where to look. The second gives an attack, move by move. */
@@ -30,7 +30,7 @@ export interface DareInput {
 interface DareContext extends DareInput, Ruling {
   /** The ids of the moves that the ruling is about. */
   readonly judged: readonly string[] | null;
-  readonly report: DesignReport | null;
+  readonly verdict: DesignVerdict | null;
   /** The first event that the learner hasn't seen, counted from 1. Null after Undo or a reload. */
   readonly firstNewEvent: number | null;
   /** The hint on show, or 0. */
@@ -39,15 +39,15 @@ interface DareContext extends DareInput, Ruling {
 
 type DareEvent =
   | { readonly type: 'change play'; readonly saved: SavedPlay }
-  | { readonly type: 'end search'; readonly report: DesignReport }
+  | { readonly type: 'end search'; readonly verdict: DesignVerdict }
   | { readonly type: 'show hint'; readonly hintNumber: number }
   | { readonly type: 'end replay' };
 
 const getAttack = ({ saved }: DareContext) => splitMoves(saved.moves).attack;
 
 /** Returns the search's attack, unless it is too long to play. */
-export const getPlayableAttack = ({ report }: DareContext) =>
-  report?.attack && report.attack.moves.length <= MAX_MOVES ? report.attack : null;
+export const getPlayableAttack = ({ verdict }: DareContext) =>
+  verdict?.report.attack && verdict.report.attack.moves.length <= MAX_MOVES ? verdict.report.attack : null;
 
 function applyRuling(context: DareContext, ruling: Ruling): Partial<DareContext> {
   const { position, judged } = context;
@@ -81,8 +81,8 @@ export const dareMachine = setup({
       firstNewEvent !== null &&
       (position.broken.length > 0 || position.moves.length > firstNewEvent),
     hasAttack: ({ context }) => getPlayableAttack(context) !== null,
-    isKnownSafe: ({ context }) => hasDeck(context.loaded.dare) && context.report?.verdict === 'holds',
-    hasReport: ({ context }) => context.report !== null,
+    isKnownSafe: ({ context }) => hasDeck(context.loaded.dare) && context.verdict?.status === 'holds',
+    hasVerdict: ({ context }) => context.verdict !== null,
     isSolved: ({ context: { loaded, saved } }) =>
       hasDeck(loaded.dare) && isDareSolved(loaded.dare, saved.moves, null),
   },
@@ -95,7 +95,7 @@ export const dareMachine = setup({
     position: sent,
     isTooLarge: false,
     judged: null,
-    report: null,
+    verdict: null,
     firstNewEvent: sent ? 1 : null,
     hintNumber: 0,
   }),
@@ -113,7 +113,7 @@ export const dareMachine = setup({
         hintNumber: Math.min(context.hintNumber, saved.hints),
       })),
     },
-    'end search': { actions: assign({ report: ({ event }) => event.report }) },
+    'end search': { actions: assign({ verdict: ({ event }) => event.verdict }) },
   },
   states: {
     routing: {
@@ -164,7 +164,7 @@ export const dareMachine = setup({
           always: [
             { guard: 'hasAttack', target: 'replaying' },
             { guard: 'isKnownSafe', target: 'asking' },
-            { guard: 'hasReport', target: 'reported' },
+            { guard: 'hasVerdict', target: 'reported' },
           ],
         },
         replaying: { tags: 'replaying', on: { 'end replay': 'broken' } },

@@ -19,7 +19,7 @@ import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { briefMachine } from './brief-machine';
 import { createQuotedFormat } from './stage-words';
 import { useCardEditor } from './use-card-editor';
-import { designClient } from './use-design-report';
+import { designClient } from './use-design-verdict';
 import { useReplay } from './use-replay';
 
 const fallback = async () => (await import('#/web/workers/design-jobs')).attackBriefDesign;
@@ -103,7 +103,7 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
     hasWon,
     result,
     attack,
-    loss: attack && explainHarm(brief, arrangement, attack.property),
+    loss: attack && explainHarm(brief, arrangement, attack),
     run,
     replay,
     undo() {

@@ -10,7 +10,7 @@ import { getMoveId } from '#/engine/designs/by-hand/referee';
 import { describeRun } from '#/engine/designs/describe-run';
 import { type DareInput, dareMachine, GUIDING_HINT, getPlayableAttack } from './dare-machine';
 import { createQuotedFormat } from './stage-words';
-import { useDesignReport } from './use-design-report';
+import { useDesignVerdict } from './use-design-verdict';
 import { useReferee } from './use-referee';
 import { useReplay } from './use-replay';
 
@@ -23,15 +23,15 @@ export function useDare(session: DareSession) {
   const { saved, onChange } = session;
   const [phase, send] = useMachine(dareMachine, { input: session });
   useEffect(() => send({ type: 'change play', saved }), [send, saved]);
-  const { loaded, position, report, firstNewEvent, hintNumber } = phase.context;
+  const { loaded, position, verdict, firstNewEvent, hintNumber } = phase.context;
   const { dare, program } = loaded;
   const deck = hasDeck(dare) ? dare : undefined;
 
   // A design from the editor may take a long search, which would slow the referee down.
-  const needsReport = phase.matches('revealed') || (phase.matches('attacking') && (deck || saved.hints > 0));
-  const result = useDesignReport(needsReport ? program : null);
+  const needsVerdict = phase.matches('revealed') || (phase.matches('attacking') && (deck || saved.hints > 0));
+  const result = useDesignVerdict(deck ? 'attackDesign' : 'findProblems', needsVerdict ? program : null);
   useEffect(() => {
-    if (result && !(result instanceof Error)) send({ type: 'end search', report: result });
+    if (result && !(result instanceof Error)) send({ type: 'end search', verdict: result });
   }, [send, result]);
 
   const attack = getPlayableAttack(phase.context);
@@ -79,8 +79,9 @@ export function useDare(session: DareSession) {
     program,
     position,
     choices: position ? listChoices(program, position, formatValue) : [],
+    moves,
     broken: shownAttack?.property ?? position?.broken[0],
-    report,
+    verdict,
     hasSearchFailed: result instanceof Error,
     run,
     replay,

@@ -1,7 +1,6 @@
 import { attackBrief, type BriefAttempt, type BriefResult } from '#/course/briefs/attack-brief';
 import type { Program } from '#/engine/designs/program';
-import { type DesignVerdict, judgeDesign } from '#/engine/designs/review/judge-design';
-import { type DesignReport, searchDesign } from '#/engine/designs/search/check-design';
+import { type DesignVerdict, judgeDesign, judgePromises } from '#/engine/designs/verdict/judge-design';
 import type { JobContext } from './jobs';
 
 async function finish<Result>(
@@ -18,9 +17,9 @@ async function finish<Result>(
 export const attackBriefDesign = (attempt: BriefAttempt, context: JobContext): Promise<BriefResult> =>
   finish(attackBrief(attempt), context);
 
-/** Searches a design with up to two failures. */
-export const attackDesign = (program: Program, context: JobContext): Promise<DesignReport> =>
-  finish(searchDesign(program), context);
+/** Judges a puzzle's design by its promises, with up to two failures. */
+export const attackDesign = (program: Program, context: JobContext): Promise<DesignVerdict> =>
+  finish(judgePromises(program), context);
 
 /** Lists a design's problems with up to two failures. It reports the verdict for single failures first. */
 export const findProblems = (program: Program, context: JobContext<DesignVerdict>): Promise<DesignVerdict> =>

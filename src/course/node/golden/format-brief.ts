@@ -20,7 +20,7 @@ function formatReplay(brief: Brief, solution: Solution, arrangement: Arrangement
   if (typeof program === 'string') return [program];
   const loaded = { puzzle: brief, solution, module: null };
   const { attack, rematch } = finishSearch(attackBrief({ loaded, arrangement, tried: [] }));
-  const loss = attack && explainHarm(brief, arrangement, attack.property);
+  const loss = attack && explainHarm(brief, arrangement, attack);
   return [
     `## ${formatArrangement(brief, arrangement)}`,
     ...describeRun(program, (attack ?? rematch)?.moves ?? []).events.map(({ text }) => `  ${text}`),

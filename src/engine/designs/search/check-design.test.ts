@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { compileDesign } from '../compile-design';
 import { describeRun } from '../describe-run';
 import { createDesign, readCase } from '../designs.fixture';
-import { formatHeadline, formatPlace, listCaveats } from '../format-report';
 import type { Card, Design } from '../schema';
+import { formatPlace } from '../verdict/coverage';
 import { type CheckOptions, checkDesign } from './check-design';
 
 function check(design: Design, options?: CheckOptions) {
@@ -11,8 +11,6 @@ function check(design: Design, options?: CheckOptions) {
   const report = checkDesign(program, options);
   return {
     ...report,
-    headline: formatHeadline(program, report),
-    caveats: listCaveats(program, report),
     story: describeRun(program, report.attack?.moves ?? []).events.map(({ text }) => text),
     marks: report.failureMap.flatMap(({ kind, place, attacks }) =>
       attacks.map(({ failures }) => `${failures}: ${kind} at ${formatPlace(place)}`),
@@ -79,7 +77,7 @@ describe('cards', () => {
       items: { y: { in: 'db', start: 100 } },
       promises: [{ if: [{ told: 'ok' }], then: [{ item: 'y', is: 99 }] }],
     });
-    expect(check(design)).toMatchObject({ verdict: 'holds', caveats: [] });
+    expect(check(design)).toMatchObject({ verdict: 'holds', bounds: [] });
   });
 });
 
@@ -220,18 +218,6 @@ describe('the verdict', () => {
       'jobs delivers a message to app (job).',
       'app (job) reads x, and finds nothing.',
     ]);
-  });
-
-  it('says what a pass covers, and what narrows it', () => {
-    const design = createDesign([{ write: 'y', value: 0, only: 'higher' }, OK], { without: ['crash'] });
-    expect(check(design)).toMatchObject({
-      headline: 'It holds for 1 user and up to 2 failures.',
-      caveats: [
-        'The design states no promise of its own.',
-        'The design excludes these failures: crash.',
-        'This card never took effect: “main”, card 1 (save y as 0, only if higher).',
-      ],
-    });
   });
 
   it('stops an endless counter at a bound, and reports that', () => {

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { SEVERITIES } from '#/engine/designs/review/ending-classifier';
-import { DESIGN_STATUSES } from '#/engine/designs/review/judge-design';
 import { FAILURE_KINDS } from '#/engine/designs/schema';
+import { SEVERITIES } from '#/engine/designs/verdict/ending-classifier';
+import { DESIGN_STATUSES } from '#/engine/designs/verdict/judge-design';
 
 const count = z.int().min(0);
 const descriptions = z.record(z.string(), z.string());

@@ -50,7 +50,7 @@ it('exits with 0 if the promises hold, and counts the other problems beside them
   const design = { ...readCase('reported/ack-first'), promises: [{ possible: [{ told: 'ok' }] }] };
   expect(await run(JSON.stringify(design))).toMatchObject({
     exitCode: 0,
-    stdout: expect.stringMatching(/^Your promise holds, but 1 other problem was found\./),
+    stdout: expect.stringMatching(/^The promise holds, but 1 other problem was found\./),
   });
 });
 

@@ -14,16 +14,16 @@ import {
 import { compileDesign } from '#/engine/designs/compile-design';
 import { describeRun } from '#/engine/designs/describe-run';
 import { formatProperty } from '#/engine/designs/format-design';
-import { formatPlace } from '#/engine/designs/format-report';
 import { parseDesign } from '#/engine/designs/parse-design';
 import type { Program } from '#/engine/designs/program';
-import { createValueFormat } from '#/engine/designs/review/explainer';
-import { FAILURE_COLUMNS, formatCell } from '#/engine/designs/review/failure-table';
-import { formatEnding, listDetails } from '#/engine/designs/review/format-problem';
-import { type DesignVerdict, judgeDesign } from '#/engine/designs/review/judge-design';
 import { DesignError } from '#/engine/designs/schema';
 import { DEFAULT_MAX_FAILURES, finishSearch } from '#/engine/designs/search/check-design';
+import { formatPlace } from '#/engine/designs/verdict/coverage';
+import { createValueFormat } from '#/engine/designs/verdict/explainer';
+import { FAILURE_COLUMNS, formatCell } from '#/engine/designs/verdict/failure-table';
+import { type DesignVerdict, judgeDesign } from '#/engine/designs/verdict/judge-design';
 import { formatCount } from '#/engine/text';
+import { formatEnding, listDetails } from '../model/format-problem';
 import type { DesignOutput } from './design-output';
 
 type Output = DesignOutput;

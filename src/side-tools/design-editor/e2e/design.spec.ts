@@ -47,10 +47,10 @@ test('builds a flow, finds its bug, and holds after the fix and a reload', {
   await expect(cell).toBeFocused();
 
   await page.getByLabel('Idempotency key').selectOption('"request"');
-  await expect(verdict(page)).toContainText('Your promise holds.');
+  await expect(verdict(page)).toContainText('The promise holds.');
   await expect(page.locator('[data-part="removed"]')).toContainText('Cured');
   await page.reload();
-  await expect(verdict(page)).toContainText('Your promise holds.');
+  await expect(verdict(page)).toContainText('The promise holds.');
 });
 
 test('adds a second user and retries in one tap, and shows the bug without scrolling', async ({ page }) => {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { compileDesign } from '#/engine/designs/compile-design';
 import { CASE_NAMES, createDesign, readCase } from '#/engine/designs/designs.fixture';
-import { forbid, judge } from '#/engine/designs/review/judge.fixture';
 import { type Card, type Design, DesignError, type Flow } from '#/engine/designs/schema';
+import { forbid, judge } from '#/engine/designs/verdict/judge.fixture';
 import { type Address, listDestinations, moveCard } from './card-tree';
 import { editDesign, getTriggerSettings, insertCard, setItem, setStore, setTrigger } from './edit-design';
 import { listNames, rename } from './names';

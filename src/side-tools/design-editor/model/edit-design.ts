@@ -6,7 +6,6 @@
 import { getItemName, isStoreCard, listParts } from '#/engine/designs/compile-flow';
 import { normalizeName } from '#/engine/designs/normalize-name';
 import { parseDesign } from '#/engine/designs/parse-design';
-import type { Untried } from '#/engine/designs/review/coverage';
 import type {
   Card,
   cardSchemas,
@@ -17,6 +16,7 @@ import type {
   StoreCard,
   User,
 } from '#/engine/designs/schema';
+import type { Untried } from '#/engine/designs/verdict/coverage';
 import {
   type Address,
   type Draft,

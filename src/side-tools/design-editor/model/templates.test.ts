@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { judge } from '#/engine/designs/review/judge.fixture';
+import { judge } from '#/engine/designs/verdict/judge.fixture';
 import { TEMPLATES } from './templates';
 
 it.each(TEMPLATES)('$name works on a good day, and has a bug', ({ design }) => {

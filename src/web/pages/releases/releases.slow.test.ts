@@ -6,7 +6,7 @@ import { lessons } from 'virtual:lessons';
 import { expect, it } from 'vitest';
 import { decodeDesign } from '#/course/designs/design-link';
 import { findCurrent } from '#/course/grading/successors';
-import { judge } from '#/engine/designs/review/judge.fixture';
+import { judge } from '#/engine/designs/verdict/judge.fixture';
 import { decodeLink } from '#/engine/share-links/codec';
 import { openLink } from '#/engine/share-links/open';
 import { loadProtocol } from '#/protocols/load-protocol';

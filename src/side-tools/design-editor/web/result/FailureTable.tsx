@@ -3,9 +3,9 @@ import {
   type FailureCell,
   formatCell,
   formatProblemNumbers,
-} from '#/engine/designs/review/failure-table';
-import type { DesignVerdict } from '#/engine/designs/review/judge-design';
-import type { Problem } from '#/engine/designs/review/problems';
+} from '#/engine/designs/verdict/failure-table';
+import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
+import type { Problem } from '#/engine/designs/verdict/problems';
 import { cx } from '#/web/ui';
 import type { Watch } from './ProblemList';
 import styles from './Result.module.css';

@@ -1,4 +1,4 @@
-import type { DesignVerdict } from '#/engine/designs/review/judge-design';
+import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
 import { CheckIcon, cx } from '#/web/ui';
 import styles from './Result.module.css';
 

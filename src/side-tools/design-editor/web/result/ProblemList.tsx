@@ -1,10 +1,10 @@
 /** The problems, worst first, and then those that the last edit has removed. */
 
 import { Fragment } from 'react';
-import type { VerdictChanges } from '#/engine/designs/review/compare-verdicts';
-import { listDetails } from '#/engine/designs/review/format-problem';
-import type { Problem, Story } from '#/engine/designs/review/problems';
+import type { Problem, Story } from '#/engine/designs/verdict/problems';
 import { cx, PlayIcon } from '#/web/ui';
+import type { VerdictChanges } from '../../model/compare-verdicts';
+import { listDetails } from '../../model/format-problem';
 import { useEditor } from '../editor/editor-context';
 import styles from './Result.module.css';
 

@@ -3,25 +3,17 @@
 import { useId, useState } from 'react';
 import { encodeDesign } from '#/course/designs/design-link';
 import type { Program } from '#/engine/designs/program';
-import type { VerdictChanges } from '#/engine/designs/review/compare-verdicts';
-import { formatMarkdown } from '#/engine/designs/review/format-markdown';
-import { formatEnding } from '#/engine/designs/review/format-problem';
-import type { DesignVerdict } from '#/engine/designs/review/judge-design';
 import { type Design, MAX_PROMISES } from '#/engine/designs/schema';
+import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
 import { formatList } from '#/engine/text';
+import { Coverage } from '#/web/cards/Coverage';
 import { getDesignDarePath } from '#/web/cards/design-dare-link';
 import { hrefTo, useRouteContext } from '#/web/router';
-import {
-  Button,
-  ButtonLink,
-  ButtonRow,
-  CopyButton,
-  CopyIcon,
-  Disclosure,
-  getPanelProps,
-  Tabs,
-} from '#/web/ui';
+import { Button, ButtonLink, ButtonRow, CopyButton, CopyIcon, getPanelProps, Tabs } from '#/web/ui';
+import type { VerdictChanges } from '../../model/compare-verdicts';
 import { addUntried } from '../../model/edit-design';
+import { formatMarkdown } from '../../model/format-markdown';
+import { formatEnding } from '../../model/format-problem';
 import { useEditor } from '../editor/editor-context';
 import { FailureTable } from './FailureTable';
 import { ProblemList, type Watch, WatchButton } from './ProblemList';
@@ -51,7 +43,7 @@ export function ResultPane({ name, program, verdict, changes, onWatch }: ResultP
   const { path } = useRouteContext();
   const id = useId();
   const [tab, setTab] = useState('problems');
-  const { goodDays, problems, untried, coverage } = verdict;
+  const { goodDays, problems, untried } = verdict;
   const getLink = () => new URL(`#cards=${encodeDesign({ name, design })}`, location.href).href;
   const hasFindings = problems.some(({ severity }) => severity !== 'minor');
   const untriedButton = untried.length > 0 && (
@@ -89,13 +81,7 @@ export function ResultPane({ name, program, verdict, changes, onWatch }: ResultP
         <FailureTable verdict={verdict} onWatch={onWatch} />
       </div>
       {hasFindings && untriedButton}
-      <Disclosure summary="What the search covered">
-        <ul className={styles.events}>
-          {coverage.map((text) => (
-            <li key={text}>{text}</li>
-          ))}
-        </ul>
-      </Disclosure>
+      <Coverage verdict={verdict} />
       <ButtonRow className={styles.tools}>
         <ButtonLink
           href={hrefTo(path, getDesignDarePath({ name, design: forbidProblems(design, verdict) }, true))}

@@ -1,11 +1,11 @@
 import { useEffect, useRef } from 'react';
 import type { RunDescription } from '#/engine/designs/describe-run';
 import type { Program } from '#/engine/designs/program';
-import { formatEnding } from '#/engine/designs/review/format-problem';
-import type { Story } from '#/engine/designs/review/problems';
+import type { Story } from '#/engine/designs/verdict/problems';
 import { DesignStage, ReplayControls } from '#/web/cards/DesignStage';
 import type { Replay } from '#/web/cards/use-replay';
 import { Button, ChevronLeftIcon } from '#/web/ui';
+import { formatEnding } from '../../model/format-problem';
 import type { Watch } from './ProblemList';
 import styles from './Result.module.css';
 

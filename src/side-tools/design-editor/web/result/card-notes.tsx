@@ -2,8 +2,8 @@
 
 import type { CardError } from '#/engine/designs/compile-flow';
 import type { CardPlace } from '#/engine/designs/program';
-import type { Problem, SiteStory } from '#/engine/designs/review/problems';
 import type { Design } from '#/engine/designs/schema';
+import type { Problem, SiteStory } from '#/engine/designs/verdict/problems';
 import { capitalize, formatList } from '#/engine/text';
 import { FAILURE_LABELS } from '#/web/cards/draw-design';
 import { Mark } from '#/web/cards/Mark';

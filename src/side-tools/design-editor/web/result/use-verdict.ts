@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Program } from '#/engine/designs/program';
-import { compareVerdicts, type VerdictChanges } from '#/engine/designs/review/compare-verdicts';
-import type { DesignVerdict } from '#/engine/designs/review/judge-design';
-import { designClient } from '#/web/cards/use-design-report';
+import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
+import { designClient } from '#/web/cards/use-design-verdict';
+import { compareVerdicts, type VerdictChanges } from '../../model/compare-verdicts';
 
 /** Edits often come in quick succession, and each cancels the worker. */
 const DEBOUNCE_MS = 150;

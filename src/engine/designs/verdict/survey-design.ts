@@ -12,19 +12,19 @@ import {
 } from '../search/check-design';
 import { StateSpace } from '../search/state-space';
 import { createInitialState, getFlow, type State } from '../state';
-import { listOutcomes, type Outcome } from './outcomes';
-import { mergeOutcomes, sampleOutcomes } from './sample-outcomes';
+import { type Ending, listEndings } from './endings';
+import { mergeEndings, sampleEndings } from './sample-endings';
 import { type Run, settle } from './serial-runs';
 import { splitByUser } from './split-by-user';
 
 /** The share of each budget for a design that publishes or counts in a loop, which would spend any budget. */
 const LOOP_BUDGET_SHARE = 0.1;
 
-/** A verdict, with every way in which the runs have ended. It doesn't depend on what the design `accepts` or ignores. */
+/** The search's report, with every way in which the runs have ended. */
 export interface Survey {
   readonly report: DesignReport;
   /** By failures, and then by moves. */
-  readonly outcomes: readonly Outcome[];
+  readonly endings: readonly Ending[];
 }
 
 interface SurveyOptions extends CheckOptions {
@@ -32,7 +32,7 @@ interface SurveyOptions extends CheckOptions {
   readonly onInterim?: (survey: Survey) => void;
 }
 
-const sortRuns = <Each extends Outcome | Attack>(runs: readonly Each[]): Each[] =>
+const sortRuns = <Each extends Ending | Attack>(runs: readonly Each[]): Each[] =>
   runs.toSorted((a, b) => a.failures - b.failures || a.moves.length - b.moves.length);
 
 const unite = <Entry>(a: readonly Entry[], b: readonly Entry[]): Entry[] => [...new Set([...a, ...b])];
@@ -69,14 +69,14 @@ function mergeReports(a: DesignReport, b: DesignReport): DesignReport {
 }
 
 function readSurvey(spaces: readonly StateSpace[], options: CheckOptions): Survey {
-  const outcomes = new Map<string, Outcome>();
-  for (const found of spaces.flatMap((space) => listOutcomes(space))) {
-    const known = outcomes.get(found.key);
-    outcomes.set(found.key, known ? mergeOutcomes(known, found) : found);
+  const endings = new Map<string, Ending>();
+  for (const found of spaces.flatMap((space) => listEndings(space))) {
+    const known = endings.get(found.key);
+    endings.set(found.key, known ? mergeEndings(known, found) : found);
   }
   return {
     report: spaces.map((space) => createReport(space, options)).reduce(mergeReports),
-    outcomes: sortRuns([...outcomes.values()]),
+    endings: sortRuns([...endings.values()]),
   };
 }
 
@@ -135,17 +135,11 @@ export function* surveyDesign(program: Program, options: SurveyOptions = {}): Ge
   const lacksTable = attack?.failures === 1 && searchedFailures < 1;
   if (verdict !== 'too large' && !lacksTable) return searched;
 
-  const sampled = yield* sampleOutcomes(
-    program,
-    searched.outcomes,
-    searchedFailures,
-    maxFailures,
-    budgetShare,
-  );
-  const outcomes = sortRuns(sampled.outcomes);
-  const [found] = outcomes.flatMap(({ broken, failures, moves }) =>
+  const sampled = yield* sampleEndings(program, searched.endings, searchedFailures, maxFailures, budgetShare);
+  const endings = sortRuns(sampled.endings);
+  const [found] = endings.flatMap(({ broken, failures, moves }) =>
     broken.map((property) => ({ property, failures, moves })),
   );
   const report = { ...searched.report, loopingFlow, sampleCount: sampled.sampleCount };
-  return { outcomes, report: found ? { ...report, verdict: 'breaks', attack: attack ?? found } : report };
+  return { endings, report: found ? { ...report, verdict: 'breaks', attack: attack ?? found } : report };
 }

@@ -8,8 +8,8 @@ import { NO_USER, type Slot } from '../program';
 import { listFactItems, listFacts, lookUp, matchesFacts, type Property } from '../promises';
 import type { Answer, Fact } from '../schema';
 import type { State } from '../state';
+import type { Ending } from './endings';
 import { type FactReader, isUnsure, type View } from './fact-reader';
-import type { Outcome } from './outcomes';
 
 /**
  * Worst first. `broken` breaks a promise. `unexpected` differs from every good day. `minor` differs only in a refusal
@@ -18,13 +18,13 @@ import type { Outcome } from './outcomes';
 export const SEVERITIES = ['broken', 'unexpected', 'minor'] as const;
 export type Severity = (typeof SEVERITIES)[number];
 
-/** What is wrong with one outcome. Findings with the same key are one problem, also before and after an edit. */
+/** What is wrong with one ending. Findings with the same key are one problem, also before and after an edit. */
 export interface Finding {
   readonly key: string;
   readonly severity: Severity;
   /** All that a minor one differs in. Undefined if its work only waits for a lease. */
   readonly difference?: 'refusal' | 'lease' | 'token';
-  readonly outcome: Outcome;
+  readonly ending: Ending;
   readonly view: View;
   /** The few facts that set it apart. Empty if it breaks a promise. */
   readonly pattern: readonly Fact[];
@@ -54,15 +54,15 @@ export class EndingClassifier {
     this.goodDays = serialStates.filter(({ users }) => users.every(({ phase }) => phase !== 'new'));
   }
 
-  /** Returns a finding for each promise that an outcome breaks, or else for each user whose ending is unexpected. */
-  classify(outcome: Outcome): Finding[] {
-    if (outcome.broken.length > 0)
-      return outcome.broken.map((property) => this.classifyViolation(outcome, property));
-    return this.reader.listViews(outcome.state).flatMap((view) => this.classifyView(view, outcome) ?? []);
+  /** Returns a finding for each promise that an ending breaks, or else for each user whose ending is unexpected. */
+  classify(ending: Ending): Finding[] {
+    if (ending.broken.length > 0)
+      return ending.broken.map((property) => this.classifyViolation(ending, property));
+    return this.reader.listViews(ending.state).flatMap((view) => this.classifyView(view, ending) ?? []);
   }
 
   /** Finds what is unlikely to be meant even on a good day: a stale copy, or a repeated call. */
-  classifyGoodDay(outcome: Outcome): Finding[] {
+  classifyGoodDay(ending: Ending): Finding[] {
     const { reader } = this;
     const { promises } = reader.program.design;
     const findOddity = (clue: Fact): Fact[] | undefined => {
@@ -76,9 +76,9 @@ export class EndingClassifier {
       );
       return isEverEqual ? [clue, present] : undefined;
     };
-    return reader.listViews(outcome.state).flatMap((view) => {
+    return reader.listViews(ending.state).flatMap((view) => {
       const pattern = reader.listClues(view, reader.listFacts(view)).map(findOddity).find(Boolean);
-      return pattern ? this.createFinding('unexpected', outcome, view, pattern) : [];
+      return pattern ? this.createFinding('unexpected', ending, view, pattern) : [];
     });
   }
 
@@ -95,18 +95,18 @@ export class EndingClassifier {
     return days[0] as View;
   }
 
-  private classifyViolation(outcome: Outcome, property: Property): Finding {
-    const views = this.reader.listViews(outcome.state);
+  private classifyViolation(ending: Ending, property: Property): Finding {
+    const views = this.reader.listViews(ending.state);
     const facts = typeof property === 'string' ? [] : listFacts(property);
     const view = views.find((each) => this.reader.matches(each, facts)) ?? (views[0] as View);
     const isProhibition = typeof property === 'object' && 'forbid' in property;
     const key = isProhibition ? this.getKey(view, facts, property.promptly) : JSON.stringify(property);
-    return { key, severity: 'broken', outcome, view, pattern: [], property };
+    return { key, severity: 'broken', ending, view, pattern: [], property };
   }
 
-  private classifyView(view: View, outcome: Outcome): Finding | undefined {
+  private classifyView(view: View, ending: Ending): Finding | undefined {
     const { reader } = this;
-    const facts = this.listUnexcusedFacts(view, outcome);
+    const facts = this.listUnexcusedFacts(view, ending);
     const order = reader.listOrder(view);
     const comparable = this.listComparable(view, facts);
     const isAmong = (others: readonly View[], wanted: readonly Fact[]) =>
@@ -121,27 +121,27 @@ export class EndingClassifier {
       const pattern = this.findPattern(view, facts, isRefusal ? comparable : lenient);
       const guard = pattern.flatMap(listFactItems).some((item) => reader.isLease(item)) ? 'lease' : 'token';
       const difference = isRefusal ? 'refusal' : guard;
-      return { ...this.createFinding('minor', outcome, view, pattern), key: difference, difference };
+      return { ...this.createFinding('minor', ending, view, pattern), key: difference, difference };
     }
 
     const pattern = this.findPattern(view, essentials, lenient);
     const expiring = reader.listStored({ state: view.state, user: NO_USER }, true);
-    const isWaitingForLease = outcome.isBeforeExpiry && expiring.every((item) => reader.isLease(item));
-    return this.createFinding(isWaitingForLease ? 'minor' : 'unexpected', outcome, view, [
+    const isWaitingForLease = ending.isBeforeExpiry && expiring.every((item) => reader.isLease(item));
+    return this.createFinding(isWaitingForLease ? 'minor' : 'unexpected', ending, view, [
       ...pattern,
       ...this.listOtherRepeats(essentials, pattern, comparable),
     ]);
   }
 
-  private createFinding(severity: Severity, outcome: Outcome, view: View, pattern: readonly Fact[]): Finding {
-    const { isBeforeExpiry } = outcome;
+  private createFinding(severity: Severity, ending: Ending, view: View, pattern: readonly Fact[]): Finding {
+    const { isBeforeExpiry } = ending;
     const forbid = [...this.generalize(pattern)];
     const property = { forbid, ...(isBeforeExpiry && { promptly: true }) };
-    return { key: this.getKey(view, forbid, isBeforeExpiry), severity, outcome, view, pattern, property };
+    return { key: this.getKey(view, forbid, isBeforeExpiry), severity, ending, view, pattern, property };
   }
 
   /** A failure excuses an error or silence. Without one, only an error from a Reply card is intended. */
-  private listUnexcusedFacts(view: View, { failures, moves }: Outcome): Fact[] {
+  private listUnexcusedFacts(view: View, { failures, moves }: Ending): Fact[] {
     const isExcused = (told: Answer) =>
       failures > 0 ? isUnsure(told) : told === 'error' && !moves.some(({ kind }) => kind === 'deadlock');
     return this.reader.listFacts(view).filter((fact) => !('told' in fact && isExcused(fact.told)));

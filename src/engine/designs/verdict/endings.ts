@@ -12,14 +12,14 @@ import { createInitialState, type State } from '../state';
 import { type Run, settle } from './serial-runs';
 
 /** Each takes a pass over the graph. A design with this many is never green. */
-export const MAX_OUTCOMES = 1000;
+export const MAX_ENDINGS = 1000;
 
 interface SiteRun extends Run {
   readonly site: FailureSite;
 }
 
 /** A final state, with the run there that has the fewest failures, and then the fewest moves. */
-export interface Outcome extends Run {
+export interface Ending extends Run {
   readonly key: string;
   readonly failures: number;
   readonly broken: readonly Property[];
@@ -59,7 +59,7 @@ function groupFinalStates({ program, states, violations, endings, idleStates }: 
   for (const id of new Set([...brokenById.keys(), ...endings, ...waiting])) {
     const broken = brokenById.get(id) ?? [];
     const key = getKey(program, states.get(id), broken);
-    if (!groups.has(key) && groups.size < MAX_OUTCOMES) groups.set(key, { broken, ids: [] });
+    if (!groups.has(key) && groups.size < MAX_ENDINGS) groups.set(key, { broken, ids: [] });
     groups.get(key)?.ids.push(id);
   }
   return groups;
@@ -96,10 +96,10 @@ function createSitePathFinder({ graph, states }: StateSpace, before: ShortestPat
 }
 
 /**
- * Lists up to `MAX_OUTCOMES` outcomes. Their `failures` are counted from the space's root.
+ * Lists up to `MAX_ENDINGS` endings. Their `failures` are counted from the space's root.
  * @param prefix The moves that lead to that root.
  */
-export function listOutcomes(space: StateSpace, prefix: readonly Move[] = []): Outcome[] {
+export function listEndings(space: StateSpace, prefix: readonly Move[] = []): Ending[] {
   const { program, graph, states, searchedFailures } = space;
   const paths = findShortestPaths(graph, states.size, {
     direction: 'outgoing',
@@ -109,7 +109,7 @@ export function listOutcomes(space: StateSpace, prefix: readonly Move[] = []): O
   const { countFailures, countMoves } = paths;
   const findSitePaths = createSitePathFinder(space, paths);
   const toRun = (edges: readonly number[]) => playOut(program, [...prefix, ...space.getMoves(edges)]);
-  const endings = new Set(space.endings);
+  const finalIds = new Set(space.endings);
   return [...groupFinalStates(space)].map(([key, { broken, ids }]) => {
     const nearest = ids.reduce((best, id) =>
       (countFailures(id) - countFailures(best) || countMoves(id) - countMoves(best)) < 0 ? id : best,
@@ -122,7 +122,7 @@ export function listOutcomes(space: StateSpace, prefix: readonly Move[] = []): O
       key,
       failures,
       broken,
-      isBeforeExpiry: space.idleStates.has(nearest) && !endings.has(nearest),
+      isBeforeExpiry: space.idleStates.has(nearest) && !finalIds.has(nearest),
       siteRuns: sitePaths.map(([site, edges]) => ({
         ...toRun(edges),
         site: space.sites[site] as FailureSite,

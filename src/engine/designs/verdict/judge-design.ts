@@ -1,12 +1,14 @@
-/** The one verdict on a design, for the page and the command line. */
+/** The one verdict on a design, for briefs, dares, the editor and the command line. */
 
 import { formatCount, formatList } from '#/engine/text';
-import { formatFailureLimit, formatReach } from '../format-report';
 import type { Program } from '../program';
 import type { DesignPromise } from '../schema';
-import type { CheckOptions, DesignReport } from '../search/check-design';
+import { type CheckOptions, type DesignReport, searchDesign } from '../search/check-design';
 import {
   changesSharedItem,
+  formatFailureLimit,
+  formatReach,
+  listBounds,
   listCoverage,
   listGaps,
   listNotes,
@@ -14,9 +16,9 @@ import {
   listUntried,
   type Untried,
 } from './coverage';
+import { MAX_ENDINGS } from './endings';
 import { createFailureTable, type FailureRow } from './failure-table';
-import { MAX_OUTCOMES } from './outcomes';
-import { type Problem, ProblemFinder, type Story } from './problems';
+import { explainAttack, type Problem, ProblemFinder, type Story } from './problems';
 import { type Survey, surveyDesign } from './survey-design';
 
 /** `listSerialRuns` has room for every order of this many users. */
@@ -64,12 +66,12 @@ const count = (problems: readonly Problem[], severity: Problem['severity']): num
 
 function getStatus(
   { design }: Program,
-  { report, outcomes }: Survey,
+  { report, endings }: Survey,
   problems: readonly Problem[],
 ): DesignVerdict['status'] {
   if (design.promises.length > 0) return report.verdict;
   if (problems.length > count(problems, 'minor')) return report.attack ? 'breaks' : 'has problems';
-  return report.verdict === 'holds' && outcomes.length < MAX_OUTCOMES ? 'no problem found' : 'too large';
+  return report.verdict === 'holds' && endings.length < MAX_ENDINGS ? 'no problem found' : 'too large';
 }
 
 /** Returns the clause that keeps a headline from reading as a pass. */
@@ -98,7 +100,7 @@ function formatHeadline(
     case 'no problem found':
       return `${rest > 0 ? others : 'No problem'} found${limit}.`;
     case 'holds': {
-      const holds = design.promises.length > 1 ? 'Your promises hold' : 'Your promise holds';
+      const holds = design.promises.length > 1 ? 'The promises hold' : 'The promise holds';
       if (!isOnlyMinor) return `${holds}, but ${others} ${rest > 1 ? 'were' : 'was'} found.`;
       return `${holds}${limit}.${rest > 0 ? ` ${others} found.` : ''}`;
     }
@@ -106,8 +108,8 @@ function formatHeadline(
 }
 
 /** A run stops at a broken invariant, and an unfinished one isn't judged, so either can hide another broken promise. */
-function listKeptPromises({ design }: Program, { outcomes }: Survey): DesignPromise[] {
-  const broken = outcomes.flatMap((outcome) => outcome.broken);
+function listKeptPromises({ design }: Program, { endings }: Survey): DesignPromise[] {
+  const broken = endings.flatMap((ending) => ending.broken);
   const hidesOthers = broken.some(
     (property) => typeof property === 'string' || 'never' in property || 'atMost' in property,
   );
@@ -117,24 +119,22 @@ function listKeptPromises({ design }: Program, { outcomes }: Survey): DesignProm
   );
 }
 
-function formatScope(program: Program, report: DesignReport): string {
-  const { users } = program;
-  const unchecked = listUnchecked(program);
+function formatScope({ users }: Program, report: DesignReport, unchecked: readonly string[]): string {
   const who = users.length > 0 ? `${formatCount(users.length, 'user')} and ` : '';
   const rest = unchecked.length > 0 ? ` Not checked: ${formatList(unchecked)}.` : '';
   return `Checked with ${who}${formatFailureLimit(report.maxFailures)}.${rest}`;
 }
 
 function createVerdict(program: Program, survey: Survey): DesignVerdict {
-  const { report, outcomes } = survey;
+  const { report, endings } = survey;
   const { reliable = [] } = program.design;
-  const finder = new ProblemFinder(program, outcomes);
+  const finder = new ProblemFinder(program, endings);
   const problems = finder.listProblems();
   const status = getStatus(program, survey, problems);
   const isComplete = report.searchedFailures === report.maxFailures;
   const gaps = [
     ...(isComplete ? [] : [formatReach(report)]),
-    ...(outcomes.length >= MAX_OUTCOMES
+    ...(endings.length >= MAX_ENDINGS
       ? ['There are too many endings to list them all. Try fewer users.']
       : []),
     ...listGaps(program, report),
@@ -147,7 +147,7 @@ function createVerdict(program: Program, survey: Survey): DesignVerdict {
     isGreen: status === 'holds' && limit === '' && count(problems, 'unexpected') === 0,
     headline: formatHeadline(program, status, problems, limit),
     caveats: [
-      ...(isPass ? [formatScope(program, report)] : []),
+      ...(isPass ? [formatScope(program, report, listUnchecked(program))] : []),
       ...(reliable.length > 0
         ? [`This assumes that ${formatList(reliable)} never ${reliable.length > 1 ? 'fail' : 'fails'}.`]
         : []),
@@ -158,7 +158,7 @@ function createVerdict(program: Program, survey: Survey): DesignVerdict {
     keptPromises: limit ? [] : listKeptPromises(program, survey),
     goodDays: finder.listGoodDays(),
     problems,
-    table: report.searchedFailures >= 1 ? createFailureTable(program, outcomes, problems) : [],
+    table: report.searchedFailures >= 1 ? createFailureTable(program, endings, problems) : [],
     coverage: [...listCoverage(program, report), METHOD],
     report,
   };
@@ -178,4 +178,27 @@ export function* judgeDesign(
     ...(onInterim && { onInterim: (interim: Survey) => onInterim(createVerdict(program, interim)) }),
   });
   return createVerdict(program, survey);
+}
+
+/**
+ * Judges a puzzle's design, whose author has promised all that matters. So its only problem is the shortest attack,
+ * and it has no good days and no table.
+ */
+export function* judgePromises(program: Program): Generator<number, DesignVerdict> {
+  const report = yield* searchDesign(program);
+  const { verdict: status, attack } = report;
+  const problems = attack ? [explainAttack(program, attack)] : [];
+  return {
+    status,
+    isGreen: status === 'holds',
+    headline: formatHeadline(program, status, problems, ''),
+    caveats: [status === 'holds' ? formatScope(program, report, []) : formatReach(report)],
+    untried: [],
+    keptPromises: status === 'holds' ? program.design.promises : [],
+    goodDays: [],
+    problems,
+    table: [],
+    coverage: [...listCoverage(program, report), ...listBounds(program, report)],
+    report,
+  };
 }

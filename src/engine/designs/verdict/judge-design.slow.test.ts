@@ -6,14 +6,15 @@ import { CASE_NAMES, randomDesign, readCase } from '../designs.fixture';
 import { isFailure } from '../moves';
 import type { Design } from '../schema';
 import { checkDesign } from '../search/check-design';
-import { listDetails } from './format-problem';
 import { forbid, judge } from './judge.fixture';
 
 /** Each row must have words and a run that fits them, and forbidding it must break the design. */
 function expectSoundProblems(design: Design, maxFailures: number): number {
   const { problems, report } = judge(design, { maxFailures });
   for (const problem of problems) {
-    expect([problem.title, listDetails(problem)].join()).not.toMatch(/undefined|null|\[object|^,/);
+    expect([problem.title, problem.reason, problem.left, problem.expected].join()).not.toMatch(
+      /undefined|null|\[object|^,/,
+    );
     for (const { moves } of [problem, ...problem.siteStories])
       expect(moves.filter(isFailure)).toHaveLength(problem.failures);
   }
@@ -47,7 +48,7 @@ it.each(['probe-outbox.one-user', 'probe-idempotency.completer', 'long-job.fix']
   },
 );
 
-it('samples beyond its budget, finds only real outcomes, and is not green', () => {
+it('samples beyond its budget, finds only real endings, and is not green', () => {
   const design = { ...readCase('new-key.false-fix'), promises: [] };
   const listKeys = (maxBytes: number) =>
     judge(design, { maxBytes })

@@ -7,7 +7,7 @@ import type { Program } from '../program';
 import { isFinished, listBrokenInvariants } from '../promises';
 import { type FailureSite, getFailureSite, StateSpace } from '../search/state-space';
 import { createInitialState } from '../state';
-import { listOutcomes, MAX_OUTCOMES, type Outcome } from './outcomes';
+import { type Ending, listEndings, MAX_ENDINGS } from './endings';
 import { settle } from './serial-runs';
 
 const SEED = 1;
@@ -39,7 +39,7 @@ function walkRandomly(program: Program, maxFailures: number, rng: Rng) {
 }
 
 /** Keeps the shorter run, and a run for each site. */
-export function mergeOutcomes(known: Outcome, found: Outcome): Outcome {
+export function mergeEndings(known: Ending, found: Ending): Ending {
   const isShorter = (found.failures - known.failures || found.moves.length - known.moves.length) < 0;
   const newRuns = found.siteRuns.filter(
     ({ site }) => !known.siteRuns.some((run) => run.site.kind === site.kind && run.site.place === site.place),
@@ -48,19 +48,19 @@ export function mergeOutcomes(known: Outcome, found: Outcome): Outcome {
 }
 
 /**
- * Adds the outcomes of random runs to those of a search. A small search finishes each run, so that "in the end" means
+ * Adds the endings of random runs to those of a search. A small search finishes each run, so that "in the end" means
  * the same as there. Yields after each run.
  * @param searchedFailures Runs with at most this many failures are known, and don't count.
  * @param budgetShare How much of the usual budget it may spend, up to 1.
  */
-export function* sampleOutcomes(
+export function* sampleEndings(
   program: Program,
-  searched: readonly Outcome[],
+  searched: readonly Ending[],
   searchedFailures: number,
   maxFailures: number,
   budgetShare: number,
-): Generator<number, { outcomes: Outcome[]; sampleCount: number }> {
-  const outcomes = new Map(searched.map((outcome) => [outcome.key, outcome]));
+): Generator<number, { endings: Ending[]; sampleCount: number }> {
+  const endings = new Map(searched.map((ending) => [ending.key, ending]));
   let sampleCount = 0;
   let totalBytes = 0;
   for (let i = 0; i < budgetShare * MAX_SAMPLES && totalBytes < budgetShare * MAX_TOTAL_BYTES; i++) {
@@ -71,17 +71,17 @@ export function* sampleOutcomes(
     const space = new StateSpace(program, true, run.state);
     for (const _ of space.exploreFreeMoves(failures)) if (space.estimatedBytes > MAX_BYTES_PER_SAMPLE) break;
     totalBytes += space.estimatedBytes;
-    const ends = listOutcomes(space, run.moves);
+    const ends = listEndings(space, run.moves);
     if (ends.length > 0) sampleCount++;
     for (const end of ends) {
       const siteRuns =
         failures === 1 ? sites.map((site) => ({ site, moves: end.moves, state: end.state })) : [];
       const found = { ...end, failures, siteRuns };
-      const known = outcomes.get(end.key);
-      if (known) outcomes.set(end.key, mergeOutcomes(known, found));
-      else if (outcomes.size < MAX_OUTCOMES || end.broken.length > 0) outcomes.set(end.key, found);
+      const known = endings.get(end.key);
+      if (known) endings.set(end.key, mergeEndings(known, found));
+      else if (endings.size < MAX_ENDINGS || end.broken.length > 0) endings.set(end.key, found);
     }
     yield sampleCount;
   }
-  return { outcomes: [...outcomes.values()], sampleCount };
+  return { endings: [...endings.values()], sampleCount };
 }

@@ -5,13 +5,13 @@ import { applyMove } from '../apply-move';
 import { compileDesign } from '../compile-design';
 import { CASE_NAMES, createDesign, randomDesign, readCase } from '../designs.fixture';
 import { formatProperty } from '../format-design';
-import { formatPlace } from '../format-report';
 import { isFailure, listExpiries, listFailureMoves, listFreeMoves } from '../moves';
 import type { Program } from '../program';
 import { isFinished, listBrokenAtEnd, listBrokenBeforeExpiry, listBrokenInvariants } from '../promises';
 import type { Card, Design } from '../schema';
 import { type CheckOptions, checkDesign, finishSearch } from '../search/check-design';
 import { createInitialState } from '../state';
+import { formatPlace } from './coverage';
 import { judge } from './judge.fixture';
 import { splitByUser } from './split-by-user';
 import { type Survey, surveyDesign } from './survey-design';
@@ -26,12 +26,12 @@ it.each(CASE_NAMES)('gives %s its expected verdict', (name) => {
 });
 
 /** Lists the verdict, and each way in which a run ends for some user, with the fewest failures that it takes. */
-function listFindings(program: Program, { report, outcomes }: Survey) {
+function listFindings(program: Program, { report, endings }: Survey) {
   const failuresByEnding = new Map<string, number>();
-  for (const { state, failures, broken, isBeforeExpiry } of outcomes) {
+  for (const { state, failures, broken, isBeforeExpiry } of endings) {
     const isEnding =
       !isBeforeExpiry && isFinished(state) && listBrokenInvariants(program, state).length === 0;
-    const endings = state.users.map(({ told }, user) =>
+    const texts = state.users.map(({ told }, user) =>
       JSON.stringify([
         program.users[user]?.asks,
         told,
@@ -39,7 +39,7 @@ function listFindings(program: Program, { report, outcomes }: Survey) {
         state.effects.filter((effect) => effect.user === user).map(({ name }) => name),
       ]),
     );
-    for (const ending of [...broken.map(formatProperty), ...(isEnding ? endings : [])])
+    for (const ending of [...broken.map(formatProperty), ...(isEnding ? texts : [])])
       if (!failuresByEnding.has(ending)) failuresByEnding.set(ending, failures);
   }
   const { verdict, attack, ineffectiveSteps, finalAnswers } = report;
@@ -52,8 +52,8 @@ function listFindings(program: Program, { report, outcomes }: Survey) {
   ];
 }
 
-function expectRealRuns(program: Program, { outcomes }: Survey): void {
-  for (const { moves, failures, broken } of outcomes) {
+function expectRealRuns(program: Program, { endings }: Survey): void {
+  for (const { moves, failures, broken } of endings) {
     let state = createInitialState(program);
     for (const move of moves) {
       expect([

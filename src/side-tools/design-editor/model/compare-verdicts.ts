@@ -1,11 +1,11 @@
 /** What an edit has changed in the result. */
 
+import { type Cause, formatCauses } from '#/engine/designs/verdict/causes';
+import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
+import type { Problem } from '#/engine/designs/verdict/problems';
 import { canonicalJson } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
-import { type Cause, formatCauses } from './causes';
 import { formatEnding } from './format-problem';
-import type { DesignVerdict } from './judge-design';
-import type { Problem } from './problems';
 
 export interface VerdictChanges {
   /** By key: the problems that are new, or have other causes. `detail` may be empty. */

@@ -1,11 +1,11 @@
-import { describeRun } from '../describe-run';
-import { formatCard, formatProperty } from '../format-design';
-import type { Program } from '../program';
-import type { Card } from '../schema';
-import { createValueFormat } from './explainer';
+import { describeRun } from '#/engine/designs/describe-run';
+import { formatCard, formatProperty } from '#/engine/designs/format-design';
+import type { Program } from '#/engine/designs/program';
+import type { Card } from '#/engine/designs/schema';
+import { createValueFormat } from '#/engine/designs/verdict/explainer';
+import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
+import type { Problem } from '#/engine/designs/verdict/problems';
 import { formatEnding, listDetails } from './format-problem';
-import type { DesignVerdict } from './judge-design';
-import type { Problem } from './problems';
 
 /** Names are only ever text, also in Markdown. */
 const escapeText = (text: string): string => text.replace(/[\\`*_[\]<>|#&~$]/g, '\\$&');

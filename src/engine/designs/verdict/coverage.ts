@@ -1,18 +1,96 @@
 /** What a verdict covers, and what it leaves out. */
 
-import { formatList } from '#/engine/text';
-import { formatProperty, formatRetries } from '../format-design';
-import {
-  ASSUMPTIONS,
-  formatPlace,
-  formatReach,
-  formatRemainingRisk,
-  listBounds,
-  listOwnerlessTimers,
-  listUnwrittenTexts,
-} from '../format-report';
-import { isStep, type Program, type Step } from '../program';
+import { formatCount, formatList } from '#/engine/text';
+import type { Bound } from '../apply-move';
+import { getOperand, isReservedValue } from '../compile-flow';
+import { formatProperty, formatRetries, formatStep } from '../format-design';
+import { isStep, MAX_EXECUTIONS, MAX_KEYS, type Program, type Step } from '../program';
+import { listFacts } from '../promises';
 import type { DesignReport } from '../search/check-design';
+import type { FailureSite } from '../search/state-space';
+
+const ASSUMPTIONS = [
+  'Databases and queues lose nothing.',
+  'Outside services decline nothing, and keep idempotency keys for ever.',
+  'Queues deliver in any order.',
+  'There are only these users, with one request each.',
+  'A step that stays possible happens in the end.',
+];
+
+export const formatFailureLimit = (failures: number): string =>
+  failures === 0 ? 'no failures' : `up to ${formatCount(failures, 'failure')}`;
+
+/** Says which runs were all searched, and which were only sampled. */
+export function formatReach({ searchedFailures, maxFailures, sampleCount }: DesignReport): string {
+  const searched =
+    searchedFailures < 0
+      ? 'There were too many orders of events to try them all.'
+      : `Every order of events was tried with ${formatFailureLimit(searchedFailures)}.`;
+  if (sampleCount === 0) return searched;
+  const rest =
+    searchedFailures + 1 === maxFailures
+      ? formatCount(maxFailures, 'failure')
+      : formatFailureLimit(maxFailures);
+  return `${searched} With ${rest}, only a sample of ${formatCount(sampleCount, 'random run')} was tried.`;
+}
+
+export function formatPlace(place: FailureSite['place']): string {
+  if (typeof place === 'string') return `all flows of ${place}`;
+  if ('store' in place) return `${place.name} in ${place.store}`;
+  return `“${place.flow}”, card ${place.cardNumber} (${formatStep(place)})`;
+}
+
+function formatBound({ maxMessageCopies, maxNumber }: Program, bound: Bound): string {
+  switch (bound) {
+    case 'keys':
+      return `a user gives up after ${MAX_KEYS} keys`;
+    case 'executions':
+      return `a flow runs at most ${MAX_EXECUTIONS} times at once for one user`;
+    case 'copies':
+      return `a queue keeps at most ${maxMessageCopies} copies of a message. Check whether a flow publishes for ever`;
+    case 'numbers':
+      return `numbers stay between -${maxNumber} and ${maxNumber}`;
+  }
+}
+
+export const listBounds = (program: Program, { bounds }: DesignReport): string[] =>
+  bounds.map((bound) => `The search met a bound: ${formatBound(program, bound)}.`);
+
+function listOwnerlessTimers({ users, flows }: Program): string[] {
+  if (users.length < 2) return [];
+  return flows
+    .filter(
+      ({ on, needsSubject, code }) =>
+        on === 'timer' && !needsSubject && code.some(({ kind }) => kind === 'call' || kind === 'publish'),
+    )
+    .map(
+      ({ name }) =>
+        `All users share the items of the timer “${name}”, so it runs for no user in particular. If each user has their own row, make the item per user.`,
+    );
+}
+
+/** A misspelt text would make a promise that nothing can break. */
+function listUnwrittenTexts({ design, items, users, steps }: Program): string[] {
+  const written = new Set<unknown>([
+    ...[...items.values()].map(({ start }) => start),
+    ...users.map(({ value }) => value),
+    ...steps.map(({ card }) => getOperand(card)),
+  ]);
+  // A fix may well remove the text of a forbidden ending.
+  const facts = design.promises.filter((promise) => !('forbid' in promise)).flatMap(listFacts);
+  return [...new Set(facts.map((fact) => 'item' in fact && (fact.is ?? fact.isNot)))]
+    .filter((text) => typeof text === 'string' && !isReservedValue(text) && !written.has(text))
+    .map((text) => `A promise speaks of the value “${text}”, which nothing saves.`);
+}
+
+/** Says what a design that holds doesn't prevent. Empty if every user always gets an answer. */
+function formatRemainingRisk({ finalAnswers }: DesignReport): string {
+  const risks = [
+    ...(finalAnswers.includes('error') ? ['an error'] : []),
+    ...(finalAnswers.includes('nothing') ? ['no answer'] : []),
+  ];
+  return risks.length > 0 ? `A user can still be left with ${formatList(risks, 'or')}.` : '';
+}
 
 const isChange = (step: Step) => step.kind === 'statement' && !('read' in step.card);
 

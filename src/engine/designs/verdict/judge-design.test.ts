@@ -1,10 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createDesign, readCase } from '../designs.fixture';
 import type { Card, Design } from '../schema';
-import { compareVerdicts } from './compare-verdicts';
 import { formatCell } from './failure-table';
-import { formatMarkdown } from './format-markdown';
-import { listDetails } from './format-problem';
 import { forbid, judge } from './judge.fixture';
 
 const OK: Card = { reply: 'ok' };
@@ -33,7 +30,7 @@ describe('green', () => {
     expect(judge(createDesign([KEYED_CHARGE, { write: 'x' }, OK], ONE_CHARGE))).toMatchObject({
       status: 'holds',
       isGreen: false,
-      headline: 'Your promise holds, but 1 other problem was found.',
+      headline: 'The promise holds, but 1 other problem was found.',
     });
   });
 
@@ -136,17 +133,6 @@ describe('the list', () => {
     expect(judgeReported(name, forbid(design, first)).first).toMatchObject({ failures, severity: 'broken' });
   });
 
-  it('says in a row what leads there, what is left, and what a good day leaves', () => {
-    expect(listDetails(judge(createDesign([CHARGE, { write: 'x' }, OK])).first)).toEqual([
-      [
-        'When',
-        'If app crashes before saving x. Also if db is unreachable; bank loses a reply or is too slow.',
-      ],
-      ['Result', 'Ann has no answer. “charge” happened once; x is missing.'],
-      ['Good day', 'Ann was told ok; x is saved.'],
-    ]);
-  });
-
   it('has one row for both mirror images', () => {
     const value = { request: true } as const;
     const design = createDesign([{ write: 'x', value }, { write: 'y', value }, OK], { users: [ANN, BOB] });
@@ -214,36 +200,6 @@ describe('the list', () => {
   });
 });
 
-describe('after an edit', () => {
-  const compare = (before: Design, after: Design) => {
-    const { changed, removed, isGoodDayChanged } = compareVerdicts(judge(before), judge(after));
-    return [...[...changed.values(), ...removed].map(({ label }) => label), isGoodDayChanged];
-  };
-  const bug = createDesign([CHARGE, OK], RETRYING);
-  const fix = createDesign([KEYED_CHARGE, OK], RETRYING);
-
-  it('only a promise that now holds is cured', () => {
-    expect(compare(bug, fix)).toEqual(['No longer listed', false]);
-    expect(compare({ ...bug, ...ONE_CHARGE }, fix)).toEqual(['No longer listed', false]);
-    expect(compare({ ...bug, ...ONE_CHARGE }, { ...bug, ...ONE_CHARGE, users: [ANN] })).toEqual([
-      'No longer listed',
-      false,
-    ]);
-    expect(compare({ ...bug, ...ONE_CHARGE }, { ...fix, ...ONE_CHARGE })).toEqual(['Cured', false]);
-  });
-
-  it('a row is new, but not for having become a promise', () => {
-    expect(compare(fix, createDesign([KEYED_CHARGE, { write: 'x' }, OK], RETRYING))).toEqual(['New', true]);
-    expect(compare(bug, forbid(bug, judge(bug).first))).toEqual([false]);
-  });
-
-  it('a row says which causes are gone', () => {
-    const after = judgeReported('reminders.fix');
-    const { changed } = compareVerdicts(judgeReported('reminders.bug'), after);
-    expect(changed.get(after.first.key)?.detail).toMatch(/No longer if .*smtp is unreachable/);
-  });
-});
-
 it('refers to the list in the failure table', () => {
   const { table, problems } = judge(createDesign([CHARGE, { write: 'x' }, OK]));
   expect(table.map(({ part, cells }) => [part, ...cells.map((cell) => formatCell(cell, problems))])).toEqual([
@@ -251,13 +207,4 @@ it('refers to the list in the failure table', () => {
     ['db', 'Problem 1', 'No problem', 'No problem'],
     ['bank', 'No problem', 'Problem 1', 'Problem 1'],
   ]);
-});
-
-it('writes Markdown with a row per problem and the link, in which names are only text', () => {
-  const verdict = judge(createDesign([{ call: '<img>|[a](b)', at: 'bank' }, OK], RETRYING));
-  const markdown = formatMarkdown('<b>', 'https://example.org/', verdict.program, verdict);
-  expect(markdown).toMatch(/^\| 1 \|.*more than once.*\| 1\. Ann sends/m);
-  expect(markdown).toContain('(<https://example.org/>)');
-  expect(markdown).toContain('\\<img\\>\\|\\[a\\](b)');
-  expect(markdown).not.toMatch(/<img>|<b>/);
 });

@@ -1,7 +1,7 @@
 /** The lines of a problem's row, which the page, the command line and the Markdown share. */
 
-import { formatProperty } from '../format-design';
-import type { Problem, Story } from './problems';
+import { formatProperty } from '#/engine/designs/format-design';
+import type { Problem, Story } from '#/engine/designs/verdict/problems';
 
 const formatFacts = (facts: readonly string[]): string => (facts.length > 0 ? `${facts.join('; ')}.` : '');
 

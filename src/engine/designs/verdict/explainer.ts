@@ -116,9 +116,7 @@ export class Explainer {
     if (property === 'completion') {
       const queues = [...new Set(state.messages.map(({ queue }) => queue))];
       if (queues.length > 0) return say(`A message stays in ${formatList(queues)} for ever`);
-      return say(
-        `${users[state.users.findIndex(({ phase }) => phase !== 'done')]?.name} keeps trying for ever`,
-      );
+      return say(`${users[state.users.findIndex(({ phase }) => phase !== 'done')]?.name} retries for ever`);
     }
     if ('possible' in property)
       return say(`No run ends so that ${formatList(property.possible.map(formatFact))}`);

@@ -5,7 +5,7 @@ import type { Program } from '../program';
 import type { FailureKind } from '../schema';
 import type { FailureSite } from '../search/state-space';
 import { getPart } from './causes';
-import type { Outcome } from './outcomes';
+import type { Ending } from './endings';
 import type { Problem, Story } from './problems';
 
 export const FAILURE_COLUMNS = ['Crashes or is unreachable', 'Its reply is lost', 'Is too slow'] as const;
@@ -33,13 +33,13 @@ export interface FailureRow {
 /** Returns a row for each part that can fail. A problem that needs no failure is in no cell. */
 export function createFailureTable(
   program: Program,
-  outcomes: readonly Outcome[],
+  endings: readonly Ending[],
   problems: readonly Problem[],
 ): FailureRow[] {
   function getCell(part: string, column: number): FailureCell {
     const isHere = ({ site }: { site: FailureSite }) =>
       COLUMN_INDEXES[site.kind] === column && getPart(program, site) === part;
-    if (!outcomes.some(({ siteRuns }) => siteRuns.some(isHere))) return null;
+    if (!endings.some(({ siteRuns }) => siteRuns.some(isHere))) return null;
     return problems.flatMap(({ siteStories }, index) => {
       const story = siteStories.find(isHere);
       return story ? { index, story } : [];

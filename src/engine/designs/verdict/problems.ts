@@ -1,12 +1,14 @@
-/** Groups a survey's outcomes into one list of problems. */
+/** Groups a survey's endings into one list of problems. */
 
 import { formatList } from '#/engine/text';
 import { describeRun } from '../describe-run';
-import type { Move } from '../moves';
+import { isFailure, type Move } from '../moves';
 import { NO_USER, type Program } from '../program';
 import { listFactItems, listFacts, matchesFacts, type Property } from '../promises';
 import type { DesignPromise } from '../schema';
+import type { Attack } from '../search/attacks';
 import type { FailureSite } from '../search/state-space';
+import { createInitialState } from '../state';
 import {
   type Cause,
   formatCauses,
@@ -16,10 +18,10 @@ import {
   listFailureSites,
 } from './causes';
 import { EndingClassifier, type Finding, SEVERITIES, type Severity } from './ending-classifier';
+import type { Ending } from './endings';
 import { Explainer, type Wording } from './explainer';
 import { FactReader, type View } from './fact-reader';
 import { findStaleRead, type StaleRead } from './find-stale-read';
-import type { Outcome } from './outcomes';
 import { listSerialRuns, type Run } from './serial-runs';
 
 /** A run to show, with words for its own final state. */
@@ -102,24 +104,24 @@ interface Example {
   readonly run: Run;
 }
 
-/** Compares the outcomes of a design with its good days. */
+/** Compares the endings of a design with its good days. */
 export class ProblemFinder {
   private readonly reader: FactReader;
   private readonly classifier: EndingClassifier;
   private readonly explainer: Explainer;
-  private readonly goodDays: readonly Outcome[];
+  private readonly goodDays: readonly Ending[];
 
-  /** @param outcomes By failures, and then by moves. */
+  /** @param endings By failures, and then by moves. */
   constructor(
     private readonly program: Program,
-    private readonly outcomes: readonly Outcome[],
+    private readonly endings: readonly Ending[],
   ) {
     const serialRuns = listSerialRuns(program);
     const serialStates = serialRuns.map(({ state }) => state);
     this.reader = new FactReader(
       program,
       serialStates,
-      outcomes.map(({ state }) => state),
+      endings.map(({ state }) => state),
     );
     this.classifier = new EndingClassifier(this.reader, serialStates);
     this.explainer = new Explainer(this.reader);
@@ -147,16 +149,16 @@ export class ProblemFinder {
   /** Lists the problems by severity, then by failures, and then by the length of their shortest run. */
   listProblems(): Problem[] {
     const { classifier, program } = this;
-    const found = this.outcomes.flatMap((outcome) => classifier.classify(outcome));
-    const shows = (other: Finding, { outcome, pattern }: Finding) =>
-      other.outcome.failures <= outcome.failures && matchesFacts(program, other.outcome.state, pattern);
+    const found = this.endings.flatMap((ending) => classifier.classify(ending));
+    const shows = (other: Finding, { ending, pattern }: Finding) =>
+      other.ending.failures <= ending.failures && matchesFacts(program, other.ending.state, pattern);
     const oddities = this.goodDays
       .flatMap((day) => classifier.classifyGoodDay(day))
       .filter((oddity) => !found.some((other) => other.severity === 'broken' && shows(other, oddity)));
     // A state before an expiry is a problem of its own only if it shows something that doesn't last.
-    const lasting = found.filter(({ outcome }) => !outcome.isBeforeExpiry);
+    const lasting = found.filter(({ ending }) => !ending.isBeforeExpiry);
     const isRedundant = (finding: Finding) =>
-      finding.outcome.isBeforeExpiry &&
+      finding.ending.isBeforeExpiry &&
       finding.severity !== 'broken' &&
       lasting.some((other) => compareSeverity(other, finding) <= 0 && shows(other, finding));
     const groups = new Map<string, Finding[]>();
@@ -175,7 +177,7 @@ export class ProblemFinder {
   }
 
   private describeFinding(finding: Finding, view: View, good: View, items: readonly string[]): Wording {
-    const { severity, difference, pattern, property, outcome } = finding;
+    const { severity, difference, pattern, property, ending } = finding;
     const { explainer, reader, program } = this;
     if (difference) {
       const user = view.state.users.findIndex(
@@ -192,7 +194,7 @@ export class ProblemFinder {
       severity === 'broken'
         ? explainer.describeViolation(view.state, property, good.state)
         : explainer.describePattern(view, pattern, good);
-    const expiring = outcome.isBeforeExpiry ? reader.listStored({ ...view, user: NO_USER }, true) : [];
+    const expiring = ending.isBeforeExpiry ? reader.listStored({ ...view, user: NO_USER }, true) : [];
     const until = `, until ${formatList(expiring)} ${expiring.length > 1 ? 'expire' : 'expires'}`;
     return { title: expiring.length > 0 ? title + until : title, summary };
   }
@@ -203,10 +205,10 @@ export class ProblemFinder {
       key,
       severity,
       difference,
-      outcome: { failures },
+      ending: { failures },
     } = findings[0] as Finding;
     const nearest = findings.filter(
-      (each) => each.severity === severity && each.outcome.failures === failures,
+      (each) => each.severity === severity && each.ending.failures === failures,
     );
     const items = dedupe(findings.flatMap(({ property }) => listItems(property))).filter(
       (item) => !difference || reader.isGuard(item),
@@ -222,9 +224,9 @@ export class ProblemFinder {
       };
     };
     const siteExamples = (failures === 1 ? nearest : [])
-      .flatMap((finding) => finding.outcome.siteRuns.map((run) => ({ finding, run })))
+      .flatMap((finding) => finding.ending.siteRuns.map((run) => ({ finding, run })))
       .sort((a, b) => compareStories(a.run, b.run));
-    const examples = [...nearest.map((finding) => ({ finding, run: finding.outcome })), ...siteExamples];
+    const examples = [...nearest.map((finding) => ({ finding, run: finding.ending })), ...siteExamples];
     const example = examples.sort((a, b) => compareStories(a.run, b.run))[0] as Example;
     const story = tell(example);
     const causes = dedupe(siteExamples.map(({ run }) => getCause(program, run.site)));
@@ -275,4 +277,12 @@ export class ProblemFinder {
     ];
     return sentences.filter(Boolean).join(' ');
   }
+}
+
+/** Words one run that breaks a promise, as the list of problems would. */
+export function explainAttack(program: Program, { property, moves }: Omit<Attack, 'failures'>): Problem {
+  const state = describeRun(program, moves).events.at(-1)?.state ?? createInitialState(program);
+  const failures = moves.filter(isFailure).length;
+  const ending = { key: '', moves, state, failures, broken: [property], isBeforeExpiry: false, siteRuns: [] };
+  return new ProblemFinder(program, [ending]).listProblems()[0] as Problem;
 }
