@@ -7,7 +7,7 @@ import { WorkerClient } from '#/web/workers/worker-client';
 const IDLE_TIMEOUT_MS = 120_000;
 
 export const designClient = new WorkerClient<typeof designJobs>(
-  () => new Worker(new URL('#/web/workers/design.worker.ts', import.meta.url), { type: 'module' }),
+  () => new Worker(new URL('../workers/design.worker.ts', import.meta.url), { type: 'module' }),
   IDLE_TIMEOUT_MS,
 );
 
