@@ -29,6 +29,23 @@ export const quiz = [
         .because('Four requests arrived, but Payments charges only for a key that it hasn’t saved.')
         .rightIf('Payments saves no keys', variants.reusesUnsavedKey),
     ],
+    twin: {
+      difference: 'Nora buys three pizzas',
+      variant: variants.reusesOlderKey,
+      changes: ['script', 'workload'],
+      question:
+        'Nora buys two pizzas, with keys 1 and 2. She reinstalls her app, which counts from 1 again, and buys a third pizza. Receipts get lost, so the app sends each payment twice. How many charges are there?',
+      isScale: true,
+      options: [
+        option('per-customer', '1', expectPaid(10)),
+        option('per-key', '2', expectPaid(20)),
+        option('per-pizza', '3', expectPaid(30)),
+        option('per-request', '6', expectPaid(60)),
+      ],
+      key: 'per-key',
+      because:
+        'The six requests carried only two different keys. The third purchase looked like a late retry of the first, so that pizza is unpaid.',
+    },
   }),
   ask.transfer('key-in-loop', 'Reviewing a retry loop', {
     question:

@@ -36,21 +36,33 @@ export const pressAgain: ScriptItem = {
   command: invoke('phone', 'pay again', 10),
 };
 
-/** Nora buys two pizzas, and no receipt arrives, so her phone sends each payment twice. */
-export const twoPurchases: Variant = {
+const PURCHASE_INTERVAL_US = 700 * ms;
+
+/** No receipt arrives, so Nora's phone sends each payment twice. */
+const buyPizzas = (count: number, script: readonly ScriptItem[] = []): Variant => ({
   knobs: { 'saves-key': 'with the work', crashes: false, retries: 1 },
-  script: [1, 2, 3, 4].map((nth) => lose(message('till', 'phone', 'confirmation', nth), 25 * ms)),
-  workload: [10, 710].map((atMs) => ({ at: atMs * ms, node: 'phone', op: { f: 'pay', value: 10 } })),
-};
-/** The phone loses its counter between two purchases, so both get key 1. */
-export const reusesKey: Variant = {
-  ...twoPurchases,
   script: [
-    ...(twoPurchases.script ?? []),
-    { at: 650 * ms, command: crash('phone', { disk: 'lost' }) },
-    { at: 680 * ms, command: restart('phone') },
+    ...Array.from({ length: 2 * count }, (_, i) =>
+      lose(message('till', 'phone', 'confirmation', i + 1), 25 * ms),
+    ),
+    ...script,
   ],
-};
+  workload: Array.from({ length: count }, (_, i) => ({
+    at: 10 * ms + i * PURCHASE_INTERVAL_US,
+    node: 'phone',
+    op: { f: 'pay', value: 10 },
+  })),
+});
+
+/** The phone loses its counter, so its next purchase gets key 1. */
+const reinstallAfter = (purchases: number): ScriptItem[] => [
+  { at: purchases * PURCHASE_INTERVAL_US - 50 * ms, command: crash('phone', { disk: 'lost' }) },
+  { at: purchases * PURCHASE_INTERVAL_US - 20 * ms, command: restart('phone') },
+];
+
+export const twoPurchases = buyPizzas(2);
+export const reusesKey = buyPizzas(2, reinstallAfter(1));
+export const reusesOlderKey = buyPizzas(3, reinstallAfter(2));
 export const reusesUnsavedKey: Variant = {
   ...reusesKey,
   knobs: { ...reusesKey.knobs, 'saves-key': 'never' },

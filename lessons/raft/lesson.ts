@@ -23,7 +23,12 @@ export const claims = [
 ];
 
 const returnOfS3 = { type: 'command', verb: 'heal' } as const;
-const s1StepsDown = { type: 'persisted', node: 'S1', key: 'term and vote', nth: 2 } as const;
+const savedTerm = { type: 'persisted', key: 'term and vote' } as const;
+/** A candidate saves term 1 together with its vote, and a voter saves first the term and then the vote. */
+const WRITES_IN_TERM_1 = { S1: 1, S2: 2 };
+const keepsTerm = (node: 'S1' | 'S2') => run.has({ ...savedTerm, node }, WRITES_IN_TERM_1[node]);
+const leavesTerm = (node: 'S1' | 'S2') =>
+  run.inOrder(returnOfS3, { ...savedTerm, node, nth: WRITES_IN_TERM_1[node] + 1 });
 
 export const quiz = [
   ask.predict('follower-returns', 'A follower comes back', variants.followerReturns, {
@@ -35,12 +40,10 @@ export const quiz = [
     reason: 'Any higher term makes a leader step down, even if no server has won that term.',
     pauseBefore: returnOfS3,
     options: [
-      option('stays', 'It keeps leading term 1', [
-        run.has({ type: 'persisted', node: 'S1', key: 'term and vote' }, 1),
-      ])
+      option('stays', 'It keeps leading term 1', [keepsTerm('S1')])
         .because('S1 doesn’t ask whether S3 has won. For all that S1 knows, the higher term has a leader.')
         .rightIf('S3 is back before its first timeout', variants.followerReturnsSoon),
-      option('steps-down', 'It becomes a follower', [run.inOrder(returnOfS3, s1StepsDown)]).because(
+      option('steps-down', 'It becomes a follower', [leavesTerm('S1')]).because(
         'S1 adopts the higher term and steps down. The bank has no leader until the next election is won.',
       ),
       option('moves-up', 'It leads S3’s term, without a vote', [
@@ -51,6 +54,20 @@ export const quiz = [
         .because('The votes for S1 count only in term 1. To lead another term, it must win that term.')
         .neverRight('A server leads only a term in which a majority has voted for it.'),
     ],
+    twin: {
+      difference: 'S3 can reach only S2',
+      variant: variants.followerReachesS2,
+      question:
+        'S1 leads term 1, and S2 follows it. S3 was cut off, and has reached a higher term without winning. Now only the link between S3 and S2 is repaired. What happens to S1 and S2?',
+      options: [
+        option('neither', 'Both stay in term 1', [keepsTerm('S1'), keepsTerm('S2')]),
+        option('follower', 'Only S2 leaves term 1', [keepsTerm('S1'), leavesTerm('S2')]),
+        option('both', 'Both leave term 1', [leavesTerm('S1'), leavesTerm('S2')]),
+      ],
+      key: 'both',
+      because:
+        'S2 adopts the higher term from S3’s vote request. Its next reply to a heartbeat carries that term, so S1 steps down without hearing from S3.',
+    },
   }),
   ask.transfer('two-sites', 'Placing Raft servers', {
     question:

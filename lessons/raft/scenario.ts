@@ -17,3 +17,8 @@ const reconnectS3 = (at: number): Variant => ({
 });
 export const followerReturns = reconnectS3(6200 * ms);
 export const followerReturnsSoon = reconnectS3(3000 * ms);
+/** S3 gets its link to the other follower back, but not the one to the leader. */
+export const followerReachesS2: Variant = {
+  ...noCrash,
+  script: [isolateS3, { at: 6200 * ms, command: heal(bothWays('S3', 'S2')) }],
+};
