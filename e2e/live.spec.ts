@@ -116,6 +116,20 @@ test('the result follows a held slider, and stays when it is let go', { tag: '@f
   await expect(getByPart(frame, 'rules')).not.toContainText('Done');
 });
 
+test('under heavy traffic, the result catches up with a held slider, and wins when it is let go', async ({
+  page,
+}) => {
+  const frame = await openArticle(page, 'cascading');
+  const box = await getBox(frame.getByRole('slider'));
+  const min = { x: box.x + 2, y: box.y + box.height / 2 };
+  await dragAndHold(page, min, move(min, box.width - 4, 0));
+  await expect(feedback(frame)).toContainText('every call fails');
+  await expect(getByPart(frame, 'rules')).not.toContainText('Done');
+  await page.mouse.up();
+  await expect(getByPart(frame, 'rules')).toContainText('Done');
+  await expectEnded(frame);
+});
+
 test('the keyboard alone crashes, partitions, delays, drops and undoes', { tag: '@firefox' }, async ({
   page,
 }) => {
