@@ -28,6 +28,7 @@ function describeFact({ program, looks, state }: Moment, fact: Fact, speaker: nu
     const told = state.users[user]?.told;
     return `But ${user === speaker ? 'I' : name} ${told === 'nothing' ? 'got no answer' : `was told “${told}”`}.`;
   }
+  if ('askedAfter' in fact) return 'But this is the wrong order.';
   if ('duplicated' in fact)
     return `But ${formatItem(fact.duplicated)} ${isTrue(program, state, fact, user) ? 'has a' : 'has no'} duplicate.`;
   if ('effect' in fact) {
@@ -67,7 +68,7 @@ function describePromise(moment: Moment, promise: DesignPromise, user: number): 
   const facts = ('then' in promise ? promise.then : listFacts(promise)).filter(
     (fact) => isTrue(program, state, fact, user) === isForbidden,
   );
-  const things = facts.filter((fact) => !('told' in fact));
+  const things = facts.filter((fact) => !('told' in fact || 'askedAfter' in fact));
   const fact =
     things.find((each) => 'duplicated' in each || ('times' in each && each.times === 'more than once')) ??
     things.findLast((each) => !each.user || each.user === program.users[user]?.name) ??
