@@ -20,7 +20,9 @@ test('wins a brief by keyboard', { tag: '@slow' }, async ({ page }) => {
   await open(page, 'last-pizza');
   await solveBrief(page, lastPizza, 'begin lock take ticket commit thank', keyboardDriver(page));
   await page.reload();
-  await expect(getByPart(page, 'feedback')).toContainText('Checked with 2 users and up to 2 failures');
+  await expect(getByPart(page, 'headline')).toContainText(
+    'You win The same race, and the pizza is sold only once',
+  );
 });
 
 test('drags cards in and out, undoes that, and keeps a draft', { tag: '@firefox' }, async ({ page }) => {

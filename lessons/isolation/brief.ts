@@ -1,18 +1,18 @@
 import { defineBrief, inTheEnd, when } from '#/course/author/briefs';
 
 const STOCK = 'the stock';
-const TICKET = 'the ticket';
+const ORDER = 'the order';
 const refuse = { reply: 'refused', stop: true } as const;
-const bothTickets = ['Ann', 'Ben'].map((user) => ({ item: TICKET, is: 'present', user }));
+const bothOrders = ['Ann', 'Ben'].map((user) => ({ item: ORDER, is: 'present', user }));
 
 export default defineBrief({
   id: 'last-pizza',
   replaces: ['last-seat'],
   title: 'Sell the last pizza once',
   situation:
-    'Ann and Ben each try to sell the last pizza. A sale lowers the stock, and saves a ticket for the kitchen. The shop can crash at any step.',
+    'Ann and Ben each try to sell the last pizza. A sale lowers the stock, and saves an order for the kitchen. The shop can crash at any step.',
   rules:
-    'Never sell the pizza twice. The stock must match the tickets, and a confirmed sale must have a ticket.',
+    'Never sell the pizza twice. The stock must match the orders, and a confirmed sale must have an order.',
   concept: 'Row lock, or compare-and-set',
   hints: [
     'Both sales can read the stock before either lowers it. What would make the second sale wait, or notice the change?',
@@ -20,7 +20,7 @@ export default defineBrief({
   ],
   system: {
     parts: { Shop: 'service', Database: 'database' },
-    items: { [STOCK]: { in: 'Database', start: 1 }, [TICKET]: { in: 'Database', per: 'user' } },
+    items: { [STOCK]: { in: 'Database', start: 1 }, [ORDER]: { in: 'Database', per: 'user' } },
     users: [
       { name: 'Ann', asks: 'sell' },
       { name: 'Ben', asks: 'sell' },
@@ -31,7 +31,7 @@ export default defineBrief({
       glyph: 'pizza',
       values: { 1: '1 left', 0: '0 left', '-1': '−1 left', '-2': '−2 left', '-3': '−3 left' },
     },
-    [TICKET]: { glyph: 'ticket', values: { 1: 'ticket' } },
+    [ORDER]: { glyph: 'receipt', values: { 1: 'order' } },
   },
   flows: [
     {
@@ -58,9 +58,9 @@ export default defineBrief({
         {
           id: 'ticket',
           isRequired: true,
-          text: 'Save a ticket for the kitchen',
-          code: 'INSERT INTO tickets VALUES (:pizza, :seller);',
-          steps: [{ write: TICKET }],
+          text: 'Save an order for the kitchen',
+          code: 'INSERT INTO orders VALUES (:pizza, :seller);',
+          steps: [{ write: ORDER }],
         },
         {
           id: 'thank',
@@ -78,7 +78,7 @@ export default defineBrief({
         {
           id: 'lock',
           text: 'Read and lock the stock. If it is 0, refuse',
-          code: 'SELECT stock FROM pizzas WHERE id = :pizza\nFOR UPDATE;\n-- If 0: reply "sold out", and stop.',
+          code: 'SELECT stock FROM pizzas\nWHERE id = :pizza FOR UPDATE;\n-- If 0: reply "sold out", and stop.',
           steps: [{ read: STOCK, lock: true }, when(STOCK, 0, refuse)],
         },
         {
@@ -98,10 +98,10 @@ export default defineBrief({
   ],
   promises: [
     {
-      promise: { never: bothTickets },
+      promise: { never: bothOrders },
       harm: 'The pizza is sold twice',
       reason:
-        'Nothing stopped the second sale before the ticket was saved. Check the stock and lower it, with no sale in between.',
+        'Nothing stopped the second sale before the order was saved. Check the stock and lower it, with no sale in between.',
       cases: [
         {
           cards: ['lock', 'begin', 'ticket'],
@@ -113,28 +113,28 @@ export default defineBrief({
         })),
         {
           cards: ['check', 'begin', 'set', 'ticket', 'commit'],
-          reason: 'Both sales read “1 left” before either had lowered the stock.',
+          reason: 'Both sales read “1 left” before either had committed.',
         },
       ],
     },
     {
-      promise: inTheEnd([{ told: 'ok' }], { item: TICKET, is: 'present' }),
-      harm: 'Confirmed, but no ticket',
-      reason: 'The shop confirmed the sale before the ticket was committed.',
+      promise: inTheEnd([{ told: 'ok' }], { item: ORDER, is: 'present' }),
+      harm: 'Confirmed, but no order',
+      reason: 'The shop confirmed the sale before the order was committed.',
     },
     {
-      promise: inTheEnd([{ item: STOCK, isNot: 1 }], ...bothTickets),
-      harm: 'A pizza is gone, with no ticket',
-      reason: 'The stock and the ticket were saved separately, and the shop stopped between them.',
+      promise: inTheEnd([{ item: STOCK, isNot: 1 }], ...bothOrders),
+      harm: 'A pizza is gone, with no order',
+      reason: 'The stock and the order were saved separately, and the shop stopped between them.',
     },
     {
-      promise: inTheEnd([{ item: TICKET, is: 'present' }], { item: STOCK, is: 0 }),
+      promise: inTheEnd([{ item: ORDER, is: 'present' }], { item: STOCK, is: 0 }),
       harm: 'The stock is wrong',
-      reason: 'Each ticket must take exactly 1 from the stock, and both must be saved together.',
+      reason: 'Each order must take exactly 1 from the stock, and both must be saved together.',
     },
   ],
   goodEnding: {
-    facts: [{ item: STOCK, is: 0 }, { told: 'ok' }, { item: TICKET, is: 'present' }],
+    facts: [{ item: STOCK, is: 0 }, { told: 'ok' }, { item: ORDER, is: 'present' }],
     text: 'the pizza is sold only once',
   },
   reasons: [
@@ -154,7 +154,7 @@ export default defineBrief({
     { text: 'No sale can write from an outdated read' },
   ],
   explanation:
-    'The second sale can’t act on an old count: a lock makes that sale wait, or a conditional update notices the change. The transaction saves the stock and the ticket together, or neither.',
+    'The second sale can’t act on an old count: a lock makes that sale wait, or a conditional update notices the change. The transaction saves the stock and the order together, or neither.',
   production:
-    'If a confirmation is lost, the seller doesn’t know about the ticket, so let a retry find that ticket. With more pizzas, a failed compare-and-set should read again, not refuse.',
+    'If a confirmation is lost, the seller doesn’t know about the order, so let a retry find that order. With more pizzas, a failed compare-and-set should read again, not refuse.',
 });

@@ -93,6 +93,8 @@ it.each([
     ['ack refund', 'refund ack', 'damaged', 'refund-job ack'],
     'the same crash',
   ],
+  // The delay alone would let the needless lock look like the fix.
+  ['stop-the-zombie', 'lock check pay-if ack', [], 'the same delay plus an extra expiry'],
   // No lock is left that could vanish.
   ['stop-the-zombie', 'pay-if ack', ['lock check pay ack'], 'another attack'],
 ])('in %s, "%s" after %j faces %s', (id, design, tried, name) => {

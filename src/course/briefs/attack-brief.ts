@@ -73,7 +73,7 @@ function createGoal(
     isGoodEnding: (state) => matchesFacts(program, state, brief.goodEnding.facts),
     isDefence({ state, step, outcome }) {
       if (state.executions.some((execution) => findBlocker(program, state, execution))) return true;
-      if (!step || step.kind === 'reply') return false;
+      if (!step || step.kind === 'reply' || 'delete' in step.card) return false;
       return step.kind === 'publish' ? isOnTimer(step) : outcome !== 'ok' && isCounted(step);
     },
   };
@@ -86,7 +86,7 @@ function nameRematch({ likeness, extraFailure }: Rematch, { events }: RunDescrip
   if (likeness === 'different') return 'another attack';
   if (nouns.length > 1) return `${prefix} pair of failures`;
   if (nouns.length === 1) return `${prefix} ${nouns[0]}${extra ? ` plus an extra ${extra}` : ''}`;
-  if (extra) return `a ${extra}`;
+  if (extra) return `one ${extra}`;
   const wasRace = events.some(({ state }) => new Set(state.executions.map(({ user }) => user)).size > 1);
   return wasRace ? `${prefix} race` : 'a new run';
 }

@@ -37,8 +37,8 @@ it('moves a card, and adds and removes both ends of a transaction', () => {
 it.each([
   ['lock begin take ticket commit thank', 'The pizza is sold twice'],
   ['begin check take ticket commit thank', 'The pizza is sold twice'],
-  ['begin lock take ticket thank commit', 'Confirmed, but no ticket'],
-  ['begin lock take commit ticket thank', 'A pizza is gone, with no ticket'],
+  ['begin lock take ticket thank commit', 'Confirmed, but no order'],
+  ['begin lock take commit ticket thank', 'A pizza is gone, with no order'],
 ])('breaks "%s"', (text, harm) => {
   const { attack } = structuredClone(checkDesign(compileBrief(brief, parse(text)) as Program));
   expect(attack && explainHarm(brief, parse(text), attack).harm).toBe(harm);

@@ -57,6 +57,8 @@ interface Candidate extends History, Omit<Rematch, 'moves'> {
 }
 
 const COSTS = { move: 1, reordering: 6, extraFailure: 20, movedFailure: 40, missingFailure: 80 };
+/** The failures that are easiest to follow. */
+const EXTRA_FAILURES: readonly Move['kind'][] = ['crash', 'slow', 'early expiry'];
 const EMPTY_HISTORY: History = { cues: [], actors: [] };
 
 const isBetweenSteps = ({ kind }: Move): boolean => kind === 'crash' || kind === 'slow';
@@ -172,7 +174,7 @@ class RematchSearch {
 
   /** Returns null for a failure that has no place in the rematch. */
   private play(from: Candidate, move: Move): Candidate | null {
-    const mayBeExtra = isBetweenSteps(move) && !from.extraFailure && !from.hasShownDefence;
+    const mayBeExtra = EXTRA_FAILURES.includes(move.kind) && !from.extraFailure && !from.hasShownDefence;
     if (isFailure(move) && !mayBeExtra && !from.pending.some(({ kind }) => kind === move.kind)) return null;
     const transition = applyMove(this.program, from.position.state, move);
     const { cues, actors } = recordMove(this.program, from, from.position.state, move, transition.state);

@@ -130,7 +130,7 @@ function FlowView({
   }
 
   return (
-    <div className={cx(styles.flow, !isEditable && styles.readOnly)} data-part="flow">
+    <div className={styles.flow} data-editable={isEditable} data-part="flow">
       {incoming && <ReplacePrompt key={incoming.id} card={incoming} onCancel={editor.clear} />}
       <FlowList
         flow={flow}

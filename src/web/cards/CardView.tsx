@@ -35,7 +35,9 @@ function findSubject({
   flow,
   id,
 }: CardProps): [part: string | undefined, glyph: GlyphName | undefined] {
-  const [first] = getCard(flow, id).steps;
+  const [first] = getCard(flow, id).steps.flatMap((step) =>
+    'transaction' in step ? step.transaction : [step],
+  );
   if (!first) return [listParts(system, 'database')[0], 'disk'];
   if (isStoreCard(first)) return [system.items?.[getItemName(first)]?.in, looks[getItemName(first)]?.glyph];
   if ('call' in first) return [first.at, looks[first.call]?.glyph];

@@ -51,21 +51,6 @@ export function findShortestAttack(space: StateSpace): Attack | null {
   return { property, failures: countFailures(state), moves: space.getMoves([...getEdges(state), ...cycle]) };
 }
 
-/** Returns a complete run without failures, of a design that holds. It prefers an ending that leaves more behind. */
-export function findGoodRun(space: StateSpace): Move[] {
-  const { graph, states, endings } = space;
-  const paths = findShortestPaths(graph, states.size, {
-    direction: 'outgoing',
-    roots: [INITIAL_STATE],
-    maxFailures: 0,
-  });
-  const countRows = (id: number) => states.get(id).rows.filter(Boolean).length;
-  const ending = endings
-    .filter((id) => paths.countFailures(id) === 0)
-    .reduce((best, id) => (countRows(id) > countRows(best) ? id : best));
-  return space.getMoves(paths.getEdges(ending));
-}
-
 /** Returns, by site, the shortest path through it to one of `targets` that has exactly this many failures. */
 function findPathsBySite(
   { graph, states }: StateSpace,

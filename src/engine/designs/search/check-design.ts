@@ -1,9 +1,8 @@
 import type { Bound } from '../apply-move';
-import type { Move } from '../moves';
 import type { CompiledFlow, Instruction, Program, Step } from '../program';
 import type { Property } from '../promises';
 import type { Answer } from '../schema';
-import { type Attack, createFailureMap, type FailureMark, findGoodRun, findShortestAttack } from './attacks';
+import { type Attack, createFailureMap, type FailureMark, findShortestAttack } from './attacks';
 import { StateSpace } from './state-space';
 
 export const DEFAULT_MAX_FAILURES = 2;
@@ -47,8 +46,6 @@ export interface DesignReport {
   readonly delayedProperties: readonly Property[];
   /** If it holds: all that a user can be left with. */
   readonly finalAnswers: readonly Answer[];
-  /** If it holds: a complete run without failures. */
-  readonly goodRun: readonly Move[];
 }
 
 /** Explores further layers, until a race is found or the budget is spent. Yields the number of states so far. */
@@ -107,7 +104,6 @@ export function createReport(space: StateSpace, options: CheckOptions): DesignRe
     ineffectiveSteps: [],
     delayedProperties: [],
     finalAnswers: [],
-    goodRun: [],
   };
   if (attack || !isComplete) return report;
   return {
@@ -120,7 +116,6 @@ export function createReport(space: StateSpace, options: CheckOptions): DesignRe
     finalAnswers: [
       ...new Set(space.endings.flatMap((id) => space.states.get(id).users.map(({ told }) => told))),
     ],
-    goodRun: findGoodRun(space),
   };
 }
 
