@@ -26,7 +26,6 @@ import { formatCount } from '#/engine/text';
 import { formatEnding, listDetails } from '../model/format-problem';
 import type { DesignOutput } from './design-output';
 
-type Output = DesignOutput;
 
 export const configure: ConfigureCommand = (command, context) => {
   command
@@ -53,7 +52,7 @@ function compileFile(file: string, text: string): Program {
   }
 }
 
-function toJson(program: Program, verdict: DesignVerdict): Output {
+function toJson(program: Program, verdict: DesignVerdict): DesignOutput {
   const { report, problems } = verdict;
   const formatValue = createValueFormat(program);
   return {
@@ -88,7 +87,7 @@ function toJson(program: Program, verdict: DesignVerdict): Output {
 const indent = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
 
 function formatProblem(
-  { title, severity, details, story, sites }: Output['problems'][number],
+  { title, severity, details, story, sites }: DesignOutput['problems'][number],
   index: number,
 ): string[] {
   const places = [...new Set(sites.map(({ place }) => place))].sort().map((place) => {
@@ -108,7 +107,7 @@ function formatProblem(
   ];
 }
 
-function formatOutput(output: Output): string[] {
+function formatOutput(output: DesignOutput): string[] {
   const { headline, caveats, promises, goodDays, problems, table, coverage, states } = output;
   const rows = table.map(({ part, cells }) => [part, ...Object.values(cells)]);
   const sections = [
