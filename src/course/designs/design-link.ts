@@ -6,10 +6,11 @@ import { type Design, DesignError } from '#/engine/designs/schema';
 import { fromBase64, toBase64 } from '#/engine/share-links/base64';
 import { formatDigest, hashString } from '#/engine/sim/trace/digest';
 
+/** @sideTools */
 export const MAX_DESIGN_NAME_LENGTH = 80;
-/** Less than the progress accepts. Ordinary designs take about 1,000. */
+/** Less than the progress accepts. Ordinary designs take about 1,000. @sideTools */
 export const MAX_ENCODED_LENGTH = 40_000;
-/** More than the longest design that `parseDesign` accepts. */
+/** More than the longest design that `parseDesign` accepts. @sideTools */
 export const MAX_DESIGN_BYTES = 1_000_000;
 
 export interface NamedDesign {
@@ -18,6 +19,7 @@ export interface NamedDesign {
   readonly design: Design;
 }
 
+/** @sideTools */
 export const cleanDesignName = (name: string): string =>
   name
     .slice(0, MAX_DESIGN_NAME_LENGTH)

@@ -15,6 +15,7 @@ export const findCurrent = <Item extends Replaceable>(items: readonly Item[], id
 /**
  * Returns the ids whose work satisfies an assigned id, oldest first. Retired items don't stand in for each other.
  * @param current What `findCurrent` returns for that id.
+ * @sideTools
  */
 export function listAcceptedIds(assignedId: string, current: Replaceable | undefined): string[] {
   if (!current) return [assignedId];

@@ -1,5 +1,6 @@
 /** Result and option types shared by all checkers. */
 
+/** @sideTools */
 export type CheckVerdict = 'ok' | 'violated' | 'unknown' | 'not-applicable';
 
 export interface CheckResult {

@@ -1,15 +1,53 @@
 /** Consistency checkers: pure functions from a history to a verdict and an explanation. */
 
 export { checkHistory } from './check-history';
-export type { Budget, CheckOptions, CheckResult, CheckVerdict } from './check-result';
-export { DEFAULT_BUDGET } from './check-result';
-export { anomalies, examples } from './examples';
+export type {
+  /** @sideTools */
+  Budget,
+  /** @sideTools */
+  CheckOptions,
+  /** @sideTools */
+  CheckResult,
+  /** @sideTools */
+  CheckVerdict,
+} from './check-result';
 export {
+  /** @sideTools */
+  DEFAULT_BUDGET,
+} from './check-result';
+export {
+  /** @sideTools */
+  anomalies,
+  /** @sideTools */
+  examples,
+} from './examples';
+export {
+  /** @sideTools */
   getConditions,
+  /** @sideTools */
   getImpliedModels,
+  /** @sideTools */
   implications,
 } from './lattice';
-export { isLinearizable } from './linearizable/check-linearizable';
+export {
+  /** @sideTools */
+  isLinearizable,
+} from './linearizable/check-linearizable';
 export { type ModelName, modelNames, type ObjectName, objectNames } from './names';
-export { findHistoryError, getSequentialObject, jsonEquals } from './object-specs';
-export { getInitialValue, type History, type HistoryOperation, isOk, isOpen } from './operation-history';
+export {
+  /** @sideTools */
+  findHistoryError,
+  /** @sideTools */
+  getSequentialObject,
+  /** @sideTools */
+  jsonEquals,
+} from './object-specs';
+export {
+  /** @sideTools */
+  getInitialValue,
+  type History,
+  type HistoryOperation,
+  /** @sideTools */
+  isOk,
+  isOpen,
+} from './operation-history';

@@ -13,6 +13,7 @@ export const ANSWER_TEXTS: Readonly<Record<Answer, string>> = {
   nothing: 'has no answer',
 };
 
+/** @sideTools */
 export const OPERATOR_TEXTS: Readonly<Record<Operator, string>> = {
   is: 'is',
   isNot: 'is not',
@@ -27,11 +28,11 @@ const KEY_TEXTS = {
   run: 'with a new key on each run',
 };
 
-/** @param on What starts the call's flow. A timer has no request of its own. */
+/** @param on What starts the call's flow. A timer has no request of its own. @sideTools */
 export const formatKey = (key: keyof typeof KEY_TEXTS, on: string | undefined): string =>
   key === 'request' && on === 'timer' ? 'with the same key on each run' : KEY_TEXTS[key];
 
-/** Returns the same change without a negative number: adding -1 is subtracting 1. */
+/** Returns the same change without a negative number: adding -1 is subtracting 1. @sideTools */
 export const normalizeChange = ({ by, subtracts = false }: CardOf<'change'>) =>
   typeof by === 'number' && by < 0 ? { by: -by, subtracts: !subtracts } : { by, subtracts };
 
@@ -65,7 +66,7 @@ function formatAction(card: Card, on: string | undefined): string {
   return 'reply' in card ? `reply “${card.reply}”` : 'stop';
 }
 
-/** Whether a card stops its flow after doing something else. */
+/** Whether a card stops its flow after doing something else. @sideTools */
 export const stopsAfterwards = (card: Card): boolean =>
   'stop' in card && card.stop === true && Object.keys(card).length > 1;
 
@@ -81,6 +82,7 @@ export function formatStep(step: Step): string {
   return formatAction(step.card, step.kind === 'call' ? step.on : undefined);
 }
 
+/** @sideTools */
 export function formatHappened(times: Times | undefined): string {
   if (times === 'never') return 'has not happened';
   return times ? `has happened ${times}` : 'has happened';

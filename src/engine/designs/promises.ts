@@ -12,6 +12,7 @@ import { countEffects, type State, satisfies, type Value } from './state';
  */
 export type Property = DesignPromise | 'completion' | 'success';
 
+/** @sideTools */
 export const listBuiltInProperties = ({ users = [] }: Design): Property[] =>
   users.length > 0 ? ['completion', 'success'] : ['completion'];
 

@@ -16,7 +16,7 @@ import {
   type View,
 } from '#/engine/sim';
 
-/** The link rules that are failures unless they are 0. */
+/** The link rules that are failures unless they are 0. @sideTools */
 export const LINK_FAILURES = [
   'loss',
   'delayUs',

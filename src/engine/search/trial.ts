@@ -44,7 +44,7 @@ interface TimedCommand {
 
 export type FaultEvent = TimedCommand | MessageFault | RestartAfterCrash;
 
-/** Adds faults in reaction to a run's events. */
+/** Adds faults in reaction to a run's events. @sideTools */
 export interface Adversary {
   /** Called after each event, with the whole trace so far. Returns faults that are due now or later. */
   react(trace: readonly Entry[], now: Micros): readonly FaultEvent[];

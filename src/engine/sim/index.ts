@@ -20,7 +20,12 @@ export { SimulationError } from './errors';
 export * from './faults/command';
 export { type Latency, sampleLatency } from './faults/latency';
 export { DEFAULT_TIME_LIMIT_US, MAX_TIME_US } from './faults/validation';
-export { editDistance, findClosestName, formatSuggestion } from './name-suggestion';
+export {
+  editDistance,
+  /** @sideTools */
+  findClosestName,
+  formatSuggestion,
+} from './name-suggestion';
 export * from './protocol';
 export type { Step } from './replay/event-log';
 export { Recording, type RecordingOptions, type RunEnding } from './replay/recording';

@@ -25,6 +25,6 @@ export function escapeInvisibleDeep<T>(value: T): T {
   return Object.fromEntries(Object.entries(value).map((pair) => escapeInvisibleDeep(pair))) as T;
 }
 
-/** Returns true if the text contains invisible characters, or escape sequences that may decode to them. */
+/** Returns true if the text contains invisible characters, or escape sequences that may decode to them. @sideTools */
 export const mayContainInvisible = (text: string): boolean =>
   text.search(INVISIBLE) >= 0 || /\\[ubfr]/.test(text);

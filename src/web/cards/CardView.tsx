@@ -45,6 +45,7 @@ function findSubject({
   return 'ack' in first ? [flow.on, 'mail'] : [undefined, 'chat'];
 }
 
+/** @sideTools */
 export function CardGlyph({ glyph }: { glyph: GlyphName }) {
   return (
     <svg className={styles.glyph} viewBox="-13 -13 26 26" aria-hidden="true">

@@ -43,6 +43,7 @@ export const emptyExerciseProgress: ExerciseProgress = {
 
 export const createDraftId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
+/** @sideTools */
 export const findLastPassingDraft = ({ drafts }: ExerciseProgress): Draft | undefined =>
   drafts.findLast(({ hasPassed }) => hasPassed);
 

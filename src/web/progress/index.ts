@@ -1,12 +1,22 @@
 /** The learner's saved work: answers, runs and drafts. */
 
 export type { Mark } from './credit';
-export { createDraftId, type Draft, type ExerciseProgress, findLastPassingDraft } from './exercise-progress';
+export {
+  /** @sideTools */
+  createDraftId,
+  /** @sideTools */
+  type Draft,
+  /** @sideTools */
+  type ExerciseProgress,
+  /** @sideTools */
+  findLastPassingDraft,
+} from './exercise-progress';
 export { ProgressPanel } from './ProgressPanel';
 export { downloadProgress, ProgressWarning, SaveFailureToast } from './ProgressWarning';
 export {
   emptyLessonProgress,
   emptyProgress,
+  /** @sideTools */
   getExerciseProgress,
   getLessonProgress,
   getLessonStatus,
@@ -22,7 +32,9 @@ export {
   getProgressStore,
   useAllProgress,
   useHasStartedCourse,
+  /** @sideTools */
   useHasUnsavedDrafts,
+  /** @sideTools */
   useIsDraftSaved,
   useLessonStatus,
   useSavedRuns,

@@ -68,7 +68,7 @@ export const hasUnsavedDrafts = (state: ProgressState): boolean =>
     drafts.some(({ source }) => !isDraftSaved(state, slug, source)),
   );
 
-/** Returns true if closing the page would lose a draft or a design. */
+/** Returns true if closing the page would lose a draft or a design. @sideTools */
 export const hasUnsavedWork = (state: ProgressState): boolean =>
   hasUnsavedDrafts(state) ||
   listMissingDesigns(state.progress.designs, state.savedProgress.designs).length > 0;

@@ -26,7 +26,7 @@ export function mergeDesigns(first: StoredDesigns, second: StoredDesigns): Store
   return [...latestById.values()].sort((a, b) => a.updatedAtMs - b.updatedAtMs || compareText(a.id, b.id));
 }
 
-/** Stores the next revision of an id. */
+/** Stores the next revision of an id. @sideTools */
 export function writeDesign(
   designs: StoredDesigns,
   { id, source, updatedAtMs }: Omit<StoredDesign, 'revision'>,
@@ -35,6 +35,7 @@ export function writeDesign(
   return mergeDesigns(designs, [{ id, revision, source, updatedAtMs }]);
 }
 
+/** @sideTools */
 export const deleteDesign = (designs: StoredDesigns, source: string): StoredDesigns =>
   designs.map((design) => (design.source === source ? { ...design, source: null } : design));
 

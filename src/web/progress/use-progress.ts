@@ -67,10 +67,12 @@ export function useProgressNotice(): string | null {
   return useProgress((state) => state.notice);
 }
 
+/** @sideTools */
 export function useIsDraftSaved(slug: string, source: string): boolean {
   return useProgress((state) => isDraftSaved(state, slug, source));
 }
 
+/** @sideTools */
 export function useHasUnsavedDrafts(): boolean {
   return useProgress(hasUnsavedDrafts);
 }

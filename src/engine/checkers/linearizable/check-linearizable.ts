@@ -34,6 +34,7 @@ function reportViolation(
 /**
  * Like `checkLinearizable`, but skips the counterexample, which can cost more than the search.
  * @returns Null if the history is malformed or the budget runs out.
+ * @sideTools
  */
 export function isLinearizable(history: History, name: ObjectName, options: CheckOptions): boolean | null {
   const object = getSequentialObject(name);

@@ -39,7 +39,7 @@ const EXPECTED_ANSWERS: Readonly<Record<Answer, string>> = {
   nothing: 'get no answer',
 };
 
-/** Words a value with the user who sent it, such as "2 (Bob’s)", unless it could have come from elsewhere. */
+/** Words a value with the user who sent it, such as "2 (Bob’s)", unless it could have come from elsewhere. @sideTools */
 export function createValueFormat(program: Program): ValueFormat {
   const roles = getItemRoles(program);
   const senders = listSenders(program);

@@ -8,6 +8,7 @@ import { getPart } from './causes';
 import type { Ending } from './endings';
 import type { Problem, Story } from './problems';
 
+/** @sideTools */
 export const FAILURE_COLUMNS = ['Crashes or is unreachable', 'Its reply is lost', 'Is too slow'] as const;
 
 const COLUMN_INDEXES: Readonly<Record<FailureKind, number>> = {
@@ -50,7 +51,7 @@ export function createFailureTable(
     .filter(({ cells }) => cells.some(Boolean));
 }
 
-/** Refers to problems by their indexes in the list: "Problems 1 and 3". */
+/** Refers to problems by their indexes in the list: "Problems 1 and 3". @sideTools */
 export const formatProblemNumbers = (indexes: readonly number[]): string =>
   `${indexes.length > 1 ? 'Problems' : 'Problem'} ${formatList(indexes.map((index) => String(index + 1)))}`;
 

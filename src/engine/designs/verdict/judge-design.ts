@@ -31,6 +31,7 @@ const METHOD =
  * `breaks`: a run breaks a promise. `holds`: there are stated promises, and no run breaks one. Without stated
  * promises, it `has problems`, or else `no problem found`; minor ones don't count. `too large`: the search didn't
  * finish, and neither `breaks` nor `has problems` applies.
+ * @sideTools
  */
 export const DESIGN_STATUSES = ['breaks', 'has problems', 'too large', 'no problem found', 'holds'] as const;
 

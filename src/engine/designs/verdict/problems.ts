@@ -36,6 +36,7 @@ export interface Story {
   readonly property?: Property;
 }
 
+/** @sideTools */
 export interface SiteStory extends Story {
   readonly site: FailureSite;
 }

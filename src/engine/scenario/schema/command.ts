@@ -170,10 +170,10 @@ export const step = z.strictObject({
   command,
 });
 
-/** Like `micros`, up to the longest run. Only for runs that have a limit on their events. */
+/** Like `micros`, up to the longest run. Only for runs that have a limit on their events. @sideTools */
 export const longMicros = intRange(0, MAX_TIME_US);
 
-/** Like `step`, in a run whose times, delays and clock jumps may exceed two hours. */
+/** Like `step`, in a run whose times, delays and clock jumps may exceed two hours. @sideTools */
 export const longStep = z.extend(step, {
   at: longMicros,
   command: z.union([

@@ -26,7 +26,6 @@ import { formatCount } from '#/engine/text';
 import { formatEnding, listDetails } from '../model/format-problem';
 import type { DesignOutput } from './design-output';
 
-
 export const configure: ConfigureCommand = (command, context) => {
   command
     .argument('<file>', 'a design in JSON; src/engine/designs/README.md describes the format')

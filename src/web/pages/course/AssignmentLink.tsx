@@ -9,7 +9,7 @@ import styles from './AssignmentLink.module.css';
 const KEY = 'faultline.assignment';
 const storage = createSafeStorage(() => window.localStorage);
 
-/** @param hash The fragment of the assignment's link, such as `#v=2&title=Week&lessons=cap.pacelc&end=1`. */
+/** @param hash The fragment of the assignment's link, such as `#v=2&title=Week&lessons=cap.pacelc&end=1`. @sideTools */
 export const rememberAssignment = (hash: string): void => void storage.write(KEY, hash);
 
 interface Props {

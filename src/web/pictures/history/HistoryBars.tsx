@@ -27,6 +27,7 @@ interface BarShapeProps extends Pick<SVGProps<SVGRectElement>, 'x' | 'y' | 'widt
   readonly isSelected?: boolean | undefined;
 }
 
+/** @sideTools */
 export function BarShape({ tone, look, isSelected, ...box }: BarShapeProps) {
   return (
     <rect
