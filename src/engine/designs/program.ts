@@ -62,7 +62,7 @@ export type Step =
       ));
 
 /** Goes to `target` if the card's test fails. */
-export interface Branch {
+interface Branch {
   readonly kind: 'branch';
   readonly card: IfCard;
   readonly target: number;
