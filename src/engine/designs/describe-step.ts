@@ -89,7 +89,8 @@ function describeRefusal(
   if (only === 'unchanged' && found !== read)
     return `the row has changed since it was read, from ${format(read)} to ${format(found)}`;
   if (found === null) return 'the row is missing';
-  return only === 'higher' ? `that isn’t higher than the stored ${format(found)}` : 'the row already exists';
+  if (only === 'higher') return `that isn’t higher than the stored ${format(found)}`;
+  return `the row already exists${getOperand(card) === undefined ? '' : ` as ${format(found)}`}`;
 }
 
 /** Describes a step that has arrived. */

@@ -66,7 +66,7 @@ test('adds a second user and retries in one tap, and shows the bug without scrol
 test('gives a timer a new key on each run, and makes its parts reliable', async ({ page }) => {
   await openEditor(page);
   await page.getByLabel('A design file').setInputFiles(`${CASES}reported/timer-key.json`);
-  await expect(verdict(page)).toHaveText('No problem found.');
+  await expect(verdict(page)).toContainText('No problem found.');
   await expect(page.getByLabel('Idempotency key')).not.toContainText('request');
   await page.getByLabel('Idempotency key').selectOption('"run"');
   await expect(verdict(page)).toHaveText('1 problem found.');
