@@ -1,13 +1,12 @@
 // Compares the search of designs with the unreduced one, times the briefs' verdicts, and measures memory.
 
-import { getStartArrangement, parseArrangement } from '#/course/briefs/arrangement';
-import { compileBrief } from '#/course/briefs/compile-brief';
+import { type Arrangement, getStartArrangement, parseArrangement } from '#/course/briefs/arrangement';
+import { attackBrief } from '#/course/briefs/attack-brief';
 import { loadCoursePuzzles } from '#/course/puzzles/course-puzzles.fixture';
 import type { LoadedBrief } from '#/course/puzzles/solution';
 import { compileDesign } from '#/engine/designs/compile-design';
 import { readCase } from '#/engine/designs/designs.fixture';
-import type { Program } from '#/engine/designs/program';
-import { checkDesign, searchDesign } from '#/engine/designs/search/check-design';
+import { checkDesign, finishSearch, searchDesign } from '#/engine/designs/search/check-design';
 import { formatNumber } from '#/engine/text';
 import { collectGarbage, median, medianRatio, type ReportRow, timeInterleaved } from './measure';
 
@@ -59,11 +58,12 @@ function measureMemory(): ReportRow {
   };
 }
 
-function timeBrief({ puzzle, solution }: LoadedBrief): ReportRow {
-  const first = compileBrief(puzzle, getStartArrangement(puzzle)) as Program;
-  const winning = compileBrief(puzzle, parseArrangement(puzzle, solution.moves[0] ?? '') ?? []) as Program;
+function timeBrief(loaded: LoadedBrief): ReportRow {
+  const { puzzle, solution } = loaded;
+  const attack = (arrangement: Arrangement) => finishSearch(attackBrief({ loaded, arrangement, tried: [] }));
+  const winning = parseArrangement(puzzle, solution.moves[0] ?? '') ?? [];
   const times = timeInterleaved(
-    { first: () => checkDesign(first), winning: () => checkDesign(winning) },
+    { first: () => attack(getStartArrangement(puzzle)), winning: () => attack(winning) },
     ROUNDS,
   );
   const [firstMs, winningMs] = [THROTTLING * median(times.first), THROTTLING * median(times.winning)];

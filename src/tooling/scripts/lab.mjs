@@ -2,7 +2,7 @@
 /** Launches the CLI for `npm run lab`. */
 
 import './check-node.cjs';
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
@@ -11,6 +11,10 @@ const root = fileURLToPath(new URL('../../../', import.meta.url));
 // Only on a fresh clone, because hashing the lock file would slow down every call.
 if (!existsSync(join(root, 'node_modules'))) (await import('./install.mjs')).install();
 
-const { register } = await import('tsx/esm/api');
-register({ tsconfig: join(root, 'tsconfig.json') });
-await import(pathToFileURL(join(root, 'src/cli/main.ts')).href);
+// A side tool can start a command faster than tsx does.
+const toolsPath = join(root, 'src/side-tools');
+const launcher = (existsSync(toolsPath) ? readdirSync(toolsPath) : [])
+  .map((tool) => join(toolsPath, tool, `cli/launch-${process.argv[2]}.mjs`))
+  .find(existsSync);
+if (!launcher) (await import('tsx/esm/api')).register({ tsconfig: join(root, 'tsconfig.json') });
+await import(pathToFileURL(launcher ?? join(root, 'src/cli/main.ts')).href);

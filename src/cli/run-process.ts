@@ -1,0 +1,15 @@
+import process from 'node:process';
+import type { CommandEntry } from './command';
+import { runCli } from './run-cli';
+
+/** Runs the CLI with this process's arguments and streams, and sets its exit code. */
+export async function runProcess(toolCommands: readonly CommandEntry[]): Promise<void> {
+  const { stdout, stderr, exitCode } = await runCli(
+    process.argv.slice(2),
+    { useVerificationCache: true, stream: (text) => process.stdout.write(text) },
+    toolCommands,
+  );
+  process.stdout.write(stdout);
+  process.stderr.write(stderr);
+  process.exitCode = exitCode;
+}
