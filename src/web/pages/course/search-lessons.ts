@@ -110,6 +110,8 @@ function listPuzzleEntries(sections: readonly Section[]): Entry[] {
     });
     return [
       toEntry(title, BOOSTS.name),
+      // An id often names the harm where the title tells the story.
+      toEntry(id, BOOSTS.title),
       toEntry(concept, BOOSTS.title),
       ...[getPuzzleAnchor(id), getExplanationAnchor(id)]
         .flatMap(getTexts)
