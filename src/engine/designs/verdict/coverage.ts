@@ -174,6 +174,9 @@ export function listGaps(program: Program, report: DesignReport): string[] {
     ...listInvisibleWork(program),
     ...listUnstoredValues(program),
     ...listUnorderedCalls(program),
+    ...(changesSharedItem(program) && !program.tracksOrder
+      ? ['With this many users, it isn’t checked who was told ok first.']
+      : []),
     ...listUnwrittenTexts(program),
     ...listOwnerlessTimers(program),
     ...(report.loopingFlow
@@ -222,13 +225,12 @@ export function listUntried(program: Program): Untried[] {
 
 /** Lists what else these users can't show, as noun phrases. */
 export function listUnchecked(program: Program): string[] {
-  const { users, items, tracksOrder } = program;
+  const { users, items } = program;
   const isShared = changesSharedItem(program);
   const retries = new Set(users.map((user) => user.retries));
   return [
     users.length === 1 && isShared && !mayRace(program) && 'a second user',
     users.length > 0 && items.size > 0 && !isShared && 'users who share an item',
-    users.length > 1 && isShared && !tracksOrder && 'who was told ok first',
     retries.has('same key') && !retries.has('new key') && 'a retry with a new key',
     retries.has('new key') &&
       [...items.values()].some(({ per }) => per === 'key') &&

@@ -32,6 +32,13 @@ export interface Finding {
   readonly property: Property;
 }
 
+/** Of more rows that may vanish, only one or all are expected to. */
+const MAX_COMBINED_ROWS = 4;
+
+/** Starts with the empty subset. */
+const listSubsets = (slots: readonly number[]): number[][] =>
+  slots.reduce<number[][]>((subsets, slot) => subsets.flatMap((subset) => [subset, [...subset, slot]]), [[]]);
+
 /** Returns a view in which the users who weren't served were refused. */
 function refuseUnserved(view: View): View {
   const users = view.state.users.map((user) =>
@@ -135,7 +142,9 @@ export class EndingClassifier {
 
   private createFinding(severity: Severity, ending: Ending, view: View, pattern: readonly Fact[]): Finding {
     const { isBeforeExpiry } = ending;
-    const forbid = [...this.generalize(pattern)];
+    const { users } = this.reader.program;
+    const user = users.length > 1 && users[view.user]?.name;
+    const forbid = [...this.generalize(user ? pattern.map((fact) => ({ ...fact, user })) : pattern)];
     const property = { forbid, ...(isBeforeExpiry && { promptly: true }) };
     return { key: this.getKey(view, forbid, isBeforeExpiry), severity, ending, view, pattern, property };
   }
@@ -158,11 +167,11 @@ export class EndingClassifier {
     const expiring = reader.listStored(view, true);
     const permanent = reader.listStored(view, false).filter((item) => !expiring.includes(item));
     return this.expected
-      .filter((other) => !isSilent || isServed(other))
+      .filter((other) => other.user === view.user && (!isSilent || isServed(other)))
       .filter((other) => !reader.listStored(other, true).some((item) => permanent.includes(item)));
   }
 
-  /** Lists a view with what becomes of it when one or all of its cached copies and expiring rows vanish. */
+  /** Lists a view with what becomes of it when some of its cached copies and expiring rows vanish. */
   private listDecays(view: View): View[] {
     const { reader } = this;
     const { rows } = view.state;
@@ -172,7 +181,10 @@ export class EndingClassifier {
       return rows[slot] && reader.isCachedCopy(name);
     });
     const all = [...new Set([...expiring, ...copies])];
-    const losses = all.map((slot) => [slot]).concat(all.length > 1 ? [all, expiring] : []);
+    const losses =
+      all.length <= MAX_COMBINED_ROWS
+        ? listSubsets(all).slice(1)
+        : [...all.map((slot) => [slot]), all, expiring];
     const lose = (slots: number[]) => rows.map((row, slot) => (slots.includes(slot) ? null : row));
     return [
       view,
@@ -228,6 +240,7 @@ export class EndingClassifier {
     const { program, roles } = this.reader;
     const blur = (fact: Fact): Fact => {
       if (!('item' in fact) || isReservedValue(fact.is) || listFactItems(fact).length > 1) return fact;
+      if (fact.is === undefined && typeof fact.isNot !== 'object') return fact;
       const role = roles.get(fact.item);
       if (role?.holdsUserValue && !role.item.per) return { item: fact.item, is: 'a value' };
       if (typeof fact.is !== 'number') return fact;

@@ -56,7 +56,8 @@ export const formatProblemNumbers = (indexes: readonly number[]): string =>
   `${indexes.length > 1 ? 'Problems' : 'Problem'} ${formatList(indexes.map((index) => String(index + 1)))}`;
 
 export function formatCell(cell: FailureCell, problems: readonly Problem[]): string {
-  if (!cell) return 'Doesn’t occur';
+  // A run can stop at a broken promise before it gets there.
+  if (!cell) return problems[0]?.severity === 'broken' ? 'Not reached' : 'Doesn’t occur';
   if (cell.length > 0) return formatProblemNumbers(cell.map(({ index }) => index));
   return problems.some(({ failures }) => failures === 0) ? 'No other problem' : 'No problem';
 }

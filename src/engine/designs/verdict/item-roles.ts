@@ -45,8 +45,8 @@ const isLease = (cards: readonly StoreCard[]): boolean => {
   return writes.length > 0 && writes.every(({ only, expires }) => only === 'absent' && expires);
 };
 
-/** Whether a flow tests an item, or the outcome of saving it, before it changes something else. */
-function guardsWork({ flows }: Program, name: string): boolean {
+/** Whether a flow tests an item, or the outcome of saving it, before it changes anything but that and its counter. */
+function guardsWork({ flows }: Program, name: string, counter: string): boolean {
   return flows.some(({ code }) => {
     const test = code.findIndex((instruction, pc) => {
       if (instruction.kind !== 'branch') return false;
@@ -56,7 +56,7 @@ function guardsWork({ flows }: Program, name: string): boolean {
     });
     const isWork = (step: Instruction) =>
       step.kind === 'call' ||
-      (step.kind === 'statement' && step.item.name !== name && !('read' in step.card));
+      (step.kind === 'statement' && ![name, counter].includes(step.item.name) && !('read' in step.card));
     return test >= 0 && code.slice(test).some(isWork);
   });
 }
@@ -64,6 +64,7 @@ function guardsWork({ flows }: Program, name: string): boolean {
 /** Lists the counters whose values go only into items that guard work, and those items. */
 function listTokens(program: Program): string[] {
   const all = [...program.items.keys()].map((name) => ({ name, ...listChanges(program, name) }));
+  const getScope = (name: string) => program.items.get(name)?.per;
   return all
     .filter(({ cards }) => cards.length > 0 && cards.every((card) => 'change' in card && card.by === 1))
     .flatMap((counter) => {
@@ -71,7 +72,12 @@ function listTokens(program: Program): string[] {
       const fences = all.filter(({ values }) => values.some(isCopy));
       const isToken =
         fences.length > 0 &&
-        fences.every(({ name, values }) => values.every(isCopy) && guardsWork(program, name));
+        fences.every(
+          ({ name, values }) =>
+            values.every(isCopy) &&
+            getScope(name) === getScope(counter.name) &&
+            guardsWork(program, name, counter.name),
+        );
       return isToken ? [counter, ...fences].map(({ name }) => name) : [];
     });
 }

@@ -174,6 +174,37 @@ describe('the list', () => {
     expect(judge(design).status).toBe('has problems');
   });
 
+  it('takes a number that two users get for no token', () => {
+    const count: Card = { if: 'last', is: 'ok', then: [{ change: 'y', by: 1 }] };
+    const design = createDesign(
+      [{ read: 'y' }, { write: 'x', value: { read: 'y' }, only: 'absent' }, count, OK],
+      {
+        items: { x: { in: 'db', per: 'user' }, y: { in: 'db', start: 1 } },
+        users: [ANN, BOB],
+      },
+    );
+    expect(judge(design, { maxFailures: 0 }).status).toBe('has problems');
+  });
+
+  it('excuses no user’s ending with another’s good day', () => {
+    const design = createDesign([{ change: 'x', by: { request: true } }, OK], {
+      items: { x: { in: 'db', per: 'user', start: 0 } },
+      users: [{ ...ANN, retries: 'same key' }, BOB],
+    });
+    const { first } = judge(design, { maxFailures: 1 });
+    expect(first.title).toContain('x for Ann is 2 instead of 1');
+    expect(judge(forbid(design, first), { maxFailures: 0 }).status).toBe('holds');
+  });
+
+  it('raises no false alarm for six users, and says that their order is unchecked', () => {
+    const users = [...'ABCDEF'].map((name, i) => ({ name, asks: 'main', value: i + 1 }));
+    const design = createDesign([{ write: 'x', value: { request: true }, only: 'absent' }, OK], { users });
+    expect(judge(design, { maxFailures: 0 })).toMatchObject({
+      problems: [],
+      headline: expect.stringContaining('gaps'),
+    });
+  });
+
   it('finds a row that a new key has saved twice', () => {
     const design = createDesign([{ write: 'order' }, OK], {
       items: { order: { in: 'db', per: 'key' } },

@@ -138,6 +138,9 @@ function createVerdict(program: Program, survey: Survey): DesignVerdict {
     ...(endings.length >= MAX_ENDINGS
       ? ['There are too many endings to list them all. Try fewer users.']
       : []),
+    ...(finder.lacksOrders
+      ? ['There are too many orders of users to compare with, so a row may be a false alarm.']
+      : []),
     ...listGaps(program, report),
   ];
   const untried = listUntried(program);

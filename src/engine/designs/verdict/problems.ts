@@ -22,7 +22,7 @@ import type { Ending } from './endings';
 import { Explainer, type Wording } from './explainer';
 import { FactReader, type View } from './fact-reader';
 import { findStaleRead, type StaleRead } from './find-stale-read';
-import { listSerialRuns, type Run } from './serial-runs';
+import { listSerialRuns, MAX_SERIAL_RUNS, type Run } from './serial-runs';
 
 /** A run to show, with words for its own final state. */
 export interface Story {
@@ -107,6 +107,8 @@ interface Example {
 
 /** Compares the endings of a design with its good days. */
 export class ProblemFinder {
+  /** Whether there were too many serial orders to list. */
+  readonly lacksOrders: boolean;
   private readonly reader: FactReader;
   private readonly classifier: EndingClassifier;
   private readonly explainer: Explainer;
@@ -118,6 +120,7 @@ export class ProblemFinder {
     private readonly endings: readonly Ending[],
   ) {
     const serialRuns = listSerialRuns(program);
+    this.lacksOrders = serialRuns.length >= MAX_SERIAL_RUNS;
     const serialStates = serialRuns.map(({ state }) => state);
     this.reader = new FactReader(
       program,

@@ -9,7 +9,7 @@ import { createInitialState, type State } from '../state';
 /** A timer that counts never comes to rest. */
 const MAX_BACKGROUND_EXECUTIONS = 60;
 /** Leaving some runs out only lists more problems. */
-const MAX_SERIAL_RUNS = 70;
+export const MAX_SERIAL_RUNS = 300;
 
 /** Some moves from the initial state, and the state after them. */
 export interface Run {

@@ -18,13 +18,16 @@ export interface VerdictChanges {
 const subtract = (causes: readonly Cause[], others: readonly Cause[]) =>
   causes.filter((cause) => !others.some((other) => canonicalJson(other) === canonicalJson(cause)));
 
-/** Returns an empty text if the causes are the same. */
-function compareCauses(before: Problem, after: Problem): string {
+/**
+ * Returns an empty text if the causes are the same.
+ * @param isCertain False if a cause may only have moved to another row, or beyond the search's budget.
+ */
+function compareCauses(before: Problem, after: Problem, isCertain: boolean): string {
   if (before.failures !== after.failures)
-    return `It now takes ${after.failures === 0 ? 'no failure' : formatCount(after.failures, 'failure')}, instead of ${before.failures || 'none'}.`;
+    return `${isCertain ? 'It now takes' : 'It is now listed with'} ${after.failures === 0 ? 'no failure' : formatCount(after.failures, 'failure')}, instead of ${before.failures || 'none'}.`;
   const [gone, added] = [subtract(before.causes, after.causes), subtract(after.causes, before.causes)];
   const sentences = [
-    gone.length > 0 && `No longer if ${formatCauses(gone)}.`,
+    gone.length > 0 && `No longer ${isCertain ? 'if' : 'in this row:'} ${formatCauses(gone)}.`,
     added.length > 0 && `Now also if ${formatCauses(added)}.`,
   ];
   return sentences.filter(Boolean).join(' ');
@@ -41,7 +44,10 @@ const isSameProblem = (a: Problem, b: Problem): boolean =>
 export function compareVerdicts(before: DesignVerdict, after: DesignVerdict): VerdictChanges {
   const changed = after.problems.flatMap((problem) => {
     const earlier = before.problems.find((other) => isSameProblem(other, problem));
-    const detail = earlier ? compareCauses(earlier, problem) : '';
+    const isCertain =
+      after.report.searchedFailures >= 1 &&
+      after.problems.every((other) => other === problem || other.severity !== 'broken');
+    const detail = earlier ? compareCauses(earlier, problem, isCertain) : '';
     if (earlier && !detail) return [];
     return [[problem.key, { label: earlier ? 'Other causes' : 'New', detail }] as const];
   });

@@ -31,14 +31,18 @@ function Cell({
 
 /** Each cell refers to the problems that its failure causes, and plays the worst. */
 export function FailureTable({
-  verdict: { table, problems },
+  verdict: { table, problems, report },
   onWatch,
 }: {
   verdict: DesignVerdict;
   onWatch: Watch;
 }) {
   if (table.length === 0)
-    return <p className={styles.removed}>The search didn’t try every single failure.</p>;
+    return (
+      <p className={styles.removed}>
+        {report.searchedFailures < 1 ? 'The search didn’t try every single failure.' : 'No part can fail.'}
+      </p>
+    );
   const notes = [0, 2].flatMap((failures) => {
     const indexes = [...problems.keys()].filter((index) => problems[index]?.failures === failures);
     if (indexes.length === 0) return [];
