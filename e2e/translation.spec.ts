@@ -17,19 +17,19 @@ import { answerCorrectly, answerIncorrectly } from './support/quiz';
 import {
   expectTranslatedJourney,
   installTranslator,
+  type PageAction,
   press,
   readText,
   STRATEGIES,
-  type Step,
   visit,
 } from './support/translator';
 
 const seek =
-  (key: 'Home' | 'End'): Step =>
+  (key: 'Home' | 'End'): PageAction =>
   (page) =>
     timeSlider(page.locator('main')).first().press(key);
 
-const journeys: Record<string, Step[]> = {
+const journeys: Record<string, PageAction[]> = {
   lesson: [
     visit('learn/neither/'),
     press('Crash payment'),

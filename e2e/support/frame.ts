@@ -114,7 +114,7 @@ async function solveDefend(
     const id = design.split(' ')[i];
     const stop = options.findIndex((option) => option.id === id);
     if (isSlider) await frame.getByRole('slider', { name: label }).fill(String(stop));
-    else await input.press(frame.locator(`[data-design="${id}"], [data-option="${i} ${id}"]`));
+    else await input.press(frame.locator(`[data-defence="${id}"], [data-option="${i} ${id}"]`));
     await finishTest(`${label}: ${id}`);
   }
   const trials = getByPart(frame.locator('tr:has([aria-pressed=true]), [aria-label=Tests]'), 'test');

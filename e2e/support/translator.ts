@@ -44,16 +44,16 @@ export function installTranslator(strategy: Strategy): void {
   });
 }
 
-export type Step = (page: Page) => Promise<unknown>;
+export type PageAction = (page: Page) => Promise<unknown>;
 
 export const visit =
-  (path: string): Step =>
+  (path: string): PageAction =>
   async (page) => {
     await page.goto(path);
     await waitForPage(page);
   };
 export const press =
-  (name: string): Step =>
+  (name: string): PageAction =>
   (page) =>
     button(page, name).first().click();
 
@@ -68,7 +68,7 @@ export async function expectTranslatedJourney(
   page: Page,
   browser: Browser,
   strategy: Strategy,
-  steps: readonly Step[],
+  steps: readonly PageAction[],
 ): Promise<void> {
   // A separate context, so that the two pages don't share progress.
   const untranslatedPage = await browser.newPage({ reducedMotion: 'reduce', serviceWorkers: 'block' });

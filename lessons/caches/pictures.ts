@@ -1,7 +1,7 @@
 import { ms, numbers, run, second } from '#/course/author';
 import { control, type PictureRun, picture } from '#/course/author/pictures';
 import { findStaleReads, getCachedPrice, getReads, getStoredPrice } from '#/protocols/cache-aside/spec';
-import { type Design, EFFECTS, formatPrice, INITIAL_PRICE } from '#/protocols/cache-aside/types';
+import { EFFECTS, formatPrice, INITIAL_PRICE, type Invalidation } from '#/protocols/cache-aside/types';
 import { createRace, createStampede, STEP_US } from '#/protocols/cache-aside/variants';
 
 const createRead = (at: number) => ({ at, node: 'web', op: { f: 'read' } });
@@ -9,7 +9,7 @@ const createRead = (at: number) => ({ at, node: 'web', op: { f: 'read' } });
 const STALE = [run.hasStatus('violated'), run.hasFacts({ cachedPrice: 10, price: 12 })];
 
 /** The writer's steps are `W1` and `W2`. Which of them is the write depends on the design. */
-function drawRace<Choice extends Design>(
+function drawRace<Choice extends Invalidation>(
   designs: Record<Choice, string>,
   start: NoInfer<Choice>,
   caption: string,
@@ -25,7 +25,9 @@ function drawRace<Choice extends Design>(
     ({ design }: { design: string }) =>
       isWrite(tag, design) ? 'write' : 'delete';
   return picture.interleaving({
-    controls: { design: control.choice<Design>('Design', designs as Record<Design, string>, start) },
+    controls: {
+      design: control.choice<Invalidation>('Design', designs as Record<Invalidation, string>, start),
+    },
     actors: [
       { label: 'Reader', icon: 'server' },
       { label: 'Writer', icon: 'monitor' },

@@ -5,9 +5,9 @@ import { createOrderVariant, STEP_US } from '#/protocols/transactions/orders';
 import {
   COUNTER,
   type Commit,
-  type Design,
   readRow,
   type StatementResult,
+  type TransactionSetup,
 } from '#/protocols/transactions/types';
 
 const LEVELS = {
@@ -16,8 +16,8 @@ const LEVELS = {
   serializable: 'Serializable',
 } as const;
 
-const SELL: Design = { job: 'sell', level: 'read committed', fix: 'none', retry: 'never' };
-const SIGN_OFF: Design = { ...SELL, job: 'sign off' };
+const SELL: TransactionSetup = { job: 'sell', level: 'read committed', fix: 'none', retry: 'never' };
+const SIGN_OFF: TransactionSetup = { ...SELL, job: 'sign off' };
 
 const actors = [
   { label: 'Ann', icon: 'user' },
@@ -43,7 +43,7 @@ interface StepFacts {
 }
 
 /** Says what the database does with a step's statements. */
-function describeStep({ tag, run: facts }: StepFacts, order: string, { job, fix }: Design) {
+function describeStep({ tag, run: facts }: StepFacts, order: string, { job, fix }: TransactionSetup) {
   const client = tag.startsWith('A') ? 'ann' : 'ben';
   const startUs = (order.split(' ').indexOf(tag) + 1) * STEP_US;
   const own = facts.effects<StatementResult>('statement').filter(({ value }) => value.client === client);
@@ -94,7 +94,7 @@ const kitchen = {
   },
 };
 
-function describeCounter(facts: PictureRun, { fix }: Design): Wording {
+function describeCounter(facts: PictureRun, { fix }: TransactionSetup): Wording {
   if (facts.number('counter') < facts.number('sold'))
     return ['Two pizzas sold, one counted.', 'Both read 0 before either had committed.'];
   if (facts.number('aborts') > 0)
@@ -102,7 +102,7 @@ function describeCounter(facts: PictureRun, { fix }: Design): Wording {
       'One sale commits, and one is aborted.',
       'The row has changed since the snapshot. The client must retry.',
     ];
-  const reasons: Partial<Record<Design['fix'], string>> = {
+  const reasons: Partial<Record<TransactionSetup['fix'], string>> = {
     atomic: 'Each UPDATE adds to the newest value.',
     version: 'A write commits only if the row hasn’t changed since the read.',
   };
@@ -124,17 +124,17 @@ const BOTH_READ_FIRST = 'AR BR AW BW';
 const sales = { actors, steps: createSteps('Read the counter', 'Write, commit'), state: counter };
 const cooks = { actors, steps: createSteps('Count the cooks', 'Write, commit'), state: kitchen };
 
-/** The options that follow from the design at each position. */
-function runDesign<Values>(getDesign: (values: Values) => Design) {
+/** The options that follow from the setup at each position. */
+function runSetup<Values>(getSetup: (values: Values) => TransactionSetup) {
   type Position = Values & { readonly order: string };
   return {
     start: BOTH_READ_FIRST,
     stepUs: STEP_US,
     variant: (_at: unknown, values: Position) =>
-      createOrderVariant(getDesign(values), toLetters(values.order)),
-    describe: (step: StepFacts, values: Position) => describeStep(step, values.order, getDesign(values)),
+      createOrderVariant(getSetup(values), toLetters(values.order)),
+    describe: (step: StepFacts, values: Position) => describeStep(step, values.order, getSetup(values)),
     verdict: (facts: PictureRun, values: Position) =>
-      getDesign(values).job === 'sell' ? describeCounter(facts, getDesign(values)) : describeKitchen(facts),
+      getSetup(values).job === 'sell' ? describeCounter(facts, getSetup(values)) : describeKitchen(facts),
   };
 }
 
@@ -143,7 +143,7 @@ const properties = ['no update is lost', 'a cook stays on duty'];
 
 export const lostUpdate = picture.interleaving({
   ...sales,
-  ...runDesign<unknown>(() => SELL),
+  ...runSetup<unknown>(() => SELL),
   harm: 'An update is lost',
   caption: 'Reorder the steps. Only taking turns is safe.',
   checks: [
@@ -157,7 +157,7 @@ export const fixes = picture.interleaving({
     fix: control.choice('Fix', { atomic: 'atomic', 'lock all': 'lock', version: 'version' }, 'lock all'),
   },
   ...sales,
-  ...runDesign<Pick<Design, 'fix'>>(({ fix }) => ({ ...SELL, fix, retry: 'if rolled back' })),
+  ...runSetup<Pick<TransactionSetup, 'fix'>>(({ fix }) => ({ ...SELL, fix, retry: 'if rolled back' })),
   harm: 'An update is lost',
   caption: 'Switch the fix, and compare Ben’s steps.',
   checks: [{ expect: [run.hasStatus('ok'), ...numbers({ sold: 2, counter: 2 })] }],
@@ -226,7 +226,7 @@ export const writeSkew = picture.interleaving({
     ),
   },
   ...cooks,
-  ...runDesign<Pick<Design, 'level'>>(({ level }) => ({ ...SIGN_OFF, level })),
+  ...runSetup<Pick<TransactionSetup, 'level'>>(({ level }) => ({ ...SIGN_OFF, level })),
   properties,
   harm: 'The kitchen is empty',
   caption: 'Try the same ordering at both levels.',

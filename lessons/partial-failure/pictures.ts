@@ -1,6 +1,6 @@
 import { ms, numbers, restart, run, second, type Variant } from '#/course/author';
 import { control, type PictureRun, picture, type Span } from '#/course/author/pictures';
-import type { Verdict } from '#/protocols/failure-detector/types';
+import type { PeerVerdict } from '#/protocols/failure-detector/types';
 import * as variants from './scenario';
 
 const FAULT_US = second;
@@ -53,7 +53,7 @@ const parts = {
 function getSilence(facts: PictureRun, server: string): readonly Span<keyof typeof parts>[] {
   const heard = facts.effects<string>('heard').find(({ at, value }) => value === server && at > FAULT_US);
   const untilUs = heard?.at ?? END_US;
-  const declared = facts.effects<Verdict>('verdicts').find(({ value }) => value.peer === server);
+  const declared = facts.effects<PeerVerdict>('verdicts').find(({ value }) => value.peer === server);
   const waiting = {
     fromUs: FAULT_US,
     parts: [['silent', declared?.at ?? untilUs]],
@@ -110,7 +110,7 @@ function getResponses(facts: PictureRun, server: string): readonly Span<keyof ty
     facts.effects<string>(effect).flatMap(({ at, value }) => (value === server && at > FAULT_US ? at : []));
   const [, withheldUs = END_US] = getTimes('timed out');
   const [backUs = END_US] = getTimes('heard');
-  const restartUs = facts.effects<Verdict>('verdicts').find(({ value }) => value.peer === server)?.at;
+  const restartUs = facts.effects<PeerVerdict>('verdicts').find(({ value }) => value.peer === server)?.at;
   return [
     {
       fromUs: 0,

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { verifyPictureGolden } from '#/course/node/golden/picture-golden';
 import { COURSE_FILE, readCourse } from '#/course/node/read-course';
-import type { ItemVerdict } from '#/course/verify/verdict';
+import type { ItemResult } from '#/course/verify/verification-result';
 import { createLesson } from './create-lesson';
 import { loadRawContent, projectRoot } from './load-content';
 import { runCli } from './run-cli';
@@ -48,12 +48,12 @@ it.each(['clocks', 'later'])(
     const { stdout, exitCode } = await runCli(['verify', slug, '--json'], {
       loadContent: () => loadRawContent(root),
     });
-    const verdicts = JSON.parse(stdout) as ItemVerdict[];
+    const results = JSON.parse(stdout) as ItemResult[];
     const [placeholders, others] = [true, false].map((isPlaceholder) =>
-      verdicts.filter((v) => (v.kind === 'placeholder') === isPlaceholder),
+      results.filter((v) => (v.kind === 'placeholder') === isPlaceholder),
     );
     expect(exitCode).toBe(1);
-    expect(verifyPictureGolden(root, slug, verdicts).verdict).toBe('passed');
+    expect(verifyPictureGolden(root, slug, results).verdict).toBe('passed');
     expect(new Set(placeholders?.map((v) => v.id.split(':')[0]))).toEqual(
       new Set(['lesson.mdx', 'scenario.ts', 'lesson.ts', 'pictures.ts', 'puzzles.ts']),
     );

@@ -3,7 +3,7 @@
  */
 
 import { z } from 'zod';
-import { verdictKinds } from '#/course/verify/verdict';
+import { itemKinds } from '#/course/verify/verification-result';
 import { NODE_FAULTS } from '#/engine/scenario/faults';
 
 const count = z.int().min(0);
@@ -244,7 +244,7 @@ const computedPicture = z.strictObject({
 export const verifyOutput = z.array(
   z.strictObject({
     lesson: z.string(),
-    kind: z.enum(verdictKinds),
+    kind: z.enum(itemKinds),
     id: z.string(),
     verdict: z.enum(['passed', 'failed', 'unknown']),
     detail: z.string(),

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readPuzzles } from '#/course/node/read-puzzles';
 import type { RawLesson } from '#/course/parse-content';
-import type { ItemVerdict } from '#/course/verify/verdict';
+import type { ItemResult } from '#/course/verify/verification-result';
 import { CACHE_KEY_FILES, CACHE_KEY_FOLDERS, createVerificationCache } from './verification-cache';
 
 let root = '';
@@ -22,7 +22,7 @@ beforeEach(() => {
 afterEach(() => rmSync(root, { recursive: true }));
 
 const lesson: RawLesson = { slug: 'a', data: {}, files: { 'lesson.ts': 'original' } };
-const passing: ItemVerdict = {
+const passing: ItemResult = {
   lesson: 'a',
   kind: 'quiz',
   id: 'q',
@@ -34,7 +34,7 @@ const passing: ItemVerdict = {
 const openCache = (env = {}) => createVerificationCache(root, env);
 
 describe('createVerificationCache', () => {
-  it('returns verdicts that an earlier process stored', () => {
+  it('returns results that an earlier process stored', () => {
     expect(openCache().get(lesson)).toBeNull();
     openCache().set(lesson, [passing]);
     expect(openCache().get(lesson)).toEqual([passing]);

@@ -4,28 +4,28 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { z } from 'zod';
 import type { RawLesson } from '#/course/parse-content';
-import type { ItemVerdict } from '#/course/verify/verdict';
+import type { ItemResult } from '#/course/verify/verification-result';
 import { verifyOutput } from './output-schemas';
 
 /**
  * The inputs of the cache key. Together with a lesson's own files and the Node version, they are everything
- * that can change a verdict.
+ * that can change a result.
  */
 export const CACHE_KEY_FOLDERS = ['engine', 'protocols', 'course'];
 export const CACHE_KEY_FILES = ['package-lock.json', 'src/cli/load-content.ts', 'src/cli/verify-lesson.ts'];
 
-const cacheEntry = z.strictObject({ hash: z.string(), verdicts: verifyOutput });
+const cacheEntry = z.strictObject({ hash: z.string(), results: verifyOutput });
 
 export interface VerificationCache {
   /** Returns null if the lesson is not cached or anything in its key has changed. */
-  readonly get: (lesson: RawLesson) => readonly ItemVerdict[] | null;
-  /** Stores the verdicts only if all of them passed. */
-  readonly set: (lesson: RawLesson, verdicts: readonly ItemVerdict[]) => void;
+  readonly get: (lesson: RawLesson) => readonly ItemResult[] | null;
+  /** Stores the results only if all of them passed. */
+  readonly set: (lesson: RawLesson, results: readonly ItemResult[]) => void;
 }
 
 export const disabledCache: VerificationCache = { get: () => null, set: () => undefined };
 
-/** Creates a cache of lesson verdicts in `.cache/verify`. The cache is disabled in CI. */
+/** Creates a cache of lesson results in `.cache/verify`. The cache is disabled in CI. */
 export function createVerificationCache(
   root: string,
   env: Readonly<Record<string, string | undefined>> = process.env,
@@ -46,14 +46,14 @@ export function createVerificationCache(
   return {
     get(lesson) {
       const entry = readEntry(join(directory, `${lesson.slug}.json`));
-      return entry && entry.hash === hashLesson(lesson) ? entry.verdicts : null;
+      return entry && entry.hash === hashLesson(lesson) ? entry.results : null;
     },
-    set(lesson, verdicts) {
-      if (verdicts.some(({ verdict }) => verdict !== 'passed')) return;
+    set(lesson, results) {
+      if (results.some(({ verdict }) => verdict !== 'passed')) return;
       mkdirSync(directory, { recursive: true });
       writeFileSync(
         join(directory, `${lesson.slug}.json`),
-        JSON.stringify({ hash: hashLesson(lesson), verdicts }),
+        JSON.stringify({ hash: hashLesson(lesson), results }),
       );
     },
   };

@@ -6,20 +6,20 @@ import type { ComponentUsage } from '#/course/verify/component-usage';
 import { verifyLesson } from '#/course/verify/lesson';
 import { verifyLessonPuzzles } from '#/course/verify/lesson-puzzles';
 import type { PageOutline } from '#/course/verify/page-components';
-import { failed, type ItemVerdict } from '#/course/verify/verdict';
+import { failed, type ItemResult } from '#/course/verify/verification-result';
 import { getErrorMessage } from './command';
 import { getProtocol } from './scenario-options';
 
 /**
- * Returns a verdict for each placeholder, claim, question and puzzle. A lesson that cannot be loaded gets one failure.
+ * Returns a result for each placeholder, claim, question and puzzle. A lesson that cannot be loaded gets one failure.
  * @param onlyKinds Limits simulation to these kinds of item.
  */
 export async function verifyRawLesson(
   lesson: RawLesson,
-  onlyKinds?: readonly ItemVerdict['kind'][],
-): Promise<readonly ItemVerdict[]> {
+  onlyKinds?: readonly ItemResult['kind'][],
+): Promise<readonly ItemResult[]> {
   const { slug, data, pictures, files = {} } = lesson;
-  const verdicts = findPlaceholders(slug, files);
+  const results = findPlaceholders(slug, files);
   const { scenario } = (data ?? {}) as { scenario?: { protocol?: unknown } };
   const page = files['lesson.mdx'];
   try {
@@ -27,28 +27,28 @@ export async function verifyRawLesson(
     try {
       if (page !== undefined) outline = await parseOutline(page);
     } catch (error) {
-      verdicts.push({ lesson: slug, kind: 'page', id: 'lesson.mdx', ...failed(getErrorMessage(error)) });
+      results.push({ lesson: slug, kind: 'page', id: 'lesson.mdx', ...failed(getErrorMessage(error)) });
     }
     const module = await getProtocol(String(scenario?.protocol ?? 'rpc'));
-    verdicts.push(
+    results.push(
       ...verifyLesson(slug, data, module, outline, onlyKinds, pictures),
       ...(outline ? verifyArticle(lesson, outline.components) : []),
     );
-    if (!onlyKinds || onlyKinds.includes('puzzle')) verdicts.push(...(await verifyLessonPuzzles(lesson)));
-    return verdicts;
+    if (!onlyKinds || onlyKinds.includes('puzzle')) results.push(...(await verifyLessonPuzzles(lesson)));
+    return results;
   } catch (error) {
-    return [...verdicts, { lesson: slug, kind: 'schema', id: 'lesson', ...failed(getErrorMessage(error)) }];
+    return [...results, { lesson: slug, kind: 'schema', id: 'lesson', ...failed(getErrorMessage(error)) }];
   }
 }
 
 const PLACEHOLDER = /\bWRITE ([^'"`<]+)/g;
 
-/** Returns a failed verdict for each placeholder that is left from `lesson:new`. */
-function findPlaceholders(lesson: string, files: Readonly<Record<string, string>>): ItemVerdict[] {
+/** Returns a failed result for each placeholder that is left from `lesson:new`. */
+function findPlaceholders(lesson: string, files: Readonly<Record<string, string>>): ItemResult[] {
   return Object.entries(files).flatMap(([file, text]) =>
     text.split('\n').flatMap((line, i) =>
       [...line.matchAll(PLACEHOLDER)].map(
-        ([, instruction = '']): ItemVerdict => ({
+        ([, instruction = '']): ItemResult => ({
           lesson,
           kind: 'placeholder',
           id: `${file}:${i + 1}`,

@@ -1,7 +1,7 @@
 /** `lab pictures`: computes a lesson's pictures and prints every frame. Exits with 1 if a check fails. */
 
 import { formatPosition, getFrame, listPositions } from '#/course/pictures/computed-picture';
-import type { ItemVerdict } from '#/course/verify/verdict';
+import type { ItemResult } from '#/course/verify/verification-result';
 import { type ConfigureCommand, formatTable, getExitCode } from '../command';
 import { projectRoot } from '../load-content';
 import { createNotFoundError } from '../scenario-options';
@@ -29,7 +29,7 @@ export const configure: ConfigureCommand = (command, context) => {
   });
 };
 
-function formatPicture({ kind, id, verdict, detail, picture }: ItemVerdict): readonly string[] {
+function formatPicture({ kind, id, verdict, detail, picture }: ItemResult): readonly string[] {
   const heading = `${kind} ${id}: ${verdict === 'passed' ? verdict : 'FAILED'}. ${detail}`;
   if (!picture) return [heading, ''];
   const rows = listPositions(picture.controls).map((position) => {

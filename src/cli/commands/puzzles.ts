@@ -13,7 +13,7 @@ import { auditDefend } from '#/course/puzzles/audit-defend';
 import { auditLive } from '#/course/puzzles/audit-live';
 import { findOutlook, startBreak } from '#/course/puzzles/break';
 import { computeSolution } from '#/course/puzzles/compute-solution';
-import { listDesigns } from '#/course/puzzles/defend';
+import { listDefences } from '#/course/puzzles/defend';
 import { describeMoves } from '#/course/puzzles/describe-play';
 import { findAttack } from '#/course/puzzles/find-attack';
 import { getLiveResult, judgeTry, parseTry } from '#/course/puzzles/live';
@@ -69,14 +69,14 @@ function reportBreak(loaded: LoadedPuzzle<BreakPuzzle>): Report {
 
 function reportDefend(loaded: LoadedPuzzle<DefendPuzzle>): Report {
   const { puzzle, module, solution } = loaded;
-  const lines = listDesigns(puzzle).flatMap((design) =>
+  const lines = listDefences(puzzle).flatMap((defence) =>
     puzzle.trials.flatMap((trial, i) => {
-      const { holds, text, moves, states } = getTrialResults(solution, design.id)[i] ?? {};
-      const attack = findAttack(loaded, design, i);
-      const judge = attack?.createJudge() ?? judgeDay(puzzle, module, design, trial);
+      const { holds, text, moves, states } = getTrialResults(solution, defence.id)[i] ?? {};
+      const attack = findAttack(loaded, defence, i);
+      const judge = attack?.createJudge() ?? judgeDay(puzzle, module, defence, trial);
       const { status, text: headline } = getTrialOutcome(puzzle, trial, judge);
       return [
-        `  ${design.id}, ${trial.title}: ${holds ? 'holds' : 'fails'}${states ? ` in ${states} positions` : ''}. ${text}`,
+        `  ${defence.id}, ${trial.title}: ${holds ? 'holds' : 'fails'}${states ? ` in ${states} positions` : ''}. ${text}`,
         ...(moves && attack ? formatPlay(attack) : []),
         `    Outcome, ${status}: ${headline}`,
       ];

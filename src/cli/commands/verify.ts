@@ -8,7 +8,7 @@ import type { RawLesson } from '#/course/parse-content';
 import { lessonData } from '#/course/schema/lesson';
 import { verifyPuzzleIds } from '#/course/verify/lesson-puzzles';
 import { scoreLessons } from '#/course/verify/score-lessons';
-import type { ItemVerdict } from '#/course/verify/verdict';
+import type { ItemResult } from '#/course/verify/verification-result';
 import { SimulationError } from '#/engine/sim';
 import { formatPercent } from '#/engine/text';
 import {
@@ -41,7 +41,7 @@ export const configure: ConfigureCommand = (command, context) => {
     )
     .addOption(createShardOption())
     .action(async (requested: string[], { shard, questions, golden }: Options) => {
-      // The lessons are not validated here, so that an invalid lesson gets a failed verdict instead of a warning.
+      // The lessons are not validated here, so that an invalid lesson gets a failed result instead of a warning.
       const { lessons } = await context.loadContent(
         questions && requested.length === 1 ? requested[0] : undefined,
       );
@@ -51,26 +51,26 @@ export const configure: ConfigureCommand = (command, context) => {
       const selected = lessons.filter(({ slug }) => requested.length === 0 || requested.includes(slug));
 
       const cache = context.useVerificationCache ? createVerificationCache(projectRoot) : disabledCache;
-      const verdicts: ItemVerdict[] = [];
+      const results: ItemResult[] = [];
       for (const lesson of selectShard(selected, shard)) {
         const own = questions
           ? await verifyRawLesson(lesson, ['quiz'])
           : (cache.get(lesson) ?? (await verifyAndCache(lesson, cache)));
-        verdicts.push(...own, ...verifyPuzzleIds(lesson, lessons));
+        results.push(...own, ...verifyPuzzleIds(lesson, lessons));
         if (golden === 'update') recordPictureGolden(projectRoot, lesson.slug, own);
-        if (golden === 'check') verdicts.push(verifyPictureGolden(projectRoot, lesson.slug, own));
+        if (golden === 'check') results.push(verifyPictureGolden(projectRoot, lesson.slug, own));
       }
 
-      const count = (status: ItemVerdict['verdict']) =>
-        verdicts.filter(({ verdict }) => verdict === status).length;
-      const rows = verdicts.map(({ verdict, lesson, kind, id, detail }) => [
+      const count = (status: ItemResult['verdict']) =>
+        results.filter(({ verdict }) => verdict === status).length;
+      const rows = results.map(({ verdict, lesson, kind, id, detail }) => [
         verdict === 'failed' ? 'FAILED' : verdict,
         lesson,
         `${kind} ${id}`,
         detail,
       ]);
       context.print({
-        json: verdicts,
+        json: results,
         lines: [
           ...formatTable(rows),
           ...(questions ? await formatBlindScores(selected, requested.length > 0) : []),
@@ -91,7 +91,7 @@ async function formatBlindScores(
   try {
     scores = await scoreLessons(valid);
   } catch (error) {
-    // The verdicts must still be printed, because they say which variant is invalid.
+    // The results must still be printed, because they say which variant is invalid.
     if (!(error instanceof SimulationError)) throw error;
     return ['', `The blind strategies can’t be scored: ${error.message}`, ''];
   }
@@ -109,13 +109,11 @@ async function formatBlindScores(
   ];
 }
 
-/** Adds the lesson's CPU time to its first verdict. The time is not cached. */
-async function verifyAndCache(lesson: RawLesson, cache: VerificationCache): Promise<readonly ItemVerdict[]> {
+/** Adds the lesson's CPU time to its first result. The time is not cached. */
+async function verifyAndCache(lesson: RawLesson, cache: VerificationCache): Promise<readonly ItemResult[]> {
   const startUsage = process.cpuUsage();
-  const verdicts = await verifyRawLesson(lesson);
-  cache.set(lesson, verdicts);
+  const results = await verifyRawLesson(lesson);
+  cache.set(lesson, results);
   const { user, system } = process.cpuUsage(startUsage);
-  return verdicts.map((verdict, i) =>
-    i === 0 ? { ...verdict, cpuSeconds: (user + system) / 1e6 } : verdict,
-  );
+  return results.map((result, i) => (i === 0 ? { ...result, cpuSeconds: (user + system) / 1e6 } : result));
 }

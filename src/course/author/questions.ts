@@ -2,7 +2,7 @@
 
 import type { Authored, Variant } from '#/engine/scenario/builders/authored';
 import type { Check } from '../schema/claim';
-import type { Exhibit, Option, Outcome, Question } from '../schema/quiz';
+import type { Exhibit, Option, PredictedOutcome, Question } from '../schema/quiz';
 
 type Kind = Question['kind'];
 type AuthoredQuestion<K extends Kind> = Authored<Extract<Question, { kind: K }>>;
@@ -17,7 +17,7 @@ interface BuiltOption {
 }
 
 type TwinFields = Omit<NonNullable<QuestionFields<'predict'>['twin']>, 'options'> & {
-  readonly options: readonly { readonly outcome: Authored<Outcome> }[];
+  readonly options: readonly { readonly outcome: Authored<PredictedOutcome> }[];
 };
 
 type PredictionFields = Omit<QuestionFields<'predict'>, 'variant' | 'options' | 'twin'> & {

@@ -38,7 +38,7 @@ const listFailures = (program: Program, moves: readonly Move[]) =>
 describe.each(briefs)('$puzzle.id', (loaded) => {
   const { puzzle, solution } = loaded;
 
-  it('shows the defence of every design that holds, after any loss', () => {
+  it('shows the safeguard of every design that holds, after any loss', () => {
     const losses = listLosses(loaded);
     for (const design of solution.holding ?? []) {
       const arrangement = parseArrangement(puzzle, design) as Arrangement;

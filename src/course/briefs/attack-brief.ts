@@ -60,7 +60,7 @@ function selectAttack({ attack, failureMap }: DesignReport): Attack | null {
   );
 }
 
-/** A defence is at work when a try waits for a lock, a write or call is turned down, or a timer sends something. */
+/** A safeguard is at work when a try waits for a lock, a write or call is turned down, or a timer sends something. */
 function createGoal(
   brief: Brief,
   arrangement: Arrangement,
@@ -71,7 +71,7 @@ function createGoal(
   const isOnTimer = (step: Step) => brief.flows.some(({ name, on }) => name === step.flow && on === 'timer');
   return {
     isGoodEnding: (state) => matchesFacts(program, state, brief.goodEnding.facts),
-    isDefence({ state, step, outcome }) {
+    isSafeguard({ state, step, outcome }) {
       if (state.executions.some((execution) => findBlocker(program, state, execution))) return true;
       if (!step || step.kind === 'reply' || 'delete' in step.card) return false;
       return step.kind === 'publish' ? isOnTimer(step) : outcome !== 'ok' && isCounted(step);
@@ -93,7 +93,7 @@ function nameRematch({ likeness, extraFailure }: Rematch, { events }: RunDescrip
 
 /**
  * Plays the moves that broke `oldProgram` against a design that holds.
- * @throws If no run shows a defence and has the brief's good ending.
+ * @throws If no run shows a safeguard and has the brief's good ending.
  */
 export function playRematch(
   loaded: LoadedBrief,
@@ -107,7 +107,7 @@ export function playRematch(
     findRematch(program, createGoal(brief, arrangement, program, ignored), oldProgram, oldMoves);
   // A needless card gets the credit only if it keeps every try away from the card that matters.
   const rematch = search(listNeedlessCards(brief, arrangement, solution.holding ?? [])) ?? search([]);
-  if (!rematch) throw new Error(`No run of “${arrangement}” shows a defence and reaches the good ending.`);
+  if (!rematch) throw new Error(`No run of “${arrangement}” shows a safeguard and reaches the good ending.`);
   return { ...rematch, name: nameRematch(rematch, describeRun(oldProgram, oldMoves)) };
 }
 

@@ -21,13 +21,13 @@ export interface Rematch {
    * `different`: an old failure is left out.
    */
   readonly likeness: 'same' | 'similar' | 'different';
-  /** A failure that the old attack didn't have, and without which the defence would stay idle. */
+  /** A failure that the old attack didn't have, and without which the safeguard would stay idle. */
   readonly extraFailure: FailureKind | null;
 }
 
 /** What a rematch must show. */
 export interface RematchGoal {
-  readonly isDefence: (transition: Transition) => boolean;
+  readonly isSafeguard: (transition: Transition) => boolean;
   readonly isGoodEnding: (state: State) => boolean;
 }
 
@@ -52,7 +52,7 @@ interface Candidate extends History, Omit<Rematch, 'moves'> {
   readonly position: Position;
   /** The cues of the old attack that are still to be played. */
   readonly pending: readonly Cue[];
-  readonly hasShownDefence: boolean;
+  readonly hasShownSafeguard: boolean;
   readonly cost: number;
 }
 
@@ -134,21 +134,21 @@ class RematchSearch {
       pending: this.script.filter(({ isReply }) => !isReply),
       likeness: 'same',
       extraFailure: null,
-      hasShownDefence: false,
+      hasShownSafeguard: false,
       cost: 0,
     };
     const buckets = [[start]];
     const visited = new Set<string>();
     for (const bucket of buckets)
       for (const candidate of bucket ?? []) {
-        const { position, pending, hasShownDefence, likeness, extraFailure } = candidate;
+        const { position, pending, hasShownSafeguard, likeness, extraFailure } = candidate;
         const cueNumbers = pending.map((cue) => this.script.indexOf(cue));
-        const key = [position.stateId, hasShownDefence, extraFailure, cueNumbers].join();
+        const key = [position.stateId, hasShownSafeguard, extraFailure, cueNumbers].join();
         if (visited.has(key)) continue;
         visited.add(key);
-        const canEnd = hasShownDefence && position.isEnding && this.goal.isGoodEnding(position.state);
+        const canEnd = hasShownSafeguard && position.isEnding && this.goal.isGoodEnding(position.state);
         if (canEnd && pending.length === 0) return { moves: position.moves, likeness, extraFailure };
-        // Of equally near runs, the first wins. Its failure should come before the defence that answers it.
+        // Of equally near runs, the first wins. Its failure should come before the safeguard that answers it.
         const moves = position.legalMoves.toSorted((a, b) => Number(isFailure(b)) - Number(isFailure(a)));
         const successors = moves.flatMap((move) => this.play(candidate, move) ?? []);
         if (canEnd) successors.push(this.dropPending(candidate));
@@ -174,7 +174,7 @@ class RematchSearch {
 
   /** Returns null for a failure that has no place in the rematch. */
   private play(from: Candidate, move: Move): Candidate | null {
-    const mayBeExtra = EXTRA_FAILURES.includes(move.kind) && !from.extraFailure && !from.hasShownDefence;
+    const mayBeExtra = EXTRA_FAILURES.includes(move.kind) && !from.extraFailure && !from.hasShownSafeguard;
     if (isFailure(move) && !mayBeExtra && !from.pending.some(({ kind }) => kind === move.kind)) return null;
     const transition = applyMove(this.program, from.position.state, move);
     const { cues, actors } = recordMove(this.program, from, from.position.state, move, transition.state);
@@ -190,7 +190,7 @@ class RematchSearch {
       actors,
       position: this.referee.play(from.position, move),
       pending: from.pending.filter((other) => other !== match && (other.isFailure || !hasEnded(other.actor))),
-      hasShownDefence: from.hasShownDefence || this.goal.isDefence(transition),
+      hasShownSafeguard: from.hasShownSafeguard || this.goal.isSafeguard(transition),
       cost: from.cost + COSTS.move,
     };
     if (isFailure(move)) {

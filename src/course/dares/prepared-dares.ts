@@ -1,6 +1,6 @@
 import { bakery, ferry, gym, hotel, laptop, photo } from './broken-dares';
 import type { Dare } from './dare';
-import { auction, contract, giftCard, review, wages, windowSeat } from './safe-dares';
+import { auction, contract, giftCard, restaurantReview, wages, windowSeat } from './safe-dares';
 
 /** Roughly from short to long. Neither the order nor the titles may hint at a verdict. */
 export const PREPARED_DARES: readonly Dare[] = [
@@ -15,5 +15,5 @@ export const PREPARED_DARES: readonly Dare[] = [
   wages,
   bakery,
   photo,
-  review,
+  restaurantReview,
 ];

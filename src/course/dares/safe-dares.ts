@@ -326,7 +326,7 @@ export const wages = defineDare({
 const REVIEW = 'the review';
 
 /** After `logout-undone.fix`, with the lock of `oversell.fix`. */
-export const review = defineDare({
+export const restaurantReview = defineDare({
   id: 'restaurant-review',
   title: 'The restaurant review',
   situation:

@@ -1,12 +1,12 @@
 /** Computes every frame of a picture, and runs its checks. */
 
+import { failIfAny, type VerificationResult } from '#/course/verify/verification-result';
 import { evaluateCheck, isInRange } from '#/engine/results/evaluate-check';
 import { formatCheck } from '#/engine/results/format-check';
 import type { Status } from '#/engine/results/result';
 import { formatCount } from '#/engine/text';
 import type { Check } from '../schema/claim';
 import type { ScenarioRunner } from '../verify/scenario-runner';
-import { failIfAny, type Verdict } from '../verify/verdict';
 import { type ComputedPicture, formatPosition, listPositions } from './computed-picture';
 import type { Controls, Values } from './controls';
 import type { FrameSource, PictureCheck, PictureDefinition } from './definition';
@@ -29,7 +29,7 @@ interface PlacedFrame extends FrameSource<unknown> {
 export function computePicture(
   definition: PictureDefinition,
   runner: ScenarioRunner,
-): Verdict & { readonly picture: ComputedPicture } {
+): VerificationResult & { readonly picture: ComputedPicture } {
   const { kind, caption, checks, properties } = definition;
   const entries = Object.entries(definition.controls);
   const controls = entries.map(([name, { values, ...control }]) => ({ name, ...control }));

@@ -15,7 +15,7 @@ import { validateCoverage } from './case-coverage';
 import { MAX_OFFLINE_STATES } from './compute-solution';
 import { describeOutcome, getToken } from './describe-play';
 import { CASE_FIELDS, type CaseField, explorePlays } from './explore-plays';
-import type { Move } from './manual-network';
+import type { NetworkMove } from './manual-network';
 import { getBreakOutcome } from './outcome';
 import type { Play } from './play';
 import type { LoadedPuzzle } from './solution';
@@ -29,10 +29,10 @@ const SAMPLE_SIZE = 150;
 const MAX_OUTCOME_LENGTH = 150;
 
 type Edge = { readonly from: SearchNode; readonly move: string; readonly to: SearchNode };
-type Strategy = (moves: readonly Move[], turn: number) => Move | undefined;
+type Strategy = (moves: readonly NetworkMove[], turn: number) => NetworkMove | undefined;
 
 const findWait: Strategy = (moves) => moves.find(({ type }) => type === 'wait');
-const isDelivery = ({ type }: Move) => type === 'deliver';
+const isDelivery = ({ type }: NetworkMove) => type === 'deliver';
 
 const chooseAtRandom =
   (seed: number): Strategy =>
@@ -149,7 +149,12 @@ export interface BreakAudit {
 function playOut(puzzle: BreakPuzzle, play: Play, keptMoves: number, seed: number): Play {
   if (isLossDue(puzzle, play, keptMoves)) return play;
   const moves = play.network.listMoves(play.position);
-  return playOut(puzzle, play.after(chooseAtRandom(seed)(moves, play.moves.length) as Move), keptMoves, seed);
+  return playOut(
+    puzzle,
+    play.after(chooseAtRandom(seed)(moves, play.moves.length) as NetworkMove),
+    keptMoves,
+    seed,
+  );
 }
 
 /** Checks that a sample of the positions can be drawn and explained, and that some play shows each text. */

@@ -1,8 +1,8 @@
-/** Runs every design of a Defend through every trial, and checks what the learner would read. */
+/** Runs every defence of a Defend through every trial, and checks what the learner would read. */
 
 import type { DefendPuzzle } from '../schema/puzzle';
 import { validateCoverage } from './case-coverage';
-import { listDesigns } from './defend';
+import { listDefences } from './defend';
 import { findAttack } from './find-attack';
 import { toCheck } from './limits';
 import { failsTrial, judgeDay } from './outcome';
@@ -16,12 +16,12 @@ export function auditDefend(loaded: LoadedPuzzle<DefendPuzzle>): readonly string
   const cases = puzzle.trials.flatMap((trial, index) => {
     const outcomes = [...(trial.outcomes ?? []), ...(puzzle.outcomes ?? [])];
     const success = { text: trial.success };
-    for (const design of listDesigns(puzzle)) {
+    for (const defence of listDefences(puzzle)) {
       const judge =
-        findAttack(loaded, design, index)?.createJudge() ?? judgeDay(puzzle, module, design, trial);
+        findAttack(loaded, defence, index)?.createJudge() ?? judgeDay(puzzle, module, defence, trial);
       shown.add(judge.findCase(trial.failures) ?? success).add(judge.findCase(outcomes));
       if (trial.limits && judge.meets(trial.limits.map(toCheck)) === failsTrial(trial, judge))
-        problems.push(`The limits and the failures of “${trial.title}” disagree on “${design.id}”.`);
+        problems.push(`The limits and the failures of “${trial.title}” disagree on “${defence.id}”.`);
     }
     return [success, ...trial.failures, ...outcomes];
   });

@@ -4,7 +4,7 @@ import type { ProtocolModule } from '#/engine/contracts';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import type { BreakPuzzle, Case } from '../schema/puzzle';
 import { flattenConditions, type Judge } from './judge';
-import { ManualNetwork, type Move } from './manual-network';
+import { ManualNetwork, type NetworkMove } from './manual-network';
 import { mergeVariants } from './merge-variants';
 import { Play } from './play';
 import { type Search, solve } from './solver';
@@ -62,7 +62,7 @@ export function findOutlook(puzzle: BreakPuzzle, play: Play, maxStates = MAX_BRE
 export const MOVES_AFTER_LOSS = 3;
 
 /** Whether a move lets the system go on with its work, which one more fault doesn't. */
-const isProgress = (move: Move): boolean =>
+const isProgress = (move: NetworkMove): boolean =>
   move.type !== 'action' ||
   move.action.commands.every(({ verb }) => verb === 'invoke' || verb === 'restart' || verb === 'resume');
 

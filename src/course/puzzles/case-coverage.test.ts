@@ -61,7 +61,7 @@ describe('the audit of a brief', () => {
       .problems;
   };
 
-  test('fails for a case that fits no design, unless it gives a reason', () => {
+  test('fails for a case that fits no defence, unless it gives a reason', () => {
     expect(auditWith({ cards: ['ack', 'ack'] })).toEqual(UNSHOWN);
     expect(auditWith({ cards: ['ack', 'ack'], unreached })).toEqual([]);
   });

@@ -7,11 +7,11 @@ import { canonicalJson, formatDigest, SimulationError } from '#/engine/sim';
 import { DIGEST_START, hashValue } from '#/engine/sim/trace/digest';
 import type { BreakPuzzle, DefendPuzzle, SimulatedPuzzle, Trial } from '../schema/puzzle';
 import { createBreakSearch, MAX_BREAK_STATES, startBreak } from './break';
-import { type Design, getInitialDesign, hasSlider, isAttack, listDesigns, startAttack } from './defend';
+import { type Defence, getInitialDefence, hasSlider, isAttack, listDefences, startAttack } from './defend';
 import type { Judge } from './judge';
 import { toCheck } from './limits';
 import { failsTrial, judgeDay } from './outcome';
-import { isSoundDesign, type Solution, type TrialResult } from './solution';
+import { isSoundDefence, type Solution, type TrialResult } from './solution';
 import { type Search, solve } from './solver';
 import { getDayEnding } from './timed-ending';
 
@@ -63,23 +63,23 @@ function findWin(puzzle: BreakPuzzle, module: ProtocolModule): readonly string[]
   );
 }
 
-function recordEnding(puzzle: DefendPuzzle, module: ProtocolModule, design: Design, trial: Trial) {
+function recordEnding(puzzle: DefendPuzzle, module: ProtocolModule, defence: Defence, trial: Trial) {
   if (!hasSlider(puzzle) || isAttack(trial)) return {};
-  const { outcome, stopUs } = getDayEnding(puzzle, module, design, trial);
+  const { outcome, stopUs } = getDayEnding(puzzle, module, defence, trial);
   const { text, status, reaction } = outcome;
   return { ending: { outcome: { text, status, reaction }, stopUs } };
 }
 
-function runTrial(puzzle: DefendPuzzle, module: ProtocolModule, design: Design, trial: Trial): TrialResult {
+function runTrial(puzzle: DefendPuzzle, module: ProtocolModule, defence: Defence, trial: Trial): TrialResult {
   const { failures, success, limits } = trial;
   if (!isAttack(trial)) {
-    const judge = judgeDay(puzzle, module, design, trial);
+    const judge = judgeDay(puzzle, module, defence, trial);
     const failure = judge.findText(failures);
     const conditions = failures.flatMap(({ when }) => when);
     const result = { holds: failure === null, text: failure ?? judge.format(success, conditions) };
     return limits ? { ...result, values: limits.map((limit) => judge.getValue(toCheck(limit))) } : result;
   }
-  const start = startAttack(puzzle, module, design, trial);
+  const start = startAttack(puzzle, module, defence, trial);
   const isWon = (judge: Judge) => failsTrial(trial, judge);
   const result = solve({ network: start.network, from: start.position, isWon }, MAX_OFFLINE_STATES);
   switch (result.outcome) {
@@ -91,16 +91,16 @@ function runTrial(puzzle: DefendPuzzle, module: ProtocolModule, design: Design, 
       return { holds: true, text: success, states: result.states };
     case 'unfinished':
       throw new SimulationError(
-        `The attack on “${design.id}” has more than ${result.states} positions. Hold fewer kinds, or lower untilUs.`,
+        `The attack on “${defence.id}” has more than ${result.states} positions. Hold fewer kinds, or lower untilUs.`,
       );
   }
 }
 
-/** Counts the stops between the start and a design, so that the solution moves no slider without need. */
-function countSliderSteps(puzzle: DefendPuzzle, design: Design): number {
+/** Counts the stops between the start and a defence, so that the solution moves no slider without need. */
+function countSliderSteps(puzzle: DefendPuzzle, defence: Defence): number {
   return sum(puzzle.choices, ({ options, isSlider }, i) => {
-    const findStop = (other: Design) => options.findIndex(({ id }) => id === other.options[i]?.id);
-    return isSlider ? Math.abs(findStop(design) - findStop(getInitialDesign(puzzle))) : 0;
+    const findStop = (other: Defence) => options.findIndex(({ id }) => id === other.options[i]?.id);
+    return isSlider ? Math.abs(findStop(defence) - findStop(getInitialDefence(puzzle))) : 0;
   });
 }
 
@@ -109,21 +109,21 @@ export function computeSolution(puzzle: SimulatedPuzzle, module: ProtocolModule)
   const digest = getPuzzleDigest(puzzle, module);
   if (puzzle.kind === 'live') return { digest, moves: puzzle.solution };
   if (puzzle.kind === 'break') return { digest, moves: findWin(puzzle, module) };
-  const all = listDesigns(puzzle);
-  const designs = Object.fromEntries(
-    all.map((design) => [
-      design.id,
+  const all = listDefences(puzzle);
+  const defences = Object.fromEntries(
+    all.map((defence) => [
+      defence.id,
       puzzle.trials.map((trial) => ({
-        ...runTrial(puzzle, module, design, trial),
-        ...recordEnding(puzzle, module, design, trial),
+        ...runTrial(puzzle, module, defence, trial),
+        ...recordEnding(puzzle, module, defence, trial),
       })),
     ]),
   );
-  const solution = { digest, moves: all.map(({ id }) => id), designs };
+  const solution = { digest, moves: all.map(({ id }) => id), designs: defences };
   if (puzzle.isDilemma) return solution;
   const nearest = least(
-    all.filter(({ id }) => isSoundDesign(solution, id)),
-    (design) => countSliderSteps(puzzle, design),
+    all.filter(({ id }) => isSoundDefence(solution, id)),
+    (defence) => countSliderSteps(puzzle, defence),
   );
   return { ...solution, moves: nearest ? [nearest.id] : [] };
 }

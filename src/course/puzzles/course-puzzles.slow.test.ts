@@ -57,11 +57,11 @@ describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module,
       expect(plays, 'Record the puzzle again').toEqual(recordedPlays.get(puzzle.id));
     });
   if (module && puzzle.kind === 'defend')
-    test('shows each of its texts for some design', () => {
+    test('shows each of its texts for some defence', () => {
       expect(auditDefend({ puzzle, module, solution })).toEqual([]);
     });
   if (!module)
-    test('shows each of its reasons for some design', () => {
+    test('shows each of its reasons for some defence', () => {
       expect(auditBrief(puzzle, solution).problems).toEqual([]);
     });
   if (!module || puzzle.kind !== 'break') return;

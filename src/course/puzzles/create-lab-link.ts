@@ -3,7 +3,7 @@ import { variant as variantSchema } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig } from '#/engine/scenario/time-limit';
 import { TRACE_WINDOW } from '#/engine/share-links/adapt-run';
 import { encodeLink } from '#/engine/share-links/codec';
-import { MAX_STEPS } from '#/engine/share-links/constants';
+import { MAX_INPUTS } from '#/engine/share-links/constants';
 import { createPayload } from '#/engine/share-links/payload';
 import { Recording } from '#/engine/sim';
 import type { SimulatedPuzzle } from '../schema/puzzle';
@@ -19,7 +19,7 @@ export function createLabLink(
   { puzzle, module }: LoadedPuzzle<SimulatedPuzzle>,
   { variant, commands }: RunSetup,
 ): string | null {
-  if (commands.length > MAX_STEPS) return null;
+  if (commands.length > MAX_INPUTS) return null;
   const scenario = getLabScenario(puzzle);
   // The digest depends on the order of keys, so simulate what the Lab will read from the link.
   const config = buildInteractiveConfig(scenario, module, variantSchema.parse(variant));

@@ -4,7 +4,7 @@ import { type Entry, type EntryOf, type MessageRef, matchesPattern } from '#/eng
 import { capitalize } from '#/engine/text';
 import { createNamer, describeEvents, formatMessage } from './describe-play';
 import { toWaitingMessage, type WaitingMessage } from './manual-network';
-import type { Outcome } from './outcome';
+import type { PuzzleOutcome } from './outcome';
 import type { Play } from './play';
 
 export interface DecidingEvent {
@@ -50,7 +50,7 @@ function describeEntry(play: Play, entry: Entry): string | null {
 /** Returns the event that an outcome names in `decidedBy`. Those of the opening, and those without a sentence, don't count. */
 export function findDecidingEvent(
   play: Play,
-  { decidedBy = [] }: Pick<Outcome, 'decidedBy'> = {},
+  { decidedBy = [] }: Pick<PuzzleOutcome, 'decidedBy'> = {},
 ): DecidingEvent | undefined {
   return decidedBy
     .map((pattern) =>

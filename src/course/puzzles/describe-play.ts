@@ -6,7 +6,7 @@ import { getScene } from '#/engine/presentation/scenes';
 import { canonicalJson, type Entry, type EntryOf, extractOperations, type View } from '#/engine/sim';
 import { capitalize, formatOrdinal } from '#/engine/text';
 import { matchesFilter } from './judge';
-import type { Move, WaitingMessage } from './manual-network';
+import type { NetworkMove, WaitingMessage } from './manual-network';
 import type { Play } from './play';
 
 type Message = EntryOf<'sent' | 'delivered'>;
@@ -47,7 +47,7 @@ export function formatMessage(play: Play, message: WaitingMessage): string {
 }
 
 /** Names one of a play's next moves, as an imperative: "Deliver “yes” from S1 to S2". */
-export function formatMove(play: Play, move: Move): string {
+export function formatMove(play: Play, move: NetworkMove): string {
   if (move.type === 'wait') return 'Wait';
   if (move.type === 'action') return move.action.label;
   const [from, to] = [move.message.sent.from, move.message.sent.to].map(createNamer(play));
@@ -98,6 +98,6 @@ export function describeOutcome(play: Play): string {
 /** Lists a play's moves with what each has caused, for the list of moves and the printed key. */
 export const describeMoves = (play: Play): readonly { readonly move: string; readonly outcome: string }[] =>
   play.path.slice(1).map((step) => ({
-    move: formatMove(step.previous as Play, step.moves.at(-1) as Move),
+    move: formatMove(step.previous as Play, step.moves.at(-1) as NetworkMove),
     outcome: describeOutcome(step),
   }));

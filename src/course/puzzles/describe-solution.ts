@@ -5,13 +5,13 @@ import { formatList } from '#/engine/text';
 import { listCardTexts, parseArrangement } from '../briefs/arrangement';
 import type { DefendPuzzle } from '../schema/puzzle';
 import { startBreak } from './break';
-import { type Design, formatDesign, listDesigns } from './defend';
+import { type Defence, formatDefence, listDefences } from './defend';
 import { describeMoves } from './describe-play';
 import { describeTry } from './describe-try';
 import { getLiveResult, judgeTry, parseTry } from './live';
-import { isSoundDesign, type LoadedPuzzle, type Solution } from './solution';
+import { isSoundDefence, type LoadedPuzzle, type Solution } from './solution';
 
-type Option = Design['options'][number];
+type Option = Defence['options'][number];
 
 /** Joins neighbouring stops of a slider: "1 s to 3 s or 8 s". */
 function formatRanges(stops: readonly Option[], chosen: readonly Option[]): string {
@@ -21,31 +21,31 @@ function formatRanges(stops: readonly Option[], chosen: readonly Option[]): stri
   return formatList(ranges, 'or');
 }
 
-/** Lists every design that holds. Those that differ only in the last slider become one, with a range. */
-function listSoundDesigns(puzzle: DefendPuzzle, solution: Solution): string[] {
-  const sound = listDesigns(puzzle).filter(({ id }) => isSoundDesign(solution, id));
+/** Lists every defence that holds. Those that differ only in the last slider become one, with a range. */
+function listSoundDefences(puzzle: DefendPuzzle, solution: Solution): string[] {
+  const sound = listDefences(puzzle).filter(({ id }) => isSoundDefence(solution, id));
   const index = puzzle.choices.findLastIndex(({ isSlider }) => isSlider);
   const slider = puzzle.choices[index];
-  if (!slider) return sound.map((design) => formatDesign(puzzle, design));
-  const getOtherIds = ({ options }: Design) =>
+  if (!slider) return sound.map((defence) => formatDefence(puzzle, defence));
+  const getOtherIds = ({ options }: Defence) =>
     options
       .toSpliced(index, 1)
       .map(({ id }) => id)
       .join();
-  return groups(sound, getOtherIds).map(([, designs]) => {
-    const { id, options } = designs[0] as Design;
+  return groups(sound, getOtherIds).map(([, defences]) => {
+    const { id, options } = defences[0] as Defence;
     const label = formatRanges(
       slider.options,
-      designs.flatMap((design) => design.options[index] ?? []),
+      defences.flatMap((defence) => defence.options[index] ?? []),
     );
-    return formatDesign(puzzle, { id, options: options.with(index, { id, label, variant: {} }) });
+    return formatDefence(puzzle, { id, options: options.with(index, { id, label, variant: {} }) });
   });
 }
 
 const formatSteps = (steps: readonly string[]) => steps.map((step, i) => `(${i + 1}) ${step}`).join(' ');
 
 /**
- * @returns Whole sentences. `answer` has a Live puzzle's faults, a Break's shortest win, every design that holds in a
+ * @returns Whole sentences. `answer` has a Live puzzle's faults, a Break's shortest win, every defence that holds in a
  * Defend, or a brief's smallest design. `reason` says why that works.
  */
 export function describeSolution({ puzzle, solution, module }: LoadedPuzzle): {
@@ -74,7 +74,7 @@ export function describeSolution({ puzzle, solution, module }: LoadedPuzzle): {
     }
     case 'defend':
       return {
-        answer: `${listSoundDesigns(puzzle, solution).join('. Or: ') || 'No design holds'}.`,
+        answer: `${listSoundDefences(puzzle, solution).join('. Or: ') || 'No design holds'}.`,
         reason: puzzle.explanation,
       };
   }

@@ -1,5 +1,5 @@
 import type { DefendPuzzle } from '../schema/puzzle';
-import { type Design, isAttack, listDesigns, startAttack } from './defend';
+import { type Defence, isAttack, listDefences, startAttack } from './defend';
 import type { Play } from './play';
 import { getTrialResults, type LoadedPuzzle } from './solution';
 
@@ -12,21 +12,21 @@ function drain(play: Play, maxMoves = MAX_DRAIN_MOVES): Play {
 }
 
 /**
- * Returns the attack on a design. If none succeeds, it is the one on another design that gets furthest here.
+ * Returns the attack on a defence. If none succeeds, it is the one on another defence that gets furthest here.
  * @returns Null if the trial is a scripted day.
  */
 export function findAttack(
   { puzzle, module, solution }: LoadedPuzzle<DefendPuzzle>,
-  design: Design,
+  defence: Defence,
   trialIndex: number,
 ): Play | null {
   const trial = puzzle.trials[trialIndex];
   if (!trial || !isAttack(trial)) return null;
-  const start = startAttack(puzzle, module, design, trial);
-  const getMoves = ({ id }: Design) => getTrialResults(solution, id)[trialIndex]?.moves;
-  const own = getMoves(design);
+  const start = startAttack(puzzle, module, defence, trial);
+  const getMoves = ({ id }: Defence) => getTrialResults(solution, id)[trialIndex]?.moves;
+  const own = getMoves(defence);
   if (own) return start.replay(own);
-  const furthest = listDesigns(puzzle)
+  const furthest = listDefences(puzzle)
     .map((other) => start.replayPossible(getMoves(other) ?? []))
     .reduce((longest, play) => (play.moves.length >= longest.moves.length ? play : longest));
   return drain(furthest);

@@ -36,7 +36,7 @@ export interface WaitingMessage {
 }
 
 /** `id` is the form in which moves are written, saved and graded, such as "deliver charge 1 browser>payment". */
-export type Move = { readonly id: string } & (
+export type NetworkMove = { readonly id: string } & (
   | { readonly type: 'wait' }
   | { readonly type: 'deliver' | 'drop'; readonly message: WaitingMessage }
   | { readonly type: 'action'; readonly action: PuzzleAction }
@@ -60,7 +60,7 @@ export interface Position {
 /** Gets the view at time 0 and after each event, with the event's command if a move gave one. */
 export type EventObserver = (view: View, command: Command | null) => void;
 
-const WAIT: Move = { id: 'wait', type: 'wait' };
+const WAIT: NetworkMove = { id: 'wait', type: 'wait' };
 
 const toRef = ({ from, to, kind, nth }: MessageRef): MessageRef => ({ from, to, kind, nth });
 
@@ -69,7 +69,7 @@ export const toWaitingMessage = (sent: EntryOf<'sent'>): WaitingMessage => ({
   content: JSON.stringify([sent.from, sent.to, sent.kind, sent.body]),
 });
 
-export function createMessageMove(type: 'deliver' | 'drop', message: WaitingMessage): Move {
+export function createMessageMove(type: 'deliver' | 'drop', message: WaitingMessage): NetworkMove {
   const { kind, nth, from, to } = message.sent;
   return { id: `${type} ${kind} ${nth} ${from}>${to}`, type, message };
 }
@@ -125,7 +125,7 @@ export class ManualNetwork {
    * Lists one delivery per pile, oldest first, then waiting, then the actions. Throwing a message away is left out,
    * because it achieves no more than never delivering it.
    */
-  listMoves(position: Position): readonly Move[] {
+  listMoves(position: Position): readonly NetworkMove[] {
     const { waiting, canWait } = position;
     const moves = waiting
       .filter((message) => waiting.find(({ content }) => content === message.content) === message)
@@ -137,7 +137,7 @@ export class ManualNetwork {
   }
 
   /** @throws {SimulationError} If the simulator rejects one of an action's commands. */
-  play(position: Position, move: Move, observer?: EventObserver): Position {
+  play(position: Position, move: NetworkMove, observer?: EventObserver): Position {
     this.beginMove(position, observer);
     // The checkers take operations that share an instant for concurrent.
     const at = position.state.now + (position.hasJustCompleted ? 1 : 0);

@@ -8,7 +8,7 @@ import type { BreakPuzzle, DefendPuzzle, Trial } from '../schema/puzzle';
 import { findMissedGoal, startBreak } from './break';
 import { loadCoursePuzzle } from './course-puzzles.fixture';
 import { findDecidingEvent } from './deciding-event';
-import { type Design, listDesigns } from './defend';
+import { type Defence, listDefences } from './defend';
 import { getBreakOutcome } from './outcome';
 import { getDayEnding, getQuestionEnding } from './timed-ending';
 
@@ -67,11 +67,11 @@ test('takes the spec’s sentence and status if no outcome fits', () => {
 
 describe('a scripted day', () => {
   const { puzzle, module } = waves;
-  const findDesign = (id: string) => listDesigns(puzzle).find((design) => design.id === id) as Design;
+  const findDefence = (id: string) => listDefences(puzzle).find((defence) => defence.id === id) as Defence;
 
   test('with a chart, stops soon after the last answer, and not while a request is open', () => {
     const getStop = (id: string) =>
-      getDayEnding(puzzle, module, findDesign(id), puzzle.trials[0] as Trial).stopUs;
+      getDayEnding(puzzle, module, findDefence(id), puzzle.trials[0] as Trial).stopUs;
     expect(getStop('1 fixed')).toBeGreaterThan(10.5e6);
     expect(getStop('1 fixed')).toBeLessThan(12e6);
     expect(getStop('8 fixed')).toBeNull();

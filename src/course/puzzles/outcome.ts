@@ -4,11 +4,11 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { runToEnd } from '#/engine/runs/finished-run';
 import type { BreakPuzzle, DefendPuzzle, OutcomeCase, Trial } from '../schema/puzzle';
 import { meetsGoals } from './break';
-import { type Design, getTrialVariant } from './defend';
+import { type Defence, getTrialVariant } from './defend';
 import { Judge } from './judge';
 import type { Play } from './play';
 
-export interface Outcome extends Pick<OutcomeCase, 'text' | 'status' | 'reaction' | 'decidedBy'> {
+export interface PuzzleOutcome extends Pick<OutcomeCase, 'text' | 'status' | 'reaction' | 'decidedBy'> {
   /** The conditions that chose it. Empty for the spec's own sentence. */
   readonly when?: OutcomeCase['when'];
 }
@@ -17,7 +17,7 @@ export interface Outcome extends Pick<OutcomeCase, 'text' | 'status' | 'reaction
  * Returns the first outcome that fits, or else the spec's own sentence.
  * @param hasFailed Whether the system did what the puzzle counts as a failure, which a spec may not promise to avoid.
  */
-export function findOutcome(cases: readonly OutcomeCase[], judge: Judge, hasFailed: boolean): Outcome {
+export function findOutcome(cases: readonly OutcomeCase[], judge: Judge, hasFailed: boolean): PuzzleOutcome {
   const found = judge.findCase(cases);
   if (found) {
     const { text, when, status, reaction, decidedBy } = found;
@@ -34,7 +34,7 @@ export function findOutcome(cases: readonly OutcomeCase[], judge: Judge, hasFail
   return { text, status: hasFailed ? 'degraded' : 'ok', when: [] };
 }
 
-export function getBreakOutcome(puzzle: BreakPuzzle, play: Play): Outcome {
+export function getBreakOutcome(puzzle: BreakPuzzle, play: Play): PuzzleOutcome {
   const judge = play.createJudge();
   return findOutcome(puzzle.outcomes ?? [], judge, meetsGoals(puzzle, judge));
 }
@@ -43,11 +43,16 @@ export const failsTrial = ({ failures }: Trial, judge: Judge): boolean =>
   failures.some(({ when }) => judge.meets(when));
 
 /** @param judge Of the trial's attack, or from `judgeDay`. */
-export const getTrialOutcome = (puzzle: DefendPuzzle, trial: Trial, judge: Judge): Outcome =>
+export const getTrialOutcome = (puzzle: DefendPuzzle, trial: Trial, judge: Judge): PuzzleOutcome =>
   findOutcome([...(trial.outcomes ?? []), ...(puzzle.outcomes ?? [])], judge, failsTrial(trial, judge));
 
 /** Simulates a trial that is no attack to its end. */
-export function judgeDay(puzzle: DefendPuzzle, module: ProtocolModule, design: Design, trial: Trial): Judge {
-  const run = runToEnd(puzzle.scenario, module, getTrialVariant(puzzle, design, trial));
+export function judgeDay(
+  puzzle: DefendPuzzle,
+  module: ProtocolModule,
+  defence: Defence,
+  trial: Trial,
+): Judge {
+  const run = runToEnd(puzzle.scenario, module, getTrialVariant(puzzle, defence, trial));
   return new Judge(puzzle.scenario, module, run, true);
 }

@@ -1,4 +1,4 @@
-import { type Entry, SimulationError, type Step, type View } from '#/engine/sim';
+import { type Entry, type RunInput, SimulationError, type View } from '#/engine/sim';
 import type { MessageFilter } from '../schema/puzzle';
 import { countMoves } from './count-moves';
 import { type Judge, matchesFilter } from './judge';
@@ -6,7 +6,7 @@ import {
   createMessageMove,
   type EventObserver,
   type ManualNetwork,
-  type Move,
+  type NetworkMove,
   type Position,
 } from './manual-network';
 import { MAX_MOVES } from './play-limits';
@@ -16,11 +16,11 @@ export class Play {
   readonly position: Position;
   readonly trace: readonly Entry[];
   /** The commands so far. They replay the run by event index. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly RunInput[];
   /** The view before the last move, and after each of its events. */
   readonly views: readonly View[];
   /** The moves since the puzzle's start. */
-  readonly moves: readonly Move[];
+  readonly moves: readonly NetworkMove[];
   /** Null at the puzzle's start. */
   readonly previous: Play | null;
   private readonly successors = new Map<string, Play>();
@@ -28,7 +28,7 @@ export class Play {
   private constructor(
     readonly network: ManualNetwork,
     private readonly undroppable: readonly MessageFilter[],
-    last?: { readonly play: Play; readonly move: Move; readonly isOpening: boolean },
+    last?: { readonly play: Play; readonly move: NetworkMove; readonly isOpening: boolean },
   ) {
     const steps = [...(last?.play.steps ?? [])];
     const views = last ? [last.play.view] : [];
@@ -78,7 +78,7 @@ export class Play {
     return this.network.createJudge(this.position, this.trace);
   }
 
-  listMoves(): readonly Move[] {
+  listMoves(): readonly NetworkMove[] {
     if (this.moves.length >= MAX_MOVES) return [];
     const moves = this.network.listMoves(this.position);
     const drops = moves.flatMap((move) =>
@@ -90,7 +90,7 @@ export class Play {
   }
 
   /** The same moves always give the same object. */
-  after(move: Move): Play {
+  after(move: NetworkMove): Play {
     const next =
       this.successors.get(move.id) ??
       new Play(this.network, this.undroppable, { play: this, move, isOpening: false });
@@ -118,7 +118,7 @@ export class Play {
     return ids.reduce<Play>((play, id) => play.tryReplay([id]) ?? play, this);
   }
 
-  private getMove(id: string): Move {
+  private getMove(id: string): NetworkMove {
     const moves = this.listMoves();
     const move = moves.find((candidate) => candidate.id === id);
     if (move) return move;

@@ -9,7 +9,7 @@ import { auditBreak } from './audit-break';
 import { createBreakSearch, findOutlook, startBreak } from './break';
 import { computeSolution } from './compute-solution';
 import { loadCoursePuzzle } from './course-puzzles.fixture';
-import { type Attack, getInitialDesign, startAttack } from './defend';
+import { type Attack, getInitialDefence, startAttack } from './defend';
 import { describeMoves } from './describe-play';
 import { isSolvedBy } from './solution';
 import { solve } from './solver';
@@ -117,7 +117,7 @@ describe('the solver', () => {
 
 test('a Defend with one choice starts from the system that its rules describe', () => {
   const { puzzle, module } = distrustTheLock;
-  const { view } = startAttack(puzzle, module, getInitialDesign(puzzle), puzzle.trials[0] as Attack);
+  const { view } = startAttack(puzzle, module, getInitialDefence(puzzle), puzzle.trials[0] as Attack);
   expect(view.params).toEqual({
     ...module.protocol.params,
     ...buildConfig(puzzle.scenario, module, puzzle.variant).params,

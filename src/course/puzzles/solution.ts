@@ -4,9 +4,9 @@ import type { ProtocolModule } from '#/engine/contracts';
 import type { Brief, DefendPuzzle, LivePuzzle, Puzzle, SimulatedPuzzle } from '../schema/puzzle';
 import type { TermDefinitions } from '../term-markup';
 import { meetsGoals, startBreak } from './break';
-import { listDesigns } from './defend';
+import { listDefences } from './defend';
 import { judgeTry, parseTry } from './live';
-import type { Outcome } from './outcome';
+import type { PuzzleOutcome } from './outcome';
 
 export interface TrialResult {
   readonly holds: boolean;
@@ -15,7 +15,7 @@ export interface TrialResult {
   /** The final number for each of the trial's `limits`, or null if the run has none. */
   readonly values?: readonly (number | null)[];
   /** With a slider: how playback ends, so that a held slider simulates each stop only for the picture. */
-  readonly ending?: { readonly outcome: Outcome; readonly stopUs: number | null };
+  readonly ending?: { readonly outcome: PuzzleOutcome; readonly stopUs: number | null };
   /** A shortest attack, if one succeeds. */
   readonly moves?: readonly string[];
   /** The number of positions, if no attack succeeds in any of them. */
@@ -25,9 +25,9 @@ export interface TrialResult {
 export interface Solution {
   /** Of the puzzle's rules, to tell when the recording is out of date. */
   readonly digest: string;
-  /** A shortest win: a Break's moves, whose number is par, or the ids of the designs to try. */
+  /** A shortest win: a Break's moves, whose number is par, or the ids of the defences to try. */
   readonly moves: readonly string[];
-  /** For a Defend: each design's results, in the order of the trials. */
+  /** For a Defend: each defence's results, in the order of the trials. */
   readonly designs?: Readonly<Record<string, readonly TrialResult[]>>;
   /** For a brief: the ids of all designs that hold, the smallest first. */
   readonly holding?: readonly string[];
@@ -65,7 +65,10 @@ const SLIDER_CASES = 3;
  * Rates a puzzle by how much there is to think through: a brief by how rare and how long its solutions are, a Defend
  * by its number of designs, and others by their moves.
  */
-export function rateDifficulty(puzzle: Puzzle, { moves = [], holding = [] }: Partial<Solution> = {}): ListedPuzzle['difficulty'] {
+export function rateDifficulty(
+  puzzle: Puzzle,
+  { moves = [], holding = [] }: Partial<Solution> = {},
+): ListedPuzzle['difficulty'] {
   if (puzzle.kind === 'brief') {
     if (holding.length <= 2) return 'Hard';
     const cardCount = (moves[0] ?? '').split(/[ /]/).length;
@@ -89,25 +92,27 @@ export interface SavedPlay {
   readonly hints: number;
   /** The best moves that solved it, or null. */
   readonly best: readonly string[] | null;
-  /** Saved by 1.x: whether the learner expected some design of a dilemma to pass every trial. */
+  /** Saved by 1.x: whether the learner expected some defence of a dilemma to pass every trial. */
   readonly prediction?: 'possible' | 'impossible' | undefined;
   /** Set once the solution has been shown. */
   readonly hasGivenUp?: true | undefined;
 }
 
-/** Returns an empty list for an unknown design. */
-export const getTrialResults = ({ designs = {} }: Solution, design: string): readonly TrialResult[] =>
-  Object.hasOwn(designs, design) ? (designs[design] ?? []) : [];
+/** Returns an empty list for an unknown defence. */
+export const getTrialResults = (
+  { designs: defences = {} }: Solution,
+  defence: string,
+): readonly TrialResult[] => (Object.hasOwn(defences, defence) ? (defences[defence] ?? []) : []);
 
-export function isSoundDesign(solution: Solution, design: string): boolean {
-  const results = getTrialResults(solution, design);
+export function isSoundDefence(solution: Solution, defence: string): boolean {
+  const results = getTrialResults(solution, defence);
   return results.length > 0 && results.every(({ holds }) => holds);
 }
 
 const isDefended = (puzzle: DefendPuzzle, solution: Solution, tried: readonly string[]): boolean =>
   puzzle.isDilemma
-    ? listDesigns(puzzle).every(({ id }) => tried.includes(id))
-    : tried.some((design) => isSoundDesign(solution, design));
+    ? listDefences(puzzle).every(({ id }) => tried.includes(id))
+    : tried.some((defence) => isSoundDefence(solution, defence));
 
 /** A page asks about the same moves with each change that it saves, and each answer takes a whole run. */
 const gradedTries = new WeakMap<LivePuzzle, Map<string, boolean>>();
@@ -124,7 +129,7 @@ function isWinningTry(puzzle: LivePuzzle, module: ProtocolModule, moves: readonl
 
 /**
  * Grades a play, which may come from outside.
- * @param moves The ids of the moves of a Live puzzle or a Break, which are replayed, or of the designs that were tried.
+ * @param moves The ids of the moves of a Live puzzle or a Break, which are replayed, or of the defences or designs tried.
  */
 export function isSolvedBy({ puzzle, solution, module }: LoadedPuzzle, moves: readonly string[]): boolean {
   if (!module) return moves.some((design) => solution.holding?.includes(design));

@@ -12,9 +12,9 @@ import type { Check } from '#/engine/scenario/schema/check';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { extractHistory, type Micros } from '#/engine/sim';
 import type { Condition, DefendPuzzle, Trial } from '../schema/puzzle';
-import { type Design, getTrialVariant, hasSlider } from './defend';
+import { type Defence, getTrialVariant, hasSlider } from './defend';
 import { flattenConditions, Judge } from './judge';
-import { getTrialOutcome, type Outcome } from './outcome';
+import { getTrialOutcome, type PuzzleOutcome } from './outcome';
 
 /** A longer run is judged at this many points. */
 const MAX_SAMPLES = 60;
@@ -98,11 +98,11 @@ export function findChartEnd(
 export function getDayEnding(
   puzzle: DefendPuzzle,
   module: ProtocolModule,
-  design: Design,
+  defence: Defence,
   trial: Trial,
-): TimedEnding & { readonly outcome: Outcome } {
+): TimedEnding & { readonly outcome: PuzzleOutcome } {
   const { scenario } = puzzle;
-  const variant = getTrialVariant(puzzle, design, trial);
+  const variant = getTrialVariant(puzzle, defence, trial);
   const end = runToEnd(scenario, module, variant);
   const judge = new Judge(scenario, module, end, true);
   const outcome = getTrialOutcome(puzzle, trial, judge);

@@ -4,11 +4,11 @@ import { range } from 'd3-array';
 import { canonicalJson } from '#/engine/sim';
 import { listAuditedTries } from '../puzzles/audit-live';
 import { loadCoursePuzzles } from '../puzzles/course-puzzles.fixture';
-import { getInitialDesign, getTrialVariant, isAttack, listDesigns } from '../puzzles/defend';
+import { getInitialDefence, getTrialVariant, isAttack, listDefences } from '../puzzles/defend';
 import { type RunSetup, setUpTry } from '../puzzles/live';
 import { getLiveMoveId } from '../puzzles/live-moves';
 import { mergeVariants } from '../puzzles/merge-variants';
-import { isSoundDesign, type LoadedPuzzle } from '../puzzles/solution';
+import { isSoundDefence, type LoadedPuzzle } from '../puzzles/solution';
 import type { SimulatedPuzzle } from '../schema/puzzle';
 
 const MAX_SLIDER_FIXES = 3;
@@ -49,9 +49,9 @@ function listSystems({ puzzle, solution }: LoadedPuzzle<SimulatedPuzzle>): Named
     case 'break':
       return [createSystem(''), ...(puzzle.fix ? [createSystem('fix', puzzle.fix.variant)] : [])];
     case 'defend': {
-      const fixes = listDesigns(puzzle).filter(({ id }) => puzzle.isDilemma || isSoundDesign(solution, id));
+      const fixes = listDefences(puzzle).filter(({ id }) => puzzle.isDilemma || isSoundDefence(solution, id));
       const hasSlider = puzzle.choices.some(({ isSlider }) => isSlider);
-      return [getInitialDesign(puzzle), ...(hasSlider ? pickEvenly(fixes, MAX_SLIDER_FIXES) : fixes)].map(
+      return [getInitialDefence(puzzle), ...(hasSlider ? pickEvenly(fixes, MAX_SLIDER_FIXES) : fixes)].map(
         ({ id, options }) => createSystem(id, ...options.map(({ variant }) => variant)),
       );
     }
@@ -76,14 +76,14 @@ export function listPuzzleRuns(
       name: `${puzzle.id}: ${moves.map(getLiveMoveId).join(', ')}`,
       ...setUpTry(puzzle, module, moves),
     }));
-  const all = listDesigns(puzzle);
-  const designs = new Set([...all.filter(({ id }) => id === solution.moves[0]), ...pickEvenly(all, count)]);
+  const all = listDefences(puzzle);
+  const defences = new Set([...all.filter(({ id }) => id === solution.moves[0]), ...pickEvenly(all, count)]);
   const days = puzzle.trials.filter((trial) => !isAttack(trial));
-  return [...designs].flatMap((design) =>
+  return [...defences].flatMap((defence) =>
     days.map((trial) => ({
-      name: `${puzzle.id}: ${design.id}, ${trial.title}`,
+      name: `${puzzle.id}: ${defence.id}, ${trial.title}`,
       scenario: puzzle.scenario,
-      variant: getTrialVariant(puzzle, design, trial),
+      variant: getTrialVariant(puzzle, defence, trial),
       commands: [],
     })),
   );

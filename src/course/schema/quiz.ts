@@ -26,7 +26,7 @@ const outcome = z.strictObject({
   /** What the option asserts about the run. The option whose checks all hold is correct. */
   checks: z.array(check).check(z.minLength(1)),
 });
-export type Outcome = z.infer<typeof outcome>;
+export type PredictedOutcome = z.infer<typeof outcome>;
 
 /** Asked after a miss: a new case, in which the same wrong belief again gives a wrong answer. */
 const twin = z.strictObject({

@@ -7,7 +7,7 @@ import { getBriefDigest } from '../briefs/solve-brief';
 import type { Solution } from '../puzzles/solution';
 import { type Brief, puzzleSchema } from '../schema/puzzle';
 import { RECORD, validateRulesLength } from './puzzle';
-import { failed, failIfAny, type Verdict } from './verdict';
+import { failed, failIfAny, type VerificationResult } from './verification-result';
 
 function validateBrief(brief: Brief, holding: readonly string[]): string[] {
   const { flows, promises, system, looks, reasons } = brief;
@@ -30,7 +30,7 @@ function validateBrief(brief: Brief, holding: readonly string[]): string[] {
 }
 
 /** @param solution Its entry in `solutions.json`, if it has one. */
-export function verifyBrief(brief: Brief, solution: Solution | undefined): Verdict {
+export function verifyBrief(brief: Brief, solution: Solution | undefined): VerificationResult {
   const { error } = puzzleSchema.safeParse(brief);
   if (error) return failed(`${formatIssues(error).join('; ')}.`);
   if (solution?.digest !== getBriefDigest(brief))

@@ -3,10 +3,10 @@
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { canonicalJson, type Pattern } from '#/engine/sim';
 import { findLocalDivergence } from '../observations';
-import type { ChangedRun, Exhibit, Outcome, QuestionOf } from '../schema/quiz';
+import type { ChangedRun, Exhibit, PredictedOutcome, QuestionOf } from '../schema/quiz';
 import { findFirstMatches } from './find-first-matches';
 import type { ScenarioRunner } from './scenario-runner';
-import { failIfAny, type Verdict } from './verdict';
+import { failIfAny, type VerificationResult } from './verification-result';
 
 type Prediction = QuestionOf<'predict'>;
 type Possibilities = QuestionOf<'possibilities'>;
@@ -76,7 +76,7 @@ function validateChange(
 
 const findCorrectIds = (
   runner: ScenarioRunner,
-  { options }: { options: readonly Outcome[] },
+  { options }: { options: readonly PredictedOutcome[] },
   variant: Variant,
 ): string[] =>
   options.filter(({ checks }) => runner.getFailures(checks, variant).length === 0).map(({ id }) => id);
@@ -121,7 +121,7 @@ function validateOptions(
   return errors;
 }
 
-function validateOptionForm(label: string, options: readonly Outcome[]): string[] {
+function validateOptionForm(label: string, options: readonly PredictedOutcome[]): string[] {
   const errors = options.flatMap(({ id, text }) =>
     validateLength(`option ${id} of ${label}`, text, MAX_LENGTH.option),
   );
@@ -171,7 +171,7 @@ export function verifyPredict(
   runner: ScenarioRunner,
   question: Prediction,
   variants: readonly Variant[],
-): Verdict {
+): VerificationResult {
   const { options, variant, twin } = question;
   const errors = [
     ...validateOptions(runner, question, variants),
@@ -193,7 +193,7 @@ export function verifyPredict(
 }
 
 /** Checks only the form of a transfer question, because its key is the author's. */
-export function verifyTransfer({ exhibit, options }: QuestionOf<'transfer'>): Verdict {
+export function verifyTransfer({ exhibit, options }: QuestionOf<'transfer'>): VerificationResult {
   const correctIds = options.filter(({ isCorrect }) => isCorrect).map(({ id }) => id);
   return failIfAny(
     [...validateSingleKey(correctIds), ...validateExhibit(exhibit)],
@@ -226,7 +226,7 @@ function validateItemKey(
     : [`${id} is marked no, but ${node} sees the same in its variant.`];
 }
 
-export function verifyPossibilities(runner: ScenarioRunner, question: Possibilities): Verdict {
+export function verifyPossibilities(runner: ScenarioRunner, question: Possibilities): VerificationResult {
   const { exhibit, variant, items } = question;
   const errors = items.flatMap((item) => validateItemKey(runner, question, item));
   if (Boolean(exhibit) === Boolean(variant)) errors.push('Give the question either an exhibit or a variant.');

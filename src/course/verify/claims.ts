@@ -8,14 +8,17 @@ import type { Exploration } from '#/engine/search';
 import type { Claim } from '../schema/claim';
 import { verifySweep, verifyThreshold } from './multi-run-claims';
 import type { ScenarioRunner } from './scenario-runner';
-import { failed, failIfAny, passed, unknown, type Verdict } from './verdict';
+import { failed, failIfAny, passed, unknown, type VerificationResult } from './verification-result';
 
 type SurvivesClaim = Extract<Claim, { kind: 'survives' }>;
 
 /** Keeps shrinking short: the author can minimize a counterexample with `lab fuzz`. */
 const MAX_SHRINK_RUNS = 50;
 
-export function verifySurvives({ scenario, module }: ScenarioRunner, claim: SurvivesClaim): Verdict {
+export function verifySurvives(
+  { scenario, module }: ScenarioRunner,
+  claim: SurvivesClaim,
+): VerificationResult {
   const { properties, schedules: requested, seed, variant = {} } = claim;
   const fuzzer = fuzzScenario(scenario, module, {
     variant,
@@ -43,8 +46,8 @@ export function verifySurvives({ scenario, module }: ScenarioRunner, claim: Surv
 
 type ClaimOf<K extends Claim['kind']> = Extract<Claim, { kind: K }>;
 
-/** Verifies one claim. The `detail` of a passing verdict states the evidence. */
-export function verifyClaim(runner: ScenarioRunner, claim: Claim): Verdict {
+/** Verifies one claim. The `detail` of a passing result states the evidence. */
+export function verifyClaim(runner: ScenarioRunner, claim: Claim): VerificationResult {
   switch (claim.kind) {
     case 'run':
       return verifyRun(runner, claim);
@@ -59,12 +62,12 @@ export function verifyClaim(runner: ScenarioRunner, claim: Claim): Verdict {
   }
 }
 
-function verifyRun(runner: ScenarioRunner, claim: ClaimOf<'run'>): Verdict {
+function verifyRun(runner: ScenarioRunner, claim: ClaimOf<'run'>): VerificationResult {
   const errors = runner.getFailures(claim.checks, claim.variant);
   return failIfAny(errors, `Checked in this run: ${formatChecks(claim.checks)}.`);
 }
 
-function verifyAlways(runner: ScenarioRunner, claim: ClaimOf<'always'>): Verdict {
+function verifyAlways(runner: ScenarioRunner, claim: ClaimOf<'always'>): VerificationResult {
   const exploration: Exploration = runner.explore(
     {
       properties: [claim.property],

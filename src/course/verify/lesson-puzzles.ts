@@ -4,29 +4,29 @@ import { loadProtocol } from '#/protocols/load-protocol';
 import type { RawLesson } from '../parse-content';
 import { verifyBrief } from './brief';
 import { verifyPuzzle } from './puzzle';
-import { failed, type ItemVerdict } from './verdict';
+import { failed, type ItemResult } from './verification-result';
 
-/** Returns one verdict per puzzle. */
-export async function verifyLessonPuzzles(raw: RawLesson): Promise<readonly ItemVerdict[]> {
+/** Returns one result per puzzle. */
+export async function verifyLessonPuzzles(raw: RawLesson): Promise<readonly ItemResult[]> {
   const { slug: lesson, puzzles } = raw;
   if (!puzzles) return [];
-  const verdicts: ItemVerdict[] = [];
+  const results: ItemResult[] = [];
   for (const { puzzle, solution } of puzzles) {
     // Without a scenario, any protocol will do: the schema rejects the puzzle first.
-    const verdict =
+    const result =
       puzzle.kind === 'brief'
         ? verifyBrief(puzzle, solution)
         : verifyPuzzle(puzzle, await loadProtocol(puzzle.scenario?.protocol ?? 'rpc'), solution);
-    verdicts.push({ lesson, kind: 'puzzle', id: String(puzzle.id), ...verdict });
+    results.push({ lesson, kind: 'puzzle', id: String(puzzle.id), ...result });
   }
-  return verdicts;
+  return results;
 }
 
 /** Returns a failure for each of a lesson's puzzles whose id is repeated. It depends on other lessons, so don't cache it. */
 export function verifyPuzzleIds(
   { slug: lesson, puzzles = [] }: RawLesson,
   course: readonly RawLesson[],
-): readonly ItemVerdict[] {
+): readonly ItemResult[] {
   return puzzles.flatMap(({ puzzle: { id } }) => {
     const owners = course.flatMap(({ slug, puzzles: others = [] }) =>
       others.filter(({ puzzle }) => puzzle.id === id).map(() => slug),

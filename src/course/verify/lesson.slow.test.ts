@@ -5,7 +5,7 @@ import { loadProtocol } from '#/protocols/load-protocol';
 import call from '#/protocols/rpc/scenarios/call';
 import { modifyLesson, noFaults, requestLost, type SmallLesson, smallLesson } from '../small-lesson.fixture';
 import { verifyLesson } from './lesson';
-import type { ItemVerdict, VerdictStatus } from './verdict';
+import type { ItemResult, VerificationStatus } from './verification-result';
 
 const rpc = await loadProtocol('rpc');
 
@@ -14,25 +14,25 @@ type Untyped = any;
 
 const verify = (lesson: SmallLesson, module: ProtocolModule = rpc) => verifyLesson('small', lesson, module);
 
-function expectVerdict(
-  verdicts: readonly ItemVerdict[],
-  kind: ItemVerdict['kind'],
+function expectResult(
+  results: readonly ItemResult[],
+  kind: ItemResult['kind'],
   id: string,
-  status: VerdictStatus,
+  status: VerificationStatus,
   detail: RegExp,
 ) {
-  const match = verdicts.find((v) => v.kind === kind && v.id === id);
-  expect(match, `${kind} ${id} among ${verdicts.map((v) => v.detail).join('\n')}`).toMatchObject({
+  const match = results.find((v) => v.kind === kind && v.id === id);
+  expect(match, `${kind} ${id} among ${results.map((v) => v.detail).join('\n')}`).toMatchObject({
     lesson: 'small',
     verdict: status,
   });
   expect(match?.detail).toMatch(detail);
 }
 
-it('returns one passing verdict per item of a valid lesson', () => {
-  const verdicts = verify(smallLesson);
-  expect(verdicts.filter((v) => v.verdict !== 'passed')).toEqual([]);
-  expect(verdicts.map((v) => `${v.kind} ${v.id}`)).toEqual([
+it('returns one passing result per item of a valid lesson', () => {
+  const results = verify(smallLesson);
+  expect(results.filter((v) => v.verdict !== 'passed')).toEqual([]);
+  expect(results.map((v) => `${v.kind} ${v.id}`)).toEqual([
     'schema lesson',
     'replay twice',
     'replay seek',
@@ -65,14 +65,14 @@ describe('extra scenario', () => {
     });
   const verifyWithLimit = (atMost: number) => verifyLesson('small', createLesson(atMost), rpc);
   it('is used for the claims that name it', () => {
-    expectVerdict(verifyWithLimit(9), 'claim', 'there', 'passed', /Checked in this run/);
-    expectVerdict(verifyWithLimit(0), 'claim', 'there', 'failed', /Actual: (?:once|twice|\d+ times)/);
-    expectVerdict(verifyWithLimit(9), 'replay', 'twice on call', 'passed', /1 variants/);
+    expectResult(verifyWithLimit(9), 'claim', 'there', 'passed', /Checked in this run/);
+    expectResult(verifyWithLimit(0), 'claim', 'there', 'failed', /Actual: (?:once|twice|\d+ times)/);
+    expectResult(verifyWithLimit(9), 'replay', 'twice on call', 'passed', /1 variants/);
   });
 });
 
 it('reports the exploration coverage', () => {
-  expectVerdict(verify(smallLesson), 'claim', 'proof', 'passed', /all \d+ states, up to \d+ steps deep/);
+  expectResult(verify(smallLesson), 'claim', 'proof', 'passed', /all \d+ states, up to \d+ steps deep/);
 });
 
 const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
@@ -127,8 +127,8 @@ const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
 
 describe('invalid lesson data', () => {
   it.each(schemaCases)('%s', (_, change, detail) => {
-    const verdicts = verify(modifyLesson(change));
-    expectVerdict(verdicts, 'schema', 'lesson', 'failed', detail);
+    const results = verify(modifyLesson(change));
+    expectResult(results, 'schema', 'lesson', 'failed', detail);
   });
 });
 
@@ -136,24 +136,24 @@ it.each<[string, (lesson: Untyped) => void]>([
   ['a malformed question', (l) => delete l.quiz[0].hints],
   ['a quiz that is too short', (l) => l.quiz.splice(1)],
 ])('reports a false claim together with %s', (_, change) => {
-  const verdicts = verify(
+  const results = verify(
     modifyLesson((l: Untyped) => {
       change(l);
       l.claims[0].variant = noFaults;
     }),
   );
-  const failures = verdicts.filter(({ verdict }) => verdict !== 'passed');
+  const failures = results.filter(({ verdict }) => verdict !== 'passed');
   expect(failures.map(({ kind, id }) => `${kind} ${id}`)).toEqual(['schema lesson', 'claim lost']);
 });
 
 it('simulates nothing with an invalid scenario, and says so', () => {
-  const verdicts = verify(modifyLesson((l: Untyped) => (l.scenario.workload[0].node = 'phone')));
-  expect(verdicts).toMatchObject([
+  const results = verify(modifyLesson((l: Untyped) => (l.scenario.workload[0].node = 'phone')));
+  expect(results).toMatchObject([
     { kind: 'schema', detail: expect.stringContaining('Nothing is simulated') },
   ]);
 });
 
-const contentCases: [string, (lesson: Untyped) => void, ItemVerdict['kind'], string, RegExp][] = [
+const contentCases: [string, (lesson: Untyped) => void, ItemResult['kind'], string, RegExp][] = [
   // Replay.
   [
     'a command for a message that is never sent',
@@ -255,7 +255,7 @@ const contentCases: [string, (lesson: Untyped) => void, ItemVerdict['kind'], str
 
 describe('incorrect lesson content', () => {
   it.each(contentCases)('%s', (_, change, kind, id, detail) => {
-    expectVerdict(verify(modifyLesson(change)), kind, id, 'failed', detail);
+    expectResult(verify(modifyLesson(change)), kind, id, 'failed', detail);
   });
 });
 
@@ -306,7 +306,7 @@ it.each<[string, 'count' | 'which' | 'review', (question: Untyped) => void, RegE
   ['a wide exhibit', 'review', (q) => (q.exhibit.text = 'x'.repeat(61)), /line 1 of the exhibit from 61/],
 ])('rejects a question with %s', (_, id, change, detail) => {
   const lesson = modifyLesson(({ quiz }) => change(quiz.find((question) => question.id === id)));
-  expectVerdict(verify(lesson), 'quiz', id, 'failed', detail);
+  expectResult(verify(lesson), 'quiz', id, 'failed', detail);
 });
 
 it('verifies the reserve, and accepts a question without a twin', () => {
@@ -314,7 +314,7 @@ it('verifies the reserve, and accepts a question without a twin', () => {
     l.reserve = [l.quiz.shift()];
     delete l.reserve[0].twin;
   });
-  expectVerdict(verify(lesson), 'quiz', 'count', 'passed', /^once is right\.$/);
+  expectResult(verify(lesson), 'quiz', 'count', 'passed', /^once is right\.$/);
 });
 
 describe('exhausted exploration budget', () => {
@@ -323,7 +323,7 @@ describe('exhausted exploration budget', () => {
     ['claim', 'proof', /no violation so far/],
     ['claim', 'twice', /no violation so far/],
   ] as const)('makes %s %s unknown', (kind, id, detail) => {
-    expectVerdict(verify(modifyLesson(limitDepth)), kind, id, 'unknown', detail);
+    expectResult(verify(modifyLesson(limitDepth)), kind, id, 'unknown', detail);
   });
 });
 
@@ -341,7 +341,7 @@ describe('a protocol with incomplete wording', () => {
     ['a timer', { labels: { ...labels, getTimer: emptyLabels.getTimer } }, /lack the timer “timeout of/],
     ['an operation', { labels: { ...labels, operationNames: [] } }, /no operation called charge/],
   ])('fails without %s', (_, changes, error) => {
-    expectVerdict(
+    expectResult(
       verify(
         modifyLesson(() => {}),
         { ...rpc, ...changes },
@@ -373,7 +373,7 @@ describe('nondeterministic protocol', () => {
     return { ...rpc, protocol: { ...rpc.protocol, roles } };
   }
   it.each(['twice', 'seek', 'steps'])('fails the replay check "%s"', (id) => {
-    expectVerdict(verify(smallLesson, createLeakyProtocol()), 'replay', id, 'failed', /differ|replay/);
+    expectResult(verify(smallLesson, createLeakyProtocol()), 'replay', id, 'failed', /differ|replay/);
   });
 });
 
@@ -407,8 +407,8 @@ it.each([
     name,
     { ...spec, describeSuccess: () => 'x'.repeat(length) },
   ]);
-  const verdicts = verifyLesson('small', smallLesson, { ...rpc, specs: Object.fromEntries(specs) });
-  expect(verdicts.find(({ id }) => id === 'results')).toMatchObject({
+  const results = verifyLesson('small', smallLesson, { ...rpc, specs: Object.fromEntries(specs) });
+  expect(results.find(({ id }) => id === 'results')).toMatchObject({
     verdict,
     detail: expect.stringMatching(detail),
   });

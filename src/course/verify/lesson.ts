@@ -19,12 +19,18 @@ import {
   verifySeeking,
 } from './replay';
 import { ScenarioRunner } from './scenario-runner';
-import { failed, failIfAny, failOnThrow, type ItemVerdict, type Verdict } from './verdict';
+import {
+  failed,
+  failIfAny,
+  failOnThrow,
+  type ItemResult,
+  type VerificationResult,
+} from './verification-result';
 
 const MAX_RESULT_LENGTH = 60;
 
 /** Checks that each variant's final result sentence fits the figure. */
-function verifyResults(runner: ScenarioRunner, variants: readonly LabeledVariant[]): Verdict {
+function verifyResults(runner: ScenarioRunner, variants: readonly LabeledVariant[]): VerificationResult {
   const errors = validateEach(variants, (variant) => {
     const { text } = getResult(runner.scenario, runner.module, runner.run(variant));
     return text.length > MAX_RESULT_LENGTH
@@ -38,7 +44,7 @@ function verifyResults(runner: ScenarioRunner, variants: readonly LabeledVariant
 }
 
 /**
- * Returns one verdict per item of a lesson, in reading order. Invalid data gives a failed `schema` verdict,
+ * Returns one result per item of a lesson, in reading order. Invalid data gives a failed `schema` result,
  * and everything that doesn't depend on it is still verified.
  * @param input The exports of the lesson's data files.
  * @param module The protocol of the lesson's scenario.
@@ -51,13 +57,13 @@ export function verifyLesson(
   input: unknown,
   module: ProtocolModule,
   page?: PageOutline,
-  onlyKinds?: readonly ItemVerdict['kind'][],
+  onlyKinds?: readonly ItemResult['kind'][],
   pictures: PictureExports = {},
-): readonly ItemVerdict[] {
+): readonly ItemResult[] {
   const parsed = parseLesson(input);
   if ('error' in parsed) {
     return [
-      createVerdict(lesson, 'schema', 'lesson', failed(parsed.error)),
+      createItemResult(lesson, 'schema', 'lesson', failed(parsed.error)),
       ...verifyValidParts(lesson, input, module, page, pictures, onlyKinds),
     ];
   }
@@ -74,8 +80,8 @@ export function verifyLesson(
   ];
   const summary = `A scenario, ${data.claims.length} claims and ${data.quiz.length} questions, all well formed.`;
   return [
-    createVerdict(lesson, 'schema', 'lesson', failIfAny(errors, summary)),
-    ...(page ? [createVerdict(lesson, 'page', 'lesson.mdx', verifyPage(page, data, pictures))] : []),
+    createItemResult(lesson, 'schema', 'lesson', failIfAny(errors, summary)),
+    ...(page ? [createItemResult(lesson, 'page', 'lesson.mdx', verifyPage(page, data, pictures))] : []),
     ...(scenarioErrors.length > 0 ? [] : verifyContent(lesson, data, module, pictures, onlyKinds)),
   ];
 }
@@ -87,16 +93,16 @@ function verifyValidParts(
   module: ProtocolModule,
   page: PageOutline | undefined,
   pictures: PictureExports,
-  onlyKinds?: readonly ItemVerdict['kind'][],
-): readonly ItemVerdict[] {
+  onlyKinds?: readonly ItemResult['kind'][],
+): readonly ItemResult[] {
   const parts = parseValidParts(input);
   if (!parts) return [];
   const errors = [parts.scenario, ...(parts.extraScenarios ?? [])].flatMap((scenario) =>
     validateScenario(scenario, module),
   );
   return [
-    ...(errors.length > 0 ? [createVerdict(lesson, 'schema', 'scenario', failed(errors.join(' ')))] : []),
-    ...(page ? [createVerdict(lesson, 'page', 'lesson.mdx', verifyPage(page, parts, pictures))] : []),
+    ...(errors.length > 0 ? [createItemResult(lesson, 'schema', 'scenario', failed(errors.join(' ')))] : []),
+    ...(page ? [createItemResult(lesson, 'page', 'lesson.mdx', verifyPage(page, parts, pictures))] : []),
     ...(errors.length > 0 ? [] : verifyContent(lesson, parts, module, pictures, onlyKinds)),
   ];
 }
@@ -106,8 +112,8 @@ function verifyContent(
   data: LessonData,
   module: ProtocolModule,
   pictures: PictureExports,
-  onlyKinds?: readonly ItemVerdict['kind'][],
-): readonly ItemVerdict[] {
+  onlyKinds?: readonly ItemResult['kind'][],
+): readonly ItemResult[] {
   const runner = new ScenarioRunner(data.scenario, module);
   const extraRunners = new Map(
     data.extraScenarios?.map((extra) => [extra.name, new ScenarioRunner(extra, module)]),
@@ -117,8 +123,8 @@ function verifyContent(
   /** Claims and questions may run on one of the extra scenarios. */
   const getRunner = (item: object): ScenarioRunner =>
     ('extraScenario' in item ? extraRunners.get(String(item.extraScenario)) : null) ?? runner;
-  const verifyItem = (kind: ItemVerdict['kind'], id: string, verify: () => Verdict) =>
-    onlyKinds && !onlyKinds.includes(kind) ? null : createVerdict(lesson, kind, id, failOnThrow(verify));
+  const verifyItem = (kind: ItemResult['kind'], id: string, verify: () => VerificationResult) =>
+    onlyKinds && !onlyKinds.includes(kind) ? null : createItemResult(lesson, kind, id, failOnThrow(verify));
   return [
     verifyItem('replay', 'twice', () => verifyDeterminism(runner, labeledVariants)),
     verifyItem('replay', 'seek', () => verifySeeking(runner, labeledVariants)),
@@ -138,17 +144,17 @@ function verifyContent(
     ...[...data.quiz, ...(data.reserve ?? [])].map((question) =>
       verifyItem('quiz', question.id, () => verifyQuestion(getRunner(question), question, allVariants)),
     ),
-  ].filter((verdict) => verdict !== null && verdict !== undefined);
+  ].filter((result) => result !== null && result !== undefined);
 }
 
-const createVerdict = (
+const createItemResult = (
   lesson: string,
-  kind: ItemVerdict['kind'],
+  kind: ItemResult['kind'],
   id: string,
-  verdict: Verdict,
-): ItemVerdict => ({
+  result: VerificationResult,
+): ItemResult => ({
   lesson,
   kind,
   id,
-  ...verdict,
+  ...result,
 });

@@ -7,13 +7,13 @@ import type { Variant } from '#/engine/scenario/schema/scenario';
 import { capitalize } from '#/engine/text';
 import type { Check, Claim } from '../schema/claim';
 import type { ScenarioRunner } from './scenario-runner';
-import { failed, failIfAny, type Verdict } from './verdict';
+import { failed, failIfAny, type VerificationResult } from './verification-result';
 
 type ClaimOf<K extends Claim['kind']> = Extract<Claim, { kind: K }>;
 type Knobs = NonNullable<Variant['knobs']>;
 
 const MAX_RUNS = 5_000;
-/** The number of errors to include in a verdict. */
+/** The number of errors to include in a result. */
 const MAX_REPORTED_ERRORS = 3;
 
 const runAndCheck = (runner: ScenarioRunner, check: Check, variant: Variant) =>
@@ -47,7 +47,7 @@ const formatSweepSize = (combinationCount: number, seedCount: number | undefined
   return `${combinationCount} combinations of settings, each ${seedCount} times with different random numbers`;
 };
 
-export function verifySweep(runner: ScenarioRunner, claim: ClaimOf<'sweep'>): Verdict {
+export function verifySweep(runner: ScenarioRunner, claim: ClaimOf<'sweep'>): VerificationResult {
   const combinations = listCombinations(claim.knobs);
   const seeds = claim.seeds === undefined ? [undefined] : listSeeds(claim.seeds);
   const runCount = combinations.length * seeds.length;
@@ -77,7 +77,7 @@ export function verifySweep(runner: ScenarioRunner, claim: ClaimOf<'sweep'>): Ve
   );
 }
 
-export function verifyThreshold(runner: ScenarioRunner, claim: ClaimOf<'threshold'>): Verdict {
+export function verifyThreshold(runner: ScenarioRunner, claim: ClaimOf<'threshold'>): VerificationResult {
   const { knob, from, to, step, check, rows } = claim;
   const stepCount = Math.floor((to - from) / step + 1e-9);
   if (rows.length * (stepCount + 1) > MAX_RUNS) return failed(`The claim needs more than ${MAX_RUNS} runs.`);

@@ -6,7 +6,7 @@ import type { ComputedPicture } from '../pictures/computed-picture';
 import type { PictureDefinition } from '../pictures/definition';
 import type { ComponentUsage } from './component-usage';
 import type { ScenarioRunner } from './scenario-runner';
-import { failOnThrow, type Verdict } from './verdict';
+import { failOnThrow, type VerificationResult } from './verification-result';
 
 /** The exports of a lesson's `pictures.ts`. */
 export type PictureExports = Readonly<Record<string, unknown>>;
@@ -19,7 +19,7 @@ export const verifyPicture = (
   definition: unknown,
   runner: ScenarioRunner,
   extraRunners: ReadonlyMap<string, ScenarioRunner>,
-): Verdict & { readonly picture?: ComputedPicture } =>
+): VerificationResult & { readonly picture?: ComputedPicture } =>
   failOnThrow(() => {
     if (!isDefinition(definition)) throw new Error('pictures.ts may only export pictures.');
     const { extraScenario } = definition;

@@ -10,18 +10,18 @@ import { HISTORY_TYPES, isHistoryEntry } from '#/engine/sim/trace/run-history';
 import { meetsGoals, startBreak } from '../puzzles/break';
 import { getPuzzleDigest } from '../puzzles/compute-solution';
 import {
-  changeDesign,
-  getInitialDesign,
+  changeDefence,
+  getInitialDefence,
   getTrialVariant,
   isAttack,
-  listDesigns,
+  listDefences,
   startAttack,
 } from '../puzzles/defend';
 import { describeMoves } from '../puzzles/describe-play';
 import { flattenConditions } from '../puzzles/judge';
 import { findSlider, judgeTry, parseTry } from '../puzzles/live';
 import type { Play } from '../puzzles/play';
-import { getTrialResults, isSoundDesign, type Solution } from '../puzzles/solution';
+import { getTrialResults, isSoundDefence, type Solution } from '../puzzles/solution';
 import {
   type BreakPuzzle,
   type Case,
@@ -32,14 +32,14 @@ import {
   simulatedPuzzleSchema,
 } from '../schema/puzzle';
 import { stripTerms } from '../term-markup';
-import { failed, failIfAny, failOnThrow, type Verdict } from './verdict';
+import { failed, failIfAny, failOnThrow, type VerificationResult } from './verification-result';
 
 const MAX_RULE_WORDS = 60;
 /** For rules that leave the situation to the article. */
 const MAX_GOAL_WORDS = 35;
 const MAX_BUTTONS = 4;
-/** Each design's results are recorded, and downloaded with the lesson. */
-const MAX_DESIGNS = 120;
+/** Each defence's results are recorded, and downloaded with the lesson. */
+const MAX_DEFENCES = 120;
 const MAX_PAR = 12;
 export const RECORD = 'Run `npm run lab -- puzzles <lesson> --record`.';
 
@@ -131,17 +131,18 @@ function validateLive(puzzle: LivePuzzle, module: ProtocolModule): readonly stri
 }
 
 function validateChoices(puzzle: DefendPuzzle, solution: Solution): readonly string[] {
-  const initial = getInitialDesign(puzzle);
+  const initial = getInitialDefence(puzzle);
   const errors = puzzle.choices.flatMap(({ label, options, isSlider, start }, i) => {
     if (start && !options.some(({ id }) => id === start)) return `“${label}” has no option called ${start}.`;
     if (!isSlider)
       return options.length > MAX_BUTTONS ? `Give “${label}” at most ${MAX_BUTTONS} options.` : [];
     return [...options.slice(0, 1), ...options.slice(-1)]
-      .filter((end) => isSoundDesign(solution, changeDesign(initial, i, end).id))
+      .filter((end) => isSoundDefence(solution, changeDefence(initial, i, end).id))
       .map((end) => `Dragging “${label}” to its end, ${end.label}, wins. Add a trial or limit for its cost.`);
   });
-  if (isSoundDesign(solution, initial.id)) errors.push('The design at the start holds. Start with another.');
-  if (listDesigns(puzzle).length > MAX_DESIGNS) errors.push(`Offer at most ${MAX_DESIGNS} designs.`);
+  if (isSoundDefence(solution, initial.id))
+    errors.push('The defence at the start holds. Start with another.');
+  if (listDefences(puzzle).length > MAX_DEFENCES) errors.push(`Offer at most ${MAX_DEFENCES} defences.`);
   return errors;
 }
 
@@ -152,7 +153,7 @@ function validateViewpoint(puzzle: DefendPuzzle, module: ProtocolModule): readon
   if (trials.length !== 2 || trials.some(isAttack))
     return ['A viewpoint needs two trials without `network`.'];
   const [first, second] = trials.map((trial) => {
-    const variant = getTrialVariant(puzzle, getInitialDesign(puzzle), trial);
+    const variant = getTrialVariant(puzzle, getInitialDefence(puzzle), trial);
     const { view } = runToEnd({ ...scenario, stop: { atUs: viewpoint.atUs } }, module, variant);
     const nodes = view.nodes.filter(({ id }) => viewpoint.nodes.includes(id));
     return canonicalJson(nodes.map(({ status, state, durable }) => ({ status, state, durable })));
@@ -161,28 +162,28 @@ function validateViewpoint(puzzle: DefendPuzzle, module: ProtocolModule): readon
 }
 
 function validateDefend(puzzle: DefendPuzzle, module: ProtocolModule, solution: Solution): readonly string[] {
-  const designs = listDesigns(puzzle);
-  const soundCount = designs.filter(({ id }) => isSoundDesign(solution, id)).length;
+  const defences = listDefences(puzzle);
+  const soundCount = defences.filter(({ id }) => isSoundDefence(solution, id)).length;
   const errors = [
     ...findDuplicates(
-      'designs',
-      designs.map(({ id }) => id),
+      'defences',
+      defences.map(({ id }) => id),
     ),
     ...validateChoices(puzzle, solution),
     ...validateViewpoint(puzzle, module),
   ];
-  if (puzzle.isDilemma && soundCount > 0) errors.push('A design holds, so remove isDilemma.');
-  if (!puzzle.isDilemma && soundCount === 0) errors.push('No design holds. Add one, or set isDilemma.');
-  if (2 * soundCount >= designs.length)
-    errors.push('Half of the designs or more hold. Add a plausible false fix, or a trial for the cost.');
-  for (const design of designs) {
+  if (puzzle.isDilemma && soundCount > 0) errors.push('A defence holds, so remove isDilemma.');
+  if (!puzzle.isDilemma && soundCount === 0) errors.push('No defence holds. Add one, or set isDilemma.');
+  if (2 * soundCount >= defences.length)
+    errors.push('Half of the defences or more hold. Add a plausible false fix, or a trial for the cost.');
+  for (const defence of defences) {
     puzzle.trials.forEach((trial, i) => {
-      const { moves, text } = getTrialResults(solution, design.id)[i] ?? {};
+      const { moves, text } = getTrialResults(solution, defence.id)[i] ?? {};
       if (!isAttack(trial) || !moves) return;
-      const play = startAttack(puzzle, module, design, trial).tryReplay(moves);
+      const play = startAttack(puzzle, module, defence, trial).tryReplay(moves);
       if (play && play.createJudge().findText(trial.failures) === text)
         errors.push(...validateNarration(play));
-      else errors.push(`The recorded attack on “${design.id}” no longer works. ${RECORD}`);
+      else errors.push(`The recorded attack on “${defence.id}” no longer works. ${RECORD}`);
     });
   }
   return errors;
@@ -200,9 +201,9 @@ function listSearches(
       return [{ start: startBreak(puzzle, module), goals: puzzle.goals, texts }];
     }
     case 'defend':
-      return [getInitialDesign(puzzle), ...listDesigns(puzzle)].flatMap((design) =>
+      return [getInitialDefence(puzzle), ...listDefences(puzzle)].flatMap((defence) =>
         puzzle.trials.filter(isAttack).map((trial) => ({
-          start: startAttack(puzzle, module, design, trial),
+          start: startAttack(puzzle, module, defence, trial),
           goals: trial.failures,
           texts: [],
         })),
@@ -210,8 +211,8 @@ function listSearches(
   }
 }
 
-/** Finds the mistakes that would mislead a search, or make it throw. The verdict says what to change. */
-export function verifyPuzzleRules(input: unknown, module: ProtocolModule): Verdict {
+/** Finds the mistakes that would mislead a search, or make it throw. The result says what to change. */
+export function verifyPuzzleRules(input: unknown, module: ProtocolModule): VerificationResult {
   const { data: puzzle, error } = simulatedPuzzleSchema.safeParse(input);
   if (!puzzle) return failed(`${formatIssues({ issues: flattenIssues(error.issues) }).join('; ')}.`);
   return failOnThrow(() => {
@@ -236,7 +237,7 @@ export function verifyPuzzle(
   input: unknown,
   module: ProtocolModule,
   solution: Solution | undefined,
-): Verdict {
+): VerificationResult {
   const rules = verifyPuzzleRules(input, module);
   if (rules.verdict !== 'passed') return rules;
   return failOnThrow(() => {

@@ -8,7 +8,7 @@ import type { Question } from '../schema/quiz';
 import { verifyPossibilities, verifyPredict, verifyTransfer } from './choice-questions';
 import type { ScenarioRunner } from './scenario-runner';
 import { verifyFillClocks, verifyLinearizationPoints } from './skill-questions';
-import type { Verdict } from './verdict';
+import type { VerificationResult } from './verification-result';
 
 /**
  * Verifies one question.
@@ -18,7 +18,7 @@ export function verifyQuestion(
   runner: ScenarioRunner,
   question: Question,
   variants: readonly Variant[] = [],
-): Verdict {
+): VerificationResult {
   switch (question.kind) {
     case 'predict':
       return verifyPredict(runner, question, variants);

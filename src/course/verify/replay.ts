@@ -12,14 +12,14 @@ import {
   type Entry,
   type Json,
   Recording,
+  type RunInput,
   Simulation,
-  type Step,
   type View,
 } from '#/engine/sim';
 import { findFirstMatches } from './find-first-matches';
 import { type LabeledVariant, validateEach } from './labeled-variants';
 import type { ScenarioRunner } from './scenario-runner';
-import { failIfAny, failOnThrow, passed, type Verdict } from './verdict';
+import { failIfAny, failOnThrow, passed, type VerificationResult } from './verification-result';
 
 /** The approximate number of positions sampled per run. */
 const SAMPLE_POSITIONS = 48;
@@ -33,7 +33,10 @@ const createSimulation = (runner: ScenarioRunner, variant: Variant, trace: Entry
   new Simulation(buildConfig(runner.scenario, runner.module, variant), runner.module.protocol, { trace });
 
 /** Runs each variant twice and compares the traces byte for byte. */
-export const verifyDeterminism = (runner: ScenarioRunner, variants: readonly LabeledVariant[]): Verdict =>
+export const verifyDeterminism = (
+  runner: ScenarioRunner,
+  variants: readonly LabeledVariant[],
+): VerificationResult =>
   failOnThrow(() =>
     failIfAny(
       validateEach(variants, (variant) => {
@@ -56,7 +59,10 @@ function getSeekPositions(lastIndex: number): readonly number[] {
 }
 
 /** Checks that seeking back and forth in a recording gives the same views as a straight run. */
-export const verifySeeking = (runner: ScenarioRunner, allVariants: readonly LabeledVariant[]): Verdict =>
+export const verifySeeking = (
+  runner: ScenarioRunner,
+  allVariants: readonly LabeledVariant[],
+): VerificationResult =>
   failOnThrow(() => {
     const stride = Math.ceil(allVariants.length / MAX_SEEK_VARIANTS);
     const variants = allVariants.filter((_, i) => i % stride === 0);
@@ -92,7 +98,7 @@ export const verifySeeking = (runner: ScenarioRunner, allVariants: readonly Labe
  * Checks that each of the scenario's buttons, pressed at the figure's start time, gives the same trace when
  * its recorded command is replayed.
  */
-export function verifyActionReplay(runner: ScenarioRunner): Verdict {
+export function verifyActionReplay(runner: ScenarioRunner): VerificationResult {
   return failOnThrow(() => {
     const { scenario, module } = runner;
     if (scenario.actions.length === 0) return passed('The scenario offers no actions.');
@@ -107,7 +113,7 @@ export function verifyActionReplay(runner: ScenarioRunner): Verdict {
       const end = recording.advance(undefined, hasTrace ? undefined : PREFIX_EVENTS);
       const { steps, trace } = recording;
       const replayed = new Recording(config, module.protocol, {
-        steps: JSON.parse(JSON.stringify(steps)) as Step[],
+        steps: JSON.parse(JSON.stringify(steps)) as RunInput[],
       });
       replayed.advance(undefined, end - replayed.frontier());
       return JSON.stringify(replayed.trace) === JSON.stringify(trace)
@@ -133,7 +139,10 @@ function getOpeningTime(scenario: Scenario, runner: ScenarioRunner): number {
  * Checks that every scripted command is triggered and accepted. A variant's own script or knobs may keep commands
  * of the scenario's script from being triggered, as when a fault stops the reply that they wait for.
  */
-export const verifyScripts = (runner: ScenarioRunner, variants: readonly LabeledVariant[]): Verdict =>
+export const verifyScripts = (
+  runner: ScenarioRunner,
+  variants: readonly LabeledVariant[],
+): VerificationResult =>
   failOnThrow(() =>
     failIfAny(
       validateEach(variants, (variant) => {
@@ -161,7 +170,10 @@ export const verifyScripts = (runner: ScenarioRunner, variants: readonly Labeled
   );
 
 /** Checks the scenario's properties at the end of every variant that they apply to. */
-export const verifyProperties = (runner: ScenarioRunner, variants: readonly LabeledVariant[]): Verdict =>
+export const verifyProperties = (
+  runner: ScenarioRunner,
+  variants: readonly LabeledVariant[],
+): VerificationResult =>
   failOnThrow(() => {
     const checks = runner.scenario.checks ?? [];
     if (checks.length === 0) return passed('The scenario lists no properties.');

@@ -5,7 +5,7 @@ import { listAskedEvents, STAMP_OPTION_COUNT } from '../grading/fill-clocks';
 import { completeOrder, nameOperation } from '../grading/linearization-points';
 import { describeKey } from '../grading/question-state';
 import type { QuestionOf } from '../schema/quiz';
-import { failed, failIfAny, type Verdict } from './verdict';
+import { failed, failIfAny, type VerificationResult } from './verification-result';
 
 type PointsQuestion = QuestionOf<'linearization-points'>;
 
@@ -30,7 +30,7 @@ function validateHistory({ initial, operations }: PointsQuestion['subject']): st
   return errors;
 }
 
-export function verifyLinearizationPoints(question: PointsQuestion): Verdict {
+export function verifyLinearizationPoints(question: PointsQuestion): VerificationResult {
   const { subject, expects } = question;
   const errors = validateHistory(subject);
   const operations = subject.operations.map((op) => ({ ...op, outcome: 'ok' as const }));
@@ -93,7 +93,7 @@ function validateArrows({ nodes, events }: FillClocks): readonly string[] {
   });
 }
 
-export function verifyFillClocks(question: FillClocks): Verdict {
+export function verifyFillClocks(question: FillClocks): VerificationResult {
   const scriptErrors = validateClockScript(question);
   if (scriptErrors.length > 0) return failed(scriptErrors.join(' '));
   const asked = listAskedEvents(question);

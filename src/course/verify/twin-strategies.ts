@@ -3,7 +3,7 @@
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import { canonicalJson } from '#/engine/sim';
 import { type BlindResult, getMean } from '../grading/blind-strategies';
-import type { Outcome, QuestionOf } from '../schema/quiz';
+import type { PredictedOutcome, QuestionOf } from '../schema/quiz';
 import { getQuestionVariants } from './labeled-variants';
 import type { ScenarioRunner } from './scenario-runner';
 
@@ -30,11 +30,11 @@ export const twinStrategies = {
 function isSameAnswer(
   runner: ScenarioRunner,
   variants: readonly Variant[],
-  left: Outcome,
-  right: Outcome,
+  left: PredictedOutcome,
+  right: PredictedOutcome,
 ): boolean {
   if (left.text === right.text || canonicalJson(left.checks) === canonicalJson(right.checks)) return true;
-  const isRight = ({ checks }: Outcome, variant: Variant) => runner.isKnownToPass(checks, variant);
+  const isRight = ({ checks }: PredictedOutcome, variant: Variant) => runner.isKnownToPass(checks, variant);
   return (
     variants.some((variant) => isRight(left, variant)) &&
     variants.every((variant) => isRight(left, variant) === isRight(right, variant))

@@ -31,13 +31,13 @@ import { planStatement } from './statements';
 export type Bound = 'keys' | 'executions' | 'copies' | 'numbers';
 
 /** `duplicate` is a call whose key was known. Its caller sees `ok`. */
-type Outcome = 'ok' | 'refused' | 'duplicate';
+type StepOutcome = 'ok' | 'refused' | 'duplicate';
 
 export interface Transition {
   readonly state: State;
   /** The step that arrived at its part or user, if any, and what came of it. */
   readonly step: Step | null;
-  readonly outcome: Outcome;
+  readonly outcome: StepOutcome;
   /** What a statement has read or written, or found if it was refused. */
   readonly value: Value;
   /** The bound that has changed what the move did. */
@@ -54,7 +54,7 @@ const compareText = (a: string, b: string): number => Number(a > b) - Number(a <
 class TransitionBuilder implements Transition {
   readonly state: Draft<State>;
   step: Step | null = null;
-  outcome: Outcome = 'ok';
+  outcome: StepOutcome = 'ok';
   value: Value = null;
   bound: Bound | null = null;
   isRolledBack = false;
@@ -314,7 +314,7 @@ class TransitionBuilder implements Transition {
   private call(
     { user, key, runKey }: Execution,
     { call: name, at, key: scope = 'none', undoes }: CardOf<'call'>,
-  ): Outcome {
+  ): StepOutcome {
     const { state } = this;
     // Each provider knows only the keys that it has seen itself.
     const prefix = scope === 'run' ? runKey : '';

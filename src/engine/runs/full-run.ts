@@ -17,9 +17,9 @@ import {
   type Micros,
   type OperationRecord,
   type RunCheckpoint,
+  type RunInput,
   Simulation,
   SimulationError,
-  type Step,
   type View,
 } from '#/engine/sim';
 
@@ -45,12 +45,12 @@ export class IncrementalRun {
   private readonly history: HistoryEvent[] = [];
   /** The trace so far, or null once it exceeds the limit. */
   private trace: Entry[] | null;
-  private nextStep = 0;
+  private nextInput = 0;
   private isFinished = false;
   private readonly limitUs: Micros;
 
   /**
-   * @param steps The user's commands, in order. One that is rejected when its time comes has no effect.
+   * @param inputs The user's commands, in order. One that is rejected when its time comes has no effect.
    * @param maxTraceEntries The trace is retained if it has at most this many entries.
    * @throws {SimulationError} If the variant is invalid.
    */
@@ -58,11 +58,11 @@ export class IncrementalRun {
     private readonly scenario: Scenario,
     module: ProtocolModule,
     variant: Variant = {},
-    private readonly steps: readonly (Step | TimedCommand)[] = [],
+    private readonly inputs: readonly (RunInput | TimedCommand)[] = [],
     maxTraceEntries = 0,
   ) {
     this.trace = maxTraceEntries > 0 ? [] : null;
-    this.limitUs = getTimeLimit(scenario, steps);
+    this.limitUs = getTimeLimit(scenario, inputs);
     const interactive = buildInteractiveConfig(scenario, module, variant);
     const config = { ...interactive, stop: { ...interactive.stop, atUs: this.limitUs } };
     const fold = createMetricsFold(module, config, getDefaultBucketWidth(scenario.stop.atUs));
@@ -77,17 +77,17 @@ export class IncrementalRun {
 
   /**
    * Simulates up to `events` events and returns whether more remain.
-   * @throws {SimulationError} If a step doesn't fit the run.
+   * @throws {SimulationError} If an input doesn't fit the run.
    */
   advance(events: number): boolean {
     for (let remaining = events; remaining > 0; remaining--) {
-      const step = this.steps[this.nextStep];
-      if (step && this.isDue(step)) {
-        this.simulation.apply(step.command, step.at);
-        this.nextStep++;
+      const input = this.inputs[this.nextInput];
+      if (input && this.isDue(input)) {
+        this.simulation.apply(input.command, input.at);
+        this.nextInput++;
       } else if (!this.simulation.next()) {
-        if (step && 'index' in step)
-          throw new SimulationError(`The run ends before its step at event ${step.index}.`);
+        if (input && 'index' in input)
+          throw new SimulationError(`The run ends before its step at event ${input.index}.`);
         this.isFinished = true;
         return false;
       }
@@ -95,9 +95,9 @@ export class IncrementalRun {
     return true;
   }
 
-  private isDue(step: Step | TimedCommand): boolean {
-    if ('index' in step) return step.index === this.simulation.index;
-    return (this.simulation.nextAt() ?? Number.POSITIVE_INFINITY) > step.at;
+  private isDue(input: RunInput | TimedCommand): boolean {
+    if ('index' in input) return input.index === this.simulation.index;
+    return (this.simulation.nextAt() ?? Number.POSITIVE_INFINITY) > input.at;
   }
 
   /** The number of events simulated so far. */
@@ -135,16 +135,16 @@ export class IncrementalRun {
 
 /**
  * Simulates a whole run synchronously.
- * @throws {SimulationError} If the variant is invalid or a step doesn't fit the run.
+ * @throws {SimulationError} If the variant is invalid or an input doesn't fit the run.
  */
 export function simulateFullRun(
   scenario: Scenario,
   module: ProtocolModule,
   variant: Variant = {},
-  steps: readonly (Step | TimedCommand)[] = [],
+  inputs: readonly (RunInput | TimedCommand)[] = [],
   maxTraceEntries = 0,
 ): FullRun {
-  const run = new IncrementalRun(scenario, module, variant, steps, maxTraceEntries);
+  const run = new IncrementalRun(scenario, module, variant, inputs, maxTraceEntries);
   while (run.advance(Number.MAX_SAFE_INTEGER));
   return run.result();
 }

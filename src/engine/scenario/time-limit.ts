@@ -1,7 +1,7 @@
 /** How a user's commands extend a run. The player, share links and full runs all use this. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import { MAX_TIME_US, type Micros, type SimulationConfig, type Step } from '#/engine/sim';
+import { MAX_TIME_US, type Micros, type RunInput, type SimulationConfig } from '#/engine/sim';
 import { buildConfig } from './build-config';
 import type { TimedCommand } from './faults';
 import type { Scenario, Variant } from './schema/scenario';
@@ -17,10 +17,10 @@ const getGracePeriod = (scenario: Scenario): Micros =>
 /**
  * Returns the time limit of a run: the scenario's, or the end of the last command's grace period if that is
  * later. An endless scenario has this limit wherever it must be run to an end, as in the CLI.
- * @param steps The user's commands, in order.
+ * @param inputs The user's commands, in order.
  */
-export function getTimeLimit(scenario: Scenario, steps: readonly (Step | TimedCommand)[]): Micros {
-  const last = steps.at(-1);
+export function getTimeLimit(scenario: Scenario, inputs: readonly (RunInput | TimedCommand)[]): Micros {
+  const last = inputs.at(-1);
   const graceUs = getGracePeriod(scenario);
   if (!last || !('at' in last) || graceUs === 0) return scenario.stop.atUs;
   return Math.min(MAX_TIME_US, Math.max(scenario.stop.atUs, last.at + graceUs));

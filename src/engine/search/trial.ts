@@ -12,9 +12,9 @@ import {
   type Micros,
   type NodeId,
   type Protocol,
+  type RunInput,
   Simulation,
   type SimulationConfig,
-  type Step,
   type View,
 } from '#/engine/sim';
 
@@ -83,7 +83,7 @@ export interface Violation {
 }
 
 export interface TrialResult {
-  readonly steps: readonly Step[];
+  readonly steps: readonly RunInput[];
   readonly violation: Violation | null;
   readonly events: number;
   /** The properties that could not be decided, with the reasons. */
@@ -127,7 +127,7 @@ class TrialRunner {
   /** The length of the history at the last check. */
   private checkedLength = 0;
   private readonly simulation: Simulation;
-  private readonly steps: Step[] = [];
+  private readonly steps: RunInput[] = [];
   private readonly undecided: string[] = [];
   private violation: Violation | null = null;
   private isStopped = false;

@@ -8,7 +8,7 @@ import { type Scenario, type Variant, variant as variantSchema } from '#/engine/
 import { buildInteractiveConfig, getTimeLimit } from '#/engine/scenario/time-limit';
 import { MAX_TIME_US, Recording, Simulation } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
-import { MAX_STEPS } from './constants';
+import { MAX_INPUTS } from './constants';
 import { createPayload, type RunPayload, type UncheckedRun } from './payload';
 
 /** What to show in place of a run that no longer replays. */
@@ -61,7 +61,7 @@ export function adaptRun(run: UncheckedRun, scenario: Scenario, module: Protocol
       new Simulation(config, module.protocol, { trace: null });
     }),
   );
-  const steps = run.steps.slice(0, MAX_STEPS).flatMap((step) => stepSchema.safeParse(step).data ?? []);
+  const steps = run.steps.slice(0, MAX_INPUTS).flatMap((step) => stepSchema.safeParse(step).data ?? []);
   try {
     const variant = joinVariant(keptParts);
     const config = buildInteractiveConfig(scenario, module, variant);

@@ -7,4 +7,4 @@ export const ENGINE_VERSION = 4;
 export const LINK_VERSION = 2;
 
 /** The most manual steps that a run can have and still be saved or shared. */
-export const MAX_STEPS = 500;
+export const MAX_INPUTS = 500;

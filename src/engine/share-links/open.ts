@@ -105,13 +105,13 @@ function replay(payload: RunPayload, scenario: Scenario, module: ProtocolModule)
     const config = buildInteractiveConfig(scenario, module, payload.variant);
     assertKnownOperations(config, module, payload.steps);
     const recording = new Recording(config, module.protocol, { window: TRACE_WINDOW });
-    for (const [i, step] of payload.steps.entries()) {
+    for (const [i, input] of payload.steps.entries()) {
       const stepLabel = `Step ${i + 1} of ${payload.steps.length}`;
-      if (step.index < recording.frontier()) return fail(`${stepLabel} comes before the one before it.`);
-      const status = advanceTo(recording, step.index);
+      if (input.index < recording.frontier()) return fail(`${stepLabel} comes before the one before it.`);
+      const status = advanceTo(recording, input.index);
       if (status === 'limit') return { status };
       if (status === 'ended') return fail(`The run ends before step ${i + 1}.`);
-      const rejection = recording.applyCommand(step.index, step.at, step.command);
+      const rejection = recording.applyCommand(input.index, input.at, input.command);
       if (rejection !== null) return fail(`${stepLabel} cannot be done. ${rejection}`);
     }
     const { index, at } = payload.cursor;

@@ -6,7 +6,7 @@ import { step } from '#/engine/scenario/schema/command';
 import { type Scenario, type Variant, variant } from '#/engine/scenario/schema/scenario';
 import { micros, name, z } from '#/engine/scenario/schema/zod';
 import { canonicalJson, formatDigest, type Recording } from '#/engine/sim';
-import { ENGINE_VERSION, LINK_VERSION, MAX_STEPS } from './constants';
+import { ENGINE_VERSION, LINK_VERSION, MAX_INPUTS } from './constants';
 
 const hex32 = z.string().check(z.regex(/^[0-9a-f]{8}$/));
 
@@ -18,7 +18,7 @@ export const runPayload = z.strictObject({
   /** See `hashScenario`. */
   hash: hex32,
   variant: z.optional(variant),
-  steps: z.array(step).check(z.maxLength(MAX_STEPS)),
+  steps: z.array(step).check(z.maxLength(MAX_INPUTS)),
   cursor: z.strictObject({ index: z.int().check(z.minimum(0), z.maximum(10_000_000)), at: micros }),
   /** The trace digest at the cursor. */
   digest: hex32,

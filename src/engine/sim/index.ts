@@ -27,7 +27,7 @@ export {
   formatSuggestion,
 } from './name-suggestion';
 export * from './protocol';
-export type { Step } from './replay/event-log';
+export type { RunInput } from './replay/event-log';
 export { Recording, type RecordingOptions, type RunEnding } from './replay/recording';
 export { createLiveView } from './runtime/live-view';
 export { type RunCheckpoint, Simulation } from './runtime/simulation';
@@ -58,7 +58,7 @@ export {
   type RequestRecord,
   type RunHistory,
 } from './trace/run-history';
-export { ChoiceGraph, type EdgeVisitor, type HistoryScope, type Move } from './untimed/choice-graph';
+export { ChoiceGraph, type Edge, type EdgeVisitor, type HistoryScope } from './untimed/choice-graph';
 export type { NodeSwap } from './untimed/node-swap';
 export {
   type Choice,

@@ -8,7 +8,7 @@ import { cacheLabels } from './labels';
 import { reader } from './reader';
 import { priceScene } from './scene';
 import { priceSpec } from './spec';
-import { type CacheDisk, type CacheMessages, type CacheParams, DESIGNS } from './types';
+import { type CacheDisk, type CacheMessages, type CacheParams, INVALIDATIONS } from './types';
 import { writer } from './writer';
 
 export const cacheAside: ProtocolModule = {
@@ -36,6 +36,6 @@ export const cacheAside: ProtocolModule = {
     'An overloaded database rejects queries, but doesn’t slow down. Writes need no connection.',
     'A crowd that finds the web server down counts as one request.',
   ],
-  choices: { design: DESIGNS },
+  choices: { design: INVALIDATIONS },
   minimums: { connections: 1, crowdSize: 1, crowdGapUs: 1, resendUs: 1000 },
 };

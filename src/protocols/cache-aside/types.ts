@@ -3,8 +3,8 @@
 import type { Role } from '#/engine/sim';
 
 /** `leases` also writes first. */
-export const DESIGNS = ['write first', 'delete first', 'leases'] as const;
-export type Design = (typeof DESIGNS)[number];
+export const INVALIDATIONS = ['write first', 'delete first', 'leases'] as const;
+export type Invalidation = (typeof INVALIDATIONS)[number];
 
 export const INITIAL_PRICE = 10;
 
@@ -28,7 +28,7 @@ export interface CacheMessages {
 }
 
 export interface CacheParams {
-  design: Design;
+  design: Invalidation;
   coalesces: boolean;
   /** 0 means that entries never expire. */
   ttlUs: number;

@@ -2,13 +2,16 @@
 
 import { bothWays, constantLatency, delay, inFlight, message, ms, second } from '#/engine/scenario/builders';
 import type { Variant } from '#/engine/scenario/builders/authored';
-import type { Design } from './types';
+import type { Invalidation } from './types';
 
 /** Long enough for a miss and its query. */
 export const STEP_US = 500 * ms;
 
 /** Returns the run in which each of the four steps happens within `STEP_US` of its time. */
-export function createRace(at: Record<'read' | 'set' | 'write' | 'delete', number>, design: Design): Variant {
+export function createRace(
+  at: Record<'read' | 'set' | 'write' | 'delete', number>,
+  design: Invalidation,
+): Variant {
   const secondStep =
     design === 'delete first' ? message('admin', 'database', 'write') : message('admin', 'cache', 'delete');
   return {

@@ -11,7 +11,7 @@ import {
 } from '#/engine/contracts/spec';
 import type { Effect, FaultPeriod } from '#/engine/sim';
 import { formatCount, formatDuration, formatList } from '#/engine/text';
-import type { DetectorParams, Order, Verdict } from './types';
+import type { DetectorParams, Order, PeerVerdict } from './types';
 
 const MAX_REASON_LENGTH = 80;
 
@@ -97,7 +97,7 @@ export const answerSpec = defineSpec({
 });
 
 /** Returns the kind of fault that silenced a server before a false alarm, or null if that isn't certain. */
-function findSilencingFault(run: RunSnapshot, { node, at, value: { peer } }: Effect<Verdict>) {
+function findSilencingFault(run: RunSnapshot, { node, at, value: { peer } }: Effect<PeerVerdict>) {
   const { intervalUs, limit } = getRunParams<DetectorParams>(run.view);
   const silence = { startedAt: at - limit * intervalUs, endedAt: at };
   if (findFault(run, [node], silence)) return null;
@@ -112,7 +112,7 @@ function findSilencingFault(run: RunSnapshot, { node, at, value: { peer } }: Eff
 }
 
 /** Returns a clause for each kind of fault that caused false alarms, and null for an unknown one. */
-function listCauses(run: RunSnapshot, falseVerdicts: readonly Effect<Verdict>[]) {
+function listCauses(run: RunSnapshot, falseVerdicts: readonly Effect<PeerVerdict>[]) {
   const kinds = falseVerdicts.map((verdict) => findSilencingFault(run, verdict));
   return [...new Set(kinds)].map((kind) => {
     const names = falseVerdicts
@@ -138,7 +138,7 @@ export function measureVerdicts(run: RunSnapshot) {
   const { intervalUs, limit } = getRunParams<DetectorParams>(view);
   const questions = getEffects(run, 'asked');
   const answers = getEffects<string>(run, 'heard');
-  const verdicts = getEffects<Verdict>(run, 'verdicts');
+  const verdicts = getEffects<PeerVerdict>(run, 'verdicts');
   const alarms = verdicts
     .filter(({ value }) => value.status === 'dead')
     .map((verdict) => {

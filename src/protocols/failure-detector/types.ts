@@ -33,13 +33,13 @@ export interface Order {
 }
 
 /** A record that the monitor declared a peer dead, or that such a peer answered again (`back`). */
-export interface Verdict {
+export interface PeerVerdict {
   readonly peer: string;
   readonly status: 'dead' | 'back';
 }
 
 export interface DetectorDisk {
-  verdicts: readonly Verdict[];
+  verdicts: readonly PeerVerdict[];
 }
 
 export type DetectorContext = Context<DetectorMessages, DetectorParams, DetectorDisk>;

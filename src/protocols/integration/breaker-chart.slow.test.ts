@@ -12,14 +12,14 @@ import scenario from '../service/scenarios/service';
 const serviceScenario = schema.parse(scenario);
 const [chart] = service.statecharts as [Statechart];
 
-interface Step {
+interface ChartSnapshot {
   readonly view: View;
   readonly machines: readonly MachineInstance[];
   readonly entries: readonly Entry[];
 }
 
 /** Runs the service scenario and yields after each event. */
-function* runSteps(knobs: Record<string, string | number | boolean>, seed = 24): Generator<Step> {
+function* runSteps(knobs: Record<string, string | number | boolean>, seed = 24): Generator<ChartSnapshot> {
   const config = buildConfig(serviceScenario, service, { seed, knobs });
   const recording = new Recording(config, service.protocol);
   let entryCount = 0;

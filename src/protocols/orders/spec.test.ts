@@ -10,23 +10,23 @@ import { loadProtocol } from '../load-protocol';
 import { loadScenario } from '../scenarios.fixture';
 
 type Knobs = NonNullable<Variant['knobs']>;
-type Step = (scenario: Scenario) => readonly TimedCommand[];
+type CommandBuilder = (scenario: Scenario) => readonly TimedCommand[];
 /** The title, settings and steps of a run, and its expected status and sentence. */
-type Case = readonly [string, Knobs, readonly Step[], string];
+type Case = readonly [string, Knobs, readonly CommandBuilder[], string];
 
 const fault =
-  (kind: NodeFault, node: string, atMs: number): Step =>
+  (kind: NodeFault, node: string, atMs: number): CommandBuilder =>
   (scenario) =>
     getFaultCommands(scenario, nodeId(node), kind, atMs * 1000);
 const reboot =
-  (node: string, atMs: number, disk: 'kept' | 'lost' = 'kept'): Step =>
+  (node: string, atMs: number, disk: 'kept' | 'lost' = 'kept'): CommandBuilder =>
   () => [
     { at: atMs * 1000, command: { verb: 'crash', node: nodeId(node), disk } },
     { at: atMs * 1000, command: { verb: 'restart', node: nodeId(node) } },
   ];
 const wipe = (node: string, atMs: number) => reboot(node, atMs, 'lost');
 const invoke =
-  (node: string, f: string, atMs: number, value: number | null = null): Step =>
+  (node: string, f: string, atMs: number, value: number | null = null): CommandBuilder =>
   () => [{ at: atMs * 1000, command: { verb: 'invoke', node: nodeId(node), op: { f, value } } }];
 
 const deduplicated = { deduplication: 'with the work', lost: 0 };
@@ -79,7 +79,7 @@ const CASES = {
 } satisfies Record<string, readonly Case[]>;
 
 // biome-ignore format: one case per line
-const REASONS: readonly (readonly [scenario: string, Knobs, readonly Step[], string])[] = [
+const REASONS: readonly (readonly [scenario: string, Knobs, readonly CommandBuilder[], string])[] = [
   ['network-is-reliable', {}, [fault('partition', 'app', 0)], 'No answer came in time: the link App–Sam is cut.'],
   ['network-is-reliable', { lost: 0 }, [fault('crash', 'app', 150)], 'App is down. It has forgotten its orders, and places no more.'],
   ['network-is-secure', { attack: 'none' }, [fault('crash', 'router', 240)], 'No answer came in time: Router is down.'],

@@ -4,32 +4,32 @@ import type { Json, Observation, Outcome } from '#/engine/sim';
 import { countSales, onReportMessage, REPORT_TIMER, type Report, startReport } from './report';
 import {
   COUNTER,
-  type Design,
   type Row,
+  type SqlCommand,
   type Statement,
-  type Step,
   sumRows,
   type TransactionContext,
   type TransactionRole,
+  type TransactionSetup,
 } from './types';
 
 /** One attempt's progress. It is kept after the operation has ended, for the scene. */
 export interface Attempt {
   readonly call: string;
   readonly number: number;
-  readonly design: Design;
+  readonly design: TransactionSetup;
   /** The steps that the operation's schedule still holds back. */
-  paused: Step[];
+  paused: SqlCommand[];
   /** The statement that is held back. */
   next: Statement | null;
   /** The statement whose answer is outstanding. */
-  awaited: Step | null;
+  awaited: SqlCommand | null;
   /** The sum of the selected values. */
   read: number | null;
   /** Null before the UPDATE is answered, or if there is none. */
   isUpdated: boolean | null;
   result: 'sold' | 'signed off' | 'stays';
-  failure: { readonly step: Step; readonly reason: Failure } | null;
+  failure: { readonly step: SqlCommand; readonly reason: Failure } | null;
 }
 
 /** `conflict` means that the version column didn't match. */
@@ -50,7 +50,7 @@ function send(ctx: TransactionContext, attempt: Attempt, statement: Statement): 
   if (attempt.paused.includes(statement.kind)) return ctx.cancel('timeout');
   attempt.next = null;
   attempt.awaited = statement.kind;
-  for (const to of ctx.nodes('database')) ctx.send<Step>(to, statement.kind, statement.body);
+  for (const to of ctx.nodes('database')) ctx.send<SqlCommand>(to, statement.kind, statement.body);
   ctx.after('timeout', ctx.params.timeoutUs);
 }
 
@@ -100,7 +100,7 @@ function stopWaiting(ctx: TransactionContext, attempt: Attempt): void {
   attempt.awaited = null;
 }
 
-function fail(ctx: TransactionContext, attempt: Attempt, step: Step, reason: Failure): void {
+function fail(ctx: TransactionContext, attempt: Attempt, step: SqlCommand, reason: Failure): void {
   stopWaiting(ctx, attempt);
   attempt.failure = { step, reason };
   // Only a serialization failure proves that a COMMIT had no effect.

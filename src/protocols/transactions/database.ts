@@ -8,11 +8,11 @@ import {
   COUNTER,
   type Level,
   readRow,
+  SQL_COMMANDS,
+  type SqlCommand,
   type SqlError,
-  STEPS,
   type Statement,
   type StatementResult,
-  type Step,
   sumRows,
   type TransactionContext,
   type TransactionMessages,
@@ -30,7 +30,7 @@ interface Transaction {
   locks: string[];
   write: { readonly key: string; readonly value: number } | null;
   /** The last statement that has arrived. */
-  step: Step;
+  step: SqlCommand;
   /** The statement that waits for a lock. */
   blocked: Statement | null;
 }
@@ -150,7 +150,7 @@ function receive(ctx: TransactionContext, state: DatabaseState, client: NodeId, 
   let transaction = state.open.find((other) => other.id === id);
   if (transaction) {
     // A connection delivers each statement once.
-    if (STEPS.indexOf(statement.kind) <= STEPS.indexOf(transaction.step)) return;
+    if (SQL_COMMANDS.indexOf(statement.kind) <= SQL_COMMANDS.indexOf(transaction.step)) return;
     transaction.step = statement.kind;
   } else if (statement.kind === 'select') {
     const { call, level, keys } = statement.body;

@@ -6,13 +6,13 @@ import type { Micros, RunHistory } from '#/engine/sim';
 import {
   COUNTER,
   type Commit,
-  type Design,
   FIXES,
   JOBS,
   LEVELS,
   readRow,
   type StatementResult,
   sumRows,
+  type TransactionSetup,
 } from './types';
 
 /** The client that each letter of an order stands for. */
@@ -31,7 +31,7 @@ export interface OrderOutcome {
   readonly aborts: number;
 }
 
-/** Outcomes by design name, and then by the orders that share them, with spaces between the orders. */
+/** Outcomes by setup name, and then by the orders that share them, with spaces between the orders. */
 export interface OrderRecording {
   readonly version: string;
   readonly designs: Readonly<Record<string, Readonly<Record<string, OrderOutcome>>>>;
@@ -47,7 +47,7 @@ export function listOrders(a = 3, b = a): string[] {
 }
 
 /** Every job, level and fix, with and without retries. The counter is one row, so it has only one way to lock. */
-export const DESIGNS: readonly Design[] = JOBS.flatMap((job) =>
+export const SETUPS: readonly TransactionSetup[] = JOBS.flatMap((job) =>
   LEVELS.flatMap((level) =>
     FIXES.filter((fix) => job !== 'sell' || fix !== 'lock own').flatMap((fix) =>
       (['never', 'if rolled back'] as const).map((retry) => ({ job, level, fix, retry })),
@@ -55,20 +55,20 @@ export const DESIGNS: readonly Design[] = JOBS.flatMap((job) =>
   ),
 );
 
-export const formatDesign = ({ job, level, fix, retry }: Design): string =>
+export const formatSetup = ({ job, level, fix, retry }: TransactionSetup): string =>
   `${job} | ${level} | fix: ${fix} | retry: ${retry}`;
 
 /**
  * Returns the run in which the steps take their turns every `STEP_US`. A client's letter occurs three times, for
  * SELECT, UPDATE and COMMIT, or twice if it commits right after its UPDATE.
  */
-export function createOrderVariant(design: Design, order: string): Variant {
+export function createOrderVariant(setup: TransactionSetup, order: string): Variant {
   const workload = Object.entries(CLIENTS).map(([letter, node]) => {
     const times = [...order].flatMap((other, i) => (other === letter ? [(i + 1) * STEP_US] : []));
     const [at, ...later] = times as [Micros, ...Micros[]];
     return { at, node, op: { f: 'run', value: later.map((time) => time - at) } };
   });
-  return { knobs: { ...design }, workload };
+  return { knobs: { ...setup }, workload };
 }
 
 export function toOutcome(statements: readonly StatementResult[], value: number): OrderOutcome {
@@ -82,7 +82,7 @@ export function toOutcome(statements: readonly StatementResult[], value: number)
 }
 
 /** Reads the outcome of a simulated run. */
-export function readOutcome({ job }: Design, history: RunHistory): OrderOutcome {
+export function readOutcome({ job }: TransactionSetup, history: RunHistory): OrderOutcome {
   const commits = getEffects<Commit>(history, 'commits').map(({ value }) => value);
   const keys = job === 'sell' ? [COUNTER] : Object.values(CLIENTS);
   return toOutcome(

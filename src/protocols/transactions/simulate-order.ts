@@ -6,14 +6,14 @@ import { extractHistory, type HistoryEvent, Simulation } from '#/engine/sim';
 import { transactions } from '.';
 import { createOrderVariant, type OrderOutcome, readOutcome } from './orders';
 import isolation from './scenarios/isolation';
-import type { Design } from './types';
+import type { TransactionSetup } from './types';
 
 const scenario = scenarioSchema.parse(isolation);
 
 /** @param order As for `createOrderVariant`. */
-export function simulateOrder(design: Design, order: string): OrderOutcome {
-  const config = buildConfig(scenario, transactions, variantSchema.parse(createOrderVariant(design, order)));
+export function simulateOrder(setup: TransactionSetup, order: string): OrderOutcome {
+  const config = buildConfig(scenario, transactions, variantSchema.parse(createOrderVariant(setup, order)));
   const history: HistoryEvent[] = [];
   new Simulation(config, transactions.protocol, { trace: null, history }).run(scenario.stop.atUs);
-  return readOutcome(design, extractHistory(history));
+  return readOutcome(setup, extractHistory(history));
 }

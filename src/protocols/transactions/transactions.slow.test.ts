@@ -3,9 +3,9 @@ import { fuzzScenario } from '#/engine/analysis/fuzz';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { transactions } from '.';
 import isolation from './scenarios/isolation';
-import type { Design } from './types';
+import type { TransactionSetup } from './types';
 
-it.each<[Partial<Design>, string | undefined]>([
+it.each<[Partial<TransactionSetup>, string | undefined]>([
   [{ level: 'repeatable read' }, undefined],
   [{ fix: 'atomic' }, undefined],
   [{ fix: 'version' }, undefined],

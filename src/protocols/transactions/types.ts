@@ -9,21 +9,21 @@ export const LEVELS = ['read committed', 'repeatable read', 'serializable'] as c
 export const FIXES = ['none', 'atomic', 'version', 'lock own', 'lock all'] as const;
 /** `always` also retries after a COMMIT that got no answer. */
 export const RETRIES = ['never', 'if rolled back', 'always'] as const;
-export const STEPS = ['select', 'update', 'commit'] as const;
+export const SQL_COMMANDS = ['select', 'update', 'commit'] as const;
 
 export type Job = (typeof JOBS)[number];
 export type Level = (typeof LEVELS)[number];
 export type Fix = (typeof FIXES)[number];
-export type Step = (typeof STEPS)[number];
+export type SqlCommand = (typeof SQL_COMMANDS)[number];
 
-export type Design = {
+export type TransactionSetup = {
   readonly job: Job;
   readonly level: Level;
   readonly fix: Fix;
   readonly retry: (typeof RETRIES)[number];
 };
 
-export type TransactionParams = Design & {
+export type TransactionParams = TransactionSetup & {
   readonly maxAttempts: number;
   readonly backoffUs: Micros;
   /** How long a client waits for the answer to a statement. */
@@ -73,13 +73,13 @@ export interface TransactionMessages {
 }
 
 export type Statement = {
-  [Kind in Step]: { readonly kind: Kind; readonly body: TransactionMessages[Kind] };
-}[Step];
+  [Kind in SqlCommand]: { readonly kind: Kind; readonly body: TransactionMessages[Kind] };
+}[SqlCommand];
 
 /** The effect `statement`. A number is the sum of the selected values, or the count of updated rows. */
 export type StatementResult = {
   readonly client: string;
-  readonly step: Step;
+  readonly step: SqlCommand;
   readonly result: number | 'waits' | 'ok' | SqlError;
 };
 

@@ -79,7 +79,7 @@ async function openPuzzle(page: Page, index: number): Promise<Locator> {
 /** Plays a puzzle's solution. A dilemma has none: two worlds play their last option, and others their start. */
 async function startPlaying(figure: Locator): Promise<void> {
   if ((await figure.locator('[data-part=trial]').count()) > 1)
-    return figure.locator('[data-design]').last().click();
+    return figure.locator('[data-defence]').last().click();
   const isDilemma = (await figure.getByText('It can’t be done').count()) > 0;
   return figure.getByRole('button', { name: isDilemma ? /^Play/ : 'Show me' }).click();
 }

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import {
-  DESIGNS,
-  formatDesign,
+  formatSetup,
   listOrders,
   type OrderOutcome,
   type OrderRecording,
+  SETUPS,
 } from '#/protocols/transactions/orders';
 import { simulateOrder } from '#/protocols/transactions/simulate-order';
 import { connectClients } from './postgres-orders';
@@ -25,26 +25,26 @@ export async function compareIsolationModel(testbed: Testbed, shouldRecord: bool
   const orders = listOrders();
   const designs: Record<string, Record<string, OrderOutcome>> = {};
   let differences = 0;
-  for (const design of DESIGNS) {
+  for (const setup of SETUPS) {
     const groups: { readonly outcome: OrderOutcome; readonly orders: string[] }[] = [];
     for (const order of orders) {
-      const [real, simulated] = [await runOrder(design, order), simulateOrder(design, order)];
+      const [real, simulated] = [await runOrder(setup, order), simulateOrder(setup, order)];
       const group = groups.find(({ outcome }) => isDeepStrictEqual(outcome, real));
       if (group) group.orders.push(order);
       else groups.push({ outcome: real, orders: [order] });
       if (isDeepStrictEqual(real, simulated)) continue;
       differences++;
-      console.error(`${formatDesign(design)} | ${order}`);
+      console.error(`${formatSetup(setup)} | ${order}`);
       console.error(`  PostgreSQL: ${JSON.stringify(real)}\n  Simulator:  ${JSON.stringify(simulated)}`);
     }
-    designs[formatDesign(design)] = Object.fromEntries(
+    designs[formatSetup(setup)] = Object.fromEntries(
       groups.map((group) => [group.orders.join(' '), group.outcome]),
     );
   }
 
   if (shouldRecord)
     writeFileSync(RECORDING, `${JSON.stringify({ version, designs } satisfies OrderRecording, null, 2)}\n`);
-  const total = DESIGNS.length * orders.length;
+  const total = SETUPS.length * orders.length;
   const summary = `PostgreSQL ${version} and the simulator agree on ${total - differences} of ${total} runs.`;
   if (differences > 0) throw new Error(summary);
   return summary;

@@ -3,12 +3,12 @@
 import pg from 'pg';
 import { CLIENTS, type OrderOutcome, toOutcome } from '#/protocols/transactions/orders';
 import {
-  type Design,
   type Fix,
   type Job,
-  STEPS,
+  SQL_COMMANDS,
+  type SqlCommand,
   type StatementResult,
-  type Step,
+  type TransactionSetup,
 } from '#/protocols/transactions/types';
 
 /** What a SELECT finds: the counter or the number of cooks on duty, and the version of the client's own row. */
@@ -19,7 +19,7 @@ interface Found {
 
 const ON_DUTY = '(SELECT count(*)::int FROM cooks WHERE on_duty)';
 
-function getSelect({ job, fix }: Design, name: string): string {
+function getSelect({ job, fix }: TransactionSetup, name: string): string {
   const lock = fix === 'lock all' || fix === 'lock own' ? 'FOR UPDATE' : '';
   if (job === 'sell') return `SELECT sold AS value, version FROM counter ${lock}`;
   if (fix !== 'lock all')
@@ -57,20 +57,20 @@ class Transaction {
   private finishedCount = 0;
   private queue = Promise.resolve();
   private failure: unknown;
-  private blockedStep: Step | undefined;
+  private blockedStep: SqlCommand | undefined;
 
   constructor(
     readonly connection: Connection,
-    private readonly design: Design,
+    private readonly setup: TransactionSetup,
     private readonly log: StatementResult[],
   ) {}
 
   async begin(): Promise<void> {
-    await this.connection.client.query(`BEGIN ISOLATION LEVEL ${this.design.level}`);
+    await this.connection.client.query(`BEGIN ISOLATION LEVEL ${this.setup.level}`);
   }
 
   queueNextStep(): void {
-    const step = STEPS[this.queuedCount++] as Step;
+    const step = SQL_COMMANDS[this.queuedCount++] as SqlCommand;
     this.queue = this.queue
       .then(() => this.run(step))
       .catch((error: unknown) => {
@@ -88,7 +88,7 @@ class Transaction {
         this.connection.pid,
       ]);
       if (rowCount === 0) continue;
-      const step = STEPS[this.finishedCount] as Step;
+      const step = SQL_COMMANDS[this.finishedCount] as SqlCommand;
       if (this.blockedStep !== step) this.report(step, 'waits');
       this.blockedStep = step;
       break;
@@ -96,7 +96,7 @@ class Transaction {
     if (this.failure) throw this.failure;
   }
 
-  private report(step: Step, result: StatementResult['result']): void {
+  private report(step: SqlCommand, result: StatementResult['result']): void {
     this.log.push({ client: this.connection.name, step, result });
   }
 
@@ -105,7 +105,7 @@ class Transaction {
     await this.connection.client.query('ROLLBACK');
   }
 
-  private async run(step: Step): Promise<void> {
+  private async run(step: SqlCommand): Promise<void> {
     if (this.isRolledBack) return;
     try {
       await this.execute(step);
@@ -116,12 +116,12 @@ class Transaction {
     }
   }
 
-  private async execute(step: Step): Promise<void> {
+  private async execute(step: SqlCommand): Promise<void> {
     const { client, name } = this.connection;
-    const { job, fix } = this.design;
+    const { job, fix } = this.setup;
     switch (step) {
       case 'select':
-        this.found = (await client.query<Found>(getSelect(this.design, name))).rows[0] as Found;
+        this.found = (await client.query<Found>(getSelect(this.setup, name))).rows[0] as Found;
         return this.report(step, this.found.value);
       case 'update': {
         const sql = getUpdate(job, fix, name, this.found as Found);
@@ -152,12 +152,12 @@ export async function connectClients(config: pg.ClientConfig) {
     CREATE TABLE cooks (name text PRIMARY KEY, on_duty boolean, version int)`);
 
   /** @param order Three letters for each client, such as "AABABB". A retry runs after all six steps. */
-  async function runOrder(design: Design, order: string): Promise<OrderOutcome> {
+  async function runOrder(setup: TransactionSetup, order: string): Promise<OrderOutcome> {
     await observer.query(`
       DELETE FROM counter; INSERT INTO counter VALUES (0, 0);
       DELETE FROM cooks; INSERT INTO cooks VALUES ('${ann.name}', true, 0), ('${ben.name}', true, 0)`);
     const log: StatementResult[] = [];
-    const [a, b] = [new Transaction(ann, design, log), new Transaction(ben, design, log)];
+    const [a, b] = [new Transaction(ann, setup, log), new Transaction(ben, setup, log)];
     await Promise.all([a.begin(), b.begin()]);
     for (const letter of order) {
       const [active, other] = letter === 'A' ? [a, b] : [b, a];
@@ -167,13 +167,13 @@ export async function connectClients(config: pg.ClientConfig) {
       await other.settle(observer);
     }
     for (const { connection, isRolledBack } of [a, b]) {
-      if (!isRolledBack || design.retry === 'never') continue;
-      const retry = new Transaction(connection, design, log);
+      if (!isRolledBack || setup.retry === 'never') continue;
+      const retry = new Transaction(connection, setup, log);
       await retry.begin();
-      for (const _step of STEPS) retry.queueNextStep();
+      for (const _step of SQL_COMMANDS) retry.queueNextStep();
       await retry.settle(observer);
     }
-    const total = design.job === 'sell' ? 'sold AS value FROM counter' : `${ON_DUTY} AS value`;
+    const total = setup.job === 'sell' ? 'sold AS value FROM counter' : `${ON_DUTY} AS value`;
     return toOutcome(log, (await observer.query(`SELECT ${total}`)).rows[0].value);
   }
 

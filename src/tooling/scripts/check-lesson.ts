@@ -11,7 +11,7 @@ import { program } from 'commander';
 import { getErrorMessage } from '#/cli/command';
 import { findProtocolFolder } from '#/cli/load-content';
 import { CourseError, readCourse } from '#/course/node/read-course';
-import type { ItemVerdict } from '#/course/verify/verdict';
+import type { ItemResult } from '#/course/verify/verification-result';
 import { formatCount } from '#/engine/text';
 import { lint, projectRoot, readProjectFiles, rules } from '../lint/lint';
 import { listPuzzleFiles } from '../vite/puzzle-modules';
@@ -65,8 +65,8 @@ async function verifyLesson(slug: string, shouldUpdate: boolean): Promise<readon
     '--json',
   );
   if (stdout === '') return [output];
-  const verdicts: ItemVerdict[] = JSON.parse(stdout);
-  return verdicts
+  const results: ItemResult[] = JSON.parse(stdout);
+  return results
     .filter(({ verdict }) => verdict !== 'passed')
     .map(
       ({ kind, id, verdict, detail }) =>

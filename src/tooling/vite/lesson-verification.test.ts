@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { assertPassed, liveVerification } from './lesson-verification';
 
-const createVerdict = (kind: string, id: string, status: string) => ({
+const createItemResult = (kind: string, id: string, status: string) => ({
   lesson: 'x',
   kind,
   id,
@@ -10,15 +10,15 @@ const createVerdict = (kind: string, id: string, status: string) => ({
 });
 
 it.each(['failed', 'unknown'])('throws for a verdict of %s', (status) => {
-  const verdicts = [createVerdict('claim', 'a', 'passed'), createVerdict('quiz', 'b', status)];
-  expect(() => assertPassed(verdicts, 'x')).toThrow(`quiz b: ${status}. Details.`);
+  const results = [createItemResult('claim', 'a', 'passed'), createItemResult('quiz', 'b', status)];
+  expect(() => assertPassed(results, 'x')).toThrow(`quiz b: ${status}. Details.`);
 });
 
-it('ignores other lessons, and throws if the lesson has no verdicts', () => {
-  const other = { ...createVerdict('claim', 'b', 'failed'), lesson: 'y' };
-  const verdicts = [createVerdict('claim', 'a', 'passed'), other];
-  expect(() => assertPassed(verdicts, 'x')).not.toThrow();
-  expect(() => assertPassed(verdicts, 'z')).toThrow('no verdicts for z');
+it('ignores other lessons, and throws if the lesson has no results', () => {
+  const other = { ...createItemResult('claim', 'b', 'failed'), lesson: 'y' };
+  const results = [createItemResult('claim', 'a', 'passed'), other];
+  expect(() => assertPassed(results, 'x')).not.toThrow();
+  expect(() => assertPassed(results, 'z')).toThrow('no verdicts for z');
 });
 
 it('prints why a saved lesson fails, without an open page', async () => {

@@ -6,7 +6,7 @@ import { availableParallelism } from 'node:os';
 import { relative, sep } from 'node:path';
 import type { Plugin } from 'vite';
 
-interface Verdict {
+interface ItemResult {
   verdict: string;
   detail: string;
   lesson: string;
@@ -16,37 +16,37 @@ interface Verdict {
 }
 
 /**
- * Checks a lesson's verdicts.
+ * Checks a lesson's results.
  * @param courseVerdicts The output of `lab verify --json`.
- * @throws If any of the lesson's checks failed, or it has no verdicts.
+ * @throws If any of the lesson's checks failed, or it has no results.
  */
-export function assertPassed(courseVerdicts: readonly Verdict[], slug: string): void {
-  const verdicts = courseVerdicts.filter(({ lesson }) => lesson === slug);
-  if (verdicts.length === 0) throw new Error(`Verification gave no verdicts for ${slug}.`);
-  const failures = formatFailures(verdicts);
+export function assertPassed(courseResults: readonly ItemResult[], slug: string): void {
+  const results = courseResults.filter(({ lesson }) => lesson === slug);
+  if (results.length === 0) throw new Error(`Verification gave no verdicts for ${slug}.`);
+  const failures = formatFailures(results);
   if (failures) throw new Error(failures);
 }
 
 /** Returns a line for each check that didn't pass. */
-const formatFailures = (verdicts: readonly Verdict[]): string =>
-  verdicts
+const formatFailures = (results: readonly ItemResult[]): string =>
+  results
     .filter(({ verdict }) => verdict !== 'passed')
     .map(({ lesson, kind, id, verdict, detail }) => `lessons/${lesson}, ${kind} ${id}: ${verdict}. ${detail}`)
     .join('\n');
 
-let cachedVerdicts: Promise<Verdict[]> | undefined;
+let cachedResults: Promise<ItemResult[]> | undefined;
 
 /**
- * Throws unless a lesson passes verification. Reads the verdicts from the file that the test runner has just
+ * Throws unless a lesson passes verification. Reads the results from the file that the test runner has just
  * written, if there is one. Otherwise it verifies all lessons once.
  */
 export async function assertVerified(root: string, slug: string): Promise<void> {
-  assertPassed(await loadVerdicts(root), slug);
+  assertPassed(await loadResults(root), slug);
 }
 
 /** Returns a lesson's computed pictures by id, from the same verification as `assertVerified`. */
 export async function loadVerifiedPictures(root: string, slug: string): Promise<Record<string, unknown>> {
-  return collectPictures(await loadVerdicts(root), slug);
+  return collectPictures(await loadResults(root), slug);
 }
 
 /** Computes a lesson's pictures without verifying the rest of it. Leaves out those that cannot be computed. */
@@ -54,28 +54,28 @@ export async function computePictures(root: string, slug: string): Promise<Recor
   return collectPictures(await runLab(root, ['pictures', slug]), slug);
 }
 
-const collectPictures = (verdicts: readonly Verdict[], slug: string) =>
+const collectPictures = (results: readonly ItemResult[], slug: string) =>
   Object.fromEntries(
-    verdicts.flatMap(({ lesson, id, picture }) => (lesson === slug && picture ? [[id, picture]] : [])),
+    results.flatMap(({ lesson, id, picture }) => (lesson === slug && picture ? [[id, picture]] : [])),
   );
 
-function loadVerdicts(root: string): Promise<Verdict[]> {
+function loadResults(root: string): Promise<ItemResult[]> {
   const { FAULTLINE_VERIFICATION: reportPath } = process.env;
-  cachedVerdicts ??= reportPath ? readFile(reportPath, 'utf8').then(JSON.parse) : verifyInParallel(root);
-  return cachedVerdicts;
+  cachedResults ??= reportPath ? readFile(reportPath, 'utf8').then(JSON.parse) : verifyInParallel(root);
+  return cachedResults;
 }
 
-async function verifyInParallel(root: string): Promise<Verdict[]> {
+async function verifyInParallel(root: string): Promise<ItemResult[]> {
   const length = Math.min(availableParallelism(), 16);
   const shards = Array.from({ length }, (_, i) => runLab(root, ['verify', '--shard', `${i + 1}/${length}`]));
   return (await Promise.all(shards)).flat();
 }
 
-/** Runs a `lab` command in a child process. Rejects with its stderr if it printed no verdicts. */
-function runLab(root: string, args: readonly string[], signal?: AbortSignal): Promise<Verdict[]> {
+/** Runs a `lab` command in a child process. Rejects with its stderr if it printed no results. */
+function runLab(root: string, args: readonly string[], signal?: AbortSignal): Promise<ItemResult[]> {
   const commandArgs = ['--import', 'tsx', 'src/cli/main.ts', ...args, '--json'];
   return new Promise<string>((resolve, reject) => {
-    // A failed check also gives a non-zero exit code, but then stdout has the verdicts.
+    // A failed check also gives a non-zero exit code, but then stdout has the results.
     execFile(
       process.execPath,
       commandArgs,
@@ -133,14 +133,14 @@ export function liveVerification(): Plugin {
         running.get(lesson)?.abort();
         const controller = new AbortController();
         running.set(lesson, controller);
-        const verdicts = await runLab(config.root, ['verify', lesson], controller.signal).catch(
+        const results = await runLab(config.root, ['verify', lesson], controller.signal).catch(
           (error: Error) => [
             { lesson, kind: 'schema', id: 'lesson', verdict: 'failed', detail: error.message },
           ],
         );
         if (controller.signal.aborted) return;
-        ws.send('faultline:verified', verdicts);
-        const failures = formatFailures(verdicts);
+        ws.send('faultline:verified', results);
+        const failures = formatFailures(results);
         if (failures) config.logger.error(failures, { timestamp: true });
       }
       ws.on('faultline:verify', verify);

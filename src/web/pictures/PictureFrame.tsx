@@ -44,9 +44,9 @@ export function PictureFrame({ state, verdict = state.frame.verdict, controls, c
               {controls}
             </div>
           )}
-          <Reserve className={styles.verdictSlot} alternatives={[<Verdict key="longest" {...longest} />]}>
+          <Reserve className={styles.verdictSlot} alternatives={[<VerdictLine key="longest" {...longest} />]}>
             <div role="status" data-part="verdict" data-status={verdict.status}>
-              <Verdict {...verdict} />
+              <VerdictLine {...verdict} />
             </div>
           </Reserve>
         </div>
@@ -114,7 +114,7 @@ function ExportButton({ state }: Pick<Props, 'state'>) {
   );
 }
 
-function Verdict({ status, headline, reason }: PictureVerdict) {
+function VerdictLine({ status, headline, reason }: PictureVerdict) {
   return (
     <p className={styles.verdict}>
       {status !== 'running' && <StatusMark status={status} isSolid />}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { MAX_STEPS } from '#/engine/share-links/constants';
+import { MAX_INPUTS } from '#/engine/share-links/constants';
 import { openLink } from '#/engine/share-links/open';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
@@ -132,12 +132,12 @@ describe('an endless run', () => {
 
   it('has no link once it has too many commands', async () => {
     const { player, wait, request } = await setUp('quorum-3');
-    for (let i = 0; i <= MAX_STEPS + 50; i++) {
-      expect(isTooLongToSave(player)).toBe(i > MAX_STEPS);
+    for (let i = 0; i <= MAX_INPUTS + 50; i++) {
+      expect(isTooLongToSave(player)).toBe(i > MAX_INPUTS);
       request('read');
       wait(1);
     }
-    expect(player.userCommands().length).toBeLessThan(MAX_STEPS);
+    expect(player.userCommands().length).toBeLessThan(MAX_INPUTS);
     expect(createShareLink(player)).toBeNull();
   });
 });

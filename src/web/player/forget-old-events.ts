@@ -1,7 +1,7 @@
 /** Keeps an endless run's memory and work per frame bounded, by forgetting what lies far behind the cursor. */
 
 import { compactHistory, compactPinnedEntries } from '#/engine/runs/compact-history';
-import { MAX_STEPS } from '#/engine/share-links/constants';
+import { MAX_INPUTS } from '#/engine/share-links/constants';
 import type { Cursor } from './cursor';
 import { WINDOW_MS } from './run-preview';
 import type { RunReader } from './run-reader';
@@ -33,7 +33,7 @@ export function forgetOldEvents(
   recording.forgetBefore(findFirstKept(windowUs), {
     compactHistory: (events) => compactHistory(events, module),
     compactPinnedEntries,
-    maxSteps: MAX_STEPS,
+    maxInputs: MAX_INPUTS,
   });
   cursor.republish();
 }

@@ -1,6 +1,6 @@
 /** Plays, seeks and edits a recorded run. Independent of React. */
 
-export { coalesceSteps } from './coalesce-steps';
+export { coalesceInputs } from './coalesce-inputs';
 export { findStepBeforeCrash, isArmedCrash, isNodeStep, type NodeStep } from './crash-steps';
 export { changesSameSetting, clearSettingsFrom, getLinkDelay, isSetting } from './fault-schedule';
 export { animationTicker, nullTicker, type Ticker } from './frame-loop';

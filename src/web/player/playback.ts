@@ -124,7 +124,7 @@ export class Playback {
     this.isHeld = false;
     const { recording, scenario } = this.session;
     const startUs = scenario.tryStartUs ?? 0;
-    const hasEarlyCommand = recording.plannedSteps().some((step) => 0 < step.at && step.at < startUs);
+    const hasEarlyCommand = recording.plannedInputs().some((step) => 0 < step.at && step.at < startUs);
     if (startUs === 0 || hasEarlyCommand) return this.goTo(0);
     this.markStarted();
     recording.advance(startUs);

@@ -17,9 +17,9 @@ import {
   Recording,
   type RecordingOptions,
   type RunEnding,
+  type RunInput,
   type SimulationConfig,
   SimulationError,
-  type Step,
 } from '#/engine/sim';
 
 /** A command to apply after `index` events or, if `index` is null, at the time `at`. */
@@ -36,7 +36,7 @@ export class PlayerRecording extends Recording {
   /** See `PlayerState.revision`. */
   revision: number;
   /**
-   * The error that stopped the run at its frontier, or null. Undefined while the base constructor replays steps,
+   * The error that stopped the run at its frontier, or null. Undefined while the base constructor replays inputs,
    * so that those errors reach the caller.
    */
   private error: string | null | undefined = null;
@@ -52,9 +52,9 @@ export class PlayerRecording extends Recording {
     protocol: Protocol,
     { steps = [], revision = 0, ...options }: RecordingOptions & { readonly revision?: number } = {},
   ) {
-    const isEarly = (step: Step) => step.index <= MAX_EVENTS_AT_OPENING;
+    const isEarly = (input: RunInput) => input.index <= MAX_EVENTS_AT_OPENING;
     super(config, protocol, { ...options, steps: steps.filter(isEarly) });
-    this.pending = steps.filter((step) => !isEarly(step));
+    this.pending = steps.filter((input) => !isEarly(input));
     this.revision = revision;
   }
 
@@ -81,8 +81,8 @@ export class PlayerRecording extends Recording {
     return result;
   }
 
-  /** Returns the steps, followed by the commands that the run has not reached yet. */
-  plannedSteps(): readonly TimedCommand[] {
+  /** Returns the inputs, followed by the commands that the run has not reached yet. */
+  plannedInputs(): readonly TimedCommand[] {
     return this.pending.length === 0 ? this.steps : [...this.steps, ...this.pending];
   }
 

@@ -3,7 +3,7 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { getLabels } from '#/engine/presentation/labels';
 import type { Layout } from '#/engine/presentation/scenes';
 import type { Action } from '#/engine/scenario/schema/scenario';
-import type { Command, Json, Micros, Step } from '#/engine/sim';
+import type { Command, Json, Micros, RunInput } from '#/engine/sim';
 import type { FailureTableOptions } from './compute-failures';
 import { Cursor } from './cursor';
 import { forgetOldEvents } from './forget-old-events';
@@ -200,7 +200,7 @@ export class Player {
   runAction = (action: Action) => (this.tries ?? this.editor).runAction(action);
   validateAction = (action: Action) => this.editor.validateAction(action);
   /** The user's commands, in order, including those after the cursor. */
-  userCommands = (): readonly Step[] => [...this.recording.steps];
+  userCommands = (): readonly RunInput[] => [...this.recording.steps];
   /** @throws If the scenario has no such knob. */
   getKnob = (id: string) => this.editor.getKnob(id);
   /**
@@ -225,7 +225,7 @@ export class Player {
   /** Returns to the initial position and discards all commands. Keeps the knobs. */
   reset = () => this.editor.reset();
   /** Like `reset`, but with these commands and knobs. Throws if they don't apply to the scenario. */
-  load = (steps: readonly Step[], knobs: KnobValues) => this.editor.load(steps, knobs);
+  load = (steps: readonly RunInput[], knobs: KnobValues) => this.editor.load(steps, knobs);
   /** Discards all knob changes and commands, and returns to the initial position. In a try, that can be undone. */
   restoreDefaults = () => {
     this.playback.isHeld = false;

@@ -7,8 +7,8 @@ import {
   validateKnobValue,
 } from '#/engine/scenario/knobs';
 import type { Action } from '#/engine/scenario/schema/scenario';
-import type { Command, Micros, Step, View } from '#/engine/sim';
-import { replaces } from './coalesce-steps';
+import type { Command, Micros, RunInput, View } from '#/engine/sim';
+import { replaces } from './coalesce-inputs';
 import type { Cursor } from './cursor';
 import type { Playback } from './playback';
 import type { RunNavigator } from './run-navigator';
@@ -101,12 +101,12 @@ export class RunEditor {
 
   /** Rewinds an endless run to the moment before its last change, and plays on without that change. */
   undo(): void {
-    const step = this.findLastChange();
-    if (!step) return;
+    const input = this.findLastChange();
+    if (!input) return;
     this.store.batch(() => {
       this.playback.stop();
-      this.session.recording.discardAfter(step.index);
-      this.cursor.moveTo(step.index, step.at);
+      this.session.recording.discardAfter(input.index);
+      this.cursor.moveTo(input.index, input.at);
       this.playback.playAfterChange();
     });
   }
@@ -118,7 +118,7 @@ export class RunEditor {
   isOriginal(): boolean {
     const { knobs, recording, options } = this.session;
     const original = options.steps ?? [];
-    const planned = recording.plannedSteps();
+    const planned = recording.plannedInputs();
     return (
       Object.keys(knobs).length === 0 &&
       planned.length === original.length &&
@@ -127,7 +127,7 @@ export class RunEditor {
   }
 
   /** Restarts at the initial position with the current knobs, and with `steps` as the only commands. */
-  reset(steps?: readonly Step[]): void {
+  reset(steps?: readonly RunInput[]): void {
     this.store.batch(() => {
       this.playback.stop();
       this.session.restart(steps);
@@ -135,8 +135,8 @@ export class RunEditor {
     });
   }
 
-  /** @throws If the knobs or steps don't apply to the scenario. */
-  load(steps: readonly Step[], knobs: KnobValues): void {
+  /** @throws If the knobs or inputs don't apply to the scenario. */
+  load(steps: readonly RunInput[], knobs: KnobValues): void {
     this.session.knobs = knobs;
     this.reset(steps);
   }
@@ -146,19 +146,19 @@ export class RunEditor {
   }
 
   /**
-   * Returns the first step of the last gesture: commands of one instant, or the drag of one slider. Null if the run
+   * Returns the first input of the last gesture: commands of one instant, or the drag of one slider. Null if the run
    * has forgotten it.
    */
-  private findLastChange(): Step | null {
+  private findLastChange(): RunInput | null {
     const { recording, scenario } = this.session;
     const { steps } = recording;
-    const first = steps.findLast((step, i) => {
+    const first = steps.findLast((input, i) => {
       const previous = steps[i - 1];
       if (!previous) return true;
       const isSameDrag =
-        step.at - previous.at < scenario.playbackUsPerSecond &&
-        replaces(step.command, previous.command, true);
-      return step.at !== previous.at && !isSameDrag;
+        input.at - previous.at < scenario.playbackUsPerSecond &&
+        replaces(input.command, previous.command, true);
+      return input.at !== previous.at && !isSameDrag;
     });
     return first && first.index >= recording.earliestIndex() ? first : null;
   }

@@ -1,14 +1,14 @@
 /** Converts between a player and the form in which its run is saved. */
 
-import { MAX_STEPS } from '#/engine/share-links/constants';
-import type { Step } from '#/engine/sim';
-import { coalesceSteps } from './coalesce-steps';
+import { MAX_INPUTS } from '#/engine/share-links/constants';
+import type { RunInput } from '#/engine/sim';
+import { coalesceInputs } from './coalesce-inputs';
 import type { Player } from './player';
 import { MAX_EVENTS_AT_OPENING } from './player-recording';
 import type { KnobValues } from './session';
 
 export interface SavedRun {
-  readonly steps: readonly Step[];
+  readonly steps: readonly RunInput[];
   /** Knob overrides by id. Omitted if there are none. */
   readonly knobs?: KnobValues;
 }
@@ -17,8 +17,8 @@ export interface SavedRun {
 export function isTooLongToSave(player: Player): boolean {
   const { frontier } = player.store.getState();
   const { recording, isEndless } = player;
-  if (recording.hasForgottenSteps || (isEndless && frontier > MAX_EVENTS_AT_OPENING)) return true;
-  return coalesceSteps(recording.steps).length > MAX_STEPS;
+  if (recording.hasForgottenInputs || (isEndless && frontier > MAX_EVENTS_AT_OPENING)) return true;
+  return coalesceInputs(recording.steps).length > MAX_INPUTS;
 }
 
 /** Captures the knob overrides and the commands before the cursor. */
@@ -26,7 +26,7 @@ export function toSavedRun(player: Player): SavedRun {
   const { index } = player.store.getState();
   const knobs = player.knobOverrides();
   return {
-    steps: coalesceSteps(player.recording.steps.filter((step) => step.index < index)),
+    steps: coalesceInputs(player.recording.steps.filter((input) => input.index < index)),
     ...(Object.keys(knobs).length > 0 ? { knobs } : {}),
   };
 }

@@ -5,7 +5,7 @@ import type { Scalar } from '#/engine/scenario/knobs';
 import type { PlaygroundScenario } from '#/engine/scenario/playground-scenario';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig, getTimeLimit } from '#/engine/scenario/time-limit';
-import { DEFAULT_TIME_LIMIT_US, type Micros, type Step } from '#/engine/sim';
+import { DEFAULT_TIME_LIMIT_US, type Micros, type RunInput } from '#/engine/sim';
 import type { attachMetrics } from './attach-metrics';
 import type { Ticker } from './frame-loop';
 import { PlayerRecording } from './player-recording';
@@ -18,7 +18,7 @@ export interface PlayerOptions {
   readonly module: ProtocolModule;
   readonly variant?: Variant;
   /** Commands to replay, for example from a share link. */
-  readonly steps?: readonly Step[];
+  readonly steps?: readonly RunInput[];
   /** The initial cursor position. Defaults to the scenario's. */
   readonly opening?: { readonly atUs: Micros } | { readonly index: number; readonly at?: Micros };
   readonly ticker: Ticker;
@@ -83,7 +83,7 @@ export class Session {
   }
 
   /** Replaces the recording with a new one for the current knobs. */
-  restart(steps: readonly Step[] = []): void {
+  restart(steps: readonly RunInput[] = []): void {
     this.recording = this.createRecording(steps, this.recording.revision + 1);
     this.store.update({
       revision: this.recording.revision,
@@ -99,7 +99,7 @@ export class Session {
   /** Returns the time at which the run stops at the latest. */
   timeLimit(): Micros {
     if (this.isEndless) return DEFAULT_TIME_LIMIT_US;
-    return getTimeLimit(this.scenario, this.recording.plannedSteps());
+    return getTimeLimit(this.scenario, this.recording.plannedInputs());
   }
 
   /** Returns the last time that the cursor can reach, or null while the run goes on. */
@@ -113,7 +113,7 @@ export class Session {
     return Math.min(this.timeLimit(), lastEventAt + scenario.playbackUsPerSecond);
   }
 
-  private createRecording(steps: readonly Step[], revision: number): PlayerRecording {
+  private createRecording(steps: readonly RunInput[], revision: number): PlayerRecording {
     const {
       scenario,
       module,

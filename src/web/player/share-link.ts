@@ -3,7 +3,7 @@
 import { encodeLink } from '#/engine/share-links/codec';
 import { createPayload } from '#/engine/share-links/payload';
 import { MAX_TIME_US, Recording } from '#/engine/sim';
-import { coalesceSteps } from './coalesce-steps';
+import { coalesceInputs } from './coalesce-inputs';
 import type { Player } from './player';
 import { isTooLongToSave } from './saved-run';
 
@@ -15,14 +15,14 @@ export function createShareLink(player: Player): string | null {
   if (isTooLongToSave(player)) return null;
   const { module, variant, options, recording } = player;
   const { index } = player.store.getState();
-  const allSteps = recording.steps;
-  const steps = coalesceSteps(allSteps);
+  const allInputs = recording.steps;
+  const steps = coalesceInputs(allInputs);
   const context = { scenario: options.scenario, module, variant, at: player.now() };
   try {
-    if (steps === allSteps) return encodeLink(createPayload({ ...context, recording, index }));
+    if (steps === allInputs) return encodeLink(createPayload({ ...context, recording, index }));
     const coalesced = new Recording(recording.config, module.protocol, { steps });
-    const pastSteps = allSteps.filter((step) => step.index < index);
-    const coalescedIndex = index - (pastSteps.length - coalesceSteps(pastSteps).length);
+    const pastInputs = allInputs.filter((input) => input.index < index);
+    const coalescedIndex = index - (pastInputs.length - coalesceInputs(pastInputs).length);
     coalesced.advance(MAX_TIME_US, Math.max(0, coalescedIndex - coalesced.frontier()));
     return encodeLink(createPayload({ ...context, recording: coalesced, index: coalescedIndex }));
   } catch {

@@ -63,7 +63,7 @@ export class Tries {
   /** The try on the stage. It includes commands that had no effect, because they may have one in the next. */
   get current(): Try {
     const { recording, knobs, scenario, options } = this.session;
-    const commands = [...recording.plannedSteps(), ...recording.skipped]
+    const commands = [...recording.plannedInputs(), ...recording.skipped]
       .map(({ at, command }) => ({ at, command }))
       .sort((a, b) => a.at - b.at);
     const isChanged = ([id, value]: [string, unknown]) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { MAX_STEPS } from '#/engine/share-links/constants';
+import { MAX_INPUTS } from '#/engine/share-links/constants';
 import type { SavedRun } from './answer';
 import { FakeBrowser } from './fake-browser.fixture';
 import { parseProgress } from './parse-progress';
@@ -25,20 +25,20 @@ describe('progress limits', () => {
   it.each([-1, 0, 1, 200])('reads back what it wrote at the limit plus %i', async (excess) => {
     const browser = new FakeBrowser();
     const page = await browser.open();
-    const steps = MAX_STEPS + excess;
+    const steps = MAX_INPUTS + excess;
     page.saveRun('neither', createRunWithSteps(steps));
     expect(page.store.getState().notice !== null).toBe(excess > 0);
     const result = parseProgress(browser.storage.getItem(PROGRESS_KEY) ?? '');
     expect(result).toMatchObject({ ok: true, invalidPaths: [] });
     const reloaded = (await browser.open()).store.getState();
     expect(reloaded.progress).toEqual(page.store.getState().progress);
-    expect(reloaded.progress.runs.neither?.at(-1)?.steps).toHaveLength(Math.min(steps, MAX_STEPS));
+    expect(reloaded.progress.runs.neither?.at(-1)?.steps).toHaveLength(Math.min(steps, MAX_INPUTS));
   });
 
   it('truncates oversized data and quarantines the original', async () => {
-    const runs = { neither: [{ ...createRunWithSteps(MAX_STEPS + 1), savedAtMs: 1 }] };
+    const runs = { neither: [{ ...createRunWithSteps(MAX_INPUTS + 1), savedAtMs: 1 }] };
     const page = await createBrowserWith(PROGRESS_KEY, { version: 5, runs }).open();
-    expect(page.store.getState().progress.runs.neither?.[0]?.steps).toHaveLength(MAX_STEPS);
+    expect(page.store.getState().progress.runs.neither?.[0]?.steps).toHaveLength(MAX_INPUTS);
     expect(page.store.getState().storageStatus.quarantinedKeys).toHaveLength(1);
   });
 });

@@ -3,8 +3,8 @@
  * browser's quota, so nothing is ever evicted.
  */
 
-import { MAX_STEPS } from '#/engine/share-links/constants';
-import { coalesceSteps } from '#/web/player';
+import { MAX_INPUTS } from '#/engine/share-links/constants';
+import { coalesceInputs } from '#/web/player';
 import type { SavedRun } from './answer';
 
 /** An import adds designs, drafts to an exercise, runs to a scenario or answers to a question up to this total. */
@@ -29,10 +29,10 @@ export function mapValuesStable<T>(
 
 /** Removes redundant steps, and truncates the run if it is still too long. */
 export function trimRun<R extends SavedRun>(run: R): R {
-  const steps = coalesceSteps(run.steps);
-  if (steps.length > MAX_STEPS) return { ...run, steps: steps.slice(0, MAX_STEPS) };
+  const steps = coalesceInputs(run.steps);
+  if (steps.length > MAX_INPUTS) return { ...run, steps: steps.slice(0, MAX_INPUTS) };
   return steps === run.steps ? run : { ...run, steps };
 }
 
 export const isRunTooLong = ({ steps }: SavedRun): boolean =>
-  steps.length > MAX_STEPS && coalesceSteps(steps).length > MAX_STEPS;
+  steps.length > MAX_INPUTS && coalesceInputs(steps).length > MAX_INPUTS;

@@ -6,7 +6,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { MAX_MOVES } from '#/course/puzzles/play-limits';
 import type { SavedPlay } from '#/course/puzzles/solution';
-import { MAX_STEPS } from '#/engine/share-links/constants';
+import { MAX_INPUTS } from '#/engine/share-links/constants';
 import type { SafeStorage } from '#/web/ui/safe-storage';
 import type { SavedRun } from './answer';
 import type { Checklist } from './checklist';
@@ -124,7 +124,7 @@ export interface ProgressStore {
   listen(target: Pick<Window, 'addEventListener'>): void;
 }
 
-const LONG_RUN_NOTICE = `Only the first ${MAX_STEPS} steps of this run were saved.`;
+const LONG_RUN_NOTICE = `Only the first ${MAX_INPUTS} steps of this run were saved.`;
 const LONG_PLAY_NOTICE = `A puzzle keeps at most ${MAX_MOVES} moves. Undo some, or start it again.`;
 
 export function createProgressStore(

@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react';
 import { findMissedGoal } from '#/course/puzzles/break';
 import { describeEvents, describeOutcome } from '#/course/puzzles/describe-play';
-import type { Outcome } from '#/course/puzzles/outcome';
+import type { PuzzleOutcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
 import { formatCount } from '#/engine/text';
@@ -57,7 +57,7 @@ function renderWayBack({ play, goBack }: BreakState, target: Play): ReactNode {
   );
 }
 
-function describeLoss(state: BreakState, outcome: Outcome | undefined): ResultLine {
+function describeLoss(state: BreakState, outcome: PuzzleOutcome | undefined): ResultLine {
   const { puzzle, play, lastChance } = state;
   const line = { verdict: 'Not yet', tone: 'failure' } as const;
   if (lastChance) {
@@ -74,7 +74,7 @@ function describeLoss(state: BreakState, outcome: Outcome | undefined): ResultLi
 
 const explainWin = ({ puzzle, shown }: BreakState) => shown.createJudge().findText(puzzle.explanations) ?? '';
 
-function describeWin(state: BreakState, outcome: Outcome, { saved, loaded, next }: Props): ResultLine {
+function describeWin(state: BreakState, outcome: PuzzleOutcome, { saved, loaded, next }: Props): ResultLine {
   const { score } = state.play;
   const par = loaded.solution.moves.length;
   const comparison = score > par ? `It can be done in ${par} moves.` : 'That is the shortest solution.';

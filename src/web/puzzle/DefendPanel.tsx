@@ -1,13 +1,13 @@
-/** A Defend: the learner changes a design until it passes all its tests. */
+/** A Defend: the learner changes a defence until it passes all its tests. */
 
 import { useState } from 'react';
-import { type Design, formatDesign, isAttack } from '#/course/puzzles/defend';
+import { type Defence, formatDefence, isAttack } from '#/course/puzzles/defend';
 import { describeOutcome } from '#/course/puzzles/describe-play';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { RunProvider } from '#/web/figure/run';
 import { attachUnits, Button } from '#/web/ui';
 import styles from './Controls.module.css';
-import { DesignControls } from './DesignControls';
+import { DefenceControls } from './DefenceControls';
 import { FreePlayPanel } from './FreePlayPanel';
 import { useHint } from './help';
 import { PuzzleFrame, type ResultLine, StageBox } from './PuzzleFrame';
@@ -32,7 +32,7 @@ function describeProgress({ puzzle, showing, runs }: DefendState): ResultLine {
     verdict: showing.isSolution ? 'A solution:' : 'Testing:',
     text: (
       <RunProvider value={player}>
-        {attachUnits(formatDesign(puzzle, showing.design))}
+        {attachUnits(formatDefence(puzzle, showing.defence))}
         <RunProgress />
       </RunProvider>
     ),
@@ -49,7 +49,7 @@ function describeFailure({ puzzle, results, runs, isSolved }: DefendState): Resu
   return { ...line, text: results[failed.index]?.text };
 }
 
-/** Only a finished search shows that a design holds. A scripted day is one test. */
+/** Only a finished search shows that a defence holds. A scripted day is one test. */
 function formatPass({ trials }: DefendPuzzle): string | undefined {
   if (trials.every(isAttack)) return 'It holds';
   if (trials.length === 1) return undefined;
@@ -119,10 +119,10 @@ export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
   const state = useDefend(props);
   const { puzzle, flow, showing, runs, playback } = state;
   const hint = useHint(props, showing);
-  const [attacked, setAttacked] = useState<Design | null>(null);
-  if (attacked) return <FreePlayPanel panel={props} design={attacked} onClose={() => setAttacked(null)} />;
+  const [attacked, setAttacked] = useState<Defence | null>(null);
+  if (attacked) return <FreePlayPanel panel={props} defence={attacked} onClose={() => setAttacked(null)} />;
 
-  const attack = { id: 'attack', label: 'Try other faults', onSelect: () => setAttacked(showing.design) };
+  const attack = { id: 'attack', label: 'Try other faults', onSelect: () => setAttacked(showing.defence) };
   // Of two worlds, the Lab gets the one that fails. It can't replay an attack, whose messages wait.
   const labRun = runs.find(({ index }) => !state.results[index]?.holds) ?? runs[0];
   const canAttack = state.isSound && flow.matches('judged');
@@ -135,7 +135,7 @@ export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
       stage={<DefendStage state={state} />}
       history={flow.matches('judged') && !puzzle.viewpoint ? runs[0].history : undefined}
       result={hint.line ?? describeResult(state, isInArticle, action)}
-      controls={<DesignControls state={state} />}
+      controls={<DefenceControls state={state} />}
       tools={
         <>
           <PlayButton playback={flow.matches('concluded') ? null : playback} />

@@ -1,7 +1,7 @@
-/** After a won Defend: the learner attacks their own design with the fault tools, and the spec judges. */
+/** After a won Defend: the learner attacks their own defence with the fault tools, and the spec judges. */
 
 import { useMemo, useState } from 'react';
-import { type Design, formatDesign, getDesignVariant } from '#/course/puzzles/defend';
+import { type Defence, formatDefence, getDefenceVariant } from '#/course/puzzles/defend';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { Button } from '#/web/ui';
 import {
@@ -18,16 +18,16 @@ import { useLiveRun } from './use-live-run';
 
 interface FreePlayPanelProps {
   panel: PuzzlePanelProps<DefendPuzzle>;
-  design: Design;
+  defence: Defence;
   onClose: () => void;
 }
 
-export function FreePlayPanel({ panel, design, onClose }: FreePlayPanelProps) {
+export function FreePlayPanel({ panel, defence, onClose }: FreePlayPanelProps) {
   const { loaded, onOpenInLab } = panel;
   const { puzzle, module } = loaded;
   const system = useMemo(
-    () => ({ scenario: puzzle.scenario, chart: puzzle.chart, variant: getDesignVariant(puzzle, design) }),
-    [puzzle, design],
+    () => ({ scenario: puzzle.scenario, chart: puzzle.chart, variant: getDefenceVariant(puzzle, defence) }),
+    [puzzle, defence],
   );
   const [moveIds, setMoveIds] = useState<readonly string[]>([]);
   const run = useLiveRun({ system, module, moveIds, onChange: setMoveIds });
@@ -39,7 +39,7 @@ export function FreePlayPanel({ panel, design, onClose }: FreePlayPanelProps) {
     <PuzzleFrame
       panel={panel}
       hasStarted
-      goals={<p>{`Your design: ${formatDesign(puzzle, design)}`}</p>}
+      goals={<p>{`Your design: ${formatDefence(puzzle, defence)}`}</p>}
       stage={<LiveStage run={run} />}
       result={
         describeActivity(run) ??

@@ -19,7 +19,7 @@ export interface HeadlineProps {
 }
 
 /** The only words of a panel that are green or amber. */
-export function Verdict({ tone, children }: { tone: VerdictTone | undefined; children: ReactNode }) {
+export function VerdictLabel({ tone, children }: { tone: VerdictTone | undefined; children: ReactNode }) {
   return (
     <strong className={cx(styles.verdict, tone && styles[tone])}>
       {tone === 'success' && <CheckIcon />}
@@ -43,7 +43,7 @@ export function Headline({ text, verdict, tone, detail }: HeadlineProps) {
     <div className={styles.headline} data-part="headline">
       {verdict && (
         <>
-          <Verdict tone={tone}>{verdict}</Verdict>{' '}
+          <VerdictLabel tone={tone}>{verdict}</VerdictLabel>{' '}
         </>
       )}
       <strong className={styles.text}>{typeof text === 'string' ? renderClauses(text) : text}</strong>

@@ -2,7 +2,7 @@
 
 import { groups } from 'd3-array';
 import { describeEvents } from '#/course/puzzles/describe-play';
-import type { Move } from '#/course/puzzles/manual-network';
+import type { NetworkMove } from '#/course/puzzles/manual-network';
 import type { Play } from '#/course/puzzles/play';
 import { formatDuration } from '#/engine/text';
 import { attachUnits, Button, cx, Menu } from '#/web/ui';
@@ -15,13 +15,13 @@ const MIN_TIME_US = 1_000;
 interface MoveButtonsProps {
   play: Play;
   /** Without it, the buttons are unavailable. */
-  onMove: ((move: Move) => void) | undefined;
+  onMove: ((move: NetworkMove) => void) | undefined;
   /** The id of a move whose button draws attention. */
   suggestedMove: string | undefined;
 }
 
 /** Returns the two lines of the Wait button: how long it waits, and for what. */
-function describeWait(play: Play, wait: Move | undefined): readonly [string, string] {
+function describeWait(play: Play, wait: NetworkMove | undefined): readonly [string, string] {
   // A later move may start a timer, so this promises nothing about the rest of the play.
   if (!wait) return ['Wait', play.previous ? 'Time stands still for now' : 'Nothing to wait for yet'];
   const after = play.after(wait);

@@ -317,14 +317,14 @@ test.each([
 });
 
 describe('a Defend', () => {
-  const pick = (id: string | undefined) => click(page.get(`[data-design="${id}"]`));
+  const pick = (id: string | undefined) => click(page.get(`[data-defence="${id}"]`));
 
   test('saves a win whose trial was interrupted by a reload', () => {
     open(attacked, { moves: attacked.solution.moves });
     expect(saved.best).toEqual(attacked.solution.moves);
   });
 
-  test('is won only once the tests of a sound design have been seen', () => {
+  test('is won only once the tests of a sound defence have been seen', () => {
     open(attacked);
     pick(attacked.solution.moves[0]);
     press('Step forward');
@@ -377,7 +377,7 @@ describe('a Defend', () => {
     expect(saved.best).toEqual(['1']);
   });
 
-  test('lets the learner attack a winning design, without changing their win', () => {
+  test('lets the learner attack a winning defence, without changing their win', () => {
     open(receipt, {}, { isInArticle: true });
     press('Ask again', 'Try other faults', 'Delay', 'Delay browser');
     expect(readHeadline()).toBe('With your faults: The card was charged twice for one payment.');
@@ -385,7 +385,7 @@ describe('a Defend', () => {
     expect([readHeadline(), saved.moves]).toEqual(['You win', ['retry']]);
   });
 
-  test('draws the limit that a design has missed', () => {
+  test('draws the limit that a defence has missed', () => {
     open(limited);
     press('Newest first');
     expect(readHeadline()).toBe('Not yet');

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { Outcome } from '#/course/puzzles/outcome';
+import type { PuzzleOutcome } from '#/course/puzzles/outcome';
 import type { Box } from '#/web/drawing/place-labels';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import type { StageFit } from '#/web/figure/stage/StageView';
@@ -13,7 +13,7 @@ interface ResultLayerProps {
   fit: StageFit;
   /** What the speech must not cover, apart from the scene. */
   occupied?: readonly Box[];
-  reaction: Outcome['reaction'];
+  reaction: PuzzleOutcome['reaction'];
 }
 
 /** A child of `StageView`, which lets one person speak. */

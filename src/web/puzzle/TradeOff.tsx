@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { formatDesign, listDesigns } from '#/course/puzzles/defend';
+import { formatDefence, listDefences } from '#/course/puzzles/defend';
 import { findAttack } from '#/course/puzzles/find-attack';
-import { failsTrial, getTrialOutcome, judgeDay, type Outcome } from '#/course/puzzles/outcome';
+import { failsTrial, getTrialOutcome, judgeDay, type PuzzleOutcome } from '#/course/puzzles/outcome';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { drawPerson } from '#/web/drawing/people';
@@ -11,7 +11,7 @@ import controlStyles from './Controls.module.css';
 import styles from './Puzzle.module.css';
 import { TrialMark } from './TrialView';
 
-function Cell({ outcome: { text, reaction }, holds }: { outcome: Outcome; holds: boolean }) {
+function Cell({ outcome: { text, reaction }, holds }: { outcome: PuzzleOutcome; holds: boolean }) {
   return (
     <td className={holds ? controlStyles.passed : controlStyles.failed}>
       {reaction && (
@@ -25,16 +25,16 @@ function Cell({ outcome: { text, reaction }, holds }: { outcome: Outcome; holds:
   );
 }
 
-/** Ends a dilemma with every design in every trial, so that the last one tried doesn't look like the answer. */
+/** Ends a dilemma with every defence in every trial, so that the last one tried doesn't look like the answer. */
 export function TradeOff({ puzzle, module, solution }: LoadedPuzzle<DefendPuzzle>) {
   const rows = useMemo(
     () =>
-      listDesigns(puzzle).map((design) => (
-        <tr key={design.id}>
-          <th scope="row">{formatDesign(puzzle, design)}</th>
+      listDefences(puzzle).map((defence) => (
+        <tr key={defence.id}>
+          <th scope="row">{formatDefence(puzzle, defence)}</th>
           {puzzle.trials.map((trial, i) => {
-            const attack = findAttack({ puzzle, module, solution }, design, i);
-            const judge = attack?.createJudge() ?? judgeDay(puzzle, module, design, trial);
+            const attack = findAttack({ puzzle, module, solution }, defence, i);
+            const judge = attack?.createJudge() ?? judgeDay(puzzle, module, defence, trial);
             return (
               <Cell
                 key={trial.title}

@@ -1,5 +1,5 @@
 import { startBreak } from '#/course/puzzles/break';
-import { getInitialDesign, getTrialVariant, isAttack, startAttack } from '#/course/puzzles/defend';
+import { getInitialDefence, getTrialVariant, isAttack, startAttack } from '#/course/puzzles/defend';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { SimulatedPuzzle, Trial } from '#/course/schema/puzzle';
 import type { Variant } from '#/engine/scenario/schema/scenario';
@@ -13,10 +13,10 @@ export function createStartPlayer({ puzzle, module }: LoadedPuzzle<SimulatedPuzz
   const createTimedPlayer = (variant: Variant = {}, atUs = scenario.tryStartUs ?? 0) =>
     new Player({ scenario, module, variant, opening: { atUs }, ticker: nullTicker });
   if (puzzle.kind === 'live') return createTimedPlayer(puzzle.variant);
-  const design = getInitialDesign(puzzle);
+  const defence = getInitialDefence(puzzle);
   // In the first of two worlds, something has already happened that the learner's node can't know.
   const trial = puzzle.trials.at(puzzle.viewpoint ? -1 : 0) as Trial;
   return isAttack(trial)
-    ? createPlayPlayer(startAttack(puzzle, module, design, trial))
-    : createTimedPlayer(getTrialVariant(puzzle, design, trial), puzzle.viewpoint?.atUs);
+    ? createPlayPlayer(startAttack(puzzle, module, defence, trial))
+    : createTimedPlayer(getTrialVariant(puzzle, defence, trial), puzzle.viewpoint?.atUs);
 }

@@ -1,14 +1,14 @@
-/** The flow of a Defend. The tried designs are the page's, and whether they solve it follows from them. */
+/** The flow of a Defend. The tried defences are the page's, and whether they solve it follows from them. */
 
 import { assign, setup } from 'xstate';
-import type { Design } from '#/course/puzzles/defend';
+import type { Defence } from '#/course/puzzles/defend';
 
 /** How long the end of a passed trial stays, before the next one plays. */
 const TRIAL_PAUSE_MS = 1_500;
 
 /** What is on the stage. Each new object starts it again. */
 export interface Showing {
-  readonly design: Design;
+  readonly defence: Defence;
   readonly trialIndex: number;
   /** `problem` is the system before any choice, and `end` a trial's last frame. */
   readonly part: 'problem' | 'run' | 'end';
@@ -26,7 +26,7 @@ interface DefendContext {
 
 type DefendEvent =
   | { readonly type: 'test'; readonly showing: Showing; readonly queue: readonly number[] }
-  | { readonly type: 'review' | 'slide' | 'reset' | 'conclude'; readonly showing: Showing }
+  | { readonly type: 'showResult' | 'slide' | 'reset' | 'conclude'; readonly showing: Showing }
   | { readonly type: 'end trial' };
 
 export type DefendInput = Omit<DefendContext, 'seenTrials'>;
@@ -49,7 +49,7 @@ export const defendMachine = setup({
       target: '.testing',
       actions: ['show', assign(({ event }) => ({ queue: event.queue, seenTrials: [] }))],
     },
-    review: { target: '.judged', actions: 'show' },
+    showResult: { target: '.judged', actions: 'show' },
     slide: { target: '.sliding', actions: 'show' },
     reset: { target: '.choosing', actions: 'show' },
     conclude: { target: '.concluded', actions: 'show' },

@@ -1,7 +1,7 @@
 /** What a result adds to the stage: one person's reaction. */
 
 import { cross, range } from 'd3-array';
-import type { Outcome } from '#/course/puzzles/outcome';
+import type { PuzzleOutcome } from '#/course/puzzles/outcome';
 import type { Point } from '#/engine/contracts';
 import {
   clamp,
@@ -20,7 +20,7 @@ import type { StageFit } from '#/web/figure/stage/StageView';
 import type { StageModel } from '#/web/figure/stage/stage-model';
 import { listMarkBoxes } from './mark-boxes';
 
-type Reaction = NonNullable<Outcome['reaction']>;
+type Reaction = NonNullable<PuzzleOutcome['reaction']>;
 
 /** In stage units. */
 const GRID_STEP = 8;

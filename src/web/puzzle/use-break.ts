@@ -3,7 +3,7 @@
 import { useMachine } from '@xstate/react';
 import { useCallback, useEffect, useMemo } from 'react';
 import { isLossDue, meetsGoals, startBreak } from '#/course/puzzles/break';
-import type { Move } from '#/course/puzzles/manual-network';
+import type { NetworkMove } from '#/course/puzzles/manual-network';
 import { getBreakOutcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
@@ -83,7 +83,7 @@ export function useBreak(props: PuzzlePanelProps<BreakPuzzle>) {
     suggestedMove: wantsHint && !idea && outlook?.type === 'winnable' ? outlook.moves[0] : undefined,
     canUndo: playback !== null || (undoTarget !== null && !(isLost && isExam)),
     onShown: useCallback((next: Play) => send({ type: 'shown', play: next }), [send]),
-    makeMove(move: Move): void {
+    makeMove(move: NetworkMove): void {
       if (isWon || isLost) return;
       send({ type: 'move' });
       save(play.after(move));

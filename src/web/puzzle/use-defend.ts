@@ -2,9 +2,9 @@
 
 import { useMachine } from '@xstate/react';
 import { useEffect, useMemo } from 'react';
-import { type Design, getInitialDesign, getTryMove, isAttack, listDesigns } from '#/course/puzzles/defend';
+import { type Defence, getInitialDefence, getTryMove, isAttack, listDefences } from '#/course/puzzles/defend';
 import { failsTrial, judgeDay } from '#/course/puzzles/outcome';
-import { getTrialResults, isSolvedBy, isSoundDesign } from '#/course/puzzles/solution';
+import { getTrialResults, isSolvedBy, isSoundDefence } from '#/course/puzzles/solution';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import type { ProtocolModule } from '#/engine/contracts';
 import { getScene } from '#/engine/presentation/scenes';
@@ -17,15 +17,15 @@ import { useDeferredSlide } from './use-deferred-slide';
 import { usePendingResult } from './use-pending-result';
 import { type TrialRun, useTrial } from './use-trial';
 
-/** The trials after a design's first repeat much of it, so they play faster. */
+/** The trials after a defence's first repeat much of it, so they play faster. */
 const MAX_LATER_TRIAL_MS = 4_500;
 
 /** Returns the index of the trial that shows what is wrong with a system that starts without any of the options. */
 function findUnfixedTrial(puzzle: DefendPuzzle, module: ProtocolModule): number {
-  const design = getInitialDesign(puzzle);
-  if (design.id || puzzle.viewpoint || puzzle.trials.length === 1) return 0;
+  const defence = getInitialDefence(puzzle);
+  if (defence.id || puzzle.viewpoint || puzzle.trials.length === 1) return 0;
   const index = puzzle.trials.findIndex(
-    (trial) => isAttack(trial) || failsTrial(trial, judgeDay(puzzle, module, design, trial)),
+    (trial) => isAttack(trial) || failsTrial(trial, judgeDay(puzzle, module, defence, trial)),
   );
   return Math.max(0, index);
 }
@@ -33,40 +33,40 @@ function findUnfixedTrial(puzzle: DefendPuzzle, module: ProtocolModule): number 
 export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
   const { loaded, saved, onChange, onPendingChange, startsWithSolution } = props;
   const { puzzle, module, solution } = loaded;
-  const designs = useMemo(() => listDesigns(puzzle), [puzzle]);
+  const defences = useMemo(() => listDefences(puzzle), [puzzle]);
   const tried = saved.moves.flatMap(
-    (move) => designs.find((design) => move === design.id || move === getTryMove(puzzle, design)) ?? [],
+    (move) => defences.find((defence) => move === defence.id || move === getTryMove(puzzle, defence)) ?? [],
   );
   const unfixedTrialIndex = useMemo(() => findUnfixedTrial(puzzle, module), [puzzle, module]);
   const isSolved = isSolvedBy(loaded, saved.moves);
-  const solutionDesign = designs.find(({ id }) => id === solution.moves[0]) as Design;
+  const solutionDefence = defences.find(({ id }) => id === solution.moves[0]) as Defence;
 
-  /** A design that fails goes straight to its failure. One that holds plays every trial. Two worlds play at once. */
-  function planTest(design: Design, firstIndex?: number) {
-    const results = getTrialResults(solution, design.id);
+  /** A defence that fails goes straight to its failure. One that holds plays every trial. Two worlds play at once. */
+  function planTest(defence: Defence, firstIndex?: number) {
+    const results = getTrialResults(solution, defence.id);
     const failure = results.findIndex(({ holds }) => !holds);
     const needed = failure < 0 ? [...results.keys()] : [failure];
     const trialIndex = firstIndex ?? (needed[0] as number);
     const isDecided = puzzle.viewpoint || !results[trialIndex]?.holds;
-    const showing: Showing = { design, trialIndex, part: 'run' };
+    const showing: Showing = { defence, trialIndex, part: 'run' };
     return { showing, queue: isDecided ? [] : needed.filter((index) => index !== trialIndex) };
   }
-  function showEnd(design: Design): Showing {
-    const { showing, queue } = planTest(design);
-    return { design, trialIndex: queue.at(-1) ?? showing.trialIndex, part: 'end' };
+  function showEnd(defence: Defence): Showing {
+    const { showing, queue } = planTest(defence);
+    return { defence, trialIndex: queue.at(-1) ?? showing.trialIndex, part: 'end' };
   }
   function showProblem(): Showing {
-    const design = getInitialDesign(puzzle);
+    const defence = getInitialDefence(puzzle);
     return {
-      design,
-      trialIndex: design.id ? showEnd(design).trialIndex : unfixedTrialIndex,
+      defence,
+      trialIndex: defence.id ? showEnd(defence).trialIndex : unfixedTrialIndex,
       part: 'problem',
     };
   }
   function planSolution() {
-    const { showing, queue } = planTest(solutionDesign);
+    const { showing, queue } = planTest(solutionDefence);
     return {
-      showing: { ...(puzzle.isDilemma ? showEnd(solutionDesign) : showing), isSolution: true },
+      showing: { ...(puzzle.isDilemma ? showEnd(solutionDefence) : showing), isSolution: true },
       queue,
     };
   }
@@ -85,7 +85,7 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
   const [latest, send] = useMachine(defendMachine, { input: getInput() });
   const flow = useDeferredSlide(latest, latest.matches('sliding'), getScene(puzzle.scenario, module));
   const { showing, seenTrials } = flow.context;
-  const { design } = showing;
+  const { defence } = showing;
   const isTesting = flow.matches('testing');
   const first = useTrial(loaded, showing, puzzle.viewpoint ? 0 : showing.trialIndex) as TrialRun;
   const second = useTrial(loaded, showing, puzzle.viewpoint ? 1 : null);
@@ -104,7 +104,7 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
   }, [isWinDue, saved, onChange]);
   usePendingResult(isTesting, onPendingChange);
 
-  const skipTest = () => send({ type: 'review', showing: { ...showing, ...showEnd(design) } });
+  const skipTest = () => send({ type: 'showResult', showing: { ...showing, ...showEnd(defence) } });
   // A learner who has seen enough and reads on must still get their win.
   useOnLeave(() => isTesting && playback.state !== 'paused' && skipTest());
   const isLaterTrial = isTesting && seenTrials.length > 0;
@@ -112,14 +112,14 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
     if (isLaterTrial) first.player?.limitDuration(MAX_LATER_TRIAL_MS);
   }, [isLaterTrial, first.player]);
 
-  /** Whether the learner knows how a design does in a trial. Moving on before a test has ended reveals its rest. */
-  function isKnown({ id }: Design, trialIndex: number): boolean {
-    if (id === design.id && isTesting) return seenTrials.includes(trialIndex);
-    if (id === design.id && !flow.matches('choosing')) return true;
-    return tried.some((other) => other.id === id) || (saved.hasGivenUp === true && id === solutionDesign.id);
+  /** Whether the learner knows how a defence does in a trial. Moving on before a test has ended reveals its rest. */
+  function isKnown({ id }: Defence, trialIndex: number): boolean {
+    if (id === defence.id && isTesting) return seenTrials.includes(trialIndex);
+    if (id === defence.id && !flow.matches('choosing')) return true;
+    return tried.some((other) => other.id === id) || (saved.hasGivenUp === true && id === solutionDefence.id);
   }
 
-  function saveTry(chosen: Design): void {
+  function saveTry(chosen: Defence): void {
     const move = getTryMove(puzzle, chosen);
     const known = saved.moves.filter((id) =>
       tried.some((other) => [other.id, getTryMove(puzzle, other)].includes(id)),
@@ -130,15 +130,15 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
   return {
     loaded,
     puzzle,
-    designs,
+    defences,
     flow,
     showing,
     runs,
     tried,
     isSolved,
     isKnown,
-    results: getTrialResults(solution, design.id),
-    isSound: isSoundDesign(solution, design.id),
+    results: getTrialResults(solution, defence.id),
+    isSound: isSoundDefence(solution, defence.id),
     isDamaged: tried.length < saved.moves.length,
     holdsBack: !(
       saved.best ||
@@ -149,23 +149,23 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
     ),
     playback: isTesting ? { ...playback, skip: skipTest } : playback,
     /** @param trialIndex The trial to play first. */
-    test(chosen: Design, trialIndex?: number): void {
+    test(chosen: Defence, trialIndex?: number): void {
       const plan = planTest(chosen, trialIndex);
       const isJudged = puzzle.trials.every((_, index) => isKnown(chosen, index));
-      send(isJudged ? { type: 'review', showing: plan.showing } : { type: 'test', ...plan });
+      send(isJudged ? { type: 'showResult', showing: plan.showing } : { type: 'test', ...plan });
       saveTry(chosen);
     },
-    slide(chosen: Design): void {
+    slide(chosen: Defence): void {
       for (const { player } of runs) player?.pause();
       send({ type: 'slide', showing: showEnd(chosen) });
     },
-    releaseSlider(chosen: Design): void {
-      const isShown = flow.matches('sliding') && chosen.id === design.id;
-      send({ type: 'review', showing: isShown ? showing : showEnd(chosen) });
+    releaseSlider(chosen: Defence): void {
+      const isShown = flow.matches('sliding') && chosen.id === defence.id;
+      send({ type: 'showResult', showing: isShown ? showing : showEnd(chosen) });
       saveTry(chosen);
     },
     declareImpossible(): void {
-      send({ type: 'conclude', showing: showEnd(solutionDesign) });
+      send({ type: 'conclude', showing: showEnd(solutionDefence) });
       onChange({ ...saved, moves: solution.moves });
     },
     showSolution(): void {

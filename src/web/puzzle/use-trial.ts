@@ -1,4 +1,4 @@
-/** Plays one trial of a design: the solver's attack, or a bad day. */
+/** Plays one trial of a defence: the solver's attack, or a bad day. */
 
 import { useMemo } from 'react';
 import { getTrialVariant } from '#/course/puzzles/defend';
@@ -14,12 +14,12 @@ import { getHistory } from './history/get-history';
 import type { HistorySource } from './history/HistoryView';
 import { type Playback, useMovePlayback, useTimedPlayback } from './playback';
 
-function prepareTrial(loaded: LoadedPuzzle<DefendPuzzle>, { design, part }: Showing, index: number) {
+function prepareTrial(loaded: LoadedPuzzle<DefendPuzzle>, { defence, part }: Showing, index: number) {
   const { puzzle, module } = loaded;
   const trial = puzzle.trials[index] as Trial;
   const scenario = { ...puzzle.scenario, runLength: 'fixed' } as const;
-  const setup: RunSetup = { scenario, variant: getTrialVariant(puzzle, design, trial), commands: [] };
-  const attack = findAttack(loaded, design, index);
+  const setup: RunSetup = { scenario, variant: getTrialVariant(puzzle, defence, trial), commands: [] };
+  const attack = findAttack(loaded, defence, index);
   const common = { trial, index, setup, attack };
   if (attack) {
     const outcome = part === 'problem' ? undefined : getTrialOutcome(puzzle, trial, attack.createJudge());
@@ -38,9 +38,9 @@ function prepareTrial(loaded: LoadedPuzzle<DefendPuzzle>, { design, part }: Show
     const atUs = part === 'end' ? (stopUs ?? scenario.stop.atUs) : choiceUs;
     return { ...common, outcome, stopUs, player: createTimedPlayer(setup, module, atUs) };
   };
-  const recorded = getTrialResults(loaded.solution, design.id)[index]?.ending;
+  const recorded = getTrialResults(loaded.solution, defence.id)[index]?.ending;
   if (recorded) return { ...open(recorded), ending: null };
-  const ending = getDayEnding(puzzle, module, design, trial);
+  const ending = getDayEnding(puzzle, module, defence, trial);
   return { ...open(ending), ending };
 }
 

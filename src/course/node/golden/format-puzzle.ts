@@ -11,12 +11,12 @@ import { type CasePlays, getCaseKey } from '../../puzzles/audit-break';
 import { TRY_SEPARATOR } from '../../puzzles/audit-live';
 import { listDeadEndCases, startBreak } from '../../puzzles/break';
 import { findDecidingEvent } from '../../puzzles/deciding-event';
-import { type Design, formatDesign, getTrialVariant, hasSlider, listDesigns } from '../../puzzles/defend';
+import { type Defence, formatDefence, getTrialVariant, hasSlider, listDefences } from '../../puzzles/defend';
 import { describeMoves, formatMove, getToken } from '../../puzzles/describe-play';
 import { CASE_FIELDS } from '../../puzzles/explore-plays';
 import { findAttack } from '../../puzzles/find-attack';
 import { getLiveResult, judgeTry, parseTry, setUpTry } from '../../puzzles/live';
-import { getBreakOutcome, getTrialOutcome, judgeDay, type Outcome } from '../../puzzles/outcome';
+import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '../../puzzles/outcome';
 import type { Play } from '../../puzzles/play';
 import { getTrialResults, type LoadedPuzzle } from '../../puzzles/solution';
 import type { BreakPuzzle, DefendPuzzle, LivePuzzle, Trial } from '../../schema/puzzle';
@@ -59,7 +59,7 @@ function formatNewItems(play: Play, keepNew: NewItemFilter): string[] {
   return [...sentences.map((text) => `  > ${text}`), ...formatChanges([], keepNew(drawPosition(play).marks))];
 }
 
-function formatOutcome({ status, text, reaction, ...cause }: Outcome, play: Play | null): string {
+function formatOutcome({ status, text, reaction, ...cause }: PuzzleOutcome, play: Play | null): string {
   const parts = [`${status} “${text}”`];
   if (reaction) parts.push(`${reaction.person} ${reaction.mood}`);
   if (reaction?.says) parts.push(`“${reaction.says}”`);
@@ -145,9 +145,14 @@ export function formatLive({ puzzle, module }: LoadedPuzzle<LivePuzzle>, plays: 
   ];
 }
 
-function drawTrial(loaded: LoadedPuzzle<DefendPuzzle>, design: Design, trial: Trial, keepNew: NewItemFilter) {
+function drawTrial(
+  loaded: LoadedPuzzle<DefendPuzzle>,
+  defence: Defence,
+  trial: Trial,
+  keepNew: NewItemFilter,
+) {
   const { puzzle, module } = loaded;
-  const attack = findAttack(loaded, design, puzzle.trials.indexOf(trial));
+  const attack = findAttack(loaded, defence, puzzle.trials.indexOf(trial));
   if (attack)
     return {
       attack,
@@ -156,12 +161,12 @@ function drawTrial(loaded: LoadedPuzzle<DefendPuzzle>, design: Design, trial: Tr
       lines: formatNewItems(attack, keepNew),
     };
   const scenario = { ...puzzle.scenario, runLength: 'fixed' } as const;
-  const variant = getTrialVariant(puzzle, design, trial);
+  const variant = getTrialVariant(puzzle, defence, trial);
   const { runHash, end } = drawRun(scenario, module, { variant, commands: [] }, DAY_FRAME_GROWTH);
   return {
     attack,
     runHash,
-    judge: judgeDay(puzzle, module, design, trial),
+    judge: judgeDay(puzzle, module, defence, trial),
     lines: formatChanges([], keepNew(end.marks)),
   };
 }
@@ -171,15 +176,15 @@ function formatDefend(loaded: LoadedPuzzle<DefendPuzzle>): string[] {
   const keepNew = createNewItemFilter();
   const trials = puzzle.trials.flatMap((trial, index) => [
     `## ${trial.title}`,
-    ...listDesigns(puzzle).flatMap((design) => {
-      const { holds, text } = getTrialResults(solution, design.id)[index] ?? {};
-      // Sliders have many designs, so only the first with each wording is drawn.
+    ...listDefences(puzzle).flatMap((defence) => {
+      const { holds, text } = getTrialResults(solution, defence.id)[index] ?? {};
+      // Sliders have many defences, so only the first with each wording is drawn.
       if (hasSlider(puzzle) && keepNew([`${index} ${text?.replace(/[\d.,]+/g, '#')}`]).length === 0)
-        return `${formatDesign(puzzle, design)}: ${holds ? 'holds' : 'fails'}, ${text}`;
-      const { attack, runHash, judge, lines } = drawTrial(loaded, design, trial, keepNew);
+        return `${formatDefence(puzzle, defence)}: ${holds ? 'holds' : 'fails'}, ${text}`;
+      const { attack, runHash, judge, lines } = drawTrial(loaded, defence, trial, keepNew);
       const outcome = formatOutcome(getTrialOutcome(puzzle, trial, judge), attack);
       return [
-        `${formatDesign(puzzle, design)}: #${hash([runHash, text])} ${holds ? 'holds' : 'fails'}, ${outcome}`,
+        `${formatDefence(puzzle, defence)}: #${hash([runHash, text])} ${holds ? 'holds' : 'fails'}, ${outcome}`,
         ...keepNew([`  ${text}`]),
         ...lines,
       ];

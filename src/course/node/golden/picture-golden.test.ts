@@ -2,14 +2,14 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { type ItemResult, passed } from '#/course/verify/verification-result';
 import type { Status } from '#/engine/results/result';
-import { type ItemVerdict, passed } from '../../verify/verdict';
 import { getGoldenPath } from './golden-path';
 import { recordPictureGolden, verifyPictureGolden } from './picture-golden';
 
 const CAPTION = 'Only a crash in between loses the order.';
 
-const createVerdict = (caption: string, between: Status): ItemVerdict => ({
+const createItemResult = (caption: string, between: Status): ItemResult => ({
   lesson: 'shop',
   kind: 'picture',
   id: 'crash',
@@ -28,7 +28,7 @@ const createVerdict = (caption: string, between: Status): ItemVerdict => ({
     })),
   },
 });
-const pinned = createVerdict(CAPTION, 'violated');
+const pinned = createItemResult(CAPTION, 'violated');
 
 const root = mkdtempSync(join(tmpdir(), 'pictures-'));
 mkdirSync(join(root, 'lessons/shop/tests'), { recursive: true });
@@ -43,8 +43,8 @@ it('pins the caption above each different verdict', () => {
 });
 
 it.each([
-  ['a reversed caption', 'shop', [createVerdict('No crash loses the order.', 'violated')]],
-  ['another verdict', 'shop', [createVerdict(CAPTION, 'ok')]],
+  ['a reversed caption', 'shop', [createItemResult('No crash loses the order.', 'violated')]],
+  ['another verdict', 'shop', [createItemResult(CAPTION, 'ok')]],
   ['a new picture', 'shop', [pinned, pinned]],
   ['a deleted picture', 'shop', []],
   ['a missing file', 'other', [pinned]],

@@ -4,13 +4,13 @@
  */
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { failed, type ItemResult, passed } from '#/course/verify/verification-result';
 import {
   type ComputedPicture,
   getFrame,
   listPositions,
   type Position,
 } from '../../pictures/computed-picture';
-import { failed, type ItemVerdict, passed } from '../../verify/verdict';
 import { getGoldenPath } from './golden-path';
 
 /** Of a curve with more points, the file has every fifth and the last. */
@@ -46,11 +46,11 @@ function formatPicture(id: string, picture: ComputedPicture): string {
 }
 
 /** @sideTools */
-export const formatPictures = (verdicts: readonly ItemVerdict[]): string =>
+export const formatPictures = (verdicts: readonly ItemResult[]): string =>
   verdicts.flatMap(({ id, picture }) => (picture ? formatPicture(id, picture) : [])).join('\n');
 
 /** Writes a lesson's `pictures.txt` from the pictures that its verification has computed. */
-export function recordPictureGolden(root: string, lesson: string, verdicts: readonly ItemVerdict[]): void {
+export function recordPictureGolden(root: string, lesson: string, verdicts: readonly ItemResult[]): void {
   writeFileSync(getGoldenPath(root, lesson, 'pictures.txt'), formatPictures(verdicts));
 }
 
@@ -58,8 +58,8 @@ export function recordPictureGolden(root: string, lesson: string, verdicts: read
 export function verifyPictureGolden(
   root: string,
   lesson: string,
-  verdicts: readonly ItemVerdict[],
-): ItemVerdict {
+  verdicts: readonly ItemResult[],
+): ItemResult {
   const path = getGoldenPath(root, lesson, 'pictures.txt');
   const pinned = (existsSync(path) ? readFileSync(path, 'utf8') : '').split(/\r?\n/);
   const actual = formatPictures(verdicts).split('\n');

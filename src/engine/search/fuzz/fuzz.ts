@@ -3,7 +3,7 @@
  * violation proves nothing.
  */
 
-import type { Invocation, Protocol, SimulationConfig, Step } from '#/engine/sim';
+import type { Invocation, Protocol, RunInput, SimulationConfig } from '#/engine/sim';
 import { type CausalSlice, findCausalSlice } from '../shrink/causal-slice';
 import { shrink } from '../shrink/shrink';
 import {
@@ -48,12 +48,12 @@ export interface Counterexample {
   /** The index of the failing schedule; 0 is the fault-free baseline. */
   readonly scheduleIndex: number;
   /** The commands of the original failing run. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly RunInput[];
   readonly trial: FuzzCase;
   /** The minimized run, in which the property stays violated from `violation` until the end. */
   readonly shrunk: {
     readonly trial: FuzzCase;
-    readonly steps: readonly Step[];
+    readonly steps: readonly RunInput[];
     readonly violation: Violation;
     readonly events: number;
     /** The events that cause the violation. Null if only the end of the run shows it. */
@@ -269,7 +269,7 @@ function locateViolation(
   protocol: Protocol,
   { faults }: FuzzCase,
   { properties }: CheckOptions,
-): { readonly steps: readonly Step[]; readonly violation: Violation; readonly events: number } {
+): { readonly steps: readonly RunInput[]; readonly violation: Violation; readonly events: number } {
   const currentViolation: { since: Violation | null } = { since: null };
   const { violation, events, steps } = runTrial(config, protocol, faults, {
     properties,

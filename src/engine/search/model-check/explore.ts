@@ -7,10 +7,10 @@
 import {
   type Choice,
   ChoiceGraph,
+  type Edge,
   type EdgeVisitor,
   type HistoryEvent,
   type HistoryScope,
-  type Move,
   SimulationError,
   type UntimedSimulation,
   type View,
@@ -185,9 +185,9 @@ class Explorer implements EdgeVisitor {
   private readonly symmetry: SymmetryReduction | null = null;
   /** Enumerates a state's edges, with or without partial-order reduction. */
   private readonly edgeSource: Pick<ChoiceGraph, 'visitEdges'>;
-  /** By state: its parent in the search tree, and the move from there. */
+  /** By state: its parent in the search tree, and the edge from there. */
   private readonly parents: number[] = [];
-  private readonly moves: (Move | null)[] = [];
+  private readonly parentEdges: (Edge | null)[] = [];
   /**
    * By state: the size of its orbit, the set of states that are symmetric to it. Empty without symmetry
    * reduction.
@@ -283,22 +283,22 @@ class Explorer implements EdgeVisitor {
     else this.complete = false;
   }
 
-  onEdge(move: Move): void {
-    if (this.isWithinDepth) this.addState(move);
-    else this.goalChecker?.addEdge(this.current, -1, move.choice);
+  onEdge(edge: Edge): void {
+    if (this.isWithinDepth) this.addState(edge);
+    else this.goalChecker?.addEdge(this.current, -1, edge.choice);
   }
 
   onSelfLoop(): void {}
 
-  private addState(move: Move | null): void {
+  private addState(edge: Edge | null): void {
     const representative = this.symmetry?.canonicalize(this.graph.next);
     const state = this.states.add(representative?.row ?? this.graph.next, this.options.states);
     // -2 means that the table is full, and -1 that the state was already in it.
     if (state === -2) this.complete = false;
-    if (this.goalChecker && move) this.goalChecker.addEdge(this.current, this.states.lastId, move.choice);
+    if (this.goalChecker && edge) this.goalChecker.addEdge(this.current, this.states.lastId, edge.choice);
     if (state < 0) return;
     this.parents.push(this.current);
-    this.moves.push(move);
+    this.parentEdges.push(edge);
     if (representative) this.orbitSizes.push(representative.orbitSize);
   }
 
@@ -346,10 +346,10 @@ class Explorer implements EdgeVisitor {
     const chain: number[] = [];
     for (let id = state; id > 0; id = this.parents[id] as number) chain.push(id);
     const getAncestorRows = () => chain.map((id) => this.getRow(this.parents[id] as number));
-    const moves = this.symmetry
-      ? this.symmetry.reconstructMoves(row ?? this.getRow(state), getAncestorRows())
-      : chain.map((id) => this.moves[id] as Move);
-    return this.graph.toChoices(moves.reverse());
+    const pathEdges = this.symmetry
+      ? this.symmetry.reconstructEdges(row ?? this.getRow(state), getAncestorRows())
+      : chain.map((id) => this.parentEdges[id] as Edge);
+    return this.graph.toChoices(pathEdges.reverse());
   }
 
   private getRow(state: number): Int32Array {

@@ -122,18 +122,18 @@ export class PartialOrderReduction {
   /** Like `ChoiceGraph.visitEdges`, but restricted to the smallest persistent set that makes progress. */
   visitEdges(states: Int32Array, offset: number, edges: EdgeVisitor): number {
     const { graph } = this;
-    let moveCount = 0;
+    let edgeCount = 0;
     const countingVisitor: EdgeVisitor = {
-      onEdge: (move) => {
-        moveCount++;
-        edges.onEdge(move);
+      onEdge: (edge) => {
+        edgeCount++;
+        edges.onEdge(edge);
       },
       onSelfLoop: () => edges.onSelfLoop(),
     };
     for (const nodeMask of this.getPersistentSets(states, offset)) {
       // A set with only self-loops makes no progress, so try the next one.
       const count = graph.visitEdges(states, offset, countingVisitor, nodeMask);
-      if (moveCount > 0) return count;
+      if (edgeCount > 0) return count;
     }
     return graph.visitEdges(states, offset, edges);
   }

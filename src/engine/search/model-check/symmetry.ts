@@ -4,7 +4,7 @@
  * start in equivalent states, and every handler must commute with swapping their names.
  */
 
-import { type ChoiceGraph, type Move, type NodeSwap, SimulationError } from '#/engine/sim';
+import { type ChoiceGraph, type Edge, type NodeSwap, SimulationError } from '#/engine/sim';
 
 /** Declares groups of interchangeable nodes, and the state keys whose arrays are unordered sets. */
 export interface Symmetry {
@@ -140,29 +140,29 @@ export class SymmetryReduction {
   }
 
   /**
-   * Reconstructs the moves to a specific member of an orbit, last move first.
+   * Reconstructs the edges to a specific member of an orbit, last edge first.
    * @param ancestors The representatives on the path, last first.
    */
-  reconstructMoves(row: Int32Array, ancestors: readonly Int32Array[]): Move[] {
-    const moves: Move[] = [];
+  reconstructEdges(row: Int32Array, ancestors: readonly Int32Array[]): Edge[] {
+    const pathEdges: Edge[] = [];
     let target = row;
     for (const representative of ancestors) {
-      const step = this.findMoveTo(target, this.getOrbit(representative));
-      moves.push(step.move);
+      const step = this.findEdgeTo(target, this.getOrbit(representative));
+      pathEdges.push(step.edge);
       target = step.from;
     }
-    return moves;
+    return pathEdges;
   }
 
-  private findMoveTo(row: Int32Array, from: readonly Int32Array[]): { from: Int32Array; move: Move } {
+  private findEdgeTo(row: Int32Array, from: readonly Int32Array[]): { from: Int32Array; edge: Edge } {
     const { next } = this.graph;
     for (const state of from) {
-      let foundMove: Move | null = null;
-      const onEdge = (move: Move) => {
-        if (foundMove === null && next.every((n, i) => n === row[i])) foundMove = move;
+      let foundEdge: Edge | null = null;
+      const onEdge = (edge: Edge) => {
+        if (foundEdge === null && next.every((n, i) => n === row[i])) foundEdge = edge;
       };
       this.graph.visitEdges(state, 0, { onEdge, onSelfLoop: () => {} });
-      if (foundMove !== null) return { from: state, move: foundMove };
+      if (foundEdge !== null) return { from: state, edge: foundEdge };
     }
     throw new SimulationError('Internal error: no state in the orbit leads to the next state on the path.');
   }

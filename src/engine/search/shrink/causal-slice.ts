@@ -13,9 +13,9 @@ import {
   type Json,
   type NodeView,
   type Protocol,
+  type RunInput,
   Simulation,
   type SimulationConfig,
-  type Step,
   type View,
 } from '#/engine/sim';
 import type { Property, TrialRun, Violation } from '../trial';
@@ -48,7 +48,7 @@ type NodeHistory = { readonly event: number; readonly node: NodeView }[];
 export function findCausalSlice(
   config: SimulationConfig,
   protocol: Protocol,
-  steps: readonly Step[],
+  steps: readonly RunInput[],
   { index }: Violation,
   property: Property,
 ): CausalSlice | null {
@@ -103,7 +103,7 @@ function holdsOrUndecided(property: Property, run: TrialRun): boolean {
 function replayWithHistories(
   config: SimulationConfig,
   protocol: Protocol,
-  steps: readonly Step[],
+  steps: readonly RunInput[],
   index: number,
 ) {
   const history: HistoryEvent[] = [];
@@ -122,14 +122,14 @@ function replayWithHistories(
   const initialNodes = simulation.view().nodes;
   recordNodes(0);
   for (
-    let [stepIndex, entryCount] = [0, simulation.trace.length];
+    let [inputIndex, entryCount] = [0, simulation.trace.length];
     simulation.index < index;
     entryCount = simulation.trace.length
   ) {
-    const step = steps[stepIndex];
-    if (step?.index === simulation.index) {
-      simulation.apply(step.command, step.at);
-      stepIndex++;
+    const input = steps[inputIndex];
+    if (input?.index === simulation.index) {
+      simulation.apply(input.command, input.at);
+      inputIndex++;
     } else if (!simulation.next()) break;
     recordNodes(entryCount);
   }

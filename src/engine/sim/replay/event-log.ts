@@ -1,5 +1,5 @@
 /**
- * The data of a recording: its steps, its retained trace, and the checkpoints used for seeking. A
+ * The data of a recording: its inputs, its retained trace, and the checkpoints used for seeking. A
  * position is a count of events, and the frontier is the furthest position simulated so far.
  */
 
@@ -10,8 +10,11 @@ import type { HistoryEvent } from '../trace/run-history';
 import type { Micros } from '../values';
 import { SortedColumn } from './sorted-column';
 
-/** An input to a run: a command that is applied after `index` events, at a virtual time. */
-export interface Step {
+/**
+ * An input to a run: a command that is applied after `index` events, at a virtual time.
+ * Fields that list inputs are called `steps`, as in share links and saved runs.
+ */
+export interface RunInput {
   readonly index: number;
   readonly at: Micros;
   readonly command: Command;
@@ -27,9 +30,9 @@ export interface Checkpoint {
 }
 
 export interface EventLog {
-  readonly steps: Step[];
-  /** True if `Recording.forgetBefore` has dropped steps, so that the run can't be replayed from its start. */
-  hasForgottenSteps: boolean;
+  readonly steps: RunInput[];
+  /** True if `Recording.forgetBefore` has dropped inputs, so that the run can't be replayed from its start. */
+  hasForgottenInputs: boolean;
   /** The entries up to the frontier. Long runs retain only a suffix; see `firstEntryId`. */
   readonly trace: Entry[];
   /** Entries that are retained even after `trace` is trimmed; see `isPinned`. */
@@ -62,7 +65,7 @@ export function createEventLog(
 ): EventLog {
   return {
     steps: [],
-    hasForgottenSteps: false,
+    hasForgottenInputs: false,
     trace: [...trace],
     pinnedEntries: trace.filter(isPinned),
     history: [...history],
@@ -81,8 +84,8 @@ export function createEventLog(
  */
 export function sliceEventLog(from: EventLog, index: number, trace: Entry[], foldState: unknown): EventLog {
   return {
-    steps: from.steps.filter((step) => step.index < index),
-    hasForgottenSteps: from.hasForgottenSteps,
+    steps: from.steps.filter((input) => input.index < index),
+    hasForgottenInputs: from.hasForgottenInputs,
     trace,
     pinnedEntries: from.pinnedEntries.filter((entry) => entry.event <= index),
     history: from.history.filter(({ event }) => event <= index),

@@ -20,7 +20,7 @@ import {
   type EventLog,
   findCheckpoint,
   isCheckpointDue,
-  type Step,
+  type RunInput,
   sliceEventLog,
 } from './event-log';
 import { rebuild, replayTo, TraceReplayer } from './replay';
@@ -31,7 +31,7 @@ const MAX_REPLAYED_ENTRIES = 10_000;
 
 export interface RecordingOptions {
   /** Steps to replay, for example from a share link. */
-  readonly steps?: readonly Step[];
+  readonly steps?: readonly RunInput[];
   /** Retains between `window` and twice that many entries. Defaults to all entries. */
   readonly window?: number;
 }
@@ -40,8 +40,8 @@ export interface RecordingOptions {
 interface Retention {
   compactHistory(events: readonly HistoryEvent[]): readonly HistoryEvent[];
   compactPinnedEntries(entries: readonly Entry[]): readonly Entry[];
-  /** All steps are kept while there are at most this many. */
-  readonly maxSteps: number;
+  /** All inputs are kept while there are at most this many. */
+  readonly maxInputs: number;
 }
 
 export interface RunEnding {
@@ -72,17 +72,17 @@ export class Recording<S = unknown> {
     const history: HistoryEvent[] = [];
     const simulation = this.createSimulation(history);
     this.log = createEventLog(simulation.trace, history, simulation.checkpoint());
-    for (const step of options.steps ?? []) this.replayStep(step);
+    for (const input of options.steps ?? []) this.replayInput(input);
   }
 
   /** The commands that were applied, in order. */
-  get steps(): readonly Step[] {
+  get steps(): readonly RunInput[] {
     return this.log.steps;
   }
 
-  /** True if `forgetBefore` has dropped steps, so that the run can't be replayed from its start. */
-  get hasForgottenSteps(): boolean {
-    return this.log.hasForgottenSteps;
+  /** True if `forgetBefore` has dropped inputs, so that the run can't be replayed from its start. */
+  get hasForgottenInputs(): boolean {
+    return this.log.hasForgottenInputs;
   }
 
   /** The entries up to the frontier. A long run retains only the latest; see `firstEntryId`. */
@@ -126,9 +126,9 @@ export class Recording<S = unknown> {
     history.unshift(...retention.compactHistory(history.splice(0, countOld(history))));
     const oldEntries = pinnedEntries.splice(0, countOld(pinnedEntries));
     log.pinnedEntries = [...retention.compactPinnedEntries(oldEntries), ...pinnedEntries];
-    if (log.hasForgottenSteps || steps.length > retention.maxSteps) {
-      const dropped = steps.splice(0, steps.findLastIndex((step) => step.index < cut) + 1);
-      log.hasForgottenSteps ||= dropped.length > 0;
+    if (log.hasForgottenInputs || steps.length > retention.maxInputs) {
+      const dropped = steps.splice(0, steps.findLastIndex((input) => input.index < cut) + 1);
+      log.hasForgottenInputs ||= dropped.length > 0;
     }
   }
 
@@ -339,7 +339,7 @@ export class Recording<S = unknown> {
     const { log } = this;
     if (index < this.frontier()) this.truncate(index);
     try {
-      this.replayStep({ index, at, command });
+      this.replayInput({ index, at, command });
     } catch (error) {
       this.replaceLog(log);
       throw error;
@@ -361,16 +361,16 @@ export class Recording<S = unknown> {
   }
 
   /**
-   * Advances to a step and applies it.
-   * @throws {SimulationError} If the step does not fit the run.
+   * Advances to an input and applies it.
+   * @throws {SimulationError} If the input does not fit the run.
    */
-  private replayStep(step: Step): void {
-    const missing = step.index - this.frontier();
-    if (missing > 0 && this.advance(MAX_TIME_US, missing) < step.index)
-      throw new SimulationError(`The run ends before its step at event ${step.index}.`);
+  private replayInput(input: RunInput): void {
+    const missing = input.index - this.frontier();
+    if (missing > 0 && this.advance(MAX_TIME_US, missing) < input.index)
+      throw new SimulationError(`The run ends before its step at event ${input.index}.`);
     this.withFrontier((simulation) => {
-      simulation.apply(step.command, step.at);
-      this.log.steps.push(step);
+      simulation.apply(input.command, input.at);
+      this.log.steps.push(input);
       this.recordEvent(simulation);
     });
   }

@@ -1,4 +1,4 @@
-/** Replays a recorded run by running its events and reapplying its steps. */
+/** Replays a recorded run by running its events and reapplying its inputs. */
 
 import { SimulationError } from '../errors';
 import type { Simulation } from '../runtime/simulation';
@@ -7,17 +7,17 @@ import { type EventLog, findCheckpoint } from './event-log';
 
 /** Advances a simulation, which must be at a position of this log, to position `index`. */
 export function replayTo(simulation: Simulation, log: EventLog, index: number): void {
-  let stepIndex = log.steps.findIndex((step) => step.index >= simulation.index);
-  if (stepIndex < 0) stepIndex = log.steps.length;
+  let inputIndex = log.steps.findIndex((input) => input.index >= simulation.index);
+  if (inputIndex < 0) inputIndex = log.steps.length;
   while (simulation.index < index) {
-    const step = log.steps[stepIndex];
-    if (step?.index !== simulation.index) {
+    const input = log.steps[inputIndex];
+    if (input?.index !== simulation.index) {
       if (!simulation.next())
         throw new SimulationError(`Replaying stopped at event ${simulation.index} of ${index}.`);
       continue;
     }
-    simulation.apply(step.command, step.at);
-    stepIndex++;
+    simulation.apply(input.command, input.at);
+    inputIndex++;
   }
 }
 

@@ -7,11 +7,11 @@ import { nodeId } from '../values';
 import { Simulation } from './simulation';
 
 const a = nodeId('a');
-const step = fc.record({ name: fc.nat(40), delayUs: fc.nat(400), cancels: fc.boolean() });
-type Step = { name: number; delayUs: number; cancels: boolean };
+const action = fc.record({ name: fc.nat(40), delayUs: fc.nat(400), cancels: fc.boolean() });
+type TimerAction = { name: number; delayUs: number; cancels: boolean };
 
-/** Creates a node that executes the next step every 10 µs. */
-function createRun(steps: readonly Step[]): Simulation {
+/** Creates a node that executes the next action every 10 µs. */
+function createRun(actions: readonly TimerAction[]): Simulation {
   const protocol: Protocol = {
     name: 'timers',
     assumes: [],
@@ -24,7 +24,7 @@ function createRun(steps: readonly Step[]): Simulation {
         },
         onTimer(ctx, state: { nth: number }, { name }) {
           if (name !== 'step') return;
-          const next = steps[state.nth++];
+          const next = actions[state.nth++];
           if (next === undefined) return;
           if (next.cancels) ctx.cancel(`t${next.name}`);
           else ctx.after(`t${next.name}`, next.delayUs);
@@ -37,7 +37,7 @@ function createRun(steps: readonly Step[]): Simulation {
 }
 
 /** Reference model: computes when each timer fires. */
-function getExpectedFirings(steps: readonly Step[]): string[] {
+function getExpectedFirings(actions: readonly TimerAction[]): string[] {
   const fired: string[] = [];
   let pending: { name: number; at: number }[] = [];
   const fireUntil = (at: number, inclusive: boolean): void => {
@@ -45,7 +45,7 @@ function getExpectedFirings(steps: readonly Step[]): string[] {
     pending = pending.filter((t) => !due.includes(t));
     fired.push(...due.map((t) => `${t.at} t${t.name}`));
   };
-  steps.forEach(({ name, delayUs, cancels }, i) => {
+  actions.forEach(({ name, delayUs, cancels }, i) => {
     const now = 10 * (i + 1);
     fireUntil(now, true);
     pending = pending.filter((t) => t.name !== name);
@@ -57,9 +57,9 @@ function getExpectedFirings(steps: readonly Step[]): string[] {
 
 it('fires timers at the same times as the reference model', () => {
   fc.assert(
-    fc.property(fc.array(step, { minLength: 30, maxLength: 200 }), (steps) => {
-      // Avoid ties between steps and timers, whose order depends on which was set first.
-      const tieFreeSteps = steps.map((s) => ({ ...s, delayUs: s.delayUs * 10 + 5 }));
+    fc.property(fc.array(action, { minLength: 30, maxLength: 200 }), (actions) => {
+      // Avoid ties between actions and timers, whose order depends on which was set first.
+      const tieFreeSteps = actions.map((s) => ({ ...s, delayUs: s.delayUs * 10 + 5 }));
       const run = createRun(tieFreeSteps).run();
       const fired = run.trace.flatMap((e) =>
         e.type === 'timer fired' && e.name !== 'step' ? [`${e.at} ${e.name}`] : [],
@@ -71,9 +71,9 @@ it('fires timers at the same times as the reference model', () => {
 
 it('continues identically after a JSON round trip mid-run', () => {
   fc.assert(
-    fc.property(fc.array(step, { minLength: 60, maxLength: 200 }), fc.nat(60), (steps, at) => {
-      const original = createRun(steps).run();
-      const restored = createRun(steps);
+    fc.property(fc.array(action, { minLength: 60, maxLength: 200 }), fc.nat(60), (actions, at) => {
+      const original = createRun(actions).run();
+      const restored = createRun(actions);
       for (let i = 0; i < at; i++) restored.next();
       restored.restore(JSON.parse(JSON.stringify(restored.checkpoint()))).run();
       expect(restored.digest).toBe(original.digest);

@@ -5,7 +5,7 @@
 
 import { type Command, VERBS, type Verb } from '../faults/command';
 import type { Protocol } from '../protocol';
-import type { Step } from '../replay/event-log';
+import type { RunInput } from '../replay/event-log';
 import type { Simulation } from '../runtime/simulation';
 import type { NodeId } from '../values';
 import type { NodeView, View } from '../view';
@@ -137,23 +137,23 @@ export function selectTime(now: number, next: number | null, intervention: Inter
   return now + Math.floor((gap * (intervention.detail % 5)) / 4);
 }
 
-/** Applies interventions, calling `onPosition` at every position. Returns the steps needed to replay the run. */
+/** Applies interventions, calling `onPosition` at every position. Returns the inputs needed to replay the run. */
 export function applyInterventions(
   simulation: Simulation,
   interventions: readonly Intervention[],
   onPosition: (simulation: Simulation) => void = () => {},
-): readonly Step[] {
-  const steps: Step[] = [];
+): readonly RunInput[] {
+  const inputs: RunInput[] = [];
   onPosition(simulation);
   for (const intervention of interventions) {
     for (let remaining = intervention.events; remaining > 0 && simulation.next(); remaining--)
       onPosition(simulation);
     const command = selectCommand(simulation.view(), simulation.core.protocol, intervention);
     const at = selectTime(simulation.now, simulation.nextAt(), intervention);
-    steps.push({ index: simulation.index, at, command });
+    inputs.push({ index: simulation.index, at, command });
     simulation.apply(command, at);
     onPosition(simulation);
   }
   for (let remaining = 40; remaining > 0 && simulation.next(); remaining--) onPosition(simulation);
-  return steps;
+  return inputs;
 }

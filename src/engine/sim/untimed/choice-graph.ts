@@ -87,14 +87,14 @@ class HistoryInterner {
  * A choice that can be reused in any state, because its message is identified by content rather than by
  * sequence number.
  */
-export interface Move {
+export interface Edge {
   readonly choice: Choice;
   /** The interned message id, or −1. */
   readonly message: number;
 }
 
 interface Transition {
-  readonly move: Move;
+  readonly edge: Edge;
   /** The id of the node's state after the transition. */
   readonly to: number;
   /** The id of the multiset of messages sent; 0 if there are none. */
@@ -106,8 +106,8 @@ interface Transition {
 /** Receives the outgoing edges of a state. */
 export interface EdgeVisitor {
   /** Called with the target state in `graph.next`, which is overwritten afterwards. */
-  onEdge(move: Move): void;
-  /** Called for a move that leaves the state unchanged. */
+  onEdge(edge: Edge): void;
+  /** Called for an edge that leaves the state unchanged. */
   onSelfLoop(): void;
 }
 
@@ -127,8 +127,8 @@ export class ChoiceGraph {
   private seq = 0;
   private readonly localTransitions: (readonly Transition[] | undefined)[] = [];
   private readonly deliveryTransitions: Map<number, readonly Transition[]>[] = [];
-  private readonly loseMoves: Move[] = [];
-  private readonly duplicateMoves: Move[] = [];
+  private readonly loseEdges: Edge[] = [];
+  private readonly duplicateEdges: Edge[] = [];
   /** Every handler run so far. The message id is −1 for timers, calls and restarts. */
   readonly handlers: (readonly [nodeStateId: number, messageId: number])[] = [];
 
@@ -192,7 +192,7 @@ export class ChoiceGraph {
         count += this.visitNetworkFault(
           interner.remove(inFlightId, messageId),
           nodeCount + 1,
-          this.getLoseMove(messageId),
+          this.getLoseEdge(messageId),
           edges,
         );
       }
@@ -200,7 +200,7 @@ export class ChoiceGraph {
         count += this.visitNetworkFault(
           interner.union(inFlightId, interner.internMultiset([messageId])),
           nodeCount + 2,
-          this.getDuplicateMove(messageId),
+          this.getDuplicateEdge(messageId),
           edges,
         );
       }
@@ -243,7 +243,7 @@ export class ChoiceGraph {
     next[nodeCount] = nextInFlightId;
     next[nodeCount + 3] = crashes + transition.crashes;
     next[nodeCount + 4] = this.histories.append(history, transition.historySegment);
-    edges.onEdge(transition.move);
+    edges.onEdge(transition.edge);
     next[nodeIndex] = nodeStateId;
     next[nodeCount] = inFlightId;
     next[nodeCount + 3] = crashes;
@@ -255,14 +255,14 @@ export class ChoiceGraph {
   private visitNetworkFault(
     nextInFlightId: number,
     budgetColumn: number,
-    move: Move,
+    edge: Edge,
     edges: EdgeVisitor,
   ): number {
     const { next, nodeCount } = this;
     const inFlightId = next[nodeCount] as number;
     next[nodeCount] = nextInFlightId;
     (next[budgetColumn] as number)++;
-    edges.onEdge(move);
+    edges.onEdge(edge);
     next[nodeCount] = inFlightId;
     (next[budgetColumn] as number)--;
     return 1;
@@ -332,7 +332,7 @@ export class ChoiceGraph {
         this.seq = nextState.seq;
         const sent = nextState.queue.filter(isMessage).map((m) => this.interner.internMessage(m));
         transitions.push({
-          move: { choice, message },
+          edge: { choice, message },
           to: this.interner.internNode(nextState, nodeIndex),
           // With redelivery, the delivered message is still queued, but the handler did not send it.
           sends: this.interner.internMultiset(sent.filter((m) => m !== message)),
@@ -405,20 +405,20 @@ export class ChoiceGraph {
     return `the handler of ${name} for ${kind} from ${names[from]}`;
   }
 
-  private getLoseMove(messageId: number): Move {
-    this.loseMoves[messageId] ??= {
+  private getLoseEdge(messageId: number): Edge {
+    this.loseEdges[messageId] ??= {
       choice: { do: 'lose', message: this.getMessageName(messageId) },
       message: messageId,
     };
-    return this.loseMoves[messageId] as Move;
+    return this.loseEdges[messageId] as Edge;
   }
 
-  private getDuplicateMove(messageId: number): Move {
-    this.duplicateMoves[messageId] ??= {
+  private getDuplicateEdge(messageId: number): Edge {
+    this.duplicateEdges[messageId] ??= {
       choice: { do: 'duplicate', message: this.getMessageName(messageId) },
       message: messageId,
     };
-    return this.duplicateMoves[messageId] as Move;
+    return this.duplicateEdges[messageId] as Edge;
   }
 
   private getMessageName(messageId: number) {
@@ -455,10 +455,10 @@ export class ChoiceGraph {
     return this.histories.getEvents(states[offset + this.width - 1] as number);
   }
 
-  /** Converts moves to choices that can be replayed in order from the initial state. */
-  toChoices(moves: readonly Move[]): readonly Choice[] {
+  /** Converts edges to choices that can be replayed in order from the initial state. */
+  toChoices(pathEdges: readonly Edge[]): readonly Choice[] {
     const { core } = this.simulation.restore(this.base);
-    return moves.map(({ choice: template, message }) => {
+    return pathEdges.map(({ choice: template, message }) => {
       let choice = template;
       if (message >= 0 && 'message' in template) {
         const key = getMessageKey(this.interner.messages[message] as InFlightMessage);

@@ -10,7 +10,7 @@ import { lessonData } from '#/course/schema/lesson';
 import type { ComponentUsage } from '#/course/verify/component-usage';
 import { validatePictureUsages, verifyPicture } from '#/course/verify/pictures';
 import { ScenarioRunner } from '#/course/verify/scenario-runner';
-import { failIfAny, failOnThrow, type ItemVerdict } from '#/course/verify/verdict';
+import { failIfAny, failOnThrow, type ItemResult } from '#/course/verify/verification-result';
 import type { ProtocolModule } from '#/engine/contracts';
 import { scenario as scenarioSchema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
@@ -28,7 +28,7 @@ interface RawGuide {
 }
 
 /**
- * Returns a verdict for the page, and one for each picture, with an id such as `raft-reads/noOp`.
+ * Returns a result for the page, and one for each picture, with an id such as `raft-reads/noOp`.
  * @param lessonScenario What a picture runs unless it names one of the Lab's scenarios.
  * @param module The protocol of all these scenarios.
  */
@@ -38,7 +38,7 @@ export function verifyGuide(
   usages: readonly ComponentUsage[],
   lessonScenario: unknown,
   module: ProtocolModule,
-): readonly ItemVerdict[] {
+): readonly ItemResult[] {
   const errors = [
     ...usages
       .filter(({ component }) => component !== 'Picture')
@@ -56,7 +56,7 @@ export function verifyGuide(
   return [
     { lesson, kind: 'page', id: file, ...failIfAny(errors, 'The guide shows each of its pictures.') },
     ...Object.entries(pictures).map(
-      ([name, definition]): ItemVerdict => ({
+      ([name, definition]): ItemResult => ({
         lesson,
         kind: 'picture',
         id: `${slug}/${name}`,
@@ -67,8 +67,8 @@ export function verifyGuide(
 }
 
 /** Verifies the guides of all stages. */
-export async function verifyAllGuides(): Promise<ItemVerdict[]> {
-  const verdicts: ItemVerdict[] = [];
+export async function verifyAllGuides(): Promise<ItemResult[]> {
+  const results: ItemResult[] = [];
   for (const { slug, lesson, stage, folder, path } of await loadExercises()) {
     if (stage === null) continue;
     const content = await loadRawContent(projectRoot, lesson);
@@ -80,7 +80,7 @@ export async function verifyAllGuides(): Promise<ItemVerdict[]> {
       scenarios: new Map(content.scenarios.map(({ source, data }) => [basename(source, '.ts'), data])),
     };
     const { components } = await parseOutline(readFileSync(join(path, 'guide.mdx'), 'utf8'), guide.file);
-    verdicts.push(...verifyGuide(lesson, guide, components, scenario, await loadProtocol(scenario.protocol)));
+    results.push(...verifyGuide(lesson, guide, components, scenario, await loadProtocol(scenario.protocol)));
   }
-  return verdicts;
+  return results;
 }

@@ -56,7 +56,7 @@ export type Action =
   | 'clients reach all'
   | 'repair';
 
-export interface Move {
+export interface AdversaryMove {
   readonly on: Trigger;
   readonly action: Action;
   /** A random number that selects another server and a crash point. */
@@ -88,7 +88,7 @@ const DOWNTIME_US = 10_000;
 /** Shorter than a usual heartbeat interval, so that later messages overtake the delayed ones. */
 const DELAY_WINDOW_US = 80_000;
 const MAX_JITTER_US = 250_000;
-const LAST_MOVE: Move = { on: 'apply', action: 'repair', selector: 0, durationUs: 0 };
+const LAST_MOVE: AdversaryMove = { on: 'apply', action: 'repair', selector: 0, durationUs: 0 };
 
 const isDiskWrite = (entry: Entry) => entry.type === 'persisted' && !entry.key.startsWith(RESERVED_PREFIX);
 
@@ -134,7 +134,7 @@ function changeCuts(before: readonly LinkRef[], after: readonly LinkRef[]): Comm
 
 /** Plays moves in order, and then ends every fault. One instance serves one run. */
 export class LeaderAdversary implements Adversary {
-  private readonly moves: Move[];
+  private readonly moves: AdversaryMove[];
   private seenEntries = 0;
   private waitingSince: Micros = 0;
   private leader: NodeId | null = null;
@@ -149,7 +149,7 @@ export class LeaderAdversary implements Adversary {
 
   constructor(
     private readonly cluster: Cluster,
-    moves: readonly Move[],
+    moves: readonly AdversaryMove[],
   ) {
     this.moves = moves.length > 0 ? [...moves, LAST_MOVE] : [];
   }
@@ -241,7 +241,7 @@ export class LeaderAdversary implements Adversary {
     return commands;
   }
 
-  private play({ action, selector, durationUs }: Move, node: NodeId, now: Micros): FaultEvent[] {
+  private play({ action, selector, durationUs }: AdversaryMove, node: NodeId, now: Micros): FaultEvent[] {
     const { servers, crashPoints, winPoint } = this.cluster;
     const peers = servers.filter((id) => id !== node);
     const [peer, otherPeer] = (selector % 2 === 0 ? peers : peers.toReversed()) as [NodeId, NodeId];

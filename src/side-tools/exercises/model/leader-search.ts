@@ -11,10 +11,10 @@ import { oneWay } from './author';
 import { judgeTrial, type TrialResult } from './judge-trial';
 import {
   type Action,
+  type AdversaryMove,
   type Cluster,
   findCrashPoints,
   LeaderAdversary,
-  type Move,
   type Trigger,
 } from './leader-adversary';
 import type { Program } from './program';
@@ -22,7 +22,7 @@ import { type FaultModel, generateWorkload } from './random-workload';
 import type { NamedTrial } from './test-part';
 
 interface Plan extends FuzzCase {
-  readonly moves: readonly Move[];
+  readonly moves: readonly AdversaryMove[];
 }
 
 /** Moves that belong together, without their random numbers. */
@@ -147,7 +147,7 @@ const SLACK_US = 500_000;
 /** Without an early move, the later ones meet other timings. So a shorter plan is also tried with these seeds. */
 const SHRINK_SEEDS = [1, 2];
 
-const toMoves = (rng: Rng, pattern: Pattern): Move[] =>
+const toMoves = (rng: Rng, pattern: Pattern): AdversaryMove[] =>
   pattern.map(([on, action, maxWaitMs]) => ({
     on,
     action,

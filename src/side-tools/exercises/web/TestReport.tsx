@@ -57,7 +57,7 @@ function formatUnfinishedTitle(result: { readonly line: number | null; readonly 
   return 'The test could not finish';
 }
 
-function Verdict({
+function TestSummary({
   result,
   passedRuns,
   next,
@@ -119,7 +119,7 @@ export function TestReport({ status, source, next }: Props) {
         {status.state === 'testing' && <p className="visually-hidden">Testing.</p>}
         {status.state === 'stopped' && <p>The test was stopped.</p>}
         {status.state === 'finished' && (
-          <Verdict result={status.result} passedRuns={status.passedRuns} next={next} />
+          <TestSummary result={status.result} passedRuns={status.passedRuns} next={next} />
         )}
       </div>
       {status.state === 'finished' && status.source !== source && (

@@ -5,7 +5,7 @@
 
 import wasmUrl from '@jitl/quickjs-wasmfile-release-sync/wasm?url';
 import { computeFailureTable, type FailureTable } from '#/engine/analysis/failure-table';
-import type { Step } from '#/engine/sim';
+import type { RunInput } from '#/engine/sim';
 import type { JobContext } from '#/web/workers/jobs';
 import { CodeError } from '../model/code-error';
 import { debugRun } from '../model/debugger/debug-run';
@@ -125,7 +125,10 @@ function getParts(program: Program, { seed }: TestRequest): TestPart[] {
   return parts;
 }
 
-function runToEnd<Step, Result>(steps: Generator<Step, Result>, onStep?: (step: Step) => void): Result {
+function runToEnd<RunInput, Result>(
+  steps: Generator<RunInput, Result>,
+  onStep?: (step: RunInput) => void,
+): Result {
   for (;;) {
     const next = watch(() => steps.next());
     if (next.done) return next.value;
@@ -209,7 +212,7 @@ export const record = (
 
 /** Describes a run for the debugger. `steps` replaces `run.steps`. */
 export const debug = (
-  request: CodeRequest & { run: ExerciseRun; steps: readonly Step[] },
+  request: CodeRequest & { run: ExerciseRun; steps: readonly RunInput[] },
   { report }: JobContext<null>,
 ) =>
   withProgram(
@@ -220,7 +223,7 @@ export const debug = (
 
 /** Says which of these steps cause the result of their run. */
 export const explain = (
-  { steps, ...request }: CodeRequest & { run: ExerciseRun; steps: readonly Step[] },
+  { steps, ...request }: CodeRequest & { run: ExerciseRun; steps: readonly RunInput[] },
   { report }: JobContext<null>,
 ) =>
   withProgram(

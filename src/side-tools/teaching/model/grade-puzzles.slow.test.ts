@@ -1,10 +1,10 @@
 import { range } from 'd3-array';
 import { assert, describe, expect, it } from 'vitest';
 import { loadCoursePuzzles } from '#/course/puzzles/course-puzzles.fixture';
-import { getTryMove, listDesigns } from '#/course/puzzles/defend';
+import { getTryMove, listDefences } from '#/course/puzzles/defend';
 import { findSlider } from '#/course/puzzles/live';
 import { MAX_MOVES } from '#/course/puzzles/play-limits';
-import { isSoundDesign, type LoadedPuzzle } from '#/course/puzzles/solution';
+import { isSoundDefence, type LoadedPuzzle } from '#/course/puzzles/solution';
 import { gradeWork } from './grade-work';
 import { SUBMISSION_FORMAT } from './submission';
 
@@ -75,11 +75,11 @@ it.each(puzzles.filter(({ puzzle }) => puzzle.kind === 'defend'))(
   async (loaded) => {
     const { puzzle, solution } = loaded;
     assert(puzzle.kind === 'defend');
-    const designs = listDesigns(puzzle);
-    const tries = designs
-      .filter(({ id }) => !isSoundDesign(solution, id))
-      .map((design) => getTryMove(puzzle, design));
-    expect(designs.length).toBeLessThanOrEqual(MAX_MOVES);
+    const defences = listDefences(puzzle);
+    const tries = defences
+      .filter(({ id }) => !isSoundDefence(solution, id))
+      .map((defence) => getTryMove(puzzle, defence));
+    expect(defences.length).toBeLessThanOrEqual(MAX_MOVES);
     expect(await getScore(loaded, [...tries, '__proto__'])).toBe(0);
     expect(await getScore(loaded, [...tries, ...solution.moves])).toBe(1);
   },

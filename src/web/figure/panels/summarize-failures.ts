@@ -4,10 +4,10 @@ import type { FailureTable } from '#/engine/analysis/failure-table';
 import type { Harm } from '#/engine/contracts';
 import { type DisplayStatus, getDisplayStatus, type Result } from '#/engine/results/result';
 
-type Outcome = Harm | Exclude<DisplayStatus, 'running' | 'violated'>;
+type FaultImpact = Harm | Exclude<DisplayStatus, 'running' | 'violated'>;
 
 /** What one fault does, and what several do. Worst first. */
-const PHRASES: Readonly<Record<Outcome, readonly [string, string]>> = {
+const PHRASES: Readonly<Record<FaultImpact, readonly [string, string]>> = {
   wrong: ['gives a wrong result', 'give a wrong result'],
   lost: ['loses work', 'lose work'],
   stuck: ['leaves the system stuck', 'leave the system stuck'],

@@ -17,7 +17,7 @@ import { findResumeIndex, getLevelDestination } from './puzzle-order';
 
 const MOVE_MS = 750;
 
-type Step =
+type OpeningPhase =
   | { readonly type: 'checkout' | 'silence' }
   | { readonly type: 'reveal'; readonly stuck: StuckMessage; readonly paysAgain: boolean };
 
@@ -61,7 +61,7 @@ function ResumeLink() {
 }
 
 export function GamePage({ start }: { start: Play }) {
-  const [step, setStep] = useState<Step>({ type: 'checkout' });
+  const [step, setStep] = useState<OpeningPhase>({ type: 'checkout' });
   const { play, isPlaying, playTo } = useScriptedPlay(start);
   const firstLevelPath = getLevelDestination(0).to;
 

@@ -1,6 +1,6 @@
 /** The runs of the game's opening, in which the learner is the customer. */
 import { ManualNetwork } from '#/course/puzzles/manual-network';
-import type { Outcome } from '#/course/puzzles/outcome';
+import type { PuzzleOutcome } from '#/course/puzzles/outcome';
 import { Play } from '#/course/puzzles/play';
 import { invoke, second } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
@@ -58,12 +58,12 @@ export function describeOpening(stuck: StuckMessage, paysAgain: boolean): { titl
 }
 
 /** Says what a run has charged, and points at the message that is stuck. */
-export function getOpeningOutcome(play: Play): Outcome {
+export function getOpeningOutcome(play: Play): PuzzleOutcome {
   const charges = play.createJudge().getValue({ number: 'charges' });
   return { ...getOutcome(charges ?? 0), decidedBy: [{ type: 'sent' }] };
 }
 
-function getOutcome(charges: number): Outcome {
+function getOutcome(charges: number): PuzzleOutcome {
   const text = `$${PRICE * charges} charged for a $${PRICE} pizza`;
   if (charges === 0) return { text: 'No payment, so no pizza', status: 'degraded' };
   if (charges === 1) return { text, status: 'ok' };

@@ -12,7 +12,7 @@ import styles from './ReviewPage.module.css';
 import { SessionView } from './SessionView';
 import { TopicPractice } from './TopicPractice';
 import { type ReviewPlan, useReviewPlan } from './use-review-plan';
-import { getSectionPath, type Step, useSession } from './use-session';
+import { getSectionPath, type SessionQuestion, useSession } from './use-session';
 
 function formatWait(days: number): string {
   if (days === Infinity) return 'Finish a lesson, and its questions come back here.';
@@ -54,7 +54,7 @@ function Today({
   );
 }
 
-function SectionsToReread({ missed }: { missed: readonly Step[] }) {
+function SectionsToReread({ missed }: { missed: readonly SessionQuestion[] }) {
   return (
     <TileGroup id="reread" title="Worth another look" description="These sections explain what you missed.">
       {lessons.flatMap(({ slug, term }) =>

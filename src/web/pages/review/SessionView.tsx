@@ -16,7 +16,7 @@ import { Button, CloseIcon, IconButton } from '#/web/ui';
 import { loadPool } from './load-pools';
 import { getCardKey, getResult } from './practice-answers';
 import styles from './SessionView.module.css';
-import { countSteps, getSectionPath, type Session, type Step } from './use-session';
+import { countSteps, getSectionPath, type Session, type SessionQuestion } from './use-session';
 
 const TITLES = { 'final-test': 'Test', review: 'Review' } as const;
 
@@ -52,7 +52,7 @@ interface QuestionStepProps extends SessionViewProps {
 function QuestionStep({ mode, session, onChange, next, onPendingChange }: QuestionStepProps) {
   const { steps, index } = session;
   const { path } = useRouteContext();
-  const step = steps[index] as Step;
+  const step = steps[index] as SessionQuestion;
   const { slug, questionId } = step;
   const [loaded, setLoaded] = useState<Awaited<ReturnType<typeof loadStep>>>();
   useEffect(() => {

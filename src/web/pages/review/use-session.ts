@@ -9,13 +9,13 @@ import type { SavedResponses } from '#/web/question';
 import { useEntrySnapshot } from '#/web/ui';
 import type { SelectedQuestion } from './select-questions';
 
-export interface Step extends SelectedQuestion {
+export interface SessionQuestion extends SelectedQuestion {
   readonly saved: SavedResponses;
   readonly result: FirstAttemptResult | null;
 }
 
 export interface Session {
-  readonly steps: readonly Step[];
+  readonly steps: readonly SessionQuestion[];
   /** In the final test, these follow the questions. Their plays are in the progress. */
   readonly breaks?: readonly ListedPuzzle[];
   /** The current question or Break, or their total once the session is over. */

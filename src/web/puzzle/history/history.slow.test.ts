@@ -2,7 +2,7 @@ import { assert, expect, test } from 'vitest';
 import { startBreak } from '#/course/puzzles/break';
 import { loadCoursePuzzle, loadCoursePuzzles } from '#/course/puzzles/course-puzzles.fixture';
 import { findDecidingEvent } from '#/course/puzzles/deciding-event';
-import { listDesigns } from '#/course/puzzles/defend';
+import { listDefences } from '#/course/puzzles/defend';
 import { findAttack } from '#/course/puzzles/find-attack';
 import { getBreakOutcome, getTrialOutcome } from '#/course/puzzles/outcome';
 import { getTrialResults, type LoadedPuzzle } from '#/course/puzzles/solution';
@@ -16,20 +16,21 @@ import { drawLoad } from './draw-load';
 import { drawExcerpt, drawMoves } from './draw-messages';
 import { getHistory } from './get-history';
 
-/** Lists a Break's solution, or the attacks that defeat a Defend's designs. */
+/** Lists a Break's solution, or the attacks that defeat a Defend's defences. */
 function listWins({ puzzle, module, solution }: LoadedPuzzle) {
   if (!module || puzzle.kind === 'live') return [];
   if (puzzle.kind === 'break') {
     const play = startBreak(puzzle, module).replay(solution.moves);
     return [{ id: puzzle.id, play, outcome: getBreakOutcome(puzzle, play) }];
   }
-  return listDesigns(puzzle).flatMap((design) =>
+  return listDefences(puzzle).flatMap((defence) =>
     puzzle.trials.flatMap((trial, i) => {
       const play =
-        getTrialResults(solution, design.id)[i]?.moves && findAttack({ puzzle, module, solution }, design, i);
+        getTrialResults(solution, defence.id)[i]?.moves &&
+        findAttack({ puzzle, module, solution }, defence, i);
       return play
         ? {
-            id: `${puzzle.id}, ${design.id}`,
+            id: `${puzzle.id}, ${defence.id}`,
             play,
             outcome: getTrialOutcome(puzzle, trial, play.createJudge()),
           }
@@ -63,10 +64,10 @@ test('draws a dropped message as lost', async () => {
 
 test('charts a long queue that has emptied by the end of its run', async () => {
   const { puzzle, module } = await loadCoursePuzzle<DefendPuzzle>('cascading', 'recover-without-help');
-  const design = listDesigns(puzzle).find(({ id }) => id === 'never 200');
-  assert(design && puzzle.trials[0]);
+  const defence = listDefences(puzzle).find(({ id }) => id === 'never 200');
+  assert(defence && puzzle.trials[0]);
   const runner = { scenario: puzzle.scenario, module };
-  const ending = getDayEnding(puzzle, module, design, puzzle.trials[0]);
+  const ending = getDayEnding(puzzle, module, defence, puzzle.trials[0]);
   const { end } = ending;
   expect(getHistory(ending).kind).toBe('chart');
   const queue =
@@ -87,8 +88,8 @@ function expectPicture(ending: TimedEnding): void {
 test('has a chart or a short diagram for every scripted day', async () => {
   for (const { puzzle, module } of await loadCoursePuzzles()) {
     if (!module || puzzle.kind !== 'defend') continue;
-    for (const design of listDesigns(puzzle).slice(0, 2))
-      for (const trial of puzzle.trials) expectPicture(getDayEnding(puzzle, module, design, trial));
+    for (const defence of listDefences(puzzle).slice(0, 2))
+      for (const trial of puzzle.trials) expectPicture(getDayEnding(puzzle, module, defence, trial));
   }
 });
 

@@ -4,7 +4,7 @@ import { useEffect, useMemo } from 'react';
 import type { ProtocolModule } from '#/engine/contracts';
 import { createPlaygroundScenario } from '#/engine/scenario/playground-scenario';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
-import type { Step } from '#/engine/sim';
+import type { RunInput } from '#/engine/sim';
 import { Figure, type FigurePart, KnobEffectProvider, type ShareSource } from '#/web/figure';
 import { animationTicker, nullTicker, Player, type PlayerOptions } from '#/web/player';
 import { useMediaQuery } from '#/web/ui';
@@ -14,7 +14,7 @@ export interface ScenarioFigureProps {
   scenario: Scenario;
   module: ProtocolModule;
   variant?: Variant;
-  steps?: readonly Step[];
+  steps?: readonly RunInput[];
   /** The initial position. Defaults to the scenario's opening. */
   opening?: PlayerOptions['opening'] | undefined;
   /** Offers every fault and setting, not only those of the scenario. */
@@ -31,7 +31,7 @@ export interface ScenarioFigureProps {
 }
 
 const DEFAULT_VARIANT: Variant = {};
-const NO_STEPS: readonly Step[] = [];
+const NO_STEPS: readonly RunInput[] = [];
 
 export function ScenarioFigure({
   scenario,

@@ -1,10 +1,10 @@
 /** Computes the last frame of a puzzle's solution. */
 
 import { startBreak } from '#/course/puzzles/break';
-import { type Design, formatDesign, getInitialDesign, listDesigns } from '#/course/puzzles/defend';
+import { type Defence, formatDefence, getInitialDefence, listDefences } from '#/course/puzzles/defend';
 import { findAttack } from '#/course/puzzles/find-attack';
 import { getLiveResult, judgeTry, parseTry, setUpTry } from '#/course/puzzles/live';
-import { getBreakOutcome, getTrialOutcome, type Outcome } from '#/course/puzzles/outcome';
+import { getBreakOutcome, getTrialOutcome, type PuzzleOutcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import { getTrialResults, type LoadedPuzzle } from '#/course/puzzles/solution';
 import { getDayEnding } from '#/course/puzzles/timed-ending';
@@ -14,19 +14,19 @@ import { createPlayPlayer } from '#/web/puzzle/create-play-player';
 import { createTimedPlayer } from '#/web/puzzle/create-timed-player';
 
 interface SolutionStill {
-  /** Names a Defend's trial, and in a dilemma the design too. */
+  /** Names a Defend's trial, and in a dilemma the defence too. */
   readonly label?: string;
   /** Stands at the frame. */
   readonly run: Player;
   /** Set if messages are delivered by hand. */
   readonly play?: Play;
-  readonly outcome: Outcome;
+  readonly outcome: PuzzleOutcome;
 }
 
-function getTrialStill(loaded: LoadedPuzzle<DefendPuzzle>, design: Design, trial: Trial): SolutionStill {
+function getTrialStill(loaded: LoadedPuzzle<DefendPuzzle>, defence: Defence, trial: Trial): SolutionStill {
   const { puzzle, module } = loaded;
-  const label = puzzle.isDilemma ? `${trial.title} · ${formatDesign(puzzle, design)}` : trial.title;
-  const attack = findAttack(loaded, design, puzzle.trials.indexOf(trial));
+  const label = puzzle.isDilemma ? `${trial.title} · ${formatDefence(puzzle, defence)}` : trial.title;
+  const attack = findAttack(loaded, defence, puzzle.trials.indexOf(trial));
   if (attack)
     return {
       label,
@@ -34,7 +34,7 @@ function getTrialStill(loaded: LoadedPuzzle<DefendPuzzle>, design: Design, trial
       play: attack,
       outcome: getTrialOutcome(puzzle, trial, attack.createJudge()),
     };
-  const { setup, stopUs, outcome } = getDayEnding(puzzle, module, design, trial);
+  const { setup, stopUs, outcome } = getDayEnding(puzzle, module, defence, trial);
   const scenario = { ...setup.scenario, runLength: 'fixed' } as const;
   const run = createTimedPlayer(
     { scenario, variant: setup.variant, commands: [] },
@@ -46,27 +46,27 @@ function getTrialStill(loaded: LoadedPuzzle<DefendPuzzle>, design: Design, trial
 
 function listDefendStills(loaded: LoadedPuzzle<DefendPuzzle>, title?: string): readonly SolutionStill[] {
   const { puzzle, solution } = loaded;
-  const designs = listDesigns(puzzle);
-  const fails = ({ id }: Design, trial: Trial) =>
+  const defences = listDefences(puzzle);
+  const fails = ({ id }: Defence, trial: Trial) =>
     getTrialResults(solution, id)[puzzle.trials.indexOf(trial)]?.holds === false;
   const trials = puzzle.trials.filter((trial) => title === undefined || trial.title === title);
   if (puzzle.isDilemma)
     return trials.flatMap((trial) => {
-      const loser = designs.find((design) => fails(design, trial));
+      const loser = defences.find((defence) => fails(defence, trial));
       return loser ? getTrialStill(loaded, loser, trial) : [];
     });
-  const winner = designs.find(({ id }) => id === solution.moves.at(-1));
+  const winner = defences.find(({ id }) => id === solution.moves.at(-1));
   if (!winner) throw new Error(`The recorded solution of ${puzzle.id} is out of date.`);
-  const fixed = [getInitialDesign(puzzle), ...designs].flatMap((design) =>
-    trials.filter((trial) => fails(design, trial)),
+  const fixed = [getInitialDefence(puzzle), ...defences].flatMap((defence) =>
+    trials.filter((trial) => fails(defence, trial)),
   );
   const shown = puzzle.viewpoint || title ? trials : fixed.slice(0, 1);
   return shown.map((trial) => getTrialStill(loaded, winner, trial));
 }
 
 /**
- * Returns how a solution ends. A Defend shows its winning design in the first trial that needed a fix, or in both of
- * two worlds. A dilemma shows each trial with the first design that fails it.
+ * Returns how a solution ends. A Defend shows its winning defence in the first trial that needed a fix, or in both of
+ * two worlds. A dilemma shows each trial with the first defence that fails it.
  * @param trialTitle Shows only this trial of a Defend.
  * @throws If the recorded solution doesn't fit the puzzle.
  */

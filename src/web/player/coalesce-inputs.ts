@@ -3,7 +3,7 @@
  * in between, the last one alone produces the same run.
  */
 
-import type { Command, Step } from '#/engine/sim';
+import type { Command, RunInput } from '#/engine/sim';
 import { getLinkDelay } from './fault-schedule';
 
 const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
@@ -49,26 +49,26 @@ export function replaces(next: Command, previous: Command, isSimultaneous: boole
   }
 }
 
-const supersedes = (next: Step, previous: Step): boolean =>
+const supersedes = (next: RunInput, previous: RunInput): boolean =>
   next.index === previous.index + 1 &&
   // A delay also holds up the messages in flight, which the next command doesn't take back.
   getLinkDelay(previous.command) === null &&
   replaces(next.command, previous.command, next.at === previous.at);
 
 /**
- * Drops each step that the next one supersedes, and renumbers the rest. Returns the same array if nothing is
+ * Drops each input that the next one supersedes, and renumbers the rest. Returns the same array if nothing is
  * dropped.
  */
-export function coalesceSteps<S extends Step>(steps: readonly S[]): readonly S[] {
+export function coalesceInputs<S extends RunInput>(inputs: readonly S[]): readonly S[] {
   const result: S[] = [];
   let droppedCount = 0;
-  for (const step of steps) {
-    const shifted = droppedCount === 0 ? step : { ...step, index: step.index - droppedCount };
+  for (const input of inputs) {
+    const shifted = droppedCount === 0 ? input : { ...input, index: input.index - droppedCount };
     const previous = result.at(-1);
     if (previous && supersedes(shifted, previous)) {
       droppedCount++;
       result[result.length - 1] = { ...shifted, index: previous.index };
     } else result.push(shifted);
   }
-  return droppedCount === 0 ? steps : result;
+  return droppedCount === 0 ? inputs : result;
 }

@@ -1,7 +1,7 @@
 /** The controls of a Defend, with the results of its tests. */
 
 import { type ReactNode, useMemo } from 'react';
-import { changeDesign, type Design, hasSingleChoice } from '#/course/puzzles/defend';
+import { changeDefence, type Defence, hasSingleChoice } from '#/course/puzzles/defend';
 import { findAttack } from '#/course/puzzles/find-attack';
 import { getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
 import { getTrialResults } from '#/course/puzzles/solution';
@@ -29,29 +29,29 @@ interface ControlProps {
 }
 
 interface TestProps extends ControlProps {
-  design: Design;
+  defence: Defence;
   index: number;
 }
 
-const getLabel = ({ options }: Design) => options[0]?.label ?? '';
-const hasLongLabels = (designs: readonly Design[]) =>
-  designs.some((design) => getLabel(design).length > MAX_SHORT_LABEL_LENGTH);
-const isPicked = ({ showing, flow }: DefendState, { id }: Design) =>
-  showing.design.id === id && !flow.matches('concluded');
+const getLabel = ({ options }: Defence) => options[0]?.label ?? '';
+const hasLongLabels = (defences: readonly Defence[]) =>
+  defences.some((defence) => getLabel(defence).length > MAX_SHORT_LABEL_LENGTH);
+const isPicked = ({ showing, flow }: DefendState, { id }: Defence) =>
+  showing.defence.id === id && !flow.matches('concluded');
 
-/** Plays one trial of a design, and shows its result once that is known. */
-function TestButton({ state, design, index, children }: TestProps & { children: ReactNode }) {
-  const result = state.isKnown(design, index)
-    ? getTrialResults(state.loaded.solution, design.id)[index]
+/** Plays one trial of a defence, and shows its result once that is known. */
+function TestButton({ state, defence, index, children }: TestProps & { children: ReactNode }) {
+  const result = state.isKnown(defence, index)
+    ? getTrialResults(state.loaded.solution, defence.id)[index]
     : undefined;
   return (
     <button
       type="button"
       className={cx(styles.test, result && (result.holds ? styles.passed : styles.failed))}
-      aria-current={isPicked(state, design) && state.showing.trialIndex === index}
+      aria-current={isPicked(state, defence) && state.showing.trialIndex === index}
       data-part="test"
-      disabled={design.options.length === 0}
-      onClick={() => state.test(design, index)}
+      disabled={defence.options.length === 0}
+      onClick={() => state.test(defence, index)}
     >
       {result ? <TrialMark holds={result.holds} /> : <VisuallyHidden>Not tested: </VisuallyHidden>}
       {children}
@@ -59,34 +59,34 @@ function TestButton({ state, design, index, children }: TestProps & { children: 
   );
 }
 
-function CellText({ state, design, index }: TestProps) {
+function CellText({ state, defence, index }: TestProps) {
   const { puzzle, module, solution } = state.loaded;
   const text = useMemo(() => {
     const trial = puzzle.trials[index] as Trial;
-    const attack = findAttack({ puzzle, module, solution }, design, index);
-    return getTrialOutcome(puzzle, trial, attack?.createJudge() ?? judgeDay(puzzle, module, design, trial))
+    const attack = findAttack({ puzzle, module, solution }, defence, index);
+    return getTrialOutcome(puzzle, trial, attack?.createJudge() ?? judgeDay(puzzle, module, defence, trial))
       .text;
-  }, [puzzle, module, solution, design, index]);
+  }, [puzzle, module, solution, defence, index]);
   return text.length > MAX_CELL_LENGTH ? <VisuallyHidden>{text}</VisuallyHidden> : attachUnits(text);
 }
 
-function DesignButton({ state, design }: Omit<TestProps, 'index'>) {
+function DefenceButton({ state, defence }: Omit<TestProps, 'index'>) {
   return (
     <OptionButton
-      isPicked={isPicked(state, design)}
-      data-design={design.id}
-      onClick={() => state.test(design)}
+      isPicked={isPicked(state, defence)}
+      data-defence={defence.id}
+      onClick={() => state.test(defence)}
     >
-      {attachUnits(getLabel(design))}
+      {attachUnits(getLabel(defence))}
     </OptionButton>
   );
 }
 
-/** A row for each design, and a column for each trial. */
+/** A row for each defence, and a column for each trial. */
 function TestGrid({ state }: ControlProps) {
-  const { puzzle, designs } = state;
+  const { puzzle, defences } = state;
   return (
-    <table className={cx(styles.grid, hasLongLabels(designs) && styles.longLabels)}>
+    <table className={cx(styles.grid, hasLongLabels(defences) && styles.longLabels)}>
       <thead>
         <tr>
           <th scope="col">{puzzle.choices[0]?.label}</th>
@@ -98,16 +98,16 @@ function TestGrid({ state }: ControlProps) {
         </tr>
       </thead>
       <tbody>
-        {designs.map((design) => (
-          <tr key={design.id}>
+        {defences.map((defence) => (
+          <tr key={defence.id}>
             <th scope="row">
-              <DesignButton state={state} design={design} />
+              <DefenceButton state={state} defence={defence} />
             </th>
             {puzzle.trials.map(({ title }, index) => (
               <td key={title}>
-                <TestButton state={state} design={design} index={index}>
-                  {state.isKnown(design, index) ? (
-                    <CellText state={state} design={design} index={index} />
+                <TestButton state={state} defence={defence} index={index}>
+                  {state.isKnown(defence, index) ? (
+                    <CellText state={state} defence={defence} index={index} />
                   ) : (
                     '?'
                   )}
@@ -123,10 +123,10 @@ function TestGrid({ state }: ControlProps) {
 
 function ChoiceControl({ state, choice, index }: ControlProps & { choice: Choice; index: number }) {
   const { label, options, isSlider } = choice;
-  const { design } = state.showing;
-  const picked = options.findIndex(({ id }) => id === design.options[index]?.id);
+  const { defence } = state.showing;
+  const picked = options.findIndex(({ id }) => id === defence.options[index]?.id);
   const getOption = (stop: number) => options[stop] as Choice['options'][number];
-  const withOption = (stop: number) => changeDesign(design, index, getOption(stop));
+  const withOption = (stop: number) => changeDefence(defence, index, getOption(stop));
   if (isSlider) {
     return (
       <div className={styles.slider}>
@@ -159,8 +159,8 @@ function ChoiceControl({ state, choice, index }: ControlProps & { choice: Choice
   );
 }
 
-export function DesignControls({ state }: ControlProps) {
-  const { puzzle, designs, flow, showing } = state;
+export function DefenceControls({ state }: ControlProps) {
+  const { puzzle, defences, flow, showing } = state;
   const { choices, trials, viewpoint, isDilemma } = puzzle;
   const isPhone = useMediaQuery(PHONE_QUERY);
   const listsTrials = trials.length > 1 && !viewpoint;
@@ -176,13 +176,13 @@ export function DesignControls({ state }: ControlProps) {
   const tests = listsTrials && (
     <fieldset className={styles.group} aria-label="Tests">
       {trials.map(({ title, limits }, index) => (
-        <TestButton key={title} state={state} design={showing.design} index={index}>
+        <TestButton key={title} state={state} defence={showing.defence} index={index}>
           {attachUnits(title)}{' '}
           {limits?.map((limit, i) => (
             <span key={limit.label} className={styles.limit}>
               {formatLimit(
                 limit,
-                state.isKnown(showing.design, index) ? state.results[index]?.values?.[i] : null,
+                state.isKnown(showing.defence, index) ? state.results[index]?.values?.[i] : null,
               )}
             </span>
           ))}
@@ -202,7 +202,7 @@ export function DesignControls({ state }: ControlProps) {
     );
   }
   const isSceneCompact = getScene(puzzle.scenario, state.loaded.module).size !== undefined;
-  const isGridTooTall = isPhone && designs.length + (isDilemma ? 1 : 0) > MAX_PHONE_ROWS;
+  const isGridTooTall = isPhone && defences.length + (isDilemma ? 1 : 0) > MAX_PHONE_ROWS;
   if (listsTrials && isSceneCompact && !isGridTooTall) {
     return (
       <>
@@ -214,11 +214,11 @@ export function DesignControls({ state }: ControlProps) {
   return (
     <>
       <fieldset
-        className={cx(styles.group, !viewpoint && hasLongLabels(designs) && styles.pairs)}
+        className={cx(styles.group, !viewpoint && hasLongLabels(defences) && styles.pairs)}
         aria-label={choices[0]?.label}
       >
-        {designs.map((design) => (
-          <DesignButton key={design.id} state={state} design={design} />
+        {defences.map((defence) => (
+          <DefenceButton key={defence.id} state={state} defence={defence} />
         ))}
         {impossible}
       </fieldset>

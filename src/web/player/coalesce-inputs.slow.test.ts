@@ -4,12 +4,12 @@ import { createKnobCommand, type Scalar } from '#/engine/scenario/knobs';
 import { createPlaygroundScenario } from '#/engine/scenario/playground-scenario';
 import { scenario } from '#/engine/scenario/schema/scenario';
 import { openLink } from '#/engine/share-links/open';
-import type { Micros, Step, View } from '#/engine/sim';
+import type { Micros, RunInput, View } from '#/engine/sim';
 import { getCaseCount } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import callData from '#/protocols/rpc/scenarios/call';
 import { loadScenario } from '#/protocols/scenarios.fixture';
-import { coalesceSteps, createShareLink, loadSavedRun, nullTicker, Player, toSavedRun } from './index';
+import { coalesceInputs, createShareLink, loadSavedRun, nullTicker, Player, toSavedRun } from './index';
 import { seekToEnd } from './seek-to-end.fixture';
 
 /**
@@ -24,7 +24,7 @@ const getKnobSetters = (player: Player) =>
       setValue: (value: Scalar) => player.dispatch(createKnobCommand(knob, value, player.view())),
     }));
 
-const createSetStep = (index: number, at: number, value: number, param = 'queueCapacity'): Step => ({
+const createSetStep = (index: number, at: number, value: number, param = 'queueCapacity'): RunInput => ({
   index,
   at,
   command: { verb: 'set', param, value },
@@ -33,7 +33,7 @@ const createSetStep = (index: number, at: number, value: number, param = 'queueC
 describe('coalesceSteps', () => {
   it('drops superseded commands and renumbers the rest', () => {
     expect(
-      coalesceSteps([
+      coalesceInputs([
         createSetStep(3, 5, 1),
         createSetStep(4, 5, 2),
         createSetStep(5, 6, 3),
@@ -52,13 +52,13 @@ describe('coalesceSteps', () => {
     [
       'the commands are relative',
       [5, 6].map(
-        (index): Step => ({ index, at: 9, command: { verb: 'clock', node: 'a' as never, stepUs: 1 } }),
+        (index): RunInput => ({ index, at: 9, command: { verb: 'clock', node: 'a' as never, stepUs: 1 } }),
       ),
     ],
     [
       'time has passed on the clock',
       [5, 6].map(
-        (index): Step => ({
+        (index): RunInput => ({
           index,
           at: index,
           command: { verb: 'slow', node: 'a' as never, factor: index },
@@ -66,7 +66,7 @@ describe('coalesceSteps', () => {
       ),
     ],
   ])('keeps all steps when %s', (_title, steps) => {
-    expect(coalesceSteps(steps)).toBe(steps);
+    expect(coalesceInputs(steps)).toBe(steps);
   });
 });
 
@@ -112,7 +112,7 @@ it.each(['call', 'service', 'clock-store', 'raft-three'] as const)(
         }
         const { steps } = player.recording;
         const replayed = createPlayer();
-        replayed.load(coalesceSteps(steps), {});
+        replayed.load(coalesceInputs(steps), {});
         const end = parsed.stop.atUs / 3;
         player.seek(end);
         replayed.seek(end);
