@@ -47,7 +47,7 @@ function formatBound({ maxMessageCopies, maxNumber }: Program, bound: Bound): st
     case 'executions':
       return `a flow runs at most ${MAX_EXECUTIONS} times at once for one user`;
     case 'copies':
-      return `a queue keeps at most ${maxMessageCopies} copies of a message. Check whether a flow publishes for ever`;
+      return `a queue keeps at most ${maxMessageCopies} copies of a message. Retries can queue more, and so can a flow that publishes in a loop`;
     case 'numbers':
       return `numbers stay between -${maxNumber} and ${maxNumber}`;
   }

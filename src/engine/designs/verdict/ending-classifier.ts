@@ -4,8 +4,18 @@
  */
 
 import { isReservedValue } from '../compile-flow';
-import { NO_USER, type Slot } from '../program';
-import { listFactItems, listFacts, lookUp, matchesFacts, type Property } from '../promises';
+import { listExpiries } from '../moves';
+import { NO_USER, type Program, type Slot } from '../program';
+import {
+  listBrokenAtEnd,
+  listBrokenBeforeExpiry,
+  listBrokenInvariants,
+  listFactItems,
+  listFacts,
+  lookUp,
+  matchesFacts,
+  type Property,
+} from '../promises';
 import type { Answer, Fact } from '../schema';
 import type { State } from '../state';
 import type { Ending } from './endings';
@@ -22,7 +32,7 @@ export type Severity = (typeof SEVERITIES)[number];
 export interface Finding {
   readonly key: string;
   readonly severity: Severity;
-  /** All that a minor one differs in. Undefined if its work only waits for a lease. */
+  /** All that a minor one differs in. */
   readonly difference?: 'refusal' | 'lease' | 'token';
   readonly ending: Ending;
   readonly view: View;
@@ -38,6 +48,11 @@ const MAX_COMBINED_ROWS = 4;
 /** Starts with the empty subset. */
 const listSubsets = (slots: readonly number[]): number[][] =>
   slots.reduce<number[][]>((subsets, slot) => subsets.flatMap((subset) => [subset, [...subset, slot]]), [[]]);
+
+/** Whether a run without failures may not end in this state. */
+export const breaksPromise = (program: Program, state: State): boolean =>
+  listBrokenInvariants(program, state).length + listBrokenBeforeExpiry(program, state).length > 0 ||
+  (listExpiries(state).length === 0 && listBrokenAtEnd(program, state, 0).length > 0);
 
 /** Returns a view in which the users who weren't served were refused. */
 function refuseUnserved(view: View): View {
@@ -119,6 +134,9 @@ export class EndingClassifier {
     const isAmong = (others: readonly View[], wanted: readonly Fact[]) =>
       others.some((other) => reader.matches(other, wanted));
     if (isAmong(comparable, [...order, ...facts])) return undefined;
+    // An order whose own good day breaks a promise can't be the standard.
+    if (isAmong(comparable, facts) && breaksPromise(reader.program, this.findNearestGoodDay(view, []).state))
+      return undefined;
 
     // A refusal, token or lease is the title only if nothing worse has happened.
     const lenient = [...comparable, ...comparable.map(refuseUnserved)];
@@ -134,7 +152,10 @@ export class EndingClassifier {
     const pattern = this.findPattern(view, essentials, lenient);
     const expiring = reader.listStored({ state: view.state, user: NO_USER }, true);
     const isWaitingForLease = ending.isBeforeExpiry && expiring.every((item) => reader.isLease(item));
-    return this.createFinding(isWaitingForLease ? 'minor' : 'unexpected', ending, view, [
+    // What follows the expiry is an ending of its own.
+    if (isWaitingForLease)
+      return { ...this.createFinding('minor', ending, view, pattern), key: 'lease', difference: 'lease' };
+    return this.createFinding('unexpected', ending, view, [
       ...pattern,
       ...this.listOtherRepeats(essentials, pattern, comparable),
     ]);

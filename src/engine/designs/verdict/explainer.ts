@@ -103,7 +103,9 @@ export class Explainer {
 
   /** Words the facts that set a view apart: first those that a good day has too, and then those that it doesn't. */
   describePattern(view: View, pattern: readonly Fact[], good: View): Wording {
-    const wrong = pattern.filter((fact) => isComparison(fact) || !this.reader.isTrue(good, fact));
+    const differing = pattern.filter((fact) => isComparison(fact) || !this.reader.isTrue(good, fact));
+    // A promise may forbid the good day itself.
+    const wrong = differing.length > 0 ? differing : pattern.filter((fact) => !('told' in fact));
     if (wrong.length === 0) return say(this.formatAll(pattern, view));
     const context = pattern.filter((fact) => !wrong.includes(fact));
     return this.contrast(view, context, wrong, good);
@@ -154,16 +156,31 @@ export class Explainer {
       .filter((fact) => !('told' in fact))
       .filter((fact) => isComparison(fact) || !isCovered(fact, wrong.filter(isComparison)));
     if (harms.length === 0) return this.describeWrongAnswer(view, context, wrong, good);
+    const winners = [...context, ...wrong].filter(
+      (fact) => 'told' in fact && fact.told === 'ok' && this.reader.isTrue(view, fact),
+    );
+    const extra = winners.filter((fact) => wrong.includes(fact));
+    if (extra.length === 1 && winners.length > 1 && harms.every((fact) => 'item' in fact))
+      return this.describeWrongAnswer(
+        view,
+        winners.filter((fact) => !extra.includes(fact)),
+        extra,
+        good,
+      );
 
     // If a good day gives something to either user, the harm is that both have it, or neither.
-    const mirrors = context.filter((fact) => harms.some((harm) => isMirror(fact, harm)));
+    const mirrors = harms.flatMap((harm) => this.listMirrors(harm, view, good));
+    const isBystander = (fact: Fact) =>
+      mirrors.some(
+        (mirror) => mirror.user === fact.user && ('told' in fact || formatFact(mirror) === formatFact(fact)),
+      );
     const summary =
       mirrors.length > 0
         ? this.formatAll([...mirrors, ...harms], view)
         : formatList([...new Set(harms.map((fact) => this.formatHarm(fact, view, good)))]);
     const hasOrder = context.some((fact) => 'askedAfter' in fact);
     const given = [...context, ...wrong.filter((fact) => 'told' in fact)]
-      .filter((fact) => !isCovered(fact, wrong) && !mirrors.includes(fact))
+      .filter((fact) => !isCovered(fact, wrong) && !isBystander(fact))
       .filter((fact) => !hasOrder || 'askedAfter' in fact);
     return { title: given.length > 0 ? `${this.formatAll(given, view)}, but ${summary}` : summary, summary };
   }
@@ -183,6 +200,21 @@ export class Explainer {
     if (told === expected) return say(summary);
     const who = mirrors.length > 0 ? 'one of them' : this.program.users[user]?.name;
     return { title: `${summary}, but ${who} should ${EXPECTED_ANSWERS[expected]}`, summary };
+  }
+
+  /** Lists the same fact for the flow's other users, if a good day has it for them too. */
+  private listMirrors(fact: Fact, view: View, good: View): Fact[] {
+    const { users } = this.program;
+    const flow = users.find(({ name }) => name === fact.user)?.asks;
+    return users
+      .filter(({ asks }) => asks === flow)
+      .map(({ name }) => ({ ...fact, user: name }))
+      .filter(
+        (other) =>
+          isMirror(fact, other) &&
+          this.reader.matches(view, [fact, other]) &&
+          this.reader.isTrue(good, other),
+      );
   }
 
   private mentions(other: Fact, fact: ItemFact, view: View): boolean {

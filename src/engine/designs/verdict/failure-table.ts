@@ -59,5 +59,6 @@ export function formatCell(cell: FailureCell, problems: readonly Problem[]): str
   // A run can stop at a broken promise before it gets there.
   if (!cell) return problems[0]?.severity === 'broken' ? 'Not reached' : 'Doesn’t occur';
   if (cell.length > 0) return formatProblemNumbers(cell.map(({ index }) => index));
-  return problems.some(({ failures }) => failures === 0) ? 'No other problem' : 'No problem';
+  if (problems.some(({ failures }) => failures === 0)) return 'No other problem';
+  return problems.length > 0 ? 'No problem alone' : 'No problem';
 }

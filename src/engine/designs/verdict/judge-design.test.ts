@@ -21,7 +21,7 @@ describe('green', () => {
     expect(judge(createDesign([KEYED_CHARGE, OK], RETRYING))).toMatchObject({
       isGreen: false,
       headline: 'No problem found.',
-      caveats: [expect.stringContaining('1 user and up to 2 failures')],
+      caveats: [expect.stringContaining('good day'), expect.stringContaining('1 user and up to 2 failures')],
     });
     expect(judge(createDesign([KEYED_CHARGE, OK], ONE_CHARGE)).isGreen).toBe(true);
   });
@@ -94,6 +94,13 @@ describe('the headline', () => {
     expect(judgeReported('one-user').headline).toContain('you haven’t tried a second user or retries');
   });
 
+  it('says when the last request wins, and shows both orders', () => {
+    const design = createDesign([{ write: 'x', value: { request: true } }, OK], { users: [ANN, BOB] });
+    const { headline, goodDays } = judge(design);
+    expect(headline).toBe('No problem found, but the order of the requests decides the value of x.');
+    expect(goodDays.flatMap(({ left }) => left)).toEqual(['x is 2 (Bob’s)', 'x is 1 (Ann’s)']);
+  });
+
   it('names the parts that don’t fail', () => {
     const { problems, caveats } = judgeReported('reliable-provider', { reliable: ['stripe'] });
     expect(problems).toEqual([]);
@@ -113,7 +120,11 @@ describe('the list', () => {
     ['ack-first', 1, 'Ann was told ok, but handled is missing'],
     ['bids', 0, 'Lost update: Bob was told ok, but highest bid is 120 (Ann’s) instead of 200 (Bob’s)'],
     ['inventory', 0, 'Ann and Bob were both told ok, but one of them should be refused'],
-    ['late-write', 1, 'Bob asked after Ann was told ok, but address is 1 (Ann’s) instead of 2 (Bob’s)'],
+    [
+      'late-write',
+      1,
+      'Out of order: Bob asked after Ann was told ok, but address is 1 (Ann’s) instead of 2 (Bob’s)',
+    ],
     ['lease.bug', 1, 'Lost update: Ann and Bob were both told ok, but report is 1 instead of 2'],
     [
       'lost-update',
@@ -123,7 +134,7 @@ describe('the list', () => {
     [
       'revoked-access',
       0,
-      'Bob asked after Admin was told ok, but “send file” happened for Bob when it shouldn’t',
+      'Out of order: Bob asked after Admin was told ok, but “send file” happened for Bob when it shouldn’t',
     ],
     ['wrong-owner', 1, 'Stale cache: cached is 1 while price is 2 (Ann’s), until cached expires'],
   ])('starts with the bug of %s, which can be forbidden', (name, failures, title) => {
@@ -234,8 +245,8 @@ describe('the list', () => {
 it('refers to the list in the failure table', () => {
   const { table, problems } = judge(createDesign([CHARGE, { write: 'x' }, OK]));
   expect(table.map(({ part, cells }) => [part, ...cells.map((cell) => formatCell(cell, problems))])).toEqual([
-    ['app', 'Problem 1', 'No problem', 'No problem'],
-    ['db', 'Problem 1', 'No problem', 'No problem'],
-    ['bank', 'No problem', 'Problem 1', 'Problem 1'],
+    ['app', 'Problem 1', 'No problem alone', 'No problem alone'],
+    ['db', 'Problem 1', 'No problem alone', 'No problem alone'],
+    ['bank', 'No problem alone', 'Problem 1', 'Problem 1'],
   ]);
 });

@@ -76,8 +76,14 @@ function getStatus(
 }
 
 /** Returns the clause that keeps a headline from reading as a pass. */
-function formatLimit(gaps: readonly string[], untried: readonly Untried[]): string {
+function formatLimit(
+  gaps: readonly string[],
+  untried: readonly Untried[],
+  orderedItems: readonly string[],
+): string {
   if (gaps.length > 0) return ' so far, but the check has gaps';
+  if (orderedItems.length > 0)
+    return `, but the order of the requests decides the value of ${formatList(orderedItems)}`;
   return untried.length > 0 ? ` so far, but you haven’t tried ${formatList(untried, 'or')}` : '';
 }
 
@@ -144,13 +150,16 @@ function createVerdict(program: Program, survey: Survey): DesignVerdict {
     ...listGaps(program, report),
   ];
   const untried = listUntried(program);
-  const limit = formatLimit(gaps, untried);
+  const limit = formatLimit(gaps, untried, status === 'no problem found' ? finder.listOrderedItems() : []);
   const isPass = status === 'holds' || status === 'no problem found';
   return {
     status,
     isGreen: status === 'holds' && limit === '' && count(problems, 'unexpected') === 0,
     headline: formatHeadline(program, status, problems, limit),
     caveats: [
+      ...(status === 'no problem found'
+        ? ['This assumes that the good day is what you want, so check it.']
+        : []),
       ...(isPass ? [formatScope(program, report, listUnchecked(program))] : []),
       ...(reliable.length > 0
         ? [`This assumes that ${formatList(reliable)} never ${reliable.length > 1 ? 'fail' : 'fails'}.`]

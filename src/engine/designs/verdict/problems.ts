@@ -8,7 +8,7 @@ import { listFactItems, listFacts, matchesFacts, type Property } from '../promis
 import type { DesignPromise } from '../schema';
 import type { Attack } from '../search/attacks';
 import type { FailureSite } from '../search/state-space';
-import { createInitialState } from '../state';
+import { createInitialState, type State } from '../state';
 import {
   type Cause,
   formatCauses,
@@ -17,11 +17,17 @@ import {
   getCause,
   listFailureSites,
 } from './causes';
-import { EndingClassifier, type Finding, SEVERITIES, type Severity } from './ending-classifier';
+import {
+  breaksPromise,
+  EndingClassifier,
+  type Finding,
+  SEVERITIES,
+  type Severity,
+} from './ending-classifier';
 import type { Ending } from './endings';
 import { Explainer, type Wording } from './explainer';
 import { FactReader, type View } from './fact-reader';
-import { findStaleRead, type StaleRead } from './find-stale-read';
+import { describeOverwrite, findStaleRead, type StaleRead } from './races';
 import { listSerialRuns, MAX_SERIAL_RUNS, type Run } from './serial-runs';
 
 /** A run to show, with words for its own final state. */
@@ -60,6 +66,12 @@ export interface Problem extends Story, Wording {
   readonly items: readonly string[];
 }
 
+const MINOR_SUMMARIES = {
+  refusal: 'an unnecessary refusal',
+  lease: 'work waits for an expiry',
+  token: 'a token differs',
+};
+
 const compareSeverity = (a: { severity: Severity }, b: { severity: Severity }): number =>
   SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity);
 
@@ -78,14 +90,19 @@ function compareStories(a: Run, b: Run): number {
   return isServed(b) - isServed(a) || measure(a) - measure(b);
 }
 
-function dedupe<T>(list: readonly T[], getKey: (entry: T) => unknown = (entry) => entry): T[] {
-  const firsts = new Map<string, T>();
+/** Groups entries by a key's JSON, in the order of each group's first entry. */
+function groupBy<T>(list: readonly T[], getKey: (entry: T) => unknown): T[][] {
+  const groups = new Map<string, T[]>();
   for (const entry of list) {
     const key = JSON.stringify(getKey(entry));
-    if (!firsts.has(key)) firsts.set(key, entry);
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)?.push(entry);
   }
-  return [...firsts.values()];
+  return [...groups.values()];
 }
+
+const dedupe = <T>(list: readonly T[], getKey: (entry: T) => unknown = (entry) => entry): T[] =>
+  groupBy(list, getKey).map(([first]) => first as T);
 
 const formatOrder = ({ users }: Program, moves: readonly Move[]): string =>
   moves.flatMap((move) => (move.kind === 'request' ? users[move.user]?.name : [])).join(', then ');
@@ -144,10 +161,28 @@ export class ProblemFinder {
   /** Lists each order of the users that ends differently, except for mirror images, because the order may be the bug. */
   listGoodDays(): Story[] {
     const { program } = this;
-    return dedupe(this.goodDays, ({ key }) => key).map((run) => ({
+    return dedupe(this.goodDays, ({ key, state }) => [key, this.listSharedFacts(state)]).map((run) => ({
       ...this.describeEnd(run),
-      title: program.users.length > 1 ? `Good day (${formatOrder(program, run.moves)})` : 'Good day',
+      title: [
+        'Good day',
+        program.users.length > 1 ? ` (${formatOrder(program, run.moves)})` : '',
+        breaksPromise(program, run.state) ? ', which breaks a promise' : '',
+      ].join(''),
     }));
+  }
+
+  /** Lists the shared items that end with another value if the users come in another order, all with success. */
+  listOrderedItems(): string[] {
+    const { reader } = this;
+    const days = this.goodDays.filter(({ state }) => state.users.every(({ told }) => told === 'ok'));
+    const facts = dedupe(days.flatMap(({ state }) => this.listSharedFacts(state)));
+    const items = facts.filter(({ is }) => is !== 'missing').map(({ item }) => item);
+    return dedupe(items.filter((item, i) => items.indexOf(item) < i && !reader.isCachedCopy(item)));
+  }
+
+  private listSharedFacts(state: State) {
+    const facts = this.reader.listFacts({ state, user: NO_USER });
+    return facts.filter((fact) => 'item' in fact).filter(({ user }) => !user);
   }
 
   /** Lists the problems by severity, then by failures, and then by the length of their shortest run. */
@@ -165,10 +200,16 @@ export class ProblemFinder {
       finding.ending.isBeforeExpiry &&
       finding.severity !== 'broken' &&
       lasting.some((other) => compareSeverity(other, finding) <= 0 && shows(other, finding));
-    const groups = new Map<string, Finding[]>();
-    for (const finding of [...oddities, ...found].sort(compareSeverity))
-      if (!isRedundant(finding)) groups.set(finding.key, [...(groups.get(finding.key) ?? []), finding]);
-    return [...groups.values()].map((group) => this.createProblem(group));
+    const findings = [...oddities, ...found].filter((finding) => !isRedundant(finding)).sort(compareSeverity);
+    // Patterns that differ only in a bystander get one title, and so share a row.
+    const rows = groupBy(
+      groupBy(findings, ({ key }) => key),
+      (group) => {
+        const { key, title, property } = this.createProblem(group);
+        return typeof property === 'object' && 'forbid' in property ? title : key;
+      },
+    );
+    return rows.map((groups) => this.createProblem(groups.flat()));
   }
 
   private describeEnd(run: Run): Omit<Story, 'title'> {
@@ -189,10 +230,10 @@ export class ProblemFinder {
       );
       const title = {
         refusal: `${program.users[user]?.name ?? 'A user'} was refused unnecessarily, and that request changed nothing`,
-        lease: `${formatList(items.filter((item) => reader.isLease(item)))} stays taken until it expires`,
+        lease: `${formatList(items.filter((item) => reader.isLease(item)))} stays taken, and work waits until it expires`,
         token: `Only ${formatList(items)} ${items.length > 1 ? 'differ' : 'differs'} from a good day`,
       }[difference];
-      return { title, summary: `only a ${difference}` };
+      return { title, summary: MINOR_SUMMARIES[difference] };
     }
     const { title, summary } =
       severity === 'broken'
@@ -214,9 +255,12 @@ export class ProblemFinder {
     const nearest = findings.filter(
       (each) => each.severity === severity && each.ending.failures === failures,
     );
-    const items = dedupe(findings.flatMap(({ property }) => listItems(property))).filter(
-      (item) => !difference || reader.isGuard(item),
-    );
+    const items = dedupe(
+      findings.flatMap(({ property, view }) => [
+        ...listItems(property),
+        ...(difference === 'lease' ? reader.listStored({ ...view, user: NO_USER }, true) : []),
+      ]),
+    ).filter((item) => !difference || (difference === 'lease' ? reader.isLease(item) : reader.isGuard(item)));
     const tell = ({ finding, run }: Example) => {
       const view = { state: run.state, user: finding.view.user };
       const good = this.classifier.findNearestGoodDay(view, finding.pattern);
@@ -235,7 +279,10 @@ export class ProblemFinder {
     const story = tell(example);
     const causes = dedupe(siteExamples.map(({ run }) => getCause(program, run.site)));
     const staleRead = difference ? undefined : findStaleRead(program, story.moves);
-    const detail = difference === 'refusal' ? describeRefusal(program, story.moves) : staleRead?.text;
+    const detail =
+      difference === 'refusal'
+        ? describeRefusal(program, story.moves)
+        : (staleRead?.text ?? (failures === 0 ? describeOverwrite(program, story.moves, items) : undefined));
     return {
       ...story,
       title: this.getLabel(example.finding, staleRead) + story.title,
@@ -262,7 +309,9 @@ export class ProblemFinder {
       return this.reader.roles.get(copy)?.originals.some((item) => items.includes(item))
         ? 'Stale cache: '
         : '';
-    return staleRead?.isLostUpdate && items.includes(staleRead.item) ? 'Lost update: ' : '';
+    if (staleRead?.isLostUpdate && items.includes(staleRead.item)) return 'Lost update: ';
+    const facts = severity === 'minor' || typeof property === 'string' ? [] : listFacts(property);
+    return facts.some((fact) => 'askedAfter' in fact) ? 'Out of order: ' : '';
   }
 
   private explainCauses(run: Run, causes: readonly Cause[], detail: string | undefined): string {

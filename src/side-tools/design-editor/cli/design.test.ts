@@ -15,7 +15,7 @@ it('prints the verdict, story and failure table of the guide’s example', async
   expect(exitCode).toBe(1);
   expect(stdout).toMatch(/^1 promise breaks\./);
   expect(stdout).toContain('Ann retries with a new key.');
-  expect(stdout).toMatch(/bank +No problem +Problem 1 +Problem 1/);
+  expect(stdout).toMatch(/bank +No problem alone +Problem 1 +Problem 1/);
 });
 
 it('passes the guide’s fix, and the bug only without failures', async () => {

@@ -9,7 +9,10 @@ import { formatEnding } from './format-problem';
 
 export interface VerdictChanges {
   /** By key: the problems that are new, or have other causes. `detail` may be empty. */
-  readonly changed: ReadonlyMap<string, { readonly label: 'New' | 'Other causes'; readonly detail: string }>;
+  readonly changed: ReadonlyMap<
+    string,
+    { readonly label: 'New' | 'Causes changed'; readonly detail: string }
+  >;
   /** Only a promise that is still stated, and now holds, is cured. Any other harm may just have another title. */
   readonly removed: readonly { readonly label: 'Cured' | 'No longer listed'; readonly problem: Problem }[];
   readonly isGoodDayChanged: boolean;
@@ -49,7 +52,7 @@ export function compareVerdicts(before: DesignVerdict, after: DesignVerdict): Ve
       after.problems.every((other) => other === problem || other.severity !== 'broken');
     const detail = earlier ? compareCauses(earlier, problem, isCertain) : '';
     if (earlier && !detail) return [];
-    return [[problem.key, { label: earlier ? 'Other causes' : 'New', detail }] as const];
+    return [[problem.key, { label: earlier ? 'Causes changed' : 'New', detail }] as const];
   });
   const isCured = ({ severity, property }: Problem) =>
     severity === 'broken' &&

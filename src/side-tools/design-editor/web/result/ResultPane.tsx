@@ -70,11 +70,7 @@ export function ResultPane({ name, program, verdict, changes, onWatch }: ResultP
       </div>
       <Tabs id={id} label="Result" tabs={TABS} value={tab} onChange={setTab} />
       <div {...getPanelProps(id, 'problems', tab)}>
-        {problems.length === 0 && (
-          <p className={styles.removed}>
-            Each run was compared with the good day. Check that the good day is what you want.
-          </p>
-        )}
+        {problems.length === 0 && <p className={styles.removed}>None in the runs that were tried.</p>}
         <ProblemList problems={problems} changes={changes} onWatch={onWatch} />
       </div>
       <div {...getPanelProps(id, 'table', tab)}>

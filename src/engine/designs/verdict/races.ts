@@ -1,4 +1,6 @@
-import { describeRun } from '../describe-run';
+/** Finds in a run how two executions got in each other's way. */
+
+import { describeRun, type RunDescription } from '../describe-run';
 import type { Move } from '../moves';
 import { getSlot, type Program } from '../program';
 import { type Execution, getFlow, type Value } from '../state';
@@ -11,13 +13,43 @@ export interface StaleRead {
   readonly text: string;
 }
 
+function formatExecution(
+  program: Program,
+  qualifiers: RunDescription['qualifiers'],
+  execution: Execution,
+): string {
+  const qualifier = qualifiers.get(execution.serial);
+  return `${getFlow(program, execution).service}${qualifier ? ` (${qualifier})` : ''}`;
+}
+
+/** Says who last saved one of these items, if that replaced another execution's value. */
+export function describeOverwrite(
+  program: Program,
+  moves: readonly Move[],
+  items: readonly string[],
+): string | undefined {
+  const { events, qualifiers } = describeRun(program, moves);
+  const writes = events.flatMap(({ move, before, step, outcome, value }) => {
+    if (step?.kind !== 'statement' || !('write' in step.card) || outcome !== 'ok' || !('execution' in move))
+      return [];
+    const actor = before.executions[move.execution] as Execution;
+    return {
+      name: formatExecution(program, qualifiers, actor),
+      item: step.item.name,
+      slot: getSlot(step.item, actor),
+      value,
+    };
+  });
+  const last = writes.findLast(({ item }) => items.includes(item));
+  const earlier = writes.findLast((write) => write !== last && write.slot === last?.slot);
+  if (!last || !earlier || last.name === earlier.name || last.value === earlier.value) return undefined;
+  return `${last.name} saves ${last.item} last, and overwrites what ${earlier.name} has saved.`;
+}
+
 /** Finds an execution in a run that changes something after another has changed a row that it read. A lost update comes first. */
 export function findStaleRead(program: Program, moves: readonly Move[]): StaleRead | undefined {
   const { events, qualifiers } = describeRun(program, moves);
-  const getName = (execution: Execution) => {
-    const qualifier = qualifiers.get(execution.serial);
-    return `${getFlow(program, execution).service}${qualifier ? ` (${qualifier})` : ''}`;
-  };
+  const getName = (execution: Execution) => formatExecution(program, qualifiers, execution);
   let reads: { serial: number; item: string; slot: number; value: Value; writer?: Execution }[] = [];
   const found: StaleRead[] = [];
   for (const { move, before, state, step, outcome, value } of events) {
