@@ -62,7 +62,7 @@ it('404.html requests nothing before it has found the base', () => {
 });
 
 it('shell.html is two folders deep, and has no page content', () => {
-  const html = renderShellDocument(template, page);
+  const html = renderShellDocument(template, page, 2);
   expect(html).toContain('data-entry="../../assets/a.js"');
   expect(html).toContain('data-path="-/-/"');
   expect(html).not.toContain('words');

@@ -83,12 +83,13 @@ export function renderNotFoundDocument(template: string, page: PageData): string
 }
 
 /**
- * Returns shell.html, the service worker's offline fallback for lesson and embed pages. It is empty, and the
+ * Returns a shell, the service worker's offline fallback for pages that it doesn't keep. It is empty, and the
  * client renders the page that the URL names.
+ * @param depth How many folders below the base those pages are.
  */
-export function renderShellDocument(template: string, page: PageData): string {
+export function renderShellDocument(template: string, page: PageData, depth: number): string {
   const html = '<p class="text">Opening the page…</p>';
-  return renderDocument(template, { ...page, path: '-/-/', title: 'Faultline', html });
+  return renderDocument(template, { ...page, path: '-/'.repeat(depth), title: 'Faultline', html });
 }
 
 function fillTemplate(

@@ -161,15 +161,11 @@ async function writeHtmlFiles(
       join(dist, path, 'index.html'),
       renderDocument(template, await getPageData(path)),
     );
-  await writeFileWithDirs(
-    join(dist, '404.html'),
-    renderNotFoundDocument(template, await getPageData('404.html')),
-  );
-  await writeFileWithDirs(
-    join(dist, 'shell.html'),
-    renderShellDocument(template, await getPageData('404.html')),
-  );
-  return paths.length + 2;
+  const notFound = await getPageData('404.html');
+  await writeFile(join(dist, '404.html'), renderNotFoundDocument(template, notFound));
+  await writeFile(join(dist, 'shell.html'), renderShellDocument(template, notFound, 2));
+  await writeFile(join(dist, 'top-shell.html'), renderShellDocument(template, notFound, 1));
+  return paths.length + 3;
 }
 
 /** Writes the images of link previews. */

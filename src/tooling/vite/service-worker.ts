@@ -67,6 +67,8 @@ async function generateWorker(dist: string) {
       'dare/*/index.html',
       'embed/**',
       'exercises/*/index.html',
+      // Long pages, whose text is in the scripts too. The shells render them.
+      '{glossary,puzzles,teach,course/summary}/index.html',
       'assets/lesson.*',
       'assets/exercises.*',
     ],
@@ -93,7 +95,14 @@ async function generateWorker(dist: string) {
       },
       {
         urlPattern: ({ request, url }) =>
-          request.mode === 'navigate' && /\/(learn|play|dare|exercises|embed)\/[^/]+\/$/.test(url.pathname),
+          request.mode === 'navigate' && /\/(glossary|puzzles|teach)\/$/.test(url.pathname),
+        handler: 'NetworkOnly',
+        options: { precacheFallback: { fallbackURL: 'top-shell.html' } },
+      },
+      {
+        urlPattern: ({ request, url }) =>
+          request.mode === 'navigate' &&
+          /\/((learn|play|dare|exercises|embed)\/[^/]+|course\/summary)\/$/.test(url.pathname),
         handler: 'NetworkOnly',
         options: { precacheFallback: { fallbackURL: 'shell.html' } },
       },

@@ -53,10 +53,15 @@ async function start(): Promise<void> {
       startTransition(() => root.render(<App page={next} navigate={navigate} onRendered={onRendered} />));
     },
   });
+  const onFirstRender = () => {
+    // The browser looked for the anchor while the page was still empty.
+    if (!isPrerendered) document.getElementById(location.hash.slice(1))?.scrollIntoView();
+    markReady();
+  };
   const root = mount(
     container,
     isPrerendered && page.route.page !== 'notFound',
-    <App page={page} navigate={navigate} onRendered={markReady} />,
+    <App page={page} navigate={navigate} onRendered={onFirstRender} />,
   );
 }
 
