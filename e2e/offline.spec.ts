@@ -38,6 +38,19 @@ test('a new user completes the first lesson offline after one visit', { tag: '@f
   await cleanUp();
 });
 
+test('long pages, and links to retired briefs, open offline', async ({ browser }) => {
+  const { server, monitor, page, cleanUp } = await startIsolatedSite(browser);
+  await server.close();
+  monitor.allow(/ERR_CONNECTION_REFUSED/, 'long pages try the network before the cache');
+  await page.goto('puzzles/');
+  await expect(page.locator('main a[href*="play/"]').first()).toBeVisible();
+  await page.goto('glossary/#quorum');
+  await expect(page.locator('#quorum')).toBeInViewport();
+  await page.goto('dare/#design=ack+refund&brief=survive-the-worker');
+  await expect(page.locator('h1')).toHaveText('Let a job survive its worker');
+  await cleanUp();
+});
+
 const OFFLINE_ERRORS = /learn\/|assets\/lesson\.|REFUSED|ERR_FAILED/;
 const downloadButton = (page: Page) => button(page, /^Download the course \(\d(\.\d)? MB\)$/);
 

@@ -49,7 +49,7 @@ function toDesign(deck: Deck, arrangement: Arrangement): Design {
   return { ...deck.system, flows, promises: deck.promises.map(({ promise }) => promise) };
 }
 
-/** Returns a design that stands without its brief. Its promises leave out the calls that only the tray has. @sideTools */
+/** Returns a design that stands without its brief. Its promises leave out the calls that only the tray has. */
 export function exportBrief(deck: Deck, arrangement: Arrangement): Design {
   const design = toDesign(deck, arrangement);
   const calls = listCalls(design.flows.flatMap(({ steps }) => steps));

@@ -17,11 +17,15 @@ export const getAttackPath = (darePath: string, moveIds: readonly string[]): str
 /** Reads the fragment of a dare's address. It checks nothing. */
 export function parseDareHash(hash: string) {
   const fields = new URLSearchParams(hash.slice(1));
+  const briefId = fields.get('brief');
+  // In 1.2.0, this brief's service had another name.
+  const renameMove = (id: string) =>
+    briefId === 'pay-after-a-reload' && id === 'service-crash.Shop' ? 'service-crash.Payments' : id;
   return {
-    briefId: fields.get('brief'),
+    briefId,
     design: fields.get('design'),
     cards: fields.get('cards'),
     isOwn: fields.has('own'),
-    attack: fields.get('attack')?.split(' '),
+    attack: fields.get('attack')?.split(' ').map(renameMove),
   };
 }

@@ -10,7 +10,6 @@ import {
   MAX_DESIGN_BYTES,
   type NamedDesign,
 } from '#/course/designs/design-link';
-import { listIds } from '#/course/grading/successors';
 import { MAX_MOVE_LENGTH } from '#/course/puzzles/play-limits';
 import { parseDesign } from '#/engine/designs/parse-design';
 import { DesignError } from '#/engine/designs/schema';
@@ -39,19 +38,30 @@ export async function readDesignFile(file: File): Promise<NamedDesign> {
   }
 }
 
+async function loadBriefCards(id: string, cards: string | null): Promise<NamedDesign | null> {
+  const notDownloaded = 'The puzzle couldn’t be downloaded. Check your connection, and reload the page.';
+  const listed = BRIEFS.find((brief) => brief.id === id);
+  if (!listed) {
+    const { readRetiredDesign } = await import('#/course/briefs/retired-briefs').catch(() =>
+      fail(notDownloaded),
+    );
+    return readRetiredDesign(id, cards);
+  }
+  const loaded = await loadPuzzle(listed).catch(() => undefined);
+  if (!loaded || loaded.module) return fail(notDownloaded);
+  const { puzzle } = loaded;
+  const arrangement = cards === null ? getStartArrangement(puzzle) : parseArrangement(puzzle, cards);
+  return arrangement && { name: puzzle.title, design: exportBrief(puzzle, arrangement) };
+}
+
 /** @param cards The id of an arrangement, or null for the brief's first design. */
 export async function loadBriefDesign(id: string, cards: string | null = null): Promise<NamedDesign> {
-  const damaged = 'The link is damaged, or has cards that this version doesn’t offer. Ask for it again.';
-  const listed = BRIEFS.find((brief) => listIds(brief).includes(id)) ?? fail(damaged);
-  const loaded = await loadPuzzle(listed).catch(() => undefined);
-  if (!loaded || loaded.module)
-    return fail('The puzzle couldn’t be downloaded. Check your connection, and reload the page.');
-  const { puzzle } = loaded;
-  const arrangement =
-    cards === null ? getStartArrangement(puzzle) : parseArrangement(puzzle, cards.slice(0, MAX_MOVE_LENGTH));
+  const { name, design } =
+    (await loadBriefCards(id, cards?.slice(0, MAX_MOVE_LENGTH) ?? null)) ??
+    fail('The link is damaged, or has cards that this version doesn’t offer. Ask for it again.');
   return {
-    name: puzzle.title,
-    design: editDesign(exportBrief(puzzle, arrangement ?? fail(damaged)), (draft) => {
+    name,
+    design: editDesign(design, (draft) => {
       // Only the tray's cards use these.
       for (const name of listUnusedItems(draft)) delete draft.items?.[name];
     }),

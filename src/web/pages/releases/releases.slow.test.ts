@@ -4,23 +4,28 @@ import { lessonLoaders } from 'virtual:lesson-loaders';
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { expect, it } from 'vitest';
+import { loadDesignDare } from '#/course/dares/design-dare';
 import { decodeDesign } from '#/course/designs/design-link';
 import { findCurrent } from '#/course/grading/successors';
+import { Referee } from '#/engine/designs/by-hand/referee';
+import { checkDesign } from '#/engine/designs/search/check-design';
 import { judge } from '#/engine/designs/verdict/judge.fixture';
 import { decodeLink } from '#/engine/share-links/codec';
 import { openLink } from '#/engine/share-links/open';
 import { loadProtocol } from '#/protocols/load-protocol';
+import { parseDareHash } from '#/web/cards/dare-link';
 import { parseEmbedHash } from '#/web/pictures/picture-source';
 import { nullTicker, Player } from '#/web/player';
 import { FakeBrowser } from '#/web/progress/fake-browser.fixture';
 import { parseProgress } from '#/web/progress/parse-progress';
 import { matchRoute } from '#/web/router';
+import { openDareLink } from '../dares/open-dare-link';
 import { loadContent } from '../lab/load-content';
 import { listReleaseLinks, readReleaseFiles } from './releases.fixture';
 
 const progressFiles = readReleaseFiles('progress.json');
 /** The side tools test the links to their own pages. */
-const links = listReleaseLinks(/^(?!assignment|design|exercises)/);
+const links = listReleaseLinks(/^(?!assignment|dare|design|exercises)/);
 const content = await loadContent();
 
 async function expectScenarioToOpen(hash: string): Promise<void> {
@@ -52,6 +57,26 @@ it.each(links)('opens $path of $release', async ({ path, hash }) => {
   if (route.page === 'puzzle') return expect(findCurrent(puzzles, route.id)).toBeDefined();
   if (route.page === 'lesson') return expect(lessons.map(({ slug }) => slug)).toContain(route.slug);
   throw new Error(`No test opens a link to the page “${route.page}”.`);
+});
+
+// The links without an attack are their release's solutions.
+it.each(listReleaseLinks(/^dare/))('keeps the verdict of $hash of $release', async ({ hash }) => {
+  const link = await openDareLink(hash);
+  if (typeof link === 'string') throw new Error(link);
+  const { program } = 'named' in link ? loadDesignDare(link.named) : link.loaded;
+  const { attack } = parseDareHash(hash);
+  if (attack) expect(new Referee(program).replay(attack)?.broken.length).toBeGreaterThan(0);
+  else expect(checkDesign(program).verdict).toBe('holds');
+});
+
+it('keeps the unfinished cards of a retired brief through a reload and an export', async () => {
+  const file = JSON.parse(progressFiles['v1-2-0-briefs'] ?? '');
+  const moves = ['check take ticket thank', 'draft:lock take ticket thank'];
+  const unfinished = file.puzzles['charge-once'];
+  file.puzzles = { 'last-seat': { ...unfinished, moves }, 'last-pizza': unfinished };
+  const browser = new FakeBrowser();
+  await (await browser.open()).importJson(JSON.stringify(file));
+  expect(JSON.parse((await browser.open()).exportJson()).puzzles['last-seat'].moves).toEqual(moves);
 });
 
 it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
