@@ -151,6 +151,16 @@ describe('the list', () => {
     expect(judgeReported('late-write').problems).toHaveLength(1);
   });
 
+  it('doesn’t repeat a race with a failure that only costs the answers', () => {
+    const { titles } = judgeReported('inventory', {
+      users: [ANN, BOB].map((user) => ({ ...user, asks: 'submit' })),
+    });
+    expect(titles).toEqual([
+      'Ann and Bob were both told ok, but one of them should be refused',
+      'stock is 0, but reservation is missing for both Ann and Bob',
+    ]);
+  });
+
   it('hides no failure behind a race, even one that breaks a promise', () => {
     const design = forbid(readCase('reported/inventory'), judgeReported('inventory').first);
     expect(judgeReported('inventory', design).titles).toContain(

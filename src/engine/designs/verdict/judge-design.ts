@@ -150,7 +150,8 @@ function createVerdict(program: Program, survey: Survey): DesignVerdict {
     ...listGaps(program, report),
   ];
   const untried = listUntried(program);
-  const limit = formatLimit(gaps, untried, status === 'no problem found' ? finder.listOrderedItems() : []);
+  const orderedItems = finder.listOrderedItems();
+  const limit = formatLimit(gaps, untried, status === 'no problem found' ? orderedItems : []);
   const isPass = status === 'holds' || status === 'no problem found';
   return {
     status,
@@ -163,6 +164,11 @@ function createVerdict(program: Program, survey: Survey): DesignVerdict {
       ...(isPass ? [formatScope(program, report, listUnchecked(program))] : []),
       ...(reliable.length > 0
         ? [`This assumes that ${formatList(reliable)} never ${reliable.length > 1 ? 'fail' : 'fails'}.`]
+        : []),
+      ...(orderedItems.length > 0 && status !== 'no problem found'
+        ? [
+            `The order of the requests decides the value of ${formatList(orderedItems)}, so check each good day.`,
+          ]
         : []),
       ...gaps,
       ...listNotes(program, report),

@@ -26,7 +26,7 @@ import {
 } from './ending-classifier';
 import type { Ending } from './endings';
 import { Explainer, type Wording } from './explainer';
-import { FactReader, type View } from './fact-reader';
+import { FactReader, isUnsure, type View } from './fact-reader';
 import { describeOverwrite, findStaleRead, type StaleRead } from './races';
 import { listSerialRuns, MAX_SERIAL_RUNS, type Run } from './serial-runs';
 
@@ -116,6 +116,23 @@ const describeRefusal = (program: Program, moves: readonly Move[]): string | und
     ({ step, outcome }) => step?.kind === 'statement' && outcome === 'refused',
   )?.text;
 
+/** Drops each finding that repeats another, except that a further failure has cost a user the answer. */
+function dropEchoes(findings: readonly Finding[]): Finding[] {
+  const repeats = (echo: Finding, original: Finding) =>
+    echo.severity !== 'broken' &&
+    compareSeverity(original, echo) <= 0 &&
+    original.ending.failures < echo.ending.failures &&
+    echo.ending.state.users.every(
+      ({ told }, user) => isUnsure(told) || told === original.ending.state.users[user]?.told,
+    );
+  const echoes = new Set(
+    groupBy(findings, ({ ending: { state } }) => [state.rows, state.effects]).flatMap((group) =>
+      group.filter((finding) => group.some((other) => other.key !== finding.key && repeats(finding, other))),
+    ),
+  );
+  return findings.filter((finding) => !echoes.has(finding));
+}
+
 /** One run to a finding's final state. */
 interface Example {
   readonly finding: Finding;
@@ -188,7 +205,7 @@ export class ProblemFinder {
   /** Lists the problems by severity, then by failures, and then by the length of their shortest run. */
   listProblems(): Problem[] {
     const { classifier, program } = this;
-    const found = this.endings.flatMap((ending) => classifier.classify(ending));
+    const found = dropEchoes(this.endings.flatMap((ending) => classifier.classify(ending)));
     const shows = (other: Finding, { ending, pattern }: Finding) =>
       other.ending.failures <= ending.failures && matchesFacts(program, other.ending.state, pattern);
     const oddities = this.goodDays

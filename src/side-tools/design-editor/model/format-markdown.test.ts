@@ -13,7 +13,7 @@ const RETRYING: Partial<Design> = { users: [{ ...ANN, retries: 'same key' }] };
 it('says in a row what leads there, what is left, and what a good day leaves', () => {
   expect(listDetails(judge(createDesign([CHARGE, { write: 'x' }, OK])).first)).toEqual([
     ['When', 'If app crashes before saving x. Also if db is unreachable; bank loses a reply or is too slow.'],
-    ['Result', 'Ann has no answer. “charge” happened once; x is missing.'],
+    ['Result', 'Ann has no answer. Now “charge” happened once; x is missing.'],
     ['Good day', 'Ann was told ok; x is saved.'],
   ]);
 });

@@ -7,7 +7,8 @@ const formatFacts = (facts: readonly string[]): string => (facts.length > 0 ? `$
 
 /** Says what the users saw, and what is left. */
 export const formatEnding = ({ seen, left }: Story): string =>
-  [seen, formatFacts(left)].filter(Boolean).join(' ') || 'Nothing is left behind.';
+  [seen, left.length > 0 && `Now ${formatFacts(left)}`].filter(Boolean).join(' ') ||
+  'Nothing is left behind.';
 
 /** Lists the lines below a problem's title. */
 export function listDetails(problem: Problem): [label: string, text: string][] {
