@@ -43,9 +43,13 @@ const protocolOutput = z.strictObject({
   ),
   invariants: descriptions.describe('The predicates over state that the model checker can check.'),
   goals: descriptions,
+  scenes: z.array(z.string()),
   calls: z.array(z.string()).describe('The operations that can be invoked on its nodes.'),
   kinds: z.record(z.string(), z.strictObject({ label: z.string(), isReply: z.optional(z.boolean()) })),
   scenarios: z.array(z.string()),
+  setups: z
+    .record(z.string(), z.strictObject({ scene: z.nullable(z.string()), knobs: descriptions }))
+    .describe('By scenario: its scene, and each knob’s label, values and default.'),
   specs: z.record(
     z.string(),
     z.strictObject({

@@ -91,6 +91,12 @@ describe('lab protocol', () => {
     expect((await runLab('protocol rpc')).stdout).toContain('charged at most once');
     expect((await runLab('protocol rcp')).stderr).toContain('Did you mean rpc?');
   });
+  it('names each scenario’s scene and knobs', async () => {
+    const { stdout } = await runLab('protocol rpc');
+    expect(stdout).toMatch(
+      /scenario neither, which shows scene .+\n(?: .+\n)* +timeout .+ ms in steps of \d+; default 200/,
+    );
+  });
   it('links the README, and lists each spec’s properties and numbers', async () => {
     const { stdout } = await runLab('protocol dinner-plan');
     expect(stdout).toContain('src/protocols/register/README.md');

@@ -41,7 +41,9 @@ const asNode = (ast: unknown): Node => ast as Node;
 
 /** Strips type assertions. */
 const stripAssertions = (ast: Node): Node =>
-  ast.type === 'TSAsExpression' ? stripAssertions(asNode(ast['expression'])) : ast;
+  ['TSAsExpression', 'TSSatisfiesExpression'].includes(ast.type)
+    ? stripAssertions(asNode(ast['expression']))
+    : ast;
 
 function readFile(text: string): SourceFile {
   const { program, comments } = parseSync('schema.ts', text);
@@ -99,11 +101,14 @@ const PRIMITIVE_LABELS: Readonly<Record<string, string>> = {
  * @param sources The source text of the schema files.
  * @param roots The schemas to start from.
  * @param lists The values of imported arrays that enums refer to, by identifier.
+ * @param links A Markdown link for each schema that is documented elsewhere, by identifier.
+ * @throws If a construct is unknown, or two listed schemas have the same name.
  */
 export function generateSchemaReference(
   sources: readonly string[],
   roots: readonly string[],
   lists: Readonly<Record<string, readonly string[]>>,
+  links: Readonly<Record<string, string>> = {},
 ): string {
   const files = sources.map(readFile);
   /** The referenced schemas, in order of first use. */
@@ -118,6 +123,13 @@ export function generateSchemaReference(
     const target = resolve(String(value['name']), found.file);
     return target ? { ...target, name, comment: found.comment || target.comment } : found;
   };
+
+  function getDeclaration(identifier: Node, file: SourceFile): Declaration {
+    const declaration = resolve(String(identifier['name']), file);
+    if (!declaration)
+      throw new Error(`The reference does not know the schema ${String(identifier['name'])}.`);
+    return declaration;
+  }
 
   function evaluate(ast: Node, file: SourceFile): unknown {
     if (ast.type === 'Literal') return ast['value'];
@@ -150,9 +162,34 @@ export function generateSchemaReference(
     });
   }
 
+  /** Returns the properties of the object literal that an identifier names. */
+  function getProperties(identifier: Node, file: SourceFile): readonly Node[] {
+    return asNodes(stripAssertions(getDeclaration(identifier, file).value)['properties']);
+  }
+
+  /** Returns the items of an array literal, or of `Object.values(name)`. */
+  function listItems(ast: Node, file: SourceFile): readonly Node[] {
+    if (ast.type === 'ArrayExpression') return asNodes(ast['elements']);
+    const [object] = asNodes(ast['arguments']);
+    if (!object) throw new Error('The reference cannot list the alternatives of a union.');
+    return getProperties(object, file).map((property) => asNode(property['value']));
+  }
+
+  /** Describes a call such as `text(36)`: the helper's body, with the arguments in place of its parameters. */
+  function describeHelper(callee: Node, args: readonly Node[], file: SourceFile): Description {
+    const helper = getDeclaration(callee, file);
+    const declarations = new Map(helper.file.declarations);
+    for (const [i, param] of asNodes(helper.value['params']).entries()) {
+      const name = String(param['name']);
+      const value = { ...param, type: 'Literal', value: evaluate(asNode(args[i]), file) };
+      declarations.set(name, { name, comment: '', value, file });
+    }
+    return describe(asNode(helper.value['body']), { ...helper.file, declarations });
+  }
+
   /** Describes a union's alternatives, headed by their `kind` or `verb` if they have one. */
   const describeAlternatives = (ast: Node, file: SourceFile): readonly string[] =>
-    asNodes(ast['elements']).flatMap((item) => {
+    listItems(stripAssertions(ast), file).flatMap((item) => {
       const { summary, details = [] } = describe(item, file);
       const tag = details.flatMap((line) => /^- `(?:kind|verb)`: `([^`]+)`\.$/.exec(line)?.[1] ?? [])[0];
       const comment = getDocComment(item, file);
@@ -162,25 +199,37 @@ export function generateSchemaReference(
   function describe(ast: Node, file: SourceFile): Description {
     if (ast.type === 'TSAsExpression') return describe(asNode(ast['expression']), file);
     if (ast.type === 'Identifier') {
-      const declaration = resolve(String(ast['name']), file);
-      if (!declaration) throw new Error(`The reference does not know the schema ${String(ast['name'])}.`);
-      if (!sections.has(declaration.name)) {
+      const link = links[String(ast['name'])];
+      if (link) return { summary: link };
+      const declaration = getDeclaration(ast, file);
+      const listed = sections.get(declaration.name);
+      if (listed && listed.value !== declaration.value)
+        throw new Error(`Two schemas are called ${declaration.name}. Rename one.`);
+      if (!listed) {
         sections.set(declaration.name, { ...declaration, summary: '' });
         sections.set(declaration.name, { ...declaration, ...describe(declaration.value, declaration.file) });
       }
-      const unit = sections.get(declaration.name)?.unit;
+      const { unit, optional = false } = sections.get(declaration.name) ?? {};
       return {
         summary: `[${declaration.name}](#${declaration.name.toLowerCase()})`,
+        optional,
         ...(unit ? { unit } : {}),
       };
     }
+    if (ast.type === 'MemberExpression') {
+      const property = getProperties(asNode(ast['object']), file).find(
+        ({ key }) => asNode(key)['name'] === asNode(ast['property'])['name'],
+      );
+      return describe(asNode(property?.['value']), file);
+    }
     const args = asNodes(ast['arguments']);
     const callee = asNode(ast['callee']);
-    if (callee.type === 'Identifier') {
-      const [low, high] = args.map((item) => evaluate(item, file));
-      return { summary: `a whole number from ${low} to ${high}` };
-    }
+    if (callee.type === 'Identifier') return describeHelper(callee, args, file);
     const method = String(asNode(callee['property'])['name']);
+    if (method === 'custom') {
+      const { start, end } = asNode(ast['typeArguments']);
+      return { summary: `a ${inlineCode(file.text.slice(start + 1, end - 1))}` };
+    }
     const subject = asNode(callee['object']);
     if (subject.type === 'Identifier' && subject['name'] === 'z')
       return describeConstructor(method, args, file);
@@ -214,6 +263,19 @@ export function generateSchemaReference(
         };
       case 'partial':
         return { summary: `any members of ${describeInner().summary}` };
+      case 'lazy':
+        return describe(asNode(asNode(args[0])['body']), file);
+      case 'extend':
+        return {
+          summary: `${describe(asNode(args[0]), file).summary}, with these fields`,
+          details: describeFields(asNode(args[1]), file),
+        };
+      case 'pick':
+      case 'omit': {
+        const { summary } = describe(asNode(args[0]), file);
+        const fields = (evaluate(asNode(args[1]), file) as readonly string[]).map(inlineCode).join(', ');
+        return { summary: method === 'pick' ? `${fields} of ${summary}` : `${summary} without ${fields}` };
+      }
       case 'tuple':
         return { summary: `a list of ${asNodes(asNode(args[0])['elements']).length} names` };
       case 'literal':

@@ -11,6 +11,8 @@ const SCHEMA_FOLDERS = ['schema', '../engine/scenario/schema'].map((folder) =>
   join(import.meta.dirname, folder),
 );
 
+const DESIGN_GUIDE = '../src/engine/designs/README.md';
+
 const INTRODUCTION = `# Lesson data reference
 
 Generated from the schemas. To update it, run \`npx vitest run src/course/schema-reference.test.ts -u\`.
@@ -19,7 +21,7 @@ Generated from the schemas. To update it, run \`npx vitest run src/course/schema
 |---|---|
 | \`scenario.ts\` | A [scenario](#scenario) as the default export, and its [variants](#variant) as named exports |
 | \`lesson.ts\` | [\`claims\`](#claim) and [\`quiz\`](#question); optionally \`reserve\` and \`extraScenarios\` (see [lessonData](#lessondata)) |
-| \`puzzles.ts\` | Two to five required [puzzles](../src/course/puzzles/README.md) and any optional ones, as the default export |
+| \`puzzles.ts\` | Two to five required [puzzles](#puzzleschema) and any optional ones, as the default export ([guide](../src/course/puzzles/README.md)) |
 | \`pictures.ts\` | The lesson’s [pictures](../src/course/pictures/README.md), as named exports |
 | \`lesson.mdx\` | The [front matter](#frontmatter), then prose and the [components](COMPONENTS.md) that place the puzzles |
 | \`tests/\` | Its [oracle and golden files](../src/README.md#a-lessons-tests) |
@@ -50,7 +52,7 @@ Import these builders from [\`#/course/author\`](../src/course/author/index.ts).
 | \`link('ann', 'A', constantLatency(10 * ms))\` | A link on which every message takes 10 ms |
 | \`bothWays('A', 'B', 'C')\` | The links from A to B and C, and back |
 | \`{ at: 3 * second, command: crash('B') }\` | B crashes after 3 s. Other commands: \`restart\`, \`pause\`, \`resume\`, \`cut\`, \`heal\`, \`rule\`, \`set\`, \`invoke\` |
-| \`timedFault('freeze', 3 * second, 4 * second, pause('B'))\` | B is paused from 3 s to 7 s. Sliders can adjust both times |
+| \`timedFault('freeze', 3 * second, 4 * second, pause('B'))\` | B is paused from 3 s to 7 s. Sliders can adjust both times. Only in a scenario’s script: in a variant, write \`pause\` and \`resume\` as two commands |
 | \`lose(message('A', 'B', 'answer'), 5 * ms)\` | The first answer from A to B is dropped 5 ms after it is sent |
 | \`{ when: { type: 'completed', op: 'ann-saves' }, command: invoke('bob', 'read') }\` | Bob reads as soon as Ann’s call has ended |
 | \`invoke('alice', 'write', 2)\` | A client call: the node, the operation and its optional argument |
@@ -66,6 +68,16 @@ Import these builders from [\`#/course/author\`](../src/course/author/index.ts).
 | \`latency(bothWays('A', 'B'))\`, \`loss(…)\`, \`duplicates(…)\` | In place of \`param\`: binds a slider to a rule of some links |
 | \`startOf('bob-reads')\`, \`durationOf('freeze')\`, \`clockOffsetOf('B')\` | In place of \`param\`: binds a slider to a start time, a fault’s duration or a clock offset |
 | \`choice('policy', 'Who approves?', param('policy'), { options: { leader: 'Only A', majority: 'A majority' }, default: 'leader' })\` | A knob with labeled options. Use \`toggle\` for on and off |
+| \`definePuzzles({ kind: 'live', … }, …)\` | The default export of \`puzzles.ts\`: a list of [puzzles](#puzzleschema) |
+| \`say('She paid {charges} times.', run.counts('charges', 2))\` | A text for the runs that meet all its [conditions](#condition), in \`explanations\`, \`misses\`, \`deadEnds\` or \`failures\`. \`{charges}\` is replaced by that fact of the spec |
+| \`goal('$20 is charged', 'She didn’t pay twice', run.counts('charges', 2))\` | One of a Break’s \`goals\`, with the headline of a play that misses it |
+| \`not(a, b)\`, \`anyOf(a, b)\` | Not all of these conditions hold, or at least one does |
+| \`now.node('S3', { state: { role: 'leader' } })\`, \`now.stores('A', 'log', 7)\` | At present, the node has these fields, or its disk has this value under the key |
+| \`now.waiting('receipt')\`, \`now.params({ retries: 1 })\` | Such a message is on its link, or the parameters have these values |
+| \`used('cut A')\` | In a Live puzzle: one of the learner’s moves has all these words |
+| \`sliderChoice('Retries', [0, 1, 2], 0, (retries) => [String(retries), { knobs: { retries } }])\` | A Defend’s [choice](#choice) as a slider: its stops, its start, and each stop’s label and variant |
+| \`breaks(limit)\` | The run is outside this [limit](#limit) |
+| \`withoutNodes(scenario, 'C')\` | The scenario without C and its links, disk, calls and knobs |
 | \`claim.run('paid-twice', variants.lost, { text, checks })\` | A [claim](#claim) about one variant. Kinds not listed here take the form \`claim.sweep('id', { … })\` |
 | \`claim.always('id', 'linearizable', { text })\` | The property holds in every possible run. Use \`claim.notAlways\` if some run violates it |
 | \`claim.threshold('id', 'timeout', { text, over: { from, to, step }, check, rows })\` | The knob value from which a check holds |
@@ -78,7 +90,7 @@ Import these builders from [\`#/course/author\`](../src/course/author/index.ts).
 | \`answer('unknown', 'Mark the order as pending').right('…')\`, \`answer('retry', 'Send it again').wrong('…')\` | One of its 3 to 6 \`options\`, with the reason why it is right or wrong. Keep options parallel in form and length; \`npm run -s lab -- verify <slug> --questions\` shows whether length or position gives them away |
 | \`possibility('lost', 'Could the request be lost?', variants.lost).yes('…')\` | One of the \`items\` of \`ask.possibilities\`, with an optional run and checks. Use \`.no('…')\` only if no run that fits the text makes it true |
 
-Write a scenario with \`defineScenario({ protocol: 'rpc', … })\`. \`npm run -s lab -- protocol rpc\` prints the protocol’s roles, operations, message kinds and numbers. To inherit nodes, knobs and actions, \`adapt\` one of the scenarios that it lists, such as \`#/protocols/orders/scenarios/idempotency-keys\`. Result sentences come from the protocol, unless \`results\` overrides them.
+Write a scenario with \`defineScenario({ protocol: 'rpc', … })\`. \`npm run -s lab -- protocol rpc\` prints the protocol’s roles, operations, message kinds and numbers, and each scenario’s scene and knobs. To inherit nodes, knobs and actions, \`adapt\` one of the scenarios that it lists, such as \`#/protocols/orders/scenarios/idempotency-keys\`. Result sentences come from the protocol, unless \`results\` overrides them.
 
 You can run a scenario before you write \`lesson.ts\`: \`npm run -s lab -- run <slug>\`.`;
 
@@ -100,12 +112,21 @@ it('keeps lessons/DATA.md up to date', async () => {
     ),
     join(import.meta.dirname, '../tooling/vite/read-lessons.ts'),
   ].map((path) => readFileSync(path, 'utf8'));
-  const text = generateSchemaReference(sources, ['FrontMatter', 'lessonData'], {
-    measureNames,
-    objectNames,
-    clockNames,
-    VERBS,
-  });
+  const text = generateSchemaReference(
+    sources,
+    ['FrontMatter', 'lessonData', 'puzzleSchema'],
+    {
+      measureNames,
+      objectNames,
+      clockNames,
+      VERBS,
+    },
+    {
+      designSchema: `[a design](${DESIGN_GUIDE}#the-file-format-version-1)`,
+      flowSchema: `[a flow](${DESIGN_GUIDE}#the-file-format-version-1)`,
+      promiseSchema: `[a promise](${DESIGN_GUIDE}#promises)`,
+    },
+  );
   const sections = `${AUTHORING_API}\n\n${text}`;
   await expect(`${INTRODUCTION}\n\n${formatContents(sections)}\n\n${sections}\n`).toMatchFileSnapshot(
     '../../lessons/DATA.md',
@@ -134,6 +155,19 @@ it('lists each field with its type and comment', () => {
       'Text.',
     ].join('\n\n'),
   );
+});
+
+it('lists the alternatives in an object, with the limits that a helper sets', () => {
+  const source = `
+    const text = (max) => z.string().check(z.maxLength(max));
+    const byKind = { cat: z.strictObject({ name: text(12) }) };
+    const pet = z.union(Object.values(byKind));`;
+  expect(generateSchemaReference([source], ['pet'], {})).toContain('`name`: text, at most 12 characters.');
+});
+
+it('throws if two schemas would share a section', () => {
+  const sources = ['const id = z.int(), cat = z.array(id);', 'const id = z.string(), dog = z.array(id);'];
+  expect(() => generateSchemaReference(sources, ['cat', 'dog'], {})).toThrow('Two schemas are called id');
 });
 
 it('throws for constructs that it cannot describe', () => {

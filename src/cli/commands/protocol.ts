@@ -4,7 +4,7 @@ import type { ProtocolModule, Spec } from '#/engine/contracts';
 import { getResult } from '#/engine/results/result';
 import { getSpec } from '#/engine/results/snapshot';
 import { simulateFullRun } from '#/engine/runs/full-run';
-import type { Scenario } from '#/engine/scenario/schema/scenario';
+import type { Knob, Scenario } from '#/engine/scenario/schema/scenario';
 import { protocolNames } from '#/protocols';
 import { type ConfigureCommand, ExitCode, formatTable, mapValues } from '../command';
 import { findProtocolReadme } from '../load-content';
@@ -42,6 +42,13 @@ export const configure: ConfigureCommand = (command, context) => {
         }),
       ),
       scenarios: scenarios.map((scenario) => scenario.name).sort(),
+      scenes: Object.keys(module.scenes ?? {}),
+      setups: Object.fromEntries(
+        scenarios.map(({ name, scene = null, knobs }) => [
+          name,
+          { scene, knobs: Object.fromEntries(knobs.map((knob) => [knob.id, describeKnob(knob)])) },
+        ]),
+      ),
       specs: mapValues(module.specs, (spec) => ({
         safety: Object.keys(spec.safety),
         liveness: Object.keys(spec.liveness),
@@ -58,6 +65,16 @@ function getExampleNumbers(spec: Spec, scenarios: readonly Scenario[], module: P
   const scenario = scenarios.find((candidate) => getSpec(candidate, module) === spec);
   return scenario ? getResult(scenario, module, simulateFullRun(scenario, module)).numbers : {};
 }
+
+function formatValues(kind: Knob['kind']): string {
+  if (kind === 'switch') return 'true, false';
+  if ('min' in kind)
+    return `${kind.min} to ${kind.max}${kind.unit && ` ${kind.unit}`} in steps of ${kind.step}`;
+  return kind.map(({ value }) => value).join(', ');
+}
+
+const describeKnob = (knob: Knob): string =>
+  `${knob.label} (${formatValues(knob.kind)}; default ${knob.default})`;
 
 /** Formats a titled, indented table. Returns no lines if there are no rows. */
 function formatSection(title: string, rows: readonly (string | readonly string[])[]): readonly string[] {
@@ -90,8 +107,14 @@ function formatReference(json: JsonOutput<'protocol'>): readonly string[] {
         Object.entries(numbers).map(([number, value]) => [number, String(value)]),
       ),
     ]),
+    ...formatSection('Scenes, for `scene`:', json.scenes),
     ...(json.scenarios.length > 0
-      ? formatSection('Scenarios that use it:', json.scenarios)
+      ? Object.entries(json.setups).flatMap(([name, { scene, knobs }]) =>
+          formatSection(
+            `Knobs of scenario ${name}, which shows ${scene ? `scene ${scene}` : 'plain boxes'}:`,
+            Object.keys(knobs).length > 0 ? Object.entries(knobs) : ['none'],
+          ),
+        )
       : ['', 'No scenario uses it yet. Numbers are listed once one does.']),
   ];
 }

@@ -189,11 +189,13 @@ export const configure: ConfigureCommand = (command, context) => {
 
       const plays: Record<string, CasePlays | undefined> = {};
       const reports: (Report & { readonly id: string })[] = [];
+      let hasInvalidPuzzle = false;
       for (const { puzzle, solution } of all.filter((entry) => (id ?? entry.puzzle.id) === entry.puzzle.id)) {
         const report = await (options.moves === undefined
           ? reportPuzzle(puzzle)
           : reportPosition(puzzle, options.moves));
         solutions[puzzle.id] = report.solution ?? solution;
+        hasInvalidPuzzle ||= !report.solution && report.problems.length > 0;
         plays[puzzle.id] = report.plays;
         const isStale = !options.record && canonicalJson(solutions[puzzle.id]) !== canonicalJson(solution);
         const problems = [
@@ -204,10 +206,12 @@ export const configure: ConfigureCommand = (command, context) => {
       }
       if (options.record && all.length > 0) {
         writeFileSync(getSolutionsPath(projectRoot, lesson), `${JSON.stringify(solutions, null, 2)}\n`);
-        await recordPuzzleGolden(projectRoot, lesson, plays).catch((error) => {
-          if (!(error instanceof SimulationError)) throw error;
-          reports.push({ id: 'tests/puzzles.txt', lines: [], problems: [error.message] });
-        });
+        // The golden file plays every puzzle, so an invalid one would only fail a second time.
+        if (!hasInvalidPuzzle)
+          await recordPuzzleGolden(projectRoot, lesson, plays).catch((error) => {
+            if (!(error instanceof SimulationError)) throw error;
+            reports.push({ id: 'tests/puzzles.txt', lines: [], problems: [error.message] });
+          });
       }
       context.print({
         json: reports,

@@ -40,6 +40,12 @@ interface Problems {
   readonly countElsewhere: number;
 }
 
+interface Verification {
+  readonly failures: readonly string[];
+  /** Whether the data and puzzles are valid, which the lesson's tests assume. */
+  readonly isPlayable: boolean;
+}
+
 const runNode = (...args: string[]): Promise<ProcessResult> =>
   new Promise((resolve) => {
     const options = { cwd: projectRoot, env: { ...process.env, NO_COLOR: '1' }, maxBuffer: 2 ** 26 };
@@ -54,7 +60,7 @@ async function runTool(path: string, ...args: string[]): Promise<readonly string
   return hasFailed ? output.split('\n') : [];
 }
 
-async function verifyLesson(slug: string, shouldUpdate: boolean): Promise<readonly string[]> {
+async function verifyLesson(slug: string, shouldUpdate: boolean): Promise<Verification> {
   const { stdout, output } = await runNode(
     '--import',
     'tsx',
@@ -64,14 +70,16 @@ async function verifyLesson(slug: string, shouldUpdate: boolean): Promise<readon
     `--golden=${shouldUpdate ? 'update' : 'check'}`,
     '--json',
   );
-  if (stdout === '') return [output];
+  if (stdout === '') return { failures: [output], isPlayable: false };
   const results: ItemResult[] = JSON.parse(stdout);
-  return results
-    .filter(({ verdict }) => verdict !== 'passed')
-    .map(
+  const failed = results.filter(({ verdict }) => verdict !== 'passed');
+  return {
+    failures: failed.map(
       ({ kind, id, verdict, detail }) =>
         `${kind} ${id}: ${verdict === 'unknown' ? 'unknown. ' : ''}${detail}`,
-    );
+    ),
+    isPlayable: !failed.some(({ kind }) => kind === 'schema' || kind === 'puzzle'),
+  };
 }
 
 async function recordPuzzles(slug: string): Promise<readonly string[]> {
@@ -165,6 +173,23 @@ function report(title: string, { own, countElsewhere }: Problems): void {
   if (own.length > 0) process.exitCode = 1;
 }
 
+/** Records, verifies and tests a lesson. It skips a step that would only repeat the errors of the one before. */
+async function checkRuns(slug: string, shouldUpdate: boolean): Promise<void> {
+  if (shouldUpdate) {
+    const problems = await recordPuzzles(slug);
+    report('puzzle recordings', { own: problems, countElsewhere: 0 });
+    if (problems.length > 0) {
+      console.log('skip verification, golden files and oracle, until the puzzles pass');
+      return;
+    }
+  }
+  const { failures, isPlayable } = await verifyLesson(slug, shouldUpdate);
+  report('verification', { own: failures, countElsewhere: 0 });
+  if (isPlayable)
+    report('golden files and oracle', { own: await runLessonTests(slug, shouldUpdate), countElsewhere: 0 });
+  else console.log('skip golden files and oracle, until the data and the puzzles pass');
+}
+
 async function checkLesson(slug: string, shouldUpdate: boolean): Promise<void> {
   const folders = await findOwnFolders(slug);
   console.log(`Checking ${folders.join(' and ')}.`);
@@ -176,16 +201,11 @@ async function checkLesson(slug: string, shouldUpdate: boolean): Promise<void> {
     countElsewhere: 0,
   });
 
-  if (shouldUpdate) report('puzzle recordings', { own: await recordPuzzles(slug), countElsewhere: 0 });
-
-  const testFailures = runLessonTests(slug, shouldUpdate);
   const typeErrors = checkTypes();
-  const verificationFailures = verifyLesson(slug, shouldUpdate);
   const page = readFileSync(`${projectRoot}lessons/${slug}/lesson.mdx`, 'utf8');
   report('front matter and terms', checkFrontMatter(slug, page));
   report('project rules', splitByFolder(lintProject(), folders));
-  report('verification', { own: await verificationFailures, countElsewhere: 0 });
-  report('golden files and oracle', { own: await testFailures, countElsewhere: 0 });
+  await checkRuns(slug, shouldUpdate);
   report('types', splitByFolder(await typeErrors, folders));
   console.log(`The page has ${countWords(page)} words.`);
 }

@@ -135,7 +135,7 @@ const calls = z.array(
 /** A condition on a protocol parameter. */
 const paramEquals = z.strictObject({ param: name, is: scalar });
 
-/** A fault with a start and a duration, which knobs can adjust. */
+/** A fault with a start and a duration, which knobs can adjust. Only a scenario's script takes one. */
 const timedFault = z.strictObject({
   id: name,
   /** Names a `set` that no knob adjusts, in the log and on charts: "the database was slow". */
@@ -158,7 +158,7 @@ export const variant = z.strictObject({
   params: z.optional(z.record(name, scalar)),
   /** Rules for single link directions, applied after all knobs. */
   rules: z.optional(z.array(z.strictObject({ from: node, to: node, rules })).check(z.maxLength(100))),
-  /** Appended to the scenario's script. */
+  /** Appended to the scenario's script. It takes no `timedFault`: write the fault and its end as two commands. */
   script: z.optional(z.array(scriptItem).check(z.maxLength(200))),
   /** Replaces the scenario's workload. */
   workload: z.optional(calls),
