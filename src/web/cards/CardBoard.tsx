@@ -84,6 +84,13 @@ function ReplacePrompt({ card: { flow, id }, onCancel }: { card: FlowCard; onCan
   );
 }
 
+/** Leads from a free slot to the cards that fit it, which a phone has far below. */
+function showTray(slot: HTMLElement, flow: BriefFlow): void {
+  const tray = slot.closest('[data-part=board]')?.querySelector<HTMLElement>(`[data-tray="${flow.name}"]`);
+  tray?.focus({ preventScroll: true });
+  tray?.scrollIntoView({ block: 'nearest' });
+}
+
 function FlowView({
   flow,
   dragged,
@@ -142,9 +149,14 @@ function FlowView({
       <Gap flow={flow} dragged={dragged} index={ids.length} />
       {!side &&
         freeSlots.map((slot) => (
-          <div key={slot} className={styles.freeSlot}>
-            Free slot
-          </div>
+          <button
+            key={slot}
+            type="button"
+            className={styles.freeSlot}
+            onClick={({ currentTarget }) => showTray(currentTarget, flow)}
+          >
+            Free slot: choose a card
+          </button>
         ))}
     </div>
   );
@@ -156,7 +168,7 @@ function Tray({ brief, editor }: Pick<CardBoardProps, 'brief' | 'editor'>) {
   return (
     <div ref={setNodeRef} className={styles.tray} data-part="tray">
       {flows.map((flow) => (
-        <div key={flow.name}>
+        <div key={flow.name} className={styles.offer} tabIndex={-1} data-tray={flow.name}>
           <div className={styles.heading}>
             <span>
               <strong>Cards to add</strong> {flows.length > 1 && `${flow.service}: ${flow.trigger}`}

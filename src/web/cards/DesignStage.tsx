@@ -90,11 +90,11 @@ export function ReplayControls({ run: { events }, replay, card }: ReplayControls
   const event = events[position - 1];
   const isLast = position === events.length;
   return (
-    <div>
+    <div className={styles.controls}>
       <div className={styles.narration}>
         {card && !(isLast && !isPlaying) && (
           <p className={styles.card} data-part="running-card">
-            {card}
+            {`Card: ${card}`}
           </p>
         )}
         <EventCaption event={event} isLive={!isPlaying} />

@@ -6,6 +6,7 @@ import { describeRun } from '#/engine/designs/describe-run';
 import { createDesign } from '#/engine/designs/designs.fixture';
 import type { Card, Design } from '#/engine/designs/schema';
 import { createStage, findWorker, getContents, getPart } from './create-stage';
+import { listFailureTags } from './draw-design';
 import { getFlightMs, getPauseMs } from './replay-pace';
 import { listTargets } from './stage-targets';
 import { isServiceDown } from './stage-workers';
@@ -36,6 +37,8 @@ function play(cards: Card[], overrides: Partial<Design>, ids: string) {
         ?.lines.map(({ text }) => text)
         .join(' / '),
     ),
+    tags: listFailureTags(stage, events.length).map(({ text }) => text),
+    hasPadlock: getContents(stage, 'db', events.length).tokens.some(({ glyph }) => glyph === 'lock'),
     isDown: isServiceDown(events, lanes.flat(), events.length),
     targets: listTargets(stage, listChoices(program, position, String)),
     listTraces: (part: string) =>
@@ -49,9 +52,25 @@ it('keeps what each worker has read in sight after it ends, in the order of the 
 });
 
 it('shows who waits for a lock, and what its holder has not committed', () => {
-  const { workers, listTraces } = play(LOCKED, TWO_USERS, 'request.0 step.0 step.0 request.1');
-  expect(workers).toEqual(['Ann / read y: 0 / has the lock', 'Bob / waits…']);
+  const { workers, hasPadlock, listTraces } = play(LOCKED, TWO_USERS, 'request.0 step.0 step.0 request.1');
+  expect(hasPadlock).toBe(true);
+  expect(workers).toEqual(['Ann / read y: 0 / has the lock', 'Bob / waits to read']);
   expect(listTraces('db')).toEqual(['not committed y: 1']);
+});
+
+it('shows no lock where a write only waits for another to commit', () => {
+  const cards: Card[] = [{ transaction: [{ change: 'y', by: 1 }] }];
+  expect(play(cards, TWO_USERS, 'request.0 step.0 request.1')).toMatchObject({
+    workers: ['Ann', 'Bob / waits to write'],
+    hasPadlock: false,
+  });
+});
+
+it('removes the tag of a crash when another worker takes the place', () => {
+  const users = ['Ann', 'Bob', 'Cy', 'Di'].map((name) => ({ name, asks: 'main' }));
+  const moves = 'request.0 crash.0 request.1 request.2';
+  expect(play([{ write: 'x' }], { users }, moves).tags).toEqual(['× crash']);
+  expect(play([{ write: 'x' }], { users }, `${moves} request.3`).tags).toEqual([]);
 });
 
 it('shows a rollback after a crash, but not after a commit whose reply is lost', () => {
@@ -69,8 +88,8 @@ it.each([
 });
 
 it.each([
-  ['request', 'same key', 'try 2 / key A1 / key known', undefined],
-  ['user', 'new key', 'try 2 / key A / key known', undefined],
+  ['request', 'same key', 'try 2 / key A1 / already done', undefined],
+  ['user', 'new key', 'try 2 / key A / already done', undefined],
   ['request', 'new key', 'try 2 / key A2', 'But “charge” happened twice.'],
 ] as const)('shows the %s’s key on a retry with the %s', (key, retries, retry, complaint) => {
   const { workers, speech, listTraces } = play(

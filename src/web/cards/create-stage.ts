@@ -48,10 +48,10 @@ const MIN_CONTENT_HEIGHT = 52;
 const TRACE_HEIGHT = 23;
 
 export const ANSWERS: Readonly<Record<Answer, readonly [text: string, mood: Mood]>> = {
-  ok: ['told ok', 'pleased'],
-  refused: ['refused', 'annoyed'],
-  error: ['error', 'annoyed'],
-  nothing: ['no answer', 'annoyed'],
+  ok: ['got “ok”', 'pleased'],
+  refused: ['was refused', 'annoyed'],
+  error: ['got an error', 'annoyed'],
+  nothing: ['got no answer', 'annoyed'],
 };
 
 const LINE_STYLES: Readonly<Record<WorkerLine['kind'], { fill: string; glyph?: Token['glyph'] }>> = {
@@ -59,6 +59,7 @@ const LINE_STYLES: Readonly<Record<WorkerLine['kind'], { fill: string; glyph?: T
   key: { fill: '--ink', glyph: 'key' },
   value: { fill: '--blue-text' },
   lock: { fill: '--amber-text', glyph: 'lock' },
+  wait: { fill: '--amber-text' },
   incident: { fill: '--ink' },
 };
 
@@ -100,7 +101,7 @@ export const getPart = ({ parts }: Stage, name: string) => parts.get(name) as St
 export const getWorkerPlace = (stage: Stage, worker: Execution) =>
   getPart(stage, getFlow(stage.program, worker).service).lanes.find(({ lifetimes }) =>
     lifetimes.some(({ execution }) => execution.serial === worker.serial),
-  ) as Box;
+  ) as Lane;
 
 export function getMoment({ program, looks, run, broken }: StageSource, eventCount: number): Moment {
   const events = run?.events.slice(0, eventCount) ?? [];
@@ -273,7 +274,7 @@ const requestUser = (name: string, maxWidth: number): NodeRequest => ({
   getHeight: (width) =>
     PERSON_SIZE +
     PADDING +
-    Math.max(...Object.values(ANSWERS).map(([text]) => fitLabel(`${name}: ${text}`, width).height)),
+    Math.max(...Object.values(ANSWERS).map(([text]) => fitLabel(`${name} ${text}`, width).height)),
 });
 
 /** A lone user's words stand beside that user if they fit. Any others get a band above all users. */

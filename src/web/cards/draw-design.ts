@@ -134,7 +134,7 @@ function drawUsers(stage: Stage, eventCount: number): Shape[] {
       glyph
         ? drawGlyph(glyph, centre, PERSON_SIZE - 6, '--slate')
         : drawPerson(name, isSpeaking ? 'upset' : mood, centre, PERSON_SIZE),
-      group(move(top, [0, PERSON_SIZE + 3]), fitLabel(text ? `${name}: ${text}` : name, size[0]).shapes),
+      group(move(top, [0, PERSON_SIZE + 3]), fitLabel(text ? `${name} ${text}` : name, size[0]).shapes),
     ];
   });
 }
@@ -151,8 +151,8 @@ function drawBubble({ bubble, users }: Stage): Shape[] {
   return [path(tail, { fill: getColours(HARM).shape }), group(move(at, [0, -size[1] / 2]), block.shapes)];
 }
 
-/** Returns where a failure struck, unless its part isn't drawn. Its tag stays there for the rest of the run. */
-function locateFailure(stage: Stage, event: RunEvent): Point | undefined {
+/** Returns where a failure struck, unless its part or its worker isn't drawn after this many events. */
+function locateFailure(stage: Stage, event: RunEvent, eventCount: number): Point | undefined {
   const { program } = stage;
   const getCorner = (part: string) => {
     const place = stage.parts.get(part);
@@ -163,7 +163,10 @@ function locateFailure(stage: Stage, event: RunEvent): Point | undefined {
   const actor = getActor(event) as Execution;
   if (event.failure === 'crash' || event.failure === 'slow') {
     const [, y] = getCorner(getFlow(program, actor).service) as Point;
-    return [getWorkerPlace(stage, actor).at[0], y];
+    const { at, lifetimes } = getWorkerPlace(stage, actor);
+    return findWorker(stage, lifetimes, eventCount)?.execution.serial === actor.serial
+      ? [at[0], y]
+      : undefined;
   }
   return getStepLink(stage, actor).middle;
 }
@@ -181,7 +184,7 @@ export function listFailureTags(stage: Stage, eventCount: number): FailureTag[] 
   const { events, state } = getMoment(stage, eventCount);
   const tags: FailureTag[] = [];
   for (const event of events) {
-    const at = event.failure && locateFailure(stage, event);
+    const at = event.failure && locateFailure(stage, event, eventCount);
     if (!event.failure || !at) continue;
     const late =
       event.failure === 'late'

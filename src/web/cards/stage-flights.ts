@@ -47,7 +47,7 @@ export function getRequestToken(wording: Wording, execution: Execution): Token &
         glyph: getOwn(looks, step.item.name)?.glyph,
       };
     case 'call': {
-      const key = getStepKey(step, execution);
+      const key = getStepKey(wording, step, execution);
       return {
         text: `${shorten(step.card.call)}${key ? `, ${key}` : ''}`,
         glyph: getOwn(looks, step.card.call)?.glyph,
@@ -64,7 +64,7 @@ export function getRequestToken(wording: Wording, execution: Execution): Token &
 }
 
 function getAnswerToken(wording: Wording, { step, outcome, value }: RunEvent): Token {
-  if (outcome === 'duplicate') return { text: 'key known', glyph: 'key', tone: 'waiting', look: 'solid' };
+  if (outcome === 'duplicate') return { text: 'already done', tone: 'waiting', look: 'solid' };
   if (outcome === 'refused') return { text: 'no change', tone: 'waiting', look: 'solid' };
   if (step?.kind !== 'statement' || !('read' in step.card)) return { text: 'ok' };
   return { text: formatRow(wording, step.item.name, value), tone: 'stored', look: 'solid' };

@@ -39,7 +39,7 @@ function describeFact({ program, looks, state }: Moment, fact: Fact, speaker: nu
   }
   const item = 'unsaved' in fact ? fact.unsaved : fact.item;
   const value = lookUp(program, state, item, user);
-  if (value === null) return `Where is ${formatItem(item)}?`;
+  if (value === null) return `But ${formatItem(item)} isn’t saved.`;
   if ('is' in fact && (fact.is === 'missing' || fact.is === 'present'))
     return `Why is ${formatItem(item)} there?`;
   return `But ${formatItem(item)} says “${shorten(createValueFormat(looks)(item, value))}”.`;

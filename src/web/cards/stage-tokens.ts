@@ -7,7 +7,7 @@ import { listFacts, matchesFacts, type Property } from '#/engine/designs/promise
 import type { Fact } from '#/engine/designs/schema';
 import { countEffects, type Row, type State } from '#/engine/designs/state';
 import { dropArticle, formatKey, formatRow, getOwn, getStepKey, shorten, type Wording } from './stage-words';
-import { getActor } from './stage-workers';
+import { getActor, isLockedByCard } from './stage-workers';
 
 /** Used only for what the broken promise is about. */
 export const HARM = 'wrong' as SceneTone;
@@ -91,20 +91,18 @@ function listRowTokens(moment: Moment, slot: number, isHarmed: boolean): Token[]
   const isChanged = (events.at(-1)?.before ?? state).rows[slot] !== row;
   if (!row) return [];
   const text = formatSlotRow(moment, slot, row);
-  const glyph = listLocks(state).some((lock) => lock.slot === slot)
-    ? 'lock'
-    : getOwn(moment.looks, item.name)?.glyph;
+  const glyph = isLockedByCard(events, slot) ? 'lock' : getOwn(moment.looks, item.name)?.glyph;
   if (isHarmed) return [{ text, glyph, tone: HARM, look: 'outline' }];
   return [{ text, glyph, tone: 'stored', look: isChanged && !moment.broken ? 'outline' : 'tint' }];
 }
 
 /** Names the key of each call that took effect for a user, in order. */
-const listEffectKeys = ({ events }: Moment, { name, user }: Thing) =>
-  events.flatMap((event) => {
+const listEffectKeys = (moment: Moment, { name, user }: Thing) =>
+  moment.events.flatMap((event) => {
     const { step, outcome } = event;
     const actor = getActor(event);
     return step?.kind === 'call' && step.card.call === name && outcome === 'ok' && actor?.user === user
-      ? [getStepKey(step, actor)]
+      ? [getStepKey(moment, step, actor)]
       : [];
   });
 

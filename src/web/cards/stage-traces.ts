@@ -3,7 +3,7 @@
 import type { RunEvent } from '#/engine/designs/describe-run';
 import { type Execution, evaluate } from '#/engine/designs/state';
 import { formatSlotRow, listLocks, type Moment } from './stage-tokens';
-import { formatRow, shorten } from './stage-words';
+import { formatRow, getStepKey, shorten } from './stage-words';
 import { getActor } from './stage-workers';
 
 export interface Trace {
@@ -12,6 +12,7 @@ export interface Trace {
     | 'rolled back'
     | 'refused'
     | 'same key'
+    | 'duplicate'
     | 'overwritten'
     | 'deleted'
     | 'expired'
@@ -30,8 +31,10 @@ const listChanges = (moment: Moment, part: string, locks: Execution['locks']): s
 function findRefusal(moment: Moment, part: string, event: RunEvent): Trace | undefined {
   const { step, outcome } = event;
   if (step?.part !== part || outcome === 'ok') return undefined;
-  if (step.kind === 'call')
-    return { label: outcome === 'duplicate' ? 'same key' : 'refused', texts: [shorten(step.card.call)] };
+  if (step.kind === 'call') {
+    const cause = getStepKey(moment, step, getActor(event) as Execution) ? 'same key' : 'duplicate';
+    return { label: outcome === 'duplicate' ? cause : 'refused', texts: [shorten(step.card.call)] };
+  }
   if (step.kind !== 'statement' || !('write' in step.card)) return undefined;
   const value = evaluate(step.card.value ?? 1, getActor(event) as Execution);
   return { label: 'refused', texts: [formatRow(moment, step.item.name, value)] };

@@ -3,7 +3,7 @@
 import type { Looks } from '#/course/schema/puzzle';
 import type { ValueFormat } from '#/engine/designs/describe-step';
 import type { Program, Step } from '#/engine/designs/program';
-import type { Execution, Value } from '#/engine/designs/state';
+import { type Execution, getFlow, type Value } from '#/engine/designs/state';
 
 const MAX_NAME_LENGTH = 28;
 
@@ -55,13 +55,20 @@ export function formatKey(user: number, key?: number): string {
 }
 
 /** Names the key that an execution uses in a step, if any. */
-export function getStepKey(step: Step, { user, key, serial }: Execution): string | undefined {
+export function getStepKey(
+  { program, looks }: Wording,
+  step: Step,
+  execution: Execution,
+): string | undefined {
+  const { user, key, serial } = execution;
   if (step.kind === 'statement' && step.item.per === 'key') return formatKey(user, key);
   if (step.kind !== 'call') return undefined;
+  // In a puzzle's background work, the user's key never varies, and only stands for "unless it has been done".
+  const isImplied = looks && getFlow(program, execution).on !== 'request';
   const names = {
     none: undefined,
     request: formatKey(user, key),
-    user: formatKey(user),
+    user: isImplied ? undefined : formatKey(user),
     run: `key #${serial + 1}`,
   };
   return names[step.card.key ?? 'none'];

@@ -17,6 +17,19 @@ export const getActor = ({ move, before }: RunEvent): Execution | undefined =>
 const findRunning = ({ executions }: State, serial: number) =>
   executions.find((each) => each.serial === serial && each.status !== 'late');
 
+/**
+ * Whether a row is locked after these events because a card has asked for it. An uncommitted write locks its row too,
+ * but a padlock there would look like a safeguard that the design doesn't have.
+ */
+export function isLockedByCard(events: readonly RunEvent[], slot: number): boolean {
+  for (const { state } of events.toReversed()) {
+    const lock = state.executions.flatMap(({ locks }) => locks).find((each) => each.slot === slot);
+    if (!lock) return false;
+    if (lock.pending === undefined) return true;
+  }
+  return false;
+}
+
 /** An execution's time on the stage, in numbers of events. */
 export interface Lifetime {
   readonly execution: Execution;
@@ -52,7 +65,7 @@ export function assignLanes(lifetimes: readonly Lifetime[], room: number): Lifet
 }
 
 export interface WorkerLine {
-  readonly kind: 'name' | 'key' | 'value' | 'lock' | 'incident';
+  readonly kind: 'name' | 'key' | 'value' | 'lock' | 'wait' | 'incident';
   readonly text: string;
 }
 
@@ -77,7 +90,7 @@ export function isServiceDown(
 function listInputs(wording: Wording, execution: Execution): WorkerLine[] {
   const { program } = wording;
   const steps = program.steps.filter(({ flow }) => flow === getFlow(program, execution).name);
-  const keys = new Set(steps.flatMap((step) => getStepKey(step, execution) ?? []));
+  const keys = new Set(steps.flatMap((step) => getStepKey(wording, step, execution) ?? []));
   const lines = [...keys].map((text): WorkerLine => ({ kind: 'key', text }));
   const write = steps
     .filter((step) => step.kind === 'statement')
@@ -108,7 +121,7 @@ function describeIncident(program: Program, event: RunEvent): string | undefined
   if (move.kind === 'deadlock') return 'deadlock';
   if (move.kind === 'crash' || kind === 'reply') return undefined;
   if (move.kind !== 'step') return 'timed out';
-  if (outcome === 'duplicate') return 'key known';
+  if (outcome === 'duplicate') return 'already done';
   if (outcome === 'ok') return undefined;
   if (kind === 'call') return 'nothing to undo';
   return 'delete' in card ? 'nothing deleted' : 'write refused';
@@ -129,10 +142,11 @@ export function describeWorker(
   );
   const waits = events.map(({ state }) => {
     const running = findRunning(state, serial);
-    return Boolean(running && findBlocker(program, state, running));
+    if (!running || !findBlocker(program, state, running)) return null;
+    return 'read' in getStep(program, running).card ? 'read' : 'write';
   });
   const { state } = events.at(-1) as RunEvent;
-  const isBlocking = state.executions.some((other) => findBlocker(program, state, other)?.serial === serial);
+  const hasLock = findRunning(state, serial)?.locks.some(({ slot }) => isLockedByCard(events, slot));
 
   let status: WorkerView['status'] = waits.at(-1) ? 'blocked' : 'running';
   if (end <= eventCount) status = isCrash(events.at(-1)) ? 'crashed' : 'ended';
@@ -141,9 +155,10 @@ export function describeWorker(
   const name = run.qualifiers.get(serial);
   if (name) lines.push({ kind: 'name', text: shorten(name) });
   lines.push(...listInputs(wording, execution), ...listReads(wording, ownEvents));
-  if (status === 'blocked') lines.push({ kind: 'lock', text: 'waits…' });
-  else if (isBlocking) lines.push({ kind: 'lock', text: 'has the lock' });
-  else if (waits.includes(true)) lines.push({ kind: 'lock', text: 'had to wait' });
+  if (waits.at(-1) === 'write') lines.push({ kind: 'wait', text: 'waits to write' });
+  else if (waits.at(-1) === 'read') lines.push({ kind: 'lock', text: 'waits to read' });
+  else if (hasLock) lines.push({ kind: 'lock', text: 'has the lock' });
+  else if (waits.includes('read')) lines.push({ kind: 'lock', text: 'had to wait' });
   const incident =
     status === 'crashed'
       ? 'crashed'

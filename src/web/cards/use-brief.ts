@@ -125,6 +125,7 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
       if (brief.reasons[index]?.rebuttal) return send({ type: 'wrong answer', index });
       onChange({ ...saved, best: listTriedDesigns(saved.moves) });
       send({ type: 'right answer' });
+      if (run) replay.seek(run.events.length);
     },
     showSolution() {
       editor.clear();

@@ -57,8 +57,10 @@ export function findNext(puzzle: ListedPuzzle, filter?: PuzzleFilter): Destinati
   if (filter) {
     const list = listPuzzles(filter);
     const next = list[list.indexOf(puzzle) + 1];
+    // Only a brief's button has a row of its own, with room for the word.
+    const prefix = puzzle.kind === 'brief' ? 'Next: ' : '';
     return next
-      ? { to: getPuzzlePath(next, filter), label: next.title }
+      ? { to: getPuzzlePath(next, filter), label: prefix + next.title }
       : { to: '/puzzles/', label: 'See all puzzles' };
   }
   const ended = chapters.find((chapter) => chapter.levels.at(-1) === puzzle.id);
