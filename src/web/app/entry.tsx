@@ -37,9 +37,9 @@ async function start(): Promise<void> {
   if (container === null) throw new Error('The page has no element with the id "root".');
   const isPrerendered = container.dataset.path === path;
   const page = await loadPage(path, isPrerendered).catch(async (error: unknown) => {
-    // `-/-/` is the placeholder path of `shell.html`, which the service worker serves when the server is
+    // Only the shells have such placeholder paths. The service worker serves them when the server is
     // unreachable.
-    if (container.dataset.path !== '-/-/') throw error;
+    if (!container.dataset.path?.startsWith('-/')) throw error;
     const explanation = await loadNotDownloadedPage(path);
     hideLoadFailure();
     return explanation;

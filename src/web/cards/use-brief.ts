@@ -130,7 +130,7 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
     showSolution() {
       editor.clear();
       send({ type: 'attack', isSolution: true });
-      recordShownSolution({ saved, onChange }, isSolvedBy(loaded, saved.moves));
+      recordShownSolution({ saved, onChange }, hasWon && isSolvedBy(loaded, saved.moves));
     },
     /** Shows the last hint again before it gives the next one. */
     showHint() {

@@ -193,6 +193,22 @@ describe('progress from a newer version', () => {
 });
 
 describe('full storage', () => {
+  it.each([
+    ['replaces an older format if there is room for only one copy', 100, true],
+    ['keeps an older format if the new one doesn’t fit', 0, false],
+  ])('%s', async (_, spareCharacters, isUpgraded) => {
+    const source = await new FakeBrowser().open();
+    source.saveRun('neither', createRun(1));
+    const text = JSON.stringify({ ...source.store.getState().progress, version: 6, designs: undefined });
+    const oldKey = 'faultline.progress.6';
+    const browser = new FakeBrowser();
+    browser.storage.setItem(oldKey, text);
+    browser.quota = oldKey.length + text.length + spareCharacters;
+    await browser.open();
+    expect(browser.storage.getItem(oldKey)).toBe(isUpgraded ? null : text);
+    expect(getStepTimes((await browser.open()).store.getState().progress.runs.neither)).toEqual([[1]]);
+  });
+
   it('keeps existing runs, saves answers before new runs, and warns', async () => {
     const browser = new FakeBrowser();
     const page = await browser.open();

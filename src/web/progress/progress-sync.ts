@@ -121,10 +121,19 @@ export class ProgressSync {
       hasNewerVersion: entries.some(([, { validity }]) => validity === 'newer'),
       quarantinedKeys: entries.filter(([, { validity }]) => validity === 'unreadable').map(([key]) => key),
     });
-    if (!this.write()) return;
-    // Remove quarantined values and older formats that are now fully merged.
-    for (const [key, { validity }] of entries)
-      if (key !== PROGRESS_KEY && validity === 'valid') storage.remove(key);
+    this.replaceMerged(entries.filter(([key, { validity }]) => key !== PROGRESS_KEY && validity === 'valid'));
+  }
+
+  /** Writes the progress, and removes the quarantined values and older formats that it now holds in full. */
+  private replaceMerged(merged: readonly [key: string, value: ParsedValue][]): void {
+    const { storage } = this;
+    const isWritten = this.write();
+    if (merged.length === 0 || !(isWritten || this.canWrite())) return;
+    for (const [key] of merged) storage.remove(key);
+    if (isWritten) return;
+    // There may have been room for one copy, but not for two.
+    if (this.reserveSpace(this.target.get())) this.write();
+    else for (const [key, { text }] of merged) storage.write(key, text);
   }
 
   /** Merges the value at the current key, and quarantines it if overwriting it would lose data. */
