@@ -69,6 +69,7 @@ for (const slug of lessonSlugs.filter((other) => listIds(other).length > 0))
         await box(page, id).scrollIntoViewIfNeeded();
         await expect(frame(page, id)).toBeVisible();
       }
+      await expect(page.getByText('Loading the cards…')).toHaveCount(0);
       expect(await measureBoxes(page)).toEqual(before);
     });
 
