@@ -133,7 +133,7 @@ test('hides an article’s explanation until the right reason, and then offers a
   await expect(frame).toContainText('They run at the same time');
   await expect(explanation).toHaveAttribute('data-hidden');
   await axe('the question');
-  await button(frame, /outdated read/).click();
+  await button(frame, /sees the change/).click();
   await expect(explanation).not.toHaveAttribute('data-hidden');
   await button(frame, 'Attack by hand').click();
   await button(page, 'Back').click();

@@ -25,7 +25,7 @@ export default defineBrief({
     ],
   },
   looks: {
-    [STATUS]: { glyph: 'cheese', values: { 1: 'v1 ordered', 2: 'v2 delivered' } },
+    [STATUS]: { glyph: 'parcel', values: { 1: 'v1 ordered', 2: 'v2 delivered' } },
     [SEEN]: { glyph: 'key', values: { 1: 'ID' } },
   },
   flows: [
@@ -81,7 +81,7 @@ export default defineBrief({
     {
       promise: inTheEnd([], { item: STATUS, isNot: 1 }),
       harm: 'Delivered, but it says “ordered”',
-      reason: 'The order of arrival decided what was kept, not the version.',
+      reason: 'Timing decided which status was kept. The database didn’t compare the versions as it saved.',
       cases: [
         {
           cards: ['compare', 'save'],

@@ -10,7 +10,7 @@ export default defineBrief({
   replaces: ['last-seat'],
   title: 'Sell the last pizza once',
   situation:
-    'Ann and Ben each try to sell the last pizza. A sale lowers the stock, and saves an order for the kitchen. The shop can crash at any step.',
+    'Ann and Ben each try to buy the last pizza. A sale lowers the stock, and saves an order for the kitchen. The shop can crash at any step.',
   rules:
     'Never sell the pizza twice. The stock must match the orders, and a confirmed sale must have an order.',
   concept: 'Row lock, or compare-and-set',
@@ -22,8 +22,8 @@ export default defineBrief({
     parts: { Shop: 'service', Database: 'database' },
     items: { [STOCK]: { in: 'Database', start: 1 }, [ORDER]: { in: 'Database', per: 'user' } },
     users: [
-      { name: 'Ann', asks: 'sell' },
-      { name: 'Ben', asks: 'sell' },
+      { name: 'Ann', asks: 'buy' },
+      { name: 'Ben', asks: 'buy' },
     ],
   },
   looks: {
@@ -35,7 +35,7 @@ export default defineBrief({
   },
   flows: [
     {
-      name: 'sell',
+      name: 'buy',
       service: 'Shop',
       on: 'request',
       trigger: 'For each sale',
@@ -59,7 +59,7 @@ export default defineBrief({
           id: 'ticket',
           isRequired: true,
           text: 'Save an order for the kitchen',
-          code: 'INSERT INTO orders VALUES (:pizza, :seller);',
+          code: 'INSERT INTO orders VALUES (:pizza, :buyer);',
           steps: [{ write: ORDER }],
         },
         {
@@ -139,22 +139,22 @@ export default defineBrief({
   },
   reasons: [
     {
-      text: 'Transactions always run one after another',
+      text: 'The database always runs transactions one after another',
       rebuttal:
         'They run at the same time. The first design had a transaction too, and sold the pizza twice.',
     },
     {
-      text: 'Any read in a transaction keeps others out',
+      text: 'Every read in a transaction takes a lock, so others wait',
       rebuttal: 'A plain read locks nothing, even inside a transaction.',
     },
     {
-      text: 'The database never lets a number go below 0',
+      text: 'The database never lets a number like the stock go below 0',
       rebuttal: 'It has no such rule here. And two sales that both save 0 would obey it.',
     },
-    { text: 'No sale can write from an outdated read' },
+    { text: 'The second sale waits for the lock, or sees the change' },
   ],
   explanation:
     'The second sale can’t act on an old count: a lock makes that sale wait, or a conditional update notices the change. The transaction saves the stock and the order together, or neither.',
   production:
-    'If a confirmation is lost, the seller doesn’t know about the order, so let a retry find that order. With more pizzas, a failed compare-and-set should read again, not refuse.',
+    'If a confirmation is lost, the buyer doesn’t know about the order, so let a retry find that order. With more pizzas, a failed compare-and-set should read again, not refuse.',
 });

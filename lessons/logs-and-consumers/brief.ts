@@ -1,11 +1,8 @@
 import { defineBrief, inTheEnd, when } from '#/course/author/briefs';
 
-const PAYMENTS = 'the payment count';
-const OFFSET = 'the saved offset';
+const PAYMENT = 'the payment';
+const STARTED = 'the “started” flag';
 const LOCK = 'the lock';
-const pay = { change: PAYMENTS, by: 1 } as const;
-const save = { write: OFFSET, value: 7 };
-const advance = { ...save, only: 'higher' } as const;
 const skip = { ack: true, stop: true } as const;
 
 export default defineBrief({
@@ -13,25 +10,25 @@ export default defineBrief({
   replaces: ['never-ship-twice'],
   title: 'Never pay it twice',
   situation:
-    'Nora’s refund is #6 in a list, the log. Your database keeps the next number to pay: the offset. If your worker doesn’t report “done” in time, a second worker gets the same refund.',
-  rules: 'Nora must be paid exactly once, even if two workers get her refund.',
+    'Nora’s $10 refund waits in a list, the log. Your worker pays it by saving a payment. If the worker is slow to report “done”, a second try starts beside the first.',
+  rules: 'Nora must be paid exactly once, even if two tries run at the same time.',
   concept: 'Idempotent consumer',
   hints: [
-    'A worker can pause after any check, for longer than any lock lasts. Who can still say no when its payment arrives?',
-    'Let the database check the offset in the same step as the payment. Report “done” after that.',
+    'A try can pause after any check, for longer than any lock lasts. What can still say no when its payment arrives?',
+    'Let the database check for a payment in the same step as it saves one. Report “done” after that.',
   ],
   system: {
     parts: { Shop: 'service', Worker: 'service', Log: 'queue', Database: 'database', Cache: 'cache' },
     items: {
-      [PAYMENTS]: { in: 'Database', start: 0 },
-      [OFFSET]: { in: 'Database', start: 6 },
+      [PAYMENT]: { in: 'Database' },
+      [STARTED]: { in: 'Database' },
       [LOCK]: { in: 'Cache' },
     },
     users: [{ name: 'Nora', asks: 'refund' }],
   },
   looks: {
-    [PAYMENTS]: { glyph: 'coin', values: { 0: '0 payments', 1: '1 payment', 2: '2 payments' } },
-    [OFFSET]: { glyph: 'book', values: { 6: 'offset 6', 7: 'offset 7' } },
+    [PAYMENT]: { glyph: 'coin', values: { 1: '$10 paid', 2: '$20 paid' } },
+    [STARTED]: { glyph: 'document', values: { 1: 'started' } },
     [LOCK]: { glyph: 'lock', values: { 1: 'locked' } },
   },
   flows: [
@@ -45,15 +42,15 @@ export default defineBrief({
       cards: [
         {
           id: 'check',
-          text: 'Read the offset. If it is 7, report “done” and stop',
-          code: 'SELECT pos FROM offsets;\n-- If 7: acknowledge, and stop.',
-          steps: [{ read: OFFSET }, when(OFFSET, 7, skip)],
+          text: 'Look for a payment. If there is one, report “done” and stop',
+          code: 'SELECT 1 FROM payments WHERE refund = :id;\n-- If found: acknowledge, and stop.',
+          steps: [{ read: PAYMENT }, when(PAYMENT, 'present', skip)],
         },
         {
           id: 'pay',
-          text: 'Pay and save offset 7 together',
-          code: 'BEGIN;\nUPDATE offsets SET pos = 7;\nINSERT INTO payments VALUES (:refund);\nCOMMIT;',
-          steps: [{ transaction: [save, pay] }],
+          text: 'Pay $10',
+          code: 'INSERT INTO payments VALUES (:id, 10);',
+          steps: [{ change: PAYMENT, by: 1 }],
         },
         {
           id: 'ack',
@@ -65,20 +62,20 @@ export default defineBrief({
         {
           id: 'lock',
           text: 'Lock the refund for 30 s. If it is already locked, stop',
-          code: '-- In the cache: SET :refund 1 NX EX 30\n-- If refused: stop.',
+          code: '-- In the cache: SET :id 1 NX EX 30\n-- If refused: stop.',
           steps: [{ write: LOCK, only: 'absent', expires: true }, when('last', 'refused', { stop: true })],
         },
         {
           id: 'pay-if',
-          text: 'Pay and save offset 7 together, if it is still 6',
-          code: 'BEGIN;\nUPDATE offsets SET pos = 7 WHERE pos = 6;\n-- Only if a row changed:\nINSERT INTO payments VALUES (:refund);\nCOMMIT;',
-          steps: [{ transaction: [advance, when('last', 'ok', pay)] }],
+          text: 'Pay $10, unless the payment already exists',
+          code: '-- With a unique index on refund:\nINSERT INTO payments VALUES (:id, 10)\nON CONFLICT (refund) DO NOTHING;',
+          steps: [{ write: PAYMENT, only: 'absent' }],
         },
         {
           id: 'claim',
-          text: 'Save offset 7, if it is still 6. Otherwise report “done” and stop',
-          code: 'UPDATE offsets SET pos = 7 WHERE pos = 6;\n-- If no row changed: acknowledge, and stop.',
-          steps: [advance, when('last', 'refused', skip)],
+          text: 'Mark the refund as started. If it already was, report “done” and stop',
+          code: 'INSERT INTO started VALUES (:id)\nON CONFLICT DO NOTHING;\n-- If no row was added: acknowledge, and stop.',
+          steps: [{ write: STARTED, only: 'absent' }, when('last', 'refused', skip)],
         },
       ],
     },
@@ -99,35 +96,38 @@ export default defineBrief({
   ],
   promises: [
     {
-      promise: { never: [{ item: PAYMENTS, is: 2 }] },
+      promise: { never: [{ item: PAYMENT, is: 2 }] },
       harm: 'Nora gets two payments',
-      reason:
-        '“Pay and save offset 7 together” pays whatever the offset is by then, even if the refund is already paid.',
+      reason: '“Pay $10” always pays, even if Nora has just been paid.',
       cases: [
         {
           cards: ['lock', 'check', 'pay'],
           reason:
-            'The lock was gone before the first worker’s payment was saved. Nothing stopped that payment, and a second worker paid too.',
+            'The first try lost its lock before its payment was saved. So the second try took a new lock, and both paid.',
+        },
+        {
+          cards: ['check', 'pay'],
+          reason: 'Looking and paying are two steps, and another payment was saved between them.',
         },
       ],
     },
     {
-      promise: inTheEnd([{ told: 'ok' }], { item: PAYMENTS, isNot: 0 }),
+      promise: inTheEnd([{ told: 'ok' }], { item: PAYMENT, is: 'present' }),
       harm: 'Nora gets no payment',
       reason:
-        'A worker reported “done” while no payment was saved, and the log won’t offer the refund again.',
+        'The worker reported “done” while no payment was saved, and the log won’t offer the refund again.',
     },
   ],
-  goodEnding: { facts: [{ item: PAYMENTS, is: 1 }], text: 'Nora is paid only once' },
+  goodEnding: { facts: [{ item: PAYMENT, is: 1 }], text: 'Nora is paid only once' },
   reasons: [
-    { text: 'The database checks the offset in the same step as it pays' },
+    { text: 'The database checks for a payment and saves it in one step' },
     {
-      text: 'The log stops the slow worker before it starts another',
-      rebuttal: 'The log can’t stop a worker. A slow worker goes on with the refund in its memory.',
+      text: 'The log stops the slow try before it starts another',
+      rebuttal: 'The log can’t stop the worker. The slow try goes on with the refund in its memory.',
     },
     {
-      text: 'Saving the offset with the payment is enough by itself',
-      rebuttal: 'The first design did that too, and both workers paid.',
+      text: 'Looking for a payment before paying is enough by itself',
+      rebuttal: 'The first design did that. Both tries found no payment, and both paid.',
     },
     {
       text: 'Reporting “done” last means that a refund arrives only once',
@@ -135,7 +135,7 @@ export default defineBrief({
     },
   ],
   explanation:
-    'The offset and the payment are committed together, so the saved offset proves that the work is done. A second worker has to wait for the row that the first is writing, and then sees the new offset.',
+    'The database checks and saves in one step, so it refuses the second payment, however late that arrives. “Done” comes after the payment, so a try that fails is repeated.',
   production:
-    'Keep one offset per partition, and handle its messages in order. This covers only work in that database: a call to a bank needs an idempotency key.',
+    'Keep each refund’s ID for as long as the log can deliver it again. This covers only work in that database: a call to a bank needs an idempotency key.',
 });

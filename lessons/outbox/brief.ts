@@ -9,8 +9,7 @@ export default defineBrief({
   id: 'ship-every-order',
   replaces: ['never-lose-an-order'],
   title: 'Never lose an order',
-  situation:
-    'Ben orders a lamp, and any step can fail. Without an answer, he may try again, or give up. The relay is a background process with no work yet.',
+  situation: 'Ben orders a lamp, and any step can fail. The relay is a background process with no work yet.',
   rules:
     'Every saved order must ship, nothing may ship without an order, and Ben is thanked only for a saved order.',
   concept: 'Transactional outbox',
@@ -28,7 +27,7 @@ export default defineBrief({
       Courier: 'outside',
     },
     items: { [ORDER]: { in: 'Database', per: 'user' }, [NOTE]: { in: 'Database', per: 'user' } },
-    users: [{ name: 'Ben', asks: 'order', retries: 'same key' }],
+    users: [{ name: 'Ben', asks: 'order' }],
   },
   looks: {
     [ORDER]: { glyph: 'receipt', values: { 1: 'order' } },
@@ -96,7 +95,7 @@ export default defineBrief({
       cards: [
         {
           id: 'take',
-          text: 'Take each note out of the database, and send it',
+          text: 'Delete each note, and then send its text',
           code: 'for (note of db.readNotes()) {\n  db.deleteNote(note)\n  queue.publish(note)\n}',
           steps: [{ read: NOTE }, when(NOTE, 'present', { delete: NOTE }, publish)],
         },
@@ -116,7 +115,7 @@ export default defineBrief({
       cards: [
         {
           id: 'ship',
-          text: 'Ship the order, unless it has shipped',
+          text: 'Ship the order only once, with its ID as key',
           code: 'courier.ship(order, { key: id })\nqueue.ack(message)',
           steps: [{ call: 'ship', at: 'Courier', key: 'user' }, { ack: true }],
         },

@@ -95,6 +95,8 @@ it.each([
   ],
   // The delay alone would let the needless lock look like the fix.
   ['stop-the-zombie', 'lock check pay-if ack', [], 'the same delay plus an extra expiry'],
+  // A crash before the payment leaves nothing to refuse.
+  ['stop-the-zombie', 'pay-if ack', ['claim pay ack'], 'the same crash plus an extra crash'],
   // No lock is left that could vanish.
   ['stop-the-zombie', 'pay-if ack', ['lock check pay ack'], 'another attack'],
 ])('in %s, "%s" after %j faces %s', (id, design, tried, name) => {
@@ -105,6 +107,15 @@ it('crashes the shop before the relay moves', () => {
   const { rematch } = attack('ship-every-order', 'begin save note commit thank/relay');
   const kinds = rematch?.moves.map(({ kind }) => kind);
   expect(kinds?.filter((kind) => kind === 'crash' || kind === 'tick')).toEqual(['crash', 'tick']);
+});
+
+it('crashes the relay between its two writes, after they were swapped', () => {
+  const shop = 'begin save note commit thank';
+  const { brief, arrangement, rematch } = attack('ship-every-order', `${shop}/relay`, [`${shop}/take`]);
+  const { events } = describeRun(compileBrief(brief, arrangement) as Program, rematch?.moves ?? []);
+  expect(events.filter(({ failure }) => failure).map(({ text }) => text)).toEqual([
+    'Relay (run 1) crashes before it can delete the note.',
+  ]);
 });
 
 it('shows a retry in every attack in which the site retries for ever', () => {

@@ -56,7 +56,14 @@ interface Candidate extends History, Omit<Rematch, 'moves'> {
   readonly cost: number;
 }
 
-const COSTS = { move: 1, reordering: 6, extraFailure: 20, movedFailure: 40, missingFailure: 80 };
+const COSTS = {
+  move: 1,
+  reordering: 6,
+  earlyFailure: 30,
+  extraFailure: 20,
+  movedFailure: 40,
+  missingFailure: 80,
+};
 /** The failures that are easiest to follow. */
 const EXTRA_FAILURES: readonly Move['kind'][] = ['crash', 'slow', 'early expiry'];
 const EMPTY_HISTORY: History = { cues: [], actors: [] };
@@ -66,10 +73,10 @@ const isBetweenSteps = ({ kind }: Move): boolean => kind === 'crash' || kind ===
 /** Leaves out locks, keys and conditions, because a fix adds those to the same action. */
 function getActionId(step: Step): string {
   const { flow, kind, card } = step;
-  if ('write' in card) return JSON.stringify([flow, 'write', card.write, card.value]);
   if ('reply' in card) return JSON.stringify([flow, kind, card.reply]);
   if (step.kind !== 'statement') return JSON.stringify([flow, kind, step.part]);
-  return JSON.stringify([flow, 'read' in card ? 'read' : 'change', step.item.name]);
+  const verb = ['read', 'delete'].find((name) => name in card) ?? 'write';
+  return JSON.stringify([flow, verb, step.item.name, 'value' in card ? card.value : null]);
 }
 
 function recordMove(program: Program, history: History, before: State, move: Move, after: State): History {
@@ -196,19 +203,23 @@ class RematchSearch {
     if (isFailure(move)) {
       if (!match)
         return { ...next, extraFailure: getFailureKind(move), cost: next.cost + COSTS.extraFailure };
-      if (this.getPlaceId(cues, cue) !== this.getPlaceId(this.script, match))
-        return { ...next, likeness: 'similar', cost: next.cost + COSTS.movedFailure };
+      const [taken, oldTaken] = [this.listTaken(cues, cue), this.listTaken(this.script, match)];
+      if (cue.action !== match.action || taken.join() !== oldTaken.join()) {
+        // With less work under way, the old design might have survived the failure too.
+        const penalty = taken.length < oldTaken.length ? COSTS.earlyFailure : 0;
+        return { ...next, likeness: 'similar', cost: next.cost + COSTS.movedFailure + penalty };
+      }
     }
     return this.isOutOfTurn(from, cue, match) ? this.chargeReordering(next) : next;
   }
 
-  /** Identifies where a failure strikes: its own step, and the shared steps that its actor has taken by then. */
-  private getPlaceId(cues: readonly Cue[], failure: Cue): string {
+  /** Lists the shared steps that a failure's actor has taken before it, sorted. */
+  private listTaken(cues: readonly Cue[], failure: Cue): string[] {
     const taken = cues
       .slice(0, cues.indexOf(failure))
       .filter(({ actor, action }) => actor === failure.actor && this.sharedActions.has(action))
       .map(({ action }) => action);
-    return [failure.action, ...new Set(taken.sort())].join();
+    return [...new Set(taken.sort())];
   }
 
   /** Whether a move overtakes another actor, who went first in the old attack and isn't waiting for a lock. */

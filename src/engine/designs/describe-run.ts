@@ -7,7 +7,16 @@ import { ANSWER_TEXTS } from './format-design';
 import { getFailureKind, isFailure, type Move } from './moves';
 import { NO_USER, type Program, type Slot } from './program';
 import type { FailureKind, User } from './schema';
-import { countEffects, createInitialState, type Execution, getFlow, type Message, type State } from './state';
+import {
+  countEffects,
+  createInitialState,
+  type Execution,
+  getFlow,
+  getStep,
+  type Message,
+  type State,
+} from './state';
+import { findBlocker } from './statements';
 
 interface PlayedMove extends Transition {
   readonly move: Move;
@@ -87,17 +96,33 @@ function qualifyExecutions(
   );
 }
 
+type Namer = (execution: { readonly flow: number; readonly serial?: number }) => string;
+
+const usesRequestKey = ({ steps }: Program): boolean =>
+  steps.some((step) =>
+    step.kind === 'statement' ? step.item.per === 'key' : step.kind === 'call' && step.card.key === 'request',
+  );
+
+/** Waiting is no move, so it is told with the move that starts it. Only a card that asks for a lock counts. */
+function describeNewWaits(program: Program, { before, state }: PlayedMove, getName: Namer): string[] {
+  const listWaits = (moment: State) =>
+    moment.executions.flatMap((execution) => {
+      const { card } = getStep(program, execution);
+      return 'read' in card && findBlocker(program, moment, execution)
+        ? `${getName(execution)} waits for the lock on ${card.read}.`
+        : [];
+    });
+  const oldWaits = listWaits(before);
+  return listWaits(state).filter((wait) => !oldWaits.includes(wait));
+}
+
 function describeMove(
   program: Program,
   played: PlayedMove,
-  qualifiers: RunDescription['qualifiers'],
+  getName: Namer,
   formatValue: ValueFormat,
 ): string {
   const { move, before, bound } = played;
-  const getName = ({ flow, serial = before.nextSerial }: { flow: number; serial?: number }) => {
-    const qualifier = qualifiers.get(serial);
-    return `${getFlow(program, { flow }).service}${qualifier ? ` (${qualifier})` : ''}`;
-  };
   if ('execution' in move) {
     const execution = before.executions[move.execution] as Execution;
     return describeStep(
@@ -111,7 +136,8 @@ function describeMove(
       const { name, asks, retries } = program.users[move.user] as User;
       if (bound) return `${name} would retry, but the search’s bound is reached.`;
       if (before.users[move.user]?.phase === 'new') return `${name} sends the request “${asks}”.`;
-      return `${name} ${retries === 'new key' ? 'retries with a new key' : 'sends the same request again'}.`;
+      if (retries !== 'new key') return `${name} sends the same request again.`;
+      return `${name} reloads, and retries${usesRequestKey(program) ? ' with a new key' : ''}.`;
     }
     case 'give up':
       return `${program.users[move.user]?.name} gives up.`;
@@ -179,11 +205,20 @@ export function describeRun(
   return {
     messageNumbers: state.messages.map((message) => numbers.get(message) as number),
     qualifiers,
-    events: played.map((each) => ({
-      ...each,
-      text: describeMove(program, each, qualifiers, formatValue),
-      failure: isFailure(each.move) ? getFailureKind(each.move) : null,
-    })),
+    events: played.map((each) => {
+      const getName: Namer = ({ flow, serial = each.before.nextSerial }) => {
+        const qualifier = qualifiers.get(serial);
+        return `${getFlow(program, { flow }).service}${qualifier ? ` (${qualifier})` : ''}`;
+      };
+      return {
+        ...each,
+        text: [
+          describeMove(program, each, getName, formatValue),
+          ...describeNewWaits(program, each, getName),
+        ].join(' '),
+        failure: isFailure(each.move) ? getFailureKind(each.move) : null,
+      };
+    }),
     finalState: describeState(program, state, formatValue),
   };
 }

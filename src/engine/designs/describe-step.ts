@@ -89,9 +89,25 @@ function describeRefusal(
   if (only === 'unchanged' && found !== read)
     return `the row has changed since it was read, from ${format(read)} to ${format(found)}`;
   if (found === null) return 'the row is missing';
-  if (only === 'higher') return `that isn’t higher than the stored ${format(found)}`;
+  if (only === 'higher' && found !== evaluate(getOperand(card) ?? 1, execution))
+    return `that isn’t higher than the stored ${format(found)}`;
   return `the row already exists${getOperand(card) === undefined ? '' : ` as ${format(found)}`}`;
 }
+
+/** Says why a reply reaches no user. */
+function describeUnheardReply({ program, execution: { user }, transition }: StepContext): string {
+  const told = transition.state.users[user]?.told;
+  const hasAnswer = told === 'ok' || told === 'refused';
+  return `${program.users[user]?.name} ${hasAnswer ? 'already has an answer' : 'no longer waits for this answer'}`;
+}
+
+/** Whether a row only exists or is missing, because nothing gives it a value. */
+const isFlag = ({ design, steps }: Program, { item }: Statement): boolean =>
+  design.items?.[item.name]?.start === undefined &&
+  steps.every(
+    (step) =>
+      step.kind !== 'statement' || step.item.name !== item.name || getOperand(step.card) === undefined,
+  );
 
 /** Describes a step that has arrived. */
 function describeArrival(context: StepContext, name: string): string {
@@ -99,13 +115,15 @@ function describeArrival(context: StepContext, name: string): string {
   const [verb, object] = getAction(context);
   const [does, tries] = [`${name} ${verb}s ${object}`, `${name} tries to ${verb} ${object}`];
   if (bound) return `${tries}, but the search’s bound is reached.`;
-  if (outcome === 'duplicate') return `${does}. The key is known, so nothing new happens.`;
+  if (outcome === 'duplicate') return `${does}. ${step?.part} has seen this key, and ignores the repeat.`;
   if (step?.kind !== 'statement') {
     if (outcome === 'ok') return `${does}.`;
-    return `${tries}, but ${step?.kind === 'reply' ? 'it is too late' : 'there is nothing to undo'}.`;
+    return `${tries}, but ${step?.kind === 'reply' ? describeUnheardReply(context) : 'there is nothing to undo'}.`;
   }
   const found = value === null ? 'nothing' : context.formatValue(step.item.name, value);
   if (outcome === 'refused') return `${tries}, but ${describeRefusal(context, step)}, so nothing happens.`;
+  if ('read' in step.card && value !== null && isFlag(context.program, step))
+    return `${name} finds ${step.item.name} in ${step.part}${step.card.lock ? ', and locks it' : ''}.`;
   if ('read' in step.card) return `${does}, and finds ${found}.`;
   return `${does}${'change' in step.card ? ` to ${found}` : ''}${step.isTransactional ? ', not yet committed' : ''}.`;
 }

@@ -75,7 +75,7 @@ function listTriggerChoices(
     const { name, asks, retries } = program.users[move.user] as User;
     if (move.kind === 'give up') return offer(name, 'stop trying', move.user);
     if (state.users[move.user]?.phase === 'new') return offer(name, `send “${asks}”`, move.user);
-    return offer(name, retries === 'new key' ? 'retry with a new key' : 'retry', move.user);
+    return offer(name, retries === 'new key' ? 'reload and retry' : 'retry', move.user);
   }
   if (!('flow' in move)) return [];
   const [{ name, service, on }, rank] = [getFlow(program, move), getRank(program, move.flow)];

@@ -14,7 +14,7 @@ it('prints the verdict, story and failure table of the guide’s example', async
   const { stdout, exitCode } = await run(example);
   expect(exitCode).toBe(1);
   expect(stdout).toMatch(/^1 promise breaks\./);
-  expect(stdout).toContain('Ann retries with a new key.');
+  expect(stdout).toContain('Ann reloads, and retries with a new key.');
   expect(stdout).toMatch(/bank +No problem alone +Problem 1 +Problem 1/);
 });
 
@@ -62,6 +62,6 @@ it('exits with 2 and names the card of a damaged design', async () => {
 
 it('isolates a right-to-left name, and prints none of its own controls', async () => {
   const { stdout } = await run(example.replace('Ann', '\u202eדנה'));
-  expect(stdout).toContain('\u2068דנה\u2069 retries with a new key.');
+  expect(stdout).toContain('\u2068דנה\u2069 reloads, and retries with a new key.');
   expect(stdout).not.toMatch(/\u202e|\\u/);
 });
