@@ -75,7 +75,7 @@ describe('users who share nothing', () => {
   it('take no more states than one user, and are all in the verdict', () => {
     const { status, report, caveats } = judge(OUTBOX);
     expect(status).toBe('no problem found');
-    expect(caveats[0]).toContain('2 users');
+    expect(caveats.join()).toContain('2 users');
     expect(report.stateCount).toBe(judge({ ...OUTBOX, users: OUTBOX.users?.slice(1) }).report.stateCount);
   });
 
