@@ -180,7 +180,7 @@ export default defineBrief({
       text: 'The relay sends each message exactly once',
       rebuttal: 'If the relay crashes before it deletes the note, it sends the note again.',
     },
-    { text: 'A saved order has a note until its message is sent' },
+    { text: 'The note commits with the order and stays until sent' },
     {
       text: 'Unlike the shop, the relay can’t crash between two steps',
       rebuttal: 'The relay can crash at any step too. What does it find when it starts again?',

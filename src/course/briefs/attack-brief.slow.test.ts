@@ -1,7 +1,7 @@
 import { assert, describe, expect, it } from 'vitest';
 import { getMoveId, Referee } from '#/engine/designs/by-hand/referee';
 import { describeRun } from '#/engine/designs/describe-run';
-import type { Move } from '#/engine/designs/moves';
+import { isFailure, type Move } from '#/engine/designs/moves';
 import type { Program } from '#/engine/designs/program';
 import { matchesFacts } from '#/engine/designs/promises';
 import { finishSearch } from '#/engine/designs/search/check-design';
@@ -51,12 +51,15 @@ describe.each(briefs)('$puzzle.id', (loaded) => {
         assert(end, label);
         expect(end, label).toMatchObject({ isEnding: true, broken: [] });
         expect(matchesFacts(program, end.state, puzzle.goodEnding.facts), label).toBe(true);
-        const isDefended = describeRun(program, moves).events.some(
-          ({ state, step, outcome }) =>
-            (outcome !== 'ok' && step?.kind !== 'reply') ||
-            (step?.flow === 'relay' && step.kind === 'publish') ||
-            state.executions.some((execution) => findBlocker(program, state, execution)),
-        );
+        const lastFailure = Math.max(0, moves.findLastIndex(isFailure));
+        const isDefended = describeRun(program, moves)
+          .events.slice(lastFailure)
+          .some(
+            ({ state, step, outcome }) =>
+              (outcome !== 'ok' && step?.kind !== 'reply') ||
+              (step?.flow === 'relay' && step.kind === 'publish') ||
+              state.executions.some((execution) => findBlocker(program, state, execution)),
+          );
         expect(isDefended, label).toBe(true);
         if (name === 'another attack') continue;
         const [before, now] = [listFailures(loss.program, loss.moves), listFailures(program, moves)];
@@ -103,11 +106,17 @@ it.each([
   expect(attack(id, design, tried).rematch?.name).toBe(name);
 });
 
-it('crashes the shop before the relay moves', () => {
-  const { rematch } = attack('ship-every-order', 'begin save note commit thank/relay');
-  const kinds = rematch?.moves.map(({ kind }) => kind);
-  expect(kinds?.filter((kind) => kind === 'crash' || kind === 'tick')).toEqual(['crash', 'tick']);
-});
+it.each(['begin save commit send thank/', 'begin save send commit thank/', 'send save thank/'])(
+  'crashes the shop before the relay sends, after %s',
+  (loss) => {
+    const { brief, arrangement, rematch } = attack('ship-every-order', 'begin save note commit thank/relay', [
+      loss,
+    ]);
+    const { events } = describeRun(compileBrief(brief, arrangement) as Program, rematch?.moves ?? []);
+    const kinds = events.map(({ failure, step }) => failure ?? step?.kind);
+    expect(kinds.filter((kind) => kind === 'crash' || kind === 'publish')).toEqual(['crash', 'publish']);
+  },
+);
 
 it('crashes the relay between its two writes, after they were swapped', () => {
   const shop = 'begin save note commit thank';

@@ -197,7 +197,8 @@ class RematchSearch {
       actors,
       position: this.referee.play(from.position, move),
       pending: from.pending.filter((other) => other !== match && (other.isFailure || !hasEnded(other.actor))),
-      hasShownSafeguard: from.hasShownSafeguard || this.goal.isSafeguard(transition),
+      // Surviving a failure that comes after the safeguard's work would look like luck.
+      hasShownSafeguard: (from.hasShownSafeguard && !cue.isFailure) || this.goal.isSafeguard(transition),
       cost: from.cost + COSTS.move,
     };
     if (isFailure(move)) {
