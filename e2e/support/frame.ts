@@ -7,7 +7,7 @@ import type { BreakPuzzle, DefendPuzzle, LivePuzzle, Puzzle } from '../../src/co
 import { formatDuration } from '../../src/engine/text';
 import { button, getByPart, selectInMenu } from './actions';
 import { solveBrief } from './cards';
-import { type InputDriver, pointerDriver } from './input-driver';
+import { findMenuItem, type InputDriver, pointerDriver } from './input-driver';
 import { linkTarget, nodeTarget } from './stage';
 
 export interface SolvedPuzzle {
@@ -48,7 +48,9 @@ async function playLiveMove(
   if (!move) throw new Error(`“${id}” is not a move.`);
   const pickFault = async (target: Locator, label: string) => {
     await selectInMenu(frame, 'Pick a fault from a list', input);
-    await input.selectMenuItem(target, label);
+    // A click on a link could hit a message that is passing.
+    await target.press('Enter');
+    await findMenuItem(frame.page(), label).press('Enter');
   };
   switch (move.type) {
     case 'crash':

@@ -18,7 +18,7 @@ export type InputDriver = {
 };
 
 /** Finds an item of the open menu. */
-function findMenuItem(page: Page | FrameLocator, text: string): Locator {
+export function findMenuItem(page: Page | FrameLocator, text: string): Locator {
   const name = new RegExp(`^${text}$`);
   return page.getByRole('menuitem', { name }).or(page.getByRole('menuitemcheckbox', { name }));
 }
