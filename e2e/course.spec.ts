@@ -45,5 +45,8 @@ test('stays on the path of the five topics when one of its lessons is picked', a
   await expect(page.getByRole('banner')).toContainText('The five topics 1 of');
   await page.goBack();
   await page.getByRole('region', { name: 'Clocks' }).getByRole('link').last().click();
-  await expect(page.getByRole('link', { name: /^Next in the five topics/ }).last()).toHaveAttribute('href', /learn\/partial-failure\/$/);
+  await expect(page.getByRole('link', { name: /^Next in the five topics/ }).last()).toHaveAttribute(
+    'href',
+    /learn\/partial-failure\/$/,
+  );
 });

@@ -105,7 +105,13 @@ test('shows the five topics on a laptop without scrolling, and leads to their le
   await page.setViewportSize(LAPTOP);
   await page.goto('');
   await waitForPage(page);
-  await expect(topicList(page).getByRole('heading')).toHaveText(['The eight fallacies', 'CAP', 'Consistency models', 'Clocks', 'Failure modes']);
+  await expect(topicList(page).getByRole('heading')).toHaveText([
+    'The eight fallacies',
+    'CAP',
+    'Consistency models',
+    'Clocks',
+    'Failure modes',
+  ]);
   await expect(topicList(page)).toBeInViewport({ ratio: 1 });
   await page.getByRole('link', { name: /^CAP/ }).click();
   await expect(page.getByRole('heading', { name: 'Replication and CAP' })).toBeInViewport();
@@ -119,6 +125,8 @@ test('leads to one page that says whom each tool is for', async ({ page, axe }) 
   await expect(links).toHaveText(['Course', 'Puzzles', 'Tools']);
   await links.last().click();
   const names = ['Lab', 'Review', 'Glossary', ...SIDE_TOOLS.map(({ name }) => name)];
-  await expect(page.getByRole('main').getByRole('listitem')).toContainText(names.map((name) => `${name} For`));
+  await expect(page.getByRole('main').getByRole('listitem')).toContainText(
+    names.map((name) => `${name} For`),
+  );
   await axe('the tools');
 });

@@ -124,8 +124,12 @@ for (const viewport of [PHONE, PHONE_ON_ITS_SIDE, LAPTOP]) {
     await open(page, 'play/end/');
     await link(page, `All ${puzzles.length - finalBreaks.length} puzzles`).click();
     await expect(heading(page)).toHaveText('Puzzles');
-    await expect(page.getByText(`${game.length} of ${puzzles.length - finalBreaks.length} solved`)).toBeVisible();
-    await expect(page.getByRole('listitem').filter({ hasText: getLevel('charge-once').puzzle.title })).toContainText('Done unaided');
+    await expect(
+      page.getByText(`${game.length} of ${puzzles.length - finalBreaks.length} solved`),
+    ).toBeVisible();
+    await expect(
+      page.getByRole('listitem').filter({ hasText: getLevel('charge-once').puzzle.title }),
+    ).toContainText('Done unaided');
   });
 }
 
