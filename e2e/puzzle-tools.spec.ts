@@ -14,7 +14,7 @@ async function open(page: Page, path: string) {
 }
 
 const readStorage = (page: Page) => page.evaluate(() => JSON.stringify(localStorage));
-const currentStep = (page: Page) => getByPart(page, 'presentation').locator('[aria-current=step]');
+const currentStep = (page: Page) => getByPart(page, 'presentation').locator('li[aria-current=step]');
 
 test('presents a puzzle with a clicker, there and back', async ({ page, axe }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
