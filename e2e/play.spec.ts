@@ -168,13 +168,18 @@ test('lets a lost play go on, says which move lost, and counts a win after that 
   page,
 }) => {
   await open(page, 'play/unpaid-pizza/');
-  for (const move of ['deliver order 1 phone>till', 'wait', 'deliver confirmation 1 till>phone']) {
-    await expect(getByPart(page, 'headline')).toBeHidden();
-    await moveButton(page, move).click();
+  for (const [deadEnd, moves] of [
+    [1, ['do crash', 'deliver order 1 phone>till', 'wait']],
+    [2, ['deliver order 1 phone>till', 'wait']],
+  ] as const) {
+    for (const move of moves) {
+      await expect(getByPart(page, 'headline')).toBeHidden();
+      await moveButton(page, move).click();
+    }
+    await expect(getByPart(page, 'headline')).toContainText('Not yet');
+    await expect(getByPart(page, 'feedback')).toContainText(`Move ${deadEnd} was a dead end`);
+    await button(page, /^Go back/).click();
   }
-  await expect(getByPart(page, 'headline')).toContainText('Not yet');
-  await expect(getByPart(page, 'feedback')).toContainText('Move 2 was a dead end');
-  await button(page, /^Go back/).click();
   // The first move was right, and stays.
   for (const move of getLevel('unpaid-pizza').moves.slice(1)) await moveButton(page, move).click();
   await expect(link(page, /free pizza, done unaided$/)).toBeVisible();
