@@ -17,7 +17,7 @@ const searchField = (page: Page) => outline(page).getByRole('searchbox');
 async function followCore(page: Page): Promise<void> {
   await page.goto('course/');
   await waitForPage(page);
-  await page.getByRole('link', { name: 'Start', exact: true }).click();
+  await page.getByRole('link', { name: 'Start lesson', exact: true }).click();
   await expect(page).toHaveURL(/learn\//);
 }
 

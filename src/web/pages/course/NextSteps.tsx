@@ -28,7 +28,7 @@ function describeStart(slug: string, progress: Progress): { reason: string; acti
     case 'new':
       return hasStartedCourse(progress)
         ? { reason: 'up next', action: 'Open lesson' }
-        : { reason: 'start here', action: 'Start' };
+        : { reason: 'start here', action: 'Start lesson' };
     case 'started':
       return { reason: 'started', action: 'Continue' };
     case 'done':
