@@ -91,6 +91,24 @@ it('keeps the scores for the briefs of 1.2.0, from a hand-in and from progress',
   expect(await gradeRelease('v1-2-0-briefs')).toMatchObject([expected, expected]);
 });
 
+it('keeps and verifies the scores of 2.0.0, from a hand-in and from progress', async () => {
+  // One of three questions is right. A Live puzzle, a Defend with sliders and a Break are solved, of six puzzles.
+  // The brief was attacked once, and its unfinished draft isn't a try.
+  const expected = {
+    score: 4,
+    unaided: 4,
+    unverified: 0,
+    'maximum score': 9,
+    'first answers right': 1,
+    'puzzle pay-in-silence: solved': 'yes',
+    'puzzle serve-some-users: solved': 'yes',
+    'puzzle pay-twice: solved': 'yes',
+    'puzzle charge-once: solved': 'no',
+    'puzzle charge-once: designs tried': 1,
+  };
+  expect(await gradeRelease('v2-0-0')).toMatchObject([expected, expected]);
+});
+
 const removeTwin = (question: Question): Question =>
   question.kind === 'predict' ? { ...question, twin: undefined } : question;
 

@@ -20,18 +20,19 @@ import { FakeBrowser } from '#/web/progress/fake-browser.fixture';
 import { parseProgress } from '#/web/progress/parse-progress';
 import { matchRoute } from '#/web/router';
 import { openDareLink } from '../dares/open-dare-link';
-import { loadContent } from '../lab/load-content';
+import { loadScenario } from '../lab/load-content';
 import { listReleaseLinks, readReleaseFiles } from './releases.fixture';
 
 const progressFiles = readReleaseFiles('progress.json');
 /** The side tools test the links to their own pages. */
 const links = listReleaseLinks(/^(?!assignment|dare|design|exercises)/);
-const content = await loadContent();
 
 async function expectScenarioToOpen(hash: string): Promise<void> {
   const name = new URLSearchParams(hash.slice(1)).get('scenario');
-  if (name) return expect(content.scenarios).toHaveProperty([name]);
-  const result = await openLink(hash, content, loadProtocol);
+  if (name) return expect(await loadScenario(name)).toBeDefined();
+  const linkedName = decodeLink(hash).payload?.scenario ?? '';
+  const linked = await loadScenario(linkedName);
+  const result = await openLink(hash, { scenarios: linked ? { [linkedName]: linked } : {} }, loadProtocol);
   const run = result.ok ? result : result.fallback;
   if (!run) throw new Error(`The link opens nothing: ${JSON.stringify(result)}`);
   const { scenario, payload } = run;
@@ -41,7 +42,7 @@ async function expectScenarioToOpen(hash: string): Promise<void> {
     ticker: nullTicker,
     ...(payload && { variant: payload.variant ?? {}, steps: payload.steps, opening: payload.cursor }),
   });
-  expect(player.scenario.name).toBe(decodeLink(hash).payload?.scenario);
+  expect(player.scenario.name).toBe(linkedName);
 }
 
 async function expectPictureToOpen(hash: string): Promise<void> {
@@ -55,6 +56,7 @@ it.each(links)('opens $path of $release', async ({ path, hash }) => {
   if (route.page === 'lab' || route.page === 'embed') return expectScenarioToOpen(hash);
   if (route.page === 'picture') return expectPictureToOpen(hash);
   if (route.page === 'puzzle') return expect(findCurrent(puzzles, route.id)).toBeDefined();
+  if (route.page === 'embeddedPuzzle') return expect(findCurrent(puzzles, hash.slice(1))).toBeDefined();
   if (route.page === 'lesson') return expect(lessons.map(({ slug }) => slug)).toContain(route.slug);
   throw new Error(`No test opens a link to the page “${route.page}”.`);
 });
@@ -77,6 +79,17 @@ it('keeps the unfinished cards of a retired brief through a reload and an export
   const browser = new FakeBrowser();
   await (await browser.open()).importJson(JSON.stringify(file));
   expect(JSON.parse((await browser.open()).exportJson()).puzzles['last-seat'].moves).toEqual(moves);
+});
+
+it('keeps the plays, unfinished cards and design of 2.0.0 through a reload and an export', async () => {
+  const text = progressFiles['v2-0-0'] ?? '';
+  const file = JSON.parse(text);
+  const browser = new FakeBrowser();
+  await (await browser.open()).importJson(text);
+  const exported = JSON.parse((await browser.open()).exportJson());
+  for (const [id, { moves, best }] of Object.entries<Record<string, unknown>>(file.puzzles))
+    expect(exported.puzzles[id]).toMatchObject({ moves, best });
+  expect(exported.designs).toMatchObject([{ source: file.designs[0].source }]);
 });
 
 it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
@@ -123,11 +136,13 @@ it.each([
 it.each(Object.entries(progressFiles))(
   'has every puzzle in %s, or a successor for its address',
   (_, text) => {
-    expect(Object.keys(JSON.parse(text).puzzles).filter((id) => !findCurrent(puzzles, id))).toEqual([]);
+    // An attack on a brief's design is saved as `dare/<brief>/<design>`.
+    const ids = Object.keys(JSON.parse(text).puzzles).map((key) => key.replace(/^dare\/([^/]+)\/.*/, '$1'));
+    expect(ids.filter((id) => !findCurrent(puzzles, id))).toEqual([]);
   },
 );
 
 it.each(listReleaseLinks(/^design/))('reads the cards in a link of $release', ({ hash }) => {
-  // It has no promise, and had accepted a charge without an order, which is now listed.
+  // None has a promise. That of 1.2.0 had accepted a charge without an order, which is now listed.
   expect(judge(decodeDesign(hash.replace('#cards=', '')).design).status).toBe('has problems');
 });
