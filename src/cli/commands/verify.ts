@@ -63,12 +63,13 @@ export const configure: ConfigureCommand = (command, context) => {
 
       const count = (status: ItemResult['verdict']) =>
         results.filter(({ verdict }) => verdict === status).length;
-      const rows = results.map(({ verdict, lesson, kind, id, detail }) => [
-        verdict === 'failed' ? 'FAILED' : verdict,
-        lesson,
-        `${kind} ${id}`,
-        detail,
-      ]);
+      const rows = results.flatMap(({ verdict, lesson, kind, id, detail }) => {
+        const [first = '', ...others] = detail.split('\n');
+        return [
+          [verdict === 'failed' ? 'FAILED' : verdict, lesson, `${kind} ${id}`, first],
+          ...others.map((line) => ['', '', '', line]),
+        ];
+      });
       context.print({
         json: results,
         lines: [

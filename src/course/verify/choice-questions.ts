@@ -70,7 +70,7 @@ function validateChange(
   if (actual.length === 0) return [`${label} has the question's own run. Change one thing.`];
   if (changes ? changes.toSorted().join() === actual.join() : actual.length === 1) return [];
   return [
-    `${label} changes ${actual.join(' and ')}. Change one thing only, or, if "${difference}" states all of that, declare the changes ${JSON.stringify(actual)}.`,
+    `${label} changes ${actual.join(' and ')}. Its variant replaces the question's, so repeat what stays and change one thing only. Or, if "${difference}" states all of that, declare the changes ${JSON.stringify(actual)}.`,
   ];
 }
 
@@ -112,7 +112,8 @@ function validateOptions(
         );
     } else {
       const failures = runner.getFailures(checks, counterfactual.variant);
-      if (failures.length > 0) errors.push(`${id} is not right in its counterfactual either.`, ...failures);
+      if (failures.length > 0)
+        errors.push(`${id} is not right in its counterfactual either. ${failures.join(' ')}`);
       errors.push(
         ...validateChange(runner.scenario, `The rightIf of ${id}`, question.variant, counterfactual),
       );

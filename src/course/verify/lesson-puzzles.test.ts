@@ -16,6 +16,6 @@ it('passes a puzzle only with its recorded solution', async () => {
 it('names the lessons whose puzzles share an id', () => {
   expect(verifyPuzzleIds(lesson, [lesson])).toEqual([]);
   expect(verifyPuzzleIds(lesson, [lesson, { ...lesson, slug: 'second' }])).toMatchObject([
-    { verdict: 'failed', detail: expect.stringContaining('first and second') },
+    { verdict: 'failed', detail: expect.stringContaining('lessons/first and lessons/second') },
   ]);
 });

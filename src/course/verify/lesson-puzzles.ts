@@ -29,7 +29,7 @@ export function verifyPuzzleIds(
 ): readonly ItemResult[] {
   return puzzles.flatMap(({ puzzle: { id } }) => {
     const owners = course.flatMap(({ slug, puzzles: others = [] }) =>
-      others.filter(({ puzzle }) => puzzle.id === id).map(() => slug),
+      others.filter(({ puzzle }) => puzzle.id === id).map(() => `lessons/${slug}`),
     );
     if (owners.length < 2) return [];
     return {

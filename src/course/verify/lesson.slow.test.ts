@@ -174,7 +174,7 @@ const contentCases: [string, (lesson: Untyped) => void, ItemResult['kind'], stri
     (l) => l.scenario.checks.push('charged at most once'),
     'replay',
     'checks',
-    /retried: "charged at most once" should hold.*remove it from the scenario's checks, or limit it/,
+    /retried: "charged at most once" should hold.*remove it from the scenario's checks, or limit it/s,
   ],
   [
     'a knob value out of range',

@@ -95,7 +95,7 @@ function validateArrows({ nodes, events }: FillClocks): readonly string[] {
 
 export function verifyFillClocks(question: FillClocks): VerificationResult {
   const scriptErrors = validateClockScript(question);
-  if (scriptErrors.length > 0) return failed(scriptErrors.join(' '));
+  if (scriptErrors.length > 0) return failed(scriptErrors.join('\n'));
   const asked = listAskedEvents(question);
   const errors = asked
     .filter(({ options }) => options.length < STAMP_OPTION_COUNT)

@@ -40,9 +40,9 @@ export const passed = (detail: string): VerificationResult => ({ verdict: 'passe
 export const failed = (detail: string): VerificationResult => ({ verdict: 'failed', detail });
 export const unknown = (detail: string): VerificationResult => ({ verdict: 'unknown', detail });
 
-/** Fails with all `errors` joined, or passes with `detail` if there are none. */
+/** Fails with all `errors`, one per line, or passes with `detail` if there are none. */
 export const failIfAny = (errors: readonly string[], detail: string): VerificationResult =>
-  errors.length === 0 ? passed(detail) : failed(errors.join(' '));
+  errors.length === 0 ? passed(detail) : failed(errors.join('\n'));
 
 /** Runs `verify` and turns an exception into a failed result. */
 export function failOnThrow(verify: () => VerificationResult): VerificationResult {

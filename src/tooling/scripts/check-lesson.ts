@@ -76,7 +76,7 @@ async function verifyLesson(slug: string, shouldUpdate: boolean): Promise<Verifi
   return {
     failures: failed.map(
       ({ kind, id, verdict, detail }) =>
-        `${kind} ${id}: ${verdict === 'unknown' ? 'unknown. ' : ''}${detail}`,
+        `${kind} ${id}: ${verdict === 'unknown' ? 'unknown. ' : ''}${detail.replaceAll('\n', '\n  ')}`,
     ),
     isPlayable: !failed.some(({ kind }) => kind === 'schema' || kind === 'puzzle'),
   };

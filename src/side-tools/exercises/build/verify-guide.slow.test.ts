@@ -32,7 +32,7 @@ it('fails a wrong caption, an unknown scenario, an unused picture and another co
     scenarios: new Map([['raft-three', scenario]]),
   };
   expect(verifyGuide('a', guide, usages, null, await loadProtocol('raft'))).toMatchObject([
-    { id: 'guide.mdx', verdict: 'failed', detail: expect.stringMatching(/<Quiz>.*"unused"/) },
+    { id: 'guide.mdx', verdict: 'failed', detail: expect.stringMatching(/<Quiz>.*"unused"/s) },
     { id: 'a-log/right', verdict: 'passed', picture: { kind: 'logs' } },
     { id: 'a-log/wrong', verdict: 'failed' },
     { id: 'a-log/unused', verdict: 'failed', detail: 'The Lab has no scenario called nowhere.' },
