@@ -101,6 +101,7 @@ export const quiz = [
     options: [
       option('once', 'WRITE a common mistake', charges(1))
         .because('WRITE why this is wrong.')
+        // This variant replaces the question's, so it must repeat every setting that stays.
         .rightIf('WRITE the one change', variants.byDefault),
       option('twice', 'WRITE the right answer', charges(2)).because('WRITE why this is right.'),
       option('three-times', 'WRITE another mistake', charges(3))

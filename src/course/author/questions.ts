@@ -46,7 +46,8 @@ export const ask = {
 
 /**
  * Builds an option of a prediction, which is correct if its checks hold. A wrong option names a
- * variant in which it would be correct. A twin's options need neither that nor `because`.
+ * variant in which it would be correct, which replaces the question's. A twin's options need neither
+ * that nor `because`.
  * @example option('none', 'Not at all', paid(0)).because('…').rightIf('…', variants.lost)
  */
 export const option = (id: string, text: string, checks: Authored<Check> | readonly Authored<Check>[]) => ({

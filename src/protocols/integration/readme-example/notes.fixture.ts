@@ -109,9 +109,8 @@ export const notes: ProtocolModule = {
   }),
   // Judges every run: for the figure, claims, questions, the fuzzer and the model checker.
   specs: { saved: notesSpec },
-  // The words in the log and on the timeline.
+  // The words in the log and on the timeline, and the icons and messages of pictures' lanes.
   labels,
-  // The icons and message wording of pictures' lanes.
   // What the stage draws. A scenario without a scene gets plain boxes.
   scenes: { notes: notesScene },
   limitations: ['The server never runs out of space.'],
