@@ -265,6 +265,6 @@ export interface Scene {
    * it should read only the view.
    */
   drawQueues?(run: SceneRun): readonly QueueMark[];
-  /** For heavy traffic, whose marks are redrawn about once per second: a change of this key redraws them at once. */
+  /** For heavy traffic, whose marks are redrawn about once per second: a change of this key redraws them sooner. */
   getRedrawKey?(view: View): string;
 }

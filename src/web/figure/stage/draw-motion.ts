@@ -2,6 +2,7 @@
 
 import { groups } from 'd3-array';
 import type { Point, Token } from '#/engine/contracts';
+import type { QueueMark } from '#/engine/contracts/scene';
 import type { Layout } from '#/engine/presentation/scenes';
 import {
   type Entry,
@@ -273,6 +274,19 @@ function createStream(run: Run, model: StageModel, getRoute: (entry: MessageName
   };
 }
 
+/** Equal glyphs become copies, because a crowd of paths takes most of a frame to paint. */
+function drawQueueMarks(marks: readonly QueueMark[]): Shape[] {
+  return groups(marks, ({ at, ...look }) => JSON.stringify(look)).flatMap(([key, equal]): Shape[] => {
+    const mark = equal[0] as QueueMark;
+    const shapes = drawMark(mark);
+    const points = equal.map(({ at }) => at);
+    const isSingleGlyph = mark.type === 'glyph' && shapes.length === 1;
+    return isSingleGlyph
+      ? [{ type: 'copies', points, shapes, size: [mark.size + 2, mark.size + 2], key }]
+      : points.map((at) => group(at, shapes));
+  });
+}
+
 /** Returns a function that draws the scene's queues at the cursor. Its result is the same array until they change. */
 export function createQueueDrawer(run: Run, layout: Layout): () => readonly Shape[] {
   let last: { readonly view: View; readonly shapes: readonly Shape[] } | undefined;
@@ -281,7 +295,7 @@ export function createQueueDrawer(run: Run, layout: Layout): () => readonly Shap
     if (last?.view === view) return last.shapes;
     const previous = last;
     const marks = run.scene.drawQueues?.(run.sceneRun(layout)) ?? [];
-    last = { view, shapes: marks.map((mark) => group(mark.at, drawMark(mark))) };
+    last = { view, shapes: drawQueueMarks(marks) };
     // On a slow CPU, reading and painting don't fit into one frame.
     return (previous && run.store.getState().mode === 'playing' ? previous : last).shapes;
   };

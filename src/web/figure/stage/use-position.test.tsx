@@ -2,6 +2,8 @@
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import type { Scene } from '#/engine/contracts';
+import { getScene } from '#/engine/presentation/scenes';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { Player } from '#/web/player';
@@ -20,12 +22,17 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** Plays up to the frame that passes an event. `renders` gets the run's index at each render from the start of play. */
-function playToNextEvent(frameMs = 16) {
+function playToNextEvent(frameMs = 16, changes: Partial<Scene> = {}) {
   const timeline = { currentTime: 0 };
   Object.defineProperty(document, 'timeline', { value: timeline, configurable: true });
   onTestFinished(() => void Reflect.deleteProperty(document, 'timeline'));
   const ticker = new ManualTicker();
-  const run = new Player({ scenario: sampleScenario, module, ticker });
+  const scenes = { sample: { ...getScene(sampleScenario, module), ...changes } };
+  const run = new Player({
+    scenario: { ...sampleScenario, scene: 'sample' },
+    module: { ...module, scenes },
+    ticker,
+  });
   const getIndex = () => run.store.getState().index;
   const renders: number[] = [];
   const motions: Motion[] = [];
@@ -130,3 +137,30 @@ test('puts a fault into the text alternative at once while frames are late', () 
   act(() => inject(run, { verb: 'crash', node: nodeId('payment'), disk: 'kept' }));
   expect(getText()).toContain('crashed');
 });
+
+test('renders a stream once per period of real time, however fast it plays', () => {
+  const { ticker, renders, getIndex, passEvent } = playToNextEvent(16, { sampleEvery: 1 });
+  passEvent();
+  act(() => void vi.advanceTimersByTime(300));
+  expect(renders).toEqual([]);
+  act(() => ticker.next(0));
+  act(() => void vi.advanceTimersByTime(0));
+  expect(renders).toEqual([getIndex()]);
+});
+
+test.each([
+  { frameMs: 16, count: 2 },
+  { frameMs: 40, count: 1 },
+])(
+  'renders $count of two close changes that a stream asks for, with frames of $frameMs ms',
+  ({ frameMs, count }) => {
+    const { renders, passEvent } = playToNextEvent(frameMs, {
+      sampleEvery: 1,
+      getRedrawKey: ({ index }) => `${index}`,
+    });
+    act(() => void vi.advanceTimersByTime(100));
+    passEvent();
+    act(() => void vi.advanceTimersByTime(0));
+    expect(renders).toHaveLength(count);
+  },
+);

@@ -11,32 +11,49 @@ const MIN_REPORT_INTERVAL_MS = 60;
 /** Times the thinning, while frames are late. Messages don't wait for a render: see `useMotion`. */
 const THINNED_REPORT_INTERVAL_MS = 125;
 
+const isStream = (run: Run) => run.scene.sampleEvery !== undefined;
+
 function getReportInterval(run: Run): number {
   const thinning = getThinning(run);
-  const isStream = run.scene.sampleEvery !== undefined;
-  return isStream || thinning === 1 ? MIN_REPORT_INTERVAL_MS : thinning * THINNED_REPORT_INTERVAL_MS;
+  return thinning === 1 ? MIN_REPORT_INTERVAL_MS : thinning * THINNED_REPORT_INTERVAL_MS;
 }
+
+const getStreamPeriod = (run: Run): number =>
+  run.scene.sampleEvery === 1 && getThinning(run) === 1 ? FULL_STREAM_PERIOD_MS : STREAM_PERIOD_MS;
+
+/** Changes with each event. In a stream, only faults count, and what the scene asks for. */
+const getEventKey = (run: Run): string =>
+  isStream(run)
+    ? `${run.pinnedEntries().at(-1)?.id} ${run.scene.getRedrawKey?.(run.view())}`
+    : `${run.store.getState().index}`;
 
 /**
  * Reports the progress of playback after the current frame, and any other change at once. A slow CPU can't both render
  * an event and lay it out within one frame, so React renders between two frames, and the second does the layout.
  */
 function subscribeBetweenFrames(run: Run, listener: () => void): () => void {
-  let isBehind = false;
+  let eventKey = getEventKey(run);
+  let reportedKey = eventKey;
   let nextReportMs = 0;
+  let periodStartMs = performance.now();
   let timer: ReturnType<typeof setTimeout> | undefined;
   const unsubscribeFromStore = run.store.subscribe((state, previous) => {
+    eventKey = getEventKey(run);
     const isPlaying = state.mode === 'playing' && previous.mode === 'playing';
-    const isProgress = isPlaying && state.revision === previous.revision && state.at >= previous.at;
-    // An interval starts with an event, so that a lone event is never held back.
-    const hasNews = state.index !== previous.index || run.scene.sampleEvery !== undefined;
-    isBehind = isProgress && (isBehind || hasNews);
-    if (!isProgress) listener();
+    if (isPlaying && state.revision === previous.revision && state.at >= previous.at) return;
+    reportedKey = eventKey;
+    periodStartMs = performance.now();
+    listener();
   });
   const unsubscribeFromFrames = run.onPaint(() => {
-    if (!isBehind || performance.now() < nextReportMs) return;
-    isBehind = false;
-    nextReportMs = performance.now() + getReportInterval(run);
+    const nowMs = performance.now();
+    const isPeriodOver = isStream(run) && nowMs >= periodStartMs + getStreamPeriod(run);
+    // An interval starts with a report, so that a lone event is never held back.
+    const isEventDue = eventKey !== reportedKey && nowMs >= nextReportMs;
+    if (!isEventDue && !isPeriodOver) return;
+    reportedKey = eventKey;
+    periodStartMs = nowMs;
+    nextReportMs = nowMs + getReportInterval(run);
     clearTimeout(timer);
     timer = setTimeout(listener);
   });
@@ -53,16 +70,11 @@ function subscribeBetweenFrames(run: Run, listener: () => void): () => void {
  */
 export function usePosition(): string {
   const run = useRun();
-  const { sampleEvery } = run.scene;
   const subscribe = useCallback((listener: () => void) => subscribeBetweenFrames(run, listener), [run]);
   function getPosition(): string {
     const { revision, index, at, mode, hasEnded } = run.store.getState();
-    const prefix = `${revision} ${hasEnded}`;
-    if (sampleEvery === undefined) return `${prefix} ${index}`;
-    if (mode !== 'playing') return `${prefix} ${index} ${at}`;
-    const periodMs = sampleEvery === 1 && getThinning(run) === 1 ? FULL_STREAM_PERIOD_MS : STREAM_PERIOD_MS;
-    const periodUs = (periodMs * run.scenario.playbackUsPerSecond) / 1000;
-    return `${prefix} ${Math.floor(at / periodUs)} ${run.pinnedEntries().at(-1)?.id} ${run.scene.getRedrawKey?.(run.view())}`;
+    const position = `${revision} ${hasEnded} ${index}`;
+    return isStream(run) ? `${position} ${at} ${mode === 'playing'}` : position;
   }
   return useSyncExternalStore(subscribe, getPosition, getPosition);
 }
