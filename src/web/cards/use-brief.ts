@@ -1,9 +1,8 @@
 /** Derives all that a brief's panel shows from the saved play, and offers the learner's actions. */
 
 import { useMachine } from '@xstate/react';
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { formatArrangement, getStartArrangement, parseArrangement } from '#/course/briefs/arrangement';
-import type { BriefAttempt, BriefResult } from '#/course/briefs/attack-brief';
 import { compileBrief } from '#/course/briefs/compile-brief';
 import { explainHarm } from '#/course/briefs/explain-harm';
 import {
@@ -19,24 +18,8 @@ import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { briefMachine } from './brief-machine';
 import { createQuotedFormat } from './stage-words';
 import { useCardEditor } from './use-card-editor';
-import { designClient } from './use-design-verdict';
+import { useDesignJob } from './use-design-job';
 import { useReplay } from './use-replay';
-
-const fallback = async () => (await import('#/web/workers/design-jobs')).attackBriefDesign;
-
-/** Attacks a design in a worker. The result is null until then. Another attempt, or null, cancels the search. */
-function useBriefResult(attempt: BriefAttempt | null): BriefResult | Error | null {
-  const [settled, setSettled] = useState<{ attempt: BriefAttempt; result: BriefResult | Error }>();
-  useEffect(() => {
-    if (!attempt) return;
-    const controller = new AbortController();
-    const { signal } = controller;
-    const settle = (result: BriefResult | Error) => signal.aborted || setSettled({ attempt, result });
-    designClient.run('attackBriefDesign', attempt, { signal, fallback }).then(settle, settle);
-    return () => controller.abort();
-  }, [attempt]);
-  return settled?.attempt === attempt ? settled.result : null;
-}
 
 export function useBrief({ loaded, saved, onChange, startsWithSolution = false }: BriefPanelProps) {
   const { puzzle: brief, solution } = loaded;
@@ -58,7 +41,8 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
   const isAttacked = program !== null && (isSolution || saved.moves.at(-1) === design);
   // As a text, so that saving a hint or the win searches nothing again.
   const triedText = JSON.stringify(isSolution ? [] : listTriedDesigns(saved.moves));
-  const settled = useBriefResult(
+  const settled = useDesignJob(
+    'attackBriefDesign',
     useMemo(
       () => (isAttacked ? { loaded, arrangement, tried: JSON.parse(triedText) } : null),
       [isAttacked, loaded, arrangement, triedText],

@@ -10,7 +10,7 @@ import { getMoveId } from '#/engine/designs/by-hand/referee';
 import { describeRun } from '#/engine/designs/describe-run';
 import { type DareInput, dareMachine, GUIDING_HINT, getPlayableAttack } from './dare-machine';
 import { createQuotedFormat } from './stage-words';
-import { useDesignVerdict } from './use-design-verdict';
+import { useDesignJob } from './use-design-job';
 import { useReferee } from './use-referee';
 import { useReplay } from './use-replay';
 
@@ -29,7 +29,7 @@ export function useDare(session: DareSession) {
 
   // A design from the editor may take a long search, which would slow the referee down.
   const needsVerdict = phase.matches('revealed') || (phase.matches('attacking') && (deck || saved.hints > 0));
-  const result = useDesignVerdict(deck ? 'attackDesign' : 'findProblems', needsVerdict ? program : null);
+  const result = useDesignJob(deck ? 'attackDesign' : 'findProblems', needsVerdict ? program : null);
   useEffect(() => {
     if (result && !(result instanceof Error)) send({ type: 'end search', verdict: result });
   }, [send, result]);

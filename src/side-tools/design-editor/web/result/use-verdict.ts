@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Program } from '#/engine/designs/program';
 import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
-import { designClient } from '#/web/cards/use-design-verdict';
+import { runDesignJob } from '#/web/cards/use-design-job';
 import { compareVerdicts, type VerdictChanges } from '../../model/compare-verdicts';
 
 /** Edits often come in quick succession, and each cancels the worker. */
@@ -16,8 +16,6 @@ export interface VerdictState {
   /** Since the previous final verdict, if there was one. */
   readonly changes?: VerdictChanges | undefined;
 }
-
-const fallback = async () => (await import('#/web/workers/design-jobs')).findProblems;
 
 /** Judges a design in a worker, and returns the latest verdict. Another program, or null, cancels the search. */
 export function useVerdict(program: Program | null): VerdictState | null {
@@ -36,7 +34,7 @@ export function useVerdict(program: Program | null): VerdictState | null {
     const fail = (error: Error) => signal.aborted || setState({ program, verdict: error, isFinal: true });
     const onProgress = (verdict: DesignVerdict) => setState({ program, verdict, isFinal: false });
     const timer = setTimeout(
-      () => designClient.run('findProblems', program, { signal, fallback, onProgress }).then(finish, fail),
+      () => runDesignJob('findProblems', program, { signal, onProgress }).then(finish, fail),
       DEBOUNCE_MS,
     );
     return () => {
