@@ -78,9 +78,10 @@ async function openPuzzle(page: Page, index: number): Promise<Locator> {
 
 /** Plays a puzzle's solution. A dilemma has none: two worlds play their last option, and others their start. */
 async function startPlaying(figure: Locator): Promise<void> {
-  if ((await figure.locator('[data-part=trial]').count()) > 1)
-    return figure.locator('[data-defence]').last().click();
   const isDilemma = (await figure.getByText('It can’t be done').count()) > 0;
+  const defences = figure.locator('[data-defence]');
+  const hasTwoWorlds = (await figure.locator('[data-part=trial]').count()) > 1;
+  if (hasTwoWorlds && (await defences.count()) > 0) return defences.last().click();
   return figure.getByRole('button', { name: isDilemma ? /^Play/ : 'Show me' }).click();
 }
 
