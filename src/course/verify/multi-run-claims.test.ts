@@ -34,7 +34,7 @@ describe('sweep claim', () => {
       knobs: { timestamps: ['hybrid', 'wall clock'], latency: [0] },
     });
     expect(verdict).toBe('failed');
-    expect(detail).toMatch(/^At timestamps wall clock, latency 0, seed 1: expected: .*seed 2/);
+    expect(detail).toMatch(/^At timestamps wall clock, latency 0, seed 1: expected: .*\n.*seed 2/);
   });
   it('requires between 2 and 5000 runs', () => {
     const { seeds: _, ...singleSeedClaim } = sweepClaim;

@@ -37,7 +37,7 @@ const formatKnobs = (knobs: Knobs): string =>
 const formatErrors = (errors: readonly string[]): string => {
   const omittedCount = errors.length - MAX_REPORTED_ERRORS;
   return (
-    errors.slice(0, MAX_REPORTED_ERRORS).join(' ') + (omittedCount > 0 ? ` And ${omittedCount} more.` : '')
+    errors.slice(0, MAX_REPORTED_ERRORS).join('\n') + (omittedCount > 0 ? `\nAnd ${omittedCount} more.` : '')
   );
 };
 

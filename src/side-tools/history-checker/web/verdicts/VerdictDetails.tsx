@@ -8,7 +8,7 @@ import type { EditorStore } from '../editor/editor-store';
 import { useEditorState } from '../editor/editor-store';
 import { formatAction, formatHistoryTime } from '../editor/format-operation';
 import type { Annotations } from './annotations';
-import type { Verdict } from './check-machine';
+import type { ModelVerdict } from './check-machine';
 import { MODEL_LABELS, VERDICT_LABELS } from './model-labels';
 import styles from './VerdictDetails.module.css';
 
@@ -17,7 +17,7 @@ const MAX_LISTED_OPERATIONS = 40;
 export interface VerdictDetailsProps {
   editor: EditorStore;
   model: ModelName;
-  verdict: Verdict | undefined;
+  verdict: ModelVerdict | undefined;
   annotations: Annotations;
   /** True if the verdict belongs to an earlier edit. */
   isStale: boolean;

@@ -4,7 +4,7 @@
  */
 
 import type { Draft, DraftOperation } from '../editor/draft';
-import type { Verdict } from './check-machine';
+import type { ModelVerdict } from './check-machine';
 
 export interface Annotations {
   /** The IDs of the operations that cause the violation. */
@@ -43,7 +43,7 @@ export function findLinearizationPoints(
 /** `process` selects the witness for models with one order per process. */
 export function getAnnotations(
   draft: Draft,
-  verdict: Verdict | undefined,
+  verdict: ModelVerdict | undefined,
   process: string | null,
 ): Annotations {
   if (!verdict) return NO_ANNOTATIONS;

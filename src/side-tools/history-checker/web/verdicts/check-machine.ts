@@ -39,11 +39,11 @@ export function startCheck(request: CheckRequest, emit: (event: CheckEvent) => v
 }
 
 /** A check result, and the draft's operation ID for each index in it. */
-export interface Verdict {
+export interface ModelVerdict {
   readonly result: CheckResult;
   readonly ids: readonly number[];
 }
-export type Verdicts = Partial<Readonly<Record<ModelName, Verdict>>>;
+export type Verdicts = Partial<Readonly<Record<ModelName, ModelVerdict>>>;
 
 export interface CheckInput {
   readonly verdicts: Verdicts;
@@ -108,7 +108,7 @@ export const checkMachine = setup({
     }),
     setVerdict: assign(({ context, event }) => {
       if (event.type !== 'CHECKED') return {};
-      const verdict: Verdict = { result: event.result, ids: context.ids };
+      const verdict: ModelVerdict = { result: event.result, ids: context.ids };
       return {
         verdicts: { ...context.verdicts, [event.model]: verdict },
         currentModels: [...context.currentModels, event.model],
