@@ -37,10 +37,7 @@ async function benchmarkSandbox(): Promise<ReportRow[]> {
   const code = compile(SOURCE);
   const sandbox = await Sandbox.create(host, code);
   const context = createContext({ InternalError: Error });
-  const runtime = runInContext(host.runtimeSource, context)(
-    null,
-    runInContext(host.inspectorSource, context),
-  );
+  const runtime = runInContext(host.runtimeSource, context)(runInContext(host.inspectorSource, context));
   runtime.load(runInContext(code, context));
   sandbox.step(ENVIRONMENT, BOOT);
   runtime.put(`${ENVIRONMENT}\n${BOOT}`);
