@@ -115,7 +115,7 @@ async function sampleIdleAndPlaying(page: Page, figure: Locator) {
   // Resolving a locator during the sample would make a frame late.
   const handle = await figure.elementHandle();
   await startPlaying(figure);
-  const pause = await figure.getByRole('button', { name: 'Pause', exact: true }).elementHandle();
+  const pause = await figure.locator('button[aria-label=Pause]').elementHandle();
   const [playingMs, layoutsBefore] = await Promise.all([
     pause.evaluate((button, ms) => window.lessonProbes.sampleFrames(ms, button), SAMPLE_MS),
     handle.evaluate((element) => window.lessonProbes.countUpdates(element)).then(countLayouts),
