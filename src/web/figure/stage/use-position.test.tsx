@@ -8,11 +8,13 @@ import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
+import { render } from '#/web/ui/render.fixture';
 import { RunProvider } from '../run';
 import { sampleScenario } from '../sample-scenario.fixture';
 import type { Motion } from './draw-motion';
 import { inject } from './edit-faults';
 import { StageView, useMotion, useStageModel } from './StageView';
+import { usePosition } from './use-position';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 
@@ -146,6 +148,30 @@ test('renders a stream once per period of real time, however fast it plays', () 
   act(() => ticker.next(0));
   act(() => void vi.advanceTimersByTime(0));
   expect(renders).toEqual([getIndex()]);
+});
+
+test('renders a later view of a stream together with its stage, which goes on without it', () => {
+  const { run, ticker, renders, passEvent } = playToNextEvent(16, { sampleEvery: 1 });
+  function playFor(ms: number): void {
+    passEvent();
+    act(() => void vi.advanceTimersByTime(ms));
+    act(() => ticker.next(0));
+    act(() => void vi.advanceTimersByTime(0));
+  }
+  act(() => void vi.advanceTimersByTime(200));
+  const Position = () => usePosition();
+  const view = render(
+    <RunProvider value={run}>
+      <Position />
+    </RunProvider>,
+  );
+  const before = view.container.textContent;
+  playFor(100);
+  expect(renders).toHaveLength(1);
+  expect(view.container.textContent).not.toBe(before);
+  view.unmount();
+  playFor(300);
+  expect(renders).toHaveLength(2);
 });
 
 test.each([

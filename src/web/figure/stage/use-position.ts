@@ -64,13 +64,41 @@ function subscribeBetweenFrames(run: Run, listener: () => void): () => void {
   };
 }
 
+interface Subscription {
+  readonly listeners: Set<() => void>;
+  readonly unsubscribe: () => void;
+}
+
+const subscriptions = new WeakMap<Run, Subscription>();
+
+function createSubscription(run: Run): Subscription {
+  const listeners = new Set<() => void>();
+  const unsubscribe = subscribeBetweenFrames(run, () => {
+    for (const listener of listeners) listener();
+  });
+  return { listeners, unsubscribe };
+}
+
+/** A run's stage, meters and chart share one subscription, so that they show the same moment and take one layout. */
+function subscribeToPosition(run: Run, listener: () => void): () => void {
+  const subscription = subscriptions.get(run) ?? createSubscription(run);
+  subscriptions.set(run, subscription);
+  subscription.listeners.add(listener);
+  return () => {
+    subscription.listeners.delete(listener);
+    if (subscription.listeners.size > 0) return;
+    subscription.unsubscribe();
+    subscriptions.delete(run);
+  };
+}
+
 /**
  * Re-renders at each event of the run, and returns a value that changes with it. While heavy traffic plays, it does
  * so only now and then, at each fault, and when the scene asks for it.
  */
 export function usePosition(): string {
   const run = useRun();
-  const subscribe = useCallback((listener: () => void) => subscribeBetweenFrames(run, listener), [run]);
+  const subscribe = useCallback((listener: () => void) => subscribeToPosition(run, listener), [run]);
   function getPosition(): string {
     const { revision, index, at, mode, hasEnded } = run.store.getState();
     const position = `${revision} ${hasEnded} ${index}`;
