@@ -117,13 +117,21 @@ const isDefended = (puzzle: DefendPuzzle, solution: Solution, tried: readonly st
 /** A page asks about the same moves with each change that it saves, and each answer takes a whole run. */
 const gradedTries = new WeakMap<LivePuzzle, Map<string, boolean>>();
 
+/**
+ * Spares `isSolvedBy` a run that the caller has judged already.
+ * @param isWon From `getLiveResult`, for the whole run of exactly these moves.
+ */
+export function cacheGrade(puzzle: LivePuzzle, moves: readonly string[], isWon: boolean): void {
+  const grades = gradedTries.get(puzzle) ?? new Map<string, boolean>();
+  gradedTries.set(puzzle, grades.set(JSON.stringify(moves), isWon));
+}
+
 function isWinningTry(puzzle: LivePuzzle, module: ProtocolModule, moves: readonly string[]): boolean {
   const parsed = parseTry(puzzle, moves);
   if (!parsed) return false;
-  const grades = gradedTries.get(puzzle) ?? new Map<string, boolean>();
-  const key = JSON.stringify(moves);
-  const isWon = grades.get(key) ?? judgeTry(puzzle, module, parsed).meets(puzzle.goal);
-  gradedTries.set(puzzle, grades.set(key, isWon));
+  const cached = gradedTries.get(puzzle)?.get(JSON.stringify(moves));
+  const isWon = cached ?? judgeTry(puzzle, module, parsed).meets(puzzle.goal);
+  cacheGrade(puzzle, moves, isWon);
   return isWon;
 }
 

@@ -4,8 +4,9 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { sliderChoice } from '#/course/author';
 import { computeSolution } from '#/course/puzzles/compute-solution';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
-import type { LoadedPuzzle, SavedPlay } from '#/course/puzzles/solution';
+import { isSolvedBy, type LoadedPuzzle, type SavedPlay } from '#/course/puzzles/solution';
 import type { DefendPuzzle, SimulatedPuzzle } from '#/course/schema/puzzle';
+import * as finishedRun from '#/engine/runs/finished-run';
 import { click, type Rendered, render } from '#/web/ui/render.fixture';
 import { ActiveRegion } from './ActiveRegion';
 import { PuzzlePanel } from './PuzzlePanel';
@@ -267,6 +268,19 @@ describe('a Live puzzle', () => {
     slide(150, 'input', 'change');
     expect(readHeadline()).toContain('You win');
     expect(saved.best).toEqual(['slider 150']);
+  });
+
+  test('grades the stops that a slider has shown without running them again', () => {
+    const ungraded = { ...live, puzzle: { ...live.puzzle } };
+    open(ungraded);
+    slide(60, 'input');
+    slide(150, 'input');
+    const runToEnd = vi.spyOn(finishedRun, 'runToEnd');
+    expect(isSolvedBy(ungraded, ['slider 60'])).toBe(false);
+    expect(isSolvedBy(ungraded, ['slider 150'])).toBe(true);
+    expect(runToEnd).not.toHaveBeenCalled();
+    expect(isSolvedBy(ungraded, [])).toBe(false);
+    expect(runToEnd).toHaveBeenCalledOnce();
   });
 
   test('gives no verdict before the run has reached its end', () => {
