@@ -56,7 +56,7 @@ const INITIAL_SPACING = 250;
 const MAX_CHECKPOINTS = 200;
 const MAX_CHECKPOINT_VALUES = 4_000_000;
 /** Large states are checkpointed less often, so that copying stays a small share of the run time. */
-const EVENTS_PER_VALUE = 0.05;
+const EVENTS_PER_VALUE = 0.25;
 
 export function createEventLog(
   trace: readonly Entry[],
