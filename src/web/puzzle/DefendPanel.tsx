@@ -26,14 +26,14 @@ function describeProblem({ puzzle, isDamaged }: DefendState): ResultLine {
 }
 
 function describeProgress({ puzzle, showing, runs }: DefendState): ResultLine {
-  const { play, player } = runs.find(({ hasEnded }) => !hasEnded) ?? runs[0];
+  const { play, player, stopUs } = runs.find(({ hasEnded }) => !hasEnded) ?? runs[0];
   if (play) return { text: describeOutcome(play) || 'The attack begins.' };
   return {
     verdict: showing.isSolution ? 'A solution:' : 'Testing:',
     text: (
       <RunProvider value={player}>
         {attachUnits(formatDefence(puzzle, showing.defence))}
-        <RunProgress />
+        <RunProgress stopUs={stopUs} />
       </RunProvider>
     ),
   };

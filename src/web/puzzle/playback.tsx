@@ -127,15 +127,19 @@ const PROGRESS_STEPS = 100;
 /** The track shines through, so it suits both themes. */
 const PROGRESS_COLOUR = 'rgb(128 128 128 / 80%)';
 
-/** A canvas, because even a changed transform makes the browser walk the whole page, which makes frames late. */
-export function RunProgress() {
+/**
+ * A canvas, because even a changed transform makes the browser walk the whole page, which makes frames late.
+ * @param stopUs Where the bar is full, or null for the end of the run.
+ */
+export function RunProgress({ stopUs = null }: { stopUs?: Micros | null }) {
   const run = useRun();
   const ref = useRef<HTMLCanvasElement>(null);
   const paintedSteps = useRef(0);
   usePainter((atUs) => {
     const scale = run.timeScale();
     const startMs = scale.msAt(run.scenario.tryStartUs ?? 0);
-    const steps = Math.round((PROGRESS_STEPS * (scale.msAt(atUs) - startMs)) / (scale.lengthMs - startMs));
+    const endMs = stopUs === null ? scale.lengthMs : scale.msAt(stopUs);
+    const steps = Math.round((PROGRESS_STEPS * (scale.msAt(atUs) - startMs)) / (endMs - startMs));
     const context = steps !== paintedSteps.current && ref.current?.getContext('2d');
     if (!context) return;
     paintedSteps.current = steps;
