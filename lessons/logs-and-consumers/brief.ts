@@ -27,7 +27,7 @@ export default defineBrief({
     users: [{ name: 'Nora', asks: 'refund' }],
   },
   looks: {
-    [PAYMENT]: { glyph: 'coin', values: { 1: '$10 paid', 2: 'paid twice' } },
+    [PAYMENT]: { glyph: 'coin', values: { 1: '$10 paid', 2: '2 × $10' } },
     [STARTED]: { glyph: 'document', values: { 1: 'started' } },
     [LOCK]: { glyph: 'lock', values: { 1: 'locked' } },
   },
