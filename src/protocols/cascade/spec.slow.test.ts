@@ -45,7 +45,7 @@ describe('goodput', () => {
 
   it.each<[string, Variant, readonly TimedCommand[], RegExp]>([
     ['a healthy run', neverSlow, [], /^ok: Everybody gets an answer\./],
-    ['a lasting overload', {}, [], /^violated: stuck: The overload won’t end by itself\. Every call fails\./],
+    ['a lasting overload', {}, [], /^violated: stuck: The overload keeps itself going\. Every call fails\./],
     ['a retry budget', { knobs: { budget: true } }, [], /^degraded: The database is fast again\. Everybody/],
     [
       'a recovery beside the earlier failures',

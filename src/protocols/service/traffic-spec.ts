@@ -108,7 +108,7 @@ export function findOverload(
   );
   return {
     calls: ended.length > 0 ? getLatestFailures(run) : hanging,
-    permanentText: `The overload won’t end by itself. ${answered > 0 ? 'Almost every' : 'Every'} call fails.`,
+    permanentText: `The overload keeps itself going. ${answered > 0 ? 'Almost every' : 'Every'} call fails.`,
     mayRecover: !isSustained,
   };
 }
