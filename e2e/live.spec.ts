@@ -235,6 +235,19 @@ for (const slug of lessonSlugs)
       }
     });
 
+test('a puzzle hides its canvases while it is off screen, and comes back as it was', async ({ page }) => {
+  const first = await openArticle(page, 'retries');
+  await button(first, 'Pause').click();
+  const canvases = first.locator('canvas:visible');
+  await expect(canvases).toHaveCount(2);
+  const before = await readMotion(first);
+  await revealPuzzle(page, 'bring-back-the-last-phone');
+  await expect(canvases).toHaveCount(0);
+  await revealPuzzle(page, 'flood-the-service');
+  await expect(canvases).toHaveCount(2);
+  expect(await readMotion(first)).toBe(before);
+});
+
 test('of two puzzles in sight, only the one that was touched last plays', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 3200 });
   const first = await openWithStoppedClock(page);

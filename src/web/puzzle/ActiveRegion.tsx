@@ -1,10 +1,21 @@
 /** Lets only one puzzle of a page play: the one that was touched last, or else the one that has come into sight. */
 
-import { createContext, type ReactNode, useContext, useEffect, useEffectEvent, useId, useRef } from 'react';
+import {
+  createContext,
+  type ReactNode,
+  useContext,
+  useEffect,
+  useEffectEvent,
+  useId,
+  useRef,
+  useState,
+} from 'react';
 import { create } from 'zustand';
 
 /** A region is in sight while it reaches into this middle band of the window. */
 const BAND_MARGIN = '-35% 0px';
+/** Beyond this, a region's canvases are hidden. The margin brings them back before they scroll into the window. */
+const OFFSCREEN_MARGIN = '15% 0px';
 
 /** The regions that may play. The last one does. */
 const useCandidates = create<{ readonly ids: readonly string[] }>(() => ({ ids: [] }));
@@ -34,6 +45,7 @@ export function ActiveRegion({ children }: { children: ReactNode }) {
   const id = useId();
   const ref = useRef<HTMLDivElement>(null);
   const isActive = useCandidates(({ ids }) => ids.at(-1) === id);
+  const [isOffscreen, setIsOffscreen] = useState(false);
   useEffect(() => {
     const band = new IntersectionObserver(
       (entries) => {
@@ -47,15 +59,28 @@ export function ActiveRegion({ children }: { children: ReactNode }) {
     const viewport = new IntersectionObserver((entries) => {
       if (!entries.at(-1)?.isIntersecting) setCandidate(id, false);
     });
-    for (const observer of [band, viewport]) observer.observe(ref.current as Element);
+    const surroundings = new IntersectionObserver(
+      (entries) => setIsOffscreen(!entries.at(-1)?.isIntersecting),
+      {
+        rootMargin: OFFSCREEN_MARGIN,
+      },
+    );
+    const observers = [band, viewport, surroundings];
+    for (const observer of observers) observer.observe(ref.current as Element);
     return () => {
-      for (const observer of [band, viewport]) observer.disconnect();
+      for (const observer of observers) observer.disconnect();
       setCandidate(id, false);
     };
   }, [id]);
   const activate = () => setCandidate(id, true);
   return (
-    <div ref={ref} onPointerDownCapture={activate} onKeyDownCapture={activate} onClickCapture={activate}>
+    <div
+      ref={ref}
+      data-offscreen={isOffscreen ? '' : undefined}
+      onPointerDownCapture={activate}
+      onKeyDownCapture={activate}
+      onClickCapture={activate}
+    >
       <IsActiveContext value={isActive}>{children}</IsActiveContext>
     </div>
   );
