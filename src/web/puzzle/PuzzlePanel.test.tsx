@@ -9,6 +9,7 @@ import type { DefendPuzzle, SimulatedPuzzle } from '#/course/schema/puzzle';
 import * as finishedRun from '#/engine/runs/finished-run';
 import { click, type Rendered, render } from '#/web/ui/render.fixture';
 import { ActiveRegion } from './ActiveRegion';
+import * as timedPlayer from './create-timed-player';
 import { PuzzlePanel } from './PuzzlePanel';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 
@@ -21,6 +22,7 @@ const receipt = await loadCoursePuzzle<DefendPuzzle>('neither', 'get-a-receipt')
 const dilemma = await loadCoursePuzzle('neither', 'exactly-once');
 const extraPizza = await loadCoursePuzzle('network-is-reliable', 'extra-pizza');
 const limited = await loadCoursePuzzle('bulkheads', 'keep-the-orders-going');
+const storm = await loadCoursePuzzle('cascading', 'keep-the-shop-down');
 
 let page: Rendered;
 let saved: SavedPlay;
@@ -404,5 +406,60 @@ describe('a Defend', () => {
     press('Newest first');
     expect(readHeadline()).toBe('Not yet');
     expect(page.get('[data-part=meter]').textContent).toMatch(/max 5, missed/);
+  });
+});
+
+describe('a slider under heavy traffic', () => {
+  let idleCallbacks: IdleRequestCallback[];
+  beforeEach(() => {
+    idleCallbacks = [];
+    vi.stubGlobal('requestIdleCallback', (callback: IdleRequestCallback) => idleCallbacks.push(callback));
+  });
+  function runIdleCallbacks(): void {
+    while (idleCallbacks.length > 0) idleCallbacks.shift()?.({ didTimeout: false, timeRemaining: () => 50 });
+  }
+
+  test.each([
+    { kind: 'Live', loaded: storm, value: 3.5 },
+    { kind: 'Defend', loaded: limited, value: 2 },
+  ])('$kind: shows the same result after idle time, without a new run', ({ loaded, value }) => {
+    const createPlayer = vi.spyOn(timedPlayer, 'createTimedPlayer');
+    const drag = () => {
+      createPlayer.mockClear();
+      slide(value, 'input');
+      return { texts: ['stage', 'meter', 'feedback'].map(readAll), newRuns: createPlayer.mock.calls.length };
+    };
+    open(loaded);
+    const cold = drag();
+    expect(cold.newRuns).toBe(1);
+    page.unmount();
+    open(loaded);
+    expect(idleCallbacks, 'until the puzzle is active').toEqual([]);
+    click(page.get('[data-part=feedback]'));
+    runIdleCallbacks();
+    expect(drag()).toEqual({ texts: cold.texts, newRuns: 0 });
+  });
+
+  test('simulates nothing ahead while a try plays', () => {
+    vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
+    open(limited);
+    press('Show me');
+    const createPlayer = vi.spyOn(timedPlayer, 'createTimedPlayer');
+    runIdleCallbacks();
+    expect(createPlayer).not.toHaveBeenCalled();
+    press('Skip');
+    runIdleCallbacks();
+    expect(createPlayer.mock.calls.length).toBeGreaterThan(1);
+  });
+
+  test('shows the result on returning to a stop where a hint was shown', async () => {
+    open(storm);
+    slide(1.5, 'input', 'change');
+    const result = await readFeedback();
+    press('Hint');
+    expect(await readFeedback()).toContain('Hint:');
+    slide(2, 'input');
+    slide(1.5, 'input');
+    expect(await readFeedback()).toBe(result);
   });
 });

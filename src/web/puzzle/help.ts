@@ -17,9 +17,11 @@ export function recordShownSolution(
 export function useHint({ loaded, saved, onChange }: PuzzlePanelProps, subject: unknown) {
   const { hints } = loaded.puzzle;
   const [shown, setShown] = useState<{ readonly subject: unknown } | null>(null);
+  // A subject may come back, as a slider's cached player does.
+  if (shown && shown.subject !== subject) setShown(null);
   const line: ResultLine = { verdict: 'Hint:', text: hints.at((saved.hints - 1) % hints.length) };
   return {
-    line: shown && shown.subject === subject ? line : undefined,
+    line: shown ? line : undefined,
     show(): void {
       setShown({ subject });
       onChange({ ...saved, hints: saved.hints + 1 });

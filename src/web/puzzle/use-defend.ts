@@ -11,10 +11,13 @@ import { getScene } from '#/engine/presentation/scenes';
 import { useOnLeave } from './ActiveRegion';
 import { type DefendInput, defendMachine, type Showing } from './defend-machine';
 import { recordShownSolution } from './help';
+import { LastFrameCache } from './last-frame-cache';
 import { combinePlaybacks } from './playback';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
+import { findDecidingTrial, listDefendStops } from './slider-stops';
 import { useDeferredSlide } from './use-deferred-slide';
 import { usePendingResult } from './use-pending-result';
+import { usePreparedStops } from './use-prepared-stops';
 import { type TrialRun, useTrial } from './use-trial';
 
 /** The trials after a defence's first repeat much of it, so they play faster. */
@@ -52,8 +55,8 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
     return { showing, queue: isDecided ? [] : needed.filter((index) => index !== trialIndex) };
   }
   function showEnd(defence: Defence): Showing {
-    const { showing, queue } = planTest(defence);
-    return { defence, trialIndex: queue.at(-1) ?? showing.trialIndex, part: 'end' };
+    const trialIndex = findDecidingTrial(puzzle, getTrialResults(solution, defence.id));
+    return { defence, trialIndex, part: 'end' };
   }
   function showProblem(): Showing {
     const defence = getInitialDefence(puzzle);
@@ -87,10 +90,20 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
   const { showing, seenTrials } = flow.context;
   const { defence } = showing;
   const isTesting = flow.matches('testing');
-  const first = useTrial(loaded, showing, puzzle.viewpoint ? 0 : showing.trialIndex) as TrialRun;
-  const second = useTrial(loaded, showing, puzzle.viewpoint ? 1 : null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the ids of stops are unique only within a puzzle.
+  const lastFrames = useMemo(() => new LastFrameCache(module), [puzzle, module]);
+  const first = useTrial(loaded, showing, puzzle.viewpoint ? 0 : showing.trialIndex, lastFrames) as TrialRun;
+  const second = useTrial(loaded, showing, puzzle.viewpoint ? 1 : null, lastFrames);
   const runs: readonly [TrialRun, ...TrialRun[]] = second ? [first, second] : [first];
   const playback = combinePlaybacks(runs.map((run) => run.playback));
+  const stops = useMemo(
+    () => listDefendStops({ puzzle, module, solution }, defence),
+    [puzzle, module, solution, defence],
+  );
+  usePreparedStops(lastFrames, stops, {
+    isPlaying: isTesting || playback.state === 'playing',
+    isUntouched: flow.matches('choosing'),
+  });
 
   const hasTrialEnded = flow.matches({ testing: 'playing' }) && playback.state === 'ended';
   useEffect(() => {

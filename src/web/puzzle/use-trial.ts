@@ -1,9 +1,7 @@
 /** Plays one trial of a defence: the solver's attack, or a bad day. */
 
 import { useMemo } from 'react';
-import { getTrialVariant } from '#/course/puzzles/defend';
 import { findAttack } from '#/course/puzzles/find-attack';
-import type { RunSetup } from '#/course/puzzles/live';
 import { getTrialOutcome } from '#/course/puzzles/outcome';
 import { getTrialResults, type LoadedPuzzle, type TrialResult } from '#/course/puzzles/solution';
 import { getDayEnding } from '#/course/puzzles/timed-ending';
@@ -12,13 +10,19 @@ import { createTimedPlayer } from './create-timed-player';
 import type { Showing } from './defend-machine';
 import { getHistory } from './history/get-history';
 import type { HistorySource } from './history/HistoryView';
+import type { LastFrameCache } from './last-frame-cache';
 import { type Playback, useMovePlayback, useTimedPlayback } from './playback';
+import { setUpTrial, toTrialStop } from './slider-stops';
 
-function prepareTrial(loaded: LoadedPuzzle<DefendPuzzle>, { defence, part }: Showing, index: number) {
+function prepareTrial(
+  loaded: LoadedPuzzle<DefendPuzzle>,
+  { defence, part }: Showing,
+  index: number,
+  lastFrames: LastFrameCache,
+) {
   const { puzzle, module } = loaded;
   const trial = puzzle.trials[index] as Trial;
-  const scenario = { ...puzzle.scenario, runLength: 'fixed' } as const;
-  const setup: RunSetup = { scenario, variant: getTrialVariant(puzzle, defence, trial), commands: [] };
+  const setup = setUpTrial(puzzle, defence, index);
   const attack = findAttack(loaded, defence, index);
   const common = { trial, index, setup, attack };
   if (attack) {
@@ -35,8 +39,11 @@ function prepareTrial(loaded: LoadedPuzzle<DefendPuzzle>, { defence, part }: Sho
       ending: null,
     };
   const open = ({ outcome, stopUs }: NonNullable<TrialResult['ending']>) => {
-    const atUs = part === 'end' ? (stopUs ?? scenario.stop.atUs) : choiceUs;
-    return { ...common, outcome, stopUs, player: createTimedPlayer(setup, module, atUs) };
+    const player =
+      part === 'end'
+        ? lastFrames.getPlayer(toTrialStop(puzzle, defence, index, stopUs))
+        : createTimedPlayer(setup, module, choiceUs);
+    return { ...common, outcome, stopUs, player };
   };
   const recorded = getTrialResults(loaded.solution, defence.id)[index]?.ending;
   if (recorded) return { ...open(recorded), ending: null };
@@ -49,10 +56,11 @@ export function useTrial(
   { puzzle, solution, module }: LoadedPuzzle<DefendPuzzle>,
   showing: Showing,
   index: number | null,
+  lastFrames: LastFrameCache,
 ) {
   const prepared = useMemo(
-    () => (index === null ? null : prepareTrial({ puzzle, solution, module }, showing, index)),
-    [puzzle, solution, module, showing, index],
+    () => (index === null ? null : prepareTrial({ puzzle, solution, module }, showing, index, lastFrames)),
+    [puzzle, solution, module, showing, index, lastFrames],
   );
   const { attack = null, player = null, stopUs, ending } = prepared ?? {};
   const movePlayback = useMovePlayback(
