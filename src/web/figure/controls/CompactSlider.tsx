@@ -30,11 +30,14 @@ export function CompactSlider(props: CompactSliderProps) {
     props.onRelease(Number(text));
   });
   const toPercent = (sliderValue: number) => `${(((sliderValue - min) / (max - min)) * 100).toFixed(1)}%`;
+  // The stop before a round maximum may be longer, as 3.5 is before 4.
+  const [last, beforeLast] = [format(max), format(Math.max(min, Number((max - step).toFixed(6))))];
+  const widest = beforeLast.length > last.length ? beforeLast : last;
   return (
     <div className={cx(styles.knob, isDisabled && styles.disabled)}>
       <span className={styles.name}>
         <label htmlFor={inputId}>{label}</label>
-        <output htmlFor={inputId} data-widest={format(max)}>
+        <output htmlFor={inputId} data-widest={widest}>
           {format(value)}
         </output>
       </span>
