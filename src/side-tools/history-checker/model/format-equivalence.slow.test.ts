@@ -5,7 +5,6 @@ import { expect, it } from 'vitest';
 import type { HistoryOperation } from '#/engine/checkers';
 import { serializeHistory } from '#/engine/run-export/serialize-history';
 import type { Json } from '#/engine/sim';
-import { getCaseCount } from '#/engine/sim/testing/sample.fixture';
 import { checkRecordedHistory } from './check-recorded-history';
 import { parseInput } from './parse-input';
 import type { ParsedHistory } from './validate-history';
@@ -125,7 +124,8 @@ it.each(Object.keys(formats))('gives the same verdict for %s as for native JSON'
       verdicts.add(expected);
       expect(getVerdict((formats[name] as (typeof formats)[string])(events))).toBe(expected);
     }),
-    { numRuns: getCaseCount(400) },
+    // A smaller sample may lack one of the verdicts that are required below.
+    { numRuns: 400 },
   );
   expect([...verdicts]).toEqual(expect.arrayContaining(['ok', 'violated']));
 });
