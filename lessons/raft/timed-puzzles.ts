@@ -19,6 +19,7 @@ import {
   used,
 } from '#/course/author';
 import lessonScenario from './scenario';
+import timeline from './timeline';
 
 const slowCluster = adapt(lessonScenario, {
   summary:
@@ -81,6 +82,7 @@ export const timedPuzzles = definePuzzles(
     scenario: slowCluster,
     healthy: 'S1 won election 1, called “term 1”. Its heartbeats refill the rings before they run out.',
     slider: 'latency',
+    timeline,
     goal: [crowns(0), electionsFail, anyOf(crashes(0), crashes(1))],
     solution: ['crash S1', 'cut S2 S3'],
     outcomes: [
@@ -169,6 +171,7 @@ export const timedPuzzles = definePuzzles(
       'One follower must ask for votes long before the other does. How wide is your range?',
     ],
     scenario: tunableCluster,
+    timeline,
     choices: [
       timeoutSlider('Shortest timeout', 'electionMinUs', [0.8, 1, 1.2, 1.4, 1.6, 1.8, 2], 1),
       timeoutSlider('Longest timeout', 'electionMaxUs', [2, 3, 4, 5, 6, 7, 8], 2),

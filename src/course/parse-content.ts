@@ -34,6 +34,8 @@ export interface RawLesson {
   readonly pictures?: Readonly<Record<string, unknown>>;
   /** The items of `puzzles.ts`, each with its entry in `solutions.json`. Only set when loaded from disk. */
   readonly puzzles?: readonly { readonly puzzle: Puzzle; readonly solution: Solution | undefined }[];
+  /** The default export of `sandbox.ts`. Only set when loaded from disk. */
+  readonly sandbox?: unknown;
   /** The ids of the puzzles that the final test sets instead of a lesson. Only set when loaded from disk. */
   readonly finalBreaks?: readonly string[];
   /** The contents of the lesson's files, by file name. Only set when loaded from disk. */

@@ -1,24 +1,29 @@
 /** `lab puzzles`: solves and audits a lesson's puzzles, or plays one. Exits with 1 if a puzzle has a problem. */
 
 import { writeFileSync } from 'node:fs';
+import { Option } from 'commander';
 import { auditBrief } from '#/course/briefs/audit-brief';
 import { listArrangements, solveBrief } from '#/course/briefs/solve-brief';
 import { formatBrief } from '#/course/node/golden/format-brief';
-import { formatLive } from '#/course/node/golden/format-puzzle';
+import { formatLive, formatSandbox } from '#/course/node/golden/format-puzzle';
 import { recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
 import { readCourse } from '#/course/node/read-course';
-import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
+import { getSolutionsPath, readPuzzles, readSandbox } from '#/course/node/read-puzzles';
 import { auditBreak, type CasePlays, measureRandomPlay } from '#/course/puzzles/audit-break';
 import { auditDefend } from '#/course/puzzles/audit-defend';
-import { auditLive } from '#/course/puzzles/audit-live';
+import { auditLive, auditSandbox, type LiveAudit } from '#/course/puzzles/audit-live';
 import { findOutlook, startBreak } from '#/course/puzzles/break';
 import { computeSolution } from '#/course/puzzles/compute-solution';
 import { listDefences } from '#/course/puzzles/defend';
 import { describeMoves } from '#/course/puzzles/describe-play';
 import { findAttack } from '#/course/puzzles/find-attack';
-import { getLiveResult, judgeTry, parseTry } from '#/course/puzzles/live';
+import type { Judge } from '#/course/puzzles/judge';
+import type { Sweep } from '#/course/puzzles/list-tries';
+import { getLiveResult, judgeTry, type LiveResult, readTry } from '#/course/puzzles/live';
+import { loadSandboxModule } from '#/course/puzzles/load-module';
 import { getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
+import { getSandboxResult, SANDBOX_ID } from '#/course/puzzles/sandbox';
 import { getTrialResults, type LoadedPuzzle, type Solution } from '#/course/puzzles/solution';
 import type {
   BreakPuzzle,
@@ -28,8 +33,10 @@ import type {
   Puzzle,
   SimulatedPuzzle,
 } from '#/course/schema/puzzle';
+import type { LiveSystem, Sandbox } from '#/course/schema/sandbox';
 import { verifyBrief } from '#/course/verify/brief';
 import { verifyPuzzle, verifyPuzzleRules } from '#/course/verify/puzzle';
+import { verifySandbox } from '#/course/verify/sandbox';
 import { findDuplicates } from '#/engine/analysis/validate-scenario';
 import { canonicalJson, SimulationError } from '#/engine/sim';
 import { formatPercent, formatTime } from '#/engine/text';
@@ -43,6 +50,12 @@ interface Report {
   readonly problems: readonly string[];
   readonly solution?: Solution;
   readonly plays?: CasePlays | undefined;
+}
+
+interface Options {
+  readonly record?: true;
+  readonly all?: true;
+  readonly moves?: string;
 }
 
 const formatPlay = (play: Play): readonly string[] =>
@@ -85,16 +98,23 @@ function reportDefend(loaded: LoadedPuzzle<DefendPuzzle>): Report {
   return { lines, problems: auditDefend(loaded) };
 }
 
-function reportLive(loaded: LoadedPuzzle<LivePuzzle>): Report {
-  const { problems, tries, wins, plays } = auditLive(loaded);
-  const lines = [`${wins} of ${tries} tries win.`, ...formatLive(loaded, plays)];
-  return { lines: lines.map((line) => `  ${line}`), problems, plays };
+function reportSweep(
+  { problems, tries, wins, unexplained, plays }: LiveAudit,
+  lines: readonly string[],
+): Report {
+  const summary = `${wins} of ${tries} tries win, and ${unexplained} have no reason.`;
+  return { lines: [summary, ...lines].map((line) => `  ${line}`), problems, plays };
 }
 
-function reportAudit({ puzzle, module, solution }: LoadedPuzzle<SimulatedPuzzle>): Report {
+function reportLive(loaded: LoadedPuzzle<LivePuzzle>, sweep: Sweep): Report {
+  const audit = auditLive(loaded, sweep);
+  return reportSweep(audit, formatLive(loaded, audit.plays));
+}
+
+function reportAudit({ puzzle, module, solution }: LoadedPuzzle<SimulatedPuzzle>, sweep: Sweep): Report {
   switch (puzzle.kind) {
     case 'live':
-      return reportLive({ puzzle, module, solution });
+      return reportLive({ puzzle, module, solution }, sweep);
     case 'break':
       return reportBreak({ puzzle, module, solution });
     case 'defend':
@@ -119,7 +139,7 @@ function reportBrief(brief: Brief): Report {
   };
 }
 
-async function reportPuzzle(puzzle: Puzzle): Promise<Report> {
+async function reportPuzzle(puzzle: Puzzle, sweep: Sweep): Promise<Report> {
   if (puzzle.kind === 'brief') return reportBrief(puzzle);
   const module = await loadProtocol(puzzle.scenario.protocol);
   const rules = verifyPuzzleRules(puzzle, module);
@@ -127,7 +147,7 @@ async function reportPuzzle(puzzle: Puzzle): Promise<Report> {
   try {
     const solution = computeSolution(puzzle, module);
     const { verdict, detail } = verifyPuzzle(puzzle, module, solution);
-    const { lines, problems, plays } = reportAudit({ puzzle, module, solution });
+    const { lines, problems, plays } = reportAudit({ puzzle, module, solution }, sweep);
     return { lines, solution, plays, problems: verdict === 'passed' ? problems : [detail, ...problems] };
   } catch (error) {
     if (error instanceof SimulationError) return { lines: [], problems: [error.message] };
@@ -135,12 +155,21 @@ async function reportPuzzle(puzzle: Puzzle): Promise<Report> {
   }
 }
 
-async function reportTry(puzzle: LivePuzzle, ids: readonly string[]): Promise<Report> {
-  const moves = parseTry(puzzle, ids);
-  if (!moves)
-    return { lines: [], problems: ['A move isn’t on offer. Spell moves as the audit prints them.'] };
-  const judge = judgeTry(puzzle, await loadProtocol(puzzle.scenario.protocol), moves);
-  const { isWon, outcome, reason } = getLiveResult(puzzle, judge);
+const splitMoves = (list: string) => list.split(',').flatMap((id) => id.trim() || []);
+
+async function reportTry(
+  system: LiveSystem,
+  list: string,
+  getResult: (judge: Judge) => LiveResult,
+): Promise<Report> {
+  const { moves, invalidIds } = readTry(system, splitMoves(list));
+  if (invalidIds.length > 0)
+    return {
+      lines: [],
+      problems: [`“${invalidIds[0]}” isn’t on offer. Spell moves as the audit prints them.`],
+    };
+  const judge = judgeTry(system, await loadProtocol(system.scenario.protocol), moves);
+  const { isWon, outcome, reason } = getResult(judge);
   const numbers = JSON.stringify(judge.getResult().numbers);
   return {
     lines: [`  ${isWon ? 'win' : 'miss'}: ${outcome.text} > ${reason}`, `  ${numbers}`],
@@ -148,9 +177,22 @@ async function reportTry(puzzle: LivePuzzle, ids: readonly string[]): Promise<Re
   };
 }
 
+async function reportSandbox(
+  sandbox: Sandbox,
+  puzzles: readonly Puzzle[],
+  { moves, all }: Options,
+): Promise<Report> {
+  if (moves !== undefined) return reportTry(sandbox, moves, (judge) => getSandboxResult(sandbox, judge));
+  const { verdict, detail } = await verifySandbox(sandbox, puzzles);
+  if (verdict !== 'passed') return { lines: [], problems: [detail] };
+  const loaded = await loadSandboxModule(sandbox);
+  const audit = auditSandbox(loaded, all ? 'all' : 'sample');
+  return reportSweep(audit, formatSandbox(loaded, audit.plays));
+}
+
 async function reportPosition(puzzle: Puzzle, moves: string): Promise<Report> {
-  const ids = moves.split(',').flatMap((id) => id.trim() || []);
-  if (puzzle.kind === 'live') return reportTry(puzzle, ids);
+  const ids = splitMoves(moves);
+  if (puzzle.kind === 'live') return reportTry(puzzle, moves, (judge) => getLiveResult(puzzle, judge));
   if (puzzle.kind !== 'break') return { lines: [], problems: ['Only a Live puzzle or a Break has moves.'] };
   const play = startBreak(puzzle, await loadProtocol(puzzle.scenario.protocol)).replay(ids);
   const lines = [
@@ -171,10 +213,13 @@ async function reportPosition(puzzle: Puzzle, moves: string): Promise<Report> {
 export const configure: ConfigureCommand = (command, context) => {
   command
     .argument('<lesson>', 'a lesson’s slug')
-    .argument('[puzzle]', 'a puzzle’s id (default: all of the lesson)')
+    .argument('[puzzle]', 'a puzzle’s id, or “sandbox” (default: all of the lesson)')
     .option('--record', 'write the lesson’s solutions.json, tests/plays.json and tests/puzzles.txt')
+    .addOption(
+      new Option('--all', 'sweep every span of every fault, instead of a sample').conflicts('record'),
+    )
     .option('--moves <list>', 'play these moves, separated by commas, and print the position')
-    .action(async (lesson: string, id: string | undefined, options: { record?: true; moves?: string }) => {
+    .action(async (lesson: string, id: string | undefined, options: Options) => {
       const { slugs } = readCourse(projectRoot);
       if (!slugs.includes(lesson)) throw createNotFoundError('lesson', lesson, slugs);
       const all = await readPuzzles(projectRoot, lesson);
@@ -184,15 +229,16 @@ export const configure: ConfigureCommand = (command, context) => {
       );
       if (duplicate) throw new UsageError(`${duplicate} Give the newer one another id.`);
       const solutions = Object.fromEntries(all.map(({ puzzle, solution }) => [puzzle.id, solution]));
-      if (id !== undefined && !Object.hasOwn(solutions, id))
-        throw createNotFoundError('puzzle', id, Object.keys(solutions));
+      const sandbox = await readSandbox(projectRoot, lesson);
+      const ids = [...Object.keys(solutions), ...(sandbox ? [SANDBOX_ID] : [])];
+      if (id !== undefined && !ids.includes(id)) throw createNotFoundError('puzzle', id, ids);
 
       const plays: Record<string, CasePlays | undefined> = {};
       const reports: (Report & { readonly id: string })[] = [];
       let hasInvalidPuzzle = false;
       for (const { puzzle, solution } of all.filter((entry) => (id ?? entry.puzzle.id) === entry.puzzle.id)) {
         const report = await (options.moves === undefined
-          ? reportPuzzle(puzzle)
+          ? reportPuzzle(puzzle, options.all ? 'all' : 'sample')
           : reportPosition(puzzle, options.moves));
         solutions[puzzle.id] = report.solution ?? solution;
         hasInvalidPuzzle ||= !report.solution && report.problems.length > 0;
@@ -203,6 +249,16 @@ export const configure: ConfigureCommand = (command, context) => {
           ...(isStale ? ['Its solution is missing or out of date. Add --record.'] : []),
         ];
         reports.push({ id: puzzle.id, lines: report.lines, problems });
+      }
+      if (sandbox && (id ?? SANDBOX_ID) === SANDBOX_ID) {
+        const report = await reportSandbox(
+          sandbox,
+          all.map(({ puzzle }) => puzzle),
+          options,
+        );
+        hasInvalidPuzzle ||= !report.plays && report.problems.length > 0;
+        plays[SANDBOX_ID] = report.plays;
+        reports.push({ id: SANDBOX_ID, lines: report.lines, problems: report.problems });
       }
       if (options.record && all.length > 0) {
         writeFileSync(getSolutionsPath(projectRoot, lesson), `${JSON.stringify(solutions, null, 2)}\n`);

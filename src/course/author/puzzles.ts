@@ -4,7 +4,16 @@ import type { Authored } from '#/engine/scenario/builders/authored';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import type { Json } from '#/engine/sim';
 import { toCheck } from '../puzzles/limits';
-import type { Brief, Condition, Limit, MessageFilter, Puzzle, SimulatedPuzzle } from '../schema/puzzle';
+import type {
+  Brief,
+  Condition,
+  Limit,
+  MessageFilter,
+  Puzzle,
+  SimulatedPuzzle,
+  TimelineSpec,
+} from '../schema/puzzle';
+import type { Sandbox } from '../schema/sandbox';
 
 type AuthoredCondition = Authored<Condition>;
 
@@ -12,8 +21,21 @@ type AuthoredCondition = Authored<Condition>;
 export const definePuzzles = (...puzzles: readonly (Authored<SimulatedPuzzle> | Brief)[]) =>
   puzzles as readonly Puzzle[];
 
+/** Types a lesson's sandbox, which is the default export of its `sandbox.ts`. */
+export const defineSandbox = (sandbox: Authored<Sandbox>) => sandbox as Sandbox;
+
+/** Types the lanes that several puzzles share. */
+export const defineTimeline = (timeline: Authored<TimelineSpec>) => timeline;
+
 /** A text for the runs that meet all conditions: `say('Nora pays $20', run.counts('paid', 20))`. */
 export const say = (text: string, ...when: AuthoredCondition[]) => ({ text, when });
+
+/** Like `say`, for a miss that a fault at another time would avoid. The timeline then points at the fault's ends. */
+export const sayTiming = (text: string, ...when: AuthoredCondition[]) => ({
+  text,
+  when,
+  isAboutTiming: true,
+});
 
 /** A goal of a Break. `missed` is the headline of a loss, so it must be true whenever a condition fails. */
 export const goal = (text: string, missed: string, ...when: AuthoredCondition[]) => ({ text, missed, when });
@@ -32,7 +54,7 @@ export const now = {
 
 /**
  * In a Live puzzle: the learner has made a move whose id has all these words. For example, `used('cut A')`,
- * `used('delay')`, `used('drop receipt')`, `used('slider')`, `used('action')` or `used('moment early')`.
+ * `used('delay')`, `used('drop receipt')`, `used('slider')`, `used('action')` or `used('off majority')`. It says neither when a fault held, nor that it mattered.
  */
 export const used = (move: string) => ({ move });
 

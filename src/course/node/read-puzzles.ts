@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Solution } from '../puzzles/solution';
 import type { Puzzle } from '../schema/puzzle';
+import type { Sandbox } from '../schema/sandbox';
 
 export const getSolutionsPath = (root: string, lesson: string): string =>
   resolve(root, 'lessons', lesson, 'solutions.json');
@@ -22,4 +23,12 @@ export async function readPuzzles(
     ? JSON.parse(readFileSync(recording, 'utf8'))
     : {};
   return puzzles.map((puzzle) => ({ puzzle, solution: solutions[puzzle.id] }));
+}
+
+/** Reads a lesson's sandbox, if it has one. Nothing is validated. */
+export async function readSandbox(root: string, lesson: string): Promise<Sandbox | undefined> {
+  const source = resolve(root, 'lessons', lesson, 'sandbox.ts');
+  return existsSync(source)
+    ? (await import(/* @vite-ignore */ pathToFileURL(source).href)).default
+    : undefined;
 }

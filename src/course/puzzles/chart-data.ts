@@ -13,6 +13,7 @@ export interface Bar {
 }
 
 interface Band {
+  /** Empty for a fault, which has its own bar on the timeline. */
   readonly label: string;
   readonly fromUs: Micros;
   /** Null while it lasts. */
@@ -85,7 +86,7 @@ function listBands(periods: ReturnType<typeof listSettingPeriods>, startUs: Micr
     if (!last || (last.toUs !== null && last.toUs < band.fromUs)) bands.push(band);
     else
       bands[bands.length - 1] = {
-        label: last.label === kind ? kind : 'faults',
+        label: last.label === kind ? kind : '',
         fromUs: last.fromUs,
         toUs: last.toUs === null || band.toUs === null ? null : Math.max(last.toUs, band.toUs),
       };
@@ -102,6 +103,9 @@ export function getChartData(chart: Chart, events: readonly HistoryEvent[], star
   return {
     bars: listBars(chart, history, startUs),
     backlog: chart.backlog ? listBacklog(history, startUs) : [],
-    bands: listBands([...history.faults, ...listSettingPeriods(chart, events)], startUs),
+    bands: listBands(
+      [...history.faults.map((fault) => ({ ...fault, kind: '' })), ...listSettingPeriods(chart, events)],
+      startUs,
+    ),
   };
 }

@@ -5,10 +5,11 @@ import { readPlays } from '../node/golden/puzzle-golden';
 import { readCourse } from '../node/read-course';
 import { auditBreak } from './audit-break';
 import { auditDefend } from './audit-defend';
-import { auditLive } from './audit-live';
+import { auditLive, auditSandbox } from './audit-live';
 import { createBreakSearch, startBreak } from './break';
 import { computeSolution } from './compute-solution';
-import { loadCoursePuzzles } from './course-puzzles.fixture';
+import { loadCoursePuzzles, loadSandboxes } from './course-puzzles.fixture';
+import { SANDBOX_ID } from './sandbox';
 import { explore, type Search, type SearchNode } from './solver';
 
 const MAX_UNMERGED_PLAYS = 1_500;
@@ -85,3 +86,12 @@ describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module,
     expect(countMergedPlays(search, plain.length)).toEqual(plain);
   });
 });
+
+test.each(await loadSandboxes())(
+  'the sandbox of $lesson shows each of its texts for the recorded tries',
+  (loaded) => {
+    const { problems, plays } = auditSandbox(loaded);
+    expect(problems).toEqual([]);
+    expect(plays, 'Record the sandbox again').toEqual(readPlays('.', loaded.lesson)[SANDBOX_ID]);
+  },
+);

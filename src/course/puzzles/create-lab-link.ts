@@ -17,10 +17,10 @@ import type { LoadedPuzzle } from './solution';
  */
 export function createLabLink(
   { puzzle, module }: LoadedPuzzle<SimulatedPuzzle>,
-  { variant, commands }: RunSetup,
+  { scenario: { stop }, variant, commands }: RunSetup,
 ): string | null {
   if (commands.length > MAX_INPUTS) return null;
-  const scenario = getLabScenario(puzzle);
+  const scenario = getLabScenario(puzzle, stop.atUs - puzzle.scenario.stop.atUs);
   // The digest depends on the order of keys, so simulate what the Lab will read from the link.
   const config = buildInteractiveConfig(scenario, module, variantSchema.parse(variant));
   const recording = new Recording(config, module.protocol, { window: TRACE_WINDOW });

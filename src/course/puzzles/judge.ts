@@ -8,7 +8,7 @@ import type { FinishedRun } from '#/engine/runs/finished-run';
 import { assertKnown } from '#/engine/scenario/build-config';
 import type { Check } from '#/engine/scenario/schema/check';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import { canonicalJson, type Json, type NodeView, SimulationError } from '#/engine/sim';
+import { canonicalJson, type Json, type Micros, type NodeView, SimulationError } from '#/engine/sim';
 import { containsValue } from '#/engine/sim/trace/pattern';
 import type { Case, Condition, MessageFilter } from '../schema/puzzle';
 import { type LiveMove, matchesMove } from './live-moves';
@@ -38,6 +38,13 @@ export const flattenConditions = (conditions: readonly Condition[]): readonly Co
     return 'any' in condition ? flattenConditions(condition.any) : condition;
   });
 
+/** How a run differs from its system's own. */
+interface TryContext {
+  readonly moves: readonly LiveMove[];
+  /** How much longer it goes on. */
+  readonly extensionUs: Micros;
+}
+
 /** Judges one moment of a run. It asks the spec at most once. Its methods throw a `SimulationError` for an unknown name. */
 export class Judge {
   private cachedJudgement: Judgement | undefined;
@@ -47,7 +54,7 @@ export class Judge {
     private readonly module: ProtocolModule,
     private readonly run: FinishedRun,
     private readonly hasEnded: boolean,
-    private readonly moves: readonly LiveMove[] = [],
+    readonly context: TryContext = { moves: [], extensionUs: 0 },
   ) {}
 
   meets(conditions: readonly Condition[]): boolean {
@@ -68,8 +75,7 @@ export class Judge {
   format(text: string, conditions: readonly Condition[]): string {
     return text.replace(/\{([^}]+)\}/g, (_, name: string) => {
       const check = flattenConditions(conditions).find((condition) => 'measure' in condition);
-      if (name === 'measure' && check)
-        return evaluateCheck(check, this.run, this.scenario, this.module).actual;
+      if (name === 'measure' && check) return this.evaluateCheck(check).actual;
       const fact = this.getFact(name);
       if (typeof fact === 'object') throw new SimulationError(`{${name}} is no number or text in “${text}”.`);
       return String(fact);
@@ -78,10 +84,7 @@ export class Judge {
 
   /** Returns the number that a check compares with its bounds, or null if the run has none. */
   getValue(check: Check): number | null {
-    const value =
-      'number' in check
-        ? this.getFact(check.number)
-        : evaluateCheck(check, this.run, this.scenario, this.module).value;
+    const value = 'number' in check ? this.getFact(check.number) : this.evaluateCheck(check).value;
     return typeof value === 'number' ? value : null;
   }
 
@@ -93,6 +96,16 @@ export class Judge {
   private get judgement(): Judgement {
     this.cachedJudgement ??= judgeRun(this.scenario, this.module, this.run, this.hasEnded);
     return this.cachedJudgement;
+  }
+
+  /** In an extended run, a measure of the last seconds moves to the new end, and one of the whole run grows. */
+  private evaluateCheck(check: Check) {
+    const { run, scenario, module } = this;
+    const { extensionUs } = this.context;
+    if (!('measure' in check) || check.to + extensionUs < scenario.stop.atUs)
+      return evaluateCheck(check, run, scenario, module);
+    const from = check.from === 0 ? 0 : check.from + extensionUs;
+    return evaluateCheck({ ...check, from, to: check.to + extensionUs }, run, scenario, module);
   }
 
   private getFact(name: string): Json {
@@ -117,7 +130,7 @@ export class Judge {
       );
     if ('waiting' in condition)
       return this.run.view.messages.some((message) => matchesFilter(condition.waiting, message));
-    if ('move' in condition) return this.moves.some((move) => matchesMove(condition.move, move));
+    if ('move' in condition) return this.context.moves.some((move) => matchesMove(condition.move, move));
     if ('params' in condition) return matchesPartly(this.run.view.params, condition.params);
     // `evaluateCheck` would measure the run anew for each of these, and as if it had ended.
     if ('facts' in condition)
@@ -132,6 +145,6 @@ export class Judge {
         `The fact "${condition.number}" is no number. Use run.hasFacts, or a number that \`lab protocol ${this.scenario.protocol}\` lists.`,
       );
     }
-    return evaluateCheck(condition, this.run, this.scenario, this.module).holds;
+    return this.evaluateCheck(condition).holds;
   }
 }

@@ -1,11 +1,13 @@
 /** Runs the result oracle over the lessons. */
 
+import { groups } from 'd3-array';
 import { expect } from 'vitest';
 import { formatResult } from '#/engine/results/result';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { LearnerTrials } from './learner-trials.fixture';
+import type { NamedRun } from './puzzle-runs.fixture';
 import { type LearnerTrial, ResultOracle } from './result-oracle.fixture';
 import { StageOracle } from './stage-oracle.fixture';
 
@@ -40,6 +42,14 @@ export async function expectTrueResults(
   });
   expect(trials.length).toBeGreaterThan(0);
   expect(failures.slice(0, 3)).toEqual([]);
+}
+
+/** Like `expectTrueResults`, for runs of puzzles, whose scenarios differ in length. */
+export async function expectTrueRuns(runs: readonly NamedRun[]): Promise<void> {
+  for (const [, equal] of groups(runs, ({ scenario }) => scenario.stop.atUs))
+    await expectTrueResults((equal[0] as NamedRun).scenario, () =>
+      equal.map(({ scenario, ...trial }) => trial),
+    );
 }
 
 /** @throws If no lesson has this slug. */

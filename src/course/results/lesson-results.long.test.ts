@@ -2,7 +2,9 @@
 
 import { describe, it } from 'vitest';
 import { sample, testSeed } from '#/engine/sim/testing/sample.fixture';
-import { expectTrueResults, lessons } from './lesson-results.fixture';
+import { loadSandboxes } from '../puzzles/course-puzzles.fixture';
+import { expectTrueResults, expectTrueRuns, lessons } from './lesson-results.fixture';
+import { listSandboxRuns, listSpanRuns, loadArticlePuzzles } from './puzzle-runs.fixture';
 
 const STRIDE = 10;
 
@@ -12,6 +14,13 @@ describe.each(lessons)(`%s gives true results with seed ${testSeed}`, (slug, sce
 
   it('under single faults', () =>
     expectTrueResults(scenario, (generator) => sample(generator.singleFaults(), STRIDE)));
+
+  it('with moved and repaired faults', async () => {
+    for (const loaded of await loadArticlePuzzles(slug))
+      await expectTrueRuns(listSpanRuns(loaded, loaded.module.meter ? 20 : 150));
+    for (const loaded of await loadSandboxes([slug]))
+      await expectTrueRuns(listSandboxRuns(loaded, loaded.module.meter ? 60 : 600));
+  });
 
   it('at extreme settings', () =>
     expectTrueResults(scenario, (generator) => sample(generator.extremeSettings(), STRIDE)));

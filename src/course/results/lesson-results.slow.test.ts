@@ -2,12 +2,13 @@
 
 import { expect, it } from 'vitest';
 import { sample, testSeed } from '#/engine/sim/testing/sample.fixture';
-import { listAuditedTries } from '../puzzles/audit-live';
+import { loadSandboxes } from '../puzzles/course-puzzles.fixture';
 import { describeTry } from '../puzzles/describe-try';
 import { getFullRules } from '../puzzles/full-rules';
+import { listAuditedTries } from '../puzzles/list-tries';
 import { judgeTry } from '../puzzles/live';
-import { expectTrueResults, lessons, sampledLessons } from './lesson-results.fixture';
-import { listPuzzleRuns, loadArticlePuzzles } from './puzzle-runs.fixture';
+import { expectTrueResults, expectTrueRuns, lessons, sampledLessons } from './lesson-results.fixture';
+import { listPuzzleRuns, listSandboxRuns, listSpanRuns, loadArticlePuzzles } from './puzzle-runs.fixture';
 
 it.each(lessons)('%s suggests a moment, a downtime and a delay for faults', (_, { faultDefaults }) => {
   expect(faultDefaults).toBeDefined();
@@ -28,9 +29,10 @@ it.each(sampledLessons)('%s gives true results under a sample of faults', (_, sc
 
 it.each(sampledLessons)('%s gives true results in a sample of its puzzles’ tries', async (slug) => {
   for (const loaded of await loadArticlePuzzles(slug)) {
-    const runs = listPuzzleRuns(loaded, loaded.module.meter ? 3 : 12).map(({ scenario, ...trial }) => trial);
-    if (runs.length > 0) await expectTrueResults(loaded.puzzle.scenario, () => runs);
+    const count = loaded.module.meter ? 3 : 12;
+    await expectTrueRuns([...listPuzzleRuns(loaded, count), ...listSpanRuns(loaded, count)]);
   }
+  for (const loaded of await loadSandboxes([slug])) await expectTrueRuns(listSandboxRuns(loaded, 24));
 });
 
 const listNumbers = (text: string) =>
@@ -42,7 +44,7 @@ it.each(sampledLessons)('%s explains a Live win only with numbers from its rules
     const unbacked = new Map(
       puzzle.explanations.filter(({ unreached }) => !unreached).map(({ text }) => [text, listNumbers(text)]),
     );
-    for (const moves of listAuditedTries(puzzle, module)) {
+    for (const moves of listAuditedTries(puzzle, module).all) {
       if ([...unbacked.values()].flat().length === 0) break;
       const judge = judgeTry(puzzle, module, moves);
       const found = judge.meets(puzzle.goal) && judge.findCase(puzzle.explanations);

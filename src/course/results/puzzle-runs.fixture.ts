@@ -1,15 +1,18 @@
 /** The systems and runs that a lesson's puzzles put on the stage, for the oracles and the sweep of single faults. */
 
 import { range } from 'd3-array';
+import type { ProtocolModule } from '#/engine/contracts';
 import { canonicalJson } from '#/engine/sim';
-import { listAuditedTries } from '../puzzles/audit-live';
 import { loadCoursePuzzles } from '../puzzles/course-puzzles.fixture';
 import { getInitialDefence, getTrialVariant, isAttack, listDefences } from '../puzzles/defend';
-import { type RunSetup, setUpTry } from '../puzzles/live';
+import { listAuditedTries, listSandboxTries, listSpanTries, type Try } from '../puzzles/list-tries';
+import { parseTry, type RunSetup, setUpTry } from '../puzzles/live';
 import { getLiveMoveId } from '../puzzles/live-moves';
 import { mergeVariants } from '../puzzles/merge-variants';
+import { type LoadedSandbox, SANDBOX_ID } from '../puzzles/sandbox';
 import { isSoundDefence, type LoadedPuzzle } from '../puzzles/solution';
 import type { SimulatedPuzzle } from '../schema/puzzle';
+import type { LiveSystem } from '../schema/sandbox';
 
 const MAX_SLIDER_FIXES = 3;
 
@@ -65,6 +68,22 @@ export function listPuzzleSystems(puzzles: readonly LoadedPuzzle<SimulatedPuzzle
   return systems.filter((_, i) => keys.indexOf(keys[i] as string) === i);
 }
 
+const toRuns = (id: string, system: LiveSystem, module: ProtocolModule, tries: readonly Try[]): NamedRun[] =>
+  tries.map((moves) => ({
+    name: `${id}: ${moves.map(getLiveMoveId).join(', ')}`,
+    ...setUpTry(system, module, moves),
+  }));
+
+/** Lists up to `count` runs of a Live puzzle with moved and repaired faults. Other kinds have none. */
+export function listSpanRuns({ puzzle, module }: LoadedPuzzle<SimulatedPuzzle>, count: number): NamedRun[] {
+  if (puzzle.kind !== 'live') return [];
+  const { all } = listSpanTries(puzzle, module, parseTry(puzzle, puzzle.solution) ?? [], 'all');
+  return toRuns(puzzle.id, puzzle, module, pickEvenly(all, count));
+}
+
+export const listSandboxRuns = ({ sandbox, module }: LoadedSandbox, count: number): NamedRun[] =>
+  toRuns(SANDBOX_ID, sandbox, module, pickEvenly(listSandboxTries(sandbox, module, 'all').all, count));
+
 /** Lists the timed runs of up to `count` tries of a puzzle, and of its solution. A Break has none. */
 export function listPuzzleRuns(
   { puzzle, module, solution }: LoadedPuzzle<SimulatedPuzzle>,
@@ -72,10 +91,7 @@ export function listPuzzleRuns(
 ): NamedRun[] {
   if (puzzle.kind === 'break') return [];
   if (puzzle.kind === 'live')
-    return pickEvenly(listAuditedTries(puzzle, module), count).map((moves) => ({
-      name: `${puzzle.id}: ${moves.map(getLiveMoveId).join(', ')}`,
-      ...setUpTry(puzzle, module, moves),
-    }));
+    return toRuns(puzzle.id, puzzle, module, pickEvenly(listAuditedTries(puzzle, module).all, count));
   const all = listDefences(puzzle);
   const defences = new Set([...all.filter(({ id }) => id === solution.moves[0]), ...pickEvenly(all, count)]);
   const days = puzzle.trials.filter((trial) => !isAttack(trial));

@@ -2,11 +2,13 @@
 
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { RawLesson } from '../parse-content';
+import { SANDBOX_ID } from '../puzzles/sandbox';
 import { verifyBrief } from './brief';
 import { verifyPuzzle } from './puzzle';
+import { verifySandbox } from './sandbox';
 import { failed, type ItemResult } from './verification-result';
 
-/** Returns one result per puzzle. */
+/** Returns one result per puzzle, and one for the sandbox. */
 export async function verifyLessonPuzzles(raw: RawLesson): Promise<readonly ItemResult[]> {
   const { slug: lesson, puzzles } = raw;
   if (!puzzles) return [];
@@ -18,6 +20,13 @@ export async function verifyLessonPuzzles(raw: RawLesson): Promise<readonly Item
         ? verifyBrief(puzzle, solution)
         : verifyPuzzle(puzzle, await loadProtocol(puzzle.scenario?.protocol ?? 'rpc'), solution);
     results.push({ lesson, kind: 'puzzle', id: String(puzzle.id), ...result });
+  }
+  if (raw.sandbox !== undefined) {
+    const result = await verifySandbox(
+      raw.sandbox,
+      puzzles.map(({ puzzle }) => puzzle),
+    );
+    results.push({ lesson, kind: 'puzzle', id: SANDBOX_ID, ...result });
   }
   return results;
 }

@@ -31,6 +31,7 @@ import {
   type SimulatedPuzzle,
   simulatedPuzzleSchema,
 } from '../schema/puzzle';
+import type { LiveSystem } from '../schema/sandbox';
 import { stripTerms } from '../term-markup';
 import { failed, failIfAny, failOnThrow, type VerificationResult } from './verification-result';
 
@@ -106,21 +107,57 @@ function validateBreak(puzzle: BreakPuzzle, module: ProtocolModule, { moves }: S
   return errors;
 }
 
-function validateLive(puzzle: LivePuzzle, module: ProtocolModule): readonly string[] {
-  const { goal, explanations, misses, outcomes = [] } = puzzle;
+/** Checks the names in a timeline's lanes, messages and conditions. Throws a `SimulationError` for an unknown one. */
+function validateTimeline({ timeline, scenario, variant }: LiveSystem, module: ProtocolModule): void {
+  if (!timeline) return;
+  const { lanes, arrows, bars, marks } = timeline;
+  const patterns = [
+    ...[...arrows, ...marks].map(({ on }) => on),
+    ...bars.flatMap(({ from, until }) => [from, ...until]),
+  ];
+  const nodes = [...Object.keys(lanes), ...patterns.flatMap(({ node, from, to }) => [node, from, to])];
+  for (const node of nodes)
+    if (node)
+      assertKnown(
+        'node',
+        node,
+        scenario.nodes.map(({ id }) => id),
+      );
+  for (const { kind } of patterns) if (kind) assertKnown('message', kind, module.labels.messageKinds);
+  const judge = judgeTry({ scenario, variant }, module, []);
+  for (const condition of flattenConditions(marks.flatMap(({ when = [] }) => when))) judge.meets([condition]);
+}
+
+/**
+ * Checks that a system is healthy while untouched, and that its slider exists.
+ * @throws {SimulationError} If its timeline or a condition has an unknown name.
+ */
+export function validateLiveSystem(
+  system: LiveSystem,
+  module: ProtocolModule,
+  conditions: readonly Condition[],
+): string[] {
   const errors: string[] = [];
-  const untouched = judgeTry(puzzle, module, []);
-  const conditions = [...explanations, ...misses, ...outcomes].flatMap(({ when }) => when);
-  for (const condition of flattenConditions([...goal, ...conditions])) untouched.meets([condition]);
+  validateTimeline(system, module);
+  const untouched = judgeTry(system, module, []);
+  for (const condition of flattenConditions(conditions)) untouched.meets([condition]);
   const { status, text } = untouched.getResult();
   const hasFault = (['crashed', 'paused', 'dropped'] as const).some((type) =>
     untouched.meets([{ count: { type }, atLeast: 1 }]),
   );
   if (hasFault || status === 'degraded' || status === 'violated')
     errors.push(`The untouched run isn’t healthy: “${text}” Remove its faults from the scenario or variant.`);
-  if (untouched.meets(goal)) errors.push('The untouched run meets the goal. Change the goal.');
-  if (puzzle.slider && !findSlider(puzzle))
-    errors.push(`The scenario has no slider called ${puzzle.slider}.`);
+  if (system.slider && !findSlider(system))
+    errors.push(`The scenario has no slider called ${system.slider}.`);
+  return errors;
+}
+
+function validateLive(puzzle: LivePuzzle, module: ProtocolModule): readonly string[] {
+  const { goal, explanations, misses, outcomes = [] } = puzzle;
+  const conditions = [...explanations, ...misses, ...outcomes].flatMap(({ when }) => when);
+  const errors = validateLiveSystem(puzzle, module, [...goal, ...conditions]);
+  if (judgeTry(puzzle, module, []).meets(goal))
+    errors.push('The untouched run meets the goal. Change the goal.');
   const solution = parseTry(puzzle, puzzle.solution);
   if (!solution)
     errors.push(
@@ -162,6 +199,7 @@ function validateViewpoint(puzzle: DefendPuzzle, module: ProtocolModule): readon
 }
 
 function validateDefend(puzzle: DefendPuzzle, module: ProtocolModule, solution: Solution): readonly string[] {
+  validateTimeline(puzzle, module);
   const defences = listDefences(puzzle);
   const soundCount = defences.filter(({ id }) => isSoundDefence(solution, id)).length;
   const errors = [

@@ -7,10 +7,10 @@ import { type Chapter, COURSE_FILE } from '../../course/node/read-course.ts';
 import type { ListedPuzzle } from '../../course/puzzles/solution';
 import type { TermDefinitions } from '../../course/term-markup.ts';
 
-/** Returns the absolute paths of a lesson's `solutions.json`, and of its files that end in `puzzles.ts` or `brief.ts`. */
+/** Returns the absolute paths of a lesson's `solutions.json`, its `sandbox.ts`, and its files that end in `puzzles.ts` or `brief.ts`. */
 export const listPuzzleFiles = (root: string, slug: string): string[] =>
   readdirSync(join(root, 'lessons', slug))
-    .filter((name) => /(puzzles\.ts|brief\.ts|^solutions\.json)$/.test(name))
+    .filter((name) => /(puzzles\.ts|brief\.ts|^sandbox\.ts|^solutions\.json)$/.test(name))
     .sort()
     .map((name) => join(root, 'lessons', slug, name));
 
@@ -62,6 +62,9 @@ export const generatePuzzlesModule = (root: string, slug: string, definitions: T
   [
     `export const definitions = ${JSON.stringify(definitions)};`,
     `export { default as puzzles } from '/lessons/${slug}/puzzles.ts';`,
+    existsSync(join(root, 'lessons', slug, 'sandbox.ts'))
+      ? `export { default as sandbox } from '/lessons/${slug}/sandbox.ts';`
+      : 'export const sandbox = null;',
     existsSync(join(root, 'lessons', slug, 'solutions.json'))
       ? `export { default as solutions } from '/lessons/${slug}/solutions.json';`
       : 'export const solutions = {};',

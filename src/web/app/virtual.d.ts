@@ -36,6 +36,7 @@ declare module 'virtual:lesson-puzzle-loaders' {
     string,
     () => Promise<{
       puzzles: readonly import('#/course/schema/puzzle').Puzzle[];
+      sandbox: import('#/course/schema/sandbox').Sandbox | null;
       solutions: Record<string, import('#/course/puzzles/solution').Solution>;
       definitions: import('#/course/term-markup').TermDefinitions;
     }>

@@ -5,9 +5,9 @@ import { useSavedRuns } from './use-progress';
 const MAX_LISTED_NAMES = 5;
 
 /** Tells the learner about saved runs that no page lists, because their scenario is gone. */
-export function UnknownRunsNotice({ scenarioNames }: { scenarioNames: readonly string[] }) {
+export function UnknownRunsNotice({ isKnown }: { isKnown: (scenarioName: string) => boolean }) {
   const names = Object.entries(useSavedRuns()).flatMap(([name, runs]) =>
-    runs.length > 0 && !scenarioNames.includes(name) ? `“${name}”` : [],
+    runs.length > 0 && !isKnown(name) ? `“${name}”` : [],
   );
   if (names.length === 0) return null;
   return (

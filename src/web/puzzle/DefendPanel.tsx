@@ -4,16 +4,16 @@ import { useState } from 'react';
 import { type Defence, formatDefence, isAttack } from '#/course/puzzles/defend';
 import { describeOutcome } from '#/course/puzzles/describe-play';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
-import { RunProvider } from '#/web/figure/run';
-import { attachUnits, Button } from '#/web/ui';
+import { Button } from '#/web/ui';
 import styles from './Controls.module.css';
 import { DefenceControls } from './DefenceControls';
 import { FreePlayPanel } from './FreePlayPanel';
 import { useHint } from './help';
 import { PuzzleFrame, type ResultLine, StageBox } from './PuzzleFrame';
-import { PlayButton, RunProgress, SkipButton, StepButton } from './playback';
+import { PlayButton, SkipButton, StepButton } from './playback';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { TradeOff } from './TradeOff';
+import { TrialTimeline } from './TrialTimeline';
 import { TrialView } from './TrialView';
 import { type DefendState, useDefend } from './use-defend';
 
@@ -26,16 +26,10 @@ function describeProblem({ puzzle, isDamaged }: DefendState): ResultLine {
 }
 
 function describeProgress({ puzzle, showing, runs }: DefendState): ResultLine {
-  const { play, player, stopUs } = runs.find(({ hasEnded }) => !hasEnded) ?? runs[0];
+  const { play } = runs[0];
   if (play) return { text: describeOutcome(play) || 'The attack begins.' };
   return {
-    verdict: showing.isSolution ? 'A solution:' : 'Testing:',
-    text: (
-      <RunProvider value={player}>
-        {attachUnits(formatDefence(puzzle, showing.defence))}
-        <RunProgress stopUs={stopUs} />
-      </RunProvider>
-    ),
+    text: `${showing.isSolution ? 'A solution' : 'Testing'}: ${formatDefence(puzzle, showing.defence)}`,
   };
 }
 
@@ -46,7 +40,9 @@ function describeFailure({ puzzle, results, runs, isSolved }: DefendState): Resu
     const other = puzzle.trials.find((_, index) => !results[index]?.holds);
     return { ...line, text: `It passes this test, but fails “${other?.title}”.` };
   }
-  return { ...line, text: results[failed.index]?.text };
+  const headline =
+    puzzle.trials.length > 1 && !puzzle.viewpoint ? `It fails “${failed.trial.title}”` : undefined;
+  return { ...line, headline, text: results[failed.index]?.text };
 }
 
 /** Only a finished search shows that a defence holds. A scripted day is one test. */
@@ -78,11 +74,14 @@ function describeResult(
       action,
     };
   }
-  if (flow.matches('testing') || playback.state !== 'ended') return describeProgress(state);
-  if (!state.isSound) return describeFailure(state);
+  if (flow.matches('testing')) return describeProgress(state);
   // What a search has covered must be said beside its verdict.
   const text = (isInArticle || puzzle.trials.every(isAttack)) && results[showing.trialIndex]?.text;
-  return { ...win, headline: formatPass(puzzle), text, explanation, action };
+  const line = state.isSound
+    ? { ...win, headline: formatPass(puzzle), text, explanation, action }
+    : describeFailure(state);
+  if (playback.state === 'ended') return line;
+  return { ...line, isAway: true, ...(state.runs[0].play && describeProgress(state)) };
 }
 
 function DefendStage({ state: { loaded, puzzle, flow, runs, results } }: { state: DefendState }) {
@@ -96,10 +95,7 @@ function DefendStage({ state: { loaded, puzzle, flow, runs, results } }: { state
   const noun = puzzle.viewpoint ? 'World' : 'Test';
   const views = runs.map((run) => (
     <TrialView
-      // One view serves trials that play in turn, so that its chart remembers their previous tries.
       key={puzzle.viewpoint ? run.index : 0}
-      chart={puzzle.chart}
-      isPreview={flow.matches('sliding')}
       run={run}
       label={puzzle.trials.length > 1 ? `${noun} ${run.index + 1}` : noun}
       holds={flow.matches('choosing') ? undefined : results[run.index]?.holds}
@@ -115,25 +111,29 @@ function formatDare({ puzzle, tried, isSolved }: DefendState): string | undefine
 }
 
 export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
-  const { saved, next, isInArticle, onOpenInLab } = props;
+  const { saved, next, isInArticle, onOpenInLab, onOpenSandbox } = props;
   const state = useDefend(props);
   const { puzzle, flow, showing, runs, playback } = state;
   const hint = useHint(props, showing);
   const [attacked, setAttacked] = useState<Defence | null>(null);
   if (attacked) return <FreePlayPanel panel={props} defence={attacked} onClose={() => setAttacked(null)} />;
 
-  const attack = { id: 'attack', label: 'Try other faults', onSelect: () => setAttacked(showing.defence) };
+  const attack = onOpenSandbox
+    ? { id: 'attack', label: 'Go to the sandbox', onSelect: onOpenSandbox }
+    : { id: 'attack', label: 'Try other faults', onSelect: () => setAttacked(showing.defence) };
   // Of two worlds, the Lab gets the one that fails. It can't replay an attack, whose messages wait.
   const labRun = runs.find(({ index }) => !state.results[index]?.holds) ?? runs[0];
-  const canAttack = state.isSound && flow.matches('judged');
-  const action = next ?? (canAttack && <Button onClick={attack.onSelect}>{attack.label}</Button>);
+  const canAttack = state.isSound && flow.matches('judged') && (onOpenSandbox || !props.loaded.sandboxPath);
+  // In an article, a button would lead the learner past the rest of the lesson.
+  const hasButton = canAttack && !next && !onOpenSandbox;
+  const action = next ?? (hasButton && <Button onClick={attack.onSelect}>{attack.label}</Button>);
   return (
     <PuzzleFrame
       panel={props}
       hasStarted={!flow.matches('choosing')}
       isStacked={puzzle.viewpoint !== undefined}
       stage={<DefendStage state={state} />}
-      history={flow.matches('judged') && !puzzle.viewpoint ? runs[0].history : undefined}
+      timeline={!flow.matches('concluded') && <TrialTimeline state={state} isSlim={props.hasSlimTimeline} />}
       result={hint.line ?? describeResult(state, isInArticle, action)}
       controls={<DefenceControls state={state} />}
       tools={
@@ -150,7 +150,7 @@ export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
       onShowSolution={state.showSolution}
       onOpenInLab={onOpenInLab && !labRun.play ? () => onOpenInLab(labRun.setup) : undefined}
       dare={saved.hasGivenUp ? undefined : formatDare(state)}
-      menuItems={canAttack && next ? [attack] : []}
+      menuItems={canAttack && !hasButton ? [attack] : []}
     />
   );
 }

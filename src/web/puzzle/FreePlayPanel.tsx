@@ -1,9 +1,10 @@
-/** After a won Defend: the learner attacks their own defence with the fault tools, and the spec judges. */
+/** After a won Defend in a lesson without a sandbox: the learner attacks their own defence with the fault tools, and the spec judges. */
 
 import { useMemo, useState } from 'react';
 import { type Defence, formatDefence, getDefenceVariant } from '#/course/puzzles/defend';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { Button } from '#/web/ui';
+import { LiveTimeline } from './LiveTimeline';
 import {
   describeActivity,
   handleLiveKey,
@@ -41,9 +42,12 @@ export function FreePlayPanel({ panel, defence, onClose }: FreePlayPanelProps) {
       hasStarted
       goals={<p>{`Your design: ${formatDefence(puzzle, defence)}`}</p>}
       stage={<LiveStage run={run} />}
+      timeline={<LiveTimeline run={run} />}
       result={
         describeActivity(run) ??
-        (result ? { verdict: 'With your faults:', headline: result.text, text: result.why } : invitation)
+        (result
+          ? { verdict: 'With your faults:', headline: result.text, text: result.why, isAway: !run.hasEnded }
+          : invitation)
       }
       controls={
         <>

@@ -4,8 +4,8 @@ import { Fragment, type ReactNode } from 'react';
 import { attachUnits, CheckIcon, CloseIcon, cx } from '#/web/ui';
 import styles from './Headline.module.css';
 
-/** How the learner has done, whatever became of the system. */
-export type VerdictTone = 'success' | 'failure';
+/** How the learner has done, whatever became of the system. A sandbox judges the system instead, which may be broken. */
+export type VerdictTone = 'success' | 'failure' | 'price' | 'broken';
 
 export interface HeadlineProps {
   /** The answer to what was asked. */
@@ -22,8 +22,8 @@ export interface HeadlineProps {
 export function VerdictLabel({ tone, children }: { tone: VerdictTone | undefined; children: ReactNode }) {
   return (
     <strong className={cx(styles.verdict, tone && styles[tone])}>
-      {tone === 'success' && <CheckIcon />}
-      {tone === 'failure' && <CloseIcon />}
+      {(tone === 'success' || tone === 'price') && <CheckIcon />}
+      {(tone === 'failure' || tone === 'broken') && <CloseIcon />}
       {children}
     </strong>
   );

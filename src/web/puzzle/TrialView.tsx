@@ -1,8 +1,7 @@
-import type { Chart } from '#/course/schema/puzzle';
 import { RunProvider } from '#/web/figure/run';
 import { attachUnits, CheckIcon, CloseIcon, cx, VisuallyHidden } from '#/web/ui';
 import styles from './Controls.module.css';
-import { ChartedStage } from './chart/ChartedStage';
+import { LimitMeters } from './chart/LimitMeters';
 import { PlayStage } from './PlayStage';
 import { StageBox } from './PuzzleFrame';
 import { RunStage } from './RunStage';
@@ -24,14 +23,11 @@ interface TrialViewProps {
   label: string;
   /** Undefined before the learner has chosen. */
   holds: boolean | undefined;
-  chart: Chart | undefined;
-  /** True while a slider is held. */
-  isPreview: boolean;
 }
 
 /** A trial's stage, under its title and, at its end, its outcome. */
-export function TrialView({ run, label, holds, chart, isPreview }: TrialViewProps) {
-  const { trial, index, play, player, outcome, hasEnded } = run;
+export function TrialView({ run, label, holds }: TrialViewProps) {
+  const { trial, play, player, outcome, hasEnded } = run;
   return (
     <div className={styles.trial} data-part="trial">
       <div className={styles.caption}>
@@ -47,21 +43,14 @@ export function TrialView({ run, label, holds, chart, isPreview }: TrialViewProp
         )}
       </div>
       <RunProvider value={player}>
-        {play ? (
-          <StageBox>
+        <StageBox>
+          {play ? (
             <PlayStage play={play} outcome={outcome} />
-          </StageBox>
-        ) : (
-          <ChartedStage
-            chart={chart}
-            limits={trial.limits}
-            trialIndex={index}
-            hasEnded={hasEnded}
-            isPreview={isPreview}
-          >
+          ) : (
             <RunStage hasEnded={hasEnded} reaction={outcome?.reaction} />
-          </ChartedStage>
-        )}
+          )}
+        </StageBox>
+        {trial.limits && !play && <LimitMeters limits={trial.limits} hasEnded={hasEnded} />}
       </RunProvider>
     </div>
   );

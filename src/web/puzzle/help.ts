@@ -17,7 +17,6 @@ export function recordShownSolution(
 export function useHint({ loaded, saved, onChange }: PuzzlePanelProps, subject: unknown) {
   const { hints } = loaded.puzzle;
   const [shown, setShown] = useState<{ readonly subject: unknown } | null>(null);
-  // A subject may come back, as a slider's cached player does.
   if (shown && shown.subject !== subject) setShown(null);
   const line: ResultLine = { verdict: 'Hint:', text: hints.at((saved.hints - 1) % hints.length) };
   return {

@@ -8,9 +8,11 @@ import type { StageTool } from '#/web/figure/stage/gestures';
 export interface Opening {
   /** Defaults to the start. */
   readonly atUs?: Micros | undefined;
+  /** Set if the learner knows how the run ends, so that its timeline and verdict show at once. */
+  readonly isKnown?: boolean;
 }
 
-export const LAST_FRAME: Opening = { atUs: Number.POSITIVE_INFINITY };
+export const LAST_FRAME: Opening = { atUs: Number.POSITIVE_INFINITY, isKnown: true };
 
 type MoveIds = readonly string[];
 
@@ -18,15 +20,18 @@ interface LiveContext {
   readonly opening: Opening;
   /** Shown in place of the learner's moves, until their next one. */
   readonly solution: MoveIds | null;
-  /** What a held slider or link would give. */
+  /** What a held slider, link or span would give. */
   readonly preview: MoveIds | null;
+  /** Where the learner has paused the run, or has left the playhead. A new fault begins there. */
+  readonly heldUs: Micros | null;
   readonly undoStack: readonly MoveIds[];
   readonly tool: StageTool | null;
 }
 
 type LiveEvent =
   | { readonly type: 'change'; readonly opening: Opening; readonly undoStack: readonly MoveIds[] }
-  | { readonly type: 'preview' | 'slide'; readonly moves: MoveIds | null }
+  | { readonly type: 'preview'; readonly moves: MoveIds | null }
+  | { readonly type: 'hold'; readonly atUs: Micros | null }
   | { readonly type: 'show solution'; readonly moves: MoveIds }
   | { readonly type: 'pick tool'; readonly tool: StageTool }
   | { readonly type: 'drop tool' };
@@ -37,11 +42,8 @@ export const liveMachine = setup({
     events: {} as LiveEvent,
     input: {} as Pick<LiveContext, 'opening' | 'solution'>,
   },
-  actions: {
-    preview: assign(({ event }) => ('moves' in event ? { preview: event.moves, opening: LAST_FRAME } : {})),
-  },
 }).createMachine({
-  context: ({ input }) => ({ ...input, preview: null, undoStack: [], tool: null }),
+  context: ({ input }) => ({ ...input, preview: null, heldUs: null, undoStack: [], tool: null }),
   initial: 'watching',
   on: {
     change: {
@@ -51,17 +53,25 @@ export const liveMachine = setup({
         undoStack,
         solution: null,
         preview: null,
+        heldUs: null,
       })),
     },
-    preview: { target: '.watching', actions: 'preview' },
-    slide: { target: '.sliding', actions: 'preview' },
+    preview: {
+      target: '.watching',
+      actions: assign(({ event: { moves }, context: { heldUs } }) => ({
+        preview: moves,
+        opening: LAST_FRAME,
+        heldUs: moves && heldUs,
+      })),
+    },
+    hold: { actions: assign({ heldUs: ({ event }) => event.atUs }) },
     'show solution': {
       target: '.watching',
-      actions: assign(({ event }) => ({ solution: event.moves, opening: {}, tool: null })),
+      actions: assign(({ event }) => ({ solution: event.moves, opening: {}, heldUs: null, tool: null })),
     },
     'pick tool': { target: '.aiming', actions: assign({ tool: ({ event }) => event.tool }) },
     'drop tool': { target: '.watching', actions: assign({ tool: null }) },
   },
   // A tool stays picked after its first use, but its instruction gives way to the result.
-  states: { watching: {}, aiming: {}, sliding: {} },
+  states: { watching: {}, aiming: {} },
 });

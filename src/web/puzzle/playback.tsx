@@ -26,6 +26,12 @@ export interface Playback {
   skip(): void;
 }
 
+export interface MovePlayback extends Playback {
+  readonly play: Play;
+  /** Pauses after a number of moves. After the last, it has ended. */
+  seek(moves: number): void;
+}
+
 /**
  * Plays the moves that led to `end`, and starts again whenever it changes. With reduced motion, it starts paused.
  * @returns Null without `end`.
@@ -33,7 +39,7 @@ export interface Playback {
 export function useMovePlayback(
   end: Play | null,
   initialState: Playback['state'] = 'playing',
-): (Playback & { readonly play: Play }) | null {
+): MovePlayback | null {
   const prefersReducedMotion = useReducedMotion();
   const isActive = useIsActive();
   const path = useMemo(() => end?.path ?? [], [end]);
@@ -62,6 +68,7 @@ export function useMovePlayback(
     step: () => pauseAt(Math.min(path.length, index + 1)),
     stepBack: () => pauseAt(Math.max(0, index - 1)),
     skip: () => pauseAt(path.length),
+    seek: (moves) => pauseAt(moves >= path.length - 1 ? path.length : moves),
   };
 }
 
@@ -127,10 +134,7 @@ const PROGRESS_STEPS = 100;
 /** The track shines through, so it suits both themes. */
 const PROGRESS_COLOUR = 'rgb(128 128 128 / 80%)';
 
-/**
- * A canvas, because even a changed transform makes the browser walk the whole page, which makes frames late.
- * @param stopUs Where the bar is full, or null for the end of the run.
- */
+/** A question's progress. A canvas, because even a changed transform makes frames late. */
 export function RunProgress({ stopUs = null }: { stopUs?: Micros | null }) {
   const run = useRun();
   const ref = useRef<HTMLCanvasElement>(null);

@@ -7,17 +7,12 @@ import { failsTrial, judgeDay } from '#/course/puzzles/outcome';
 import { getTrialResults, isSolvedBy, isSoundDefence } from '#/course/puzzles/solution';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import type { ProtocolModule } from '#/engine/contracts';
-import { getScene } from '#/engine/presentation/scenes';
 import { useOnLeave } from './ActiveRegion';
 import { type DefendInput, defendMachine, type Showing } from './defend-machine';
 import { recordShownSolution } from './help';
-import { LastFrameCache } from './last-frame-cache';
 import { combinePlaybacks } from './playback';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
-import { findDecidingTrial, listDefendStops } from './slider-stops';
-import { useDeferredSlide } from './use-deferred-slide';
 import { usePendingResult } from './use-pending-result';
-import { usePreparedStops } from './use-prepared-stops';
 import { type TrialRun, useTrial } from './use-trial';
 
 /** The trials after a defence's first repeat much of it, so they play faster. */
@@ -54,9 +49,10 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
     const showing: Showing = { defence, trialIndex, part: 'run' };
     return { showing, queue: isDecided ? [] : needed.filter((index) => index !== trialIndex) };
   }
+  /** Shows the end of the last trial that a test plays. */
   function showEnd(defence: Defence): Showing {
-    const trialIndex = findDecidingTrial(puzzle, getTrialResults(solution, defence.id));
-    return { defence, trialIndex, part: 'end' };
+    const { showing, queue } = planTest(defence);
+    return { ...showing, trialIndex: queue.at(-1) ?? showing.trialIndex, part: 'end' };
   }
   function showProblem(): Showing {
     const defence = getInitialDefence(puzzle);
@@ -85,25 +81,14 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
     };
   }
 
-  const [latest, send] = useMachine(defendMachine, { input: getInput() });
-  const flow = useDeferredSlide(latest, latest.matches('sliding'), getScene(puzzle.scenario, module));
+  const [flow, send] = useMachine(defendMachine, { input: getInput() });
   const { showing, seenTrials } = flow.context;
   const { defence } = showing;
   const isTesting = flow.matches('testing');
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the ids of stops are unique only within a puzzle.
-  const lastFrames = useMemo(() => new LastFrameCache(module), [puzzle, module]);
-  const first = useTrial(loaded, showing, puzzle.viewpoint ? 0 : showing.trialIndex, lastFrames) as TrialRun;
-  const second = useTrial(loaded, showing, puzzle.viewpoint ? 1 : null, lastFrames);
+  const first = useTrial(loaded, showing, puzzle.viewpoint ? 0 : showing.trialIndex) as TrialRun;
+  const second = useTrial(loaded, showing, puzzle.viewpoint ? 1 : null);
   const runs: readonly [TrialRun, ...TrialRun[]] = second ? [first, second] : [first];
   const playback = combinePlaybacks(runs.map((run) => run.playback));
-  const stops = useMemo(
-    () => listDefendStops({ puzzle, module, solution }, defence),
-    [puzzle, module, solution, defence],
-  );
-  usePreparedStops(lastFrames, stops, {
-    isPlaying: isTesting || playback.state === 'playing',
-    isUntouched: flow.matches('choosing'),
-  });
 
   const hasTrialEnded = flow.matches({ testing: 'playing' }) && playback.state === 'ended';
   useEffect(() => {
@@ -168,13 +153,10 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
       send(isJudged ? { type: 'showResult', showing: plan.showing } : { type: 'test', ...plan });
       saveTry(chosen);
     },
-    slide(chosen: Defence): void {
-      for (const { player } of runs) player?.pause();
-      send({ type: 'slide', showing: showEnd(chosen) });
-    },
+    slide: (chosen: Defence) => send({ type: 'slide', showing: showEnd(chosen) }),
+    /** Plays the run that the held slider has shown. */
     releaseSlider(chosen: Defence): void {
-      const isShown = flow.matches('sliding') && chosen.id === defence.id;
-      send({ type: 'showResult', showing: isShown ? showing : showEnd(chosen) });
+      send({ type: 'showResult', showing: { ...showEnd(chosen), part: 'run' } });
       saveTry(chosen);
     },
     declareImpossible(): void {

@@ -6,6 +6,7 @@
  * frames, messages, both layouts, positions and screen reader text.
  */
 
+import type { ProtocolModule } from '#/engine/contracts';
 import { SimulationError } from '#/engine/sim';
 import { type CasePlays, getCaseKey } from '../../puzzles/audit-break';
 import { TRY_SEPARATOR } from '../../puzzles/audit-live';
@@ -15,11 +16,14 @@ import { type Defence, formatDefence, getTrialVariant, hasSlider, listDefences }
 import { describeMoves, formatMove, getToken } from '../../puzzles/describe-play';
 import { CASE_FIELDS } from '../../puzzles/explore-plays';
 import { findAttack } from '../../puzzles/find-attack';
-import { getLiveResult, judgeTry, parseTry, setUpTry } from '../../puzzles/live';
+import type { Judge } from '../../puzzles/judge';
+import { getLiveResult, judgeTry, type LiveResult, parseTry, setUpTry } from '../../puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '../../puzzles/outcome';
 import type { Play } from '../../puzzles/play';
+import { getSandboxResult, type LoadedSandbox, SANDBOX_ID } from '../../puzzles/sandbox';
 import { getTrialResults, type LoadedPuzzle } from '../../puzzles/solution';
 import type { BreakPuzzle, DefendPuzzle, LivePuzzle, Trial } from '../../schema/puzzle';
+import type { LiveSystem } from '../../schema/sandbox';
 import { stripTerms } from '../../term-markup';
 import { drawMoment, drawRun } from './draw-run';
 import { formatBrief } from './format-brief';
@@ -122,28 +126,48 @@ function formatBreak({ puzzle, module, solution }: LoadedPuzzle<BreakPuzzle>, pl
 }
 
 /** Prints each sentence with the tries that give it. Its numbers and its marks are those of the first. */
-export function formatLive({ puzzle, module }: LoadedPuzzle<LivePuzzle>, plays: CasePlays): string[] {
+function formatTries(
+  system: LiveSystem & { readonly healthy: string },
+  module: ProtocolModule,
+  plays: CasePlays,
+  getResult: (judge: Judge) => LiveResult & { readonly verdict: string },
+): string[] {
   const keepNew = createNewItemFilter();
   function drawTry(ids: readonly string[]) {
-    const moves = parseTry(puzzle, ids);
+    const moves = parseTry(system, ids);
     if (!moves) throw new SimulationError(`“${ids.join(', ')}” is no longer on offer.`);
-    const { scenario, ...run } = setUpTry(puzzle, module, moves);
+    const { scenario, ...run } = setUpTry(system, module, moves);
     const { runHash, end } = drawRun(scenario, module, run, DAY_FRAME_GROWTH);
-    const result = getLiveResult(puzzle, judgeTry(puzzle, module, moves));
+    const result = getResult(judgeTry(system, module, moves));
     return { ...result, runHash, marks: formatChanges([], keepNew(end.marks)) };
   }
   const healthy = drawTry([]);
   return [
-    `healthy: #${healthy.runHash} ${puzzle.healthy}`,
+    `healthy: #${healthy.runHash} ${system.healthy}`,
     ...healthy.marks,
     ...Object.values(plays).flatMap((tries) => {
       const [first = ''] = tries.split(TRY_SEPARATOR);
-      const { isWon, outcome, reason, runHash, marks } = drawTry(first.split(', '));
-      const verdict = isWon ? 'win' : 'miss';
+      const { verdict, outcome, reason, runHash, marks } = drawTry(first.split(', '));
       return [`${verdict}: ${formatOutcome(outcome, null)} > ${reason}`, `  #${runHash} ${tries}`, ...marks];
     }),
   ];
 }
+
+export const formatLive = ({ puzzle, module }: LoadedPuzzle<LivePuzzle>, plays: CasePlays): string[] =>
+  formatTries(puzzle, module, plays, (judge) => {
+    const result = getLiveResult(puzzle, judge);
+    return { ...result, verdict: result.isWon ? 'win' : 'miss' };
+  });
+
+/** @throws {SimulationError} If a recorded move is no longer possible. */
+export const formatSandbox = ({ sandbox, module }: LoadedSandbox, plays: CasePlays): string[] => [
+  `# ${SANDBOX_ID}: ${sandbox.rules}`,
+  ...sandbox.goals.flatMap(({ text, hint }) => [`goal: ${text}`, `hint: ${hint}`]),
+  ...formatTries(sandbox, module, plays, (judge) => {
+    const result = getSandboxResult(sandbox, judge);
+    return { ...result, verdict: result.isWon ? 'goal' : 'try' };
+  }),
+];
 
 function drawTrial(
   loaded: LoadedPuzzle<DefendPuzzle>,

@@ -6,10 +6,11 @@ import { SimulationError } from '#/engine/sim';
 import { getBriefDigest } from '../../briefs/solve-brief';
 import type { CasePlays } from '../../puzzles/audit-break';
 import { getPuzzleDigest } from '../../puzzles/compute-solution';
-import { loadModule } from '../../puzzles/load-module';
+import { loadModule, loadSandboxModule } from '../../puzzles/load-module';
+import { SANDBOX_ID } from '../../puzzles/sandbox';
 import type { LoadedPuzzle } from '../../puzzles/solution';
-import { readPuzzles } from '../read-puzzles';
-import { formatPuzzle } from './format-puzzle';
+import { readPuzzles, readSandbox } from '../read-puzzles';
+import { formatPuzzle, formatSandbox } from './format-puzzle';
 import { getGoldenPath } from './golden-path';
 
 const hasPlays = ({ kind }: LoadedPuzzle['puzzle']): boolean => kind === 'live' || kind === 'break';
@@ -43,6 +44,9 @@ export async function formatPuzzleGolden(root: string, lesson: string): Promise<
       );
     }
   }
+  const sandbox = await readSandbox(root, lesson);
+  if (sandbox)
+    sections.push(`${formatSandbox(await loadSandboxModule(sandbox), plays[SANDBOX_ID] ?? {}).join('\n')}\n`);
   return sections.join('\n');
 }
 
@@ -53,9 +57,9 @@ export async function formatPuzzleGolden(root: string, lesson: string): Promise<
  */
 export async function recordPuzzleGolden(root: string, lesson: string, newPlays: LessonPlays): Promise<void> {
   const oldPlays = readPlays(root, lesson);
-  const entries = (await readPuzzles(root, lesson))
-    .filter(({ puzzle }) => hasPlays(puzzle))
-    .map(({ puzzle: { id } }) => [id, newPlays[id] ?? oldPlays[id]]);
+  const ids = (await readPuzzles(root, lesson)).flatMap(({ puzzle }) => (hasPlays(puzzle) ? puzzle.id : []));
+  if (await readSandbox(root, lesson)) ids.push(SANDBOX_ID);
+  const entries = ids.map((id) => [id, newPlays[id] ?? oldPlays[id]]);
   const path = getGoldenPath(root, lesson, 'plays.json');
   mkdirSync(dirname(path), { recursive: true });
   if (entries.length === 0) rmSync(path, { force: true });

@@ -22,6 +22,8 @@ export interface DraggedChange {
 /** What the stage's gestures change. A figure edits its run, and a puzzle its list of moves. */
 export interface FaultEditor {
   readonly turnableClocks: TurnableClocks;
+  /** False if faults end by themselves, and so have no Repair button. */
+  readonly canRepair: boolean;
   /** A click without a tool does the first. */
   listActions(model: StageModel, target: Target): readonly StageAction[];
   listCrashPoints?(node: NodeId): readonly StageAction[];
@@ -34,6 +36,7 @@ export interface FaultEditor {
 
 export const createFaultEditor = (run: Run): FaultEditor => ({
   turnableClocks: true,
+  canRepair: true,
   listActions: (model, target) => listActions(run, model, target),
   listCrashPoints: (node) => listCrashPointActions(run, node),
   cut: (links) => cutLinks(run, links),

@@ -10,16 +10,26 @@ import {
 } from '#/course/puzzles/lab-scenario';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 
-export const puzzleScenarioNames = puzzles.filter(opensInLab).flatMap(listIds).map(getLabScenarioName);
+export const puzzleScenarioNames = puzzles
+  .filter(opensInLab)
+  .flatMap(listIds)
+  .map((id) => getLabScenarioName(id));
+
+const findListed = (name: string) =>
+  findCurrent(puzzles.filter(opensInLab), parseLabScenarioName(name)?.puzzleId ?? '');
+
+export const isPuzzleScenario = (name: string): boolean => findListed(name) !== undefined;
 
 /**
  * Resolves to undefined unless the name is that of a puzzle's scenario. A retired puzzle's leads to its successor's.
  * @throws If the puzzle can't be fetched.
  */
 export async function loadPuzzleScenario(name: string): Promise<Scenario | undefined> {
-  const listed = findCurrent(puzzles.filter(opensInLab), parseLabScenarioName(name) ?? '');
+  const listed = findListed(name);
   if (!listed) return undefined;
   const { loadPuzzle } = await import('#/web/pages/puzzles/load-puzzles');
   const loaded = await loadPuzzle(listed);
-  return loaded?.module ? { ...getLabScenario(loaded.puzzle), name } : undefined;
+  return loaded?.module
+    ? { ...getLabScenario(loaded.puzzle, parseLabScenarioName(name)?.extensionUs), name }
+    : undefined;
 }

@@ -41,6 +41,7 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
       )}
       <SavedPuzzle
         loaded={loaded}
+        hasSlimTimeline={filter === undefined}
         onPendingChange={setIsResultPending}
         next={<NextButton {...next} />}
         renderTitle={(title) => <PageTitle>{title}</PageTitle>}

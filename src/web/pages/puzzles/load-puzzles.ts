@@ -1,7 +1,11 @@
 import { type ListedPuzzle, puzzles as listedPuzzles } from 'virtual:lesson-puzzle-index';
 import { puzzleLoaders } from 'virtual:lesson-puzzle-loaders';
-import { loadModule } from '#/course/puzzles/load-module';
+import { loadModule, loadSandboxModule } from '#/course/puzzles/load-module';
+import { type LoadedSandbox, SANDBOX_ID } from '#/course/puzzles/sandbox';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
+
+const findLoader = (lesson: string) =>
+  Object.hasOwn(puzzleLoaders, lesson) ? puzzleLoaders[lesson] : undefined;
 
 /**
  * Loads a lesson's puzzles, which may be none. They are one chunk, which is cached offline with the lesson.
@@ -9,15 +13,16 @@ import type { LoadedPuzzle } from '#/course/puzzles/solution';
  * @throws If the chunk can't be fetched, or a puzzle has no recorded solution.
  */
 async function loadChunk(lesson: string): Promise<LoadedPuzzle[]> {
-  const load = Object.hasOwn(puzzleLoaders, lesson) ? puzzleLoaders[lesson] : undefined;
+  const load = findLoader(lesson);
   if (!load) return [];
-  const { puzzles, solutions, definitions } = await load();
+  const { puzzles, solutions, definitions, sandbox } = await load();
+  const sandboxPath = sandbox ? `/learn/${lesson}/#${SANDBOX_ID}` : undefined;
   return Promise.all(
     puzzles.map(async (puzzle) => {
       const solution = solutions[puzzle.id];
       if (!solution)
         throw new Error(`${puzzle.id} has no solution. Run: npm run lab -- puzzles ${lesson} --record`);
-      return { ...(await loadModule(puzzle, solution)), definitions };
+      return { ...(await loadModule(puzzle, solution)), definitions, sandboxPath };
     }),
   );
 }
@@ -34,3 +39,9 @@ export const loadPuzzle = async ({
   id,
 }: Pick<ListedPuzzle, 'lesson' | 'id'>): Promise<LoadedPuzzle | undefined> =>
   (await loadChunk(lesson)).find(({ puzzle }) => puzzle.id === id);
+
+/** Resolves to null if the lesson has no sandbox. It is in the chunk of the lesson's puzzles, and throws if that can't be fetched. */
+export async function loadSandbox(lesson: string): Promise<LoadedSandbox | null> {
+  const { sandbox } = (await findLoader(lesson)?.()) ?? {};
+  return sandbox ? loadSandboxModule(sandbox) : null;
+}

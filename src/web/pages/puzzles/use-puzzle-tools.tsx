@@ -8,8 +8,8 @@ import { type MenuAction, useToast } from '#/web/ui';
 import { useSiteUrl } from './use-site-url';
 
 /**
- * @param isEmbedded Opens the Lab in a new tab, instead of inside another site's frame.
- * @returns Two of the panel's props, and `presentation`, which the caller must render.
+ * @param isEmbedded Opens other pages in a new tab, instead of inside another site's frame.
+ * @returns Three of the panel's props, and `presentation`, which the caller must render.
  */
 export function usePuzzleTools(loaded: LoadedPuzzle, isEmbedded = false) {
   const { navigate } = useRouteContext();
@@ -17,14 +17,18 @@ export function usePuzzleTools(loaded: LoadedPuzzle, isEmbedded = false) {
   const toast = useToast();
   const [presentation, setPresentation] = useState<ReactNode>(null);
 
+  function open(path: string): void {
+    if (isEmbedded) window.open(getUrl(path), '_blank', 'noopener');
+    else navigate(path);
+  }
+
   async function openInLab(setup: RunSetup): Promise<void> {
     if (!loaded.module) return;
     const { createLabLink } = await import('#/course/puzzles/create-lab-link');
     const hash = createLabLink(loaded, setup);
     if (hash === null)
-      toast({ text: 'This run has too many faults for a link. Repair some, and try again.' });
-    else if (isEmbedded) window.open(getUrl(`/lab/${hash}`), '_blank', 'noopener');
-    else navigate(`/lab/${hash}`);
+      toast({ text: 'This run has too many faults for a link. Remove some, and try again.' });
+    else open(`/lab/${hash}`);
   }
 
   async function present(): Promise<void> {
@@ -48,5 +52,7 @@ export function usePuzzleTools(loaded: LoadedPuzzle, isEmbedded = false) {
     { id: 'embed', label: 'Copy embed code', onSelect: () => void copyEmbedCode() },
     { id: 'present', label: 'Present', onSelect: () => void present() },
   ];
-  return { menuItems, onOpenInLab: (setup: RunSetup) => void openInLab(setup), presentation };
+  const { sandboxPath } = loaded;
+  const onOpenSandbox = sandboxPath === undefined ? undefined : () => open(sandboxPath);
+  return { menuItems, onOpenSandbox, onOpenInLab: (setup: RunSetup) => void openInLab(setup), presentation };
 }

@@ -10,7 +10,7 @@ import { toneClass } from '#/web/drawing/tones';
 import { useHasMetrics, useRun } from '#/web/figure/run';
 import { usePosition } from '#/web/figure/stage/use-position';
 import { CheckIcon, CloseIcon, cx, VisuallyHidden } from '#/web/ui';
-import styles from './ChartedStage.module.css';
+import styles from './chart.module.css';
 
 /** Where on a meter its limit stands, from its left end, unless the value needs more room. */
 const LIMIT_SHARE = 0.7;

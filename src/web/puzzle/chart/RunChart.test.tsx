@@ -2,12 +2,12 @@
 import { act, useState } from 'react';
 import { afterEach, expect, test } from 'vitest';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
-import type { DefendPuzzle } from '#/course/schema/puzzle';
+import type { Chart, DefendPuzzle } from '#/course/schema/puzzle';
 import { RunProvider } from '#/web/figure/run';
 import { type Rendered, render } from '#/web/ui/render.fixture';
 import { createTimedPlayer } from '../create-timed-player';
-import { ChartedStage } from './ChartedStage';
 import { LimitMeters } from './LimitMeters';
+import { RunChart } from './RunChart';
 
 const { puzzle, module } = await loadCoursePuzzle<DefendPuzzle>('retries', 'break-up-the-waves');
 const { scenario, chart, trials } = puzzle;
@@ -23,13 +23,17 @@ let show: (next: Try) => void;
 afterEach(() => page.unmount());
 
 function Host({ first }: { first: Try }) {
-  const [{ player, ...props }, setTry] = useState(first);
+  const [{ player, hasEnded, isPreview }, setTry] = useState(first);
   show = (next) => act(() => setTry(next));
   return (
     <RunProvider value={player}>
-      <ChartedStage chart={chart} limits={trials[0]?.limits} {...props}>
-        Stage
-      </ChartedStage>
+      <LimitMeters limits={trials[0]?.limits ?? []} hasEnded={hasEnded} />
+      <RunChart
+        chart={chart as Chart}
+        untilUs={scenario.stop.atUs}
+        history={hasEnded ? player.history() : undefined}
+        isPreview={isPreview}
+      />
     </RunProvider>
   );
 }

@@ -1,22 +1,23 @@
-/** A stage above its run's limits and chart. All three show the same moment. */
+/** The timeline's chart of a run under load, in front of the previous try. */
 
-import { memo, type ReactNode, useEffect, useMemo, useState } from 'react';
+import { memo, useEffect, useMemo, useState } from 'react';
 import { type Bar, getChartData } from '#/course/puzzles/chart-data';
 import type { Chart, Limit } from '#/course/schema/puzzle';
+import type { HistoryEvent, Micros } from '#/engine/sim';
 import { toneClass } from '#/web/drawing/tones';
 import { type Run, useRun } from '#/web/figure/run';
 import { usePosition } from '#/web/figure/stage/use-position';
 import { cx } from '#/web/ui';
-import { StageBox } from '../PuzzleFrame';
 import { ChartDrawing } from './ChartDrawing';
-import styles from './ChartedStage.module.css';
-import { LimitMeters } from './LimitMeters';
+import styles from './chart.module.css';
 
 interface RunChartProps {
   chart: Chart;
   limits?: readonly Limit[] | undefined;
-  /** True once the stage shows the run's last frame. */
-  hasEnded: boolean;
+  /** The virtual time at the right edge. */
+  untilUs: Micros;
+  /** The whole run's, once its end has been seen. Until then, the chart grows as the run plays. */
+  history: readonly HistoryEvent[] | undefined;
   /** True while a slider is held. Such a run doesn't become the previous try. */
   isPreview: boolean;
   /** Only tries of the same trial are compared. */
@@ -30,7 +31,8 @@ interface FinishedTry {
 }
 
 /** Returns the bars of the last finished try before this one. */
-function usePreviousBars(bars: readonly Bar[], { hasEnded, isPreview, trialIndex = 0 }: RunChartProps) {
+function usePreviousBars(bars: readonly Bar[], { history, isPreview, trialIndex = 0 }: RunChartProps) {
+  const hasEnded = history !== undefined;
   const run = useRun();
   const [lastTries] = useState(() => new Map<number, FinishedTry>());
   const last = lastTries.get(trialIndex);
@@ -51,13 +53,15 @@ function findDeadlineSeconds(limits: readonly Limit[], startUs: number): number 
   return undefined;
 }
 
-const RunChart = memo(function RunChart(props: RunChartProps) {
-  const { chart, limits = [] } = props;
+/** Needs a `RunProvider`. */
+export const RunChart = memo(function RunChart(props: RunChartProps) {
+  const { chart, limits = [], untilUs, history } = props;
   const run = useRun();
   const position = usePosition();
-  const { tryStartUs = 0, stop } = run.scenario;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the history changes with the position.
-  const data = useMemo(() => getChartData(chart, run.history(), tryStartUs), [chart, run, position]);
+  const { tryStartUs = 0 } = run.scenario;
+  const source = history ?? position;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the history so far changes with the position.
+  const data = useMemo(() => getChartData(chart, history ?? run.history(), tryStartUs), [chart, run, source]);
   const previous = usePreviousBars(data.bars, props);
   return (
     <div className={styles.chart} data-part="run-chart">
@@ -74,30 +78,10 @@ const RunChart = memo(function RunChart(props: RunChartProps) {
         chart={chart}
         data={data}
         previous={previous}
-        spanUs={stop.atUs - tryStartUs}
-        nowUs={run.store.getState().at - tryStartUs}
+        spanUs={untilUs - tryStartUs}
+        nowUs={(history ? untilUs : run.store.getState().at) - tryStartUs}
         deadlineSeconds={findDeadlineSeconds(limits, tryStartUs)}
       />
     </div>
   );
 });
-
-interface ChartedStageProps extends Omit<RunChartProps, 'chart'> {
-  chart: Chart | undefined;
-  /** The stage. */
-  children: ReactNode;
-}
-
-/** Needs a `RunProvider`. Without a chart and limits, it is a plain `StageBox`. */
-export function ChartedStage({ chart, children, ...props }: ChartedStageProps) {
-  const { limits, hasEnded } = props;
-  const stage = <StageBox>{children}</StageBox>;
-  if (!chart && !limits) return stage;
-  return (
-    <div className={styles.layout}>
-      {stage}
-      {limits && <LimitMeters limits={limits} hasEnded={hasEnded} />}
-      {chart && <RunChart chart={chart} {...props} />}
-    </div>
-  );
-}

@@ -1,0 +1,36 @@
+import { defineTimeline, ms, run } from '#/course/author';
+
+const REPLICAS = ['A', 'B', 'C'];
+const cash = { type: 'delivered', kind: 'answer', contains: true } as const;
+
+/** Shows whether the news of the first withdrawal reaches the other replica before its customer does. */
+export default defineTimeline({
+  lanes: { alice: 'Alice', A: 'A', C: 'C', B: 'B', bob: 'Bob' },
+  untilUs: 220 * ms,
+  arrows: [
+    { on: { type: 'sent', kind: 'replicate', from: 'A', to: 'B' }, isDeciding: true },
+    { on: { type: 'sent', kind: 'replicate', from: 'A' } },
+    { on: { type: 'sent', kind: 'replicate', to: 'A' } },
+    { on: { type: 'sent', kind: 'cas', from: 'bob' }, isDeciding: true },
+    { on: { type: 'sent', kind: 'cas' } },
+    { on: { type: 'sent', kind: 'answer' } },
+    { on: { type: 'sent', kind: 'rejection' }, label: '' },
+    { on: { type: 'sent', kind: 'query' }, label: 'check' },
+    { on: { type: 'sent', kind: 'store' } },
+    { on: { type: 'sent', kind: 'value' }, label: '' },
+    { on: { type: 'sent', kind: 'stored' }, label: '' },
+  ],
+  bars: REPLICAS.map((node) => ({
+    from: { type: 'started', node },
+    until: [{ type: 'persisted', contains: 40 }],
+    label: 'has $100',
+    tone: 'stored',
+  })),
+  marks: [
+    { on: { ...cash, nth: 2 }, label: 'gets $60 too', tone: 'harm', when: [run.counts('paid', 120)] },
+    { on: { type: 'completed', observation: 'error' }, label: 'error', tone: 'waiting' },
+    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },
+    { on: cash, label: 'gets $60', tone: 'ok' },
+    { on: { ...cash, contains: false }, label: '“only $40 left”' },
+  ],
+});

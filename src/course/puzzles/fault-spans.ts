@@ -1,0 +1,131 @@
+/** When a try's faults hold, how they are moved, and how long its run goes on after them. */
+
+import { max } from 'd3-array';
+import type { ProtocolModule } from '#/engine/contracts';
+import type { Scenario } from '#/engine/scenario/schema/scenario';
+import type { Micros } from '#/engine/sim';
+import type { LiveSystem } from '../schema/sandbox';
+import {
+  type Fault,
+  getTargetKey,
+  isLasting,
+  type LastingFault,
+  type LiveMove,
+  type Span,
+} from './live-moves';
+
+const SECOND_US = 1_000_000;
+/** Bounds the time to simulate a try: no fault begins or ends later than this many settling times after the run. */
+const MAX_EXTENSIONS = 3;
+
+export const getStartUs = ({ tryStartUs = 0 }: Scenario): Micros => tryStartUs;
+
+/** Formats a time that counts from the start of a try, as on the timeline's axis: "40 ms", "1.25 s". */
+export const formatAxisTime = (us: Micros): string =>
+  us < SECOND_US / 2 ? `${Number((us / 1000).toFixed(1))} ms` : `${Number((us / SECOND_US).toFixed(2))} s`;
+
+/** Returns the moment at which a try's faults begin by default. Undefined if they hold from the start. */
+export const findMoment = ({ moments }: LiveSystem, moves: readonly LiveMove[]) =>
+  moments?.find(({ id }) => moves.some((move) => move.type === 'moment' && move.id === id)) ?? moments?.[0];
+
+/** False for a puzzle's action that nothing undoes. */
+export const canEnd = ({ action }: LiveSystem, { type }: Fault): boolean =>
+  type !== 'action' || action?.endCommand !== undefined;
+
+export const hasFixedDuration = ({ faultDurationUs, canResizeFaults }: LiveSystem): boolean =>
+  faultDurationUs !== undefined && !canResizeFaults;
+
+/** Returns the span of a new fault that begins at `fromUs`. */
+export const getSpanFrom = (system: LiveSystem, fault: Fault, fromUs: Micros): Span => ({
+  fromUs,
+  toUs: system.faultDurationUs && canEnd(system, fault) ? fromUs + system.faultDurationUs : null,
+});
+
+const getDefaultStartUs = (system: LiveSystem, moves: readonly LiveMove[]): Micros =>
+  findMoment(system, moves)?.atUs ?? getStartUs(system.scenario);
+
+/** Returns a fault's own span, or else the default. A drop follows its message, so its span is only a first guess. */
+export const getSpan = (system: LiveSystem, moves: readonly LiveMove[], fault: Fault): Span =>
+  (isLasting(fault) && fault.span) || getSpanFrom(system, fault, getDefaultStartUs(system, moves));
+
+const getSettleUs = (system: LiveSystem): Micros =>
+  system.settleUs ??
+  system.scenario.stop.atUs - getDefaultStartUs(system, []) - (system.faultDurationUs ?? 0);
+
+/** Returns the latest time at which a fault may begin or end. */
+export const getLatestEdgeUs = (system: LiveSystem): Micros =>
+  system.scenario.stop.atUs + MAX_EXTENSIONS * getSettleUs(system);
+
+/** Returns an upper bound of `getExtensionUs`. */
+export const getMaxExtensionUs = (system: LiveSystem): Micros =>
+  (MAX_EXTENSIONS + 1) * getSettleUs(system) + SECOND_US;
+
+export function isValidSpan(system: LiveSystem, fault: LastingFault): boolean {
+  if (!fault.span) return true;
+  const { fromUs, toUs } = fault.span;
+  const isInRun = fromUs >= getStartUs(system.scenario) && (toUs ?? fromUs) <= getLatestEdgeUs(system);
+  if (hasFixedDuration(system) || !canEnd(system, fault))
+    return isInRun && toUs === getSpanFrom(system, fault, fromUs).toUs;
+  return isInRun && (toUs === null || toUs > fromUs);
+}
+
+/** True if two moves can't be in one try, because they have one target and, if they last, their spans meet. */
+export function areOverlapping(
+  system: LiveSystem,
+  moves: readonly LiveMove[],
+  a: LiveMove,
+  b: LiveMove,
+): boolean {
+  if (getTargetKey(a) !== getTargetKey(b)) return false;
+  if (!isLasting(a) || !isLasting(b)) return true;
+  const [first, second] = [getSpan(system, moves, a), getSpan(system, moves, b)];
+  return first.fromUs <= (second.toUs ?? Infinity) && second.fromUs <= (first.toUs ?? Infinity);
+}
+
+/**
+ * Returns how much longer than the scenario a try runs, so that it is judged a settling time after the last edge of a
+ * fault. It is 0 if all faults have the default span.
+ */
+export function getExtensionUs(
+  system: LiveSystem,
+  module: ProtocolModule,
+  moves: readonly LiveMove[],
+): Micros {
+  const lastEdgeUs = max(moves.filter(isLasting), ({ span }) => span?.toUs ?? span?.fromUs);
+  if (lastEdgeUs === undefined) return 0;
+  const extensionUs = Math.max(0, lastEdgeUs + getSettleUs(system) - system.scenario.stop.atUs);
+  // Load is measured in whole buckets, which a second is a multiple of.
+  return module.meter ? Math.ceil(extensionUs / SECOND_US) * SECOND_US : extensionUs;
+}
+
+/**
+ * Gives faults a span, and adds those that the try doesn't have yet. Each absorbs the other faults of its target that
+ * it meets. A fault whose span is the default gets none of its own, so that equal runs have equal moves.
+ * @param faults Members of `moves`, or new ones.
+ */
+export function placeFaults(
+  system: LiveSystem,
+  moves: readonly LiveMove[],
+  faults: readonly LastingFault[],
+  span: Span,
+): readonly LiveMove[] {
+  return faults.reduce((placed, fault) => {
+    const met = placed
+      .filter(isLasting)
+      .filter((other) => other !== fault && areOverlapping(system, moves, { ...fault, span }, other));
+    const spans = [
+      span,
+      ...(hasFixedDuration(system) ? [] : met.map((other) => getSpan(system, moves, other))),
+    ];
+    const fromUs = Math.min(...spans.map((part) => part.fromUs));
+    const endUs = Math.max(...spans.map((part) => part.toUs ?? Infinity));
+    const toUs = endUs === Infinity ? null : endUs;
+    const usual = getSpan(system, moves, { ...fault, span: undefined });
+    const changed = {
+      ...fault,
+      span: usual.fromUs === fromUs && usual.toUs === toUs ? undefined : { fromUs, toUs },
+    };
+    const kept = placed.filter((other) => !met.some((absorbed) => absorbed === other));
+    return kept.includes(fault) ? kept.with(kept.indexOf(fault), changed) : [...kept, changed];
+  }, moves);
+}

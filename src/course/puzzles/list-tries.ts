@@ -1,0 +1,242 @@
+/** Lists the tries that audits and oracles sweep: single faults, their spans, and samples of pairs. */
+
+import { range } from 'd3-array';
+import type { ProtocolModule } from '#/engine/contracts';
+import { getScene } from '#/engine/presentation/scenes';
+import { runToEnd } from '#/engine/runs/finished-run';
+import { getFaultDefaults, listLinksToIsolate, MAX_DELAY_FACTOR } from '#/engine/scenario/faults';
+import type { Micros } from '#/engine/sim';
+import { draw, Purpose, scaleToRange } from '#/engine/sim/rng';
+import type { LivePuzzle } from '../schema/puzzle';
+import type { LiveSystem, Sandbox } from '../schema/sandbox';
+import { canEnd, getSpan, getSpanFrom, getStartUs, hasFixedDuration, placeFaults } from './fault-spans';
+import { listMarkedTimes } from './lane-diagram';
+import { findSlider, parseTry, readTryDiagram, setUpTry } from './live';
+import {
+  addMoves,
+  type Fault,
+  getLiveMoveId,
+  isLasting,
+  type LastingFault,
+  type LiveMove,
+  removeMoves,
+  type Span,
+} from './live-moves';
+
+/** Multiples of the scenario's suggested delay, from a slight pull to a full one. */
+const DELAY_FACTORS = [0.1, 0.3, 0.6, 1, 2, MAX_DELAY_FACTOR];
+const MAX_SLIDER_VALUES = 20;
+const PAIRS = 150;
+/** Evenly spaced times that are tried beside the marked ones. */
+const SAMPLED_TIMES = 5;
+/** How many tries with spans a sample has, and how many pairs. Under load, a run costs ten times as much. */
+const SPAN_SAMPLE = { plain: 300, load: 50 };
+
+export type Try = readonly LiveMove[];
+
+/** `sample` is what `npm run lesson` and the slow tests try, and `all` what the long tests do. */
+export type Sweep = 'sample' | 'all';
+
+const pick = (tries: readonly Try[], seed: number, turn: number) =>
+  tries[scaleToRange(draw(seed, Purpose.choose, 0, turn), tries.length)] as Try;
+
+function removeRepeats(tries: readonly Try[]): readonly Try[] {
+  const withFaults = tries.filter((moves) => moves.some(({ type }) => type !== 'moment'));
+  return [...new Map(withFaults.map((moves) => [moves.map(getLiveMoveId).sort().join(), moves])).values()];
+}
+
+function listDrops({ scenario, variant }: LiveSystem, module: ProtocolModule): Fault[] {
+  const scene = getScene(scenario, module);
+  if (scene.sampleEvery) return [];
+  const run = runToEnd(scenario, module, variant);
+  const context = { params: run.view.params, getName: (id: string) => id, history: run };
+  return run.trace
+    .filter((entry) => entry.type === 'sent')
+    .filter((sent) => scene.drawMessage(sent, context))
+    .map(({ from, to, kind, nth }) => ({ type: 'drop', message: { from, to, kind, nth } }));
+}
+
+function listSliderMoves(system: LiveSystem): LiveMove[] {
+  const slider = findSlider(system);
+  if (!slider) return [];
+  const { min, max, step, start } = slider;
+  const stride = step * Math.ceil((max - min) / step / MAX_SLIDER_VALUES);
+  return [...range(min, max, stride), max]
+    .map((value) => Number(value.toFixed(6)))
+    .filter((value) => value !== start)
+    .map((value) => ({ type: 'slider', value }));
+}
+
+/** Lists what one gesture can do. */
+function listGestures(system: LiveSystem, module: ProtocolModule, delayFactors = DELAY_FACTORS): Try[] {
+  const { scenario, action } = system;
+  const links = scenario.links.map(({ between: [a, b] }) => ({ a, b }));
+  const linkGroups = [
+    ...links.map((link) => [link]),
+    ...scenario.nodes.map(({ id }) => listLinksToIsolate(scenario, module.clientRole, id, links)),
+  ];
+  const delaysUs = delayFactors.map(
+    (factor) => 1000 * Math.ceil((factor * getFaultDefaults(scenario).delayUs) / 1000),
+  );
+  return [
+    ...(action ? [[{ type: 'action' } as const]] : []),
+    ...scenario.nodes.map(({ id }): Try => [{ type: 'crash', node: id }]),
+    ...linkGroups.map((group): Try => group.map((link) => ({ type: 'cut', ...link }))),
+    ...listDrops(system, module).map((drop) => [drop]),
+    ...links.map((link): Try => [{ type: 'lose', ...link }]),
+    ...delaysUs.flatMap((delayUs) =>
+      linkGroups.map((group): Try => group.map((link) => ({ type: 'delay', ...link, delayUs }))),
+    ),
+    ...listSliderMoves(system).map((move) => [move]),
+  ];
+}
+
+/** Returns the time until which the system has something to do, which is about where its axis ends. */
+function findActiveUntil(system: LiveSystem, module: ProtocolModule, solution: Try): Micros {
+  if (system.timeline) return system.timeline.untilUs;
+  const { scenario, variant, commands } = setUpTry(system, module, solution);
+  const lastUs = runToEnd(scenario, module, variant, commands).history.at(-1)?.at ?? 0;
+  return lastUs > getStartUs(scenario) && !module.meter ? lastUs : scenario.stop.atUs;
+}
+
+/** Lists the marked moments of the healthy run and of the solution, and evenly spaced times, in order. */
+function listEdgeTimes(system: LiveSystem, module: ProtocolModule, solution: Try): readonly Micros[] {
+  const { moments = [] } = system;
+  const [startUs, untilUs] = [getStartUs(system.scenario), findActiveUntil(system, module, solution)];
+  const marked = [[], solution].flatMap((moves) => {
+    const diagram = readTryDiagram(system, module, moves);
+    return diagram ? listMarkedTimes(diagram) : [];
+  });
+  const sampled = range(SAMPLED_TIMES + 1).map(
+    (i) => startUs + Math.round((i * (untilUs - startUs)) / SAMPLED_TIMES),
+  );
+  return [...new Set([...sampled, ...marked, ...moments.map(({ atUs }) => atUs)])]
+    .filter((atUs) => startUs <= atUs && atUs <= untilUs)
+    .sort((a, b) => a - b);
+}
+
+function listSpans(system: LiveSystem, fault: LastingFault, times: readonly Micros[]): Span[] {
+  if (hasFixedDuration(system) || !canEnd(system, fault))
+    return times.map((fromUs) => getSpanFrom(system, fault, fromUs));
+  return times.flatMap((fromUs, i) => [null, ...times.slice(i + 1)].map((toUs) => ({ fromUs, toUs })));
+}
+
+/**
+ * Lists each lasting fault, and the solution's, with each span between two edge times.
+ * @returns `repairs` has those that begin by default and end last, as when the learner watches a run and then repairs it.
+ */
+function listSingleSpans(system: LiveSystem, module: ProtocolModule, solution: Try) {
+  const times = listEdgeTimes(system, module, solution);
+  const gestures = removeRepeats([solution, ...listGestures(system, module, [1, MAX_DELAY_FACTOR])]);
+  const tries = gestures.flatMap((moves) => {
+    const faults = moves.filter(isLasting);
+    const [first] = faults;
+    if (!first) return [];
+    const { fromUs } = getSpan(system, moves, first);
+    return listSpans(system, first, times).map((span) => ({
+      moves: placeFaults(system, moves, faults, span),
+      isRepair: span.fromUs === fromUs && span.toUs === times.at(-1),
+    }));
+  });
+  return {
+    all: tries.map(({ moves }) => moves),
+    repairs: tries.filter(({ isRepair }) => isRepair).map(({ moves }) => moves),
+  };
+}
+
+export interface SweptTries {
+  readonly all: readonly Try[];
+  /** The members of `all` that a learner meets first: single faults with the default span, and their plain repairs. */
+  readonly basic: ReadonlySet<Try>;
+}
+
+/** Lists tries with moved and repaired faults: singles, and a sample of pairs. */
+export function listSpanTries(
+  system: LiveSystem,
+  module: ProtocolModule,
+  solution: Try,
+  sweep: Sweep,
+): SweptTries {
+  const { all, repairs } = listSingleSpans(system, module, solution);
+  const count = module.meter ? SPAN_SAMPLE.load : SPAN_SAMPLE.plain;
+  const singles = sweep === 'all' ? all : range(count).map((seed) => pick(all, seed, 2));
+  const partners = [all, listGestures(system, module)];
+  const pairs = range(sweep === 'all' ? 3 * count : count / 2).map((seed) =>
+    addMoves(pick(all, seed, 3), pick(partners[seed % 2] as Try[], seed, 4)),
+  );
+  return { all: [...repairs, ...singles, ...pairs], basic: new Set(repairs) };
+}
+
+/** Lists the solution, each gesture at each moment, and a sample of pairs, each also without one of its faults. */
+function listDefaultTries(
+  system: LiveSystem,
+  module: ProtocolModule,
+  solution: Try,
+  pairCount: number,
+): SweptTries {
+  const gestures = listGestures(system, module);
+  const laterMoments = (system.moments ?? []).slice(1).map(({ id }): Try => [{ type: 'moment', id }]);
+  const singles = gestures.flatMap((moves) => [moves, ...laterMoments.map((at) => [...moves, ...at])]);
+  const pairs = range(pairCount).map((seed) => addMoves(pick(singles, seed, 0), pick(gestures, seed, 1)));
+  const all = [
+    solution,
+    ...singles,
+    // A learner often leaves a failed fault in place, and then finds the right one.
+    ...gestures.map((moves) => addMoves(moves, solution)),
+    ...pairs,
+    ...pairs.map((moves) => removeMoves(moves, moves.slice(0, 1))),
+  ];
+  return { all, basic: new Set(gestures) };
+}
+
+function combine(parts: readonly SweptTries[]): SweptTries {
+  const getKey = (moves: Try) => moves.map(getLiveMoveId).sort().join();
+  const basicKeys = new Set(parts.flatMap(({ basic }) => [...basic].map(getKey)));
+  const all = removeRepeats(parts.flatMap((part) => part.all));
+  return { all, basic: new Set(all.filter((moves) => basicKeys.has(getKey(moves)))) };
+}
+
+/** Lists the tries of a puzzle's audit, which have spans only if its texts are about them. */
+export function listAuditedTries(
+  puzzle: LivePuzzle,
+  module: ProtocolModule,
+  sweep: Sweep = 'sample',
+): SweptTries {
+  const solution = parseTry(puzzle, puzzle.solution) ?? [];
+  return combine([
+    listDefaultTries(puzzle, module, solution, PAIRS),
+    ...(puzzle.explainsSpans ? [listSpanTries(puzzle, module, solution, sweep)] : []),
+  ]);
+}
+
+/** Lists the tries of a sandbox's audit, with every setting of its switches. A sample shares its spans among them. */
+export function listSandboxTries(
+  sandbox: Sandbox,
+  module: ProtocolModule,
+  sweep: Sweep = 'sample',
+): SweptTries {
+  const attack = parseTry(sandbox, sandbox.attack) ?? [];
+  const settings = sandbox.switches.reduce<Try[]>(
+    (all, { id }) => [...all, ...all.map((moves): Try => [...moves, { type: 'off', id }])],
+    [[]],
+  );
+  const solutions = sandbox.goals.map(({ solution }) => parseTry(sandbox, solution) ?? []);
+  const pairCount = (module.meter ? SPAN_SAMPLE.load : SPAN_SAMPLE.plain) / 2;
+  const { all, basic } = combine([
+    listDefaultTries(sandbox, module, attack, pairCount),
+    listSpanTries(sandbox, module, attack, sweep),
+  ]);
+  const parts = settings.map((setting, i) => {
+    const isTried = (moves: Try, index: number) =>
+      sweep === 'all' ||
+      index === 0 ||
+      (basic.has(moves) && (i === 0 || !module.meter)) ||
+      index % settings.length === i;
+    const addSetting = (moves: Try): Try => [...moves, ...setting];
+    return {
+      all: [setting, ...all.filter(isTried).map(addSetting)],
+      basic: new Set([...basic].map(addSetting)),
+    };
+  });
+  return combine([{ all: [attack, ...solutions], basic: new Set() }, ...parts]);
+}

@@ -1,0 +1,101 @@
+/** The timeline of a system that takes faults, on which the learner moves them. */
+
+import { max } from 'd3-array';
+import { useMemo } from 'react';
+import { type FaultBar, listMoveBars } from '#/course/puzzles/fault-bars';
+import { getLatestEdgeUs, getStartUs, placeFaults } from '#/course/puzzles/fault-spans';
+import { readTryDiagram } from '#/course/puzzles/live';
+import { isLasting, type Span } from '#/course/puzzles/live-moves';
+import { RunProvider } from '#/web/figure/run';
+import type { SpanEditor } from '#/web/timeline/FaultTracks';
+import { type Playhead, Timeline } from '#/web/timeline/Timeline';
+import { RunChart } from './chart/RunChart';
+import type { LiveRun } from './use-live-run';
+import { useAxisEnd, usePlayhead } from './use-playhead';
+
+/** The share of the axis that stays free after the last end of a fault, so that it can be dragged later. */
+const ROOM_AFTER_FAULTS = 0.12;
+
+interface LiveTimelineProps {
+  run: LiveRun;
+  /** Leaves out the lanes. */
+  isSlim?: boolean | undefined;
+  /** Draws attention to the ends of the faults. */
+  isAboutTiming?: boolean | undefined;
+}
+
+function createSpanEditor(run: LiveRun, isSuggested: boolean): SpanEditor {
+  const { system, committedMoves: moves } = run;
+  const withSpan = (bar: FaultBar, span: Span) =>
+    placeFaults(system, moves, bar.moves.filter(isLasting), span);
+  return {
+    latestUs: getLatestEdgeUs(system),
+    isSuggested,
+    preview: (bar, span) => run.preview(span && withSpan(bar, span)),
+    change: (bar, span) => run.release(withSpan(bar, span)),
+    remove: (bars) =>
+      run.change(moves.filter((move) => !bars.some((bar) => bar.moves.some((own) => own === move)))),
+  };
+}
+
+export function LiveTimeline({ run, isSlim, isAboutTiming = false }: LiveTimelineProps) {
+  const { system, player, setup, moves, committedMoves, ending, judge, isPreview, send } = run;
+  const { module } = player;
+  const spec = isSlim ? undefined : system.timeline;
+  const diagram = useMemo(
+    () => (spec && ending ? readTryDiagram(system, module, moves, ending.finished) : undefined),
+    [spec, system, module, moves, ending],
+  );
+  const isTilted = isPreview && moves.some(({ type }) => type === 'slider' || type === 'delay');
+  const baseline = useMemo(() => {
+    const switchedOff = committedMoves.filter(({ type }) => type === 'off');
+    return spec && isTilted ? readTryDiagram(system, module, switchedOff) : undefined;
+  }, [spec, isTilted, system, module, committedMoves]);
+  const faults = listMoveBars(system, module, committedMoves, setup.commands);
+  const own = usePlayhead(player, run.stopUs);
+  const playhead = useMemo(
+    (): Playhead => ({
+      ...own,
+      seek(atUs, isDragging) {
+        own.seek(atUs, isDragging);
+        if (!isDragging) send({ type: 'hold', atUs: atUs < own.end ? Math.round(atUs) : null });
+      },
+    }),
+    [own, send],
+  );
+  const from = getStartUs(system.scenario);
+  const lastEdgeUs =
+    max(faults, ({ span, editing }) => (editing === 'none' ? from : (span.toUs ?? span.fromUs))) ?? from;
+  const wantedUs = Math.max(
+    system.chart ? setup.scenario.stop.atUs : playhead.end,
+    spec?.untilUs ?? 0,
+    Math.round(from + (lastEdgeUs - from) / (1 - ROOM_AFTER_FAULTS)),
+  );
+  const to = useAxisEnd(wantedUs, isPreview);
+  const extent = judge ? 'whole' : 'played';
+  return (
+    <RunProvider value={player}>
+      <Timeline
+        axis={{ from, to, unit: 'time' }}
+        playhead={playhead}
+        extent={run.isUntouched ? 'faint' : extent}
+        diagram={diagram}
+        baseline={baseline}
+        chart={
+          system.chart && (
+            <RunChart
+              chart={system.chart}
+              untilUs={to}
+              history={judge ? ending?.finished.history : undefined}
+              isPreview={isPreview}
+            />
+          )
+        }
+        faults={faults}
+        editor={createSpanEditor(run, isAboutTiming && run.hasEnded && !isPreview)}
+        moments={system.moments?.map(({ atUs }) => atUs)}
+        needsStage={run.isAiming}
+      />
+    </RunProvider>
+  );
+}

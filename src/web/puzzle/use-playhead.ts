@@ -1,0 +1,39 @@
+import { useMemo, useState } from 'react';
+import type { Micros } from '#/engine/sim';
+import type { Player } from '#/web/player';
+import type { Playhead } from '#/web/timeline/Timeline';
+
+/**
+ * Returns the playhead of one run, or of two that play side by side.
+ * @param stopUs Where playback ends, or null for the end of the run.
+ */
+export function usePlayhead(player: Player, stopUs: Micros | null, other: Player | null = null): Playhead {
+  return useMemo(() => {
+    const players = other ? [player, other] : [player];
+    const getEnd = (one: Player) => stopUs ?? one.timeScale().end;
+    return {
+      end: Math.max(...players.map(getEnd)),
+      get: () => Math.max(...players.map((one) => one.now())),
+      subscribe(listener) {
+        const stops = players.map((one) => one.onPaint(listener));
+        return () => {
+          for (const stop of stops) stop();
+        };
+      },
+      seek(atUs, isDragging) {
+        for (const one of players) {
+          const targetUs = Math.min(Math.round(atUs), getEnd(one));
+          one.recording.advance(targetUs);
+          one.seek(targetUs, isDragging);
+        }
+      },
+    };
+  }, [player, other, stopUs]);
+}
+
+/** Returns the end of the axis, which keeps its last value while something is dragged. */
+export function useAxisEnd(endUs: Micros, isDragging: boolean): Micros {
+  const [held, setHeld] = useState(endUs);
+  if (!isDragging && held !== endUs) setHeld(endUs);
+  return isDragging ? held : endUs;
+}

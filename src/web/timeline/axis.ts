@@ -1,0 +1,33 @@
+/** The timeline's linear axis. Its values are microseconds of virtual time, or for a play the number of moves. */
+
+import { tickStep, ticks } from 'd3-array';
+import { formatAxisTime } from '#/course/puzzles/fault-spans';
+
+export interface Axis {
+  /** Is labelled 0. */
+  readonly from: number;
+  readonly to: number;
+  readonly unit: 'time' | 'steps';
+}
+
+/** About how many places a dragged or stepped value can take. */
+const GRID_POINTS = 100;
+
+/** Returns 0 for the axis's start and 1 for its end. */
+export const toShare = ({ from, to }: Axis, value: number): number => (value - from) / (to - from);
+
+export const formatValue = ({ from, unit }: Axis, value: number): string =>
+  unit === 'time' ? formatAxisTime(value - from) : `step ${Math.ceil(value - from)}`;
+
+export const listTicks = ({ from, to, unit }: Axis, count: number): number[] =>
+  ticks(0, to - from, unit === 'time' ? count : Math.min(count, to - from)).map((tick) => from + tick);
+
+/** Returns the round distance between the values to which a drag snaps. */
+export const getGridStep = ({ from, to, unit }: Axis, points = GRID_POINTS): number =>
+  unit === 'time' ? Math.max(1, tickStep(0, to - from, points)) : 1;
+
+/** Lists the values at which the arrow keys stop, in order: the marked ones, and about 20 round ones. */
+export function listStops(axis: Axis, marked: readonly number[], until = axis.to): number[] {
+  const values = [...listTicks(axis, 20), ...marked, until];
+  return [...new Set(values)].filter((value) => axis.from <= value && value <= until).sort((a, b) => a - b);
+}
