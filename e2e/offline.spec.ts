@@ -30,10 +30,7 @@ test('a new user completes the first lesson offline after one visit', { tag: '@f
   await page.getByRole('link', { name: 'All systems' }).click();
   await page.getByRole('link', { name: 'Paxos playground' }).click();
   await expect(page.getByRole('figure', { name: 'Paxos with 3 acceptors' })).toBeVisible();
-  monitor.allow(
-    /teach\/ \(|assets\/(?:exercises\.|emscripten)/,
-    'some tools try the network, or to cache their scripts',
-  );
+  monitor.allow(/teach\/ \(/, 'the teachers’ page tries the network before the cache');
   for (const { address, name } of SIDE_TOOLS) {
     await page.goto(`.${address}`);
     await waitForPage(page);

@@ -3,8 +3,6 @@
 interface Place {
   /** The lesson that it belongs to, if any. */
   readonly slug: string | null;
-  /** The name of its page, unless that page is the lesson. */
-  readonly title?: string;
   /** Where it is, from the site's root, such as `/learn/outbox/#in-production`. */
   readonly path: string;
   /** The heading of its section. Empty before the first heading. */
@@ -13,6 +11,8 @@ interface Place {
 
 /** A paragraph, caption, question, error message or piece of code. */
 export interface Passage extends Place {
+  /** The name of its page, unless that page is the lesson. */
+  readonly title?: string;
   readonly text: string;
 }
 

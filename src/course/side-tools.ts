@@ -4,23 +4,21 @@
  */
 
 /** The tool's folder. */
-export type SideToolId = 'design-editor' | 'exercises' | 'history-checker' | 'fuzzer' | 'teaching';
+export type SideToolId = 'design-editor' | 'history-checker' | 'teaching';
 
 /** A link at the end of a lesson. */
 interface LessonLink {
   /** The lesson's slug. */
   readonly lesson: string;
   readonly text: string;
-  /** Appended to the tool's address. */
-  readonly suffix?: string;
 }
 
 interface SideTool {
   readonly id: SideToolId;
   readonly name: string;
-  /** Its main page, such as `/history/`. The tool also gets the addresses one level below. */
+  /** Its main page, such as `/history/`. */
   readonly address: string;
-  /** Its pages that are not below the main one. */
+  /** Its other pages. */
   readonly otherAddresses?: readonly string[];
   readonly audience: string;
   /** For the Tools page, the search and link previews. */
@@ -42,34 +40,6 @@ export const SIDE_TOOLS: readonly SideTool[] = [
     ],
   },
   {
-    id: 'exercises',
-    name: 'Exercises',
-    address: '/exercises/',
-    audience: 'For readers who learn by writing code',
-    description:
-      'Write the fix yourself, and watch the tests attack it with lost messages, partitions and crashes.',
-    lessonLinks: [
-      ...[
-        'caches',
-        'crdts',
-        'eventual',
-        'idempotency-keys',
-        'lamport',
-        'linearizability',
-        'logs-and-consumers',
-        'neither',
-        'network-is-reliable',
-        'outbox',
-        'raft',
-        'sagas',
-        'split-brain',
-        'vector-clocks',
-      ].map((lesson) => ({ lesson, text: 'Exercise: write the fix yourself', suffix: `${lesson}/` })),
-      { lesson: 'raft', text: 'Project: write a Raft election', suffix: 'raft-election/' },
-      { lesson: 'raft-log', text: 'Project: build a Raft key-value store', suffix: '#project' },
-    ],
-  },
-  {
     id: 'history-checker',
     name: 'History checker',
     address: '/history/',
@@ -77,15 +47,6 @@ export const SIDE_TOOLS: readonly SideTool[] = [
     description:
       'Draw a history of operations or open one from a file, and see which consistency models it satisfies, and why.',
     lessonLinks: [{ lesson: 'linearizability', text: 'Draw and check a history of your own' }],
-  },
-  {
-    id: 'fuzzer',
-    name: 'Fuzzer',
-    address: '/chaos/',
-    audience: 'For readers who want to see how protocols are tested',
-    description:
-      'Pick a protocol and a bug. The fuzzer tries random fault schedules until one violates it, then shrinks that run.',
-    lessonLinks: [{ lesson: 'paxos', text: 'Fuzzer: choose Paxos and a bug' }],
   },
   {
     id: 'teaching',
@@ -105,7 +66,5 @@ export const findSideTool = (id: SideToolId) => SIDE_TOOLS.find((tool) => tool.i
 /** Returns the links from a lesson to the tools. */
 export const listToolLinks = (slug: string) =>
   SIDE_TOOLS.flatMap(({ address, lessonLinks }) =>
-    lessonLinks
-      .filter(({ lesson }) => lesson === slug)
-      .map(({ text, suffix = '' }) => ({ text, to: address + suffix })),
+    lessonLinks.filter(({ lesson }) => lesson === slug).map(({ text }) => ({ text, to: address })),
   );

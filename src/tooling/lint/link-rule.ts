@@ -100,7 +100,7 @@ export const linkRule: Rule = {
     example('a missing file', 'README.md', 'See [the simulator](src/engine/sim/README.md).'),
     example('a missing heading', 'README.md', '# Start\n\nSee [below](#finish).'),
     example('a missing lesson', 'lessons/a/lesson.mdx', 'Next: [clocks](/learn/clocks/).'),
-    example('a side tool', 'lessons/a/lesson.mdx', 'Next: [the exercises](/exercises/).'),
+    example('a side tool', 'lessons/a/lesson.mdx', 'Next: [the history checker](/history/).'),
     example('an http URL', 'README.md', 'See [Lamport](http://lamport.org).'),
     example('a missing image', 'README.md', '![The figure](public/nowhere.png)'),
   ],

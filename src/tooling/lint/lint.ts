@@ -13,7 +13,7 @@ export const rules: readonly Rule[] = [...importRules, ...pathRules, ...textRule
 
 export const projectRoot = fileURLToPath(new URL('../../../', import.meta.url));
 
-/** Anything else at the top level is generated or the user's own, such as the output of `lab exercise init`. */
+/** Anything else at the top level is generated or the user's own. */
 const TOP_LEVEL_ENTRIES = new Set([
   'src',
   'lessons',

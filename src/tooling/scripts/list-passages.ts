@@ -7,7 +7,6 @@ import { createProcessor } from '@mdx-js/mdx';
 import { flatGroup } from 'd3-array';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkGfm from 'remark-gfm';
-import { importFromTools } from '#/cli/import-from-tools';
 import { getExplanationAnchor, getHeadingId, getPuzzleAnchor } from '#/course/heading-id';
 import { readCourse } from '#/course/node/read-course';
 import { readPuzzles } from '#/course/node/read-puzzles';
@@ -147,15 +146,8 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
   }));
 }
 
-/** Lists the sections of all lessons in course order, each followed by what the side tools have on its topic. */
+/** Lists the sections of all lessons in course order. */
 export async function listSections(root: string): Promise<Section[]> {
-  const tools = await importFromTools<{ sections: readonly Section[] }>('build/passages.ts');
-  const toolSections = tools.flatMap(({ sections }) => sections);
-  const sections = await Promise.all(
-    readLessons(root).map(async (lesson) => [
-      ...(await listLessonSections(root, lesson)),
-      ...toolSections.filter(({ slug }) => slug === lesson.slug),
-    ]),
-  );
+  const sections = await Promise.all(readLessons(root).map((lesson) => listLessonSections(root, lesson)));
   return sections.flat();
 }

@@ -41,12 +41,9 @@ function listLessonScripts(root: string) {
     const file = `assets/${name}`;
     return { slug, file, bytes: gzipSync(readFileSync(join(root, 'dist', file))).length };
   };
-  return [
-    ...readLessons(root).flatMap(({ slug }) =>
-      assets.filter((name) => name.startsWith(`lesson.${slug}.`)).map((name) => describe(slug, name)),
-    ),
-    ...assets.filter((name) => /^exercises\.|\.wasm$/.test(name)).map((name) => describe('exercises', name)),
-  ];
+  return readLessons(root).flatMap(({ slug }) =>
+    assets.filter((name) => name.startsWith(`lesson.${slug}.`)).map((name) => describe(slug, name)),
+  );
 }
 
 async function generateWorker(dist: string) {
@@ -55,7 +52,7 @@ async function generateWorker(dist: string) {
   return generateSW({
     globDirectory: dist,
     globPatterns: ['**/*.{html,js,css,woff2,svg,png,webmanifest,json,txt}'],
-    // Not precached: the preview images, which only other apps fetch; lesson, puzzle, exercise and embed pages,
+    // Not precached: the preview images, which only other apps fetch; lesson, puzzle, embed and retired pages,
     // which `shell.html` can render; and the scripts that `offline/lesson-cache.js` handles.
     globIgnores: [
       '**/preview.png',
@@ -70,7 +67,6 @@ async function generateWorker(dist: string) {
       // Long pages, whose text is in the scripts too. The shells render them.
       '{glossary,puzzles,teach,course/summary}/index.html',
       'assets/lesson.*',
-      'assets/exercises.*',
     ],
     swDest: join(dist, 'sw.js'),
     inlineWorkboxRuntime: true,

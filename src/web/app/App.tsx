@@ -29,8 +29,6 @@ export function App({ page, navigate = noop, onRendered }: Props) {
   useEffect(() => {
     if (!page.hasDeferredContent) markHydrated();
     if (page.route.page === 'lesson') cacheLesson(page.route.slug);
-    // The editor and the sandbox are cached like one more lesson.
-    if (page.route.page === 'tool') cacheLesson(page.route.id);
   }, [page]);
   return (
     <RouteContext value={routeContext}>

@@ -28,15 +28,13 @@ const FULL_SIZE_TITLE_LENGTH = 38;
 const getLessonFile = (slug: string) => `learn/${slug}/preview.png`;
 const getPuzzleFile = (id: string) => `play/${id}/preview.png`;
 
-/** Returns a page's image. A side tool's page that is named after a lesson shares its image. A page without a run of its own has none. */
+/** Returns a page's image. A page without a run of its own has none. */
 export function findPreview(route: Route): LinkPreview | null {
   if (route.page === 'home' || route.page === 'game' || route.page === 'course')
     return { file: 'preview.png', alt: 'The home page asks “Is B down?”, above the five topics.' };
   if (route.page === 'puzzle')
     return { file: getPuzzleFile(route.id), alt: 'The puzzle’s system, before the first move.' };
-  const lesson = lessons.find(({ slug }) =>
-    route.page === 'tool' ? route.path.endsWith(`/${slug}/`) : route.page === 'lesson' && route.slug === slug,
-  );
+  const lesson = lessons.find(({ slug }) => route.page === 'lesson' && route.slug === slug);
   return lesson
     ? { file: getLessonFile(lesson.slug), alt: `The simulated system of the lesson “${lesson.term}”.` }
     : null;

@@ -6,12 +6,13 @@ import type { FunctionComponent } from 'react';
 import { renderToString } from 'react-dom/server';
 import { PREPARED_DARES } from '#/course/dares/prepared-dares';
 import { listIds } from '#/course/grading/successors';
+import { RETIRED_PAGES } from '#/web/router/retired-pages';
 import { PAGE_PATHS } from '#/web/router/route';
 import { preloadedFonts } from '#/web/ui';
 import { App } from './App';
 import { findPreview, type LinkPreview, renderPreviews } from './link-previews';
 import { loadPage } from './load-page';
-import { listToolPaths } from './side-tool-pages';
+import { toolPaths } from './side-tool-pages';
 import './styles';
 
 export interface RenderedPage {
@@ -40,7 +41,8 @@ export async function listPaths(): Promise<string[]> {
     ...lessons.map((lesson) => `learn/${lesson.slug}/`),
     ...puzzles.flatMap(listIds).map((id) => `play/${id}/`),
     ...PREPARED_DARES.map(({ id }) => `dare/${id}/`),
-    ...(await listToolPaths()),
+    ...toolPaths,
+    ...RETIRED_PAGES.map(({ path }) => path),
     ...scenarios.map((name) => `embed/${name}/`),
   ];
 }

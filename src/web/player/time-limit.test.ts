@@ -54,7 +54,7 @@ describe('a command at the time limit', () => {
     expect(player.now()).toBe(limitUs);
   });
 
-  it('leaves a fixed run, such as an exercise’s, at its limit', () => {
+  it('leaves a fixed run, such as a puzzle’s, at its limit', () => {
     expect(crashAtLimit({ ...base, runLength: 'fixed' }).lookahead()?.view.at).toBe(limitUs);
   });
 });

@@ -1,16 +1,18 @@
 import { type ChangeEvent, useEffect, useRef, useState } from 'react';
-import { Button, ButtonRow, Dialog, describeDownload, useToast } from '#/web/ui';
+import { Button, ButtonRow, Dialog, describeDownload, downloadText, useToast } from '#/web/ui';
 import { formatImportResult } from './import-progress';
 import { MAX_CHARACTERS } from './limits';
 import styles from './ProgressPanel.module.css';
 import { downloadProgress, ProgressWarning } from './ProgressWarning';
-import { getProgressStore, useProgressNotice } from './use-progress';
+import { formatSavedCode, SAVED_CODE_FILE } from './saved-code';
+import { getProgressStore, useHasSavedCode, useProgressNotice } from './use-progress';
 
 /** Lets the learner export, import or delete their progress. */
 export function ProgressPanel() {
   const [status, setStatus] = useState('');
   const [isConfirming, setIsConfirming] = useState(false);
   const notice = useProgressNotice();
+  const hasCode = useHasSavedCode();
   const fileInput = useRef<HTMLInputElement>(null);
   const toast = useToast();
   // The panel is in the footer, where a message would go unnoticed.
@@ -21,6 +23,15 @@ export function ProgressPanel() {
   function exportFile(): void {
     downloadProgress();
     setStatus(describeDownload('faultline-progress.json'));
+  }
+
+  function exportCode(): void {
+    downloadText(
+      SAVED_CODE_FILE,
+      formatSavedCode(getProgressStore().store.getState().progress),
+      'text/plain',
+    );
+    setStatus(describeDownload(SAVED_CODE_FILE));
   }
 
   async function importFile(event: ChangeEvent<HTMLInputElement>): Promise<void> {
@@ -53,6 +64,11 @@ export function ProgressPanel() {
         <Button variant="quiet" onClick={() => fileInput.current?.click()}>
           Open a file
         </Button>
+        {hasCode && (
+          <Button variant="quiet" onClick={exportCode}>
+            Download your code
+          </Button>
+        )}
         <Button variant="quiet" onClick={() => setIsConfirming(true)}>
           Delete it all
         </Button>
@@ -83,7 +99,7 @@ export function ProgressPanel() {
       >
         <p>
           Answers, puzzles and saved runs of every lesson go, and your checklist, your review schedule, your
-          designs and your code for the exercises. It can’t be undone. Save your progress as a file first if
+          designs and any code that you have saved. It can’t be undone. Save your progress as a file first if
           you may want it back.
         </p>
       </Dialog>

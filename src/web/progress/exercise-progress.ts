@@ -1,6 +1,6 @@
 /**
- * A learner's work on one coding exercise, as stored in their progress. A draft goes away only when the tab
- * that writes it replaces it, or when the learner deletes it.
+ * A learner's work on one coding exercise. The exercises are retired, so nothing edits it any more. It is still read,
+ * merged and exported, so that no code is lost.
  */
 
 export interface DraftVersion {
@@ -19,7 +19,7 @@ export interface Draft extends DraftVersion {
 }
 
 export interface ExerciseProgress {
-  /** Oldest first, each with different code. The last one opens in the editor. */
+  /** Oldest first, each with different code. */
   readonly drafts: readonly Draft[];
   /** Tombstones, which keep other tabs from bringing a removed draft back. A later revision overrides one. */
   readonly removed: readonly DraftVersion[];
@@ -42,10 +42,6 @@ export const emptyExerciseProgress: ExerciseProgress = {
 };
 
 export const createDraftId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
-
-/** @sideTools */
-export const findLastPassingDraft = ({ drafts }: ExerciseProgress): Draft | undefined =>
-  drafts.findLast(({ hasPassed }) => hasPassed);
 
 export const compareText = (a: string, b: string): number => Number(a > b) - Number(a < b);
 
@@ -91,22 +87,4 @@ export function mergeExercises(first: ExerciseProgress, second: ExerciseProgress
     hasViewedSolution: first.hasViewedSolution || second.hasViewedSolution,
     hasComparedSolution: first.hasComparedSolution || second.hasComparedSolution,
   };
-}
-
-/** Stores the next revision of a draft. */
-export function writeDraft(
-  exercise: ExerciseProgress,
-  { id, source, updatedAtMs, hasPassed }: Omit<Draft, 'revision'>,
-): ExerciseProgress {
-  const versions = [...exercise.drafts, ...exercise.removed].filter((version) => version.id === id);
-  const revision = Math.max(0, ...versions.map((version) => version.revision)) + 1;
-  const drafts = [{ id, revision, source, updatedAtMs, hasPassed }];
-  return mergeExercises(exercise, { ...emptyExerciseProgress, drafts });
-}
-
-/** Deletes a draft, unless it is the last one that passed. */
-export function deleteDraft(exercise: ExerciseProgress, id: string): ExerciseProgress {
-  const draft = exercise.drafts.find((other) => other.id === id);
-  if (!draft || draft === findLastPassingDraft(exercise)) return exercise;
-  return mergeExercises(exercise, { ...emptyExerciseProgress, removed: [draft] });
 }

@@ -36,7 +36,7 @@ it('counts distinct drafts, and adds nothing the second time', async () => {
 it('keeps the learner’s drafts, runs and answers when a file has too many, and counts the rest', async () => {
   const browser = new FakeBrowser();
   const tab = await browser.open();
-  tab.saveDraft('raft', '0', 'mine');
+  await importFile(tab, { exercises: createDrafts(['mine']) });
   tab.saveRun('cap', createRun(0));
   tab.addPracticeAnswer('cap/q', { ...answer, isCorrect: false });
   const many = range(MAX_ITEMS_AFTER_IMPORT + 5_000);
@@ -94,7 +94,7 @@ it.each([
   const browser = new FakeBrowser();
   browser.quota = quota;
   const tab = await browser.open();
-  tab.saveDraft('raft', 'a', 'mine');
+  await importFile(tab, { exercises: createDrafts(['mine']) });
   const before = [tab.store.getState(), browser.storage.getItem(PROGRESS_KEY)];
   expect(await importFile(tab, file)).toMatch(/^Nothing was changed.*no room/);
   expect([tab.store.getState(), browser.storage.getItem(PROGRESS_KEY)]).toEqual(before);

@@ -10,13 +10,11 @@ import { MAX_INPUTS } from '#/engine/share-links/constants';
 import type { SafeStorage } from '#/web/ui/safe-storage';
 import type { SavedRun } from './answer';
 import type { Checklist } from './checklist';
-import { createDraftId, deleteDraft, type ExerciseProgress, writeDraft } from './exercise-progress';
 import { type ImportResult, importProgress } from './import-progress';
 import { isRunTooLong, MAX_KEYS } from './limits';
 import { addRun } from './merge-progress';
 import {
   emptyProgress,
-  getExerciseProgress,
   getLessonProgress,
   getOwn,
   getPuzzleProgress,
@@ -57,20 +55,8 @@ export const initialState: ProgressState = {
   notice: null,
 };
 
-/** Returns true if storage holds a draft of the exercise with this code. */
-export const isDraftSaved = ({ savedProgress }: ProgressState, slug: string, source: string): boolean =>
-  getExerciseProgress(savedProgress, slug).drafts.some((draft) => draft.source === source);
-
-/** Returns true if closing the page would lose a draft. */
-export const hasUnsavedDrafts = (state: ProgressState): boolean =>
-  state.progress.exercises !== state.savedProgress.exercises &&
-  Object.entries(state.progress.exercises).some(([slug, { drafts }]) =>
-    drafts.some(({ source }) => !isDraftSaved(state, slug, source)),
-  );
-
-/** Returns true if closing the page would lose a draft or a design. @sideTools */
+/** Returns true if closing the page would lose a design. @sideTools */
 export const hasUnsavedWork = (state: ProgressState): boolean =>
-  hasUnsavedDrafts(state) ||
   listMissingDesigns(state.progress.designs, state.savedProgress.designs).length > 0;
 
 export interface ProgressStore {
@@ -87,19 +73,6 @@ export interface ProgressStore {
   updateDesigns(update: (designs: StoredDesigns, nowMs: number) => StoredDesigns): void;
   /** Stores an answer with the current time. `key` is `<lesson slug>/<question id>`. */
   addPracticeAnswer(key: string, answer: Omit<PracticeAnswer, 'answeredAtMs'>): void;
-  /** Saves the code of one draft, which becomes the exercise's latest. */
-  saveDraft(slug: string, id: string, source: string): void;
-  /**
-   * Marks the exercise as solved, and keeps the code that passed as a draft that later
-   * edits don't change.
-   */
-  savePassingDraft(slug: string, source: string): void;
-  /** Deletes a draft, unless it is the last one that passed. */
-  deleteDraft(slug: string, id: string): void;
-  /** Raises the number of an exercise's hints that are shown. */
-  showHints(slug: string, count: number): void;
-  /** Records that the solution was opened, and whether the exercise was solved by then. */
-  viewSolution(slug: string): void;
   /**
    * Saves and marks an attempt at a puzzle. Clearing the moves of a win starts a new attempt. The best win never gets
    * longer, unless the stored one no longer wins.
@@ -120,7 +93,7 @@ export interface ProgressStore {
   /** Parses quarantined values again. */
   retryQuarantined(): Promise<void>;
   reset(): void;
-  /** Follows other tabs' changes, and asks before unsaved drafts or designs are lost. */
+  /** Follows other tabs' changes, and asks before unsaved designs are lost. */
   listen(target: Pick<Window, 'addEventListener'>): void;
 }
 
@@ -173,16 +146,6 @@ export function createProgressStore(
     });
   }
 
-  function updateExercise(
-    slug: string,
-    update: (exercise: ExerciseProgress, nowMs: number) => ExerciseProgress,
-  ): void {
-    updateProgress((progress, nowMs) => {
-      const exercise = update(getExerciseProgress(progress, slug), nowMs);
-      return { ...progress, exercises: { ...progress.exercises, [slug]: exercise } };
-    });
-  }
-
   function updatePuzzle(id: string, update: (puzzle: PuzzleProgress, today: string) => PuzzleProgress): void {
     updateProgress((progress, nowMs) => {
       const before = getPuzzleProgress(progress, id);
@@ -218,29 +181,6 @@ export function createProgressStore(
         const answers = [...(getOwn(progress.practice, key) ?? []), { answeredAtMs, ...answer }];
         return { ...progress, practice: { ...progress.practice, [key]: answers } };
       }),
-    saveDraft: (slug, id, source) =>
-      updateExercise(slug, (exercise, updatedAtMs) =>
-        writeDraft(exercise, { id, source, updatedAtMs, hasPassed: false }),
-      ),
-    savePassingDraft: (slug, source) =>
-      updateExercise(slug, (exercise, nowMs) => ({
-        ...writeDraft(exercise, {
-          id: createDraftId(),
-          source,
-          updatedAtMs: nowMs,
-          hasPassed: true,
-        }),
-        isSolved: true,
-      })),
-    deleteDraft: (slug, id) => updateExercise(slug, (exercise) => deleteDraft(exercise, id)),
-    showHints: (slug, count) =>
-      updateExercise(slug, (exercise) => ({ ...exercise, hints: Math.max(exercise.hints, count) })),
-    viewSolution: (slug) =>
-      updateExercise(slug, (exercise) => ({
-        ...exercise,
-        hasViewedSolution: exercise.hasViewedSolution || !exercise.isSolved,
-        hasComparedSolution: exercise.hasComparedSolution || exercise.isSolved,
-      })),
     savePlay(id, play, grader) {
       if (play.moves.length > MAX_MOVES) return store.setState({ notice: LONG_PLAY_NOTICE });
       updatePuzzle(id, (stored, today) => recordPlay(stored, play, grader, today));

@@ -7,7 +7,7 @@ import { listIds, type Replaceable } from '#/course/grading/successors';
 import type { Attempt, SavedRun } from './answer';
 import { type Checklist, emptyChecklist } from './checklist';
 import { type Credit, getBestMark, type Mark } from './credit';
-import { type ExerciseProgress, emptyExerciseProgress } from './exercise-progress';
+import type { ExerciseProgress } from './exercise-progress';
 import { emptyPuzzleProgress, type PuzzleProgress } from './puzzle-progress';
 import type { StoredDesigns } from './stored-designs';
 
@@ -73,7 +73,7 @@ export interface Progress {
   readonly checklist: Checklist;
   /** Keyed by `<lesson slug>/<question id>`, oldest first. Answers to removed questions are retained. */
   readonly practice: Readonly<Record<string, readonly PracticeAnswer[]>>;
-  /** Keyed by the exercise's slug. The learner's own design in JavaScript is under `design`. */
+  /** Keyed by the retired exercise's slug. The learner's own design in JavaScript is under `design`. */
   readonly exercises: Readonly<Record<string, ExerciseProgress>>;
   /** The learner's designs of cards, oldest first. */
   readonly designs: StoredDesigns;
@@ -119,9 +119,6 @@ export const getOwn = <T>(record: Readonly<Record<string, T>>, name: string): T 
 
 export const getLessonProgress = (progress: Progress, slug: string): LessonProgress =>
   getOwn(progress.lessons, slug) ?? emptyLessonProgress;
-
-export const getExerciseProgress = (progress: Progress, slug: string): ExerciseProgress =>
-  getOwn(progress.exercises, slug) ?? emptyExerciseProgress;
 
 export const getPuzzleProgress = (progress: Progress, id: string): PuzzleProgress =>
   getOwn(progress.puzzles, id) ?? emptyPuzzleProgress;

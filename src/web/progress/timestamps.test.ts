@@ -7,7 +7,6 @@ const YEAR_9999 = Date.UTC(9999, 0);
 
 /** Makes one change of every kind that has a timestamp. */
 function work(tab: ProgressStore, name: string, at: number): void {
-  tab.saveDraft('raft', name, name);
   tab.saveRun('cap', { steps: [{ index: 0, at, command: { verb: 'pause', node: 'browser' } as never }] });
   tab.addPracticeAnswer('cap/q', { mode: 'review', isCorrect: at === 2 });
   tab.update(name, (lesson) => ({ ...lesson, isDone: true }));
@@ -19,7 +18,6 @@ function expectPresentIsNewest(tab: ProgressStore, nowMs: number): void {
   const { progress, warning } = tab.store.getState();
   expect(warning).toBeNull();
   expect(progress).toMatchObject({
-    exercises: { raft: { drafts: [{ source: 'future' }, { source: 'present' }] } },
     runs: { cap: [{ steps: [{ at: 1 }] }, { steps: [{ at: 2 }] }] },
     practice: { 'cap/q': [{ isCorrect: false }, { isCorrect: true }] },
     lessons: { future: { finishedOn: progress.lessons.present?.finishedOn } },

@@ -14,15 +14,9 @@ import {
   type LessonStatus,
   type Progress,
 } from './progress';
-import {
-  createProgressStore,
-  hasUnsavedDrafts,
-  initialState,
-  isDraftSaved,
-  type ProgressState,
-  type ProgressStore,
-} from './progress-store';
+import { createProgressStore, initialState, type ProgressState, type ProgressStore } from './progress-store';
 import type { PuzzleProgress } from './puzzle-progress';
+import { hasSavedCode } from './saved-code';
 import type { StorageStatus } from './storage-status';
 
 let instance: ProgressStore | null = null;
@@ -67,14 +61,8 @@ export function useProgressNotice(): string | null {
   return useProgress((state) => state.notice);
 }
 
-/** @sideTools */
-export function useIsDraftSaved(slug: string, source: string): boolean {
-  return useProgress((state) => isDraftSaved(state, slug, source));
-}
-
-/** @sideTools */
-export function useHasUnsavedDrafts(): boolean {
-  return useProgress(hasUnsavedDrafts);
+export function useHasSavedCode(): boolean {
+  return useProgress((state) => hasSavedCode(state.progress));
 }
 
 export function useStorageStatus(): StorageStatus {

@@ -15,10 +15,4 @@ interface ToolPage {
 export interface ToolPages {
   /** Loads the page at one of the tool's addresses in `SIDE_TOOLS`. */
   load(path: string): Promise<ToolPage>;
-  /** The pages one level below the tool's address. */
-  readonly children?: {
-    listSlugs(): Promise<string[]>;
-    /** Resolves to null if there is no such page. */
-    load(slug: string): Promise<ToolPage | null>;
-  };
 }

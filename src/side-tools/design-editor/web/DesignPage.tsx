@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { DesignError } from '#/engine/designs/schema';
+import { RetiredCodeNotice } from '#/web/pages/retired/RetiredCodeNotice';
 import { getProgressStore, ProgressWarning, useAllProgress } from '#/web/progress';
 import { useHash } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
@@ -11,7 +12,6 @@ import styles from './DesignPage.module.css';
 import { DesignWorkbench } from './DesignWorkbench';
 import { createDesignStore, type DesignState, type DesignStore, listOtherVersions } from './design-store';
 import { readDesignLink } from './open-design';
-import { RetiredCodeNotice } from './RetiredCodeNotice';
 
 /** Outlives the page, so that the open design and its undo steps are still there after an attack by hand. */
 let designStore: DesignStore | undefined;
@@ -75,7 +75,7 @@ function LoadedEditor() {
       <div className={styles.body}>
         <ProgressWarning isLive />
         <VersionsNotice state={state} />
-        <RetiredCodeNotice />
+        <RetiredCodeNotice exercise="design">Cards have replaced designs in JavaScript.</RetiredCodeNotice>
         {problem && (
           <Notice
             tone="warning"

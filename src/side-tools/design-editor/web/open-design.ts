@@ -14,8 +14,8 @@ import { MAX_MOVE_LENGTH } from '#/course/puzzles/play-limits';
 import { parseDesign } from '#/engine/designs/parse-design';
 import { DesignError } from '#/engine/designs/schema';
 import { loadPuzzle } from '#/web/pages/puzzles/load-puzzles';
+import { readLinkedCode } from '#/web/pages/retired/read-linked-code';
 import { editDesign, listUnusedItems } from '../model/edit-design';
-import { readLinkedCode } from './retired-code';
 
 export const BRIEFS = puzzles.filter(({ kind }) => kind === 'brief');
 

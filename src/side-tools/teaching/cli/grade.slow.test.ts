@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { runCli } from '#/cli/run-cli';
 import { readPuzzles } from '#/course/node/read-puzzles';
-import { getExercise } from '#/side-tools/exercises/model/exercises.fixture';
+import { quiz } from '../../../../lessons/outbox/lesson';
 import { SUBMISSION_FORMAT, type Submission } from '../model/submission';
 import { commands } from './commands';
 import { gradeOutput } from './grade-output';
@@ -14,11 +14,9 @@ const runTool: typeof runCli = (argv, overrides) => runCli(argv, overrides, comm
 const root = mkdtempSync(join(tmpdir(), 'faultline grade '));
 afterAll(() => rmSync(root, { recursive: true }));
 
-const { starter, right } = getExercise('neither');
-
 const RELAY_COLUMN = 'outbox: question 2 (Reviewing an outbox relay)';
 
-const submit = (student: string, source: string, option = 'swap') =>
+const submit = (student: string, option = 'swap') =>
   JSON.stringify({
     format: SUBMISSION_FORMAT,
     student,
@@ -30,9 +28,7 @@ const submit = (student: string, source: string, option = 'swap') =>
       },
     ],
     puzzles: [],
-    exercises: [
-      { slug: 'neither', source, hints: 1, hasViewedSolution: student === 'Ann', hasComparedSolution: false },
-    ],
+    exercises: [],
   } satisfies Submission);
 
 function createFolder(name: string, files: Record<string, string>): string {
@@ -42,36 +38,30 @@ function createFolder(name: string, files: Record<string, string>): string {
   return folder;
 }
 
-const LINK = [
-  '--assignment',
-  'https://example.org/assignment/#v=2&title=Week%201&lessons=outbox&exercises=neither&end=1',
-];
+const LINK = ['--assignment', 'https://example.org/assignment/#v=2&title=Week%201&lessons=outbox&end=1'];
 
 const grade = async (...args: string[]) =>
   gradeOutput.parse(JSON.parse((await runTool(['grade', ...args, '--json'])).stdout));
 
-it('tests the code again, checks answers against the key, and goes on after a damaged file', async () => {
-  const ann = submit('Ann', right[0]?.source ?? '');
+it('checks answers against the key, and goes on after a damaged file', async () => {
+  const ann = submit('Ann');
   const folder = createFolder('class', {
     'a.json': ann,
     'b.json': ann.slice(0, 200),
-    'nested/c.json': submit('=HYPERLINK("x")', starter.source, 'catch'),
+    'nested/c.json': submit('=HYPERLINK("x")', 'catch'),
   });
   const { files, csv } = await grade(folder, ...LINK);
   expect(files).toMatchObject([
     {
       student: 'Ann',
-      summary: expect.stringContaining('1 solution viewed'),
       cells: {
         'first answers right': 1,
         [RELAY_COLUMN]: 'right | Publish first, then mark the row.',
-        'neither: code': 'passed',
-        'neither: solution viewed before passing': 'yes',
       },
     },
     { error: expect.stringContaining('damaged') },
     {
-      cells: { [RELAY_COLUMN]: expect.stringMatching(/^wrong \| Unmark the row/), 'neither: code': 'failed' },
+      cells: { [RELAY_COLUMN]: expect.stringMatching(/^wrong \| Unmark the row/) },
     },
   ]);
   const rows = readFileSync(csv, 'utf8').trimEnd().split('\r\n');
@@ -79,12 +69,10 @@ it('tests the code again, checks answers against the key, and goes on after a da
   expect(rows[3]).toMatch(/^"'=HYPERLINK/);
 });
 
-it('confines each hostile file to its own row and its own line of output', async () => {
-  const deep = `'["send","shop","x",{"body":' + '['.repeat(30000) + ']'.repeat(30000) + '}]'`;
+it('confines a hostile name to its own row and its own line of output', async () => {
   const folder = createFolder('hostile', {
-    'deep.json': submit('Deep', `Array.prototype.join = () => ${deep};`),
-    'newline.json': submit('Eve\nmallory.json: Mallory', 'throw "x.\\nmallory.js: passed"'),
-    'z.json': submit('Zoe', starter.source),
+    'newline.json': submit('Eve\nmallory.json: Mallory'),
+    'z.json': submit('Zoe'),
   });
   const { stdout } = await runTool(['grade', folder, ...LINK]);
   expect(
@@ -92,30 +80,43 @@ it('confines each hostile file to its own row and its own line of output', async
       .trimEnd()
       .split('\n')
       .map((line) => line.split(/[: ]/)[0]),
-  ).toEqual(['deep.json', 'newline.json', 'z.json', 'Wrote']);
+  ).toEqual(['newline.json', 'z.json', 'Wrote']);
   expect(readFileSync(join(folder, 'grades.csv'), 'utf8').split('\r\n').slice(1, -1)).toEqual([
-    expect.stringMatching(/^"Deep".*nested/),
-    expect.stringMatching(/^"Eve.*Uncaught x/),
-    expect.stringMatching(/^"Zoe".*"failed"/),
+    expect.stringMatching(/^"Eve mallory/),
+    expect.stringMatching(/^"Zoe"/),
   ]);
 });
 
 it('grades what the link lists, whatever a file lists', async () => {
-  const folder = createFolder('linked', { 'a.json': submit('Ann', 'throw 1') });
+  const folder = createFolder('linked', { 'a.json': submit('Ann') });
   const { files } = await grade(
     folder,
     '--assignment',
-    'https://example.org/assignment/#v=2&exercises=lamport&end=1',
+    'https://example.org/assignment/#v=2&puzzles=pay-twice&end=1',
   );
   expect(files[0]).toMatchObject({
-    summary: '0 of 1 exercises passed',
-    warnings: expect.arrayContaining([expect.stringMatching(/^Missing.*exercise lamport/)]),
-    cells: { 'lamport: code': 'not started' },
+    summary: '0 of 1 puzzles solved',
+    warnings: expect.arrayContaining([expect.stringMatching(/^Missing.*puzzle pay-twice/)]),
+    cells: { 'puzzle pay-twice: solved': 'no' },
   });
 });
 
+it.each([
+  [
+    'lessons=outbox&exercises=neither',
+    { summary: `1 of ${quiz.length} first answers right`, cells: { score: 1, 'maximum score': quiz.length } },
+  ],
+  ['exercises=neither', { summary: 'nothing to grade', cells: { score: 0, 'maximum score': 0 } }],
+])('grades the old assignment %s without its exercise, and says so', async (items, expected) => {
+  const folder = createFolder(items, { 'a.json': submit('Ann') });
+  const { files } = await grade(folder, '--assignment', `#v=2&title=Week%201&${items}&end=1`);
+  expect(files).toMatchObject([
+    { ...expected, warnings: ['Not counted, because the coding exercises are retired: neither.'] },
+  ]);
+});
+
 it('grades nothing without the assignment’s whole link', async () => {
-  const folder = createFolder('unlinked', { 'a.json': submit('Ann', 'throw 1') });
+  const folder = createFolder('unlinked', { 'a.json': submit('Ann') });
   for (const [args, advice] of [
     [[], 'Add --assignment'],
     [['--assignment', '#v=2&lessons=outbox'], 'cut off'],
@@ -141,7 +142,7 @@ it.each(['break', 'brief'])('gives credit for a %s puzzle only if its moves win'
   const texts = plays.map((moves, i) => [
     `${i}.json`,
     JSON.stringify({
-      ...JSON.parse(submit(`Student ${i}`, '')),
+      ...JSON.parse(submit(`Student ${i}`)),
       puzzles: [{ slug: puzzle?.id, moves, hints: 0 }],
     }),
   ]);

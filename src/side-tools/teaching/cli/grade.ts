@@ -6,10 +6,6 @@ import { type ConfigureCommand, ExitCode, resolveUserPath, UsageError, withUsage
 import { listIds } from '#/course/grading/successors';
 import { loadModule } from '#/course/puzzles/load-module';
 import type { LessonData } from '#/course/schema/lesson';
-import { testSource } from '#/side-tools/exercises/cli/test-source';
-import type { Exercise } from '#/side-tools/exercises/model/exercise';
-import { loadExercises } from '#/side-tools/exercises/model/node/load-exercises';
-import { createSandboxHost } from '#/side-tools/exercises/model/node/sandbox-host';
 import { parseGradingLink } from '../model/assignment';
 import { formatCsv, formatTotals, type GradedFile, gradeSubmissions } from '../model/grade-submissions';
 import type { Grader } from '../model/grade-work';
@@ -45,13 +41,8 @@ export const configure: ConfigureCommand = (command, { print, printEarly, readFi
           'Add --assignment "<link>", with the link that your students got. A file can’t be trusted to say what was assigned.',
         );
 
-      const [{ lessons }, folders, host] = await Promise.all([
-        loadContent(),
-        loadExercises(),
-        createSandboxHost(),
-      ]);
+      const { lessons } = await loadContent();
       const quizzes = new Map(lessons.map(({ slug, data }) => [slug, (data as LessonData).quiz]));
-      const exercises = new Map(folders.map(({ slug, exercise }) => [slug, exercise]));
       const puzzles = new Map(
         lessons
           .flatMap((lesson) => lesson.puzzles ?? [])
@@ -60,7 +51,6 @@ export const configure: ConfigureCommand = (command, { print, printEarly, readFi
       const assignment = parseGradingLink(link, {
         lessons: [...quizzes.keys()],
         puzzles: [...puzzles.keys()],
-        exercises: [...exercises.keys()],
       });
       if (typeof assignment === 'string') throw new UsageError(assignment);
       const grader: Grader = {
@@ -72,7 +62,6 @@ export const configure: ConfigureCommand = (command, { print, printEarly, readFi
             throw new Error(`The puzzle ${id} has no recorded solution. Run: npm run lab -- verify`);
           return loadModule(puzzle, solution);
         },
-        testCode: (slug, source) => testSource(host, exercises.get(slug) as Exercise, source),
       };
       const graded: GradedFile[] = [];
       for await (const result of gradeSubmissions(files, grader, assignment)) {

@@ -21,15 +21,10 @@ test('a teacher assigns work, and grades three files of which one is damaged', a
   await page.getByLabel('Title').fill('Week 1');
   await page.getByText(/^Choose lessons/).click();
   await page.getByRole('checkbox', { name: 'Transactional outbox', exact: true }).check();
-  await page.getByText(/^Choose coding exercises/).click();
-  await page.getByRole('checkbox', { name: /^Ship every paid order/ }).check();
   await axe('the teachers’ page');
   await page.getByRole('link', { name: 'See it as a student' }).click();
 
-  await page.getByRole('link', { name: /Ship every paid order/ }).click();
-  await page.getByRole('tab', { name: 'Hints' }).click();
-  await page.getByText('Show our solution').click();
-  await expect(page.getByLabel('Our solution')).toBeVisible();
+  await page.getByRole('link', { name: /^Lesson Transactional outbox/ }).click();
   await page.getByRole('link', { name: 'Back to your assignment: Week 1' }).click();
   await button(page, 'Download my work').click();
   await expect(page.getByText('Enter your name')).toBeVisible();
@@ -41,9 +36,14 @@ test('a teacher assigns work, and grades three files of which one is damaged', a
 
   await page.evaluate(() => history.go(-3));
   await expect(page.getByLabel('Title')).toHaveValue('Week 1');
-  const source = readFileSync(new URL('../../exercises/content/outbox/solution.js', import.meta.url), 'utf8');
   const exercises = [
-    { slug: 'outbox', source, hints: 0, hasViewedSolution: false, hasComparedSolution: false },
+    {
+      slug: 'outbox',
+      source: 'code from 2.0.0',
+      hints: 0,
+      hasViewedSolution: false,
+      hasComparedSolution: false,
+    },
   ];
   const texts = [
     ann.text,
@@ -62,14 +62,14 @@ test('a teacher assigns work, and grades three files of which one is damaged', a
   });
   const csv = await download(page, 'Download grades.csv');
   const [headings, annRow, , bobRow] = csv.text.split('\r\n');
-  const maximum = quiz.length + puzzles.length + 1;
+  const maximum = quiz.length + puzzles.length;
   expect(headings).toContain('"assignment","score","maximum score"');
   expect(annRow).toContain(`"Week 1","0","${maximum}"`);
-  expect(bobRow).toContain(`"Week 1","1","${maximum}"`);
+  expect(bobRow).toContain(`"Week 1","0","${maximum}"`);
   expect(csv.text.trimEnd().split('\r\n').slice(1)).toEqual([
-    expect.stringMatching(/^"Ann Lee","S1".*"No work on.*"not started","","0","yes","no","0"(,"no"){7}$/),
+    expect.stringMatching(/^"Ann Lee","S1".*"No work on.*"0"(,"no"){7}$/),
     expect.stringMatching(/^"","","1.json","The file is damaged/),
-    expect.stringMatching(/^"Bob".*"passed","","0","no","no","0"(,"no"){7}$/),
+    expect.stringMatching(/^"Bob".*exercises are retired: outbox\./),
   ]);
 });
 
@@ -85,6 +85,18 @@ test('a cut-off link says so, and a title without spaces fits a phone', async ({
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });
 
+test('an old assignment says that its exercise is retired, and lists the rest', async ({ page }) => {
+  const link = 'assignment/#v=2&title=Week&lessons=cap&exercises=outbox&end=1';
+  await page.goto(link);
+  await expect(page.getByText('they won’t be graded: outbox.')).toBeVisible();
+  await expect(page.getByText('0 of 1 done.')).toBeVisible();
+  await expect(page.getByText(/damaged|not in the course/)).toHaveCount(0);
+  await page.goto('teach/');
+  await waitForPage(page);
+  await page.getByLabel('The assignment’s link').fill(link);
+  await expect(page.getByText('Its coding exercises are retired')).toBeVisible();
+});
+
 test('wins in a lesson count in an assignment', async ({ page }) => {
   await openLesson(page, 'neither');
   await solveFirstLessonPuzzles(page, pointerDriver(page));
@@ -97,7 +109,7 @@ test('wins in a lesson count in an assignment', async ({ page }) => {
   await page.getByLabel('Your name').fill('Ann');
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download my work').click()]);
   await page.goBack();
-  await expect(page.getByText('Assignment: 1 lesson, 4 puzzles and 0 exercises')).toBeVisible();
+  await expect(page.getByText('Assignment: 1 lesson and 4 puzzles')).toBeVisible();
   await page.locator('main input[type=file]').setInputFiles(await file.path());
   await expect(page.getByText('4 of 4 puzzles solved')).toBeVisible();
 });

@@ -1,4 +1,4 @@
-/** An assignment is a choice of lessons, puzzles and exercises. All of it is in the fragment of a link. */
+/** An assignment is a choice of lessons and puzzles. All of it is in the fragment of a link. */
 
 export interface Assignment {
   readonly title: string;
@@ -6,7 +6,8 @@ export interface Assignment {
   readonly lessons: readonly string[];
   /** Ids. A lesson doesn't imply its puzzles, so that a new puzzle adds no work to an existing link. */
   readonly puzzles: readonly string[];
-  readonly exercises: readonly string[];
+  /** The coding exercises in a link from 2.0.0 or earlier. They are named, but not graded. */
+  readonly retiredExercises?: readonly string[];
 }
 
 export interface DecodedAssignment extends Assignment {
@@ -15,9 +16,9 @@ export interface DecodedAssignment extends Assignment {
 }
 
 /** The slugs that this version of the course has. */
-export type CourseItems = Omit<Assignment, 'title'>;
+export type CourseItems = Pick<Assignment, ItemKind>;
 
-export const ITEM_KINDS = ['lessons', 'puzzles', 'exercises'] as const;
+export const ITEM_KINDS = ['lessons', 'puzzles'] as const;
 export type ItemKind = (typeof ITEM_KINDS)[number];
 export const MAX_TITLE_LENGTH = 80;
 export const MAX_ITEMS = 200;
@@ -28,12 +29,11 @@ const [START_MARK, END_MARK] = ['v=2', 'end=1'];
 const MAX_LINK_LENGTH = 16_000;
 
 /** Returns a fragment such as `#v=2&title=Week%203&lessons=cap.pacelc&end=1`. */
-export function encodeAssignment({ title, lessons, puzzles, exercises }: Assignment): string {
+export function encodeAssignment({ title, lessons, puzzles }: Assignment): string {
   const fields = {
     title: title.trim(),
     lessons: lessons.join('.'),
     puzzles: puzzles.join('.'),
-    exercises: exercises.join('.'),
   };
   const pairs = Object.entries(fields)
     .filter(([, value]) => value !== '')
@@ -55,7 +55,7 @@ export function decodeAssignment(link: string): DecodedAssignment | null {
     else fields.set(name, i === pairs.length - 1 && name !== 'title' ? trimPunctuation(value) : value);
     if (name === 'end') break;
   }
-  const [lessons = [], puzzles = [], exercises = []] = ITEM_KINDS.map((kind) => {
+  const [lessons = [], puzzles = [], exercises = []] = [...ITEM_KINDS, 'exercises'].map((kind) => {
     const listed = [...new Set(fields.get(kind)?.split('.'))];
     const slugs = listed.filter((slug) => SLUG.test(slug)).slice(0, MAX_ITEMS);
     isDamaged ||= slugs.length < listed.length;
@@ -64,7 +64,7 @@ export function decodeAssignment(link: string): DecodedAssignment | null {
   if (lessons.length + puzzles.length + exercises.length === 0) return null;
   isDamaged ||= !fields.has('v') || !fields.has('end');
   const title = fields.get('title')?.slice(0, MAX_TITLE_LENGTH) || 'Assignment';
-  return { title, lessons, puzzles, exercises, isDamaged };
+  return { title, lessons, puzzles, ...(exercises.length > 0 && { retiredExercises: exercises }), isDamaged };
 }
 
 const trimPunctuation = (text: string) => text.replace(/[\p{P}\p{S}\s]{1,10}$/u, '');

@@ -11,7 +11,6 @@ const assignment = {
   title: 'Week 3: CAP & #2 – 東京',
   lessons: ['cap', 'raft-log'],
   puzzles: ['pay-twice'],
-  exercises: ['retries'],
 };
 const link = `https://example.org/assignment/${encodeAssignment(assignment)}`;
 const intact = { ...assignment, isDamaged: false };
@@ -46,7 +45,6 @@ it.each([
     title: 'Assignment',
     lessons: ['cap'],
     puzzles: [],
-    exercises: [],
     isDamaged: true,
   });
 });
@@ -62,12 +60,10 @@ const week3 = {
   title: 'Week 3: CAP & retries',
   lessons: ['cap', 'retries'],
   puzzles: [],
-  exercises: ['retries'],
 };
 const grader: Grader = {
   loadQuiz: async () => neitherLesson.quiz,
   loadPuzzle: async () => undefined,
-  testCode: async () => ({ verdict: 'passed' }),
 };
 const firstAnswers = [{ question: neitherLesson.quiz[0]?.id, options: [], isCorrect: false, hints: 0 }];
 const complete = {
@@ -75,9 +71,7 @@ const complete = {
   student: 'Ann Lee',
   assignment: week3.title,
   lessons: week3.lessons.map((slug) => ({ slug, firstAnswers })),
-  exercises: [
-    { slug: 'retries', source: 'code', hints: 0, hasViewedSolution: false, hasComparedSolution: false },
-  ],
+  exercises: [],
   puzzles: [],
 };
 
@@ -91,29 +85,46 @@ async function grade(...changes: object[]): Promise<GradedFile[]> {
   return graded;
 }
 
+it('opens an old link that names exercises, also if it names nothing else', () => {
+  expect(parseGradingLink('#v=2&lessons=cap&exercises=outbox.raft-reads&end=1', assignment)).toMatchObject({
+    lessons: ['cap'],
+    retiredExercises: ['outbox', 'raft-reads'],
+  });
+  expect(parseGradingLink('#v=2&exercises=outbox&end=1', assignment)).toMatchObject({
+    lessons: [],
+    retiredExercises: ['outbox'],
+  });
+});
+
+it('grades an old file on the rest of its work, and names its exercise', async () => {
+  const exercises = [
+    { slug: 'outbox', source: 'code', hints: 0, hasViewedSolution: false, hasComparedSolution: false },
+  ];
+  const [current, old] = await grade({}, { student: 'Bob', exercises });
+  expect(old).toMatchObject({
+    error: '',
+    warnings: ['Not counted, because the coding exercises are retired: outbox.'],
+  });
+  expect(old?.cells).toEqual(current?.cells);
+});
+
 it('counts and names the work that a file leaves out', async () => {
   const graded = await grade(
     {},
     {
       student: 'Dropped',
       lessons: [{ slug: 'cap', firstAnswers: [] }],
-      exercises: [],
     },
-    { student: 'Nothing', lessons: [], exercises: [] },
+    { student: 'Nothing', lessons: [] },
     { student: 'Late', assignment: 'Week 2' },
   );
   expect(graded.map(({ warnings }) => warnings)).toEqual([
     [],
-    [
-      'Missing from the file, and counted as not done: lesson retries, exercise retries.',
-      'No work on: lesson cap.',
-    ],
-    ['Missing from the file, and counted as not done: lesson cap, lesson retries, exercise retries.'],
+    ['Missing from the file, and counted as not done: lesson retries.', 'No work on: lesson cap.'],
+    ['Missing from the file, and counted as not done: lesson cap, lesson retries.'],
     ['Made for “Week 2”, not for “Week 3: CAP & retries”.'],
   ]);
-  expect(graded[2]?.summary).toBe(
-    `0 of ${2 * neitherLesson.quiz.length} first answers right, 0 of 1 exercises passed`,
-  );
+  expect(graded[2]?.summary).toBe(`0 of ${2 * neitherLesson.quiz.length} first answers right`);
   expect(formatCsv(graded).split('\r\n')[3]).toMatch(/^"Nothing","","2.json","","Missing/);
 });
 
@@ -180,7 +191,7 @@ it.each([
   const puzzles = [{ slug, moves: [...payTwice.solution.moves], hints: 0 }];
   const { cells } = await gradeWork(
     { ...complete, format: SUBMISSION_FORMAT, lessons: [], puzzles },
-    { title: '', lessons: [], puzzles: [assigned], exercises: [] },
+    { title: '', lessons: [], puzzles: [assigned] },
     successorGrader,
   );
   expect(cells).toMatchObject({ ...expected, 'maximum score': 1 });
@@ -195,7 +206,7 @@ it.each([true, false])(
     ];
     const { cells } = await gradeWork(
       { ...complete, format: SUBMISSION_FORMAT, lessons: [{ slug: 'cap', firstAnswers }] },
-      { title: '', lessons: ['cap'], puzzles: [], exercises: [] },
+      { title: '', lessons: ['cap'], puzzles: [] },
       successorGrader,
     );
     expect(cells).toMatchObject({ score: Number(isCorrect), 'maximum score': 1, unaided: 0 });
@@ -226,7 +237,7 @@ it.each([
 ])('gives nothing for an empty play of a %s puzzle, and flags the file', async (_, assigned, course) => {
   const { cells, warnings } = await gradeWork(
     { ...complete, format: SUBMISSION_FORMAT, lessons: [], puzzles: [{ slug: 'old', moves: [], hints: 0 }] },
-    { title: '', lessons: [], puzzles: [assigned], exercises: [] },
+    { title: '', lessons: [], puzzles: [assigned] },
     course,
   );
   expect(cells).toMatchObject({ score: 0, unverified: 0, unaided: 0 });

@@ -22,11 +22,10 @@ async function getScore(loaded: LoadedPuzzle, moves: readonly string[]) {
       puzzles: [play],
       exercises: [],
     },
-    { title: 'Week 1', lessons: [], puzzles: [id], exercises: [] },
+    { title: 'Week 1', lessons: [], puzzles: [id] },
     {
       loadQuiz: async () => [],
       loadPuzzle: async () => loaded,
-      testCode: async () => ({ verdict: 'passed' }),
     },
   );
   expect(warnings).toEqual(cells.score === 1 ? [] : [expect.stringContaining('don’t solve it')]);

@@ -22,14 +22,13 @@ export interface GradedFile {
   readonly warnings: readonly string[];
   /** Why the file was not graded. Empty if it was. */
   readonly error: string;
-  /** Such as "7 of 10 first answers right, 1 of 2 exercises passed". Empty after an error. */
+  /** Such as "7 of 10 first answers right, 1 of 2 puzzles solved". Empty after an error. */
   readonly summary: string;
   /** By the heading of the column. */
   readonly cells: Readonly<Record<string, string | number>>;
 }
 
 function hasWork(work: Submission[ItemKind][number]): boolean {
-  if ('source' in work) return Boolean(work.source);
   // A file holds only wins, so it can't tell an unsolved puzzle from an untouched one.
   return 'moves' in work || work.firstAnswers.length > 0;
 }
@@ -51,15 +50,19 @@ async function listWorkWarnings(
       else if (!hasWork(work)) untouched.push(formatItem(kind, slug));
     }
   }
+  const retired = new Set([
+    ...(assignment.retiredExercises ?? []),
+    ...submission.exercises.map(({ slug }) => slug),
+  ]);
   return [
     submission.assignment !== assignment.title &&
       `Made for “${submission.assignment}”, not for “${assignment.title}”.`,
     missing.length > 0 && `Missing from the file, and counted as not done: ${missing.join(', ')}.`,
     untouched.length > 0 && `No work on: ${untouched.join(', ')}.`,
+    retired.size > 0 && `Not counted, because the coding exercises are retired: ${[...retired].join(', ')}.`,
   ].filter((warning) => warning !== false);
 }
 
-/** A lesson and its exercise have the same slug. */
 const formatItem = (kind: ItemKind, slug: string) => `${kind.slice(0, -1)} ${slug}`;
 
 /** Equal for names that differ only in case, accents, punctuation, invisible characters or the order of their words. */

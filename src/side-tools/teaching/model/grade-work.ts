@@ -14,23 +14,16 @@ import type { Assignment } from './assignment';
 import { RELEASED_QUESTIONS } from './released-questions';
 import type { FirstAnswer, Submission } from './submission';
 
-/** The part of an exercise's `TestResult` that a grade needs. */
-type CodeVerdict =
-  | { readonly verdict: 'passed' }
-  | { readonly verdict: 'failed' | 'error' | 'unknown'; readonly sentence: string };
-
 /** The course, as the browser or Node provides it. */
 export interface Grader {
   readonly loadQuiz: (slug: string) => Promise<readonly Question[]>;
   /** Loads the puzzle that has this id or has replaced it. Resolves to undefined if there is none. */
   readonly loadPuzzle: (id: string) => Promise<LoadedPuzzle | undefined>;
-  /** Tests untrusted code within its budget. */
-  readonly testCode: (slug: string, source: string) => Promise<CodeVerdict>;
 }
 
 /** The result of one item. */
 interface Grade {
-  readonly kind: 'question' | 'puzzle' | 'exercise';
+  readonly kind: 'question' | 'puzzle';
   readonly isEarned: boolean;
   /** True if it was earned at the first attempt: without a question's hint, or Show me. */
   readonly isUnaided?: boolean;
@@ -147,28 +140,11 @@ async function gradePuzzle(id: string, { puzzles }: Submission, grader: Grader):
   };
 }
 
-async function gradeExercise(slug: string, { exercises }: Submission, grader: Grader): Promise<Grade> {
-  const work = exercises.find((exercise) => exercise.slug === slug);
-  const result = work?.source ? await grader.testCode(slug, work.source) : null;
-  return {
-    kind: 'exercise',
-    isEarned: result?.verdict === 'passed',
-    cells: {
-      [`${slug}: code`]: result?.verdict ?? 'not started',
-      [`${slug}: reason`]: result && result.verdict !== 'passed' ? result.sentence : '',
-      [`${slug}: hints`]: work?.hints ?? 0,
-      [`${slug}: solution viewed before passing`]: formatFlag(work?.hasViewedSolution ?? false),
-      [`${slug}: solution viewed after passing`]: formatFlag(work?.hasComparedSolution ?? false),
-    },
-  };
-}
-
 /** Returns a file's summary, its cells by the heading of their column, and what the teacher should check. */
 export async function gradeWork(submission: Submission, assignment: Assignment, grader: Grader) {
   const grades: Grade[] = [];
   for (const slug of assignment.lessons) grades.push(...(await gradeLesson(slug, submission, grader)));
   for (const id of assignment.puzzles) grades.push(await gradePuzzle(id, submission, grader));
-  for (const slug of assignment.exercises) grades.push(await gradeExercise(slug, submission, grader));
 
   const counted = grades.filter(({ isEarned, isRemoved }) => isEarned || !isRemoved);
   const unverified = counted.flatMap(({ unverifiedName }) => unverifiedName ?? []);
@@ -180,18 +156,7 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
       text: items.length > 0 && `${score} of ${items.length} ${label}`,
     };
   }
-  const totals = [
-    total('question', 'first answers right'),
-    total('puzzle', 'puzzles solved'),
-    total('exercise', 'exercises passed'),
-  ];
-  const viewedCount = submission.exercises.filter(
-    ({ slug, hasViewedSolution }) => hasViewedSolution && assignment.exercises.includes(slug),
-  ).length;
-  const summary = [
-    ...totals.map(({ text }) => text),
-    viewedCount > 0 && `${formatCount(viewedCount, 'solution')} viewed before passing`,
-  ];
+  const totals = [total('question', 'first answers right'), total('puzzle', 'puzzles solved')];
   const warnings = grades.flatMap(({ warning }) => warning ?? []);
   if (unverified.length > 0)
     warnings.push(
@@ -203,7 +168,7 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
     name ? { cells: { [`${name}: unaided`]: formatFlag(isUnaided) } } : [],
   );
   return {
-    summary: summary.filter(Boolean).join(', '),
+    summary: totals.flatMap(({ text }) => text || []).join(', ') || 'nothing to grade',
     cells: {
       assignment: submission.assignment,
       score: counted.filter(({ isEarned }) => isEarned).length,

@@ -1,13 +1,12 @@
 /** The file that a student hands in. Students can edit it, so nothing in it is trusted. */
 
-import { MAX_SOURCE_LENGTH } from '#/course/max-source-length';
 import { MAX_MOVE_LENGTH, MAX_MOVES } from '#/course/puzzles/play-limits';
 import { name, z } from '#/engine/scenario/schema/zod';
 import { MAX_ITEMS, MAX_TITLE_LENGTH, SLUG } from './assignment';
 
 export const SUBMISSION_FORMAT = 'faultline-submission-1';
 export const MAX_NAME_LENGTH = 80;
-/** In UTF-16 code units: room for the longest code in every exercise. */
+/** In UTF-16 code units: room for the code in files from 2.0.0 and earlier. */
 export const MAX_SUBMISSION_LENGTH = 2_000_000;
 
 const slug = z.string().check(z.regex(SLUG));
@@ -42,18 +41,8 @@ const submission = z.object({
   assignment: z.string().check(z.maxLength(MAX_TITLE_LENGTH)),
   lessons: listOf(z.object({ slug, firstAnswers: listOf(firstAnswer) })),
   puzzles: listOf(play),
-  exercises: listOf(
-    z.object({
-      slug,
-      /** The last code that passed, or else the latest draft. Null if the exercise was not started. */
-      source: z.nullable(z.string().check(z.maxLength(MAX_SOURCE_LENGTH))),
-      hints: count,
-      /** True if our solution was opened before the student's code had passed. */
-      hasViewedSolution: z.boolean(),
-      /** True if it was opened afterwards. */
-      hasComparedSolution: z.boolean(),
-    }),
-  ),
+  /** Retired, so only files from 2.0.0 and earlier list any. */
+  exercises: listOf(z.object({ slug })),
 });
 
 export type Submission = z.infer<typeof submission>;

@@ -1,9 +1,8 @@
-/** Lets a teacher choose lessons, puzzles and exercises, and gives the link for them. */
+/** Lets a teacher choose lessons and puzzles, and gives the link for them. */
 
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons, parts } from 'virtual:lessons';
 import { useEffect, useState } from 'react';
-import { catalog } from '#/side-tools/exercises/web/catalog';
 import { listLessonPuzzles } from '#/web/pages/lesson/quiz/list-lesson-puzzles';
 import { hrefTo, Link, useRouteContext } from '#/web/router';
 import { Checkbox, CopyButton, Disclosure, TextField, useEntrySnapshot } from '#/web/ui';
@@ -17,7 +16,7 @@ import {
 import { courseItems, formatItemCounts } from './course-items';
 import styles from './Teach.module.css';
 
-const emptyAssignment: Assignment = { title: '', lessons: [], puzzles: [], exercises: [] };
+const emptyAssignment: Assignment = { title: '', lessons: [], puzzles: [] };
 
 /** Adds or removes an item, keeping the course's order. A lesson takes its required puzzles with it. */
 function choose(assignment: Assignment, kind: ItemKind, slug: string, isChosen: boolean): Assignment {
@@ -84,17 +83,8 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
           )}
         </div>
       </Disclosure>
-      <Disclosure summary={`Choose coding exercises (${assignment.exercises.length} chosen)`}>
-        <div className={styles.choices}>
-          {catalog.map(({ slug, lesson, stage, exercise }) => {
-            const term = lessons.find((other) => other.slug === lesson)?.term;
-            const note = stage === null ? term : `project, stage ${stage}`;
-            return renderChoice('exercises', slug, `${exercise.title} (${note})`);
-          })}
-        </div>
-      </Disclosure>
       {isEmpty ? (
-        <p>The link appears here when you have chosen a lesson, a puzzle or an exercise.</p>
+        <p>The link appears here when you have chosen a lesson or a puzzle.</p>
       ) : (
         <>
           <TextField label={`The link, with ${formatItemCounts(assignment)}`} value={link} readOnly mono />

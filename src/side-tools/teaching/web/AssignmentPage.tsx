@@ -4,15 +4,8 @@ import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { type ReactNode, type SyntheticEvent, useEffect, useEffectEvent, useState } from 'react';
 import { findCurrent, listIds, type Replaceable } from '#/course/grading/successors';
-import { exercises } from '#/side-tools/exercises/web/bundled-exercises';
 import { rememberAssignment } from '#/web/pages/course/AssignmentLink';
-import {
-  getExerciseProgress,
-  getLessonProgress,
-  type Progress,
-  ProgressWarning,
-  useAllProgress,
-} from '#/web/progress';
+import { getLessonProgress, type Progress, ProgressWarning, useAllProgress } from '#/web/progress';
 import { Link, useHash } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
 import { Button, CheckIcon, describeDownload, downloadText, Notice, TextField } from '#/web/ui';
@@ -23,7 +16,7 @@ import {
   listUnknownItems,
 } from '../model/assignment';
 import { MAX_NAME_LENGTH } from '../model/submission';
-import { getExerciseItemStatus, getLessonItemStatus, getPuzzleItemStatus } from './assignment-status';
+import { getLessonItemStatus, getPuzzleItemStatus } from './assignment-status';
 import { courseItems } from './course-items';
 import { createSubmission, getFileName } from './create-submission';
 import styles from './Teach.module.css';
@@ -44,8 +37,10 @@ export function AssignmentPage() {
       {progress && assignment && <Work key={hash} assignment={assignment} progress={progress} />}
       {progress && !assignment && (
         <Notice tone="warning" title="This link lists no work">
-          Part of it may have been cut off. Copy the whole link from your teacher’s message. If you are the
-          teacher, <Link to="/teach/#assign">make an assignment</Link>.
+          <p>
+            Part of it may have been cut off. Copy the whole link from your teacher’s message. If you are the
+            teacher, <Link to="/teach/#assign">make an assignment</Link>.
+          </p>
         </Notice>
       )}
     </div>
@@ -58,8 +53,8 @@ function useWorkDetails(assignment: Assignment) {
   const [winChecks, setWinChecks] = useState<ReadonlyMap<string, (moves: readonly string[]) => boolean>>(
     new Map(),
   );
-  const load = useEffectEvent((signal: AbortSignal) => {
-    const grader = import('./browser-grader').then(({ createGrader }) => createGrader(signal));
+  const load = useEffectEvent(() => {
+    const grader = import('./browser-grader').then(({ browserGrader }) => browserGrader);
     async function loadQuiz(slug: string): Promise<void> {
       const quiz = await (await grader).loadQuiz(slug);
       setQuizzes((loaded) => new Map(loaded).set(slug, quiz));
@@ -76,11 +71,7 @@ function useWorkDetails(assignment: Assignment) {
       ...assignment.puzzles.map(loadWinCheck),
     ]);
   });
-  useEffect(() => {
-    const controller = new AbortController();
-    load(controller.signal);
-    return () => controller.abort();
-  }, []);
+  useEffect(() => load(), []);
   return { quizzes, winChecks };
 }
 
@@ -89,7 +80,6 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
   const known = {
     ...assignment,
     lessons: assignment.lessons.filter((slug) => courseItems.lessons.includes(slug)),
-    exercises: assignment.exercises.filter((slug) => courseItems.exercises.includes(slug)),
   };
   const unknown = listUnknownItems(assignment, { ...courseItems, puzzles: puzzles.flatMap(listIds) });
   const { quizzes, winChecks } = useWorkDetails(known);
@@ -110,12 +100,6 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
         ...getPuzzleItemStatus(progress, id, puzzle, winChecks.get(id)),
       };
     }),
-    ...known.exercises.map((slug) => ({
-      path: `/exercises/${slug}/`,
-      title: exercises.get(slug)?.title,
-      kind: 'Exercise',
-      ...getExerciseItemStatus(getExerciseProgress(progress, slug)),
-    })),
   ];
   const doneCount = items.filter(({ isDone }) => isDone).length;
   return (
@@ -134,6 +118,14 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
       {unknown.length > 0 && (
         <Notice tone="warning" title="Part of this link is not in the course">
           {`There is nothing called ${unknown.join(', ')}. Check that you have the whole link, or ask your teacher.`}
+        </Notice>
+      )}
+      {assignment.retiredExercises && (
+        <Notice title="The coding exercises are retired">
+          <p>
+            {`Skip these exercises, because they won’t be graded: ${assignment.retiredExercises.join(', ')}.`}{' '}
+            If you have written code, you can <Link to="/exercises/">download it</Link>.
+          </p>
         </Notice>
       )}
       <ol className={styles.items}>
@@ -189,8 +181,8 @@ function HandIn({ assignment, progress, children }: HandInProps) {
       <h2 id="hand-in">Hand it in</h2>
       <p>{children}</p>
       <p>
-        The file has your name, your first answers, your winning moves, your code, the hints that you opened,
-        and whether you opened our solution, before or after your code passed. Nothing is sent anywhere.
+        The file has your name, your first answers, your winning moves, and the hints that you opened. Nothing
+        is sent anywhere.
       </p>
       <TextField
         label="Your name"

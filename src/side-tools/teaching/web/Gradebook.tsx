@@ -48,7 +48,7 @@ export function Gradebook({ link, onLinkChange }: Props) {
     const module = await import('./browser-grader').catch(() => null);
     setHasLoadFailed(!module);
     if (!module) return;
-    for await (const result of gradeSubmissions(files, module.createGrader(signal), assignment)) {
+    for await (const result of gradeSubmissions(files, module.browserGrader, assignment)) {
       if (signal.aborted) return;
       setGraded((earlier) => [...earlier, result]);
     }
@@ -73,7 +73,7 @@ export function Gradebook({ link, onLinkChange }: Props) {
         hint={
           typeof assignment === 'string'
             ? 'The link that your students got. If you have lost it, choose the same work above.'
-            : `${assignment.title}: ${formatItemCounts(assignment)}`
+            : `${assignment.title}: ${formatItemCounts(assignment)}${assignment.retiredExercises ? '. Its coding exercises are retired, and don’t count.' : ''}`
         }
         error={linkError || undefined}
         value={link}

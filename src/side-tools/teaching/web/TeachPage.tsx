@@ -9,7 +9,7 @@ import { Gradebook } from './Gradebook';
 import styles from './Teach.module.css';
 
 const SECTIONS = [
-  ['assign', 'Assign', 'One link with lessons and exercises'],
+  ['assign', 'Assign', 'One link with lessons and puzzles'],
   ['grade', 'Grade', 'From the students’ files to a spreadsheet'],
   ['present', 'Present', 'Full screen, with a clicker'],
   ['share', 'Link and embed', 'A run, a puzzle or a picture'],
@@ -48,30 +48,28 @@ export function TeachPage() {
 
       <h2 id="grade">Grade the files</h2>
       <p>
-        Each student’s code is tested again, their moves in each puzzle are replayed, and multiple-choice
-        answers are checked against the key. You get one row per student, with a score and its maximum: one
-        point for each right first answer, solved puzzle and passed exercise. The row also has their first
-        answer to each question, the result of each puzzle and exercise, and whether they opened our solution.
-        The last columns say which first attempts were unaided: a question without a hint, or a puzzle without{' '}
-        <b>Show me</b>. Watching a solution earns no point until the student has solved the puzzle too. A
-        puzzle’s hints and failed tries cost nothing, but the row counts its hints and designs. In work from
-        version 1.2 or earlier, a puzzle’s hint still counts as help. Every file is graded against your link.
-        Missing work, duplicate names and damaged files are flagged. If a question or puzzle has left the
-        course, a student who got it right keeps that credit, marked as unverified. The others get the one
+        Each student’s moves in each puzzle are replayed, and multiple-choice answers are checked against the
+        key. You get one row per student, with a score and its maximum: one point for each right first answer
+        and each solved puzzle. The row also has their first answer to each question and the result of each
+        puzzle. The last columns say which first attempts were unaided: a question without a hint, or a puzzle
+        without <b>Show me</b>. Watching a solution earns no point until the student has solved the puzzle
+        too. A puzzle’s hints and failed tries cost nothing, but the row counts its hints and designs. In work
+        from version 1.2 or earlier, a puzzle’s hint still counts as help. Every file is graded against your
+        link. Missing work, duplicate names and damaged files are flagged. If a question or puzzle has left
+        the course, a student who got it right keeps that credit, marked as unverified. The others get the one
         that has replaced it. If there is none, it doesn’t count towards their maximum.
       </p>
       <Gradebook link={link} onLinkChange={setLink} />
       <p>
         <b>This suits homework, and not an exam.</b> A student can edit the file, or start again in another
         browser. Our solutions and answer keys are public. First answers and hints can be faked, and so can
-        every result that is marked as unverified. Code and current puzzles are run again, but that doesn’t
-        tell you who did the work.
+        every result that is marked as unverified. Current puzzles are replayed, but that doesn’t tell you who
+        did the work.
       </p>
       <p>
         From a terminal,{' '}
         <code translate="no">npm run lab -- grade &lt;folder&gt; --assignment "&lt;link&gt;"</code> in a copy
-        of the repository writes the same table, and <code translate="no">npm run lab -- exercise test</code>{' '}
-        tests plain code files.
+        of the repository writes the same table.
       </p>
 
       <h2 id="present">Present a puzzle</h2>
@@ -117,8 +115,7 @@ export function TeachPage() {
       </p>
       <p>
         If your server sends a Content Security Policy, lessons, puzzles and quizzes need{' '}
-        <code translate="no">script-src 'self'</code>. To run or grade coding exercises, add{' '}
-        <code translate="no">'wasm-unsafe-eval'</code>.
+        <code translate="no">script-src 'self'</code>.
       </p>
     </div>
   );

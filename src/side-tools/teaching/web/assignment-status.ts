@@ -2,12 +2,7 @@
 
 import { listAcceptedIds, listIds, type Replaceable } from '#/course/grading/successors';
 import { formatCount } from '#/engine/text';
-import {
-  type ExerciseProgress,
-  findLastPassingDraft,
-  getPuzzleProgress,
-  type Progress,
-} from '#/web/progress';
+import { getPuzzleProgress, type Progress } from '#/web/progress';
 import type { LessonProgress } from '#/web/progress/progress';
 
 export interface ItemStatus {
@@ -53,9 +48,4 @@ export function getPuzzleItemStatus(
   if (isWin && !isWin(best))
     return { isDone: false, text: 'This puzzle has changed since you solved it. Solve it again.' };
   return { isDone: true, text: 'Solved' };
-}
-
-export function getExerciseItemStatus(exercise: ExerciseProgress): ItemStatus {
-  if (findLastPassingDraft(exercise)) return { isDone: true, text: 'Passed' };
-  return { isDone: false, text: exercise.drafts.length === 0 ? 'Not started' : 'Started, not passed yet' };
 }

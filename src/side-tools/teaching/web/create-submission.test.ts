@@ -19,7 +19,7 @@ it('hands in the answer from before a quiz was started again', () => {
   const restarted = restartQuiz(answer('a', false));
   const progress = { ...emptyProgress, lessons: { cap: answer('b', true, restarted) } };
   const { lessons } = createSubmission(
-    { title: 'Week 1', lessons: ['cap'], puzzles: [], exercises: [] },
+    { title: 'Week 1', lessons: ['cap'], puzzles: [] },
     { student: 'Ann' },
     progress,
   );
@@ -41,7 +41,7 @@ it('hands in the best win of a puzzle, and shows it as done only while it still 
   const play = { moves: ['later'], hints: 1, best: ['wait'] };
   for (const id of ['assigned', 'other'])
     tab.savePlay(id, play, { isWin: () => true, isUnaided: () => false });
-  const assignment = { title: 'Week 1', lessons: [], puzzles: ['assigned'], exercises: [] };
+  const assignment = { title: 'Week 1', lessons: [], puzzles: ['assigned'] };
   const { progress } = tab.store.getState();
   const { puzzles } = createSubmission(assignment, { student: 'Ann' }, progress);
   expect(puzzles).toEqual([{ slug: 'assigned', moves: ['wait'], hints: 1, isUnaided: false }]);
@@ -56,7 +56,7 @@ it('hands in no win after Show me, and an aided one once the student has solved 
   const tab = await new FakeBrowser().open();
   const id = 'rob-the-bank';
   const grader = { isWin: (moves: readonly string[]) => moves.length > 0, isUnaided };
-  const assignment = { title: 'Week 1', lessons: [], puzzles: [id], exercises: [] };
+  const assignment = { title: 'Week 1', lessons: [], puzzles: [id] };
   const getProgress = () => tab.store.getState().progress;
   const handIn = () => createSubmission(assignment, { student: 'Ann' }, getProgress()).puzzles;
   tab.savePlay(id, { moves: [], hints: 1, best: null, hasGivenUp: true }, grader);

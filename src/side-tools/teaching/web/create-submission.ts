@@ -1,13 +1,7 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { listTriedDesigns } from '#/course/briefs/saved-designs';
 import { findCurrent, listAcceptedIds } from '#/course/grading/successors';
-import {
-  findLastPassingDraft,
-  getExerciseProgress,
-  getLessonProgress,
-  getPuzzleProgress,
-  type Progress,
-} from '#/web/progress';
+import { getLessonProgress, getPuzzleProgress, type Progress } from '#/web/progress';
 import type { Assignment } from '../model/assignment';
 import { SUBMISSION_FORMAT, type Submission } from '../model/submission';
 
@@ -44,17 +38,7 @@ export function createSubmission(
       const designsTried = hasDesigns ? listTriedDesigns(best ?? moves).length : undefined;
       return { slug, moves: best && [...best], ...firstAttempt, designsTried };
     }),
-    exercises: assignment.exercises.map((slug) => {
-      const exercise = getExerciseProgress(progress, slug);
-      const draft = findLastPassingDraft(exercise) ?? exercise.drafts.at(-1);
-      return {
-        slug,
-        source: draft?.source ?? null,
-        hints: exercise.hints,
-        hasViewedSolution: exercise.hasViewedSolution,
-        hasComparedSolution: exercise.hasComparedSolution,
-      };
-    }),
+    exercises: [],
   };
 }
 

@@ -5,7 +5,7 @@ import { listReleaseLinks, readReleaseFiles } from '#/web/pages/releases/release
 import { parseProgress } from '#/web/progress/parse-progress';
 import { parseGradingLink } from '../model/assignment';
 import { gradeSubmissions } from '../model/grade-submissions';
-import { createGrader } from './browser-grader';
+import { browserGrader } from './browser-grader';
 import { courseItems } from './course-items';
 import { createSubmission } from './create-submission';
 
@@ -20,8 +20,10 @@ async function gradeRelease(folder: string, edit = (question: Question) => quest
   const oldSubmission = readReleaseFiles('submission.json')[folder] ?? '';
   const newSubmission = JSON.stringify(createSubmission(assignment, { student: 'Bob' }, saved.progress));
   const files = [oldSubmission, newSubmission].map((text) => ({ name: 'work.json', read: () => text }));
-  const course = createGrader(new AbortController().signal);
-  const grader = { ...course, loadQuiz: async (slug: string) => (await course.loadQuiz(slug)).map(edit) };
+  const grader = {
+    ...browserGrader,
+    loadQuiz: async (slug: string) => (await browserGrader.loadQuiz(slug)).map(edit),
+  };
   const rows = [];
   for await (const { cells } of gradeSubmissions(files, grader, assignment)) rows.push(cells);
   return rows;

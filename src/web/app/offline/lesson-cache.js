@@ -7,7 +7,6 @@
  * Registers the event handlers. The build appends the call.
  * @param {any} worker The service worker's global scope.
  * @param {{ slug: string, file: string, bytes: number }[]} courseLessons Each lesson's script and compressed size.
- * The files of the exercises' editor and sandbox have the slug `exercises`.
  */
 // biome-ignore lint/correctness/noUnusedVariables: the build appends the call.
 function installLessonCache(worker, courseLessons) {
@@ -15,10 +14,7 @@ function installLessonCache(worker, courseLessons) {
   const cacheName = `lessons of ${scope}`;
   /** A marker entry that stands for all lessons, including future ones. */
   const ALL_LESSONS_KEY = `${scope}whole-course`;
-  const getSlug = (/** @type {Request} */ { url }) =>
-    /\/assets\/(exercises\.[^/]+|[^/]+\.wasm)$/.test(url)
-      ? 'exercises'
-      : /\/assets\/lesson\.([^./]+)\.[^/]+$/.exec(url)?.[1];
+  const getSlug = (/** @type {Request} */ { url }) => /\/assets\/lesson\.([^./]+)\.[^/]+$/.exec(url)?.[1];
 
   async function findUncached() {
     const cached = await (await caches.open(cacheName)).keys();

@@ -46,8 +46,8 @@ export function AboutPage() {
         </ul>
         <h2>Your data</h2>
         <p>
-          There are no accounts and no tracking. Your answers and code stay in this browser. To move them to
-          another browser, use “Save as a file” at the bottom of this page.
+          There are no accounts and no tracking. Your answers and designs stay in this browser. To move them
+          to another browser, use “Save as a file” at the bottom of this page.
         </p>
         <h2>Source and licences</h2>
         <p>

@@ -1,4 +1,4 @@
-/** Leads a student from a lesson, a puzzle or an exercise back to the assignment that they opened last. */
+/** Leads a student from a lesson or a puzzle back to the assignment that they opened last. */
 
 import { useEffect, useState } from 'react';
 import { findSideTool } from '#/course/side-tools';
@@ -13,7 +13,7 @@ const storage = createSafeStorage(() => window.localStorage);
 export const rememberAssignment = (hash: string): void => void storage.write(KEY, hash);
 
 interface Props {
-  kind: 'lessons' | 'puzzles' | 'exercises';
+  kind: 'lessons' | 'puzzles';
   slug: string;
   /** The item's retired ids. */
   replaces?: readonly string[] | undefined;

@@ -1,4 +1,4 @@
-/** The grid of the course, exercise and lab pages: a heading on the left, and illustrated links beside it. */
+/** The grid of the course and lab pages: a heading on the left, and illustrated links beside it. */
 import type { ReactNode } from 'react';
 import type { LessonStatus } from '#/web/progress';
 import { LessonStatusIcon } from './LessonStatusIcon';

@@ -141,12 +141,6 @@ it.each([
   expect(search(query).matches[0]?.path).toBe(path);
 });
 
-it('finds each exercise by its title', () => {
-  for (const { title, path } of sections)
-    if (title)
-      expect.soft(search(title).matches.slice(0, 3), title).toContainEqual(expect.objectContaining({ path }));
-});
-
 it('reads only the start of a huge query', () => {
   expect(findSlugs(`deadlock detected ${'x'.repeat(1e6)} thundering herd`)).not.toContain('retries');
 });
@@ -177,7 +171,7 @@ it.each(['Cassandra', 'Kubernetes', 'Redis', 'Stripe'])(
   (word) => {
     const pattern = new RegExp(`\\b${word}`, 'i');
     const texts = [
-      ...passages.filter(({ title }) => !title),
+      ...passages,
       ...lessons.map((lesson) => ({
         slug: lesson.slug,
         text: [...lesson.symptoms, ...lesson.terms.flatMap(({ term, also }) => [term, ...also])].join(' '),
@@ -190,9 +184,7 @@ it.each(['Cassandra', 'Kubernetes', 'Redis', 'Stripe'])(
 );
 
 it('finds a passage by eight of its words in a row', () => {
-  const sample = passages.filter(
-    ({ text, title }, i) => i % 40 === 0 && !title && findWords(text).length > 12,
-  );
+  const sample = passages.filter(({ text }, i) => i % 40 === 0 && findWords(text).length > 12);
   expect(sample.length).toBeGreaterThan(20);
   for (const { slug, text } of sample) {
     const words = findWords(text).slice(3, 11);

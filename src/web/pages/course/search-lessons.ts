@@ -15,7 +15,7 @@ import { getExcerpt } from './search-words';
 
 export { revealPassage } from './reveal-passage';
 
-/** The best match in a lesson, an exercise or another page. Its text is empty if a lesson's number, term or title matched. */
+/** The best match in a lesson, a puzzle or another page. Its text is empty if a lesson's number, term or title matched. */
 export interface SearchMatch extends Passage {
   /** What matched, for `findMatchingWords`. */
   readonly words: readonly string[];
@@ -23,7 +23,7 @@ export interface SearchMatch extends Passage {
 }
 
 export interface SearchResults {
-  /** Best first, with the best puzzles after the first few. Each lesson and each page is listed once, and at most one exercise of each lesson. */
+  /** Best first, with the best puzzles after the first few. Each lesson and each page is listed once. */
   readonly matches: readonly SearchMatch[];
   /** The few glossary entries whose term or synonym matches best. */
   readonly terms: readonly GlossaryEntry[];
@@ -35,8 +35,8 @@ interface Entry extends IndexEntry {
   readonly term?: GlossaryEntry;
 }
 
-/** A reference or an exercise would otherwise outrank the paragraph that explains the topic. */
-const BOOSTS = { name: 5, symptom: 2.5, error: 2.5, title: 2, prose: 1, exercise: 0.5, source: 0.3 };
+/** A reference would otherwise outrank the paragraph that explains the topic. */
+const BOOSTS = { name: 5, symptom: 2.5, error: 2.5, title: 2, prose: 1, source: 0.3 };
 const MAX_TERM_MATCHES = 5;
 const MAX_PUZZLE_MATCHES = 2;
 const PAGES_BEFORE_PUZZLES = 3;
@@ -44,8 +44,8 @@ const PAGES_BEFORE_PUZZLES = 3;
 const topics = new Map<string | null, string>(lessons.map(({ slug, term }) => [slug, term]));
 
 function toPhraseEntry(passage: Passage, searchedText: string, boost: number): Entry {
-  const { slug, title, path } = passage;
-  const pageKey = slug === null ? path : `${slug} ${title ? 'exercise' : 'lesson'}`;
+  const { slug, path } = passage;
+  const pageKey = slug ?? path;
   return { passage, pageKey, searchedText, context: topics.get(slug) ?? '', kind: 'phrase', boost };
 }
 
@@ -68,11 +68,8 @@ function listLessonEntries({ slug, term, title, symptoms }: SearchableLesson): E
 }
 
 function listSectionEntries({ texts, errors = [], ...place }: Section): Entry[] {
-  const { title, section } = place;
-  const lessonBoost = section === 'Sources' ? BOOSTS.source : BOOSTS.prose;
-  const boost = title ? BOOSTS.exercise : lessonBoost;
+  const boost = place.section === 'Sources' ? BOOSTS.source : BOOSTS.prose;
   return [
-    ...(title ? [toPhraseEntry({ ...place, text: texts[0] ?? '' }, title, BOOSTS.title)] : []),
     ...texts.map((text) => ({ ...toPhraseEntry({ ...place, text }, text, boost), kind: 'prose' as const })),
     ...errors.map(([system, text]) => ({
       ...toPhraseEntry({ ...place, text }, text, BOOSTS.error),

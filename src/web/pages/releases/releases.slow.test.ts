@@ -21,11 +21,12 @@ import { parseProgress } from '#/web/progress/parse-progress';
 import { matchRoute } from '#/web/router';
 import { openDareLink } from '../dares/open-dare-link';
 import { loadScenario } from '../lab/load-content';
+import { readLinkedCode } from '../retired/read-linked-code';
 import { listReleaseLinks, readReleaseFiles } from './releases.fixture';
 
 const progressFiles = readReleaseFiles('progress.json');
 /** The side tools test the links to their own pages. */
-const links = listReleaseLinks(/^(?!assignment|dare|design|exercises)/);
+const links = listReleaseLinks(/^(?!assignment|dare|design)/);
 
 async function expectScenarioToOpen(hash: string): Promise<void> {
   const name = new URLSearchParams(hash.slice(1)).get('scenario');
@@ -58,6 +59,7 @@ it.each(links)('opens $path of $release', async ({ path, hash }) => {
   if (route.page === 'puzzle') return expect(findCurrent(puzzles, route.id)).toBeDefined();
   if (route.page === 'embeddedPuzzle') return expect(findCurrent(puzzles, hash.slice(1))).toBeDefined();
   if (route.page === 'lesson') return expect(lessons.map(({ slug }) => slug)).toContain(route.slug);
+  if (route.page === 'retired') return expect(readLinkedCode(hash)).toContain('node.on');
   throw new Error(`No test opens a link to the page “${route.page}”.`);
 });
 

@@ -1,1 +1,0 @@
-export const benchmarks = { exercises: () => import('./exercises') };

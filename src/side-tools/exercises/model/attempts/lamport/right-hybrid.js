@@ -1,3 +1,0 @@
-let c=0;
-node.on('tell',async({to,text})=>{c=Math.max(c+1,Date.now());journal.write({event:'send',text,stamp:c});node.send(to,'m',{text,stamp:c})});
-node.on('m',({text,stamp})=>{c=Math.max(c+1,stamp+1,Date.now());journal.write({event:'receive',text,stamp:c})});

@@ -1,3 +1,0 @@
-let c=0;
-node.on('tell',async({to,text})=>{c++;journal.write({event:'send',text,stamp:c});const stamp=c;for(;;)try{return await node.call(to,'m',{text,stamp})}catch{}});
-node.on('m',({text,stamp})=>{c=Math.max(c,stamp)+1;journal.write({event:'receive',text,stamp:c})});

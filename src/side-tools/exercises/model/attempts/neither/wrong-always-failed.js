@@ -1,1 +1,0 @@
-node.on('pay', () => 'failed');

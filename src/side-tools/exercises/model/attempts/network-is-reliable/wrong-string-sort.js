@@ -1,2 +1,0 @@
-let seq=0; node.on('order',async({pizza})=>{const n=seq++; for(let i=0;;i++){try{await node.call('kitchen','bake',{n,pizza});return}catch{await sleep(0)}}});
-let last=''; node.on('bake',({n,pizza})=>{if(String(n)>last){oven.bake(pizza);last=String(n)}})

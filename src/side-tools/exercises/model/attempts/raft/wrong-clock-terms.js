@@ -1,1 +1,0 @@
-node.on('campaign', () => Math.floor(Date.now()) * 100 + node.id.charCodeAt(node.id.length - 1) % 100);

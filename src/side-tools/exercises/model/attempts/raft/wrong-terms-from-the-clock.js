@@ -1,1 +1,0 @@
-node.on('campaign', () => Date.now() * 5 + 'abcde'.indexOf(node.id));
