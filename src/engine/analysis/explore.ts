@@ -10,9 +10,7 @@ import type { Bounds, Scenario, Variant } from '#/engine/scenario/schema/scenari
 import {
   type Exploration,
   type ExploreOptions,
-  type ExploreProgress,
   explore,
-  exploreIncrementally,
   type Goal,
   type StatePredicate,
   type Symmetry,
@@ -91,22 +89,6 @@ export function exploreScenario(
   module: ProtocolModule,
   options: ExploreScenarioOptions = {},
 ): Exploration {
-  return explore(...prepareExploration(scenario, module, options));
-}
-
-/** Like `exploreScenario`, but yields progress every few milliseconds so that it can be cancelled. */
-export const exploreScenarioIncrementally = (
-  scenario: Scenario,
-  module: ProtocolModule,
-  options: ExploreScenarioOptions = {},
-): Generator<ExploreProgress, Exploration> =>
-  exploreIncrementally(...prepareExploration(scenario, module, options));
-
-function prepareExploration(
-  scenario: Scenario,
-  module: ProtocolModule,
-  options: ExploreScenarioOptions,
-): [UntimedSimulation, ExploreOptions] {
   if (!scenario.explore) throw new SimulationError(`${scenario.name} sets no bounds for exploration.`);
   const bounds = { ...scenario.explore, ...options.bounds } as Bounds;
   const nodes = scenario.nodes.map(({ id }) => id as string);
@@ -137,7 +119,7 @@ function prepareExploration(
     ...(options.reduce === 'order' ? { partialOrder: true } : {}),
     ...(options.stopAtViolation ? { stopAtViolation: true } : {}),
   };
-  return [simulation, exploreOptions];
+  return explore(simulation, exploreOptions);
 }
 
 const getGoals = (module: ProtocolModule, names: readonly string[]): Readonly<Record<string, Goal>> =>

@@ -1,4 +1,4 @@
-/** Formats fuzzing results for the CLI and the page. */
+/** Formats fuzzing results for the CLI. */
 
 import { formatCount, formatNumber } from '#/engine/text';
 import type { FuzzScenarioResult } from './fuzz';

@@ -23,8 +23,6 @@ import { encodeLink } from '#/engine/share-links/codec';
 import { createPayload, type RunPayload } from '#/engine/share-links/payload';
 import { type Entry, type LinkRef, type NodeId, Recording, SimulationError, type Verb } from '#/engine/sim';
 
-export type { FuzzProgress } from '#/engine/search';
-
 export interface FuzzScenarioOptions {
   readonly variant?: Variant;
   /** The name of a mutant of the protocol. */

@@ -16,8 +16,6 @@ export interface CommandNames {
   readonly formatMessage: (message: MessageRef) => string;
   /** Returns the name of a message kind or a timer. */
   readonly formatKind: (kind: string) => string;
-  /** Setting a link to this latency is a repair. */
-  readonly healthyLatency?: Latency;
 }
 
 /** Both phrases are without a capital and a full stop. */
@@ -77,17 +75,13 @@ function formatLatencyRange(latency: Latency): string {
   return `at least ${formatTime(latency.minUs)}`;
 }
 
-function describeLatency(latency: Latency, healthy: Latency | undefined): CommandWording {
+function describeLatency(latency: Latency): CommandWording {
   const time = formatLatencyRange(latency);
-  const isHealthy =
-    healthy && Object.entries(healthy).every(([key, value]) => latency[key as keyof Latency] === value);
-  return isHealthy
-    ? repair('the usual latency', 'have their usual latency')
-    : fault(`latency ${time}`, `take ${time}`);
+  return fault(`latency ${time}`, `take ${time}`);
 }
 
 /** Returns one wording per rule. Its `action` is a noun, and its `effect` a predicate of "messages". */
-function describeRules(rules: Partial<LinkRules>, healthyLatency: Latency | undefined): CommandWording[] {
+function describeRules(rules: Partial<LinkRules>): CommandWording[] {
   const { delayUs, loss, duplicate, reorder, latency, fifo, bandwidth } = rules;
   const describeChance = (chance: number | undefined, noun: string, participle: string) =>
     chance !== undefined &&
@@ -105,7 +99,7 @@ function describeRules(rules: Partial<LinkRules>, healthyLatency: Latency | unde
     describeChance(loss, 'loss', 'lost'),
     describeChance(duplicate, 'duplication', 'duplicated'),
     describeChance(reorder, 'reordering', 'reordered'),
-    latency !== undefined && describeLatency(latency, healthyLatency),
+    latency !== undefined && describeLatency(latency),
     fifo !== undefined &&
       (fifo ? repair('order kept', 'stay in order') : fault('order not kept', 'may overtake each other')),
     bandwidth !== undefined &&
@@ -143,7 +137,7 @@ function describeClock(command: Extract<Command, { verb: 'clock' }>, name: strin
 /** Words a fault or a repair. Settings and calls need their scenario's labels: see `formatCommand`. */
 export function describeCommand(
   command: Exclude<Command, { verb: 'set' | 'invoke' }>,
-  { getName, formatMessage, formatKind, healthyLatency }: CommandNames,
+  { getName, formatMessage, formatKind }: CommandNames,
 ): CommandWording {
   const node = 'node' in command ? getName(command.node) : '';
   const message = 'message' in command ? formatMessage(command.message) : '';
@@ -170,7 +164,7 @@ export function describeCommand(
     }
     case 'rule': {
       const { label, noun } = nameLinks(command.links, getName);
-      const rules = describeRules(command.rules, healthyLatency);
+      const rules = describeRules(command.rules);
       const action = `${rules.map((rule) => rule.action).join(', ') || 'no change'} on ${label}`;
       const faults = rules.filter(({ isRepair }) => !isRepair).map(({ effect }) => effect);
       return faults.length > 0

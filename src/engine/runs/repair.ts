@@ -16,13 +16,8 @@ import {
   type View,
 } from '#/engine/sim';
 
-/** The link rules that are failures unless they are 0. @sideTools */
-export const LINK_FAILURES = [
-  'loss',
-  'delayUs',
-  'duplicate',
-  'reorder',
-] as const satisfies (keyof LinkRules)[];
+/** The link rules that are failures unless they are 0. */
+const LINK_FAILURES = ['loss', 'delayUs', 'duplicate', 'reorder'] as const satisfies (keyof LinkRules)[];
 
 /** Bounds the work of a repaired run that never settles. */
 const MAX_RECOVERY_EVENTS = 1_000_000;

@@ -4,9 +4,7 @@ export { type Counterexample, type FuzzProgress, fuzz } from './fuzz/fuzz';
 export {
   type Exploration,
   type ExploreOptions,
-  type ExploreProgress,
   explore,
-  exploreIncrementally,
   type StatePredicate,
 } from './model-check/explore';
 export type { Goal, GoalResult } from './model-check/goals';

@@ -6,7 +6,6 @@
 import {
   type Command,
   createLiveView,
-  type Entry,
   type HistoryEvent,
   type Invocation,
   type Micros,
@@ -43,14 +42,6 @@ interface TimedCommand {
 }
 
 export type FaultEvent = TimedCommand | MessageFault | RestartAfterCrash;
-
-/** Adds faults in reaction to a run's events. @sideTools */
-export interface Adversary {
-  /** Called after each event, with the whole trace so far. Returns faults that are due now or later. */
-  react(trace: readonly Entry[], now: Micros): readonly FaultEvent[];
-  /** True once it will add no more faults. */
-  isDone(): boolean;
-}
 
 /** The inputs of one fuzzing run. */
 export interface FuzzCase {
@@ -104,12 +95,6 @@ export interface CheckOptions {
   readonly onCheck?: (property: string, holds: boolean, index: number, at: Micros) => void;
   /** Receives the run's history. */
   readonly history?: HistoryEvent[];
-  /** Receives the run's whole trace. */
-  readonly trace?: Entry[] | undefined;
-  /** Needs `trace`. */
-  readonly adversary?: Adversary | undefined;
-  /** Called at each check. Returning true ends the run. */
-  readonly shouldStop?: (view: View, hasPendingFaults: boolean) => boolean;
 }
 
 /** Runs a protocol under faults given in time order. */
@@ -130,7 +115,6 @@ class TrialRunner {
   private readonly steps: RunInput[] = [];
   private readonly undecided: string[] = [];
   private violation: Violation | null = null;
-  private isStopped = false;
   private eventsUntilCheck: number;
   /** The remaining faults, in time order. */
   private pendingFaults: FaultEvent[] = [];
@@ -145,7 +129,7 @@ class TrialRunner {
   ) {
     this.history = checks.history ?? [];
     this.simulation = new Simulation(config, protocol, {
-      trace: checks.trace ?? null,
+      trace: null,
       history: this.history,
     });
     this.eventsUntilCheck = checks.interval;
@@ -155,22 +139,20 @@ class TrialRunner {
     const { simulation } = this;
     this.pendingFaults = [...faults];
     const { maxEvents = Number.MAX_SAFE_INTEGER } = this.checks;
-    while (this.violation === null && !this.isStopped && simulation.index < maxEvents) {
+    while (this.violation === null && simulation.index < maxEvents) {
       const next = this.pendingFaults[0];
       const at = simulation.nextAt();
       if (at !== null && (next === undefined || at <= next.at)) this.runNextEvent();
       else if (next === undefined) break;
       else this.injectFault(next);
     }
-    if (this.violation === null) this.checkProperties(!this.isStopped && simulation.nextAt() === null);
+    if (this.violation === null) this.checkProperties(simulation.nextAt() === null);
     const { violation, steps, undecided } = this;
     return { steps, violation, undecided, events: simulation.index, view: createLiveView(simulation) };
   }
 
   private runNextEvent(): void {
     this.simulation.next();
-    const added = this.checks.adversary?.react(this.checks.trace ?? [], this.simulation.now);
-    if (added?.length) this.pendingFaults = [...this.pendingFaults, ...added].sort((a, b) => a.at - b.at);
     if (this.pendingRestarts.length > 0) this.schedulePendingRestarts();
     if (this.pendingMessageFaults.length > 0) this.injectPendingMessageFaults();
     if (--this.eventsUntilCheck <= 0) this.runPeriodicChecks();
@@ -251,8 +233,6 @@ class TrialRunner {
     this.eventsUntilCheck = this.checks.interval;
     // Most events, such as heartbeats, add nothing to the history, and judging a run is expensive.
     if (this.checks.stopsAtViolation && this.history.length > this.checkedLength) this.checkProperties(false);
-    const hasPendingFaults = this.pendingFaults.length > 0 || this.checks.adversary?.isDone() === false;
-    if (this.checks.shouldStop?.(createLiveView(this.simulation), hasPendingFaults)) this.isStopped = true;
   }
 
   private checkProperties(hasEnded: boolean): void {

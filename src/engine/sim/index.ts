@@ -22,8 +22,6 @@ export { type Latency, sampleLatency } from './faults/latency';
 export { DEFAULT_TIME_LIMIT_US, MAX_TIME_US } from './faults/validation';
 export {
   editDistance,
-  /** @sideTools */
-  findClosestName,
   formatSuggestion,
 } from './name-suggestion';
 export * from './protocol';

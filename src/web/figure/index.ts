@@ -10,18 +10,10 @@ export {
 export { Figure } from './Figure';
 export { FIGURE_PARTS, type FigurePart } from './figure-parts';
 export type { FigureProps } from './figure-props';
-export {
-  /** @sideTools */
-  formatEntry,
-  formatEntryClause,
-} from './format/entries';
+export { formatEntryClause } from './format/entries';
 export { formatTime } from './format/time';
 export { LazyFailureTable } from './panels/LazyFailureTable';
 export { StatusIcon } from './panels/StatusIcon';
 export { RunProvider, useStateOfRun } from './run';
 export { Stage } from './stage/Stage';
-export {
-  /** @sideTools */
-  useElementSize,
-} from './use-element-size';
 export { useHasBeenVisible } from './use-has-been-visible';

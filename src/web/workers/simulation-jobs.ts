@@ -1,16 +1,14 @@
 /**
  * Every job that runs a protocol. They share one worker bundle, because each bundle contains all protocols.
- * A lesson's failure table starts this worker, so the jobs of the labs import their code on demand.
+ * A lesson's failure table starts this worker, so the other jobs import their code on demand.
  */
 
 import type { BreakPuzzle } from '#/course/schema/puzzle';
 import type { FailureTable } from '#/engine/analysis/failure-table';
-import type { FuzzProgress, FuzzScenarioOptions, FuzzScenarioResult } from '#/engine/analysis/fuzz';
 import type { KnobAnalysisRequest } from '#/engine/analysis/knob-analyzer';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { JobContext } from './jobs';
-import type { ModelCheckRequest } from './model-check';
 
 /** Computes a failure table, and reports it after each cell. */
 export async function computeFailures(
@@ -25,39 +23,6 @@ export async function computeFailures(
   }
   return table as FailureTable;
 }
-
-export interface FuzzRequest {
-  readonly scenario: Scenario;
-  readonly options: FuzzScenarioOptions & { readonly schedules: number; readonly seed: number };
-}
-
-/** Tries random fault schedules and shrinks the first that violates a property. */
-export async function fuzz(
-  { scenario, options }: FuzzRequest,
-  { report, yieldToPage }: JobContext<FuzzProgress>,
-): Promise<FuzzScenarioResult> {
-  const { fuzzScenario } = await import('#/engine/analysis/fuzz');
-  const search = fuzzScenario(scenario, await loadProtocol(scenario.protocol), options);
-  const sliceMs = yieldToPage ? 8 : 80;
-  let deadline = 0;
-  let previous: FuzzProgress | undefined;
-  for (let next = search.next(); ; next = search.next()) {
-    if (next.done) return next.value;
-    // Report every shrinking step, even between time slices, so that the sizes shown don't depend on the
-    // machine's speed.
-    const { phase, steps } = next.value;
-    const hasShrunk = phase === 'shrinking' && (phase !== previous?.phase || steps !== previous.steps);
-    previous = next.value;
-    if (!hasShrunk && performance.now() < deadline) continue;
-    report(next.value);
-    await yieldToPage?.();
-    deadline = performance.now() + sliceMs;
-  }
-}
-
-/** Explores every schedule within the scenario's bounds, reporting the number of states visited. */
-export const modelCheck = async (request: ModelCheckRequest, { report }: JobContext<number>) =>
-  (await import('./model-check')).runModelCheck(request, report);
 
 /** A search on the page itself must be short, because taps wait for it. */
 const MAX_MAIN_THREAD_STATES = 1_000;

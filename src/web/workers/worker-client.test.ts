@@ -39,20 +39,19 @@ it('rejects with the error of a job and continues with the next', async () => {
   expect(await client.run('countTo', 1)).toBe(1);
 });
 
-it.each(['cancellation', 'timeout', 'silence', 'crash'])('replaces the worker after a %s', async (cause) => {
+it.each(['cancellation', 'timeout', 'crash'])('replaces the worker after a %s', async (cause) => {
   const { client, workers } = createTestClient(jobs);
   const controller = new AbortController();
   const result = client.run('hang', null, {
     signal: controller.signal,
     ...(cause === 'timeout' && { timeoutMs: 1 }),
-    ...(cause === 'silence' && { silenceTimeoutMs: 1 }),
     onProgress() {
       if (cause === 'cancellation') controller.abort(new Error(cause));
       if (cause === 'crash') workers[0]?.dispatchEvent(Object.assign(new Event('error'), { message: cause }));
     },
   });
   const next = client.run('countTo', 2);
-  await expect(result).rejects.toThrow(cause === 'timeout' || cause === 'silence' ? JobTimeoutError : cause);
+  await expect(result).rejects.toThrow(cause === 'timeout' ? JobTimeoutError : cause);
   expect(await next).toBe(2);
   expect(workers[0]?.terminate).toHaveBeenCalled();
   expect(workers).toHaveLength(2);

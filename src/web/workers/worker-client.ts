@@ -12,8 +12,6 @@ export interface RunOptions<Job> {
   readonly signal?: AbortSignal | undefined;
   /** Excludes the time spent in the queue and loading the worker. */
   readonly timeoutMs?: number;
-  /** Like `timeoutMs`, but starts again whenever the job reports progress. */
-  readonly silenceTimeoutMs?: number;
   readonly onProgress?: (progress: ProgressOf<Job>) => void;
   /** Provides the job to run on the main thread if the worker cannot be loaded. */
   readonly fallback?: () => Job | Promise<Job>;
@@ -60,7 +58,7 @@ export class WorkerClient<J extends Jobs> {
   }
 
   private async execute(name: string, input: unknown, options: RunOptions<Jobs[string]>): Promise<unknown> {
-    const { signal, silenceTimeoutMs, timeoutMs = silenceTimeoutMs, onProgress } = options;
+    const { signal, timeoutMs, onProgress } = options;
     clearTimeout(this.idleTimer);
     signal?.throwIfAborted();
     this.connection ??= await this.connect().catch(() => null);
@@ -74,14 +72,10 @@ export class WorkerClient<J extends Jobs> {
     const onMessage = (event: Event) => {
       const { data } = event as MessageEvent;
       if (!('progress' in data) || signal?.aborted) return;
-      if (silenceTimeoutMs !== undefined) {
-        clearTimeout(timer);
-        timer = setTimeout(onTimeout, silenceTimeoutMs);
-      }
       onProgress?.(data.progress);
     };
     const onTimeout = () => failure.abort(new JobTimeoutError('This takes too long to compute.'));
-    let timer = timeoutMs === undefined ? undefined : setTimeout(onTimeout, timeoutMs);
+    const timer = timeoutMs === undefined ? undefined : setTimeout(onTimeout, timeoutMs);
     worker.addEventListener('error', onError);
     worker.addEventListener('message', onMessage);
     try {

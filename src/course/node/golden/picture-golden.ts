@@ -45,8 +45,7 @@ function formatPicture(id: string, picture: ComputedPicture): string {
   ].join('\n');
 }
 
-/** @sideTools */
-export const formatPictures = (verdicts: readonly ItemResult[]): string =>
+const formatPictures = (verdicts: readonly ItemResult[]): string =>
   verdicts.flatMap(({ id, picture }) => (picture ? formatPicture(id, picture) : [])).join('\n');
 
 /** Writes a lesson's `pictures.txt` from the pictures that its verification has computed. */

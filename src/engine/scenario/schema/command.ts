@@ -1,14 +1,6 @@
 /** Schemas that validate untrusted commands and patterns before they reach the simulator. */
 
-import {
-  type Command,
-  type EntryType,
-  MAX_TIME_US,
-  type NodeId,
-  type Pattern,
-  VERBS,
-  type Verb,
-} from '#/engine/sim';
+import { type Command, type EntryType, type NodeId, type Pattern, VERBS, type Verb } from '#/engine/sim';
 import { micros, name, operand, probability, scalar, z } from './zod';
 
 export const node = name as z.ZodMiniType<string> as z.ZodMiniType<NodeId>;
@@ -168,17 +160,4 @@ export const step = z.strictObject({
   index: z.int().check(z.minimum(0), z.maximum(10_000_000)),
   at: micros,
   command,
-});
-
-/** Like `micros`, up to the longest run. Only for runs that have a limit on their events. @sideTools */
-export const longMicros = intRange(0, MAX_TIME_US);
-
-/** Like `step`, in a run whose times, delays and clock jumps may exceed two hours. @sideTools */
-export const longStep = z.extend(step, {
-  at: longMicros,
-  command: z.union([
-    command,
-    z.extend(schemaByVerb.delay, { byUs: longMicros }),
-    z.extend(schemaByVerb.clock, { stepUs: intRange(-MAX_TIME_US, MAX_TIME_US) }),
-  ]) as z.ZodMiniType<Command>,
 });

@@ -9,7 +9,7 @@ import {
   UntimedSimulation,
 } from '#/engine/sim';
 import * as systems from '../small-systems.fixture';
-import { explore, exploreIncrementally } from './explore';
+import { explore } from './explore';
 
 interface System {
   readonly protocol: Protocol;
@@ -252,22 +252,6 @@ it('returns replayable paths even if messages are identical', () => {
     expect(JSON.stringify(simulation.view().nodes[1]?.state)).toBe(name);
   }
   expect(Object.keys(outcomes)).toHaveLength(3);
-});
-
-describe('exploreIncrementally', () => {
-  const bodies = [...'abcdefghijk'];
-  it('yields progress and returns the same result as explore', () => {
-    const exploration = exploreIncrementally(createSimulation(systems.setSink(...bodies)), systems.UNBOUNDED);
-    const progress: number[] = [];
-    let next = exploration.next();
-    for (; !next.done; next = exploration.next()) {
-      expect(next.value.expanded).toBeLessThanOrEqual(next.value.states);
-      progress.push(next.value.expanded);
-    }
-    expect(progress).toEqual([1000, 2000]);
-    expect(next.value).toEqual(explore(createSimulation(systems.setSink(...bodies)), systems.UNBOUNDED));
-    expect(next.value.states).toBe(2048);
-  });
 });
 
 it('is deterministic', () => {

@@ -155,27 +155,9 @@ export interface Exploration {
  * @throws {SimulationError} If a requested reduction is unsound for the protocol or the properties.
  */
 export function explore(simulation: UntimedSimulation, options: ExploreOptions): Exploration {
-  const exploration = exploreIncrementally(simulation, options);
-  for (let next = exploration.next(); ; next = exploration.next()) if (next.done) return next.value;
-}
-
-export interface ExploreProgress {
-  /** The number of states discovered, and of those expanded. */
-  readonly states: number;
-  readonly expanded: number;
-  readonly depth: number;
-}
-
-/** Like `explore`, but yields every few milliseconds so that the caller can report progress or cancel. */
-export function* exploreIncrementally(
-  simulation: UntimedSimulation,
-  options: ExploreOptions,
-): Generator<ExploreProgress, Exploration> {
   validateReductions(options);
-  return yield* new Explorer(simulation, options).run();
+  return new Explorer(simulation, options).run();
 }
-
-const STATES_PER_YIELD = 1_000;
 
 type NamedPredicates = readonly (readonly [string, StatePredicate])[];
 
@@ -221,17 +203,13 @@ class Explorer implements EdgeVisitor {
     if (symmetry) this.symmetry = new SymmetryReduction(graph, graph.next, symmetry);
   }
 
-  *run(): Generator<ExploreProgress, Exploration> {
+  run(): Exploration {
     this.addState(null);
     let depth = 0;
     // States are numbered in discovery order, so each depth is a contiguous range.
     for (let [levelStart, levelEnd] = [0, 1]; levelStart < levelEnd && !this.shouldStop; ) {
       this.isWithinDepth = depth < this.options.depth;
-      for (let state = levelStart; state < levelEnd && !this.shouldStop; state++) {
-        this.expand(state, depth);
-        if (state % STATES_PER_YIELD === STATES_PER_YIELD - 1)
-          yield { states: this.states.size, expanded: state + 1, depth };
-      }
+      for (let state = levelStart; state < levelEnd && !this.shouldStop; state++) this.expand(state, depth);
       this.symmetry?.verifyHandlers();
       [levelStart, levelEnd] = [levelEnd, this.states.size];
       if (levelStart < levelEnd) depth++;

@@ -13,17 +13,9 @@ export interface CopyButtonProps {
   /** Called on click. Returning null shows the failure message. */
   text: () => string | null | Promise<string | null>;
   successMessage: string;
-  failureMessage?: string | undefined;
 }
 
-export function CopyButton({
-  children,
-  icon,
-  variant,
-  text,
-  successMessage,
-  failureMessage = 'There is nothing to copy.',
-}: CopyButtonProps) {
+export function CopyButton({ children, icon, variant, text, successMessage }: CopyButtonProps) {
   const [status, setStatus] = useState('');
   const [fallbackText, setFallbackText] = useState<string | null>(null);
 
@@ -35,7 +27,7 @@ export function CopyButton({
       // Falls through to the failure message.
     }
     setFallbackText(null);
-    if (content === null) return setStatus(failureMessage);
+    if (content === null) return setStatus('There is nothing to copy.');
     try {
       await navigator.clipboard.writeText(content);
       setStatus(successMessage);
