@@ -79,7 +79,7 @@ export const quiz = [
       '14:10    700     2800        0',
       '14:20    700     2800        0',
     ]),
-    section: 'You are on call',
+    section: 'To end the storm, take load away',
     hints: ['Compare the queries that arrive with the capacity. What keeps that number so high?'],
     reason:
       'After you have repaired the trigger, you still have to break the feedback loop. Bring the load below capacity until the queues are empty.',
@@ -101,7 +101,7 @@ export const quiz = [
   ask.possibilities('spare-replicas', 'Losing replicas under load', {
     question:
       'The running replicas share all traffic equally. A replica crashes if it gets more than its capacity. No client retries.',
-    section: 'You are on call',
+    section: 'To end the storm, take load away',
     hints: ['Divide the traffic by the number of running replicas.'],
     reason:
       'A dead replica’s load moves to the others. Keep spare capacity, and reject excess requests instead of crashing.',
@@ -128,7 +128,7 @@ export const quiz = [
 export const reserve = [
   ask.transfer('after-the-outage', 'Preventing the next long outage', {
     question: 'Which change lets this system recover by itself after the next slowdown?',
-    section: 'Next time, nobody is awake',
+    section: 'A retry budget limits the extra load',
     hints: ['Suppose every query times out. With each change, how many queries arrive per second?'],
     reason:
       'A system recovers by itself if its load, including retries, stays below its capacity even while every request fails.',
