@@ -116,6 +116,43 @@ test('a link reveals only the explanation that it leads to', async ({ page }) =>
   await expect(explanation(page, 'exactly-once')).toHaveCSS('opacity', '0');
 });
 
+test('an explanation shows its question again when the reader returns to its unsolved puzzle', async ({
+  page,
+}) => {
+  await open(page);
+  const question = page.getByText('How can Nora pay, and not know that she has paid?');
+  await scrollExplanationTo(page, 0.3);
+  await expect(question).toBeHidden();
+  await page.evaluate(() => scrollTo(0, 0));
+  await expect(question).toBeVisible();
+  await expect(explanation(page)).toHaveCSS('opacity', '0');
+});
+
+test('the focus moves into an explanation when its button goes', async ({ page }) => {
+  await open(page);
+  await button(page, 'Show the explanation')
+    .first()
+    .evaluate((element) => element.focus({ preventScroll: true }));
+  await scrollExplanationTo(page, 0.3);
+  await expect(explanation(page)).toBeFocused();
+});
+
+test('a win removes the still below the window, and a later visit has it', async ({ page }) => {
+  await open(page);
+  const still = getByPart(page, 'still').first();
+  await frame(page).getByRole('slider').press('End');
+  await expect(still).toBeHidden();
+  await page.reload();
+  await expect(frame(page)).toBeVisible();
+  await expect(still).toBeVisible();
+});
+
+test('the header leads to the statement', async ({ page }) => {
+  await open(page);
+  await page.getByRole('link', { name: 'Go to the definition' }).click();
+  await expect(page.getByRole('region', { name: 'Definition Unknown outcome' })).toBeInViewport();
+});
+
 test('the Tab key skips no puzzle', async ({ page }) => {
   await open(page);
   await button(page, 'Show the explanation')

@@ -131,10 +131,10 @@ test('hides an article’s explanation until the right reason, and then offers a
   await button(frame, 'Now say why it is safe').click();
   await button(frame, /one after another/).click();
   await expect(frame).toContainText('They run at the same time');
-  await expect(explanation).toHaveAttribute('data-hidden');
+  await expect(explanation).not.toHaveAttribute('data-state', 'open');
   await axe('the question');
   await button(frame, /sees the change/).click();
-  await expect(explanation).not.toHaveAttribute('data-hidden');
+  await expect(explanation).toHaveAttribute('data-state', 'open');
   await button(frame, 'Attack by hand').click();
   await button(page, 'Back').click();
   await expect(getByPart(frame, 'headline')).toContainText('You win');

@@ -18,7 +18,7 @@ export const quiz = [
     question:
       'The request needs 300 ms to reach the service. The browser gives up after 200 ms, and doesn’t retry. How many times is the card charged?',
     pauseBefore: { type: 'timer fired', node: 'browser' },
-    section: 'Which errors can you trust?',
+    section: 'Only some errors prove that a call failed',
     isScale: true,
     hints: [
       'Count the requests that reach the service.',
@@ -72,7 +72,7 @@ export const quiz = [
       '  }',
       '}',
     ]),
-    section: 'Which errors can you trust?',
+    section: 'Only some errors prove that a call failed',
     hints: ['List everything that leads to line 8. In which of these cases has the bank paid?'],
     reason:
       'A remote call has three outcomes, so your data needs three states: succeeded, failed and unknown.',
@@ -101,7 +101,7 @@ export const quiz = [
       '09:00:04 #43 request sent',
       '09:00:09 #43 504 gateway timeout',
     ]),
-    section: 'Which errors can you trust?',
+    section: 'Only some errors prove that a call failed',
     hints: ['For each invoice, ask whether the request could have run before the error occurred.'],
     reason:
       'A call has certainly failed only if the request never left, or if the service itself says that it did nothing. Every other error is an unknown outcome.',
@@ -124,7 +124,7 @@ export const reserve = [
     question:
       'The service charges for every request. Its first reply is lost, and the browser asks once more after its timeout. How many times is the card charged?',
     pauseBefore: { type: 'delivered', kind: 'charge' },
-    section: 'Attack your fix',
+    section: 'A retry can repeat the work',
     isScale: true,
     hints: [
       'Count the requests that reach the service.',
@@ -171,7 +171,7 @@ export const reserve = [
     pauseBefore: { type: 'delivered', kind: 'charge' },
     node: 'browser',
     untilUs: 210 * ms,
-    section: 'Now you are the browser',
+    section: 'The caller can’t tell a lost request from a lost reply',
     hints: ['Look only at what the browser sees.', 'Any reply can get lost, whatever it says.'],
     reason:
       'Silence looks the same whether the card was charged or not. A timeout tells you nothing about what the service did.',

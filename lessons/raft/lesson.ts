@@ -35,7 +35,7 @@ export const quiz = [
     replaces: ['survivor'],
     question:
       'S1 leads term 1, and S2 follows it. S3 was cut off, and has reached a higher term without winning. Now the network is repaired. What does S1 do when it hears from S3?',
-    section: 'Can two servers wear a crown?',
+    section: 'An old leader steps down when it sees a higher term',
     hints: ['Every message carries its sender’s term. Compare the terms of S1 and S3.'],
     reason: 'Any higher term makes a leader step down, even if no server has won that term.',
     pauseBefore: returnOfS3,
@@ -103,7 +103,7 @@ export const quiz = [
     question:
       'Every server runs this code once a minute. `isLeader` returns the server’s own Raft role. Can two servers send the invoices at the same time?',
     exhibit: exhibit.code('invoices.ts', ['if (raft.isLeader()) {', '  await mailer.sendInvoices();', '}']),
-    section: 'Can two servers wear a crown?',
+    section: 'An old leader steps down when it sees a higher term',
     hints: ['When does a leader that is cut off learn that it has been replaced?'],
     reason:
       'Raft allows one leader per term, not one at a time. It protects what goes through a majority, and nothing else.',
@@ -133,7 +133,7 @@ export const reserve = [
       '# drawn again for each election',
       'election_timeout: { min: 1s, max: 2s }',
     ]),
-    section: 'How long should a follower wait?',
+    section: 'Timeouts decide how soon you get a leader',
     hints: ['Compare the timeouts with the time from a vote request to its answer.'],
     reason: 'Bad timing can keep Raft from electing a leader, but it can never give a term two leaders.',
     items: [

@@ -353,19 +353,3 @@ export const checkQuorum = picture.timeline({
     },
   ],
 });
-
-export const brokenRun = picture.timeline({
-  variant: crashVoter('memory', 2),
-  properties: ['election safety'],
-  lanes: ['S2', 'S1', 'S3'],
-  from: 4 * second,
-  until: 4450 * ms,
-  messages: { Vote: ({ from }) => (from === 'S1' ? 'vote' : null) },
-  bands: (facts) =>
-    getLeaderBands(facts)
-      .filter(({ row }) => row !== 'S1')
-      .map((band) => ({ ...band, text: 'leader', tone: 'harm' as const })),
-  verdict: () => ['Term 2 has two leaders.', 'S1 crashed, forgot its vote, and voted again.'],
-  caption: 'S1 keeps its vote only in memory.',
-  checks: [{ expect: [run.violates('election safety')] }],
-});

@@ -58,7 +58,7 @@ it.each(['clocks', 'later'])(
       new Set(['lesson.mdx', 'scenario.ts', 'lesson.ts', 'pictures.ts', 'puzzles.ts']),
     );
     expect(others?.filter((v) => v.verdict !== 'passed')).toEqual([]);
-    expect(others?.filter((v) => v.kind === 'picture')).toHaveLength(2);
+    expect(others?.filter((v) => v.kind === 'picture')).toHaveLength(1);
     expect(others?.filter((v) => v.kind === 'puzzle')).toHaveLength(2);
     expect([...new Set(others?.map((v) => v.lesson))]).toEqual([slug]);
   },

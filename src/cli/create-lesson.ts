@@ -1,5 +1,5 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { Command } from 'commander';
 import { recordPictureGolden } from '#/course/node/golden/picture-golden';
 import { recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
@@ -58,8 +58,8 @@ export async function createLesson(root: string, argv: readonly string[]): Promi
   // Solving the puzzles takes a while, and a running development server must see only the complete lesson.
   const draftRoot = join(root, '.cache/new-lesson');
   const folder = join(draftRoot, 'lessons', slug);
-  mkdirSync(join(folder, 'tests'), { recursive: true });
   for (const [name, text] of Object.entries(renderLessonFiles({ slug, title }))) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);
   }
   await recordPuzzles(draftRoot, slug);

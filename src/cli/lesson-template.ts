@@ -95,7 +95,7 @@ export const quiz = [
   ask.predict('how-many', 'WRITE a short name', variants.retried, {
     question: 'WRITE a situation that the puzzles didn’t show, then one question.',
     pauseBefore: { type: 'timer fired' },
-    section: 'WRITE a heading that states the problem',
+    section: 'WRITE the second idea',
     hints: ['WRITE where to look, in words that also fit the twin.'],
     reason: 'WRITE the rule that both runs show.',
     options: [
@@ -127,7 +127,7 @@ export const quiz = [
     variant: variants.replyLost,
     pauseBefore: { type: 'delivered', kind: 'charge' },
     node: 'browser',
-    section: 'The first puzzle',
+    section: 'WRITE the first idea',
     hints: ['WRITE where to look.'],
     reason: 'WRITE what that node can’t know.',
     items: [
@@ -138,7 +138,7 @@ export const quiz = [
   ask.transfer('at-work', 'WRITE a short name', {
     question: 'WRITE a situation from work that the lesson didn’t show, then one question.',
     exhibit: exhibit.code('WRITE a file name', ['WRITE about ten lines of code to review']),
-    section: 'WRITE a heading that states the problem',
+    section: 'WRITE the second idea',
     hints: ['WRITE where to look.'],
     reason: 'WRITE the rule that the answer shows.',
     options: [
@@ -219,15 +219,6 @@ export const mainIdea = picture.timeline({
     { at: { isRequestLost: true }, expect: [run.hasFacts({ response: 'timeout', charges: 0 })] },
   ],
 });
-
-// For the recap. If you have the bug and its fix as code, show those two snippets there instead.
-export const brokenRun = picture.timeline({
-  variant: variants.retried,
-  lanes: ['browser', 'payment'],
-  verdict: () => ['WRITE the harm.', 'WRITE its cause.'],
-  caption: 'WRITE which design this run has.',
-  checks: [{ expect: [run.hasFacts({ charges: 2 })] }],
-});
 `;
 
 const ORACLE_SOURCE = `import type { Reasons } from '#/course/results/check-reason.fixture';
@@ -286,9 +277,11 @@ WRITE who is on the stage and what they want, in at most 30 words.
 
 </Opening>
 
-<Explanation of="${slug}-1">
+<Explanation of="${slug}-1" question="WRITE the question that the explanation answers">
 
-WRITE the solution and what it shows, for a reader who hasn’t played. This is called <Term>WRITE a word that this lesson introduces</Term>.
+## WRITE the first idea
+
+WRITE what all winning runs share, for a reader who hasn’t played. This is called <Term>WRITE a word that this lesson introduces</Term>.
 
 <Picture name="mainIdea" />
 
@@ -296,17 +289,33 @@ WRITE the question that follows from it.
 
 </Explanation>
 
-## WRITE a heading that states the problem
+<SetUp title="WRITE the problem, not its answer">
 
 WRITE the one thing that is new in the next puzzle.
 
+</SetUp>
+
 <Puzzle id="${slug}-2" />
 
-<Explanation of="${slug}-2">
+<Explanation of="${slug}-2" question="WRITE the question that the explanation answers">
 
-WRITE the solution, and the rule that it shows.
+## WRITE the second idea
+
+WRITE what all winning runs share, and what follows from it.
 
 <Still caption="WRITE what to see in the solution’s last frame." />
+
+<Statement kind="Rule" name="WRITE a word that this lesson introduces">
+
+WRITE the definition, theorem, algorithm or rule, without the people of your story.
+
+<Conditions title="WRITE what the list is">
+
+- WRITE a condition without which the statement is false.
+
+</Conditions>
+
+</Statement>
 
 </Explanation>
 
@@ -322,15 +331,11 @@ WRITE what happened to a real system. Cite the source below.
 
 <Recap>
 
-WRITE where readers may find this bug in their own systems.
+WRITE where readers may find this bug, in at most two sentences.
 
-<Picture name="brokenRun" />
+<Snippet file="broken.txt" kind="bug" title="WRITE what goes wrong" />
 
-<Rule title="WRITE the fix in a few words">
-
-WRITE what to do, and how that changes the run.
-
-</Rule>
+<Snippet file="fixed.txt" kind="fix" title="WRITE the fix in a few words" />
 
 </Recap>
 
@@ -354,5 +359,7 @@ export const renderLessonFiles = (lesson: LessonTemplateOptions): Readonly<Recor
   'lesson.ts': LESSON_SOURCE,
   'puzzles.ts': renderPuzzles(lesson),
   'pictures.ts': PICTURES_SOURCE,
+  'production/broken.txt': 'WRITE the bug as pseudocode, or replace this file with tested code.\n',
+  'production/fixed.txt': 'WRITE the fix in the same way.\n',
   'tests/oracle.fixture.ts': ORACLE_SOURCE,
 });

@@ -53,7 +53,7 @@ it.each<[string, Changes]>([
   ['with <Explanation of="second">', edit('of="second"', 'of="first"')],
   ['must follow its own puzzle', edit('<Puzzle id="second" />', '')],
   ['in a <Picture> or <Still>', edit('<Picture name="a" />', 'Text.')],
-  ['before the next ## heading', edit('<Picture', '## Why\n\n<Picture')],
+  ['needs a <Statement>', edit('<Picture', '## Why\n\n<Picture')],
   ['move <Still> into', edit('<Recap />', '<Still caption="A" />')],
   ["no trial 'Cut'", edit('Crash', 'Cut')],
   ['a brief has no still', { puzzles: [first, { ...second, kind: 'brief' }] }],
@@ -61,6 +61,35 @@ it.each<[string, Changes]>([
   ['plays on the stage', { data: { quiz: [{}, {}] } }],
 ])('reports “%s”', async (message, changes) => {
   expect(await verify(changes)).toMatchObject([
+    { verdict: 'failed', detail: expect.stringContaining(message) },
+  ]);
+});
+
+const STATEMENT = '<Statement>\n\nIt holds.\n\n<Conditions title="If" />\n\n</Statement>';
+const SET_UP = '<SetUp title="Pay twice" />';
+const PAGE_WITH_STATEMENT = PAGE.replaceAll(/(<Explanation of="\w+")>/g, '$1 question="Why?">\n\n## An idea')
+  .replace('<Puzzle', `${STATEMENT}\n\n${SET_UP}\n\n<Puzzle`)
+  .replace('<Recap />', '<Recap>\n\nLook for `a.b`. It takes 1.5 s.\n\n</Recap>');
+
+it('accepts an article with a statement', async () => {
+  expect(await verify({ page: PAGE_WITH_STATEMENT })).toMatchObject([{ verdict: 'passed' }]);
+});
+
+it.each([
+  ['only one <Statement>', STATEMENT, `${STATEMENT}\n\n${STATEMENT}`],
+  ['<Statement> before the quiz', '<Quiz />', `<Quiz />\n\n${STATEMENT}`],
+  ['its <Conditions>', '<Conditions title="If" />', ''],
+  ['give <Conditions> a title', ' title="If"', ''],
+  ['give <SetUp> a title', ' title="Pay twice"', ''],
+  ['a <SetUp> before this puzzle', SET_UP, '## Pay twice'],
+  ['follow this set-up', '<Quiz />', `${SET_UP}\n\n<Quiz />`],
+  ['the question that it answers', ' question="Why?"', ''],
+  ['start this explanation with a ## heading', '## An idea', 'Text.\n\n## An idea'],
+  ['give it no other', '## An idea', '## An idea\n\n## Another'],
+  ['at most 2 sentences', 'Look for', 'Why? Look for'],
+  ['the place of <Rule>', '</Recap>', '<Rule />\n\n</Recap>'],
+])('reports “%s” in an article with a statement', async (message, from, to) => {
+  expect(await verify({ page: PAGE_WITH_STATEMENT.replace(from, to) })).toMatchObject([
     { verdict: 'failed', detail: expect.stringContaining(message) },
   ]);
 });

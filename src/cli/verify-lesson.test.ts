@@ -5,14 +5,14 @@ it('finds each component, its attributes and its line', async () => {
   const page =
     '---\ntitle: T\n---\n\n<Pitfalls title="A">\n\nThe <Term name="response">reply</Term>.\n\n</Pitfalls>\n\n`<Quiz />`\n';
   expect((await parseOutline(page)).components).toEqual([
-    { component: 'Pitfalls', attributes: { title: 'A' }, line: 5, text: 'The reply.', hasHeading: false },
+    { component: 'Pitfalls', attributes: { title: 'A' }, line: 5, text: 'The reply.', headingIndexes: [] },
     {
       component: 'Term',
       parent: 'Pitfalls',
       attributes: { name: 'response' },
       line: 7,
       text: 'reply',
-      hasHeading: false,
+      headingIndexes: [],
     },
   ]);
 });
@@ -20,6 +20,11 @@ it('finds each component, its attributes and its line', async () => {
 it('lists the second-level headings as plain text', async () => {
   const { sections } = await parseOutline('## Use `fsync` *first*\n\n### Details\n\n## Then reply\n');
   expect(sections).toEqual(['Use fsync first', 'Then reply']);
+});
+
+it('counts a set-up’s title and an explanation’s heading as sections', async () => {
+  const page = '<SetUp title="Pay">\n\nA\n\n</SetUp>\n\n<Explanation>\n\n## Why\n\n</Explanation>\n\n## Quiz';
+  expect((await parseOutline(page)).sections).toEqual(['Pay', 'Why', 'Quiz']);
 });
 
 it.each([

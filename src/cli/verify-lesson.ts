@@ -84,10 +84,9 @@ export async function parseOutline(mdx: string, file = 'lesson.mdx'): Promise<Pa
   const processor = createProcessor({ remarkPlugins: [frontmatter.default, gfm.default] });
   try {
     const root = processor.parse(mdx) as MdxNode;
-    const headings = (root.children ?? []).filter(isSectionHeading);
     return {
       components: collectComponents(root),
-      sections: headings.map(getText),
+      sections: listSections(root),
     };
   } catch (error) {
     // The error for an unclosed tag has its position in the message. Other errors have a `line`.
@@ -100,6 +99,13 @@ const isSectionHeading = ({ type, depth }: MdxNode): boolean => type === 'headin
 
 const getText = ({ value = '', children = [] }: MdxNode): string => value + children.map(getText).join('');
 
+/** Lists the second-level headings, also those of explanations, and the titles of set-ups. */
+function listSections(node: MdxNode): string[] {
+  if (isSectionHeading(node)) return [getText(node)];
+  if (node.name === 'SetUp') return [String(node.attributes?.find(({ name }) => name === 'title')?.value)];
+  return (node.children ?? []).flatMap(listSections);
+}
+
 function collectComponents(node: MdxNode, parent?: string): readonly ComponentUsage[] {
   const component = node.type.startsWith('mdxJsx') ? node.name?.match(/^[A-Z].*/)?.[0] : undefined;
   const { children = [] } = node;
@@ -110,9 +116,9 @@ function collectComponents(node: MdxNode, parent?: string): readonly ComponentUs
   );
   const line = node.position?.start.line ?? 1;
   const text = children.map(getText).join(' ');
-  const hasHeading = children.some(isSectionHeading);
+  const headingIndexes = children.flatMap((child, i) => (isSectionHeading(child) ? i : []));
   return [
-    { component, parent, attributes: Object.fromEntries(attributes), line, text, hasHeading },
+    { component, parent, attributes: Object.fromEntries(attributes), line, text, headingIndexes },
     ...nested,
   ];
 }

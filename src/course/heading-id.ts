@@ -8,7 +8,7 @@ export function getHeadingId(text: string): string {
     .replace(/[\s-]+/g, '-');
 }
 
-/** Stands for the heading that the explanation of a lesson's first puzzle doesn't have. */
+/** Stands for the title that the set-up of a lesson's first puzzle doesn't have. */
 export const OPENING_SECTION = 'The first puzzle';
 
 /** Returns the HTML id of a puzzle in its lesson's article. */
@@ -16,3 +16,9 @@ export const getPuzzleAnchor = (id: string): string => `puzzle-${id}`;
 
 /** Returns the HTML id of a puzzle's explanation. */
 export const getExplanationAnchor = (id: string): string => `explanation-${id}`;
+
+/** The HTML id of a lesson's boxed statement. */
+export const STATEMENT_ANCHOR = 'the-statement';
+
+/** The heading of the code that ends a lesson's recap. */
+export const BUG_AND_FIX_HEADING = 'The bug and its fix';

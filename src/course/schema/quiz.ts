@@ -63,7 +63,7 @@ const questionFields = {
   /** A short name for lists and screen readers that doesn't reveal the answer: "A lost reply". */
   name: name.check(z.refine((text) => text.split(' ').length <= 8, 'must have at most 8 words')),
   question: shortText,
-  /** The exact text of the `##` heading in `lesson.mdx` whose section explains the answer. */
+  /** The exact text of the `##` heading in `lesson.mdx` whose section explains the answer, usually that of an `<Explanation>`. */
   section: shortText,
   /** Up to three hints: where to look, the principle, and a worked step. */
   hints: z.array(shortText).check(z.minLength(1), z.maxLength(3)),

@@ -7,6 +7,6 @@ export interface ComponentUsage {
   readonly line: number;
   /** The text inside it, without markup. */
   readonly text?: string;
-  /** True if a second-level heading is directly inside it. */
-  readonly hasHeading?: boolean;
+  /** The positions of second-level headings among its direct children, from 0. */
+  readonly headingIndexes?: readonly number[];
 }

@@ -1,7 +1,13 @@
 /** Checks links in Markdown and MDX. External links are not fetched, because tests use no network. */
 
 import { posix } from 'node:path';
-import { getExplanationAnchor, getPuzzleAnchor } from '../../course/heading-id';
+import {
+  BUG_AND_FIX_HEADING,
+  getExplanationAnchor,
+  getHeadingId,
+  getPuzzleAnchor,
+  STATEMENT_ANCHOR,
+} from '../../course/heading-id';
 import { listPlacedIds } from '../../course/puzzles/placed-puzzles';
 import { PAGE_PATHS } from '../../web/router/route';
 import {
@@ -24,7 +30,11 @@ const LINK_PATTERNS = [
 ];
 
 /** The ids that a lesson's components add to its page. */
-const COMPONENT_IDS = { Recap: 'what-to-remember', InProduction: 'in-production' };
+const COMPONENT_IDS = {
+  Statement: [STATEMENT_ANCHOR],
+  Recap: ['what-to-remember', getHeadingId(BUG_AND_FIX_HEADING)],
+  InProduction: ['in-production'],
+};
 
 function slugify(heading: string): string {
   return heading
@@ -38,8 +48,9 @@ function slugify(heading: string): string {
 function findAnchors(markdown: string): Set<string> {
   const prose = blankCodeFences(markdown);
   const anchors = new Set<string>();
-  for (const [component, id] of Object.entries(COMPONENT_IDS))
-    if (prose.includes(`<${component}`)) anchors.add(id);
+  for (const [component, ids] of Object.entries(COMPONENT_IDS))
+    if (prose.includes(`<${component}`)) for (const id of ids) anchors.add(id);
+  for (const [, title = ''] of prose.matchAll(/<SetUp title="([^"]+)"/g)) anchors.add(getHeadingId(title));
   for (const [, heading = ''] of prose.matchAll(/^#{1,6}\s+(.+?)\s*#*$/gm)) {
     const slug = slugify(heading);
     let anchor = slug;
@@ -120,6 +131,7 @@ export const linkRule: Rule = {
       'lessons/a/lesson.mdx',
       '<Puzzle id="b" /> [Play](#puzzle-b), [read](#explanation-b).',
     ),
+    example('a set-up', 'lessons/a/lesson.mdx', '<SetUp title="Pay twice"> [Play](#pay-twice).'),
     example('a lesson', 'lessons/a/lesson.mdx', 'Again: [the start](/learn/a/).'),
   ],
 };

@@ -47,3 +47,21 @@ it('leads to a puzzle or into its explanation, and to the heading after that', (
     ['After.', undefined],
   ]);
 });
+
+it('gives a statement its own place, and returns to the explanation after it', () => {
+  const page = [
+    '<Explanation of="pay">',
+    '## Why',
+    '<Statement kind="Rule" name="Retry">',
+    'Ask again.',
+    '</Statement>',
+    'So it goes on.',
+    '</Explanation>',
+    '<SetUp title="Pay twice" />',
+  ].join('\n\n');
+  expect(splitPage(page, () => []).slice(1)).toEqual([
+    { section: 'Rule: Retry', anchor: 'the-statement', text: 'Ask again.' },
+    { section: 'Why', anchor: 'explanation-pay', text: 'So it goes on.' },
+    { section: 'Pay twice', text: 'Pay twice' },
+  ]);
+});

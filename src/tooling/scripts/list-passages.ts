@@ -8,7 +8,7 @@ import { flatGroup } from 'd3-array';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkGfm from 'remark-gfm';
 import { importFromTools } from '#/cli/import-from-tools';
-import { getExplanationAnchor, getHeadingId, getPuzzleAnchor } from '#/course/heading-id';
+import { getExplanationAnchor, getHeadingId, getPuzzleAnchor, STATEMENT_ANCHOR } from '#/course/heading-id';
 import { readCourse } from '#/course/node/read-course';
 import { readPuzzles } from '#/course/node/read-puzzles';
 import type { Section } from '#/course/passage';
@@ -46,12 +46,13 @@ const getAttribute = ({ attributes }: Node, name: string): string =>
 
 interface PagePassage {
   readonly section: string;
-  /** The id of the puzzle's box or explanation that it is in, if any. */
+  /** The id of the puzzle's box, explanation or statement that it is in, if any. */
   readonly anchor?: string | undefined;
   readonly text: string;
 }
 
 function findAnchor(node: Node): string | undefined {
+  if (node.name === 'Statement') return STATEMENT_ANCHOR;
   if (node.name === 'Explanation') return getExplanationAnchor(getAttribute(node, 'of'));
   return node.name === 'Puzzle' ? getPuzzleAnchor(getAttribute(node, 'id')) : undefined;
 }
@@ -84,8 +85,18 @@ export function splitPage(
       );
       return;
     }
+    if (name === 'Statement') {
+      const outerSection = section;
+      section = `${getAttribute(node, 'kind')}: ${getAttribute(node, 'name')}`;
+      for (const child of children) visit(child, anchor);
+      section = outerSection;
+      return;
+    }
     if (name) {
-      section = name === 'Pitfalls' ? getAttribute(node, 'title') : (COMPONENT_HEADINGS[name] ?? section);
+      section =
+        name === 'Pitfalls' || name === 'SetUp'
+          ? getAttribute(node, 'title')
+          : (COMPONENT_HEADINGS[name] ?? section);
       for (const text of [
         getAttribute(node, 'title'),
         getAttribute(node, 'caption'),

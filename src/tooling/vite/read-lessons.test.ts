@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { dataFiles, parseFrontMatter, readLessons } from './read-lessons';
+import { dataFiles, parseFrontMatter, parseStatementTitle, readLessons } from './read-lessons';
 
 const validLines = [
   'title: T',
@@ -108,5 +108,22 @@ describe('readLessons', () => {
     writeLesson('a', 'lesson.ts');
     writeCourse('a');
     expect(() => readLessons(root)).toThrow('lessons/a has no lesson.ts');
+  });
+});
+
+describe('parseStatementTitle', () => {
+  const parse = (source: string) => parseStatementTitle(source, 'f', [{ term: 'timeout', means: '', also: [] }]);
+
+  it('returns the kind and the name, or nothing for a page without a statement', () => {
+    expect(parse('A\n\n<Statement kind="Rule" name="Timeout">')).toEqual({ kind: 'Rule', name: 'Timeout' });
+    expect(parse('A')).toBeUndefined();
+  });
+
+  it.each([
+    ['<Statement kind="Law" name="Timeout">', 'one of these kinds'],
+    ['<Statement name="Timeout">', 'write <Statement kind'],
+    ['<Statement kind="Rule" name="Retry">', 'add "Retry" to the terms'],
+  ])('rejects %s', (source, message) => {
+    expect(() => parse(source)).toThrow(message);
   });
 });

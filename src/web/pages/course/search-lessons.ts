@@ -50,8 +50,8 @@ function toPhraseEntry(passage: Passage, searchedText: string, boost: number): E
 }
 
 function listLessonEntries({ slug, term, title, symptoms }: SearchableLesson): Entry[] {
-  const toEntry = (searchedText: string, boost: number, text: string) =>
-    toPhraseEntry({ slug, path: `/learn/${slug}/`, section: '', text }, searchedText, boost);
+  const toEntry = (searchedText: string, boost: number, text: string, path = `/learn/${slug}/`) =>
+    toPhraseEntry({ slug, path, section: '', text }, searchedText, boost);
   return [
     toEntry(term, BOOSTS.name, ''),
     toEntry(title, BOOSTS.title, ''),
@@ -60,7 +60,7 @@ function listLessonEntries({ slug, term, title, symptoms }: SearchableLesson): E
       .filter(({ lesson }) => lesson.slug === slug)
       .flatMap((entry) =>
         [entry.term, ...entry.also].map((name) => ({
-          ...toEntry(name, BOOSTS.symptom, `Explains “${name}”`),
+          ...toEntry(name, BOOSTS.symptom, `Explains “${name}”`, entry.path),
           term: entry,
         })),
       ),

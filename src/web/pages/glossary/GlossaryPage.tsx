@@ -84,7 +84,7 @@ function formatMatchCount(count: number): string {
 }
 
 function Entry({
-  entry: { id, term, means, also, lesson },
+  entry: { id, term, means, also, lesson, statementKind, path },
   isTarget,
 }: {
   entry: GlossaryEntry;
@@ -96,7 +96,9 @@ function Entry({
       <dd>{means}</dd>
       {also.length > 0 && <dd className={styles.synonyms}>{`Also: ${also.join(', ')}`}</dd>}
       <dd className={styles.lesson}>
-        <Link to={`/learn/${lesson.slug}/`}>{`Taught in “${lesson.topic}”`}</Link>
+        <Link
+          to={path}
+        >{`${statementKind ? `The full ${statementKind.toLowerCase()}` : 'Taught'} in “${lesson.topic}”`}</Link>
       </dd>
     </div>
   );

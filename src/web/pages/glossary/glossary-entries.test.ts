@@ -12,6 +12,12 @@ it('has an entry for every term, with the lesson that defines it', () => {
   });
 });
 
+it('leads to a lesson’s statement only from the term that it states', () => {
+  const getPath = (id: string) => glossaryEntries.find((entry) => entry.id === id)?.path;
+  expect(getPath('fencing-token')).toBe('/learn/split-brain/#the-statement');
+  expect(getPath('lease')).toBe('/learn/split-brain/');
+});
+
 it('gives each entry and letter an anchor that nothing else on the page has', () => {
   const shellIds = ['root', 'main', 'menu'];
   const ids = [...shellIds, ...[...glossaryEntries, ...groupByLetter(glossaryEntries)].map(({ id }) => id)];

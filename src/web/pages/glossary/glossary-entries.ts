@@ -1,6 +1,7 @@
 /** The glossary: the terms of all lessons in alphabetical order. */
 import { lessons } from 'virtual:lesson-search';
-import { getHeadingId } from '#/course/heading-id';
+import { getHeadingId, STATEMENT_ANCHOR } from '#/course/heading-id';
+import type { StatementTitle } from '#/course/statement';
 
 export interface GlossaryEntry {
   /** The entry's anchor on the glossary page. */
@@ -11,11 +12,20 @@ export interface GlossaryEntry {
   also: readonly string[];
   /** The lesson that defines the term. */
   lesson: { slug: string; topic: string };
+  /** The kind of that lesson's statement, if it states this term. */
+  statementKind: StatementTitle['kind'] | undefined;
+  /** Where the term is taught, from the site's root: that statement, or else the lesson. */
+  path: string;
 }
 
 export const glossaryEntries: readonly GlossaryEntry[] = lessons
-  .flatMap(({ slug, term: topic, terms }) =>
-    terms.map((entry) => ({ ...entry, id: getHeadingId(entry.term), lesson: { slug, topic } })),
+  .flatMap(({ slug, term: topic, terms, statement }) =>
+    terms.map((entry) => {
+      const id = getHeadingId(entry.term);
+      const statementKind = statement && getHeadingId(statement.name) === id ? statement.kind : undefined;
+      const path = `/learn/${slug}/${statementKind ? `#${STATEMENT_ANCHOR}` : ''}`;
+      return { ...entry, id, lesson: { slug, topic }, statementKind, path };
+    }),
   )
   // Not `localeCompare`, whose order may differ between the build and the browser.
   .sort((a, b) => (a.id < b.id ? -1 : 1));

@@ -43,33 +43,63 @@ const docs: ComponentDocs = {
     example:
       '<Opening puzzle="lose-the-receipt">\n\nNora pays $10 for a pizza, and gets a receipt.\n\n</Opening>',
   },
+  SetUp: {
+    description:
+      'Starts the section of each puzzle but the first. Its title is small, because the large headings are for ideas.',
+    reads: [],
+    props: {
+      title: 'The problem, without its answer. A link or a question’s `section` can name it, like a heading.',
+      children: 'What is new in this puzzle. Describe the system, not the controls.',
+    },
+    example: '<SetUp title="Attack your fix">\n\nThe browser now asks again after a timeout.\n\n</SetUp>',
+  },
   Puzzle: {
     description:
-      'A puzzle, after the heading and the text that set it up. Place each puzzle once: the required ones before the quiz, and optional ones after the recap. This order is also theirs in every list. Link to one with `#puzzle-<id>`.',
+      'A puzzle, after its `<SetUp>`. Place each puzzle once: the required ones before the quiz, and optional ones after the recap. This order is also theirs in every list. Link to one with `#puzzle-<id>`.',
     reads: [],
     props: { id: 'The id of a puzzle in `puzzles.ts`.' },
     example: '<Puzzle id="pay-twice" />',
   },
   Explanation: {
     description:
-      'Follows a puzzle. It states the solution, names what happened and raises the next question, also for a reader who hasn’t played. It is hidden until a win or Show me, or until the reader asks for it or scrolls on. Link to it with `#explanation-<id>`.',
+      'Follows a puzzle. It opens with what all winning runs share, and names the idea, also for a reader who hasn’t played. It is covered until a win or Show me, or until the reader asks for it or scrolls on. Link to it with `#explanation-<id>`.',
     reads: [],
     props: {
       of: 'The id of the puzzle before it.',
-      children: 'The text, with a `<Picture>` or `<Still>` of its conclusion, and without `##` headings.',
+      question: 'The question that it answers. It stands on the cover, so it must give nothing away.',
+      children:
+        'One `##` heading that states the idea, and then the text, with a `<Picture>` or `<Still>` of its conclusion.',
     },
     example:
-      '<Explanation of="pay-twice">\n\nHold the receipt back, and the browser asks again.\n\n<Picture name="retry" />\n\n</Explanation>',
+      '<Explanation of="pay-twice" question="Can a retry do harm?">\n\n## A retry can repeat the work\n\nTo the service, a retry is a second request.\n\n<Picture name="retry" />\n\n</Explanation>',
   },
   Still: {
     description:
-      'Inside an `<Explanation>`: the computed last frame of that puzzle’s solution, with its outcome. A Defend shows its winning design in the first trial that needed a fix, or in both of two worlds. A dilemma shows each trial with the first design that fails it. A still has no chart, and a brief has no still.',
+      'Inside an `<Explanation>`: the computed last frame of that puzzle’s solution, with its outcome. A Defend shows its winning design in the first trial that needed a fix, or in both of two worlds. A dilemma shows each trial with the first design that fails it. A still has no chart, and a brief has no still. A learner who has just seen the puzzle’s end may not get it, so the text must not depend on it.',
     reads: [],
     props: {
       caption: 'One sentence that says what to see in it.',
       trial: 'Optional. The title of the only trial of a Defend to show.',
     },
     example: '<Still caption="The retry replaces the lost request." trial="Request lost" />',
+  },
+  Statement: {
+    description:
+      'The lesson’s one box: its definition, theorem, algorithm or rule, without the story’s people. Place it before the quiz, usually in the explanation that arrives at it, and check all your advice against it. The header, the search and the glossary link to it as `#the-statement`. Write the tag on one line, with `kind` first. A lesson that has none yet keeps `##` headings in place of `<SetUp>`, and its explanations have no heading or question.',
+    reads: [],
+    props: {
+      kind: '`Definition`, `Theorem`, `Algorithm` or `Rule`.',
+      name: 'Its textbook name, which must be one of the lesson’s `terms`. Case is ignored.',
+      children: 'The statement, and then its `<Conditions>`.',
+    },
+    example:
+      '<Statement kind="Rule" name="Fencing token">\n\nThe storage refuses a token below its highest.\n\n<Conditions title="This works only if">\n\n- tokens never go back.\n\n</Conditions>\n\n</Statement>',
+  },
+  Conditions: {
+    description: 'Ends the `<Statement>`: when it holds, and what its words mean.',
+    reads: [],
+    props: { title: 'What the list is.', children: 'A list.' },
+    example: '<Conditions title="This works only if">\n\n- tokens never go back.\n\n</Conditions>',
   },
   Term: {
     description:
@@ -116,7 +146,7 @@ const docs: ComponentDocs = {
       children:
         'A few sentences, Snippets, Settings and a Symptom. If the recap’s fix ran on real servers, the build adds the result after the first paragraph.',
     },
-    example: '<InProduction>\n\n[The fix](#what-to-remember) needs a unique index.\n\n</InProduction>',
+    example: '<InProduction>\n\n[The fix](#the-bug-and-its-fix) needs a unique index.\n\n</InProduction>',
   },
   Snippet: {
     description:
@@ -166,18 +196,17 @@ const docs: ComponentDocs = {
   },
   Recap: {
     description:
-      'The lesson’s ending, directly after the Quiz: whether the lesson is finished, its takeaways, the bug beside its fix, and the next lesson. Every lesson needs one. Like an explanation, it is hidden until the quiz is done, or the reader asks for it or scrolls on. It ends the main path: later sections are optional, don’t count as reading time, and can’t be a question’s `section`. They link to its code as `#what-to-remember`, and don’t repeat it.',
+      'The lesson’s ending, after the Quiz: whether the lesson is finished, its takeaways, the next lesson, and then the bug beside its fix. Every lesson needs one. Like an explanation, it is hidden until the quiz is done, or the reader asks for it or scrolls on. It ends the main path: later sections are optional, don’t count as reading time, and can’t be a question’s `section`. They link to its code as `#the-bug-and-its-fix`, and don’t repeat it.',
     reads: ['quiz'],
     props: {
-      children:
-        'A line that says where to look for the bug. Then a bug Snippet and its fix, or, without a short pair, a Picture of the broken run and a Rule.',
+      children: 'At most two sentences that say where to look for the bug. Then a bug Snippet and its fix.',
     },
     example:
       '<Recap>\n\nLook for code that treats a timeout as a failure.\n\n<Snippet file="broken.ts" kind="bug" title="Two outcomes" />\n\n<Snippet file="fixed.ts" kind="fix" title="Three outcomes" />\n\n</Recap>',
   },
   Rule: {
     description:
-      'A fix in words, beside the Recap’s picture of the broken run. Give that picture no controls.',
+      'Only in lessons that have no `<Statement>` yet: a fix in words, beside the Recap’s picture of the broken run.',
     reads: [],
     props: { title: 'The rule, in a few words.', children: 'What to do, and how that changes the run.' },
     example: '<Rule title="Save the vote first">\n\nS1 then finds its vote after the restart.\n\n</Rule>',
@@ -201,7 +230,7 @@ export function formatComponentReference(components: readonly ComponentDoc[] = c
   const preamble = [
     '# Lesson components',
     'Generated from `src/web/pages/lesson/component-reference.ts`. A test fails if this file is out of date; regenerate it with `npx vitest run src/web/pages/lesson/component-reference -u`.',
-    'A `lesson.mdx` file consists of prose and these components, and has no imports. Headings, lists, tables, code and links are plain Markdown. A page starts with the Opening and its Explanation. Each further section is a heading, a set-up, a Puzzle and its Explanation. Then come the Quiz, the Recap and the optional reading. [Adding a lesson](../src/README.md#adding-a-lesson) has an example.',
+    'A `lesson.mdx` file consists of prose and these components, and has no imports. Headings, lists, tables, code and links are plain Markdown. A page starts with the Opening and its Explanation. Each further section is a SetUp, a Puzzle and its Explanation, or a heading and its text. Then come the Quiz, the Recap and the optional reading. [Adding a lesson](../src/README.md#adding-a-lesson) has an example.',
   ];
   const sections = components.map(({ name, description, reads, props, example }) =>
     [

@@ -2,6 +2,7 @@
 import type { ComponentType } from 'react';
 import type { ComputedPicture } from '#/course/pictures/computed-picture';
 import type { LessonData } from '#/course/schema/lesson';
+import type { StatementTitle } from '#/course/statement';
 
 export interface LessonModule {
   /** The compiled MDX page. */
@@ -47,6 +48,8 @@ export interface ListedLesson {
   /** The teaser shown at the end of the previous lesson. */
   teaser: string;
   minutes: LessonMinutes;
+  /** The header links to the lesson's `<Statement>` under this name. */
+  statementKind?: StatementTitle['kind'] | undefined;
 }
 
 /** The front matter that search and the glossary use. It loads on demand. */
@@ -54,4 +57,5 @@ export interface SearchableLesson extends Pick<ListedLesson, 'slug' | 'number' |
   symptoms: string[];
   /** The glossary entries: a term, its definition and its synonyms. */
   terms: { term: string; means: string; also: string[] }[];
+  statement?: StatementTitle | undefined;
 }

@@ -192,7 +192,7 @@ describe('Quiz', () => {
       questions: { 'refund-handler': { responses: ['longer', 'unknown'], hints: 1, isFinished: true } },
       firstAnswers: { 'refund-handler': { isCorrect: false, hints: 1 } },
     });
-    expect(getPart('feedback').querySelector('a')?.hash).toBe('#which-errors-can-you-trust');
+    expect(getPart('feedback').querySelector('a')?.hash).toBe('#only-some-errors-prove-that-a-call-failed');
     press('Next question');
     expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Step 3 of 3/);
   });

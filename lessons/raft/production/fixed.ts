@@ -1,0 +1,24 @@
+type State = {
+  term: number;
+  votedFor: string | null;
+};
+type Server = {
+  state: State;
+  disk: { writeAndSync(state: State): void };
+};
+// ---cut---
+// At startup, state is read from the disk.
+export function onRequestVote(
+  { state, disk }: Server,
+  term: number,
+  candidate: string,
+) {
+  if (term > state.term) {
+    state.term = term;
+    state.votedFor = null;
+  }
+  if (term < state.term) return false;
+  state.votedFor ??= candidate;
+  disk.writeAndSync(state);
+  return state.votedFor === candidate;
+}
