@@ -32,7 +32,9 @@ test('a review follows a miss with an unseen question, links to its section, and
   await page.reload();
   await expect(page.getByRole('heading', { name: '0 of 1 right' })).toBeVisible();
   await page.getByRole('link', { name: 'Only some errors prove that a call failed' }).click();
-  await expect(page.getByRole('heading', { name: 'Only some errors prove that a call failed' })).toBeInViewport();
+  await expect(
+    page.getByRole('heading', { name: 'Only some errors prove that a call failed' }),
+  ).toBeInViewport();
   await page.goBack();
   await expect(page.getByRole('heading', { name: '2 questions to review' })).toBeVisible();
 });
@@ -48,7 +50,9 @@ test('the final test fits a phone, survives a reload, and names the section to r
   await expect(page.locator('[data-part=headline]')).toContainText('Not quite');
   await button(page, 'Stop').click();
   await expect(page.getByRole('heading', { name: 'Your results so far' })).toBeFocused();
-  await expect(page.getByRole('region', { name: 'Worth another look' })).toContainText('A retry can repeat the work');
+  await expect(page.getByRole('region', { name: 'Worth another look' })).toContainText(
+    'A retry can repeat the work',
+  );
   await button(page, 'Continue the test').click();
   await expect(
     page.getByRole('heading', { name: `Test: 1 of ${core.length - 1 + finalBreaks.length}` }),

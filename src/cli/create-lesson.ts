@@ -71,7 +71,7 @@ export async function createLesson(root: string, argv: readonly string[]): Promi
 
 async function recordPictures(root: string, slug: string): Promise<void> {
   const lesson = await loadLesson(root, slug, []);
-  recordPictureGolden(root, slug, await verifyRawLesson(lesson, ['picture']));
+  recordPictureGolden(root, slug, await verifyRawLesson(lesson, ['picture', 'quiz']));
 }
 
 async function recordPuzzles(root: string, slug: string): Promise<void> {

@@ -142,7 +142,10 @@ function verifyContent(
     ),
     ...data.claims.map((claim) => verifyItem('claim', claim.id, () => verifyClaim(getRunner(claim), claim))),
     ...[...data.quiz, ...(data.reserve ?? [])].map((question) =>
-      verifyItem('quiz', question.id, () => verifyQuestion(getRunner(question), question, allVariants)),
+      verifyItem('quiz', question.id, () => ({
+        ...verifyQuestion(getRunner(question), question, allVariants),
+        question,
+      })),
     ),
   ].filter((result) => result !== null && result !== undefined);
 }

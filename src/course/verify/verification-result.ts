@@ -1,6 +1,7 @@
 /** The results of lesson verification. */
 
 import type { ComputedPicture } from '#/course/pictures/computed-picture';
+import type { Question } from '#/course/schema/quiz';
 
 export type VerificationStatus = 'passed' | 'failed' | 'unknown';
 
@@ -28,6 +29,8 @@ export interface ItemResult {
   readonly detail: string;
   /** The computed picture, which the build puts on the page. */
   readonly picture?: ComputedPicture | undefined;
+  /** The question of a `quiz` item, which the golden file pins. */
+  readonly question?: Question | undefined;
 }
 
 /** The result of verifying one item of a lesson, such as a claim or a question. */

@@ -112,7 +112,8 @@ describe('readLessons', () => {
 });
 
 describe('parseStatementTitle', () => {
-  const parse = (source: string) => parseStatementTitle(source, 'f', [{ term: 'timeout', means: '', also: [] }]);
+  const parse = (source: string) =>
+    parseStatementTitle(source, 'f', [{ term: 'timeout', means: '', also: [] }]);
 
   it('returns the kind and the name, or nothing for a page without a statement', () => {
     expect(parse('A\n\n<Statement kind="Rule" name="Timeout">')).toEqual({ kind: 'Rule', name: 'Timeout' });

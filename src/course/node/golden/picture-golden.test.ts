@@ -51,3 +51,28 @@ it.each([
 ])('fails for %s', (_change, lesson, verdicts) => {
   expect(verifyPictureGolden(root, lesson, verdicts).verdict).toBe('failed');
 });
+
+it('fails if the key of a question is flipped against its feedback', () => {
+  const createResult = (isYes: boolean): ItemResult => ({
+    lesson: 'quiz',
+    kind: 'quiz',
+    id: 'lost',
+    ...passed(''),
+    question: {
+      kind: 'possibilities',
+      id: 'lost',
+      name: 'A crash',
+      question: 'The shop crashes.',
+      section: 'Crashes',
+      hints: [],
+      reason: 'Save first.',
+      items: [{ id: 'order', text: 'Is the order lost?', isYes, because: 'It was only in memory.' }],
+    },
+  });
+  mkdirSync(join(root, 'lessons/quiz/tests'), { recursive: true });
+  recordPictureGolden(root, 'quiz', [createResult(true)]);
+  expect(verifyPictureGolden(root, 'quiz', [createResult(true)]).verdict).toBe('passed');
+  expect(verifyPictureGolden(root, 'quiz', [createResult(false)]).detail).toContain(
+    'is now "  Is the order lost? [no] It was only in memory."',
+  );
+});

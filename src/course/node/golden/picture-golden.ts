@@ -1,6 +1,6 @@
 /**
- * Pins each picture's caption beside its frames' verdicts. No program can tell whether the two agree, so a change
- * to either fails until a reader has renewed the file.
+ * Pins each picture's caption beside its frames' verdicts, and each question beside its key and feedback. No program
+ * can tell whether they agree, so a change to either fails until a reader has renewed the file.
  */
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -11,6 +11,7 @@ import {
   listPositions,
   type Position,
 } from '../../pictures/computed-picture';
+import { formatQuestion } from './format-question';
 import { getGoldenPath } from './golden-path';
 
 /** Of a curve with more points, the file has every fifth and the last. */
@@ -49,9 +50,14 @@ function formatPicture(id: string, picture: ComputedPicture): string {
 export const formatPictures = (verdicts: readonly ItemResult[]): string =>
   verdicts.flatMap(({ id, picture }) => (picture ? formatPicture(id, picture) : [])).join('\n');
 
-/** Writes a lesson's `pictures.txt` from the pictures that its verification has computed. */
+const formatGolden = (verdicts: readonly ItemResult[]): string =>
+  [formatPictures(verdicts), ...verdicts.map(({ question }) => question && formatQuestion(question))]
+    .filter(Boolean)
+    .join('\n');
+
+/** Writes a lesson's `pictures.txt` from the pictures and questions of its verification. */
 export function recordPictureGolden(root: string, lesson: string, verdicts: readonly ItemResult[]): void {
-  writeFileSync(getGoldenPath(root, lesson, 'pictures.txt'), formatPictures(verdicts));
+  writeFileSync(getGoldenPath(root, lesson, 'pictures.txt'), formatGolden(verdicts));
 }
 
 /** Compares the computed pictures with `pictures.txt`. A failure quotes the first line that differs. */
@@ -62,14 +68,14 @@ export function verifyPictureGolden(
 ): ItemResult {
   const path = getGoldenPath(root, lesson, 'pictures.txt');
   const pinned = (existsSync(path) ? readFileSync(path, 'utf8') : '').split(/\r?\n/);
-  const actual = formatPictures(verdicts).split('\n');
+  const actual = formatGolden(verdicts).split('\n');
   const longer = pinned.length > actual.length ? pinned : actual;
   const index = longer.findIndex((_, i) => pinned[i] !== actual[i]);
   const verdict =
     index < 0
-      ? passed('The captions and verdicts are as pinned.')
+      ? passed('The captions, verdicts and questions are as pinned.')
       : failed(
-          `Line ${index + 1} was "${pinned[index] ?? ''}", and is now "${actual[index] ?? ''}". Run npm run lesson -- ${lesson} --update, and read whether each caption agrees with its verdicts.`,
+          `Line ${index + 1} was "${pinned[index] ?? ''}", and is now "${actual[index] ?? ''}". Run npm run lesson -- ${lesson} --update, and read whether each caption agrees with its verdicts, and each key with its feedback.`,
         );
   return { lesson, kind: 'picture', id: 'tests/pictures.txt', ...verdict };
 }

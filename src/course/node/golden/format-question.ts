@@ -1,0 +1,49 @@
+/** Formats a question with its key and its feedback, so that a reader can see whether they agree. */
+
+import type { Question } from '../../schema/quiz';
+
+const formatOption = (isCorrect: boolean, text: string, because?: string): string =>
+  `  [${isCorrect ? 'right' : 'wrong'}] ${text}${because ? ` > ${because}` : ''}`;
+
+function formatAnswers(question: Question): readonly string[] {
+  switch (question.kind) {
+    case 'predict': {
+      const { options, twin } = question;
+      // Verification checks that only the option that comes true has no counterfactual.
+      const lines = options.map(({ counterfactual, text, because }) =>
+        formatOption(!counterfactual, text, because),
+      );
+      if (!twin) return lines;
+      return [
+        ...lines,
+        `twin: ${twin.question}`,
+        ...twin.options.map(({ id, text }) =>
+          id === twin.key ? formatOption(true, text, twin.because) : formatOption(false, text),
+        ),
+      ];
+    }
+    case 'transfer':
+      return question.options.map(({ isCorrect, text, because }) => formatOption(isCorrect, text, because));
+    case 'possibilities':
+      return question.items.map(
+        ({ isYes, text, because }) => `  ${text} [${isYes ? 'yes' : 'no'}] ${because}`,
+      );
+    case 'linearization-points':
+      return [`  [${question.expects === 'points' ? 'an order works' : 'no order works'}]`];
+    case 'fill-clocks':
+      // Its key and its feedback are computed.
+      return [];
+  }
+}
+
+export function formatQuestion(question: Question): string {
+  const exhibit = 'exhibit' in question ? question.exhibit?.text.split('\n') : undefined;
+  return [
+    `# question ${question.id}`,
+    question.question,
+    ...(exhibit ?? []).map((line) => `  | ${line}`.trimEnd()),
+    ...formatAnswers(question),
+    `reason: ${question.reason}`,
+    '',
+  ].join('\n');
+}
