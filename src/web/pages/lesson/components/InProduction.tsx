@@ -72,7 +72,7 @@ function Caption({ kind, children }: { kind: SnippetProps['kind']; children: Rea
   );
 }
 
-/** A fix in words, beside the picture of the run that it prevents. */
+/** A fix in words, beside the picture of the run that it prevents. Only for lessons without a `<Statement>`. */
 export function Rule({ title, children }: { title: string; children: ReactNode }) {
   return (
     <figure className={styles.snippet} data-kind="fix">
