@@ -22,6 +22,7 @@ Generated from the schemas. To update it, run \`npx vitest run src/course/schema
 | \`scenario.ts\` | A [scenario](#scenario) as the default export, and its [variants](#variant) as named exports |
 | \`lesson.ts\` | [\`claims\`](#claim) and [\`quiz\`](#question); optionally \`reserve\` and \`extraScenarios\` (see [lessonData](#lessondata)) |
 | \`puzzles.ts\` | Two to five required [puzzles](#puzzleschema) and any optional ones, as the default export ([guide](../src/course/puzzles/README.md)) |
+| \`sandbox.ts\` | The [sandbox](#sandboxschema), as the default export ([guide](../src/course/puzzles/README.md#the-sandbox)) |
 | \`pictures.ts\` | The lesson’s [pictures](../src/course/pictures/README.md), as named exports |
 | \`lesson.mdx\` | The [front matter](#frontmatter), then prose and the [components](COMPONENTS.md) that place the puzzles |
 | \`tests/\` | Its [oracle and golden files](../src/README.md#a-lessons-tests) |
@@ -70,6 +71,8 @@ Import these builders from [\`#/course/author\`](../src/course/author/index.ts).
 | \`choice('policy', 'Who approves?', param('policy'), { options: { leader: 'Only A', majority: 'A majority' }, default: 'leader' })\` | A knob with labeled options. Use \`toggle\` for on and off |
 | \`definePuzzles({ kind: 'live', … }, …)\` | The default export of \`puzzles.ts\`: a list of [puzzles](#puzzleschema) |
 | \`say('She paid {charges} times.', run.counts('charges', 2))\` | A text for the runs that meet all its [conditions](#condition), in \`explanations\`, \`misses\`, \`deadEnds\` or \`failures\`. \`{charges}\` is replaced by that fact of the spec |
+| \`sayTiming('The cut came too late.', …)\` | Like \`say\`, for a miss that draws attention to the ends of the learner’s faults |
+| \`defineTimeline({ lanes, … })\`, \`defineSandbox({ switches, … })\` | The [lanes](#timeline) that several puzzles share, and the default export of \`sandbox.ts\` |
 | \`goal('$20 is charged', 'She didn’t pay twice', run.counts('charges', 2))\` | One of a Break’s \`goals\`, with the headline of a play that misses it |
 | \`not(a, b)\`, \`anyOf(a, b)\` | Not all of these conditions hold, or at least one does |
 | \`now.node('S3', { state: { role: 'leader' } })\`, \`now.stores('A', 'log', 7)\` | At present, the node has these fields, or its disk has this value under the key |
@@ -114,7 +117,7 @@ it('keeps lessons/DATA.md up to date', async () => {
   ].map((path) => readFileSync(path, 'utf8'));
   const text = generateSchemaReference(
     sources,
-    ['FrontMatter', 'lessonData', 'puzzleSchema'],
+    ['FrontMatter', 'lessonData', 'puzzleSchema', 'sandboxSchema'],
     {
       measureNames,
       objectNames,

@@ -23,7 +23,8 @@ import { getLiveResult, judgeTry, type LiveResult, readTry } from '#/course/puzz
 import { loadSandboxModule } from '#/course/puzzles/load-module';
 import { getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
-import { getSandboxResult, SANDBOX_ID } from '#/course/puzzles/sandbox';
+import { SANDBOX_ID } from '#/course/heading-id';
+import { getSandboxResult } from '#/course/puzzles/sandbox';
 import { getTrialResults, type LoadedPuzzle, type Solution } from '#/course/puzzles/solution';
 import type {
   BreakPuzzle,

@@ -9,7 +9,7 @@ import { auditLive, auditSandbox } from './audit-live';
 import { createBreakSearch, startBreak } from './break';
 import { computeSolution } from './compute-solution';
 import { loadCoursePuzzles, loadSandboxes } from './course-puzzles.fixture';
-import { SANDBOX_ID } from './sandbox';
+import { SANDBOX_ID } from '../heading-id';
 import { explore, type Search, type SearchNode } from './solver';
 
 const MAX_UNMERGED_PLAYS = 1_500;

@@ -216,9 +216,8 @@ export function listSandboxTries(
   sweep: Sweep = 'sample',
 ): SweptTries {
   const attack = parseTry(sandbox, sandbox.attack) ?? [];
-  const settings = sandbox.switches.reduce<Try[]>(
-    (all, { id }) => [...all, ...all.map((moves): Try => [...moves, { type: 'off', id }])],
-    [[]],
+  const settings = range(2 ** sandbox.switches.length).map(
+    (bits): Try => sandbox.switches.flatMap(({ id }, i) => (bits & (1 << i) ? { type: 'off', id } : [])),
   );
   const solutions = sandbox.goals.map(({ solution }) => parseTry(sandbox, solution) ?? []);
   const pairCount = (module.meter ? SPAN_SAMPLE.load : SPAN_SAMPLE.plain) / 2;

@@ -9,7 +9,8 @@ import { listAuditedTries, listSandboxTries, listSpanTries, type Try } from '../
 import { parseTry, type RunSetup, setUpTry } from '../puzzles/live';
 import { getLiveMoveId } from '../puzzles/live-moves';
 import { mergeVariants } from '../puzzles/merge-variants';
-import { type LoadedSandbox, SANDBOX_ID } from '../puzzles/sandbox';
+import { SANDBOX_ID } from '../heading-id';
+import { type LoadedSandbox } from '../puzzles/sandbox';
 import { isSoundDefence, type LoadedPuzzle } from '../puzzles/solution';
 import type { SimulatedPuzzle } from '../schema/puzzle';
 import type { LiveSystem } from '../schema/sandbox';

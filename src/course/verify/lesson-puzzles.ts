@@ -2,7 +2,7 @@
 
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { RawLesson } from '../parse-content';
-import { SANDBOX_ID } from '../puzzles/sandbox';
+import { SANDBOX_ID } from '../heading-id';
 import { verifyBrief } from './brief';
 import { verifyPuzzle } from './puzzle';
 import { verifySandbox } from './sandbox';

@@ -20,7 +20,8 @@ import type { Judge } from '../../puzzles/judge';
 import { getLiveResult, judgeTry, type LiveResult, parseTry, setUpTry } from '../../puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '../../puzzles/outcome';
 import type { Play } from '../../puzzles/play';
-import { getSandboxResult, type LoadedSandbox, SANDBOX_ID } from '../../puzzles/sandbox';
+import { SANDBOX_ID } from '../../heading-id';
+import { getSandboxResult, type LoadedSandbox } from '../../puzzles/sandbox';
 import { getTrialResults, type LoadedPuzzle } from '../../puzzles/solution';
 import type { BreakPuzzle, DefendPuzzle, LivePuzzle, Trial } from '../../schema/puzzle';
 import type { LiveSystem } from '../../schema/sandbox';
@@ -225,12 +226,20 @@ function formatDetails({ puzzle, module, solution }: LoadedPuzzle, plays: CasePl
     : formatDefend({ puzzle, module, solution });
 }
 
-/** @throws {SimulationError} If a recorded move is no longer possible. */
-export function formatPuzzle(loaded: LoadedPuzzle, plays: CasePlays): string {
+/**
+ * @param stillCaptions What the article says about the solution's last frame, which is among those printed.
+ * @throws {SimulationError} If a recorded move is no longer possible.
+ */
+export function formatPuzzle(
+  loaded: LoadedPuzzle,
+  plays: CasePlays,
+  stillCaptions: readonly string[] = [],
+): string {
   const { puzzle } = loaded;
   const details = formatDetails(loaded, plays);
   return [
     `# ${puzzle.id}: ${puzzle.title} (${puzzle.concept})`,
+    ...stillCaptions.map((caption) => `still: ${caption}`),
     `rules: ${stripTerms(puzzle.rules)}`,
     ...puzzle.hints.map((hint) => `hint: ${hint}`),
     ...details,
