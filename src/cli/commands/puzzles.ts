@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { Option } from 'commander';
 import { auditBrief } from '#/course/briefs/audit-brief';
 import { listArrangements, solveBrief } from '#/course/briefs/solve-brief';
+import { SANDBOX_ID } from '#/course/heading-id';
 import { formatBrief } from '#/course/node/golden/format-brief';
 import { formatLive, formatSandbox } from '#/course/node/golden/format-puzzle';
 import { recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
@@ -23,7 +24,6 @@ import { getLiveResult, judgeTry, type LiveResult, readTry } from '#/course/puzz
 import { loadSandboxModule } from '#/course/puzzles/load-module';
 import { getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
-import { SANDBOX_ID } from '#/course/heading-id';
 import { getSandboxResult } from '#/course/puzzles/sandbox';
 import { getTrialResults, type LoadedPuzzle, type Solution } from '#/course/puzzles/solution';
 import type {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { auditBrief } from '../briefs/audit-brief';
 import { solveBrief } from '../briefs/solve-brief';
+import { SANDBOX_ID } from '../heading-id';
 import { readPlays } from '../node/golden/puzzle-golden';
 import { readCourse } from '../node/read-course';
 import { auditBreak } from './audit-break';
@@ -9,7 +10,6 @@ import { auditLive, auditSandbox } from './audit-live';
 import { createBreakSearch, startBreak } from './break';
 import { computeSolution } from './compute-solution';
 import { loadCoursePuzzles, loadSandboxes } from './course-puzzles.fixture';
-import { SANDBOX_ID } from '../heading-id';
 import { explore, type Search, type SearchNode } from './solver';
 
 const MAX_UNMERGED_PLAYS = 1_500;

@@ -3,14 +3,14 @@
 import { range } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
 import { canonicalJson } from '#/engine/sim';
+import { SANDBOX_ID } from '../heading-id';
 import { loadCoursePuzzles } from '../puzzles/course-puzzles.fixture';
 import { getInitialDefence, getTrialVariant, isAttack, listDefences } from '../puzzles/defend';
 import { listAuditedTries, listSandboxTries, listSpanTries, type Try } from '../puzzles/list-tries';
 import { parseTry, type RunSetup, setUpTry } from '../puzzles/live';
 import { getLiveMoveId } from '../puzzles/live-moves';
 import { mergeVariants } from '../puzzles/merge-variants';
-import { SANDBOX_ID } from '../heading-id';
-import { type LoadedSandbox } from '../puzzles/sandbox';
+import type { LoadedSandbox } from '../puzzles/sandbox';
 import { isSoundDefence, type LoadedPuzzle } from '../puzzles/solution';
 import type { SimulatedPuzzle } from '../schema/puzzle';
 import type { LiveSystem } from '../schema/sandbox';

@@ -1,8 +1,8 @@
 /** Verifies the puzzles of a lesson, and that their ids are unique in the course. */
 
 import { loadProtocol } from '#/protocols/load-protocol';
-import type { RawLesson } from '../parse-content';
 import { SANDBOX_ID } from '../heading-id';
+import type { RawLesson } from '../parse-content';
 import { verifyBrief } from './brief';
 import { verifyPuzzle } from './puzzle';
 import { verifySandbox } from './sandbox';

@@ -8,6 +8,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import { SimulationError } from '#/engine/sim';
+import { SANDBOX_ID } from '../../heading-id';
 import { type CasePlays, getCaseKey } from '../../puzzles/audit-break';
 import { TRY_SEPARATOR } from '../../puzzles/audit-live';
 import { listDeadEndCases, startBreak } from '../../puzzles/break';
@@ -20,7 +21,6 @@ import type { Judge } from '../../puzzles/judge';
 import { getLiveResult, judgeTry, type LiveResult, parseTry, setUpTry } from '../../puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '../../puzzles/outcome';
 import type { Play } from '../../puzzles/play';
-import { SANDBOX_ID } from '../../heading-id';
 import { getSandboxResult, type LoadedSandbox } from '../../puzzles/sandbox';
 import { getTrialResults, type LoadedPuzzle } from '../../puzzles/solution';
 import type { BreakPuzzle, DefendPuzzle, LivePuzzle, Trial } from '../../schema/puzzle';

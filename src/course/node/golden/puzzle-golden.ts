@@ -4,10 +4,10 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { dirname, join } from 'node:path';
 import { SimulationError } from '#/engine/sim';
 import { getBriefDigest } from '../../briefs/solve-brief';
+import { SANDBOX_ID } from '../../heading-id';
 import type { CasePlays } from '../../puzzles/audit-break';
 import { getPuzzleDigest } from '../../puzzles/compute-solution';
 import { loadModule, loadSandboxModule } from '../../puzzles/load-module';
-import { SANDBOX_ID } from '../../heading-id';
 import { listStillCaptions } from '../../puzzles/placed-puzzles';
 import type { LoadedPuzzle } from '../../puzzles/solution';
 import { readPuzzles, readSandbox } from '../read-puzzles';

@@ -1,8 +1,8 @@
 import { type ListedPuzzle, puzzles as listedPuzzles } from 'virtual:lesson-puzzle-index';
 import { puzzleLoaders } from 'virtual:lesson-puzzle-loaders';
-import { loadModule, loadSandboxModule } from '#/course/puzzles/load-module';
 import { SANDBOX_ID } from '#/course/heading-id';
-import { type LoadedSandbox } from '#/course/puzzles/sandbox';
+import { loadModule, loadSandboxModule } from '#/course/puzzles/load-module';
+import type { LoadedSandbox } from '#/course/puzzles/sandbox';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 
 const findLoader = (lesson: string) =>
