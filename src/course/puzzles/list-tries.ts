@@ -216,7 +216,7 @@ export function listSandboxTries(
   sweep: Sweep = 'sample',
 ): SweptTries {
   const attack = parseTry(sandbox, sandbox.attack) ?? [];
-  const settings = range(2 ** sandbox.switches.length).map(
+  const settings = range(1 << sandbox.switches.length).map(
     (bits): Try => sandbox.switches.flatMap(({ id }, i) => (bits & (1 << i) ? { type: 'off', id } : [])),
   );
   const solutions = sandbox.goals.map(({ solution }) => parseTry(sandbox, solution) ?? []);
