@@ -1,8 +1,10 @@
 // Puzzles in a lesson's article: the first screen, their boxes, their explanations, and finishing the lesson.
+
 import { readFileSync } from 'node:fs';
 import { listPlacedIds } from '../src/course/puzzles/placed-puzzles';
 import { button, getByPart, routeFigureScripts, waitForPage, waitForShell } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { puzzleSlider } from './support/frame';
 import { lessonSlugs } from './support/lesson-slugs';
 import { quizPanel } from './support/quiz';
 
@@ -74,7 +76,7 @@ for (const slug of lessonSlugs.filter((other) => listIds(other).length > 0))
     });
 
 const reveals: Record<string, (page: Page) => Promise<unknown>> = {
-  'a win': (page) => frame(page).getByRole('slider').press('End'),
+  'a win': (page) => puzzleSlider(frame(page)).press('End'),
   'Show me': (page) => button(frame(page), 'Show me').click(),
   'its button': (page) => button(page, 'Show the explanation').first().click(),
   'the focus': (page) =>
@@ -140,7 +142,7 @@ test('the focus moves into an explanation when its button goes', async ({ page }
 test('a win removes the still below the window, and a later visit has it', async ({ page }) => {
   await open(page);
   const still = getByPart(page, 'still').first();
-  await frame(page).getByRole('slider').press('End');
+  await puzzleSlider(frame(page)).press('End');
   await expect(still).toBeHidden();
   await page.reload();
   await expect(frame(page)).toBeVisible();

@@ -2,7 +2,7 @@
 
 import { button, getByPart, openLabScenario, readFigureState, timeSlider } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { feedback, skipToResult } from './support/frame';
+import { feedback, puzzleSlider, skipToResult } from './support/frame';
 import { openArticle } from './support/lesson-puzzles';
 import { RESTORES } from './support/restore-page';
 import { markers, nodeTarget, scrubTo, stageText } from './support/stage';
@@ -40,12 +40,12 @@ for (const [name, restorePage] of RESTORES) {
   test(`${name} restores a Live puzzle's faults, slider and result`, async ({ page }) => {
     const frame = await openArticle(page, 'neither');
     await button(frame, 'Crash payment').click();
-    await frame.getByRole('slider').press('End');
+    await puzzleSlider(frame).press('End');
     await expect(feedback(frame)).toContainText('Not yet');
 
     await restorePage(page);
     await expect(feedback(frame)).toContainText('Not yet');
-    await expect(frame.getByRole('slider')).toHaveValue('400');
+    await expect(puzzleSlider(frame)).toHaveValue('400');
     await button(frame, 'Restart payment').click();
     await skipToResult(frame);
     await expect(feedback(frame)).toContainText('You win');

@@ -2,6 +2,7 @@
 
 import { button, openLesson, waitForPage, waitForShell } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { puzzleSlider } from './support/frame';
 import { startIsolatedSite } from './support/isolated-site';
 import { openArticle } from './support/lesson-puzzles';
 import { coreSlugs, lessonSlugs } from './support/lesson-slugs';
@@ -158,7 +159,7 @@ test('Enter opens the best match, even if it is pressed before the search has lo
 
 test('slash works on a Cyrillic layout, but not while typing', async ({ page }) => {
   const frame = await openArticle(page, 'neither');
-  await frame.getByRole('slider').dispatchEvent('keydown', { key: '.', code: 'Slash' });
+  await puzzleSlider(frame).dispatchEvent('keydown', { key: '.', code: 'Slash' });
   await expect(searchField(page)).toBeFocused();
 
   await page.goto('lab/');

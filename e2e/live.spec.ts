@@ -3,7 +3,7 @@
 import type { Locator } from '@playwright/test';
 import { button, expectEnded, getByPart, selectInMenu } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { feedback, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
+import { feedback, puzzleSlider, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
 import { keyboardDriver } from './support/input-driver';
 import { openArticle, revealPuzzle } from './support/lesson-puzzles';
 import { lessonSlugs } from './support/lesson-slugs';
@@ -102,7 +102,7 @@ test('the result follows a held slider, and stays when it is let go', { tag: '@f
   page,
 }) => {
   const frame = await openArticle(page, 'neither');
-  const box = await getBox(frame.getByRole('slider'));
+  const box = await getBox(puzzleSlider(frame));
   const min = { x: box.x + 2, y: box.y + box.height / 2 };
   await dragAndHold(page, min, move(min, box.width - 4, 0));
   await expect(feedback(frame)).toHaveText(LATE);
@@ -120,7 +120,7 @@ test('under heavy traffic, the result catches up with a held slider, and wins wh
   page,
 }) => {
   const frame = await openArticle(page, 'cascading');
-  const box = await getBox(frame.getByRole('slider'));
+  const box = await getBox(puzzleSlider(frame));
   const min = { x: box.x + 2, y: box.y + box.height / 2 };
   await dragAndHold(page, min, move(min, box.width - 4, 0));
   await expect(feedback(frame)).toContainText('every call fails');
@@ -153,7 +153,7 @@ test('the keyboard alone crashes, partitions, delays, drops and undoes', { tag: 
   await expect(link).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(link).toHaveCount(0);
-  await input.maximize(frame.getByRole('slider'));
+  await input.maximize(puzzleSlider(frame));
   await expect(feedback(frame)).toHaveText(LATE);
   await page.keyboard.press('Control+z');
   await expect(feedback(frame)).toContainText(HEALTHY);
@@ -177,7 +177,7 @@ test.describe('on a touch screen', () => {
     expect(await touch(link, 0.5, { x: 4, y: -60 }), 'scrolled').toBe(0);
     await expectResultAndReset(frame, LATE);
 
-    expect(await touch(frame.getByRole('slider'), 0.1, { x: 100, y: 4 }), 'scrolled').toBe(0);
+    expect(await touch(puzzleSlider(frame), 0.1, { x: 100, y: 4 }), 'scrolled').toBe(0);
     await expect(feedback(frame)).toHaveText(LATE);
   });
 
@@ -186,7 +186,7 @@ test.describe('on a touch screen', () => {
 
   test('swipes over the stage and the slider only scroll', async ({ page }) => {
     const frame = await openArticle(page, 'neither');
-    for (const target of [getByPart(frame, 'stage'), nodeTarget(frame, 'payment'), frame.getByRole('slider')])
+    for (const target of [getByPart(frame, 'stage'), nodeTarget(frame, 'payment'), puzzleSlider(frame)])
       for (const fraction of [0.05, 0.3, 0.5, 0.9])
         expect(await touch(target, fraction, SWIPE_UP), `${target} at ${fraction}`).toBeGreaterThan(50);
     await expect(feedback(frame)).toContainText(HEALTHY);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { SIDE_TOOLS } from '../src/course/side-tools';
 import { button, openLesson, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { puzzleSlider } from './support/frame';
 import { pointerDriver } from './support/input-driver';
 import { startIsolatedSite } from './support/isolated-site';
 import { openArticle } from './support/lesson-puzzles';
@@ -57,7 +58,7 @@ const downloadButton = (page: Page) => button(page, /^Download the course \(\d(\
 
 async function expectLessonWorks(page: Page, slug: string): Promise<void> {
   const frame = await openArticle(page, slug);
-  await frame.getByRole('slider').press('End');
+  await puzzleSlider(frame).press('End');
   await expect(frame).toHaveAttribute('data-tone');
 }
 

@@ -1,6 +1,8 @@
 // What a puzzle offers besides playing it: Present, embedding, the Lab and print.
+
 import { button, getByPart, selectInMenu, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { puzzleSlider } from './support/frame';
 
 // A run then shows its result at once.
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
@@ -23,7 +25,7 @@ test('presents a puzzle with a clicker, there and back', async ({ page, axe }) =
   const screen = getByPart(page, 'presentation');
   await expect(page.locator(':fullscreen')).toHaveCount(1);
   await expect(currentStep(page)).toHaveText('Goal');
-  const slider = screen.getByRole('slider');
+  const slider = puzzleSlider(screen);
   await slider.press('ArrowRight');
   await expect(currentStep(page)).toHaveText('Goal');
   const value = await slider.inputValue();

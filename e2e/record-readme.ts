@@ -10,7 +10,7 @@ import { chromium, expect, type Locator, type Page } from '@playwright/test';
 import { ensureBrowser } from '../src/tooling/scripts/browsers.mjs';
 import { serve } from '../src/tooling/scripts/serve.mjs';
 import { button, waitForPage } from './support/actions';
-import { feedback } from './support/frame';
+import { feedback, puzzleSlider } from './support/frame';
 import { openArticle } from './support/lesson-puzzles';
 import { getBox, getCentre, getLinkCentre, move, type Point } from './support/stage';
 
@@ -103,7 +103,7 @@ async function recordLesson(page: Page): Promise<Buffer[]> {
   await page.mouse.down();
   await wait(160);
   await page.mouse.up();
-  const { x, y, width, height } = await getBox(panel.getByRole('slider'));
+  const { x, y, width, height } = await getBox(puzzleSlider(panel));
   const getSliderPoint = (share: number) => ({ x: x + width * share, y: y + height / 2 });
   // Around the stage, whose links would show their tooltips.
   await moveTo({ ...reset, x }, 320);

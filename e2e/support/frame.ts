@@ -29,6 +29,9 @@ export async function readSolvedPuzzles(slug: string): Promise<readonly SolvedPu
 
 export const feedback = (frame: Locator): Locator => getByPart(frame, 'feedback');
 
+/** The puzzle's own slider. The timeline has sliders too. */
+export const puzzleSlider = (frame: Locator): Locator => getByPart(frame, 'controls').getByRole('slider');
+
 export async function skipToResult(frame: Locator): Promise<void> {
   // A real click would wait for ever if the run had just ended.
   await button(frame, 'Skip to the result').dispatchEvent('click');
@@ -78,7 +81,9 @@ async function playLiveMove(
     case 'moment':
       return input.press(button(frame, puzzle.moments?.find((moment) => moment.id === move.id)?.label ?? id));
     case 'slider':
-      return frame.getByRole('slider').fill(String(move.value));
+      return puzzleSlider(frame).fill(String(move.value));
+    case 'off':
+      throw new Error('A puzzle has no switches.');
   }
 }
 

@@ -154,6 +154,7 @@ const renderPuzzles = ({
   slug,
 }: LessonTemplateOptions) => `import { definePuzzles, goal, ms, run, say } from '#/course/author';
 import scenario, { calm, retried } from './scenario';
+import timeline from './timeline';
 
 const chargedInSilence = run.hasFacts({ response: 'timeout', charges: 1 });
 const chargedTwice = run.hasFacts({ charges: 2 });
@@ -173,11 +174,17 @@ export default definePuzzles(
     variant: calm,
     healthy: 'WRITE what the untouched system does.',
     slider: 'replies-lost',
+    timeline,
+    // The texts below must be true whenever a fault begins and ends.
+    explainsSpans: true,
     goal: [chargedInSilence],
     solution: ['drop receipt 1 payment>browser'],
     outcomes: [{ when: [chargedInSilence], text: 'WRITE what happened', status: 'degraded' }],
     explanations: [say('WRITE why the reader’s fault worked.')],
-    misses: [say('WRITE what this run showed, and a nudge.', run.hasFacts({ charges: 0 }))],
+    misses: [
+      say('WRITE what this run showed, and a nudge.', run.hasFacts({ charges: 0 })),
+      say('WRITE what this other run showed.', run.hasFacts({ response: 'receipt' })),
+    ],
   },
   {
     kind: 'break',
@@ -198,6 +205,58 @@ export default definePuzzles(
     deadEnds: [say('WRITE why the goal is now out of reach.', run.hasFacts({ response: 'receipt' }))],
   },
 );
+`;
+
+const TIMELINE_SOURCE = `import { defineTimeline, ms } from '#/course/author';
+
+// Decide in one sentence what the lanes must show, and leave out the rest.
+export default defineTimeline({
+  lanes: { browser: 'Browser', payment: 'Service' },
+  untilUs: 300 * ms,
+  arrows: [
+    { on: { type: 'sent', kind: 'receipt' }, isDeciding: true },
+    { on: { type: 'sent', kind: 'charge' } },
+  ],
+  bars: [{ from: { type: 'invoked' }, until: [{ type: 'completed' }], label: 'WRITE a state', tone: 'waiting' }],
+  marks: [{ on: { type: 'persisted', key: 'ledger' }, label: 'WRITE a moment' }],
+});
+`;
+
+const renderSandbox = ({
+  slug,
+}: LessonTemplateOptions) => `import { defineSandbox, run, say } from '#/course/author';
+import scenario, { calm, retried } from './scenario';
+import timeline from './timeline';
+
+const chargedTwice = run.hasFacts({ charges: 2 });
+const hasReceipt = run.hasFacts({ response: 'receipt' });
+
+// After a change, run: npm run -s lab -- puzzles ${slug} sandbox --record
+export default defineSandbox({
+  replays: '${slug}-1',
+  attack: ['drop charge 1 browser>payment'],
+  rules: 'WRITE an invitation to attack the fixed system.',
+  healthy: 'WRITE what the untouched system does.',
+  scenario,
+  variant: { ...calm, ...retried },
+  slider: 'replies-lost',
+  timeline,
+  switches: [{ id: 'retry', label: 'WRITE a fix', off: { params: { retries: 0 } } }],
+  outcomes: [
+    { when: [chargedTwice], text: 'WRITE what broke', status: 'violated' },
+    { when: [hasReceipt], text: 'WRITE what held', status: 'ok' },
+    { when: [run.counts('charges', { atMost: 1 })], text: 'WRITE the price', status: 'degraded' },
+  ],
+  reasons: [say('WRITE why it broke.', chargedTwice), say('WRITE why it held.', hasReceipt)],
+  goals: [
+    {
+      text: 'WRITE a goal that needs a new attack.',
+      when: [chargedTwice],
+      hint: 'WRITE where to look.',
+      solution: ['drop receipt 1 payment>browser'],
+    },
+  ],
+});
 `;
 
 const PICTURES_SOURCE = `import { run } from '#/course/author';
@@ -329,6 +388,12 @@ WRITE what happened to a real system. Cite the source below.
 
 <Quiz />
 
+## WRITE an invitation to attack
+
+WRITE which fixes are installed.
+
+<Sandbox />
+
 <Recap>
 
 WRITE where readers may find this bug, in at most two sentences.
@@ -358,6 +423,8 @@ export const renderLessonFiles = (lesson: LessonTemplateOptions): Readonly<Recor
   'scenario.ts': renderScenario(lesson),
   'lesson.ts': LESSON_SOURCE,
   'puzzles.ts': renderPuzzles(lesson),
+  'timeline.ts': TIMELINE_SOURCE,
+  'sandbox.ts': renderSandbox(lesson),
   'pictures.ts': PICTURES_SOURCE,
   'production/broken.txt': 'WRITE the bug as pseudocode, or replace this file with tested code.\n',
   'production/fixed.txt': 'WRITE the fix in the same way.\n',

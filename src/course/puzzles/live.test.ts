@@ -32,6 +32,19 @@ describe('a try', () => {
     'slider 100, slider 200',
     'action',
     'moment late',
+    'off retries',
+    'crash payment from 90ms to 40ms',
+    'crash payment from 40ms to 40ms',
+    'crash payment from -1ms',
+    'crash payment from 1.2.3ms',
+    'crash payment from 0.0001ms',
+    'crash payment from 40',
+    'crash payment to 40ms',
+    'crash payment from 99999999ms',
+    'crash payment from 0ms to 50ms, crash payment from 50ms',
+    'crash payment, crash payment from 50ms',
+    'slider 100 from 40ms',
+    'drop receipt 1 payment>browser from 40ms',
   ])('rejects “%s”', (ids) => {
     expect(parseTry(puzzle, ids.split(', '))).toBeNull();
   });

@@ -45,6 +45,29 @@
       return frames;
     },
 
+    /**
+     * Times each pointer move that the timeline follows, from the event to the end of the frame that shows it. A
+     * fault's bar says its times while it is dragged, and is rendered together with the run. The playhead is painted
+     * by the event's handler.
+     */
+    watchDrag(timeline, isSpan) {
+      const redrawsMs = [];
+      const readBars = () => timeline.querySelector('[data-part=fault-bar]')?.textContent;
+      timeline.addEventListener(
+        'pointermove',
+        async ({ timeStamp, buttons }) => {
+          const before = readBars();
+          for (let frame = 0; buttons > 0 && frame < 10; frame++) {
+            // The event comes just before a frame's callbacks, so that frame is the next one.
+            await afterPaint();
+            if (!isSpan || readBars() !== before) return redrawsMs.push(performance.now() - timeStamp);
+          }
+        },
+        { capture: true },
+      );
+      window.lessonProbes.getRedraws = () => redrawsMs;
+    },
+
     /** Drags a slider to a share of its range, and times the change of the stage or result before it is released. */
     async moveSlider(slider, share) {
       const figure = slider.closest('[data-part=panel]');

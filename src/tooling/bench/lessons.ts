@@ -1,5 +1,5 @@
 // Measures the built lessons: late frames, layouts and the delay of a fault on each stage beside an idle page, and
-// how fast each stage redraws after slider input. Run `npm run build` first.
+// how fast each stage redraws while a slider, the playhead or a fault is dragged. Run `npm run build` first.
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type Browser, chromium, type Locator, type Page } from '@playwright/test';
@@ -17,6 +17,8 @@ declare global {
       countUpdates(figure: Element): Promise<void>;
       getUpdateCount(): number;
       crashNode(button: Element): Promise<number>;
+      watchDrag(timeline: Element, isSpan: boolean): void;
+      getRedraws(): number[];
       moveSlider(slider: Element, share: number): Promise<SliderMove>;
     };
   }
@@ -38,6 +40,9 @@ const CPU_SLOWDOWN = 4;
 const LATE_FACTOR = 1.5;
 /** Where each slider is moved to, as shares of its range. */
 const SLIDER_POSITIONS = [0.75, 0.25, 1, 0, 0.5];
+/** A drag crosses this share of the timeline, in this many moves. */
+const DRAG = { share: 0.5, moves: 30 };
+const DRAG_SAMPLE_MS = 1_500;
 const goals = { lateFraction: 0.05, redrawFrames: 2, longestTaskMs: 100 };
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
@@ -149,6 +154,82 @@ async function moveFirstSlider(_page: Page, figure: Locator): Promise<SliderMove
   return moves;
 }
 
+type Box = NonNullable<Awaited<ReturnType<Locator['boundingBox']>>>;
+
+interface Drag {
+  /** The median, at the CPU's full speed. */
+  readonly redrawMs: number;
+  /** With the CPU slowed down. */
+  readonly framesMs: readonly number[];
+}
+
+/** Drags with the real mouse, once at full speed and once slowed down. A span needs a fault, so a node crashes first. */
+async function dragOnTimeline(page: Page, figure: Locator, isSpan: boolean): Promise<Drag> {
+  const timeline = figure.locator('[data-part=timeline]');
+  await figure.locator('[data-target]').nth(1).press('Enter');
+  await figure.getByRole('button', { name: 'Skip to the result' }).dispatchEvent('click');
+  const grip = isSpan
+    ? timeline.locator('[data-handle=from], [data-part=fault-bar] svg').first()
+    : timeline.getByLabel('Playhead');
+  const [box, { width }] = (await Promise.all([grip.boundingBox(), timeline.boundingBox()])) as [Box, Box];
+  const [x, y] = [box.x + (isSpan ? box.width / 2 : width / 4), box.y + box.height / 2];
+  const moveTo = (step: number) => page.mouse.move(x + (step * DRAG.share * width) / DRAG.moves, y);
+  await moveTo(0);
+  await timeline.evaluate((element, isBar) => window.lessonProbes.watchDrag(element, isBar), isSpan);
+  await page.mouse.down();
+  for (let step = 1; step <= DRAG.moves; step++) await moveTo(step).then(() => page.waitForTimeout(30));
+  const redrawMs = median(await page.evaluate(() => window.lessonProbes.getRedraws()));
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
+  let isSampling = true;
+  const frames = page
+    .evaluate((ms) => window.lessonProbes.sampleFrames(ms), DRAG_SAMPLE_MS)
+    .finally(() => {
+      isSampling = false;
+    });
+  for (let step = 0; isSampling; step++) await moveTo(Math.abs(DRAG.moves - (step % (2 * DRAG.moves))));
+  return { redrawMs, framesMs: await frames };
+}
+
+/** Measures both drags on each lesson's opening. */
+async function* measureDrags(
+  browser: Browser,
+  subjects: readonly Subject[],
+  idleMs: number,
+): AsyncIterable<ReportRow> {
+  for (const [what, isSpan] of [
+    ['the playhead', false],
+    ['a fault', true],
+  ] as const) {
+    const drags: { name: string; frames: number; late: number }[] = [];
+    for (const subject of subjects.filter(({ puzzleIndex }) => puzzleIndex === 0)) {
+      const { redrawMs, framesMs } = await withSubject(browser, subject, (page, figure) =>
+        dragOnTimeline(page, figure, isSpan),
+      );
+      const late = framesMs.filter((ms) => ms > LATE_FACTOR * idleMs).length / framesMs.length;
+      drags.push({ name: subject.name, frames: redrawMs / idleMs, late });
+    }
+    const listWorst = (key: 'frames' | 'late', format: (value: number) => string) =>
+      `median ${format(median(drags.map((drag) => drag[key])))} (worst: ${drags
+        .toSorted((a, b) => b[key] - a[key])
+        .slice(0, 6)
+        .map((drag) => `${drag.name} ${format(drag[key])}`)
+        .join(', ')})`;
+    yield {
+      label: `dragging ${what}, idle frames from input to redraw`,
+      measured: listWorst('frames', (frames) => frames.toFixed(1)),
+      goal: `at most ${goals.redrawFrames} on every stage`,
+      isMet: drags.every(({ frames }) => frames <= goals.redrawFrames),
+    };
+    yield {
+      label: `dragging ${what}, late frames, CPU ${CPU_SLOWDOWN} times slower`,
+      measured: listWorst('late', formatPercent),
+      goal: `under ${100 * goals.lateFraction} %`,
+      isMet: drags.every(({ late }) => late < goals.lateFraction),
+    };
+  }
+}
+
 export async function* run(): AsyncIterable<ReportRow> {
   const server = await serve({ root: dist, port: 0 });
   const browser = await chromium.launch({ executablePath: (await ensureBrowser('chromium')).path });
@@ -223,6 +304,7 @@ export async function* run(): AsyncIterable<ReportRow> {
         isMet: lessons.every(({ longestTaskMs }) => longestTaskMs <= goals.longestTaskMs),
       },
     ];
+    yield* measureDrags(browser, subjects, median(idleFramesMs));
   } finally {
     await browser.close();
     await server.close();

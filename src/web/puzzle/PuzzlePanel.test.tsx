@@ -9,7 +9,6 @@ import type { DefendPuzzle, SimulatedPuzzle } from '#/course/schema/puzzle';
 import * as finishedRun from '#/engine/runs/finished-run';
 import { click, type Rendered, render } from '#/web/ui/render.fixture';
 import { ActiveRegion } from './ActiveRegion';
-import * as timedPlayer from './create-timed-player';
 import { PuzzlePanel } from './PuzzlePanel';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 
@@ -22,7 +21,8 @@ const receipt = await loadCoursePuzzle<DefendPuzzle>('neither', 'get-a-receipt')
 const dilemma = await loadCoursePuzzle('neither', 'exactly-once');
 const extraPizza = await loadCoursePuzzle('network-is-reliable', 'extra-pizza');
 const limited = await loadCoursePuzzle('bulkheads', 'keep-the-orders-going');
-const storm = await loadCoursePuzzle('cascading', 'keep-the-shop-down');
+const bank = await loadCoursePuzzle('cap', 'rob-the-bank');
+const election = await loadCoursePuzzle('raft', 'no-leader');
 
 let page: Rendered;
 let saved: SavedPlay;
@@ -92,12 +92,26 @@ function openMenu(): void {
 
 /** `input` holds the slider, and `change` lets go. */
 function slide(value: number, ...types: ('input' | 'change')[]): void {
-  const input = page.get('input[type=range]');
+  const input = page.get('[data-part=controls] input[type=range]');
   for (const type of types)
     act(() => {
       Reflect.set(HTMLInputElement.prototype, 'value', String(value), input);
       input.dispatchEvent(new Event(type, { bubbles: true }));
     });
+}
+
+/** Presses an arrow key on one of the timeline's sliders, until it says `text`. */
+function stepTo(name: string, text: string, direction: 1 | -1): void {
+  for (let i = 0; i < 50; i++) {
+    const input = page.get(`input[aria-label="${name}"]`) as HTMLInputElement;
+    act(() => input.dispatchEvent(new KeyboardEvent('keydown', { bubbles: true })));
+    if (input.getAttribute('aria-valuetext') === text) return;
+    act(() => {
+      Reflect.set(HTMLInputElement.prototype, 'value', String(Number(input.value) + direction), input);
+      input.dispatchEvent(new Event('input', { bubbles: true }));
+    });
+  }
+  throw new Error(`${name} never reaches ${text}.`);
 }
 
 const readAll = (part: string) =>
@@ -247,13 +261,13 @@ test.each([beatTheKey, limited, live])('$puzzle.id explains the term in its rule
 });
 
 describe('a Live puzzle', () => {
-  test('has no verdict until it is touched, and keeps each fault until it is repaired', async () => {
+  test('has no verdict until it is touched, and keeps each fault until it is removed', async () => {
     open(live);
     expect(readHeadline()).toBeUndefined();
     press('Crash payment', 'Delay', 'Delay browser');
-    expect(await readFeedback()).toContain('Not yet Nora hasn’t paid. The service was down');
+    expect(await readFeedback()).toContain('Not yet Nora hasn’t paid.');
     expect([saved.moves.length, saved.best]).toEqual([2, null]);
-    press('Crash', 'Restart payment');
+    press('Remove: Payment');
     expect(readHeadline()).toContain('You win');
     expect(saved.best).toEqual(['delay payment browser 100ms']);
   });
@@ -304,11 +318,90 @@ describe('a Live puzzle', () => {
     expect(saved.moves).toEqual(['crash payment']);
   });
 
-  test('starts healthy after a damaged save', async () => {
-    open(live, { moves: ['crash nobody'] });
-    expect(await readFeedback()).toContain('starts from the beginning');
-    press('Crash payment');
-    expect(saved.moves).toEqual(['crash payment']);
+  test('names a saved fault whose span is malformed, and keeps the others and the win', async () => {
+    const best = ['cut A B'];
+    open(bank, { moves: ['crash C', 'cut A B from 90ms to 40ms'], best });
+    expect(await readFeedback()).toContain('“cut A B from 90ms to 40ms” doesn’t fit');
+    expect(readAll('fault-bar')).toEqual(['C down']);
+    press('Crash A');
+    expect(saved).toMatchObject({ moves: ['crash C', 'crash A'], best });
+  });
+
+  test('undoes the last fault after a reload', () => {
+    open(bank, { moves: ['crash C', 'cut A B'] });
+    press('Undo');
+    expect(saved.moves).toEqual(['crash C']);
+  });
+});
+
+describe('the timeline', () => {
+  test('continues the run after a repair, so that an old leader steps down', () => {
+    open(election);
+    press('Partition', 'Cut off S1');
+    expect(readHeadline()).toContain('Two crowns');
+    press('Repair the partition');
+    expect(saved.moves).toEqual([
+      expect.stringMatching(/^cut S1 S2 from 1970ms to 5/),
+      expect.stringMatching(/^cut S1 S3 from/),
+    ]);
+    expect(readHeadline()).toContain('S2 leads');
+    expect(readAll('timeline-text').join()).toContain('S1: steps down');
+  });
+
+  test('keeps a win that the learner then repairs, and doesn’t call the repair a miss', () => {
+    open(election, { moves: ['crash S1'] });
+    press('Partition', 'Cut S2–S3');
+    const best = saved.moves;
+    press('Repair the partition');
+    expect(readHeadline()).toContain('With your repair');
+    expect(saved.best).toEqual(best);
+  });
+
+  test('begins a new fault where the learner has left the playhead', () => {
+    open(bank);
+    stepTo('Playhead', '100 ms', -1);
+    press('Crash C');
+    expect(saved.moves).toEqual(['crash C from 100ms']);
+    press('Crash A');
+    expect(saved.moves).toEqual(['crash C from 100ms', 'crash A']);
+  });
+
+  test('lets a target fail again after its repair', () => {
+    open(bank, { moves: ['crash C from 0ms to 20ms'] });
+    press('Crash C');
+    expect(saved.moves).toEqual([
+      'crash C from 0ms to 20ms',
+      expect.stringMatching(/^crash C from 2\d\dms$/),
+    ]);
+  });
+
+  test('judges a fault whose end is moved by keyboard', () => {
+    open(bank, { moves: ['cut A B', 'cut C B'] });
+    expect(readAll('fault-bar')).toEqual(['B cut off']);
+    stepTo('B cut off: end', '20 ms', -1);
+    expect(saved.moves).toEqual(['cut A B from 0ms to 20ms', 'cut C B from 0ms to 20ms']);
+    expect(readHeadline()).toContain('Only $60 paid');
+    stepTo('B cut off: end', 'never', 1);
+    expect(saved.moves).toEqual(['cut A B', 'cut C B']);
+  });
+
+  test('says that the verdict is about the end while the playhead is elsewhere', () => {
+    open(bank, { moves: ['cut A B'] });
+    stepTo('Playhead', '20 ms', -1);
+    expect(readHeadline()).toMatch(/^At the end: You win/);
+    expect(readStage()).not.toContain('$40');
+  });
+
+  test('draws a test’s own fault, which can’t be moved', () => {
+    open(grid);
+    press('2 of 3');
+    expect(readAll('fault-bar')).toEqual(['A cut off']);
+    expect(page.container.querySelector('[data-handle]')).toBeNull();
+  });
+
+  test('has no lanes in the game', () => {
+    open(bank, { moves: ['cut A B'] }, { hasSlimTimeline: true });
+    expect([readAll('fault-bar'), readAll('timeline-text')]).toEqual([['A–B cut'], []]);
   });
 });
 
@@ -404,62 +497,7 @@ describe('a Defend', () => {
   test('draws the limit that a defence has missed', () => {
     open(limited);
     press('Newest first');
-    expect(readHeadline()).toBe('Not yet');
+    expect(readHeadline()).toContain('Not yet');
     expect(page.get('[data-part=meter]').textContent).toMatch(/max 5, missed/);
-  });
-});
-
-describe('a slider under heavy traffic', () => {
-  let idleCallbacks: IdleRequestCallback[];
-  beforeEach(() => {
-    idleCallbacks = [];
-    vi.stubGlobal('requestIdleCallback', (callback: IdleRequestCallback) => idleCallbacks.push(callback));
-  });
-  function runIdleCallbacks(): void {
-    while (idleCallbacks.length > 0) idleCallbacks.shift()?.({ didTimeout: false, timeRemaining: () => 50 });
-  }
-
-  test.each([
-    { kind: 'Live', loaded: storm, value: 3.5 },
-    { kind: 'Defend', loaded: limited, value: 2 },
-  ])('$kind: shows the same result after idle time, without a new run', ({ loaded, value }) => {
-    const createPlayer = vi.spyOn(timedPlayer, 'createTimedPlayer');
-    const drag = () => {
-      createPlayer.mockClear();
-      slide(value, 'input');
-      return { texts: ['stage', 'meter', 'feedback'].map(readAll), newRuns: createPlayer.mock.calls.length };
-    };
-    open(loaded);
-    const cold = drag();
-    expect(cold.newRuns).toBe(1);
-    page.unmount();
-    open(loaded);
-    expect(idleCallbacks, 'until the puzzle is active').toEqual([]);
-    click(page.get('[data-part=feedback]'));
-    runIdleCallbacks();
-    expect(drag()).toEqual({ texts: cold.texts, newRuns: 0 });
-  });
-
-  test('simulates nothing ahead while a try plays', () => {
-    vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
-    open(limited);
-    press('Show me');
-    const createPlayer = vi.spyOn(timedPlayer, 'createTimedPlayer');
-    runIdleCallbacks();
-    expect(createPlayer).not.toHaveBeenCalled();
-    press('Skip');
-    runIdleCallbacks();
-    expect(createPlayer.mock.calls.length).toBeGreaterThan(1);
-  });
-
-  test('shows the result on returning to a stop where a hint was shown', async () => {
-    open(storm);
-    slide(1.5, 'input', 'change');
-    const result = await readFeedback();
-    press('Hint');
-    expect(await readFeedback()).toContain('Hint:');
-    slide(2, 'input');
-    slide(1.5, 'input');
-    expect(await readFeedback()).toBe(result);
   });
 });

@@ -1,0 +1,89 @@
+// The timeline below a puzzle's stage and the sandbox, with a real pointer and a real finger.
+import type { Locator } from '@playwright/test';
+import { button, getByPart } from './support/actions';
+import { expect, type Page, test } from './support/fixtures';
+import { feedback, skipToResult } from './support/frame';
+import { openArticle } from './support/lesson-puzzles';
+import { dragAndHold, getBox, getCentre, move, nodeTarget, stageText } from './support/stage';
+import { SWIPE_UP, touch } from './support/touch';
+
+const timeline = (frame: Locator) => getByPart(frame, 'timeline');
+const handle = (frame: Locator, end: 'from' | 'to') => frame.locator(`[data-handle=${end}]`);
+
+/** Wins the opening of `cap` by cutting B off. */
+async function robTheBank(page: Page): Promise<Locator> {
+  const frame = await openArticle(page, 'cap');
+  await button(frame, 'Partition').click();
+  await nodeTarget(frame, 'B').press('Enter');
+  await skipToResult(frame);
+  await expect(feedback(frame)).toContainText('You win');
+  return frame;
+}
+
+test('the result follows a dragged fault, whose span outlasts a reload @slow @firefox', async ({ page }) => {
+  const frame = await robTheBank(page);
+  const start = await getCentre(handle(frame, 'from'));
+  const before = await getBox(timeline(frame));
+  await dragAndHold(page, start, move(start, before.width / 2, 0));
+  await expect(feedback(frame)).toContainText('Only $60 paid');
+  expect(await getBox(timeline(frame)), 'the timeline holds still').toEqual(before);
+  await page.mouse.up();
+  await expect(getByPart(frame, 'headline')).toContainText('At the end');
+  const time = await frame.getByRole('slider', { name: 'B cut off: start' }).getAttribute('aria-valuetext');
+  expect(time).toMatch(/^1\d\d ms$/);
+  await page.reload();
+  await expect(frame.getByRole('slider', { name: 'B cut off: start' })).toHaveAttribute(
+    'aria-valuetext',
+    time ?? '',
+  );
+});
+
+test('the stage follows the playhead, by pointer and by keyboard', async ({ page }) => {
+  const frame = await robTheBank(page);
+  const playhead = frame.getByRole('slider', { name: 'Playhead' });
+  const axis = await getBox(playhead);
+  const end = { x: axis.x + 0.9 * axis.width, y: axis.y + axis.height / 2 };
+  await dragAndHold(page, end, { ...end, x: axis.x + 10 });
+  await expect(stageText(frame)).not.toContainText('$40');
+  await page.mouse.up();
+  await playhead.press('End');
+  await expect(stageText(frame)).toContainText('$40');
+  await playhead.press('ArrowLeft');
+  await expect(getByPart(frame, 'headline')).toContainText('At the end');
+});
+
+test('the sandbox replays the learner’s own attack, and a switch breaks it again', async ({ page }) => {
+  await robTheBank(page);
+  const sandbox = getByPart(page, 'sandbox');
+  await sandbox.scrollIntoViewIfNeeded();
+  const frame = getByPart(sandbox, 'panel');
+  await expect(feedback(frame)).toContainText('the attack that you won with');
+  await skipToResult(frame);
+  await expect(feedback(frame)).toContainText('It held, at a price');
+  await frame.getByRole('switch').first().click();
+  await expect(feedback(frame)).toContainText('Broken');
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test('a finger moves a fault, and a vertical swipe from it only scrolls', async ({ page }) => {
+    const frame = await robTheBank(page);
+    const start = frame.getByRole('slider', { name: 'B cut off: start' });
+    expect((await getBox(handle(frame, 'from'))).width).toBeGreaterThanOrEqual(44);
+    expect(await touch(handle(frame, 'from'), 0.5, { x: 150, y: 3 }), 'scrolled').toBe(0);
+    await expect(feedback(frame)).toContainText('Only $60 paid');
+    const time = await start.getAttribute('aria-valuetext');
+    expect(await touch(handle(frame, 'from'), 0.5, SWIPE_UP)).toBeGreaterThan(50);
+    await expect(start).toHaveAttribute('aria-valuetext', time ?? '');
+  });
+
+  test('the lanes take the stage’s place, until a tool needs the stage', async ({ page }) => {
+    const frame = await robTheBank(page);
+    await button(frame, 'Diagram').tap();
+    await expect(getByPart(frame, 'stage')).toBeHidden();
+    expect((await getBox(timeline(frame))).height).toBeGreaterThan(250);
+    await button(frame, 'Crash').tap();
+    await expect(getByPart(frame, 'stage')).toBeVisible();
+  });
+});

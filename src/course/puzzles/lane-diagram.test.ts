@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { ms } from '../author';
+import type { LivePuzzle } from '../schema/puzzle';
+import { loadCoursePuzzle } from './course-puzzles.fixture';
+import type { LaneDiagram } from './lane-diagram';
+import { parseTry, readTryDiagram } from './live';
+
+const bank = await loadCoursePuzzle<LivePuzzle>('cap', 'rob-the-bank');
+const election = await loadCoursePuzzle<LivePuzzle>('raft', 'no-leader');
+
+const read = ({ puzzle, module }: typeof bank, ...ids: string[]) =>
+  readTryDiagram(puzzle, module, parseTry(puzzle, ids) ?? []) as LaneDiagram;
+
+test('splits the lanes only where no message can pass', () => {
+  const diagram = read(bank, 'cut A B from 0ms to 100ms', 'cut C B from 20ms');
+  expect(diagram.splits).toEqual([{ lane: diagram.lanes.indexOf('C'), from: 20 * ms, to: 100 * ms }]);
+  expect(read(bank, 'cut A B').splits).toEqual([]);
+});
+
+test('ends a bar when its state ends, in the learner’s own run', () => {
+  const findEnd = ({ bars, lanes }: LaneDiagram) => bars.find(({ lane }) => lanes[lane] === 'B')?.to;
+  expect([findEnd(read(bank)), findEnd(read(bank, 'slider 70')), findEnd(read(bank, 'crash B'))]).toEqual([
+    90 * ms,
+    110 * ms,
+    Infinity,
+  ]);
+});
+
+test('marks harm only in a run that has it', () => {
+  const listHarm = ({ marks, lanes }: LaneDiagram) =>
+    marks.filter(({ tone }) => tone === 'harm').map(({ lane }) => lanes[lane]);
+  expect([listHarm(read(bank)), listHarm(read(bank, 'cut A B'))]).toEqual([[], ['Bob']]);
+});
+
+test('reduces heartbeats that change nothing to stubs', () => {
+  const { arrows } = read(election);
+  expect(arrows.filter(({ weight }) => weight === 'repeat').length).toBeGreaterThan(10);
+  expect(arrows.filter(({ weight, from }) => weight !== 'repeat' && from > 3000 * ms)).toEqual([]);
+});
+
+test('says that a leader steps down only after another has won, and never of a crash', () => {
+  const { marks, bars } = read(
+    election,
+    'cut S1 S2 from 1970ms to 5000ms',
+    'cut S1 S3 from 1970ms to 5000ms',
+  );
+  const [stepDown, ...others] = marks.filter(({ label }) => label === 'steps down');
+  expect([stepDown?.lane, others]).toEqual([0, []]);
+  expect(stepDown?.at).toBeGreaterThan(bars.find(({ label }) => label === 'leads term 2')?.from ?? Infinity);
+  expect(read(election, 'crash S1').marks.map(({ label }) => label)).not.toContain('steps down');
+});

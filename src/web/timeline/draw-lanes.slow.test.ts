@@ -1,0 +1,72 @@
+import { cross } from 'd3-array';
+import { describe, expect, test } from 'vitest';
+import { loadCoursePuzzles, loadSandboxes } from '#/course/puzzles/course-puzzles.fixture';
+import type { LaneDiagram } from '#/course/puzzles/lane-diagram';
+import { listSpanTries } from '#/course/puzzles/list-tries';
+import { parseTry, readTryDiagram } from '#/course/puzzles/live';
+import { getLiveMoveId, type LiveMove } from '#/course/puzzles/live-moves';
+import { getOverlap, toBox } from '#/web/drawing/place-labels';
+import { layOutLanes } from './draw-lanes';
+
+/** The timeline's width, and the height of its lanes, on a low laptop and on a phone. */
+const SIZES = [
+  { name: 'a laptop', width: 860, getHeight: (lanes: number) => 47 + 23 * lanes },
+  { name: 'a phone', width: 364, getHeight: (lanes: number) => (lanes > 2 ? 220 : 86) },
+];
+
+const systems = [
+  ...(await loadCoursePuzzles()).flatMap(({ puzzle, module }) =>
+    module && puzzle.kind === 'live'
+      ? { name: puzzle.id, system: puzzle, module, solution: puzzle.solution }
+      : [],
+  ),
+  ...(await loadSandboxes()).map(({ lesson, sandbox, module }) => ({
+    name: `the sandbox of ${lesson}`,
+    system: sandbox,
+    module,
+    solution: sandbox.attack,
+  })),
+].filter(({ system }) => system.timeline);
+
+describe.each(cross(systems, SIZES, (system, size) => ({ ...system, size })))(
+  'the lanes of $name on $size.name',
+  ({ system, module, solution, size }) => {
+    const winning = parseTry(system, solution) ?? [];
+    const axis = {
+      from: system.scenario.tryStartUs ?? 0,
+      to: system.timeline?.untilUs ?? 0,
+      unit: 'time',
+    } as const;
+    function layOut(moves: readonly LiveMove[]) {
+      const diagram = readTryDiagram(system, module, moves) as LaneDiagram;
+      const height = size.getHeight(diagram.lanes.length);
+      const { labels } = layOutLanes(diagram, { axis, left: 72, right: size.width - 18, height }, axis.to);
+      return { diagram, labels, bounds: toBox([0, 0], [size.width, height]) };
+    }
+
+    test('have room for every mark of the healthy run and of the solution', () => {
+      for (const { diagram, labels } of [layOut([]), layOut(winning)]) {
+        const missing = labels.filter(
+          ({ text, box }) => !box && diagram.marks.some(({ label }) => label === text),
+        );
+        expect(missing.map(({ text }) => text)).toEqual([]);
+      }
+    });
+
+    test('keep their labels whole, inside and apart, with moved faults too', () => {
+      const tries = listSpanTries(system, module, winning, 'sample').all.filter((_, i) => i % 10 === 0);
+      for (const moves of [winning, ...tries]) {
+        const { labels, bounds } = layOut(moves);
+        const placed = labels.flatMap(({ text, box }) => (box ? { text, box } : []));
+        const problems = placed.flatMap(({ text, box }, i) => [
+          ...(/undefined|\[object|\{/.test(text) ? [`“${text}” lacks a value`] : []),
+          ...(getOverlap(box, bounds) < box.size[0] * box.size[1] - 0.1 ? [`“${text}” is outside`] : []),
+          ...placed
+            .slice(i + 1)
+            .flatMap((other) => (getOverlap(box, other.box) > 0.1 ? `“${text}” covers “${other.text}”` : [])),
+        ]);
+        expect(problems, moves.map(getLiveMoveId).join(', ')).toEqual([]);
+      }
+    });
+  },
+);
