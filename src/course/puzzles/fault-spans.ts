@@ -20,9 +20,12 @@ const MAX_EXTENSIONS = 3;
 
 export const getStartUs = ({ tryStartUs = 0 }: Scenario): Micros => tryStartUs;
 
-/** Formats a time that counts from the start of a try, as on the timeline's axis: "40 ms", "1.25 s". */
-export const formatAxisTime = (us: Micros): string =>
-  us < SECOND_US / 2 ? `${Number((us / 1000).toFixed(1))} ms` : `${Number((us / SECOND_US).toFixed(2))} s`;
+/**
+ * Formats a time that counts from the start of a try, as on the timeline's axis: "40 ms", "1.25 s".
+ * @param longestUs Chooses the unit, which is the same along an axis.
+ */
+export const formatAxisTime = (us: Micros, longestUs: Micros = us): string =>
+  longestUs < SECOND_US ? `${Number((us / 1000).toFixed(1))} ms` : `${Number((us / SECOND_US).toFixed(2))} s`;
 
 /** Returns the moment at which a try's faults begin by default. Undefined if they hold from the start. */
 export const findMoment = ({ moments }: LiveSystem, moves: readonly LiveMove[]) =>

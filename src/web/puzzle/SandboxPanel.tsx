@@ -49,11 +49,11 @@ function Switches({ run }: { run: LiveRun }) {
 /** Chooses the first attack, and says whose it is. */
 function chooseAttack(loaded: LoadedSandbox, winningMoves: readonly string[] | null) {
   if (winningMoves && withstands(loaded, winningMoves))
-    return { moveIds: winningMoves, intro: 'This is the attack that you won with.' };
+    return { moveIds: winningMoves, intro: 'This is the attack that you won with.', name: 'Your attack' };
   const intro = winningMoves
     ? 'Your attack doesn’t fit this system, so this is ours.'
     : 'This is our attack from above.';
-  return { moveIds: loaded.sandbox.attack, intro };
+  return { moveIds: loaded.sandbox.attack, intro, name: 'Our attack' };
 }
 
 export function SandboxPanel(props: SandboxPanelProps) {
@@ -80,7 +80,8 @@ export function SandboxPanel(props: SandboxPanelProps) {
     const activity = describeActivity(run);
     if (activity || !result) return activity ?? { text: sandbox.healthy };
     const { outcome, reason, isWon } = result;
-    const line = { headline: outcome.text, text: reason, isAway: !run.hasEnded };
+    const text = isFirstAttack ? `${attack.name} has failed. ${reason}` : reason;
+    const line = { headline: outcome.text, text, isAway: !run.hasEnded };
     if (!isWon) return { ...line, verdict: SANDBOX_VERDICTS[outcome.status], tone: TONES[outcome.status] };
     const label = goalIndex + 1 < sandbox.goals.length ? 'Next goal' : 'Play freely';
     const action = <Button onClick={goToNextGoal}>{label}</Button>;

@@ -16,8 +16,8 @@ const GRID_POINTS = 100;
 /** Returns 0 for the axis's start and 1 for its end. */
 export const toShare = ({ from, to }: Axis, value: number): number => (value - from) / (to - from);
 
-export const formatValue = ({ from, unit }: Axis, value: number): string =>
-  unit === 'time' ? formatAxisTime(value - from) : `step ${Math.ceil(value - from)}`;
+export const formatValue = ({ from, to, unit }: Axis, value: number): string =>
+  unit === 'time' ? formatAxisTime(value - from, to - from) : `step ${Math.ceil(value - from)}`;
 
 export const listTicks = ({ from, to, unit }: Axis, count: number): number[] =>
   ticks(0, to - from, unit === 'time' ? count : Math.min(count, to - from)).map((tick) => from + tick);

@@ -7,7 +7,7 @@ import { drawText, FONT_SIZE, getX, type Plot } from './draw-lanes';
 
 /** Must match `Timeline.module.css`. */
 export const AXIS_HEIGHT = 2 * FONT_SIZE;
-const TICK_DISTANCE = 85;
+const TICK_DISTANCE = 95;
 const KNOB_WIDTH = 30;
 
 const KNOB = [

@@ -69,6 +69,12 @@ describe.each(puzzles.filter(({ puzzle }) => puzzle.kind === 'live'))('a hand-in
   });
 });
 
+it('grades a fault by its span, and gives nothing for a malformed one', async () => {
+  const bank = puzzles.find(({ puzzle }) => puzzle.id === 'rob-the-bank') as LoadedPuzzle;
+  const spans = ['from 30ms to 70ms', 'from 100ms', 'from 70ms to 30ms'];
+  expect(await Promise.all(spans.map((span) => getScore(bank, [`cut A B ${span}`])))).toEqual([1, 0, 0]);
+});
+
 it.each(puzzles.filter(({ puzzle }) => puzzle.kind === 'defend'))(
   'a hand-in of $puzzle.id earns nothing by trying every design that fails',
   async (loaded) => {

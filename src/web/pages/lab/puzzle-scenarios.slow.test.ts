@@ -2,7 +2,7 @@ import { assert, expect, it } from 'vitest';
 import { loadCoursePuzzles } from '#/course/puzzles/course-puzzles.fixture';
 import { createLabLink } from '#/course/puzzles/create-lab-link';
 import { getLabScenarioName, opensInLab, parseLabScenarioName } from '#/course/puzzles/lab-scenario';
-import { listPuzzleRuns } from '#/course/results/puzzle-runs.fixture';
+import { listPuzzleRuns, listSpanRuns } from '#/course/results/puzzle-runs.fixture';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { createPlaygroundScenario } from '#/engine/scenario/playground-scenario';
 import { openLink } from '#/engine/share-links/open';
@@ -14,11 +14,14 @@ import { loadPuzzleScenario } from './puzzle-scenarios';
 const puzzles = (await loadCoursePuzzles()).filter(({ puzzle }) => opensInLab(puzzle));
 
 it.each(puzzles)('opens the very runs of $puzzle.id in the Lab, in its scene', async (loaded) => {
-  const scenario = await loadPuzzleScenario(getLabScenarioName(loaded.puzzle.id));
-  assert(scenario && loaded.module);
+  assert(loaded.module);
   const { puzzle, module } = loaded;
-  expect(scenario.scene).toBe(puzzle.scenario.scene);
-  for (const run of listPuzzleRuns(loaded, 8).slice(0, module.meter ? 1 : 8)) {
+  const runs = [...listPuzzleRuns(loaded, 8).slice(0, module.meter ? 1 : 8), ...listSpanRuns(loaded, 3)];
+  for (const run of runs) {
+    const extensionUs = run.scenario.stop.atUs - puzzle.scenario.stop.atUs;
+    const scenario = await loadPuzzleScenario(getLabScenarioName(puzzle.id, extensionUs));
+    assert(scenario);
+    expect(scenario.scene).toBe(puzzle.scenario.scene);
     const link = createLabLink(loaded, run) ?? '';
     const opened = await openLink(link, { scenarios: { [scenario.name]: scenario } }, loadProtocol);
     // A link leaves out a rejected command, such as the drop of a message that another fault has prevented.
@@ -38,4 +41,9 @@ it('keeps the names of puzzles apart from those of other scenarios', async () =>
   expect(Object.keys((await loadContent()).scenarios).filter(parseLabScenarioName)).toEqual([]);
   expect(await loadPuzzleScenario('puzzle-unknown')).toBeUndefined();
   expect(await loadPuzzleScenario('cap')).toBeUndefined();
+});
+
+it('bounds the length that a link can ask for', async () => {
+  const scenario = await loadPuzzleScenario('puzzle-rob-the-bank+9999999999');
+  expect(scenario?.stop.atUs).toBeLessThan(15_000_000);
 });
