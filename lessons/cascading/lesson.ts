@@ -10,10 +10,10 @@ export const claims = [
     {},
     {
       extraScenario: shortSlowdown.name,
-      text: 'Long after the slowdown, the database is always busy, and gets about 100 requests per second.',
+      text: 'After the slowdown, the database is always busy, and gets about 30 requests per second.',
       checks: [
-        run.measures('rate', [7, 10], { node: 'database', atLeast: 90, atMost: 110 }),
-        run.measures('saturation', [7, 10], { node: 'database', atLeast: 0.99 }),
+        run.measures('rate', [4, 10], { node: 'database', atLeast: 27, atMost: 33 }),
+        run.measures('saturation', [4, 10], { node: 'database', atLeast: 0.99 }),
       ],
     },
   ),

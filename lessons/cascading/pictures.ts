@@ -17,8 +17,8 @@ const BURST_SIZE = 5;
 
 const SLOWDOWN = { text: 'slow', from: second, until: 3 * second };
 
-/** In requests per second. The fast database works 20 ms on each. */
-const CAPACITY = 50;
+/** In requests per second. */
+const CAPACITY = 17;
 const END = [8, 10] as const;
 
 /** The pictures of the puzzles' runs share these options. */
@@ -45,7 +45,7 @@ const overload = {
 } as const;
 
 const isDown = (period: readonly [number, number]) => run.measures('goodput', period, { atMost: 0 });
-const isUp = (period: readonly [number, number]) => run.measures('goodput', period, { atLeast: 25 });
+const isUp = (period: readonly [number, number]) => run.measures('goodput', period, { atLeast: 8 });
 
 export const storm = picture.timeline({
   ...overload,
@@ -76,7 +76,7 @@ export const budget = picture.timeline({
   variant: ({ hasBudget }) => (hasBudget ? variants.withBudgetOf(10) : {}),
   bands: [SLOWDOWN],
   caption:
-    'With a budget, the shop still fails while the database is slow, but it is back 2 s later, without help.',
+    'With a budget, the shop still fails while the database is slow, but it is back within 2 s, without help.',
   checks: [
     { at: { hasBudget: true }, expect: [isDown([2, 3]), isUp([5, 6]), isUp(END)] },
     { at: { hasBudget: false }, expect: [isDown([3, 10])] },

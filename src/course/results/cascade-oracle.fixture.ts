@@ -1,17 +1,43 @@
 import type { Json } from '#/engine/sim';
 import type { Reasons } from './check-reason.fixture';
 import { getAbsenceReasons, isTrueFault } from './common-reasons.fixture';
-import type { SceneOracle } from './scene-oracle.fixture';
+import type { SceneOracle, ShownRun } from './scene-oracle.fixture';
 
 const WINDOW_US = 2_000_000;
+const SECOND_US = 1_000_000;
+
+/** Lists the outcomes of the calls that ended after a time. */
+const listOutcomes = ({ history }: ShownRun, since: number) =>
+  history.flatMap((item) => {
+    const response = item.type === 'recorded' && item.record.kind === 'response' ? item.record : item;
+    return item.at > since && 'outcome' in response ? response.outcome : [];
+  });
+
+/** Checks the chain's “served 10/s”, and its “12 waiting”, which is due once a call has waited for half a second. */
+function checkUserCounts(run: ShownRun): (string | false)[] {
+  const { history, view, params } = run;
+  const startTimes = new Map<unknown, number>();
+  for (const item of history) {
+    if (item.type === 'crashed' && item.node === 'users') startTimes.clear();
+    if (item.type === 'invoked') startTimes.set(item.op, item.at);
+    if (item.type === 'completed') startTimes.delete(item.op);
+    if (item.type !== 'recorded') continue;
+    if (item.record.kind === 'request') startTimes.set(item.record.id, item.at);
+    if (item.record.kind === 'response') startTimes.delete(item.record.id);
+  }
+  const isRate = params.callsPerSecond !== 0;
+  const served = listOutcomes(run, isRate ? view.at - SECOND_US : -1).filter((outcome) => outcome === 'ok');
+  const isOverdue = [...startTimes.values()].some((at) => at <= view.at - SECOND_US / 2);
+  const expected = ['Users', `served ${served.length}${isRate ? '/s' : ''}`];
+  if (isOverdue) expected.push(`${startTimes.size} waiting`);
+  const shown = run.getTexts('users').join(', ');
+  return [shown !== expected.join(', ') && `the users show “${shown}”, not “${expected.join(', ')}”`];
+}
 
 const oracle: SceneOracle = (run) => {
   const { history, view, params, result, isIncomplete, getTexts, isDelayed } = run;
   const since = view.at - WINDOW_US;
-  const outcomes = history.flatMap((item) => {
-    const response = item.type === 'recorded' && item.record.kind === 'response' ? item.record : item;
-    return item.at > since && 'outcome' in response ? response.outcome : [];
-  });
+  const outcomes = listOutcomes(run, since);
   const database = view.nodes.at(-1)?.state as {
     pool: { queue: readonly Json[]; rejectedFull: number };
   } | null;
@@ -47,7 +73,9 @@ const oracle: SceneOracle = (run) => {
     outcomes.length > 0 &&
       !isTrue(String(result.numbers['per cent served now'])) &&
       `the result doesn’t have that ${percent} % were served`,
-    !getTexts('users').some(isTrue) && `the users don’t show that ${percent} % were served`,
+    ...(run.scene === 'deadlines'
+      ? [!getTexts('users').some(isTrue) && `the users don’t show that ${percent} % were served`]
+      : checkUserCounts(run)),
   ];
 };
 

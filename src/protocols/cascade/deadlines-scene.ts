@@ -1,11 +1,12 @@
 /** The scene of wasted work: the database's queue, in which a request turns hollow when its user leaves. */
 
-import type { Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneRun, Token } from '#/engine/contracts/scene';
 import { getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import type { NodeView, View } from '#/engine/sim';
 import { ANSWER, drawLegend, drawNote, drawText, ERROR, REQUEST } from '../service/load-marks';
+import { GOODPUT_WINDOW_US, toPercent } from '../service/traffic-spec';
+import { drawFaces, listEndedCalls } from './draw-users';
 import { getCapacity, isAwaited } from './observe';
-import { drawUsers } from './scene';
 import type { Job, TierState } from './tier';
 import type { CascadeParams } from './types';
 
@@ -36,6 +37,19 @@ function getBusyPercent({ view, now, getRecentEntries }: SceneRun): number {
   return busyUs && Math.round((100 * busyUs) / windowUs);
 }
 
+/** Draws the users, with the share of the calls that were answered, of those that ended lately. */
+function drawUsers(run: SceneRun): Mark[] {
+  const calls = listEndedCalls(run, GOODPUT_WINDOW_US);
+  const served = calls.filter(({ outcome }) => outcome === 'ok').length;
+  const { faces, tone } = drawFaces(run, 'users', calls);
+  const text = calls.length > 0 ? `${toPercent(served, calls.length)} % served` : 'no answers';
+  return [
+    ...faces,
+    drawText('users', run.at('users', 0, 30), 'Users', { size: 15 }),
+    drawText('users', run.at('users', -20, 48), text, { size: 15, tone, align: 'start' }),
+  ];
+}
+
 export const deadlinesScene: Scene = {
   size: [360, 160],
   sampleEvery: SAMPLE_EVERY,
@@ -55,7 +69,7 @@ export const deadlinesScene: Scene = {
     const capacity = getCapacity(database, params);
     const queueWidth = PITCH * Math.ceil(params.queueCapacity / COLUMN_LENGTH) + 6;
     return [
-      ...drawUsers(run, 'users'),
+      ...drawUsers(run),
       drawText('web', at('web'), 'Web', { size: 15 }),
       drawText(node, at(node, -93, -69), 'Database', { size: 15, align: 'start' }),
       drawText(node, at(node, 93, -69), `can do ${capacity}/s`, {

@@ -14,7 +14,7 @@ import { client } from './client';
 import { deadlinesScene } from './deadlines-scene';
 import { cascadeLabels } from './labels';
 import { createCascadeMeter } from './meter';
-import { chainScene } from './scene';
+import { createChainScene } from './scene';
 import { goodputSpec, utilizationSpec } from './spec';
 import { type TierState, tier } from './tier';
 import { type CascadeMessages, type CascadeParams, DEFAULT_PARAMS } from './types';
@@ -46,7 +46,7 @@ export const cascade: ProtocolModule = {
   meter: createCascadeMeter,
   labels: cascadeLabels,
   clientRole: 'client',
-  scenes: { chain: chainScene, deadlines: deadlinesScene },
+  scenes: { chain: createChainScene(8), 'light-chain': createChainScene(3), deadlines: deadlinesScene },
   statecharts: [
     createBreakerChart((node) =>
       node.role === 'tier' ? (getNodeState<TierState>(node)?.next ?? null) : null,

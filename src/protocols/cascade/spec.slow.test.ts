@@ -126,7 +126,8 @@ describe('goodput', () => {
   ])(
     'foretells whether a storm ends, if the database handles %i requests per second',
     (rate, early, late) => {
-      const variant = { params: { databaseWorkUs: Math.round(SECOND_US / rate) } };
+      const shop = { arrivals: 'open', callsPerSecond: 30, workers: 24, queueCapacity: 30 };
+      const variant = { params: { ...shop, databaseWorkUs: Math.round(SECOND_US / rate) } };
       const stopAt = (seconds: number) =>
         createScenario({ ...shortSlowdown, stop: { atUs: seconds * SECOND_US } });
       expect(describeRun(stopAt(12), variant)).toMatch(early);

@@ -26,7 +26,7 @@ import type { CascadeParams } from './types';
 
 const SECOND_US = 1_000_000;
 /** Traffic is stalled if this many calls wait, and none has been answered for this long. */
-const STALL = { calls: 10, durationUs: SECOND_US / 2 };
+export const STALL = { calls: 10, durationUs: SECOND_US / 2 };
 
 const requests: Spec['requests'] = {
   noun: ['call', 'calls'],

@@ -4,7 +4,7 @@ import { findFault } from '#/engine/contracts/find-fault';
 import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, type RunSnapshot, type Spec } from '#/engine/contracts/spec';
 import type { Micros, NodeView, RequestRecord, RunHistory, View } from '#/engine/sim';
-import { type ArrivalParams, isGenerating, PAUSE_EFFECT } from './workload';
+import { type ArrivalParams, hasArrivalRate, isGenerating, PAUSE_EFFECT } from './workload';
 
 /** Long enough to smooth out random variation. */
 export const GOODPUT_WINDOW_US = 2_000_000;
@@ -30,8 +30,8 @@ export function toPercent(part: number, total: number): number {
 
 /** Estimates how many calls of an open workload were due while their client was down, paused or slowed. */
 export function countMissedCalls(history: RunHistory, view: View, untilUs: Micros): number {
-  const { arrivals, callsPerSecond } = getRunParams<ArrivalParams>(view);
-  if (arrivals !== 'open') return 0;
+  const params = getRunParams<ArrivalParams>(view);
+  if (!hasArrivalRate(params)) return 0;
   const clients = getRoleNodes(view, 'client');
   // A client records a pause itself, once it runs again.
   const stops = history.faults.filter(
@@ -42,7 +42,7 @@ export function countMissedCalls(history: RunHistory, view: View, untilUs: Micro
     ...stops.map(({ from, to }) => Math.max(0, (to ?? untilUs) - from)),
     ...getEffects<Micros>(history, PAUSE_EFFECT).map(({ value }) => value),
   ];
-  return Math.round((callsPerSecond * gapsUs.reduce((sum, gapUs) => sum + gapUs, 0)) / 1_000_000);
+  return Math.round((params.callsPerSecond * gapsUs.reduce((sum, gapUs) => sum + gapUs, 0)) / 1_000_000);
 }
 
 /** Says that a group of users has made fewer calls than were due, or returns null. */

@@ -1,5 +1,6 @@
 /**
  * Generates calls and work durations. An `open` workload is a Poisson process, independent of earlier calls.
+ * A `regular` one is open too, but its calls come at equal intervals, so that light traffic has no chance bursts.
  * A `closed` workload has a fixed number of users, each of whom thinks, calls, and waits for the result
  * before thinking again. With `none`, there are only the scenario's own calls, and the run ends with them.
  */
@@ -33,11 +34,11 @@ export const sampleDurationUs = (
     ? latency.us
     : sampleLatency(latency, ctx.choose(1 << 20), 0, 0, sampleIndex);
 
-export const ARRIVAL_MODES = ['open', 'closed', 'none'] as const;
+export const ARRIVAL_MODES = ['open', 'regular', 'closed', 'none'] as const;
 
 export interface ArrivalParams {
   readonly arrivals: (typeof ARRIVAL_MODES)[number];
-  /** The arrival rate of an open workload. */
+  /** The arrival rate of an open or regular workload. */
   readonly callsPerSecond: number;
   /** The number of users in a closed workload, and their mean think time. */
   readonly users: number;
@@ -49,8 +50,12 @@ type ArrivalContext = Pick<
   'params' | 'after' | 'choose' | 'monotonic' | 'record'
 >;
 
-export const isGenerating = ({ arrivals, callsPerSecond }: ArrivalParams): boolean =>
-  arrivals === 'closed' || (arrivals === 'open' && callsPerSecond > 0);
+/** Whether calls arrive at a rate of their own, whatever becomes of earlier ones. */
+export const hasArrivalRate = ({ arrivals, callsPerSecond }: ArrivalParams): boolean =>
+  (arrivals === 'open' || arrivals === 'regular') && callsPerSecond > 0;
+
+export const isGenerating = (params: ArrivalParams): boolean =>
+  params.arrivals === 'closed' || hasArrivalRate(params);
 
 export interface ArrivalState {
   /** Users who are thinking or waiting. */
@@ -89,11 +94,11 @@ function startThinking(ctx: ArrivalContext, state: ArrivalState, user: number): 
 function scheduleArrival(ctx: ArrivalContext, state: ArrivalState): void {
   const { arrivals, callsPerSecond: rate } = ctx.params;
   if (arrivals === 'none') return;
-  const isOpen = arrivals === 'open' && rate > 0;
+  const isOpen = hasArrivalRate(ctx.params);
   const delayUs = isOpen
     ? sampleDurationUs(
         ctx,
-        createDistribution('exponential', Math.round(1_000_000 / rate)),
+        createDistribution(arrivals === 'regular' ? 'constant' : 'exponential', Math.round(1_000_000 / rate)),
         state.sampleCount++,
       )
     : POLL_INTERVAL_US;
@@ -126,7 +131,7 @@ export function handleArrivalTimer(
   if (timer.name === ARRIVAL_TIMER || timer.name === POLL_TIMER) {
     const lateUs = ctx.monotonic() - state.dueAtUs;
     if (lateUs > 0) ctx.record({ kind: 'effect', name: PAUSE_EFFECT, value: lateUs });
-    if (ctx.params.arrivals === 'open' && ctx.params.callsPerSecond > 0) startCall(null);
+    if (hasArrivalRate(ctx.params)) startCall(null);
     addUsers(ctx, state);
     scheduleArrival(ctx, state);
     return true;

@@ -1,4 +1,7 @@
-/** The shop of `cascading` with less traffic and a short run, so that a slider can simulate it at every stop. */
+/**
+ * The shop of `cascading` with little traffic and a short run, so that a drag can simulate it on every frame. Calls
+ * arrive at equal intervals: among so few, a chance burst could start a storm, or a lull could end one.
+ */
 
 import { defineScenario, ms, range, second, slider } from '#/engine/scenario/builders';
 import cascading from './cascading';
@@ -8,15 +11,17 @@ export default defineScenario({
   name: 'short-slowdown',
   title: 'Four tiers and two slow seconds',
   summary:
-    'Users send 30 calls per second through web, orders and stock to a database that can handle 50. A service that gets no answer within 400 ms tries again, up to twice. From 1 s to 3 s the database is three times slower.',
+    'Users send 10 calls per second through web, orders and stock to a database that can handle 17. A service that gets no answer within 400 ms tries again, up to twice. From 1 s to 3 s the database is three times slower.',
+  scene: 'light-chain',
   params: {
     ...cascading.params,
-    callsPerSecond: 30,
-    workers: 24,
-    databaseWorkUs: 20 * ms,
+    arrivals: 'regular',
+    callsPerSecond: 10,
+    workers: 8,
+    databaseWorkUs: Math.round(second / 17),
     workDistribution: 'constant',
-    queueCapacity: 30,
-    budgetBurst: 5,
+    queueCapacity: 10,
+    budgetBurst: 3,
   },
   stop: { atUs: 10 * second },
   script: cascading.script?.map((slowdown) => ({ ...slowdown, at: second, durationUs: 2 * second })),

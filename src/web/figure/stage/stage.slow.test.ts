@@ -598,6 +598,16 @@ describe('a steady run', () => {
     expect(getRate()).toEqual(['gets 0/s']);
   });
 
+  it('shows users who wait for a crashed service as not served, before their calls time out', async () => {
+    const { run, play, click, getModel } = await setUp('cascading', { isSteady: true });
+    const getTexts = () =>
+      getModel().marks.flatMap((mark) => (mark.type === 'text' && mark.node === 'users' ? mark.text : []));
+    expect(getTexts()).toEqual(['Users', expect.stringMatching(/^served [1-9]\d\/s$/)]);
+    click(run.sceneRun('wide').at('web'));
+    play(1_500);
+    expect(getTexts()).toEqual(['Users', 'served 0/s', expect.stringMatching(/^\d+ waiting$/)]);
+  });
+
   it('ends the script at the first command, and its slider shows the value in force', async () => {
     const { run } = await setUp('cascading', { isSteady: true });
     expect(run.getKnob('slowdown')).toBe(1);

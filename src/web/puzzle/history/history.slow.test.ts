@@ -72,8 +72,8 @@ test('charts a long queue that has emptied by the end of its run', async () => {
   expect(getHistory(ending).kind).toBe('chart');
   const queue =
     drawLoad(runner, end, 2).run.series[1]?.find(({ label }) => label === 'Database')?.values ?? [];
-  expect(Math.max(...queue.map(Number))).toBeGreaterThan(20);
-  expect(queue.at(-1)).toBeLessThan(5);
+  expect(Math.max(...queue.map(Number))).toBeGreaterThan(7);
+  expect(queue.at(-1)).toBeLessThan(2);
 });
 
 function expectPicture(ending: TimedEnding): void {
