@@ -53,7 +53,7 @@ const checkReplicas: SceneOracle = (run) => {
     ...view.nodes.flatMap(({ id, role, durable, state }) => {
       const texts = getTexts(id);
       if (role === 'guest')
-        return texts.includes('It’s mine') !== told.includes(id) && `is wrong about ${id}’s table`;
+        return texts.includes('my table') !== told.includes(id) && `is wrong about ${id}’s table`;
       const isLeader = (state as { role?: string } | null)?.role === 'leader';
       return [
         !texts.includes(String(durable.table ?? 'free')) && `${id} doesn’t show its copy`,
@@ -95,7 +95,7 @@ const checkLock: SceneOracle = (run) => {
     highest !== undefined &&
       !getTexts('storage').includes(`highest: #${highest}`) &&
       'hides the highest token',
-    marks.filter((mark) => 'text' in mark && mark.text === 'It’s mine').length !== told.length &&
+    marks.filter((mark) => 'text' in mark && mark.text === 'my table').length !== told.length &&
       'is wrong about who was given the table',
   ];
 };

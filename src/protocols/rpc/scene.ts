@@ -62,18 +62,18 @@ const NARROW: Layout = {
 };
 
 const COMPACT: Layout = {
-  nora: spot(44, 164, 76),
-  statement: spot(62, 216, 15),
-  browser: spot(44, 72, 62),
-  window: spot(44, 72, 38),
-  browserName: spot(44, 17, 16),
-  receipt: spot(126, 156, 42),
-  answer: spot(126, 192, 16),
-  service: spot(334, 72, 62),
-  card: spot(334, 72, 40),
-  serviceName: spot(314, 17, 16),
-  charges: spot(318, 156, 54),
-  total: spot(318, 192, 16),
+  nora: spot(44, 150, 72),
+  statement: spot(62, 202, 15),
+  browser: spot(44, 66, 62),
+  window: spot(44, 66, 38),
+  browserName: spot(44, 14, 16),
+  receipt: spot(126, 144, 42),
+  answer: spot(126, 178, 16),
+  service: spot(334, 66, 62),
+  card: spot(334, 66, 40),
+  serviceName: spot(314, 14, 16),
+  charges: spot(318, 144, 54),
+  total: spot(318, 178, 16),
 };
 
 function drawBrowser(run: SceneRun, layout: Layout): Mark[] {
@@ -151,11 +151,11 @@ export const chargeScene: Scene = {
 /** Low enough for a puzzle's frame on a phone, even twice. */
 export const compactChargeScene: Scene = {
   ...chargeScene,
-  size: [380, 232],
+  size: [380, 218],
   place: () => place(COMPACT),
   draw: (run) => draw(run, COMPACT),
   drawMessage(message, run) {
     const token = chargeScene.drawMessage(message, run);
-    return { ...token, size: token?.glyph ? 38 : 15 };
+    return { ...token, size: token?.glyph ? 32 : 16 };
   },
 };

@@ -29,15 +29,32 @@ const COSTS = { rank: 0.01, line: 10, cover: 1_000 };
 /** Later rounds let a label make way for those that were placed after it. */
 const ROUNDS = 3;
 
+const getSharedLength = (a: Box, b: Box, axis: 0 | 1): number =>
+  clamp(
+    (a.size[axis] + b.size[axis]) / 2 - Math.abs(a.at[axis] - b.at[axis]),
+    0,
+    Math.min(a.size[axis], b.size[axis]),
+  );
+
 /** Returns the area that two boxes share. */
 export function getOverlap(a: Box, b: Box): number {
-  const getLength = (axis: 0 | 1) =>
-    clamp(
-      (a.size[axis] + b.size[axis]) / 2 - Math.abs(a.at[axis] - b.at[axis]),
-      0,
-      Math.min(a.size[axis], b.size[axis]),
-    );
-  return getLength(0) * getLength(1);
+  const width = getSharedLength(a, b, 0);
+  return width && width * getSharedLength(a, b, 1);
+}
+
+/** Returns the point of a box that is nearest to a point. */
+export const getNearestPoint = ({ at, size }: Box, [x, y]: Point): Point => [
+  clamp(x, at[0] - size[0] / 2, at[0] + size[0] / 2),
+  clamp(y, at[1] - size[1] / 2, at[1] + size[1] / 2),
+];
+
+export const sumOverlaps = (box: Box, others: readonly Box[]): number =>
+  others.reduce((sum, other) => sum + getOverlap(box, other), 0);
+
+/** Returns the nearest box that lies between the origin and the corner `bounds`. */
+export function moveInside({ at, size }: Box, bounds: Point): Box {
+  const toInside = (axis: 0 | 1) => clamp(at[axis], size[axis] / 2 + 1, bounds[axis] - size[axis] / 2 - 1);
+  return { at: [toInside(0), toInside(1)], size };
 }
 
 /** Returns the box between two opposite corners. */
@@ -102,10 +119,9 @@ export function placeLabel(
   bounds: Point,
   lines: readonly Segment[] = [],
 ): Point {
-  const places = candidates.map((candidate): Box => {
-    const moveInside = (axis: 0 | 1) =>
-      clamp(candidate[axis], size[axis] / 2 + 1, bounds[axis] - size[axis] / 2 - 1);
-    return { at: [moveInside(0), moveInside(1)], size: move(size, [-2, -2]) };
-  });
+  const places = candidates.map((at) => ({
+    ...moveInside({ at, size }, bounds),
+    size: move(size, [-2, -2]),
+  }));
   return placeLabels([{ places }], { boxes, lines })[0]?.at ?? [0, 0];
 }

@@ -2,11 +2,10 @@
 
 import type { Play } from '#/course/puzzles/play';
 import type { PuzzleAction } from '#/course/schema/puzzle';
-import { move } from '#/web/drawing/geometry';
-import { placeLabel } from '#/web/drawing/place-labels';
+import type { Box } from '#/web/drawing/place-labels';
 import { measureTag } from '#/web/figure/stage/draw-marks';
+import { placeBesideNode, placeTags } from '#/web/figure/stage/place-tags';
 import type { StageModel } from '#/web/figure/stage/stage-model';
-import { listMarkBoxes } from './mark-boxes';
 
 /** A longer label would be wider than its node. */
 const MAX_LABEL_LENGTH = 16;
@@ -29,20 +28,16 @@ export function listNodeActions({ network: { rules, scenario } }: Play): readonl
   );
 }
 
-/** Returns those that are possible now, each with its node's place and the box of a tag on its edge. */
+/** Returns those that are possible now, each with its node's place and the box of a button beside it. */
 export function placeNodeActions(play: Play, model: StageModel) {
   const actions = listNodeActions(play);
+  const taken: Box[] = [...placeTags(model)];
   return play.listMoves().flatMap((next) => {
     if (next.type !== 'action' || !actions.includes(next.action)) return [];
     const place = model.nodes.find(({ id }) => id === getActionNode(next.action))?.place;
     if (!place) return [];
-    const size = measureTag(next.action.label);
-    const [x, y] = [(place.size[0] + size[0]) / 2 - 8, place.size[1] / 2 + 5];
-    const candidates = [
-      ...[-y, y].map((dy) => move(place.at, [0, dy])),
-      ...[x, -x].map((dx) => move(place.at, [dx, 0])),
-    ];
-    const at = placeLabel(candidates, size, listMarkBoxes(model.marks), model.size);
-    return { move: next, place, tag: { at, size } };
+    const tag: Box = placeBesideNode(model, taken, place, measureTag(next.action.label));
+    taken.push(tag);
+    return { move: next, place, tag };
   });
 }

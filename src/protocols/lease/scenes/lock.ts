@@ -7,7 +7,7 @@ import type { NodeView } from '#/engine/sim';
 import type { LockState } from '../lock-service';
 import type { ServerState } from '../server';
 import type { LeaseDisk, LeaseMessages } from '../types';
-import { drawDiningRoom, MIDDLE_X, PLACES, placeSpeech, STAGE_SIZE, TEXT_SIZE } from './restaurant';
+import { drawGuests, MIDDLE_X, placeServer, placeSpeech, STAGE_SIZE, TEXT_SIZE } from './restaurant';
 
 const STEP_SPEECH = {
   acquiring: 'May I lead?',
@@ -34,8 +34,8 @@ function drawLock({ at, getName }: SceneRun, lock: NodeView): Mark[] {
   const label = { type: 'text', node, size: TEXT_SIZE } as const;
   const marks: Mark[] = [
     { type: 'glyph', node, at: at(node), glyph: 'lock', size: 28 },
-    { ...label, at: at(node, -36, 12), text: 'Lock service', align: 'end' },
-    { ...label, at: at(node, 36, 12), text, align: 'start', tone: timer ? 'stored' : 'plain' },
+    { ...label, at: at(node, -5, 41), text: 'Lock service', align: 'end' },
+    { ...label, at: at(node, 5, 41), text, align: 'start', tone: timer ? 'stored' : 'plain' },
   ];
   if (timer) marks.push({ type: 'timer', node, dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt });
   return marks;
@@ -51,14 +51,23 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
   const name = getName(node);
   const marks: Mark[] = [{ type: 'text', node, at: at(node, 0, hasLease ? -18 : 0), text: name, size: 18 }];
   if (!state || requests.length === 0) return marks;
+  const [x, y] = at(node);
+  const inward = x < MIDDLE_X ? 1 : -1;
   const hasWoken = run
     .getRecentEntries(run.now + 1)
     .some((entry) => entry.type === 'resumed' && entry.node === node);
   if (hasWoken && server.status !== 'paused')
-    marks.push({ type: 'text', node, at: at(node, 0, 50), text: 'was frozen', size: 15, tone: 'waiting' });
+    marks.push({
+      type: 'text',
+      node,
+      at: [x + 18 * inward, y + 64],
+      text: 'was frozen',
+      size: 14,
+      tone: 'waiting',
+    });
   const text = job ? STEP_SPEECH[job.step] : state.lastResult;
   marks.push(
-    { type: 'arrow', at: at(node, 0, -106), to: at(node, 0, -40), tone: 'plain', alt: '' },
+    { type: 'arrow', at: [x - 26 * inward, y + 86], to: [x - 20 * inward, y + 32], tone: 'plain', alt: '' },
     {
       ...placeSpeech(at(node)),
       // What a paused server believes is the point, so its speech doesn't fade with it.
@@ -106,7 +115,7 @@ function drawStorage({ at, mark, history, params }: SceneRun, storage: NodeView)
   if (usesTokens(params))
     marks.push({
       ...label,
-      at: at(node, 0, 45),
+      at: at(node, 0, 43),
       text: `highest: ${highest ? `#${highest}` : 'none'}`,
       tone: highest ? 'stored' : 'plain',
     });
@@ -142,15 +151,16 @@ function describeEvent({ trigger, entries, getName }: SceneEvent): string | null
 
 export const lockScene: Scene = {
   size: STAGE_SIZE,
+  maxBend: 10,
   place: () => ({
-    lock: { at: [MIDDLE_X, 255], shape: 'circle', size: [44, 44] },
-    A: PLACES.A,
-    B: PLACES.B,
-    storage: { at: [MIDDLE_X, PLACES.A.at[1]], shape: 'database', size: [78, 66] },
+    lock: { at: [MIDDLE_X, 170], shape: 'circle', size: [44, 44] },
+    A: placeServer([44, 64]),
+    B: placeServer([356, 64]),
+    storage: { at: [MIDDLE_X, 64], shape: 'database', size: [78, 64] },
   }),
 
   draw: (run) => [
-    ...drawDiningRoom(run),
+    ...drawGuests(run),
     ...run.view.nodes.flatMap((node) => {
       if (node.role === 'server') return drawServer(run, node);
       if (node.role === 'storage') return drawStorage(run, node);

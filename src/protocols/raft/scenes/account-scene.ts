@@ -80,7 +80,7 @@ function listDiskLines(run: SceneRun, server: NodeView): Line[] {
 /** Places a line of text beside a server, clear of its links. */
 function placeLine({ at }: SceneRun, node: string, line: number, lineCount: number): LinePlace {
   if (node === 'S1') return { at: at(node, 0, 17 * (line - lineCount) - 35) };
-  const dy = 52 + 18 * line;
+  const dy = 53 + 17 * line;
   return node === 'S2' ? { at: at(node, -42, dy), align: 'start' } : { at: at(node, 42, dy), align: 'end' };
 }
 
@@ -161,9 +161,9 @@ function drawCornerPerson(run: SceneRun, node: string, mood: Mood, token: Token)
   const { at } = run;
   const name = run.getName(node);
   return [
-    { type: 'text', node, at: at(node, 0, -42), text: name, size: 15 },
-    { type: 'person', node, at: at(node), name, mood, size: 64 },
-    { type: 'token', node, at: at(node, node === 'alice' ? 74 : -74, 8), size: 15, ...token },
+    { type: 'text', node, at: at(node, 0, -35), text: name, size: 15 },
+    { type: 'person', node, at: at(node), name, mood, size: 52 },
+    { type: 'token', node, at: at(node, node === 'alice' ? 66 : -66, -22), size: 15, ...token },
   ];
 }
 
@@ -186,7 +186,7 @@ export const accountScene: Scene = {
     if (kind === 'request') return { text: body.f === 'read' ? 'balance?' : `$${PAYOUT}?` };
     if (kind === 'redirect') return { text: body.leader ? `ask ${body.leader}` : 'not the leader', size: 14 };
     if (kind === 'answer') {
-      if (body.value === true) return { glyph: 'banknote', size: 56 };
+      if (body.value === true) return { glyph: 'banknote', size: 32 };
       return { text: body.value === false ? 'no' : formatBalance(body.value) };
     }
     const payee = kind === 'AppendEntries' && findPayee(body.entries, run);

@@ -34,17 +34,17 @@ function getSpeech(run: SceneRun, node: string, state: ServerState, recent: read
 }
 
 /** Places a server's role and its speech bubble, clear of the crown and the links. */
-function placeLabels({ at }: SceneRun, node: string) {
+function placeLabels({ at }: SceneRun, node: string, isLeader: boolean) {
   if (node === 'S1')
     return {
-      role: { at: at(node, 48, -6), align: 'start' },
-      speech: { at: at(node, -16, -48), align: 'end', tail: at(node, -36, 0) },
+      role: { at: at(node, 48, -26), align: 'start' },
+      speech: { at: at(node, -34, -46), align: 'end', tail: at(node) },
     } as const;
   const side = node === 'S2' ? -1 : 1;
   const align = side < 0 ? 'start' : 'end';
   return {
-    role: { at: at(node, -44 * side, 24), align },
-    speech: { at: at(node, 44 * side, 58), align, tail: at(node) },
+    role: { at: at(node, 0, isLeader ? -66 : -54) },
+    speech: { at: at(node, 44 * side, 61), align, tail: at(node) },
   } as const;
 }
 
@@ -53,20 +53,21 @@ function drawServer(run: SceneRun, server: NodeView, recent: readonly Entry[]): 
   const state = getNodeState<ServerState>(server);
   const marks = drawCornerServer(run, server);
   if (!state) return marks;
-  const places = placeLabels(run, node);
+  const places = placeLabels(run, node, state.role === 'leader');
   const speech = getSpeech(run, node, state, recent);
   const role = state.role === 'pre-candidate' ? 'pre-vote' : state.role;
   marks.push({ type: 'text', node, text: role, size: 15, isLight: true, ...places.role });
-  if (speech) marks.push({ type: 'token', node, text: speech, size: 14, ...places.speech });
+  if (speech) marks.push({ type: 'token', node, text: speech, size: 14, height: 24, ...places.speech });
   return marks;
 }
 
 export const electionScene: Scene = {
-  size: [380, 240],
+  size: [380, 220],
+  maxBend: 7,
   place: () => ({
-    S1: { at: [190, 62], ...SERVER_BODY },
-    S2: { at: [48, 168], ...SERVER_BODY },
-    S3: { at: [332, 168], ...SERVER_BODY },
+    S1: { at: [190, 60], ...SERVER_BODY },
+    S2: { at: [48, 146], ...SERVER_BODY },
+    S3: { at: [332, 146], ...SERVER_BODY },
   }),
 
   draw(run) {
@@ -76,10 +77,10 @@ export const electionScene: Scene = {
 
   drawMessage(message) {
     const { kind, body } = asMessage<RaftMessages>(message);
-    if (kind === 'AppendEntries') return { glyph: 'heart', tone: 'stored', size: 28 };
-    if (kind === 'RequestVote') return { text: 'vote?', tone: 'waiting', size: 17 };
+    if (kind === 'AppendEntries') return { glyph: 'heart', tone: 'stored', size: 24 };
+    if (kind === 'RequestVote') return { text: 'vote?', tone: 'waiting' };
     if (kind === 'PreVote') return { text: 'pre-vote?', tone: 'waiting' };
-    if (kind === 'Vote' || kind === 'PreVoted') return drawVote(body.voteGranted, 17);
+    if (kind === 'Vote' || kind === 'PreVoted') return drawVote(body.voteGranted, 16);
     // Of the replies to a heartbeat, only the one that deposes an old leader is shown.
     return kind === 'Appended' && !body.success && body.conflictIndex === 0
       ? { text: `no, term ${body.term}`, look: 'solid' }

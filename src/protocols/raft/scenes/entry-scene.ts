@@ -13,7 +13,7 @@ import { INITIAL_VALUE } from '../state';
 import type { LogEntry, RaftMessages } from '../types';
 import { describeElection, type ServerEvent, toServerEvent } from './describe-election';
 import { drawOutcome, logScene } from './log-scene';
-import { drawCornerServer, drawServerMessage, isQuietLink, SERVER_BODY, TRIANGLE_SIZE } from './triangle';
+import { drawCornerServer, drawServerMessage, isQuietLink, SERVER_BODY } from './triangle';
 
 const isPizza = ({ value }: LogEntry) => value === 'pizza';
 const formatEntry = (entry: LogEntry) => (isPizza(entry) ? 'the pizza' : `the no-op of term ${entry.term}`);
@@ -122,8 +122,8 @@ const placeNodes = (width: number, baseY: number): ReturnType<Scene['place']> =>
 
 /** For Breaks, whose sentences need `maxEntries: 1`. */
 export const entryScene: Scene = {
-  size: TRIANGLE_SIZE,
-  place: () => placeNodes(TRIANGLE_SIZE[0], 236),
+  size: [450, 360],
+  place: () => placeNodes(450, 236),
   isQuietLink,
 
   draw: (run) => [

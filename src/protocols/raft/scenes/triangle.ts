@@ -12,17 +12,17 @@ import { drawRole, drawVote, drawVotes, isCampaigning } from './server-marks';
 const CLIENTS = ['alice', 'bob'];
 
 /** One layout serves all screens: under a puzzle's rules, even a phone's stage is wider than it is high. */
-export const TRIANGLE_SIZE: Point = [450, 360];
+export const TRIANGLE_SIZE: Point = [486, 280];
 
 export const SERVER_BODY = { shape: 'circle', size: [70, 70] } as const;
-const PERSON_BODY = { shape: 'none', size: [60, 60] } as const;
+const PERSON_BODY = { shape: 'none', size: [48, 48] } as const;
 
 export const placeTriangle: Scene['place'] = () => ({
-  S1: { at: [225, 96], ...SERVER_BODY },
-  S2: { at: [48, 262], ...SERVER_BODY },
-  S3: { at: [402, 262], ...SERVER_BODY },
-  alice: { at: [38, 54], ...PERSON_BODY },
-  bob: { at: [412, 54], ...PERSON_BODY },
+  S1: { at: [243, 94], ...SERVER_BODY },
+  S2: { at: [48, 184], ...SERVER_BODY },
+  S3: { at: [438, 184], ...SERVER_BODY },
+  alice: { at: [30, 44], ...PERSON_BODY },
+  bob: { at: [456, 44], ...PERSON_BODY },
 });
 
 export const isQuietLink = (a: string, b: string): boolean => CLIENTS.includes(a) || CLIENTS.includes(b);

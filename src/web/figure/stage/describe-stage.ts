@@ -3,6 +3,7 @@
 import { rollups } from 'd3-array';
 import { formatNode } from '#/engine/presentation/labels';
 import type { MessageView } from '#/engine/sim';
+import { formatPercent } from '#/engine/text';
 import { formatKind } from '../format/names';
 import type { Run } from '../run';
 import { describeMark } from './draw-marks';
@@ -55,7 +56,7 @@ function describeMessages(run: Run, model: StageModel): readonly string[] {
  * @param isPlaying Leaves out the messages, which would arrive before they are read out.
  */
 export function describeStage(run: Run, model: StageModel, isPlaying: boolean): string {
-  const { nodes, links, marks, note, view } = model;
+  const { nodes, links, marks, sharedLoss, view } = model;
   const describeMarks = (node: string | undefined, name?: string) =>
     marks
       .flatMap((mark) => (mark.node === node ? describeMark(mark) : []))
@@ -71,7 +72,7 @@ export function describeStage(run: Run, model: StageModel, isPlaying: boolean): 
     }),
     describeMarks(undefined).join(', '),
     ...links.map((link) => describeLink(run, model, link)),
-    note,
+    sharedLoss > 0 ? `${formatPercent(sharedLoss)} of messages lost` : '',
     ...(isPlaying ? [] : describeMessages(run, model)),
   ];
   // A mark's own text may end in a full stop.

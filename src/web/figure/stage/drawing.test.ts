@@ -2,7 +2,7 @@ import { assert, describe, expect, it } from 'vitest';
 import { getLessonScenario } from '#/course/results/lesson-results.fixture';
 import type { Point } from '#/engine/contracts';
 import type { Variant } from '#/engine/scenario/schema/scenario';
-import { nodeId } from '#/engine/sim';
+import { type MessageView, nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { dot, getDistance, getNormal, subtract } from '#/web/drawing/geometry';
 import { getOverlap } from '#/web/drawing/place-labels';
@@ -10,7 +10,7 @@ import type { Shape } from '#/web/drawing/shapes';
 import { nullTicker, Player } from '#/web/player';
 import { seek } from './check-scene.fixture';
 import { describeStage } from './describe-stage';
-import { measureToken } from './draw-marks';
+import { drawMessage } from './draw-message';
 import { createMotion } from './draw-motion';
 import { FrameMonitor } from './frame-monitor';
 import { GLIDE_MS, type Glides, interpolateMark, updateGlides } from './glides';
@@ -110,14 +110,46 @@ it.each(['wide', 'narrow'] as const)(
     const [message] = run.view().messages;
     assert(message);
     const { from, to, kind, nth } = message;
-    const { width, height } = measureToken(run.scene.drawMessage(message, run.sceneRun(layout)) ?? {});
+    const { size } = drawMessage(run.scene.drawMessage(message, run.sceneRun(layout)) ?? {}).body;
     run.dispatch({ verb: 'drop', message: { from, to, kind, nth } });
     const [cross, token] = createMotion(run, createStageModel(run, layout)).draw(run.now()).slice(-2);
     assert(cross?.type === 'group' && token?.type === 'group');
     expect(cross.shapes).toMatchObject([{ type: 'path', stroke: '--ink-2' }]);
-    expect(getOverlap({ at: cross.at, size: [14, 14] }, { at: token.at, size: [width, height] })).toBe(0);
+    expect(getOverlap({ at: cross.at, size: [14, 14] }, { at: token.at, size })).toBe(0);
   },
 );
+
+describe('messages on one wire', () => {
+  const findFlights = async (atUs: number) => {
+    const run = await createRun('eventual', 0, { knobs: { offline: 0, retry: 0.5 } });
+    const links = [
+      { from: nodeId('K'), to: nodeId('S') },
+      { from: nodeId('S'), to: nodeId('K') },
+    ];
+    run.tries?.play({
+      commands: [{ at: 0, command: { verb: 'rule', links, rules: { delayUs: 3_100_000 } } }],
+    });
+    seek(run, atUs);
+    return { run, motion: createMotion(run, createStageModel(run, 'wide')) };
+  };
+
+  it('labels a message, and not its resends', async () => {
+    const { run, motion } = await findFlights(2_900_000);
+    const names = motion.listBoxes(run.now()).map(({ name }) => name);
+    expect(names.filter((name) => name === 'message “flour, cheese”').length).toBeGreaterThan(1);
+    expect(names.filter((name) => name === 'label “flour, cheese”')).toHaveLength(1);
+  });
+
+  it('keeps a message at its sender for a moment, so that the change shows first', async () => {
+    const { run, motion } = await findFlights(1_100_000);
+    const { leftAt } = run.view().messages[0] as MessageView;
+    const getPlace = (afterMs: number) =>
+      motion.placeMessages(leftAt + (afterMs * run.scenario.playbackUsPerSecond) / 1000)[0]?.at;
+    expect(getPlace(0)).toBeDefined();
+    expect(getPlace(150)).toEqual(getPlace(0));
+    expect(getPlace(300)).not.toEqual(getPlace(0));
+  });
+});
 
 it('draws a handle on a clock’s hand only where it can be dragged', async () => {
   const run = await createRun('clocks', 0);

@@ -21,7 +21,7 @@ import type { PlacedMessage } from './draw-motion';
 import { canTurnClock } from './draw-motion';
 import { createFaultEditor, type FaultEditor } from './fault-editor';
 import { getGap } from './find-cracks';
-import { getCrackHandle } from './StageDrawing';
+import { getCrackHandle } from './place-tags';
 import { getClockSetting, roundDelay, roundOffset, type Target } from './stage-actions';
 import { formatOffset, type StageLink, type StageModel } from './stage-model';
 

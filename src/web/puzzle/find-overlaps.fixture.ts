@@ -1,0 +1,201 @@
+/** Finds what covers what on a lesson's stages: messages, their labels, flags, buttons and speech. */
+
+import { cross, range } from 'd3-array';
+import { startBreak } from '#/course/puzzles/break';
+import { getTrialVariant, isAttack, listDefences, startAttack } from '#/course/puzzles/defend';
+import type { RunSetup } from '#/course/puzzles/live';
+import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '#/course/puzzles/outcome';
+import type { Play } from '#/course/puzzles/play';
+import { getTrialResults, type LoadedPuzzle } from '#/course/puzzles/solution';
+import { listPuzzleRuns, listPuzzleSystems, loadArticlePuzzles } from '#/course/results/puzzle-runs.fixture';
+import type { SimulatedPuzzle } from '#/course/schema/puzzle';
+import type { Point, ProtocolModule } from '#/engine/contracts';
+import type { Layout } from '#/engine/presentation/scenes';
+import { getDistanceToSegment, move } from '#/web/drawing/geometry';
+import { type Box, getOverlap } from '#/web/drawing/place-labels';
+import { seek } from '#/web/figure/stage/check-scene.fixture';
+import { describeMark } from '#/web/figure/stage/draw-marks';
+import { createMotion } from '#/web/figure/stage/draw-motion';
+import { getMarkBox, hasTimer, listBodyBoxes, TIMER_REACH } from '#/web/figure/stage/mark-boxes';
+import { placeTags } from '#/web/figure/stage/place-tags';
+import { createStageModel, type StageModel } from '#/web/figure/stage/stage-model';
+import { nullTicker, Player } from '#/web/player';
+import { createPlayPlayer } from './create-play-player';
+import { drawResult, withReaction } from './draw-result';
+import { placeNodeActions } from './node-actions';
+import { type Pile, placePiles, RING_SIZE } from './place-piles';
+
+/** The room for a stage on a phone and on a laptop, in CSS pixels. */
+const SCREENS: readonly { readonly name: string; readonly layout: Layout; readonly size: Point }[] = [
+  { name: 'phone', layout: 'narrow', size: [365, 210] },
+  { name: 'laptop', layout: 'wide', size: [500, 380] },
+];
+/** Boxes have empty corners, so they may graze each other by this many stage units. */
+const TOLERANCE = 4;
+
+/** Runs under load are slow to simulate, and have no single messages to follow. */
+const getSampleSizes = ({ meter }: ProtocolModule) =>
+  meter ? { runs: 3, frames: 3 } : { runs: 24, frames: 24 };
+
+type NamedBox = Box & { readonly name: string };
+type Reaction = PuzzleOutcome['reaction'];
+
+interface Frame {
+  readonly name: string;
+  readonly screen: (typeof SCREENS)[number];
+  readonly run: Player;
+  readonly model: StageModel;
+  /** What stands above the scene, apart from tags and the reaction. */
+  readonly boxes: readonly NamedBox[];
+  readonly piles: readonly Pile[];
+  readonly reaction: Reaction;
+}
+
+const getScale = ({ size }: Frame['screen'], model: StageModel) =>
+  Math.min(size[0] / model.size[0], size[1] / model.size[1]);
+
+function* listRunFrames(
+  name: string,
+  { scenario, variant, commands }: RunSetup,
+  module: ProtocolModule,
+  ending?: { readonly reaction: Reaction },
+): Generator<Frame> {
+  const run = new Player({ scenario, module, variant, ticker: nullTicker });
+  run.tries?.play({ commands });
+  const { lengthMs, timeAt, end } = run.timeScale();
+  const { frames } = getSampleSizes(module);
+  for (const i of range(frames + 1)) {
+    const isLast = i === frames;
+    seek(run, isLast ? end : Math.max(scenario.tryStartUs ?? 0, Math.round(timeAt((lengthMs * i) / frames))));
+    for (const screen of SCREENS) {
+      const model = createStageModel(run, screen.layout);
+      const boxes = createMotion(run, model, { keepsLosses: isLast && ending !== undefined }).listBoxes(
+        run.now(),
+      );
+      const reaction = isLast ? ending?.reaction : undefined;
+      yield { name: `${name} at ${run.now()} µs`, screen, run, model, boxes, piles: [], reaction };
+      // A scene with a size has one layout, and only speech depends on the screen.
+      if (run.scene.size && !reaction) break;
+    }
+  }
+}
+
+function* listPlayFrames(id: string, play: Play, reaction?: Reaction): Generator<Frame> {
+  const run = createPlayPlayer(play);
+  for (const screen of SCREENS) {
+    const model = withReaction(createStageModel(run, screen.layout), reaction);
+    const piles = placePiles(play, model, getScale(screen, model));
+    const boxes = [
+      ...piles.flatMap(({ token, at, size, label }) => [
+        { name: `held “${token.text ?? token.glyph}”`, at, size },
+        ...(label ? [{ name: `label “${token.text ?? token.glyph}”`, ...label }] : []),
+      ]),
+      ...placeNodeActions(play, model).map(({ move, tag }) => ({ name: `button “${move.id}”`, ...tag })),
+    ];
+    yield { name: `${id}: ${play.moveIds.join(', ')}`, screen, run, model, boxes, piles, reaction };
+  }
+}
+
+/** Lists a solution's positions, and those that are one wrong move away from it. */
+function* listSolutionFrames(id: string, solved: Play, reaction: Reaction): Generator<Frame> {
+  for (const play of solved.path.slice(0, -1)) {
+    yield* listPlayFrames(id, play);
+    for (const next of play.listMoves().map((move) => play.after(move)))
+      if (!solved.path.includes(next)) yield* listPlayFrames(id, next);
+  }
+  yield* listPlayFrames(id, solved, reaction);
+}
+
+function* listPuzzleFrames(loaded: LoadedPuzzle<SimulatedPuzzle>): Generator<Frame> {
+  const { puzzle, module, solution } = loaded;
+  switch (puzzle.kind) {
+    case 'live':
+      for (const run of [
+        ...listPuzzleSystems([loaded]),
+        ...listPuzzleRuns(loaded, getSampleSizes(module).runs),
+      ])
+        yield* listRunFrames(run.name, run, module);
+      return;
+    case 'break': {
+      const solved = startBreak(puzzle, module).replay(solution.moves);
+      return yield* listSolutionFrames(puzzle.id, solved, getBreakOutcome(puzzle, solved).reaction);
+    }
+    case 'defend':
+      for (const [defence, trial] of cross(
+        listDefences(puzzle).slice(0, getSampleSizes(module).runs),
+        puzzle.trials,
+      )) {
+        const name = `${puzzle.id}: ${defence.id}, ${trial.title}`;
+        if (isAttack(trial)) {
+          const moves = getTrialResults(solution, defence.id)[puzzle.trials.indexOf(trial)]?.moves ?? [];
+          const play = startAttack(puzzle, module, defence, trial).replay(moves);
+          yield* listSolutionFrames(name, play, getTrialOutcome(puzzle, trial, play.createJudge()).reaction);
+        } else {
+          const setup = {
+            scenario: puzzle.scenario,
+            variant: getTrialVariant(puzzle, defence, trial),
+            commands: [],
+          };
+          const outcome = getTrialOutcome(puzzle, trial, judgeDay(puzzle, module, defence, trial));
+          yield* listRunFrames(name, setup, module, { reaction: outcome.reaction });
+        }
+      }
+  }
+}
+
+const shrink = ({ at, size }: Box): Box => ({ at, size: move(size, [-TOLERANCE, -TOLERANCE]) });
+
+function findFrameOverlaps({ screen, model, boxes, piles, reaction }: Frame): string[] {
+  const scale = getScale(screen, model);
+  const speech = drawResult(
+    model,
+    { layout: screen.layout, scale, room: move([0, 0], screen.size, 1 / scale) },
+    boxes,
+    reaction,
+  );
+  const upper: NamedBox[] = [
+    ...boxes,
+    ...placeTags(model).map((tag) => ({ ...tag, name: `tag “${tag.text}”` })),
+    ...(speech ? [{ ...speech.box, name: `speech “${reaction?.says}”` }] : []),
+  ];
+  const scene: NamedBox[] = [
+    ...model.marks.flatMap((mark) => {
+      const box = getMarkBox(mark);
+      return box ? { ...box, name: `${mark.type} “${describeMark(mark)}”` } : [];
+    }),
+    ...model.nodes.flatMap(({ id, place }) =>
+      listBodyBoxes(place, hasTimer(model.marks, id) ? TIMER_REACH : 0).map((box) => ({ ...box, name: id })),
+    ),
+  ];
+  return [
+    ...upper.flatMap((box, i) =>
+      [...upper.slice(i + 1), ...scene]
+        .filter((other) => getOverlap(shrink(box), shrink(other)) > 0)
+        .map((other) => `${box.name} covers ${other.name}`),
+    ),
+    ...piles
+      .filter(({ at, way }) => getDistanceToSegment(at, way) > RING_SIZE / 2)
+      .map(({ token }) => `held “${token.text ?? token.glyph}” is off its wire`),
+    ...(reaction?.says && !speech?.reachesSpeaker
+      ? [`“${reaction.says}” has no room beside ${reaction.person}`]
+      : []),
+  ];
+}
+
+/**
+ * Checks the puzzles of a lesson's article: a sample of each Live puzzle's tries, a Defend's trials, and a
+ * Break's solution with each single wrong move. The dots of a stream and crowds of messages aren't checked.
+ * @param limit Stops after this many different overlaps.
+ * @returns Each overlap once, with the first frame that has it.
+ */
+export async function findOverlaps(slug: string, limit: number): Promise<string[]> {
+  const overlaps = new Map<string, string>();
+  for (const loaded of await loadArticlePuzzles(slug))
+    for (const frame of listPuzzleFrames(loaded)) {
+      for (const overlap of findFrameOverlaps(frame))
+        if (!overlaps.has(overlap))
+          overlaps.set(overlap, `${overlap} on a ${frame.screen.name}, in ${frame.name}`);
+      if (overlaps.size >= limit) return [...overlaps.values()];
+    }
+  return [...overlaps.values()];
+}
