@@ -3,7 +3,7 @@
 import { cross, range } from 'd3-array';
 import { startBreak } from '#/course/puzzles/break';
 import { getTrialVariant, isAttack, listDefences, startAttack } from '#/course/puzzles/defend';
-import type { RunSetup } from '#/course/puzzles/live';
+import { getLiveResult, judgeTry, parseTry, type RunSetup, setUpTry } from '#/course/puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import { getTrialResults, type LoadedPuzzle } from '#/course/puzzles/solution';
@@ -58,7 +58,7 @@ function* listRunFrames(
   name: string,
   { scenario, variant, commands }: RunSetup,
   module: ProtocolModule,
-  ending?: { readonly reaction: Reaction },
+  ending: { readonly reaction?: Reaction; readonly keepsLosses?: boolean } = {},
 ): Generator<Frame> {
   const run = new Player({ scenario, module, variant, ticker: nullTicker });
   run.tries?.play({ commands });
@@ -69,10 +69,10 @@ function* listRunFrames(
     seek(run, isLast ? end : Math.max(scenario.tryStartUs ?? 0, Math.round(timeAt((lengthMs * i) / frames))));
     for (const screen of SCREENS) {
       const model = createStageModel(run, screen.layout);
-      const boxes = createMotion(run, model, { keepsLosses: isLast && ending !== undefined }).listBoxes(
-        run.now(),
-      );
-      const reaction = isLast ? ending?.reaction : undefined;
+      const boxes = createMotion(run, model, {
+        keepsLosses: isLast && ending.keepsLosses === true,
+      }).listBoxes(run.now());
+      const reaction = isLast ? ending.reaction : undefined;
       yield { name: `${name} at ${run.now()} µs`, screen, run, model, boxes, piles: [], reaction };
       // A scene with a size has one layout, and only speech depends on the screen.
       if (run.scene.size && !reaction) break;
@@ -109,13 +109,17 @@ function* listSolutionFrames(id: string, solved: Play, reaction: Reaction): Gene
 function* listPuzzleFrames(loaded: LoadedPuzzle<SimulatedPuzzle>): Generator<Frame> {
   const { puzzle, module, solution } = loaded;
   switch (puzzle.kind) {
-    case 'live':
+    case 'live': {
+      const moves = parseTry(puzzle, puzzle.solution) ?? [];
+      const { outcome } = getLiveResult(puzzle, judgeTry(puzzle, module, moves));
+      yield* listRunFrames(`${puzzle.id}: solution`, setUpTry(puzzle, module, moves), module, outcome);
       for (const run of [
         ...listPuzzleSystems([loaded]),
         ...listPuzzleRuns(loaded, getSampleSizes(module).runs),
       ])
         yield* listRunFrames(run.name, run, module);
       return;
+    }
     case 'break': {
       const solved = startBreak(puzzle, module).replay(solution.moves);
       return yield* listSolutionFrames(puzzle.id, solved, getBreakOutcome(puzzle, solved).reaction);
@@ -137,7 +141,7 @@ function* listPuzzleFrames(loaded: LoadedPuzzle<SimulatedPuzzle>): Generator<Fra
             commands: [],
           };
           const outcome = getTrialOutcome(puzzle, trial, judgeDay(puzzle, module, defence, trial));
-          yield* listRunFrames(name, setup, module, { reaction: outcome.reaction });
+          yield* listRunFrames(name, setup, module, { reaction: outcome.reaction, keepsLosses: true });
         }
       }
   }
@@ -183,7 +187,7 @@ function findFrameOverlaps({ screen, model, boxes, piles, reaction }: Frame): st
 }
 
 /**
- * Checks the puzzles of a lesson's article: a sample of each Live puzzle's tries, a Defend's trials, and a
+ * Checks the puzzles of a lesson's article: each Live puzzle's solution and a sample of its tries, a Defend's trials, and a
  * Break's solution with each single wrong move. The dots of a stream and crowds of messages aren't checked.
  * @param limit Stops after this many different overlaps.
  * @returns Each overlap once, with the first frame that has it.
