@@ -35,7 +35,7 @@ const TOLERANCE = 4;
 
 /** Runs under load are slow to simulate, and have no single messages to follow. */
 const getSampleSizes = ({ meter }: ProtocolModule) =>
-  meter ? { runs: 3, frames: 3 } : { runs: 24, frames: 24 };
+  meter ? { tries: 24, defences: 3, frames: 3 } : { tries: 24, defences: 24, frames: 24 };
 
 type NamedBox = Box & { readonly name: string };
 type Reaction = PuzzleOutcome['reaction'];
@@ -115,7 +115,7 @@ function* listPuzzleFrames(loaded: LoadedPuzzle<SimulatedPuzzle>): Generator<Fra
       yield* listRunFrames(`${puzzle.id}: solution`, setUpTry(puzzle, module, moves), module, outcome);
       for (const run of [
         ...listPuzzleSystems([loaded]),
-        ...listPuzzleRuns(loaded, getSampleSizes(module).runs),
+        ...listPuzzleRuns(loaded, getSampleSizes(module).tries),
       ])
         yield* listRunFrames(run.name, run, module);
       return;
@@ -126,7 +126,7 @@ function* listPuzzleFrames(loaded: LoadedPuzzle<SimulatedPuzzle>): Generator<Fra
     }
     case 'defend':
       for (const [defence, trial] of cross(
-        listDefences(puzzle).slice(0, getSampleSizes(module).runs),
+        listDefences(puzzle).slice(0, getSampleSizes(module).defences),
         puzzle.trials,
       )) {
         const name = `${puzzle.id}: ${defence.id}, ${trial.title}`;
