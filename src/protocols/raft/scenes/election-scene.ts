@@ -38,7 +38,7 @@ function placeLabels({ at }: SceneRun, node: string, isLeader: boolean) {
   if (node === 'S1')
     return {
       role: { at: at(node, 48, -26), align: 'start' },
-      speech: { at: at(node, -34, -46), align: 'end', tail: at(node) },
+      speech: { at: at(node, -24, -47), align: 'end', tail: at(node) },
     } as const;
   const side = node === 'S2' ? -1 : 1;
   const align = side < 0 ? 'start' : 'end';
