@@ -1,7 +1,7 @@
 /** Finds free space for the flags of faults and for the Repair buttons. */
 
-import { cross, least, range } from 'd3-array';
-import type { NodePlace, Point } from '#/engine/contracts';
+import { cross, least, range, sort } from 'd3-array';
+import type { NodePlace, Point, Scene } from '#/engine/contracts';
 import {
   findCrossing,
   getCurvePoint,
@@ -31,9 +31,9 @@ const TRAFFIC_SIZE: Point = [28, 26];
 const PASSING_SIZE: Point = [4, 22];
 /** Where nothing is free, covering a mark counts this many times as much as covering a wire. */
 const CONTENT_WEIGHT = 6;
-/** If no usual place is free, a tag takes the nearest free point of a grid. In stage units. */
-const GRID_STEP = 10;
-const GRID_REACH = 150;
+/** If no usual place is free, a tag tries these offsets from its target, nearest first. In stage units. */
+const GRID_STEPS = range(-150, 151, 10);
+const GRID: readonly Point[] = sort(cross(GRID_STEPS, GRID_STEPS), (offset) => Math.hypot(...offset));
 /** Added to the distance of a place from which the line to its target would cross a wire. */
 const CROSSING_COST = 50;
 /** The corners of a flag are empty, and so are those of what it keeps off. */
@@ -132,15 +132,20 @@ function findPlace(
   const places = usual.map(toBox);
   const free = places.find(isFree);
   if (free) return { ...free, isFar: false };
-  const steps = range(-GRID_REACH, GRID_REACH + 1, GRID_STEP);
   const otherLinks = shownLinks.filter(
     ({ segment, bend }) => getDistanceToSegment(target, segment) > Math.abs(bend) + 1,
   );
-  const far = least(cross(steps, steps, (x, y) => toBox(move(target, [x, y]))).filter(isFree), (box) => {
+  let far: Box | undefined;
+  let farCost = Infinity;
+  for (const offset of GRID) {
+    const box = toBox(move(target, offset));
     const line = [target, getNearestPoint(box, target)] as const;
+    const distance = getDistance(...line);
+    if (distance >= farCost || !isFree(box)) continue;
     const isAcross = otherLinks.some(({ segment }) => findCrossing(line, segment) !== null);
-    return getDistance(...line) + (isAcross ? CROSSING_COST : 0);
-  });
+    const cost = distance + (isAcross ? CROSSING_COST : 0);
+    if (cost < farCost) [far, farCost] = [box, cost];
+  }
   if (far) return { ...far, isFar: true };
   const getCost = (box: Box) => CONTENT_WEIGHT * sumOverlaps(box, content) + sumOverlaps(box, wires);
   return { ...(least([...places, toBox(target)], getCost) as Box), isFar: false };
@@ -195,10 +200,26 @@ function createTags(model: StageModel): readonly Tag[] {
 
 /** The drawing, the motion and every move of the pointer ask for the same model's tags. */
 const tagsByModel = new WeakMap<StageModel, readonly Tag[]>();
+/** Most events move nothing that tags keep off, so each scene keeps its last search. */
+const lastSearches = new WeakMap<
+  Scene,
+  { readonly key: string; readonly cracks: readonly Crack[]; readonly tags: readonly Tag[] }
+>();
+
+function findTags(model: StageModel): readonly Tag[] {
+  const { scene, size, nodes, links, cracks, sharedLoss } = model;
+  if (cracks.length === 0 && sharedLoss === 0 && ![...nodes, ...links].some(({ tag }) => tag)) return [];
+  const key = JSON.stringify([size, nodes, links, sharedLoss, listSceneBoxes(model)]);
+  const last = lastSearches.get(scene);
+  if (last?.key === key && last.cracks === cracks) return last.tags;
+  const tags = createTags(model);
+  lastSearches.set(scene, { key, cracks, tags });
+  return tags;
+}
 
 /** Returns the flags and buttons of a model. */
 export function placeTags(model: StageModel): readonly Tag[] {
-  if (!tagsByModel.has(model)) tagsByModel.set(model, createTags(model));
+  if (!tagsByModel.has(model)) tagsByModel.set(model, findTags(model));
   return tagsByModel.get(model) as readonly Tag[];
 }
 

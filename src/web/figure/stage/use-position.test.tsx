@@ -24,14 +24,14 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** Plays up to the frame that passes an event. `renders` gets the run's index at each render from the start of play. */
-function playToNextEvent(frameMs = 16, changes: Partial<Scene> = {}) {
+function playToNextEvent(frameMs = 16, changes: Partial<Scene> = {}, scenario = sampleScenario) {
   const timeline = { currentTime: 0 };
   Object.defineProperty(document, 'timeline', { value: timeline, configurable: true });
   onTestFinished(() => void Reflect.deleteProperty(document, 'timeline'));
   const ticker = new ManualTicker();
   const scenes = { sample: { ...getScene(sampleScenario, module), ...changes } };
   const run = new Player({
-    scenario: { ...sampleScenario, scene: 'sample' },
+    scenario: { ...scenario, scene: 'sample' },
     module: { ...module, scenes },
     ticker,
   });
@@ -118,6 +118,18 @@ test('renders less often while frames are late, but keeps the messages up to dat
     .map(({ message }) => message);
   expect(placed).toEqual(run.view().messages);
   expect(placed).not.toEqual(before);
+});
+
+test('renders an event that sends a message although frames are late, so that its change shows first', () => {
+  const { renders, getIndex, passEvent } = playToNextEvent(
+    40,
+    {},
+    { ...sampleScenario, opening: { atUs: 5_000 } },
+  );
+  act(() => void vi.advanceTimersByTime(100));
+  passEvent();
+  act(() => void vi.advanceTimersByTime(0));
+  expect(renders).toContain(getIndex());
 });
 
 test('holds the text alternative while frames are late, and then catches up', () => {
