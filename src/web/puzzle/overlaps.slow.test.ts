@@ -7,7 +7,6 @@ const KNOWN_OVERLAPS: readonly string[] = [
   'bandwidth-is-infinite',
   'byzantine',
   'caches',
-  'cascading',
   'causal',
   'central-time',
   'circuit-breaker',
