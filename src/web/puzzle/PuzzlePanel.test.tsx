@@ -100,14 +100,14 @@ function slide(value: number, ...types: ('input' | 'change')[]): void {
     });
 }
 
-/** Presses an arrow key on one of the timeline's sliders, until it says `text`. */
-function stepTo(name: string, text: string, direction: 1 | -1): void {
+/** Moves one of the timeline's sliders by some stops at a time, as its keys do, until it says `text`. */
+function stepTo(name: string, text: string, stops: number): void {
   for (let i = 0; i < 50; i++) {
     const input = page.get(`input[aria-label="${name}"]`) as HTMLInputElement;
     act(() => input.dispatchEvent(new KeyboardEvent('keydown', { bubbles: true })));
     if (input.getAttribute('aria-valuetext') === text) return;
     act(() => {
-      Reflect.set(HTMLInputElement.prototype, 'value', String(Number(input.value) + direction), input);
+      Reflect.set(HTMLInputElement.prototype, 'value', String(Number(input.value) + stops), input);
       input.dispatchEvent(new Event('input', { bubbles: true }));
     });
   }
@@ -381,7 +381,7 @@ describe('the timeline', () => {
     stepTo('B cut off: end', '20 ms', -1);
     expect(saved.moves).toEqual(['cut A B from 0ms to 20ms', 'cut C B from 0ms to 20ms']);
     expect(readHeadline()).toContain('Only $60 paid');
-    stepTo('B cut off: end', 'never', 1);
+    stepTo('B cut off: end', 'never', 100);
     expect(saved.moves).toEqual(['cut A B', 'cut C B']);
   });
 
