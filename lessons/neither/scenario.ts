@@ -11,8 +11,17 @@ import {
   set,
   type Variant,
 } from '#/course/author';
+import scenario from '#/protocols/rpc/scenarios/neither';
 
-export { default } from '#/protocols/rpc/scenarios/neither';
+export default scenario;
+
+/** For the puzzles and the sandbox. */
+export const compactScenario = {
+  ...scenario,
+  scene: 'compact-charge',
+  playbackUsPerSecond: 45 * ms,
+  faultDefaults: { atUs: 30 * ms, downtimeUs: 100 * ms, delayUs: 100 * ms },
+};
 
 const HALFWAY_US = 25 * ms;
 const request = (nth = 1) => message('browser', 'payment', 'charge', nth);
