@@ -11,9 +11,20 @@ import {
   slider,
   type Variant,
 } from '#/course/author';
-import { add, phoneLinks } from '#/protocols/register/scenarios/eventual';
+import scenario, { add, phoneLinks } from '#/protocols/register/scenarios/eventual';
 
-export { default } from '#/protocols/register/scenarios/eventual';
+export default scenario;
+
+const delaySlider = slider('latency', 'Message delay', latency(phoneLinks), range(0.5, 3.1, 0.2, 's'), {
+  default: 0.5,
+});
+/** The lesson's phones, on a link whose delay can be set. */
+export const phones = { ...scenario, knobs: [...scenario.knobs, delaySlider], playbackUsPerSecond: 620 * ms };
+
+export const PEOPLE = [
+  { name: 'Kim', phone: 'K', item: 'cheese' },
+  { name: 'Sam', phone: 'S', item: 'ham' },
+];
 
 /** Both phones stay online, and a list takes 400 ms to reach the other phone. */
 const addOnline = (
