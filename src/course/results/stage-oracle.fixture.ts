@@ -45,7 +45,8 @@ export class StageOracle {
     ];
     if (repairs.length === 0) return errors;
     const commands = [...trial.commands, ...repairs.map((command) => ({ at, command }))];
-    const repaired = this.simulate({ ...trial, commands });
+    // A puzzle's run has a fixed length, which would leave the repair no time to work.
+    const repaired = this.simulate({ ...trial, commands }, { ...this.scenario, runLength: undefined });
     const late = this.computeResult(repaired);
     const formatOutcome = ({ text, requests, effects }: Result) => `${text} ${requests.answered} ${effects}`;
     const isPaused = nodes.some(({ status }) => status === 'paused');
@@ -66,8 +67,8 @@ export class StageOracle {
     ];
   }
 
-  private simulate({ variant, commands }: LearnerTrial): FullRun {
-    return simulateFullRun(this.scenario, this.module, variant, commands, MAX_TRACE_ENTRIES);
+  private simulate({ variant, commands }: LearnerTrial, scenario = this.scenario): FullRun {
+    return simulateFullRun(scenario, this.module, variant, commands, MAX_TRACE_ENTRIES);
   }
 
   private findPictureErrors(run: FullRun, result: Result): string[] {
