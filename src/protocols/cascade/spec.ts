@@ -241,6 +241,7 @@ export const goodputSpec = defineTrafficSpec({
   measure: (run) => ({
     retries: getRunParams<CascadeParams>(run.view).retries,
     'per cent served now': getServedPercent(countRecentCalls(run)),
+    hasActiveFault: hasOtherFault(run.view),
     serviceFailure: findTierOverload(run),
     why: explainFailures(run),
     ...describeTraffic(run, describeGoodput),
