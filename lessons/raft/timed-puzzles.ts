@@ -13,15 +13,15 @@ import {
   resume,
   run,
   say,
+  sayTiming,
   second,
   set,
   sliderChoice,
-  used,
 } from '#/course/author';
 import lessonScenario from './scenario';
 import timeline from './timeline';
 
-const slowCluster = adapt(lessonScenario, {
+export const slowCluster = adapt(lessonScenario, {
   summary:
     'Three servers have elected S1. A follower that hears no heartbeat asks the others for their votes.',
   // S1 has the shortest timeout, and S3 the longest.
@@ -38,6 +38,9 @@ const slowCluster = adapt(lessonScenario, {
   compressIdleTime: false,
   faultDefaults: { atUs: 2 * second, downtimeUs: 3 * second, delayUs: second },
 });
+
+/** Enough for an election after a few split votes, and for S3 to take over from two servers that depose each other. */
+export const SETTLE_US = 6500 * ms;
 
 /**
  * With equal timeouts, there would be no first leader to replace. So S1 wins while the timeouts are far apart, and the
@@ -57,14 +60,23 @@ const timeoutSlider = (label: string, param: string, seconds: readonly number[],
     { script: [{ at: 1500 * ms, command: set(param, value * second) }] },
   ]);
 
-const crowns = (count: number) => run.counts('servers that act as leader', count);
+export const crowns = (count: number) => run.counts('servers that act as leader', count);
+export const hasSeveralCrowns = run.counts('servers that act as leader', { atLeast: 2 });
+export const electionsFail = run.counts('terms since the last win', { atLeast: 2 });
+export const hasSteppedDown = run.counts('deposing term', { atLeast: 2 });
+export const lacksMajority = run.violates('a leader has a majority');
+export const hasHappened = (type: 'crashed' | 'restarted', node: string) => run.has({ type, node });
 const crashes = (count: number) => run.has({ type: 'crashed' }, count);
+const crashesTooOften = run.has({ type: 'crashed' }, { atLeast: 2 });
 const leads = (node: string) => now.node(node, { state: { role: 'leader' } });
 const isSecondElection = run.counts('highest term', { atLeast: 2 });
-const electionsFail = run.counts('terms since the last win', { atLeast: 2 });
-const isSplit = ['S2', 'S3'].map((node) =>
-  run.has({ type: 'persisted', node, key: 'term and vote', contains: { currentTerm: 2, votedFor: node } }),
-);
+const repair = { type: 'command', verb: 'heal' } as const;
+const isCutOff = (from: string, to: string) =>
+  run.has({ type: 'dropped', kind: 'RequestVote', from, to, reason: 'cut' });
+const isSplit = (currentTerm: number) =>
+  ['S2', 'S3'].map((node) =>
+    run.has({ type: 'persisted', node, key: 'term and vote', contains: { currentTerm, votedFor: node } }),
+  );
 
 export const timedPuzzles = definePuzzles(
   {
@@ -83,26 +95,28 @@ export const timedPuzzles = definePuzzles(
     healthy: 'S1 won election 1, called “term 1”. Its heartbeats refill the rings before they run out.',
     slider: 'latency',
     timeline,
+    settleUs: SETTLE_US,
+    explainsSpans: true,
     goal: [crowns(0), electionsFail, anyOf(crashes(0), crashes(1))],
     solution: ['crash S1', 'cut S2 S3'],
     outcomes: [
-      { when: [crowns(0)], text: 'No leader', status: 'degraded' },
-      { when: [crowns(2)], text: 'Two crowns', status: 'degraded' },
       {
-        when: [leads('S1'), run.violates('a leader has a majority')],
-        text: 'S1 keeps its crown',
+        when: [crowns(0)],
+        text: 'No leader',
         status: 'degraded',
+        reaction: { person: 'Bob', mood: 'annoyed', says: 'Who can pay me now?' },
       },
-      { when: [leads('S1')], text: 'S1 leads', status: 'ok' },
-      ...['S2', 'S3'].map(
-        (node) => ({ when: [leads(node)], text: `${node} leads now`, status: 'ok' }) as const,
-      ),
+      { when: [hasSeveralCrowns], text: 'More than one crown', status: 'degraded' },
+      { when: [lacksMajority], text: '{leader} keeps its crown', status: 'degraded' },
+      { when: [crowns(1)], text: '{leader} leads term {leader’s term}', status: 'ok' },
     ],
     explanations: [
       say(
         'S2 and S3 each vote for themselves, but can’t reach each other. One vote of three never wins.',
-        used('crash S1'),
-        used('cut S2 S3'),
+        now.node('S1', { status: 'crashed' }),
+        isCutOff('S2', 'S3'),
+        isCutOff('S3', 'S2'),
+        run.has(repair, 0),
       ),
       say(
         'Nothing crashed, and no message was lost. But no candidate got a second vote before its next timeout.',
@@ -110,51 +124,75 @@ export const timedPuzzles = definePuzzles(
         run.has({ type: 'dropped' }, 0),
       ),
       say(
+        'A server that didn’t hear the leader started a higher term, so the leader stepped down. The last elections failed.',
+        run.counts('interruptions', { atLeast: 1 }),
+      ),
+      say(
         'One election followed another, but no candidate got a second vote in time. One vote of three never wins.',
       ),
     ],
     misses: [
-      {
-        ...say(
-          'But it can’t confirm anything alone. Undo a crash: you may crash only one server.',
-          crashes(2),
-          crowns(1),
-        ),
-        unreached: 'It takes crashes of both followers, a pair that the sample lacks.',
-      },
       say(
-        'A winner needs two of the three votes. Press Reset, and do it with only one crash.',
-        anyOf(crashes(2), crashes(3)),
+        'A winner needs two of the three votes. But you may use only one crash, so remove the others.',
+        crashesTooOften,
+        crowns(0),
       ),
+      say('You may use only one crash, so remove the others. What else can stop a vote?', crashesTooOften),
       {
         ...say(
-          'But the next election is still open, and may have a winner. Can you make every election fail?',
+          'But the next election may still have a winner. Can you make one election after another fail?',
           crowns(0),
         ),
-        unreached: 'It takes lost heartbeats that start an election just before the run ends.',
+        unreached:
+          'It takes a leader that steps down just before the run ends, which only the full sweep has.',
       },
       say(
-        'The others elected a new leader, and the old leader hasn’t heard of it. You want no crown at all.',
-        crowns(2),
+        '{leader} won term {leader’s term}, and an older leader hasn’t heard of that term. You want no crown at all.',
+        hasSeveralCrowns,
+      ),
+      say(
+        '{first leader} heard of term {deposing term}, and stepped down. But {leader} got a second vote. Can you stop that?',
+        hasSteppedDown,
+      ),
+      sayTiming(
+        'The cut stopped some requests for votes. But after the repair, {leader} got a second vote. Make the faults last.',
+        run.has({ type: 'dropped', kind: 'RequestVote', reason: 'cut' }),
+        run.inOrder(repair, { type: 'persisted', key: 'leaderships', nth: 2 }),
+      ),
+      say(
+        'S1 came back as a follower, and then won a new election. Keep it down, and stop the others’ votes.',
+        hasHappened('restarted', 'S1'),
+        leads('S1'),
+      ),
+      say(
+        'S1 came back as a follower, without its crown. Two votes were enough for {leader}. Can you stop the second vote?',
+        hasHappened('restarted', 'S1'),
       ),
       say(
         'Two votes of three were enough. Leave S1 down, and add a fault that stops the second vote.',
-        used('crash S1'),
+        hasHappened('crashed', 'S1'),
       ),
       say(
-        'It started an election, and two votes of three were enough. Can you stop the second vote?',
-        not(leads('S1')),
+        'A follower started an election, but the leader hasn’t heard of it. What else would remove the leader?',
+        run.counts('terms since the last win', { atLeast: 1 }),
       ),
       say(
-        'It got a second vote in time, so it won a new election. What if S1 is gone?',
-        not(now.node('S1', { state: { currentTerm: 1 } })),
+        'The follower restarted, and heard a heartbeat before its ring ran out. Try crashing the leader.',
+        not(isSecondElection),
+        run.has({ type: 'restarted' }),
       ),
       say(
-        'A follower started an election, but S1 hasn’t heard of it. What else would remove S1?',
-        isSecondElection,
+        'Losing a follower starts no election. Remove the crash, and try the leader.',
+        not(isSecondElection),
+        crashes(1),
       ),
-      say('Losing a follower starts no election. Undo the crash, and try the leader.', crashes(1)),
-      say('Enough heartbeats arrived, so no ring ran out. What happens if they stop?'),
+      sayTiming(
+        'The cut ended before any ring ran out, so no election began. Make it last longer.',
+        not(isSecondElection),
+        run.has({ type: 'dropped', kind: 'AppendEntries', reason: 'cut' }),
+      ),
+      say('Enough heartbeats arrived, so no ring ran out. What happens if they stop?', not(isSecondElection)),
+      say('{leader} got a second vote in time, so it won a new election. Can you stop that vote?'),
     ],
   },
   {
@@ -164,7 +202,7 @@ export const timedPuzzles = definePuzzles(
     situation:
       'S1 leads three Raft servers. A follower that hears no heartbeat for its timeout starts an election. It picks that timeout at random from your range. Messages take 0.3 s.',
     rules:
-      'Get a new leader within 4 s if S1 crashes, with average luck. Keep S1 if it only freezes for 1 s.',
+      'Get a new leader within 4 s if S1 crashes, with average luck. Keep S1 if it only freezes for 1 s. Recover from a tied election.',
     concept: 'Randomized election timeout',
     hints: [
       'The shortest timeout must be longer than the freeze, plus the 0.5 s between heartbeats.',
@@ -206,7 +244,7 @@ export const timedPuzzles = definePuzzles(
           say(
             'S2 and S3 timed out too close together, so each had voted for itself before the other asked. How can one ask earlier?',
             crowns(0),
-            ...isSplit,
+            ...isSplit(2),
           ),
           say('Both followers picked long timeouts, and waited too long for a dead leader.', crowns(0)),
         ],
@@ -216,8 +254,31 @@ export const timedPuzzles = definePuzzles(
         ],
         success: 'The range is wide, so one follower timed out long before the other, and got its vote.',
       },
+      // The last trial is the one that a win shows, so every winner sees a split vote.
+      {
+        title: 'A tie',
+        // The first timeouts are equal. The next are from the learner's range, at about 15 % and 70 % of it.
+        variant: {
+          seed: 691,
+          params: { electionMinUs: 2300 * ms, electionMaxUs: 2300 * ms },
+          script: [{ at: 0, command: crash('S1') }],
+        },
+        failures: [
+          say(
+            'S2 and S3 each voted for itself: a split vote. Their next timeouts were too close together, so it happened again.',
+            crowns(0),
+            ...isSplit(2),
+          ),
+        ],
+        outcomes: [
+          { when: [crowns(0)], text: 'One split vote after another', status: 'degraded' },
+          { when: [crowns(1)], text: 'A split vote, then a leader', status: 'ok' },
+        ],
+        success:
+          'S2 and S3 timed out together, and split the vote. Then each picked a new timeout, and one asked first.',
+      },
     ],
     explanation:
-      'Even the shortest timeout is longer than the freeze plus the gap between heartbeats. And the range is wide enough that one follower usually asks long before the other.',
+      'Even the shortest timeout is longer than the freeze plus the gap between heartbeats. And the range is wide enough that one follower usually asks long before the other, also after a split vote.',
   },
 );

@@ -19,17 +19,23 @@ import { findTwoLeaders, getCommits, getLeaders, type Leader } from './safety';
 import { figure3Safety } from './spec';
 import type { RaftParams, TermAndVote } from './types';
 
+/** Returns the write with which a leader gave way to a higher term, unless it had crashed by then. */
+function findStepDown(run: RunSnapshot, leader: Leader) {
+  const write = getEffects<TermAndVote>(run, TERM_AND_VOTE).find(
+    ({ node, event }) => node === leader.node && event > leader.event,
+  );
+  const wasDown =
+    write &&
+    run.outages.some(({ node, from }) => node === leader.node && from >= leader.at && from <= write.at);
+  return wasDown ? undefined : write;
+}
+
 /** Returns the writes with which the latest leader, while it was up, gave way to a term that nobody won. */
 function findInterruptions(run: RunSnapshot, leaders: readonly Leader[]) {
-  const writes = getEffects<TermAndVote>(run, TERM_AND_VOTE);
   return leaders.flatMap((leader, i) => {
-    const write = writes.find(({ node, event }) => node === leader.node && event > leader.event);
+    const write = findStepDown(run, leader);
     if (!write || write.event > (leaders[i + 1]?.event ?? write.event)) return [];
-    const wasDown = run.outages.some(
-      ({ node, from }) => node === leader.node && from >= leader.at && from <= write.at,
-    );
-    const isTermWon = leaders.some(({ value }) => value.term === write.value.currentTerm);
-    return wasDown || isTermWon ? [] : [write];
+    return leaders.some(({ value }) => value.term === write.value.currentTerm) ? [] : [write];
   });
 }
 
@@ -40,6 +46,7 @@ function measure(run: RunSnapshot) {
   const servers = getServers(run.view);
   const current = findLeader(run.view);
   const lastWonTerm = Math.max(0, ...leaders.map(({ value }) => value.term));
+  const stepDown = leaders[0] && findStepDown(run, leaders[0]);
   return {
     run,
     servers,
@@ -48,6 +55,11 @@ function measure(run: RunSnapshot) {
     terms,
     interruptingWrites,
     current,
+    leader: current && run.getName(current.id),
+    'leader’s term': current?.term ?? null,
+    'first leader': leaders[0] ? run.getName(leaders[0].node) : null,
+    /** The term for which the first leader stepped down. Null if it still leads, or if a crash ended its leadership. */
+    'deposing term': stepDown?.value.currentTerm ?? null,
     'elections won': leaders.length,
     /** The first term that can be contested after a first leader. */
     'winner of term 2': leaders.find(({ value }) => value.term === 2)?.node ?? null,
@@ -126,6 +138,9 @@ function describeProgress(facts: Facts): string {
 
 function explain(facts: Facts, property: string | null) {
   const { run, servers, leaders, terms, current, 'terms since the last win': failedTerms } = facts;
+  const { electionMinUs, electionMaxUs, winsAlone, votesAgain, mutant } = getRunParams<RaftParams>(run.view);
+  // The reasons below rely on Raft's voting rules.
+  if (winsAlone || votesAgain || mutant === 'forgets-vote') return null;
   if (findTwoLeaders(leaders) || run.outages.some(({ isDiskLost }) => isDiskLost)) return null;
   const getCandidates = (term: number) =>
     terms.flatMap(({ node, value }) => (value.currentTerm === term && value.votedFor === node ? node : []));
@@ -145,7 +160,6 @@ function explain(facts: Facts, property: string | null) {
   if (current) return 'It hasn’t heard of a higher term, so it still thinks that it leads.';
   if (describeMinority(run.view))
     return 'A winner needs a majority of all servers, also counting those that are down.';
-  const { electionMinUs, electionMaxUs } = getRunParams<RaftParams>(run.view);
   const lastFullTerm = getHighestTerm(run.view, leaders) - 1;
   const connected = servers
     .filter((server) => reachesMajority(run.view, server, servers))

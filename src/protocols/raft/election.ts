@@ -53,12 +53,11 @@ export function onRequestVote(
 ): void {
   const request = message.body;
   const { from } = message;
-  const voteGranted =
-    request.term === state.currentTerm &&
-    (state.votedFor === '' || state.votedFor === from) &&
-    isUpToDate(ctx, request);
+  const hasVote =
+    state.votedFor === '' || state.votedFor === from || (ctx.params.votesAgain && state.role !== 'leader');
+  const voteGranted = request.term === state.currentTerm && hasVote && isUpToDate(ctx, request);
   if (voteGranted) {
-    if (state.votedFor === '') {
+    if (state.votedFor !== from) {
       state.votedFor = from;
       persistTermAndVote(ctx, state);
     }
@@ -68,7 +67,7 @@ export function onRequestVote(
 }
 
 const isElected = (ctx: RaftContext, state: ServerState): boolean =>
-  isMajority(ctx, state, countMembers(state, state.votes));
+  ctx.params.winsAlone || isMajority(ctx, state, countMembers(state, state.votes));
 
 export function onVote(ctx: RaftContext, state: ServerState, message: RaftMessage<'Vote'>): void {
   const { term, voteGranted } = message.body;

@@ -51,6 +51,8 @@ export const raft: ProtocolModule = {
       electionMaxUs: 300_000,
       heartbeatUs: 50_000,
       logOrder: 'term, length',
+      winsAlone: false,
+      votesAgain: false,
       preVote: false,
       checkQuorum: false,
       reads: 'read index',

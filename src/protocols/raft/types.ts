@@ -108,6 +108,10 @@ export interface RaftParams {
   readonly heartbeatUs: number;
   /** What a voter compares to decide which log is newer. Only Raft's rule, `term, length`, is safe. */
   readonly logOrder: 'term, length' | 'length, term' | 'term' | 'length';
+  /** Unsafe: a candidate wins with its own vote. */
+  readonly winsAlone: boolean;
+  /** Unsafe: a server that has voted also votes for later candidates of that term. */
+  readonly votesAgain: boolean;
   readonly preVote: boolean;
   /** Whether a leader steps down if no majority answers it for an election timeout. */
   readonly checkQuorum: boolean;
