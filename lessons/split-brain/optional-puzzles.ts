@@ -1,5 +1,7 @@
 import { definePuzzles, goal, ms, not, now, pause, restart, resume, run, say, second } from '#/course/author';
 import scenario from '#/protocols/lease/scenarios/frozen-lease';
+import { isBookedTwice } from './conditions';
+import { leaseTimeline } from './timeline';
 
 const withBobAt = (at: number) => [
   { id: 'nora-books', at: 0, node: 'A', op: { f: 'book', value: 'Nora' } },
@@ -8,7 +10,6 @@ const withBobAt = (at: number) => [
 const fencedWrites = { knobs: { checks: 'write tokens' }, workload: withBobAt(0) };
 const fencedReads = { knobs: { checks: 'all tokens' } };
 
-const isBookedTwice = run.counts('bookings', 2);
 const isBookedOnce = run.counts('bookings', 1);
 const isNoraFirst = run.hasFacts({ guest: 'Nora' });
 const doubleBooking = {
@@ -101,6 +102,7 @@ export const optionalPuzzles = definePuzzles(
     isOptional: true,
     scenario,
     variant: fencedWrites,
+    timeline: leaseTimeline,
     choices: [
       {
         label: 'What do you change?',

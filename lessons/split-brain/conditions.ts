@@ -1,0 +1,33 @@
+/** What the puzzles and the sandbox share. */
+
+import { anyOf, ms, not, run } from '#/course/author';
+
+/** Enough for a takeover with a vote, or for an old leader to step down. */
+export const SETTLE_US = 2500 * ms;
+
+export const GUESTS = [
+  { name: 'Nora', node: 'nora', home: 'A', other: 'Bob' },
+  { name: 'Bob', node: 'bob', home: 'B', other: 'Nora' },
+];
+
+export const isBookedTwice = run.counts('bookings', 2);
+export const isUnbooked = run.counts('bookings', 0);
+export const noraWins = run.endsWith('nora-books', 'ok');
+export const bobWins = run.endsWith('bob-books', 'ok');
+
+/** A crash has interrupted the guest's request, or kept the guest from making it. */
+export const missesAnswerInCrash = (node: string) => [
+  run.has({ type: 'crashed', node }),
+  anyOf(run.has({ type: 'completed', node, observation: 'crash' }), not(run.has({ type: 'invoked', node }))),
+];
+
+export const takeoverOf = (node: string) =>
+  ({ type: 'persisted', node, key: 'leads', contains: true }) as const;
+export const stepDownOf = (node: string) => ({ ...takeoverOf(node), contains: false }) as const;
+
+export const bothGuestsWin = {
+  when: [noraWins, bobWins],
+  text: 'Booked twice',
+  status: 'violated',
+  reaction: { person: 'Nora', mood: 'upset', says: 'But that’s my table!' },
+} as const;
