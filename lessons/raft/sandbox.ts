@@ -1,4 +1,4 @@
-import { defineSandbox, not, now, run, say } from '#/course/author';
+import { defineSandbox, ms, not, now, run, say } from '#/course/author';
 import {
   crowns,
   electionsFail,
@@ -23,7 +23,8 @@ export default defineSandbox({
   attack: ['crash S1', 'cut S2 S3'],
   rules: 'Try to get two leaders in one term.',
   healthy: 'S1 leads term 1, and its heartbeats refill the rings before they run out.',
-  scenario: slowCluster,
+  // Longer than the puzzle, so that a leader that has stepped down also times out.
+  scenario: { ...slowCluster, stop: { atUs: 7000 * ms }, playbackUsPerSecond: 600 * ms },
   slider: 'latency',
   timeline,
   settleUs: SETTLE_US,
@@ -68,13 +69,7 @@ export default defineSandbox({
       crowns(0),
       electionsFail,
     ),
-    {
-      ...say(
-        'The last leader has crashed or stepped down, and no later election has a winner yet.',
-        crowns(0),
-      ),
-      unreached: 'It takes a leader that steps down just before the run ends, which only the full sweep has.',
-    },
+    say('The last leader has crashed or stepped down, and no later election has a winner yet.', crowns(0)),
     say(
       '{leader} won term {leader’s term}. An older leader hasn’t heard of that term, so it still believes that it leads.',
       hasSeveralCrowns,

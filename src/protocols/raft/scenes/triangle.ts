@@ -36,13 +36,15 @@ export function drawCornerServer(run: SceneRun, server: NodeView): Mark[] {
   const leaders = getLeaders(run.history);
   const isLatestLeader = state?.role === 'leader' && leaders.every(({ value }) => value.term <= currentTerm);
   const tone = run.mark(
-    leaders.findLast((leader) => leader.node === node),
+    leaders.filter((leader) => leader.node === node),
     'stored' as const,
   );
   const body: Mark = isLatestLeader
     ? { type: 'body', node, tone, isSolid: true }
     : { type: 'body', node, tone: 'waiting' };
-  const ink = isLatestLeader ? { tone, isInverse: true } : {};
+  // A former leader that has broken a rule stays red.
+  const plainInk = tone === 'wrong' ? { tone } : {};
+  const ink = isLatestLeader ? { tone, isInverse: true } : plainInk;
   return [
     ...drawRole(run, server, state, { dy: -42, size: 34 }).map((mark) =>
       mark.type === 'body' ? body : mark,
