@@ -29,5 +29,5 @@ export const bothGuestsWin = {
   when: [noraWins, bobWins],
   text: 'Booked twice',
   status: 'violated',
-  reaction: { person: 'Nora', mood: 'upset', says: 'But that’s my table!' },
+  reaction: { person: 'Nora', mood: 'upset', says: 'It’s mine!' },
 } as const;
