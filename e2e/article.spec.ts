@@ -41,7 +41,7 @@ test.use({ viewport: PHONE, contextOptions: { reducedMotion: 'reduce' } });
 
 for (const slug of lessonSlugs.filter((other) => listIds(other).length > 0))
   for (const viewport of VIEWPORTS)
-    test(`${slug} at ${viewport.width} px: the opening fits, and no puzzle moves the page`, async ({
+    test(`${slug} at ${viewport.width} px: the opening’s stage and tools fit, and no puzzle moves the page`, async ({
       page,
     }) => {
       await page.setViewportSize(viewport);
@@ -54,18 +54,16 @@ for (const slug of lessonSlugs.filter((other) => listIds(other).length > 0))
       await waitForShell(page);
       await page.evaluate(() => document.fonts.ready);
       const opening = getByPart(page, 'opening');
-      for (const part of [
-        page.locator('h1'),
-        page.locator('#the-first-puzzle'),
-        opening,
-        opening.getByRole('img'),
-      ])
+      for (const part of [page.locator('h1'), page.locator('#the-first-puzzle'), opening.getByRole('img')])
         await expect(part).toBeInViewport({ ratio: 1 });
       const before = await measureBoxes(page);
 
       releaseScripts();
       const ids = listIds(slug);
-      await expect(frame(page, ids[0])).toBeInViewport({ ratio: 1 });
+      // On a phone, the toolbar may be below the first screen.
+      const firstScreen =
+        viewport.width > PHONE.width ? frame(page, ids[0]) : opening.getByRole('group', { name: 'Faults' });
+      await expect(firstScreen).toBeInViewport({ ratio: 1 });
       await expect(frame(page, ids.at(-1))).toHaveCount(0);
       for (const id of ids) {
         await box(page, id).scrollIntoViewIfNeeded();

@@ -40,15 +40,14 @@ function describeFailure({ puzzle, results, runs, isSolved }: DefendState): Resu
     const other = puzzle.trials.find((_, index) => !results[index]?.holds);
     return { ...line, text: `It passes this test, but fails “${other?.title}”.` };
   }
-  const headline =
-    puzzle.trials.length > 1 && !puzzle.viewpoint ? `It fails “${failed.trial.title}”` : undefined;
+  const headline = puzzle.viewpoint ? undefined : `It fails “${failed.trial.title}”`;
   return { ...line, headline, text: results[failed.index]?.text };
 }
 
 /** Only a finished search shows that a defence holds. A scripted day is one test. */
-function formatPass({ trials }: DefendPuzzle): string | undefined {
+function formatPass({ trials }: DefendPuzzle): string {
   if (trials.every(isAttack)) return 'It holds';
-  if (trials.length === 1) return undefined;
+  if (trials.length === 1) return 'The test passes';
   return trials.length === 2 ? 'Both tests pass' : 'All tests pass';
 }
 
