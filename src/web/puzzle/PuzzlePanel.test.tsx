@@ -338,7 +338,7 @@ describe('the timeline', () => {
   test('continues the run after a repair, so that an old leader steps down', () => {
     open(election);
     press('Partition', 'Cut off S1');
-    expect(readHeadline()).toContain('Two crowns');
+    expect(readHeadline()).toContain('More than one crown');
     press('Repair the partition');
     expect(saved.moves).toEqual([
       expect.stringMatching(/^cut S1 S2 from 1970ms to 5/),
@@ -480,7 +480,7 @@ describe('a Defend', () => {
     const puzzle = { ...receipt.puzzle, choices } as DefendPuzzle;
     open({ ...receipt, puzzle, solution: computeSolution(puzzle, receipt.module) });
     slide(2, 'input');
-    expect([readHeadline(), saved.moves]).toEqual(['You win', []]);
+    expect([readHeadline(), saved.moves]).toEqual(['You win The test passes.', []]);
     expect(readStage()).toContain('$10 charged');
     slide(1, 'input', 'change');
     expect(saved.best).toEqual(['1']);
@@ -491,7 +491,7 @@ describe('a Defend', () => {
     press('Ask again', 'Try other faults', 'Delay', 'Delay browser');
     expect(readHeadline()).toBe('With your faults: The card was charged twice for one payment.');
     press('Back to the tests');
-    expect([readHeadline(), saved.moves]).toEqual(['You win', ['retry']]);
+    expect([readHeadline(), saved.moves]).toEqual(['You win The test passes.', ['retry']]);
   });
 
   test('draws the limit that a defence has missed', () => {

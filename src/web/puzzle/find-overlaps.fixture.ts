@@ -2,12 +2,19 @@
 
 import { cross, range } from 'd3-array';
 import { startBreak } from '#/course/puzzles/break';
+import { loadSandboxes } from '#/course/puzzles/course-puzzles.fixture';
 import { getTrialVariant, isAttack, listDefences, startAttack } from '#/course/puzzles/defend';
 import { getLiveResult, judgeTry, parseTry, type RunSetup, setUpTry } from '#/course/puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
+import type { LoadedSandbox } from '#/course/puzzles/sandbox';
 import { getTrialResults, type LoadedPuzzle } from '#/course/puzzles/solution';
-import { listPuzzleRuns, listPuzzleSystems, loadArticlePuzzles } from '#/course/results/puzzle-runs.fixture';
+import {
+  listPuzzleRuns,
+  listPuzzleSystems,
+  listSandboxRuns,
+  loadArticlePuzzles,
+} from '#/course/results/puzzle-runs.fixture';
 import type { SimulatedPuzzle } from '#/course/schema/puzzle';
 import type { Point, ProtocolModule } from '#/engine/contracts';
 import type { Layout } from '#/engine/presentation/scenes';
@@ -147,6 +154,12 @@ function* listPuzzleFrames(loaded: LoadedPuzzle<SimulatedPuzzle>): Generator<Fra
   }
 }
 
+function* listSandboxFrames(loaded: LoadedSandbox): Generator<Frame> {
+  const { module } = loaded;
+  for (const run of listSandboxRuns(loaded, getSampleSizes(module).tries))
+    yield* listRunFrames(run.name, run, module);
+}
+
 const shrink = ({ at, size }: Box): Box => ({ at, size: move(size, [-TOLERANCE, -TOLERANCE]) });
 
 function findFrameOverlaps({ screen, model, boxes, piles, reaction }: Frame): string[] {
@@ -187,15 +200,19 @@ function findFrameOverlaps({ screen, model, boxes, piles, reaction }: Frame): st
 }
 
 /**
- * Checks the puzzles of a lesson's article: each Live puzzle's solution and a sample of its tries, a Defend's trials, and a
- * Break's solution with each single wrong move. The dots of a stream and crowds of messages aren't checked.
+ * Checks the puzzles of a lesson's article: each Live puzzle's solution and a sample of its tries, a Defend's trials, a
+ * Break's solution with each single wrong move, and a sample of the sandbox's tries. The dots of a stream and crowds of messages aren't checked.
  * @param limit Stops after this many different overlaps.
  * @returns Each overlap once, with the first frame that has it.
  */
 export async function findOverlaps(slug: string, limit: number): Promise<string[]> {
   const overlaps = new Map<string, string>();
-  for (const loaded of await loadArticlePuzzles(slug))
-    for (const frame of listPuzzleFrames(loaded)) {
+  const stages = [
+    ...(await loadArticlePuzzles(slug)).map(listPuzzleFrames),
+    ...(await loadSandboxes([slug])).map(listSandboxFrames),
+  ];
+  for (const frames of stages)
+    for (const frame of frames) {
       for (const overlap of findFrameOverlaps(frame))
         if (!overlaps.has(overlap))
           overlaps.set(overlap, `${overlap} on a ${frame.screen.name}, in ${frame.name}`);
