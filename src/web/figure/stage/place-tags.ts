@@ -27,8 +27,8 @@ import { type Crack, formatLoss, STREAM_WIDTH, type StageLink, type StageModel }
 
 /** The room that a message takes on its wire, in stage units. */
 const TRAFFIC_SIZE: Point = [28, 26];
-/** What it takes in addition on a slow link, where messages pass each other. */
-const PASSING_SIZE: Point = [4, 22];
+/** What it takes in addition on a slow link, where messages pass each other: on a level wire, and on an upright one. */
+const PASSING_SIZE: Readonly<Record<'level' | 'upright', Point>> = { level: [4, 22], upright: [30, 22] };
 /** Where nothing is free, covering a mark counts this many times as much as covering a wire. */
 const CONTENT_WEIGHT = 6;
 /** If no usual place is free, a tag tries these offsets from its target, nearest first. In stage units. */
@@ -61,6 +61,12 @@ const isShown = ({ isQuiet, delayUs }: StageLink) => !isQuiet || delayUs > 0;
 export function listWireBoxes({ segment, bend }: StageLink, size: Point): readonly Box[] {
   const count = Math.ceil(getDistance(...segment) / 16);
   return range(count).map((i) => ({ at: getCurvePoint(segment, bend, (i + 0.5) / count), size }));
+}
+
+function getPassingSize({ segment, delayUs }: StageLink, { sampleEvery }: Scene): Point {
+  // The room for a stream already includes its lanes.
+  const steepness = sampleEvery ? 0 : Math.abs(getDirection(segment)[1]);
+  return delayUs > 0 ? interpolate([PASSING_SIZE.level, PASSING_SIZE.upright], steepness) : [0, 0];
 }
 
 /** Lists places around a node, nearest first: on each of its sides, and shifted along that side. */
@@ -122,7 +128,7 @@ function findPlace(
   const shownLinks = links.filter(isShown);
   const trafficSize = move(TRAFFIC_SIZE, [2, 2], scene.sampleEvery ? (scene.streamWidth ?? STREAM_WIDTH) : 0);
   const wires = shownLinks.flatMap((link) =>
-    listWireBoxes(link, move(trafficSize, PASSING_SIZE, link.delayUs > 0 ? 1 : 0)),
+    listWireBoxes(link, move(trafficSize, getPassingSize(link, scene))),
   );
   const obstacles = [...content, ...wires];
   function isFree({ at }: Box): boolean {
