@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { expect, type Locator } from '@playwright/test';
 import { readPuzzles } from '../../src/course/node/read-puzzles';
+import { getStartUs } from '../../src/course/puzzles/fault-spans';
 import { parseLiveMove } from '../../src/course/puzzles/live-moves';
 import type { BreakPuzzle, DefendPuzzle, LivePuzzle, Puzzle } from '../../src/course/schema/puzzle';
 import { formatDuration } from '../../src/engine/text';
@@ -41,6 +42,16 @@ export async function skipToResult(frame: Locator): Promise<void> {
 /** Returns the source of a regular expression for a label, whose spaces may be non-breaking. */
 const toPattern = (label: string) => label.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&').replace(/\s/g, '\\s');
 
+/** Moves a fault later with the arrow key, to the first stop that isn't before `fromUs`. */
+async function moveStart(frame: Locator, label: string, fromUs: number): Promise<void> {
+  const start = frame.getByRole('slider', { name: `${label}: start` });
+  const readUs = async () => {
+    const [value, unit] = ((await start.getAttribute('aria-valuetext')) ?? '').split(' ');
+    return Math.round(Number(value) * (unit === 's' ? 1_000_000 : 1000));
+  };
+  while ((await readUs()) < fromUs) await start.press('ArrowRight');
+}
+
 async function playLiveMove(
   frame: Locator,
   puzzle: LivePuzzle,
@@ -76,8 +87,11 @@ async function playLiveMove(
       await linkTarget(frame, from, to).press('Enter');
       return frame.locator(`[data-item="${id}"]`).press('Enter');
     }
-    case 'action':
-      return input.press(button(frame, puzzle.action?.label ?? id));
+    case 'action': {
+      const label = puzzle.action?.label ?? id;
+      await input.press(button(frame, label));
+      return move.span && moveStart(frame, label, move.span.fromUs - getStartUs(puzzle.scenario));
+    }
     case 'moment':
       return input.press(button(frame, puzzle.moments?.find((moment) => moment.id === move.id)?.label ?? id));
     case 'slider':

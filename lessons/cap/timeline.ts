@@ -1,7 +1,8 @@
 import { defineTimeline, ms, run } from '#/course/author';
 
 const REPLICAS = ['A', 'B', 'C'];
-const cash = { type: 'delivered', kind: 'answer', contains: true } as const;
+/** A machine that has crashed since its request ignores the answer, so the answer's arrival proves nothing. */
+const cash = { type: 'completed', outcome: 'ok' } as const;
 
 /** Shows whether the news of the first withdrawal reaches the other replica before its customer does. */
 export default defineTimeline({
@@ -9,8 +10,7 @@ export default defineTimeline({
   untilUs: 220 * ms,
   arrows: [
     { on: { type: 'sent', kind: 'replicate', from: 'A', to: 'B' }, isDeciding: true },
-    { on: { type: 'sent', kind: 'replicate', from: 'A' } },
-    { on: { type: 'sent', kind: 'replicate', to: 'A' } },
+    { on: { type: 'sent', kind: 'replicate' } },
     { on: { type: 'sent', kind: 'cas', from: 'bob' }, isDeciding: true },
     { on: { type: 'sent', kind: 'cas' } },
     { on: { type: 'sent', kind: 'answer' } },
@@ -31,6 +31,6 @@ export default defineTimeline({
     { on: { type: 'completed', observation: 'error' }, label: 'error', tone: 'waiting' },
     { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },
     { on: cash, label: 'gets $60', tone: 'ok' },
-    { on: { ...cash, contains: false }, label: '“only $40 left”' },
+    { on: { type: 'completed', outcome: 'failed', observation: 'value' }, label: '“only $40 left”' },
   ],
 });

@@ -16,6 +16,7 @@ const hasClosed = used('action');
 const isStillClosed = now.params({ rejectsAll: true });
 const hasActiveFault = run.hasFacts({ hasActiveFault: true });
 const isInStorm = [staysDown, run.measures('rate', [8, 10], { node: 'database', atLeast: 20.5 })];
+const closesInStorm = [isStillClosed, hasOverflowed, not(hasBudget)];
 
 export default defineSandbox({
   ...liveShop,
@@ -34,6 +35,7 @@ export default defineSandbox({
       status: 'violated',
       reaction: { person: 'Customer', mood: 'upset', says: 'It’s still down!' },
     },
+    { when: closesInStorm, text: 'The shop collapsed, and is still closed', status: 'violated' },
     { when: [isStillClosed], text: 'The shop is still closed', status: 'degraded' },
     { when: [hasActiveFault, not(isBack)], text: 'A fault is still active', status: 'degraded' },
     { when: [hasNoFailure], text: 'No call failed', status: 'ok' },
@@ -51,6 +53,10 @@ export default defineSandbox({
       'Without the budget, retries turn 10 calls per second into over 20 requests. The database can handle 17.',
       ...isInStorm,
       not(hasBudget),
+    ),
+    say(
+      'Without the budget, the database’s queue overflowed. Open the shop again, and see whether the storm is over.',
+      ...closesInStorm,
     ),
     say('Web rejects every new call until you open the shop again.', isStillClosed),
     say('End it, and see whether the shop comes back by itself.', hasActiveFault, not(isBack)),

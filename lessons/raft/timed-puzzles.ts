@@ -85,7 +85,7 @@ export const timedPuzzles = definePuzzles(
     title: 'Leave the bank without a leader',
     situation:
       'Three servers run a bank, and S1 leads. Each ring is a timer, which the leader’s heartbeats refill. If a ring runs out, its server starts an election.',
-    rules: 'Leave the bank without a leader (the crown). Crash at most one server.',
+    rules: 'Leave the bank without a leader (the crown). Use at most one crash.',
     concept: 'Majority vote',
     hints: [
       'Crash the leader, and watch. What does the next leader need from the other server?',
@@ -169,7 +169,7 @@ export const timedPuzzles = definePuzzles(
         hasHappened('restarted', 'S1'),
       ),
       say(
-        'Two votes of three were enough. Leave S1 down, and add a fault that stops the second vote.',
+        'Two votes of three were enough. Leave S1 down, and stop the second vote before it arrives.',
         hasHappened('crashed', 'S1'),
       ),
       say(

@@ -5,7 +5,7 @@ import { useMemo } from 'react';
 import { type FaultBar, listMoveBars } from '#/course/puzzles/fault-bars';
 import { getLatestEdgeUs, getStartUs, placeFaults } from '#/course/puzzles/fault-spans';
 import { readTryDiagram } from '#/course/puzzles/live';
-import { isLasting, type Span } from '#/course/puzzles/live-moves';
+import { isLasting, type LiveMove, type Span } from '#/course/puzzles/live-moves';
 import { RunProvider } from '#/web/figure/run';
 import type { SpanEditor } from '#/web/timeline/FaultTracks';
 import { type Playhead, Timeline } from '#/web/timeline/Timeline';
@@ -24,6 +24,9 @@ interface LiveTimelineProps {
   isAboutTiming?: boolean | undefined;
 }
 
+const formatSpans = (moves: readonly LiveMove[]) =>
+  JSON.stringify(moves.filter(isLasting).flatMap(({ span }) => span ?? []));
+
 function createSpanEditor(run: LiveRun, isSuggested: boolean): SpanEditor {
   const { system, committedMoves: moves } = run;
   const withSpan = (bar: FaultBar, span: Span) =>
@@ -31,6 +34,7 @@ function createSpanEditor(run: LiveRun, isSuggested: boolean): SpanEditor {
   return {
     latestUs: getLatestEdgeUs(system),
     isSuggested,
+    isDragging: run.isPreview && formatSpans(run.moves) !== formatSpans(moves),
     preview: (bar, span) => run.preview(span && withSpan(bar, span)),
     change: (bar, span) => run.release(withSpan(bar, span)),
     remove: (bars) =>

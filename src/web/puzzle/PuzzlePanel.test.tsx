@@ -353,7 +353,7 @@ describe('the timeline', () => {
     press('Partition', 'Cut S2–S3');
     const best = saved.moves;
     press('Repair the partition');
-    expect(readHeadline()).toContain('With your repair');
+    expect(readHeadline()).toContain('This time');
     expect(saved.best).toEqual(best);
   });
 

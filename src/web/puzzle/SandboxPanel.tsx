@@ -87,7 +87,12 @@ export function SandboxPanel(props: SandboxPanelProps) {
     const action = <Button onClick={goToNextGoal}>{label}</Button>;
     return isSolution
       ? { ...line, action, verdict: 'A solution:' }
-      : { ...line, action, verdict: 'Goal reached', tone: 'success' };
+      : {
+          ...line,
+          action,
+          verdict: 'Goal reached',
+          tone: outcome.status === 'violated' ? 'broken' : 'success',
+        };
   }
 
   function goToNextGoal(): void {

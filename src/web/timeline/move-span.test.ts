@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { moveSpan, snap } from './move-span';
+import { listSpanStops, moveSpan, snap } from './move-span';
 
 const axis = { from: 1000, to: 11_000, unit: 'time' } as const;
 const span = { fromUs: 3000, toUs: 6000 };
@@ -21,4 +21,9 @@ test.each([
 
 test('keeps a whole span before the latest time', () => {
   expect(moveSpan(axis, span, 'whole', 10_000, 9000)).toEqual({ fromUs: 6000, toUs: 9000 });
+});
+
+test('the arrow keys leave an end that never comes, although a round time is next to the edge', () => {
+  const stops = listSpanStops({ ...axis, to: 11_020 }, { fromUs: 3000, toUs: null }, 'to', [], 50_000);
+  expect(stops.slice(-2).map(({ toUs }) => toUs)).toEqual([10_500, null]);
 });

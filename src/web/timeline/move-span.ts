@@ -1,9 +1,9 @@
 /** What dragging a fault's bar, or one of its ends, does to its span. */
 
-import { least } from 'd3-array';
+import { least, rollups } from 'd3-array';
 import type { Span } from '#/course/puzzles/live-moves';
 import { clamp } from '#/web/drawing/geometry';
-import { type Axis, getGridStep } from './axis';
+import { type Axis, getGridStep, listStops } from './axis';
 
 /** `whole` keeps the span's length. */
 export type SpanPart = 'from' | 'to' | 'whole';
@@ -50,4 +50,26 @@ export function moveSpan(
       return { fromUs: startUs, toUs: toUs === null ? null : startUs + lengthUs };
     }
   }
+}
+
+/** Returns the time by which a part is held. Null is an end that never comes. */
+export const getEdge = ({ fromUs, toUs }: Span, part: SpanPart): number | null =>
+  part === 'to' ? toUs : fromUs;
+
+/** Lists the spans through which the arrow keys move a part, in order. They all differ, and `span` is among them. */
+export function listSpanStops(
+  axis: Axis,
+  span: Span,
+  part: SpanPart,
+  marked: readonly number[],
+  latestUs: number,
+): Span[] {
+  const moved = listStops(axis, marked).map((at) => moveSpan(axis, span, part, at, latestUs));
+  return rollups(
+    [span, ...moved],
+    ([first]) => first as Span,
+    (one) => getEdge(one, part) ?? Number.MAX_VALUE,
+  )
+    .sort(([a], [b]) => a - b)
+    .map(([, one]) => one);
 }

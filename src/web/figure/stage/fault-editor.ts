@@ -24,6 +24,8 @@ export interface FaultEditor {
   readonly turnableClocks: TurnableClocks;
   /** False if faults end by themselves, and so have no Repair button. */
   readonly canRepair: boolean;
+  /** Set if a click on a node without a tool could be meant for another fault than a crash. It then opens a menu. */
+  readonly asksForNodeFault?: boolean;
   /** A click without a tool does the first. */
   listActions(model: StageModel, target: Target): readonly StageAction[];
   listCrashPoints?(node: NodeId): readonly StageAction[];
