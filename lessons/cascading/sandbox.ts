@@ -16,6 +16,7 @@ const hasClosed = used('action');
 const isStillClosed = now.params({ rejectsAll: true });
 const hasActiveFault = run.hasFacts({ hasActiveFault: true });
 const isInStorm = [staysDown, run.measures('rate', [8, 10], { node: 'database', atLeast: 20.5 })];
+const NEEDS_THREE_MOVES = 'It takes a storm without the budget, and then a closure that never ends.';
 const closesInStorm = [isStillClosed, hasOverflowed, not(hasBudget)];
 
 export default defineSandbox({
@@ -35,7 +36,12 @@ export default defineSandbox({
       status: 'violated',
       reaction: { person: 'Customer', mood: 'upset', says: 'It’s still down!' },
     },
-    { when: closesInStorm, text: 'The shop collapsed, and is still closed', status: 'violated' },
+    {
+      when: closesInStorm,
+      text: 'The shop collapsed, and is still closed',
+      status: 'violated',
+      unreached: NEEDS_THREE_MOVES,
+    },
     { when: [isStillClosed], text: 'The shop is still closed', status: 'degraded' },
     { when: [hasActiveFault, not(isBack)], text: 'A fault is still active', status: 'degraded' },
     { when: [hasNoFailure], text: 'No call failed', status: 'ok' },
@@ -54,10 +60,11 @@ export default defineSandbox({
       ...isInStorm,
       not(hasBudget),
     ),
-    say(
-      'Without the budget, the database’s queue overflowed. Open the shop again, and see whether the storm is over.',
-      ...closesInStorm,
-    ),
+    {
+      text: 'Without the budget, the database’s queue overflowed. Open the shop again, and see whether the storm is over.',
+      when: closesInStorm,
+      unreached: NEEDS_THREE_MOVES,
+    },
     say('Web rejects every new call until you open the shop again.', isStillClosed),
     say('End it, and see whether the shop comes back by itself.', hasActiveFault, not(isBack)),
     say(
