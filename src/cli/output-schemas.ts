@@ -3,6 +3,7 @@
  */
 
 import { z } from 'zod';
+import { question } from '#/course/schema/quiz';
 import { itemKinds } from '#/course/verify/verification-result';
 import { NODE_FAULTS } from '#/engine/scenario/faults';
 
@@ -253,6 +254,7 @@ export const verifyOutput = z.array(
     verdict: z.enum(['passed', 'failed', 'unknown']),
     detail: z.string(),
     picture: computedPicture.optional(),
+    question: question.optional(),
     cpuSeconds: z
       .number()
       .optional()
