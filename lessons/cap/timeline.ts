@@ -2,7 +2,7 @@ import { defineTimeline, ms, run } from '#/course/author';
 
 const REPLICAS = ['A', 'B', 'C'];
 /** A machine that has crashed since its request ignores the answer, so the answer's arrival proves nothing. */
-const cash = { type: 'completed', outcome: 'ok' } as const;
+const cash = { type: 'completed', contains: true } as const;
 
 /** Shows whether the news of the first withdrawal reaches the other replica before its customer does. */
 export default defineTimeline({
@@ -31,6 +31,6 @@ export default defineTimeline({
     { on: { type: 'completed', observation: 'error' }, label: 'error', tone: 'waiting' },
     { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },
     { on: cash, label: 'gets $60', tone: 'ok' },
-    { on: { type: 'completed', outcome: 'failed', observation: 'value' }, label: '“only $40 left”' },
+    { on: { ...cash, contains: false }, label: '“only $40 left”' },
   ],
 });

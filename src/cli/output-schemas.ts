@@ -254,7 +254,7 @@ export const verifyOutput = z.array(
     verdict: z.enum(['passed', 'failed', 'unknown']),
     detail: z.string(),
     picture: computedPicture.optional(),
-    question: question.optional(),
+    question: z.optional(question),
     cpuSeconds: z
       .number()
       .optional()

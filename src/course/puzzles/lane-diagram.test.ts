@@ -32,6 +32,15 @@ test('marks harm only in a run that has it', () => {
   expect([listHarm(read(bank)), listHarm(read(bank, 'cut A B'))]).toEqual([[], ['Bob']]);
 });
 
+test.each([
+  [[], ['Alice gets $60', 'Bob “only $40 left”']],
+  [['cut A B'], ['Alice gets $60', 'Bob gets $60 too']],
+  [['cut A B', 'crash bob from 160ms to 170ms'], ['Alice gets $60']],
+])('marks cash only for a customer who got it: %j', (ids, expected) => {
+  const { marks, lanes } = read(bank, ...ids);
+  expect(marks.map(({ lane, label }) => `${lanes[lane]} ${label}`)).toEqual(expected);
+});
+
 test('reduces heartbeats that change nothing to stubs', () => {
   const { arrows } = read(election);
   expect(arrows.filter(({ weight }) => weight === 'repeat').length).toBeGreaterThan(10);

@@ -10,8 +10,8 @@ import { layOutLanes } from './draw-lanes';
 
 /** The timeline's width, and the height of its lanes, on a low laptop and on a phone. */
 const SIZES = [
-  { name: 'a laptop', width: 860, getHeight: (lanes: number) => 47 + 23 * lanes },
-  { name: 'a phone', width: 364, getHeight: (lanes: number) => (lanes > 2 ? 220 : 86) },
+  { name: 'a laptop', width: 860, getHeight: (lanes: number) => 47 + 23 * Math.max(3.7, lanes) },
+  { name: 'a phone', width: 364, getHeight: () => 220 },
 ];
 
 const systems = [

@@ -20,7 +20,7 @@ export interface Pattern {
   readonly key?: string;
   /** An operation id, or the id of its call in the workload. */
   readonly op?: string;
-  /** A value contained at any depth in the message body or persisted value. */
+  /** A value contained at any depth in the message body, the persisted value, or the value that a client observed. */
   readonly contains?: Json;
   /** For writes: whether the value was appended to a list rather than replacing it. */
   readonly append?: boolean;
@@ -45,6 +45,7 @@ export function containsValue(value: Json | undefined, target: string): boolean 
 function getPayload(entry: Entry): Json | undefined {
   if ('body' in entry) return entry.body;
   if ('value' in entry) return entry.value;
+  if ('observation' in entry) return entry.observation.value;
   return undefined;
 }
 
