@@ -43,7 +43,7 @@ export default defineSandbox({
       unreached: NEEDS_THREE_MOVES,
     },
     { when: [isStillClosed], text: 'The shop is still closed', status: 'degraded' },
-    { when: [hasActiveFault, not(isBack)], text: 'A fault is still active', status: 'degraded' },
+    { when: [hasActiveFault, not(isBack)], text: 'Calls fail while your fault lasts', status: 'violated' },
     { when: [hasNoFailure], text: 'No call failed', status: 'ok' },
     { when: [hasFewFailures], text: 'Almost no call failed', status: 'degraded' },
     { when: [isBack], text: 'Calls failed, but the shop is back', status: 'degraded' },
