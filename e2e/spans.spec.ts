@@ -74,6 +74,8 @@ test.describe('on a phone', () => {
     expect(await touch(handle(frame, 'from'), 0.5, { x: 150, y: 3 }), 'scrolled').toBe(0);
     await expect(feedback(frame)).toContainText('Only $60 paid');
     const time = await start.getAttribute('aria-valuetext');
+    // A drag that the browser cancels shows its result too, for a moment.
+    expect(Number.parseFloat(time ?? ''), 'ms after the finger has left').toBeGreaterThan(90);
     expect(await touch(handle(frame, 'from'), 0.5, SWIPE_UP)).toBeGreaterThan(50);
     await expect(start).toHaveAttribute('aria-valuetext', time ?? '');
   });
