@@ -49,7 +49,8 @@ async function moveStart(frame: Locator, label: string, fromUs: number): Promise
     const [value, unit] = ((await start.getAttribute('aria-valuetext')) ?? '').split(' ');
     return Math.round(Number(value) * (unit === 's' ? 1_000_000 : 1000));
   };
-  while ((await readUs()) < fromUs) await start.press('ArrowRight');
+  await start.evaluate((input) => input.focus({ preventScroll: true }));
+  while ((await readUs()) < fromUs) await frame.page().keyboard.press('ArrowRight');
 }
 
 async function playLiveMove(
