@@ -45,7 +45,7 @@ export default defineScenario({
   name: ${toStringLiteral(slug)},
   title: ${toStringLiteral(title)},
   summary: 'WRITE what is in the picture, for a reader who can’t see it.',
-  // What the stage draws. To write your own scene, see src/web/figure/stage/README.md.
+  // What the stage draws. To write your own scene, see src/web/stage/README.md.
   scene: 'charge',
   playbackUsPerSecond: 50 * ms,
   nodes: [

@@ -7,6 +7,7 @@ import type { Micros } from '#/engine/sim';
 import type { LiveSystem } from '../schema/sandbox';
 import {
   type Fault,
+  getEndCommand,
   getTargetKey,
   isLasting,
   type LastingFault,
@@ -31,18 +32,21 @@ export const formatAxisTime = (us: Micros, longestUs: Micros = us): string =>
 export const findMoment = ({ moments }: LiveSystem, moves: readonly LiveMove[]) =>
   moments?.find(({ id }) => moves.some((move) => move.type === 'moment' && move.id === id)) ?? moments?.[0];
 
-/** False for a puzzle's action that nothing undoes. */
-export const canEnd = ({ action }: LiveSystem, { type }: Fault): boolean =>
-  type !== 'action' || action?.endCommand !== undefined;
+/** True for a command that nothing undoes, such as a request. */
+export const isInstant = (fault: Fault): boolean => fault.type === 'command' && !getEndCommand(fault.command);
+
+/** False for an instant command, and for a puzzle's action that nothing undoes. */
+export const canEnd = ({ action }: LiveSystem, fault: Fault): boolean =>
+  fault.type === 'action' ? action?.endCommand !== undefined : !isInstant(fault);
 
 export const hasFixedDuration = ({ faultDurationUs, canResizeFaults }: LiveSystem): boolean =>
   faultDurationUs !== undefined && !canResizeFaults;
 
 /** Returns the span of a new fault that begins at `fromUs`. */
-export const getSpanFrom = (system: LiveSystem, fault: Fault, fromUs: Micros): Span => ({
-  fromUs,
-  toUs: system.faultDurationUs && canEnd(system, fault) ? fromUs + system.faultDurationUs : null,
-});
+export function getSpanFrom(system: LiveSystem, fault: Fault, fromUs: Micros): Span {
+  if (isInstant(fault)) return { fromUs, toUs: fromUs };
+  return { fromUs, toUs: system.faultDurationUs && canEnd(system, fault) ? fromUs + system.faultDurationUs : null };
+}
 
 const getDefaultStartUs = (system: LiveSystem, moves: readonly LiveMove[]): Micros =>
   findMoment(system, moves)?.atUs ?? getStartUs(system.scenario);
@@ -57,16 +61,14 @@ const getSettleUs = (system: LiveSystem): Micros =>
 
 /** Returns the latest time at which a fault may begin or end. */
 export const getLatestEdgeUs = (system: LiveSystem): Micros =>
-  system.scenario.stop.atUs + MAX_EXTENSIONS * getSettleUs(system);
-
-/** Returns an upper bound of `getExtensionUs`. */
-export const getMaxExtensionUs = (system: LiveSystem): Micros =>
-  (MAX_EXTENSIONS + 1) * getSettleUs(system) + SECOND_US;
+  system.lab?.latestEdgeUs ?? system.scenario.stop.atUs + MAX_EXTENSIONS * getSettleUs(system);
 
 export function isValidSpan(system: LiveSystem, fault: LastingFault): boolean {
   if (!fault.span) return true;
   const { fromUs, toUs } = fault.span;
-  const isInRun = fromUs >= getStartUs(system.scenario) && (toUs ?? fromUs) <= getLatestEdgeUs(system);
+  // A link's faults may begin while the scenario sets itself up.
+  const earliestUs = system.lab ? 0 : getStartUs(system.scenario);
+  const isInRun = fromUs >= earliestUs && (toUs ?? fromUs) <= getLatestEdgeUs(system);
   if (hasFixedDuration(system) || !canEnd(system, fault))
     return isInRun && toUs === getSpanFrom(system, fault, fromUs).toUs;
   return isInRun && (toUs === null || toUs > fromUs);

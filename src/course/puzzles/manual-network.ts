@@ -80,7 +80,7 @@ export const isCompletion = (event: HistoryEvent): boolean =>
 /** Removes a scenario's own faults, latencies and time limit, which are the player's now. */
 const toManualScenario = (scenario: Scenario): Scenario => ({
   ...scenario,
-  runLength: 'endless',
+  runLength: 'unlimited',
   script: [],
   knobs: scenario.knobs.filter(({ bind }) => 'param' in bind || 'clock' in bind),
   links: scenario.links.map(({ between }) => ({ between, rules: constantLatency(0) })),

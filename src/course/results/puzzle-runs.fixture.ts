@@ -1,5 +1,6 @@
 /** The systems and runs that a lesson's puzzles put on the stage, for the oracles and the sweep of single faults. */
 
+import type { RunSetup } from '#/engine/runs/record-run';
 import { range } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
 import { canonicalJson } from '#/engine/sim';
@@ -7,7 +8,7 @@ import { SANDBOX_ID } from '../heading-id';
 import { loadCoursePuzzles } from '../puzzles/course-puzzles.fixture';
 import { getInitialDefence, getTrialVariant, isAttack, listDefences } from '../puzzles/defend';
 import { listAuditedTries, listSandboxTries, listSpanTries, type Try } from '../puzzles/list-tries';
-import { parseTry, type RunSetup, setUpTry } from '../puzzles/live';
+import { parseTry, setUpTry } from '../puzzles/live';
 import { getLiveMoveId } from '../puzzles/live-moves';
 import { mergeVariants } from '../puzzles/merge-variants';
 import type { LoadedSandbox } from '../puzzles/sandbox';

@@ -1,5 +1,6 @@
 /** Translates knob values to simulator settings and commands, and back. */
 
+import { formatNumber } from '#/engine/text';
 import {
   type Command,
   type Latency,
@@ -183,6 +184,14 @@ export function readKnobValue(knob: Knob, view: View): Scalar {
   if ('queue' in bind) return rules.bandwidth?.queueLimit ?? knob.default;
   if ('bandwidth' in bind) return rules.bandwidth ? rules.bandwidth.bytesPerSecond / bind.scale : 0;
   return Math.round((rules[bind.rule] / bind.scale) * 1e6) / 1e6;
+}
+
+/** Formats a slider's value, such as "17,000 km", "$1,200" or "3×". */
+export function formatWithUnit(value: number, unit: string): string {
+  const digits = formatNumber(value);
+  if (unit === '$') return `$${digits}`;
+  if (unit === '×') return `${digits}×`;
+  return `${digits} ${unit}`.trimEnd();
 }
 
 /** Returns a knob's value in `knobs`, or its default. */

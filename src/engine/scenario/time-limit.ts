@@ -16,7 +16,7 @@ const getGracePeriod = (scenario: Scenario): Micros =>
 
 /**
  * Returns the time limit of a run: the scenario's, or the end of the last command's grace period if that is
- * later. An endless scenario has this limit wherever it must be run to an end, as in the CLI.
+ * later.
  * @param inputs The user's commands, in order.
  */
 export function getTimeLimit(scenario: Scenario, inputs: readonly (RunInput | TimedCommand)[]): Micros {
@@ -26,9 +26,13 @@ export function getTimeLimit(scenario: Scenario, inputs: readonly (RunInput | Ti
   return Math.min(MAX_TIME_US, Math.max(scenario.stop.atUs, last.at + graceUs));
 }
 
+/** Returns the scenario with another time limit, which no command extends. Without one, it returns the scenario. */
+export const withTimeLimit = (scenario: Scenario, atUs: Micros | undefined): Scenario =>
+  atUs === undefined ? scenario : { ...scenario, runLength: 'fixed', stop: { ...scenario.stop, atUs } };
+
 /**
  * Like `buildConfig`, for a run that takes a user's commands. Its limit follows `getTimeLimit` as they are
- * applied. An endless scenario and a steady variant have no limit.
+ * applied. An `unlimited` scenario has none.
  */
 export function buildInteractiveConfig(
   scenario: Scenario,
@@ -36,10 +40,9 @@ export function buildInteractiveConfig(
   variant?: Variant,
 ): SimulationConfig {
   const config = buildConfig(scenario, module, variant);
-  const stop = scenario.runLength === 'endless' || variant?.isSteady ? {} : config.stop;
+  const stop = scenario.runLength === 'unlimited' ? {} : config.stop;
   return {
     ...config,
-    ...(variant?.isSteady && { endsScriptOnCommand: true }),
     stop: { ...stop, graceUs: getGracePeriod(scenario) },
   };
 }

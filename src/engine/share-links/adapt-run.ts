@@ -5,7 +5,7 @@ import { retimeCommands } from '#/engine/runs/retime-commands';
 import { assertKnownOperations } from '#/engine/scenario/build-config';
 import { step as stepSchema } from '#/engine/scenario/schema/command';
 import { type Scenario, type Variant, variant as variantSchema } from '#/engine/scenario/schema/scenario';
-import { buildInteractiveConfig, getTimeLimit } from '#/engine/scenario/time-limit';
+import { buildInteractiveConfig, getTimeLimit, withTimeLimit } from '#/engine/scenario/time-limit';
 import { MAX_TIME_US, Recording, Simulation } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { MAX_INPUTS } from './constants';
@@ -64,15 +64,16 @@ export function adaptRun(run: UncheckedRun, scenario: Scenario, module: Protocol
   const steps = run.steps.slice(0, MAX_INPUTS).flatMap((step) => stepSchema.safeParse(step).data ?? []);
   try {
     const variant = joinVariant(keptParts);
-    const config = buildInteractiveConfig(scenario, module, variant);
+    const { untilUs } = run;
+    const linked = withTimeLimit(scenario, untilUs);
+    const config = buildInteractiveConfig(linked, module, variant);
     const recording = new Recording(config, module.protocol, { window: TRACE_WINDOW });
     const advance = (until: number) =>
       recording.advance(until, Math.max(0, MAX_EVENTS - recording.frontier()));
     const commands = steps.filter((step) => succeeds(() => assertKnownOperations(config, module, [step])));
     let lastStepAt = 0;
     for (const { at, command } of retimeCommands(config, module.protocol, commands)) {
-      const hasEnd = config.stop?.atUs !== undefined;
-      if (hasEnd && at > getTimeLimit(scenario, recording.steps)) break;
+      if (at > getTimeLimit(linked, recording.steps)) break;
       const index = advance(at);
       if ((recording.nextAt() ?? Number.POSITIVE_INFINITY) <= at) break;
       if (recording.applyCommand(index, at, command) === null) lastStepAt = at;
@@ -80,13 +81,14 @@ export function adaptRun(run: UncheckedRun, scenario: Scenario, module: Protocol
     // A link that was copied after its last step still opens after it.
     const isAfterSteps = steps.every(({ index }) => index < run.cursor.index);
     const cursorAt = Math.max(run.cursor.at, isAfterSteps ? lastStepAt : 0);
-    // Run to the end now, so that later errors surface here and not in the figure.
+    // Run to the end now, so that later errors surface here and not on the page.
     const endAt = recording.timeAt(advance(MAX_TIME_US));
     const at = Math.min(cursorAt, endAt);
     const payload = createPayload({
       scenario,
       module,
       variant,
+      untilUs,
       recording,
       index: recording.indexAt(at),
       at,

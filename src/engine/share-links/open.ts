@@ -1,20 +1,18 @@
 /**
  * Opens a shared or saved run by replaying it and comparing digests. On failure it gives a reason and the
- * closest run that still works. Long runs are only replayed in part; the player finishes the comparison.
+ * closest run that still works.
  */
 
+import { MAX_RECORDED_EVENTS } from '#/engine/runs/record-run';
 import type { ProtocolModule } from '#/engine/contracts';
 import { assertKnownOperations } from '#/engine/scenario/build-config';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import { buildInteractiveConfig } from '#/engine/scenario/time-limit';
+import { buildInteractiveConfig, getTimeLimit, withTimeLimit } from '#/engine/scenario/time-limit';
 import { formatDigest, MAX_TIME_US, Recording } from '#/engine/sim';
 import { adaptRun, createFallback, type LinkFallback, TRACE_WINDOW } from './adapt-run';
 import { createLinkError, decodeLink, type LinkError } from './codec';
 import { ENGINE_VERSION } from './constants';
 import { hashScenario, type RunPayload, type UncheckedRun } from './payload';
-
-/** The replay limit, so that a broken or malicious link can't hang the page. */
-const MAX_REPLAY_EVENTS = 20_000;
 
 interface ScenarioLookup {
   readonly scenarios: Readonly<Record<string, Scenario>>;
@@ -33,8 +31,6 @@ export type OpenLinkResult =
       readonly payload: RunPayload;
       readonly scenario: Scenario;
       readonly module: ProtocolModule;
-      /** False if the replay stopped at the event limit. */
-      readonly isFullyReplayed: boolean;
     }
   | LinkFailure;
 
@@ -70,12 +66,8 @@ export function openRun(payload: RunPayload, scenario: Scenario, module: Protoco
   const hasChanged = payload.hash !== hash;
   const isOtherEngine = payload.engine !== ENGINE_VERSION;
   const replayed = replay(payload, scenario, module);
-  const isReproduced =
-    replayed.status === 'replayed'
-      ? replayed.digest === payload.digest
-      : replayed.status === 'limit' && !isOtherEngine;
-  if (isReproduced && !hasChanged)
-    return { ok: true, payload, scenario, module, isFullyReplayed: replayed.status === 'replayed' };
+  const isReproduced = replayed.status === 'replayed' && replayed.digest === payload.digest;
+  if (isReproduced && !hasChanged) return { ok: true, payload, scenario, module };
 
   const fallback =
     replayed.status === 'replayed'
@@ -93,35 +85,44 @@ export function openRun(payload: RunPayload, scenario: Scenario, module: Protoco
   return { ...createLinkError(code, sentences.filter(Boolean).join(' ')), fallback };
 }
 
+/** Returns the scenario with a link's time limit. The clusters of 1.x and 2.0 had none, so the cursor may be later. */
+export function getLinkedScenario(
+  scenario: Scenario,
+  { untilUs, steps, cursor }: Pick<RunPayload, 'untilUs' | 'steps' | 'cursor'>,
+): Scenario {
+  return withTimeLimit(scenario, untilUs ?? (cursor.at > getTimeLimit(scenario, steps) ? cursor.at : undefined));
+}
+
 type ReplayResult =
   /** `digest` is that of the trace at the cursor. */
   | { readonly status: 'replayed'; readonly digest: string }
-  | { readonly status: 'limit' }
   | { readonly status: 'failed'; readonly reason: string };
 
 function replay(payload: RunPayload, scenario: Scenario, module: ProtocolModule): ReplayResult {
   const fail = (reason: string): ReplayResult => ({ status: 'failed', reason });
   try {
-    const config = buildInteractiveConfig(scenario, module, payload.variant);
+    const linked = getLinkedScenario(scenario, payload);
+    const config = buildInteractiveConfig(linked, module, payload.variant);
     assertKnownOperations(config, module, payload.steps);
-    const recording = new Recording(config, module.protocol, { window: TRACE_WINDOW });
+    const stop = { ...config.stop, atUs: getTimeLimit(linked, payload.steps) };
+    const recording = new Recording({ ...config, stop }, module.protocol, { window: TRACE_WINDOW });
     for (const [i, input] of payload.steps.entries()) {
       const stepLabel = `Step ${i + 1} of ${payload.steps.length}`;
       if (input.index < recording.frontier()) return fail(`${stepLabel} comes before the one before it.`);
       const status = advanceTo(recording, input.index);
-      if (status === 'limit') return { status };
+      if (status === 'limit') return fail('It has too many events.');
       if (status === 'ended') return fail(`The run ends before step ${i + 1}.`);
       const rejection = recording.applyCommand(input.index, input.at, input.command);
       if (rejection !== null) return fail(`${stepLabel} cannot be done. ${rejection}`);
     }
     const { index, at } = payload.cursor;
     const status = advanceTo(recording, index);
-    if (status === 'limit') return { status };
+    if (status === 'limit') return fail('It has too many events.');
     if (status === 'ended') return fail('The run ends before the place it was left at.');
     if (at < recording.timeAt(index)) return fail('It was left at a time that does not fit its place.');
     const digest = formatDigest(recording.viewAt(index).digest);
-    // Run to the end now, so that later errors surface here and not in the figure.
-    recording.advance(MAX_TIME_US, Math.max(0, MAX_REPLAY_EVENTS - recording.frontier()));
+    // Run to the end now, so that later errors surface here and not on the page.
+    recording.advance(MAX_TIME_US, Math.max(0, MAX_RECORDED_EVENTS - recording.frontier()));
     return { status: 'replayed', digest };
   } catch (error) {
     return fail(error instanceof Error ? error.message : 'It cannot be run.');
@@ -130,7 +131,7 @@ function replay(payload: RunPayload, scenario: Scenario, module: ProtocolModule)
 
 /** Advances to an event index, unless the run ends or the replay limit comes first. */
 function advanceTo(recording: Recording, index: number): 'reached' | 'ended' | 'limit' {
-  recording.advance(MAX_TIME_US, Math.max(0, Math.min(index, MAX_REPLAY_EVENTS) - recording.frontier()));
+  recording.advance(MAX_TIME_US, Math.max(0, Math.min(index, MAX_RECORDED_EVENTS) - recording.frontier()));
   if (recording.frontier() >= index) return 'reached';
   return recording.nextAt() === null ? 'ended' : 'limit';
 }

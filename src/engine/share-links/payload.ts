@@ -18,6 +18,8 @@ export const runPayload = z.strictObject({
   /** See `hashScenario`. */
   hash: hex32,
   variant: z.optional(variant),
+  /** When the run ends. Without it, as in links of 1.x and 2.0, `getTimeLimit` decides. */
+  untilUs: z.optional(micros),
   steps: z.array(step).check(z.maxLength(MAX_INPUTS)),
   cursor: z.strictObject({ index: z.int().check(z.minimum(0), z.maximum(10_000_000)), at: micros }),
   /** The trace digest at the cursor. */
@@ -29,6 +31,7 @@ export type RunPayload = z.infer<typeof runPayload>;
 export const uncheckedRun = z.object({
   scenario: name,
   variant: z.catch(z.optional(z.record(z.string(), z.unknown())), undefined),
+  untilUs: z.catch(runPayload.shape.untilUs, undefined),
   steps: z.catch(z.array(z.unknown()), []),
   cursor: z.catch(runPayload.shape.cursor, { index: 0, at: 0 }),
 });
@@ -48,6 +51,7 @@ export interface RunPosition {
   readonly scenario: Scenario;
   readonly module: ProtocolModule;
   readonly variant?: Variant | undefined;
+  readonly untilUs?: number | undefined;
   readonly recording: Recording;
   /** The cursor's event index. */
   readonly index: number;
@@ -58,13 +62,14 @@ export interface RunPosition {
  * Serializes a recording at a cursor.
  * @throws If the steps are model-checker choices instead of commands.
  */
-export function createPayload({ scenario, module, variant, recording, index, at }: RunPosition): RunPayload {
+export function createPayload({ scenario, module, variant, untilUs, recording, index, at }: RunPosition): RunPayload {
   return runPayload.parse({
     v: LINK_VERSION,
     engine: ENGINE_VERSION,
     scenario: scenario.name,
     hash: hashScenario(scenario, module),
     ...(variant && Object.keys(variant).length > 0 ? { variant } : {}),
+    ...(untilUs !== undefined && { untilUs }),
     steps: recording.steps,
     cursor: { index, at: Math.round(at) },
     digest: formatDigest(recording.viewAt(index).digest),

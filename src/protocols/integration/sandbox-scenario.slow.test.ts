@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { buildConfig } from '#/engine/scenario/build-config';
 import { readKnobValue } from '#/engine/scenario/knobs';
-import { createPlaygroundScenario } from '#/engine/scenario/playground-scenario';
+import { createPlaygroundScenario } from '#/engine/scenario/extra-knobs';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { nodeId, Simulation } from '#/engine/sim';

@@ -1,7 +1,7 @@
 import { bothWays, latency, link, loss, ms, range, second, slider } from '#/engine/scenario/builders';
 import { type ClusterSize, createCluster } from '#/engine/scenario/builders/cluster';
 
-/** Creates a Paxos cluster with one proposal, which then runs endlessly. */
+/** Creates a Paxos cluster with one proposal. */
 export function createPaxosPlayground(size: ClusterSize) {
   const { nodes, servers, clients } = createCluster(size, 'acceptor', 'proposer');
   const allLinks = clients.flatMap((client) => bothWays(client, ...servers));
@@ -16,7 +16,6 @@ export function createPaxosPlayground(size: ClusterSize) {
     // Without a random backoff, two proposers can outbid each other for ever.
     params: { backoffUs: 500 * ms, proposesAgain: true },
     workload: [{ at: 0, node: 'alice', op: { f: 'propose', value: 'pizza' } }],
-    runLength: 'endless',
     playbackUsPerSecond: 80 * ms,
     stop: { atUs: 30 * second },
     knobs: [

@@ -3,7 +3,7 @@ import { type ClusterSize, createCluster } from '#/engine/scenario/builders/clus
 import { safetyProperties } from './checks';
 import { createLinks, knobs } from './scenario-builders';
 
-/** Creates a Raft cluster with one write and one read, which then runs endlessly. */
+/** Creates a Raft cluster with one write and one read. */
 export function createRaftPlayground(size: ClusterSize) {
   const { nodes, servers, clients } = createCluster(size, 'server', 'client');
   return {
@@ -18,10 +18,9 @@ export function createRaftPlayground(size: ClusterSize) {
       { at: 400 * ms, node: 'alice', op: { f: 'write', value: 'pizza' } },
       { at: 600 * ms, node: 'bob', op: { f: 'read' } },
     ],
-    // Without snapshots, the logs of an endless run would grow for ever.
+    // Part of the scenario's hash, which shared links carry.
     params: { snapshotEvery: 100 },
     scene: 'cluster',
-    runLength: 'endless',
     playbackUsPerSecond: 20 * ms,
     stop: { atUs: 10 * second },
     knobs: [

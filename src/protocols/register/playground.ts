@@ -2,7 +2,7 @@ import { bothWays, latency, link, loss, ms, param, range, second, slider } from 
 import { type ClusterSize, createCluster } from '#/engine/scenario/builders/cluster';
 import { knobs } from './three-replicas';
 
-/** Creates a majority-quorum register with one write and one read, which then runs endlessly. */
+/** Creates a majority-quorum register with one write and one read. */
 export function createQuorumPlayground(size: ClusterSize) {
   const { nodes, servers } = createCluster(size, 'replica', 'client');
   const pairs = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => [a, b] as const));
@@ -21,7 +21,6 @@ export function createQuorumPlayground(size: ClusterSize) {
       { at: 0, node: 'alice', op: { f: 'write', value: 'pizza' } },
       { at: 250 * ms, node: 'bob', op: { f: 'read' } },
     ],
-    runLength: 'endless',
     playbackUsPerSecond: 40 * ms,
     stop: { atUs: 30 * second },
     knobs: [

@@ -57,11 +57,11 @@ const projectLayout: Rule = {
     }),
   invalid: [
     example('a vague folder name', 'src/engine/sim/utils/a.ts'),
-    example('a vague file name', 'src/web/figure/helpers.ts'),
-    example('a folder in PascalCase', 'src/web/figure/TimeBar/TimeBar.tsx'),
+    example('a vague file name', 'src/web/stage/helpers.ts'),
+    example('a folder in PascalCase', 'src/web/stage/TimeBar/TimeBar.tsx'),
   ],
   valid: [
-    example('a descriptive folder name', 'src/web/figure/time-bar/TimeBar.tsx'),
+    example('a descriptive folder name', 'src/web/stage/time-bar/TimeBar.tsx'),
     example('a name that only contains a vague word', 'src/engine/sim/commonality.ts'),
     example('a dot folder', '.ci/run'),
   ],

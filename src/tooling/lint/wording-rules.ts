@@ -62,7 +62,7 @@ const neutralTone: Rule = {
     example('a person’s speech', 'lessons/a/puzzles.ts', "const reaction = { says: 'My pizza!' };"),
     example('an image', 'README.md', '![The figure of a lesson](public/screenshot.png)'),
     example('negation', 'src/web/pages/a.tsx', 'const element = <p hidden={!open}>{a !== b}</p>;'),
-    example('arrows and check marks', 'src/web/figure/a.ts', "const label = 'a → b ✓';"),
+    example('arrows and check marks', 'src/web/stage/a.ts', "const label = 'a → b ✓';"),
   ],
 };
 

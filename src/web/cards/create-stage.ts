@@ -8,7 +8,7 @@ import { listFacts, type Property } from '#/engine/designs/promises';
 import type { Answer } from '#/engine/designs/schema';
 import { createInitialState, type Execution, getFlow } from '#/engine/designs/state';
 import { clamp, move } from '#/web/drawing/geometry';
-import { getColours } from '#/web/figure/stage/draw-marks';
+import { getColours } from '#/web/stage/draw-marks';
 import { layOutStage, MAX_COLUMNS, type NodeRequest, STAGE_WIDTH, type StagePlace } from './stage-layout';
 import { getSpeech, type Speech } from './stage-speech';
 import {

@@ -8,7 +8,7 @@ import { type Execution, getFlow, type UserState } from '#/engine/designs/state'
 import { clamp, move } from '#/web/drawing/geometry';
 import { drawPerson } from '#/web/drawing/people';
 import { boxPath, drawGlyph, group, type Paint, path, polylinePath, type Shape } from '#/web/drawing/shapes';
-import { drawBody, drawTag, drawToken, getColours, measureTag } from '#/web/figure/stage/draw-marks';
+import { drawBody, drawTag, drawToken, getColours, measureTag } from '#/web/stage/draw-marks';
 import {
   ANSWERS,
   findWorker,

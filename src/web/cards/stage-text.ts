@@ -3,7 +3,7 @@
 import type { Point, Token } from '#/engine/contracts';
 import { drawGlyph, group, path, polylinePath, type Shape } from '#/web/drawing/shapes';
 import { textWidth } from '#/web/drawing/text-metrics';
-import { drawToken, getColours, measureToken } from '#/web/figure/stage/draw-marks';
+import { drawToken, getColours, measureToken } from '#/web/stage/draw-marks';
 
 /** The smallest text on the stage, in its units. */
 export const TEXT_SIZE = 15;

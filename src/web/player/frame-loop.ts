@@ -1,4 +1,4 @@
-/** Drives playback from animation frames, and limits how many events each frame simulates. */
+/** Drives playback from animation frames. */
 
 /** A source of frames: `requestAnimationFrame` in the browser, a manual one in tests. */
 export interface Ticker {
@@ -47,25 +47,3 @@ export const animationTicker: Ticker = {
 
 /** Never delivers a frame. For prerendering, and for players that follow another. */
 export const nullTicker: Ticker = { request: () => 0, cancel: () => {} };
-
-const MIN_EVENTS = 1_000;
-const MAX_EVENTS = 40_000;
-/**
- * A frame takes about 16 ms at 60 fps. The budget grows after a frame faster than the first limit, and
- * shrinks after one slower than the second.
- */
-const FAST_FRAME_MS = 22;
-const SLOW_FRAME_MS = 34;
-
-/** Adapts the number of events simulated per frame to the speed of the machine. */
-export class EventBudget {
-  private eventsPerFrame = 4_000;
-
-  /** Returns the budget for the next frame, given how long the previous frame took. */
-  next(elapsedMs: number): number {
-    if (elapsedMs > SLOW_FRAME_MS) this.eventsPerFrame = Math.max(MIN_EVENTS, this.eventsPerFrame / 2);
-    else if (elapsedMs > 0 && elapsedMs < FAST_FRAME_MS)
-      this.eventsPerFrame = Math.min(MAX_EVENTS, this.eventsPerFrame * 1.25);
-    return Math.floor(this.eventsPerFrame);
-  }
-}

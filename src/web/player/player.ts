@@ -1,313 +1,227 @@
-import type { StoreApi } from 'zustand/vanilla';
-import type { ProtocolModule } from '#/engine/contracts';
-import { getLabels } from '#/engine/presentation/labels';
-import type { Layout } from '#/engine/presentation/scenes';
-import type { Action } from '#/engine/scenario/schema/scenario';
-import type { Command, Json, Micros, RunInput } from '#/engine/sim';
-import type { FailureTableOptions } from './compute-failures';
-import { Cursor } from './cursor';
-import { forgetOldEvents } from './forget-old-events';
-import { Playback } from './playback';
-import { RunEditor } from './run-editor';
-import { RunNavigator } from './run-navigator';
-import { RunPreview } from './run-preview';
-import { RunReader } from './run-reader';
-import { type KnobValues, type PlayerOptions, Session } from './session';
-import { type Painter, type PlayerState, PlayerStore, SPEEDS } from './store';
-import { Tries } from './tries';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Labels, ProtocolModule, Scene, SceneRun } from '#/engine/contracts';
+import { formatNode, getLabels } from '#/engine/presentation/labels';
+import { createMarker, createSceneRun, getScene, type Layout } from '#/engine/presentation/scenes';
+import { type RunSetup, recordRun } from '#/engine/runs/record-run';
+import type { Scenario } from '#/engine/scenario/schema/scenario';
+import type { Entry, Json, Micros, Recording } from '#/engine/sim';
+import { FrameLoop, type Ticker } from './frame-loop';
+import { createRunReader } from './run-reader';
 
-/** In playback time. */
-const STAGE_STEP_SECONDS = 0.4;
+/** In playback time: one step of a run under load. */
+const STREAM_STEP_SECONDS = 0.4;
+/** A stream of heavy traffic moves by itself, so its queues and numbers need fewer updates. */
+const STREAM_UPDATE_MS = 160;
 
-type RawMessage = { readonly kind: string; readonly body: Json };
+export interface PlayerOptions extends Pick<RunSetup, 'scenario'>, Partial<Omit<RunSetup, 'scenario'>> {
+  readonly module: ProtocolModule;
+  /** Where the cursor starts: at a time, or after a number of events. Defaults to the scenario's `tryStartUs`. */
+  readonly opening?: { readonly atUs: Micros } | { readonly index: number } | undefined;
+  readonly ticker: Ticker;
+}
+
+export interface PlayerState {
+  /** `seeking` lasts while the playhead is dragged. */
+  readonly mode: 'paused' | 'playing' | 'seeking';
+  /** The number of events before the cursor. */
+  readonly index: number;
+  /** The cursor's time when it last stopped or passed an event. `Player.now()` changes on every frame. */
+  readonly at: Micros;
+  /** True if the cursor is where playback ends. */
+  readonly hasEnded: boolean;
+}
+
+/** Draws the cursor's time without React. */
+type Painter = (at: Micros) => void;
 
 /**
- * Plays one run of a scenario. A facade over the classes in this folder. Times are microseconds of virtual
- * time. The cursor is the position being shown, and the frontier is the last event simulated so far.
+ * Moves a cursor through one run, which is simulated at once and never changes. Times are microseconds of virtual time.
+ * This is the only place that maps wall-clock time to virtual time, so the frame rate never affects a run.
  */
 export class Player {
-  readonly store: StoreApi<PlayerState>;
+  readonly scenario: Scenario;
   readonly module: ProtocolModule;
-  readonly speeds = SPEEDS;
-  /** True if the protocol's operations form a history that can be checked. */
-  readonly hasOperationHistory: boolean;
+  readonly scene: Scene;
+  /** The protocol's labels, with the scenario's own wording. */
+  readonly labels: Labels;
+  /** Those that the run was given, also after the cursor. */
+  readonly commands: RunSetup['commands'];
+  readonly recording: Recording;
+  /** Why the run stops before its end, or null. */
+  readonly error: string | null;
+  /** For React. What moves on every frame uses `onPaint`. */
+  readonly store: StoreApi<PlayerState>;
 
-  /** Edits the run as a series of tries. Null if the run is endless. */
-  readonly tries: Tries | null;
+  private readonly reader: ReturnType<typeof createRunReader>;
+  private readonly painters = new Set<Painter>();
+  private readonly loop: FrameLoop;
+  private time: Micros;
+  private speed = 1;
+  private isVisible = true;
+  private msSinceUpdate = 0;
 
-  private readonly playerStore: PlayerStore;
-  private readonly session: Session;
-  private readonly preview: RunPreview;
-  private readonly cursor: Cursor;
-  private readonly reader: RunReader;
-  private readonly playback: Playback;
-  private readonly navigator: RunNavigator;
-  private readonly editor: RunEditor;
-
-  /**
-   * @param createTries Lets a subclass change how the run is edited.
-   * @throws If the variant is invalid or a step cannot be replayed.
-   */
-  constructor(
-    readonly options: PlayerOptions,
-    createTries = (...parts: ConstructorParameters<typeof Tries>) => new Tries(...parts),
-  ) {
-    const store = new PlayerStore();
-    const session = new Session(options, store);
-    const preview = new RunPreview(session);
-    const cursor = new Cursor(store, session, preview);
-    this.playerStore = store;
-    this.session = session;
-    this.preview = preview;
-    this.cursor = cursor;
-    this.reader = new RunReader(store, session, preview);
-    this.playback = new Playback(store, session, preview, cursor);
-    this.navigator = new RunNavigator(store, session, cursor, this.playback);
-    this.editor = new RunEditor(store, session, cursor, this.reader, this.playback, this.navigator);
-    this.tries = session.isEndless
-      ? null
-      : createTries(store, session, cursor, this.reader, preview, this.playback, this.navigator, this.editor);
-    this.store = store.api;
-    this.module = options.module;
-    this.hasOperationHistory = options.module.history !== undefined;
-
-    if (session.isEndless) store.api.subscribe(() => forgetOldEvents(store, session, cursor, this.reader));
-    this.navigator.goToOpening();
+  /** @throws {SimulationError} If the variant is invalid. */
+  constructor({ scenario, module, variant = {}, commands = [], ticker, ...options }: PlayerOptions) {
+    const { opening = { atUs: scenario.tryStartUs ?? 0 } } = options;
+    const setup = { scenario, variant, commands };
+    const openingIndex = 'index' in opening ? opening.index : undefined;
+    const recorded = recordRun(setup, module, scenario.runLength === 'unlimited' ? (openingIndex ?? 0) : undefined);
+    this.scenario = scenario;
+    this.module = module;
+    this.scene = getScene(scenario, module);
+    this.labels = getLabels(scenario, module);
+    this.commands = commands;
+    this.recording = recorded.recording;
+    this.error = recorded.error;
+    this.reader = createRunReader(setup, module, this.scene, recorded);
+    this.loop = new FrameLoop(ticker, (elapsedMs) => this.playFrame(elapsedMs));
+    const at = 'atUs' in opening ? Math.min(opening.atUs, this.endUs) : this.recording.timeAt(opening.index);
+    const index = openingIndex ?? this.recording.indexAt(at);
+    this.time = at;
+    this.store = createStore<PlayerState>(() => ({ mode: 'paused', index, at, hasEnded: at >= this.endUs }));
   }
 
-  /** What the protocol's model and the scenario leave out, as sentences. */
-  get limitations() {
-    return [...this.module.limitations, ...(this.scenario.limitations ?? [])];
-  }
-  get scenario() {
-    return this.session.scenario;
+  private get state(): PlayerState {
+    return this.store.getState();
   }
 
-  /** An endless run has no lookahead, applies knobs from the cursor on, and forgets its distant past. */
-  get isEndless(): boolean {
-    return this.session.isEndless;
+  // The whole run
+
+  /** Where playback ends. */
+  get endUs(): Micros {
+    return this.reader.getEndUs();
+  }
+  /** What `runToEnd` would return. */
+  finishedRun = () => this.reader.getFinishedRun();
+  finalResult = () => this.reader.getFinalResult();
+  timeScale = () => this.reader.getTimeScale();
+  /** True for background traffic, such as an empty heartbeat. */
+  isRoutine = (message: { readonly kind: string; readonly body: Json }) => this.module.isRoutine?.(message) ?? false;
+
+  // The run up to the cursor
+
+  /** The cursor's time, which is fractional during playback. */
+  now = () => this.time;
+  view = () => this.recording.viewAt(this.state.index);
+  /** The same array until the cursor passes an event. */
+  trace = () => this.reader.getTrace(this.state.index);
+  /** The commands and the changes of a node's status. The same array until one is added. */
+  pinnedEntries = () => this.recording.pinnedEntriesAt(this.state.index);
+  history = () => this.recording.historyAt(this.state.index);
+  /** The completed buckets. Null unless the protocol measures load. */
+  metrics = () => this.reader.getMetrics(this.state.at);
+  result = () => (this.state.hasEnded ? this.finalResult() : this.reader.getResultSoFar(this.state.index));
+
+  entriesSince(fromUs: Micros): readonly Entry[] {
+    const { index, mode } = this.state;
+    // The store lags behind a stream that is playing.
+    return this.sliceTrace(fromUs, mode === 'playing' ? this.recording.indexAt(this.time) : index);
   }
 
-  get scene() {
-    return this.session.scene;
+  sceneRun(layout: Layout): SceneRun {
+    const { scenario, scene, reader } = this;
+    const { index, at, hasEnded } = this.state;
+    const view = this.view();
+    const now = scene.sampleEvery && !hasEnded ? Math.max(view.at, at) : view.at;
+    const run = {
+      view,
+      now,
+      hasEnded,
+      params: view.params,
+      getName: (id: string) => formatNode(scenario, id),
+      mark: createMarker(this.result),
+      get history() {
+        return reader.getSnapshot(index, hasEnded);
+      },
+    };
+    return createSceneRun(scenario, scene, layout, run, (us) => this.sliceTrace(now - us, index));
   }
-
-  /** The variant from the options, with the user's knobs applied. */
-  get variant() {
-    return this.session.variant;
-  }
-
-  /** Replaced by a reset or a new try, so don't hold on to it. */
-  get recording() {
-    return this.session.recording;
-  }
-
-  // State at the cursor
-
-  /** The cursor's time. Changes every frame and is fractional during playback. */
-  now = () => this.cursor.time;
-  view = () => this.reader.view();
-  /**
-   * Returns the same array while the position is unchanged. A long run keeps only its latest entries, so look
-   * them up with `getEntry`.
-   */
-  trace = () => this.reader.trace();
-  /**
-   * Returns the commands and node status changes, which outlive the trace. The array's identity changes only
-   * when one is added.
-   */
-  pinnedEntries = () => this.reader.pinnedEntries();
-  operations = () => this.reader.operations();
-  /** The raw history. An endless run keeps only a summary of its distant past. */
-  history = () => this.reader.history();
-  /** Null before the end of the run, and after an error. */
-  checkpoint = () => this.reader.checkpoint();
-  /** Pass false to match a server render, which has no metrics. */
-  result = (includeMetrics?: boolean) => this.reader.result(includeMetrics);
-  /** The buckets completed at the cursor. Null until the metrics have loaded. */
-  metrics = () => this.reader.metrics();
-  /** The metrics of a complete run. Null until they have loaded. */
-  finalMetrics = () => this.reader.finalMetrics();
-  /** The causal past and future of the selection. */
-  causalCones = () => this.reader.causalCones();
-
-  sceneRun = (layout: Layout) => this.reader.sceneRun(layout);
-  /** The entries from a time up to the cursor. */
-  entriesSince = (from: Micros) => {
-    const { index, mode } = this.playerStore.state;
-    // The store lags behind a busy run that is playing.
-    const latest = mode === 'playing' ? this.recording.indexAt(this.cursor.time) : index;
-    return this.reader.entriesSince(from, latest);
-  };
-
-  // The complete run
-
-  /** The whole run, or null if it is metered or too long. The same object for as long as the run is unchanged. */
-  lookahead = () => this.preview.lookahead;
-  /** The same object for as long as the run, or the window of an endless run, is unchanged. */
-  timeScale = () => this.preview.timeScale;
-  /** The time at which the run stops at the latest. A command near it moves it. */
-  timeLimit = () => this.session.timeLimit();
 
   // Playback
 
   /** Plays from the cursor, or from the start if the run has ended. */
   play = () => {
-    this.playback.isHeld = false;
-    this.playback.play();
+    if (this.state.hasEnded) this.seek(this.scenario.tryStartUs ?? 0);
+    this.store.setState({ mode: 'playing' });
+    if (this.isVisible) this.loop.start();
   };
-  pause = () => this.playback.pause();
-  /** Plays on, unless the run has ended or the user has paused it. With `setPrefersStills`, a try shows its end instead. */
-  playAfterChange = () => this.playback.playAfterChange();
-  /** Set for reduced motion: no change starts playback. */
-  setPrefersStills = (prefersStills: boolean) => {
-    this.playback.prefersStills = prefersStills;
+
+  pause = () => {
+    if (this.state.mode !== 'paused') this.seek(this.time);
   };
-  /** The user's Play and Pause. Unlike `pause`, this pause outlasts a change to the run. */
-  toggle = () => {
-    const { mode, seekTarget } = this.playerStore.state;
-    if (mode !== 'playing' && seekTarget === null) return this.play();
-    this.playback.isHeld = true;
-    this.pause();
+
+  toggle = () => (this.state.mode === 'playing' ? this.pause() : this.play());
+
+  /** Pauses at a time, or at the end if that is earlier. The last call of a drag has `isDragging` false. */
+  seek = (at: Micros, isDragging = false) => {
+    this.loop.stop();
+    this.moveTo(Math.max(0, Math.min(Math.round(at), this.endUs)), isDragging ? 'seeking' : 'paused');
   };
-  /** @param speed An index into `speeds`. */
-  setSpeed = (speed: number) => this.playback.setSpeed(speed);
-  /** Speeds playback up, if the rest of the run would otherwise take longer than this. */
-  limitDuration = (maxMs: number) => this.playback.limitDuration(maxMs);
+
+  /** Goes to the next moment at which something happens on the stage. */
+  step = () => this.seek(this.listSteps().find((at) => at > Math.round(this.time)) ?? this.endUs);
+
+  stepBack = () => {
+    const previous = this.listSteps().findLast((at) => at < Math.round(this.time)) ?? 0;
+    this.seek(Math.max(previous, this.scenario.tryStartUs ?? 0));
+  };
+
+  /** @param factor 1 is the scenario's own speed. */
+  setSpeed(factor: number): void {
+    this.speed = factor;
+  }
+
   /** An invisible run requests no frames, and resumes where it was. */
-  setVisible = (isVisible: boolean) => this.playback.setVisible(isVisible);
-  /** A distant target takes several frames; see `PlayerState.seekTarget`. Follow a drag with `endSeek`. */
-  seek = (at: Micros, isDragging?: boolean) => this.playback.seek(at, isDragging);
-  endSeek = () => this.playback.endSeek();
-  /** Pauses after a number of events, simulating as far as needed. */
-  goTo = (index: number) => this.navigator.goToEvent(index);
-
-  // Navigation
-
-  step = () => this.stepBy(1);
-  stepBack = () => this.stepBy(-1);
-  rewind = () => this.navigator.rewind();
-  /** Moves the cursor to an entry and selects it. */
-  goToEntry = (id: number) => this.navigator.goToEntry(id);
-  select = (selectedEntryId: number | null) => this.playerStore.update({ selectedEntryId });
-
-  // Editing. A `string | null` is the reason for a rejection, or null on success.
-
-  /** Applies a command at the cursor. */
-  dispatch = (command: Command) => (this.tries ? this.tries.add(command) : this.editor.dispatch(command));
-  validateCommand = (command: Command) => this.editor.validateCommand(command);
-  /** Applies one of the scenario's actions and starts playback. */
-  runAction = (action: Action) => (this.tries ?? this.editor).runAction(action);
-  validateAction = (action: Action) => this.editor.validateAction(action);
-  /** The user's commands, in order, including those after the cursor. */
-  userCommands = (): readonly RunInput[] => [...this.recording.steps];
-  /** @throws If the scenario has no such knob. */
-  getKnob = (id: string) => this.editor.getKnob(id);
-  /**
-   * Plays a new try with these values. In an endless run, they apply from the cursor on.
-   * @returns The reason for a rejection, or null on success.
-   */
-  setKnobs = (values: KnobValues) => (this.tries ?? this.editor).setKnobs(values);
-  /** Shows what these values lead to, while a slider is dragged. Follow it with `setKnobs`. */
-  previewKnobs = (values: KnobValues) => {
-    if (this.tries) this.tries.preview({ knobs: { ...this.session.knobs, ...values } });
-    else this.editor.setKnobs(values);
-  };
-  /** Takes back the last change, and goes back to the moment before it. */
-  undo = () => (this.tries ?? this.editor).undo();
-  canUndo = () => (this.tries ?? this.editor).canUndo;
-  /** The knobs that the user has set. The same object until the run is recorded again. */
-  knobOverrides = () => this.session.knobs;
-  /** True if the run has any knob change or command. */
-  isModified = () => this.editor.isModified();
-  /** True if the run is the one that the options describe, including their `steps`. */
-  isOriginal = () => this.editor.isOriginal();
-  /** Returns to the initial position and discards all commands. Keeps the knobs. */
-  reset = () => this.editor.reset();
-  /** Like `reset`, but with these commands and knobs. Throws if they don't apply to the scenario. */
-  load = (steps: readonly RunInput[], knobs: KnobValues) => this.editor.load(steps, knobs);
-  /** Discards all knob changes and commands, and returns to the initial position. In a try, that can be undone. */
-  restoreDefaults = () => {
-    this.playback.isHeld = false;
-    if (this.isModified()) this.tries?.saveUndoPoint();
-    this.editor.restoreDefaults();
-  };
-
-  // Protocol-specific display data
-
-  /** True for background traffic, such as an empty heartbeat. */
-  isRoutine = (message: RawMessage) => this.module.isRoutine?.(message) ?? false;
-
-  get statecharts() {
-    return this.module.statecharts ?? [];
+  setVisible(isVisible: boolean): void {
+    this.isVisible = isVisible;
+    if (isVisible && this.state.mode === 'playing') this.loop.start();
+    else this.loop.stop();
   }
 
-  /** The protocol's labels, with the scenario's own wording applied. */
-  get labels() {
-    return getLabels(this.scenario, this.module);
-  }
-
-  get clientRole() {
-    return this.module.clientRole ?? null;
-  }
-
-  /** True if the protocol has load metrics. */
-  get isMetered(): boolean {
-    return this.session.isMetered;
-  }
-
-  // Analyses that are loaded on demand
-
-  loadTimestamps = loadOnce(() =>
-    import('./run-timestamps').then(({ RunTimestamps }) => new RunTimestamps(this)),
-  );
-  /** Computes the failure table for the current knobs, in a worker. */
-  computeFailures = async (options: FailureTableOptions) =>
-    (await import('./compute-failures')).computeFailures(this.options.scenario, this.variant, options);
-  loadMetrics = async () => {
-    await this.session.metricsLoaded;
-    return import('./attach-metrics');
-  };
-
-  /** Goes to the next moment at which something visible happens, or else a little further. */
-  private stepBy(direction: 1 | -1): void {
-    this.moveByStep(direction);
-    this.playback.isHeld = !this.playerStore.state.hasEnded;
-  }
-
-  private moveByStep(direction: 1 | -1): void {
-    const now = Math.round(this.cursor.time);
-    const { activityTimes, end } = this.preview;
-    const strideUs = direction * STAGE_STEP_SECONDS * this.scenario.playbackUsPerSecond;
-    if (activityTimes.length === 0) return this.playback.seek(Math.min(end, now + strideUs));
-    const next =
-      direction > 0
-        ? (activityTimes.find((at) => at > now) ?? end)
-        : activityTimes.findLast((at) => at < now);
-    this.playback.seek(Math.min(end, next ?? 0));
-  }
-
-  /** Calls `painter` now, on every frame of playback and after every jump. Returns an unsubscribe function. */
+  /** Calls `painter` now, on every frame of playback and after every jump. Returns a function that stops that. */
   onPaint(painter: Painter): () => void {
-    const remove = this.playerStore.addPainter(painter);
-    painter(this.cursor.time);
-    return remove;
+    this.painters.add(painter);
+    painter(this.time);
+    return () => this.painters.delete(painter);
   }
 
-  destroy(): void {
-    this.playback.suspend();
-    this.playerStore.removePainters();
+  private listSteps(): readonly Micros[] {
+    const times = this.reader.getActivityTimes();
+    const strideUs = STREAM_STEP_SECONDS * this.scenario.playbackUsPerSecond;
+    return times.length > 0 ? times : [this.time - strideUs, this.time + strideUs];
   }
-}
 
-/** Caches the result of `load`. A failure, such as a network error, is retried on the next call. */
-function loadOnce<T>(load: () => Promise<T>): () => Promise<T> {
-  let promise: Promise<T> | null = null;
-  return () => {
-    promise ??= load();
-    promise.catch(() => {
-      promise = null;
-    });
-    return promise;
-  };
+  private sliceTrace(fromUs: Micros, index: number): readonly Entry[] {
+    const { trace, entryCounts } = this.recording;
+    const end = entryCounts.at(index) ?? 0;
+    let start = end;
+    while (start > 0 && (trace[start - 1] as Entry).at >= fromUs) start--;
+    return trace.slice(start, end);
+  }
+
+  /** Returns true to request another frame. */
+  private playFrame(elapsedMs: number): boolean {
+    const { msAt, timeAt } = this.timeScale();
+    // Rounding could otherwise move the cursor back across the event at which it stands.
+    this.time = Math.max(this.time, timeAt(msAt(this.time) + elapsedMs * this.speed));
+    this.msSinceUpdate += elapsedMs;
+    const needsUpdate = this.scene.sampleEvery
+      ? this.msSinceUpdate >= STREAM_UPDATE_MS
+      : this.recording.indexAt(this.time) !== this.state.index;
+    if (this.time >= this.endUs) this.moveTo(this.endUs, 'paused');
+    else if (needsUpdate) this.moveTo(this.time, 'playing');
+    else this.paint();
+    return this.isVisible && this.state.mode === 'playing';
+  }
+
+  private moveTo(at: Micros, mode: PlayerState['mode']): void {
+    this.time = at;
+    this.msSinceUpdate = 0;
+    this.store.setState({ mode, index: this.recording.indexAt(at), at, hasEnded: at >= this.endUs });
+    this.paint();
+  }
+
+  private paint(): void {
+    for (const painter of this.painters) painter(this.time);
+  }
 }

@@ -1,208 +1,111 @@
-import type { RunSnapshot, SceneRun } from '#/engine/contracts';
+/** Derives data from a recorded run: for its end once, and for other positions once in a row. */
+
+import type { ProtocolModule, RunSnapshot, Scene } from '#/engine/contracts';
 import type { Metrics } from '#/engine/metrics/buckets';
-import { createMarker, createSceneRun, type Layout } from '#/engine/presentation/scenes';
+import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from '#/engine/metrics/fold';
 import { getResult, type Result } from '#/engine/results/result';
 import { createSnapshot, getSpec } from '#/engine/results/snapshot';
-import {
-  causalFuture,
-  causalPast,
-  type Entry,
-  extractHistory,
-  extractOperations,
-  findPredecessors,
-  firstEntryId,
-  getEntry,
-  type HistoryEvent,
-  type Micros,
-  type OperationRecord,
-  type RunCheckpoint,
-  type View,
-} from '#/engine/sim';
-import type { RunPreview } from './run-preview';
-import type { Session } from './session';
-import type { PlayerStore } from './store';
+import { type FinishedRun, toFinishedRun } from '#/engine/runs/finished-run';
+import type { RecordedRun, RunSetup } from '#/engine/runs/record-run';
+import { findPlaybackEnd } from '#/engine/runs/run-end';
+import { getTimeLimit } from '#/engine/scenario/time-limit';
+import { extractHistory, extractOperations, MAX_TIME_US, type Micros } from '#/engine/sim';
+import { createTimeScale, EFFECT_MS, findActivityTimes } from './time-scale';
 
-/** The ids of the entries that could have influenced an entry, and of those that it could have influenced. */
-export interface CausalCones {
-  readonly past: ReadonlySet<number>;
-  readonly future: ReadonlySet<number>;
+/** Caches the value for the last arguments. */
+function memoize<Args extends unknown[], Value>(compute: (...args: Args) => Value): (...args: Args) => Value {
+  let last: { args: Args; value: Value } | undefined;
+  return (...args) => {
+    if (!last?.args.every((arg, i) => arg === args[i])) last = { args, value: compute(...args) };
+    return last.value;
+  };
 }
 
-/** In a longer trace, causal cones are limited to `CONE_RADIUS` entries on each side. */
-const MAX_FULL_CONE_ENTRIES = 20_000;
-const CONE_RADIUS = 3_000;
+export function createRunReader(
+  { scenario, commands }: RunSetup,
+  module: ProtocolModule,
+  scene: Scene,
+  { recording, error }: RecordedRun,
+) {
+  const spec = getSpec(scenario, module);
+  const usPerSecond = scenario.playbackUsPerSecond;
+  const lastIndex = recording.frontier();
+  const lastEventUs = recording.timeAt(lastIndex);
+  const isCutShort = error !== null || lastIndex >= (scenario.stop.events ?? Infinity);
+  const limitUs = isCutShort ? lastEventUs : getTimeLimit(scenario, commands);
 
-/** Time also passes between two events, which may end the run or complete a bucket of its metrics. */
-interface SnapshotCache {
-  readonly hasEnded: boolean;
-  readonly metrics: Metrics | null;
-  readonly value: RunSnapshot;
-  result?: Result;
-}
+  const measureLoad = memoize(() => {
+    const fold = createMetricsFold(module, recording.config, getDefaultBucketWidth(scenario.stop.atUs));
+    if (!fold) return null;
+    const state = fold.init();
+    for (const entry of recording.trace) fold.update(state, entry);
+    return state;
+  });
 
-interface PositionCache {
-  readonly revision: number;
-  readonly index: number;
-  trace?: readonly Entry[];
-  operations?: readonly OperationRecord[];
-  checkpoint?: RunCheckpoint;
-  snapshot?: SnapshotCache;
-  meteredSnapshot?: SnapshotCache;
-  cones?: CausalCones & { readonly entryId: number };
-}
-
-/** Derives data from the run at the cursor, at most once per position. Never reveals anything after the cursor. */
-export class RunReader {
-  private cache: PositionCache | null = null;
-
-  constructor(
-    private readonly store: PlayerStore,
-    private readonly session: Session,
-    private readonly preview: RunPreview,
-  ) {}
-
-  view(): View {
-    const { index } = this.store.state;
-    return this.session.recording.viewAt(index);
+  function getMetrics(at: Micros): Metrics | null {
+    const state = measureLoad();
+    return state && getMetricsAt(state, at);
   }
 
-  trace(): readonly Entry[] {
-    const cache = this.getCache();
-    cache.trace ??= this.session.recording.traceAt(cache.index);
-    return cache.trace;
-  }
+  const getFinishedRun = memoize((): FinishedRun => {
+    const history = recording.historyAt(lastIndex);
+    return toFinishedRun({
+      nodes: scenario.nodes,
+      metrics: getMetrics(limitUs),
+      view: recording.viewAt(lastIndex),
+      operations: extractHistory(history).operations,
+      history,
+      checkpoint: error === null ? recording.checkpointAtFrontier() : null,
+      trace: recording.trace,
+    });
+  });
+  const getFinalSnapshot = memoize(() => createSnapshot(scenario, module, spec, getFinishedRun(), true));
 
-  pinnedEntries(): readonly Entry[] {
-    const { index } = this.store.state;
-    return this.session.recording.pinnedEntriesAt(index);
-  }
+  const readState = (index: number) => ({
+    view: recording.viewAt(index),
+    history: recording.historyAt(index),
+    metrics: null,
+  });
+  const getSnapshot = memoize(
+    (index: number, hasEnded: boolean): RunSnapshot =>
+      hasEnded && index === lastIndex
+        ? getFinalSnapshot()
+        : createSnapshot(scenario, module, spec, readState(index), hasEnded),
+  );
 
-  operations(): readonly OperationRecord[] {
-    const cache = this.getCache();
-    // An endless run's trace starts anywhere, but its history has the writes that its reads return.
-    cache.operations ??= this.session.isEndless
-      ? extractHistory(this.history()).operations
-      : extractOperations(this.trace());
-    return cache.operations;
-  }
-
-  metrics(): Metrics | null {
-    const { at } = this.store.state;
-    return this.session.metricsAt?.(at) ?? null;
-  }
-
-  /** For a complete run, returns the metrics up to its time limit, or up to the cursor if it hit its event limit. */
-  finalMetrics(): Metrics | null {
-    const { at, index } = this.store.state;
-    const { events } = this.session.scenario.stop;
-    return (
-      this.session.metricsAt?.(events !== undefined && index >= events ? at : this.session.timeLimit()) ??
-      null
+  const getActivityTimes = memoize((): readonly Micros[] => {
+    if (module.meter || scenario.runLength === 'unlimited') return [];
+    const { trace, view } = getFinishedRun();
+    const history = { operations: extractOperations(trace) };
+    const context = { params: view.params, getName: (id: string) => id, history };
+    return findActivityTimes(
+      scene.omitRepetition?.(trace) ?? trace,
+      (message) => scene.drawMessage(message, context) !== null && !module.isRoutine?.(message),
     );
-  }
+  });
 
-  history(): readonly HistoryEvent[] {
-    const { index } = this.store.state;
-    return this.session.recording.historyAt(index);
-  }
+  const getEndUs = memoize((): Micros => {
+    if (scenario.runLength === 'unlimited') return MAX_TIME_US;
+    if (module.meter || error !== null) return Math.min(limitUs, lastEventUs + usPerSecond);
+    const lastChangeUs = findPlaybackEnd(getFinishedRun(), module, getFinalSnapshot().isSettled);
+    return Math.min(limitUs, lastChangeUs + Math.round((EFFECT_MS * usPerSecond) / 1000));
+  });
 
-  /** Null before the end of the run, and after an error. */
-  checkpoint(): RunCheckpoint | null {
-    const { hasEnded, simulationError } = this.store.state;
-    if (!hasEnded || simulationError) return null;
-    // Results with the same checkpoint share one repaired copy of the run.
-    const cache = this.getCache();
-    cache.checkpoint ??= this.session.recording.checkpointAtFrontier();
-    return cache.checkpoint;
-  }
-
-  result(includeMetrics = true): Result {
-    const { scenario, module } = this.session;
-    const { index, hasEnded } = this.store.state;
-    // Playback may end before the last routine event, so the final result comes from the complete run.
-    if (hasEnded && this.preview.lookahead) return this.preview.lookahead.result;
-    const snapshot = this.getSnapshot(includeMetrics);
-    if (!snapshot.result) {
-      const { metrics, value } = snapshot;
-      const run = { view: this.view(), history: this.history(), metrics, checkpoint: this.checkpoint() };
-      snapshot.result = getResult(scenario, module, run, value.hasEnded, value);
-    }
-    const { result } = snapshot;
-    return this.session.isEndless ? this.session.recording.keepViolation(index, result) : result;
-  }
-
-  sceneRun(layout: Layout): SceneRun {
-    const { scenario, scene } = this.session;
-    const view = this.view();
-    const getSnapshot = () => this.getSnapshot(false).value;
-    const { at, hasEnded } = this.store.state;
-    const now = scene.sampleEvery && !hasEnded ? Math.max(view.at, at) : view.at;
-    const run = {
-      view,
-      now,
-      hasEnded: this.store.state.hasEnded,
-      params: view.params,
-      getName: this.getName,
-      mark: createMarker(() => this.result(false)),
-      get history() {
-        return getSnapshot();
-      },
-    };
-    return createSceneRun(scenario, scene, layout, run, (us) => this.entriesSince(now - us, view.index));
-  }
-
-  /** Returns the entries from a time up to a position, without copying the trace before them. */
-  entriesSince(from: Micros, index: number): readonly Entry[] {
-    const { trace, entryCounts } = this.session.recording;
-    const isRetained = firstEntryId(trace) === 0 || (trace[0]?.at ?? 0) < from;
-    const source = isRetained ? trace : this.trace();
-    const end = Math.min(source.length, (entryCounts.at(index) ?? 0) - firstEntryId(source));
-    let start = end;
-    while (start > 0 && (source[start - 1] as Entry).at >= from) start--;
-    return source.slice(start, end);
-  }
-
-  causalCones(): CausalCones | null {
-    const cache = this.getCache();
-    const trace = this.trace();
-    const entryId = this.store.state.selectedEntryId;
-    if (entryId === null || !getEntry(trace, entryId)) return null;
-    if (cache.cones?.entryId !== entryId) cache.cones = { entryId, ...computeCones(trace, entryId) };
-    return cache.cones;
-  }
-
-  private readonly getName = (id: string): string =>
-    this.session.scenario.nodes.find((node) => node.id === id)?.label ?? id;
-
-  private getSnapshot(includeMetrics: boolean): SnapshotCache {
-    const { scenario, module } = this.session;
-    const { hasEnded } = this.store.state;
-    const cache = this.getCache();
-    const getMetrics = () => (hasEnded ? this.finalMetrics() : this.metrics());
-    const metrics = includeMetrics ? getMetrics() : null;
-    const slot = metrics ? 'meteredSnapshot' : 'snapshot';
-    const cached = cache[slot];
-    if (cached?.hasEnded === hasEnded && cached.metrics?.buckets.length === metrics?.buckets.length)
-      return cached;
-    const run = { view: this.view(), history: this.history(), metrics };
-    const value = createSnapshot(scenario, module, getSpec(scenario, module), run, hasEnded);
-    cache[slot] = { hasEnded, metrics, value };
-    return cache[slot];
-  }
-
-  private getCache(): PositionCache {
-    const { revision, index } = this.store.state;
-    if (this.cache?.revision !== revision || this.cache.index !== index) this.cache = { revision, index };
-    return this.cache;
-  }
-}
-
-function computeCones(trace: readonly Entry[], id: number): CausalCones {
-  const offset = id - firstEntryId(trace);
-  const entries =
-    trace.length <= MAX_FULL_CONE_ENTRIES
-      ? trace
-      : trace.slice(Math.max(0, offset - CONE_RADIUS), offset + CONE_RADIUS);
-  const predecessors = findPredecessors(entries);
-  return { past: causalPast(entries, id, predecessors), future: causalFuture(entries, id, predecessors) };
+  return {
+    getMetrics,
+    getFinishedRun,
+    getSnapshot,
+    /** The times at which something happens on the stage. Empty under load, where that is all the time. */
+    getActivityTimes,
+    /** When everything on the stage has come to rest. Routine events, such as heartbeats, may follow. */
+    getEndUs,
+    getTimeScale: memoize(() =>
+      createTimeScale(scenario.compressIdleTime === false ? [] : getActivityTimes(), getEndUs(), usPerSecond),
+    ),
+    getTrace: memoize((index: number) => recording.traceAt(index)),
+    getFinalResult: memoize(() => getResult(scenario, module, getFinishedRun(), true, getFinalSnapshot())),
+    getResultSoFar: memoize(
+      (index: number): Result => getResult(scenario, module, readState(index), false, getSnapshot(index, false)),
+    ),
+  };
 }

@@ -1,8 +1,14 @@
 /** Quiz answers as stored in the learner's progress. `parse-progress.ts` validates them on load. */
 
-import type { SavedRun } from '#/web/player';
+import type { Scalar } from '#/engine/scenario/knobs';
+import type { RunInput } from '#/engine/sim';
 
-export type { SavedRun };
+/** A run that the Lab of 1.x or 2.0 has saved. */
+export interface SavedRun {
+  readonly steps: readonly RunInput[];
+  /** Knob overrides by id. Omitted if there are none. */
+  readonly knobs?: Readonly<Record<string, Scalar>>;
+}
 
 export interface Attempt {
   /** The responses up to the first miss, or all of them if there was none. */

@@ -1,5 +1,5 @@
 import type { ComponentProps } from 'react';
-import { Stage } from '#/web/figure/stage/Stage';
+import { Stage } from '#/web/stage/Stage';
 import { attachUnits } from '#/web/ui';
 import styles from './PlayStage.module.css';
 

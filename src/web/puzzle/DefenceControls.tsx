@@ -7,7 +7,7 @@ import { getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
 import { getTrialResults } from '#/course/puzzles/solution';
 import type { Choice, Trial } from '#/course/schema/puzzle';
 import { getScene } from '#/engine/presentation/scenes';
-import { CompactSlider } from '#/web/figure/controls/CompactSlider';
+import { CompactSlider } from './CompactSlider';
 import { attachUnits, cx, useMediaQuery, VisuallyHidden } from '#/web/ui';
 import styles from './Controls.module.css';
 import { formatLimit } from './chart/LimitMeters';

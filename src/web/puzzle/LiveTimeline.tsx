@@ -1,12 +1,13 @@
 /** The timeline of a system that takes faults, on which the learner moves them. */
 
+import type { LaneDiagram } from '#/course/puzzles/lane-diagram';
 import { max } from 'd3-array';
 import { useMemo } from 'react';
 import { type FaultBar, listMoveBars } from '#/course/puzzles/fault-bars';
 import { getLatestEdgeUs, getStartUs, placeFaults } from '#/course/puzzles/fault-spans';
 import { readTryDiagram } from '#/course/puzzles/live';
 import { isLasting, type LiveMove, type Span } from '#/course/puzzles/live-moves';
-import { RunProvider } from '#/web/figure/run';
+import { RunProvider } from '#/web/stage/run';
 import type { SpanEditor } from '#/web/timeline/FaultTracks';
 import { type Playhead, Timeline } from '#/web/timeline/Timeline';
 import { RunChart } from './chart/RunChart';
@@ -22,6 +23,11 @@ interface LiveTimelineProps {
   isSlim?: boolean | undefined;
   /** Draws attention to the ends of the faults. */
   isAboutTiming?: boolean | undefined;
+  /** Leaves the faults where they are. */
+  isReadOnly?: boolean | undefined;
+  /** Take the place of the system's own lanes, and of the bars of its moves. */
+  diagram?: LaneDiagram | undefined;
+  faults?: readonly FaultBar[] | undefined;
 }
 
 const formatSpans = (moves: readonly LiveMove[]) =>
@@ -36,13 +42,16 @@ function createSpanEditor(run: LiveRun, isSuggested: boolean): SpanEditor {
     isSuggested,
     isDragging: run.isPreview && formatSpans(run.moves) !== formatSpans(moves),
     preview: (bar, span) => run.preview(span && withSpan(bar, span)),
-    change: (bar, span) => run.release(withSpan(bar, span)),
+    change(bar, span) {
+      const movedUs = span.fromUs === bar.span.fromUs ? (span.toUs ?? span.fromUs) : span.fromUs;
+      run.change(withSpan(bar, span), { ...run.resumeAt(movedUs), isKnown: true });
+    },
     remove: (bars) =>
-      run.change(moves.filter((move) => !bars.some((bar) => bar.moves.some((own) => own === move)))),
+      run.change(moves.filter((move) => !bars.some((bar) => bar.moves.some((own) => own === move))), run.resumeAt(Math.round(run.player.now()))),
   };
 }
 
-export function LiveTimeline({ run, isSlim, isAboutTiming = false }: LiveTimelineProps) {
+export function LiveTimeline({ run, isSlim, isAboutTiming = false, isReadOnly, ...props }: LiveTimelineProps) {
   const { system, player, setup, moves, committedMoves, ending, judge, isPreview, send } = run;
   const { module } = player;
   const spec = isSlim ? undefined : system.timeline;
@@ -55,7 +64,7 @@ export function LiveTimeline({ run, isSlim, isAboutTiming = false }: LiveTimelin
     const switchedOff = committedMoves.filter(({ type }) => type === 'off');
     return spec && isTilted ? readTryDiagram(system, module, switchedOff) : undefined;
   }, [spec, isTilted, system, module, committedMoves]);
-  const faults = listMoveBars(system, module, committedMoves, setup.commands);
+  const faults = props.faults ?? listMoveBars(system, module, committedMoves, setup.commands);
   const own = usePlayhead(player, run.stopUs);
   const playhead = useMemo(
     (): Playhead => ({
@@ -83,10 +92,10 @@ export function LiveTimeline({ run, isSlim, isAboutTiming = false }: LiveTimelin
         axis={{ from, to, unit: 'time' }}
         playhead={playhead}
         extent={run.isUntouched ? 'faint' : extent}
-        diagram={diagram}
+        diagram={props.diagram ?? diagram}
         baseline={baseline}
         chart={
-          system.chart && (
+          system.chart && !(isSlim && system.lab) && (
             <RunChart
               chart={system.chart}
               untilUs={to}
@@ -96,7 +105,7 @@ export function LiveTimeline({ run, isSlim, isAboutTiming = false }: LiveTimelin
           )
         }
         faults={faults}
-        editor={createSpanEditor(run, isAboutTiming && run.hasEnded && !isPreview)}
+        editor={isReadOnly ? undefined : createSpanEditor(run, isAboutTiming && run.hasEnded && !isPreview)}
         moments={system.moments?.map(({ atUs }) => atUs)}
         needsStage={run.isAiming}
       />

@@ -34,7 +34,7 @@ export function useShare(onCopied?: () => void) {
       showToast({
         text: (
           <>
-            Copy this dare: <span className={styles.address}>{text}</span>
+            Copy this: <span className={styles.address}>{text}</span>
           </>
         ),
       });

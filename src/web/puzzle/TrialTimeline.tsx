@@ -8,11 +8,10 @@ import { readLaneDiagram } from '#/course/puzzles/lane-diagram';
 import type { Play } from '#/course/puzzles/play';
 import type { TimelineSpec } from '#/course/schema/puzzle';
 import type { Entry } from '#/engine/sim';
-import { RunProvider } from '#/web/figure/run';
+import { RunProvider } from '#/web/stage/run';
 import type { Player } from '#/web/player';
 import { type Playhead, Timeline, type TimelineProps } from '#/web/timeline/Timeline';
 import { RunChart } from './chart/RunChart';
-import { readFinishedRun } from './create-timed-player';
 import type { MovePlayback } from './playback';
 import type { DefendState } from './use-defend';
 import { useAxisEnd, usePlayhead } from './use-playhead';
@@ -79,13 +78,13 @@ function DayTimeline({ state, player, spec, extent }: CommonProps & { state: Def
   const { history, diagram, faults } = useMemo(() => {
     const { scenario } = setup;
     const { module } = player;
-    const run = readFinishedRun(player, setup);
+    const run = player.finishedRun();
     const judge = new Judge(scenario, module, run, true);
     return {
       history: run.history,
       diagram: spec && readLaneDiagram(spec, { scenario, module, judge, trace: run.trace, view: run.view }),
       // The faults of two worlds differ, and one bar can't stand for both.
-      faults: puzzle.viewpoint ? [] : listScriptedBars(scenario, module, run.hasTrace ? run.trace : []),
+      faults: puzzle.viewpoint ? [] : listScriptedBars(scenario, module, run.trace),
     };
   }, [puzzle, player, setup, spec]);
   const playhead = usePlayhead(player, stopUs, other?.player);

@@ -1,4 +1,4 @@
-import { RunProvider } from '#/web/figure/run';
+import { RunProvider } from '#/web/stage/run';
 import { attachUnits, CheckIcon, CloseIcon, cx, VisuallyHidden } from '#/web/ui';
 import styles from './Controls.module.css';
 import { LimitMeters } from './chart/LimitMeters';

@@ -20,18 +20,21 @@ import type { Player } from '#/web/player';
 
 export interface PlayedTry {
   readonly system: LiveSystem;
-  readonly player: Pick<Player, 'now'>;
+  readonly player: Pick<Player, 'now' | 'store'>;
   readonly moves: readonly LiveMove[];
   /** Where the learner has paused the run, or null. */
   readonly heldUs: Micros | null;
 }
 
 /** The moves after a change, and where playback goes on. */
-export type Edit = readonly [moves: readonly LiveMove[], fromUs?: Micros];
+export type Edit = readonly [moves: readonly LiveMove[], fromUs?: Micros | undefined];
 
 /** Decides when new faults begin, and what repairing does. */
 export function createFaultTiming({ system, player, moves, heldUs }: PlayedTry) {
   const getNow = () => Math.min(heldUs ?? Math.round(player.now()), getLatestEdgeUs(system));
+  /** In a puzzle, nobody needs a quick finger. In the Lab, a learner reacts to what they see, such as a new leader. */
+  const beginsNow = () =>
+    heldUs !== null || (system.lab !== undefined && (system.lab.isContinuous || !player.store.getState().hasEnded));
   const listOwn = (fault: Fault) =>
     moves.filter(isLasting).filter((move) => getTargetKey(move) === getTargetKey(fault));
   const canRepair = (fault: Fault) => !hasFixedDuration(system) && canEnd(system, fault);
@@ -50,7 +53,7 @@ export function createFaultTiming({ system, player, moves, heldUs }: PlayedTry) 
     if (!first) return [moves];
     // The default span would swallow an earlier fault that the learner has repaired.
     const wasRepaired = faults.flatMap(listOwn).some(({ span }) => (span?.toUs ?? Infinity) <= getNow());
-    if (heldUs === null && !wasRepaired) return [addMoves(moves, faults)];
+    if (!beginsNow() && !wasRepaired) return [addMoves(moves, faults)];
     const fromUs = Math.min(getNow(), getLatestEdgeUs(system) - (system.faultDurationUs ?? 0));
     return [placeFaults(system, moves, faults, getSpanFrom(system, first, fromUs)), fromUs];
   }
@@ -69,11 +72,11 @@ export function createFaultTiming({ system, player, moves, heldUs }: PlayedTry) 
 
   /** Changes the amount of a link's delay, or else adds one. An amount of 0 removes it. */
   function setDelay(delay: Extract<LastingFault, { type: 'delay' }>): Edit {
-    const changed = findCurrent(delay) ?? (heldUs === null ? listOwn(delay).at(-1) : undefined);
+    const changed = findCurrent(delay) ?? (beginsNow() ? undefined : listOwn(delay).at(-1));
     if (!changed) return begin(delay.delayUs > 0 ? [delay] : []);
     const replacement = delay.delayUs > 0 ? [{ ...delay, span: changed.span }] : [];
     return [[...moves.filter((move) => move !== changed), ...replacement]];
   }
 
-  return { begin, end, setDelay, hasAll: (faults: readonly LastingFault[]) => faults.every(findCurrent) };
+  return { getNow, beginsNow, begin, end, setDelay, hasAll: (faults: readonly LastingFault[]) => faults.every(findCurrent) };
 }

@@ -1,10 +1,11 @@
 /** Finds what covers what on a lesson's stages: messages, their labels, flags, buttons and speech. */
 
+import type { RunSetup } from '#/engine/runs/record-run';
 import { cross, range } from 'd3-array';
 import { startBreak } from '#/course/puzzles/break';
 import { loadSandboxes } from '#/course/puzzles/course-puzzles.fixture';
 import { getTrialVariant, isAttack, listDefences, startAttack } from '#/course/puzzles/defend';
-import { getLiveResult, judgeTry, parseTry, type RunSetup, setUpTry } from '#/course/puzzles/live';
+import { getLiveResult, judgeTry, parseTry, setUpTry } from '#/course/puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import type { LoadedSandbox } from '#/course/puzzles/sandbox';
@@ -20,12 +21,12 @@ import type { Point, ProtocolModule } from '#/engine/contracts';
 import type { Layout } from '#/engine/presentation/scenes';
 import { getDistanceToSegment, move } from '#/web/drawing/geometry';
 import { type Box, getOverlap } from '#/web/drawing/place-labels';
-import { seek } from '#/web/figure/stage/check-scene.fixture';
-import { describeMark } from '#/web/figure/stage/draw-marks';
-import { createMotion } from '#/web/figure/stage/draw-motion';
-import { getMarkBox, hasTimer, listBodyBoxes, TIMER_REACH } from '#/web/figure/stage/mark-boxes';
-import { placeTags } from '#/web/figure/stage/place-tags';
-import { createStageModel, type StageModel } from '#/web/figure/stage/stage-model';
+import { seek } from '#/web/stage/check-scene.fixture';
+import { describeMark } from '#/web/stage/draw-marks';
+import { createMotion } from '#/web/stage/draw-motion';
+import { getMarkBox, hasTimer, listBodyBoxes, TIMER_REACH } from '#/web/stage/mark-boxes';
+import { placeTags } from '#/web/stage/place-tags';
+import { createStageModel, type StageModel } from '#/web/stage/stage-model';
 import { nullTicker, Player } from '#/web/player';
 import { createPlayPlayer } from './create-play-player';
 import { drawResult, withReaction } from './draw-result';

@@ -2,7 +2,7 @@
 
 import { assign, setup } from 'xstate';
 import type { Micros } from '#/engine/sim';
-import type { StageTool } from '#/web/figure/stage/gestures';
+import type { StageTool } from '#/web/stage/fault-editor';
 
 /** Where a try's player starts. Each new object starts it again. */
 export interface Opening {
@@ -10,6 +10,8 @@ export interface Opening {
   readonly atUs?: Micros | undefined;
   /** Set if the learner knows how the run ends, so that its timeline and verdict show at once. */
   readonly isKnown?: boolean;
+  /** Leaves the run paused at `atUs`. */
+  readonly isPaused?: boolean;
 }
 
 export const LAST_FRAME: Opening = { atUs: Number.POSITIVE_INFINITY, isKnown: true };
@@ -36,6 +38,8 @@ type LiveEvent =
   | { readonly type: 'pick tool'; readonly tool: StageTool }
   | { readonly type: 'drop tool' };
 
+const getHeldUs = ({ atUs, isPaused }: Opening) => (isPaused ? (atUs ?? null) : null);
+
 export const liveMachine = setup({
   types: {
     context: {} as LiveContext,
@@ -43,7 +47,7 @@ export const liveMachine = setup({
     input: {} as Pick<LiveContext, 'opening' | 'solution'>,
   },
 }).createMachine({
-  context: ({ input }) => ({ ...input, preview: null, heldUs: null, undoStack: [], tool: null }),
+  context: ({ input }) => ({ ...input, preview: null, heldUs: getHeldUs(input.opening), undoStack: [], tool: null }),
   initial: 'watching',
   on: {
     change: {
@@ -53,7 +57,7 @@ export const liveMachine = setup({
         undoStack,
         solution: null,
         preview: null,
-        heldUs: null,
+        heldUs: getHeldUs(opening),
       })),
     },
     preview: {

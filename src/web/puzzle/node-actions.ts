@@ -3,9 +3,9 @@
 import type { Play } from '#/course/puzzles/play';
 import type { PuzzleAction } from '#/course/schema/puzzle';
 import type { Box } from '#/web/drawing/place-labels';
-import { measureTag } from '#/web/figure/stage/draw-marks';
-import { placeBesideNode, placeTags } from '#/web/figure/stage/place-tags';
-import type { StageModel } from '#/web/figure/stage/stage-model';
+import { measureTag } from '#/web/stage/draw-marks';
+import { placeBesideNode, placeTags } from '#/web/stage/place-tags';
+import type { StageModel } from '#/web/stage/stage-model';
 
 /** A longer label would be wider than its node. */
 const MAX_LABEL_LENGTH = 16;

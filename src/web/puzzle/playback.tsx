@@ -4,13 +4,12 @@ import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'reac
 import { describeOutcome } from '#/course/puzzles/describe-play';
 import type { Play } from '#/course/puzzles/play';
 import type { Micros } from '#/engine/sim';
-import { usePainter } from '#/web/figure/cursor-hooks';
-import { useRun } from '#/web/figure/run';
-import { useReducedMotion } from '#/web/figure/use-reduced-motion';
+import { usePainter } from '#/web/stage/cursor-hooks';
+import { useRun } from '#/web/stage/run';
+import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 import type { Player } from '#/web/player';
 import { BackIcon, IconButton, PauseIcon, PlayIcon, ResetIcon, SkipIcon, StepIcon } from '#/web/ui';
 import { useIsActive } from './ActiveRegion';
-import { seekAtOnce } from './create-timed-player';
 import styles from './Puzzle.module.css';
 
 /** A move stays for this long, plus the time to read its sentence. */
@@ -77,9 +76,10 @@ const subscribeToNothing = () => () => {};
 /**
  * Plays a timed run once. With reduced motion, it shows the end at once.
  * @param stopUs Where playback ends, or null for the end of the run.
+ * @param isPaused Leaves the run where it stands, until the learner plays it.
  * @returns Null without a player.
  */
-export function useTimedPlayback(player: Player | null, stopUs: Micros | null = null): Playback | null {
+export function useTimedPlayback(player: Player | null, stopUs: Micros | null = null, isPaused = false): Playback | null {
   const prefersReducedMotion = useReducedMotion();
   const isActive = useIsActive();
   useEffect(() => player?.setVisible(isActive), [player, isActive]);
@@ -95,13 +95,14 @@ export function useTimedPlayback(player: Player | null, stopUs: Micros | null = 
     const unsubscribe = player.onPaint((now) => {
       if (stopUs !== null && now > stopUs) queueMicrotask(() => player.seek(stopUs));
     });
-    if (prefersReducedMotion) player.seek(stopUs ?? player.timeScale().end);
-    else if (stopUs === null || player.now() < stopUs) player.playAfterChange();
+    const endUs = Math.min(stopUs ?? Infinity, player.endUs);
+    if (!isPaused && prefersReducedMotion) player.seek(endUs);
+    else if (!isPaused && player.now() < endUs) player.play();
     return () => {
       unsubscribe();
       player.pause();
     };
-  }, [player, stopUs, prefersReducedMotion]);
+  }, [player, stopUs, isPaused, prefersReducedMotion]);
   if (!player) return null;
   return {
     state,
@@ -111,7 +112,7 @@ export function useTimedPlayback(player: Player | null, stopUs: Micros | null = 
     },
     step: player.step,
     stepBack: player.stepBack,
-    skip: () => seekAtOnce(player, stopUs ?? player.timeScale().end),
+    skip: () => player.seek(stopUs ?? player.endUs),
   };
 }
 

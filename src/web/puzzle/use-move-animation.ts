@@ -6,7 +6,7 @@ import { getToken } from '#/course/puzzles/describe-play';
 import type { Play } from '#/course/puzzles/play';
 import type { Token } from '#/engine/contracts';
 import type { EntryOf, Micros, View } from '#/engine/sim';
-import { useReducedMotion } from '#/web/figure/use-reduced-motion';
+import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 
 const PHASE_MS = 420;
 const CRASH_MS = 900;

@@ -10,7 +10,7 @@ import type { Playhead } from '#/web/timeline/Timeline';
 export function usePlayhead(player: Player, stopUs: Micros | null, other: Player | null = null): Playhead {
   return useMemo(() => {
     const players = other ? [player, other] : [player];
-    const getEnd = (one: Player) => stopUs ?? one.timeScale().end;
+    const getEnd = (one: Player) => Math.min(stopUs ?? Infinity, one.endUs);
     return {
       end: Math.max(...players.map(getEnd)),
       get: () => Math.max(...players.map((one) => one.now())),
@@ -21,11 +21,7 @@ export function usePlayhead(player: Player, stopUs: Micros | null, other: Player
         };
       },
       seek(atUs, isDragging) {
-        for (const one of players) {
-          const targetUs = Math.min(Math.round(atUs), getEnd(one));
-          one.recording.advance(targetUs);
-          one.seek(targetUs, isDragging);
-        }
+        for (const one of players) one.seek(Math.min(atUs, getEnd(one)), isDragging);
       },
     };
   }, [player, other, stopUs]);

@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import { getTrialVariant } from '#/course/puzzles/defend';
 import { findAttack } from '#/course/puzzles/find-attack';
-import type { RunSetup } from '#/course/puzzles/live';
+import type { RunSetup } from '#/engine/runs/record-run';
 import { getTrialOutcome } from '#/course/puzzles/outcome';
 import { getTrialResults, type LoadedPuzzle } from '#/course/puzzles/solution';
 import { getDayEnding } from '#/course/puzzles/timed-ending';

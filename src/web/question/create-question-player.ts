@@ -28,6 +28,7 @@ export function createQuestionPlayer(
     const halfway = Math.floor((player.now() + entry.at) / 2);
     if (halfway < entry.at) player.seek(halfway);
   }
-  player.limitDuration(MAX_PLAYBACK_MS);
+  const { lengthMs, msAt } = player.timeScale();
+  player.setSpeed(Math.max(1, (lengthMs - msAt(player.now())) / MAX_PLAYBACK_MS));
   return player;
 }

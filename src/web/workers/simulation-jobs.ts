@@ -5,7 +5,6 @@
 
 import type { BreakPuzzle } from '#/course/schema/puzzle';
 import type { FailureTable } from '#/engine/analysis/failure-table';
-import type { KnobAnalysisRequest } from '#/engine/analysis/knob-analyzer';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { JobContext } from './jobs';
@@ -44,21 +43,4 @@ export async function replayLink({ link, scenario }: { link: string; scenario: S
   if (!result.ok) return result;
   const { module, ...cloneable } = result;
   return cloneable;
-}
-
-/** Reports which knobs have no effect on a run and then, more slowly, what would give each one an effect. */
-export async function findIneffectiveKnobs(
-  run: KnobAnalysisRequest,
-  { report }: JobContext<{ id: string; isIneffective: boolean; prerequisite?: string | null }>,
-): Promise<void> {
-  const { KnobAnalyzer } = await import('#/engine/analysis/knob-analyzer');
-  const analyzer = new KnobAnalyzer(run, await loadProtocol(run.scenario.protocol));
-  const ineffectiveKnobs = [];
-  for (const knob of analyzer.knobs) {
-    const isIneffective = analyzer.isIneffective(knob);
-    report({ id: knob.id, isIneffective });
-    if (isIneffective) ineffectiveKnobs.push(knob);
-  }
-  for (const knob of ineffectiveKnobs)
-    report({ id: knob.id, isIneffective: true, prerequisite: analyzer.findPrerequisite(knob) });
 }

@@ -162,8 +162,6 @@ export const variant = z.strictObject({
   script: z.optional(z.array(scriptItem).check(z.maxLength(200))),
   /** Replaces the scenario's workload. */
   workload: z.optional(calls),
-  /** Only for links that 1.x has shared. Lets a player go on past the time limit, for ever. The script then ends at the user's first command. */
-  isSteady: z.optional(z.boolean()),
 });
 export type Variant = z.infer<typeof variant>;
 
@@ -248,10 +246,9 @@ export const scenario = z.strictObject({
   stop: z.strictObject({ atUs: micros, events: z.optional(z.int()) }),
   /**
    * By default, a learner's command near the end extends the run past `stop.atUs`, by up to `gracePeriodUs`. A
-   * `fixed` run is never extended. An `endless` one plays for as long as the learner likes, and `stop` applies
-   * only where it must be run to an end: in the CLI, the fuzzer and the failure table.
+   * `fixed` run is never extended. An `unlimited` one is a Break's, which ends only with the learner's last move.
    */
-  runLength: z.optional(z.enum(['fixed', 'endless'])),
+  runLength: z.optional(z.enum(['fixed', 'unlimited'])),
   /**
    * How long a run goes on at least after a learner's command, and how long a system has to recover after a repair.
    * Defaults to half of `stop.atUs`.

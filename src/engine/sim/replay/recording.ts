@@ -364,7 +364,7 @@ export class Recording<S = unknown> {
    * Advances to an input and applies it.
    * @throws {SimulationError} If the input does not fit the run.
    */
-  private replayInput(input: RunInput): void {
+  replayInput(input: RunInput): void {
     const missing = input.index - this.frontier();
     if (missing > 0 && this.advance(MAX_TIME_US, missing) < input.index)
       throw new SimulationError(`The run ends before its step at event ${input.index}.`);

@@ -1,84 +1,45 @@
 /**
- * A figure for embedding in an iframe. Shows a scenario, or the run in `#s=`. `?hide=log,knobs` hides parts
- * of the figure (unknown names are ignored), and `?lock` disables faults.
+ * The Lab's panel, for embedding in an iframe. Shows a scenario, or the run in `#s=`. `?hide=log,knobs` hides parts of
+ * it (unknown names are ignored), and `?lock` hides all that would change the run.
  */
-import { useEffect, useMemo, useState } from 'react';
-import type { ProtocolModule } from '#/engine/contracts';
-import type { Scenario } from '#/engine/scenario/schema/scenario';
-import type { OpenLinkResult } from '#/engine/share-links/open';
-import { FIGURE_PARTS, type FigurePart } from '#/web/figure';
-import { FallbackNotice } from '#/web/pages/lab/playground/FallbackNotice';
-import { openLinkInWorker } from '#/web/pages/lab/playground/open-link';
-import { ScenarioFigure } from '#/web/pages/lab/playground/ScenarioFigure';
+
+import { useMemo } from 'react';
+import { LAB_PARTS, type LabPart } from '#/web/lab/lab-parts';
+import { LinkedLab, type OpenedRun } from '#/web/pages/lab/LinkedLab';
+import { useOpenedRun } from '#/web/pages/lab/use-opened-run';
 import { useHash, useSearch } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { Notice } from '#/web/ui';
+import styles from './Embed.module.css';
 
-interface EmbedProps {
-  scenario: Scenario;
-  module: ProtocolModule;
+const LOCKED_PARTS: readonly LabPart[] = ['faults', 'controls', 'knobs'];
+
+function listHiddenParts(search: string): LabPart[] {
+  const flags = new URLSearchParams(search);
+  const names = [...(flags.get('hide') ?? '').split(',', 40), ...(flags.has('lock') ? LOCKED_PARTS : [])];
+  return LAB_PARTS.filter((part) => names.includes(part));
 }
 
-export function EmbedPage({ scenario, module }: EmbedProps) {
-  const search = useSearch();
-  const { hide, locked } = useMemo(() => parseFlags(search), [search]);
-  const linkResult = useSharedRun(scenario);
-  const result = typeof linkResult === 'string' ? null : linkResult;
-  const failure = result?.ok === false ? result : null;
-  const payload = result?.ok ? result.payload : failure?.fallback?.payload;
+export function EmbedPage(own: Pick<OpenedRun, 'scenario' | 'module'>) {
+  const { scenario } = own;
+  const hidden = listHiddenParts(useSearch());
+  const hash = useHash();
+  const linkHash = hash.includes('s=') ? hash : null;
+  const content = useMemo(() => ({ lessons: [], scenarios: { [scenario.name]: scenario } }), [scenario]);
+  const opened = useOpenedRun(linkHash, content);
   return (
-    <>
+    <div className={styles.run}>
       <PageTitle className="visually-hidden">{scenario.title}</PageTitle>
-      {failure?.fallback && <FallbackNotice fallback={failure.fallback} />}
-      {failure && !failure.fallback && (
+      {opened && 'reason' in opened && (
         <Notice tone="warning" title="The run in this link cannot be shown">
-          {failure.reason} Here is the scenario from its beginning.
+          {opened.reason} Here is the scenario from its beginning.
         </Notice>
       )}
-      {linkResult === 'opening' ? (
-        // Don't show the default run, which could be mistaken for the shared one.
+      {linkHash && !opened ? (
         <p role="status">Opening the run from the link…</p>
       ) : (
-        <ScenarioFigure
-          key={payload?.digest}
-          scenario={scenario}
-          module={module}
-          size="lesson"
-          hide={hide}
-          locked={locked}
-          {...(payload && {
-            steps: payload.steps,
-            opening: payload.cursor,
-            variant: payload.variant ?? DEFAULT_VARIANT,
-          })}
-        />
+        <LinkedLab key={linkHash} run={opened && 'module' in opened ? opened : own} hash={hash} hidden={hidden} isPaused />
       )}
-    </>
+    </div>
   );
-}
-
-const DEFAULT_VARIANT = {};
-
-/** Opens the run in the URL hash, if there is one. */
-function useSharedRun(scenario: Scenario): OpenLinkResult | 'none' | 'opening' {
-  const hash = useHash();
-  const [linkResult, setLinkResult] = useState<{ hash: string; result: OpenLinkResult } | null>(null);
-  const hasLink = hash.includes('s=');
-  useEffect(() => {
-    if (!hasLink) return;
-    let isCancelled = false;
-    const content = { lessons: [], scenarios: { [scenario.name]: scenario } };
-    void openLinkInWorker(hash, content).then((result) => isCancelled || setLinkResult({ hash, result }));
-    return () => {
-      isCancelled = true;
-    };
-  }, [hasLink, hash, scenario]);
-  if (!hasLink) return 'none';
-  return linkResult?.hash === hash ? linkResult.result : 'opening';
-}
-
-function parseFlags(search: string): { hide: readonly FigurePart[]; locked: boolean } {
-  const flags = new URLSearchParams(search);
-  const names = (flags.get('hide') ?? '').split(',').slice(0, 40);
-  return { hide: FIGURE_PARTS.filter((part) => names.includes(part)), locked: flags.has('lock') };
 }

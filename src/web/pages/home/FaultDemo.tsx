@@ -1,7 +1,9 @@
 /** The home page's figure: two nodes, three faults, and what A observes under each. */
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import { RunProvider, Stage, StatusIcon } from '#/web/figure';
+import { RunProvider } from '#/web/stage/run';
+import { Stage } from '#/web/stage/Stage';
+import { StatusIcon } from './StatusIcon';
 import { Button, CrashIcon, CutIcon, DelayIcon } from '#/web/ui';
 import styles from './FaultDemo.module.css';
 import { ObservationTimeline } from './ObservationTimeline';

@@ -4,7 +4,8 @@ import type { ProtocolModule } from '#/engine/contracts';
 import type { Result } from '#/engine/results/result';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Entry, Micros } from '#/engine/sim';
-import { usePlayer, usePlayerState } from '#/web/pages/lesson/players/use-player';
+import { animationTicker, Player } from '#/web/player';
+import { useStateOfRun } from '#/web/stage/run';
 
 export interface DemoResult {
   /** When the reply arrived or the timeout fired. */
@@ -34,7 +35,7 @@ const INITIAL_TIME_US = 140_000;
 const FAULT_AT_US = 40_000;
 
 export interface FaultDemoState {
-  readonly player: ReturnType<typeof usePlayer>;
+  readonly player: Player;
   readonly condition: DemoCondition;
   readonly isPlaying: boolean;
   /** What A observed under each condition tried so far. */
@@ -47,10 +48,12 @@ export interface FaultDemoState {
 }
 
 export function useFaultDemo(scenario: Scenario, module: ProtocolModule): FaultDemoState {
-  const player = usePlayer({ scenario, module, opening: { atUs: INITIAL_TIME_US } });
-  const isPlaying = usePlayerState(player, (state) => state.mode === 'playing');
+  const system = { scenario, module, ticker: animationTicker };
+  const [player, setPlayer] = useState(() => new Player({ ...system, opening: { atUs: INITIAL_TIME_US } }));
+  useEffect(() => player.pause, [player]);
+  const isPlaying = useStateOfRun(player, (state) => state.mode === 'playing');
   // Re-render after each event, to update the result.
-  usePlayerState(player, (state) => state.index);
+  useStateOfRun(player, (state) => state.index);
   const [condition, setCondition] = useState<DemoCondition>('healthy');
   const [observations, setObservations] = useState<FaultDemoState['observations']>(() => ({
     healthy: observeRun(player),
@@ -63,13 +66,13 @@ export function useFaultDemo(scenario: Scenario, module: ProtocolModule): FaultD
 
   const toggleFault = (fault: Fault): void => {
     const next = condition === fault ? 'healthy' : fault;
-    player.reset();
-    player.seek(FAULT_AT_US);
-    const action = scenario.actions.find(({ id }) => id === next);
-    if (action) player.runAction(action);
-    else player.play();
+    const { command } = scenario.actions.find(({ id }) => id === next) ?? {};
+    const commands = command ? [{ at: FAULT_AT_US, command }] : [];
+    const nextPlayer = new Player({ ...system, commands, opening: { atUs: FAULT_AT_US } });
+    nextPlayer.play();
+    setPlayer(nextPlayer);
     setCondition(next);
-    setObservations((previous) => ({ ...previous, [next]: observeRun(player) }));
+    setObservations((previous) => ({ ...previous, [next]: observeRun(nextPlayer) }));
   };
 
   return {
@@ -84,5 +87,5 @@ export function useFaultDemo(scenario: Scenario, module: ProtocolModule): FaultD
 }
 
 /** Reads from the precomputed run, so the observation is available before playback ends. */
-const observeRun = (player: ReturnType<typeof usePlayer>): DemoResult | undefined =>
-  findObservation('A', player.lookahead()?.trace ?? []) ?? undefined;
+const observeRun = (player: Player): DemoResult | undefined =>
+  findObservation('A', player.recording.trace) ?? undefined;

@@ -18,9 +18,7 @@ export function LabPage() {
   const [runHash, setRunHash] = useState(namesRun(hash) ? hash : '');
   // Other hashes, such as the skip link's, leave the page as it is.
   if (hash !== runHash && (hash === '' || namesRun(hash))) setRunHash(hash);
-  // A link to a run hydrates as the start page, and must not download that page's cluster.
-  if (runHash === '')
-    return <LabStart hasCluster={typeof location !== 'undefined' && !namesRun(location.hash)} />;
+  if (runHash === '') return <LabStart />;
   return (
     <Suspense fallback={<p role="status">Opening the run…</p>}>
       <LabRun hash={runHash} />

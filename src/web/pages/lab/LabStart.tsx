@@ -1,27 +1,34 @@
-/** The Lab's start page: a Raft cluster, and systems by topic. It loads no other scenario until the full list is opened. */
+/** The Lab's start page: its systems by topic. It loads no scenario until the full list is opened. */
 import { useState } from 'react';
 import { listScenarios, type ScenarioListing } from '#/course/list-scenarios';
-import { clientLazy } from '#/web/figure';
 import { getLessonDrawing, Thumbnail } from '#/web/pages/course/Thumbnail';
 import { PageHeader } from '#/web/router/PageHeader';
 import { Button, cx, Disclosure, TextField } from '#/web/ui';
 import styles from './LabStart.module.css';
 import { labTopics } from './lab-topics';
 
-const lazyCluster = clientLazy<object>(async () => (await import('./LabCluster')).loadLabCluster());
+const CLUSTERS = [
+  { scenario: 'raft-5', lesson: 'raft', title: 'Raft', text: 'Split five servers, and watch them elect a leader.' },
+  { scenario: 'paxos-5', lesson: 'paxos', title: 'Paxos', text: 'Let two proposers compete for five acceptors.' },
+  { scenario: 'quorum-5', lesson: 'cap', title: 'Quorums', text: 'Read and write five replicas without a leader.' },
+];
 
-function LazyCluster() {
-  const Cluster = lazyCluster.useComponent();
-  return Cluster && <Cluster />;
-}
-
-export function LabStart({ hasCluster }: { hasCluster: boolean }) {
+export function LabStart() {
   return (
     <div className={styles.start} data-part="lab-start">
       <PageHeader title="Lab">
-        A Raft cluster that never stops. Try to break it, or pick another system below.
+        Pick a system, and break it with any fault or setting. Then share your run as a link.
       </PageHeader>
-      <div className={styles.cluster}>{hasCluster && <LazyCluster />}</div>
+      <div className={styles.clusters}>
+        {CLUSTERS.map(({ scenario, lesson, title, text }) => (
+          <a key={scenario} href={`#scenario=${scenario}`}>
+            <Thumbnail drawing={getLessonDrawing(lesson)} />
+            <span>
+              <b>{title}</b> {text}
+            </span>
+          </a>
+        ))}
+      </div>
       <div className={styles.topics}>
         {labTopics.map(({ title, systems }) => (
           <section key={title} className={styles.card}>

@@ -1,10 +1,10 @@
 import { assert, expect, it } from 'vitest';
 import { loadCoursePuzzles } from '#/course/puzzles/course-puzzles.fixture';
-import { createLabLink } from '#/course/puzzles/create-lab-link';
-import { getLabScenarioName, opensInLab, parseLabScenarioName } from '#/course/puzzles/lab-scenario';
+import { createLabLink } from '#/course/lab/create-lab-link';
+import { getLabScenarioName, opensInLab, parseLabScenarioName } from '#/course/lab/puzzle-scenario';
 import { listPuzzleRuns, listSpanRuns } from '#/course/results/puzzle-runs.fixture';
 import { runToEnd } from '#/engine/runs/finished-run';
-import { createPlaygroundScenario } from '#/engine/scenario/playground-scenario';
+import { createPlaygroundScenario } from '#/engine/scenario/extra-knobs';
 import { openLink } from '#/engine/share-links/open';
 import { canonicalJson, formatDigest } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';

@@ -7,7 +7,7 @@ import {
   getLabScenarioName,
   opensInLab,
   parseLabScenarioName,
-} from '#/course/puzzles/lab-scenario';
+} from '#/course/lab/puzzle-scenario';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 
 export const puzzleScenarioNames = puzzles
@@ -16,7 +16,7 @@ export const puzzleScenarioNames = puzzles
   .map((id) => getLabScenarioName(id));
 
 const findListed = (name: string) =>
-  findCurrent(puzzles.filter(opensInLab), parseLabScenarioName(name)?.puzzleId ?? '');
+  findCurrent(puzzles.filter(opensInLab), parseLabScenarioName(name) ?? '');
 
 export const isPuzzleScenario = (name: string): boolean => findListed(name) !== undefined;
 
@@ -30,6 +30,6 @@ export async function loadPuzzleScenario(name: string): Promise<Scenario | undef
   const { loadPuzzle } = await import('#/web/pages/puzzles/load-puzzles');
   const loaded = await loadPuzzle(listed);
   return loaded?.module
-    ? { ...getLabScenario(loaded.puzzle, parseLabScenarioName(name)?.extensionUs), name }
+    ? { ...getLabScenario(loaded.puzzle), name }
     : undefined;
 }

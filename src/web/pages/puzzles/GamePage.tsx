@@ -3,7 +3,7 @@ import { levels } from 'virtual:lesson-puzzle-index';
 import { type ReactNode, useEffect, useState } from 'react';
 import { listIds } from '#/course/grading/successors';
 import type { Play } from '#/course/puzzles/play';
-import { useReducedMotion } from '#/web/figure/use-reduced-motion';
+import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 import { emptyProgress, getPuzzleMark, getPuzzleProgress, useAllProgress } from '#/web/progress';
 import { Panel, PlayStage } from '#/web/puzzle';
 import { Link } from '#/web/router';

@@ -1,7 +1,9 @@
 /** The items of a puzzle's menu that lead out of its frame. Their code loads when one is chosen. */
 
+import { useCopyEmbedCode } from '#/web/puzzle/use-copy-embed-code';
+import { getLabScenario } from '#/course/lab/puzzle-scenario';
 import { type ReactNode, useState } from 'react';
-import type { RunSetup } from '#/course/puzzles/live';
+import type { RunSetup } from '#/engine/runs/record-run';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import { useRouteContext } from '#/web/router';
 import { type MenuAction, useToast } from '#/web/ui';
@@ -15,6 +17,7 @@ export function usePuzzleTools(loaded: LoadedPuzzle, isEmbedded = false) {
   const { navigate } = useRouteContext();
   const getUrl = useSiteUrl();
   const toast = useToast();
+  const copyEmbedCode = useCopyEmbedCode();
   const [presentation, setPresentation] = useState<ReactNode>(null);
 
   function open(path: string): void {
@@ -24,8 +27,8 @@ export function usePuzzleTools(loaded: LoadedPuzzle, isEmbedded = false) {
 
   async function openInLab(setup: RunSetup): Promise<void> {
     if (!loaded.module) return;
-    const { createLabLink } = await import('#/course/puzzles/create-lab-link');
-    const hash = createLabLink(loaded, setup);
+    const { createLabLink } = await import('#/course/lab/create-lab-link');
+    const hash = createLabLink(getLabScenario(loaded.puzzle), loaded.module, setup);
     if (hash === null)
       toast({ text: 'This run has too many faults for a link. Remove some, and try again.' });
     else open(`/lab/${hash}`);
@@ -36,20 +39,8 @@ export function usePuzzleTools(loaded: LoadedPuzzle, isEmbedded = false) {
     setPresentation(<Presentation loaded={loaded} onClose={() => setPresentation(null)} />);
   }
 
-  async function copyEmbedCode(): Promise<void> {
-    const src = getUrl(`/embed/puzzle/#${loaded.puzzle.id}`);
-    const title = loaded.puzzle.title.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
-    const code = `<iframe src="${src}" title="${title}" width="960" height="680" style="max-width:100%;border:0" allowfullscreen></iframe>`;
-    try {
-      await navigator.clipboard.writeText(code);
-      toast({ text: 'Embed code copied.' });
-    } catch {
-      toast({ text: `Your browser did not let the page copy. Here it is: ${code}` });
-    }
-  }
-
   const menuItems: MenuAction[] = [
-    { id: 'embed', label: 'Copy embed code', onSelect: () => void copyEmbedCode() },
+    { id: 'embed', label: 'Copy embed code', onSelect: () => void copyEmbedCode(getUrl(`/embed/puzzle/#${loaded.puzzle.id}`), loaded.puzzle.title) },
     { id: 'present', label: 'Present', onSelect: () => void present() },
   ];
   const { sandboxPath } = loaded;

@@ -7,8 +7,8 @@ import { computeMeasure } from '#/engine/metrics/totals';
 import { isInRange } from '#/engine/results/evaluate-check';
 import { formatNumber } from '#/engine/text';
 import { toneClass } from '#/web/drawing/tones';
-import { useHasMetrics, useRun } from '#/web/figure/run';
-import { usePosition } from '#/web/figure/stage/use-position';
+import { useRun } from '#/web/stage/run';
+import { usePosition } from '#/web/stage/use-position';
 import { CheckIcon, CloseIcon, cx, VisuallyHidden } from '#/web/ui';
 import styles from './chart.module.css';
 
@@ -64,11 +64,10 @@ function LimitMeter({ limit, value, hasEnded }: LimitMeterProps) {
 export function LimitMeters({ limits, hasEnded }: { limits: readonly Limit[]; hasEnded: boolean }) {
   usePosition();
   const run = useRun();
-  const hasMetrics = useHasMetrics();
   function getValue(limit: Limit): number | null {
-    if ('number' in limit) return run.result(false).numbers[limit.number] ?? 0;
-    const metrics = hasEnded ? run.finalMetrics() : run.metrics();
-    if (!hasMetrics || !metrics) return null;
+    if ('number' in limit) return run.result().numbers[limit.number] ?? 0;
+    const metrics = hasEnded ? run.finishedRun().metrics : run.metrics();
+    if (!metrics) return null;
     return computeMeasure(metrics, limit.measure, limit.from, limit.to, limit.node);
   }
   return (

@@ -3,7 +3,7 @@ import { act, useState } from 'react';
 import { afterEach, expect, test } from 'vitest';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
 import type { Chart, DefendPuzzle } from '#/course/schema/puzzle';
-import { RunProvider } from '#/web/figure/run';
+import { RunProvider } from '#/web/stage/run';
 import { type Rendered, render } from '#/web/ui/render.fixture';
 import { createTimedPlayer } from '../create-timed-player';
 import { LimitMeters } from './LimitMeters';

@@ -4,7 +4,7 @@ import { useMemo, useRef } from 'react';
 import type { LaneSource } from '#/course/pictures/timeline/lanes';
 import type { Play } from '#/course/puzzles/play';
 import type { FinishedRun } from '#/engine/runs/finished-run';
-import { useElementSize } from '#/web/figure/use-element-size';
+import { useElementSize } from '#/web/ui/use-element-size';
 import { Charts } from '#/web/pictures/timeline/Charts';
 import { Lanes } from '#/web/pictures/timeline/Lanes';
 import { drawLoad } from './draw-load';

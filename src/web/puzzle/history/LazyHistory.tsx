@@ -1,4 +1,4 @@
-import { clientLazy } from '#/web/figure/client-lazy';
+import { clientLazy } from '#/web/ui/client-lazy';
 import type { HistorySource } from './HistoryView';
 
 const lazyHistoryView = clientLazy(async () => (await import('./HistoryView')).HistoryView);

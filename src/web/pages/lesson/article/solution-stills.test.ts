@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { describeStage } from '#/web/figure/stage/describe-stage';
-import { createStageModel } from '#/web/figure/stage/stage-model';
+import { describeStage } from '#/web/stage/describe-stage';
+import { createStageModel } from '#/web/stage/stage-model';
 import { loadPuzzle } from '#/web/pages/puzzles/load-puzzles';
 import { listSolutionStills } from './solution-stills';
 

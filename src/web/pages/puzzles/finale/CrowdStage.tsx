@@ -7,7 +7,7 @@ import { drawPerson } from '#/web/drawing/people';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { boxPath, type Shape } from '#/web/drawing/shapes';
 import { toneClass } from '#/web/drawing/tones';
-import { useElementSize } from '#/web/figure/use-element-size';
+import { useElementSize } from '#/web/ui/use-element-size';
 import { Headline, type HeadlineProps } from '#/web/puzzle/Headline';
 import { cx } from '#/web/ui';
 import styles from './CrowdStage.module.css';

@@ -3,7 +3,7 @@
 import { useMemo, useState } from 'react';
 import type { LoadedBrief } from '#/course/puzzles/solution';
 import { getDarePath } from '#/web/cards/dare-link';
-import { useReducedMotion } from '#/web/figure/use-reduced-motion';
+import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 import { usePuzzleProgress } from '#/web/progress/use-progress';
 import { ShareButton } from '#/web/puzzle/ShareButton';
 import { hrefTo, useRouteContext } from '#/web/router';

@@ -1,0 +1,98 @@
+/** The fault bars of a run in the Lab: the scenario's own faults, and then the learner's. */
+
+import { greatest, groups, sort } from 'd3-array';
+import type { ProtocolModule } from '#/engine/contracts';
+import { formatCommand, formatLinks } from '#/engine/presentation/format-command';
+import { createFormatContext, type FormatContext, formatNode } from '#/engine/presentation/labels';
+import type { RunSetup } from '#/engine/runs/record-run';
+import type { Command, Entry, NodeId } from '#/engine/sim';
+import { capitalize, formatList } from '#/engine/text';
+import { type FaultBar, listMoveBars, listScriptedBars } from '../puzzles/fault-bars';
+import { getSpan, isInstant } from '../puzzles/fault-spans';
+import { getEndCommand, type LiveMove } from '../puzzles/live-moves';
+import type { LiveSystem } from '../schema/sandbox';
+
+type Cut = Extract<LiveMove, { type: 'cut' | 'lose' }>;
+
+const isCut = (move: LiveMove): move is Cut => move.type === 'cut';
+
+/** Names a fault by the state that it causes, and any other command by what it does. */
+function formatLabel(command: Command, context: FormatContext): string {
+  const { scenario, labels } = context;
+  const node = 'node' in command ? formatNode(scenario, command.node) : '';
+  if (command.verb === 'cut') return `${formatLinks(scenario, command.links)} cut`;
+  if (command.verb === 'pause') return `${node} paused`;
+  if (command.verb === 'slow' && command.factor > 1) return `${node} ${command.factor}× slower`;
+  if (command.verb === 'invoke') return `${node}: ${labels.formatOperation({ value: null, ...command.op })}`;
+  if (command.verb !== 'crash') return formatCommand(command, context);
+  const state = command.afterEffect === undefined ? 'down' : 'crashes between two steps';
+  return `${node} ${state}${command.disk === 'lost' ? ', disk lost' : ''}`;
+}
+
+/** Returns the servers that some cuts separate from the largest group. Clients pass no messages on. */
+function findSeparated({ scenario }: LiveSystem, { clientRole }: ProtocolModule, cuts: readonly Cut[]): NodeId[] {
+  const servers = scenario.nodes.filter(({ role, host }) => role !== clientRole && !host).map(({ id }) => id);
+  const sides = new Map(servers.map((id) => [id, [id]]));
+  for (const { between } of scenario.links) {
+    const [first, second] = between.map((id) => sides.get(id));
+    if (!first || !second || cuts.some(({ a, b }) => between.includes(a) && between.includes(b))) continue;
+    const joined = [...new Set([...first, ...second])];
+    for (const id of joined) sides.set(id, joined);
+  }
+  const largest = greatest(sides.values(), (side) => side.length);
+  return servers.filter((id) => !largest?.includes(id));
+}
+
+/** A partition of a cluster cuts many links at once, and is moved as one bar. */
+function mergeCuts(system: LiveSystem, module: ProtocolModule, bars: readonly FaultBar[]): FaultBar[] {
+  const cutBars = bars.filter(({ moves }) => moves.every(isCut));
+  const getKey = (bar: FaultBar) => (cutBars.includes(bar) ? JSON.stringify(bar.span) : bars.indexOf(bar));
+  return groups(bars, getKey).map(([, group]) => {
+    const first = group[0] as FaultBar;
+    if (group.length === 1) return first;
+    const moves = group.flatMap((bar) => bar.moves).filter(isCut);
+    const { fromUs, toUs } = first.span;
+    const others = cutBars
+      .filter((bar) => !group.includes(bar))
+      .filter(({ span }) => span.fromUs <= fromUs && (toUs ?? Infinity) <= (span.toUs ?? Infinity))
+      .flatMap((bar) => bar.moves.filter(isCut));
+    const before = findSeparated(system, module, others);
+    const names = findSeparated(system, module, [...others, ...moves])
+      .filter((id) => !before.includes(id))
+      .map((id) => formatNode(system.scenario, id));
+    const label = names.length > 0 ? capitalize(`${formatList(names)} cut off`) : `${moves.length} links cut`;
+    return { ...first, label, moves };
+  });
+}
+
+/** Leaves out the learner's faults and what they cause. Their repairs stay, because one may end a scripted fault. */
+function omitOwnFaults(trace: readonly Entry[], { commands }: RunSetup): Entry[] {
+  const isFault = (command: Command) => getEndCommand(command) || command.verb === 'drop' || command.verb === 'rule';
+  const own = new Set(commands.map(({ command }) => command).filter(isFault));
+  const ids = new Set(trace.filter((entry) => entry.type === 'command' && own.has(entry.command)).map(({ id }) => id));
+  return trace.filter(({ id, cause }) => !ids.has(id) && !ids.has(cause));
+}
+
+/** @param trace That of `setup`'s whole run. */
+export function listLabBars(
+  system: LiveSystem,
+  module: ProtocolModule,
+  moves: readonly LiveMove[],
+  setup: RunSetup,
+  trace: readonly Entry[],
+): FaultBar[] {
+  const context = createFormatContext(system.scenario, module);
+  const commandBars = moves
+    .filter((move) => move.type === 'command')
+    .map((move): FaultBar => {
+      // A command on a message stays with that message.
+      const editing = 'message' in move.command ? 'none' : 'whole';
+      const label = capitalize(formatLabel(move.command, context));
+      return { label, span: getSpan(system, moves, move), editing: isInstant(move) ? editing : 'ends', moves: [move] };
+    });
+  const own = [...mergeCuts(system, module, listMoveBars(system, module, moves, setup.commands)), ...commandBars];
+  return [
+    ...listScriptedBars(system.scenario, module, omitOwnFaults(trace, setup)),
+    ...sort(own, (bar) => moves.indexOf(bar.moves[0] as LiveMove)),
+  ];
+}

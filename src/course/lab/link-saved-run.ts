@@ -1,0 +1,29 @@
+import type { ProtocolModule } from '#/engine/contracts';
+import { createExtraKnobs } from '#/engine/scenario/extra-knobs';
+import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
+import { LINK_VERSION } from '#/engine/share-links/constants';
+import { encodeLink } from '#/engine/share-links/codec';
+import { type RunInput, SimulationError } from '#/engine/sim';
+import { createLabLink } from './create-lab-link';
+
+/**
+ * Returns the fragment that opens a run that 1.x or 2.0 has saved, or null if the run is too long for one. One that no
+ * longer replays becomes a link that doesn't either, for which the Lab keeps what applies, and says so.
+ */
+export function linkSavedRun(
+  scenario: Scenario,
+  module: ProtocolModule,
+  { steps, knobs = {} }: { readonly steps: readonly RunInput[]; readonly knobs?: Variant['knobs'] },
+): string | null {
+  let variant: Variant = { knobs };
+  try {
+    variant = createExtraKnobs(scenario, module).toBaseVariant(variant);
+    const exact = createLabLink(scenario, module, { scenario, variant, commands: steps }, 0);
+    if (exact !== null) return exact;
+  } catch (error) {
+    if (!(error instanceof SimulationError)) throw error;
+  }
+  const unknown = '00000000';
+  const cursor = { index: 0, at: 0 };
+  return encodeLink({ v: LINK_VERSION, engine: 1, scenario: scenario.name, hash: unknown, digest: unknown, variant, steps: [...steps], cursor });
+}

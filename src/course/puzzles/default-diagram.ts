@@ -1,0 +1,62 @@
+/** The lanes of a run for which no author has chosen any. Their words are the protocol's labels. */
+
+import type { Labels } from '#/engine/contracts';
+import { formatNode, getLabels } from '#/engine/presentation/labels';
+import { type Entry, type EntryOf, type Observation } from '#/engine/sim';
+import { formatValue } from '#/engine/text';
+import { type DiagramSource, type LaneBar, type LaneDiagram, type LaneMark, readLaneDiagram } from './lane-diagram';
+
+/** More arrows than this have no labels, which would cover them. */
+const MAX_LABELLED_ARROWS = 30;
+/** More arrows or marks than these are only texture, and slow to draw, so the lanes show none. */
+const MAX_ARROWS = 2_000;
+const MAX_MARKS = 100;
+const MAX_VALUE_LENGTH = 12;
+
+function formatObservation(observation: Observation): string {
+  if (observation.as !== 'value') return observation.as;
+  const { value } = observation;
+  const isShort = ['string', 'number'].includes(typeof value) && String(value).length <= MAX_VALUE_LENGTH;
+  return isShort ? `gets ${formatValue(value)}` : 'done';
+}
+
+function markAnswer(labels: Labels, { at, request, observation }: EntryOf<'completed'>, lane: number): LaneMark {
+  // Without a value, a protocol's label says what was asked for.
+  const own = request && observation.as === 'value' ? labels.lanes.call?.(request, observation) : null;
+  return { lane, at, label: own ?? formatObservation(observation), tone: observation.as === 'value' ? 'plain' : 'waiting' };
+}
+
+function readLeaderships(labels: Labels, trace: readonly Entry[], getLane: (entry: Entry) => number): LaneBar[] {
+  const bars: (LaneBar & { to: number })[] = [];
+  for (const entry of trace) {
+    const label = entry.type === 'persisted' ? labels.lanes.formatLeadership?.(entry) : undefined;
+    if (label === undefined && entry.type !== 'crashed') continue;
+    const lane = getLane(entry);
+    const open = bars.findLast((bar) => bar.lane === lane && bar.to === Infinity);
+    if (open) open.to = entry.at;
+    if (label) bars.push({ lane, from: entry.at, to: Infinity, label, tone: 'stored' });
+  }
+  return bars;
+}
+
+/** Gives each machine a lane, with every message that isn't routine, each answer to a call, and who leads. */
+export function readDefaultDiagram(source: DiagramSource): LaneDiagram {
+  const { scenario, module } = source;
+  const labels = getLabels(scenario, module);
+  const machines = scenario.nodes.filter(({ host }) => !host).map(({ id }) => id);
+  const getLane = ({ node }: Entry) => {
+    const { id, host = id } = scenario.nodes.find((other) => other.id === node) ?? {};
+    return machines.findIndex((machine) => machine === host);
+  };
+  const trace = source.trace.filter((entry) => entry.type !== 'sent' || !module.isRoutine?.(entry));
+  const count = trace.filter(({ type }) => type === 'sent').length;
+  const arrow = { on: { type: 'sent' }, label: count > MAX_LABELLED_ARROWS ? '' : undefined } as const;
+  const lanes = Object.fromEntries(machines.map((id) => [id, formatNode(scenario, id)]));
+  const spec = { lanes, untilUs: 0, arrows: count > MAX_ARROWS ? [] : [arrow], bars: [], marks: [] };
+  const answers = trace.filter((entry) => entry.type === 'completed');
+  return {
+    ...readLaneDiagram(spec, { ...source, trace }),
+    bars: readLeaderships(labels, trace, getLane),
+    marks: answers.length > MAX_MARKS ? [] : answers.map((entry) => markAnswer(labels, entry, getLane(entry))),
+  };
+}

@@ -1,4 +1,0 @@
-import { useMediaQuery } from '#/web/ui';
-
-/** False on the server and during hydration. */
-export const useReducedMotion = (): boolean => useMediaQuery('(prefers-reduced-motion: reduce)');

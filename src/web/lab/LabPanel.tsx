@@ -1,0 +1,157 @@
+/** Any system in the puzzles' frame, with every fault and setting. It stores nothing: the page passes the moves in. */
+
+import { useEffect, useId, useMemo, useState } from 'react';
+import { listLabBars } from '#/course/lab/lab-bars';
+import type { LabSystem } from '#/course/lab/lab-system';
+import { readDefaultDiagram } from '#/course/puzzles/default-diagram';
+import type { ProtocolModule } from '#/engine/contracts';
+import { type DisplayStatus, formatReason, getDisplayStatus } from '#/engine/results/result';
+import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { LiveTimeline } from '#/web/puzzle/LiveTimeline';
+import type { Opening } from '#/web/puzzle/live-machine';
+import { describeActivity, handleLiveKey, LiveControls, LiveStage, UndoButtons } from '#/web/puzzle/live-parts';
+import { PuzzleFrame, type ResultLine, StageBox } from '#/web/puzzle/PuzzleFrame';
+import { PlayButton, SkipButton, StepButton } from '#/web/puzzle/playback';
+import { type LiveRun, useLiveRun } from '#/web/puzzle/use-live-run';
+import { RunProvider } from '#/web/stage/run';
+import { Stage } from '#/web/stage/Stage';
+import { BackIcon, cx, getPanelProps, IconButton, Tabs } from '#/web/ui';
+import { createLabEditor } from './create-lab-editor';
+import { EventList } from './EventList';
+import { LabMenu } from './LabMenu';
+import styles from './LabPanel.module.css';
+import type { LabPart } from './lab-parts';
+import { NodeState } from './NodeState';
+import { Requests } from './Requests';
+import { FailureSlider, Settings } from './Settings';
+
+const VERDICTS: Readonly<Record<DisplayStatus, Pick<ResultLine, 'verdict' | 'tone'>>> = {
+  ok: { verdict: 'OK', tone: 'success' },
+  degraded: { verdict: 'Degraded', tone: 'failure' },
+  violated: { verdict: 'Broken', tone: 'broken' },
+  neutral: { verdict: '' },
+  untested: { verdict: '' },
+  running: { verdict: '' },
+};
+
+export interface LabPanelProps {
+  /** As a link names it. */
+  scenario: Scenario;
+  module: ProtocolModule;
+  /** Must keep its identity between renders. */
+  system: LabSystem;
+  moveIds: readonly string[];
+  onChange: (moveIds: readonly string[]) => void;
+  opening: Opening;
+  /** Turns a path such as `/lab/` into a full address. */
+  getUrl: (path: string) => string;
+  hidden?: readonly LabPart[] | undefined;
+}
+
+function describeResult(run: LiveRun): ResultLine {
+  const { error } = run.player;
+  if (error !== null)
+    return { verdict: '', headline: 'This run stops early', text: `${error} Undo your last change, or press Reset.` };
+  const result = run.player.finalResult();
+  return {
+    ...VERDICTS[getDisplayStatus(result)],
+    headline: result.text,
+    isAway: !run.hasEnded,
+    text: describeActivity(run)?.text ?? formatReason(result),
+  };
+}
+
+interface PartProps {
+  run: LiveRun;
+  system: LabSystem;
+  shows: (part: LabPart) => boolean;
+}
+
+function LabTimeline({ run, system, shows }: PartProps) {
+  const { player, ending, setup, committedMoves } = run;
+  const hasLanes = !system.chart && shows('timeline');
+  const diagram = useMemo(() => {
+    if (!hasLanes || !ending) return undefined;
+    return readDefaultDiagram({ ...ending.finished, scenario: player.scenario, module: player.module, judge: ending.judge });
+  }, [hasLanes, ending, player]);
+  const faults = useMemo(
+    () => listLabBars(system, player.module, committedMoves, setup, player.recording.trace),
+    [system, player, committedMoves, setup],
+  );
+  return <LiveTimeline run={run} diagram={diagram} faults={faults} isSlim={!shows('charts')} isReadOnly={!shows('faults')} />;
+}
+
+function LabTabs({ run, system, shows }: PartProps) {
+  const id = useId();
+  const [choice, setChoice] = useState('faults');
+  const faults = (
+    <>
+      {shows('faults') && <LiveControls run={run} />}
+      {shows('controls') && <Requests run={run} />}
+      {shows('controls') && <FailureSlider run={run} system={system} />}
+    </>
+  );
+  const tabs = [
+    (shows('faults') || shows('controls')) && { value: 'faults', label: 'Faults', content: faults },
+    shows('knobs') && { value: 'settings', label: 'Settings', content: <Settings run={run} system={system} /> },
+    shows('log') && { value: 'events', label: 'Events', content: <EventList onSeek={run.seek} /> },
+    shows('inspector') && { value: 'state', label: 'State', content: <NodeState /> },
+  ].filter((tab) => tab !== false);
+  const tab = tabs.find(({ value }) => value === choice) ?? tabs[0];
+  if (!tab) return null;
+  return (
+    <>
+      <Tabs id={id} label="Controls" tabs={tabs} value={tab.value} onChange={setChoice} className={styles.tabs} />
+      <div key={tab.value} {...getPanelProps(id, tab.value, tab.value)} className={styles.tabPanel}>
+        {tab.content}
+      </div>
+    </>
+  );
+}
+
+export function LabPanel(props: LabPanelProps) {
+  const { scenario, module, system, moveIds, onChange, opening, getUrl, hidden = [] } = props;
+  const run = useLiveRun({ system, module, moveIds, onChange, initialOpening: opening });
+  const { player, playback } = run;
+  const [speed, setSpeed] = useState(1);
+  useEffect(() => player.setSpeed(speed), [player, speed]);
+  const shows = (part: LabPart) => !hidden.includes(part);
+  const canEdit = shows('faults') || shows('controls') || shows('knobs');
+  const puzzle = { kind: 'lab', title: scenario.title, rules: scenario.summary, concept: '' } as const;
+  const stage = shows('faults') ? (
+    <LiveStage run={run} createEditor={createLabEditor} />
+  ) : (
+    <StageBox>
+      <Stage />
+    </StageBox>
+  );
+  return (
+    <RunProvider value={player}>
+      <div className={cx(styles.lab, player.scene.size && styles.compact)} data-part="lab">
+        <PuzzleFrame
+          panel={{ loaded: { puzzle }, saved: { best: null }, renderTitle: () => null, getShareUrl: () => getUrl('/lab/') }}
+          hasStarted
+          stage={stage}
+          timeline={shows('playback') && <LabTimeline run={run} system={system} shows={shows} />}
+          result={describeResult(run)}
+          controls={<LabTabs run={run} system={system} shows={shows} />}
+          tools={
+            <>
+              {shows('playback') && (
+                <>
+                  <IconButton label="Step back" icon={<BackIcon />} onClick={playback.stepBack} />
+                  <PlayButton playback={playback} />
+                  <StepButton playback={playback} />
+                  <SkipButton playback={playback} />
+                </>
+              )}
+              {canEdit && <UndoButtons run={run} />}
+            </>
+          }
+          actions={<LabMenu run={run} scenario={scenario} getUrl={getUrl} speed={speed} onSpeedChange={setSpeed} />}
+          onKeyDown={(event) => canEdit && handleLiveKey(event, run)}
+        />
+      </div>
+    </RunProvider>
+  );
+}

@@ -1,0 +1,151 @@
+/** Adds the Lab's further faults to the puzzles' editor, and lets it repair a scenario's own faults too. */
+
+import { endsFault } from '#/course/lab/read-moves';
+import { getSpan, getSpanFrom, getStartUs, isInstant, placeFaults } from '#/course/puzzles/fault-spans';
+import { setUpTry } from '#/course/puzzles/live';
+import { addMoves, getDirections, isLasting, type LiveMove } from '#/course/puzzles/live-moves';
+import type { LiveSystem } from '#/course/schema/sandbox';
+import { formatNode } from '#/engine/presentation/labels';
+import { getFaultDefaults, listLinksToIsolate, type TimedCommand } from '#/engine/scenario/faults';
+import type { Command, MessageName, NodeId } from '#/engine/sim';
+import { formatDuration } from '#/engine/text';
+import { createFaultTiming, type Edit } from '#/web/puzzle/create-fault-timing';
+import { createMoveEditor, type EditedTry, findClockStop } from '#/web/puzzle/create-move-editor';
+import { formatSent, isSameMessage } from '#/web/puzzle/link-messages';
+import type { FaultEditor, StageAction, StageTool, Target } from '#/web/stage/fault-editor';
+import { formatLink, isDirectionCut, joins, type StageLink, type StageModel } from '#/web/stage/stage-model';
+import { findCrashPoints } from './find-crash-points';
+
+const SLOW_FACTOR = 4;
+
+/** Adds a command at a time. One that meets another instant command follows it by a microsecond, to keep their order. */
+export function addCommand(system: LiveSystem, moves: readonly LiveMove[], { at, command }: TimedCommand): readonly LiveMove[] {
+  const fault = { type: 'command', command } as const;
+  const isTaken = moves.some((move) => move.type === 'command' && isInstant(move) && getSpan(system, moves, move).fromUs === at);
+  if (isTaken) return addCommand(system, moves, { at: at + 1, command });
+  return placeFaults(system, moves, [fault], getSpanFrom(system, fault, at));
+}
+
+export function createLabEditor(edited: EditedTry): FaultEditor {
+  const { system, player, moves, play, preview } = edited;
+  const { scenario, module } = player;
+  const base = createMoveEditor(edited);
+  const timing = createFaultTiming(edited);
+  const { delayUs } = getFaultDefaults(system.scenario);
+  const getFromUs = () => (timing.beginsNow() ? timing.getNow() : getStartUs(scenario));
+
+  const fault = (label: string, command: Command, getAtUs = getFromUs): StageAction => ({
+    tool: 'menu',
+    label,
+    apply: () => play(addCommand(system, moves, { at: getAtUs(), command }), getAtUs()),
+  });
+
+  /** Ends the learner's faults that the command would end. Only the scenario's own need the command itself. */
+  function endFaults(command: Command): Edit {
+    const at = timing.getNow();
+    const own = moves.filter(isLasting).filter((move) => {
+      const { fromUs, toUs } = getSpan(system, moves, move);
+      return endsFault(command, move) && fromUs <= at && at < (toUs ?? Infinity);
+    });
+    return own.length > 0 ? timing.end(own) : [addCommand(system, moves, { at, command }), at];
+  }
+
+  const repair = (tool: StageTool, label: string, command: Command): StageAction => ({
+    tool,
+    label,
+    apply: () => play(...endFaults(command)),
+  });
+  const heal = (label: string, links: readonly StageLink[]) =>
+    repair('partition', label, { verb: 'heal', links: links.flatMap(getDirections) });
+
+  /** Each takes the place of the puzzles' action for its tool. */
+  function listRepairs(model: StageModel, target: Target): StageAction[] {
+    if (target.type === 'crack') return [heal('Repair the partition', target.crack.links)];
+    if (target.type === 'link' && target.link.isCut) return [heal(`Repair ${formatLink(player, target.link)}`, [target.link])];
+    if (target.type !== 'node') return [];
+    const { id: node, status } = target.node;
+    const name = formatNode(scenario, node);
+    const links = listLinksToIsolate(scenario, module.clientRole, node, model.links);
+    return [
+      status === 'paused' && repair('menu', `Resume ${name}`, { verb: 'resume', node }),
+      status === 'crashed' && repair('crash', `Restart ${name}`, { verb: 'restart', node }),
+      links.length > 0 && links.every(({ isCut }) => isCut) && heal(`Reconnect ${name}`, links),
+    ].filter((action) => action !== false);
+  }
+
+  function listNodeFaults({ view }: StageModel, node: NodeId): StageAction[] {
+    const name = formatNode(scenario, node);
+    const { status, slowdown = 1, hasDiskData = false } = view.nodes.find(({ id }) => id === node) ?? {};
+    return [
+      status === 'running' && fault(`Pause ${name}`, { verb: 'pause', node }),
+      slowdown > 1
+        ? repair('menu', `Give ${name} its full speed`, { verb: 'slow', node, factor: 1 })
+        : fault(`Make ${name} ${SLOW_FACTOR}× slower`, { verb: 'slow', node, factor: SLOW_FACTOR }),
+      // At the start, there would be nothing on the disk yet.
+      hasDiskData && fault(`Crash ${name} and wipe its disk`, { verb: 'crash', node, disk: 'lost' }, timing.getNow),
+      fault(`Set its clock ${formatDuration(delayUs)} forward`, { verb: 'clock', node, stepUs: delayUs }),
+      fault(`Set its clock ${formatDuration(delayUs)} back`, { verb: 'clock', node, stepUs: -delayUs }),
+    ].filter((action) => action !== false);
+  }
+
+  function listMessageFaults(model: StageModel, { from, to, kind, nth, copy }: MessageName): StageAction[] {
+    const message = { from, to, kind, nth, copy };
+    const name = formatSent(player, model, message);
+    const isHeld = model.view.messages.some((other) => isSameMessage(other, message) && other.status === 'held');
+    const actions = isHeld
+      ? [repair('menu', `Release ${name}`, { verb: 'release', message })]
+      : [
+          fault(`Delay only ${name}`, { verb: 'delay', message, byUs: delayUs }, timing.getNow),
+          fault(`Duplicate ${name}`, { verb: 'duplicate', message }, timing.getNow),
+          fault(`Hold ${name}`, { verb: 'hold', message }, timing.getNow),
+        ];
+    return actions.map((action) => ({ ...action, id: `${action.label} ${kind} ${nth} ${copy}` }));
+  }
+
+  function listLinkFaults(model: StageModel, link: StageLink): StageAction[] {
+    const cuts = getDirections(link)
+      .filter((direction) => !isDirectionCut(model.view, direction))
+      .map((direction) => {
+        const way = `from ${formatNode(scenario, direction.from)} to ${formatNode(scenario, direction.to)}`;
+        return fault(link.isCut ? `Also cut ${way}` : `Cut only ${way}`, { verb: 'cut', links: [direction] });
+      });
+    // The keyboard reaches a message through its link.
+    const messages = model.scene.sampleEvery ? [] : model.view.messages.filter((message) => joins(link, message));
+    return [...cuts, ...messages.flatMap((message) => listMessageFaults(model, message))];
+  }
+
+  function listFurtherFaults(model: StageModel, target: Target): StageAction[] {
+    if (target.type === 'node') return listNodeFaults(model, target.node.id);
+    if (target.type === 'link') return listLinkFaults(model, target.link);
+    return target.type === 'message' ? listMessageFaults(model, target.message) : [];
+  }
+
+  /** Sets a clock for the whole run, with its slider if it has one. */
+  function setClock(node: NodeId, offsetUs: number) {
+    const stop = findClockStop(scenario, node, offsetUs);
+    if (stop) return { ...stop, moves: addMoves(moves, [{ type: 'setting', id: stop.id, value: stop.value }]) };
+    const others = moves.filter((move) => !(move.type === 'command' && move.command.verb === 'clock' && move.command.node === node));
+    const command = { verb: 'clock', node, offsetUs: Math.round(offsetUs) } as const;
+    return { offsetUs, moves: offsetUs === 0 ? others : addCommand(system, others, { at: 0, command }) };
+  }
+
+  return {
+    ...base,
+    turnableClocks: true,
+    listActions(model, target) {
+      const repairs = listRepairs(model, target);
+      const usual = base.listActions(model, target).filter(({ tool }) => !repairs.some((other) => other.tool === tool));
+      return [...repairs, ...usual, ...listFurtherFaults(model, target)];
+    },
+    listCrashPoints: (node) =>
+      findCrashPoints(player, setUpTry(system, module, moves), node, getFromUs()).map((point) => ({
+        tool: 'crash',
+        label: point.label,
+        apply: () => play(addCommand(system, moves, point), getFromUs()),
+      })),
+    dragClock(node, wantedUs) {
+      const set = setClock(node, wantedUs);
+      return { offsetUs: set.offsetUs, showResult: () => preview(set.moves), finish: () => play(set.moves) };
+    },
+  };
+}

@@ -1,0 +1,68 @@
+/** Fits a run's stage into its parent. It has no gestures: `FaultStage` adds those that break the run. */
+
+import { type ReactNode, useMemo, useRef } from 'react';
+import { STAGE_SIZES } from '#/engine/contracts';
+import type { Layout } from '#/engine/presentation/scenes';
+import { SvgShapes } from '#/web/drawing/SvgShapes';
+import { useRun } from './run';
+import { useElementSize } from '#/web/ui/use-element-size';
+import { createMotion, createQueueDrawer } from './draw-motion';
+import styles from './Stage.module.css';
+import { StageDrawing, StageTags } from './StageDrawing';
+import { type StageFit, StageView, useMotion, useStageModel } from './StageView';
+import { createStageModel } from './stage-model';
+
+/** A stage that is wider than this, for its height, gets the wide layout. Must match `Stage.module.css`. */
+const WIDE_ASPECT = 1.45;
+
+/** Draws the cursor's frame as one SVG element, for prerendering and for images. */
+export function StillStage({ layout, className }: { layout: Layout; className?: string | undefined }) {
+  const run = useRun();
+  const model = createStageModel(run, layout);
+  return (
+    <StageDrawing model={model} className={className}>
+      <SvgShapes
+        shapes={[...createQueueDrawer(run, layout)(), ...createMotion(run, model).draw(run.now())]}
+      />
+      <StageTags model={model} />
+    </StageDrawing>
+  );
+}
+
+function ReadOnlyStage({ fit }: { fit: StageFit }) {
+  const model = useStageModel(fit.layout);
+  const motion = useMotion(model, fit.layout);
+  return <StageView fit={fit} model={model} motion={motion} />;
+}
+
+interface StageProps {
+  /** Renders a `StageView` with gestures, once the parent is measured. Without it, the stage is read-only. */
+  children?: (fit: StageFit) => ReactNode;
+}
+
+/** Fills its parent, which must have a size. */
+export function Stage({ children = (fit) => <ReadOnlyStage fit={fit} /> }: StageProps) {
+  const ref = useRef<HTMLDivElement>(null);
+  const width = useElementSize(ref, 'clientWidth');
+  const height = useElementSize(ref, 'clientHeight');
+  const layout = width && height && width / height < WIDE_ASPECT ? 'narrow' : 'wide';
+  const { scene } = useRun();
+  const size = scene.size ?? STAGE_SIZES[layout];
+  const fit = useMemo((): StageFit => {
+    if (!width || !height) return { layout, scale: 1, room: size };
+    const scale = Math.min(width / size[0], height / size[1]);
+    return { layout, scale, room: [width / scale, height / scale] };
+  }, [layout, size, width, height]);
+  return (
+    <div ref={ref} className={styles.box} data-single-layout={scene.size && ''}>
+      {width === null || height === null ? (
+        <div className={styles.stage} data-part="stage">
+          <StillStage layout="wide" className={styles.wideOnly} />
+          <StillStage layout="narrow" className={styles.narrowOnly} />
+        </div>
+      ) : (
+        children(fit)
+      )}
+    </div>
+  );
+}

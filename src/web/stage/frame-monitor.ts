@@ -1,0 +1,52 @@
+/** Thins out the drawing while frames are late. Nothing that decides a result reads it. */
+
+import { useEffect, useState } from 'react';
+import { type Run, useRun } from './run';
+
+/** One and a half frames at 60 Hz. */
+const LATE_MS = 25;
+/** A longer interval is a pause, or a tab in the background. */
+const PAUSE_MS = 500;
+/** Two late frames with fewer than this between them are more than a hiccup. */
+const LATE_WINDOW_FRAMES = 30;
+/** Long, so that the stream doesn't keep changing its density. */
+const RECOVERY_FRAMES = 600;
+const MAX_THINNING = 4;
+
+export class FrameMonitor {
+  /** 1, 2 or 4. A dense stream draws one dot in this many, and more events share a render. */
+  thinning = 1;
+  private lastMs = Number.NEGATIVE_INFINITY;
+  private framesSinceLate = LATE_WINDOW_FRAMES;
+
+  recordFrame(nowMs: number): void {
+    const elapsedMs = nowMs - this.lastMs;
+    this.lastMs = nowMs;
+    if (elapsedMs === 0 || elapsedMs > PAUSE_MS) return;
+    if (elapsedMs > LATE_MS) {
+      if (this.framesSinceLate < LATE_WINDOW_FRAMES)
+        this.thinning = Math.min(MAX_THINNING, 2 * this.thinning);
+      this.framesSinceLate = 0;
+    } else if (++this.framesSinceLate % RECOVERY_FRAMES === 0) this.thinning = Math.max(1, this.thinning / 2);
+  }
+}
+
+const monitors = new WeakMap<Run, FrameMonitor>();
+
+/** A run that isn't playing is always drawn in full. */
+export const getThinning = (run: Run): number =>
+  run.store.getState().mode === 'playing' ? (monitors.get(run)?.thinning ?? 1) : 1;
+
+/** Measures the frames of the run's playback, for `getThinning`. */
+export function useFrameMonitor(): void {
+  const run = useRun();
+  // A puzzle makes a new run for each try, but the device stays as slow as it was.
+  const [monitor] = useState(() => new FrameMonitor());
+  useEffect(() => {
+    monitors.set(run, monitor);
+    return run.onPaint(() => {
+      // The start of the frame, which unlike `performance.now()` doesn't vary with the work before this call.
+      if (run.store.getState().mode === 'playing') monitor.recordFrame(Number(document.timeline.currentTime));
+    });
+  }, [run, monitor]);
+}

@@ -1,0 +1,28 @@
+import type { Scene } from '#/engine/contracts';
+import { CrashIcon, DelayIcon, DropIcon, PartitionIcon, WarningIcon } from '#/web/ui';
+import type { StageTool } from './fault-editor';
+
+/** The tools that have a button in a puzzle. */
+export const MAIN_TOOLS = ['crash', 'partition', 'delay', 'drop'] as const;
+
+export const TOOL_LABELS = { crash: 'Crash', partition: 'Partition', delay: 'Delay', drop: 'Drop', menu: 'Other' } as const;
+
+export const TOOL_ICONS = {
+  crash: <CrashIcon size={18} />,
+  partition: <PartitionIcon size={18} />,
+  delay: <DelayIcon size={18} />,
+  drop: <DropIcon size={18} />,
+  menu: <WarningIcon size={18} />,
+};
+
+const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
+  crash: 'Pick a node to crash or restart.',
+  partition: 'Draw a line across links, or pick a node to cut off.',
+  delay: 'Drag a link aside to delay it. Pick it again to repair it.',
+  drop: 'Pick a message, or a link to choose from its messages.',
+  menu: 'Pick a node, link or message to see all its faults.',
+};
+
+/** Says how to use a tool. In heavy traffic, no single message can be picked. */
+export const getToolHint = (tool: StageTool, { sampleEvery }: Scene): string =>
+  tool === 'drop' && sampleEvery ? 'Pick a link to lose half of its messages.' : TOOL_HINTS[tool];
