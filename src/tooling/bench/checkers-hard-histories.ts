@@ -6,7 +6,8 @@ import { checkHistory, type ObjectName, objectNames } from '#/engine/checkers';
 import { hardHistory } from '../../engine/checkers/random-histories.fixture';
 import type { ReportRow } from './measure';
 
-const MAX_PEAK_MB = 256;
+/** For the whole process, including Node. Queues and stacks need the most: 280 to 320 MB. */
+const MAX_PEAK_MB = 350;
 const SEEDS = 3;
 
 interface Measurement {

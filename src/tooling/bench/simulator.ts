@@ -7,7 +7,8 @@ import { median, medianRatio, type ReportRow, timeInterleaved } from './measure'
 const EVENTS = 300_000;
 const IN_FLIGHT = 40;
 const ROUNDS = 9;
-const MIN_SPEED_RATIO = 0.5;
+/** Catches a regression: releases have measured 0.28 to 0.55, depending on the machine. */
+const MIN_SPEED_RATIO = 0.25;
 
 const formatRate = (times: readonly number[]): string =>
   `${(EVENTS / median(times) / 1000).toFixed(2)} M events/s`;
