@@ -14,13 +14,7 @@ import styles from './HistoryView.module.css';
 export type HistorySource =
   | { readonly kind: 'diagram'; readonly play: Play }
   | (LaneSource & { readonly kind: 'diagram'; readonly decidingEvent: number })
-  | {
-      readonly kind: 'chart';
-      readonly runner: LaneSource['runner'];
-      readonly finished: FinishedRun;
-      /** Names a chart's shaded period, for a fault that isn't the scenario's own. */
-      readonly faultLabel?: string | undefined;
-    };
+  | { readonly kind: 'chart'; readonly finished: FinishedRun };
 
 /** In pixels. */
 const MIN_CHART_HEIGHT = 110;
@@ -34,7 +28,7 @@ export function HistoryView({ source }: { source: HistorySource }) {
   const { note, ...drawing } = useMemo((): Excerpt => {
     if ('play' in source) return drawMoves(source.play);
     return source.kind === 'chart'
-      ? drawLoad(source.runner, source.finished, chartCount, source.faultLabel)
+      ? drawLoad(source.finished, chartCount)
       : drawExcerpt(source, source.decidingEvent);
   }, [source, chartCount]);
   const { length } = drawing.layout;

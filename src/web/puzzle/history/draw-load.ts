@@ -1,56 +1,49 @@
-/** Lays out a run under load as its scenario's first charts, with its fault shaded. */
+/** Lays out a run under load as charts of its calls and its queues, with its first fault shaded. */
 
-import { max, range } from 'd3-array';
-import type { Tone } from '#/course/pictures/computed-picture';
-import type { LaneSource } from '#/course/pictures/timeline/lanes';
-import { createLinearAxis, getTicks, roundUp } from '#/course/pictures/timeline/time-axis';
+import { range } from 'd3-array';
+import { describeChart } from '#/course/pictures/timeline/charts';
+import { createLinearAxis, getTicks } from '#/course/pictures/timeline/time-axis';
 import type { Metrics } from '#/engine/metrics/buckets';
 import { computeMeasure } from '#/engine/metrics/totals';
-import { getLabels } from '#/engine/presentation/labels';
 import type { FinishedRun } from '#/engine/runs/finished-run';
-import { CHARTS, type ChartDefinition, formatChartNumber } from '#/web/figure/charts/chart-definitions';
-import { getInitialCharts } from '#/web/figure/charts/initial-charts';
-import { type ChartData, computeValue, getChartData } from '#/web/figure/charts/series';
-import { findTriggers } from '#/web/figure/charts/triggers';
 import { createDrawing, type TimelineDrawing } from './timeline-drawing';
 
 /** More would show the noise of random arrivals. */
 const MAX_STEPS = 40;
-const TONES: readonly Tone[] = ['stored', 'ok', 'waiting', 'plain'];
 
-function sampleChart(data: ChartData, chart: ChartDefinition, stepUs: number, untilUs: number) {
-  const lines = chart.getLines(data.servers, data.callers).map((line) => {
-    const values = range(0, untilUs, stepUs).map((us) => computeValue(data, chart, line, us, us + stepUs));
-    return { label: line.name, values, peak: max(values, (value) => value ?? 0) ?? 0 };
-  });
-  const highest = max(lines, ({ peak }) => peak) ?? 0;
-  // Among many lines, those that stay at zero would only fill the legend.
-  const series = lines
-    .filter(({ peak }) => lines.length <= 2 || peak > 0)
-    .map((line, i) => ({ ...line, tone: TONES[i % TONES.length] as Tone }));
-  const top = chart.max ?? roundUp(Math.max(highest, chart.softMax ?? 1), [1, 2, 3, 4, 5, 6, 8]);
-  return { series, title: chart.title, max: top, maxLabel: `0 to ${formatChartNumber(top)} ${chart.unit}` };
-}
+const CHARTS = [
+  {
+    title: 'Calls',
+    series: [
+      { label: 'made', measure: 'rate', tone: 'stored' },
+      { label: 'answered in time', measure: 'goodput', tone: 'ok' },
+    ],
+  },
+  {
+    title: 'Queue',
+    unit: 'requests',
+    series: [{ label: 'waiting', measure: 'queue depth', tone: 'waiting' }],
+  },
+] as const;
 
-export function drawLoad(
-  { scenario, module }: LaneSource['runner'],
-  end: FinishedRun,
-  chartCount: number,
-  faultLabel?: string,
-): TimelineDrawing {
+export function drawLoad(end: FinishedRun, chartCount: number): TimelineDrawing {
   const metrics = end.metrics as Metrics;
-  const data = getChartData(metrics, end.view.at, scenario, computeMeasure);
-  const stepUs = metrics.widthUs * Math.ceil(data.bucketCount / MAX_STEPS);
-  const untilUs = stepUs * Math.ceil((data.edges.at(-1) ?? 0) / stepUs);
+  const stepUs = metrics.widthUs * Math.ceil(metrics.buckets.length / MAX_STEPS);
+  const untilUs = stepUs * Math.floor(end.view.at / stepUs);
   const axis = createLinearAxis(0, untilUs, false);
-  const charts = getInitialCharts(scenario)
-    .slice(0, chartCount)
-    .map((name) => sampleChart(data, CHARTS[name], stepUs, untilUs));
-  const [fault, repair] = findTriggers(end.commands ?? [], { scenario, labels: getLabels(scenario, module) });
+  const charts = CHARTS.slice(0, chartCount).map((chart) => {
+    const series = chart.series.map(({ measure, ...line }) => ({
+      ...line,
+      values: range(0, untilUs, stepUs).map((us) => computeMeasure(metrics, measure, us, us + stepUs)),
+    }));
+    const scale = describeChart(chart, series);
+    return { ...scale, series, maxLabel: scale.maxLabel && `0 to ${scale.maxLabel}` };
+  });
+  const [fault, repair] = (end.commands ?? []).filter(({ command }) => command.verb !== 'invoke');
   const bands = fault
     ? [
         {
-          text: faultLabel ?? fault.label,
+          text: 'fault',
           from: axis.getPosition(fault.at),
           until: axis.getPosition(repair?.at ?? untilUs),
           row: 0,

@@ -7,10 +7,9 @@ import type { HistorySource } from './HistoryView';
 const MIN_CHART_CALLS = 20;
 
 /** Chooses the picture of a run that played in time: a chart under load, or else a diagram. */
-export function getHistory(ending: TimedEnding, faultLabel?: string): HistorySource {
+export function getHistory(ending: TimedEnding): HistorySource {
   const { setup: runner, end: finished } = ending;
   const loads = finished.metrics?.buckets.flatMap(({ nodes }) => Object.values(nodes)) ?? [];
-  if (sum(loads, (load) => load?.callsStarted) >= MIN_CHART_CALLS)
-    return { kind: 'chart', runner, finished, faultLabel };
+  if (sum(loads, (load) => load?.callsStarted) >= MIN_CHART_CALLS) return { kind: 'chart', finished };
   return { kind: 'diagram', runner, finished, decidingEvent: findTimedEvent(ending) };
 }

@@ -66,14 +66,28 @@ test('charts a long queue that has emptied by the end of its run', async () => {
   const { puzzle, module } = await loadCoursePuzzle<DefendPuzzle>('cascading', 'recover-without-help');
   const defence = listDefences(puzzle).find(({ id }) => id === 'never 200');
   assert(defence && puzzle.trials[0]);
-  const runner = { scenario: puzzle.scenario, module };
   const ending = getDayEnding(puzzle, module, defence, puzzle.trials[0]);
   const { end } = ending;
   expect(getHistory(ending).kind).toBe('chart');
-  const queue =
-    drawLoad(runner, end, 2).run.series[1]?.find(({ label }) => label === 'Database')?.values ?? [];
+  const queue = drawLoad(end, 2).run.series[1]?.[0]?.values ?? [];
   expect(Math.max(...queue.map(Number))).toBeGreaterThan(7);
   expect(queue.at(-1)).toBeLessThan(2);
+});
+
+test('shades an overload, in which calls go on and answers stop', async () => {
+  const scenario = lessons.find(([slug]) => slug === 'timeouts')?.[1];
+  assert(scenario);
+  const { end } = getQuestionEnding(
+    { scenario, module: await loadProtocol(scenario.protocol), variant: {} },
+    [],
+  );
+  const { bands, series } = drawLoad(end, 1).run;
+  expect(bands).toMatchObject([{ from: expect.closeTo(23, 0), until: 100 }]);
+  expect(series).toHaveLength(1);
+  const [calls, answered] = series[0] ?? [];
+  expect(calls?.values.at(-1)).toBeGreaterThan(20);
+  expect(answered?.values[1]).toBeGreaterThan(20);
+  expect(answered?.values.at(-1)).toBe(0);
 });
 
 function expectPicture(ending: TimedEnding): void {
