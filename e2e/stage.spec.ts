@@ -6,7 +6,6 @@ import {
   expectEnded,
   getByPart,
   openLabScenario,
-  openPanel,
   readFigureState,
   resultLine,
   selectInMenu,
@@ -283,15 +282,6 @@ test('a line recalls the previous try, and plays it again', async ({ page }) => 
   await expectEnded(figure);
   await expect(resultLine(figure)).toContainText(NOT_CHARGED);
   await expect(previousTry(figure)).toHaveText(`Previous try: ${CHARGED}`);
-});
-
-test('a cell of the failure table plays as a try', async ({ page }) => {
-  const figure = await openHealthyTry(page);
-  const panel = await openPanel(figure, 'Failures');
-  await panel.locator('[data-node=browser][data-fault=crash]').getByRole('button').click();
-  await expectOutcome(figure, 'Charged once. The browser crashed before it found out.');
-  await expect(figure.locator('[data-part=result]')).not.toHaveAttribute('data-status', 'ok');
-  await expect(markers(figure).first()).toHaveAccessibleName(/^Crash browser/);
 });
 
 test('with reduced motion, nothing starts by itself', async ({ page }) => {

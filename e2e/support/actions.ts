@@ -33,13 +33,6 @@ export async function routeFigureScripts(
 export const getByPart = (scope: Locator | Page, name: string): Locator =>
   scope.locator(`[data-part=${name}]`);
 export const firstFigure = (page: Page): Locator => getByPart(page, 'figure').first();
-/** Scrolls to a part of a lesson, and returns its figure, which mounts only near the window. */
-export async function revealFigure(part: Locator): Promise<Locator> {
-  await part.scrollIntoViewIfNeeded();
-  const figure = part.locator('[data-part=figure]');
-  await expect(figure).toBeVisible();
-  return figure;
-}
 
 export const button = (scope: Locator | Page, name: string | RegExp): Locator =>
   scope.getByRole('button', { name, exact: true });

@@ -1,4 +1,4 @@
-import { crash, ms, numbers, restart, second } from '#/course/author';
+import { crash, ms, numbers, restart, run, second } from '#/course/author';
 import { control, type PictureRun, picture } from '#/course/author/pictures';
 import * as variants from './scenario';
 
@@ -87,5 +87,31 @@ export const twoKinds = picture.timeline({
   checks: [
     { of: LIVENESS, expect: numbers({ missing: 0, chargedTwice: 0 }) },
     { of: SAFETY, expect: numbers({ missing: 0, chargedTwice: { atLeast: 1 } }) },
+  ],
+});
+
+export const failures = picture.failureGrid({
+  controls: { outbox: control.toggle('Outbox', false) },
+  rows: { shop: 'Shop', payments: 'Payments', warehouse: 'Warehouse' },
+  start: ['warehouse', 'restart'],
+  variant: ({ outbox }) => ({ knobs: { incident: 'none', outbox } }),
+  caption:
+    'Pick a cell. A cross means that a paid parcel never ships. An exclamation mark means errors or waiting.',
+  checks: [
+    { at: { outbox: false }, expect: [run.hasStatus('violated')], count: 4 },
+    { at: { outbox: true }, expect: [run.hasStatus('violated')], count: 1 },
+    {
+      at: { outbox: false, row: 'warehouse', column: ['crash', 'restart', 'partition'] },
+      expect: [run.hasStatus('violated'), ...numbers({ missing: { atLeast: 1 } })],
+    },
+    {
+      at: { outbox: true, row: 'warehouse', column: 'restart' },
+      expect: [run.hasStatus('ok'), ...numbers({ missing: 0 })],
+    },
+    {
+      at: { row: 'payments', column: 'crash' },
+      expect: [run.hasStatus('degraded'), ...numbers({ errors: { atLeast: 45 } })],
+    },
+    { at: { row: 'shop', column: 'crash' }, expect: [run.hasStatus('violated'), ...numbers({ missing: 1 })] },
   ],
 });

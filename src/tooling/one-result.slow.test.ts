@@ -91,9 +91,9 @@ describe.each(CASES)('%s: %s, %s', async (slug, node, fault, status, isRepaired)
   });
 
   it(`has a cell in the failure table that opens ${isRepaired ? 'the repaired run' : 'this run'}`, async () => {
-    const table = [...computeFailureTable(scenario, module)].at(-1);
+    const table = computeFailureTable(scenario, module);
     const cell =
-      table?.cells.find((other) => other.node === node && other.fault === fault) ?? expect.fail('No cell.');
+      table.cells.find((other) => other.node === node && other.fault === fault) ?? expect.fail('No cell.');
     expect(cell).toMatchObject(
       isRepaired ? { isRepaired, result: { harm: 'wrong' } } : { isRepaired, commands: faults },
     );

@@ -1,7 +1,7 @@
 /** `lab failures`: prints the failure table of a lesson or scenario. Exits with 0, whatever the cells say. */
 
 import { findScenario } from '#/course/parse-content';
-import { computeFailureTable, type FailureTable } from '#/engine/analysis/failure-table';
+import { computeFailureTable } from '#/engine/analysis/failure-table';
 import { formatStatus, prefixRepair } from '#/engine/results/format-result';
 import type { JudgedCommands } from '#/engine/results/judge-with-repair';
 import { formatResult } from '#/engine/results/result';
@@ -26,7 +26,7 @@ export const configure: ConfigureCommand = async (command, context) => {
     const { atUs: suggestedUs, downtimeUs, delayUs } = getFaultDefaults(scenario);
     const atUs = options.at === undefined ? suggestedUs : parseFaultTime(options.at, scenario);
 
-    const table = [...computeFailureTable(scenario, module, { knobs }, atUs)].at(-1) as FailureTable;
+    const table = computeFailureTable(scenario, module, { knobs }, atUs);
     const toJson = ({ result, isRepaired }: JudgedCommands) => ({
       status: result.status,
       harm: result.harm,

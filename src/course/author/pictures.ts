@@ -4,6 +4,7 @@ import { callTree } from '../pictures/call-tree/call-tree';
 import { causality } from '../pictures/causality/causality';
 import { crashPoint } from '../pictures/crash-point';
 import { curve } from '../pictures/curve/curve';
+import { failureGrid } from '../pictures/failure-grid';
 import { grid } from '../pictures/grid';
 import { history } from '../pictures/history/history';
 import { interleaving } from '../pictures/interleaving';
@@ -27,6 +28,7 @@ export const picture = {
   causality,
   crashPoint,
   curve,
+  failureGrid,
   grid,
   history,
   interleaving,

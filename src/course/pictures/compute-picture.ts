@@ -48,9 +48,9 @@ export function computePicture(
   const { shared, getFrame } = definition.draw({
     runner,
     positions: positions.map(({ values }) => values),
-    simulate(variant, label = '') {
-      const key = JSON.stringify([label, variant]);
-      const run = runs.get(key) ?? new PictureRun(runner, variant, label, properties);
+    simulate(variant, label = '', commands = []) {
+      const key = JSON.stringify([label, variant, commands]);
+      const run = runs.get(key) ?? new PictureRun(runner, variant, label, properties, commands);
       runs.set(key, run);
       return run;
     },

@@ -2,6 +2,7 @@
 
 import type { Status } from '#/engine/results/result';
 import type { Authored, Variant } from '#/engine/scenario/builders/authored';
+import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Check } from '../schema/claim';
 import type { ScenarioRunner } from '../verify/scenario-runner';
 import type { ComputedPicture, PictureVerdict } from './computed-picture';
@@ -62,7 +63,7 @@ export interface PictureContext<V> {
   /** The controls' values at every position. */
   readonly positions: readonly V[];
   /** Simulates a variant, or returns the cached run. */
-  readonly simulate: (variant: Variant, label?: string) => PictureRun;
+  readonly simulate: (variant: Variant, label?: string, commands?: readonly TimedCommand[]) => PictureRun;
 }
 
 interface KindOptions<Kind extends string, C extends Controls, Shared, Drawing> {

@@ -2,6 +2,7 @@
 
 import type { ExploreScenarioOptions } from '#/engine/analysis/explore';
 import { formatCoverage, formatPath } from '#/engine/analysis/format-exploration';
+import type { Status } from '#/engine/results/result';
 import type { Authored, Variant } from '#/engine/scenario/builders/authored';
 import { boundsOverrides, variant as variantSchema } from '#/engine/scenario/schema/scenario';
 import { formatSuggestion } from '#/engine/sim';
@@ -14,9 +15,10 @@ import { drawSmallTimelines, type SmallTimelineOptions } from './timeline/timeli
 
 type BoundsOverrides = ReturnType<typeof boundsOverrides.parse>;
 
-export type CellStatus = 'ok' | 'violated' | 'untested';
-
-type CellValues<C extends Controls, Row, Column> = Values<C> & { readonly row: Row; readonly column: Column };
+export type CellValues<C extends Controls, Row, Column> = Values<C> & {
+  readonly row: Row;
+  readonly column: Column;
+};
 
 interface GridOptions<C extends Controls, Row extends string, Column extends string>
   extends Omit<PictureOptions<CellValues<C, NoInfer<Row>, NoInfer<Column>>>, 'properties'>,
@@ -44,17 +46,18 @@ interface GridOptions<C extends Controls, Row extends string, Column extends str
   ) => Wording;
 }
 
-export function grid<Row extends string, Column extends string, C extends Controls = NoControls>(
-  typedOptions: GridOptions<C, Row, Column>,
+/** Adds the control that picks a cell, and lets checks select by `row` and `column`. */
+export function defineCells<Column extends { readonly label: string }>(
+  options: Pick<GridOptions<Controls, string, string>, 'controls' | 'rows' | 'start' | 'checks'>,
+  columns: Readonly<Record<string, Column>>,
 ) {
-  const options = typedOptions as unknown as GridOptions<Controls, string, string>;
-  const { rows, columns, lanes, start } = options;
+  const { rows, start } = options;
   const cells = Object.entries(rows).flatMap(([row, rowLabel]) =>
-    Object.entries(columns).map(([column, { label, property }]) => ({
+    Object.entries(columns).map(([column, definition]) => ({
+      ...definition,
       row,
       column,
-      property,
-      label: `${rowLabel}: ${label}`,
+      label: `${rowLabel}: ${definition.label}`,
     })),
   );
   type Cell = (typeof cells)[number];
@@ -69,15 +72,29 @@ export function grid<Row extends string, Column extends string, C extends Contro
       return isIn(row, values.row) && isIn(column, values.column) && (where?.(values) ?? true);
     },
   }));
+  return {
+    controls: {
+      ...options.controls,
+      cell: createControl('handle', 'Cell', cells, startCell, ({ label }) => label),
+    },
+    checks,
+    flatten,
+    headings: { rows: Object.values(rows), columns: Object.values(columns).map(({ label }) => label) },
+  };
+}
+
+export function grid<Row extends string, Column extends string, C extends Controls = NoControls>(
+  typedOptions: GridOptions<C, Row, Column>,
+) {
+  const options = typedOptions as unknown as GridOptions<Controls, string, string>;
+  const { columns, lanes } = options;
+  const { controls, checks, flatten, headings } = defineCells(options, columns);
   const properties = Object.values(columns).map(({ property }) => property);
   return definePicture(
     { ...options, checks },
     {
       kind: 'grid',
-      controls: {
-        ...options.controls,
-        cell: createControl('handle', 'Cell', cells, startCell, ({ label }) => label),
-      },
+      controls,
       draw({ positions, simulate, runner }) {
         const sources = positions
           .map(flatten)
@@ -87,8 +104,7 @@ export function grid<Row extends string, Column extends string, C extends Contro
           : [];
         return {
           shared: {
-            rows: Object.values(rows),
-            columns: Object.values(columns).map(({ label }) => label),
+            ...headings,
             lanes: lanes && sources[0] ? describeLanes(lanes, sources[0].run) : [],
           },
           getFrame(position) {
@@ -119,7 +135,7 @@ export function grid<Row extends string, Column extends string, C extends Contro
 export type GridPicture = Computed<typeof grid>;
 
 /** A promise is broken even if the spec tolerates that, as it does a refusal or a weak model's anomaly. */
-function judgeProperty({ result }: PictureRun, name: string): CellStatus {
+function judgeProperty({ result }: PictureRun, name: string): Status {
   const verdict = result.properties.find(({ property }) => property === name)?.verdict;
   switch (verdict) {
     case 'ok':
@@ -139,10 +155,10 @@ function judgeProperty({ result }: PictureRun, name: string): CellStatus {
 /** Returns the status in all schedules. @throws If it differs from that of the cell's run, or is undecided. */
 function confirmStatus(
   runner: ScenarioRunner,
-  status: CellStatus,
+  status: Status,
   property: string,
   search: ExploreScenarioOptions,
-): CellStatus {
+): Status {
   const exploration = runner.explore(search);
   const violation = exploration.violations[property];
   if (violation && status !== 'violated')

@@ -5,14 +5,15 @@ import type { MeasureName } from '#/engine/metrics/measures';
 import { computeMeasure } from '#/engine/metrics/totals';
 import { createSubjectMatcher } from '#/engine/results/findings';
 import { getResult, type Result, type Status } from '#/engine/results/result';
-import type { FinishedRun } from '#/engine/runs/finished-run';
+import { type FinishedRun, runToEnd } from '#/engine/runs/finished-run';
 import type { Variant as AuthoredVariant } from '#/engine/scenario/builders/authored';
 import { second } from '#/engine/scenario/builders/units';
+import type { TimedCommand } from '#/engine/scenario/faults';
 import { formatIssues } from '#/engine/scenario/schema/format-issues';
 import { type Variant, variant as variantSchema } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig } from '#/engine/scenario/time-limit';
 import { encodeLink } from '#/engine/share-links/codec';
-import { createPayload } from '#/engine/share-links/payload';
+import { createPayload, runPayload } from '#/engine/share-links/payload';
 import {
   countMatches,
   type Effect,
@@ -42,6 +43,7 @@ export class PictureRun {
 
   /**
    * @param label Names the run if its frame has several.
+   * @param commands A user's commands, in time order. Unlike the variant's script, they can extend the run.
    * @throws If the variant is invalid, a command of its script is rejected, or a property is unknown.
    */
   constructor(
@@ -49,11 +51,15 @@ export class PictureRun {
     variant: AuthoredVariant,
     readonly label: string,
     properties: readonly string[] | undefined,
+    private readonly commands: readonly TimedCommand[] = [],
   ) {
     const parsed = variantSchema.safeParse(variant);
     if (!parsed.success) throw new Error(`Invalid variant: ${formatIssues(parsed.error).join('; ')}.`);
     this.variant = parsed.data;
-    this.finished = runner.run(this.variant);
+    this.finished =
+      commands.length === 0
+        ? runner.run(this.variant)
+        : runToEnd(runner.scenario, runner.module, this.variant, commands);
     const rejected = this.finished.commands?.find(({ rejection }) => rejection !== null);
     if (rejected) throw new Error(`A command of the script is rejected. ${rejected.rejection}`);
     this.result = getResult(runner.scenario, runner.module, this.finished);
@@ -97,9 +103,22 @@ export class PictureRun {
   viewAt(moment: Pattern | number): View {
     const at = typeof moment === 'number' ? moment : this.find(moment)?.at;
     if (at === undefined) throw new Error(`The run has no event ${JSON.stringify(moment)}.`);
+    return this.applyCommands(at).simulation.run(at).view();
+  }
+
+  /** Simulates up to the last command that is due by `untilUs`, and finds each command's position among the events. */
+  private applyCommands(untilUs = Number.POSITIVE_INFINITY) {
     const { scenario, module } = this.runner;
     const config = buildInteractiveConfig(scenario, module, this.variant);
-    return new Simulation(config, module.protocol, { trace: null }).run(at).view();
+    const simulation = new Simulation(config, module.protocol, { trace: null });
+    const steps = this.commands
+      .filter(({ at }) => at <= untilUs)
+      .map(({ at, command }) => {
+        const { index } = simulation.run(at);
+        simulation.apply(command, at);
+        return { index, at, command };
+      });
+    return { simulation, steps };
   }
 
   count(pattern: Pattern): number {
@@ -123,7 +142,8 @@ export class PictureRun {
     const { scenario, module } = this.runner;
     const { variant } = this;
     const recording = new Recording(buildInteractiveConfig(scenario, module, variant), module.protocol);
-    const hash = encodeLink(createPayload({ scenario, module, variant, recording, index: 0, at: 0 }));
+    const payload = createPayload({ scenario, module, variant, recording, index: 0, at: 0 });
+    const hash = encodeLink(runPayload.parse({ ...payload, steps: this.applyCommands().steps }));
     if (hash === null) throw new Error('The variant is too long for a link.');
     return hash;
   }

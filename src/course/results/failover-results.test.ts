@@ -5,8 +5,7 @@ import { getLessonScenario } from './lesson-results.fixture';
 
 const scenario = getLessonScenario('failover');
 const module = await loadProtocol(scenario.protocol);
-const getCells = (wait: number) =>
-  [...computeFailureTable(scenario, module, { knobs: { wait } })].at(-1)?.cells ?? [];
+const getCells = (wait: number) => computeFailureTable(scenario, module, { knobs: { wait } }).cells;
 
 it('marks the red cells that only repeat the run without a fault as unchanged', () => {
   const red = getCells(0).filter(({ result }) => result.status === 'violated');

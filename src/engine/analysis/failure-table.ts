@@ -13,37 +13,46 @@ interface FailureCell extends JudgedCommands {
   readonly isUnchanged: boolean;
 }
 
-export interface FailureTable {
+interface FailureTable {
   /** The run without an extra fault. */
   readonly baseline: JudgedCommands;
   /** Row by row. */
   readonly cells: readonly FailureCell[];
 }
 
+/** Simulates and judges one cell of the table. */
+export const judgeFailure = (
+  scenario: Scenario,
+  module: ProtocolModule,
+  variant: Variant,
+  node: NodeId,
+  fault: NodeFault,
+  at?: Micros,
+): JudgedCommands => judgeWithRepair(scenario, module, variant, getFaultCommands(scenario, node, fault, at));
+
 /**
- * Simulates the baseline and then one run per cell, and yields the table so far after each. The scenario's own
- * scripted faults happen in all of them. Where harm shows only once the faults end, the cell has the repaired run.
+ * Simulates the baseline and then one run per cell. The scenario's own scripted faults happen in all of them.
+ * Where harm shows only once the faults end, the cell has the repaired run.
  * @param at When each fault starts. Defaults to the scenario's suggested moment.
  * @throws {SimulationError} If the variant is invalid.
  */
-export function* computeFailureTable(
+export function computeFailureTable(
   scenario: Scenario,
   module: ProtocolModule,
   variant: Variant = {},
   at?: Micros,
-): Generator<FailureTable> {
+): FailureTable {
   const baseline = judgeWithRepair(scenario, module, variant, []);
   const cells: FailureCell[] = [];
-  yield { baseline, cells: [] };
   for (const { id: node } of scenario.nodes) {
     for (const fault of NODE_FAULTS) {
-      const judged = judgeWithRepair(scenario, module, variant, getFaultCommands(scenario, node, fault, at));
+      const judged = judgeFailure(scenario, module, variant, node, fault, at);
       const isUnchanged =
         judged.isRepaired === baseline.isRepaired &&
         judged.result.status === baseline.result.status &&
         judged.result.text === baseline.result.text;
       cells.push({ ...judged, node, fault, isUnchanged });
-      yield { baseline, cells: [...cells] };
     }
   }
+  return { baseline, cells };
 }

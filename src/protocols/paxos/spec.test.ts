@@ -39,7 +39,7 @@ it.each<[string, TimedCommand[], string]>([
 });
 
 it('stays safe under every single fault, and stops only if Bob can’t reach a majority in time', () => {
-  const cells = [...computeFailureTable(scenario, module)].at(-1)?.cells ?? [];
+  const cells = computeFailureTable(scenario, module).cells;
   const notOk = cells.filter(({ result }) => result.status !== 'ok');
   expect(notOk.map(({ node, fault, result }) => [node, fault, result.status])).toEqual([
     ['bob', 'partition', 'degraded'],

@@ -12,7 +12,6 @@ export { FIGURE_PARTS, type FigurePart } from './figure-parts';
 export type { FigureProps } from './figure-props';
 export { formatEntryClause } from './format/entries';
 export { formatTime } from './format/time';
-export { LazyFailureTable } from './panels/LazyFailureTable';
 export { StatusIcon } from './panels/StatusIcon';
 export { RunProvider, useStateOfRun } from './run';
 export { Stage } from './stage/Stage';

@@ -4,7 +4,6 @@ import { getLabels } from '#/engine/presentation/labels';
 import type { Layout } from '#/engine/presentation/scenes';
 import type { Action } from '#/engine/scenario/schema/scenario';
 import type { Command, Json, Micros, RunInput } from '#/engine/sim';
-import type { FailureTableOptions } from './compute-failures';
 import { Cursor } from './cursor';
 import { forgetOldEvents } from './forget-old-events';
 import { Playback } from './playback';
@@ -261,9 +260,6 @@ export class Player {
   loadTimestamps = loadOnce(() =>
     import('./run-timestamps').then(({ RunTimestamps }) => new RunTimestamps(this)),
   );
-  /** Computes the failure table for the current knobs, in a worker. */
-  computeFailures = async (options: FailureTableOptions) =>
-    (await import('./compute-failures')).computeFailures(this.options.scenario, this.variant, options);
   loadMetrics = async () => {
     await this.session.metricsLoaded;
     return import('./attach-metrics');

@@ -1,28 +1,13 @@
 /**
  * Every job that runs a protocol. They share one worker bundle, because each bundle contains all protocols.
- * A lesson's failure table starts this worker, so the other jobs import their code on demand.
+ * A page needs few of them, so each job imports its code on demand.
  */
 
 import type { BreakPuzzle } from '#/course/schema/puzzle';
-import type { FailureTable } from '#/engine/analysis/failure-table';
 import type { KnobAnalysisRequest } from '#/engine/analysis/knob-analyzer';
-import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
+import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { JobContext } from './jobs';
-
-/** Computes a failure table, and reports it after each cell. */
-export async function computeFailures(
-  { scenario, variant }: { readonly scenario: Scenario; readonly variant?: Variant },
-  { report, yieldToPage }: JobContext<FailureTable>,
-): Promise<FailureTable> {
-  const { computeFailureTable } = await import('#/engine/analysis/failure-table');
-  let table: FailureTable | undefined;
-  for (table of computeFailureTable(scenario, await loadProtocol(scenario.protocol), variant)) {
-    report(table);
-    await yieldToPage?.();
-  }
-  return table as FailureTable;
-}
 
 /** A search on the page itself must be short, because taps wait for it. */
 const MAX_MAIN_THREAD_STATES = 1_000;

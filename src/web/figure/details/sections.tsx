@@ -9,7 +9,6 @@ import { layOutSettings } from '../controls/settings-layout';
 import type { FigurePart } from '../figure-parts';
 import { formatNode } from '../format/names';
 import { Inspector } from '../panels/inspector/Inspector';
-import { LazyFailureTable } from '../panels/LazyFailureTable';
 import { LogPanel } from '../panels/LogPanel';
 import { type Run, useRun, useView } from '../run';
 import { Timeline } from '../timeline/Timeline';
@@ -112,10 +111,9 @@ function getStateSection(
 
 /** Returns the sections that have something to show. */
 export function getSections(run: Run, options: SectionOptions): readonly Section[] {
-  const { details, isPartVisible, locked, isLab, revealStage } = options;
+  const { details, isPartVisible, locked, isLab } = options;
   const { overflow } = layOutSettings(run.scenario, isLab);
   // The table is about the scripted run, and a fault in a steady run ends its script.
-  const hasFailures = isPartVisible('faults') && !locked && !run.isEndless;
   const hasSettings = isPartVisible('knobs') && !locked && overflow.length > 0;
   const sections: readonly (Section | false)[] = [
     getTimelineSection(run, options),
@@ -143,7 +141,6 @@ export function getSections(run: Run, options: SectionOptions): readonly Section
         </>
       ),
     },
-    hasFailures && { id: 'failures', label: 'Failures', content: <LazyFailureTable onPlay={revealStage} /> },
     hasSettings && { id: 'settings', label: 'More settings', content: <KnobPanel knobs={overflow} /> },
   ];
   return sections.filter((section) => section !== false);

@@ -118,13 +118,6 @@ const docs: ComponentDocs = {
     props: { name: 'An export of the lesson’s `pictures.ts`.' },
     example: '<Picture name="saveFirst" />',
   },
-  FailureTable: {
-    description:
-      'The failure table of the lesson’s scenario, with its switches: what happens when each node crashes, restarts, is partitioned or is delayed. Each cell is a run that plays in a figure below the table.',
-    reads: ['scenario'],
-    props: {},
-    example: '<FailureTable />',
-  },
   Checklist: {
     description:
       'Six questions about each remote call in the learner’s own system, with a first step for every “no”. It is saved with their progress, and can be copied or printed.',

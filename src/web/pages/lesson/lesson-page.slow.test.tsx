@@ -8,10 +8,8 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
 import { getProgressStore } from '#/web/progress/use-progress';
 import { loadAnswerKey } from './AnswerKey';
-import { LessonProvider, useLesson } from './LessonContext';
-import { InlineFigure } from './lesson-figure/InlineFigure';
+import { LessonProvider } from './LessonContext';
 import { mdxComponents } from './mdx-components';
-import { usePlayer } from './players/use-player';
 import { prepareLesson } from './prepare-lesson';
 import { listLessonPuzzles } from './quiz/list-lesson-puzzles';
 
@@ -104,27 +102,6 @@ describe('lesson page', () => {
     });
     await act(() => getProgressStore().ready);
     expect(onRecoverableError).not.toHaveBeenCalled();
-  });
-});
-
-describe('figures', () => {
-  function ArticleFigure() {
-    const {
-      data: { scenario },
-      module,
-    } = useLesson();
-    return <InlineFigure player={usePlayer({ scenario, module })} label="Second" />;
-  }
-  const renderFigures = () => render(<ArticleFigure key="second" />);
-
-  it.each([
-    ['they come near the window', () => scrollThroughPage()],
-    ['the page is printed', () => act(() => void dispatchEvent(new Event('beforeprint')))],
-  ])('mounts the figures in the article only when %s', async (_, trigger) => {
-    await renderFigures();
-    expect(queryAll('figure')).toHaveLength(0);
-    trigger();
-    expect(queryAll('figure')).toHaveLength(1);
   });
 });
 

@@ -1,20 +1,26 @@
-/** A table of designs against promises, with a tick or a cross in each cell. */
+/** A table of designs against promises, or of nodes against faults, with a status in each cell. */
 
 import { type ReactNode, useId } from 'react';
-import type { CellStatus } from '#/course/pictures/grid';
+import type { Status } from '#/engine/results/result';
 import { getStatusTone, toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { StatusMark } from '../primitives/StatusMark';
 import styles from './GridTable.module.css';
 
-const WORDS: Readonly<Record<CellStatus, string>> = { ok: 'Kept', violated: 'Broken', untested: 'Untested' };
+const WORDS: Readonly<Record<Status, string>> = {
+  ok: 'Kept',
+  degraded: 'Degraded',
+  violated: 'Broken',
+  running: 'Running',
+  untested: 'Untested',
+};
 
 interface Row {
   readonly label: string;
   /** A second line under the label. */
   readonly note?: string;
   /** Null while a cell is being computed. */
-  readonly cells: readonly (CellStatus | null)[];
+  readonly cells: readonly (Status | null)[];
   /** Follows the cells. All rows have one, or none. */
   readonly action?: ReactNode;
 }

@@ -4,16 +4,8 @@ import { clientLazy } from '#/web/figure';
 import styles from './lazy-components.module.css';
 
 const lazyChecklist = clientLazy<object>(() => import('../checklist/Checklist').then((m) => m.Checklist));
-const lazyFailureTable = clientLazy<object>(() =>
-  import('./LessonFailureTable').then((m) => m.LessonFailureTable),
-);
 
 export function Checklist() {
   const Component = lazyChecklist.useComponent();
-  return Component ? <Component /> : <div className={styles.placeholder} />;
-}
-
-export function FailureTable() {
-  const Component = lazyFailureTable.useComponent();
   return Component ? <Component /> : <div className={styles.placeholder} />;
 }
