@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/analysis/explore';
 import { fuzzScenario } from '#/engine/analysis/fuzz';
-import { findShortestViolation } from '#/engine/analysis/shortest-violation';
+import { findShortestViolation } from '#/engine/analysis/shortest-violation.fixture';
 import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';

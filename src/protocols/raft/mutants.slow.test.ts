@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { type FuzzScenarioOptions, type FuzzScenarioResult, fuzzScenario } from '#/engine/analysis/fuzz';
-import { findShortestViolation } from '#/engine/analysis/shortest-violation';
+import { findShortestViolation } from '#/engine/analysis/shortest-violation.fixture';
 import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { getPropertyNames } from '#/engine/results/judge-run';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
