@@ -35,5 +35,7 @@ export function createLabLink(
   }
   const untilUs = setup.scenario.runLength === 'fixed' ? setup.scenario.stop.atUs : undefined;
   const at = Math.round(atUs);
-  return encodeLink(createPayload({ scenario, module, variant, untilUs, recording, index: recording.indexAt(at), at }));
+  return encodeLink(
+    createPayload({ scenario, module, variant, untilUs, recording, index: recording.indexAt(at), at }),
+  );
 }

@@ -30,7 +30,11 @@ function formatLabel(command: Command, context: FormatContext): string {
 }
 
 /** Returns the servers that some cuts separate from the largest group. Clients pass no messages on. */
-function findSeparated({ scenario }: LiveSystem, { clientRole }: ProtocolModule, cuts: readonly Cut[]): NodeId[] {
+function findSeparated(
+  { scenario }: LiveSystem,
+  { clientRole }: ProtocolModule,
+  cuts: readonly Cut[],
+): NodeId[] {
   const servers = scenario.nodes.filter(({ role, host }) => role !== clientRole && !host).map(({ id }) => id);
   const sides = new Map(servers.map((id) => [id, [id]]));
   for (const { between } of scenario.links) {
@@ -67,9 +71,12 @@ function mergeCuts(system: LiveSystem, module: ProtocolModule, bars: readonly Fa
 
 /** Leaves out the learner's faults and what they cause. Their repairs stay, because one may end a scripted fault. */
 function omitOwnFaults(trace: readonly Entry[], { commands }: RunSetup): Entry[] {
-  const isFault = (command: Command) => getEndCommand(command) || command.verb === 'drop' || command.verb === 'rule';
+  const isFault = (command: Command) =>
+    getEndCommand(command) || command.verb === 'drop' || command.verb === 'rule';
   const own = new Set(commands.map(({ command }) => command).filter(isFault));
-  const ids = new Set(trace.filter((entry) => entry.type === 'command' && own.has(entry.command)).map(({ id }) => id));
+  const ids = new Set(
+    trace.filter((entry) => entry.type === 'command' && own.has(entry.command)).map(({ id }) => id),
+  );
   return trace.filter(({ id, cause }) => !ids.has(id) && !ids.has(cause));
 }
 
@@ -88,9 +95,17 @@ export function listLabBars(
       // A command on a message stays with that message.
       const editing = 'message' in move.command ? 'none' : 'whole';
       const label = capitalize(formatLabel(move.command, context));
-      return { label, span: getSpan(system, moves, move), editing: isInstant(move) ? editing : 'ends', moves: [move] };
+      return {
+        label,
+        span: getSpan(system, moves, move),
+        editing: isInstant(move) ? editing : 'ends',
+        moves: [move],
+      };
     });
-  const own = [...mergeCuts(system, module, listMoveBars(system, module, moves, setup.commands)), ...commandBars];
+  const own = [
+    ...mergeCuts(system, module, listMoveBars(system, module, moves, setup.commands)),
+    ...commandBars,
+  ];
   return [
     ...listScriptedBars(system.scenario, module, omitOwnFaults(trace, setup)),
     ...sort(own, (bar) => moves.indexOf(bar.moves[0] as LiveMove)),

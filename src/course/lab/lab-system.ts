@@ -65,15 +65,20 @@ export function createLabSystem(scenario: Scenario, module: ProtocolModule, link
   const knobs = listKnobs(scenario, link);
   const extra = createExtraKnobs(scenario, module, variant);
   const lab: LabRules = {
-    latestEdgeUs: Math.max(scenario.stop.atUs, lastStepUs) + settleUs * MAX_EXTENSIONS[isStream ? 'stream' : 'usual'],
+    latestEdgeUs:
+      Math.max(scenario.stop.atUs, lastStepUs) + settleUs * MAX_EXTENSIONS[isStream ? 'stream' : 'usual'],
     isContinuous: cluster !== null,
     isValidCommand(command) {
       const { data } = commandSchema.safeParse(command);
-      return data !== undefined && (data.verb !== 'invoke' || module.labels.operationNames.includes(data.op.f));
+      return (
+        data !== undefined && (data.verb !== 'invoke' || module.labels.operationNames.includes(data.op.f))
+      );
     },
     isValidSetting(id, value) {
       if (id === SEED_SETTING) return seedSchema.safeParse(value).success;
-      return [...knobs, ...extra.knobs].some((knob) => knob.id === id && validateKnobValue(knob, value) === null);
+      return [...knobs, ...extra.knobs].some(
+        (knob) => knob.id === id && validateKnobValue(knob, value) === null,
+      );
     },
     getVariant: ({ [SEED_SETTING]: seed, ...values }) =>
       extra.toBaseVariant({

@@ -1,8 +1,8 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import { createExtraKnobs } from '#/engine/scenario/extra-knobs';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
-import { LINK_VERSION } from '#/engine/share-links/constants';
 import { encodeLink } from '#/engine/share-links/codec';
+import { LINK_VERSION } from '#/engine/share-links/constants';
 import { type RunInput, SimulationError } from '#/engine/sim';
 import { createLabLink } from './create-lab-link';
 
@@ -25,5 +25,14 @@ export function linkSavedRun(
   }
   const unknown = '00000000';
   const cursor = { index: 0, at: 0 };
-  return encodeLink({ v: LINK_VERSION, engine: 1, scenario: scenario.name, hash: unknown, digest: unknown, variant, steps: [...steps], cursor });
+  return encodeLink({
+    v: LINK_VERSION,
+    engine: 1,
+    scenario: scenario.name,
+    hash: unknown,
+    digest: unknown,
+    variant,
+    steps: [...steps],
+    cursor,
+  });
 }

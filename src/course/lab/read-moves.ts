@@ -13,7 +13,8 @@ const isReverse = (a: LinkRef, b: LinkRef) => a.from === b.to && a.to === b.from
 /** Returns one command for each link that a cut, a repair, a delay or a loss acts on. */
 function splitByLink(command: Command): Command[] {
   if (!('links' in command)) return [command];
-  if (command.verb === 'rule' && !['delayUs', 'loss'].includes(Object.keys(command.rules).join())) return [command];
+  if (command.verb === 'rule' && !['delayUs', 'loss'].includes(Object.keys(command.rules).join()))
+    return [command];
   const { links } = command;
   return links
     .filter((link, i) => !links.slice(0, i).some((earlier) => isReverse(link, earlier)))
@@ -28,9 +29,11 @@ function toFault(scenario: Scenario, command: Command): CommandFault {
   if (!forth || !back) return { type: 'command', command };
   const ends = { a: forth.from, b: forth.to };
   if (command.verb === 'cut') return { type: 'cut', ...ends };
-  const { loss, delayUs = 0 } = command.verb === 'rule' && Object.keys(command.rules).length === 1 ? command.rules : {};
+  const { loss, delayUs = 0 } =
+    command.verb === 'rule' && Object.keys(command.rules).length === 1 ? command.rules : {};
   if (loss === LINK_LOSS) return { type: 'lose', ...ends };
-  const isPull = delayUs > 0 && delayUs % 1000 === 0 && delayUs <= MAX_DELAY_FACTOR * getFaultDefaults(scenario).delayUs;
+  const isPull =
+    delayUs > 0 && delayUs % 1000 === 0 && delayUs <= MAX_DELAY_FACTOR * getFaultDefaults(scenario).delayUs;
   return isPull ? { type: 'delay', ...ends, delayUs } : { type: 'command', command };
 }
 
@@ -60,7 +63,9 @@ export function readMoves(scenario: Scenario, commands: readonly TimedCommand[])
     }
     const parts = splitByLink(whole);
     const open = faults.filter(({ span }) => span.toUs === null);
-    const isPlain = parts.every((part) => isInstant(toFault(scenario, part)) && !open.some((one) => endsFault(part, one)));
+    const isPlain = parts.every(
+      (part) => isInstant(toFault(scenario, part)) && !open.some((one) => endsFault(part, one)),
+    );
     for (const command of isPlain ? [whole] : parts) {
       const fault: CommandFault = isPlain ? { type: 'command', command } : toFault(scenario, command);
       const previous = faults.findLast((other) => getTargetKey(other) === getTargetKey(fault));

@@ -2,9 +2,10 @@
 
 import type { Labels } from '#/engine/contracts';
 import { formatNode, getLabels } from '#/engine/presentation/labels';
-import { type Entry, type EntryOf, type Observation } from '#/engine/sim';
+import { readSpans } from '#/engine/presentation/read-trace';
+import type { Entry, EntryOf, Observation } from '#/engine/sim';
 import { formatValue } from '#/engine/text';
-import { type DiagramSource, type LaneBar, type LaneDiagram, type LaneMark, readLaneDiagram } from './lane-diagram';
+import { type DiagramSource, type LaneDiagram, type LaneMark, readLaneDiagram } from './lane-diagram';
 
 /** More arrows than this have no labels, which would cover them. */
 const MAX_LABELLED_ARROWS = 30;
@@ -20,23 +21,19 @@ function formatObservation(observation: Observation): string {
   return isShort ? `gets ${formatValue(value)}` : 'done';
 }
 
-function markAnswer(labels: Labels, { at, request, observation }: EntryOf<'completed'>, lane: number): LaneMark {
+function markAnswer(
+  labels: Labels,
+  { at, request, observation }: EntryOf<'completed'>,
+  lane: number,
+): LaneMark {
   // Without a value, a protocol's label says what was asked for.
   const own = request && observation.as === 'value' ? labels.lanes.call?.(request, observation) : null;
-  return { lane, at, label: own ?? formatObservation(observation), tone: observation.as === 'value' ? 'plain' : 'waiting' };
-}
-
-function readLeaderships(labels: Labels, trace: readonly Entry[], getLane: (entry: Entry) => number): LaneBar[] {
-  const bars: (LaneBar & { to: number })[] = [];
-  for (const entry of trace) {
-    const label = entry.type === 'persisted' ? labels.lanes.formatLeadership?.(entry) : undefined;
-    if (label === undefined && entry.type !== 'crashed') continue;
-    const lane = getLane(entry);
-    const open = bars.findLast((bar) => bar.lane === lane && bar.to === Infinity);
-    if (open) open.to = entry.at;
-    if (label) bars.push({ lane, from: entry.at, to: Infinity, label, tone: 'stored' });
-  }
-  return bars;
+  return {
+    lane,
+    at,
+    label: own ?? formatObservation(observation),
+    tone: observation.as === 'value' ? 'plain' : 'waiting',
+  };
 }
 
 /** Gives each machine a lane, with every message that isn't routine, each answer to a call, and who leads. */
@@ -53,10 +50,19 @@ export function readDefaultDiagram(source: DiagramSource): LaneDiagram {
   const arrow = { on: { type: 'sent' }, label: count > MAX_LABELLED_ARROWS ? '' : undefined } as const;
   const lanes = Object.fromEntries(machines.map((id) => [id, formatNode(scenario, id)]));
   const spec = { lanes, untilUs: 0, arrows: count > MAX_ARROWS ? [] : [arrow], bars: [], marks: [] };
-  const answers = trace.filter((entry) => entry.type === 'completed');
+  const answers = trace.filter((entry): entry is EntryOf<'completed'> => entry.type === 'completed');
   return {
     ...readLaneDiagram(spec, { ...source, trace }),
-    bars: readLeaderships(labels, trace, getLane),
-    marks: answers.length > MAX_MARKS ? [] : answers.map((entry) => markAnswer(labels, entry, getLane(entry))),
+    bars: readSpans(labels, trace)
+      .filter(({ kind }) => kind === 'leader')
+      .map(({ start, endAt, text, tone }) => ({
+        lane: getLane(start),
+        from: start.at,
+        to: endAt,
+        label: text,
+        tone,
+      })),
+    marks:
+      answers.length > MAX_MARKS ? [] : answers.map((entry) => markAnswer(labels, entry, getLane(entry))),
   };
 }

@@ -45,7 +45,10 @@ export const hasFixedDuration = ({ faultDurationUs, canResizeFaults }: LiveSyste
 /** Returns the span of a new fault that begins at `fromUs`. */
 export function getSpanFrom(system: LiveSystem, fault: Fault, fromUs: Micros): Span {
   if (isInstant(fault)) return { fromUs, toUs: fromUs };
-  return { fromUs, toUs: system.faultDurationUs && canEnd(system, fault) ? fromUs + system.faultDurationUs : null };
+  return {
+    fromUs,
+    toUs: system.faultDurationUs && canEnd(system, fault) ? fromUs + system.faultDurationUs : null,
+  };
 }
 
 const getDefaultStartUs = (system: LiveSystem, moves: readonly LiveMove[]): Micros =>

@@ -1,8 +1,8 @@
 /** The systems and runs that a lesson's puzzles put on the stage, for the oracles and the sweep of single faults. */
 
-import type { RunSetup } from '#/engine/runs/record-run';
 import { range } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
+import type { RunSetup } from '#/engine/runs/record-run';
 import { canonicalJson } from '#/engine/sim';
 import { SANDBOX_ID } from '../heading-id';
 import { loadCoursePuzzles } from '../puzzles/course-puzzles.fixture';

@@ -39,7 +39,8 @@ export function recordRun(
   const maxEvents = eventCount ?? MAX_RECORDED_EVENTS;
   try {
     for (const input of commands) {
-      const index = 'index' in input ? input.index : recording.advance(input.at, maxEvents - recording.frontier());
+      const index =
+        'index' in input ? input.index : recording.advance(input.at, maxEvents - recording.frontier());
       if (index >= maxEvents) break;
       recording.replayInput({ index, at: input.at, command: input.command });
     }

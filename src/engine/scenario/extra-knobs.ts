@@ -109,7 +109,12 @@ function createParamKnobs(scenario: Scenario, module: ProtocolModule): readonly 
       label,
       default: Number(value) / scale,
       bind: { param, ...(isMicros ? { scale: 1000 } : {}) },
-      kind: { unit: isMicros ? 'ms' : '', min, max: Math.max(isMicros ? 2000 : 100, Math.ceil((2 * Number(value)) / scale)), step: 1 },
+      kind: {
+        unit: isMicros ? 'ms' : '',
+        min,
+        max: Math.max(isMicros ? 2000 : 100, Math.ceil((2 * Number(value)) / scale)),
+        step: 1,
+      },
     };
   });
 }

@@ -1,6 +1,5 @@
 /** Translates knob values to simulator settings and commands, and back. */
 
-import { formatNumber } from '#/engine/text';
 import {
   type Command,
   type Latency,
@@ -11,6 +10,7 @@ import {
   SimulationError,
   type View,
 } from '#/engine/sim';
+import { formatNumber } from '#/engine/text';
 import type { Knob } from './schema/scenario';
 
 export type Scalar = string | number | boolean;

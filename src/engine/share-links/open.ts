@@ -3,8 +3,8 @@
  * closest run that still works.
  */
 
-import { MAX_RECORDED_EVENTS } from '#/engine/runs/record-run';
 import type { ProtocolModule } from '#/engine/contracts';
+import { MAX_RECORDED_EVENTS } from '#/engine/runs/record-run';
 import { assertKnownOperations } from '#/engine/scenario/build-config';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig, getTimeLimit, withTimeLimit } from '#/engine/scenario/time-limit';
@@ -90,7 +90,10 @@ export function getLinkedScenario(
   scenario: Scenario,
   { untilUs, steps, cursor }: Pick<RunPayload, 'untilUs' | 'steps' | 'cursor'>,
 ): Scenario {
-  return withTimeLimit(scenario, untilUs ?? (cursor.at > getTimeLimit(scenario, steps) ? cursor.at : undefined));
+  return withTimeLimit(
+    scenario,
+    untilUs ?? (cursor.at > getTimeLimit(scenario, steps) ? cursor.at : undefined),
+  );
 }
 
 type ReplayResult =

@@ -62,7 +62,15 @@ export interface RunPosition {
  * Serializes a recording at a cursor.
  * @throws If the steps are model-checker choices instead of commands.
  */
-export function createPayload({ scenario, module, variant, untilUs, recording, index, at }: RunPosition): RunPayload {
+export function createPayload({
+  scenario,
+  module,
+  variant,
+  untilUs,
+  recording,
+  index,
+  at,
+}: RunPosition): RunPayload {
   return runPayload.parse({
     v: LINK_VERSION,
     engine: ENGINE_VERSION,

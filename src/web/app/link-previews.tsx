@@ -9,12 +9,12 @@ import type { Brief } from '#/course/schema/puzzle';
 import { createStage } from '#/web/cards/create-stage';
 import { drawDesign } from '#/web/cards/draw-design';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
-import { RunProvider } from '#/web/stage/run';
-import { StillStage } from '#/web/stage/Stage';
-import stageStyles from '#/web/stage/Stage.module.css';
 import type { Player } from '#/web/player';
 import { createStartPlayer } from '#/web/puzzle/create-start-player';
 import type { Route } from '#/web/router';
+import { RunProvider } from '#/web/stage/run';
+import { StillStage } from '#/web/stage/Stage';
+import stageStyles from '#/web/stage/Stage.module.css';
 
 export interface LinkPreview {
   /** A PNG file of 1200 × 630 pixels, relative to the base. */

@@ -23,7 +23,11 @@ function isRoutine({ module, recording }: Player, entry: Entry): boolean {
 function listLatest(player: Player, count: number, showsAll: boolean): Entry[] {
   const { trace, entryCounts } = player.recording;
   const entries: Entry[] = [];
-  for (let i = (entryCounts.at(player.store.getState().index) ?? 0) - 1; i >= 0 && entries.length < count; i--) {
+  for (
+    let i = (entryCounts.at(player.store.getState().index) ?? 0) - 1;
+    i >= 0 && entries.length < count;
+    i--
+  ) {
     const entry = trace[i] as Entry;
     if (showsAll || (isNotable(entry) && !isRoutine(player, entry))) entries.push(entry);
   }
@@ -46,8 +50,14 @@ export function EventList({ onSeek }: { onSeek: (atUs: Micros) => void }) {
         <ol>
           {entries.slice(0, count).map((entry) => (
             <li key={entry.id}>
-              <button type="button" className={styles.line} data-type={entry.type} onClick={() => onSeek(entry.at)}>
-                <span className={styles.time}>{formatTime(entry.at - tryStartUs)}</span> <span>{formatEntry(entry, player)}</span>
+              <button
+                type="button"
+                className={styles.line}
+                data-type={entry.type}
+                onClick={() => onSeek(entry.at)}
+              >
+                <span className={styles.time}>{formatTime(entry.at - tryStartUs)}</span>{' '}
+                <span>{formatEntry(entry, player)}</span>
               </button>
             </li>
           ))}

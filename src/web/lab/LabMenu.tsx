@@ -5,7 +5,16 @@ import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { useShare } from '#/web/puzzle/ShareButton';
 import { useCopyEmbedCode } from '#/web/puzzle/use-copy-embed-code';
 import type { LiveRun } from '#/web/puzzle/use-live-run';
-import { Button, describeDownload, downloadText, IconButton, Menu, type MenuEntry, MoreIcon, useToast } from '#/web/ui';
+import {
+  Button,
+  describeDownload,
+  downloadText,
+  IconButton,
+  Menu,
+  type MenuEntry,
+  MoreIcon,
+  useToast,
+} from '#/web/ui';
 import { type ExportFormat, exportRun } from './export-run';
 
 const SPEEDS = { 'Very slow': 0.25, Slow: 0.5, Normal: 1, Fast: 2, 'Very fast': 5 };
@@ -19,7 +28,13 @@ interface LabMenuProps {
   onSpeedChange: (speed: number) => void;
 }
 
-export function LabMenu({ run: { player, setup, heldUs }, scenario, getUrl, speed, onSpeedChange }: LabMenuProps) {
+export function LabMenu({
+  run: { player, setup, heldUs },
+  scenario,
+  getUrl,
+  speed,
+  onSpeedChange,
+}: LabMenuProps) {
   const toast = useToast();
   const share = useShare();
   const copyEmbedCode = useCopyEmbedCode();
@@ -54,7 +69,9 @@ export function LabMenu({ run: { player, setup, heldUs }, scenario, getUrl, spee
       onSelect: () => sendLink(`/embed/${scenario.name}/`, (url) => copyEmbedCode(url, scenario.title)),
     },
     { id: 'mermaid', label: 'Export a Mermaid diagram', onSelect: () => download('mermaid') },
-    ...(player.module.history ? [{ id: 'history', label: 'Export the history as JSON', onSelect: () => download('history') }] : []),
+    ...(player.module.history
+      ? [{ id: 'history', label: 'Export the history as JSON', onSelect: () => download('history') }]
+      : []),
   ];
   return (
     <>

@@ -9,7 +9,13 @@ import { type DisplayStatus, formatReason, getDisplayStatus } from '#/engine/res
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { LiveTimeline } from '#/web/puzzle/LiveTimeline';
 import type { Opening } from '#/web/puzzle/live-machine';
-import { describeActivity, handleLiveKey, LiveControls, LiveStage, UndoButtons } from '#/web/puzzle/live-parts';
+import {
+  describeActivity,
+  handleLiveKey,
+  LiveControls,
+  LiveStage,
+  UndoButtons,
+} from '#/web/puzzle/live-parts';
 import { PuzzleFrame, type ResultLine, StageBox } from '#/web/puzzle/PuzzleFrame';
 import { PlayButton, SkipButton, StepButton } from '#/web/puzzle/playback';
 import { type LiveRun, useLiveRun } from '#/web/puzzle/use-live-run';
@@ -51,7 +57,11 @@ export interface LabPanelProps {
 function describeResult(run: LiveRun): ResultLine {
   const { error } = run.player;
   if (error !== null)
-    return { verdict: '', headline: 'This run stops early', text: `${error} Undo your last change, or press Reset.` };
+    return {
+      verdict: '',
+      headline: 'This run stops early',
+      text: `${error} Undo your last change, or press Reset.`,
+    };
   const result = run.player.finalResult();
   return {
     ...VERDICTS[getDisplayStatus(result)],
@@ -72,13 +82,26 @@ function LabTimeline({ run, system, shows }: PartProps) {
   const hasLanes = !system.chart && shows('timeline');
   const diagram = useMemo(() => {
     if (!hasLanes || !ending) return undefined;
-    return readDefaultDiagram({ ...ending.finished, scenario: player.scenario, module: player.module, judge: ending.judge });
+    return readDefaultDiagram({
+      ...ending.finished,
+      scenario: player.scenario,
+      module: player.module,
+      judge: ending.judge,
+    });
   }, [hasLanes, ending, player]);
   const faults = useMemo(
     () => listLabBars(system, player.module, committedMoves, setup, player.recording.trace),
     [system, player, committedMoves, setup],
   );
-  return <LiveTimeline run={run} diagram={diagram} faults={faults} isSlim={!shows('charts')} isReadOnly={!shows('faults')} />;
+  return (
+    <LiveTimeline
+      run={run}
+      diagram={diagram}
+      faults={faults}
+      isSlim={!shows('charts')}
+      isReadOnly={!shows('faults')}
+    />
+  );
 }
 
 function LabTabs({ run, system, shows }: PartProps) {
@@ -93,7 +116,11 @@ function LabTabs({ run, system, shows }: PartProps) {
   );
   const tabs = [
     (shows('faults') || shows('controls')) && { value: 'faults', label: 'Faults', content: faults },
-    shows('knobs') && { value: 'settings', label: 'Settings', content: <Settings run={run} system={system} /> },
+    shows('knobs') && {
+      value: 'settings',
+      label: 'Settings',
+      content: <Settings run={run} system={system} />,
+    },
     shows('log') && { value: 'events', label: 'Events', content: <EventList onSeek={run.seek} /> },
     shows('inspector') && { value: 'state', label: 'State', content: <NodeState /> },
   ].filter((tab) => tab !== false);
@@ -101,7 +128,14 @@ function LabTabs({ run, system, shows }: PartProps) {
   if (!tab) return null;
   return (
     <>
-      <Tabs id={id} label="Controls" tabs={tabs} value={tab.value} onChange={setChoice} className={styles.tabs} />
+      <Tabs
+        id={id}
+        label="Controls"
+        tabs={tabs}
+        value={tab.value}
+        onChange={setChoice}
+        className={styles.tabs}
+      />
       <div key={tab.value} {...getPanelProps(id, tab.value, tab.value)} className={styles.tabPanel}>
         {tab.content}
       </div>
@@ -129,7 +163,12 @@ export function LabPanel(props: LabPanelProps) {
     <RunProvider value={player}>
       <div className={cx(styles.lab, player.scene.size && styles.compact)} data-part="lab">
         <PuzzleFrame
-          panel={{ loaded: { puzzle }, saved: { best: null }, renderTitle: () => null, getShareUrl: () => getUrl('/lab/') }}
+          panel={{
+            loaded: { puzzle },
+            saved: { best: null },
+            renderTitle: () => null,
+            getShareUrl: () => getUrl('/lab/'),
+          }}
           hasStarted
           stage={stage}
           timeline={shows('playback') && <LabTimeline run={run} system={system} shows={shows} />}
@@ -148,7 +187,9 @@ export function LabPanel(props: LabPanelProps) {
               {canEdit && <UndoButtons run={run} />}
             </>
           }
-          actions={<LabMenu run={run} scenario={scenario} getUrl={getUrl} speed={speed} onSpeedChange={setSpeed} />}
+          actions={
+            <LabMenu run={run} scenario={scenario} getUrl={getUrl} speed={speed} onSpeedChange={setSpeed} />
+          }
           onKeyDown={(event) => canEdit && handleLiveKey(event, run)}
         />
       </div>

@@ -1,14 +1,13 @@
 import { type ReactNode, useState } from 'react';
-import { getClockReadings, type NodeView, type View } from '#/engine/sim';
-import { type Column, Select, Table } from '#/web/ui';
-import { summarizeValue } from './format-names';
-import { formatSkew } from './format-names';
-import { formatTime } from '#/engine/text';
 import { formatNode } from '#/engine/presentation/labels';
-import { usePosition } from '#/web/stage/use-position';
+import { getClockReadings, type NodeView, type View } from '#/engine/sim';
+import { formatTime } from '#/engine/text';
 import { useRun, useRunState } from '#/web/stage/run';
+import { usePosition } from '#/web/stage/use-position';
+import { type Column, Select, Table } from '#/web/ui';
 import { formatClock, isClockSkewed } from './clock-readings';
 import { formatLog } from './format-log';
+import { formatSkew, summarizeValue } from './format-names';
 import styles from './NodeState.module.css';
 
 interface Field {
@@ -139,7 +138,10 @@ export function NodeState() {
   const view = run.view();
   const [id, setId] = useState<string>();
   const node = view.nodes.find((other) => other.id === id) ?? (view.nodes[0] as NodeView);
-  const options = view.nodes.map((other) => ({ value: other.id as string, label: formatNode(run.scenario, other.id) }));
+  const options = view.nodes.map((other) => ({
+    value: other.id as string,
+    label: formatNode(run.scenario, other.id),
+  }));
   return (
     <div className={styles.inspector}>
       <Select label="State of" value={node.id as string} options={options} onChange={setId} />

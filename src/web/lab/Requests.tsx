@@ -65,7 +65,9 @@ export function Requests({ run }: { run: LiveRun }) {
   const { name, actions } = run.system.scenario;
   const cluster = findCluster(name);
   if (cluster) return <RequestForm run={run} cluster={cluster} />;
-  const offered = actions.filter(({ command }) => command && ['invoke', 'set', 'clock'].includes(command.verb));
+  const offered = actions.filter(
+    ({ command }) => command && ['invoke', 'set', 'clock'].includes(command.verb),
+  );
   if (offered.length === 0) return null;
   return (
     <div className={styles.requests}>

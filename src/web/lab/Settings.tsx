@@ -23,7 +23,8 @@ function bindSetting(run: LiveRun, { id, default: initial }: Pick<Knob, 'id' | '
   const withValue = (value: Scalar) =>
     (value === initial ? removeMoves : addMoves)(run.committedMoves, [{ type: 'setting', id, value }]);
   return {
-    value: run.moves.filter((move) => move.type === 'setting').find((move) => move.id === id)?.value ?? initial,
+    value:
+      run.moves.filter((move) => move.type === 'setting').find((move) => move.id === id)?.value ?? initial,
     preview: (value: Scalar) => run.preview(withValue(value)),
     commit: (value: Scalar) => run.release(withValue(value)),
   };
@@ -33,9 +34,14 @@ function KnobField({ run, system, knob }: SettingsProps & { knob: Knob }) {
   const { kind, label, help, only } = knob;
   const { value, preview, commit } = bindSetting(run, knob);
   const condition = system.knobs.find(({ id }) => id === only?.knob);
-  const common = { label, hint: help, disabled: condition && bindSetting(run, condition).value !== only?.is };
+  const common = {
+    label,
+    hint: help,
+    disabled: condition !== undefined && bindSetting(run, condition).value !== only?.is,
+  };
   if (kind === 'switch') return <Switch {...common} checked={value === true} onChange={commit} />;
-  if (Array.isArray(kind)) return <Select {...common} value={String(value)} options={kind} onChange={commit} />;
+  if (Array.isArray(kind))
+    return <Select {...common} value={String(value)} options={kind} onChange={commit} />;
   const { unit, ...range } = kind;
   return (
     <Slider
@@ -62,12 +68,19 @@ const KnobFields = ({ knobs, ...props }: SettingsProps & { knobs: readonly Knob[
 function LinkFields(props: SettingsProps) {
   const { scenario, extraKnobs } = props.system;
   const getName = ({ bind }: Knob) =>
-    ('links' in bind ? bind.links : []).map(({ from, to }) => `${formatNode(scenario, from)} to ${formatNode(scenario, to)}`).join();
+    ('links' in bind ? bind.links : [])
+      .map(({ from, to }) => `${formatNode(scenario, from)} to ${formatNode(scenario, to)}`)
+      .join();
   const directions = groups(extraKnobs, getName).filter(([name]) => name !== '');
   const [index, setIndex] = useState('0');
   return (
     <div className={styles.fields}>
-      <Select label="Link" value={index} options={directions.map(([label], i) => ({ value: String(i), label }))} onChange={setIndex} />
+      <Select
+        label="Link"
+        value={index}
+        options={directions.map(([label], i) => ({ value: String(i), label }))}
+        onChange={setIndex}
+      />
       <KnobFields {...props} knobs={directions[Number(index)]?.[1] ?? []} />
     </div>
   );
@@ -99,7 +112,13 @@ export function Settings(props: SettingsProps) {
   return (
     <>
       <KnobFields {...props} knobs={knobs} />
-      <NumberField label="Random seed" value={Number(seed.value)} min={0} max={MAX_SEED} onCommit={(value) => seed.commit(Math.round(value))} />
+      <NumberField
+        label="Random seed"
+        value={Number(seed.value)}
+        min={0}
+        max={MAX_SEED}
+        onCommit={(value) => seed.commit(Math.round(value))}
+      />
       <div>
         <Disclosure summary="Single links">
           <LinkFields {...props} />

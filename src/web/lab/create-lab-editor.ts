@@ -19,9 +19,15 @@ import { findCrashPoints } from './find-crash-points';
 const SLOW_FACTOR = 4;
 
 /** Adds a command at a time. One that meets another instant command follows it by a microsecond, to keep their order. */
-export function addCommand(system: LiveSystem, moves: readonly LiveMove[], { at, command }: TimedCommand): readonly LiveMove[] {
+export function addCommand(
+  system: LiveSystem,
+  moves: readonly LiveMove[],
+  { at, command }: TimedCommand,
+): readonly LiveMove[] {
   const fault = { type: 'command', command } as const;
-  const isTaken = moves.some((move) => move.type === 'command' && isInstant(move) && getSpan(system, moves, move).fromUs === at);
+  const isTaken = moves.some(
+    (move) => move.type === 'command' && isInstant(move) && getSpan(system, moves, move).fromUs === at,
+  );
   if (isTaken) return addCommand(system, moves, { at: at + 1, command });
   return placeFaults(system, moves, [fault], getSpanFrom(system, fault, at));
 }
@@ -61,7 +67,8 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
   /** Each takes the place of the puzzles' action for its tool. */
   function listRepairs(model: StageModel, target: Target): StageAction[] {
     if (target.type === 'crack') return [heal('Repair the partition', target.crack.links)];
-    if (target.type === 'link' && target.link.isCut) return [heal(`Repair ${formatLink(player, target.link)}`, [target.link])];
+    if (target.type === 'link' && target.link.isCut)
+      return [heal(`Repair ${formatLink(player, target.link)}`, [target.link])];
     if (target.type !== 'node') return [];
     const { id: node, status } = target.node;
     const name = formatNode(scenario, node);
@@ -82,7 +89,8 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
         ? repair('menu', `Give ${name} its full speed`, { verb: 'slow', node, factor: 1 })
         : fault(`Make ${name} ${SLOW_FACTOR}× slower`, { verb: 'slow', node, factor: SLOW_FACTOR }),
       // At the start, there would be nothing on the disk yet.
-      hasDiskData && fault(`Crash ${name} and wipe its disk`, { verb: 'crash', node, disk: 'lost' }, timing.getNow),
+      hasDiskData &&
+        fault(`Crash ${name} and wipe its disk`, { verb: 'crash', node, disk: 'lost' }, timing.getNow),
       fault(`Set its clock ${formatDuration(delayUs)} forward`, { verb: 'clock', node, stepUs: delayUs }),
       fault(`Set its clock ${formatDuration(delayUs)} back`, { verb: 'clock', node, stepUs: -delayUs }),
     ].filter((action) => action !== false);
@@ -91,7 +99,9 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
   function listMessageFaults(model: StageModel, { from, to, kind, nth, copy }: MessageName): StageAction[] {
     const message = { from, to, kind, nth, copy };
     const name = formatSent(player, model, message);
-    const isHeld = model.view.messages.some((other) => isSameMessage(other, message) && other.status === 'held');
+    const isHeld = model.view.messages.some(
+      (other) => isSameMessage(other, message) && other.status === 'held',
+    );
     const actions = isHeld
       ? [repair('menu', `Release ${name}`, { verb: 'release', message })]
       : [
@@ -110,7 +120,9 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
         return fault(link.isCut ? `Also cut ${way}` : `Cut only ${way}`, { verb: 'cut', links: [direction] });
       });
     // The keyboard reaches a message through its link.
-    const messages = model.scene.sampleEvery ? [] : model.view.messages.filter((message) => joins(link, message));
+    const messages = model.scene.sampleEvery
+      ? []
+      : model.view.messages.filter((message) => joins(link, message));
     return [...cuts, ...messages.flatMap((message) => listMessageFaults(model, message))];
   }
 
@@ -123,8 +135,11 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
   /** Sets a clock for the whole run, with its slider if it has one. */
   function setClock(node: NodeId, offsetUs: number) {
     const stop = findClockStop(scenario, node, offsetUs);
-    if (stop) return { ...stop, moves: addMoves(moves, [{ type: 'setting', id: stop.id, value: stop.value }]) };
-    const others = moves.filter((move) => !(move.type === 'command' && move.command.verb === 'clock' && move.command.node === node));
+    if (stop)
+      return { ...stop, moves: addMoves(moves, [{ type: 'setting', id: stop.id, value: stop.value }]) };
+    const others = moves.filter(
+      (move) => !(move.type === 'command' && move.command.verb === 'clock' && move.command.node === node),
+    );
     const command = { verb: 'clock', node, offsetUs: Math.round(offsetUs) } as const;
     return { offsetUs, moves: offsetUs === 0 ? others : addCommand(system, others, { at: 0, command }) };
   }
@@ -134,7 +149,9 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
     turnableClocks: true,
     listActions(model, target) {
       const repairs = listRepairs(model, target);
-      const usual = base.listActions(model, target).filter(({ tool }) => !repairs.some((other) => other.tool === tool));
+      const usual = base
+        .listActions(model, target)
+        .filter(({ tool }) => !repairs.some((other) => other.tool === tool));
       return [...repairs, ...usual, ...listFurtherFaults(model, target)];
     },
     listCrashPoints: (node) =>

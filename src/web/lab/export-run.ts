@@ -3,8 +3,8 @@
 import { buildExportHistory, getHistoryObject } from '#/engine/results/build-operation-history';
 import { exportMermaid } from '#/engine/run-export/export-mermaid';
 import { serializeHistory } from '#/engine/run-export/serialize-history';
-import { formatEntryClause } from './format-entry';
 import type { Player } from '#/web/player';
+import { formatEntryClause } from './format-entry';
 
 export type ExportFormat = 'history' | 'mermaid';
 

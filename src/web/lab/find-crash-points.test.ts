@@ -6,9 +6,9 @@ import { loadProtocol } from '#/protocols/load-protocol';
 import bookingData from '#/protocols/two-phase-commit/scenarios/two-phase-commit';
 import { createShareLink, findStepBeforeCrash, nullTicker, Player } from '#/web/player';
 import { seek } from '#/web/stage/check-scene.fixture';
-import { findCrashPoints, formatCrashPoint } from './find-crash-points';
 import { listActions, listCrashPointActions } from '#/web/stage/stage-actions';
 import { createStageModel, type StageNode } from '#/web/stage/stage-model';
+import { findCrashPoints, formatCrashPoint } from './find-crash-points';
 
 const scenario = schema.parse(bookingData);
 const module = await loadProtocol(scenario.protocol);

@@ -37,8 +37,15 @@ function getTrigger(entry: Entry): string | null {
 }
 
 /** Returns the last step of the handler that a crash interrupts, up to the handler that `start` begins. */
-function findLastStep({ module }: Player, setup: RunSetup, crash: TimedCommand, start: Entry): Step | undefined {
-  const earlier = setup.commands.filter(({ at }) => at <= start.at).map(({ at, command }) => ({ at, command }));
+function findLastStep(
+  { module }: Player,
+  setup: RunSetup,
+  crash: TimedCommand,
+  start: Entry,
+): Step | undefined {
+  const earlier = setup.commands
+    .filter(({ at }) => at <= start.at)
+    .map(({ at, command }) => ({ at, command }));
   const commands = [...earlier, crash].sort((a, b) => a.at - b.at);
   const { trace } = recordRun({ ...setup, commands }, module, start.event + 1).recording;
   const armed = trace.find((entry) => entry.type === 'command' && entry.command === crash.command);
@@ -52,18 +59,25 @@ function findLastStep({ module }: Player, setup: RunSetup, crash: TimedCommand, 
  * @param setup That of the player's run.
  */
 export function findCrashPoints(player: Player, setup: RunSetup, node: NodeId, fromUs: Micros): CrashPoint[] {
-  const trace = player.recording.trace.filter((entry) => entry.node === node && entry.at > fromUs && entry.event < MAX_EVENTS);
+  const trace = player.recording.trace.filter(
+    (entry) => entry.node === node && entry.at > fromUs && entry.event < MAX_EVENTS,
+  );
   const steps = trace.filter(isStep).filter((step) => step.type === 'persisted' || !player.isRoutine(step));
   const points = new Map<string, CrashPoint>();
   const offeredTriggers = new Set<string>();
   for (const entry of trace) {
     const on = getTrigger(entry);
     if (on === null || offeredTriggers.has(on) || points.size >= MAX_POINTS) continue;
-    const missing = new Set(steps.filter(({ event }) => event === entry.event).map((step) => formatStep(player, step)));
+    const missing = new Set(
+      steps.filter(({ event }) => event === entry.event).map((step) => formatStep(player, step)),
+    );
     if (missing.size > 0) offeredTriggers.add(on);
     // Timers count as effects too, so only a simulation tells which count ends after which step.
     for (let afterEffect = 1; afterEffect <= MAX_EFFECTS && missing.size > 0; afterEffect++) {
-      const crash: TimedCommand = { at: entry.at - 1, command: { verb: 'crash', node, disk: 'kept', afterEffect, on } };
+      const crash: TimedCommand = {
+        at: entry.at - 1,
+        command: { verb: 'crash', node, disk: 'kept', afterEffect, on },
+      };
       const step = findLastStep(player, setup, crash, entry);
       const label = step && formatStep(player, step);
       if (label && missing.delete(label) && !points.has(label)) points.set(label, { ...crash, label });

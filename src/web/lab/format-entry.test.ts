@@ -7,11 +7,11 @@ import type { Entry } from '#/engine/sim';
 import { type Command, Recording } from '#/engine/sim';
 import { formatOrdinal } from '#/engine/text';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { sampleScenario } from './sample-scenario.fixture';
 import { describeState } from '#/web/figure/format/describe-state';
+import { formatSkew, formatSpokenTime, formatTime } from '#/web/figure/format/time';
 import { formatEntry, formatOutcome, isNotable } from './format-entry';
 import { summarizeValue } from './format-names';
-import { formatSkew, formatSpokenTime, formatTime } from '#/web/figure/format/time';
+import { sampleScenario } from './sample-scenario.fixture';
 
 const module = await loadProtocol('rpc');
 const context = createFormatContext(sampleScenario, module);

@@ -5,20 +5,19 @@
 
 import { describeCommand, formatCommand, getCommandNames } from '#/engine/presentation/format-command';
 import type { FormatContext } from '#/engine/presentation/labels';
+import { formatNode } from '#/engine/presentation/labels';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Command, Entry, EntryOf, Observation, Outcome } from '#/engine/sim';
-import { capitalize, formatOrdinal } from '#/engine/text';
+import { capitalize, formatOrdinal, formatTime } from '#/engine/text';
 import {
   formatCall,
   formatKind,
   formatMessage,
   formatMessageRoute,
+  formatSkew,
   summarizeValue,
   toPossessive,
 } from './format-names';
-import { formatSkew } from './format-names';
-import { formatTime } from '#/engine/text';
-import { formatNode } from '#/engine/presentation/labels';
 
 /** Formats progress along a link, from 0 to 1, such as "halfway" or "close to payment". */
 function formatLinkPosition(scenario: Scenario, progress: number, to: string): string {

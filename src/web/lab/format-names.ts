@@ -1,8 +1,8 @@
 /** Formats the names of nodes, messages and calls, and plain values. */
 
-import { formatTime } from '#/engine/text';
 import { type FormatContext, formatMessageNumber, formatNode } from '#/engine/presentation/labels';
 import type { Json } from '#/engine/sim';
+import { formatTime } from '#/engine/text';
 
 /** The fields that identify a message, common to entries, views and references. */
 export interface MessageId {

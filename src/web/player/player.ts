@@ -65,7 +65,11 @@ export class Player {
     const { opening = { atUs: scenario.tryStartUs ?? 0 } } = options;
     const setup = { scenario, variant, commands };
     const openingIndex = 'index' in opening ? opening.index : undefined;
-    const recorded = recordRun(setup, module, scenario.runLength === 'unlimited' ? (openingIndex ?? 0) : undefined);
+    const recorded = recordRun(
+      setup,
+      module,
+      scenario.runLength === 'unlimited' ? (openingIndex ?? 0) : undefined,
+    );
     this.scenario = scenario;
     this.module = module;
     this.scene = getScene(scenario, module);
@@ -96,7 +100,8 @@ export class Player {
   finalResult = () => this.reader.getFinalResult();
   timeScale = () => this.reader.getTimeScale();
   /** True for background traffic, such as an empty heartbeat. */
-  isRoutine = (message: { readonly kind: string; readonly body: Json }) => this.module.isRoutine?.(message) ?? false;
+  isRoutine = (message: { readonly kind: string; readonly body: Json }) =>
+    this.module.isRoutine?.(message) ?? false;
 
   // The run up to the cursor
 
@@ -169,6 +174,12 @@ export class Player {
   /** @param factor 1 is the scenario's own speed. */
   setSpeed(factor: number): void {
     this.speed = factor;
+  }
+
+  /** Speeds playback up, if the rest of the run would otherwise take longer than this. */
+  limitDuration(maxMs: number): void {
+    const { lengthMs, msAt } = this.timeScale();
+    this.speed = Math.max(1, (lengthMs - msAt(this.time)) / maxMs);
   }
 
   /** An invisible run requests no frames, and resumes where it was. */

@@ -65,6 +65,7 @@ export function createRunReader(
     view: recording.viewAt(index),
     history: recording.historyAt(index),
     metrics: null,
+    checkpoint: null,
   });
   const getSnapshot = memoize(
     (index: number, hasEnded: boolean): RunSnapshot =>
@@ -105,7 +106,8 @@ export function createRunReader(
     getTrace: memoize((index: number) => recording.traceAt(index)),
     getFinalResult: memoize(() => getResult(scenario, module, getFinishedRun(), true, getFinalSnapshot())),
     getResultSoFar: memoize(
-      (index: number): Result => getResult(scenario, module, readState(index), false, getSnapshot(index, false)),
+      (index: number): Result =>
+        getResult(scenario, module, readState(index), false, getSnapshot(index, false)),
     ),
   };
 }

@@ -4,7 +4,6 @@
  */
 
 import { MAX_INPUTS } from '#/engine/share-links/constants';
-import { coalesceInputs } from '#/web/player';
 import type { SavedRun } from './answer';
 
 /** An import adds designs, drafts to an exercise, runs to a scenario or answers to a question up to this total. */
@@ -27,12 +26,7 @@ export function mapValuesStable<T>(
   return next.some(([name, value]) => value !== record[name]) ? Object.fromEntries(next) : record;
 }
 
-/** Removes redundant steps, and truncates the run if it is still too long. */
-export function trimRun<R extends SavedRun>(run: R): R {
-  const steps = coalesceInputs(run.steps);
-  if (steps.length > MAX_INPUTS) return { ...run, steps: steps.slice(0, MAX_INPUTS) };
-  return steps === run.steps ? run : { ...run, steps };
-}
+export const isRunTooLong = ({ steps }: SavedRun): boolean => steps.length > MAX_INPUTS;
 
-export const isRunTooLong = ({ steps }: SavedRun): boolean =>
-  steps.length > MAX_INPUTS && coalesceInputs(steps).length > MAX_INPUTS;
+export const trimRun = <R extends SavedRun>(run: R): R =>
+  isRunTooLong(run) ? { ...run, steps: run.steps.slice(0, MAX_INPUTS) } : run;

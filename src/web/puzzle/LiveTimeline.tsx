@@ -1,10 +1,10 @@
 /** The timeline of a system that takes faults, on which the learner moves them. */
 
-import type { LaneDiagram } from '#/course/puzzles/lane-diagram';
 import { max } from 'd3-array';
 import { useMemo } from 'react';
 import { type FaultBar, listMoveBars } from '#/course/puzzles/fault-bars';
 import { getLatestEdgeUs, getStartUs, placeFaults } from '#/course/puzzles/fault-spans';
+import type { LaneDiagram } from '#/course/puzzles/lane-diagram';
 import { readTryDiagram } from '#/course/puzzles/live';
 import { isLasting, type LiveMove, type Span } from '#/course/puzzles/live-moves';
 import { RunProvider } from '#/web/stage/run';
@@ -47,11 +47,20 @@ function createSpanEditor(run: LiveRun, isSuggested: boolean): SpanEditor {
       run.change(withSpan(bar, span), { ...run.resumeAt(movedUs), isKnown: true });
     },
     remove: (bars) =>
-      run.change(moves.filter((move) => !bars.some((bar) => bar.moves.some((own) => own === move))), run.resumeAt(Math.round(run.player.now()))),
+      run.change(
+        moves.filter((move) => !bars.some((bar) => bar.moves.some((own) => own === move))),
+        run.resumeAt(Math.round(run.player.now())),
+      ),
   };
 }
 
-export function LiveTimeline({ run, isSlim, isAboutTiming = false, isReadOnly, ...props }: LiveTimelineProps) {
+export function LiveTimeline({
+  run,
+  isSlim,
+  isAboutTiming = false,
+  isReadOnly,
+  ...props
+}: LiveTimelineProps) {
   const { system, player, setup, moves, committedMoves, ending, judge, isPreview, send } = run;
   const { module } = player;
   const spec = isSlim ? undefined : system.timeline;
@@ -95,7 +104,8 @@ export function LiveTimeline({ run, isSlim, isAboutTiming = false, isReadOnly, .
         diagram={props.diagram ?? diagram}
         baseline={baseline}
         chart={
-          system.chart && !(isSlim && system.lab) && (
+          system.chart &&
+          !(isSlim && system.lab) && (
             <RunChart
               chart={system.chart}
               untilUs={to}

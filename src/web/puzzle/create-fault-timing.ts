@@ -34,7 +34,8 @@ export function createFaultTiming({ system, player, moves, heldUs }: PlayedTry) 
   const getNow = () => Math.min(heldUs ?? Math.round(player.now()), getLatestEdgeUs(system));
   /** In a puzzle, nobody needs a quick finger. In the Lab, a learner reacts to what they see, such as a new leader. */
   const beginsNow = () =>
-    heldUs !== null || (system.lab !== undefined && (system.lab.isContinuous || !player.store.getState().hasEnded));
+    heldUs !== null ||
+    (system.lab !== undefined && (system.lab.isContinuous || !player.store.getState().hasEnded));
   const listOwn = (fault: Fault) =>
     moves.filter(isLasting).filter((move) => getTargetKey(move) === getTargetKey(fault));
   const canRepair = (fault: Fault) => !hasFixedDuration(system) && canEnd(system, fault);
@@ -78,5 +79,12 @@ export function createFaultTiming({ system, player, moves, heldUs }: PlayedTry) 
     return [[...moves.filter((move) => move !== changed), ...replacement]];
   }
 
-  return { getNow, beginsNow, begin, end, setDelay, hasAll: (faults: readonly LastingFault[]) => faults.every(findCurrent) };
+  return {
+    getNow,
+    beginsNow,
+    begin,
+    end,
+    setDelay,
+    hasAll: (faults: readonly LastingFault[]) => faults.every(findCurrent),
+  };
 }

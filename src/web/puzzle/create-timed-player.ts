@@ -8,4 +8,9 @@ import { animationTicker, Player } from '#/web/player';
  * @param atUs Where it stands. Defaults to where a try starts. Any time after the run's end gives its last frame.
  */
 export const createTimedPlayer = (setup: RunSetup, module: ProtocolModule, atUs?: Micros): Player =>
-  new Player({ ...setup, module, opening: atUs === undefined ? undefined : { atUs }, ticker: animationTicker });
+  new Player({
+    ...setup,
+    module,
+    opening: atUs === undefined ? undefined : { atUs },
+    ticker: animationTicker,
+  });

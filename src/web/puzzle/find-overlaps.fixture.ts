@@ -1,6 +1,5 @@
 /** Finds what covers what on a lesson's stages: messages, their labels, flags, buttons and speech. */
 
-import type { RunSetup } from '#/engine/runs/record-run';
 import { cross, range } from 'd3-array';
 import { startBreak } from '#/course/puzzles/break';
 import { loadSandboxes } from '#/course/puzzles/course-puzzles.fixture';
@@ -19,15 +18,16 @@ import {
 import type { SimulatedPuzzle } from '#/course/schema/puzzle';
 import type { Point, ProtocolModule } from '#/engine/contracts';
 import type { Layout } from '#/engine/presentation/scenes';
+import type { RunSetup } from '#/engine/runs/record-run';
 import { getDistanceToSegment, move } from '#/web/drawing/geometry';
 import { type Box, getOverlap } from '#/web/drawing/place-labels';
+import { nullTicker, Player } from '#/web/player';
 import { seek } from '#/web/stage/check-scene.fixture';
 import { describeMark } from '#/web/stage/draw-marks';
 import { createMotion } from '#/web/stage/draw-motion';
 import { getMarkBox, hasTimer, listBodyBoxes, TIMER_REACH } from '#/web/stage/mark-boxes';
 import { placeTags } from '#/web/stage/place-tags';
 import { createStageModel, type StageModel } from '#/web/stage/stage-model';
-import { nullTicker, Player } from '#/web/player';
 import { createPlayPlayer } from './create-play-player';
 import { drawResult, withReaction } from './draw-result';
 import { placeNodeActions } from './node-actions';
@@ -68,8 +68,7 @@ function* listRunFrames(
   module: ProtocolModule,
   ending: { readonly reaction?: Reaction; readonly keepsLosses?: boolean } = {},
 ): Generator<Frame> {
-  const run = new Player({ scenario, module, variant, ticker: nullTicker });
-  run.tries?.play({ commands });
+  const run = new Player({ scenario, module, variant, commands, ticker: nullTicker });
   const { lengthMs, timeAt, end } = run.timeScale();
   const { frames } = getSampleSizes(module);
   for (const i of range(frames + 1)) {

@@ -25,18 +25,22 @@ export const isSameMessage = (a: MessageName, b: MessageName) =>
   a.from === b.from && a.to === b.to && a.kind === b.kind && a.nth === b.nth && a.copy === b.copy;
 
 /** Returns the visible messages that are on a link, and the first ones that it carries from a time on. */
-export function listLinkMessages(run: Run, { scene, sceneRun, view }: StageModel, link: StageLink, fromUs: Micros) {
+export function listLinkMessages(
+  run: Run,
+  { scene, sceneRun, view }: StageModel,
+  link: StageLink,
+  fromUs: Micros,
+) {
   if (scene.sampleEvery) return [];
   const planned = run.recording.trace.filter((entry) => entry.type === 'sent');
-  const visible = planned.filter(
-    (sent) => joins(link, sent) && scene.drawMessage(sent, sceneRun),
-  );
+  const visible = planned.filter((sent) => joins(link, sent) && scene.drawMessage(sent, sceneRun));
   const notable = visible.filter((sent) => !run.isRoutine(sent));
   const omitsRoutine = visible.length > MAX_LISTED_MESSAGES && notable.length > 0;
-  const listed = (omitsRoutine ? notable : visible).filter(({ at }) => at >= fromUs).slice(0, MAX_LISTED_MESSAGES);
+  const listed = (omitsRoutine ? notable : visible)
+    .filter(({ at }) => at >= fromUs)
+    .slice(0, MAX_LISTED_MESSAGES);
   // The keyboard must reach each message that a click can.
   return visible.filter(
     (sent) => listed.includes(sent) || view.messages.some((other) => isSameMessage(other, sent)),
   );
 }
-

@@ -47,7 +47,13 @@ export const liveMachine = setup({
     input: {} as Pick<LiveContext, 'opening' | 'solution'>,
   },
 }).createMachine({
-  context: ({ input }) => ({ ...input, preview: null, heldUs: getHeldUs(input.opening), undoStack: [], tool: null }),
+  context: ({ input }) => ({
+    ...input,
+    preview: null,
+    heldUs: getHeldUs(input.opening),
+    undoStack: [],
+    tool: null,
+  }),
   initial: 'watching',
   on: {
     change: {

@@ -4,11 +4,11 @@ import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'reac
 import { describeOutcome } from '#/course/puzzles/describe-play';
 import type { Play } from '#/course/puzzles/play';
 import type { Micros } from '#/engine/sim';
+import type { Player } from '#/web/player';
 import { usePainter } from '#/web/stage/cursor-hooks';
 import { useRun } from '#/web/stage/run';
-import { useReducedMotion } from '#/web/ui/use-reduced-motion';
-import type { Player } from '#/web/player';
 import { BackIcon, IconButton, PauseIcon, PlayIcon, ResetIcon, SkipIcon, StepIcon } from '#/web/ui';
+import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 import { useIsActive } from './ActiveRegion';
 import styles from './Puzzle.module.css';
 
@@ -79,7 +79,11 @@ const subscribeToNothing = () => () => {};
  * @param isPaused Leaves the run where it stands, until the learner plays it.
  * @returns Null without a player.
  */
-export function useTimedPlayback(player: Player | null, stopUs: Micros | null = null, isPaused = false): Playback | null {
+export function useTimedPlayback(
+  player: Player | null,
+  stopUs: Micros | null = null,
+  isPaused = false,
+): Playback | null {
   const prefersReducedMotion = useReducedMotion();
   const isActive = useIsActive();
   useEffect(() => player?.setVisible(isActive), [player, isActive]);

@@ -3,11 +3,11 @@
 import { useMemo } from 'react';
 import { getTrialVariant } from '#/course/puzzles/defend';
 import { findAttack } from '#/course/puzzles/find-attack';
-import type { RunSetup } from '#/engine/runs/record-run';
 import { getTrialOutcome } from '#/course/puzzles/outcome';
 import { getTrialResults, type LoadedPuzzle } from '#/course/puzzles/solution';
 import { getDayEnding } from '#/course/puzzles/timed-ending';
 import type { DefendPuzzle, Trial } from '#/course/schema/puzzle';
+import type { RunSetup } from '#/engine/runs/record-run';
 import { createTimedPlayer } from './create-timed-player';
 import type { Showing } from './defend-machine';
 import { type Playback, useMovePlayback, useTimedPlayback } from './playback';

@@ -28,7 +28,6 @@ export function createQuestionPlayer(
     const halfway = Math.floor((player.now() + entry.at) / 2);
     if (halfway < entry.at) player.seek(halfway);
   }
-  const { lengthMs, msAt } = player.timeScale();
-  player.setSpeed(Math.max(1, (lengthMs - msAt(player.now())) / MAX_PLAYBACK_MS));
+  player.limitDuration(MAX_PLAYBACK_MS);
   return player;
 }

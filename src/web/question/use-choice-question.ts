@@ -46,7 +46,7 @@ function useQuestionRun(
   const player = useMemo(() => {
     if (!variant) return null;
     const created = createQuestionPlayer({ scenario, module, ticker: animationTicker }, variant, pauseBefore);
-    if (isAtEnd) created.seek(ending?.stopUs ?? created.timeLimit());
+    if (isAtEnd) created.seek(ending?.stopUs ?? created.endUs);
     return created;
   }, [scenario, module, variant, pauseBefore, isAtEnd, prompt.id]);
   const playback = useTimedPlayback(played && !isAtEnd ? player : null, ending?.stopUs);

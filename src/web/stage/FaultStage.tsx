@@ -7,18 +7,11 @@ import { formatNode } from '#/engine/presentation/labels';
 import { getCurvePoint } from '#/web/drawing/geometry';
 import { circlePath, path } from '#/web/drawing/shapes';
 import { attachUnits, cx, Menu, type MenuEntry, type MenuHandle } from '#/web/ui';
-import { type Run, useRun, useRunState } from './run';
 import { canTurnClock, type Motion, placeHands } from './draw-motion';
 import type { FaultEditor, StageAction, StageTool, Target } from './fault-editor';
-import {
-  type Drag,
-  drawHighlight,
-  findDial,
-  findDrag,
-  findTarget,
-  previewDrag,
-} from './gestures';
+import { type Drag, drawHighlight, findDial, findDrag, findTarget, previewDrag } from './gestures';
 import { getCrackHandle } from './place-tags';
+import { type Run, useRun, useRunState } from './run';
 import { Stage } from './Stage';
 import styles from './Stage.module.css';
 import { type StageFit, StageView, toPixels, useMotion, useStageModel } from './StageView';

@@ -7,16 +7,16 @@ import type { Layout } from '#/engine/presentation/scenes';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import type { Shape } from '#/web/drawing/shapes';
 import { cx } from '#/web/ui';
-import { useHeldValue } from './use-held-value';
-import { useRun, useRunState } from './run';
 import { describeStage } from './describe-stage';
 import { createMotion, createQueueDrawer, type Motion, type MotionOptions } from './draw-motion';
 import { getThinning, useFrameMonitor } from './frame-monitor';
 import { createGlideDrawer, useGlides } from './glides';
 import { MotionCanvas } from './MotionCanvas';
+import { useRun, useRunState } from './run';
 import styles from './Stage.module.css';
 import { StageDrawing, StageTags, styleMarks } from './StageDrawing';
 import { createStageModel, type StageModel } from './stage-model';
+import { useHeldValue } from './use-held-value';
 import { usePosition } from './use-position';
 
 /** How the stage fits its parent. */

@@ -2,8 +2,8 @@
 
 import { useCallback, useLayoutEffect, useRef, useSyncExternalStore } from 'react';
 import type { Micros } from '#/engine/sim';
-import { type Run, useRun } from './run';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
+import { type Run, useRun } from './run';
 
 /** Evaluates `selector` on every animation frame, and re-renders only when its result changes. */
 export function useCursorSelector<T extends string | number | boolean>(selector: (run: Run) => T): T {

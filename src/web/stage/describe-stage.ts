@@ -5,8 +5,8 @@ import { formatNode } from '#/engine/presentation/labels';
 import type { MessageView } from '#/engine/sim';
 import { formatPercent } from '#/engine/text';
 import { formatKind } from '#/web/lab/format-names';
-import type { Run } from './run';
 import { describeMark } from './draw-marks';
+import type { Run } from './run';
 import { findRoute, formatLink, joins, type StageLink, type StageModel } from './stage-model';
 
 const MAX_LISTED_MESSAGES = 8;

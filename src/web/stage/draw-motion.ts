@@ -24,13 +24,13 @@ import {
   type Shape,
 } from '#/web/drawing/shapes';
 import { EFFECT_MS } from '#/web/player';
-import type { Run } from './run';
 import { drawMark, drawTokens, getBodyPath, getColours, measureToken } from './draw-marks';
 import { drawLostMessage, drawMessage, type MessageDrawing } from './draw-message';
 import { getThinning } from './frame-monitor';
 import { hasTimer, listSceneBoxes, TIMER_REACH } from './mark-boxes';
 import { createTrack, getHalfExtent, placeFlights, type Surroundings, type Track } from './place-flights';
 import { placeTags } from './place-tags';
+import type { Run } from './run';
 import { findRoute, hasLongSetup, type Route, STREAM_WIDTH, type StageModel } from './stage-model';
 
 /** The flight of a dot in a stream, at normal speed. */

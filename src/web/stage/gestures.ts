@@ -136,8 +136,7 @@ export function previewDrag(model: StageModel, pulled: Drag['pulled'], turned: D
 }
 
 /** Rounds a delay to two digits, and to whole milliseconds. */
-const roundDelay = (delayUs: Micros): Micros =>
-  Math.round(Number(delayUs.toPrecision(2)) / 1000) * 1000;
+const roundDelay = (delayUs: Micros): Micros => Math.round(Number(delayUs.toPrecision(2)) / 1000) * 1000;
 
 function pullLink(editor: FaultEditor, link: StageLink, [from, to]: Segment): Drag {
   const normal = getNormal(link.segment);

@@ -26,9 +26,9 @@ import {
   type Segment,
   subtract,
 } from '#/web/drawing/geometry';
-import type { Run } from './run';
 import { findCracks } from './find-cracks';
 import { aimTails } from './mark-boxes';
+import type { Run } from './run';
 
 /** If more links lose the same share of their messages, one flag says so for all. */
 const MAX_LOSS_TAGS = 2;
@@ -147,10 +147,9 @@ function createLinks(run: Run, scene: Scene, places: ReadonlyMap<string, NodePla
   const view = run.view();
   const centres = [...places.values()].map(({ at }) => at);
   const centroid = centres.reduce((sum, at) => move(sum, at, 1 / centres.length), [0, 0]);
-  const pulls = run.commands
-    .flatMap(({ at, command }) =>
-      at <= view.at && command.verb === 'rule' && command.rules.delayUs ? [command] : [],
-    );
+  const pulls = run.commands.flatMap(({ at, command }) =>
+    at <= view.at && command.verb === 'rule' && command.rules.delayUs ? [command] : [],
+  );
 
   return scenario.links.flatMap(({ between: [a, b] }): StageLink[] => {
     const [from, to] = [places.get(a), places.get(b)] as [NodePlace, NodePlace];
@@ -222,7 +221,8 @@ function findSharedLoss({ links }: View): number {
 }
 
 /** A Break's commands are its moves, which the stage doesn't announce. */
-const listPlannedCommands = ({ scenario, commands }: Run) => (scenario.runLength === 'unlimited' ? [] : commands);
+const listPlannedCommands = ({ scenario, commands }: Run) =>
+  scenario.runLength === 'unlimited' ? [] : commands;
 
 /** The cracks of each run's latest partitions, because finding them takes longer than a frame may. */
 const crackCache = new WeakMap<Run, { readonly key: string; readonly cracks: readonly Crack[] }>();
@@ -295,8 +295,7 @@ function createNode(run: Run, node: NodeView, place: NodePlace, hasDial: boolean
   const { hasEnded } = run.store.getState();
   const entries = run.pinnedEntries().filter((entry) => entry.node === id);
   const lastCrash = entries.findLast((entry) => entry.type === 'crashed');
-  const wasDown =
-    hasEnded && status !== 'crashed' && lastCrash !== undefined && !hasLongSetup(run);
+  const wasDown = hasEnded && status !== 'crashed' && lastCrash !== undefined && !hasLongSetup(run);
   const isApplied = (command: Command) =>
     entries.some((entry) => entry.type === 'command' && entry.command === command);
   const plannedCrash = listPlannedCommands(run).find(

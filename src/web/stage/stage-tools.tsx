@@ -5,7 +5,13 @@ import type { StageTool } from './fault-editor';
 /** The tools that have a button in a puzzle. */
 export const MAIN_TOOLS = ['crash', 'partition', 'delay', 'drop'] as const;
 
-export const TOOL_LABELS = { crash: 'Crash', partition: 'Partition', delay: 'Delay', drop: 'Drop', menu: 'Other' } as const;
+export const TOOL_LABELS = {
+  crash: 'Crash',
+  partition: 'Partition',
+  delay: 'Delay',
+  drop: 'Drop',
+  menu: 'Other',
+} as const;
 
 export const TOOL_ICONS = {
   crash: <CrashIcon size={18} />,

@@ -1,7 +1,7 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import type { MessageView, Micros } from '#/engine/sim';
-import { type Run, useRun } from './run';
 import { getThinning } from './frame-monitor';
+import { type Run, useRun } from './run';
 
 /** Changing the DOM makes a frame late on a slow CPU, and numbers that change faster can't be read. */
 const STREAM_PERIOD_MS = 800;

@@ -38,7 +38,13 @@ export function EmbedPage(own: Pick<OpenedRun, 'scenario' | 'module'>) {
       {linkHash && !opened ? (
         <p role="status">Opening the run from the link…</p>
       ) : (
-        <LinkedLab key={linkHash} run={opened && 'module' in opened ? opened : own} hash={hash} hidden={hidden} isPaused />
+        <LinkedLab
+          key={linkHash}
+          run={opened && 'module' in opened ? opened : own}
+          hash={hash}
+          hidden={hidden}
+          isPaused
+        />
       )}
     </div>
   );

@@ -3,10 +3,10 @@ import type { ProtocolModule } from '#/engine/contracts';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { RunProvider } from '#/web/stage/run';
 import { Stage } from '#/web/stage/Stage';
-import { StatusIcon } from './StatusIcon';
 import { Button, CrashIcon, CutIcon, DelayIcon } from '#/web/ui';
 import styles from './FaultDemo.module.css';
 import { ObservationTimeline } from './ObservationTimeline';
+import { StatusIcon } from './StatusIcon';
 import { type Fault, faults, useFaultDemo } from './use-fault-demo';
 
 const icons: Readonly<Record<Fault, typeof CutIcon>> = { cut: CutIcon, crash: CrashIcon, slow: DelayIcon };

@@ -8,9 +8,24 @@ import styles from './LabStart.module.css';
 import { labTopics } from './lab-topics';
 
 const CLUSTERS = [
-  { scenario: 'raft-5', lesson: 'raft', title: 'Raft', text: 'Split five servers, and watch them elect a leader.' },
-  { scenario: 'paxos-5', lesson: 'paxos', title: 'Paxos', text: 'Let two proposers compete for five acceptors.' },
-  { scenario: 'quorum-5', lesson: 'cap', title: 'Quorums', text: 'Read and write five replicas without a leader.' },
+  {
+    scenario: 'raft-5',
+    lesson: 'raft',
+    title: 'Raft',
+    text: 'Split five servers, and watch them elect a leader.',
+  },
+  {
+    scenario: 'paxos-5',
+    lesson: 'paxos',
+    title: 'Paxos',
+    text: 'Let two proposers compete for five acceptors.',
+  },
+  {
+    scenario: 'quorum-5',
+    lesson: 'cap',
+    title: 'Quorums',
+    text: 'Read and write five replicas without a leader.',
+  },
 ];
 
 export function LabStart() {

@@ -32,7 +32,12 @@ interface Changes {
   readonly moveIds: readonly string[];
 }
 
-export function LinkedLab({ run: { scenario, module, link, difference }, hash, hidden, isPaused }: LinkedLabProps) {
+export function LinkedLab({
+  run: { scenario, module, link, difference },
+  hash,
+  hidden,
+  isPaused,
+}: LinkedLabProps) {
   const system = useMemo(() => createLabSystem(scenario, module, link), [scenario, module, link]);
   const [changes, setChanges] = useState<Changes>();
   const restored = useEntrySnapshot(() => changes);
@@ -44,7 +49,11 @@ export function LinkedLab({ run: { scenario, module, link, difference }, hash, h
   return (
     <>
       {difference && (
-        <Notice tone="warning" title="This run can’t be repeated exactly in this version of Faultline" live="polite">
+        <Notice
+          tone="warning"
+          title="This run can’t be repeated exactly in this version of Faultline"
+          live="polite"
+        >
           {difference}
         </Notice>
       )}
@@ -55,7 +64,12 @@ export function LinkedLab({ run: { scenario, module, link, difference }, hash, h
             tone="error"
             title="This system can’t run with these settings"
             live="assertive"
-            actions={<><Button onClick={retry}>Try again</Button>{moveIds.length > 0 && <Button onClick={() => onChange(moveIds.slice(0, -1))}>Undo</Button>}</>}
+            actions={
+              <>
+                <Button onClick={retry}>Try again</Button>
+                {moveIds.length > 0 && <Button onClick={() => onChange(moveIds.slice(0, -1))}>Undo</Button>}
+              </>
+            }
           >
             {message}
           </Notice>

@@ -15,8 +15,13 @@ const MAX_NAMED_STEPS = 4;
 
 function formatSavedRun(run: SavedRun, context: FormatContext): string {
   const steps = collapseRepairs(run.steps, context.scenario);
-  const names = steps.slice(0, MAX_NAMED_STEPS).map(({ command, at }) => `${formatCommand(command, context)} at ${formatTime(at)}`);
-  return capitalize(names.join(', ')) + (steps.length > names.length ? ` and ${steps.length - names.length} more` : '');
+  const names = steps
+    .slice(0, MAX_NAMED_STEPS)
+    .map(({ command, at }) => `${formatCommand(command, context)} at ${formatTime(at)}`);
+  return (
+    capitalize(names.join(', ')) +
+    (steps.length > names.length ? ` and ${steps.length - names.length} more` : '')
+  );
 }
 
 export function SavedRuns({ scenario, module }: OpenedRun) {
@@ -26,7 +31,8 @@ export function SavedRuns({ scenario, module }: OpenedRun) {
 
   function open(run: SavedRun): void {
     const hash = linkSavedRun(scenario, module, run);
-    if (hash === null) return toast({ text: 'This run has too many steps to open. It stays in your progress file.' });
+    if (hash === null)
+      return toast({ text: 'This run has too many steps to open. It stays in your progress file.' });
     location.assign(hash);
   }
 

@@ -1,7 +1,7 @@
 import { assert, expect, it } from 'vitest';
-import { loadCoursePuzzles } from '#/course/puzzles/course-puzzles.fixture';
 import { createLabLink } from '#/course/lab/create-lab-link';
 import { getLabScenarioName, opensInLab, parseLabScenarioName } from '#/course/lab/puzzle-scenario';
+import { loadCoursePuzzles } from '#/course/puzzles/course-puzzles.fixture';
 import { listPuzzleRuns, listSpanRuns } from '#/course/results/puzzle-runs.fixture';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { createPlaygroundScenario } from '#/engine/scenario/extra-knobs';

@@ -29,7 +29,5 @@ export async function loadPuzzleScenario(name: string): Promise<Scenario | undef
   if (!listed) return undefined;
   const { loadPuzzle } = await import('#/web/pages/puzzles/load-puzzles');
   const loaded = await loadPuzzle(listed);
-  return loaded?.module
-    ? { ...getLabScenario(loaded.puzzle), name }
-    : undefined;
+  return loaded?.module ? { ...getLabScenario(loaded.puzzle), name } : undefined;
 }

@@ -10,20 +10,29 @@ import { loadPuzzleScenario } from './puzzle-scenarios';
 
 export type OpenFailure = Pick<LinkFailure, 'reason' | 'unknownScenario'>;
 
-const LOAD_FAILURE = { reason: 'This system could not be loaded. Check your connection and reload the page.' };
+const LOAD_FAILURE = {
+  reason: 'This system could not be loaded. Check your connection and reload the page.',
+};
 
 async function openHash(hash: string, content: Content): Promise<OpenedRun | OpenFailure> {
   // A link in a sentence often takes the closing punctuation with it.
   const [, name] = /^#scenario=([a-z0-9-]{1,60})[).,;:!?]*$/.exec(hash) ?? [];
   if (name) {
     const scenario = findScenario(content, name) ?? (await loadPuzzleScenario(name));
-    return scenario ? { scenario, module: await loadProtocol(scenario.protocol) } : rejectUnknownScenario(name);
+    return scenario
+      ? { scenario, module: await loadProtocol(scenario.protocol) }
+      : rejectUnknownScenario(name);
   }
   const result = await openLinkInWorker(hash, content);
   if (result.ok) return { scenario: result.scenario, module: result.module, link: result.payload };
   if (!result.fallback) return result;
   const { scenario, payload, description } = result.fallback;
-  return { scenario, module: await loadProtocol(scenario.protocol), link: payload ?? undefined, difference: description };
+  return {
+    scenario,
+    module: await loadProtocol(scenario.protocol),
+    link: payload ?? undefined,
+    difference: description,
+  };
 }
 
 /**

@@ -1,10 +1,10 @@
 /** The items of a puzzle's menu that lead out of its frame. Their code loads when one is chosen. */
 
-import { useCopyEmbedCode } from '#/web/puzzle/use-copy-embed-code';
-import { getLabScenario } from '#/course/lab/puzzle-scenario';
 import { type ReactNode, useState } from 'react';
-import type { RunSetup } from '#/engine/runs/record-run';
+import { getLabScenario } from '#/course/lab/puzzle-scenario';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
+import type { RunSetup } from '#/engine/runs/record-run';
+import { useCopyEmbedCode } from '#/web/puzzle/use-copy-embed-code';
 import { useRouteContext } from '#/web/router';
 import { type MenuAction, useToast } from '#/web/ui';
 import { useSiteUrl } from './use-site-url';
@@ -40,7 +40,11 @@ export function usePuzzleTools(loaded: LoadedPuzzle, isEmbedded = false) {
   }
 
   const menuItems: MenuAction[] = [
-    { id: 'embed', label: 'Copy embed code', onSelect: () => void copyEmbedCode(getUrl(`/embed/puzzle/#${loaded.puzzle.id}`), loaded.puzzle.title) },
+    {
+      id: 'embed',
+      label: 'Copy embed code',
+      onSelect: () => void copyEmbedCode(getUrl(`/embed/puzzle/#${loaded.puzzle.id}`), loaded.puzzle.title),
+    },
     { id: 'present', label: 'Present', onSelect: () => void present() },
   ];
   const { sandboxPath } = loaded;

@@ -4,9 +4,9 @@ import { useMemo, useRef } from 'react';
 import type { LaneSource } from '#/course/pictures/timeline/lanes';
 import type { Play } from '#/course/puzzles/play';
 import type { FinishedRun } from '#/engine/runs/finished-run';
-import { useElementSize } from '#/web/ui/use-element-size';
 import { Charts } from '#/web/pictures/timeline/Charts';
 import { Lanes } from '#/web/pictures/timeline/Lanes';
+import { useElementSize } from '#/web/ui/use-element-size';
 import { drawLoad } from './draw-load';
 import { drawExcerpt, drawMoves, type Excerpt } from './draw-messages';
 import styles from './HistoryView.module.css';
@@ -14,13 +14,7 @@ import styles from './HistoryView.module.css';
 export type HistorySource =
   | { readonly kind: 'diagram'; readonly play: Play }
   | (LaneSource & { readonly kind: 'diagram'; readonly decidingEvent: number })
-  | {
-      readonly kind: 'chart';
-      readonly runner: LaneSource['runner'];
-      readonly finished: FinishedRun;
-      /** Names a chart's shaded period, for a fault that isn't the scenario's own. */
-      readonly faultLabel?: string | undefined;
-    };
+  | { readonly kind: 'chart'; readonly finished: FinishedRun };
 
 /** In pixels. */
 const MIN_CHART_HEIGHT = 110;
@@ -34,7 +28,7 @@ export function HistoryView({ source }: { source: HistorySource }) {
   const { note, ...drawing } = useMemo((): Excerpt => {
     if ('play' in source) return drawMoves(source.play);
     return source.kind === 'chart'
-      ? drawLoad(source.runner, source.finished, chartCount, source.faultLabel)
+      ? drawLoad(source.finished, chartCount)
       : drawExcerpt(source, source.decidingEvent);
   }, [source, chartCount]);
   const { length } = drawing.layout;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { loadPuzzle } from '#/web/pages/puzzles/load-puzzles';
 import { describeStage } from '#/web/stage/describe-stage';
 import { createStageModel } from '#/web/stage/stage-model';
-import { loadPuzzle } from '#/web/pages/puzzles/load-puzzles';
 import { listSolutionStills } from './solution-stills';
 
 it.each([

@@ -3,11 +3,11 @@
 import { useMemo, useState } from 'react';
 import type { LoadedBrief } from '#/course/puzzles/solution';
 import { getDarePath } from '#/web/cards/dare-link';
-import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 import { usePuzzleProgress } from '#/web/progress/use-progress';
 import { ShareButton } from '#/web/puzzle/ShareButton';
 import { hrefTo, useRouteContext } from '#/web/router';
 import { Button, ButtonLink } from '#/web/ui';
+import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 import { getPuzzlePath } from '../puzzle-order';
 import { chooseDesigns } from './choose-designs';
 import { CUSTOMER_COUNT } from './crowd';
