@@ -46,7 +46,6 @@ export default adapt(
     script: [timedFault('outage', 700 * ms, 4 * second, crash('A'))],
     stop: { atUs: 4 * second },
     playbackUsPerSecond: 133 * ms,
-    opening: { atUs: 150 * ms },
     faultDefaults: { atUs: 400 * ms, downtimeUs: 600 * ms, delayUs: 200 * ms },
     primaryKnobs: ['lag', 'wait', 'promote'],
     knobs: [
@@ -68,11 +67,9 @@ export default adapt(
       slider('downtime', 'A is down for', durationOf('outage'), range(0, 4, 0.1, 's'), {
         help: 'A crashes after 700 ms, and keeps its disk. The run ends after 4 s at the latest.',
         default: 4,
-        advanced: true,
       }),
       toggle('needs-both', 'Promote only if both replicas answer', param('needsAllReplicas'), {
         default: false,
-        advanced: true,
       }),
     ],
     checks: [

@@ -14,7 +14,6 @@ export default adapt(shop, {
   scene: 'backup',
   playbackUsPerSecond: 22 * ms,
   tryStartUs: 1_090 * ms,
-  opening: { atUs: 1_112 * ms },
   nodes: nodes.filter(({ id }) => isServer(id)),
   links: links.filter(({ between }) => between.every(isServer)),
   durable: {
@@ -30,7 +29,6 @@ export default adapt(shop, {
     slider('backup', 'Backup as of', param('backupUs'), range(800, 1500, 20, 'ms'), {
       help: 'The backup has every line with a timestamp up to this moment.',
       default: 1000,
-      keepsEvents: true,
     }),
     ...knobs.filter(({ id }) => id === 'payment-clock'),
     choice('timestamps', 'Timestamps', param('timestamps'), {

@@ -47,10 +47,7 @@ async function createShareLink(scenario: Scenario): Promise<string> {
     { verb: 'crash', node, disk: 'kept' },
     { verb: 'restart', node },
   ];
-  for (const fault of faults) {
-    const { index, at } = advance();
-    recording.applyCommand(index, at, fault);
-  }
+  for (const fault of faults) recording.applyCommand(advance().at, fault);
   return encodeLink(createPayload({ scenario, module, recording, ...advance() })) ?? '';
 }
 

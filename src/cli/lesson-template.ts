@@ -65,7 +65,6 @@ export default defineScenario({
     }),
     slider('timeout', 'Timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), { default: 200 }),
   ],
-  opening: { atUs: 20 * ms },
   explore: { maxLost: 1, depth: 30, states: 10_000 },
 });
 

@@ -26,7 +26,7 @@ function recordRun(commands: readonly (readonly [number, Command])[], cursorUs: 
   const recording = new Recording(buildConfig(scenario, rpc, variant), rpc.protocol);
   for (const [at, command] of commands) {
     recording.advance(at);
-    expect(recording.applyCommand(recording.frontier(), at, command)).toBeNull();
+    expect(recording.applyCommand(at, command)).toBeNull();
   }
   recording.advance();
   const index = recording.indexAt(cursorUs);
@@ -62,6 +62,11 @@ describe('share links', () => {
       payload: { variant: { seed: 9, knobs: { retries: 1 } } },
     });
   });
+  it('carry a time limit', async () => {
+    const untilUs = 2 * scenario.stop.atUs;
+    const result = await open(encodeLink({ ...sample.payload, untilUs }) as string);
+    expect(result).toMatchObject({ ok: true, payload: { untilUs } });
+  });
   it('stay under 2,000 characters for forty steps', () => {
     const commands = Array.from({ length: 25 }, (_, i) => {
       const at = 15_000 + i * 1_700;
@@ -74,7 +79,7 @@ describe('share links', () => {
     const recording = new Recording(buildConfig(scenario, rpc), rpc.protocol);
     for (const [at, command] of commands) {
       recording.advance(at);
-      recording.applyCommand(recording.frontier(), at, command);
+      recording.applyCommand(at, command);
     }
     expect(recording.steps.length).toBeGreaterThanOrEqual(40);
     const payload = createPayload({ scenario, module: rpc, recording, index: 3, at: 60_000 });
@@ -320,6 +325,11 @@ describe('fallbacks', () => {
     expect(fallback.description).toMatch(
       /with 1 step and 2 settings from the link\. 7 changes .* no longer apply\./,
     );
+  });
+  it('leave out the steady mode of 1.x, and say so', async () => {
+    const fallback = await openFallback({ ...sample.payload, variant: { isSteady: true, seed: 9 } });
+    expect(fallback.variant).toEqual({ seed: 9 });
+    expect(fallback.description).toContain('1 change from the link no longer applies.');
   });
   it('show the scenario from its start if the steps make the simulator throw', async () => {
     const steps = [{ index: 0, at: 0, command: { verb: 'set', param: 'workUs', value: -1 } }];

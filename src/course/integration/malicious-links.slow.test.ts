@@ -1,11 +1,12 @@
 /** Regression tests: links that once froze the page must be rejected after bounded work. */
 
 import { expect, it } from 'vitest';
+import { MAX_RECORDED_EVENTS } from '#/engine/runs/record-run';
 import { buildConfig } from '#/engine/scenario/build-config';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { openLink, openRun } from '#/engine/share-links/open';
 import { createPayload } from '#/engine/share-links/payload';
-import { type NodeId, Recording } from '#/engine/sim';
+import { MAX_TIME_US, type NodeId, Recording } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import raft from '#/protocols/raft/scenarios/raft-log';
 import registerData from '#/protocols/register/scenarios/register';
@@ -47,7 +48,7 @@ it('rejects a run that invokes an operation without a label', async () => {
   const module = await loadProtocol(scenario.protocol);
   const recording = new Recording(buildConfig(scenario, module), module.protocol);
   const node = scenario.nodes.find(({ role }) => role === 'client')?.id as NodeId;
-  recording.applyCommand(0, 0, { verb: 'invoke', node, op: { f: 'explode' } });
+  recording.applyCommand(0, { verb: 'invoke', node, op: { f: 'explode' } });
   const payload = createPayload({
     scenario,
     module,
@@ -58,5 +59,17 @@ it('rejects a run that invokes an operation without a label', async () => {
   expect(openRun(payload, scenario, module)).toMatchObject({
     ok: false,
     reason: expect.stringContaining('no operation called explode'),
+  });
+});
+
+it('rejects a cursor beyond the event limit, whatever the time limit', async () => {
+  const scenario = content.scenarios.raft as Scenario;
+  const module = await loadProtocol(scenario.protocol);
+  const recording = new Recording(buildConfig(scenario, module), module.protocol);
+  const payload = createPayload({ scenario, module, recording, untilUs: MAX_TIME_US, index: 0, at: 0 });
+  const cursor = { index: MAX_RECORDED_EVENTS + 1, at: MAX_TIME_US };
+  expect(openRun({ ...payload, cursor }, scenario, module)).toMatchObject({
+    ok: false,
+    reason: expect.stringContaining('too many events'),
   });
 });

@@ -26,7 +26,7 @@ const payloads = await Promise.all(
     const recording = new Recording(buildConfig(scenario, module), module.protocol);
     recording.advance(60_000);
     const [node] = scenario.nodes;
-    if (node) recording.applyCommand(recording.frontier(), 60_000, { verb: 'pause', node: node.id });
+    if (node) recording.applyCommand(60_000, { verb: 'pause', node: node.id });
     recording.advance(200_000);
     const index = recording.frontier();
     const { seed, workload = [] } = scenario;

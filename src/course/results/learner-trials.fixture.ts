@@ -114,7 +114,6 @@ export class LearnerTrials {
       const pressButton = (): readonly TimedCommand[] => {
         const action = pick(scenario.actions);
         if (!action) return [];
-        Object.assign(knobs, action.setKnobs);
         return getActionCommands(action).map(({ afterUs, command }) => ({ at: at + afterUs, command }));
       };
       return pick([

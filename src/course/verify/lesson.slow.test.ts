@@ -93,7 +93,6 @@ const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
     (l) => (l.scenario.knobs[0].bind.param = 'tries'),
     /no parameter tries/,
   ],
-  ['a start position with an unknown name', (l) => (l.scenario.opening.moment = 'noon'), /not in moments/],
   [
     'an action on an unknown link',
     (l) => (l.scenario.actions[0].command.links[0].to = 'x'),

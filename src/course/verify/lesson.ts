@@ -29,7 +29,7 @@ import {
 
 const MAX_RESULT_LENGTH = 60;
 
-/** Checks that each variant's final result sentence fits the figure. */
+/** Checks that each variant's final result sentence fits the frame. */
 function verifyResults(runner: ScenarioRunner, variants: readonly LabeledVariant[]): VerificationResult {
   const errors = validateEach(variants, (variant) => {
     const { text } = getResult(runner.scenario, runner.module, runner.run(variant));

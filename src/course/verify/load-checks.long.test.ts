@@ -7,7 +7,7 @@ import { formatCheck } from '#/engine/results/format-check';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { type Check, check as checkSchema } from '#/engine/scenario/schema/check';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
-import cascadingHighLoadData from '#/protocols/cascade/scenarios/cascading-high-load';
+import cascadingHighLoadData from '#/protocols/cascade/high-load.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import serviceData from '#/protocols/service/scenarios/service';
 import { claim as claimSchema } from '../schema/claim';

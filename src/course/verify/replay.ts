@@ -6,7 +6,8 @@
 import { judgeRun } from '#/engine/results/judge-run';
 import { getScenarioChecks } from '#/engine/results/properties';
 import { buildConfig } from '#/engine/scenario/build-config';
-import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
+import { getFaultDefaults } from '#/engine/scenario/faults';
+import type { Variant } from '#/engine/scenario/schema/scenario';
 import {
   canonicalJson,
   type Entry,
@@ -16,7 +17,6 @@ import {
   Simulation,
   type View,
 } from '#/engine/sim';
-import { findFirstMatches } from './find-first-matches';
 import { type LabeledVariant, validateEach } from './labeled-variants';
 import type { ScenarioRunner } from './scenario-runner';
 import { failIfAny, failOnThrow, passed, type VerificationResult } from './verification-result';
@@ -95,7 +95,7 @@ export const verifySeeking = (
   });
 
 /**
- * Checks that each of the scenario's buttons, pressed at the figure's start time, gives the same trace when
+ * Checks that each of the scenario's buttons, pressed at the suggested moment for a fault, gives the same trace when
  * its recorded command is replayed.
  */
 export function verifyActionReplay(runner: ScenarioRunner): VerificationResult {
@@ -104,11 +104,10 @@ export function verifyActionReplay(runner: ScenarioRunner): VerificationResult {
     if (scenario.actions.length === 0) return passed('The scenario offers no actions.');
     const config = buildConfig(scenario, module);
     const errors = scenario.actions.flatMap(({ id, command }) => {
-      if (!command) return [];
       const recording = new Recording(config, module.protocol);
-      const at = getOpeningTime(scenario, runner);
-      const index = recording.advance(at);
-      recording.applyCommand(index, at, command);
+      const at = getFaultDefaults(scenario).atUs;
+      recording.advance(at);
+      recording.applyCommand(at, command);
       const { hasTrace } = runner.run();
       const end = recording.advance(undefined, hasTrace ? undefined : PREFIX_EVENTS);
       const { steps, trace } = recording;
@@ -125,14 +124,6 @@ export function verifyActionReplay(runner: ScenarioRunner): VerificationResult {
       `${scenario.actions.length} actions, each performed and replayed from its step.`,
     );
   });
-}
-
-function getOpeningTime(scenario: Scenario, runner: ScenarioRunner): number {
-  const { opening } = scenario;
-  if (opening === undefined) return 0;
-  if ('atUs' in opening) return opening.atUs;
-  const when = scenario.moments?.[opening.moment]?.when;
-  return when ? (findFirstMatches(runner, {}, [{ type: when.type }])[0]?.at ?? 0) : 0;
 }
 
 /**

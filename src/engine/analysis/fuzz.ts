@@ -21,7 +21,7 @@ import {
 } from '#/engine/search';
 import { encodeLink } from '#/engine/share-links/codec';
 import { createPayload, type RunPayload } from '#/engine/share-links/payload';
-import { type Entry, type LinkRef, type NodeId, Recording, SimulationError, type Verb } from '#/engine/sim';
+import { type LinkRef, type NodeId, Recording, SimulationError, type Verb } from '#/engine/sim';
 
 export interface FuzzScenarioOptions {
   readonly variant?: Variant;
@@ -68,8 +68,6 @@ export interface Counterexample {
   /** The event index from which the property is violated. */
   readonly index: number;
   readonly at: number;
-  /** The entries of the violating event. */
-  readonly violatingEntries: readonly Entry[];
   readonly explanation: Explanation;
   readonly payload: RunPayload;
   /** Null if the run is too long for a link. */
@@ -183,7 +181,6 @@ function buildCounterexample(
       property,
     );
   if (sentence === null) throw new SimulationError(`The counterexample to "${property}" does not replay.`);
-  const entries = recording.trace.filter(({ event }) => event === index);
   const payload = createPayload({ scenario, module, variant, recording, index, at });
   return {
     property,
@@ -193,7 +190,6 @@ function buildCounterexample(
     steps: shrunk.steps,
     index,
     at,
-    violatingEntries: entries,
     explanation: {
       property,
       sentence,

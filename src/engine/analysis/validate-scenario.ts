@@ -101,10 +101,6 @@ export function validateScenario(scenario: Scenario, module: ProtocolModule): re
   for (const item of scenario.workload ?? []) requireNode(item.node, 'The workload');
   for (const id of Object.keys(scenario.durable ?? {})) requireNode(id, 'The initial durable state');
   for (const id of scenario.explore?.mayCrash ?? []) requireNode(id, 'The bounds');
-  if (scenario.groundTruth) {
-    requireNode(scenario.groundTruth.client, 'groundTruth');
-    requireNode(scenario.groundTruth.server, 'groundTruth');
-  }
   for (const { id, host } of scenario.nodes) if (host) requireNode(host, `The host of ${id}`);
   for (const action of scenario.actions) {
     for (const { command } of getActionCommands(action)) {
@@ -113,11 +109,6 @@ export function validateScenario(scenario: Scenario, module: ProtocolModule): re
   }
   errors.push(...validateCallIds(scenario), ...validateReferences(scenario, module));
   errors.push(...validatePropertyNames(scenario, module));
-  const { opening } = scenario;
-  if (opening && 'moment' in opening && !Object.hasOwn(scenario.moments ?? {}, opening.moment)) {
-    errors.push(`The opening names ${opening.moment}, which is not in moments.`);
-  }
-  if (scenario.actions.filter((a) => a.primary).length > 1) errors.push('More than one action is primary.');
   return errors.length > 0 ? errors : validateBySimulation(scenario, module);
 }
 
@@ -136,8 +127,8 @@ function validateBySimulation(scenario: Scenario, module: ProtocolModule): reado
     const sink = (entry: Entry): void => assertLabelled(entry, labels);
     const simulation = new Simulation(config, module.protocol, { trace: null, sink });
     const actionErrors = scenario.actions.flatMap(({ id, command }) => {
-      const rejection = command ? simulation.validateCommand(command) : null;
-      return command && rejection !== null && !mayBeValidLater(command)
+      const rejection = simulation.validateCommand(command);
+      return rejection !== null && !mayBeValidLater(command)
         ? [`The action ${id} is rejected. ${rejection}`]
         : [];
     });
@@ -184,10 +175,8 @@ function validateReferences(scenario: Scenario, module: ProtocolModule): readonl
     if (!knownIds.has(id)) errors.push(`${noun} refers to the unknown id ${id}.`);
   };
   for (const id of scenario.primaryKnobs ?? []) requireId(knobs, id, 'primaryKnobs');
-  for (const id of scenario.primaryActions ?? []) requireId(actions, id, 'primaryActions');
-  for (const { id, undo, setKnobs } of scenario.actions) {
+  for (const { id, undo } of scenario.actions) {
     if (undo !== undefined) requireId(actions, undo, `The action ${id}`);
-    for (const knob of Object.keys(setKnobs ?? {})) requireId(knobs, knob, `The action ${id}`);
   }
   for (const { id, bind } of scenario.knobs) {
     if ('scripted' in bind) requireId(scriptedIds, bind.scripted, `The knob ${id}`);

@@ -1,4 +1,4 @@
-/** What a protocol gives the engine and the figure: its module, specs, scenes, labels and meter. */
+/** What a protocol gives the engine and the stage: its module, specs, scenes, labels and meter. */
 
 export type { Labels, LaneLabels } from './labels';
 export type { LoadListener, Meter } from './meter';
@@ -14,7 +14,6 @@ export type {
   Scene,
   SceneRun,
   SceneTone,
-  Strip,
   Token,
   Tone,
 } from './scene';
@@ -29,4 +28,3 @@ export type {
   Subject,
   Violation,
 } from './spec';
-export type { MachineInstance, Statechart, StateGraph, Transition } from './statechart';

@@ -56,8 +56,6 @@ interface DiskWrite {
 export interface LaneLabels {
   /** Labels an operation, including its result once known: "gets 60". */
   readonly call?: (call: Call, observation: Observation | null) => string | null;
-  /** Labels a change that clients can see: "100 → 40". `before` is the previous value of the key. */
-  readonly change?: (write: DiskWrite, before: Json | undefined) => string | null;
   /** Labels the start of leadership: "leads term 1". Returns null if leadership ends, undefined if unchanged. */
   readonly formatLeadership?: (write: DiskWrite) => string | null | undefined;
 }

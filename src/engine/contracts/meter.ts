@@ -1,6 +1,6 @@
 /**
  * Load measurement for protocols with workers and queues. A meter turns trace entries into load events;
- * `scenario/metrics` aggregates them.
+ * `engine/metrics` aggregates them.
  */
 
 import type { Entry, Micros, NodeId, Outcome, SimulationConfig } from '#/engine/sim';
@@ -28,8 +28,6 @@ export interface LoadListener {
 /** A stateful reader of trace entries, which must be processed in order. */
 export interface Meter {
   process(entry: Entry, listener: LoadListener): void;
-  /** Returns an independent copy with the same state. */
-  clone(): Meter;
 }
 
 export type MeterFactory = (config: SimulationConfig) => Meter;

@@ -3,12 +3,11 @@
  * display its runs.
  */
 
-import type { Effect, Json, OperationRecord, Params, Protocol, Verb, View } from '#/engine/sim';
+import type { Json, OperationRecord, Params, Protocol, Verb, View } from '#/engine/sim';
 import type { Labels } from './labels';
 import type { MeterFactory } from './meter';
 import type { ListLines, Scene } from './scene';
 import type { Spec } from './spec';
-import type { Statechart } from './statechart';
 
 /**
  * A predicate over state, for protocols that have too many histories for the model checker to judge each by
@@ -74,8 +73,7 @@ export interface ProtocolModule {
   /** The words for its messages, operations, disk writes and timers. See `defineLabels`. */
   readonly labels: Labels;
   /**
-   * The role of the nodes that only stand for users. They are cut off together with their server, and a crowded
-   * figure leaves out their lanes and idle links.
+   * The role of the nodes that only stand for users. They are cut off together with their server.
    */
   readonly clientRole?: string;
   /** The specs that decide a run's status and result, by name. A scenario that names none uses the first. */
@@ -99,11 +97,6 @@ export interface ProtocolModule {
    * routine traffic can't be recognized.
    */
   readonly playbackTailUs?: number;
-  /**
-   * Picks the old effects that the specs still need in an endless run, which otherwise keeps only each node's
-   * last effect of each name. Their number must not grow with the run.
-   */
-  readonly selectLastingEffects?: (effects: readonly Effect[]) => readonly Effect[];
   /** For the model checker, by name. No name may be that of a spec property. */
   readonly invariants?: Readonly<Record<string, Invariant>>;
   /** Reachability goals, keyed by a phrase such as "the transaction can still end". */
@@ -142,8 +135,6 @@ export interface ProtocolModule {
   ) => readonly OperationRecord[] | null | { readonly undecided: string };
   /** Derives load metrics from the trace. Omitted if the nodes have no workers; there are then no charts. */
   readonly meter?: MeterFactory;
-  /** State machines to draw beside the nodes. */
-  readonly statecharts?: readonly Statechart[];
   /**
    * Returns the clock drift that the properties tolerate, in parts per million. Omitted or 0 if they do not
    * depend on it.

@@ -101,8 +101,6 @@ export interface SpecProperty<Facts = unknown> {
   findViolation(facts: Facts, isPermanent: boolean): Violation | null;
   /** Whether the run gives the property anything to check. Defaults to true once a request is answered. */
   isExercised?(facts: Facts): boolean;
-  /** Shows the property's verdict beside the result, with these labels. */
-  readonly badge?: { readonly holds: string; readonly violated: string };
   /** Set if the verdict depends on no effect. The model checker then needs far fewer states. */
   readonly ignoresEffects?: boolean;
 }
@@ -172,7 +170,7 @@ export interface Spec<Facts = unknown> {
    * @param property The property that the headline is about. Null for a success, or a count of failed requests.
    */
   explain?(facts: Facts, property: string | null): string | null;
-  /** Set if `explain` is true at any moment of a run, so that it is shown before the end too, as in a steady run. */
+  /** Set if `explain` is true at any moment of a run, so that it is shown before the end too. */
   readonly explainsProgress?: boolean;
   /** Says what is still wrong at the end of a run that has kept every promise. The result is then neutral. */
   findCaveat?(facts: Facts): string | null;

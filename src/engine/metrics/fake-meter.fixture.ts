@@ -4,10 +4,9 @@
  */
 
 import type { LoadListener, Meter } from '#/engine/contracts';
-import { type Entry, type Fold, type Micros, type NodeId, nodeId, type SimulationConfig } from '#/engine/sim';
+import { type Entry, type Micros, type NodeId, nodeId, type SimulationConfig } from '#/engine/sim';
 import type { Metrics } from './buckets';
-import type { MetricsAccumulator } from './fold';
-import { createMetricsFold, getMetricsAt } from './fold';
+import { createMetricsAccumulator, type MetricsAccumulator } from './metrics-accumulator';
 
 type Reading = {
   [K in keyof LoadListener]: readonly [method: K, ...args: Parameters<LoadListener[K]>];
@@ -32,7 +31,6 @@ const createFakeMeter = (): Meter => ({
     const [method, ...args] = JSON.parse(entry.text) as [keyof LoadListener, ...unknown[]];
     (listener[method] as (...params: unknown[]) => void)(...args);
   },
-  clone: createFakeMeter,
 });
 
 const config: SimulationConfig = {
@@ -41,16 +39,15 @@ const config: SimulationConfig = {
   links: [],
 };
 
-export const createFakeFold = (widthUs: Micros): Fold<MetricsAccumulator> =>
-  createMetricsFold({ meter: createFakeMeter }, config, widthUs) as Fold<MetricsAccumulator>;
+export const createFakeAccumulator = (widthUs: Micros): MetricsAccumulator =>
+  createMetricsAccumulator({ meter: createFakeMeter }, config, widthUs) as MetricsAccumulator;
 
 export function computeFakeMetrics(
   readings: readonly TimedReading[],
   untilUs: Micros,
   widthUs = 1000,
 ): Metrics {
-  const fold = createFakeFold(widthUs);
-  const state = fold.init();
-  for (const entry of toEntries(readings)) fold.update(state, entry);
-  return getMetricsAt(state, untilUs);
+  const state = createFakeAccumulator(widthUs);
+  for (const entry of toEntries(readings)) state.addEntry(entry);
+  return state.getMetrics(untilUs);
 }

@@ -1,5 +1,5 @@
 /**
- * A circuit breaker (Nygard, Release It!) as an XState machine, so the drawn statechart is the one that runs.
+ * A circuit breaker (Nygard, Release It!) as an XState machine.
  * It is driven only by the pure `transition` function: events carry the time, and the state is plain data
  * that can be checkpointed.
  * Not modelled: thresholds on a failure rate over time, and counting slow replies as failures.
@@ -29,18 +29,10 @@ interface BreakerContext {
 
 type BreakerMode = 'closed' | 'open' | 'half-open';
 
-interface BreakerTransition {
-  readonly from: BreakerMode;
-  readonly event: BreakerEvent['type'];
-  readonly to: BreakerMode;
-  readonly atUs: number;
-}
-
 export interface Breaker {
   readonly mode: BreakerMode;
   /** The XState context. */
   readonly memory: BreakerContext;
-  readonly lastTransition: BreakerTransition | null;
 }
 
 type BreakerInput = { readonly nowUs: number; readonly policy: BreakerPolicy };
@@ -132,7 +124,6 @@ export const breakerMachine = setup({
 export const CLOSED_BREAKER: Breaker = {
   mode: 'closed',
   memory: INITIAL_CONTEXT,
-  lastTransition: null,
 };
 
 /**
@@ -153,7 +144,6 @@ function tryFastPath(breaker: Breaker, event: BreakerEvent): Breaker | null {
   return {
     mode,
     memory: isWindowAllSuccess ? memory : { ...memory, recentFailures: appendResult(memory, false, policy) },
-    lastTransition: { from: mode, event: event.type, to: mode, atUs: nowUs },
   };
 }
 
@@ -165,9 +155,7 @@ function applyEvent(breaker: Breaker, event: BreakerEvent): Breaker {
   const [next] = transition(breakerMachine, snapshot, event);
   // Every transition assigns to the context, so an unchanged context means that none was enabled.
   if (next.context === memory) return breaker;
-  const to = next.value as BreakerMode;
-  const transitionRecord = { from: mode, event: event.type, to, atUs: event.nowUs };
-  return { mode: to, memory: next.context, lastTransition: transitionRecord };
+  return { mode: next.value as BreakerMode, memory: next.context };
 }
 
 /** Asks whether a call may be sent now. Record its result with the generation of the returned breaker. */

@@ -59,7 +59,7 @@ export const createCallerState = (params: CallerParams): CallerState => ({
   blockedByBudget: 0,
 });
 
-/** Stores the breaker and records a change of mode in the trace, where metrics and statecharts read it. */
+/** Stores the breaker and records a change of mode in the trace, where the meter reads it. */
 function updateBreaker(ctx: CallerContext, state: CallerState, breaker: Breaker): void {
   const { mode } = breaker;
   if (mode !== state.breaker.mode)

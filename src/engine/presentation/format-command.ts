@@ -1,4 +1,4 @@
-/** Puts commands into words, for the CLI, the figure and the debugger. */
+/** Puts commands into words, for the CLI, puzzles and the Lab. */
 
 import type { Knob, Scenario } from '#/engine/scenario/schema/scenario';
 import type { Command, Latency, LinkRules, MessageRef } from '#/engine/sim';

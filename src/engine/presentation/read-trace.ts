@@ -1,8 +1,7 @@
-/** Reduces a trace to what lanes show, for the figure's timeline and for pictures. Knows no sizes. */
+/** Reduces a trace to what lanes show, for the timeline and for pictures. Knows no sizes. */
 
 import type { Labels, Tone } from '#/engine/contracts';
-import type { Scenario } from '#/engine/scenario/schema/scenario';
-import type { Entry, EntryOf, Json, LinkRef, MessageName, MessageView, Micros, NodeId } from '#/engine/sim';
+import type { Entry, EntryOf, LinkRef, MessageName, MessageView, Micros, NodeId } from '#/engine/sim';
 
 interface TracedMessage {
   /** The entry that put the message on its link. */
@@ -16,10 +15,6 @@ interface TracedMessage {
   endAt: Micros;
   /** How far the message gets, from 0 at the sender to 1 at the receiver. */
   progress: number;
-}
-
-export interface Flight extends TracedMessage {
-  readonly isRoutine: boolean;
 }
 
 interface Period {
@@ -42,59 +37,13 @@ export interface PartitionSpan extends Period {
   readonly links: readonly LinkRef[];
 }
 
-export interface OperationSpan {
-  readonly start: EntryOf<'invoked'>;
-  end: EntryOf<'completed'> | null;
-}
-
-/** A disk write that has a label. */
-interface StateChange {
-  readonly entry: Entry;
-  readonly text: string;
-}
-
-export interface TraceModel {
-  readonly trace: readonly Entry[];
-  readonly flights: readonly Flight[];
-  readonly spans: readonly NodeSpan[];
-  readonly partitions: readonly PartitionSpan[];
-  readonly operations: readonly OperationSpan[];
-  readonly changes: readonly StateChange[];
-}
-
-interface TraceSource {
-  readonly scenario: Scenario;
-  readonly labels: Labels;
-  isRoutine(message: { readonly kind: string; readonly body: Json }): boolean;
-}
-
-/**
- * @param pending The messages that are still on a link at the end of the trace.
- * @param end Nothing that starts after this time is included.
- */
-export function readTrace(
-  source: TraceSource,
-  fullTrace: readonly Entry[],
-  pending: readonly MessageView[],
-  end: Micros,
-): TraceModel {
-  const trace = fullTrace.filter(({ at }) => at <= end);
-  return {
-    trace,
-    flights: readMessages(source.labels, fullTrace, pending)
-      .filter(({ start }) => start.at <= end)
-      .map((message) => ({ ...message, isRoutine: source.isRoutine(message.sent) })),
-    spans: readSpans(source.labels, trace),
-    partitions: readPartitions(trace),
-    operations: readOperations(trace),
-    changes: readChanges(source, trace),
-  };
-}
-
 const getMessageKey = ({ from, to, kind, nth }: MessageName, copy: number): string =>
   `${from} ${to} ${kind} ${nth} ${copy}`;
 
-/** Returns every message and copy, in the order of sending. */
+/**
+ * Returns every message and copy, in the order of sending.
+ * @param pending The messages that are still on a link at the end of the trace.
+ */
 export function readMessages(
   labels: Labels,
   trace: readonly Entry[],
@@ -197,32 +146,4 @@ export function readPartitions(trace: readonly Entry[]): PartitionSpan[] {
     if (cutLinks.size > 0) partitions.push({ links: [...cutLinks.values()], ...openPeriod(entry) });
   }
   return partitions.filter(({ start, endAt }) => endAt > start.at);
-}
-
-function readOperations(trace: readonly Entry[]): OperationSpan[] {
-  const operations = new Map<string, OperationSpan>();
-  for (const entry of trace) {
-    if (entry.type === 'invoked') operations.set(entry.op, { start: entry, end: null });
-    if (entry.type !== 'completed') continue;
-    const operation = operations.get(entry.op);
-    if (operation) operation.end = entry as EntryOf<'completed'>;
-  }
-  return [...operations.values()];
-}
-
-function readChanges({ scenario, labels }: TraceSource, trace: readonly Entry[]): StateChange[] {
-  const { groundTruth } = scenario;
-  const previousValues = new Map<string, Json>();
-  let effectCount = 0;
-  return trace.flatMap((entry) => {
-    if (entry.type !== 'persisted') return [];
-    if (groundTruth && entry.node === groundTruth.server && entry.key === groundTruth.key) {
-      effectCount++;
-      return [{ entry, text: `${effectCount} ${groundTruth.unit}${effectCount === 1 ? '' : 's'}` }];
-    }
-    const key = `${entry.node} ${entry.key}`;
-    const text = labels.lanes.change?.(entry, previousValues.get(key));
-    previousValues.set(key, entry.value);
-    return text ? [{ entry, text }] : [];
-  });
 }

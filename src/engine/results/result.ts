@@ -26,7 +26,6 @@ export interface PropertyVerdict {
   readonly verdict: 'ok' | 'violated' | 'allowed' | 'unchecked';
   /** Null unless the property makes the run violated. */
   readonly harm: Harm | null;
-  readonly badge?: SpecProperty['badge'];
 }
 
 export interface Result {
@@ -123,7 +122,6 @@ export function getResult(
         kind,
         verdict: getVerdict(),
         harm: harms.find((other) => other.property === property)?.harm ?? null,
-        ...(definition.badge && { badge: definition.badge }),
       };
     }),
   );

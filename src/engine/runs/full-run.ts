@@ -5,7 +5,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Metrics } from '#/engine/metrics/buckets';
-import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from '#/engine/metrics/fold';
+import { createMetricsAccumulator, getDefaultBucketWidth } from '#/engine/metrics/metrics-accumulator';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig, getTimeLimit } from '#/engine/scenario/time-limit';
@@ -65,11 +65,10 @@ export class IncrementalRun {
     this.limitUs = getTimeLimit(scenario, inputs);
     const interactive = buildInteractiveConfig(scenario, module, variant);
     const config = { ...interactive, stop: { ...interactive.stop, atUs: this.limitUs } };
-    const fold = createMetricsFold(module, config, getDefaultBucketWidth(scenario.stop.atUs));
-    const state = fold?.init();
-    this.metricsUpTo = (at) => (state ? getMetricsAt(state, at) : null);
+    const load = createMetricsAccumulator(module, config, getDefaultBucketWidth(scenario.stop.atUs));
+    this.metricsUpTo = (at) => load?.getMetrics(at) ?? null;
     const sink = (entry: Entry): void => {
-      if (state) fold?.update(state, entry);
+      load?.addEntry(entry);
       if (this.trace && this.trace.push(entry) > maxTraceEntries) this.trace = null;
     };
     this.simulation = new Simulation(config, module.protocol, { trace: null, sink, history: this.history });

@@ -4,7 +4,7 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import type { Entry, MessageView, Micros, RunEnding, View } from '#/engine/sim';
+import type { Entry, HistoryEvent, MessageView, Micros, View } from '#/engine/sim';
 
 /** What could still happen after the end of a run. */
 export interface PendingWork {
@@ -33,7 +33,7 @@ export function findPendingWork({ nodes, links, messages }: View, module: Protoc
  * result of the whole run.
  */
 export function findPlaybackEnd(
-  { trace, history, view }: Pick<RunEnding, 'trace' | 'history' | 'view'>,
+  { trace, history, view }: { trace: readonly Entry[]; history: readonly HistoryEvent[]; view: View },
   module: ProtocolModule,
   isSettled: boolean,
 ): Micros {

@@ -6,8 +6,8 @@ export interface DelayedCommand {
   readonly command: Command;
 }
 
-/** Returns an action's commands in order, with their delays. Empty if the action only sets knobs. */
+/** Returns an action's commands in order, with their delays. */
 export const getActionCommands = ({ command, followUps = [] }: Action): readonly DelayedCommand[] => [
-  ...(command ? [{ afterUs: 0, command }] : []),
+  { afterUs: 0, command },
   ...followUps,
 ];

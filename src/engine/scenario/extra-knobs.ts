@@ -34,7 +34,6 @@ function createLinkKnobs(direction: Direction, index: number): readonly Knob[] {
     bind: { rule, links, scale: 0.01 },
     kind: percent,
     default: 0,
-    advanced: true,
   });
   return [
     {
@@ -43,7 +42,6 @@ function createLinkKnobs(direction: Direction, index: number): readonly Knob[] {
       bind: { latency: 'current', links, scale: 1000 },
       kind: { unit: 'ms', min: 0, max: 2000, step: 1 },
       default: 10,
-      advanced: true,
     },
     {
       id: createKnobId('shape', index),
@@ -51,7 +49,6 @@ function createLinkKnobs(direction: Direction, index: number): readonly Knob[] {
       bind: { shape: 'latency', links },
       kind: LATENCY_PROFILES,
       default: 'constant',
-      advanced: true,
     },
     createProbabilityKnob('loss', 'Messages lost'),
     createProbabilityKnob('duplicate', 'Messages duplicated'),
@@ -62,7 +59,6 @@ function createLinkKnobs(direction: Direction, index: number): readonly Knob[] {
       bind: { order: 'fifo', links },
       kind: 'switch',
       default: false,
-      advanced: true,
     },
     {
       id: createKnobId('bandwidth', index),
@@ -70,7 +66,6 @@ function createLinkKnobs(direction: Direction, index: number): readonly Knob[] {
       bind: { bandwidth: 'bytes-per-second', queueLimit: 10, links, scale: 1000 },
       kind: { unit: 'kB/s', min: 0, max: 1000, step: 1 },
       default: 0,
-      advanced: true,
     },
   ];
 }
@@ -89,7 +84,7 @@ function createParamKnobs(scenario: Scenario, module: ProtocolModule): readonly 
     const label = formatParamName(param);
     const value = scenario.params?.[param] ?? module.protocol.params[param] ?? 0;
     const id = `param-${param.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-    const common = { id, default: value, advanced: true };
+    const common = { id, default: value };
     const choices = module.choices[param];
     if (choices)
       return {

@@ -22,8 +22,6 @@ export interface LinkFallback {
 
 /** Later steps are left out, so that a link can't hang the page. */
 const MAX_EVENTS = 40_000;
-/** The trace isn't inspected, so only a small window is retained. */
-export const TRACE_WINDOW = 100;
 
 export const createStartFallback = (scenario: Scenario): LinkFallback => ({
   scenario,
@@ -67,16 +65,16 @@ export function adaptRun(run: UncheckedRun, scenario: Scenario, module: Protocol
     const { untilUs } = run;
     const linked = withTimeLimit(scenario, untilUs);
     const config = buildInteractiveConfig(linked, module, variant);
-    const recording = new Recording(config, module.protocol, { window: TRACE_WINDOW });
+    const recording = new Recording(config, module.protocol);
     const advance = (until: number) =>
       recording.advance(until, Math.max(0, MAX_EVENTS - recording.frontier()));
     const commands = steps.filter((step) => succeeds(() => assertKnownOperations(config, module, [step])));
     let lastStepAt = 0;
     for (const { at, command } of retimeCommands(config, module.protocol, commands)) {
       if (at > getTimeLimit(linked, recording.steps)) break;
-      const index = advance(at);
+      advance(at);
       if ((recording.nextAt() ?? Number.POSITIVE_INFINITY) <= at) break;
-      if (recording.applyCommand(index, at, command) === null) lastStepAt = at;
+      if (recording.applyCommand(at, command) === null) lastStepAt = at;
     }
     // A link that was copied after its last step still opens after it.
     const isAfterSteps = steps.every(({ index }) => index < run.cursor.index);

@@ -9,7 +9,7 @@ import { assertKnownOperations } from '#/engine/scenario/build-config';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig, getTimeLimit, withTimeLimit } from '#/engine/scenario/time-limit';
 import { formatDigest, MAX_TIME_US, Recording } from '#/engine/sim';
-import { adaptRun, createFallback, type LinkFallback, TRACE_WINDOW } from './adapt-run';
+import { adaptRun, createFallback, type LinkFallback } from './adapt-run';
 import { createLinkError, decodeLink, type LinkError } from './codec';
 import { ENGINE_VERSION } from './constants';
 import { hashScenario, type RunPayload, type UncheckedRun } from './payload';
@@ -108,14 +108,14 @@ function replay(payload: RunPayload, scenario: Scenario, module: ProtocolModule)
     const config = buildInteractiveConfig(linked, module, payload.variant);
     assertKnownOperations(config, module, payload.steps);
     const stop = { ...config.stop, atUs: getTimeLimit(linked, payload.steps) };
-    const recording = new Recording({ ...config, stop }, module.protocol, { window: TRACE_WINDOW });
+    const recording = new Recording({ ...config, stop }, module.protocol);
     for (const [i, input] of payload.steps.entries()) {
       const stepLabel = `Step ${i + 1} of ${payload.steps.length}`;
       if (input.index < recording.frontier()) return fail(`${stepLabel} comes before the one before it.`);
       const status = advanceTo(recording, input.index);
       if (status === 'limit') return fail('It has too many events.');
       if (status === 'ended') return fail(`The run ends before step ${i + 1}.`);
-      const rejection = recording.applyCommand(input.index, input.at, input.command);
+      const rejection = recording.applyCommand(input.at, input.command);
       if (rejection !== null) return fail(`${stepLabel} cannot be done. ${rejection}`);
     }
     const { index, at } = payload.cursor;

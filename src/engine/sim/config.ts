@@ -53,8 +53,6 @@ export interface SimulationConfig {
   readonly durable?: Readonly<Record<string, Readonly<Record<string, Json>>>>;
   readonly workload?: readonly Invocation[];
   readonly script?: readonly ScriptItem[];
-  /** If set, the script injects and ends no further faults once the user has given a command. */
-  readonly endsScriptOnCommand?: boolean;
   /** Stops the run at a virtual time or after a number of events. */
   readonly stop?: {
     readonly atUs?: Micros;

@@ -9,42 +9,28 @@ export {
   type VectorTimestamp,
   vectorClock,
 } from './clocks/logical-clocks';
-export {
-  type Timestamp,
-  TimestampCache,
-  type TimestampKind,
-} from './clocks/trace-timestamps';
-export type { Uncertainty } from './clocks/true-time';
 export * from './config';
 export { SimulationError } from './errors';
 export * from './faults/command';
 export { type Latency, sampleLatency } from './faults/latency';
-export { DEFAULT_TIME_LIMIT_US, MAX_TIME_US } from './faults/validation';
+export { MAX_TIME_US } from './faults/validation';
 export {
   editDistance,
   formatSuggestion,
 } from './name-suggestion';
 export * from './protocol';
-export type { RunInput } from './replay/event-log';
-export { Recording, type RecordingOptions, type RunEnding } from './replay/recording';
+export { Recording, type RunInput } from './replay/recording';
 export { createLiveView } from './runtime/live-view';
 export { type RunCheckpoint, Simulation } from './runtime/simulation';
-export {
-  causalFuture,
-  causalPast,
-  findPredecessors,
-} from './trace/causality';
+export { findPredecessors } from './trace/causality';
 export { formatDigest } from './trace/digest';
-export {
-  type Entry,
-  type EntryOf,
-  type EntryType,
-  type Fold,
-  firstEntryId,
-  getEntry,
-  type MessageName,
-  type Observation,
-  type Outcome,
+export type {
+  Entry,
+  EntryOf,
+  EntryType,
+  MessageName,
+  Observation,
+  Outcome,
 } from './trace/entry';
 export type { FaultPeriod } from './trace/fault-periods';
 export { extractOperations, type OperationRecord } from './trace/operations';

@@ -4,8 +4,6 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { getNodeState } from '#/engine/contracts/selectors';
-import { createBreakerChart } from '#/engine/policies/breaker-chart';
 import { QUEUE_ORDERS } from '#/engine/policies/pool';
 import { BACKOFF_KINDS } from '#/engine/policies/retry';
 import { defineProtocol } from '#/engine/sim';
@@ -16,7 +14,7 @@ import { cascadeLabels } from './labels';
 import { createCascadeMeter } from './meter';
 import { createChainScene } from './scene';
 import { goodputSpec, utilizationSpec } from './spec';
-import { type TierState, tier } from './tier';
+import { tier } from './tier';
 import { type CascadeMessages, type CascadeParams, DEFAULT_PARAMS } from './types';
 
 export const cascade: ProtocolModule = {
@@ -47,11 +45,6 @@ export const cascade: ProtocolModule = {
   labels: cascadeLabels,
   clientRole: 'client',
   scenes: { chain: createChainScene(8), 'light-chain': createChainScene(3), deadlines: deadlinesScene },
-  statecharts: [
-    createBreakerChart((node) =>
-      node.role === 'tier' ? (getNodeState<TierState>(node)?.next ?? null) : null,
-    ),
-  ],
   limitations: [
     'Each tier calls one other: no fan-out, no replicas, no balancer between them.',
     'There are no caches, and rejecting a request costs nothing.',

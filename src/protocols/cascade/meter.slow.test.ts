@@ -5,19 +5,12 @@ import { expect, it } from 'vitest';
 import { getNodeState } from '#/engine/contracts/selectors';
 import { QUEUE_ORDERS } from '#/engine/policies/pool';
 import { BACKOFF_KINDS } from '#/engine/policies/retry';
-import { type Command, type NodeView, nodeId, Simulation } from '#/engine/sim';
+import { type Command, type NodeView, nodeId } from '#/engine/sim';
 import { getCaseCount } from '#/engine/sim/testing/sample.fixture';
-import {
-  CountingListener,
-  createMeteredRun,
-  itMatchesNodeCounters,
-  type MeteredRun,
-  requireState,
-} from '../meter.fixture';
+import { createMeteredRun, itMatchesNodeCounters, type MeteredRun, requireState } from '../meter.fixture';
 import { createChainConfig, NODE_IDS } from './chain.fixture';
 import type { ClientState } from './client';
 import { cascade } from './index';
-import { createCascadeMeter } from './meter';
 import type { TierState } from './tier';
 
 const arbitraryParams = fc.record({
@@ -164,24 +157,4 @@ it('counts work as useful only if all of its callers are still waiting', () => {
     }),
     { numRuns: getCaseCount(5) },
   );
-});
-
-it('continues independently after being cloned', () => {
-  const config = createChainConfig({
-    params: { callsPerSecond: 200 },
-    script: mildFaults,
-    untilUs: 1_000_000,
-  });
-  const trace = new Simulation(config, cascade.protocol).run().trace;
-  const [uninterrupted, resumed] = [new CountingListener(), new CountingListener()];
-  const meter = createCascadeMeter(config);
-  for (const entry of trace) meter.process(entry, uninterrupted);
-  const original = createCascadeMeter(config);
-  const middle = trace.length >> 1;
-  for (const entry of trace.slice(0, middle)) original.process(entry, resumed);
-  const clone = original.clone();
-  for (const entry of trace.slice(middle)) original.process(entry, new CountingListener());
-  for (const entry of trace.slice(middle)) clone.process(entry, resumed);
-  for (const id of NODE_IDS) expect(resumed.getCounters(id)).toEqual(uninterrupted.getCounters(id));
-  expect(uninterrupted.getCounters(database).finished).toBeGreaterThan(100);
 });

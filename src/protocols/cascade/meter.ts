@@ -37,11 +37,6 @@ interface NodeRecord {
   breakerMode: string;
 }
 
-const cloneRecord = (record: NodeRecord): NodeRecord => ({
-  ...record,
-  calls: new Map(Array.from(record.calls, ([id, trackedCall]) => [id, { ...trackedCall }])),
-});
-
 /** Timer names differ in their first character, which is faster to compare than the whole prefix. */
 const WORK_TIMER_FIRST_CHAR = WORK_TIMER.charCodeAt(0);
 
@@ -50,11 +45,6 @@ class CascadeMeter implements Meter {
     private readonly records: ReadonlyMap<NodeId, NodeRecord>,
     private readonly params: Record<string, string | number | boolean>,
   ) {}
-
-  clone(): Meter {
-    const records = new Map(Array.from(this.records, ([id, record]) => [id, cloneRecord(record)]));
-    return new CascadeMeter(records, { ...this.params });
-  }
 
   process(entry: Entry, listener: LoadListener): void {
     switch (entry.type) {

@@ -490,7 +490,6 @@ export const dashboardSpec = defineSpec<Report>({
   liveness: {
     ...incidentRules.liveness,
     'nobody sees an error': {
-      badge: { holds: 'No errors', violated: 'Errors or timeouts' },
       findViolation: (report) =>
         report.errors > 0
           ? { text: `${formatCustomers(report.errors)} saw an error.`, involved: report.involved.failed }
@@ -498,7 +497,6 @@ export const dashboardSpec = defineSpec<Report>({
       isExercised: hasDashboardData,
     },
     'answers are fast': {
-      badge: { holds: 'Fast answers', violated: 'Slow or no answers' },
       // The mean can still fall before the end, but a timeout can't be taken back.
       findViolation: (report) =>
         report.hasEnded && report.meanLatencyMs >= 1000

@@ -177,8 +177,6 @@ function describeEvent({ trigger, entries, after }: SceneEvent): string | null {
 
 /** Creates the scene with a line for each of the first customers. */
 export const createSmallShopScene = (customerCount: number): Scene => ({
-  offersCrashPoints: true,
-
   size: [380, 110 + LINE_HEIGHT * customerCount],
 
   place: () => ({

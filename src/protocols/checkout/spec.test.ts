@@ -137,15 +137,15 @@ describe('the busy shop', () => {
     expect(harmed).toMatchObject(Array(12).fill({ name: 'charges' }));
   });
 
-  const getBadges = (commands: readonly TimedCommand[]) =>
-    simulate(scenario, noOutbox, commands).properties.flatMap(({ badge, verdict }) =>
-      badge ? [verdict] : [],
+  const getDashboard = (commands: readonly TimedCommand[]) =>
+    simulate(scenario, noOutbox, commands).properties.flatMap(({ property, verdict }) =>
+      ['nobody sees an error', 'answers are fast'].includes(property) ? [verdict] : [],
     );
 
-  it('has a green dashboard while parcels are missing', () => expect(getBadges([])).toEqual(['ok', 'ok']));
+  it('has a green dashboard while parcels are missing', () => expect(getDashboard([])).toEqual(['ok', 'ok']));
 
   it.each([0, 15_000_000, 35_500_000])('has a red dashboard if the shop crashes at %i µs', (atUs) => {
-    expect(getBadges(fault('shop', 'crash', atUs))).toEqual(['violated', 'violated']);
+    expect(getDashboard(fault('shop', 'crash', atUs))).toEqual(['violated', 'violated']);
   });
 
   it.each([8_000, 17_000])('finds the new payments address despite a restart at %i ms', (atMs) => {

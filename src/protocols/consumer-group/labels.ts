@@ -39,5 +39,4 @@ export const groupLabels = defineLabels<GroupMessages, GroupDisk>({
     work: { noun: 'work on a refund', firedVerb: 'ends' },
     timeout: TIMEOUT,
   },
-  lanes: { change: ({ key, value }) => (key === 'committed' ? `offset ${String(value)}` : null) },
 });

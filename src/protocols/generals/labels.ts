@@ -20,10 +20,4 @@ export const generalsLabels = defineLabels<GeneralsMessages, GeneralsDisk>({
     pays: (pays) => (pays ? 'decides to pay' : 'decides not to pay'),
   },
   timers: { 'wait for': TIMEOUT },
-  lanes: {
-    change({ key, value }) {
-      if (key !== 'pays') return null;
-      return value === true ? 'pays' : 'doesn’t pay';
-    },
-  },
 });

@@ -1,14 +1,14 @@
 /** Compares the metrics of real protocols with the counters in their nodes' own state. */
 
 import { describe, expect, it } from 'vitest';
-import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from '#/engine/metrics/fold';
+import { getDefaultBucketWidth } from '#/engine/metrics/metrics-accumulator';
 import { computeTotals } from '#/engine/metrics/totals';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { IncrementalRun, simulateFullRun } from '#/engine/runs/full-run';
 import { buildConfig } from '#/engine/scenario/build-config';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { MAX_TIME_US, Recording, type View } from '#/engine/sim';
-import cascadingHighLoadData from '../cascade/scenarios/cascading-high-load';
+import cascadingHighLoadData from '../cascade/high-load.fixture';
 import { loadProtocol } from '../load-protocol';
 import serviceData from '../service/scenarios/service';
 
@@ -119,10 +119,10 @@ describe('simulateFullRun', () => {
 
   it('applies steps like a recording', () => {
     const recording = new Recording(buildConfig(service, module), module.protocol);
-    const index = recording.advance(2_000_000);
-    recording.applyCommand(index, 2_000_000, { verb: 'crash', node: 'service' as never, disk: 'kept' });
-    const laterIndex = recording.advance(3_000_000);
-    recording.applyCommand(laterIndex, 3_000_000, { verb: 'restart', node: 'service' as never });
+    recording.advance(2_000_000);
+    recording.applyCommand(2_000_000, { verb: 'crash', node: 'service' as never, disk: 'kept' });
+    recording.advance(3_000_000);
+    recording.applyCommand(3_000_000, { verb: 'restart', node: 'service' as never });
     const end = recording.advance(MAX_TIME_US);
     const { steps } = recording;
     const full = simulateFullRun(service, module, {}, steps);
@@ -148,27 +148,6 @@ describe('simulateFullRun', () => {
     expect(view.index).toBe(500);
     expect(metrics?.buckets).toHaveLength(Math.floor(view.at / getDefaultBucketWidth(service.stop.atUs)));
   });
-});
-
-it('gives the same metrics when the fold is copied during a run', () => {
-  const { trace } = runToEnd(service, module, { params: { callsPerSecond: 40 } });
-  const fold = createMetricsFold(module, buildConfig(service, module), 250_000);
-  if (!fold) throw new Error('Expected the service protocol to report metrics.');
-  const uninterrupted = fold.init();
-  let copied = fold.init();
-  trace.forEach((entry, i) => {
-    fold.update(uninterrupted, entry);
-    fold.update(copied, entry);
-    if (i % 7 === 0) {
-      const copy = fold.copy(copied);
-      // Entries given to the original must not affect the copy.
-      fold.update(copied, entry);
-      copied = copy;
-    }
-  });
-  const [first, second] = [uninterrupted, copied].map((state) => getMetricsAt(state, service.stop.atUs));
-  expect(first).toEqual(second);
-  expect(first?.buckets).toHaveLength(60);
 });
 
 describe('cascade metrics', async () => {

@@ -7,8 +7,9 @@ import {
 } from '#/engine/analysis/fuzz-report';
 import type { ProtocolModule } from '#/engine/contracts';
 import { getScenarioProperties } from '#/engine/results/properties';
-import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import { openLink } from '#/engine/share-links/open';
+import highLoad from '../cascade/high-load.fixture';
 import { loadProtocol } from '../load-protocol';
 import { loadScenario } from '../scenarios.fixture';
 
@@ -137,7 +138,8 @@ it('gives mutant scenarios a smaller budget', async () => {
 });
 
 it('truncates long runs and fits the schedules to the event budget', async () => {
-  const { scenario, module } = await loadWithProtocol('cascading-high-load');
+  const scenario = schema.parse(highLoad);
+  const module = await loadProtocol(scenario.protocol);
   const checks = ['service resumes'];
   const { properties, truncatedAtUs, events } = createReport({ scenario: { ...scenario, checks }, module });
   expect(truncatedAtUs).toBeGreaterThan(0);

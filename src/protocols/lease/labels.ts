@@ -2,7 +2,7 @@
 
 import { defineLabels, formatOperand, refusal, reply, TIMEOUT, WORK } from '#/engine/contracts/labels';
 import { formatList } from '#/engine/text';
-import type { Booking, LeaseDisk, LeaseMessages } from './types';
+import type { LeaseDisk, LeaseMessages } from './types';
 
 export const leaseLabels = defineLabels<LeaseMessages, LeaseDisk>({
   title: 'Leases',
@@ -50,11 +50,6 @@ export const leaseLabels = defineLabels<LeaseMessages, LeaseDisk>({
     formatLeadership({ key, value }) {
       if (key !== 'leads') return undefined;
       return value ? 'leads' : null;
-    },
-    change({ key, value }) {
-      if (key === 'table') return String(value);
-      if (key !== 'bookings') return null;
-      return (value as readonly Booking[]).map(({ guest }) => guest).join(', ');
     },
   },
 });

@@ -333,7 +333,6 @@ export const billSpec = defineSpec({
       mayRecover: (facts) => getUnseenReports(facts).every(({ mayArrive }) => mayArrive),
     },
     'news is shown within 5 s': {
-      badge: { holds: 'News within 5 s', violated: 'News late or missing' },
       isExercised: ({ news }) => news > 0,
       findViolation(facts) {
         const overdue = facts.reports.filter(

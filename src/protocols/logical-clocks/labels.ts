@@ -3,7 +3,7 @@
 import { defineLabels, reply } from '#/engine/contracts/labels';
 import type { Params } from '#/engine/sim';
 import { formatRoundedClock } from '../time/timestamp';
-import type { ClockDisk, ClockMessages, LogLine, ServerState } from './types';
+import type { ClockDisk, ClockMessages, ServerState } from './types';
 
 /** Formats the timestamp that the log is sorted by, if the message carries it. */
 function formatSortKey({ number, time }: ServerState, params: Params): string | null {
@@ -30,6 +30,5 @@ export const clockLabels = defineLabels<ClockMessages, ClockDisk>({
   timers: {},
   lanes: {
     call: ({ value }) => String(value),
-    change: ({ key, value }) => (key === 'log' ? (value as Pick<LogLine, 'text'>).text : null),
   },
 });

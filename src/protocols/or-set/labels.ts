@@ -2,7 +2,7 @@
 
 import { defineLabels, fitMessage, type MessageText, reply, withOperand } from '#/engine/contracts/labels';
 import { formatEditCall } from '../register/labels';
-import { formatPayload, formatUpdate, type Payload } from './payload';
+import { formatUpdate, type Payload } from './payload';
 import type { ListDisk, ListMessages } from './replica';
 
 const formatList: MessageText<Payload> = (payload, { params }) =>
@@ -17,5 +17,5 @@ export const listLabels = defineLabels<ListMessages, ListDisk>({
     list: ({ tags }) => (tags.length === 0 ? 'saves an empty list' : `saves a list: ${tags.join(', ')}`),
   },
   timers: { resend: 'retry timer' },
-  lanes: { call: formatEditCall, change: ({ value }) => formatPayload(value as Payload) },
+  lanes: { call: formatEditCall },
 });

@@ -5,7 +5,7 @@ import type { Json } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { addSpacesBetweenPosts } from './chat-screen';
 import { formatPost } from './posts';
-import type { BroadcastDisk, BroadcastMessages, Post } from './types';
+import type { BroadcastDisk, BroadcastMessages } from './types';
 
 const formatRequest = (body: BroadcastMessages['request']) => ('post' in body ? body.post.text : body.text);
 
@@ -43,7 +43,6 @@ export const broadcastLabels = defineLabels<BroadcastMessages, BroadcastDisk>({
   lanes: {
     // Omits the post's text, which the `change` label below already shows.
     call: ({ f }) => (f === 'post' ? 'writes' : f),
-    change: ({ key, value }) => (key === 'screen' ? ((value as readonly Post[]).at(-1)?.text ?? null) : null),
   },
 });
 

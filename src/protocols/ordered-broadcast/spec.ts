@@ -182,7 +182,6 @@ export const quizSpec = defineSpec({
     'all screens show one order': {
       findViolation: ({ conflict }) => conflict,
       isExercised: ({ hasTwoScreensToCompare }) => hasTwoScreensToCompare,
-      badge: { holds: 'Sequentially consistent', violated: 'Not sequentially consistent' },
     },
   },
   liveness: {
@@ -470,7 +469,6 @@ export const chatSpec = defineSpec({
         return reportAnomaly(run, 'causal', text, (id) => findMissingCause(run.operations, id)?.read);
       },
       isExercised: ({ slowestRead }) => slowestRead !== undefined,
-      badge: { holds: 'Causal', violated: 'Not causal' },
     },
     sequential: {
       findViolation({ run, orderConflict, notSequential, staleReadText, getName }) {
@@ -493,7 +491,6 @@ export const chatSpec = defineSpec({
         );
       },
       isExercised: ({ slowestRead }) => slowestRead !== undefined,
-      badge: { holds: 'Sequential', violated: 'Not sequential' },
     },
     linearizable: {
       findViolation: ({ run, staleReadText, notLinearizable }) =>
@@ -506,7 +503,6 @@ export const chatSpec = defineSpec({
           notLinearizable,
         ),
       isExercised: ({ slowestRead }) => slowestRead !== undefined,
-      badge: { holds: 'Linearizable', violated: 'Not linearizable' },
     },
     'a confirmed message is kept': {
       findViolation: ({ lostWrites }) =>

@@ -122,7 +122,6 @@ export const repeatLookupKnob = {
   bind: { param: 'repeatsLookup' },
   kind: 'switch',
   default: false,
-  advanced: true,
 } as const;
 
 /**

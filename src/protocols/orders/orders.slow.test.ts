@@ -210,7 +210,9 @@ describe('one timeout for links with three different latencies', () => {
   it('satisfies both properties if adaptive, and at most one if fixed', () => {
     const checkProperties = (knobs: Variant['knobs']) => {
       const { properties } = runScenario(timeoutScenario, { knobs });
-      return properties.filter(({ badge }) => badge).map(({ verdict }) => verdict === 'ok');
+      return properties
+        .filter(({ property }) => ['no false alarm', 'a crash is noticed within 50 ms'].includes(property))
+        .map(({ verdict }) => verdict === 'ok');
     };
     expect([
       checkProperties({ timeout: 40 }),

@@ -185,6 +185,4 @@ export const paymentScene: Scene = {
       ? 'Nora’s phone times out, and retries.'
       : 'Nora’s phone times out, and gives up.';
   },
-
-  offersCrashPoints: true,
 };

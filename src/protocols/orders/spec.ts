@@ -431,13 +431,11 @@ export const alarmsSpec = defineSpec<ReturnType<typeof measureAlarms>>({
   liveness: {
     ...obligations,
     'no false alarm': {
-      badge: { holds: 'No false alarm', violated: 'False alarms' },
       findViolation: (facts) =>
         facts.alarms > 0 ? { text: describeAlarms(facts), involved: getRequests(facts.falseAlarms) } : null,
       isExercised: ({ pizzas }) => pizzas > 0,
     },
     'a crash is noticed within 50 ms': {
-      badge: { holds: 'No late alarm', violated: 'Late alarm' },
       findViolation(facts) {
         const { detectionMs, detections, app, isMostlySilent } = facts;
         if (detectionMs <= MAX_DETECTION_MS) return null;

@@ -6,7 +6,6 @@ import { defineProtocol } from '#/engine/sim';
 import { acceptor } from './acceptor';
 import { invariants } from './invariants';
 import { paxosLabels } from './labels';
-import { selectLastingEffects } from './lasting-effects';
 import { mutants } from './mutants';
 import { proposer } from './proposer';
 import { createPaxosScene } from './scene';
@@ -55,7 +54,6 @@ export const paxos: ProtocolModule = {
     ),
   },
   specs: { seat: seatSpec, value: valueSpec },
-  selectLastingEffects,
   invariants,
   symmetric: { roles: ['acceptor'], sets: ['responders'] },
   limitations: [

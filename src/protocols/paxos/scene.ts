@@ -174,7 +174,7 @@ function omitRepetition(trace: readonly Entry[]): readonly Entry[] {
   return trace.filter(({ id }) => id < from || (last && end && last.id <= id && id <= end.id));
 }
 
-/** Creates the scene of a playground. */
+/** Creates the scene of a cluster. */
 export const createPaxosScene = (
   acceptorCount: number,
   [first, second]: readonly [string, string],

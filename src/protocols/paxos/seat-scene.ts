@@ -112,10 +112,10 @@ function drawChosen({ mark }: SceneRun, { chosen, acceptances }: ConsensusFacts)
 
 const PERSON_BODY = { shape: 'none', size: [52, 52] } as const;
 const ACCEPTOR_BODY = { shape: 'box', size: [120, 66] } as const;
-const playgroundScene = createPaxosScene(3, ['ann', 'bob']);
+const clusterScene = createPaxosScene(3, ['ann', 'bob']);
 
 export const seatScene: Scene = {
-  ...playgroundScene,
+  ...clusterScene,
   size: [440, 300],
   place: () => ({
     ann: { at: [34, 150], ...PERSON_BODY },
@@ -135,7 +135,7 @@ export const seatScene: Scene = {
   },
 
   drawMessage(message, run) {
-    const token = playgroundScene.drawMessage(message, run);
+    const token = clusterScene.drawMessage(message, run);
     const { kind, body } = asMessage<PaxosMessages>(message);
     if (kind === 'prepare') return { ...token, text: kind };
     if (kind === 'accept') return { ...token, text: `${body.value} #${body.n}` };

@@ -162,7 +162,6 @@ export const createConsensusProperties = (
 ): Pick<Spec<ConsensusFacts>, 'safety' | 'liveness'> => ({
   safety: {
     'one value is chosen': {
-      badge: { holds: 'Safe: one value at most', violated: 'Two values chosen' },
       findViolation: (facts) =>
         facts.owner === undefined || facts.secondOwner === undefined
           ? null

@@ -58,7 +58,9 @@ it.each<MutantName>([
   const config = buildConfig(scenario, module, found.variant);
   const run = new Recording(config, raft.protocol, { steps: found.steps });
   run.advance(found.at);
-  const choices = found.explanation.causalPast.flatMap((event) => toChoice(run.entriesAt(event)) ?? []);
+  const choices = found.explanation.causalPast.flatMap(
+    (event) => toChoice(run.trace.filter((entry) => entry.event === event)) ?? [],
+  );
   expect(choices).toHaveLength(found.explanation.steps);
   const simulation = new UntimedSimulation({ ...config, script: [] }, raft.protocol, NO_FAULTS, {
     history: [],

@@ -1,49 +1,30 @@
 import { describe, expect, it } from 'vitest';
-import { createSceneRun } from '#/engine/presentation/scenes';
 import { getResult } from '#/engine/results/result';
 import { createSnapshot, getSpec } from '#/engine/results/snapshot';
-import { compactHistory } from '#/engine/runs/compact-history';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { bothWays, cut } from '#/engine/scenario/builders';
 import type { TimedCommand } from '#/engine/scenario/faults';
-import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
-import type { Command, HistoryEvent } from '#/engine/sim';
+import { scenario as schema } from '#/engine/scenario/schema/scenario';
+import type { Command } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';
 import { crashAt } from '../spec-results.fixture';
+import { getHighestTerm } from './election-state';
+import { getLeaders } from './safety';
 import threeServers from './scenarios/raft';
-import { electionScene } from './scenes/election-scene';
 
 const module = await loadProtocol('raft');
 
-/** Simulates up to a time, and returns what the stage says there with the whole or the compacted history. */
-function simulate(untilMs: number, commands: readonly TimedCommand[] = [], variant: Variant = {}) {
+/** Simulates up to a time, and returns the result’s sentence and the winner of each term. */
+function simulate(untilMs: number, commands: readonly TimedCommand[] = []) {
   const scenario = schema.parse({ ...threeServers, stop: { atUs: untilMs * 1000 }, gracePeriodUs: 0 });
-  const run = simulateFullRun(scenario, module, variant, commands);
-  const read = (events: readonly HistoryEvent[]) => {
-    const state = { ...run, history: events };
-    const history = createSnapshot(scenario, module, getSpec(scenario, module), state, false);
-    const { view, getName } = history;
-    const sceneRun = createSceneRun(
-      scenario,
-      electionScene,
-      'wide',
-      {
-        view,
-        now: view.at,
-        history,
-        getName,
-        params: view.params,
-        hasEnded: false,
-        mark: (_, otherwise) => otherwise,
-      },
-      () => [],
-    );
-    return {
-      text: getResult(scenario, module, state, false).text,
-      strip: electionScene.drawStrip?.(sceneRun).alt,
-    };
-  };
-  return { ...read(run.history), compacted: read(compactHistory(run.history, module)) };
+  const run = simulateFullRun(scenario, module, {}, commands);
+  const snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, false);
+  const leaders = getLeaders(snapshot);
+  const winners = Array.from(
+    { length: getHighestTerm(run.view, leaders) },
+    (_, i) => leaders.find(({ value }) => value.term === i + 1)?.node ?? null,
+  );
+  return { text: getResult(scenario, module, run, false).text, winners };
 }
 
 const cutAt = (atMs: number, node: string, ...others: string[]): TimedCommand => ({
@@ -69,14 +50,8 @@ describe('an election that goes on', () => {
     expect(simulate(untilMs, commands).text).toBe(expected);
   });
 
-  it('lists the winner of each term', () => {
-    expect(simulate(7000).strip).toBe('1: S1, 2: no winner, 3: S2');
-  });
-
-  it.each([60_000, 120_000])('says the same after %i ms once old history is forgotten', (untilMs) => {
-    const { compacted, text, strip } = simulate(untilMs, [], { knobs: { loss: 50 } });
-    expect(strip).toMatch(/: S\d.*: S\d/);
-    expect(compacted).toEqual({ text, strip });
+  it('elects a leader after a tied term', () => {
+    expect(simulate(7000).winners).toEqual(['S1', null, 'S2']);
   });
 
   it('applies a lower timeout at once, so that the next election is tied', () => {
@@ -84,6 +59,6 @@ describe('an election that goes on', () => {
       at: 7_000_000,
       command: { verb: 'set', param: 'electionMaxUs', value: 1_000_000 },
     };
-    expect(simulate(11_500, [lower, ...crashAt(8000, 'S2')]).strip).toMatch(/4: no winner, 5: no winner/);
+    expect(simulate(11_500, [lower, ...crashAt(8000, 'S2')]).winners.slice(3, 5)).toEqual([null, null]);
   });
 });

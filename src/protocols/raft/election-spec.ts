@@ -101,7 +101,7 @@ function describeLeader({ run, servers, current }: Facts, leader: Server): strin
   return `${leads} ${isHealthy ? 'Each heartbeat refills a ring.' : 'Not all heartbeats get through.'}`;
 }
 
-/** Describes what is true now. It needs no old history, which an endless run forgets. */
+/** Describes what is true now. */
 function describeProgress(facts: Facts): string {
   const { run, servers, leaders, 'terms since the last win': failedTerms } = facts;
   const [leader, ...oldLeaders] = servers.filter(({ role }) => role === 'leader');

@@ -1,17 +1,11 @@
 /** Reads the state of an election from a view: who leads, who can reach a majority, and who is voting. */
 
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
-import type { Effect, View } from '#/engine/sim';
-import { getTermAndVote, LEADERSHIPS } from './disk';
+import type { View } from '#/engine/sim';
+import { getTermAndVote } from './disk';
 import type { Leader } from './safety';
 import type { ServerState } from './state';
 import type { RaftDisk, RaftMessages } from './types';
-
-/** The number of terms whose winners an endless run remembers. */
-export const RECENT_TERMS = 7;
-
-export const selectRecentLeaders = (effects: readonly Effect[]): readonly Effect[] =>
-  effects.filter(({ name }) => name === LEADERSHIPS).slice(-2 * RECENT_TERMS);
 
 export type Server = ServerState & { readonly id: string; readonly isRunning: boolean };
 

@@ -9,7 +9,6 @@ import { defineProtocol } from '#/engine/sim';
 import { client } from './client';
 import { isRoutine } from './describe';
 import { electionSpec } from './election-spec';
-import { selectRecentLeaders } from './election-state';
 import { goals, invariants } from './invariants';
 import { raftLabels } from './labels';
 import { mutants } from './mutants';
@@ -75,7 +74,6 @@ export const raft: ProtocolModule = {
     'compact entry': compactEntryScene,
     log: logScene,
   },
-  selectLastingEffects: selectRecentLeaders,
   invariants,
   goals,
   isRoutine,

@@ -71,7 +71,7 @@ export function findConflictingLogs({
     for (const entry of [value].flat() as LogEntry[]) {
       const position = `${entry.index} ${entry.term}`;
       const id = getEntryId(entry);
-      // An endless run may have forgotten the entry before this one.
+      // The entry before this one has no write if it was on the disk from the start.
       const previousTerm = latestTerms.get(`${node} ${entry.index - 1}`);
       const known = contents.get(position) ?? { id, previousTerm, write };
       known.previousTerm ??= previousTerm;

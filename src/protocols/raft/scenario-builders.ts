@@ -67,7 +67,6 @@ export const knobs = {
     bind: { param: 'preVote' },
     kind: 'switch' as const,
     default: false,
-    advanced: true,
   },
   checkQuorum: {
     id: 'check-quorum',
@@ -76,7 +75,6 @@ export const knobs = {
     bind: { param: 'checkQuorum' },
     kind: 'switch' as const,
     default: false,
-    advanced: true,
   },
   reads: {
     id: 'reads',
@@ -88,7 +86,6 @@ export const knobs = {
       { value: 'log', label: 'through the log' },
     ],
     default: 'read index',
-    advanced: true,
   },
   latency: (servers: readonly string[]) => ({
     id: 'latency',

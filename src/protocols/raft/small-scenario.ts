@@ -90,17 +90,7 @@ export function createSmallScenario(options: SmallScenarioOptions) {
     ],
     stop: { atUs: stopUs },
     knobs: [],
-    actions: servers.flatMap((id) => [
-      { id: `crash-${id}`, label: `Crash ${id}`, command: { verb: 'crash', node: id, disk: 'kept' } },
-      { id: `restart-${id}`, label: `Restart ${id}`, command: { verb: 'restart', node: id } },
-    ]),
-    moments: {
-      'election started': {
-        label: 'a server starts an election',
-        when: { type: 'sent', kind: 'RequestVote' },
-      },
-    },
-    opening: { moment: 'election started' },
+    actions: [],
     explore: {
       depth: 60,
       states: 500_000,

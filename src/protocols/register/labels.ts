@@ -15,29 +15,9 @@ import {
 import type { Json } from '#/engine/sim';
 import { formatCount, formatValue } from '#/engine/text';
 import { getDebit } from './bank-facts';
-import { type Cell, createCell } from './cell';
-import { formatCell, formatListCell, formatResult, formatStamp, getCellFormatter } from './describe';
-import type { ClientRequest, RegisterDisk, RegisterMessages, RegisterSpec, ReplicaRecord } from './types';
-
-/**
- * Creates a function that labels a disk write on the timeline, such as "100 → 40". For a list, the
- * label is only the new value.
- */
-const createChangeLabeler =
-  (spec: RegisterSpec): NonNullable<LaneLabels['change']> =>
-  ({ key: diskKey, value }, before) => {
-    if (diskKey !== 'register') return null;
-    const newCells = (value as ReplicaRecord).cells;
-    const oldCells = (before as ReplicaRecord | undefined)?.cells ?? {};
-    const format = getCellFormatter({ ...spec, showsVersion: false });
-    const labels = Object.entries(newCells).flatMap(([key, cell]) => {
-      const oldCell: Cell | undefined = oldCells[key];
-      if (oldCell && format(oldCell) === format(cell)) return [];
-      if (spec.edit === 'add') return [format(cell)];
-      return [`${format(oldCell ?? createCell(spec.initial))} → ${format(cell)}`];
-    });
-    return labels.length === 0 ? null : labels.join(', ');
-  };
+import type { Cell } from './cell';
+import { formatCell, formatListCell, formatResult, formatStamp } from './describe';
+import type { ClientRequest, RegisterDisk, RegisterMessages, ReplicaRecord } from './types';
 
 const EDIT_PREFIXES: Readonly<Record<string, string>> = { choose: '', add: '+ ', remove: '− ' };
 
@@ -123,80 +103,73 @@ const shared: Pick<
   },
 };
 
-export const createRegisterLabels = (spec: RegisterSpec) =>
-  defineLabels<RegisterMessages, RegisterDisk>({
-    ...shared,
-    title: 'Register',
-    operations: READ_WRITE_OPERATIONS,
-    lanes: { change: createChangeLabeler(spec) },
-  });
+export const registerLabels = defineLabels<RegisterMessages, RegisterDisk>({
+  ...shared,
+  title: 'Register',
+  operations: READ_WRITE_OPERATIONS,
+});
 
-export const createBankLabels = (spec: RegisterSpec) =>
-  defineLabels<RegisterMessages, RegisterDisk>({
-    ...shared,
-    title: 'Bank',
-    messages: {
-      ...shared.messages,
-      read: { noun: 'balance request', text: 'balance?' },
-      write: 'new balance',
-      answer: {
-        noun: 'answer',
-        text: formatBankAnswer,
-        isReply: true,
-        isRefusal: ({ value }) => value === false,
-      },
-      replicate: { noun: 'update', text: formatBalance },
-      cas: { noun: 'withdrawal', text: formatBankRequest },
-      forward: { noun: 'forwarded withdrawal', text: formatBankRequest },
-      query: { noun: 'balance request', text: 'balance?' },
-      value: reply('balance', formatBalance),
-      store: { noun: 'new balance', text: formatBalance },
-      stored: reply('acknowledgement', 'stored'),
+export const bankLabels = defineLabels<RegisterMessages, RegisterDisk>({
+  ...shared,
+  title: 'Bank',
+  messages: {
+    ...shared.messages,
+    read: { noun: 'balance request', text: 'balance?' },
+    write: 'new balance',
+    answer: {
+      noun: 'answer',
+      text: formatBankAnswer,
+      isReply: true,
+      isRefusal: ({ value }) => value === false,
     },
-    operations: { read, write, cas: formatTransfer },
-    lanes: { change: createChangeLabeler(spec), call: formatAccountCall },
-  });
+    replicate: { noun: 'update', text: formatBalance },
+    cas: { noun: 'withdrawal', text: formatBankRequest },
+    forward: { noun: 'forwarded withdrawal', text: formatBankRequest },
+    query: { noun: 'balance request', text: 'balance?' },
+    value: reply('balance', formatBalance),
+    store: { noun: 'new balance', text: formatBalance },
+    stored: reply('acknowledgement', 'stored'),
+  },
+  operations: { read, write, cas: formatTransfer },
+  lanes: { call: formatAccountCall },
+});
 
-export const createPriceLabels = (spec: RegisterSpec) =>
-  defineLabels<RegisterMessages, RegisterDisk>({
-    ...shared,
-    title: 'Price',
-    messages: {
-      ...shared.messages,
-      write: { noun: 'new price', text: formatRequest },
-      query: 'query',
-      value: reply('price', formatHeld),
-      store: { noun: 'update', text: formatStore },
-      stored: reply('acknowledgement', 'stored'),
-    },
-    operations: { read, write },
-    lanes: { change: createChangeLabeler(spec) },
-  });
+export const priceLabels = defineLabels<RegisterMessages, RegisterDisk>({
+  ...shared,
+  title: 'Price',
+  messages: {
+    ...shared.messages,
+    write: { noun: 'new price', text: formatRequest },
+    query: 'query',
+    value: reply('price', formatHeld),
+    store: { noun: 'update', text: formatStore },
+    stored: reply('acknowledgement', 'stored'),
+  },
+  operations: { read, write },
+});
 
-export const createListLabels = (spec: RegisterSpec) =>
-  defineLabels<RegisterMessages, RegisterDisk>({
-    ...shared,
-    title: 'Shopping list',
-    icons: { replica: 'phone', client: 'user' },
-    messages: {
-      ...shared.messages,
-      replicate: { noun: 'list', text: ({ cell }) => fitMessage(formatListCell(cell), 'list') },
-      replicated: reply('acknowledgement', 'received'),
-    },
-    operations: { read, add: withOperand('addition') },
-    lanes: { change: createChangeLabeler(spec), call: formatEditCall },
-  });
+export const listLabels = defineLabels<RegisterMessages, RegisterDisk>({
+  ...shared,
+  title: 'Shopping list',
+  icons: { replica: 'phone', client: 'user' },
+  messages: {
+    ...shared.messages,
+    replicate: { noun: 'list', text: ({ cell }) => fitMessage(formatListCell(cell), 'list') },
+    replicated: reply('acknowledgement', 'received'),
+  },
+  operations: { read, add: withOperand('addition') },
+  lanes: { call: formatEditCall },
+});
 
-export const createPlanLabels = (spec: RegisterSpec) =>
-  defineLabels<RegisterMessages, RegisterDisk>({
-    ...shared,
-    title: 'Dinner plan',
-    icons: { replica: 'phone', client: 'user' },
-    messages: {
-      ...shared.messages,
-      replicate: { noun: 'update', text: formatPlans },
-      replicated: reply('acknowledgement', 'received'),
-    },
-    operations: { read, choose: withOperand('choice') },
-    lanes: { change: createChangeLabeler(spec), call: formatEditCall },
-  });
+export const planLabels = defineLabels<RegisterMessages, RegisterDisk>({
+  ...shared,
+  title: 'Dinner plan',
+  icons: { replica: 'phone', client: 'user' },
+  messages: {
+    ...shared.messages,
+    replicate: { noun: 'update', text: formatPlans },
+    replicated: reply('acknowledgement', 'received'),
+  },
+  operations: { read, choose: withOperand('choice') },
+  lanes: { call: formatEditCall },
+});

@@ -61,7 +61,6 @@ export const knobs = {
       { value: 'siblings', label: 'keep both' },
     ],
     default: 'last writer wins',
-    advanced: true,
   },
   timeout: {
     id: 'timeout',
@@ -69,6 +68,5 @@ export const knobs = {
     bind: { param: 'timeoutUs', scale: 1000 },
     kind: { unit: 'ms', min: 20, max: 2000, step: 20 },
     default: 1200,
-    advanced: true,
   },
 };

@@ -36,7 +36,7 @@ function appendToLog(ctx: CoordinatorContext, sagaId: string, status: LogRecord[
   if (getSafeguard(ctx, 'keepsLog')) ctx.append('log', { saga: sagaId, status });
 }
 
-/** Adds the outcome of a step to the history, for the figure. */
+/** Adds the outcome of a step to the history, for the scene. */
 const recordStep = (ctx: CoordinatorContext, sagaId: string, service: NodeId | undefined, outcome: string) =>
   ctx.record({ kind: 'effect', name: `step of ${sagaId}`, value: `${service} ${outcome}` });
 

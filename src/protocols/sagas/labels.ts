@@ -3,7 +3,7 @@
 import { defineLabels, refusal, reply, TIMEOUT } from '#/engine/contracts/labels';
 import type { CoordinatorDisk } from './coordinator';
 import type { SagaMessages } from './params';
-import { formatTransactionState, type ServiceDisk } from './service';
+import type { ServiceDisk } from './service';
 
 type TransactionState = NonNullable<ServiceDisk[string]>;
 
@@ -34,6 +34,5 @@ export const sagaLabels = defineLabels<SagaMessages, CoordinatorDisk & ServiceDi
   lanes: {
     call: (_call, observation) =>
       observation === null ? 'a trip' : String(observation.value ?? 'no answer'),
-    change: ({ key, value }) => (key === 'log' ? null : formatTransactionState(value)),
   },
 });

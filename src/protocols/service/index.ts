@@ -4,7 +4,6 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { createBreakerChart } from '#/engine/policies/breaker-chart';
 import { LAYOUTS } from '#/engine/policies/bulkhead';
 import { QUEUE_ORDERS } from '#/engine/policies/pool';
 import { BACKOFF_KINDS } from '#/engine/policies/retry';
@@ -66,11 +65,6 @@ export const service: ProtocolModule = {
     'live-scores': createLiveScoresScene(1),
     'live-scores-fast': createLiveScoresScene(9),
   },
-  statecharts: [
-    createBreakerChart(({ role }, { nodes }) =>
-      role === 'client' ? (nodes.find((node) => node.role === 'service')?.id ?? null) : null,
-    ),
-  ],
   limitations: [
     'There is one service, with no balancer before it.',
     'Rejecting a request costs nothing, and a service that starts is as quick as one that has run for long.',

@@ -49,23 +49,12 @@ const createRecord = (isService: boolean): NodeRecord => ({
   breakerMode: 'closed',
 });
 
-const cloneRecord = (record: NodeRecord): NodeRecord => ({
-  ...record,
-  calls: new Map(record.calls),
-  jobs: new Map(Array.from(record.jobs, ([id, job]) => [id, { ...job }])),
-});
-
 class ServiceMeter implements Meter {
   constructor(
     private readonly records: ReadonlyMap<NodeId, NodeRecord>,
     private readonly service: NodeId | null,
     private workers: number,
   ) {}
-
-  clone(): Meter {
-    const records = new Map(Array.from(this.records, ([id, record]) => [id, cloneRecord(record)]));
-    return new ServiceMeter(records, this.service, this.workers);
-  }
 
   process(entry: Entry, listener: LoadListener): void {
     switch (entry.type) {

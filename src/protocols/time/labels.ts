@@ -12,8 +12,8 @@ import {
 } from '#/engine/contracts/labels';
 import type { Json } from '#/engine/sim';
 import { formatValue } from '#/engine/text';
-import { formatClock, formatRoundedClock } from './timestamp';
-import type { Cell, Cells, TimeDisk, TimeMessages } from './types';
+import { formatRoundedClock } from './timestamp';
+import type { TimeDisk, TimeMessages } from './types';
 
 function formatGossip({ cells }: TimeMessages['gossip']): string | null {
   const [cell, ...others] = Object.values(cells);
@@ -21,8 +21,6 @@ function formatGossip({ cells }: TimeMessages['gossip']): string | null {
   const value = formatValue(cell.value);
   return fitMessage(`${value}, ${formatRoundedClock(cell.timestamp)}`, value);
 }
-
-const formatCell = ({ value, timestamp }: Cell): string => `${formatValue(value)}, ${formatClock(timestamp)}`;
 
 const measure = (durationMs: Json): string => `measurement of ${formatOperand(durationMs)} ms`;
 
@@ -69,14 +67,6 @@ export const storeLabels = defineLabels<TimeMessages, TimeDisk>({
         return result?.as === 'value' ? `reads ${formatValue(result.value ?? null)}` : 'reads';
       if (f !== 'write' || value === null || typeof value === 'object') return null;
       return result?.as === 'value' ? `${formatValue(value)}: done` : formatValue(value);
-    },
-    change({ key, value }, before) {
-      if (key !== 'store') return null;
-      const [newCells, oldCells] = [value as Cells, (before ?? {}) as Cells];
-      const changedKeys = Object.keys(newCells).filter(
-        (name) => newCells[name]?.call !== oldCells[name]?.call,
-      );
-      return changedKeys.map((name) => formatCell(newCells[name] as Cell)).join('; ') || null;
     },
   },
 });

@@ -262,7 +262,7 @@ export const orderSpec = createStoreSpec({
   formatLoss: (_, writeMs) => `An unpaid pizza gets baked. Saving took ${writeMs} ms.`,
 });
 
-/** Smaller errors are not visible in the figure. */
+/** Smaller errors are not visible on the stage. */
 const TOLERANCE_US = 1_000;
 
 const describeAccuracy = ({ isAnyClientDown }: { readonly isAnyClientDown: boolean }): string =>

@@ -32,10 +32,5 @@ export const bookingLabels = defineLabels<BookingMessages, BookingDisk>({
       if (observation) return String(observation.value ?? 'no answer');
       return f === 'book' ? 'a trip' : 'a seat';
     },
-    change({ key, value }) {
-      if (key === 'buyer') return 'sold';
-      if (value === 'started') return null;
-      return String(value);
-    },
   },
 });

@@ -235,8 +235,6 @@ function describeEvent(event: SceneEvent): string | null {
 }
 
 export const bookingScene: Scene = {
-  offersCrashPoints: true,
-
   size: [440, 236],
   place: () => ({
     site: { at: [220, 52], shape: 'circle', size: [84, 84] },

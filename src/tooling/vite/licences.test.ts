@@ -13,7 +13,7 @@ afterEach(() => rm(folder, { recursive: true, force: true }));
 describe('collectNotices', () => {
   it('includes bundled scripts, fonts and Workbox, but not build tools', async () => {
     const text = await collectNotices(root);
-    for (const name of ['react', 'd3-scale', '@fontsource-variable/source-serif-4', 'workbox-precaching'])
+    for (const name of ['react', 'd3-array', '@fontsource-variable/source-serif-4', 'workbox-precaching'])
       expect(text).toMatch(new RegExp(`^${name} \\d+\\.\\d+\\.\\d+ \\([A-Z]+[^)]*\\)$`, 'm'));
     expect(text).toContain('SIL OPEN FONT LICENSE');
     expect(text).not.toMatch(/^(vite|typescript) \d/m);

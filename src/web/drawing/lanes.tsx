@@ -30,16 +30,14 @@ interface ArrowProps {
   fate?: 'delivered' | 'in flight' | 'lost';
   /** How far before the end the head stops. */
   inset?: number;
-  /** For a diagram with many messages. */
-  isSmall?: boolean;
 }
 
 /** A message. Its parent may set `--arrow-width`. */
-export function Arrow({ segment, unit = '', tone, fate = 'delivered', inset = -1.5, isSmall }: ArrowProps) {
+export function Arrow({ segment, unit = '', tone, fate = 'delivered', inset = -1.5 }: ArrowProps) {
   const id = useId();
   const isLost = fate === 'lost';
   return (
-    <g className={cx(styles.arrow, isSmall && styles.small, tone && toneClass(tone))} data-fate={fate}>
+    <g className={cx(styles.arrow, tone && toneClass(tone))} data-fate={fate}>
       <marker id={id} refX={isLost ? 0 : inset} orient={isLost ? 0 : 'auto'} markerUnits="userSpaceOnUse">
         {isLost && <circle r="10" />}
         <path d={isLost ? 'M-5.5-5.5l11 11m0-11l-11 11' : 'M0 0L-10.5 -4.6V4.6z'} />

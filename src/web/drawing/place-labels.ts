@@ -14,8 +14,6 @@ export interface Label<Place extends Box = Box> {
   readonly places: readonly Place[];
   /** Leaves the label out if it would cover a box or another label or, with `line`, even cross a line. */
   readonly omitOn?: 'box' | 'line' | undefined;
-  /** Set for a label on an opaque background, which may cover the obstacles' boxes. */
-  readonly isOpaque?: boolean | undefined;
 }
 
 export interface Obstacles {
@@ -86,12 +84,12 @@ export function placeLabels<Place extends Box>(
   const toCost = (area: number) => (area > 0.01 ? COSTS.cover + area : 0);
   const getCoverCost = (place: Box, others: readonly (Box | null)[]) =>
     toCost(others.reduce((sum, other) => sum + (other ? getOverlap(place, other) : 0), 0));
-  const fixedCosts = labels.map(({ places, isOpaque }) =>
+  const fixedCosts = labels.map(({ places }) =>
     places.map(
       (place, rank) =>
         COSTS.rank * rank +
         COSTS.line * lines.filter((line) => crosses(line, place)).length +
-        getCoverCost(place, isOpaque ? [] : boxes) +
+        getCoverCost(place, boxes) +
         toCost(bounds ? place.size[0] * place.size[1] - getOverlap(place, bounds) : 0),
     ),
   );

@@ -41,6 +41,4 @@ export const sampleScenario: Scenario = {
     },
   ],
   kinds: { charge: { noun: 'charge request' } },
-  opening: { atUs: 34_000 },
-  groundTruth: { client: browser, server: payment, key: 'ledger', unit: 'charge' },
 };

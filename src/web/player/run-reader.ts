@@ -2,7 +2,7 @@
 
 import type { ProtocolModule, RunSnapshot, Scene } from '#/engine/contracts';
 import type { Metrics } from '#/engine/metrics/buckets';
-import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from '#/engine/metrics/fold';
+import { createMetricsAccumulator, getDefaultBucketWidth } from '#/engine/metrics/metrics-accumulator';
 import { getResult, type Result } from '#/engine/results/result';
 import { createSnapshot, getSpec } from '#/engine/results/snapshot';
 import { type FinishedRun, toFinishedRun } from '#/engine/runs/finished-run';
@@ -35,16 +35,18 @@ export function createRunReader(
   const limitUs = isCutShort ? lastEventUs : getTimeLimit(scenario, commands);
 
   const measureLoad = memoize(() => {
-    const fold = createMetricsFold(module, recording.config, getDefaultBucketWidth(scenario.stop.atUs));
-    if (!fold) return null;
-    const state = fold.init();
-    for (const entry of recording.trace) fold.update(state, entry);
+    const state = createMetricsAccumulator(
+      module,
+      recording.config,
+      getDefaultBucketWidth(scenario.stop.atUs),
+    );
+    if (!state) return null;
+    for (const entry of recording.trace) state.addEntry(entry);
     return state;
   });
 
   function getMetrics(at: Micros): Metrics | null {
-    const state = measureLoad();
-    return state && getMetricsAt(state, at);
+    return measureLoad()?.getMetrics(at) ?? null;
   }
 
   const getFinishedRun = memoize((): FinishedRun => {

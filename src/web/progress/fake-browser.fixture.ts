@@ -4,7 +4,9 @@
  */
 
 import { createSafeStorage } from '#/web/ui/safe-storage';
+import type { SavedRun } from './answer';
 import { parseProgress } from './parse-progress';
+import { emptyProgress } from './progress';
 import { createProgressStore, type ProgressStore } from './progress-store';
 
 interface StorageWrite {
@@ -50,9 +52,11 @@ class StorageView implements Storage {
   }
 }
 
-interface Tab extends ProgressStore {
+export interface Tab extends ProgressStore {
   /** Delivers the next storage event to this tab. Returns false if none is pending. */
   deliverEvent(): Promise<boolean>;
+  /** Imports a file that holds one run, dated now. */
+  importRun(scenario: string, run: SavedRun): Promise<unknown>;
 }
 
 export class FakeBrowser {
@@ -100,7 +104,11 @@ export class FakeBrowser {
       for (let i = 0; i < 9; i++) await null;
       return true;
     };
-    return { ...store, deliverEvent };
+    const importRun = (scenario: string, run: SavedRun) =>
+      store.importJson(
+        JSON.stringify({ ...emptyProgress, runs: { [scenario]: [{ ...run, savedAtMs: ++this.now }] } }),
+      );
+    return { ...store, deliverEvent, importRun };
   }
 }
 

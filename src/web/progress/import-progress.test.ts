@@ -37,7 +37,7 @@ it('keeps the learner’s drafts, runs and answers when a file has too many, and
   const browser = new FakeBrowser();
   const tab = await browser.open();
   await importFile(tab, { exercises: createDrafts(['mine']) });
-  tab.saveRun('cap', createRun(0));
+  await tab.importRun('cap', createRun(0));
   tab.addPracticeAnswer('cap/q', { ...answer, isCorrect: false });
   const many = range(MAX_ITEMS_AFTER_IMPORT + 5_000);
   const message = await importFile(tab, {
@@ -67,7 +67,7 @@ it('keeps the learner’s value in every conflict, and says so', async () => {
   tab.update('cap', (lesson) => ({ ...lesson, ...createLesson('mine') }));
   tab.updateChecklist(() => createChecklist('mine'));
   tab.chooseRoute('mine');
-  tab.saveRun('cap', { ...createRun(1), knobs: { loss: 1 } });
+  await tab.importRun('cap', { ...createRun(1), knobs: { loss: 1 } });
   const before = getProgress(tab);
   const message = await importFile(tab, {
     lessons: { cap: createLesson('theirs') },

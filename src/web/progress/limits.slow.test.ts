@@ -26,8 +26,10 @@ describe('progress limits', () => {
     const browser = new FakeBrowser();
     const page = await browser.open();
     const steps = MAX_INPUTS + excess;
-    page.saveRun('neither', createRunWithSteps(steps));
-    expect(page.store.getState().notice !== null).toBe(excess > 0);
+    expect(await page.importRun('neither', createRunWithSteps(steps))).toMatchObject({
+      ok: true,
+      invalidPaths: excess > 0 ? ['runs.neither'] : [],
+    });
     const result = parseProgress(browser.storage.getItem(PROGRESS_KEY) ?? '');
     expect(result).toMatchObject({ ok: true, invalidPaths: [] });
     const reloaded = (await browser.open()).store.getState();
@@ -47,7 +49,7 @@ describe('export and import', () => {
   it('transfers all progress to another browser', async () => {
     const tabA = await new FakeBrowser().open();
     tabA.update('neither', (lesson) => ({ ...lesson, firstAnswers, quizRestarts: 3 }));
-    tabA.saveRun('neither', createRun(5));
+    await tabA.importRun('neither', createRun(5));
     tabA.chooseRoute('outage');
     const tabB = await new FakeBrowser().open();
     tabB.update('neither', (lesson) => ({ ...lesson, isIntroTouched: true, quizRestarts: 4 }));
@@ -60,8 +62,8 @@ describe('export and import', () => {
   it('restores progress and runs that were deleted after the export', async () => {
     const page = await new FakeBrowser().open();
     page.update('neither', (lesson) => ({ ...lesson, firstAnswers }));
-    page.saveRun('neither', createRun(5));
-    page.saveRun('neither', createRun(6));
+    await page.importRun('neither', createRun(5));
+    await page.importRun('neither', createRun(6));
     const file = page.exportJson();
     page.deleteRuns();
     await page.importJson(file);

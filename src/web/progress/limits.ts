@@ -14,8 +14,6 @@ export const MAX_KEYS = 2_000;
 
 /** Maximum length of serialized progress: twice the usual browser quota per origin. */
 export const MAX_CHARACTERS = 10_000_000;
-/** Above this length no more runs are saved, which leaves space for answers. */
-export const SOFT_MAX_CHARACTERS = 8_000_000;
 
 /** Maps a record's values. Returns the same record if nothing changed, to avoid re-renders. */
 export function mapValuesStable<T>(

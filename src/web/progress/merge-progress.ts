@@ -10,7 +10,6 @@ import { canonicalJson } from '#/engine/sim/values';
 import type { SavedRun } from './answer';
 import { mergeCredits } from './credit';
 import { compareText, mergeExercises } from './exercise-progress';
-import { trimRun } from './limits';
 import {
   type LessonProgress,
   type PracticeAnswer,
@@ -65,19 +64,6 @@ export function mergeRuns(first: readonly StoredRun[], second: readonly StoredRu
       return !next || !extendsRun(next, run);
     })
     .sort(compareByAge);
-}
-
-/** Adds a run, replacing any run that it extends, so that a run built step by step is stored once. */
-export function addRun(
-  runs: readonly StoredRun[],
-  { steps, knobs }: SavedRun,
-  savedAtMs: number,
-): readonly StoredRun[] {
-  const run: StoredRun = trimRun({ steps, ...(knobs ? { knobs } : {}), savedAtMs });
-  const longer = runs.find((other) => extendsRun(other, run));
-  const isAlreadySaved = longer && (longer.steps.length > run.steps.length || hasSameKnobs(longer, run));
-  if (steps.length === 0 || isAlreadySaved) return runs;
-  return [...runs.filter((other) => !extendsRun(run, other)), run];
 }
 
 type Dictionary<T> = Readonly<Record<string, T>>;

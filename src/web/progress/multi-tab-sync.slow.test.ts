@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SavedRun } from './answer';
-import { deliverAllEvents, FakeBrowser } from './fake-browser.fixture';
+import { deliverAllEvents, FakeBrowser, type Tab } from './fake-browser.fixture';
 import { emptyLessonProgress } from './progress';
 import { saveResponses } from './question-progress';
 
@@ -37,8 +37,8 @@ describe('two tabs', () => {
 
   it('keep both sides of concurrent writes', async () => {
     const { browser, tabA, tabB } = await openTwoTabs();
-    tabA.saveRun('cap', createRun(1));
-    tabB.saveRun('cap', createRun(2));
+    await tabA.importRun('cap', createRun(1));
+    await tabB.importRun('cap', createRun(2));
     tabA.update('cap', (lesson) => ({ ...lesson, quizRestarts: 1 }));
     tabB.update('clocks', (lesson) => ({ ...lesson, isIntroTouched: true }));
     await deliverAllEvents([tabA, tabB]);
@@ -64,19 +64,19 @@ describe('two tabs', () => {
 
   it('both delete their runs', async () => {
     const { browser, tabA, tabB } = await openTwoTabs();
-    tabA.saveRun('cap', createRun(1));
+    await tabA.importRun('cap', createRun(1));
     await deliverAllEvents([tabA, tabB]);
     tabB.deleteRuns();
     await deliverAllEvents([tabA, tabB]);
-    tabA.saveRun('cap', createRun(2));
+    await tabA.importRun('cap', createRun(2));
     expect((await browser.open()).store.getState().progress.runs.cap).toHaveLength(1);
   });
 });
 
-type Tab = Awaited<ReturnType<FakeBrowser['open']>>;
+type Invariant = (tab: Tab) => boolean;
 
 /** Each action returns an invariant that must hold in every tab afterwards. */
-const actions: readonly ((tab: Tab, seed: number) => (tab: Tab) => boolean)[] = [
+const actions: readonly ((tab: Tab, seed: number) => Invariant | Promise<Invariant>)[] = [
   (tab, seed) => {
     tab.update(`l${seed % 3}`, (lesson) => ({
       ...lesson,
@@ -92,13 +92,13 @@ const actions: readonly ((tab: Tab, seed: number) => (tab: Tab) => boolean)[] = 
     );
     return (otherTab) => id in otherTab.getLesson('quiz').firstAnswers;
   },
-  (tab, seed) => {
-    tab.saveRun('cap', createRun(seed));
+  async (tab, seed) => {
+    await tab.importRun('cap', createRun(seed));
     return (otherTab) =>
       otherTab.store.getState().progress.runs.cap?.some(({ steps }) => steps[0]?.at === seed) ?? false;
   },
-  (tab, seed) => {
-    tab.saveRun('cap', { ...createRun(seed), knobs: { loss: seed % 2 } });
+  async (tab, seed) => {
+    await tab.importRun('cap', { ...createRun(seed), knobs: { loss: seed % 2 } });
     return () => true;
   },
   (tab, seed) => {
@@ -118,10 +118,10 @@ it('converges on all changes, for any interleaving of actions and storage events
     fc.asyncProperty(fc.array(action, { maxLength: 25 }), async (steps) => {
       const browser = new FakeBrowser();
       const tabs = [await browser.open(), await browser.open(), await browser.open()];
-      const invariants: ((tab: Tab) => boolean)[] = [];
+      const invariants: Invariant[] = [];
       for (const { tab, action: actionIndex, n: seed, deliveries } of steps) {
         const page = tabs[tab] as Tab;
-        invariants.push((actions[actionIndex] as (typeof actions)[0])(page, seed));
+        invariants.push(await (actions[actionIndex] as (typeof actions)[0])(page, seed));
         for (let i = 0; i < deliveries; i++) await page.deliverEvent();
       }
       await deliverAllEvents(tabs);

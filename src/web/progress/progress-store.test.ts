@@ -198,7 +198,7 @@ describe('full storage', () => {
     ['keeps an older format if the new one doesn’t fit', 0, false],
   ])('%s', async (_, spareCharacters, isUpgraded) => {
     const source = await new FakeBrowser().open();
-    source.saveRun('neither', createRun(1));
+    await source.importRun('neither', createRun(1));
     const text = JSON.stringify({ ...source.store.getState().progress, version: 6, designs: undefined });
     const oldKey = 'faultline.progress.6';
     const browser = new FakeBrowser();
@@ -209,23 +209,21 @@ describe('full storage', () => {
     expect(getStepTimes((await browser.open()).store.getState().progress.runs.neither)).toEqual([[1]]);
   });
 
-  it('keeps existing runs, saves answers before new runs, and warns', async () => {
-    const browser = new FakeBrowser();
+  it('saves answers beside an older format whose runs don’t fit, and warns', async () => {
+    const steps = Array.from({ length: 100 }, (_, i) => i);
+    const createText = (at: number) =>
+      JSON.stringify({ version: 5, runs: { [`s${at}`]: [{ ...createRun(...steps), savedAtMs: at }] } });
+    const browser = createBrowserWith(PROGRESS_KEY, createText(1));
+    browser.storage.setItem('faultline.progress.5', createText(2).replace('{', '{"lessons":7,'));
+    browser.quota = 2.5 * createText(1).length;
     const page = await browser.open();
-    page.saveRun('neither', createRun(1));
-    page.update('neither', (lesson) => ({ ...lesson, isIntroTouched: true }));
-    const text = browser.storage.getItem(PROGRESS_KEY) ?? '';
-    browser.quota = PROGRESS_KEY.length + text.length + JSON.stringify(firstAnswers).length;
-    page.saveRun('neither', createRun(2));
-    expect(page.store.getState().warning).toMatch(/no room left for more saved runs.*Export your progress/);
     page.update('neither', (lesson) => ({ ...lesson, firstAnswers }));
-    expect(getStepTimes(page.store.getState().progress.runs.neither)).toEqual([[1], [2]]);
+    expect(page.store.getState().warning).toMatch(/no room left to update your saved runs.*Export/);
     const reloaded = await browser.open();
     expect(reloaded.getLesson('neither').firstAnswers).toEqual(firstAnswers);
-    expect(getStepTimes(reloaded.store.getState().progress.runs.neither)).toEqual([[1]]);
+    expect(Object.keys(reloaded.store.getState().progress.runs)).toEqual(['s1', 's2']);
     page.deleteRuns();
-    expect(page.store.getState().warning).toBeNull();
-    expect((await browser.open()).store.getState().progress.runs).toEqual({});
+    expect(page.store.getState().storageStatus.overflow).toBeNull();
   });
 
   it('falls back to memory with a warning if not even an answer fits', async () => {
@@ -239,24 +237,6 @@ describe('full storage', () => {
     page.update('neither', (lesson) => ({ ...lesson, isIntroTouched: true }));
     expect(page.store.getState().warning).toBeNull();
     expect((await browser.open()).getLesson('neither')).toMatchObject({ firstAnswers, isIntroTouched: true });
-  });
-});
-
-describe('saved runs', () => {
-  it('stores a growing run once, and evicts none', async () => {
-    const page = await new FakeBrowser().open();
-    const getSavedRuns = () => getStepTimes(page.store.getState().progress.runs.neither);
-    page.saveRun('neither', createRun());
-    expect(getSavedRuns()).toBeUndefined();
-    page.saveRun('neither', createRun(1));
-    page.saveRun('neither', createRun(1, 2));
-    page.saveRun('neither', createRun(1));
-    expect(getSavedRuns()).toEqual([[1, 2]]);
-    for (let loss = 0; loss < 50; loss++) page.saveRun('neither', { ...createRun(1, 2), knobs: { loss } });
-    expect(page.store.getState().progress.runs.neither).toMatchObject([{ knobs: { loss: 49 } }]);
-    for (let at = 10; at < 210; at++) page.saveRun('neither', createRun(at));
-    expect(getSavedRuns()).toHaveLength(201);
-    expect(getSavedRuns()?.[0]).toEqual([1, 2]);
   });
 });
 

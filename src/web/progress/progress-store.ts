@@ -6,13 +6,10 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { MAX_MOVES } from '#/course/puzzles/play-limits';
 import type { SavedPlay } from '#/course/puzzles/solution';
-import { MAX_INPUTS } from '#/engine/share-links/constants';
 import type { SafeStorage } from '#/web/ui/safe-storage';
-import type { SavedRun } from './answer';
 import type { Checklist } from './checklist';
 import { type ImportResult, importProgress } from './import-progress';
-import { isRunTooLong, MAX_KEYS } from './limits';
-import { addRun } from './merge-progress';
+import { MAX_KEYS } from './limits';
 import {
   emptyProgress,
   getLessonProgress,
@@ -80,8 +77,6 @@ export interface ProgressStore {
   savePlay(id: string, play: SavedPlay, grader: PlayGrader): void;
   /** Starts a new attempt at each puzzle. Wins, marks and first attempts stay. */
   restartPuzzles(ids: readonly string[]): void;
-  /** Saves a run under its scenario's name. */
-  saveRun(scenario: string, run: SavedRun): void;
   /** Deletes saved runs to free space. Answers are kept. */
   deleteRuns(): void;
   exportJson(): string;
@@ -97,7 +92,6 @@ export interface ProgressStore {
   listen(target: Pick<Window, 'addEventListener'>): void;
 }
 
-const LONG_RUN_NOTICE = `Only the first ${MAX_INPUTS} steps of this run were saved.`;
 const LONG_PLAY_NOTICE = `A puzzle keeps at most ${MAX_MOVES} moves. Undo some, or start it again.`;
 
 export function createProgressStore(
@@ -187,18 +181,6 @@ export function createProgressStore(
     },
     restartPuzzles(ids) {
       for (const id of ids) updatePuzzle(id, restartPuzzle);
-    },
-    saveRun(scenario, run) {
-      // The storage warning already says that new runs aren't saved.
-      if (sync.isAtRunLimit) return;
-      updateProgress(
-        (progress, nowMs) => {
-          const before = getOwn(progress.runs, scenario) ?? [];
-          const runs = addRun(before, run, nowMs);
-          return runs === before ? progress : { ...progress, runs: { ...progress.runs, [scenario]: runs } };
-        },
-        () => (isRunTooLong(run) ? LONG_RUN_NOTICE : null),
-      );
     },
     deleteRuns: () =>
       updateProgress(

@@ -4,7 +4,7 @@
  */
 
 import type { SafeStorage } from '#/web/ui/safe-storage';
-import { MAX_CHARACTERS, SOFT_MAX_CHARACTERS } from './limits';
+import { MAX_CHARACTERS } from './limits';
 import { mergeProgress } from './merge-progress';
 import type { ParseResult } from './parse-progress';
 import { emptyProgress, KEY_PREFIX, PROGRESS_KEY, type Progress, QUARANTINE_KEY } from './progress';
@@ -39,8 +39,6 @@ export class ProgressSync {
   private readonly parsedValues = new Map<string, ParsedValue>();
   private parser: ProgressParser | null = null;
   private pendingSync: Promise<void> | null = null;
-  /** True if more runs would leave no space for answers. */
-  isAtRunLimit = false;
 
   constructor(
     private readonly storage: SafeStorage,
@@ -178,18 +176,17 @@ export class ProgressSync {
     if (!this.canWrite()) return false;
     const progress = this.target.get();
     const text = JSON.stringify(progress);
-    this.isAtRunLimit = text.length > SOFT_MAX_CHARACTERS;
     const isSaved = this.tryWrite(progress, text);
     if (!this.status.isPersistent) return false;
-    if (isSaved) this.setOverflow(this.isAtRunLimit ? 'runs' : null);
+    if (isSaved) this.setOverflow(null);
     else {
-      // Runs take the most space. Save the answers with only the previously saved runs.
+      // Runs merged from an older format may not fit. They stay under their old key, so save the answers without them.
       const saved = this.target.getSaved();
-      const withoutNewRuns = {
+      const withoutMergedRuns = {
         ...progress,
         runs: saved.runsDeletedAtMs === progress.runsDeletedAtMs ? saved.runs : {},
       };
-      this.setOverflow(this.tryWrite(withoutNewRuns, JSON.stringify(withoutNewRuns)) ? 'runs' : 'all');
+      this.setOverflow(this.tryWrite(withoutMergedRuns, JSON.stringify(withoutMergedRuns)) ? 'runs' : 'all');
     }
     return isSaved;
   }

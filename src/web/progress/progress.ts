@@ -66,7 +66,7 @@ export interface PracticeAnswer {
 export interface Progress {
   readonly version: typeof VERSION;
   readonly lessons: Readonly<Record<string, LessonProgress>>;
-  /** Runs from lessons and the playground, keyed by scenario name, oldest first. */
+  /** Runs that earlier releases saved, keyed by scenario name, oldest first. */
   readonly runs: Readonly<Record<string, readonly StoredRun[]>>;
   /** The most recently chosen route (a sequence of lessons). `name` is null if it was deselected. */
   readonly route: { readonly name: string | null; readonly updatedAtMs: number };

@@ -7,7 +7,7 @@ export interface StorageStatus {
   readonly parserFailed: boolean;
   /** True if storage holds progress from a newer version of the app. */
   readonly hasNewerVersion: boolean;
-  /** Set when storage is full: `runs` if only new runs are not being saved, `all` if nothing is. */
+  /** Set when storage is full: `runs` if only merged runs are not being saved, `all` if nothing is. */
   readonly overflow: 'runs' | 'all' | null;
   /** Keys of values that could not be fully parsed. */
   readonly quarantinedKeys: readonly string[];
@@ -36,7 +36,7 @@ export function formatSaveFailure({
 }: StorageStatus): string | null {
   if (!isPersistent || parserFailed || isBlocked || overflow === 'all')
     return 'This browser can’t save your progress. It lasts until you close or reload this page.';
-  return overflow && 'This browser is too full to save new runs. Your answers are still saved.';
+  return overflow && 'This browser is nearly full. Your answers are still saved.';
 }
 
 /** Describes storage problems for the learner, or returns null if there are none. */
@@ -80,7 +80,7 @@ export function formatStorageWarning({
   }
   if (overflow === 'runs') {
     sentences.push(
-      'This browser has no room left for more saved runs. Your answers are kept, but new runs last only until you close this page. Export your progress to a file, then delete the saved runs to make room.',
+      'This browser has no room left to update your saved runs. Your answers are kept. Export your progress to a file, then delete the saved runs to make room.',
     );
   }
   if (overflow === 'all') {

@@ -1,13 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { deliverAllEvents, FakeBrowser } from './fake-browser.fixture';
+import { deliverAllEvents, FakeBrowser, type Tab } from './fake-browser.fixture';
 import { findLastVisited } from './progress';
 import type { ProgressStore } from './progress-store';
 
 const YEAR_9999 = Date.UTC(9999, 0);
 
 /** Makes one change of every kind that has a timestamp. */
-function work(tab: ProgressStore, name: string, at: number): void {
-  tab.saveRun('cap', { steps: [{ index: 0, at, command: { verb: 'pause', node: 'browser' } as never }] });
+async function work(tab: Tab, name: string, at: number): Promise<void> {
+  await tab.importRun('cap', {
+    steps: [{ index: 0, at, command: { verb: 'pause', node: 'browser' } as never }],
+  });
   tab.addPracticeAnswer('cap/q', { mode: 'review', isCorrect: at === 2 });
   tab.update(name, (lesson) => ({ ...lesson, isDone: true }));
   tab.chooseRoute(name);
@@ -33,10 +35,10 @@ describe('dates in the future count as now', () => {
     const [futureBrowser, browser] = [new FakeBrowser(), new FakeBrowser()];
     futureBrowser.now = YEAR_9999;
     const [source, tab] = [await futureBrowser.open(), await browser.open()];
-    work(source, 'future', 1);
+    await work(source, 'future', 1);
     await tab.importJson(source.exportJson());
     await tab.importJson(source.exportJson());
-    work(tab, 'present', 2);
+    await work(tab, 'present', 2);
     expectPresentIsNewest(await browser.open(), browser.now);
   });
 
@@ -47,10 +49,10 @@ describe('dates in the future count as now', () => {
     const [a, b] = [await browser.open(), await browser.open()];
     a.reset();
     a.deleteRuns();
-    work(a, 'future', 1);
+    await work(a, 'future', 1);
     await deliverAllEvents([a, b]);
     browser.now = nowMs;
-    work(a, 'present', 2);
+    await work(a, 'present', 2);
     await deliverAllEvents([a, b]);
     for (const tab of [a, b, await browser.open()]) expectPresentIsNewest(tab, browser.now);
   });

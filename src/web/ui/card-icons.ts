@@ -1,4 +1,4 @@
-/** The Lucide icons that the figure draws inside its SVG. They take `x`, `y` and `size`. */
+/** The Lucide icons that the stage draws inside its SVG. They take `x`, `y` and `size`. */
 
 import * as lucide from 'lucide-react';
 

@@ -1,4 +1,4 @@
-/** The topology of the Lab's playgrounds: a ring of servers, with the clients Alice and Bob beside it. */
+/** The topology of the Lab's clusters: a ring of servers, with the clients Alice and Bob beside it. */
 
 export const CLUSTER_SIZES = [3, 5, 7] as const;
 export type ClusterSize = (typeof CLUSTER_SIZES)[number];

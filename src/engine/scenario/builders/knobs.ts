@@ -7,7 +7,7 @@ import { ms, second } from './units';
 
 type AuthoredKnob = Authored<Knob>;
 type Range = Extract<AuthoredKnob['kind'], { unit: string }>;
-type KnobFields<Value> = Pick<AuthoredKnob, 'help' | 'advanced' | 'only' | 'keepsEvents'> & {
+type KnobFields<Value> = Pick<AuthoredKnob, 'help' | 'only'> & {
   readonly default: Value;
   readonly healthy?: Value;
 };

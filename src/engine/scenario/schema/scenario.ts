@@ -1,6 +1,6 @@
-/** The schema of a scenario: the data that runs, figures and the fuzzer are built from. */
+/** The schema of a scenario: the data that runs, puzzles and the fuzzer are built from. */
 
-import { command, node, pattern, rules, scriptItem } from './command';
+import { command, node, rules, scriptItem } from './command';
 import { json, micros, name, operand, scalar, seed, shortText, z } from './zod';
 
 /** What a knob controls. `scale` converts the knob's unit to the simulator's. */
@@ -75,13 +75,8 @@ const knob = z.strictObject({
    * repair sets the knob to it. A knob without one is part of the design, and stays as it is.
    */
   healthy: z.optional(scalar),
-  /** Set if it changes how a run is shown and judged, but no event. A try then stays at its moment. */
-  keepsEvents: z.optional(z.boolean()),
-  /** Hides the knob under "More settings". */
-  advanced: z.optional(z.boolean()),
   /**
-   * The knob only has an effect while another knob has this value. Until then it is disabled in the primary
-   * controls.
+   * The knob only has an effect while another knob has this value. Until then it is disabled.
    */
   only: z.optional(z.strictObject({ knob: name, is: scalar })),
 });
@@ -94,25 +89,16 @@ const messageKind = z.strictObject({
   text: z.optional(shortText),
 });
 
-/** A button in the figure: "Charge 10", "Crash after the write". */
+/** A button, such as "Charge 10". The Lab offers those that invoke an operation, or set a parameter or a clock. */
 const action = z.strictObject({
   id: name,
   label: shortText,
-  /** Applied at the current time. Without it, the action only sets knobs. */
-  command: z.optional(command),
+  /** Applied at the current time. */
+  command,
   /** Further commands, each with its delay after the press. */
   followUps: z.optional(z.array(z.strictObject({ afterUs: micros, command })).check(z.maxLength(20))),
-  /** Knob values to set. The run then restarts from the scenario's `opening`. */
-  setKnobs: z.optional(z.record(name, scalar)),
-  /**
-   * If the run has ended, the action applies at the first matching event. Defaults to the scenario's
-   * `opening`.
-   */
-  at: z.optional(pattern),
-  /** The action that undoes this one and then replaces its button: "Cut the link", "Repair the link". */
+  /** On the home page: the action that undoes this one, and then replaces its button. */
   undo: z.optional(name),
-  /** Marks the scenario's main action. */
-  primary: z.optional(z.boolean()),
 });
 export type Action = z.infer<typeof action>;
 
@@ -138,7 +124,7 @@ const paramEquals = z.strictObject({ param: name, is: scalar });
 /** A fault with a start and a duration, which knobs can adjust. Only a scenario's script takes one. */
 const timedFault = z.strictObject({
   id: name,
-  /** Names a `set` that no knob adjusts, in the log and on charts: "the database was slow". */
+  /** Names a `set` that no knob adjusts, in the list of events: "the database was slow". */
   label: z.optional(shortText),
   at: micros,
   durationUs: micros,
@@ -203,7 +189,7 @@ export const scenario = z.strictObject({
   title: shortText,
   /** A textbook name, such as "Quorum register". It lists a scenario without a lesson on the Lab's start page. */
   term: z.optional(shortText),
-  /** A description for screen readers and the playground's list. */
+  /** A description for screen readers and the Lab's list. */
   summary: shortText,
   /** One of the names in `src/protocols/index.ts`. */
   protocol: name,
@@ -261,32 +247,18 @@ export const scenario = z.strictObject({
    * restarts, and the extra delay of a slow link. Required in lessons.
    */
   faultDefaults: z.optional(z.strictObject({ atUs: micros, downtimeUs: micros, delayUs: micros })),
-  /** The sliders, switches and menus of the figure. */
+  /** The sliders, switches and menus. */
   knobs: z.array(knob),
-  /** The buttons of the figure. */
+  /** The Lab's buttons. The fuzzer makes their calls too. */
   actions: z.array(action),
   /** Replaces the protocol's labels of these message kinds, where the story has its own word for one. */
   kinds: z.optional(z.record(name, messageKind)),
-  /** Named events: the one that `opening` refers to, and the commands whose labels the load charts show. */
-  moments: z.optional(z.record(name, z.strictObject({ label: shortText, when: pattern }))),
-  /** Where the figure is paused when it first appears: at a virtual time, or at one of the `moments`. */
-  opening: z.optional(z.union([z.strictObject({ atUs: micros }), z.strictObject({ moment: name })])),
   /** Where a try on the stage starts to play, if the run needs time to set itself up. Defaults to 0. */
   tryStartUs: z.optional(micros),
   /** Shows the nodes' clocks even while all are accurate. */
   clocks: z.optional(z.boolean()),
-  /**
-   * Shows what the server really did next to what the client believes. `key` is the server's durable key that
-   * records it.
-   */
-  groundTruth: z.optional(z.strictObject({ client: node, server: node, key: name, unit: shortText })),
-  /**
-   * Ids of the knobs by the stage, in order. A lesson opens with only the first, which sets how bad its failure is.
-   * Defaults to the first four that are not `advanced`.
-   */
+  /** Ids of the knobs that the Lab lists first, in order. The first sets how bad the failure is. */
   primaryKnobs: z.optional(z.array(name).check(z.minLength(1), z.maxLength(4))),
-  /** Ids of the actions shown next to those knobs. Defaults to the primary action. */
-  primaryActions: z.optional(z.array(name).check(z.maxLength(3))),
   /** The name of one of the protocol's specs, which decide a run's status and result. Defaults to the first. */
   spec: z.optional(name),
   /** The name of one of the protocol's scenes. Without one, the nodes are plain boxes. Required in lessons. */
@@ -303,23 +275,5 @@ export const scenario = z.strictObject({
   limitations: z.optional(z.array(shortText).check(z.maxLength(4))),
   /** Required for claims about all schedules. */
   explore: z.optional(bounds),
-  /** The load charts that are shown initially. */
-  charts: z.optional(
-    z
-      .array(
-        z.enum([
-          'rate',
-          'callers',
-          'arrivals',
-          'errors',
-          'latency',
-          'queue',
-          'saturation',
-          'wasted',
-          'tries',
-        ]),
-      )
-      .check(z.minLength(1), z.maxLength(9)),
-  ),
 });
 export type Scenario = z.infer<typeof scenario>;

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../faults/command';
-import { ring, ringConfig } from '../testing/ring-protocol';
 import { scriptedProtocol } from '../testing/scripted-protocol';
 import { a, b, type ScriptedCall, scriptedConfig } from '../testing/scripted-run';
 import { Recording } from './recording';
@@ -39,25 +38,24 @@ describe('advance', () => {
 });
 
 describe('applyCommand', () => {
-  it('appends at the frontier, and earlier replaces what followed', () => {
+  it('appends at the frontier', () => {
     const recording = createRecording();
     recording.advance(20_000);
-    expect(recording.applyCommand(3, 25_000, pause)).toBeNull();
+    expect(recording.applyCommand(25_000, pause)).toBeNull();
     expect(recording.frontier()).toBe(4);
     recording.advance();
     expect(recording.viewAt(2).nodes[1]?.status).toBe('running');
 
-    expect(recording.applyCommand(1, 5_000, pause)).toBeNull();
-    expect(recording.frontier()).toBe(2);
-    expect(recording.steps).toEqual([{ index: 1, at: 5_000, command: pause }]);
-    recording.advance();
-    expect(recording.viewAt(2).nodes[1]?.status).toBe('paused');
+    expect(recording.viewAt(4).nodes[1]?.status).toBe('paused');
+    expect(recording.steps).toEqual([{ index: 3, at: 25_000, command: pause }]);
+    expect(recording.pinnedEntriesAt(3)).toEqual([]);
+    expect(recording.pinnedEntriesAt(4).map(({ type }) => type)).toEqual(['command', 'paused']);
   });
 
   it('returns the rejection and records nothing for an invalid command', () => {
     const recording = createRecording();
     recording.advance();
-    expect(recording.applyCommand(3, 20_000, resume)).toBe('b is not paused.');
+    expect(recording.applyCommand(50_000, resume)).toBe('b is not paused.');
     expect(recording.frontier()).toBe(6);
     expect(recording.steps).toEqual([]);
   });
@@ -65,9 +63,7 @@ describe('applyCommand', () => {
   it('throws for an invalid time without discarding anything', () => {
     const recording = createRecording();
     recording.advance();
-    expect(() => recording.applyCommand(1, 10_001, pause)).toThrow('does not lie between');
-    expect(recording.frontier()).toBe(6);
-    expect(() => recording.applyCommand(6, 49_999, pause)).toThrow('does not lie between');
+    expect(() => recording.applyCommand(49_999, pause)).toThrow('does not lie between');
     expect(recording.frontier()).toBe(6);
   });
 });
@@ -82,7 +78,7 @@ it('a protocol error stops the run and preserves the earlier events', () => {
   expect(recording.viewAt(6).at).toBe(50_000);
 
   const call: Command = { verb: 'invoke', node: a, op: { f: 'do', value: [['choose', 0]] } };
-  expect(() => recording.applyCommand(3, 20_000, call)).toThrow('a chooses among 0');
+  expect(() => recording.applyCommand(50_000, call)).toThrow('a chooses among 0');
   expect(recording.frontier()).toBe(6);
 });
 
@@ -90,9 +86,9 @@ describe('replaying steps', () => {
   it('reproduces the same run', () => {
     const recording = createRecording();
     recording.advance(20_000);
-    recording.applyCommand(3, 25_000, pause);
+    recording.applyCommand(25_000, pause);
     recording.advance(40_000);
-    recording.applyCommand(recording.frontier(), 45_000, resume);
+    recording.applyCommand(45_000, resume);
     const replayed = new Recording(recording.config, scriptedProtocol, { steps: recording.steps });
     expect(replayed.trace).toEqual(recording.trace);
     expect(replayed.viewAt(5)).toEqual(recording.viewAt(5));
@@ -108,17 +104,4 @@ describe('replaying steps', () => {
       'does not lie between',
     );
   });
-});
-
-it('equals a replay of its steps after many commands in the past', () => {
-  const recording = new Recording(ringConfig(9, 2_500), ring);
-  const node = recording.viewAt(0).nodes[1]?.id as typeof b;
-  for (const [i, index] of [17, 1_900, 617, 2_100, 1_250].entries()) {
-    recording.advance();
-    recording.applyCommand(index, recording.timeAt(index), { verb: 'slow', node, factor: i + 2 });
-  }
-  expect(recording.steps.map(({ index }) => index)).toEqual([17, 617, 1_250]);
-  const reference = new Recording(ringConfig(9, 2_500), ring, { steps: recording.steps });
-  expect(recording.advance()).toBe(reference.advance());
-  expect(recording.trace).toEqual(reference.trace);
 });

@@ -1,4 +1,4 @@
-/** Seeking to any position, also after commands in the past, must give the same result as replaying from the start. */
+/** Seeking to any position must give the same result as replaying from the start. */
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -9,32 +9,29 @@ import { type Intervention, selectCommand, selectTime } from '../testing/interve
 import { ring, ringConfig } from '../testing/ring-protocol';
 import { getCaseCount } from '../testing/sample.fixture';
 import { shop, shopConfig } from '../testing/shop-protocol';
+import { Checkpoints } from './checkpoints';
 import { Recording } from './recording';
 
 // Property tests are slow on a busy machine.
 const interventions = fc.array(
-  fc.record({ events: fc.nat(900), verb: fc.nat(999), detail: fc.nat(1 << 30), rewindEvents: fc.nat(1200) }),
+  fc.record({ events: fc.nat(900), verb: fc.nat(999), detail: fc.nat(1 << 30) }),
   { maxLength: 12 },
 );
 const seeks = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 3, maxLength: 8 });
 
-/** Builds a recording by advancing, and sometimes seeking back and applying a command. */
+/** Builds a recording by advancing and applying commands in turn. */
 function buildRecording(
   config: SimulationConfig,
   protocol: Protocol,
-  interventionList: readonly (Intervention & { rewindEvents: number })[],
+  interventionList: readonly Intervention[],
 ): Recording {
   const recording = new Recording(config, protocol);
   for (const intervention of interventionList) {
-    recording.advance(undefined, intervention.events);
-    const index = Math.max(
-      0,
-      recording.frontier() - (intervention.rewindEvents < 600 ? 0 : intervention.rewindEvents),
-    );
+    const index = recording.advance(undefined, intervention.events);
     const now = recording.timeAt(index);
-    const next = index < recording.frontier() ? recording.timeAt(index + 1) : recording.nextAt();
+    const next = recording.nextAt();
     const command = selectCommand(recording.viewAt(index), protocol, intervention);
-    recording.applyCommand(index, selectTime(now, next, intervention), command);
+    recording.applyCommand(selectTime(now, next, intervention), command);
   }
   recording.advance(undefined, 50);
   return recording;
@@ -95,4 +92,20 @@ it('the seek test fails for a protocol with hidden state', () => {
   };
   const result = fc.check(seekProperty(ringConfig, { ...ring, roles: { player: role } }), { numRuns: 30 });
   expect(result.failed).toBe(true);
+});
+
+it('a long run keeps a bounded number of checkpoints, spread over its length', () => {
+  const simulation = new Simulation(ringConfig(5, 205_000), ring, { trace: null });
+  const checkpoints = new Checkpoints();
+  do checkpoints.saveIfDue(simulation);
+  while (simulation.next());
+  const positions = Array.from({ length: simulation.index / 250 }, (_, i) => i * 250);
+  const retained = [...new Set(positions.map((index) => checkpoints.find(index)))];
+  expect(retained.length).toBeLessThanOrEqual(200);
+  expect(retained.reduce((sum, { size }) => sum + size, 0)).toBeLessThanOrEqual(4_000_000);
+  for (const position of positions) {
+    const { index, size } = checkpoints.find(position);
+    // The ring's state keeps growing, so checkpoints become less frequent.
+    expect(position - index).toBeLessThanOrEqual(size * 0.25 + 16_000);
+  }
 });

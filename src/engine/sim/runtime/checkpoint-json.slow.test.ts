@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { SimulationConfig } from '../config';
 import type { Protocol, Role } from '../protocol';
-import type { RunInput } from '../replay/event-log';
+import type { RunInput } from '../replay/recording';
 import { applyInterventions, type Intervention } from '../testing/interventions';
 import { ring, ringConfig } from '../testing/ring-protocol';
 import { getCaseCount } from '../testing/sample.fixture';

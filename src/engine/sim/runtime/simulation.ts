@@ -211,8 +211,6 @@ export class Simulation {
     const rejection = applyCommand(this.core, this.nodes, command, true);
     if (rejection !== null) return rejection;
     state.userFaults = updateUserFaults(state.userFaults, command);
-    if (this.core.config.endsScriptOnCommand)
-      state.userFaults = updateUserFaults(state.userFaults, { verb: 'repair' });
     return null;
   }
 

@@ -5,7 +5,7 @@
 
 import { type Command, VERBS, type Verb } from '../faults/command';
 import type { Protocol } from '../protocol';
-import type { RunInput } from '../replay/event-log';
+import type { RunInput } from '../replay/recording';
 import type { Simulation } from '../runtime/simulation';
 import type { NodeId } from '../values';
 import type { NodeView, View } from '../view';

@@ -106,7 +106,7 @@ export function extractHistory(events: readonly HistoryEvent[]): RunHistory {
   const effects: Effect[] = [];
   const outages: Mutable<Outage>[] = [];
   const commands: Command[] = [];
-  // This runs at every position of a playing figure, so it builds no keys that it can avoid.
+  // This runs at every position during playback, so it builds no keys that it can avoid.
   const byRecordKey = new Map<string, Mutable<RequestRecord>>();
   const byQueuedEntry = new Map<number, Mutable<RequestRecord>>();
   const byOperation = new Map<string, Mutable<RequestRecord>>();

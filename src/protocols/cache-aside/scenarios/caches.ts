@@ -48,7 +48,6 @@ export default defineScenario({
   playbackUsPerSecond: 83 * ms,
   tryStartUs: 95 * ms,
   primaryKnobs: ['pause', 'design', 'visitors', 'coalesces'],
-  primaryActions: [],
   knobs: [
     choice('design', 'Design', param('design'), {
       options: { 'write first': 'write first', 'delete first': 'delete first', leases: 'leases' },
@@ -72,6 +71,5 @@ export default defineScenario({
       default: 0,
     }),
   ],
-  opening: { atUs: 125 * ms },
   checks: ['a confirmed price is stored'],
 });

@@ -87,16 +87,13 @@ export default defineScenario({
     }),
     slider('queue-capacity', 'Room in each queue', param('queueCapacity'), range(0, 1000, 1), {
       default: 50,
-      advanced: true,
     }),
     choice('order', 'Queue order', param('order'), {
       options: { 'first in, first out': 'oldest first', 'last in, first out': 'newest first' },
       default: 'first in, first out',
-      advanced: true,
     }),
     slider('user-retries', 'Retries of the users', param('userRetries'), range(0, 4, 1), {
       default: 0,
-      advanced: true,
     }),
   ],
   primaryKnobs: ['slowdown', 'retries', 'budget'],
@@ -110,13 +107,7 @@ export default defineScenario({
       followUps: [{ afterUs: 5_000_000, command: set('rejectsAll', false) }],
     },
   ],
-  moments: {
-    slow: { label: 'database slow', when: { type: 'command', verb: 'set' } },
-    fast: { label: 'database fast again', when: { type: 'command', verb: 'set', nth: 2 } },
-  },
   playbackUsPerSecond: second,
   // After the slowdown, when a restart can show whether it breaks the feedback loop.
   faultDefaults: { atUs: 20 * second, downtimeUs: 5 * second, delayUs: 100 * ms },
-  opening: { atUs: 3 * second },
-  charts: ['rate', 'queue', 'tries'],
 });

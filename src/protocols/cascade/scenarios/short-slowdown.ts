@@ -42,5 +42,4 @@ export default defineScenario({
   primaryKnobs: ['slowdown', 'retries'],
   playbackUsPerSecond: 1250 * ms,
   faultDefaults: { atUs: 5 * second, downtimeUs: 2 * second, delayUs: 200 * ms },
-  opening: { atUs: 0 },
 });

@@ -76,21 +76,16 @@ export default defineScenario({
     slider('web-timeout', 'Web waits', param('timeoutUs'), range(0.1, 5, 0.1, 's'), {
       help: 'How long the web server waits for the database.',
       default: 5,
-      advanced: true,
     }),
     slider('queue-capacity', 'Room in the queue', param('queueCapacity'), range(0, 100, 5), {
       help: 'How many requests can wait at each server. If there is no room, a request is rejected.',
       default: 100,
-      advanced: true,
     }),
   ],
   primaryKnobs: ['slowdown', 'user-timeout', 'propagate-deadline'],
   actions: [],
-  moments: { slow: { label: 'database slow', when: { type: 'command', verb: 'set' } } },
   // The initial run plays for 10 s of real time.
   playbackUsPerSecond: 1_300_000,
   spec: 'utilization',
   faultDefaults: { atUs: 7 * second, downtimeUs: 2 * second, delayUs: 200 * ms },
-  opening: { atUs: 2 * second },
-  charts: ['rate', 'queue', 'wasted'],
 });

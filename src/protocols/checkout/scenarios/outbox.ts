@@ -15,7 +15,6 @@ import {
   ms,
   param,
   range,
-  restart,
   second,
   slider,
   timedFault,
@@ -55,7 +54,6 @@ export default defineScenario({
   faultDefaults: { atUs: 2600 * ms, downtimeUs: 3 * second, delayUs: 200 * ms },
   playbackUsPerSecond: 320_000,
   primaryKnobs: ['down', 'lost', 'notification', 'deduplicates'],
-  primaryActions: [],
   knobs: [
     choice('notification', 'Tell warehouse', param('notification'), {
       options: { 'after saving': 'after saving', 'before saving': 'before saving', outbox: 'with outbox' },
@@ -75,16 +73,6 @@ export default defineScenario({
       default: false,
     }),
   ],
-  actions: [
-    {
-      id: 'crash',
-      label: 'Crash the shop',
-      command: crash('shop'),
-      followUps: [{ afterUs: second, command: restart('shop') }],
-      at: { type: 'sent', kind: 'order', nth: 3 },
-    },
-  ],
-  opening: { atUs: 200 * ms },
   spec: 'parcels',
   scene: 'parcels',
   checks: ['thanks mean an order'],

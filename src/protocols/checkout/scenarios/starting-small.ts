@@ -61,7 +61,6 @@ export default defineScenario({
   ],
   params: { metrics: true, incident: 'replies lost' },
   script: [...incidentScript, timedFault('warehouse-down', 12 * second, 0, crash('warehouse'))],
-  opening: { atUs: 3_700_000 },
   stop: { atUs: 60 * second },
   // Long enough to empty the queue if every order comes twice, and each of its charges times out.
   gracePeriodUs: 100 * second,
@@ -117,7 +116,6 @@ export default defineScenario({
     }),
   ],
   primaryKnobs: ['lasts', 'incident', 'timeouts', 'retries'],
-  primaryActions: [],
   actions: [],
   spec: 'incident',
   scene: 'incident',

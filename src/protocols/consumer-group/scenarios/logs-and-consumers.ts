@@ -11,9 +11,7 @@ import {
   loss,
   ms,
   param,
-  pause,
   range,
-  resume,
   second,
   slider,
   timedFault,
@@ -63,7 +61,6 @@ export default defineScenario({
   playbackUsPerSecond: 500 * ms,
   tryStartUs: 450 * ms,
   primaryKnobs: ['down', 'batch', 'commit'],
-  primaryActions: [],
   knobs: [
     choice('commit', 'Commit offset', param('commit'), {
       options: {
@@ -90,29 +87,16 @@ export default defineScenario({
     slider('timeout', 'Poll timeout', param('pollTimeoutUs'), range(1, 8, 1, 's'), {
       help: 'If the log’s owner doesn’t poll for this long, the broker gives the log to the next consumer that polls.',
       default: 5,
-      advanced: true,
     }),
     toggle('poison', 'Poison message', param('hasPoison'), {
       help: 'Refund 3 is malformed, so the work on it always fails.',
       default: false,
-      advanced: true,
     }),
     toggle('dlq', 'Dead-letter queue', param('hasDeadLetters'), {
       help: 'After three failures, a consumer sets the message aside and goes on.',
       default: false,
-      advanced: true,
     }),
   ],
-  actions: [
-    {
-      id: 'pause',
-      label: 'Pause A for 6 s',
-      command: pause('A'),
-      followUps: [{ afterUs: 6 * second, command: resume('A') }],
-      at: { type: 'delivered', kind: 'written', nth: 3 },
-    },
-  ],
-  opening: { atUs: 650 * ms },
   checks: [
     { property: 'no refund is skipped', only: { param: 'commit', is: 'after' } },
     { property: 'no refund is paid twice', only: { param: 'commit', is: 'conditional' } },

@@ -42,14 +42,11 @@ export default {
     }),
   ],
   actions: [
-    { id: 'cut', label: 'Cut the link', command: cut(bothDirections), undo: 'repair', primary: true },
+    { id: 'cut', label: 'Cut the link', command: cut(bothDirections), undo: 'repair' },
     { id: 'crash', label: 'Crash B', command: crash('B'), undo: 'restart' },
     { id: 'slow', label: 'Make B slow', command: { verb: 'slow', node: 'B', factor: 100 }, undo: 'fast' },
     { id: 'repair', label: 'Repair the link', command: heal(bothDirections) },
     { id: 'restart', label: 'Restart B', command: restart('B') },
     { id: 'fast', label: 'Make B fast', command: { verb: 'slow', node: 'B', factor: 1 } },
   ],
-  primaryActions: ['cut', 'crash', 'slow'],
-  // Starts with the ping in flight, so that any fault affects it.
-  opening: { atUs: 40 * ms },
 } as const;

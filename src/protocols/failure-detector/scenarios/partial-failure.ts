@@ -40,7 +40,6 @@ export default defineScenario({
   ],
   scene: 'verdicts',
   tryStartUs: 550 * ms,
-  opening: { atUs: 700 * ms },
   links: servers.map((server) => link('monitor', server, constantLatency(190 * ms))),
   // A round of answers is complete just before the faults, so that all three silences start together.
   params: { initialDelayUs: 100_000, intervalUs: 500_000, timeoutUs: 400_000, limit: 4 },
@@ -65,11 +64,9 @@ export default defineScenario({
     slider('lost', 'Answers lost', loss(replyLinks), range(0, 60, 5, '%'), { default: 0 }),
     slider('unplugged', 'C is cut off for', durationOf('cable'), range(0, 8, 0.5, 's'), {
       default: 4,
-      advanced: true,
     }),
     slider('down', 'A is down for', durationOf('crash'), range(0, 60, 1, 's'), {
       default: 60,
-      advanced: true,
     }),
   ],
   primaryKnobs: ['frozen', 'lost', 'limit'],

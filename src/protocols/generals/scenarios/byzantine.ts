@@ -34,7 +34,6 @@ export default defineScenario({
     { id: 'C', role: 'lieutenant' },
     { id: 'D', role: 'lieutenant' },
   ],
-  opening: { atUs: 9 * ms },
   links: [
     link('A', 'B', linkRules),
     // C is slightly further away, so the lieutenants decide at different times.
@@ -48,7 +47,6 @@ export default defineScenario({
   workload: [{ id: 'order', at: 5 * ms, node: 'A', op: { f: 'order', value: 'pay' } }],
   stop: { atUs: second },
   primaryKnobs: ['a-lies', 'c-lies', 'fourth-server', 'signed'],
-  primaryActions: [],
   knobs: [
     choice('a-lies', 'A lies to', param('commanderLies'), {
       options: { nobody: 'nobody', C: 'C', D: 'D' },
@@ -81,7 +79,6 @@ export default defineScenario({
       options: { 'follow the commander': 'do what A told it', 'don’t pay': 'don’t pay' },
       help: 'What a server does if as many say “pay” as “don’t pay”.',
       default: 'follow the commander',
-      advanced: true,
     }),
   ],
   actions: [],

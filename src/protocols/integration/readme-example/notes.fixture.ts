@@ -107,7 +107,7 @@ export const notes: ProtocolModule = {
     assumes: ['drop', 'delay', 'cut', 'heal', 'rule'],
     params: { timeoutUs: 200_000 },
   }),
-  // Judges every run: for the figure, claims, questions, the fuzzer and the model checker.
+  // Judges every run: for the stage, claims, questions, the fuzzer and the model checker.
   specs: { saved: notesSpec },
   // The words in the log and on the timeline, and the icons and messages of pictures' lanes.
   labels,

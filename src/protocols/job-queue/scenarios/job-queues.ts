@@ -63,15 +63,12 @@ export default defineScenario({
     toggle('poison', 'Poison message', param('isPoison'), {
       help: 'One of Ann’s photos is corrupt, so the work always ends in an error.',
       default: false,
-      advanced: true,
     }),
     toggle('dlq', 'Dead-letter queue', param('hasDeadLetters'), {
       help: 'When the third delivery times out, the queue sets the job aside.',
       default: false,
-      advanced: true,
     }),
   ],
-  opening: { atUs: 700 * ms },
   checks: [
     'no job is lost',
     { property: 'no book is printed twice', only: { param: 'isIdempotent', is: true } },

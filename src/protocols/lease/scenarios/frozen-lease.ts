@@ -39,7 +39,6 @@ export default defineScenario({
     { id: 'B', role: 'server' },
     { id: 'storage', role: 'storage', label: 'Storage' },
   ],
-  opening: { atUs: 502 * ms },
   links: ['A', 'B'].flatMap((server) => [
     link('lock', server, linkRules),
     link(server, 'storage', linkRules),
@@ -52,7 +51,6 @@ export default defineScenario({
   stop: { atUs: 30 * second },
   faultDefaults: { atUs: 550 * ms, downtimeUs: 2 * second, delayUs: 2 * second },
   primaryKnobs: ['freeze', 'checks'],
-  primaryActions: [],
   knobs: [
     slider('lease', 'Lease', param('leaseUs'), range(1, 10, 0.5, 's'), {
       help: 'How long a server may keep the lock.',
@@ -75,7 +73,6 @@ export default defineScenario({
     }),
     toggle('checks-lease', 'Servers check their lease before they book', param('checksLease'), {
       default: false,
-      advanced: true,
     }),
   ],
   actions: [],

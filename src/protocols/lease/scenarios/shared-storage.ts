@@ -34,7 +34,6 @@ export default defineScenario({
     { id: 'bob-books', at: 100 * ms, node: 'B', op: { f: 'book', value: 'Bob' } },
   ],
   stop: { atUs: 20 * second },
-  opening: { atUs: 650 * ms },
   tryStartUs: 650 * ms,
   faultDefaults: { atUs: 1900 * ms, downtimeUs: 2 * second, delayUs: 2 * second },
   knobs: [

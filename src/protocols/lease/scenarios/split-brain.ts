@@ -49,7 +49,6 @@ export default defineScenario({
   ],
   script: [timedFault('partition', second, 3500 * ms, cut(bothWays('A', 'B', 'C')))],
   stop: { atUs: 7 * second },
-  opening: { atUs: 500 * ms },
   faultDefaults: { atUs: 1500 * ms, downtimeUs: 2 * second, delayUs: second },
   primaryKnobs: ['partition', 'takeover', 'majority'],
   knobs: [

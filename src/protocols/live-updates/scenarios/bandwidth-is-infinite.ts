@@ -23,7 +23,6 @@ export default defineScenario({
   links: [link('camera', 'tablet', { latency: { profile: 'constant', us: 20 * ms }, fifo: true })],
   params: { pictureIntervalUs: 1_000_000, doneAtUs: 80_000_000, burntAtUs: 90_000_000 },
   stop: { atUs: 120 * second },
-  opening: { atUs: 1600 * ms },
   faultDefaults: { atUs: 70 * second, downtimeUs: 10 * second, delayUs: 5 * second },
   knobs: [
     slider('picture', 'Picture size', param('pictureBytes'), range(50, 300, 5, 'kB'), {
@@ -44,7 +43,5 @@ export default defineScenario({
     slider('lost', 'Messages lost', loss(uplink), range(0, 100, 10, '%'), { default: 0 }),
   ],
   primaryKnobs: ['picture', 'link', 'buffer'],
-  actions: [{ id: 'short-buffer', label: 'Shrink the buffer to 2', setKnobs: { buffer: 2 } }],
-  primaryActions: ['short-buffer'],
   spec: 'oven',
 });

@@ -47,7 +47,6 @@ export default defineScenario({
   stop: { atUs: 60_900 * ms },
   // Short, so that a fault up to the last report doesn't lengthen the run, and with it the bill.
   gracePeriodUs: 11 * second,
-  opening: { atUs: 1200 * ms },
   faultDefaults: { atUs: 40 * second, downtimeUs: 5 * second, delayUs: 2 * second },
   tryStartUs: 800 * ms,
   knobs: [
@@ -66,7 +65,5 @@ export default defineScenario({
     }),
   ],
   primaryKnobs: ['poll-interval', 'lost', 'delivery'],
-  actions: [{ id: 'push', label: 'Push instead', setKnobs: { delivery: 'push' } }],
-  primaryActions: [],
   spec: 'bill',
 });

@@ -53,9 +53,7 @@ export default defineScenario({
   ],
   stop: { atUs: 5 * second },
   faultDefaults: { atUs: 500 * ms, downtimeUs: 300 * ms, delayUs: 600 * ms },
-  opening: { atUs: 620 * ms },
   primaryKnobs: ['payment-clock', 'latency', 'sort'],
-  primaryActions: [],
   knobs: [
     slider('payment-clock', 'Payment’s clock', clockOffsetOf('payment'), range(-500, 500, 10, 'ms'), {
       help: 'How far it is off. Below zero it is slow, above zero it is fast.',
@@ -76,7 +74,6 @@ export default defineScenario({
       options: { clock: 'Clock', number: 'Counter' },
       help: 'The servers’ wall clocks, or their Lamport clocks. Ties go in this order: Shop, Payment, Kitchen, Door.',
       default: 'clock',
-      keepsEvents: true,
     }),
   ],
   actions: [
@@ -84,7 +81,6 @@ export default defineScenario({
       id: 'unlock',
       label: 'Unlock the door',
       command: invoke('kitchen', 'notify', 'door'),
-      at: { type: 'persisted', node: 'kitchen', nth: 2 },
     },
   ],
 });

@@ -51,7 +51,6 @@ export default defineScenario({
   script: [timedFault('offline', 500 * ms, 2 * second, cut(phoneLinks))],
   stop: { atUs: 12 * second },
   primaryKnobs: ['offline', 'merge'],
-  primaryActions: [],
   knobs: [
     slider('offline', 'Offline for', durationOf('offline'), range(0, 6, 0.5, 's'), {
       help: 'How long the phones have no connection, from 0.5 s on.',
@@ -77,7 +76,6 @@ export default defineScenario({
     createAction('sam-deletes', 'Sam deletes cheese', 'sam', createEdit('remove', 'cheese')),
   ],
   faultDefaults: { atUs: 1500 * ms, downtimeUs: 2 * second, delayUs: second },
-  opening: { atUs: 1080 * ms },
   // Checks only convergence, because the initial run shows the anomaly.
   checks: [{ property: 'the lists agree', only: { param: 'merge', is: 'observed-remove set' } }],
   explore: {

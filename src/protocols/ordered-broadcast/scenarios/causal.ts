@@ -51,9 +51,7 @@ export default defineScenario({
   // Enough for a resend, and then the question and its answer on a much slower link.
   gracePeriodUs: 45 * second,
   faultDefaults: { atUs: 3 * second, downtimeUs: 3 * second, delayUs: 4 * second },
-  opening: { atUs: 480 * ms },
   primaryKnobs: ['ann-to-cem', 'reply', 'hold'],
-  primaryActions: [],
   knobs: [
     slider('ann-to-cem', 'Ann to Cem takes', latency([{ from: 'Ann', to: 'Cem' }]), range(1, 6, 0.5, 's'), {
       help: 'How long Ann’s messages to Cem take. All other messages take 1 s.',

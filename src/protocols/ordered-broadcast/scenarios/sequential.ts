@@ -39,9 +39,7 @@ export default defineScenario({
   ],
   stop: { atUs: 2 * second },
   faultDefaults: { atUs: 15 * ms, downtimeUs: 20 * ms, delayUs: 40 * ms },
-  opening: { atUs: 15 * ms },
   primaryKnobs: ['latency', 'gap', 'order'],
-  primaryActions: [],
   knobs: [
     slider(
       'gap',

@@ -82,7 +82,6 @@ export default defineScenario({
   ],
   primaryKnobs: ['bob-to-cem', 'consistency'],
   actions: [],
-  opening: { atUs: 19 * ms },
   explore: {
     depth: 80,
     states: 200_000,

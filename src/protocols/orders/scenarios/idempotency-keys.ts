@@ -54,7 +54,6 @@ export default defineScenario({
   ],
   stop: { atUs: 6 * second },
   primaryKnobs: ['crashes', 'retries', 'saves-key'],
-  primaryActions: [],
   knobs: [
     choice('saves-key', 'Key is saved', param('deduplication'), {
       options: {
@@ -86,10 +85,8 @@ export default defineScenario({
     ),
   ],
   actions: [{ id: 'pay', label: 'Pay again', command: invoke('phone', 'pay', 10) }],
-  opening: { atUs: 26 * ms },
   faultDefaults: { atUs: 100 * ms, downtimeUs: 200 * ms, delayUs: 150 * ms },
   spec: 'paid',
-  groundTruth: { client: 'phone', server: 'till', key: 'ledger', unit: 'charge' },
   explore: {
     maxLost: 1,
     maxDuplicated: 1,

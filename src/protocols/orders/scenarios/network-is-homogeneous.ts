@@ -79,16 +79,6 @@ export default defineScenario({
     }),
   ],
   primaryKnobs: ['ferry-delay', 'timeout', 'timeout-mode'],
-  actions: [
-    {
-      id: 'crash',
-      label: 'Crash the kitchen',
-      command: crash('kitchen'),
-      at: { type: 'sent', from: 'office', kind: 'order', nth: 2 },
-    },
-  ],
-  primaryActions: [],
-  opening: { atUs: 110 * ms },
   faultDefaults: { atUs: 700 * ms, downtimeUs: 750 * ms, delayUs: 100 * ms },
   spec: 'alarms',
   checks: ['a confirmation means a pizza'],

@@ -3,16 +3,7 @@
  * are processed twice.
  */
 
-import {
-  bothWays,
-  constantLatency,
-  cut,
-  defineScenario,
-  heal,
-  link,
-  ms,
-  second,
-} from '#/engine/scenario/builders';
+import { bothWays, constantLatency, defineScenario, link, ms, second } from '#/engine/scenario/builders';
 import { deduplicationKnob, lossKnob, repeatAfterKnob, sendModeKnob } from '../knobs';
 import { SERVER_ROLE } from '../types';
 
@@ -48,17 +39,6 @@ export default defineScenario({
     },
   ],
   primaryKnobs: ['lost', 'sends', 'deduplication'],
-  actions: [
-    {
-      id: 'cut',
-      label: 'Cut the link for 0.5 s',
-      command: cut(bothDirections),
-      followUps: [{ afterUs: 500 * ms, command: heal(bothDirections) }],
-      at: { type: 'sent', kind: 'order', nth: 3 },
-    },
-  ],
-  primaryActions: [],
-  opening: { atUs: 30 * ms },
   faultDefaults: { atUs: 150 * ms, downtimeUs: 200 * ms, delayUs: 60 * ms },
   spec: 'pizzas',
   checks: ['a confirmation means a pizza'],

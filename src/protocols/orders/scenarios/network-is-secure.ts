@@ -3,7 +3,7 @@
  * or impersonate the shop.
  */
 
-import { bothWays, constantLatency, cut, defineScenario, link, ms, second } from '#/engine/scenario/builders';
+import { bothWays, constantLatency, defineScenario, link, ms, second } from '#/engine/scenario/builders';
 import { attackKnob, certificateKnob, encryptKnob, lossKnob, macKnob } from '../knobs';
 import { SERVER_ROLE } from '../types';
 
@@ -36,14 +36,6 @@ export default defineScenario({
     { ...lossKnob(bothWays('phone', 'router')), label: 'Wi-Fi loss', default: 0 },
   ],
   primaryKnobs: ['attack', 'mac', 'certificate'],
-  actions: [
-    { id: 'read', label: 'Read it', setKnobs: { attack: 'read' } },
-    { id: 'flip', label: 'Flip one bit', setKnobs: { attack: 'flip' } },
-    { id: 'impersonate', label: 'Pose as Sam', setKnobs: { attack: 'impersonate' } },
-    { id: 'cut', label: 'Cut the Wi-Fi', command: cut(bothWays('phone', 'router')) },
-  ],
-  primaryActions: ['impersonate'],
-  opening: { atUs: 30 * ms },
   faultDefaults: { atUs: 240 * ms, downtimeUs: 100 * ms, delayUs: 100 * ms },
   spec: 'attack',
 });

@@ -65,8 +65,6 @@ export default defineScenario({
   ],
   primaryKnobs: ['kitchen-deploys', 'phone-deploys', 'dual-read'],
   actions: [],
-  primaryActions: [],
-  opening: { atUs: 1600 * ms },
   faultDefaults: { atUs: 4 * second, downtimeUs: 2 * second, delayUs: second },
   spec: 'renamed',
   checks: ['a confirmation means a pizza'],

@@ -40,7 +40,6 @@ export default defineScenario({
   script: [timedFault('tunnel', 300 * ms, 500 * ms, cut(bothDirections))],
   stop: { atUs: 40 * second },
   primaryKnobs: ['no-signal', 'after-timeout'],
-  primaryActions: ['resend', 'safe'],
   knobs: [
     slider('no-signal', 'No signal', durationOf('tunnel'), range(0, 3, 0.5, 's'), {
       help: 'How long your phone can’t reach the server. It begins while the answer is on its way.',
@@ -67,27 +66,19 @@ export default defineScenario({
         { value: 'with the work', label: 'ignored' },
       ],
     },
-    { ...lossKnob(bothDirections), default: 0, advanced: true },
-    { ...timeoutKnob, help: 'How long your phone waits for an answer.', default: 1000, advanced: true },
+    { ...lossKnob(bothDirections), default: 0 },
+    { ...timeoutKnob, help: 'How long your phone waits for an answer.', default: 1000 },
   ],
   actions: [
     {
       id: 'resend',
       label: 'Resend',
       command: invoke('phone', 'resend'),
-      at: { type: 'completed', observation: 'timeout' },
-    },
-    {
-      id: 'safe',
-      label: 'Retry safely',
-      setKnobs: { 'after-timeout': 'until confirmed', deduplication: 'with the work' },
     },
     { id: 'refuse', label: 'Refuse new comments', command: invoke('server', 'move out') },
   ],
-  opening: { atUs: 150 * ms },
   faultDefaults: { atUs: 200 * ms, downtimeUs: 500 * ms, delayUs: second },
   spec: 'posted',
-  groundTruth: { client: 'phone', server: 'server', key: 'ledger', unit: 'comment' },
   explore: {
     maxLost: 2,
     depth: 40,

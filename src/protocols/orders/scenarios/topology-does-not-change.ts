@@ -59,8 +59,6 @@ export default defineScenario({
   ],
   primaryKnobs: ['address-ttl', 'grace-period', 'book-down'],
   actions: [],
-  primaryActions: [],
-  opening: { atUs: 6400 * ms },
   faultDefaults: { atUs: 9 * second, downtimeUs: 4 * second, delayUs: 600 * ms },
   spec: 'moved',
   checks: ['a confirmation means a pizza'],

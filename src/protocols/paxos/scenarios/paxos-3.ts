@@ -1,3 +1,3 @@
-import { createPaxosPlayground } from '../playground';
+import { createPaxosCluster } from '../cluster';
 
-export default { ...createPaxosPlayground(3), term: 'Paxos playground' };
+export default { ...createPaxosCluster(3), term: 'Paxos cluster' };

@@ -1,3 +1,3 @@
-import { createPaxosPlayground } from '../playground';
+import { createPaxosCluster } from '../cluster';
 
-export default createPaxosPlayground(5);
+export default createPaxosCluster(5);

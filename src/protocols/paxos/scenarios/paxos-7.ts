@@ -1,3 +1,3 @@
-import { createPaxosPlayground } from '../playground';
+import { createPaxosCluster } from '../cluster';
 
-export default createPaxosPlayground(7);
+export default createPaxosCluster(7);

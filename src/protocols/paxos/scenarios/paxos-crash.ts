@@ -11,7 +11,6 @@ import {
   ms,
   param,
   range,
-  restart,
   second,
   slider,
   startOf,
@@ -48,7 +47,6 @@ export default defineScenario({
   script: [timedFault('crash', 260 * ms, 60 * second, crash('ann'))],
   stop: { atUs: 10 * second },
   primaryKnobs: ['loss', 'bob-starts', 'prepare'],
-  primaryActions: [],
   knobs: [
     choice('prepare', 'Prepare phase', param('mutant'), {
       options: { none: 'yes', 'skips-prepare': 'no' },
@@ -75,15 +73,9 @@ export default defineScenario({
     }),
     slider('latency', 'Network delay', latency(allLinks), range(5, 200, 5, 'ms'), {
       default: 50,
-      advanced: true,
     }),
     slider('loss', 'Messages lost', loss(allLinks), range(0, 100, 5, '%'), { default: 0 }),
   ],
-  actions: [
-    { id: 'crash', label: 'Crash Bob’s server', command: crash('bob') },
-    { id: 'restart', label: 'Restart Bob’s server', command: restart('bob') },
-  ],
-  opening: { atUs: 30 * ms },
   faultDefaults: { atUs: 120 * ms, downtimeUs: 200 * ms, delayUs: 500 * ms },
   explore: {
     // Explores every schedule of three ballots, with messages delayed, duplicated or lost.

@@ -1,3 +1,3 @@
-import { createRaftPlayground } from '../playground';
+import { createRaftCluster } from '../cluster';
 
-export default { ...createRaftPlayground(5), term: 'Raft playground' };
+export default { ...createRaftCluster(5), term: 'Raft cluster' };

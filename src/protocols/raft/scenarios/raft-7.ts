@@ -1,3 +1,3 @@
-import { createRaftPlayground } from '../playground';
+import { createRaftCluster } from '../cluster';
 
-export default createRaftPlayground(7);
+export default createRaftCluster(7);

@@ -43,11 +43,4 @@ export default {
   playbackUsPerSecond: 16_000,
   knobs: [knobs.latency(servers), knobs.heartbeat],
   actions: [],
-  moments: {
-    elected: {
-      label: 'the leader comes to power',
-      when: { type: 'persisted', node: 'leader', key: 'leaderships' },
-    },
-  },
-  opening: { moment: 'elected' },
 } as const;

@@ -90,8 +90,4 @@ export default {
     }),
   ],
   actions: [],
-  moments: {
-    'next election': { label: 'S1 leads again', when: { type: 'persisted', node: 'S1', key: 'leaderships' } },
-  },
-  opening: { moment: 'next election' },
 } as const;

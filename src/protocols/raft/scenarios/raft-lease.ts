@@ -3,7 +3,7 @@
  * others elect a new leader, unless its clock is much slower than theirs.
  */
 
-import { cut, heal, invoke, ms, param, range, slider } from '#/engine/scenario/builders';
+import { cut, invoke, ms, param, range, slider } from '#/engine/scenario/builders';
 import { safetyProperties } from '../checks';
 import { createLinks, knobs, partitionLinks } from '../scenario-builders';
 
@@ -61,19 +61,16 @@ export default {
       default: 1,
     }),
     { ...knobs.reads, default: 'lease', advanced: false },
-    { ...knobs.electionMin, default: 300, advanced: true },
-    { ...knobs.electionMax, default: 400, advanced: true },
+    { ...knobs.electionMin, default: 300 },
+    { ...knobs.electionMax, default: 400 },
   ],
   actions: [
     {
       id: 'slow',
       label: 'S1’s clock goes at half speed',
       command: { verb: 'clock', node: 'S1', driftPpm: -500_000 },
-      primary: true,
     },
-    { id: 'heal', label: 'Repair the network', command: heal(partitionLinks(['S1', 'alice'], ['S2', 'S3'])) },
     { id: 'read', label: 'Alice reads', command: invoke('alice', 'read') },
     { id: 'bob', label: 'Bob reads', command: invoke('bob', 'read') },
   ],
-  opening: { atUs: 850 * ms },
 } as const;

@@ -73,35 +73,28 @@ export default defineScenario({
     slider('cut', 'S4 and S5 can’t hear S1 for', durationOf('cut'), range(0, 1000, 50, 'ms'), {
       default: 50,
       healthy: 0,
-      advanced: true,
     }),
     slider('latency', 'Network delay', latency(allLinks), range(5, 200, 5, 'ms'), {
       help: 'How long each message takes.',
       default: 10,
-      advanced: true,
     }),
     slider('election-min', 'Min. election timeout', param('electionMinUs'), range(20, 300, 10, 'ms'), {
       help: 'The shortest time after which a server that hears from no leader asks for votes.',
       default: 150,
-      advanced: true,
     }),
     slider('election-max', 'Max. election timeout', param('electionMaxUs'), range(300, 1000, 10, 'ms'), {
       help: 'Each server draws a timeout between the two, and a new one for each election.',
       default: 300,
-      advanced: true,
     }),
     slider('heartbeat', 'Heartbeat interval', param('heartbeatUs'), range(10, 500, 10, 'ms'), {
       default: 50,
-      advanced: true,
     }),
     slider('timeout', 'Client timeout', param('timeoutUs'), range(100, 4000, 100, 'ms'), {
       default: 700,
-      advanced: true,
     }),
   ],
   primaryKnobs: ['down', 'loss', 'voters'],
   actions: [],
-  opening: { atUs: 404 * ms },
   tryStartUs: 394 * ms,
   faultDefaults: { atUs: 445 * ms, downtimeUs: 500 * ms, delayUs: 200 * ms },
   checks: ['election safety', 'log matching'],

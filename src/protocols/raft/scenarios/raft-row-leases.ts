@@ -3,8 +3,8 @@
  * reads, S2 must refuse to vote for S3 until S1's lease has expired.
  */
 
-import { cut, heal, ms, pause, resume } from '#/engine/scenario/builders';
-import { createLog, partitionLinks } from '../scenario-builders';
+import { cut, ms, pause, resume } from '#/engine/scenario/builders';
+import { createLog } from '../scenario-builders';
 import { connectNeighbours, createCall, createSmallScenario } from '../small-scenario';
 
 const createNoOpDisk = (entryCount: number) => ({
@@ -60,8 +60,4 @@ export default {
   links: baseScenario.links.map((link) =>
     link.between.join() === 'S1,S2' ? { ...link, back: { ...link.rules, ...slowRules } } : link,
   ),
-  actions: [
-    ...baseScenario.actions,
-    { id: 'heal', label: 'Let S1 be heard', command: heal(partitionLinks(['S1'], ['S2'])) },
-  ],
 } as const;

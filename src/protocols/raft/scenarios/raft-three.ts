@@ -1,8 +1,8 @@
 /** The smallest cluster that tolerates a crash, with bounds small enough for exhaustive model checking. */
 
-import { crash, cut, heal, invoke, ms, restart, second } from '#/engine/scenario/builders';
+import { invoke, ms, second } from '#/engine/scenario/builders';
 import { safetyProperties } from '../checks';
-import { createLinks, knobs, partitionLinks } from '../scenario-builders';
+import { createLinks, knobs } from '../scenario-builders';
 
 const servers = ['S1', 'S2', 'S3'];
 
@@ -40,14 +40,7 @@ export default {
     knobs.preVote,
     knobs.reads,
   ],
-  actions: [
-    { id: 'crash', label: 'Crash S1', command: crash('S1'), primary: true },
-    { id: 'restart', label: 'Restart S1', command: restart('S1') },
-    { id: 'cut', label: 'Cut S1 off', command: cut(partitionLinks(['S1'], ['S2', 'S3'])) },
-    { id: 'heal', label: 'Repair the network', command: heal(partitionLinks(['S1'], ['S2', 'S3'])) },
-    { id: 'read', label: 'Alice reads', command: invoke('alice', 'read') },
-  ],
-  opening: { atUs: 330 * ms },
+  actions: [{ id: 'read', label: 'Alice reads', command: invoke('alice', 'read') }],
   explore: {
     depth: 60,
     states: 200_000,

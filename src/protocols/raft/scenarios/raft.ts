@@ -68,7 +68,6 @@ export default defineScenario({
     Appended: { noun: 'reply to a heartbeat', text: 'reply' },
   },
   actions: [],
-  opening: { atUs: 1290 * ms },
   faultDefaults: { atUs: 2 * second, downtimeUs: 3 * second, delayUs: 500 * ms },
   checks: ['election safety'],
 });

@@ -21,7 +21,6 @@ import { drawSmallServer, drawVote } from './server-marks';
 
 const MIN_COLUMNS = 6;
 const MAX_COLUMNS = 12;
-const STRIP_LENGTH = 5;
 const MAX_TEXT_LENGTH = 9;
 
 const shorten = (text: string) =>
@@ -214,18 +213,5 @@ export const clusterScene: Scene = {
       case 'Appended':
         return body.success ? { tone: 'ok', size: 9 } : { text: 'no', size: 14 };
     }
-  },
-
-  drawStrip(run) {
-    const items = run.history.requests.slice(-STRIP_LENGTH).map((request) => {
-      const { text, tone } = drawOutcome(run, request);
-      const call = request.f === 'write' ? `write ${shorten(formatValue(request.value))}` : request.f;
-      return { text: `${call}: ${text}`, tone, size: 14 };
-    });
-    return {
-      label: items.length > 0 ? 'Requests' : '',
-      alt: items.map(({ text }) => text).join(', '),
-      items,
-    };
   },
 };

@@ -1,9 +1,8 @@
 /** The scene of an election: three servers, each with its term inside the ring of its election timeout. */
 
-import type { Mark, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import type { Entry, NodeView } from '#/engine/sim';
-import { findLeader, getHighestTerm, isVoting, RECENT_TERMS } from '../election-state';
 import { getLeaders } from '../safety';
 import type { ServerState } from '../state';
 import type { RaftMessages } from '../types';
@@ -85,29 +84,5 @@ export const electionScene: Scene = {
     return kind === 'Appended' && !body.success && body.conflictIndex === 0
       ? { text: `no, term ${body.term}`, look: 'solid' }
       : null;
-  },
-
-  drawStrip({ view, history, getName, mark }) {
-    const leaders = getLeaders(history);
-    const current = findLeader(view);
-    const highest = getHighestTerm(view, leaders);
-    const length = Math.min(RECENT_TERMS, highest);
-    const items = Array.from({ length }, (_, i): Token => {
-      const term = highest - length + 1 + i;
-      const winners = leaders.filter(({ value }) => value.term === term);
-      if (winners.length === 0)
-        return isVoting(view, term)
-          ? { text: `${term}: voting`, tone: 'waiting', size: 15 }
-          : { text: `${term}: no winner`, tone: 'plain', look: 'ghost', size: 15 };
-      return {
-        text: `${term}: ${winners.map(({ node }) => getName(node)).join(' and ')}`,
-        glyph: 'crown',
-        tone: mark(winners, 'stored'),
-        look: current?.term === term ? 'solid' : 'tint',
-        size: 15,
-      };
-    });
-    if (items.length === 0) items.push({ text: 'none yet', tone: 'plain', look: 'ghost', size: 15 });
-    return { label: 'Terms', alt: items.map(({ text }) => text).join(', '), items };
   },
 };

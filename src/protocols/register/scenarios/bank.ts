@@ -3,8 +3,8 @@
  * off leaves the leader with the majority.
  */
 
-import { cut, heal, invoke, ms, second } from '#/engine/scenario/builders';
-import { knobs, partitionLinks, threeReplicas } from '../three-replicas';
+import { invoke, ms, second } from '#/engine/scenario/builders';
+import { knobs, threeReplicas } from '../three-replicas';
 
 /** Withdraws 60 if the balance is 100. */
 const withdrawal = { f: 'cas', value: [100, 40] };
@@ -36,15 +36,12 @@ export default {
   playbackUsPerSecond: 60_000,
   knobs: [{ ...knobs.policy, default: 'available' }, knobs.latency, knobs.loss, knobs.merge, knobs.timeout],
   actions: [
-    { id: 'cut', label: 'Cut A off from B and C', command: cut(partitionLinks), primary: true },
-    { id: 'heal', label: 'Repair the network', command: heal(partitionLinks) },
     { id: 'alice', label: 'Alice takes 60', command: { verb: 'invoke', node: 'alice', op: withdrawal } },
     { id: 'bob', label: 'Bob takes 60', command: { verb: 'invoke', node: 'bob', op: withdrawal } },
     { id: 'pay-in', label: 'Bob pays 60 in', command: { verb: 'invoke', node: 'bob', op: deposit } },
     { id: 'read', label: 'Alice reads', command: invoke('alice', 'read') },
   ],
   faultDefaults: { atUs: 500 * ms, downtimeUs: second, delayUs: 400 * ms },
-  opening: { atUs: 105 * ms },
   explore: {
     ...threeReplicas.explore,
     workload: [

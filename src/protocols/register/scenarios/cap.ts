@@ -7,7 +7,6 @@ import {
   cut,
   defineScenario,
   durationOf,
-  heal,
   latency,
   link,
   ms,
@@ -83,13 +82,10 @@ export default defineScenario({
     slider('peer-timeout', 'Replica timeout', param('peerTimeoutUs'), range(20, 1000, 20, 'ms'), {
       help: 'How long a replica waits for a majority. It waits twice as long for A.',
       default: 220,
-      advanced: true,
     }),
   ],
   primaryKnobs: ['cut', 'policy'],
   actions: [
-    { id: 'cut', label: 'Cut B off', command: cut(partitionLinks), undo: 'heal' },
-    { id: 'heal', label: 'Repair the network', command: heal(partitionLinks) },
     {
       id: 'take-a',
       label: 'Alice takes out $60',
@@ -98,7 +94,6 @@ export default defineScenario({
     { id: 'take-b', label: 'Bob takes out $60', command: { verb: 'invoke', node: 'bob', op: withdrawal } },
   ],
   faultDefaults: { atUs: 15 * ms, downtimeUs: 100 * ms, delayUs: 70 * ms },
-  opening: { atUs: 23 * ms },
   explore: {
     depth: 80,
     states: 400_000,

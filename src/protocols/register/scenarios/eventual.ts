@@ -7,7 +7,6 @@ import {
   cut,
   defineScenario,
   durationOf,
-  heal,
   link,
   ms,
   param,
@@ -64,18 +63,14 @@ export default defineScenario({
     slider('retry', 'Retry every', param('resendUs'), range(0.2, 2, 0.2, 's'), {
       help: 'How long a phone waits before it sends its list again.',
       default: 1,
-      advanced: true,
     }),
   ],
   primaryKnobs: ['offline', 'sam', 'merge'],
   actions: [
-    { id: 'cut', label: 'Disconnect Kim', command: cut(phoneLinks), undo: 'heal' },
-    { id: 'heal', label: 'Connect Kim', command: heal(phoneLinks) },
     { id: 'basil', label: 'Sam adds basil', command: { verb: 'invoke', node: 'sam', op: add('basil') } },
     { id: 'oil', label: 'Kim adds oil', command: { verb: 'invoke', node: 'kim', op: add('oil') } },
   ],
   faultDefaults: { atUs: 2 * second, downtimeUs: 2 * second, delayUs: second },
-  opening: { atUs: 1150 * ms },
   explore: {
     depth: 60,
     states: 50_000,

@@ -3,9 +3,7 @@
 import {
   bothWays,
   constantLatency,
-  cut,
   defineScenario,
-  heal,
   invoke,
   latency,
   link,
@@ -80,20 +78,6 @@ export default defineScenario({
     }),
   ],
   primaryKnobs: ['link', 'write-quorum', 'read-quorum'],
-  actions: [
-    { id: 'ann', label: 'Ann looks again', command: invoke('ann', 'read') },
-    {
-      id: 'cut',
-      label: 'Cut New York off',
-      command: cut([...bothWays('singapore', 'york'), ...bothWays('dublin', 'york')]),
-      undo: 'heal',
-    },
-    {
-      id: 'heal',
-      label: 'Repair the network',
-      command: heal([...bothWays('singapore', 'york'), ...bothWays('dublin', 'york')]),
-    },
-  ],
+  actions: [{ id: 'ann', label: 'Ann looks again', command: invoke('ann', 'read') }],
   faultDefaults: { atUs: 25 * ms, downtimeUs: 100 * ms, delayUs: 200 * ms },
-  opening: { atUs: 40 * ms },
 });

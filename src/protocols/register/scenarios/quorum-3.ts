@@ -1,3 +1,3 @@
-import { createQuorumPlayground } from '../playground';
+import { createQuorumCluster } from '../cluster';
 
-export default { ...createQuorumPlayground(3), term: 'Quorum register' };
+export default { ...createQuorumCluster(3), term: 'Quorum register' };

@@ -1,3 +1,3 @@
-import { createQuorumPlayground } from '../playground';
+import { createQuorumCluster } from '../cluster';
 
-export default createQuorumPlayground(5);
+export default createQuorumCluster(5);

@@ -1,3 +1,3 @@
-import { createQuorumPlayground } from '../playground';
+import { createQuorumCluster } from '../cluster';
 
-export default createQuorumPlayground(7);
+export default createQuorumCluster(7);

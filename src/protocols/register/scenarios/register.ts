@@ -1,7 +1,7 @@
 /** A register on three replicas with two clients and a selectable replication policy. */
 
-import { crash, cut, heal, invoke, ms, param, restart, second, toggle } from '#/engine/scenario/builders';
-import { knobs, partitionLinks, threeReplicas } from '../three-replicas';
+import { invoke, ms, param, second, toggle } from '#/engine/scenario/builders';
+import { knobs, threeReplicas } from '../three-replicas';
 
 /** Ten alternating writes, one per second. The other client reads immediately, and both read after replication. */
 const calls = Array.from({ length: 10 }, (_, i) => {
@@ -39,21 +39,15 @@ export default {
     toggle('write-back', 'Reads write back', param('writeBack'), {
       help: 'Under a majority: a read makes sure that a majority holds what it found, before it answers.',
       default: true,
-      advanced: true,
     }),
     knobs.merge,
     knobs.timeout,
   ],
   actions: [
-    { id: 'cut', label: 'Cut A off from B and C', command: cut(partitionLinks), primary: true },
-    { id: 'heal', label: 'Repair the network', command: heal(partitionLinks) },
     { id: 'write', label: 'Alice writes 99', command: invoke('alice', 'write', 99) },
     { id: 'read', label: 'Bob reads', command: invoke('bob', 'read') },
-    { id: 'crash', label: 'Crash A', command: crash('A') },
-    { id: 'restart', label: 'Restart A', command: restart('A') },
   ],
   faultDefaults: { atUs: 2 * second, downtimeUs: 2 * second, delayUs: 400 * ms },
-  opening: { atUs: 133 * ms },
   explore: {
     ...threeReplicas.explore,
     workload: [

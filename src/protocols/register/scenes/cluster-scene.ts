@@ -4,9 +4,7 @@ import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts
 import { getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { Json, NodeView } from '#/engine/sim';
 import type { ReplicaState } from '../types';
-import { describeCall, describeWait, drawCaller, drawRegisterMessage, formatShort, getCopy } from './calls';
-
-const STRIP_LENGTH = 6;
+import { describeWait, drawCaller, drawRegisterMessage, formatShort, getCopy } from './calls';
 
 /** Points on a circle of radius 100, clockwise from the top, by their number. Protocols may not use trigonometry. */
 // biome-ignore format: one ring per line
@@ -82,13 +80,5 @@ export const createClusterScene = (initial: Json, ring: readonly string[]): Scen
   drawMessage(message, run) {
     const token = drawRegisterMessage(message, run);
     return token && { ...token, size: 14 };
-  },
-
-  drawStrip(run) {
-    const items = run.history.operations.slice(-STRIP_LENGTH).map((call) => {
-      const [text, tone] = describeCall(run, call);
-      return { text, tone: run.mark(call, tone), size: 14 };
-    });
-    return { label: 'Latest calls', alt: items.map(({ text }) => text).join(', '), items };
   },
 });

@@ -37,14 +37,13 @@ export default defineScenario({
   links: [link('phone', 'server', constantLatency(5 * SYDNEY_DISTANCE_KM))],
   workload: [{ at: 1, node: 'phone', op: { f: 'open the menu' } }],
   stop: { atUs: 30 * second },
-  opening: { atUs: 30 * ms },
   faultDefaults: { atUs: 400 * ms, downtimeUs: 100 * ms, delayUs: 200 * ms },
   knobs: [
     slider('distance', 'Distance', { latency: 'constant', links, scale: 5 }, range(0, 20_000, 10, 'km'), {
       default: SYDNEY_DISTANCE_KM,
       help: 'From Nora’s phone to the server in London.',
     }),
-    slider('dishes', 'Dishes', param('dishes'), range(1, 30, 1), { default: 12, advanced: true }),
+    slider('dishes', 'Dishes', param('dishes'), range(1, 30, 1), { default: 12 }),
     slider('work', 'Server work', param('workUs'), range(0, 50, 0.5, 'ms'), {
       default: 5,
       help: 'How long the server works on each dish.',
@@ -60,9 +59,4 @@ export default defineScenario({
     slider('lost', 'Messages lost', loss(links), range(0, 100, 10, '%'), { default: 0 }),
   ],
   primaryKnobs: ['distance', 'strategy'],
-  actions: [
-    { id: 'sydney', label: 'Move Nora to Sydney', setKnobs: { distance: 17_000 } },
-    { id: 'faster', label: 'Make the server 10× faster', setKnobs: { work: 0.5 } },
-  ],
-  primaryActions: ['faster'],
 });

@@ -1,23 +1,9 @@
 /**
- * A remote procedure call from a browser to a payment service, with every fault enabled. Used by the playground
+ * A remote procedure call from a browser to a payment service, with every fault enabled. Used by the Lab
  * and embeds, not by a lesson.
  */
 
-import {
-  crash,
-  cut,
-  duplicates,
-  heal,
-  invoke,
-  link,
-  loss,
-  ms,
-  param,
-  range,
-  restart,
-  second,
-  slider,
-} from '#/engine/scenario/builders';
+import { duplicates, invoke, link, loss, ms, param, range, second, slider } from '#/engine/scenario/builders';
 
 const requestLink = { from: 'browser', to: 'payment' };
 const replyLink = { from: 'payment', to: 'browser' };
@@ -56,22 +42,12 @@ export default {
     slider('retries', 'Retries after a timeout', param('retries'), range(0, 3, 1), { default: 1 }),
     slider('work', 'Work before an answer', param('workUs'), range(0, 500, 10, 'ms'), {
       default: 0,
-      advanced: true,
     }),
     slider('duplication', 'Messages duplicated', duplicates([requestLink, replyLink]), percentRange, {
       default: 0,
-      advanced: true,
     }),
   ],
-  actions: [
-    { id: 'charge', label: 'Charge 10 again', command: invoke('browser', 'charge', 10), primary: true },
-    { id: 'cut', label: 'Cut the link', command: cut([requestLink, replyLink]) },
-    { id: 'heal', label: 'Repair the link', command: heal([requestLink, replyLink]) },
-    { id: 'crash', label: 'Crash the service', command: crash('payment') },
-    { id: 'restart', label: 'Restart the service', command: restart('payment') },
-  ],
-  opening: { atUs: 20 * ms },
-  groundTruth: { client: 'browser', server: 'payment', key: 'ledger', unit: 'charge' },
+  actions: [{ id: 'charge', label: 'Charge 10 again', command: invoke('browser', 'charge', 10) }],
   explore: {
     maxLost: 1,
     maxDuplicated: 1,

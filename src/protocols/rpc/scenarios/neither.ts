@@ -3,10 +3,8 @@
 import {
   choice,
   constantLatency,
-  cut,
   defineScenario,
   duplicates,
-  heal,
   invoke,
   latency,
   link,
@@ -61,29 +59,20 @@ export default defineScenario({
       {
         help: 'The network delivers some messages twice.',
         default: 0,
-        advanced: true,
       },
     ),
     choice('account', 'Account', param('account'), {
       options: { open: 'has money', empty: 'is empty: every charge is declined' },
       default: 'open',
-      advanced: true,
     }),
     choice('receipts', 'Receipt printer', param('receipts'), {
       options: { work: 'works', fail: 'fails after the charge is written' },
       default: 'work',
-      advanced: true,
     }),
   ],
   primaryKnobs: ['replies-lost', 'timeout', 'retries'],
-  actions: [
-    { id: 'cut', label: 'Cut the link', command: cut([requestLink, replyLink]), undo: 'heal' },
-    { id: 'heal', label: 'Repair the link', command: heal([requestLink, replyLink]) },
-    { id: 'charge', label: 'Charge 10 again', command: invoke('browser', 'charge', 10) },
-  ],
-  groundTruth: { client: 'browser', server: 'payment', key: 'ledger', unit: 'charge' },
+  actions: [{ id: 'charge', label: 'Charge 10 again', command: invoke('browser', 'charge', 10) }],
   faultDefaults: { atUs: 30 * ms, downtimeUs: 100 * ms, delayUs: 200 * ms },
-  opening: { atUs: 24 * ms },
   explore: {
     maxLost: 2,
     maxDuplicated: 1,

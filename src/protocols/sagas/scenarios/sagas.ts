@@ -5,14 +5,12 @@
 
 import {
   constantLatency,
-  crash,
   defineScenario,
   durationOf,
   link,
   ms,
   param,
   range,
-  restart,
   second,
   slider,
   toggle,
@@ -34,7 +32,6 @@ export default defineScenario({
     { id: 'site', role: 'coordinator', label: 'Site' },
     { id: 'hotel', role: 'service', label: 'Hotel' },
   ],
-  opening: { atUs: 25 * ms },
   links: [link('site', 'flight', constantLatency(50 * ms)), link('site', 'hotel', constantLatency(50 * ms))],
   workload: [{ id: 'nora-books', at: 10 * ms, node: 'site', op: { f: 'book', value: 'trip' } }],
   script: [
@@ -51,7 +48,6 @@ export default defineScenario({
   gracePeriodUs: 8 * second,
   faultDefaults: { atUs: 100 * ms, downtimeUs: 500 * ms, delayUs: second },
   primaryKnobs: ['late', 'compensates', 'remembers'],
-  primaryActions: [],
   knobs: [
     slider('late', 'Request delayed', durationOf('late'), range(0, 3, 0.5, 's'), {
       help: 'How long the request for the flight is stuck in the network.',
@@ -65,26 +61,15 @@ export default defineScenario({
       help: 'The airline and the hotel write down which trips were cancelled, and ignore late requests for them.',
       default: false,
     }),
-    toggle('hotel-full', 'Hotel is full', param('lastServiceRejects'), { default: true, advanced: true }),
+    toggle('hotel-full', 'Hotel is full', param('lastServiceRejects'), { default: true }),
     toggle('log', 'Site keeps a log', param('keepsLog'), {
       help: 'Which trips have begun, and which have ended. After a crash, the site cancels those that have not ended.',
       default: true,
-      advanced: true,
     }),
     slider('timeout', 'Site waits', param('timeoutUs'), range(0.2, 3, 0.2, 's'), {
       help: 'How long it waits for an answer before it cancels the trip.',
       default: 1,
-      advanced: true,
     }),
-  ],
-  actions: [
-    {
-      id: 'crash',
-      label: 'Crash site',
-      command: crash('site'),
-      followUps: [{ afterUs: 500 * ms, command: restart('site') }],
-      at: { type: 'sent', to: 'hotel', kind: 'transaction' },
-    },
   ],
   // No checks, because the initial run shows the failure.
   checks: [],

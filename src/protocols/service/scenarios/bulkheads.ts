@@ -80,11 +80,8 @@ export default defineScenario({
   ],
   primaryKnobs: ['slower', 'workers', 'pools', 'for-reviews'],
   actions: [],
-  moments: { slow: { label: 'reviews slow', when: { type: 'command', verb: 'set' } } },
   // The initial run plays for 10 s of real time.
   playbackUsPerSecond: 1_200_000,
   spec: 'bulkhead',
   faultDefaults: { atUs: 2 * second, downtimeUs: second, delayUs: 200 * ms },
-  opening: { atUs: 2 * second },
-  charts: ['callers'],
 });

@@ -69,17 +69,13 @@ export default defineScenario({
     slider('slowdown', 'Payments slower', param('slowdown'), range(1, 10, 1, '×'), {
       default: 1,
       healthy: 1,
-      advanced: true,
     }),
     slider('timeout', 'Timeout', param('timeoutUs'), range(50, 2000, 50, 'ms'), {
       default: 500,
-      advanced: true,
     }),
   ],
   primaryKnobs: ['down', 'breaker', 'failures', 'open'],
   actions: [],
-  opening: { atUs: 2 * second },
   spec: 'payments',
-  charts: ['rate', 'errors'],
   faultDefaults: { atUs: second, downtimeUs: second, delayUs: 150 * ms },
 });

@@ -74,6 +74,4 @@ export default defineScenario({
   playbackUsPerSecond: second,
   spec: 'reconnect',
   faultDefaults: { atUs: 500 * ms, downtimeUs: second, delayUs: 200 * ms },
-  opening: { atUs: 400 * ms },
-  charts: ['arrivals', 'saturation'],
 });

@@ -5,13 +5,11 @@ import { BACKOFF_KINDS } from '#/engine/policies/retry';
 import {
   choice,
   constantLatency,
-  crash,
   invoke,
   link,
   ms,
   param,
   range,
-  restart,
   second,
   set,
   slider,
@@ -66,47 +64,36 @@ export default {
     }),
     slider('deadline', 'Deadline of a call, 0 for none', param('deadlineUs'), range(0, 2000, 100, 'ms'), {
       default: 0,
-      advanced: true,
     }),
     toggle('shed-expired', 'Reject requests past their deadline', param('shedsExpired'), {
       default: false,
-      advanced: true,
     }),
     choice('order', 'Order of the queue', param('order'), {
       options: toChoiceOptions(QUEUE_ORDERS),
 
       default: 'first in, first out',
-      advanced: true,
     }),
     slider('heavy', 'Calls for heavy work', param('heavyPercent'), range(0, 50, 1, '%'), {
       help: 'It takes ten times as long.',
       default: 0,
-      advanced: true,
     }),
     choice('layout', 'Whose the workers are', param('layout'), {
       options: { shared: 'shared by all work', split: 'split: one for heavy work' },
       default: 'shared',
-      advanced: true,
     }),
     choice('arrivals', 'Calls come', param('arrivals'), {
       options: { open: 'at random, whatever happens', closed: 'from users who wait and think' },
       default: 'open',
-      advanced: true,
     }),
     choice('shape', 'How long work takes', param('workDistribution'), {
       options: toChoiceOptions(DISTRIBUTIONS),
 
       default: 'exponential',
-      advanced: true,
     }),
   ],
   actions: [
-    { id: 'slow', label: 'Make the service 3× slower', command: set('slowdown', 3), primary: true },
+    { id: 'slow', label: 'Make the service 3× slower', command: set('slowdown', 3) },
     { id: 'restore', label: 'Restore the service', command: set('slowdown', 1) },
     { id: 'call', label: 'Call once', command: invoke('client', 'call') },
-    { id: 'crash', label: 'Crash the service', command: crash('service') },
-    { id: 'restart', label: 'Restart the service', command: restart('service') },
   ],
-  moments: { slow: { label: 'the service slows down', when: { type: 'command', verb: 'set' } } },
-  opening: { atUs: 5 * second },
 } as const;

@@ -44,6 +44,5 @@ export default defineScenario({
   actions: [],
   playbackUsPerSecond: 400 * ms,
   faultDefaults: { atUs: 500 * ms, downtimeUs: 400 * ms, delayUs: 200 * ms },
-  opening: { atUs: 620 * ms },
   checks: ['confirmed comments are kept'],
 });

@@ -81,17 +81,14 @@ export default defineScenario({
       {
         help: 'How long a message takes from a server to the timestamp server.',
         default: 20,
-        advanced: true,
       },
     ),
     slider('replication-delay', 'Replication delay', latency(bothWays('A', 'B')), range(1, 100, 1, 'ms'), {
       help: 'How long an update takes from one server to the other.',
       default: 20,
-      advanced: true,
     }),
   ],
   primaryKnobs: ['error', 'wait', 'timestamps'],
   actions: [],
   spec: 'order',
-  opening: { atUs: 26_500 },
 });

@@ -65,7 +65,6 @@ export default {
     toggle('round-robin', 'Each call goes to the next replica', param('roundRobin'), { default: true }),
     slider('slew', 'Slew rate', param('slewPpm'), range(500, 100_000, 500, 'ppm'), {
       default: 500,
-      advanced: true,
     }),
   ],
   actions: [
@@ -73,12 +72,10 @@ export default {
       id: 'write',
       label: 'Alice writes 3',
       command: { verb: 'invoke', node: 'alice', op: write(3) },
-      primary: true,
     },
     { id: 'read', label: 'Bob reads', command: invoke('bob', 'read') },
     { id: 'right', label: 'Set B’s clock right', command: { verb: 'clock', node: 'B', offsetUs: 0 } },
     { id: 'behind', label: 'Step B back by 100 ms', command: { verb: 'clock', node: 'B', stepUs: -100_000 } },
   ],
-  opening: { atUs: 1506 * ms },
   checks: ['replicas agree'],
 } as const;

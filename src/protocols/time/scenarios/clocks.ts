@@ -77,11 +77,9 @@ export default defineScenario({
     slider('replication-delay', 'Replication delay', latency(bothWays('A', 'B')), range(5, 400, 5, 'ms'), {
       help: 'How long an update takes from one replica to the other.',
       default: 40,
-      advanced: true,
     }),
   ],
   primaryKnobs: ['b-clock', 'a-clock', 'gap'],
   actions: [],
   spec: 'lamp',
-  opening: { atUs: 410 * ms },
 });

@@ -40,10 +40,8 @@ export default {
       id: 'measure-a',
       label: 'A measures 40 ms',
       command: { verb: 'invoke', node: 'A', op: measureOp },
-      primary: true,
     },
     { id: 'measure-b', label: 'B measures 40 ms', command: { verb: 'invoke', node: 'B', op: measureOp } },
   ],
-  opening: { atUs: 3010 * ms },
   checks: ['no negative monotonic duration'],
 } as const;

@@ -55,15 +55,13 @@ export default {
     slider('poll', 'Sync interval', param('pollUs'), range(200, 20_000, 200, 'ms'), { default: 1000 }),
     slider('slew', 'Slew rate', param('slewPpm'), range(500, 100_000, 500, 'ppm'), {
       default: 500,
-      advanced: true,
     }),
     slider('work', 'The server takes', param('serverWorkUs'), range(0, 500, 10, 'ms'), {
       default: 0,
-      advanced: true,
     }),
   ],
   actions: [
-    { id: 'measure', label: 'A measures 40 ms', command: invoke('A', 'measure', 40), primary: true },
+    { id: 'measure', label: 'A measures 40 ms', command: invoke('A', 'measure', 40) },
     { id: 'back', label: 'Step A back by 200 ms', command: { verb: 'clock', node: 'A', stepUs: -200_000 } },
     {
       id: 'leap',
@@ -76,6 +74,5 @@ export default {
       command: { verb: 'clock', node: 'A', slewUs: -1_000_000, slewPpm: 100_000 },
     },
   ],
-  opening: { atUs: 1030 * ms },
   checks: ['no negative monotonic duration'],
 } as const;

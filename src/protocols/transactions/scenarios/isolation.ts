@@ -42,7 +42,6 @@ export default defineScenario({
   // Ann holds the lock, and hasn't sent her COMMIT yet.
   faultDefaults: { atUs: 280 * ms, downtimeUs: second, delayUs: 300 * ms },
   primaryKnobs: ['ben-starts', 'level', 'fix'],
-  primaryActions: [],
   knobs: [
     choice('level', 'Isolation level', param('level'), {
       options: {
@@ -77,7 +76,6 @@ export default defineScenario({
       options: { never: 'never', 'if rolled back': 'if rolled back', always: 'after any error' },
       help: 'When a client runs its whole transaction again. It tries at most three times.',
       default: 'if rolled back',
-      advanced: true,
     }),
     slider('ben-starts', 'Ben starts at', startOf('ben-runs'), range(110, 510, 50, 'ms'), {
       help: 'Ann starts at 100 ms, and her transaction commits at 350 ms.',
@@ -85,7 +83,6 @@ export default defineScenario({
     }),
   ],
   actions: [],
-  opening: { atUs: 125 * ms },
   checks: [
     { property: 'no update is lost', only: { param: 'level', is: 'serializable' } },
     { property: 'a cook stays on duty', only: { param: 'level', is: 'serializable' } },

@@ -1,17 +1,6 @@
 /** Two-phase commit with a transaction manager and up to six resource managers. */
 
-import {
-  bothWays,
-  crash,
-  link,
-  loss,
-  ms,
-  param,
-  range,
-  restart,
-  second,
-  slider,
-} from '#/engine/scenario/builders';
+import { bothWays, link, loss, ms, param, range, second, slider } from '#/engine/scenario/builders';
 
 const resourceManagerIds = Array.from({ length: 6 }, (_, i) => `rm${i + 1}`);
 
@@ -52,17 +41,10 @@ export default {
     }),
     slider('latency', 'Latency, each way', { latency: 'uniform', links }, range(2, 400, 2, 'ms'), {
       default: 10,
-      advanced: true,
     }),
-    slider('loss', 'Messages lost', loss(links), range(0, 100, 5, '%'), { default: 0, advanced: true }),
+    slider('loss', 'Messages lost', loss(links), range(0, 100, 5, '%'), { default: 0 }),
   ],
-  actions: [
-    { id: 'crash-manager', label: 'Crash the manager', command: crash('tm'), primary: true },
-    { id: 'restart-manager', label: 'Restart the manager', command: restart('tm') },
-    { id: 'crash-rm1', label: 'Crash rm1', command: crash('rm1') },
-    { id: 'restart-rm1', label: 'Restart rm1', command: restart('rm1') },
-  ],
-  opening: { atUs: 54 * ms },
+  actions: [],
   faultDefaults: { atUs: 55 * ms, downtimeUs: 200 * ms, delayUs: 200 * ms },
   explore: { redelivers: true, depth: 100, states: 1_000_000 },
 } as const;

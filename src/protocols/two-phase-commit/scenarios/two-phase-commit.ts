@@ -45,7 +45,6 @@ export default defineScenario({
   ],
   script: [timedFault('outage', 500 * ms, 4 * second, crash('site'))],
   stop: { atUs: 10 * second },
-  opening: { atUs: 120 * ms },
   faultDefaults: { atUs: 500 * ms, downtimeUs: 3 * second, delayUs: second },
   primaryKnobs: ['downtime', 'gives-up', 'limit'],
   knobs: [
@@ -56,7 +55,6 @@ export default defineScenario({
     slider('crash-at', 'Outage starts at', startOf('outage'), range(50, 950, 50, 'ms'), {
       help: 'The site decides and tells the hotel at 420 ms. It tells the airline at 620 ms.',
       default: 500,
-      advanced: true,
     }),
     toggle('gives-up', 'Participants give up', param('givesUp'), {
       help: 'A participant that has voted yes aborts if no decision arrives in time.',
@@ -66,7 +64,7 @@ export default defineScenario({
       default: 2,
       only: { knob: 'gives-up', is: true },
     }),
-    toggle('hotel-full', 'Hotel is full', param('isFirstSoldOut'), { default: false, advanced: true }),
+    toggle('hotel-full', 'Hotel is full', param('isFirstSoldOut'), { default: false }),
   ],
   checks: [{ property: 'atomic', only: { param: 'givesUp', is: false } }],
   explore: {

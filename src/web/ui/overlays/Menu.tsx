@@ -53,7 +53,7 @@ function MenuItems({
     const next = move ? elements[move(index, elements.length)] : findByTypeahead(event, elements, index);
     if (!next) return;
     event.preventDefault();
-    // An enclosing figure has its own letter shortcuts.
+    // An enclosing frame has its own letter shortcuts.
     event.stopPropagation();
     next.focus();
   }

@@ -38,6 +38,5 @@ export const accountScenario = defineScenario({
     }),
   ],
   actions: [],
-  opening: { atUs: 0 },
   faultDefaults: { atUs: 2 * second, downtimeUs: 3 * second, delayUs: 500 * ms },
 });

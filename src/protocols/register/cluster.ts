@@ -3,7 +3,7 @@ import { type ClusterSize, createCluster } from '#/engine/scenario/builders/clus
 import { knobs } from './three-replicas';
 
 /** Creates a majority-quorum register with one write and one read. */
-export function createQuorumPlayground(size: ClusterSize) {
+export function createQuorumCluster(size: ClusterSize) {
   const { nodes, servers } = createCluster(size, 'replica', 'client');
   const pairs = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => [a, b] as const));
   const replicaLinks = pairs.flatMap(([a, b]) => bothWays(a, b));
@@ -33,7 +33,6 @@ export function createQuorumPlayground(size: ClusterSize) {
       knobs.timeout,
     ],
     actions: [],
-    opening: { atUs: 30 * ms },
     faultDefaults: { atUs: 30 * ms, downtimeUs: 300 * ms, delayUs: 400 * ms },
     checks: ['linearizable'],
   };

@@ -2,7 +2,7 @@ import { bothWays, latency, link, loss, ms, range, second, slider } from '#/engi
 import { type ClusterSize, createCluster } from '#/engine/scenario/builders/cluster';
 
 /** Creates a Paxos cluster with one proposal. */
-export function createPaxosPlayground(size: ClusterSize) {
+export function createPaxosCluster(size: ClusterSize) {
   const { nodes, servers, clients } = createCluster(size, 'acceptor', 'proposer');
   const allLinks = clients.flatMap((client) => bothWays(client, ...servers));
   return {
@@ -23,7 +23,6 @@ export function createPaxosPlayground(size: ClusterSize) {
       slider('latency', 'Network delay', latency(allLinks), range(5, 200, 5, 'ms'), { default: 50 }),
     ],
     actions: [],
-    opening: { atUs: 30 * ms },
     faultDefaults: { atUs: 120 * ms, downtimeUs: 200 * ms, delayUs: 500 * ms },
     spec: 'value',
     scene: `cluster-${size}`,

@@ -5,13 +5,13 @@ import type { NodeLoad } from './buckets';
 import {
   backend,
   computeFakeMetrics,
-  createFakeFold,
+  createFakeAccumulator,
   frontend,
   type TimedReading,
   toEntries,
   user,
 } from './fake-meter.fixture';
-import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from './fold';
+import { createMetricsAccumulator, getDefaultBucketWidth } from './metrics-accumulator';
 
 const WIDTH_US = 1000;
 const getFrontendLoad = (readings: readonly TimedReading[], bucketIndex: number, untilUs = 3000): NodeLoad =>
@@ -224,53 +224,43 @@ it('matches a naive count over every microsecond', () => {
   );
 });
 
-describe('metrics fold', () => {
-  it('is independent of its copies', () => {
+describe('MetricsAccumulator', () => {
+  it('is not changed by reading ahead', () => {
     fc.assert(
-      fc.property(requests, requests, fc.nat(), (sample, others, splitSeed) => {
-        const fold = createFakeFold(WIDTH_US);
+      fc.property(requests, fc.nat(), (sample, splitSeed) => {
         const entries = toEntries(toReadings(sample));
         const splitIndex = entries.length === 0 ? 0 : splitSeed % entries.length;
-        const uninterrupted = fold.init();
-        for (const entry of entries) fold.update(uninterrupted, entry);
-        const state = fold.init();
-        for (const entry of entries.slice(0, splitIndex)) fold.update(state, entry);
-        const copy = fold.copy(state);
-        const splitAtUs = entries[splitIndex]?.at ?? 0;
-        for (const entry of toEntries(toReadings(others))) {
-          if (entry.at >= splitAtUs) fold.update(copy, entry);
-        }
-        // Reading ahead must not change the state either.
-        getMetricsAt(state, 9_000);
-        for (const entry of entries.slice(splitIndex)) fold.update(state, entry);
-        expect(getMetricsAt(state, 10_000)).toEqual(getMetricsAt(uninterrupted, 10_000));
+        const uninterrupted = createFakeAccumulator(WIDTH_US);
+        for (const entry of entries) uninterrupted.addEntry(entry);
+        const state = createFakeAccumulator(WIDTH_US);
+        for (const entry of entries.slice(0, splitIndex)) state.addEntry(entry);
+        state.getMetrics(9_000);
+        for (const entry of entries.slice(splitIndex)) state.addEntry(entry);
+        expect(state.getMetrics(10_000)).toEqual(uninterrupted.getMetrics(10_000));
       }),
     );
   });
 
   it('shares completed buckets and reuses its result until one is added', () => {
-    const fold = createFakeFold(WIDTH_US);
-    const state = fold.init();
+    const state = createFakeAccumulator(WIDTH_US);
     for (const entry of toEntries([
       [10, 'onCallStart', user],
       [2500, 'onCallStart', user],
     ]))
-      fold.update(state, entry);
-    const copy = fold.copy(state);
-    const before = getMetricsAt(state, 2500);
-    expect(getMetricsAt(state, 2999)).toBe(before);
-    expect(getMetricsAt(state, 4000)).toBe(getMetricsAt(state, 4100));
+      state.addEntry(entry);
+    const before = state.getMetrics(2500);
+    expect(state.getMetrics(2999)).toBe(before);
+    expect(state.getMetrics(4000)).toBe(state.getMetrics(4100));
     const [later] = toEntries([[7000, 'onCallStart', user]]);
-    if (later) fold.update(copy, later);
-    expect(getMetricsAt(copy, 7000).buckets[0]).toBe(before.buckets[0]);
-    expect(getMetricsAt(copy, 7000).buckets).toHaveLength(7);
-    expect(getMetricsAt(state, 2500)).toBe(before);
+    if (later) state.addEntry(later);
+    expect(state.getMetrics(7000).buckets[0]).toBe(before.buckets[0]);
+    expect(state.getMetrics(7000).buckets).toHaveLength(7);
   });
 
   it('requires a valid width and a meter', () => {
-    expect(() => createFakeFold(0)).toThrow('must be a positive whole number');
-    expect(() => createFakeFold(1.5)).toThrow();
-    expect(createMetricsFold({}, { seed: 1, nodes: [], links: [] }, WIDTH_US)).toBeNull();
+    expect(() => createFakeAccumulator(0)).toThrow('must be a positive whole number');
+    expect(() => createFakeAccumulator(1.5)).toThrow();
+    expect(createMetricsAccumulator({}, { seed: 1, nodes: [], links: [] }, WIDTH_US)).toBeNull();
   });
 });
 

@@ -1,6 +1,6 @@
 /**
  * A cascading failure: four tiers, two thousand calls per second, and a database that slows down for ten
- * seconds.
+ * seconds. Its two million events test what happens to a run that is too long to retain.
  */
 
 import { QUEUE_ORDERS } from '#/engine/policies/pool';
@@ -8,7 +8,6 @@ import { BACKOFF_KINDS } from '#/engine/policies/retry';
 import {
   choice,
   constantLatency,
-  cut,
   link,
   param,
   range,
@@ -18,7 +17,7 @@ import {
   toChoiceOptions,
   toggle,
 } from '#/engine/scenario/builders';
-import { chainNodes } from './cascading';
+import { chainNodes } from './scenarios/cascading';
 
 const chain = ['users', 'web', 'orders', 'stock', 'database'] as const;
 
@@ -70,35 +69,28 @@ export default {
     }),
     slider('deadline', 'Deadline of a call, 0 for none', param('deadlineUs'), range(0, 5000, 100, 'ms'), {
       default: 0,
-      advanced: true,
     }),
     toggle('propagate-deadline', 'Requests say how long their caller waits', param('propagatesDeadline'), {
       default: false,
-      advanced: true,
     }),
     toggle('shed-expired', 'Tiers reject late requests', param('shedsExpired'), {
       help: 'They can only know that a request is late if it says how long its caller waits.',
       default: false,
-      advanced: true,
     }),
     slider('queue-capacity', 'Room in each queue', param('queueCapacity'), range(0, 2000, 10), {
       default: 500,
-      advanced: true,
     }),
     choice('order', 'Queue order', param('order'), {
       options: toChoiceOptions(QUEUE_ORDERS),
 
       default: 'first in, first out',
-      advanced: true,
     }),
     slider('workers', 'Workers of each tier but the last', param('workers'), range(10, 500, 10), {
       default: 240,
-      advanced: true,
     }),
     choice('arrivals', 'Calls come', param('arrivals'), {
       options: { open: 'at random, whatever happens', closed: 'from a thousand users who wait and think' },
       default: 'open',
-      advanced: true,
     }),
     slider(
       'slowdown',
@@ -109,19 +101,11 @@ export default {
         help: 'How many times as long the database takes for a request, from 10 s to 20 s.',
         default: 3,
         healthy: 1,
-        advanced: true,
       },
     ),
   ],
   actions: [
-    { id: 'slow', label: 'Make the database 3× slower', command: set('slowdown', 3), primary: true },
+    { id: 'slow', label: 'Make the database 3× slower', command: set('slowdown', 3) },
     { id: 'restore', label: 'Restore the database', command: set('slowdown', 1) },
-    {
-      id: 'cut',
-      label: 'Stop the database from replying',
-      command: cut([{ from: 'database', to: 'stock' }]),
-    },
   ],
-  moments: { slow: { label: 'the database slows down', when: { type: 'command', verb: 'set' } } },
-  opening: { atUs: 9 * second },
 } as const;

@@ -4,7 +4,7 @@ import { safetyProperties } from './checks';
 import { createLinks, knobs } from './scenario-builders';
 
 /** Creates a Raft cluster with one write and one read. */
-export function createRaftPlayground(size: ClusterSize) {
+export function createRaftCluster(size: ClusterSize) {
   const { nodes, servers, clients } = createCluster(size, 'server', 'client');
   return {
     protocol: 'raft',
@@ -28,13 +28,12 @@ export function createRaftPlayground(size: ClusterSize) {
       knobs.latency(servers),
       knobs.electionMin,
       knobs.electionMax,
-      { ...knobs.heartbeat, advanced: true },
+      knobs.heartbeat,
       knobs.preVote,
       knobs.checkQuorum,
       knobs.reads,
     ],
     actions: [],
-    opening: { atUs: 405 * ms },
     faultDefaults: { atUs: 500 * ms, downtimeUs: 500 * ms, delayUs: 200 * ms },
     checks: [...safetyProperties, 'linearizable'],
   };

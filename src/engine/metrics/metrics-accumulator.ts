@@ -2,7 +2,7 @@
 
 import type { LoadListener, Meter, ProtocolModule } from '#/engine/contracts';
 import type { Entry, NodeId, Outcome } from '#/engine/sim';
-import { type Fold, type Micros, type SimulationConfig, SimulationError } from '#/engine/sim';
+import { type Micros, type SimulationConfig, SimulationError } from '#/engine/sim';
 import type { Bucket, Metrics, NodeLoad } from './buckets';
 
 /**
@@ -151,16 +151,11 @@ export class NodeCounter {
   }
 }
 
-/** The state of the fold: the meter, each node's counters, and the completed buckets, which copies share. */
+/** Feeds trace entries to a meter, and collects what it reports in buckets. */
 export class MetricsAccumulator implements LoadListener {
   /** The time of the current entry. */
   private nowUs: Micros = 0;
   private endUs: Micros;
-  /**
-   * How many of `closedBuckets` belong to this instance. The array is shared, and a copy may have appended
-   * more.
-   */
-  private closedCount = 0;
   private closedBuckets: Bucket[] = [];
   /** The last result, reused until a bucket is added. */
   private cached: Metrics | null = null;
@@ -178,17 +173,6 @@ export class MetricsAccumulator implements LoadListener {
     this.endUs = widthUs;
   }
 
-  copy(): MetricsAccumulator {
-    const counters = new Map([...this.counters].map(([node, counter]) => [node, counter.copy()]));
-    const copy = new MetricsAccumulator(this.meter.clone(), this.nodes, this.widthUs, counters);
-    copy.nowUs = this.nowUs;
-    copy.endUs = this.endUs;
-    copy.closedCount = this.closedCount;
-    copy.closedBuckets = this.closedBuckets;
-    copy.cached = this.cached;
-    return copy;
-  }
-
   addEntry(entry: Entry): void {
     if (entry.at >= this.endUs) this.close(entry.at);
     this.nowUs = entry.at;
@@ -198,14 +182,20 @@ export class MetricsAccumulator implements LoadListener {
     if (entry.type === 'crashed' && entry.node !== null) this.getCounter(entry.node).crash(entry.at);
   }
 
-  /** Returns the buckets that are complete at `untilUs`. */
+  /**
+   * Returns the buckets that are complete at `untilUs`. All earlier entries must have been added. The result
+   * keeps its identity until a bucket is added.
+   */
   getMetrics(untilUs: Micros): Metrics {
     const { widthUs, nodes } = this;
     const completeCount = Math.max(0, Math.floor(untilUs / widthUs));
-    if (completeCount > this.closedCount) {
+    if (completeCount > this.closedBuckets.length) {
       // Close the buckets on a copy, since entries may still arrive for them.
       if (this.projected?.buckets.length === completeCount) return this.projected;
-      const projection = this.copy();
+      const counters = new Map([...this.counters].map(([node, counter]) => [node, counter.copy()]));
+      const projection = new MetricsAccumulator(this.meter, nodes, widthUs, counters);
+      projection.endUs = this.endUs;
+      projection.closedBuckets = [...this.closedBuckets];
       projection.close(untilUs);
       this.projected = projection.getMetrics(untilUs);
       return this.projected;
@@ -218,15 +208,11 @@ export class MetricsAccumulator implements LoadListener {
 
   /** Closes every bucket that ends at or before `untilUs`. */
   private close(untilUs: Micros): void {
-    // Copy on write, if another instance has appended to the shared list.
-    if (this.closedBuckets.length !== this.closedCount)
-      this.closedBuckets = this.closedBuckets.slice(0, this.closedCount);
     const { widthUs } = this;
     for (; this.endUs <= untilUs; this.endUs += widthUs) {
       const nodes: Record<NodeId, NodeLoad> = {};
       for (const [node, counter] of this.counters) nodes[node] = counter.close(this.endUs, widthUs);
       this.closedBuckets.push({ fromUs: this.endUs - widthUs, toUs: this.endUs, nodes });
-      this.closedCount++;
     }
   }
 
@@ -264,33 +250,22 @@ export class MetricsAccumulator implements LoadListener {
 }
 
 /**
- * Creates the fold (a reducer over trace entries) for a protocol, or returns null if it doesn't report load.
+ * Creates the accumulator for a protocol, or returns null if it doesn't report load.
  * @throws {SimulationError} If `widthUs` is not a positive integer.
  */
-export function createMetricsFold(
+export function createMetricsAccumulator(
   module: Pick<ProtocolModule, 'meter'>,
   config: SimulationConfig,
   widthUs: Micros,
-): Fold<MetricsAccumulator> | null {
+): MetricsAccumulator | null {
   const { meter } = module;
   if (!meter) return null;
   if (!Number.isSafeInteger(widthUs) || widthUs < 1) {
     throw new SimulationError('The bucket width must be a positive whole number of microseconds.');
   }
   const nodes = config.nodes.map(({ id }) => id);
-  return {
-    init: () => new MetricsAccumulator(meter(config), nodes, widthUs),
-    update: (state, entry) => state.addEntry(entry),
-    copy: (state) => state.copy(),
-  };
+  return new MetricsAccumulator(meter(config), nodes, widthUs);
 }
-
-/**
- * Returns the buckets that are complete at `untilUs`. All earlier entries must have been folded. The result
- * keeps its identity until a bucket is added.
- */
-export const getMetricsAt = (state: MetricsAccumulator, untilUs: Micros): Metrics =>
-  state.getMetrics(untilUs);
 
 const MAX_BUCKETS = 120;
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { createPlaygroundScenario } from '#/engine/scenario/extra-knobs';
+import { createExtraKnobs } from '#/engine/scenario/extra-knobs';
 import { readKnobValue } from '#/engine/scenario/knobs';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
@@ -30,24 +30,24 @@ const call: Scenario = {
 
 it('adds a knob for every link rule, defaulting to its current value', async () => {
   const module = await loadProtocol('rpc');
-  const extended = createPlaygroundScenario(call, module).scenario;
+  const extended = { ...call, knobs: createExtraKnobs(call, module).knobs };
   expect(schema.safeParse(extended).success).toBe(true);
   expect(new Set(extended.knobs.map((k) => k.id)).size).toBe(extended.knobs.length);
-  const defaults = Object.fromEntries(extended.knobs.map((k) => [k.label, k.default]));
+  const defaults = Object.fromEntries(extended.knobs.map((k) => [k.id, k.default]));
   expect(defaults).toMatchObject({
-    Timeout: 200,
-    'Backoff base': 0,
-    Account: 'open',
-    'browser to payment: latency': 50,
-    'payment to browser: lost': 25,
-    'browser to payment: shape of the latency': 'constant',
+    'param-timeout-us': 200,
+    'param-backoff-base-us': 0,
+    'param-account': 'open',
+    'latency-0': 50,
+    'loss-1': 25,
+    'shape-0': 'constant',
   });
 });
 
 it('applies each added knob from the start of the run', async () => {
   const module = await loadProtocol('rpc');
-  const { scenario, toBaseVariant } = createPlaygroundScenario(call, module);
-  for (const knob of scenario.knobs) {
+  const { knobs, toBaseVariant } = createExtraKnobs(call, module);
+  for (const knob of knobs) {
     const { kind } = knob;
     const pickValue = () => {
       if (kind === 'switch') return true;
@@ -58,16 +58,14 @@ it('applies each added knob from the start of the run', async () => {
     const variant = toBaseVariant({ knobs: { [knob.id]: value } });
     const simulation = new Simulation(buildConfig(call, module, variant), module.protocol);
     expect(readKnobValue(knob, simulation.view()), knob.label).toBe(value);
-    const reopenedKnob = createPlaygroundScenario(call, module, variant).scenario.knobs.find(
-      ({ id }) => id === knob.id,
-    );
+    const reopenedKnob = createExtraKnobs(call, module, variant).knobs.find(({ id }) => id === knob.id);
     expect(reopenedKnob?.default, knob.label).toBe(value);
   }
 });
 
 it('combines two knobs on one direction and passes other settings through', async () => {
   const module = await loadProtocol('rpc');
-  const { toBaseVariant } = createPlaygroundScenario(call, module);
+  const { toBaseVariant } = createExtraKnobs(call, module);
   const variant = toBaseVariant({ seed: 7, knobs: { 'shape-0': 'uniform', 'latency-0': 80 } });
   const latency = { profile: 'uniform', minUs: 40_000, maxUs: 120_000 };
   expect(variant).toEqual({
@@ -96,15 +94,11 @@ it('has no knob whose minimum or maximum makes the simulator throw', async () =>
   for (const name of names) {
     const scenario: Scenario = await loadScenario(name);
     const module = await loadProtocol(scenario.protocol);
-    const playground = createPlaygroundScenario(scenario, module);
-    for (const knob of playground.scenario.knobs) {
+    const extra = createExtraKnobs(scenario, module);
+    for (const knob of [...scenario.knobs, ...extra.knobs]) {
       if (typeof knob.kind !== 'object' || !('min' in knob.kind)) continue;
       for (const value of [knob.kind.min, knob.kind.max]) {
-        const config = buildConfig(
-          scenario,
-          module,
-          playground.toBaseVariant({ knobs: { [knob.id]: value } }),
-        );
+        const config = buildConfig(scenario, module, extra.toBaseVariant({ knobs: { [knob.id]: value } }));
         const simulation = new Simulation(config, module.protocol, { trace: null });
         try {
           for (let remaining = MAX_EVENTS; remaining > 0 && simulation.next(); remaining--);
