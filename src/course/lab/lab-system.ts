@@ -34,15 +34,19 @@ export interface LabSystem extends LiveSystem {
   readonly extraKnobs: readonly Knob[];
 }
 
-const createChart = ({ stop }: Scenario): Chart => ({
-  title: 'Requests',
-  stepUs: tickStep(0, stop.atUs, CHART_BARS),
-  max: 1,
-  series: [
-    { outcomes: ['ok'], label: 'served', tone: 'ok' },
-    { outcomes: ['failed', 'unknown'], label: 'failed', tone: 'waiting' },
-  ],
-});
+function createChart({ stop, script = [] }: Scenario): Chart {
+  const fault = script.map(({ command }) => command).find((command) => command.verb === 'set');
+  return {
+    title: 'Requests',
+    stepUs: tickStep(0, stop.atUs, CHART_BARS),
+    max: 1,
+    series: [
+      { outcomes: ['ok'], label: 'served', tone: 'ok' },
+      { outcomes: ['failed', 'unknown'], label: 'failed', tone: 'waiting' },
+    ],
+    band: fault && { param: fault.param, label: 'fault' },
+  };
+}
 
 function listKnobs({ knobs, primaryKnobs = [] }: Scenario, link: LinkedRun | undefined): Knob[] {
   const primary = primaryKnobs.flatMap((id) => knobs.filter((knob) => knob.id === id));

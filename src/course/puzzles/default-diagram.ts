@@ -3,10 +3,11 @@
 import type { Labels } from '#/engine/contracts';
 import { formatNode, getLabels } from '#/engine/presentation/labels';
 import { readSpans } from '#/engine/presentation/read-trace';
-import type { Entry, EntryOf, Observation } from '#/engine/sim';
-import { formatValue } from '#/engine/text';
-import { type DiagramSource, type LaneDiagram, type LaneMark, readLaneDiagram } from './lane-diagram';
+import type { Entry, EntryOf, Json, Observation } from '#/engine/sim';
+import { capitalize, formatValue } from '#/engine/text';
+import { type DiagramSource, type LaneArrow, type LaneDiagram, type LaneMark, readLaneDiagram } from './lane-diagram';
 
+const MAX_BOLD_ARROWS = 12;
 /** More arrows than this have no labels, which would cover them. */
 const MAX_LABELLED_ARROWS = 30;
 /** More arrows or marks than these are only texture, and slow to draw, so the lanes show none. */
@@ -14,11 +15,12 @@ const MAX_ARROWS = 2_000;
 const MAX_MARKS = 100;
 const MAX_VALUE_LENGTH = 12;
 
-function formatObservation(observation: Observation): string {
+function formatObservation(observation: Observation, sent: Json | undefined): string {
   if (observation.as !== 'value') return observation.as;
   const { value } = observation;
   const isShort = ['string', 'number'].includes(typeof value) && String(value).length <= MAX_VALUE_LENGTH;
-  return isShort ? `gets ${formatValue(value)}` : 'done';
+  // A write's answer repeats its value.
+  return isShort && value !== sent ? `gets ${formatValue(value)}` : 'done';
 }
 
 function markAnswer(
@@ -31,10 +33,16 @@ function markAnswer(
   return {
     lane,
     at,
-    label: own ?? formatObservation(observation),
+    label: own ?? formatObservation(observation, request?.value),
     tone: observation.as === 'value' ? 'plain' : 'waiting',
   };
 }
+
+/** Among many arrows, the retries that a fault keeps losing would bury the rest. Those that arrive are the traffic. */
+const omitLostRetries = (arrows: readonly LaneArrow[]): LaneArrow[] =>
+  arrows
+    .filter(({ weight, fate }) => weight !== 'repeat' || fate === 'delivered')
+    .map((arrow) => (arrow.weight === 'repeat' ? { ...arrow, weight: 'plain' } : arrow));
 
 /** Gives each machine a lane, with every message that isn't routine, each answer to a call, and who leads. */
 export function readDefaultDiagram(source: DiagramSource): LaneDiagram {
@@ -43,16 +51,18 @@ export function readDefaultDiagram(source: DiagramSource): LaneDiagram {
   const machines = scenario.nodes.filter(({ host }) => !host).map(({ id }) => id);
   const getLane = ({ node }: Entry) => {
     const { id, host = id } = scenario.nodes.find((other) => other.id === node) ?? {};
-    return machines.findIndex((machine) => machine === host);
+    return host === undefined ? -1 : machines.indexOf(host);
   };
   const trace = source.trace.filter((entry) => entry.type !== 'sent' || !module.isRoutine?.(entry));
   const count = trace.filter(({ type }) => type === 'sent').length;
-  const arrow = { on: { type: 'sent' }, label: count > MAX_LABELLED_ARROWS ? '' : undefined } as const;
-  const lanes = Object.fromEntries(machines.map((id) => [id, formatNode(scenario, id)]));
+  const arrow = { on: { type: 'sent' }, isDeciding: count <= MAX_BOLD_ARROWS, label: count > MAX_LABELLED_ARROWS ? '' : undefined } as const;
+  const lanes = Object.fromEntries(machines.map((id) => [id, capitalize(formatNode(scenario, id))]));
   const spec = { lanes, untilUs: 0, arrows: count > MAX_ARROWS ? [] : [arrow], bars: [], marks: [] };
   const answers = trace.filter((entry): entry is EntryOf<'completed'> => entry.type === 'completed');
+  const diagram = readLaneDiagram(spec, { ...source, trace });
   return {
-    ...readLaneDiagram(spec, { ...source, trace }),
+    ...diagram,
+    arrows: count > MAX_LABELLED_ARROWS ? omitLostRetries(diagram.arrows) : diagram.arrows,
     bars: readSpans(labels, trace)
       .filter(({ kind }) => kind === 'leader')
       .map(({ start, endAt, text, tone }) => ({

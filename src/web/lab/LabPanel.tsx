@@ -40,6 +40,8 @@ const VERDICTS: Readonly<Record<DisplayStatus, Pick<ResultLine, 'verdict' | 'ton
   running: { verdict: '' },
 };
 
+const INVITATION = 'Pick a node to crash it, or use a tool. The fault begins at the playhead.';
+
 export interface LabPanelProps {
   /** As a link names it. */
   scenario: Scenario;
@@ -54,7 +56,7 @@ export interface LabPanelProps {
   hidden?: readonly LabPart[] | undefined;
 }
 
-function describeResult(run: LiveRun): ResultLine {
+function describeResult(run: LiveRun, canBreak: boolean): ResultLine {
   const { error } = run.player;
   if (error !== null)
     return {
@@ -63,11 +65,12 @@ function describeResult(run: LiveRun): ResultLine {
       text: `${error} Undo your last change, or press Reset.`,
     };
   const result = run.player.finalResult();
+  const isInviting = canBreak && run.moves.length === 0 && !run.hasEnded;
   return {
     ...VERDICTS[getDisplayStatus(result)],
     headline: result.text,
     isAway: !run.hasEnded,
-    text: describeActivity(run)?.text ?? formatReason(result),
+    text: describeActivity(run)?.text ?? (isInviting ? INVITATION : formatReason(result)),
   };
 }
 
@@ -172,7 +175,7 @@ export function LabPanel(props: LabPanelProps) {
           hasStarted
           stage={stage}
           timeline={shows('playback') && <LabTimeline run={run} system={system} shows={shows} />}
-          result={describeResult(run)}
+          result={describeResult(run, shows('faults'))}
           controls={<LabTabs run={run} system={system} shows={shows} />}
           tools={
             <>

@@ -14,7 +14,7 @@ import { RunChart } from './chart/RunChart';
 import type { LiveRun } from './use-live-run';
 import { useAxisEnd, usePlayhead } from './use-playhead';
 
-/** The share of the axis that stays free after the last end of a fault, so that it can be dragged later. */
+/** The share of the axis that stays free after the last end of a fault, so that it can be dragged later, and for the last labels. */
 const ROOM_AFTER_FAULTS = 0.12;
 
 interface LiveTimelineProps {
@@ -88,10 +88,11 @@ export function LiveTimeline({
   const from = getStartUs(system.scenario);
   const lastEdgeUs =
     max(faults, ({ span, editing }) => (editing === 'none' ? from : (span.toUs ?? span.fromUs))) ?? from;
+  const addRoom = (atUs: number) => Math.round(from + (atUs - from) / (1 - ROOM_AFTER_FAULTS));
   const wantedUs = Math.max(
     system.chart ? setup.scenario.stop.atUs : playhead.end,
-    spec?.untilUs ?? 0,
-    Math.round(from + (lastEdgeUs - from) / (1 - ROOM_AFTER_FAULTS)),
+    spec?.untilUs ?? (props.diagram ? addRoom(playhead.end) : 0),
+    addRoom(lastEdgeUs),
   );
   const to = useAxisEnd(wantedUs, isPreview);
   const extent = judge ? 'whole' : 'played';

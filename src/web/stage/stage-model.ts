@@ -224,6 +224,9 @@ function findSharedLoss({ links }: View): number {
 const listPlannedCommands = ({ scenario, commands }: Run) =>
   scenario.runLength === 'unlimited' ? [] : commands;
 
+/** More past and future cuts than this would bury the stage, and the timeline has them anyway. */
+const MAX_FAINT_CRACKS = 2;
+
 /** The cracks of each run's latest partitions, because finding them takes longer than a frame may. */
 const crackCache = new WeakMap<Run, { readonly key: string; readonly cracks: readonly Crack[] }>();
 
@@ -233,11 +236,11 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
     .pinnedEntries()
     .flatMap((entry) =>
       entry.type === 'command' && entry.rejection === null && entry.command.verb === 'cut'
-        ? [entry.command.links]
+        ? [{ at: entry.at, links: entry.command.links }]
         : [],
     );
   const plannedCuts = listPlannedCommands(run).flatMap(({ at, command }) =>
-    command.verb === 'cut' && at > run.view().at ? [command.links] : [],
+    command.verb === 'cut' && at > run.view().at ? [{ at, links: command.links }] : [],
   );
   const getPhase = (link: StageLink): Crack['phase'] => {
     if (link.isCut) return 'present';
@@ -247,11 +250,10 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
   for (const link of links) {
     const phase = getPhase(link);
     if (phase === 'past' && hasLongSetup(run)) continue;
-    const cut = (phase === 'future' ? plannedCuts : cuts).findLastIndex((refs) =>
-      refs.some((ref) => joins(link, ref)),
-    );
-    const key = `${cut} ${phase}`;
-    if (link.isCut || cut >= 0) groups.set(key, [...(groups.get(key) ?? []), link]);
+    const cut = (phase === 'future' ? plannedCuts : cuts).findLast((one) => one.links.some((ref) => joins(link, ref)));
+    // Each link has a command of its own, so a partition is all that are cut at one time.
+    const key = `${cut?.at} ${phase}`;
+    if (link.isCut || cut) groups.set(key, [...(groups.get(key) ?? []), link]);
   }
   const key = [size, ...[...groups].map(([name, group]) => [name, group.map(({ a, b }) => [a, b])])].join(
     ' ',
@@ -273,7 +275,8 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
     const cracks = walls.flatMap((group) =>
       findCracks(group, surroundings).map((crack) => ({ ...crack, phase: getPhase(group[0] as StageLink) })),
     );
-    crackCache.set(run, { key, cracks });
+    const present = cracks.filter(({ phase }) => phase === 'present');
+    crackCache.set(run, { key, cracks: cracks.length - present.length > MAX_FAINT_CRACKS ? present : cracks });
   }
   return crackCache.get(run)?.cracks ?? [];
 }
