@@ -81,7 +81,7 @@ const backToBack = adapt(scenario, {
   params: { diskWriteUs: 0 },
   knobs: scenario.knobs
     .filter(({ id }) => id === 'latency')
-    .map((knob) => ({ ...knob, kind: range(50, 150, 20, 'ms'), advanced: false })),
+    .map((knob) => ({ ...knob, kind: range(50, 150, 20, 'ms') })),
   primaryKnobs: ['latency'],
   stop: { atUs: 2 * second },
   playbackUsPerSecond: 60 * ms,

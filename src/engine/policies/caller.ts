@@ -45,7 +45,7 @@ export const getBudgetPolicy = (params: CallerParams): BudgetPolicy => ({
   burst: params.budgetBurst,
 });
 
-export const getBreakerPolicy = (params: CallerParams): BreakerPolicy => ({
+const getBreakerPolicy = (params: CallerParams): BreakerPolicy => ({
   window: params.breakerWindow,
   failures: params.breakerFailures,
   openUs: params.breakerOpenUs,

@@ -19,7 +19,7 @@ import { suggestRepair } from './suggest-repair';
  */
 export type Status = 'running' | 'ok' | 'degraded' | 'violated' | 'untested';
 
-export interface PropertyVerdict {
+interface PropertyVerdict {
   readonly property: string;
   readonly kind: 'safety' | 'liveness';
   /** `unchecked` if the run gave the property nothing to check, `allowed` if the selected model doesn't promise it. */

@@ -128,7 +128,7 @@ function endsFault(command: Command, { script = [], knobs }: Scenario): boolean 
 type TimedItem = { readonly at: Micros; readonly command?: Command };
 
 /** Whether `items[index]` is one of the commands that follow a `repair`. To the user, they are all one command. */
-export function isPartOfRepair(items: readonly TimedItem[], index: number, scenario: Scenario): boolean {
+function isPartOfRepair(items: readonly TimedItem[], index: number, scenario: Scenario): boolean {
   const item = items[index];
   if (!item?.command) return false;
   for (let i = index; items[i]?.at === item.at; i--) {

@@ -30,7 +30,7 @@ const formatVersionedCell = (cell: Cell): string =>
 export const formatListCell = ({ versions }: Cell): string =>
   unionItems(versions.map(({ value }) => value)).join(', ');
 
-export function getCellFormatter({ edit, showsVersion }: RegisterSpec): (cell: Cell) => string {
+function getCellFormatter({ edit, showsVersion }: RegisterSpec): (cell: Cell) => string {
   if (showsVersion) return formatVersionedCell;
   if (edit === 'add') return formatListCell;
   return formatCell;

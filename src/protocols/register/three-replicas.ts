@@ -3,8 +3,6 @@
 import { bothWays, link } from '#/engine/scenario/builders';
 
 const replicaLinks = [...bothWays('A', 'B'), ...bothWays('A', 'C'), ...bothWays('B', 'C')];
-/** The links that isolate A and its client. */
-export const partitionLinks = [...bothWays('A', 'B'), ...bothWays('A', 'C')];
 
 export const threeReplicas = {
   nodes: [

@@ -12,7 +12,7 @@ type TransactionState = 'done' | 'rejected' | 'compensated';
 /** The state of each saga's transaction, by saga ID. Null if the service has forgotten it. */
 export type ServiceDisk = Record<string, TransactionState | null>;
 
-export function formatTransactionState(transactionState: Json | undefined): string {
+function formatTransactionState(transactionState: Json | undefined): string {
   if (transactionState === 'done') return 'booked';
   if (transactionState === 'rejected') return 'full';
   if (transactionState === 'compensated') return 'cancelled';

@@ -250,7 +250,9 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
   for (const link of links) {
     const phase = getPhase(link);
     if (phase === 'past' && hasLongSetup(run)) continue;
-    const cut = (phase === 'future' ? plannedCuts : cuts).findLast((one) => one.links.some((ref) => joins(link, ref)));
+    const cut = (phase === 'future' ? plannedCuts : cuts).findLast((one) =>
+      one.links.some((ref) => joins(link, ref)),
+    );
     // Each link has a command of its own, so a partition is all that are cut at one time.
     const key = `${cut?.at} ${phase}`;
     if (link.isCut || cut) groups.set(key, [...(groups.get(key) ?? []), link]);
@@ -276,7 +278,10 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
       findCracks(group, surroundings).map((crack) => ({ ...crack, phase: getPhase(group[0] as StageLink) })),
     );
     const present = cracks.filter(({ phase }) => phase === 'present');
-    crackCache.set(run, { key, cracks: cracks.length - present.length > MAX_FAINT_CRACKS ? present : cracks });
+    crackCache.set(run, {
+      key,
+      cracks: cracks.length - present.length > MAX_FAINT_CRACKS ? present : cracks,
+    });
   }
   return crackCache.get(run)?.cracks ?? [];
 }

@@ -60,7 +60,7 @@ export default {
     slider('drift-bound', 'The lease allows for', param('driftBoundPercent'), range(0, 50, 1, '%'), {
       default: 1,
     }),
-    { ...knobs.reads, default: 'lease', advanced: false },
+    { ...knobs.reads, default: 'lease' },
     { ...knobs.electionMin, default: 300 },
     { ...knobs.electionMax, default: 400 },
   ],

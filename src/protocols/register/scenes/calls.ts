@@ -28,10 +28,7 @@ export function getCopy({ view }: SceneRun, replica: NodeView, initial: Json) {
   return { value: readCell(cell), isOld };
 }
 
-export function describeCall(
-  { hasEnded }: SceneRun,
-  { f, value, outcome, observation }: OperationRecord,
-): Phrase {
+function describeCall({ hasEnded }: SceneRun, { f, value, outcome, observation }: OperationRecord): Phrase {
   if (outcome === 'open' && !hasEnded) return [f === 'read' ? 'reading…' : 'writing…', 'waiting'];
   if (outcome !== 'ok') return [observation?.as === 'error' ? 'error' : 'no answer', 'waiting'];
   return [
