@@ -6,7 +6,7 @@ import { buildConfig } from '#/engine/scenario/build-config';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { openLink, openRun } from '#/engine/share-links/open';
 import { createPayload } from '#/engine/share-links/payload';
-import { MAX_TIME_US, type NodeId, Recording } from '#/engine/sim';
+import { type NodeId, Recording } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import raft from '#/protocols/raft/scenarios/raft-log';
 import registerData from '#/protocols/register/scenarios/register';
@@ -66,8 +66,9 @@ it('rejects a cursor beyond the event limit, whatever the time limit', async () 
   const scenario = content.scenarios.raft as Scenario;
   const module = await loadProtocol(scenario.protocol);
   const recording = new Recording(buildConfig(scenario, module), module.protocol);
-  const payload = createPayload({ scenario, module, recording, untilUs: MAX_TIME_US, index: 0, at: 0 });
-  const cursor = { index: MAX_RECORDED_EVENTS + 1, at: MAX_TIME_US };
+  const untilUs = 7_200_000_000;
+  const payload = createPayload({ scenario, module, recording, untilUs, index: 0, at: 0 });
+  const cursor = { index: MAX_RECORDED_EVENTS + 1, at: untilUs };
   expect(openRun({ ...payload, cursor }, scenario, module)).toMatchObject({
     ok: false,
     reason: expect.stringContaining('too many events'),
