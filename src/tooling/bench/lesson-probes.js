@@ -47,20 +47,25 @@
 
     /**
      * Times each pointer move that the timeline follows, from the event to the end of the frame that shows it. A
-     * fault's bar says its times while it is dragged, and is rendered together with the run. The playhead is painted
-     * by the event's handler.
+     * fault's bar moves by itself, so this waits for the canvas, which is painted with each new run and playhead.
      */
-    watchDrag(timeline, isSpan) {
+    watchDrag(timeline) {
       const redrawsMs = [];
-      const readBars = () => timeline.querySelector('[data-part=fault-bar]')?.textContent;
+      const context = timeline.querySelector('canvas').getContext('2d');
+      const clearRect = context.clearRect.bind(context);
+      let paints = 0;
+      context.clearRect = (...box) => {
+        paints++;
+        clearRect(...box);
+      };
       timeline.addEventListener(
         'pointermove',
         async ({ timeStamp, buttons }) => {
-          const before = readBars();
-          for (let frame = 0; buttons > 0 && frame < 10; frame++) {
+          const before = paints;
+          for (let frame = 0; buttons > 0 && frame < 60; frame++) {
             // The event comes just before a frame's callbacks, so that frame is the next one.
             await afterPaint();
-            if (!isSpan || readBars() !== before) return redrawsMs.push(performance.now() - timeStamp);
+            if (paints !== before) return redrawsMs.push(performance.now() - timeStamp);
           }
         },
         { capture: true },
@@ -73,7 +78,7 @@
       const figure = slider.closest('[data-part=panel]');
       const views = '[data-part=stage], [data-part=feedback]';
       const readViews = () => [...figure.querySelectorAll(views)].map((view) => view.textContent).join();
-      // A long run seeks over several frames.
+      // The last release plays its run.
       for (let last = null; last !== readViews(); await sleep(300)) last = readViews();
       const before = readViews();
       const tasks = [];

@@ -17,7 +17,7 @@ declare global {
       countUpdates(figure: Element): Promise<void>;
       getUpdateCount(): number;
       crashNode(button: Element): Promise<number>;
-      watchDrag(timeline: Element, isSpan: boolean): void;
+      watchDrag(timeline: Element): void;
       getRedraws(): number[];
       moveSlider(slider: Element, share: number): Promise<SliderMove>;
     };
@@ -42,7 +42,7 @@ const LATE_FACTOR = 1.5;
 const SLIDER_POSITIONS = [0.75, 0.25, 1, 0, 0.5];
 /** A drag crosses this share of the timeline, in this many moves. */
 const DRAG = { share: 0.5, moves: 30 };
-const DRAG_SAMPLE_MS = 1_500;
+const DRAG_SAMPLE_MS = 4_000;
 const goals = { lateFraction: 0.05, redrawFrames: 2, longestTaskMs: 100 };
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
@@ -175,7 +175,7 @@ async function dragOnTimeline(page: Page, figure: Locator, isSpan: boolean): Pro
   const [x, y] = [box.x + (isSpan ? box.width / 2 : width / 4), box.y + box.height / 2];
   const moveTo = (step: number) => page.mouse.move(x + (step * DRAG.share * width) / DRAG.moves, y);
   await moveTo(0);
-  await timeline.evaluate((element, isBar) => window.lessonProbes.watchDrag(element, isBar), isSpan);
+  await timeline.evaluate((element) => window.lessonProbes.watchDrag(element));
   await page.mouse.down();
   for (let step = 1; step <= DRAG.moves; step++) await moveTo(step).then(() => page.waitForTimeout(30));
   const redrawMs = median(await page.evaluate(() => window.lessonProbes.getRedraws()));

@@ -1,5 +1,6 @@
 /** Derives all that a Defend shows from the saved play, the recorded verdicts and the state of its flow. */
 
+import { useDragThrottle } from '#/web/stage/drag-throttle';
 import { useMachine } from '@xstate/react';
 import { useEffect, useMemo } from 'react';
 import { type Defence, getInitialDefence, getTryMove, isAttack, listDefences } from '#/course/puzzles/defend';
@@ -105,6 +106,7 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
   const skipTest = () => send({ type: 'showResult', showing: { ...showing, ...showEnd(defence) } });
   // A learner who has seen enough and reads on must still get their win.
   useOnLeave(() => isTesting && playback.state !== 'paused' && skipTest());
+  const throttle = useDragThrottle();
   const isLaterTrial = isTesting && seenTrials.length > 0;
   useEffect(() => {
     if (isLaterTrial) first.player?.limitDuration(MAX_LATER_TRIAL_MS);
@@ -153,9 +155,10 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
       send(isJudged ? { type: 'showResult', showing: plan.showing } : { type: 'test', ...plan });
       saveTry(chosen);
     },
-    slide: (chosen: Defence) => send({ type: 'slide', showing: showEnd(chosen) }),
+    slide: (chosen: Defence) => throttle.request(() => send({ type: 'slide', showing: showEnd(chosen) })),
     /** Plays the run that the held slider has shown. */
     releaseSlider(chosen: Defence): void {
+      throttle.cancel();
       send({ type: 'showResult', showing: { ...showEnd(chosen), part: 'run' } });
       saveTry(chosen);
     },

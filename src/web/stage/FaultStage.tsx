@@ -202,7 +202,7 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
   const motion = useMotion(drawnModel, fit.layout, { turnableClocks });
   const isPlaying = useRunState((s) => s.mode === 'playing');
   // The grips on the clocks' hands follow a seek, even one that passes no event.
-  useRunState((s) => s.mode !== 'playing' && s.at);
+  useRunState((s) => s.mode === 'paused' && s.at);
   const dragStart = useRef<{ model: StageModel; now: number } | null>(null);
   const anchorRef = useRef<HTMLSpanElement>(null);
   const actions = useFaultActions(model, editor, props);

@@ -1,3 +1,4 @@
+import { DragThrottle } from './drag-throttle';
 import { useCallback, useSyncExternalStore } from 'react';
 import type { MessageView, Micros } from '#/engine/sim';
 import { getThinning } from './frame-monitor';
@@ -49,6 +50,7 @@ function subscribeBetweenFrames(run: Run, listener: () => void): () => void {
   let lastReport = { ms: -Infinity, at: 0 };
   let periodStartMs = performance.now();
   let timer: ReturnType<typeof setTimeout> | undefined;
+  const throttle = new DragThrottle();
   const unsubscribeFromStore = run.store.subscribe((state, previous) => {
     eventKey = getEventKey(run);
     const isPlaying = state.mode === 'playing' && previous.mode === 'playing';
@@ -56,7 +58,8 @@ function subscribeBetweenFrames(run: Run, listener: () => void): () => void {
     reportedKey = eventKey;
     lastReport = { ...lastReport, at: state.at };
     periodStartMs = performance.now();
-    listener();
+    if (state.mode !== 'seeking') listener();
+    else if (isStream(run) || state.index !== previous.index || state.hasEnded !== previous.hasEnded) throttle.request(listener);
   });
   const unsubscribeFromFrames = run.onPaint(() => {
     const nowMs = performance.now();
@@ -73,6 +76,7 @@ function subscribeBetweenFrames(run: Run, listener: () => void): () => void {
   });
   return () => {
     clearTimeout(timer);
+    throttle.cancel();
     unsubscribeFromStore();
     unsubscribeFromFrames();
   };

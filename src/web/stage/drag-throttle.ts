@@ -1,0 +1,48 @@
+/**
+ * Keeps a dragged control under the pointer where its run is slow to show. Usually each new value is shown at once. If
+ * that takes more than two frames, a value waits until the pointer rests. A worker wouldn't help, because most of that
+ * time goes to rendering and painting.
+ */
+
+import { useEffect, useState } from 'react';
+
+const MAX_UPDATE_MS = 33;
+const REST_MS = 80;
+/** A pointer that never rests still gets an update this often. */
+const MAX_WAIT_MS = 700;
+
+export class DragThrottle {
+  /** The first update of a drag is often slow, so it takes two in a row. */
+  private slowUpdates = 0;
+  private lastUpdateMs = 0;
+  private timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** Runs `update` now or soon, in place of any that still waits. */
+  request(update: () => void): void {
+    this.cancel();
+    const mustWait = this.slowUpdates >= 2 && performance.now() < this.lastUpdateMs + MAX_WAIT_MS;
+    if (mustWait) this.timer = setTimeout(() => this.run(update), REST_MS);
+    else this.run(update);
+  }
+
+  cancel = (): void => clearTimeout(this.timer);
+
+  private run(update: () => void): void {
+    const startMs = performance.now();
+    this.lastUpdateMs = startMs;
+    update();
+    // A task that a frame has queued runs once that frame is painted.
+    requestAnimationFrame(() =>
+      setTimeout(() => {
+        this.lastUpdateMs = performance.now();
+        this.slowUpdates = this.lastUpdateMs - startMs > MAX_UPDATE_MS ? this.slowUpdates + 1 : 0;
+      }),
+    );
+  }
+}
+
+export function useDragThrottle(): DragThrottle {
+  const [throttle] = useState(() => new DragThrottle());
+  useEffect(() => throttle.cancel, [throttle]);
+  return throttle;
+}
