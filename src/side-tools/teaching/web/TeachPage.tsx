@@ -83,15 +83,15 @@ export function TeachPage() {
 
       <h2 id="share">Link to a run, or embed it</h2>
       <p>
-        Break a simulation as you like, and copy its link from the <b>⋯</b> menu. The link replays exactly
-        that run, with your faults and settings, on any computer. The same menu has the code that embeds the
-        figure in your own page. If a later version changes the scenario, the link opens it with the faults
+        Break a system in the Lab as you like, and press <b>Share</b>. The link replays exactly
+        that run, with your faults and settings, on any computer. It opens where you have paused. The <b>⋯</b> menu has the code that embeds the
+        run in your own page. If a later version changes the scenario, the link opens it with the faults
         and settings that still apply, and says so.
       </p>
       <p>
         Every puzzle’s menu has <b>Copy embed code</b>. An embedded puzzle saves nothing, so use an assignment
         for graded work. Where a puzzle’s run plays in time, <b>Open in the Lab</b> shows that very run with
-        its timeline and every setting.
+        every fault and setting.
       </p>
       <p>
         The download icon after a picture’s caption, <b>Save or embed</b>, gives you an image for your slides,

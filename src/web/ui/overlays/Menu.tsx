@@ -53,7 +53,7 @@ function MenuItems({
     const next = move ? elements[move(index, elements.length)] : findByTypeahead(event, elements, index);
     if (!next) return;
     event.preventDefault();
-    // An enclosing figure has its own letter shortcuts.
+    // The page has shortcuts of its own.
     event.stopPropagation();
     next.focus();
   }
