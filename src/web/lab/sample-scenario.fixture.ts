@@ -33,7 +33,7 @@ export const sampleScenario: Scenario = {
     },
   ],
   actions: [
-    { id: 'cut', label: 'Cut the link', command: { verb: 'cut', links: [request, reply] }, primary: true },
+    { id: 'cut', label: 'Cut the link', command: { verb: 'cut', links: [request, reply] } },
     {
       id: 'again',
       label: 'Charge 10 again',
