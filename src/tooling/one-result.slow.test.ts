@@ -16,7 +16,6 @@ import { getFaultCommands, getFaultDefaults, type TimedCommand } from '#/engine/
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { nullTicker, Player } from '#/web/player';
-import { seekToEnd } from '#/web/player/seek-to-end.fixture';
 
 const rawContent = await loadRawContent();
 const summarize = (result: Result) => ({ status: result.status, result: formatResult(result) });
@@ -54,11 +53,9 @@ describe.each(CASES)('%s: %s, %s', async (slug, node, fault, status, isRepaired)
   const module = await loadProtocol(scenario.protocol);
   const faults = getFaultCommands(scenario, nodeId(node), fault);
 
-  async function playOnStage(commands: readonly TimedCommand[]): Promise<Result> {
-    const player = new Player({ scenario, module, ticker: nullTicker });
-    player.tries?.play({ commands });
-    await player.loadMetrics();
-    seekToEnd(player);
+  function playOnStage(commands: readonly TimedCommand[]): Result {
+    const player = new Player({ scenario, module, commands, ticker: nullTicker });
+    player.seek(player.endUs);
     return player.result();
   }
 
@@ -74,7 +71,7 @@ describe.each(CASES)('%s: %s, %s', async (slug, node, fault, status, isRepaired)
   }
 
   it('has the stage’s result in the CLI, a puzzle, a claim and a picture', async () => {
-    const shown = await playOnStage(faults);
+    const shown = playOnStage(faults);
     const expected = { status, result: formatResult(shown) };
     const run = toFinishedRun(simulateFullRun(scenario, module, {}, faults));
     const runner = new ScenarioRunner(scenario, module);
@@ -97,7 +94,7 @@ describe.each(CASES)('%s: %s, %s', async (slug, node, fault, status, isRepaired)
     expect(cell).toMatchObject(
       isRepaired ? { isRepaired, result: { harm: 'wrong' } } : { isRepaired, commands: faults },
     );
-    expect(summarize(await playOnStage(cell.commands))).toEqual(summarize(cell.result));
+    expect(summarize(playOnStage(cell.commands))).toEqual(summarize(cell.result));
     expect(await runInCli()).toMatchObject({ afterRepair: isRepaired ? summarize(cell.result) : null });
   });
 });

@@ -11,13 +11,13 @@ async function createPlayer(name: 'register' | 'call', at: number): Promise<Play
   return player;
 }
 
-test('exports the history up to the current time, as JSON', async () => {
+test('exports the whole history as JSON, wherever the playhead is', async () => {
   const player = await createPlayer('register', 1_000_000);
   const file = exportRun(player, 'history');
   expect(file?.name).toBe('register-history.json');
-  expect(JSON.parse(file?.text ?? '').ops).toHaveLength(player.operations().length);
+  expect(JSON.parse(file?.text ?? '').ops).toHaveLength(player.finishedRun().operations.length);
   player.seek(0);
-  expect(exportRun(player, 'history')?.text).toContain('"ops": []');
+  expect(exportRun(player, 'history')).toEqual(file);
 });
 
 test('exports a Mermaid diagram with a participant for each node', async () => {

@@ -5,12 +5,10 @@ import { buildConfig } from '#/engine/scenario/build-config';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import type { Entry } from '#/engine/sim';
 import { type Command, Recording } from '#/engine/sim';
-import { formatOrdinal } from '#/engine/text';
+import { formatOrdinal, formatTime } from '#/engine/text';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { describeState } from '#/web/figure/format/describe-state';
-import { formatSkew, formatSpokenTime, formatTime } from '#/web/figure/format/time';
 import { formatEntry, formatOutcome, isNotable } from './format-entry';
-import { summarizeValue } from './format-names';
+import { formatSkew, summarizeValue } from './format-names';
 import { sampleScenario } from './sample-scenario.fixture';
 
 const module = await loadProtocol('rpc');
@@ -53,7 +51,6 @@ describe('time formatting', () => {
     expect(formatTime(-3_000)).toBe('−3 ms');
     expect(formatTime(1_899_950_000)).toBe('1,899.95 s');
     expect(formatSkew(12_000)).toBe('+12 ms');
-    expect(formatSpokenTime(84_000)).toBe('84 milliseconds');
   });
 });
 
@@ -200,15 +197,6 @@ describe('commands', () => {
     ).toBe('A–B, B–C and A–C');
     expect(formatLinks(threeNodes, [{ from: 'A', to: 'B' }])).toBe('A→B');
   });
-});
-
-test('formatSnapshot lists node states and messages in flight', () => {
-  const recording = recordRun();
-  const view = recording.viewAt(recording.indexAt(34_000));
-  const text = describeState(view, [], context, 34_000);
-  expect(text).toBe(
-    'At 34 ms. browser: waiting; payment: 0 charges. On the way: charge request from browser to payment.',
-  );
 });
 
 test('formats ordinals', () => {

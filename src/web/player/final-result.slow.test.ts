@@ -8,11 +8,9 @@ import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { nullTicker } from './frame-loop';
 import { Player } from './player';
-import { seekToEnd } from './seek-to-end.fixture';
 
 it.each(sampledLessons)('%s: each cell of the failure table plays to its own result', async (_, scenario) => {
   const module = await loadProtocol(scenario.protocol);
-  const player = new Player({ scenario, module, ticker: nullTicker });
   const cells = scenario.nodes.flatMap(({ id }) =>
     NODE_FAULTS.map((fault) => getFaultCommands(scenario, id, fault)),
   );
@@ -20,9 +18,8 @@ it.each(sampledLessons)('%s: each cell of the failure table plays to its own res
   const stride = module.meter ? 9 : usualStride;
   for (const faults of [[], ...cells.filter((_cell, i) => i % stride === 0)]) {
     const { commands, result } = judgeWithRepair(scenario, module, {}, faults);
-    player.tries?.play({ commands });
-    await player.loadMetrics();
-    seekToEnd(player);
+    const player = new Player({ scenario, module, commands, ticker: nullTicker });
+    player.seek(player.endUs);
     expect(player.result(), JSON.stringify(commands)).toEqual(result);
   }
 });

@@ -6,7 +6,6 @@ import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { Player, type Ticker } from './index';
 import { ManualTicker } from './manual-ticker.fixture';
-import { seekToEnd } from './seek-to-end.fixture';
 
 const browser = nodeId('browser');
 const payment = nodeId('payment');
@@ -46,7 +45,7 @@ const getOutcome = (player: Player) =>
   ]);
 
 describe('playback', () => {
-  it('moves the cursor along the time scale, simulates events and pauses at the end', () => {
+  it('moves the cursor along the time scale, passes events and pauses at the end', () => {
     const ticker = new ManualTicker();
     const player = createPlayer(ticker);
     player.play();
@@ -125,117 +124,28 @@ describe('seeking', () => {
 
   it('hides entries after the cursor', () => {
     const player = createPlayer(new ManualTicker());
-    seekToEnd(player);
+    player.seek(player.endUs);
     player.seek(30_000);
     expect(player.trace().some((entry) => entry.type === 'delivered')).toBe(false);
   });
 });
 
 describe('commands', () => {
-  it('can be undone and redone', () => {
-    const player = createPlayer(new ManualTicker());
-    player.seek(20_000);
-    player.dispatch({ verb: 'cut', links: bothDirections });
-    seekToEnd(player);
-    player.tries?.undo();
-    seekToEnd(player);
-    expect(getOutcome(player)).toEqual({ response: 'receipt', charges: 1 });
-    player.tries?.redo();
-    seekToEnd(player);
+  const cut = { at: 20_000, command: { verb: 'cut', links: bothDirections } } as const;
+
+  it('act at their time, also after one that is rejected', () => {
+    const commands = [{ at: 0, command: { verb: 'resume', node: payment } } as const, cut];
+    const player = new Player({ scenario, module, commands, ticker: new ManualTicker() });
+    const isCutAt = (at: number) => {
+      player.seek(at);
+      return player.view().links[0]?.cut;
+    };
+    expect([19_999, 20_000, player.endUs].map(isCutAt)).toEqual([false, true, true]);
     expect(getOutcome(player)).toEqual({ response: 'timeout', charges: 0 });
   });
 
-  it('raise the revision, unlike seeks and rejections', () => {
-    const player = createPlayer(new ManualTicker());
-    const getRevision = () => player.store.getState().revision;
-    seekToEnd(player);
-    player.seek(20_000);
-    player.dispatch({ verb: 'resume', node: payment });
-    expect(getRevision()).toBe(0);
-    player.dispatch({ verb: 'cut', links: bothDirections });
-    expect(getRevision()).toBe(1);
-    player.dispatch({ verb: 'pause', node: payment });
-    expect(getRevision()).toBe(2);
-    player.tries?.undo();
-    expect(getRevision()).toBe(3);
-  });
-
-  it('make a run differ from its original until that is loaded again', () => {
-    const steps = [{ index: 0, at: 0, command: { verb: 'cut', links: bothDirections } }] as const;
-    const player = new Player({ scenario, module, steps, ticker: new ManualTicker() });
-    expect(player.isOriginal()).toBe(true);
-    player.seek(20_000);
-    player.dispatch({ verb: 'heal', links: bothDirections });
-    expect(player.isOriginal()).toBe(false);
-    player.load(steps, {});
-    expect(player.isOriginal()).toBe(true);
-  });
-
-  it('are rejected with a reason and not recorded if invalid', () => {
-    const player = createPlayer(new ManualTicker());
-    const message = { from: payment, to: browser, kind: 'receipt', nth: 1 };
-    expect(player.dispatch({ verb: 'drop', message })).toMatch(/^That isn’t possible/);
-    expect(player.store.getState().rejection).toMatch(/^That isn’t possible/);
-    expect(player.recording.steps).toHaveLength(0);
-  });
-
-  it('can be dispatched between two events during playback', () => {
-    const ticker = new ManualTicker();
-    const player = createPlayer(ticker);
-    player.play();
-    ticker.next(16);
-    for (let i = 0; i < 4; i++) ticker.next(77);
-    expect(player.dispatch({ verb: 'cut', links: bothDirections })).toBeNull();
-    for (let i = 0; i < 60; i++) ticker.next(100);
-    expect(getOutcome(player)).toEqual({ response: 'timeout', charges: 0 });
-  });
-});
-
-describe('selection', () => {
-  it('is cleared in the next try', () => {
-    const player = createPlayer(new ManualTicker());
-    player.select(0);
-    expect(player.store.getState().selectedEntryId).toBe(0);
-    player.tries?.play({});
-    expect(player.store.getState().selectedEntryId).toBeNull();
-  });
-
-  it('gives the causal past of an entry', () => {
-    const player = createPlayer(new ManualTicker());
-    seekToEnd(player);
-    const last = player.trace().at(-1);
-    player.select(last?.id ?? null);
-    expect(last?.node).toBe(browser);
-    const past = player.causalCones()?.past ?? new Set();
-    expect(
-      player
-        .trace()
-        .filter((entry) => past.has(entry.id))
-        .some((entry) => entry.type === 'persisted'),
-    ).toBe(true);
-    player.select(null);
-    expect(player.causalCones()).toBeNull();
-  });
-});
-
-describe('a fault after the user has stopped the run', () => {
-  function crashAfter(...presses: ('step' | 'toggle' | 'pause' | 'restoreDefaults')[]) {
-    const player = createPlayer(new ManualTicker());
-    for (const press of presses) player[press]();
-    const at = player.now();
-    player.tries?.inject({ verb: 'crash', node: payment, disk: 'kept' });
-    expect(player.tries?.current.commands).toHaveLength(1);
-    return { mode: player.store.getState().mode, hasMoved: player.now() !== at };
-  }
-
-  it('keeps the position after Step or Pause', () => {
-    expect(crashAfter('step')).toEqual({ mode: 'paused', hasMoved: false });
-    expect(crashAfter('toggle', 'toggle')).toEqual({ mode: 'paused', hasMoved: false });
-  });
-
-  it('plays on after Play and a tool’s own pause, after Reset, and after the end', () => {
-    expect(crashAfter('step', 'toggle', 'pause').mode).toBe('playing');
-    expect(crashAfter('step', 'restoreDefaults').mode).toBe('playing');
-    expect(crashAfter(...Array<'step'>(20).fill('step')).mode).toBe('playing');
+  it('give an error if their index is beyond the run', () => {
+    const player = new Player({ scenario, module, commands: [{ ...cut, index: 99 }], ticker: new ManualTicker() });
+    expect(player.error).toBe('The run ends before its step at event 99.');
   });
 });

@@ -1,15 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { createStageTimeScale } from './stage-time-scale';
+import { createTimeScale } from './time-scale';
 
 describe('the time scale of a try', () => {
   const flights = [
     [10_000, 20_000],
     [800_000, 810_000],
   ] as const;
-  const scale = createStageTimeScale(flights.flat(), 820_000, 10_000);
+  const scale = createTimeScale(flights.flat(), 820_000, 10_000);
 
   it('fast-forwards a long wait, but never a message in flight', () => {
-    expect(scale.segments.filter(({ isCompressed }) => isCompressed)).toHaveLength(1);
     expect(scale.lengthMs).toBeLessThan(7_000);
     for (const [from, to] of flights) expect(scale.msAt(to) - scale.msAt(from)).toBeCloseTo(1_000);
   });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { loadCoursePuzzles } from '#/course/puzzles/course-puzzles.fixture';
 import { parseTry, setUpTry } from '#/course/puzzles/live';
 import { type FinishedRun, runToEnd } from '#/engine/runs/finished-run';
-import { createTimedPlayer, readFinishedRun } from './create-timed-player';
+import { createTimedPlayer } from './create-timed-player';
 
 const puzzles = (await loadCoursePuzzles()).flatMap(({ puzzle, module }) =>
   module && puzzle.kind === 'live' ? { id: puzzle.id, puzzle, module } : [],
@@ -26,9 +26,9 @@ it.each(puzzles)('$id: the stage judges the same run as a grader', ({ puzzle, mo
     const expected = summarize(runToEnd(setup.scenario, module, setup.variant, setup.commands));
     for (const atUs of [undefined, Number.POSITIVE_INFINITY]) {
       const player = createTimedPlayer(setup, module, atUs);
-      const run = readFinishedRun(player, setup);
+      const run = player.finishedRun();
       expect(summarize(run)).toEqual(expected);
-      expect(run.trace === player.recording.trace, 'simulates only once').toBe(moves === solution);
+      expect(run.trace === player.recording.trace, 'simulates only once').toBe(true);
     }
   }
 });

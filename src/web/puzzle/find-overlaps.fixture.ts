@@ -22,7 +22,6 @@ import type { RunSetup } from '#/engine/runs/record-run';
 import { getDistanceToSegment, move } from '#/web/drawing/geometry';
 import { type Box, getOverlap } from '#/web/drawing/place-labels';
 import { nullTicker, Player } from '#/web/player';
-import { seek } from '#/web/stage/check-scene.fixture';
 import { describeMark } from '#/web/stage/draw-marks';
 import { createMotion } from '#/web/stage/draw-motion';
 import { getMarkBox, hasTimer, listBodyBoxes, TIMER_REACH } from '#/web/stage/mark-boxes';
@@ -73,7 +72,7 @@ function* listRunFrames(
   const { frames } = getSampleSizes(module);
   for (const i of range(frames + 1)) {
     const isLast = i === frames;
-    seek(run, isLast ? end : Math.max(scenario.tryStartUs ?? 0, Math.round(timeAt((lengthMs * i) / frames))));
+    run.seek(isLast ? end : Math.max(scenario.tryStartUs ?? 0, Math.round(timeAt((lengthMs * i) / frames))));
     for (const screen of SCREENS) {
       const model = createStageModel(run, screen.layout);
       const boxes = createMotion(run, model, {

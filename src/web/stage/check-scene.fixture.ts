@@ -17,12 +17,6 @@ const MIN_FLIGHT_MS = 600;
 /** "About 100 px", between the edges of two nodes. */
 const MIN_FLIGHT_LENGTH = 80;
 
-/** Seeks without animation frames, however far the target is. */
-export function seek(run: Player, at: number): void {
-  run.recording.advance(at);
-  run.seek(at);
-}
-
 function findLayoutProblems({ marks, nodes, size }: StageModel): string[] {
   const boxes = marks.flatMap((mark) => {
     if (mark.type === 'glyph')
@@ -84,12 +78,11 @@ export function checkTrial(
   { variant, commands }: LearnerTrial,
   frameCount: number,
 ): string[] {
-  const run = new Player({ scenario, module, variant, ticker: nullTicker });
-  run.tries?.play({ commands });
+  const run = new Player({ scenario, module, variant, commands, ticker: nullTicker });
   const problems = new Set<string>();
   const { lengthMs, timeAt, end } = run.timeScale();
   for (let frame = 0; frame <= frameCount; frame++) {
-    seek(run, frame === frameCount ? end : Math.round(timeAt((lengthMs * frame) / frameCount)));
+    run.seek(frame === frameCount ? end : Math.round(timeAt((lengthMs * frame) / frameCount)));
     for (const layout of LAYOUTS) {
       const model = createStageModel(run, layout);
       for (const problem of findLayoutProblems(model)) problems.add(`${layout}: ${problem}`);
@@ -120,8 +113,8 @@ export function findUnwatchableMessages(
 ): string[] {
   const run = new Player({ scenario, module, variant, ticker: nullTicker });
   // The dots of a stream have a fixed flight.
-  if (run.scene?.sampleEvery) return [];
-  const { trace = [] } = run.lookahead() ?? {};
+  if (run.scene.sampleEvery) return [];
+  const { trace } = run.recording;
   const { msAt, end } = run.timeScale();
   const problems = LAYOUTS.flatMap((layout) => {
     const model = createStageModel(run, layout);

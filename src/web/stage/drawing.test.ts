@@ -1,6 +1,7 @@
 import { assert, describe, expect, it } from 'vitest';
 import { getLessonScenario } from '#/course/results/lesson-results.fixture';
 import type { Point } from '#/engine/contracts';
+import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import { type MessageView, nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
@@ -8,7 +9,6 @@ import { dot, getDistance, getNormal, subtract } from '#/web/drawing/geometry';
 import { getOverlap } from '#/web/drawing/place-labels';
 import type { Shape } from '#/web/drawing/shapes';
 import { nullTicker, Player } from '#/web/player';
-import { seek } from './check-scene.fixture';
 import { describeStage } from './describe-stage';
 import { drawMessage } from './draw-message';
 import { createMotion } from './draw-motion';
@@ -16,15 +16,16 @@ import { FrameMonitor } from './frame-monitor';
 import { GLIDE_MS, type Glides, interpolateMark, updateGlides } from './glides';
 import { type Crack, createStageModel, type StageNode } from './stage-model';
 
-async function createRun(slug: string, atUs: number, variant: Variant = {}) {
+async function createRun(slug: string, atUs: number, variant: Variant = {}, commands: TimedCommand[] = []) {
   const scenario = getLessonScenario(slug);
   const run = new Player({
     scenario,
     module: await loadProtocol(scenario.protocol),
     variant,
+commands,
     ticker: nullTicker,
   });
-  seek(run, atUs);
+  run.seek(atUs);
   return run;
 }
 
@@ -76,7 +77,7 @@ describe('a stream', () => {
     const run = await createRun('cascading', 8_000_000);
     const motion = createMotion(run, createStageModel(run, 'wide'));
     motion.draw(run.now());
-    seek(run, 8_130_000);
+    run.seek(8_130_000);
     const [full, thin] = [motion.draw(run.now()), motion.draw(run.now(), 4)];
     expect(thin).toHaveLength(full.length);
     expect(listDots(thin).length).toBeLessThan(0.7 * listDots(full).length);
@@ -85,12 +86,11 @@ describe('a stream', () => {
   });
 
   it.each(['wide', 'narrow'] as const)('has no dot beyond a cut in the %s layout', async (layout) => {
-    const run = await createRun('retries', 0, { knobs: { wait: 'full jitter' } });
     const links = [{ from: nodeId('phones'), to: nodeId('service') }];
-    run.tries?.play({ commands: [{ at: 0, command: { verb: 'cut', links } }] });
+    const run = await createRun('retries', 0, { knobs: { wait: 'full jitter' } }, [{ at: 0, command: { verb: 'cut', links } }]);
     let dotCount = 0;
     for (let atUs = 50_000; atUs < 4_000_000; atUs += 70_000) {
-      seek(run, atUs);
+      run.seek(atUs);
       const model = createStageModel(run, layout);
       const [{ line }, phones] = [model.cracks[0] as Crack, model.nodes[0] as StageNode];
       const getSide = (point: Point) => Math.sign(dot(subtract(point, line[0]), getNormal(line)));
@@ -106,12 +106,11 @@ describe('a stream', () => {
 it.each(['wide', 'narrow'] as const)(
   'draws a dropped message clear of its cross in the %s layout',
   async (layout) => {
-    const run = await createRun('neither', 10_000);
-    const [message] = run.view().messages;
+    const [message] = (await createRun('neither', 10_000)).view().messages;
     assert(message);
     const { from, to, kind, nth } = message;
+const run = await createRun('neither', 10_000, {}, [{ at: 10_000, command: { verb: 'drop', message: { from, to, kind, nth } } }]);
     const { size } = drawMessage(run.scene.drawMessage(message, run.sceneRun(layout)) ?? {}).body;
-    run.dispatch({ verb: 'drop', message: { from, to, kind, nth } });
     const [cross, token] = createMotion(run, createStageModel(run, layout)).draw(run.now()).slice(-2);
     assert(cross?.type === 'group' && token?.type === 'group');
     expect(cross.shapes).toMatchObject([{ type: 'path', stroke: '--ink-2' }]);
@@ -121,15 +120,12 @@ it.each(['wide', 'narrow'] as const)(
 
 describe('messages on one wire', () => {
   const findFlights = async (atUs: number) => {
-    const run = await createRun('eventual', 0, { knobs: { offline: 0, retry: 0.5 } });
     const links = [
       { from: nodeId('K'), to: nodeId('S') },
       { from: nodeId('S'), to: nodeId('K') },
     ];
-    run.tries?.play({
-      commands: [{ at: 0, command: { verb: 'rule', links, rules: { delayUs: 3_100_000 } } }],
-    });
-    seek(run, atUs);
+    const run = await createRun('eventual', 0, { knobs: { offline: 0, retry: 0.5 } }, [{ at: 0, command: { verb: 'rule', links, rules: { delayUs: 3_100_000 } } }]);
+    run.seek(atUs);
     return { run, motion: createMotion(run, createStageModel(run, 'wide')) };
   };
 

@@ -11,7 +11,6 @@ import { Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 import { render } from '#/web/ui/render.fixture';
 import type { Motion } from './draw-motion';
-import { inject } from './edit-faults';
 import { RunProvider } from './run';
 import { StageView, useMotion, useStageModel } from './StageView';
 import { usePosition } from './use-position';
@@ -24,17 +23,14 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** Plays up to the frame that passes an event. `renders` gets the run's index at each render from the start of play. */
-function playToNextEvent(frameMs = 16, changes: Partial<Scene> = {}, scenario = sampleScenario) {
+function playToNextEvent(frameMs = 16, changes: Partial<Scene> = {}, atUs = 34_000) {
   const timeline = { currentTime: 0 };
   Object.defineProperty(document, 'timeline', { value: timeline, configurable: true });
   onTestFinished(() => void Reflect.deleteProperty(document, 'timeline'));
   const ticker = new ManualTicker();
   const scenes = { sample: { ...getScene(sampleScenario, module), ...changes } };
-  const run = new Player({
-    scenario: { ...scenario, scene: 'sample' },
-    module: { ...module, scenes },
-    ticker,
-  });
+  const options = { scenario: { ...sampleScenario, scene: 'sample' }, module: { ...module, scenes }, ticker };
+  let run = new Player({ ...options, opening: { atUs } });
   const getIndex = () => run.store.getState().index;
   const renders: number[] = [];
   const motions: Motion[] = [];
@@ -49,13 +45,22 @@ function playToNextEvent(frameMs = 16, changes: Partial<Scene> = {}, scenario = 
   const getText = () => container.querySelector('[data-part=stage-text]')?.textContent;
   const root = createRoot(container);
   onTestFinished(() => act(() => root.unmount()));
-  act(() =>
+  const show = () => act(() =>
     root.render(
       <RunProvider value={run}>
         <Probe />
       </RunProvider>,
     ),
   );
+  /** Replaces the player with one whose run has a crash at the playhead. */
+  function crash(): void {
+    const at = Math.round(run.now());
+    const command = { verb: 'crash', node: nodeId('payment'), disk: 'kept' } as const;
+    run = new Player({ ...options, commands: [{ at, command }], opening: { atUs: at } });
+    run.play();
+    show();
+  }
+  show();
   act(() => run.play());
   renders.length = 0;
   function passEvent(): void {
@@ -70,7 +75,7 @@ function playToNextEvent(frameMs = 16, changes: Partial<Scene> = {}, scenario = 
     act(() => ticker.next(0));
   }
   passEvent();
-  return { run, motions, ticker, renders, getIndex, getText, passEvent };
+  return { run, crash, motions, ticker, renders, getIndex, getText, passEvent };
 }
 
 test('renders an event of playback after its frame, not within it', () => {
@@ -87,9 +92,8 @@ test('catches up at once when the run is paused', () => {
 });
 
 test('renders a fault at once while the run plays', () => {
-  const { run, renders, getIndex } = playToNextEvent();
-  act(() => inject(run, { verb: 'crash', node: nodeId('payment'), disk: 'kept' }));
-  expect(run.store.getState().mode).toBe('playing');
+  const { crash, renders, getIndex } = playToNextEvent();
+  crash();
   expect(renders).toEqual([getIndex()]);
 });
 
@@ -124,7 +128,7 @@ test('renders an event that sends a message although frames are late, so that it
   const { renders, getIndex, passEvent } = playToNextEvent(
     40,
     {},
-    { ...sampleScenario, opening: { atUs: 5_000 } },
+    5_000,
   );
   act(() => void vi.advanceTimersByTime(100));
   passEvent();
@@ -145,10 +149,10 @@ test('holds the text alternative while frames are late, and then catches up', ()
 });
 
 test('puts a fault into the text alternative at once while frames are late', () => {
-  const { run, getText } = playToNextEvent(40);
+  const { crash, getText } = playToNextEvent(40);
   act(() => void vi.advanceTimersByTime(0));
   expect(getText()).not.toContain('crashed');
-  act(() => inject(run, { verb: 'crash', node: nodeId('payment'), disk: 'kept' }));
+  crash();
   expect(getText()).toContain('crashed');
 });
 

@@ -16,8 +16,7 @@ const { content } = parseContent({
 const scenario = content.scenarios.home as NonNullable<typeof content.scenarios.home>;
 const module = await loadProtocol('failure-detector');
 const { recording } = new Player({ scenario, module, ticker: nullTicker });
-recording.advance(500_000);
-const index = recording.frontier();
+const index = recording.indexAt(500_000);
 const link = encodeLink(createPayload({ scenario, module, recording, index, at: 500_000 })) as string;
 
 it('opens a link with or without a worker', async () => {

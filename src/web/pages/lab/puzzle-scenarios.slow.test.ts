@@ -4,10 +4,10 @@ import { getLabScenarioName, opensInLab, parseLabScenarioName } from '#/course/l
 import { loadCoursePuzzles } from '#/course/puzzles/course-puzzles.fixture';
 import { listPuzzleRuns, listSpanRuns } from '#/course/results/puzzle-runs.fixture';
 import { runToEnd } from '#/engine/runs/finished-run';
-import { createPlaygroundScenario } from '#/engine/scenario/extra-knobs';
 import { openLink } from '#/engine/share-links/open';
 import { canonicalJson, formatDigest } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
+import { TestLab } from '#/web/lab/test-lab.fixture';
 import { loadContent } from './load-content';
 import { loadPuzzleScenario } from './puzzle-scenarios';
 
@@ -18,11 +18,10 @@ it.each(puzzles)('opens the very runs of $puzzle.id in the Lab, in its scene', a
   const { puzzle, module } = loaded;
   const runs = [...listPuzzleRuns(loaded, 8).slice(0, module.meter ? 1 : 8), ...listSpanRuns(loaded, 3)];
   for (const run of runs) {
-    const extensionUs = run.scenario.stop.atUs - puzzle.scenario.stop.atUs;
-    const scenario = await loadPuzzleScenario(getLabScenarioName(puzzle.id, extensionUs));
+    const scenario = await loadPuzzleScenario(getLabScenarioName(puzzle.id));
     assert(scenario);
     expect(scenario.scene).toBe(puzzle.scenario.scene);
-    const link = createLabLink(loaded, run) ?? '';
+    const link = createLabLink(scenario, module, run) ?? '';
     const opened = await openLink(link, { scenarios: { [scenario.name]: scenario } }, loadProtocol);
     // A link leaves out a rejected command, such as the drop of a message that another fault has prevented.
     const rejected = runToEnd(run.scenario, module, run.variant, run.commands).history.flatMap((entry) =>
@@ -33,7 +32,8 @@ it.each(puzzles)('opens the very runs of $puzzle.id in the Lab, in its scene', a
     );
     const { digest } = runToEnd(run.scenario, module, run.variant, applied).view;
     expect(opened.ok ? opened.payload.digest : opened.reason, run.name).toBe(formatDigest(digest));
-    expect(() => createPlaygroundScenario(scenario, module, run.variant)).not.toThrow();
+    assert(opened.ok);
+expect(new TestLab(scenario, module, opened.payload).player.finishedRun().view.digest, run.name).toBe(digest);
   }
 });
 
@@ -41,9 +41,4 @@ it('keeps the names of puzzles apart from those of other scenarios', async () =>
   expect(Object.keys((await loadContent()).scenarios).filter(parseLabScenarioName)).toEqual([]);
   expect(await loadPuzzleScenario('puzzle-unknown')).toBeUndefined();
   expect(await loadPuzzleScenario('cap')).toBeUndefined();
-});
-
-it('bounds the length that a link can ask for', async () => {
-  const scenario = await loadPuzzleScenario('puzzle-rob-the-bank+9999999999');
-  expect(scenario?.stop.atUs).toBeLessThan(15_000_000);
 });

@@ -3,7 +3,7 @@
 import { lessonLoaders } from 'virtual:lesson-loaders';
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
 import { loadDesignDare } from '#/course/dares/design-dare';
 import { decodeDesign } from '#/course/designs/design-link';
 import { findCurrent } from '#/course/grading/successors';
@@ -12,10 +12,12 @@ import { checkDesign } from '#/engine/designs/search/check-design';
 import { judge } from '#/engine/designs/verdict/judge.fixture';
 import { decodeLink } from '#/engine/share-links/codec';
 import { openLink } from '#/engine/share-links/open';
+import { formatDigest } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { parseDareHash } from '#/web/cards/dare-link';
 import { parseEmbedHash } from '#/web/pictures/picture-source';
-import { nullTicker, Player } from '#/web/player';
+import { openLab } from '#/web/lab/test-lab.fixture';
+import { linkSavedRun } from '#/course/lab/link-saved-run';
 import { FakeBrowser } from '#/web/progress/fake-browser.fixture';
 import { parseProgress } from '#/web/progress/parse-progress';
 import { matchRoute } from '#/web/router';
@@ -28,22 +30,24 @@ const progressFiles = readReleaseFiles('progress.json');
 /** The side tools test the links to their own pages. */
 const links = listReleaseLinks(/^(?!assignment|dare|design)/);
 
+/** Checks that the Lab applies each step of a link that it keeps. Returns what it says about the run. */
+async function openInLab(hash: string): Promise<string> {
+  const { scenario: name = '', steps = [] } = decodeLink(hash).payload ?? {};
+  const scenario = await loadScenario(name);
+  assert(scenario);
+  const result = await openLink(hash, { scenarios: { [name]: scenario } }, loadProtocol);
+  const payload = result.ok ? result.payload : result.fallback?.payload;
+  assert(payload);
+  const { player, bars } = await openLab(scenario, payload);
+  expect(player.recording.steps).toEqual(payload.steps);
+  expect(formatDigest(player.recording.viewAt(payload.cursor.index).digest)).toBe(payload.digest);
+  expect(bars.some(({ moves }) => moves.length > 0)).toBe(payload.steps.length > 0);
+  return `${name}, ${payload.steps.length} of ${steps.length} steps, ${result.ok ? 'exact' : `${result.code}: ${result.fallback?.description}`}`;
+}
+
 async function expectScenarioToOpen(hash: string): Promise<void> {
   const name = new URLSearchParams(hash.slice(1)).get('scenario');
-  if (name) return expect(await loadScenario(name)).toBeDefined();
-  const linkedName = decodeLink(hash).payload?.scenario ?? '';
-  const linked = await loadScenario(linkedName);
-  const result = await openLink(hash, { scenarios: linked ? { [linkedName]: linked } : {} }, loadProtocol);
-  const run = result.ok ? result : result.fallback;
-  if (!run) throw new Error(`The link opens nothing: ${JSON.stringify(result)}`);
-  const { scenario, payload } = run;
-  const player = new Player({
-    scenario,
-    module: await loadProtocol(scenario.protocol),
-    ticker: nullTicker,
-    ...(payload && { variant: payload.variant ?? {}, steps: payload.steps, opening: payload.cursor }),
-  });
-  expect(player.scenario.name).toBe(linkedName);
+  expect(await (name ? loadScenario(name) : openInLab(hash))).toBeDefined();
 }
 
 async function expectPictureToOpen(hash: string): Promise<void> {
@@ -61,6 +65,35 @@ it.each(links)('opens $path of $release', async ({ path, hash }) => {
   if (route.page === 'lesson') return expect(lessons.map(({ slug }) => slug)).toContain(route.slug);
   if (route.page === 'retired') return expect(readLinkedCode(hash)).toContain('node.on');
   throw new Error(`No test opens a link to the page “${route.page}”.`);
+});
+
+it('replays each linked or saved run exactly, or says what is left out', async () => {
+  const runs = links.filter(({ hash }) => hash.startsWith('#s='));
+  for (const [release, text] of Object.entries(progressFiles)) {
+    const parsed = parseProgress(text);
+    assert(parsed.ok);
+    for (const [name, saved] of Object.entries(parsed.progress.runs)) {
+      const scenario = await loadScenario(name);
+      assert(scenario);
+      for (const run of saved) {
+        const hash = linkSavedRun(scenario, await loadProtocol(scenario.protocol), run) ?? '';
+        expect(decodeLink(hash).payload?.steps).toEqual(run.steps);
+        runs.push({ release, path: 'saved', hash });
+      }
+    }
+  }
+  const lines = runs.map(async ({ release, path, hash }) => `${release} ${path} ${await openInLab(hash)}`);
+  expect(await Promise.all(lines)).toMatchInlineSnapshot(`
+    [
+      "v1-0-0 lab/ cap, 2 of 2 steps, exact",
+      "v1-0-0 embed/cap/ cap, 2 of 2 steps, exact",
+      "v1-1-0 lab/ neither, 1 of 1 steps, exact",
+      "v2-0-0 lab/ puzzle-pay-in-silence, 1 of 1 steps, exact",
+      "v2-0-0 lab/ puzzle-serve-some-users, 0 of 0 steps, exact",
+      "v2-0-0 lab/ neither, 0 of 0 steps, exact",
+      "v1-0-0 saved cap, 2 of 2 steps, exact",
+    ]
+  `);
 });
 
 // The links without an attack are their release's solutions.

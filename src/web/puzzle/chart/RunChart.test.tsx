@@ -61,9 +61,8 @@ test('compares with the last finished try, and not with a stop of a held slider'
   expect(readChart()).toContain('The previous try had 450');
 });
 
-test('shows a load measure once its interval has begun, and doesn’t judge it early', async () => {
+test('shows a load measure once its interval has begun, and doesn’t judge it early', () => {
   const { player } = createTry(1, { atUs: 1_000_000 });
-  await player.loadMetrics();
   const limit = { measure: 'goodput', from: 2_000_000, to: 7_000_000, atMost: 1, label: 'Served' } as const;
   page = render(
     <RunProvider value={player}>

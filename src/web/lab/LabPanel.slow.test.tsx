@@ -1,0 +1,93 @@
+// @vitest-environment happy-dom
+import { systems } from 'virtual:lesson-lab-index';
+import { useState } from 'react';
+import { afterEach, assert, beforeEach, expect, test, vi } from 'vitest';
+import { createLabSystem } from '#/course/lab/lab-system';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { loadScenario } from '#/web/pages/lab/load-content';
+import { click, type Rendered, render } from '#/web/ui/render.fixture';
+import { LabPanel, type LabPanelProps } from './LabPanel';
+import { LAB_PARTS, type LabPart } from './lab-parts';
+
+let page: Rendered;
+
+beforeEach(() => {
+  vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
+  vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(800);
+  vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(400);
+});
+afterEach(() => {
+  page.unmount();
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+function Page(props: Pick<LabPanelProps, 'scenario' | 'module' | 'system' | 'hidden' | 'moveIds'>) {
+  const [moveIds, setMoveIds] = useState(props.moveIds);
+  return <LabPanel {...props} moveIds={moveIds} onChange={setMoveIds} opening={{ isPaused: true }} getUrl={String} />;
+}
+
+async function open(name: string, hidden: readonly LabPart[] = [], moveIds: string[] = []) {
+  const scenario = await loadScenario(name);
+  assert(scenario);
+  const module = await loadProtocol(scenario.protocol);
+  const system = createLabSystem(scenario, module);
+  page = render(<Page scenario={scenario} module={module} system={system} hidden={hidden} moveIds={moveIds} />);
+  return system;
+}
+
+const count = (selector: string) => page.container.querySelectorAll(selector).length;
+const findButton = (name: string) =>
+  [...page.container.querySelectorAll('button')].find((button) => (button.getAttribute('aria-label') ?? button.textContent).startsWith(name));
+const press = (name: string) => click(findButton(name) ?? expect.fail(`No button is called ${name}.`));
+
+test.each(systems)('opens $scenario with a result, a timeline and every tab', async ({ scenario }) => {
+  const { chart } = await open(scenario);
+  press('Skip');
+  expect(page.get('[data-part=headline]').textContent).toMatch(/\w.*[.”]$/);
+  if (chart) expect(page.get('[data-part=run-chart] svg').getAttribute('aria-label')).toMatch(/[1-9][\d,]* served|served:? [1-9]/);
+  else expect(count('[data-part=timeline-text] li')).toBeGreaterThan(0);
+  for (const tab of ['Settings', 'Events', 'State', 'Faults']) {
+    press(tab);
+    expect(page.container.textContent.match(/.{0,40}(undefined|NaN|\[object)/)?.[0], tab).toBeUndefined();
+  }
+});
+
+const BUTTONS = ['Crash', 'Write', 'Settings', 'Events', 'State', 'Step back', 'Reset'];
+const ELEMENTS = { lanes: '[data-lanes]', bar: '[data-part=fault-bar]', handle: '[data-handle]', stage: '[data-part=stage]' };
+
+test.each<[readonly LabPart[], string[]]>([
+  [[], []],
+  [['faults'], ['Crash', 'handle']],
+  [['controls'], ['Write']],
+  [['knobs'], ['Settings']],
+  [['log'], ['Events']],
+  [['inspector'], ['State']],
+  [['timeline'], ['lanes']],
+  [['charts'], []],
+  [['playback'], ['Step back', 'lanes', 'bar', 'handle']],
+  [LAB_PARTS, [...BUTTONS, 'lanes', 'bar', 'handle']],
+])('hiding %j takes away only %j', async (hidden, expected) => {
+  await open('quorum-3', hidden, ['crash S1']);
+  expect([
+    ...BUTTONS.filter((name) => !findButton(name)),
+    ...Object.entries(ELEMENTS).flatMap(([name, selector]) => (count(selector) === 0 ? name : [])),
+  ]).toEqual(expected);
+});
+
+test('hides the chart of a system under load', async () => {
+  await open('cascading', ['charts']);
+  expect([count('[data-part=timeline]'), count('[data-part=run-chart]')]).toEqual([1, 0]);
+});
+
+test('stays paused after a step through a request, and undoes a reset', async () => {
+  await open('quorum-3');
+  press('Skip');
+  press('Step back');
+  press('Read');
+  expect([count(ELEMENTS.bar), findButton('Pause')]).toEqual([1, undefined]);
+  press('Reset');
+  expect(count(ELEMENTS.bar)).toBe(0);
+  press('Undo');
+  expect(count(ELEMENTS.bar)).toBe(1);
+});

@@ -1,0 +1,105 @@
+import { describe, expect, it } from 'vitest';
+import { findCluster } from '#/course/lab/cluster';
+import { readSpans } from '#/engine/presentation/read-trace';
+import { expectTrueResults } from '#/course/results/lesson-results.fixture';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
+import { CLUSTER_SIZES } from '#/engine/scenario/builders/cluster';
+import { nodeId } from '#/engine/sim';
+import { loadScenario, scenarioNames } from '#/protocols/scenarios.fixture';
+import { openLab, type TestLab } from './test-lab.fixture';
+
+const cases = ['raft', 'paxos', 'quorum'].flatMap((system) =>
+  CLUSTER_SIZES.map((size) => ({ name: `${system}-${size}`, size, isPaxos: system === 'paxos' })),
+);
+
+const getLastAnswer = ({ player }: TestLab) => player.finishedRun().operations.at(-1)?.observation;
+
+it('treats only the sized scenarios as clusters', () => {
+  expect(scenarioNames.filter(findCluster).sort()).toEqual(cases.map(({ name }) => name).sort());
+});
+
+describe.each(cases)('$name', ({ name, size, isPaxos }) => {
+  const update = isPaxos ? 'propose' : 'write';
+
+  it('is valid, answers later requests, and keeps them in a share link', async () => {
+    const lab = await openLab(name);
+    expect(validateScenario(lab.scenario, lab.module)).toEqual([]);
+    lab.skip().request('bob', { f: update, value: 'blue' });
+    lab.skip().request('alice', isPaxos ? { f: update, value: 'green' } : { f: 'read' });
+    // Paxos never changes a chosen value.
+    expect(getLastAnswer(lab)?.value).toBe(isPaxos ? 'pizza' : 'blue');
+    expect(lab.player.finalResult().status).toBe('ok');
+    expect((await lab.follow()).player.finishedRun().operations).toEqual(lab.player.finishedRun().operations);
+  });
+
+  it('needs exactly a majority of its servers', async () => {
+    const lab = await openLab(name);
+    // The register's clients use S2 and the last server, so these crash last.
+    const statuses = [1, 3, 4, 5].slice(0, (size + 1) / 2).map((server) => lab.pick(`Crash S${server}`).player.finalResult().status);
+    expect(statuses.slice(-2)).toEqual(['ok', 'degraded']);
+  });
+
+  it('gives true results for random requests under random faults', async () => {
+    const scenario = await loadScenario(name);
+    const createRequest = (seed: number, i: number) => ({
+      at: (seed * 37_000 + i * i * 90_000) % 900_000,
+      command: {
+        verb: 'invoke' as const,
+        node: nodeId((seed + i) % 2 === 0 ? 'alice' : 'bob'),
+        op:
+          isPaxos || (seed + i) % 3 > 0
+            ? { f: update, value: String(i).padStart(8, 'v') }
+            : { f: 'read' },
+      },
+    });
+    // The shorter limit saves simulating heartbeats, and also covers runs that don't settle.
+    return expectTrueResults({ ...scenario, stop: { atUs: 2_500_000 } }, (generator) =>
+      Array.from({ length: 20 }, (_, seed) => {
+        const { variant, commands } = generator.randomTrial(seed);
+        const requests = Array.from({ length: seed % 4 }, (_item, i) => createRequest(seed, i));
+        const all = [...commands, ...requests].sort((a, b) => a.at - b.at);
+        return { variant, commands: all };
+      }),
+    );
+  });
+});
+
+it('names the chosen Paxos value, and who knows it', async () => {
+  const lab = await openLab('paxos-3');
+  expect(lab.player.finalResult().text).toBe('“pizza” was chosen. Alice knows it.');
+  expect(lab.seek(260_000).pick('Crash Alice').player.finalResult().text).toBe('“pizza” was chosen. No proposer knows it yet.');
+});
+
+describe('Raft with five servers', () => {
+  /** Those that think so at the playhead, the latest last. */
+  const listLeaders = ({ player }: TestLab) =>
+    readSpans(player.labels, player.trace()).flatMap(({ kind, start, endAt }) => (kind === 'leader' && endAt === null ? start.node : []));
+
+  it('elects a leader among three, which takes a write, and the old one steps down after the repair', async () => {
+    const lab = (await openLab('raft-5')).skip();
+    expect(listLeaders(lab)).toEqual(['S1']);
+    const minority = ['S1', 'S2'];
+    lab.editor.cut(lab.model.links.filter(({ a, b }) => minority.includes(a) !== minority.includes(b)));
+    expect(lab.bars.map(({ label }) => label)).toEqual(['S1 and S2 cut off']);
+    const leaders = listLeaders(lab.skip());
+    expect(leaders).toEqual(['S1', expect.stringMatching(/^S[345]$/)]);
+    expect(getLastAnswer(lab.request('bob', { f: 'write', value: 'blue' }))?.as).toBe('value');
+    const repairUs = lab.skip().player.now();
+    lab.pick('Repair the partition');
+    expect(lab.bars).toMatchObject([{ label: 'S1 and S2 cut off', span: { toUs: repairUs } }, { editing: 'whole' }]);
+    expect(listLeaders(lab.skip())).toEqual(leaders.slice(1));
+    expect(getLastAnswer(lab.request('alice', { f: 'read' }))?.value).toBe('blue');
+  });
+
+  it('replaces one crashed leader after another, and keeps what each wrote', async () => {
+    const lab = await openLab('raft-5');
+    for (const value of 'abcdef') {
+      const [leader] = listLeaders(lab.skip());
+      lab.request('bob', { f: 'write', value }).skip().pick(`Crash ${leader}`).skip();
+      expect(listLeaders(lab)).toEqual([expect.not.stringMatching(String(leader))]);
+      expect(getLastAnswer(lab.request('alice', { f: 'read' }))?.value).toBe(value);
+      lab.skip().pick(`Restart ${leader}`);
+    }
+    expect(lab.player.finalResult().status).toBe('ok');
+  });
+});
