@@ -9,8 +9,9 @@ import type { Command, Entry, NodeId } from '#/engine/sim';
 import { capitalize, formatList } from '#/engine/text';
 import { type FaultBar, listMoveBars, listScriptedBars } from '../puzzles/fault-bars';
 import { getSpan, isInstant } from '../puzzles/fault-spans';
-import { getEndCommand, type LiveMove } from '../puzzles/live-moves';
+import { getEndCommand, isLasting, type LiveMove } from '../puzzles/live-moves';
 import type { LiveSystem } from '../schema/sandbox';
+import { endsFault } from './read-moves';
 
 type Cut = Extract<LiveMove, { type: 'cut' | 'lose' }>;
 
@@ -80,6 +81,15 @@ function omitOwnFaults(trace: readonly Entry[], { commands }: RunSetup): Entry[]
   return trace.filter(({ id, cause }) => !ids.has(id) && !ids.has(cause));
 }
 
+/** The repair of a scripted fault also ends a fault that the learner has since put before it. */
+function endAtRepair(bar: FaultBar, { commands }: RunSetup): FaultBar {
+  const { fromUs, toUs } = bar.span;
+  const repair = commands
+    .filter(({ at }) => fromUs < at && at < (toUs ?? Infinity))
+    .find(({ command }) => bar.moves.every((move) => isLasting(move) && endsFault(command, move)));
+  return repair ? { ...bar, span: { fromUs, toUs: repair.at } } : bar;
+}
+
 /** @param trace That of `setup`'s whole run. */
 export function listLabBars(
   system: LiveSystem,
@@ -105,7 +115,7 @@ export function listLabBars(
   const own = [
     ...mergeCuts(system, module, listMoveBars(system, module, moves, setup.commands)),
     ...commandBars,
-  ];
+  ].map((bar) => endAtRepair(bar, setup));
   return [
     ...listScriptedBars(system.scenario, module, omitOwnFaults(trace, setup)),
     ...sort(own, (bar) => moves.indexOf(bar.moves[0] as LiveMove)),

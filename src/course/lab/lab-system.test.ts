@@ -12,11 +12,17 @@ const { puzzle, module } = loaded;
 const system = createLabSystem(puzzle.scenario, module);
 const PAUSE = 'command {"verb":"pause","node":"payment"}';
 
-it.each([`${PAUSE} from 1ms to 2ms`, 'setting timeout 300', 'setting Seed 7'])('takes %s in the Lab, but not in a puzzle or a hand-in', (id) => {
-  expect(readTry(system, [id]).invalidIds).toEqual([]);
-  expect(readTry(puzzle, [id]).invalidIds).toEqual([id]);
-  expect([isSolvedBy(loaded, puzzle.solution), isSolvedBy(loaded, [...puzzle.solution, id])]).toEqual([true, false]);
-});
+it.each([`${PAUSE} from 1ms to 2ms`, 'setting timeout 300', 'setting Seed 7'])(
+  'takes %s in the Lab, but not in a puzzle or a hand-in',
+  (id) => {
+    expect(readTry(system, [id]).invalidIds).toEqual([]);
+    expect(readTry(puzzle, [id]).invalidIds).toEqual([id]);
+    expect([isSolvedBy(loaded, puzzle.solution), isSolvedBy(loaded, [...puzzle.solution, id])]).toEqual([
+      true,
+      false,
+    ]);
+  },
+);
 
 it.each([
   'command',
@@ -39,7 +45,8 @@ it.each([
   'setting __proto__ 1',
   'setting Seed 0.5',
 ])('rejects %s everywhere', (id) => {
-  for (const target of [system, puzzle]) expect(readTry(target, [id])).toEqual({ moves: [], invalidIds: [id] });
+  for (const target of [system, puzzle])
+    expect(readTry(target, [id])).toEqual({ moves: [], invalidIds: [id] });
 });
 
 it.each([

@@ -1,7 +1,7 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import { createExtraKnobs } from '#/engine/scenario/extra-knobs';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
-import { encodeLink } from '#/engine/share-links/codec';
+import { decodeLink, encodeLink } from '#/engine/share-links/codec';
 import { LINK_VERSION } from '#/engine/share-links/constants';
 import { type RunInput, SimulationError } from '#/engine/sim';
 import { createLabLink } from './create-lab-link';
@@ -19,7 +19,8 @@ export function linkSavedRun(
   try {
     variant = createExtraKnobs(scenario, module).toBaseVariant(variant);
     const exact = createLabLink(scenario, module, { scenario, variant, commands: steps }, 0);
-    if (exact !== null) return exact;
+    // A link leaves out the steps that are rejected.
+    if (exact !== null && decodeLink(exact).payload?.steps.length === steps.length) return exact;
   } catch (error) {
     if (!(error instanceof SimulationError)) throw error;
   }

@@ -5,7 +5,13 @@ import { formatNode, getLabels } from '#/engine/presentation/labels';
 import { readSpans } from '#/engine/presentation/read-trace';
 import type { Entry, EntryOf, Json, Observation } from '#/engine/sim';
 import { capitalize, formatValue } from '#/engine/text';
-import { type DiagramSource, type LaneArrow, type LaneDiagram, type LaneMark, readLaneDiagram } from './lane-diagram';
+import {
+  type DiagramSource,
+  type LaneArrow,
+  type LaneDiagram,
+  type LaneMark,
+  readLaneDiagram,
+} from './lane-diagram';
 
 const MAX_BOLD_ARROWS = 12;
 /** More arrows than this have no labels, which would cover them. */
@@ -53,9 +59,16 @@ export function readDefaultDiagram(source: DiagramSource): LaneDiagram {
     const { id, host = id } = scenario.nodes.find((other) => other.id === node) ?? {};
     return host === undefined ? -1 : machines.indexOf(host);
   };
-  const trace = source.trace.filter((entry) => entry.type !== 'sent' || !module.isRoutine?.(entry));
+  const notable = source.trace.filter((entry) => entry.type !== 'sent' || !module.isRoutine?.(entry));
+  // A failure detector sends nothing but heartbeats.
+  const hasMessages = notable.some(({ type, at }) => type === 'sent' && at >= (scenario.tryStartUs ?? 0));
+  const trace = hasMessages ? notable : source.trace;
   const count = trace.filter(({ type }) => type === 'sent').length;
-  const arrow = { on: { type: 'sent' }, isDeciding: count <= MAX_BOLD_ARROWS, label: count > MAX_LABELLED_ARROWS ? '' : undefined } as const;
+  const arrow = {
+    on: { type: 'sent' },
+    isDeciding: count <= MAX_BOLD_ARROWS,
+    label: count > MAX_LABELLED_ARROWS ? '' : undefined,
+  } as const;
   const lanes = Object.fromEntries(machines.map((id) => [id, capitalize(formatNode(scenario, id))]));
   const spec = { lanes, untilUs: 0, arrows: count > MAX_ARROWS ? [] : [arrow], bars: [], marks: [] };
   const answers = trace.filter((entry): entry is EntryOf<'completed'> => entry.type === 'completed');

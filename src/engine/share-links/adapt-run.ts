@@ -62,9 +62,12 @@ export function adaptRun(run: UncheckedRun, scenario: Scenario, module: Protocol
     }),
   );
   const steps = run.steps.slice(0, MAX_INPUTS).flatMap((step) => stepSchema.safeParse(step).data ?? []);
+  // The clusters of 1.x and 2.0 had no time limit, so a run may have reached a step beyond it.
+  const reached = steps.filter(({ at }) => at <= run.cursor.at);
+  const isBeyondLimit = reached.some(({ at }, i) => at > getTimeLimit(scenario, reached.slice(0, i)));
   try {
     const variant = joinVariant(keptParts);
-    const { untilUs } = run;
+    const untilUs = run.untilUs ?? (isBeyondLimit ? getTimeLimit(scenario, reached) : undefined);
     const linked = withTimeLimit(scenario, untilUs);
     const config = buildInteractiveConfig(linked, module, variant);
     const recording = new Recording(config, module.protocol, { window: TRACE_WINDOW });

@@ -24,7 +24,15 @@ afterEach(() => {
 
 function Page(props: Pick<LabPanelProps, 'scenario' | 'module' | 'system' | 'hidden' | 'moveIds'>) {
   const [moveIds, setMoveIds] = useState(props.moveIds);
-  return <LabPanel {...props} moveIds={moveIds} onChange={setMoveIds} opening={{ isPaused: true }} getUrl={String} />;
+  return (
+    <LabPanel
+      {...props}
+      moveIds={moveIds}
+      onChange={setMoveIds}
+      opening={{ isPaused: true }}
+      getUrl={String}
+    />
+  );
 }
 
 async function open(name: string, hidden: readonly LabPart[] = [], moveIds: string[] = []) {
@@ -32,20 +40,27 @@ async function open(name: string, hidden: readonly LabPart[] = [], moveIds: stri
   assert(scenario);
   const module = await loadProtocol(scenario.protocol);
   const system = createLabSystem(scenario, module);
-  page = render(<Page scenario={scenario} module={module} system={system} hidden={hidden} moveIds={moveIds} />);
+  page = render(
+    <Page scenario={scenario} module={module} system={system} hidden={hidden} moveIds={moveIds} />,
+  );
   return system;
 }
 
 const count = (selector: string) => page.container.querySelectorAll(selector).length;
 const findButton = (name: string) =>
-  [...page.container.querySelectorAll('button')].find((button) => (button.getAttribute('aria-label') ?? button.textContent).startsWith(name));
+  [...page.container.querySelectorAll('button')].find((button) =>
+    (button.getAttribute('aria-label') ?? button.textContent).startsWith(name),
+  );
 const press = (name: string) => click(findButton(name) ?? expect.fail(`No button is called ${name}.`));
 
 test.each(systems)('opens $scenario with a result, a timeline and every tab', async ({ scenario }) => {
   const { chart } = await open(scenario);
   press('Skip');
   expect(page.get('[data-part=headline]').textContent).toMatch(/\w.*[.”]$/);
-  if (chart) expect(page.get('[data-part=run-chart] svg').getAttribute('aria-label')).toMatch(/[1-9][\d,]* served|served:? [1-9]/);
+  if (chart)
+    expect(page.get('[data-part=run-chart] svg').getAttribute('aria-label')).toMatch(
+      /[1-9][\d,]* served|served:? [1-9]/,
+    );
   else expect(count('[data-part=timeline-text] li')).toBeGreaterThan(0);
   for (const tab of ['Settings', 'Events', 'State', 'Faults']) {
     press(tab);
@@ -54,7 +69,12 @@ test.each(systems)('opens $scenario with a result, a timeline and every tab', as
 });
 
 const BUTTONS = ['Crash', 'Write', 'Settings', 'Events', 'State', 'Step back', 'Reset'];
-const ELEMENTS = { lanes: '[data-lanes]', bar: '[data-part=fault-bar]', handle: '[data-handle]', stage: '[data-part=stage]' };
+const ELEMENTS = {
+  lanes: '[data-lanes]',
+  bar: '[data-part=fault-bar]',
+  handle: '[data-handle]',
+  stage: '[data-part=stage]',
+};
 
 test.each<[readonly LabPart[], string[]]>([
   [[], []],

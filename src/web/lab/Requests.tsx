@@ -16,11 +16,14 @@ const MAX_VALUE_LENGTH = 8;
 
 function send(run: LiveRun, commands: readonly DelayedCommand[]): void {
   const atUs = createFaultTiming(run).getNow();
-  const moves = commands.reduce(
-    (all, { afterUs, command }) => addCommand(run.system, all, { at: atUs + afterUs, command }),
-    run.committedMoves,
-  );
-  run.change(moves, run.resumeAt(atUs));
+  let moves = run.committedMoves;
+  let resumeUs = atUs;
+  for (const { afterUs, command } of commands) {
+    const [added, addedUs] = addCommand(run.system, moves, { at: atUs + afterUs, command });
+    moves = added;
+    if (afterUs === 0) resumeUs = addedUs;
+  }
+  run.change(moves, run.resumeAt(resumeUs));
 }
 
 function RequestForm({ run, cluster: { clientRole, update, canRead } }: { run: LiveRun; cluster: Cluster }) {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { findCluster } from '#/course/lab/cluster';
-import { readSpans } from '#/engine/presentation/read-trace';
 import { expectTrueResults } from '#/course/results/lesson-results.fixture';
 import { validateScenario } from '#/engine/analysis/validate-scenario';
+import { readSpans } from '#/engine/presentation/read-trace';
 import { CLUSTER_SIZES } from '#/engine/scenario/builders/cluster';
 import { nodeId } from '#/engine/sim';
 import { loadScenario, scenarioNames } from '#/protocols/scenarios.fixture';
@@ -35,7 +35,9 @@ describe.each(cases)('$name', ({ name, size, isPaxos }) => {
   it('needs exactly a majority of its servers', async () => {
     const lab = await openLab(name);
     // The register's clients use S2 and the last server, so these crash last.
-    const statuses = [1, 3, 4, 5].slice(0, (size + 1) / 2).map((server) => lab.pick(`Crash S${server}`).player.finalResult().status);
+    const statuses = [1, 3, 4, 5]
+      .slice(0, (size + 1) / 2)
+      .map((server) => lab.pick(`Crash S${server}`).player.finalResult().status);
     expect(statuses.slice(-2)).toEqual(['ok', 'degraded']);
   });
 
@@ -46,10 +48,7 @@ describe.each(cases)('$name', ({ name, size, isPaxos }) => {
       command: {
         verb: 'invoke' as const,
         node: nodeId((seed + i) % 2 === 0 ? 'alice' : 'bob'),
-        op:
-          isPaxos || (seed + i) % 3 > 0
-            ? { f: update, value: String(i).padStart(8, 'v') }
-            : { f: 'read' },
+        op: isPaxos || (seed + i) % 3 > 0 ? { f: update, value: String(i).padStart(8, 'v') } : { f: 'read' },
       },
     });
     // The shorter limit saves simulating heartbeats, and also covers runs that don't settle.
@@ -67,13 +66,17 @@ describe.each(cases)('$name', ({ name, size, isPaxos }) => {
 it('names the chosen Paxos value, and who knows it', async () => {
   const lab = await openLab('paxos-3');
   expect(lab.player.finalResult().text).toBe('“pizza” was chosen. Alice knows it.');
-  expect(lab.seek(260_000).pick('Crash Alice').player.finalResult().text).toBe('“pizza” was chosen. No proposer knows it yet.');
+  expect(lab.seek(260_000).pick('Crash Alice').player.finalResult().text).toBe(
+    '“pizza” was chosen. No proposer knows it yet.',
+  );
 });
 
 describe('Raft with five servers', () => {
   /** Those that think so at the playhead, the latest last. */
   const listLeaders = ({ player }: TestLab) =>
-    readSpans(player.labels, player.trace()).flatMap(({ kind, start, endAt }) => (kind === 'leader' && endAt === null ? start.node : []));
+    readSpans(player.labels, player.trace()).flatMap(({ kind, start, end }) =>
+      kind === 'leader' && end === null ? start.node : [],
+    );
 
   it('elects a leader among three, which takes a write, and the old one steps down after the repair', async () => {
     const lab = (await openLab('raft-5')).skip();
@@ -86,7 +89,10 @@ describe('Raft with five servers', () => {
     expect(getLastAnswer(lab.request('bob', { f: 'write', value: 'blue' }))?.as).toBe('value');
     const repairUs = lab.skip().player.now();
     lab.pick('Repair the partition');
-    expect(lab.bars).toMatchObject([{ label: 'S1 and S2 cut off', span: { toUs: repairUs } }, { editing: 'whole' }]);
+    expect(lab.bars).toMatchObject([
+      { label: 'S1 and S2 cut off', span: { toUs: repairUs } },
+      { editing: 'whole' },
+    ]);
     expect(listLeaders(lab.skip())).toEqual(leaders.slice(1));
     expect(getLastAnswer(lab.request('alice', { f: 'read' }))?.value).toBe('blue');
   });

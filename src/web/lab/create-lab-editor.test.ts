@@ -10,7 +10,8 @@ const reply = { from: payment, to: browser };
 
 const countCuts = ({ links }: View) => links.filter(({ cut }) => cut).length;
 const getStatus = ({ nodes }: View) => nodes[1]?.status;
-const listSpans = ({ bars }: TestLab) => bars.map(({ span }) => [span.fromUs / MS, span.toUs && span.toUs / MS]);
+const listSpans = ({ bars }: TestLab) =>
+  bars.map(({ span }) => [span.fromUs / MS, span.toUs && span.toUs / MS]);
 /** The card has been charged, and the receipt flies from 60 to 110 ms. */
 const openCall = async () => (await openLab(sampleScenario)).seek(70 * MS);
 
@@ -24,8 +25,17 @@ it.each<[string, string, RegExp, (view: View) => unknown, unknown]>([
   const lab = await openCall();
   const healthy = read(lab.player.view());
   expect(read(lab.pick(begin).player.view())).toBe(faulty);
-  expect(lab.bars).toMatchObject([{ label: expect.stringMatching(label), editing: 'ends', span: { toUs: null } }]);
-  expect(read(lab.seek(80 * MS).pick(end).player.view())).toBe(healthy);
+  expect(lab.bars).toMatchObject([
+    { label: expect.stringMatching(label), editing: 'ends', span: { toUs: null } },
+  ]);
+  expect(
+    read(
+      lab
+        .seek(80 * MS)
+        .pick(end)
+        .player.view(),
+    ),
+  ).toBe(healthy);
   expect(listSpans(lab)).toEqual([[70, 80]]);
   expect(lab.seek(70 * MS).pick(end).moves, 'ended at once').toEqual([]);
 });
@@ -37,7 +47,10 @@ it.each<[string, (lab: TestLab) => unknown, unknown]>([
 ])('“%s” is a point on the timeline, and can be done twice', async (action, read, expected) => {
   const lab = (await openCall()).pick(action);
   expect(read(lab)).toBe(expected);
-  expect(listSpans(lab.pick(action))).toEqual([[70, 70], [70.001, 70.001]]);
+  expect(listSpans(lab.pick(action))).toEqual([
+    [70, 70],
+    [70.001, 70.001],
+  ]);
 });
 
 it('wipes a disk', async () => {
@@ -72,9 +85,22 @@ describe('a scenario’s own fault', () => {
     expect(lab.player.endUs).toBeGreaterThan(endUs);
   });
 
+  it('has a repair that also ends the bar of an earlier crash', async () => {
+    const lab = await openWith({ verb: 'crash', node: payment, disk: 'kept' });
+    lab.seek(40 * MS).pick('Restart');
+    expect(listSpans(lab.seek(10 * MS).pick('Crash payment')).at(-1)).toEqual([10, 40]);
+  });
+
   it.each([30, 40])('is repaired at %d ms together with the learner’s cut on the same crack', async (ms) => {
     const lab = (await openWith({ verb: 'cut', links: [reply] })).seek(30 * MS).pick('Also cut');
-    expect(countCuts(lab.seek(ms * MS).pick('Repair the partition').player.view())).toBe(0);
+    expect(
+      countCuts(
+        lab
+          .seek(ms * MS)
+          .pick('Repair the partition')
+          .player.view(),
+      ),
+    ).toBe(0);
     expect(lab.bars.filter(({ span }) => span.toUs !== ms * MS)).toEqual([]);
   });
 });

@@ -7,7 +7,7 @@ import { addMoves, getDirections, isLasting, type LiveMove } from '#/course/puzz
 import type { LiveSystem } from '#/course/schema/sandbox';
 import { formatNode } from '#/engine/presentation/labels';
 import { getFaultDefaults, listLinksToIsolate, type TimedCommand } from '#/engine/scenario/faults';
-import type { Command, MessageName, NodeId } from '#/engine/sim';
+import type { Command, MessageName, Micros, NodeId } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { createFaultTiming, type Edit } from '#/web/puzzle/create-fault-timing';
 import { createMoveEditor, type EditedTry, findClockStop } from '#/web/puzzle/create-move-editor';
@@ -18,18 +18,26 @@ import { findCrashPoints } from './find-crash-points';
 
 const SLOW_FACTOR = 4;
 
-/** Adds a command at a time. One that meets another instant command follows it by a microsecond, to keep their order. */
+/**
+ * Adds a command at a time. One that meets another instant command follows it by a microsecond, to keep their order.
+ * @returns Also the time that it got.
+ */
 export function addCommand(
   system: LiveSystem,
   moves: readonly LiveMove[],
   { at, command }: TimedCommand,
-): readonly LiveMove[] {
+): readonly [moves: readonly LiveMove[], atUs: Micros] {
   const fault = { type: 'command', command } as const;
   const isTaken = moves.some(
     (move) => move.type === 'command' && isInstant(move) && getSpan(system, moves, move).fromUs === at,
   );
   if (isTaken) return addCommand(system, moves, { at: at + 1, command });
-  return placeFaults(system, moves, [fault], getSpanFrom(system, fault, at));
+  return [placeFaults(system, moves, [fault], getSpanFrom(system, fault, at)), at];
+}
+
+function listCutDirections(move: LiveMove) {
+  if (move.type === 'cut') return getDirections(move);
+  return move.type === 'command' && move.command.verb === 'cut' ? move.command.links : [];
 }
 
 export function createLabEditor(edited: EditedTry): FaultEditor {
@@ -43,7 +51,7 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
   const fault = (label: string, command: Command, getAtUs = getFromUs): StageAction => ({
     tool: 'menu',
     label,
-    apply: () => play(addCommand(system, moves, { at: getAtUs(), command }), getAtUs()),
+    apply: () => play(...addCommand(system, moves, { at: getAtUs(), command })),
   });
 
   /** Ends the learner's faults that the command would end. Only the scenario's own need the command itself. */
@@ -53,7 +61,14 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
       const { fromUs, toUs } = getSpan(system, moves, move);
       return endsFault(command, move) && fromUs <= at && at < (toUs ?? Infinity);
     });
-    return own.length > 0 ? timing.end(own) : [addCommand(system, moves, { at, command }), at];
+    if (own.length === 0) return addCommand(system, moves, { at, command });
+    const [ended] = timing.end(own);
+    const ownLinks = own.flatMap(listCutDirections);
+    const scripted = (command.verb === 'heal' ? command.links : [])
+      .filter((link) => isDirectionCut(player.view(), link))
+      .filter((link) => !ownLinks.some(({ from, to }) => from === link.from && to === link.to));
+    if (scripted.length === 0) return [ended, at];
+    return addCommand(system, ended, { at, command: { verb: 'heal', links: scripted } });
   }
 
   const repair = (tool: StageTool, label: string, command: Command): StageAction => ({
@@ -65,10 +80,17 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
     repair('partition', label, { verb: 'heal', links: links.flatMap(getDirections) });
 
   /** Each takes the place of the puzzles' action for its tool. */
-  function listRepairs(model: StageModel, target: Target): StageAction[] {
+  function listOverrides(model: StageModel, target: Target): StageAction[] {
     if (target.type === 'crack') return [heal('Repair the partition', target.crack.links)];
     if (target.type === 'link' && target.link.isCut)
       return [heal(`Repair ${formatLink(player, target.link)}`, [target.link])];
+    // A puzzle's drop can't name the copy of a message.
+    if (target.type === 'message' && target.message.copy) {
+      const { from, to, kind, nth, copy } = target.message;
+      const message = { from, to, kind, nth, copy };
+      const label = `Drop ${formatSent(player, model, message)}`;
+      return [{ ...fault(label, { verb: 'drop', message }, timing.getNow), tool: 'drop' }];
+    }
     if (target.type !== 'node') return [];
     const { id: node, status } = target.node;
     const name = formatNode(scenario, node);
@@ -141,24 +163,24 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
       (move) => !(move.type === 'command' && move.command.verb === 'clock' && move.command.node === node),
     );
     const command = { verb: 'clock', node, offsetUs: Math.round(offsetUs) } as const;
-    return { offsetUs, moves: offsetUs === 0 ? others : addCommand(system, others, { at: 0, command }) };
+    return { offsetUs, moves: offsetUs === 0 ? others : addCommand(system, others, { at: 0, command })[0] };
   }
 
   return {
     ...base,
     turnableClocks: true,
     listActions(model, target) {
-      const repairs = listRepairs(model, target);
+      const overrides = listOverrides(model, target);
       const usual = base
         .listActions(model, target)
-        .filter(({ tool }) => !repairs.some((other) => other.tool === tool));
-      return [...repairs, ...usual, ...listFurtherFaults(model, target)];
+        .filter(({ tool }) => !overrides.some((other) => other.tool === tool));
+      return [...overrides, ...usual, ...listFurtherFaults(model, target)];
     },
     listCrashPoints: (node) =>
       findCrashPoints(player, setUpTry(system, module, moves), node, getFromUs()).map((point) => ({
         tool: 'crash',
         label: point.label,
-        apply: () => play(addCommand(system, moves, point), getFromUs()),
+        apply: () => play(addCommand(system, moves, point)[0], getFromUs()),
       })),
     dragClock(node, wantedUs) {
       const set = setClock(node, wantedUs);

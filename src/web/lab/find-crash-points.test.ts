@@ -13,7 +13,8 @@ const SITE_STEPS = [
   'sends “commit” to Airline',
 ];
 
-const listLabels = (lab: TestLab, node = site) => lab.editor.listCrashPoints?.(node).map(({ label }) => label);
+const listLabels = (lab: TestLab, node = site) =>
+  lab.editor.listCrashPoints?.(node).map(({ label }) => label);
 const openBooking = async (downtime: number) => (await openLab('two-phase-commit')).set({ downtime }).skip();
 
 function crashAfter(lab: TestLab, step: string): TestLab {
@@ -25,13 +26,19 @@ describe('findCrashPoints', () => {
   it('offers each write and message of a node from the playhead on, in order', async () => {
     const lab = await openBooking(0);
     expect(listLabels(lab)).toEqual(SITE_STEPS);
-    expect(listLabels(lab, nodeId('hotel'))).toEqual(['writes “prepared” to its disk', 'sends “yes” to Site', 'writes “committed” to its disk']);
+    expect(listLabels(lab, nodeId('hotel'))).toEqual([
+      'writes “prepared” to its disk',
+      'sends “yes” to Site',
+      'writes “committed” to its disk',
+    ]);
     expect(listLabels(lab.seek(300_000))).toEqual(SITE_STEPS.slice(3));
   });
 
   it.each(SITE_STEPS)('crashes the site right after it %s', async (step) => {
     const { player, bars } = crashAfter(await openBooking(0), step);
-    const done = player.trace().filter(({ node, type }) => node === site && ['sent', 'persisted'].includes(type));
+    const done = player
+      .trace()
+      .filter(({ node, type }) => node === site && ['sent', 'persisted'].includes(type));
     expect(done).toHaveLength(SITE_STEPS.indexOf(step) + 1);
     expect(player.result().nodesDown).toEqual([site]);
     expect(bars.map(({ label }) => label)).toEqual(['Site crashes between two steps']);
@@ -45,11 +52,15 @@ describe('findCrashPoints', () => {
   });
 
   it('crashes at a step that follows a restart', async () => {
-    expect(crashAfter(await openBooking(4), 'sends “commit” to Airline').listTimesMs('crashed')).toEqual([500, 4700]);
+    expect(crashAfter(await openBooking(4), 'sends “commit” to Airline').listTimesMs('crashed')).toEqual([
+      500, 4700,
+    ]);
   });
 
   it('keeps the crash in a share link that is made before it strikes', async () => {
-    const copy = await crashAfter(await openBooking(4), LOGS_COMMIT).seek(100_000).follow();
+    const copy = await crashAfter(await openBooking(4), LOGS_COMMIT)
+      .seek(100_000)
+      .follow();
     expect(copy.listTimesMs('crashed')).toEqual([420]);
     expect(copy.player.finalResult().text).toBe('Site decided to commit, but Hotel and Airline aborted.');
   });

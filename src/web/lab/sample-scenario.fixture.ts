@@ -1,10 +1,12 @@
-/** A minimal scenario for tests: one client, one payment service and one link. */
+/** A minimal scenario for figure tests: one client, one payment service and one link. */
 
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 
 const browser = nodeId('browser');
 const payment = nodeId('payment');
+const request = { from: browser, to: payment };
+const reply = { from: payment, to: browser };
 const latency = { profile: 'constant', us: 50_000 } as const;
 
 export const sampleScenario: Scenario = {
@@ -31,6 +33,7 @@ export const sampleScenario: Scenario = {
     },
   ],
   actions: [
+    { id: 'cut', label: 'Cut the link', command: { verb: 'cut', links: [request, reply] }, primary: true },
     {
       id: 'again',
       label: 'Charge 10 again',
@@ -38,5 +41,4 @@ export const sampleScenario: Scenario = {
     },
   ],
   kinds: { charge: { noun: 'charge request' } },
-  groundTruth: { client: browser, server: payment, key: 'ledger', unit: 'charge' },
 };

@@ -30,7 +30,11 @@ export class TestLab {
   player!: Player;
   private readonly ticker = new ManualTicker();
 
-  constructor(readonly scenario: Scenario, readonly module: ProtocolModule, link?: LinkedRun) {
+  constructor(
+    readonly scenario: Scenario,
+    readonly module: ProtocolModule,
+    link?: LinkedRun,
+  ) {
     this.system = createLabSystem(scenario, module, link);
     this.change(readTry(this.system, this.system.lab.linked?.moveIds ?? []).moves, link?.cursor.at);
   }
@@ -75,7 +79,9 @@ export class TestLab {
 
   request(node: string, op: { f: string; value?: string }): this {
     const at = this.player.now();
-    return this.change(addCommand(this.system, this.moves, { at, command: { verb: 'invoke', node: nodeId(node), op } }), at);
+    return this.change(
+      ...addCommand(this.system, this.moves, { at, command: { verb: 'invoke', node: nodeId(node), op } }),
+    );
   }
 
   seek(atUs: Micros): this {
@@ -99,7 +105,9 @@ export class TestLab {
     const targets = [
       ...model.nodes.map((node): Target => ({ type: 'node', node })),
       ...model.links.map((link): Target => ({ type: 'link', link })),
-      ...model.cracks.filter(({ phase }) => phase === 'present').map((crack): Target => ({ type: 'crack', crack })),
+      ...model.cracks
+        .filter(({ phase }) => phase === 'present')
+        .map((crack): Target => ({ type: 'crack', crack })),
     ];
     return targets.flatMap((target) => editor.listActions(model, target));
   }
@@ -132,7 +140,9 @@ export class TestLab {
   }
 
   /** Opens a link, which must replay exactly, in a new Lab. Defaults to this run's, at the playhead. */
-  async follow(hash = createLabLink(this.scenario, this.module, this.setup, this.player.now())): Promise<TestLab> {
+  async follow(
+    hash = createLabLink(this.scenario, this.module, this.setup, this.player.now()),
+  ): Promise<TestLab> {
     const { scenario } = this;
     const opened = await openLink(hash ?? '', { scenarios: { [scenario.name]: scenario } }, loadProtocol);
     if (!opened.ok) throw new Error(opened.reason);

@@ -145,7 +145,12 @@ describe('commands', () => {
   });
 
   it('give an error if their index is beyond the run', () => {
-    const player = new Player({ scenario, module, commands: [{ ...cut, index: 99 }], ticker: new ManualTicker() });
+    const player = new Player({
+      scenario,
+      module,
+      commands: [{ ...cut, index: 99 }],
+      ticker: new ManualTicker(),
+    });
     expect(player.error).toBe('The run ends before its step at event 99.');
   });
 });

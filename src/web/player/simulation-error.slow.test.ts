@@ -18,7 +18,12 @@ const zeroInterval: Command = { verb: 'set', param: 'intervalUs', value: 0 };
 
 it('reports a simulation error, and plays the run up to it', () => {
   const ticker = new ManualTicker();
-  const player = new Player({ scenario: failingScenario, module, commands: [{ at: 0, command: zeroInterval }], ticker });
+  const player = new Player({
+    scenario: failingScenario,
+    module,
+    commands: [{ at: 0, command: zeroInterval }],
+    ticker,
+  });
   expect(player.error).toMatch(/^More than 10000 events happened at the same moment, \d+ ms: .*\.$/);
   player.play();
   while (ticker.isPending) ticker.next(50);

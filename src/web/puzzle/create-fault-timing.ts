@@ -74,9 +74,10 @@ export function createFaultTiming({ system, player, moves, heldUs }: PlayedTry) 
   /** Changes the amount of a link's delay, or else adds one. An amount of 0 removes it. */
   function setDelay(delay: Extract<LastingFault, { type: 'delay' }>): Edit {
     const changed = findCurrent(delay) ?? (beginsNow() ? undefined : listOwn(delay).at(-1));
-    if (!changed) return begin(delay.delayUs > 0 ? [delay] : []);
-    const replacement = delay.delayUs > 0 ? [{ ...delay, span: changed.span }] : [];
-    return [[...moves.filter((move) => move !== changed), ...replacement]];
+    if (!changed && delay.delayUs > 0) return begin([delay]);
+    const replacement = delay.delayUs > 0 ? [{ ...delay, span: changed?.span }] : [];
+    const resumeUs = system.lab && beginsNow() ? getNow() : undefined;
+    return [[...moves.filter((move) => move !== changed), ...replacement], resumeUs];
   }
 
   return {

@@ -22,7 +22,7 @@ async function createRun(slug: string, atUs: number, variant: Variant = {}, comm
     scenario,
     module: await loadProtocol(scenario.protocol),
     variant,
-commands,
+    commands,
     ticker: nullTicker,
   });
   run.seek(atUs);
@@ -87,7 +87,9 @@ describe('a stream', () => {
 
   it.each(['wide', 'narrow'] as const)('has no dot beyond a cut in the %s layout', async (layout) => {
     const links = [{ from: nodeId('phones'), to: nodeId('service') }];
-    const run = await createRun('retries', 0, { knobs: { wait: 'full jitter' } }, [{ at: 0, command: { verb: 'cut', links } }]);
+    const run = await createRun('retries', 0, { knobs: { wait: 'full jitter' } }, [
+      { at: 0, command: { verb: 'cut', links } },
+    ]);
     let dotCount = 0;
     for (let atUs = 50_000; atUs < 4_000_000; atUs += 70_000) {
       run.seek(atUs);
@@ -109,7 +111,9 @@ it.each(['wide', 'narrow'] as const)(
     const [message] = (await createRun('neither', 10_000)).view().messages;
     assert(message);
     const { from, to, kind, nth } = message;
-const run = await createRun('neither', 10_000, {}, [{ at: 10_000, command: { verb: 'drop', message: { from, to, kind, nth } } }]);
+    const run = await createRun('neither', 10_000, {}, [
+      { at: 10_000, command: { verb: 'drop', message: { from, to, kind, nth } } },
+    ]);
     const { size } = drawMessage(run.scene.drawMessage(message, run.sceneRun(layout)) ?? {}).body;
     const [cross, token] = createMotion(run, createStageModel(run, layout)).draw(run.now()).slice(-2);
     assert(cross?.type === 'group' && token?.type === 'group');
@@ -124,7 +128,9 @@ describe('messages on one wire', () => {
       { from: nodeId('K'), to: nodeId('S') },
       { from: nodeId('S'), to: nodeId('K') },
     ];
-    const run = await createRun('eventual', 0, { knobs: { offline: 0, retry: 0.5 } }, [{ at: 0, command: { verb: 'rule', links, rules: { delayUs: 3_100_000 } } }]);
+    const run = await createRun('eventual', 0, { knobs: { offline: 0, retry: 0.5 } }, [
+      { at: 0, command: { verb: 'rule', links, rules: { delayUs: 3_100_000 } } },
+    ]);
     run.seek(atUs);
     return { run, motion: createMotion(run, createStageModel(run, 'wide')) };
   };

@@ -19,9 +19,12 @@ const [BROWSER, PAYMENT, LINK] = [
 
 const NO_LOSS = { knobs: { 'replies-lost': 0 } };
 
-const setUp = (slug: string, variant: Variant = {}) => openLab(getLessonScenario(slug), { variant, steps: [], cursor: { index: 0, at: 0 } });
-const listCommands = ({ setup }: TestLab) => setup.commands.map(({ at, command }) => `${command.verb} ${at / MS}`);
-const listTexts = ({ model }: TestLab, node: string) => model.marks.flatMap((mark) => (mark.node === node && 'text' in mark ? mark.text : []));
+const setUp = (slug: string, variant: Variant = {}) =>
+  openLab(getLessonScenario(slug), { variant, steps: [], cursor: { index: 0, at: 0 } });
+const listCommands = ({ setup }: TestLab) =>
+  setup.commands.map(({ at, command }) => `${command.verb} ${at / MS}`);
+const listTexts = ({ model }: TestLab, node: string) =>
+  model.marks.flatMap((mark) => (mark.node === node && 'text' in mark ? mark.text : []));
 const clickNode = (lab: TestLab, node: string) => lab.click(lab.model.sceneRun.at(node));
 const cutLink = (lab: TestLab) => lab.drag([380, 40], [380, 300]).finish();
 
@@ -66,7 +69,10 @@ describe('one-way cuts', () => {
 
 describe('faults', () => {
   it('begin at the playhead, and keep their moment through a setting and an earlier fault', async () => {
-    const lab = (await setUp('neither')).seek(100 * MS).click(PAYMENT).set({ retries: 2 });
+    const lab = (await setUp('neither'))
+      .seek(100 * MS)
+      .click(PAYMENT)
+      .set({ retries: 2 });
     lab.seek(30 * MS).click(BROWSER);
     expect(lab.player.now()).toBe(30 * MS);
     expect(lab.model.nodes.map(({ status }) => status)).toEqual(['crashed', 'running']);
@@ -83,7 +89,9 @@ describe('faults', () => {
   });
 
   it('crash a node that the script has crashed and restarted', async () => {
-    expect(clickNode((await setUp('outbox')).skip(), 'shop').player.finalResult().nodesDown).toEqual(['shop']);
+    expect(clickNode((await setUp('outbox')).skip(), 'shop').player.finalResult().nodesDown).toEqual([
+      'shop',
+    ]);
   });
 
   it('keep a repair when the next one comes after the end', async () => {
@@ -113,14 +121,19 @@ describe('a drop', () => {
     const lab = (await dropReceipt()).skip();
     cutLink(lab);
     expect(lab.player.finalResult().text).toBe('Nothing was charged. The browser doesn’t know.');
-    expect(lab.pick('Repair').player.finalResult().text).toBe('The card was charged. The browser doesn’t know.');
+    expect(lab.pick('Repair').player.finalResult().text).toBe(
+      'The card was charged. The browser doesn’t know.',
+    );
   });
 
   it('is offered for a heartbeat too if there is room, so that it needs no timing', async () => {
     const lab = (await setUp('raft')).seek(2_250 * MS);
     const { model, editor } = lab;
     const link = model.links.find(({ a, b }) => a === 'S1' && b === 'S3') as StageLink;
-    editor.listActions(model, { type: 'link', link }).find(({ label }) => label === 'Drop the heartbeat to S3')?.apply();
+    editor
+      .listActions(model, { type: 'link', link })
+      .find(({ label }) => label === 'Drop the heartbeat to S3')
+      ?.apply();
     expect(lab.player.finalResult().text).toContain('S3 leads term 2.');
   });
 });
@@ -128,14 +141,25 @@ describe('a drop', () => {
 describe('the result', () => {
   it('is neutral if the browser crashes after the card was charged', async () => {
     const lab = (await setUp('neither', NO_LOSS)).seek(24 * MS).click(BROWSER);
-    expect(lab.player.finalResult()).toMatchObject({ text: 'Charged once. The browser crashed before it found out.', status: 'ok', isNeutral: true });
+    expect(lab.player.finalResult()).toMatchObject({
+      text: 'Charged once. The browser crashed before it found out.',
+      status: 'ok',
+      isNeutral: true,
+    });
   });
 
   it('is neutral if Raft has answered everything, but has no majority left', async () => {
     const lab = await setUp('raft-log');
     expect(lab.player.finalResult().isNeutral).toBe(false);
-    lab.seek(lab.player.endUs - 1).pick('Crash S2').pick('Crash S3');
-    expect(lab.player.finalResult()).toMatchObject({ status: 'ok', isNeutral: true, why: 'But at the end, no leader has a majority.' });
+    lab
+      .seek(lab.player.endUs - 1)
+      .pick('Crash S2')
+      .pick('Crash S3');
+    expect(lab.player.finalResult()).toMatchObject({
+      status: 'ok',
+      isNeutral: true,
+      why: 'But at the end, no leader has a majority.',
+    });
   });
 });
 
@@ -150,7 +174,11 @@ describe('the Delay tool', () => {
     const lab = (await setUp('circuit-breaker')).seek(4_900 * MS);
     const { requests } = lab.player.result();
     pull(lab, 1).finish();
-    expect([lab.player.now(), listCommands(lab), lab.player.result().requests]).toEqual([4_900 * MS, ['rule 4900'], requests]);
+    expect([lab.player.now(), listCommands(lab), lab.player.result().requests]).toEqual([
+      4_900 * MS,
+      ['rule 4900'],
+      requests,
+    ]);
   });
 
   it('delays a link that is dragged along its own direction', async () => {
@@ -168,6 +196,13 @@ describe('the Delay tool', () => {
     expect([lab.previewed, lab.moves, lab.player.now()]).toEqual([null, [], 80 * MS]);
   });
 
+  it('stays at the playhead when a delay is changed', async () => {
+    const lab = (await setUp('neither')).seek(30 * MS);
+    pull(lab, 0.5).finish();
+    pull(lab.seek(40 * MS), 1).finish();
+    expect([lab.player.now(), listCommands(lab)]).toEqual([40 * MS, ['rule 30']]);
+  });
+
   it('goes to the start after the end, in place of the last delay', async () => {
     const lab = await setUp('neither');
     for (const share of [0.5, 1]) {
@@ -178,16 +213,20 @@ describe('the Delay tool', () => {
     expect(lab.moves).toEqual([]);
   });
 
-  it.each([-1, 1])('adds to a slider’s latency on side %d, and is repaired, without moving it', async (side) => {
-    const lab = await setUp('causal');
-    const getLink = () => lab.model.links.find(({ a, b }) => [a, b].sort().join() === 'Ann,Cem') as StageLink;
-    const { tag } = getLink();
-    pull(lab.seek(SECOND), side, getLink()).finish();
-    expect([getLink().tag, Math.sign(getLink().bend)]).toEqual([`${tag}, +12 s`, side]);
-    lab.seek(2 * SECOND).pick('Remove the delay');
-    expect([getLink().tag, listCommands(lab)]).toEqual([tag, ['rule 1000', 'rule 2000']]);
-    expect((await lab.follow()).moveIds).toEqual(lab.moveIds);
-  });
+  it.each([-1, 1])(
+    'adds to a slider’s latency on side %d, and is repaired, without moving it',
+    async (side) => {
+      const lab = await setUp('causal');
+      const getLink = () =>
+        lab.model.links.find(({ a, b }) => [a, b].sort().join() === 'Ann,Cem') as StageLink;
+      const { tag } = getLink();
+      pull(lab.seek(SECOND), side, getLink()).finish();
+      expect([getLink().tag, Math.sign(getLink().bend)]).toEqual([`${tag}, +12 s`, side]);
+      lab.seek(2 * SECOND).pick('Remove the delay');
+      expect([getLink().tag, listCommands(lab)]).toEqual([tag, ['rule 1000', 'rule 2000']]);
+      expect((await lab.follow()).moveIds).toEqual(lab.moveIds);
+    },
+  );
 });
 
 it('shows “Yes.” waiting at Cem’s phone in causal order', async () => {
@@ -233,7 +272,8 @@ describe('a try whose scenario needs time to set itself up', () => {
 describe('a stream', () => {
   it('lets its rates fall to zero when the traffic stops', async () => {
     const lab = (await setUp('cascading')).seek(3 * SECOND);
-    const getRate = () => lab.model.marks.flatMap((mark) => (mark.type === 'text' && mark.text.match(/^gets \d+\/s/)) || []);
+    const getRate = () =>
+      lab.model.marks.flatMap((mark) => (mark.type === 'text' && mark.text.match(/^gets \d+\/s/)) || []);
     expect(getRate()).not.toEqual(['gets 0/s']);
     clickNode(lab, 'users').play(6_000);
     expect(getRate()).toEqual(['gets 0/s']);

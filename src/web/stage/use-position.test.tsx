@@ -45,13 +45,14 @@ function playToNextEvent(frameMs = 16, changes: Partial<Scene> = {}, atUs = 34_0
   const getText = () => container.querySelector('[data-part=stage-text]')?.textContent;
   const root = createRoot(container);
   onTestFinished(() => act(() => root.unmount()));
-  const show = () => act(() =>
-    root.render(
-      <RunProvider value={run}>
-        <Probe />
-      </RunProvider>,
-    ),
-  );
+  const show = () =>
+    act(() =>
+      root.render(
+        <RunProvider value={run}>
+          <Probe />
+        </RunProvider>,
+      ),
+    );
   /** Replaces the player with one whose run has a crash at the playhead. */
   function crash(): void {
     const at = Math.round(run.now());
@@ -125,11 +126,7 @@ test('renders less often while frames are late, but keeps the messages up to dat
 });
 
 test('renders an event that sends a message although frames are late, so that its change shows first', () => {
-  const { renders, getIndex, passEvent } = playToNextEvent(
-    40,
-    {},
-    5_000,
-  );
+  const { renders, getIndex, passEvent } = playToNextEvent(40, {}, 5_000);
   act(() => void vi.advanceTimersByTime(100));
   passEvent();
   act(() => void vi.advanceTimersByTime(0));

@@ -33,7 +33,9 @@ it.each(puzzles)('opens the very runs of $puzzle.id in the Lab, in its scene', a
     const { digest } = runToEnd(run.scenario, module, run.variant, applied).view;
     expect(opened.ok ? opened.payload.digest : opened.reason, run.name).toBe(formatDigest(digest));
     assert(opened.ok);
-expect(new TestLab(scenario, module, opened.payload).player.finishedRun().view.digest, run.name).toBe(digest);
+    expect(new TestLab(scenario, module, opened.payload).player.finishedRun().view.digest, run.name).toBe(
+      digest,
+    );
   }
 });
 

@@ -7,6 +7,7 @@ import { assert, expect, it } from 'vitest';
 import { loadDesignDare } from '#/course/dares/design-dare';
 import { decodeDesign } from '#/course/designs/design-link';
 import { findCurrent } from '#/course/grading/successors';
+import { linkSavedRun } from '#/course/lab/link-saved-run';
 import { Referee } from '#/engine/designs/by-hand/referee';
 import { checkDesign } from '#/engine/designs/search/check-design';
 import { judge } from '#/engine/designs/verdict/judge.fixture';
@@ -15,9 +16,8 @@ import { openLink } from '#/engine/share-links/open';
 import { formatDigest } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { parseDareHash } from '#/web/cards/dare-link';
-import { parseEmbedHash } from '#/web/pictures/picture-source';
 import { openLab } from '#/web/lab/test-lab.fixture';
-import { linkSavedRun } from '#/course/lab/link-saved-run';
+import { parseEmbedHash } from '#/web/pictures/picture-source';
 import { FakeBrowser } from '#/web/progress/fake-browser.fixture';
 import { parseProgress } from '#/web/progress/parse-progress';
 import { matchRoute } from '#/web/router';
@@ -42,7 +42,7 @@ async function openInLab(hash: string): Promise<string> {
   expect(player.recording.steps).toEqual(payload.steps);
   expect(formatDigest(player.recording.viewAt(payload.cursor.index).digest)).toBe(payload.digest);
   expect(bars.some(({ moves }) => moves.length > 0)).toBe(payload.steps.length > 0);
-  return `${name}, ${payload.steps.length} of ${steps.length} steps, ${result.ok ? 'exact' : `${result.code}: ${result.fallback?.description}`}`;
+  return `${name}, ${payload.steps.length} of ${steps.length} steps, ${result.ok ? 'exact' : result.fallback?.description}`;
 }
 
 async function expectScenarioToOpen(hash: string): Promise<void> {
