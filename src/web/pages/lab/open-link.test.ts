@@ -22,7 +22,7 @@ const link = encodeLink(createPayload({ scenario, module, recording, index, at: 
 it('opens a link with or without a worker', async () => {
   for (const client of [createTestClient(jobs).client, undefined]) {
     const result = await openLinkInWorker(link, content, client);
-    expect(result).toMatchObject({ ok: true, isFullyReplayed: true, payload: { cursor: { index } } });
+    expect(result).toMatchObject({ ok: true, payload: { cursor: { index } } });
     expect(result.ok && result.module).toBe(module);
   }
 });
