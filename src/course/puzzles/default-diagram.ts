@@ -59,7 +59,10 @@ export function readDefaultDiagram(source: DiagramSource): LaneDiagram {
     const { id, host = id } = scenario.nodes.find((other) => other.id === node) ?? {};
     return host === undefined ? -1 : machines.indexOf(host);
   };
-  const trace = source.trace.filter((entry) => entry.type !== 'sent' || !module.isRoutine?.(entry));
+  const notable = source.trace.filter((entry) => entry.type !== 'sent' || !module.isRoutine?.(entry));
+  // A failure detector sends nothing but heartbeats.
+  const hasMessages = notable.some(({ type, at }) => type === 'sent' && at >= (scenario.tryStartUs ?? 0));
+  const trace = hasMessages ? notable : source.trace;
   const count = trace.filter(({ type }) => type === 'sent').length;
   const arrow = {
     on: { type: 'sent' },
