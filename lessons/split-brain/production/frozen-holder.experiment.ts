@@ -5,15 +5,15 @@ import { type Experiment, readStatements, report, type Testbed, waitFor } from '
 import { connect, tryLock } from './lock';
 
 const broken = readStatements(new URL('broken.sql', import.meta.url), ['check', 'book']);
-const fixed = readStatements(new URL('fixed.sql', import.meta.url), ['book']);
+const fixed = readStatements(new URL('fixed.sql', import.meta.url), ['raise', 'read', 'book']);
 
 /** Takes the lock and checks its token. Books a table when the experiment says so. */
 export async function holdLock(side: 'bug' | 'fix', database: pg.ClientConfig, url: string, key: string) {
   const [db, etcd] = [new pg.Pool(database), connect([url])];
   const { token } = await waitFor('the lock', () => tryLock(etcd, key));
-  assert.equal((await db.query(broken.check, [token])).rowCount, 1);
+  assert.equal((await db.query(side === 'bug' ? broken.check : fixed.raise, [token])).rowCount, 1);
   await Promise.all([once(process, 'message'), report('checked')]);
-  await (side === 'bug' ? db.query(broken.book) : db.query(fixed.book, [token, 'Nora', 12]));
+  await (side === 'bug' ? db.query(broken.book) : db.query(fixed.book, [token, 'Nora']));
 }
 
 /** With the client's defaults, a member that stops answering blocks `tryLock` forever. */
@@ -51,7 +51,9 @@ export default {
         holder.child.kill('SIGSTOP');
         const { lease, token } = await waitFor('the lease to expire', () => tryLock(to.etcd, key));
         testbed.defer(() => lease.release());
-        assert.equal((await pool.query(fixed.book, [token, 'Bob', 12])).rowCount, 1);
+        assert.equal((await pool.query(fixed.raise, [token])).rowCount, 1);
+        assert.deepEqual((await pool.query(fixed.read)).rows, [{ guest: null }]);
+        assert.equal((await pool.query(fixed.book, [token, 'Bob'])).rowCount, 1);
         holder.child.kill('SIGCONT');
         holder.child.send('book');
         assert.equal(await holder.exited, 0, holder.getLog());
