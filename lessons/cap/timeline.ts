@@ -23,7 +23,7 @@ export default defineTimeline({
   bars: REPLICAS.map((node) => ({
     from: { type: 'started', node },
     until: [{ type: 'persisted', contains: 40 }],
-    label: 'has $100',
+    label: '$100',
     tone: 'stored',
   })),
   marks: [

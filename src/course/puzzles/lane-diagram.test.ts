@@ -47,6 +47,32 @@ test('reduces heartbeats that change nothing to stubs', () => {
   expect(arrows.filter(({ weight, from }) => weight !== 'repeat' && from > 3000 * ms)).toEqual([]);
 });
 
+test('bundles only the requests of a round whose replies got back', () => {
+  const [trip, ...others] = read(election, 'crash S1').bundles.at(-1) ?? [];
+  expect(trip?.map(({ sender, receiver, token }) => [sender, receiver, token.text])).toEqual([
+    [1, 2, 'vote?'],
+    [2, 1, 'yes'],
+  ]);
+  expect(others).toEqual([]);
+  const { bundles } = read(election, 'crash S1', 'cut S2 S3');
+  expect(bundles.flat().filter(([request]) => request.from > 2000 * ms)).toEqual([]);
+});
+
+test('shows one of many failed elections whole, and marks the start of each', () => {
+  const { arrows, marks } = read(election, 'slider 1200');
+  const whole = arrows.filter(({ weight }) => weight !== 'repeat');
+  expect(whole.map(({ token }) => token.text)).toEqual(['vote?', 'vote?', 'no', 'no']);
+  expect(marks).toHaveLength(10);
+  for (const { at } of marks) expect(arrows.filter(({ from }) => from === at)).toHaveLength(2);
+});
+
+test.each([400, 500, 600, 700])('shows the vote that elects each leader at a delay of %i ms', (delay) => {
+  const { arrows, bars } = read(election, `slider ${delay}`, 'cut S1 S2 from 5000ms');
+  expect(bars).not.toEqual([]);
+  for (const { lane, from } of bars)
+    expect(arrows).toContainEqual(expect.objectContaining({ receiver: lane, to: from, weight: 'deciding' }));
+});
+
 test('says that a leader steps down only after another has won, and never of a crash', () => {
   const { marks, bars } = read(
     election,

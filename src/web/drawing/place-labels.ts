@@ -70,7 +70,7 @@ export function getBoxBeside(point: Point, side: Point, gap: number, size: Point
 }
 
 /** A line that passes through a box crosses one of its diagonals. */
-function crosses(line: Segment, { at, size: [width, height] }: Box): boolean {
+export function crosses(line: Segment, { at, size: [width, height] }: Box): boolean {
   const [[x1], [x2]] = line;
   if (Math.min(x1, x2) > at[0] + width / 2 || Math.max(x1, x2) < at[0] - width / 2) return false;
   return [height, -height].some(

@@ -1,11 +1,11 @@
-import { cross } from 'd3-array';
+import { cross, range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { loadCoursePuzzles, loadSandboxes } from '#/course/puzzles/course-puzzles.fixture';
 import type { LaneDiagram } from '#/course/puzzles/lane-diagram';
 import { listSpanTries } from '#/course/puzzles/list-tries';
-import { parseTry, readTryDiagram } from '#/course/puzzles/live';
+import { findSlider, parseTry, readTryDiagram } from '#/course/puzzles/live';
 import { getLiveMoveId, type LiveMove } from '#/course/puzzles/live-moves';
-import { getOverlap, toBox } from '#/web/drawing/place-labels';
+import { crosses, getOverlap, toBox } from '#/web/drawing/place-labels';
 import { layOutLanes } from './draw-lanes';
 
 /** The timeline's width, and the height of its lanes, on a low laptop and on a phone. */
@@ -40,8 +40,12 @@ describe.each(cross(systems, SIZES, (system, size) => ({ ...system, size })))(
     function layOut(moves: readonly LiveMove[]) {
       const diagram = readTryDiagram(system, module, moves) as LaneDiagram;
       const height = size.getHeight(diagram.lanes.length);
-      const { labels } = layOutLanes(diagram, { axis, left: 72, right: size.width - 18, height }, axis.to);
-      return { diagram, labels, bounds: toBox([0, 0], [size.width, height]) };
+      const { labels, arrows } = layOutLanes(
+        diagram,
+        { axis, left: 72, right: size.width - 18, height },
+        axis.to,
+      );
+      return { diagram, labels, arrows, bounds: toBox([0, 0], [size.width, height]) };
     }
 
     test('have room for every mark of the healthy run and of the solution', () => {
@@ -50,6 +54,30 @@ describe.each(cross(systems, SIZES, (system, size) => ({ ...system, size })))(
           ({ text, box }) => !box && diagram.marks.some(({ label }) => label === text),
         );
         expect(missing.map(({ text }) => text)).toEqual([]);
+      }
+    });
+
+    test('keep the bold arrows of the healthy run and of the solution off the labels of bars', () => {
+      for (const { diagram, labels, arrows } of [layOut([]), layOut(winning)]) {
+        const bold = arrows.filter(({ arrow }) => arrow.weight === 'deciding');
+        const crossed = labels.filter(
+          ({ text, box }) =>
+            box &&
+            diagram.bars.some(({ label }) => label === text) &&
+            bold.some(({ segment }) => crosses(segment, box)),
+        );
+        expect(crossed.map(({ text }) => text)).toEqual([]);
+      }
+    });
+
+    test('have at most a dozen bold arrows at any stop of the slider', () => {
+      const slider = findSlider(system);
+      for (const value of slider ? [...range(slider.min, slider.max, slider.step), slider.max] : []) {
+        const { arrows } = layOut([{ type: 'slider', value }]);
+        expect(
+          arrows.filter(({ arrow }) => arrow.weight === 'deciding').length,
+          `at ${value}`,
+        ).toBeLessThanOrEqual(12);
       }
     });
 
