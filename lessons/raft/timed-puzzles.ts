@@ -17,6 +17,7 @@ import {
   second,
   set,
   sliderChoice,
+  used,
 } from '#/course/author';
 import lessonScenario from './scenario';
 import timeline from './timeline';
@@ -73,6 +74,13 @@ const isSecondElection = run.counts('highest term', { atLeast: 2 });
 const repair = { type: 'command', verb: 'heal' } as const;
 const isCutOff = (from: string, to: string) =>
   run.has({ type: 'dropped', kind: 'RequestVote', from, to, reason: 'cut' });
+/** Otherwise one server can get every vote, and a run without a crown has only ended between two leaders. */
+const hindersVotes = anyOf(
+  run.hasFacts({ hasFullyConnectedServer: false }),
+  used('slider'),
+  used('delay'),
+  used('drop'),
+);
 const isSplit = (currentTerm: number) =>
   ['S2', 'S3'].map((node) =>
     run.has({ type: 'persisted', node, key: 'term and vote', contains: { currentTerm, votedFor: node } }),
@@ -97,7 +105,7 @@ export const timedPuzzles = definePuzzles(
     timeline,
     settleUs: SETTLE_US,
     explainsSpans: true,
-    goal: [crowns(0), electionsFail, anyOf(crashes(0), crashes(1))],
+    goal: [crowns(0), electionsFail, hindersVotes, anyOf(crashes(0), crashes(1))],
     solution: ['crash S1', 'cut S2 S3'],
     outcomes: [
       {
@@ -140,7 +148,7 @@ export const timedPuzzles = definePuzzles(
       say('You may use only one crash, so remove the others. What else can stop a vote?', crashesTooOften),
       {
         ...say(
-          'But the next election may still have a winner. Can you make one election after another fail?',
+          'But the next election may still have a winner. Can you keep every server from getting a second vote?',
           crowns(0),
         ),
         unreached:

@@ -60,6 +60,15 @@ test.each([2716, 4208, 5700])(
   },
 );
 
+test.each([7100, 7500, 8000])(
+  'one lossy link from %i ms doesn’t win by a few unlucky elections',
+  (fromMs) => {
+    const { isWon, outcome, reason } = play(`lose S1 S2 from ${fromMs}ms`);
+    expect([isWon, outcome.text]).toEqual([false, 'No leader']);
+    expect(reason).toMatch(/^But the next election may still have a winner/);
+  },
+);
+
 test('every winning range of timeouts ends on a split vote', async () => {
   const { puzzle: defend, solution } = await loadCoursePuzzle<DefendPuzzle>('raft', 'tune-the-timeouts');
   const winners = listDefences(defend).filter(({ id }) => isSoundDefence(solution, id));

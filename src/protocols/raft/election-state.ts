@@ -33,6 +33,16 @@ export function reachesMajority(view: View, { id, members }: Server, others: rea
   return 2 * reachable.length > members.length;
 }
 
+/** Whether all servers run, and one reaches all others over links that lose nothing. They may be slow. */
+export function hasFullyConnectedServer(view: View): boolean {
+  const servers = getRoleNodes(view, 'server');
+  const faulty = view.links.filter(({ cut, rules }) => cut || rules.loss > 0);
+  return (
+    servers.every(({ status }) => status === 'running') &&
+    servers.some(({ id }) => faulty.every(({ from, to }) => from !== id && to !== id))
+  );
+}
+
 /** Returns the running server that leads the latest term, and whether a majority follows it and can answer it. */
 export function findLeader(view: View) {
   const servers = getServers(view);
