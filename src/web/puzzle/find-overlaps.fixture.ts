@@ -1,6 +1,6 @@
 /** Finds what covers what on a lesson's stages: messages, their labels, flags, buttons and speech. */
 
-import { cross, range } from 'd3-array';
+import { cross, least, range } from 'd3-array';
 import { startBreak } from '#/course/puzzles/break';
 import { loadSandboxes } from '#/course/puzzles/course-puzzles.fixture';
 import { getTrialVariant, isAttack, listDefences, startAttack } from '#/course/puzzles/defend';
@@ -19,10 +19,11 @@ import type { SimulatedPuzzle } from '#/course/schema/puzzle';
 import type { Point, ProtocolModule } from '#/engine/contracts';
 import type { Layout } from '#/engine/presentation/scenes';
 import { getDistanceToSegment, move } from '#/web/drawing/geometry';
-import { type Box, getOverlap } from '#/web/drawing/place-labels';
+import { type Box, getNearestPoint, getOverlap } from '#/web/drawing/place-labels';
 import { seek } from '#/web/figure/stage/check-scene.fixture';
 import { describeMark } from '#/web/figure/stage/draw-marks';
 import { createMotion } from '#/web/figure/stage/draw-motion';
+import { getGap } from '#/web/figure/stage/find-cracks';
 import { getMarkBox, hasTimer, listBodyBoxes, TIMER_REACH } from '#/web/figure/stage/mark-boxes';
 import { placeTags } from '#/web/figure/stage/place-tags';
 import { createStageModel, type StageModel } from '#/web/figure/stage/stage-model';
@@ -190,6 +191,12 @@ function findFrameOverlaps({ screen, model, boxes, piles, reaction }: Frame): st
         .filter((other) => getOverlap(shrink(box), shrink(other)) > 0)
         .map((other) => `${box.name} covers ${other.name}`),
     ),
+    ...placeTags(model).flatMap((tag) => {
+      const nearest = least(model.nodes, ({ place }) => getGap(place, getNearestPoint(tag, place.at)));
+      return tag.node && tag.node !== nearest?.id
+        ? `the flag of ${tag.node} stands beside ${nearest?.id}`
+        : [];
+    }),
     ...piles
       .filter(({ at, way }) => getDistanceToSegment(at, way) > RING_SIZE / 2)
       .map(({ token }) => `held “${token.text ?? token.glyph}” is off its wire`),

@@ -51,6 +51,8 @@ export interface Tag extends Box {
   /** A `button` is drawn only where the learner can repair. */
   readonly look: FlagLook | 'button';
   readonly crack?: Crack;
+  /** The id of the node that it is about. */
+  readonly node?: string;
   /** A point of its link, or of its node or crack if it doesn't touch that. A line leads there. */
   readonly anchor?: Point | undefined;
 }
@@ -114,6 +116,7 @@ function listCrackPlaces({ line }: Crack): readonly Point[] {
  * Finds the first of some places that is free, or else the free place that is nearest to `target`, or else the one
  * that covers least. Wires count as taken.
  * @param taken The tags that have been placed.
+ * @param isAllowed Excludes places that would mislead.
  */
 function findPlace(
   model: StageModel,
@@ -121,6 +124,7 @@ function findPlace(
   size: Point,
   usual: readonly Point[],
   target: Point,
+  isAllowed: (box: Box) => boolean = () => true,
 ) {
   const toBox = (at: Point) => moveInside({ at, size }, model.size);
   const content = [...taken, ...listSceneBoxes(model)];
@@ -135,7 +139,7 @@ function findPlace(
     const box = { at, size: move(size, GRAZE) };
     return obstacles.every((other) => getOverlap(box, other) === 0);
   }
-  const places = usual.map(toBox);
+  const places = usual.map(toBox).filter(isAllowed);
   const free = places.find(isFree);
   if (free) return { ...free, isFar: false };
   const otherLinks = shownLinks.filter(
@@ -147,7 +151,7 @@ function findPlace(
     const box = toBox(move(target, offset));
     const line = [target, getNearestPoint(box, target)] as const;
     const distance = getDistance(...line);
-    if (distance >= farCost || !isFree(box)) continue;
+    if (distance >= farCost || !isAllowed(box) || !isFree(box)) continue;
     const isAcross = otherLinks.some(({ segment }) => findCrossing(line, segment) !== null);
     const cost = distance + (isAcross ? CROSSING_COST : 0);
     if (cost < farCost) [far, farCost] = [box, cost];
@@ -157,20 +161,26 @@ function findPlace(
   return { ...(least([...places, toBox(target)], getCost) as Box), isFar: false };
 }
 
-/** Finds free space for a box beside a node. */
-export const placeBesideNode = (model: StageModel, taken: readonly Box[], place: NodePlace, size: Point) =>
-  findPlace(model, taken, size, listNodePlaces(place, size), place.at);
+/** Finds free space for a box beside a node. It is never nearer to another node, which it would seem to be about. */
+export function placeBesideNode(model: StageModel, taken: readonly Box[], place: NodePlace, size: Point) {
+  const getBoxGap = (node: NodePlace, box: Box) => getGap(node, getNearestPoint(box, node.at));
+  const isNearest = (box: Box) =>
+    model.nodes.every(
+      (other) => other.place === place || getBoxGap(place, box) < getBoxGap(other.place, box),
+    );
+  return findPlace(model, taken, size, listNodePlaces(place, size), place.at, isNearest);
+}
 
 function createTags(model: StageModel): readonly Tag[] {
   const { nodes, links, cracks, sharedLoss } = model;
   const tags: Tag[] = [];
-  for (const { tag, place } of nodes) {
+  for (const { id, tag, place } of nodes) {
     if (!tag) continue;
     const { at, size } = placeBesideNode(model, tags, place, measureFlag(tag.text, tag.look));
     const nearest = getNearestPoint({ at, size }, place.at);
     const gap = getGap(place, nearest);
     const anchor = gap > 3 ? move(nearest, getDirection([nearest, place.at]), gap) : undefined;
-    tags.push({ ...tag, at, size, anchor });
+    tags.push({ ...tag, node: id, at, size, anchor });
   }
   for (const crack of cracks) {
     const text = CRACK_TEXTS[crack.phase];
