@@ -173,6 +173,10 @@ export function DefenceControls({ state }: ControlProps) {
       It can’t be done
     </OptionButton>
   );
+  // While a trial plays, its meters count up, and a final number beside them would contradict them.
+  const showsValues = (index: number) =>
+    state.isKnown(showing.defence, index) &&
+    (index !== showing.trialIndex || state.runs.every(({ hasEnded }) => hasEnded));
   const tests = listsTrials && (
     <fieldset className={styles.group} aria-label="Tests">
       {trials.map(({ title, limits }, index) => (
@@ -180,10 +184,7 @@ export function DefenceControls({ state }: ControlProps) {
           {attachUnits(title)}{' '}
           {limits?.map((limit, i) => (
             <span key={limit.label} className={styles.limit}>
-              {formatLimit(
-                limit,
-                state.isKnown(showing.defence, index) ? state.results[index]?.values?.[i] : null,
-              )}
+              {formatLimit(limit, showsValues(index) ? state.results[index]?.values?.[i] : null)}
             </span>
           ))}
         </TestButton>

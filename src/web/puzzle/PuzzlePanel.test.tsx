@@ -494,6 +494,15 @@ describe('a Defend', () => {
     expect([readHeadline(), saved.moves]).toEqual(['You win The test passes.', ['retry']]);
   });
 
+  test('shows a test’s final number only while the playhead is at its end', async () => {
+    open(await loadCoursePuzzle('cascading', 'recover-without-help'));
+    press('Once');
+    const readTest = () => page.get('[data-part=test][aria-current=true]').textContent;
+    expect(readTest()).toMatch(/%, max/);
+    stepTo('Playhead', '0 s', -5);
+    expect(readTest()).toMatch(/: max/);
+  });
+
   test('draws the limit that a defence has missed', () => {
     open(limited);
     press('Newest first');
