@@ -16,10 +16,8 @@ describe.each(lessons)(`%s gives true results with seed ${testSeed}`, (slug, sce
     expectTrueResults(scenario, (generator) => sample(generator.singleFaults(), STRIDE)));
 
   it('with moved and repaired faults', async () => {
-    // The others have only the slow test's sample, with its known defects.
     for (const loaded of await loadArticlePuzzles(slug))
-      if (loaded.puzzle.kind === 'live' && loaded.puzzle.explainsSpans)
-        await expectTrueRuns(listSpanRuns(loaded, loaded.module.meter ? 20 : 150));
+      await expectTrueRuns(listSpanRuns(loaded, loaded.module.meter ? 20 : 150));
     for (const loaded of await loadSandboxes([slug]))
       await expectTrueRuns(listSandboxRuns(loaded, loaded.module.meter ? 60 : 600));
   });

@@ -27,22 +27,10 @@ it.each(sampledLessons)('%s gives true results under a sample of faults', (_, sc
   });
 });
 
-/**
- * Known defects, in puzzles without `explainsSpans`. The first result leaves out the requests that a crashed node never
- * started. The other runs end while a repair or a later request would still change their result.
- */
-const KNOWN_DEFECTS = [
-  'start-a-stampede: crash web from 95ms to 271ms, drop query 1 web>database',
-  'keep-the-old-price: crash cache from 840ms, lose web database',
-  'pay-a-refund-twice: delay broker B 3000ms, delay B database 3000ms, crash A, moment middle',
-  'leader-without-pizza: delay S1 S3 300ms, delay alice S1 300ms, crash alice',
-];
-
 it.each(sampledLessons)('%s gives true results in a sample of its puzzles’ tries', async (slug) => {
   for (const loaded of await loadArticlePuzzles(slug)) {
     const count = loaded.module.meter ? 3 : 12;
-    const runs = [...listPuzzleRuns(loaded, count), ...listSpanRuns(loaded, count)];
-    await expectTrueRuns(runs.filter(({ name }) => !KNOWN_DEFECTS.includes(name)));
+    await expectTrueRuns([...listPuzzleRuns(loaded, count), ...listSpanRuns(loaded, count)]);
   }
   for (const loaded of await loadSandboxes([slug])) await expectTrueRuns(listSandboxRuns(loaded, 24));
 });

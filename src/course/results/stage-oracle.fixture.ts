@@ -7,8 +7,9 @@ import { judgeWithRepair } from '#/engine/results/judge-with-repair';
 import { getDisplayStatus, getResult, type Result } from '#/engine/results/result';
 import { createSnapshot, getSpec } from '#/engine/results/snapshot';
 import { type FullRun, simulateFullRun } from '#/engine/runs/full-run';
-import type { Scenario } from '#/engine/scenario/schema/scenario';
+import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { type Command, extractHistory, type Micros } from '#/engine/sim';
+import { findMatch } from '#/engine/sim/trace/pattern';
 import { findHarmErrors } from './harm-oracle.fixture';
 import type { LearnerTrial } from './result-oracle.fixture';
 import { findSceneErrors } from './scene-oracle.fixture';
@@ -110,7 +111,22 @@ export class StageOracle {
         ({ node, f }) => crashed.includes(node) && !ignoredOps.includes(f),
       ).length;
     const commands = trial.commands.filter(({ command }) => command.verb !== 'crash');
-    const scheduled = countRequests(this.simulate({ ...trial, commands }));
+    // A call that reacts to an event, such as a second press after a timeout, was never due if that event didn't happen.
+    const omitUntriggered = <Owner extends Pick<Variant, 'script'>>(owner: Owner): Owner => ({
+      ...owner,
+      script: owner.script?.filter(
+        (item) =>
+          !(
+            'when' in item &&
+            item.command.verb === 'invoke' &&
+            run.trace &&
+            !findMatch(item.when, run.trace)
+          ),
+      ),
+    });
+    const scheduled = countRequests(
+      this.simulate({ variant: omitUntriggered(trial.variant), commands }, omitUntriggered(this.scenario)),
+    );
     const counted = countRequests(run) + result.unstarted;
     const mustCount = countUnstarted !== undefined || getDisplayStatus(result) === 'ok';
     const isTooLow = counted < (1 - ARRIVAL_TOLERANCE) * scheduled;

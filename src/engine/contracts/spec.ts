@@ -55,7 +55,7 @@ export interface RunSnapshot extends RunHistory {
   readonly view: View;
   /** True at the end of the run, whether it settled or reached its time limit. */
   readonly hasEnded: boolean;
-  /** True if the run has ended and no message or retry is left that could change it. */
+  /** True if the run has ended and no message, retry or scripted call is left that could change it. */
   readonly isSettled: boolean;
   /** Null without a meter, and on a page that is still loading it. It must not affect any property. */
   readonly load: LoadMetrics | null;

@@ -88,7 +88,9 @@ export function judgeWithRepair(
   if (!becomesUnsafe(scenario, module, run, repairs) && !staysUnmet(scenario, module, run, result))
     return unrepaired;
   const extended = [...commands, ...repairs.map((command) => ({ at: run.view.at, command }))];
+  // A run of fixed length would end before the repair has had any effect.
+  const extensible = scenario.runLength === 'fixed' ? { ...scenario, runLength: undefined } : scenario;
   // The copy that looked ahead has no load metrics, which a sentence may need.
-  const repaired = simulateFullRun(scenario, module, variant, extended);
+  const repaired = simulateFullRun(extensible, module, variant, extended);
   return { commands: extended, result: getResult(scenario, module, repaired), isRepaired: true };
 }

@@ -47,6 +47,7 @@ export function createSnapshot(
   const history = extractHistory(events);
   const requests = history.requests.filter(({ f }) => !spec.requests.ignoredOps?.includes(f));
   function isSettled(): boolean {
+    if (view.hasScriptedCall) return false;
     const pending = findPendingWork(view, module);
     // A routine timer, such as an election timeout, may still get an open request its answer.
     const mayChange =

@@ -98,6 +98,8 @@ export interface View {
   readonly links: readonly LinkView[];
   /** In the order they were sent or duplicated. */
   readonly messages: readonly MessageView[];
+  /** True if a call of the script is due at a later time. One that still waits for its trigger doesn't count. */
+  readonly hasScriptedCall: boolean;
   readonly params: Params;
   readonly ledger: MessageLedger;
   /** The run goes on at least until this time, because of a user's command (`stop.graceUs`). Otherwise 0. */

@@ -98,7 +98,9 @@ function drawCourier({ at }: SceneRun, { reports }: BillFacts): Mark[] {
 
 /** Draws a dot for each message to Nora that has arrived or is missing, and their counts. */
 function drawReceipts(_run: SceneRun, { receipts }: BillFacts): Mark[] {
-  const [length, step] = [30, 11.6];
+  // A longer run has smaller dots, in the same area.
+  const rowCount = Math.max(3, Math.ceil(Math.sqrt(receipts.length / 10)));
+  const [length, step] = [10 * rowCount, 11.6 * (3 / rowCount)];
   const [left, top] = [12, 205];
   const counts = Object.entries(RECEIPTS).flatMap(([kind, { label, tone }]) => {
     const count = receipts.filter((other) => other === kind).length;
@@ -114,7 +116,7 @@ function drawReceipts(_run: SceneRun, { receipts }: BillFacts): Mark[] {
     {
       type: 'dots',
       at: [left, top],
-      items: receipts.slice(-3 * length).map((kind) => RECEIPTS[kind]),
+      items: receipts.map((kind) => RECEIPTS[kind]),
       size: 0.85 * step,
       step: [step, 0],
       rows: { length, step: [0, step] },

@@ -162,7 +162,10 @@ const countLostDisks = ({ outages, view }: RunSnapshot): number =>
 
 export const clusterSpec = defineSpec({
   requests: { noun: ['request', 'requests'], validRefusals: VALID_REFUSALS },
-  dependsOnRoutineTimers: (history) => history.requests.length === 0 && getLeaders(history).length === 0,
+  dependsOnRoutineTimers: (history) =>
+    (history.requests.length === 0 && getLeaders(history).length === 0) ||
+    // Lost heartbeats can start an election at any time.
+    history.faults.some(({ kind, to }) => kind === 'loss' && to === null),
   measure: (run) => ({
     run,
     leaders: getLeaders(run),

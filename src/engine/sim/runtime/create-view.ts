@@ -107,6 +107,7 @@ export function createView(core: Core): View {
     nodes: core.names.map((_, i) => createNodeView(core, i)),
     links,
     messages,
+    hasScriptedCall: state.queue.some((item) => item.type === 'script' && item.command?.verb === 'invoke'),
     params: state.params,
     ledger: computeLedger(state),
     graceEndsAt: state.graceEndsAt,

@@ -34,6 +34,7 @@ it('matches the snapshot view after every event', () => {
       params,
       links,
       messages,
+      hasScriptedCall: liveView.hasScriptedCall,
       ledger,
       graceEndsAt,
       nodes,

@@ -100,6 +100,9 @@ class LiveView implements View {
   get params() {
     return this.core.state.params;
   }
+  get hasScriptedCall() {
+    return this.snapshot.hasScriptedCall;
+  }
   get links() {
     return this.snapshot.links;
   }
