@@ -18,17 +18,17 @@
     },
 
     /**
-     * Counts the tasks that change a figure's DOM, other than by a style. Resolves once earlier changes have been laid
+     * Counts the tasks that change a panel's DOM, other than by a style. Resolves once earlier changes have been laid
      * out. Among them is the explanation that Show me fades in: the end of its fade takes a layout.
      */
-    async countUpdates(figure) {
+    async countUpdates(panel) {
       const transitions = document.getAnimations().filter((animation) => animation instanceof CSSTransition);
       await Promise.allSettled(transitions.map(({ finished }) => finished));
       let count = 0;
       const observer = new MutationObserver((records) => {
         if (records.some(({ attributeName }) => attributeName !== 'style')) count++;
       });
-      observer.observe(figure, { subtree: true, childList: true, attributes: true, characterData: true });
+      observer.observe(panel, { subtree: true, childList: true, attributes: true, characterData: true });
       window.lessonProbes.getUpdateCount = () => count;
       await afterPaint();
     },
@@ -75,9 +75,9 @@
 
     /** Drags a slider to a share of its range, and times the change of the stage or result before it is released. */
     async moveSlider(slider, share) {
-      const figure = slider.closest('[data-part=panel]');
+      const panel = slider.closest('[data-part=panel]');
       const views = '[data-part=stage], [data-part=feedback]';
-      const readViews = () => [...figure.querySelectorAll(views)].map((view) => view.textContent).join();
+      const readViews = () => [...panel.querySelectorAll(views)].map((view) => view.textContent).join();
       // The last release plays its run.
       for (let last = null; last !== readViews(); await sleep(300)) last = readViews();
       const before = readViews();

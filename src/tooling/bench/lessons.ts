@@ -14,7 +14,7 @@ declare global {
     /** See lesson-probes.js. */
     lessonProbes: {
       sampleFrames(ms: number, pauseButton?: Element): Promise<number[]>;
-      countUpdates(figure: Element): Promise<void>;
+      countUpdates(panel: Element): Promise<void>;
       getUpdateCount(): number;
       crashNode(button: Element): Promise<number>;
       watchDrag(timeline: Element): void;
@@ -82,18 +82,18 @@ async function openPuzzle(page: Page, index: number): Promise<Locator> {
 }
 
 /** Plays a puzzle's solution. A dilemma has none: two worlds play their last option, and others their start. */
-async function startPlaying(figure: Locator): Promise<void> {
-  const isDilemma = (await figure.getByText('It can’t be done').count()) > 0;
-  const defences = figure.locator('[data-defence]');
-  const hasTwoWorlds = (await figure.locator('[data-part=trial]').count()) > 1;
+async function startPlaying(panel: Locator): Promise<void> {
+  const isDilemma = (await panel.getByText('It can’t be done').count()) > 0;
+  const defences = panel.locator('[data-defence]');
+  const hasTwoWorlds = (await panel.locator('[data-part=trial]').count()) > 1;
   if (hasTwoWorlds && (await defences.count()) > 0) return defences.last().click();
-  return figure.getByRole('button', { name: isDilemma ? /^Play/ : 'Show me' }).click();
+  return panel.getByRole('button', { name: isDilemma ? /^Play/ : 'Show me' }).click();
 }
 
 async function withSubject<T>(
   browser: Browser,
   { url, puzzleIndex }: Subject,
-  measure: (page: Page, figure: Locator) => Promise<T>,
+  measure: (page: Page, panel: Locator) => Promise<T>,
 ): Promise<T> {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, serviceWorkers: 'block' });
   try {
@@ -106,10 +106,10 @@ async function withSubject<T>(
   }
 }
 
-const getSlider = (figure: Locator) => figure.locator('[data-part=controls]').getByRole('slider').first();
+const getSlider = (panel: Locator) => panel.locator('[data-part=controls]').getByRole('slider').first();
 
 /** Measures one page at rest, and then playing until the run or the sample ends. */
-async function sampleIdleAndPlaying(page: Page, figure: Locator) {
+async function sampleIdleAndPlaying(page: Page, panel: Locator) {
   const devTools = await page.context().newCDPSession(page);
   await devTools.send('Performance.enable');
   const countLayouts = async () =>
@@ -118,17 +118,17 @@ async function sampleIdleAndPlaying(page: Page, figure: Locator) {
   await devTools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
   const idleMs = await page.evaluate((ms) => window.lessonProbes.sampleFrames(ms), IDLE_SAMPLE_MS);
   // Resolving a locator during the sample would make a frame late.
-  const handle = await figure.elementHandle();
-  await startPlaying(figure);
-  const pause = await figure.locator('button[aria-label=Pause]').elementHandle();
+  const handle = await panel.elementHandle();
+  await startPlaying(panel);
+  const pause = await panel.locator('button[aria-label=Pause]').elementHandle();
   const [playingMs, layoutsBefore] = await Promise.all([
     pause.evaluate((button, ms) => window.lessonProbes.sampleFrames(ms, button), SAMPLE_MS),
     handle.evaluate((element) => window.lessonProbes.countUpdates(element)).then(countLayouts),
   ]);
   const layouts = (await countLayouts()) - layoutsBefore;
   const updates = await page.evaluate(() => window.lessonProbes.getUpdateCount());
-  await figure.getByRole('button', { name: 'Reset' }).click();
-  const node = figure.locator('[data-target]').first();
+  await panel.getByRole('button', { name: 'Reset' }).click();
+  const node = panel.locator('[data-target]').first();
   const faultFrames = (await node.count())
     ? await node.evaluate((button) => window.lessonProbes.crashNode(button))
     : null;
@@ -138,13 +138,13 @@ async function sampleIdleAndPlaying(page: Page, figure: Locator) {
     layouts,
     updates,
     faultFrames,
-    hasSlider: (await getSlider(figure).count()) > 0,
+    hasSlider: (await getSlider(panel).count()) > 0,
   };
 }
 
 /** Moves the first slider to several stops, at the CPU's full speed. */
-async function moveFirstSlider(_page: Page, figure: Locator): Promise<SliderMove[]> {
-  const slider = getSlider(figure);
+async function moveFirstSlider(_page: Page, panel: Locator): Promise<SliderMove[]> {
+  const slider = getSlider(panel);
   const moves: SliderMove[] = [];
   for (const position of SLIDER_POSITIONS) {
     moves.push(
@@ -164,10 +164,10 @@ interface Drag {
 }
 
 /** Drags with the real mouse, once at full speed and once slowed down. A span needs a fault, so a node crashes first. */
-async function dragOnTimeline(page: Page, figure: Locator, isSpan: boolean): Promise<Drag> {
-  const timeline = figure.locator('[data-part=timeline]');
-  await figure.locator('[data-target]').nth(1).press('Enter');
-  await figure.getByRole('button', { name: 'Skip to the result' }).dispatchEvent('click');
+async function dragOnTimeline(page: Page, panel: Locator, isSpan: boolean): Promise<Drag> {
+  const timeline = panel.locator('[data-part=timeline]');
+  await panel.locator('[data-target]').nth(1).press('Enter');
+  await panel.getByRole('button', { name: 'Skip to the result' }).dispatchEvent('click');
   const grip = isSpan
     ? timeline.locator('[data-handle=from], [data-part=fault-bar] svg').first()
     : timeline.getByLabel('Playhead');
@@ -203,8 +203,8 @@ async function* measureDrags(
   ] as const) {
     const drags: { name: string; frames: number; late: number }[] = [];
     for (const subject of subjects.filter(({ puzzleIndex }) => puzzleIndex === 0)) {
-      const { redrawMs, framesMs } = await withSubject(browser, subject, (page, figure) =>
-        dragOnTimeline(page, figure, isSpan),
+      const { redrawMs, framesMs } = await withSubject(browser, subject, (page, panel) =>
+        dragOnTimeline(page, panel, isSpan),
       );
       const late = framesMs.filter((ms) => ms > LATE_FACTOR * idleMs).length / framesMs.length;
       drags.push({ name: subject.name, frames: redrawMs / idleMs, late });
@@ -280,7 +280,7 @@ export async function* run(): AsyncIterable<ReportRow> {
     const medianFrames = median(lessons.map(({ frames }) => frames));
     yield* [
       {
-        label: 'layouts while playing, against updates of the figure',
+        label: 'layouts while playing, against updates of the panel',
         measured: stages.map(({ name, layouts, updates }) => `${name} ${layouts}/${updates}`).join(', '),
         goal: 'none without an update',
         isMet: stages.every(({ layouts, updates }) => layouts <= updates),

@@ -10,6 +10,8 @@
   let scrolledSlider = null;
   let valueBeforePress = '';
   const NATIVE_CONTROLS = 'a[href], input, select, textarea, label, summary';
+  // What has a drawing that takes clicks and keys.
+  const FRAMES = 'figure, [data-part=lab]';
   const findTarget = (/** @type {Event} */ event, /** @type {string} */ selector) =>
     event.target instanceof Element ? event.target.closest(selector) : null;
   // Once the shell has hydrated, only events inside `main` are queued.
@@ -38,12 +40,12 @@
     return candidates.filter((element) => element.closest('button')).pop() ?? candidates.pop() ?? container;
   };
 
-  // Returns a function that repeats a click by position, because hydration replaces a figure's drawing. The
+  // Returns a function that repeats a click by position, because hydration replaces a frame's drawing. The
   // position is relative to the closest HTML ancestor that remains, so the page may scroll or shift meanwhile.
-  const recordClick = (/** @type {MouseEvent} */ event, /** @type {Element} */ figure) => {
+  const recordClick = (/** @type {MouseEvent} */ event, /** @type {Element} */ frame) => {
     const path = event.composedPath();
     const anchors = path
-      .slice(0, path.indexOf(figure) + 1)
+      .slice(0, path.indexOf(frame) + 1)
       .flatMap((element) =>
         element instanceof HTMLElement ? { element, box: element.getBoundingClientRect() } : [],
       );
@@ -63,26 +65,26 @@
     click(event) {
       if (findTarget(event, NATIVE_CONTROLS)) return;
       const button = findTarget(event, 'button, [role=button]');
-      const figure = findTarget(event, 'figure');
+      const frame = findTarget(event, FRAMES);
       if (button) {
         if (button.matches('[aria-disabled=true]')) return;
         if (button.matches('[aria-busy=true]')) return intercept(event);
         button.setAttribute('aria-busy', 'true');
-        const replayInFigure = figure && event.detail > 0 ? recordClick(event, figure) : null;
+        const replayInFrame = frame && event.detail > 0 ? recordClick(event, frame) : null;
         intercept(event, () => {
           button.removeAttribute('aria-busy');
           if (button.isConnected && button instanceof HTMLElement) button.click();
-          else replayInFigure?.();
+          else replayInFrame?.();
         });
-      } else if (figure) {
-        intercept(event, recordClick(event, figure));
+      } else if (frame) {
+        intercept(event, recordClick(event, frame));
       }
     },
     mousedown(down) {
-      const figure = findTarget(down, 'figure');
-      if (!figure || down.button !== 0) return;
+      const frame = findTarget(down, FRAMES);
+      if (!frame || down.button !== 0) return;
       // Browsers fire no click if hydration replaces the element while the mouse button is down.
-      const replay = recordClick(down, figure);
+      const replay = recordClick(down, frame);
       const onMouseUp = (/** @type {MouseEvent} */ up) => {
         if (down.target.isConnected || Math.hypot(up.clientX - down.clientX, up.clientY - down.clientY) > 5)
           return;
@@ -105,7 +107,7 @@
     keydown(event) {
       scrolledSlider = null;
       const { key, target } = event;
-      if (!findTarget(event, 'figure') || /^(Tab|Escape|Shift|Control|Alt|Meta|F\d+)$/.test(key)) return;
+      if (!findTarget(event, FRAMES) || /^(Tab|Escape|Shift|Control|Alt|Meta|F\d+)$/.test(key)) return;
       if (findTarget(event, NATIVE_CONTROLS)) return;
       if (/^(Enter| )$/.test(key) && findTarget(event, 'button, [role=button]')) return;
       const { code, ctrlKey, metaKey, shiftKey, altKey } = event;

@@ -7,6 +7,7 @@ import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { LabPanel } from '#/web/lab/LabPanel';
 import type { LabPart } from '#/web/lab/lab-parts';
 import { useSiteUrl } from '#/web/pages/puzzles/use-site-url';
+import { ActiveRegion } from '#/web/puzzle/ActiveRegion';
 import { Button, ErrorBoundary, Notice, useEntrySnapshot } from '#/web/ui';
 
 export interface OpenedRun {
@@ -75,16 +76,18 @@ export function LinkedLab({
           </Notice>
         )}
       >
-        <LabPanel
-          scenario={scenario}
-          module={module}
-          system={system}
-          moveIds={moveIds}
-          onChange={onChange}
-          opening={{ atUs, isPaused: isPaused || atUs > startUs }}
-          getUrl={getUrl}
-          hidden={hidden}
-        />
+        <ActiveRegion>
+          <LabPanel
+            scenario={scenario}
+            module={module}
+            system={system}
+            moveIds={moveIds}
+            onChange={onChange}
+            opening={{ atUs, isPaused: isPaused || atUs > startUs }}
+            getUrl={getUrl}
+            hidden={hidden}
+          />
+        </ActiveRegion>
       </ErrorBoundary>
     </>
   );
