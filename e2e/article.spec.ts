@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { listPlacedIds } from '../src/course/puzzles/placed-puzzles';
-import { button, getByPart, routeFigureScripts, waitForPage, waitForShell } from './support/actions';
+import { button, getByPart, routeFrameScripts, waitForPage, waitForShell } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { puzzleSlider } from './support/frame';
 import { lessonSlugs } from './support/lesson-slugs';
@@ -49,7 +49,7 @@ for (const slug of lessonSlugs.filter((other) => listIds(other).length > 0))
       const released = new Promise<void>((resolve) => {
         releaseScripts = resolve;
       });
-      await routeFigureScripts(page, `learn/${slug}/`, (route) => released.then(() => route.continue()));
+      await routeFrameScripts(page, `learn/${slug}/`, (route) => released.then(() => route.continue()));
       await page.goto(`learn/${slug}/`);
       await waitForShell(page);
       await page.evaluate(() => document.fonts.ready);

@@ -1,20 +1,11 @@
-// Accessibility checks of the home page, Review, the first lesson and the Lab's figure, in each figure and quiz state and in both themes.
+// Accessibility checks of the home page, Review, the first lesson and the Lab, in each state and in both themes.
 
-import {
-  button,
-  closeDetails,
-  firstFigure,
-  forEachPanel,
-  openLabScenario,
-  seekToEnd,
-  waitForPage,
-} from './support/actions';
+import { button, forEachTab, labFrame, openLabScenario, seekToEnd, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
 import { skipToResult } from './support/frame';
 import { pointerDriver } from './support/input-driver';
 import { openArticle } from './support/lesson-puzzles';
 import { answerCorrectly, answerIncorrectly } from './support/quiz';
-import { markers } from './support/stage';
 import { selectTheme, themes } from './support/themes';
 
 for (const theme of themes) {
@@ -69,28 +60,22 @@ for (const theme of themes) {
     await axe(`lesson, ${theme}, quiz right`);
   });
 
-  test(`the Lab’s figure has no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
+  test(`the Lab has no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
     await openLabScenario(page, 'network-is-reliable');
     await selectTheme(page, theme);
-    // Scan the whole page at the start, and then only the figure.
-    await axe(`lesson, ${theme}`);
-    const scanFigure = (state: string) => axe(`lesson, ${theme}, ${state}`, '[data-part=figure]');
-    const figure = firstFigure(page);
-    await button(figure, 'More').click();
+    // Scan the whole page at the start, and then only the frame.
+    await axe(`Lab, ${theme}`);
+    const scanLab = (state: string) => axe(`Lab, ${theme}, ${state}`, '[data-part=lab]');
+    const lab = labFrame(page);
+    await button(lab, 'More').click();
     await expect(page.getByRole('menuitem').first()).toBeVisible();
-    await scanFigure('menu open');
+    await scanLab('menu open');
     await page.keyboard.press('Escape');
-    await button(figure, 'Crash').click();
-    await scanFigure('a tool picked');
-    await button(figure, 'Crash Sam').click();
-    await seekToEnd(figure, pointerDriver(page));
-    await markers(figure).click();
-    await expect(page.getByRole('menuitem', { name: 'Remove' })).toBeVisible();
-    await scanFigure('node crashed and its marker open');
-    await page.keyboard.press('Escape');
-    await expect(page.getByRole('menuitem')).toHaveCount(0);
-    await forEachPanel(figure, (name) => scanFigure(`${name} open`));
-    await closeDetails(figure);
+    await button(lab, 'Crash').click();
+    await scanLab('a tool picked');
+    await button(lab, 'Crash Sam').click();
+    await seekToEnd(lab);
+    await forEachTab(lab, (name) => scanLab(`${name} open`));
   });
 }
 

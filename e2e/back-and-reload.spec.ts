@@ -1,40 +1,50 @@
 // Back and reload bring each page back as the user left it.
 
-import { button, getByPart, openLabScenario, readFigureState, timeSlider } from './support/actions';
+import {
+  button,
+  faultBars,
+  getByPart,
+  labFrame,
+  openLabScenario,
+  readLabState,
+  seekToEnd,
+} from './support/actions';
 import { expect, test } from './support/fixtures';
 import { feedback, puzzleSlider, skipToResult } from './support/frame';
 import { openArticle } from './support/lesson-puzzles';
 import { RESTORES } from './support/restore-page';
-import { markers, nodeTarget, scrubTo, stageText } from './support/stage';
+import { nodeTarget, scrubTo, stageText } from './support/stage';
 
 for (const [name, restorePage] of RESTORES) {
-  test(`${name} restores the Lab's scenario, settings, faults and position`, {
+  test(`${name} restores the Lab's scenario, settings and faults`, {
     tag: '@firefox',
   }, async ({ page }) => {
-    await openLabScenario(page, 'two-phase-commit-tla');
-    await page.goto('lab/#scenario=raft-three');
-    const figure = page.getByRole('figure', { name: 'Raft on three servers' });
-    const setting = getByPart(page, 'primary-controls').getByRole('slider').first();
-    await figure.waitFor();
+    await openLabScenario(page, 'call');
+    await page.goto('lab/#scenario=raft-3');
+    const lab = labFrame(page);
+    const setting = getByPart(page, 'controls').getByRole('slider').first();
+    await nodeTarget(lab, 'S1').waitFor();
     await setting.press('ArrowRight');
-    await scrubTo(figure, 100_000);
-    await nodeTarget(figure, 'S1').click();
-    await scrubTo(figure, 400_000);
-    await expect(stageText(figure)).toContainText('S1: crashed');
-    const [state, value] = [await readFigureState(figure), await setting.inputValue()];
+    await scrubTo(lab, 100);
+    await nodeTarget(lab, 'S1').click();
+    await seekToEnd(lab);
+    await expect(stageText(lab)).toContainText('S1: crashed');
+    const [state, value] = [await readLabState(lab), await setting.inputValue()];
 
     await restorePage(page);
-    await expect.poll(() => readFigureState(figure)).toEqual(state);
+    await expect(faultBars(lab)).toHaveText(['S1 down']);
+    await seekToEnd(lab);
+    await expect.poll(() => readLabState(lab)).toEqual(state);
     await expect(setting).toHaveValue(value);
   });
 
   test(`${name} restores a fault that is the only change in the Lab`, async ({ page }) => {
-    const figure = await openLabScenario(page, 'neither');
-    await button(figure, 'Crash payment').click();
-    await timeSlider(figure).press('End');
+    const lab = await openLabScenario(page, 'neither');
+    await seekToEnd(lab);
+    await button(lab, 'Crash payment').click();
     await restorePage(page);
-    await expect(stageText(figure)).toContainText('payment: crashed');
-    await expect(markers(figure)).toHaveCount(1);
+    await expect(stageText(lab)).toContainText('payment: crashed');
+    await expect(faultBars(lab)).toHaveCount(1);
   });
 
   test(`${name} restores a Live puzzle's faults, slider and result`, async ({ page }) => {

@@ -2,16 +2,17 @@
 
 import {
   button,
-  firstFigure,
+  faultBars,
+  labFrame,
   resultLine,
-  routeFigureScripts,
-  timeSlider,
+  routeFrameScripts,
+  seekToEnd,
   waitForPage,
   waitForShell,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { openingFrame } from './support/lesson-puzzles';
-import { markers, nodeTarget } from './support/stage';
+import { nodeTarget } from './support/stage';
 
 /** Opens a page with its scripts blocked. Returns a function that unblocks them. */
 async function openWithScriptsBlocked(page: Page, route: string): Promise<() => void> {
@@ -32,15 +33,15 @@ test('replays clicks and slider changes made before hydration', {
   tag: '@firefox',
 }, async ({ page }) => {
   const unblockScripts = await openWithScriptsBlocked(page, 'embed/network-is-reliable/');
-  const figure = firstFigure(page);
-  await figure.getByRole('slider', { name: 'Messages lost' }).press('Home');
-  await button(figure, 'Crash').click();
+  const lab = labFrame(page);
+  await lab.getByRole('slider', { name: 'Messages lost' }).press('Home');
+  await button(lab, 'Crash').click();
   unblockScripts();
   await waitForPage(page);
-  await expect(button(figure, 'Crash')).toHaveAttribute('aria-pressed', 'true');
-  await expect(figure.getByRole('slider', { name: 'Messages lost' })).toHaveValue('0');
-  await timeSlider(figure).press('End');
-  await expect(resultLine(figure)).toContainText('6 orders, 6 pizzas');
+  await expect(button(lab, 'Crash')).toHaveAttribute('aria-pressed', 'true');
+  await expect(lab.getByRole('slider', { name: 'Messages lost' })).toHaveValue('0');
+  await seekToEnd(lab);
+  await expect(resultLine(lab)).toContainText('6 orders, 6 pizzas');
 });
 
 test('opens the quiz step that was pressed before hydration', async ({ page }) => {
@@ -50,9 +51,9 @@ test('opens the quiz step that was pressed before hydration', async ({ page }) =
   await expect(page.locator('[data-step=refund-handler] [data-part=panel]')).toBeVisible();
 });
 
-/** A second click would add a restart. */
+/** A second click would remove the fault. */
 async function expectAppCrashed(page: Page): Promise<void> {
-  await expect(markers(firstFigure(page))).toHaveAccessibleName(/^Crash App at/);
+  await expect(faultBars(labFrame(page))).toHaveText(['App down']);
 }
 
 test('replays a click on the prerendered stage', { tag: '@firefox' }, async ({ page }) => {
@@ -63,11 +64,11 @@ test('replays a click on the prerendered stage', { tag: '@firefox' }, async ({ p
   await expectAppCrashed(page);
 });
 
-/** Returns the centre of the figure's first node, once the figure has loaded. */
+/** Returns the centre of the Lab's first node, once it has loaded. */
 async function findNodeCenter(page: Page): Promise<[number, number]> {
   await page.goto('embed/network-is-reliable/');
   await waitForPage(page);
-  const box = await nodeTarget(firstFigure(page), 'app').boundingBox();
+  const box = await nodeTarget(labFrame(page), 'app').boundingBox();
   if (!box) throw new Error('The node has no bounding box.');
   return [Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2)];
 }
@@ -76,11 +77,11 @@ test('replays a click at its place on the page, after scrolling away', async ({ 
   const [x, y] = await findNodeCenter(page);
   const unblockScripts = await openWithScriptsBlocked(page, 'embed/network-is-reliable/');
   await page.mouse.click(x, y);
-  const clicks = await firstFigure(page)
-    .locator('[data-part=stage-row]')
-    .evaluateHandle((stage: HTMLElement) => {
+  const clicks = await labFrame(page)
+    .locator('[data-part=panel]')
+    .evaluateHandle((panel: HTMLElement) => {
       const clicks: number[][] = [];
-      stage.addEventListener('click', ({ pageX, pageY, detail }) => clicks.push([pageX, pageY, detail]));
+      panel.addEventListener('click', ({ pageX, pageY, detail }) => clicks.push([pageX, pageY, detail]));
       document.body.style.paddingBottom = '200vh';
       scrollTo({ top: 900, behavior: 'instant' });
       return clicks;
@@ -106,7 +107,7 @@ test('replays a click while only the shell has hydrated', async ({ page }) => {
   const unblocked = new Promise<void>((resolve) => {
     unblock = resolve;
   });
-  await routeFigureScripts(page, '', (route) => unblocked.then(() => route.continue()));
+  await routeFrameScripts(page, '', (route) => unblocked.then(() => route.continue()));
   await page.goto('');
   await waitForShell(page);
   await button(page, 'Cut the link').click();
@@ -118,10 +119,10 @@ const PHONE = { width: 390, height: 844 };
 const LAPTOP = { width: 1366, height: 650 };
 const VIEWPORTS = [PHONE, LAPTOP, { width: 1280, height: 800 }];
 
-/** Returns the top coordinate of each figure part. Runs in the page. */
+/** Returns the top coordinate of each Lab part. Runs in the page. */
 function measureParts(): Record<string, number> {
   const topByName: Record<string, number> = {};
-  for (const item of document.querySelectorAll('[data-part=figure] [data-part]')) {
+  for (const item of document.querySelectorAll('[data-part=lab] [data-part]')) {
     if (!item.checkVisibility()) continue;
     const name = item.getAttribute('data-part') ?? '';
     topByName[name] ??= Math.round(item.getBoundingClientRect().top);
@@ -131,7 +132,7 @@ function measureParts(): Record<string, number> {
 
 for (const size of VIEWPORTS) {
   const { width, height } = size;
-  test(`the prerendered figure does not shift on hydration (${width} × ${height})`, {
+  test(`the prerendered Lab does not shift on hydration (${width} × ${height})`, {
     tag: '@firefox',
   }, async ({ page }) => {
     // Phones have no scrollbar that takes up width, but desktop Firefox has.
@@ -162,15 +163,15 @@ for (const size of VIEWPORTS) {
 
 test('shows Play as busy before hydration, and plays once', async ({ page }) => {
   const unblockScripts = await openWithScriptsBlocked(page, 'embed/network-is-reliable/');
-  const figure = firstFigure(page);
-  const play = button(figure, 'Play');
+  const lab = labFrame(page);
+  const play = button(lab, 'Play');
   // Replaying both clicks would pause again.
   for (const _ of [1, 2]) await play.click();
   await expect(play).toHaveAttribute('aria-busy', 'true');
   unblockScripts();
   await waitForPage(page);
-  await expect(button(figure, 'Play again')).toBeVisible();
-  await expect(figure.locator('[aria-busy]')).toHaveCount(0);
+  await expect(button(lab, 'Play again')).toBeVisible();
+  await expect(lab.locator('[aria-busy]')).toHaveCount(0);
 });
 
 test('hydrates and plays the first puzzle without any input', async ({ page }) => {
@@ -179,12 +180,12 @@ test('hydrates and plays the first puzzle without any input', async ({ page }) =
   await expect(button(openingFrame(page), 'Pause')).toBeVisible();
 });
 
-test('keeps the text visible if the figure’s scripts fail, and recovers with a reload', async ({
+test('keeps the text visible if the frame’s scripts fail, and recovers with a reload', async ({
   page,
   monitor,
 }) => {
   monitor.allow(/request failed|Failed to (load|fetch)|error loading/i, 'the test blocks the network');
-  await routeFigureScripts(page, 'learn/neither/', (route) => route.abort());
+  await routeFrameScripts(page, 'learn/neither/', (route) => route.abort());
   const failure = page.waitForEvent('requestfailed');
   await page.goto('learn/neither/');
   await waitForShell(page);

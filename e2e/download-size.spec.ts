@@ -3,12 +3,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { encodeResponseBody } from '../src/tooling/scripts/serve.mjs';
-import { routeFigureScripts, waitForPage, waitForShell } from './support/actions';
+import { routeFrameScripts, waitForPage, waitForShell } from './support/actions';
 import { expect, test } from './support/fixtures';
 import { lessonSlugs } from './support/lesson-slugs';
 
 const BUDGET_KB = {
-  /** What loads before the figure's scripts. */
+  /** What loads before the frame's scripts. */
   initialScripts: 160,
   allScripts: 400,
   fonts: 180,
@@ -49,7 +49,7 @@ for (const slug of [null, ...lessonSlugs]) {
     const released = new Promise<void>((resolve) => {
       releaseScripts = resolve;
     });
-    await routeFigureScripts(page, path, (route) => released.then(() => route.continue()));
+    await routeFrameScripts(page, path, (route) => released.then(() => route.continue()));
     await page.goto(path);
     await waitForShell(page);
     const initialKb = expectWithinBudget('initialScripts', getDownloads('.js'));

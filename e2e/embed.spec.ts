@@ -1,13 +1,14 @@
-// Embedded figures: hidden panels, locked faults and blocked storage.
+// Embeds: hidden parts, locked faults and blocked storage.
 
 import { readFileSync } from 'node:fs';
 import {
   button,
-  closeDetails,
+  expectEnded,
+  labFrame,
   openLabScenario,
+  readTimeMs,
   resultLine,
-  selectInMenu,
-  timeSlider,
+  seekToEnd,
   waitForPage,
   watchClipboard,
 } from './support/actions';
@@ -21,56 +22,52 @@ async function openInFrame(page: Page, url: string) {
     route.fulfill({
       contentType: 'text/html',
       body: `<!doctype html><html lang="en"><title>A blog</title><h1>A blog</h1>
-        <iframe title="A figure" width="900" height="900" sandbox="allow-scripts allow-same-origin" src="${url}"></iframe></html>`,
+        <iframe title="An embed" width="900" height="900" sandbox="allow-scripts allow-same-origin" src="${url}"></iframe></html>`,
     }),
   );
   await page.goto('blog.html');
   const frame = page.frameLocator('iframe');
-  await expect(frame.locator('html')).toHaveAttribute('data-ready', '');
+  await expect(frame.locator('html')).toHaveAttribute('data-hydrated', '');
   return frame;
 }
 
-test('an embedded figure plays, hides the listed panels and has no fault controls when locked', {
+test('an embedded Lab plays, hides the listed parts and has no fault controls when locked', {
   tag: '@firefox',
 }, async ({ page }) => {
   const frame = await openInFrame(page, 'embed/neither/?hide=log&lock');
-  const figure = frame.getByRole('figure');
-  await selectInMenu(figure, 'Details', pointerDriver(frame));
-  await expect(figure.getByRole('tab')).toHaveText(['Timeline', 'State', 'Checks']);
-  await closeDetails(figure);
-  await expect(figure.getByRole('group', { name: 'Settings', exact: true })).toHaveCount(0);
-  await expect(figure.locator('[data-target]')).toHaveCount(0);
-  await expect(button(figure, 'Crash')).toHaveCount(0);
-  await timeSlider(figure).press('End');
-  await expect(resultLine(figure)).toContainText('The card was charged. The browser doesn’t know.');
+  const lab = labFrame(frame);
+  await expect(lab.getByRole('tab')).toHaveText(['State']);
+  await expect(lab.getByRole('slider', { name: 'Replies lost' })).toHaveCount(0);
+  await expect(lab.locator('[data-target]')).toHaveCount(0);
+  await expect(button(lab, 'Crash')).toHaveCount(0);
+  expect(await readTimeMs(lab), 'before Play').toBe(0);
+  await button(lab, 'Play').click();
+  await expectEnded(lab);
+  await expect(resultLine(lab)).toContainText('The card was charged. The browser doesn’t know.');
 });
 
-test('ignores unknown panel names', async ({ page }) => {
+test('ignores unknown part names', async ({ page }) => {
   const frame = await openInFrame(page, 'embed/neither/?hide=nonsense');
-  const figure = frame.getByRole('figure');
-  await selectInMenu(figure, 'Details', pointerDriver(frame));
-  await expect(figure.getByRole('tab')).toHaveCount(6);
-  await closeDetails(figure);
-  await figure.getByRole('slider', { name: 'Replies lost' }).press('Home');
-  await timeSlider(figure).press('End');
-  await expect(resultLine(figure)).toHaveText('Charged once, and the browser has the receipt.');
+  const lab = labFrame(frame);
+  await expect(lab.getByRole('tab')).toHaveText(['Faults', 'Settings', 'Events', 'State']);
+  await lab.getByRole('slider', { name: 'Replies lost' }).press('Home');
+  await seekToEnd(lab);
+  await expect(resultLine(lab)).toHaveText('Charged once, and the browser has the receipt.');
 });
 
 test('the embed code reproduces the current run', async ({ page }) => {
   const readClipboard = await watchClipboard(page);
-  const figure = await openLabScenario(page, 'neither');
-  await figure.getByRole('slider', { name: 'Replies lost' }).press('Home');
-  await timeSlider(figure).press('End');
-  await pointerDriver(page).selectMenuItem(button(figure, 'More'), 'Copy embed code');
+  const lab = await openLabScenario(page, 'neither');
+  await lab.getByRole('slider', { name: 'Replies lost' }).press('Home');
+  await seekToEnd(lab);
+  await pointerDriver(page).selectMenuItem(button(lab, 'More'), 'Copy embed code');
   await expect.poll(readClipboard).toContain('<iframe');
   const url = /src="([^"]+)"/.exec(await readClipboard())?.[1] ?? '';
   const frame = await openInFrame(page, url);
-  await expect(resultLine(frame.getByRole('figure'))).toHaveText(
-    'Charged once, and the browser has the receipt.',
-  );
+  await expect(resultLine(labFrame(frame))).toHaveText('Charged once, and the browser has the receipt.');
   const corruptLinkFrame = await openInFrame(page, `${url.slice(0, -6)}`);
   await expect(corruptLinkFrame.getByText('The run in this link cannot be shown')).toBeVisible();
-  await expect(corruptLinkFrame.getByRole('figure')).toBeVisible();
+  await expect(labFrame(corruptLinkFrame)).toBeVisible();
 });
 
 test.describe('with storage blocked', () => {
@@ -85,10 +82,10 @@ test.describe('with storage blocked', () => {
     });
   });
 
-  test('an embedded figure works', async ({ page }) => {
+  test('an embedded Lab works', async ({ page }) => {
     const frame = await openInFrame(page, 'embed/neither/');
-    await timeSlider(frame.getByRole('figure')).press('End');
-    await expect(resultLine(frame.getByRole('figure'))).toContainText(
+    await seekToEnd(labFrame(frame));
+    await expect(resultLine(labFrame(frame))).toContainText(
       'The card was charged. The browser doesn’t know.',
     );
   });

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { button, getByPart, openLabScenario, openLesson, selectInMenu, waitForPage } from './support/actions';
+import { button, getByPart, labFrame, openLabScenario, openLesson, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { openArticle } from './support/lesson-puzzles';
 import { lessonSlugs, listArticlePuzzleIds } from './support/lesson-slugs';
@@ -62,7 +62,7 @@ test.describe('a script that fails to load', () => {
     ['start-', ''],
     ['lesson.neither.', 'learn/neither/'],
     ['lesson.idempotency-keys.puzzles', 'play/unpaid-pizza/'],
-    ['LabCluster', 'lab/'],
+    ['LabPage', 'lab/'],
     ['LabRun', 'lab/#scenario=neither'],
     ['EmbedPage', 'embed/neither/'],
   ] as const) {
@@ -84,9 +84,9 @@ test.describe('a script that fails to load', () => {
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
   });
 
-  test('details, the quiz and the search each get a message', async ({ page, axe }) => {
-    for (const name of ['Details', 'StepPanel', 'search-lessons']) await removeScript(page, name);
-    await selectInMenu(await openLabScenario(page, 'network-is-reliable'), 'Details');
+  test('the Lab, the quiz and the search each get a message', async ({ page, axe }) => {
+    for (const name of ['LabRun', 'StepPanel', 'search-lessons']) await removeScript(page, name);
+    await page.goto('lab/#scenario=neither');
     await expect(page.getByText(LOAD_FAILURE)).toBeInViewport();
     await axe('the message', '#load-failure');
     await button(page, 'Dismiss').click();
@@ -114,7 +114,7 @@ test.describe('in a course platform’s frame', () => {
       frame.getByRole('link', { name: 'in a new tab' }).click(),
     ]);
     await expect(tab).toHaveURL(baseURL + RUN);
-    await expect(tab.getByRole('figure').first()).toBeVisible();
+    await expect(labFrame(tab)).toBeVisible();
     await expect(tab.getByText(WARNING)).toHaveCount(0);
   });
 

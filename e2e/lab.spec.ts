@@ -1,16 +1,18 @@
-// The Lab's start page and its playgrounds.
+// The Lab's start page, exports and saved runs.
+
+import { readFileSync } from 'node:fs';
 import {
   button,
-  getByPart,
+  faultBars,
+  labFrame,
   openLabScenario,
   resultLine,
   seekToEnd,
-  timeSlider,
+  selectInMenu,
   waitForPage,
 } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { pointerDriver } from './support/input-driver';
-import { stageText } from './support/stage';
+import { nodeTarget, stageText } from './support/stage';
 
 test('opens a system from the start page, resizes it and keeps its requests on Back', {
   tag: '@slow',
@@ -20,36 +22,49 @@ test('opens a system from the start page, resizes it and keeps its requests on B
   await axe('the start page');
   await page.getByRole('link', { name: 'Quorum register' }).click();
   await expect(page.getByRole('heading', { level: 1, name: 'Quorum register' })).toBeFocused();
-  await page.getByRole('radio', { name: '7', exact: true }).press('Space');
-  const figure = page.getByRole('figure', { name: 'A quorum register with 7 replicas' });
+  await page.getByRole('link', { name: '7 servers' }).click();
+  const lab = labFrame(page);
+  await expect(nodeTarget(lab, 'S7')).toBeVisible();
   const form = page.getByRole('form', { name: 'Send a request' });
-  await timeSlider(figure).press('End');
+  await seekToEnd(lab);
   await form.getByLabel('Value').fill('green');
   await button(form, 'Write').click();
-  await expect(stageText(figure)).toContainText('wrote green');
-  await form.getByText('Alice').click();
+  await seekToEnd(lab);
+  await expect(stageText(lab)).toContainText('wrote green');
+  await form.getByLabel('Client').selectOption({ label: 'Alice' });
   await button(form, 'Read').click();
-  await expect(resultLine(figure)).toHaveText(/^Alice read green\./);
+  await expect(resultLine(lab)).toHaveText(/^Alice read green\./);
   await axe('the request form', 'form');
 
-  await page.getByRole('link', { name: 'All systems' }).click();
+  await page.getByRole('main').getByRole('link', { name: 'Lab', exact: true }).click();
   await page.getByText(/^All scenarios/).click();
-  await expect(page.getByRole('link', { name: 'Three servers in a row', exact: true })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Raft with 7 servers', exact: true })).toBeVisible();
   await page.goBack();
-  await expect(resultLine(figure)).toHaveText(/^Alice read green\./);
+  await expect(resultLine(lab)).toHaveText(/^Alice read green\./);
 });
 
-test("exports the run's history up to the current time", async ({ page, browserName, axe }) => {
-  const figure = await openLabScenario(page, 'register');
-  await seekToEnd(figure, pointerDriver(page));
-  // Debian's Firefox emits no download event.
-  const download = browserName === 'chromium' ? page.waitForEvent('download') : null;
-  const saveButton = button(page, 'Save this run');
-  await saveButton.scrollIntoViewIfNeeded();
-  await pointerDriver(page).selectMenuItem(saveButton, 'History, as JSON');
-  await expect(getByPart(page, 'export').getByRole('status')).toHaveText(
-    'The file has the run as far as it is shown. Look for register-history.json in your downloads.',
+test('exports the history and a diagram', async ({ page }) => {
+  const lab = await openLabScenario(page, 'register');
+  for (const [item, name, content] of [
+    ['Export the history as JSON', 'register-history.json', '"write"'],
+    ['Export a Mermaid diagram', 'register.mmd', 'sequenceDiagram'],
+  ] as const) {
+    const [file] = await Promise.all([page.waitForEvent('download'), selectInMenu(lab, item)]);
+    await expect(page.getByText(`Look for ${name} in your downloads.`)).toBeVisible();
+    expect(file.suggestedFilename()).toBe(name);
+    expect(readFileSync(await file.path(), 'utf8')).toContain(content);
+  }
+});
+
+test('opens a run that an earlier version has saved', async ({ page }) => {
+  const steps = [{ index: 0, at: 0, command: { verb: 'crash', node: 'payment' } }];
+  await page.addInitScript(
+    (text) => localStorage.setItem('faultline.progress.7', text),
+    JSON.stringify({ version: 5, runs: { neither: [{ savedAtMs: 1, steps }] } }),
   );
-  expect((await download)?.suggestedFilename() ?? 'register-history.json').toBe('register-history.json');
-  await axe('a run saved', '[data-part=export]');
+  const lab = await openLabScenario(page, 'neither');
+  await page.getByRole('region', { name: 'Your saved runs' }).getByRole('button').click();
+  await expect(faultBars(lab)).toHaveText(['Payment down']);
+  await expect(resultLine(lab)).toContainText('Nothing was charged.');
+  await expect(page.getByText('can’t be repeated exactly')).toHaveCount(0);
 });

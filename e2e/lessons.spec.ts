@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
-import { button, getByPart, openEmbed, openLesson, timeSlider } from './support/actions';
+import { button, getByPart, openEmbed, openLesson } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
 import { pointerDriver } from './support/input-driver';
@@ -31,18 +31,17 @@ const PHONE = { width: 390, height: 844 };
 /** Reports all of a lesson's layout problems in one run. */
 const softExpect = expect.configure({ soft: true, timeout: 10_000 });
 
-async function expectReadableText(figure: Locator, position: string): Promise<void> {
+async function expectReadableText(frame: Locator, position: string): Promise<void> {
   const findProblems = async () =>
-    (await Promise.all([findOverlaps(figure), findClippedText(figure), findTruncatedLabels(figure)])).flat();
+    (await Promise.all([findOverlaps(frame), findClippedText(frame), findTruncatedLabels(frame)])).flat();
   await softExpect.poll(findProblems, `unreadable text, ${position}`).toEqual([]);
 }
 
 test('findOverlaps detects overlapping text', async ({ page }) => {
-  const figure = await openEmbed(page, 'idempotency-keys');
-  await timeSlider(figure).press('Home');
-  expect(await findOverlaps(figure)).toEqual([]);
-  await figure.evaluate((element) => {
-    const title = element.querySelector('[data-part=result] p') as HTMLElement;
+  const frame = await openEmbed(page, 'idempotency-keys');
+  expect(await findOverlaps(frame)).toEqual([]);
+  await frame.evaluate((element) => {
+    const title = element.querySelector('[data-part=headline] > strong') as HTMLElement;
     const overlay = document.createElement('p');
     overlay.textContent = 'Laid over it';
     overlay.style.position = 'absolute';
@@ -50,29 +49,29 @@ test('findOverlaps detects overlapping text', async ({ page }) => {
     const [titleRect, overlayRect] = [title.getBoundingClientRect(), overlay.getBoundingClientRect()];
     overlay.style.translate = `${titleRect.left - overlayRect.left}px ${titleRect.top - overlayRect.top}px`;
   });
-  const problems = await findOverlaps(figure);
+  const problems = await findOverlaps(frame);
   expect(problems).toContainEqual(expect.stringMatching(/^“.+” .* and “Laid over it”/));
 });
 
 test('findClippedText detects scrolling parts and clipped text', async ({ page }) => {
-  const figure = await openEmbed(page, 'network-is-reliable');
-  await figure.locator('[data-part=primary-controls]').evaluate(({ style }) => {
+  const frame = await openEmbed(page, 'network-is-reliable');
+  await frame.locator('[data-part=controls]').evaluate(({ style }) => {
     Object.assign(style, { height: '10px', minHeight: '0', overflow: 'auto' });
   });
-  const problems = await findClippedText(figure);
+  const problems = await findClippedText(frame);
   expect(problems).toContainEqual(expect.stringMatching(/^scrolls: /));
   expect(problems).toContain('cut off: Messages lost');
 });
 
 test('findTruncatedLabels detects overflowing labels', async ({ page }) => {
-  const figure = await openEmbed(page, 'network-is-reliable');
-  await figure
+  const frame = await openEmbed(page, 'network-is-reliable');
+  await frame
     .locator('[data-part=stage] text')
     .first()
     .evaluate((label) => {
       label.textContent = 'Long '.repeat(60);
     });
-  expect(await findTruncatedLabels(figure)).toEqual([expect.stringMatching(/^overflows: Long/)]);
+  expect(await findTruncatedLabels(frame)).toEqual([expect.stringMatching(/^overflows: Long/)]);
 });
 
 test('a snippet fits a phone, and Copy copies its code', async ({ page, context }) => {

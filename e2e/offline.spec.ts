@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { SIDE_TOOLS } from '../src/course/side-tools';
-import { button, openLesson, waitForPage, watchClipboard } from './support/actions';
+import { button, labFrame, openLesson, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { puzzleSlider } from './support/frame';
 import { pointerDriver } from './support/input-driver';
@@ -28,9 +28,9 @@ test('a new user completes the first lesson offline after one visit', { tag: '@f
   await expectProgressRestored(page);
   const { link, snapshot } = await copyRunLink(page, input, readClipboard);
   await expectLinkOpens(page, link, snapshot);
-  await page.getByRole('link', { name: 'All systems' }).click();
+  await page.getByRole('main').getByRole('link', { name: 'Lab', exact: true }).click();
   await page.getByRole('link', { name: 'Paxos playground' }).click();
-  await expect(page.getByRole('figure', { name: 'Paxos with 3 acceptors' })).toBeVisible();
+  await expect(labFrame(page)).toContainText('3 acceptors');
   monitor.allow(/teach\/ \(/, 'the teachers’ page tries the network before the cache');
   for (const { address, name } of SIDE_TOOLS) {
     await page.goto(`.${address}`);

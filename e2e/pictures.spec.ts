@@ -1,7 +1,7 @@
 // The pictures of one lesson per kind of picture: prerendered, readable at each position, and usable by keyboard and pointer.
 
 import type { Locator } from '@playwright/test';
-import { timeSlider, waitForPage } from './support/actions';
+import { labFrame, resultLine, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { pictureSlugs } from './support/lesson-slugs';
 import { findLayoutProblems } from './support/picture-layout';
@@ -133,8 +133,7 @@ test('after client-side navigation, a crash can be dragged and its run opened in
   await picture.getByRole('link', { name: 'Open in the Lab' }).click();
   await expect(page).toHaveURL(/\/lab\/#s=/);
   await expect(picture).toHaveCount(0);
-  await timeSlider(page.locator('main')).press('End');
-  await expect(page.locator('[data-part=result]').first()).toContainText('2 orders saved, 2 parcels sent');
+  await expect(resultLine(labFrame(page))).toContainText('2 orders saved, 2 parcels sent');
 });
 
 test('a picture opens on its first step, but is prerendered and printed on its last', async ({ page }) => {

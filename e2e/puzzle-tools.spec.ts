@@ -1,6 +1,14 @@
 // What a puzzle offers besides playing it: Present, embedding, the Lab and print.
 
-import { button, getByPart, selectInMenu, waitForPage, watchClipboard } from './support/actions';
+import {
+  button,
+  getByPart,
+  labFrame,
+  resultLine,
+  selectInMenu,
+  waitForPage,
+  watchClipboard,
+} from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { puzzleSlider } from './support/frame';
 
@@ -99,10 +107,10 @@ test('opens the run on the stage in the Lab, also after a reload', async ({ page
   await expect(getByPart(panel, 'headline')).toContainText('$120');
   await selectInMenu(panel, 'Open in the Lab');
   await expect(page).toHaveURL(/lab\/#s=/);
-  await expect(getByPart(page, 'result')).toContainText('$120');
+  await expect(resultLine(labFrame(page))).toContainText('$120');
   await expect(page.locator('main')).not.toContainText(/as it is now|came out differently|cannot be shown/);
   await page.reload();
-  await expect(getByPart(page, 'result')).toContainText('$120');
+  await expect(resultLine(labFrame(page))).toContainText('$120');
 });
 
 test('prints an article’s puzzles unsolved, with their options', async ({ page }) => {

@@ -2,10 +2,12 @@
 
 import {
   button,
+  labFrame,
   openLabScenario,
-  readFigureState,
+  readLabState,
   resultLine,
-  timeSlider,
+  seekToEnd,
+  selectInMenu,
   waitForPage,
   watchClipboard,
 } from './support/actions';
@@ -34,9 +36,11 @@ function recordFrames(): void {
     if (!document.body || getComputedStyle(document.body).getPropertyValue('--paper') === '') return;
     const findVisible = (selector: string) =>
       [...document.querySelectorAll(`main :is(${selector})`)].filter(isVisible);
-    const results = findVisible('[data-part=result] [role=status]').map(({ textContent }) => textContent);
+    const results = findVisible('[data-part=headline] > strong:last-child').map(
+      ({ textContent }) => textContent,
+    );
     record(frameLog.results, results.join(' | '));
-    const controls = findVisible('[data-part=primary-controls] :is(input, select)').map(
+    const controls = findVisible('[data-part=controls] :is(input, select)').map(
       (element) => (element as HTMLInputElement).value,
     );
     record(frameLog.settings, controls.join(' '));
@@ -50,22 +54,17 @@ interface CopiedRun {
   readonly resultText: string;
 }
 
-/** Moves a scenario's last slider, seeks to the end and copies the link or embed code. */
-async function copyRun(
-  page: Page,
-  slug: string,
-  menuItem: 'Copy link' | 'Copy embed code',
-): Promise<CopiedRun> {
+/** Moves a scenario's slider, seeks to the end and copies the link or embed code. */
+async function copyRun(page: Page, slug: string, action: 'Share' | 'Copy embed code'): Promise<CopiedRun> {
   const readClipboard = await watchClipboard(page);
-  const figure = await openLabScenario(page, slug);
-  await timeSlider(figure).press('Home');
-  const initialResult = await resultLine(figure).innerText();
-  await figure.getByRole('group', { name: 'Settings', exact: true }).getByRole('slider').last().press('End');
-  await timeSlider(figure).press('End');
-  await expect(resultLine(figure)).not.toHaveText(initialResult);
-  await pointerDriver(page).selectMenuItem(button(figure, 'More'), menuItem);
+  const lab = await openLabScenario(page, slug);
+  const initialResult = await resultLine(lab).innerText();
+  await lab.getByRole('tabpanel').getByRole('slider').press('End');
+  await seekToEnd(lab);
+  await expect(resultLine(lab)).not.toHaveText(initialResult);
+  await (action === 'Share' ? button(lab, action).click() : selectInMenu(lab, action));
   await expect.poll(readClipboard).toContain('#s=v2.');
-  const copied = { text: await readClipboard(), resultText: await resultLine(figure).innerText() };
+  const copied = { text: await readClipboard(), resultText: await resultLine(lab).innerText() };
   // Otherwise the run would still be on the page when its link opens.
   await page.goto('about:blank');
   return copied;
@@ -77,7 +76,7 @@ async function recordPageLoad(page: Page, url: string, resultText: string): Prom
   await newPage.addInitScript(recordFrames);
   await newPage.goto(url);
   await waitForPage(newPage);
-  await expect(resultLine(newPage.getByRole('figure').first())).toHaveText(resultText);
+  await expect(resultLine(labFrame(newPage))).toHaveText(resultText);
   const frameLog = await newPage.evaluate(() => (window as unknown as { frameLog: FrameLog }).frameLog);
   await newPage.close();
   return frameLog;
@@ -85,7 +84,7 @@ async function recordPageLoad(page: Page, url: string, resultText: string): Prom
 
 test('a shared run is the first run shown in the Lab', async ({ page }) => {
   for (const slug of ['network-is-reliable', 'clocks']) {
-    const { text, resultText } = await copyRun(page, slug, 'Copy link');
+    const { text, resultText } = await copyRun(page, slug, 'Share');
     const frameLog = await recordPageLoad(page, text, resultText);
     expect(frameLog.results).toEqual([resultText]);
     expect(frameLog.settings).toHaveLength(1);
@@ -114,25 +113,23 @@ test('the frame recorder detects a prerendered run that is shown first', async (
   expect(frameLog.results.at(-1)).toBe(resultText);
 });
 
-test('a link reproduces the end of a long run', async ({ page }) => {
+test('a link opens a long run where it was paused', async ({ page }) => {
   const readClipboard = await watchClipboard(page);
-  const figure = await openLabScenario(page, 'timeouts');
-  await timeSlider(figure).press('Home');
-  await timeSlider(figure).press('End');
-  await expect(resultLine(figure)).not.toHaveText('Running…');
-  const snapshot = await readFigureState(figure);
-  await pointerDriver(page).selectMenuItem(button(figure, 'More'), 'Copy link');
+  const lab = await openLabScenario(page, 'timeouts');
+  await seekToEnd(lab);
+  await button(lab, 'Step back').click();
+  const snapshot = await readLabState(lab);
+  await button(lab, 'Share').click();
   await expect.poll(readClipboard).toContain('/lab/#s=v2.');
   const link = await readClipboard();
   await page.goto('about:blank');
   await page.goto(link);
   await waitForPage(page);
-  const labFigure = page.getByRole('figure').first();
-  await expect.poll(() => readFigureState(labFigure)).toEqual(snapshot);
-  await expect(page.getByText('This run came out differently here')).toHaveCount(0);
-  await pointerDriver(page).selectMenuItem(button(labFigure, 'More'), 'Copy link');
+  await expect.poll(() => readLabState(lab)).toEqual(snapshot);
+  await expect(page.getByText('can’t be repeated exactly')).toHaveCount(0);
+  await button(lab, 'Share').click();
   await expect.poll(readClipboard).toBe(link);
-  await expect(page.getByText(/^Link copied|did not let the page copy/)).toBeVisible();
+  await expect(page.getByText(/^Link copied|^Copy this/)).toBeVisible();
 });
 
 test('a link that no longer replays opens its scenario and says so, and an unknown one leads to search', async ({
@@ -142,7 +139,7 @@ test('a link that no longer replays opens its scenario and says so, and an unkno
     'lab/#s=v2.dc1BCoMwEAXQu_x1FtWo2FyldJGYQYOYSJKWguTunVBacNHZ_WHm_QNPqFaA_Ow8QXUCaSKvowtQmPQOgUWnhcNI1l4HsrxJmfYEdTvgvKUXVNML6AzVX-oITGHbtLdQ7FM0lYpVEfDBcg1MMBysSyuHlfaMUsSPk82Ha7q_XqSUdcxnsZQ73z5iCrGefjV50krtnfmdn4bWNLIdJcob',
   );
   await expect(page.getByText('can’t be repeated exactly')).toBeVisible();
-  await expect(page.getByRole('figure')).toBeVisible();
+  await expect(labFrame(page)).toBeVisible();
   await expect(page.getByRole('link', { name: 'Open its lesson' })).toHaveAttribute('href', '../learn/cap/');
   await page.goto('lab/#scenario=old-quorum');
   await page.getByRole('button', { name: 'Search for “old quorum”' }).click();
@@ -167,7 +164,7 @@ test.describe('a corrupt or malicious link', () => {
       await page.goto(`lab/${link}`);
       await waitForPage(page);
       await expect(page.getByText('That run cannot be shown')).toBeVisible();
-      await expect(page.getByRole('link', { name: 'All systems' })).toBeVisible();
+      await expect(page.getByRole('main').getByRole('link', { name: 'Lab', exact: true })).toBeVisible();
       await expect(page).toHaveTitle(/^Lab/);
       expect(await readStorage()).toBe(before);
     });

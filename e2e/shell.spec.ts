@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { SIDE_TOOLS } from '../src/course/side-tools';
 import { serve } from '../src/tooling/scripts/serve.mjs';
-import { button, waitForPage } from './support/actions';
+import { button, labFrame, waitForPage } from './support/actions';
 import { createErrorMonitor, expect, test } from './support/fixtures';
 import { startIsolatedSite } from './support/isolated-site';
 
@@ -353,11 +353,11 @@ test('an update waits until the user accepts it', { tag: '@firefox' }, async ({ 
 
 test('an open page can load lazy chunks after another tab has updated', async ({ browser }) => {
   const { root, context, page, cleanUp } = await startIsolatedSite(browser);
-  await page.goto('lab/#scenario=raft-3');
+  await page.goto('lab/');
   await waitForPage(page);
 
-  // Simulate a release in which the exporter's chunk no longer exists on the server.
-  const [chunk] = readdirSync(join(root, 'assets')).filter((name) => /^export-run-.*\.js$/.test(name));
+  // Simulate a release in which the chunk that opens a run no longer exists on the server.
+  const [chunk] = readdirSync(join(root, 'assets')).filter((name) => /^LabRun-.*\.js$/.test(name));
   const workerSource = readFileSync(join(root, 'sw.js'), 'utf8');
   const updatedWorker = workerSource.replace(new RegExp(`\\{url:"assets/${chunk}",revision:null\\},?`), '');
   expect(updatedWorker).not.toBe(workerSource);
@@ -369,8 +369,7 @@ test('an open page can load lazy chunks after another tab has updated', async ({
   await waitForPage(otherTab);
   await button(otherTab, 'Update').click();
   await expect(page.getByText('Another tab has updated the app.')).toBeVisible();
-  await button(page, 'Save this run').click();
-  await page.getByRole('menuitem', { name: 'Mermaid sequence diagram' }).click();
-  await expect(page.getByText('Look for raft-3.mmd in your downloads.')).toBeVisible();
+  await page.getByRole('link', { name: 'Raft playground' }).click();
+  await expect(labFrame(page)).toBeVisible();
   await cleanUp();
 });

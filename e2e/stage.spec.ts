@@ -1,20 +1,24 @@
-// The stage: faults by mouse, keyboard and touch, markers, and the previous try.
+// The stage: the Lab’s faults by mouse, keyboard and touch.
 
 import type { Locator } from '@playwright/test';
 import {
   button,
   expectEnded,
+  faultBars,
   getByPart,
+  labFrame,
   openLabScenario,
-  readFigureState,
+  openTab,
+  playhead,
+  readLabState,
   resultLine,
+  seekToEnd,
   selectInMenu,
-  timeSlider,
   waitForPage,
   watchClipboard,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { keyboardDriver, pointerDriver } from './support/input-driver';
+import { keyboardDriver } from './support/input-driver';
 import {
   drag,
   dragAndHold,
@@ -23,11 +27,8 @@ import {
   getCentre,
   getLinkCentre,
   linkTarget,
-  markers,
   move,
   nodeTarget,
-  previousTry,
-  readTimeUs,
   scrubTo,
   stageText,
 } from './support/stage';
@@ -38,177 +39,182 @@ const NOT_CHARGED = 'Nothing was charged. The browser doesn’t know.';
 const RECEIPT = 'Charged once, and the browser has the receipt.';
 const TOO_LATE = 'The reply came after the timeout.';
 /** The first lesson's request is halfway along its link. */
-const HALFWAY_US = 35_000;
+const HALFWAY_MS = 35;
 
-const slider = (figure: Locator, name: string) => figure.getByRole('slider', { name });
+const slider = (lab: Locator, name: string) => lab.getByRole('slider', { name });
 
-async function expectOutcome(figure: Locator, text: string): Promise<void> {
-  await timeSlider(figure).press('End');
-  await expect(resultLine(figure)).toContainText(text);
+async function expectOutcome(lab: Locator, text: string): Promise<void> {
+  await seekToEnd(lab);
+  await expect(resultLine(lab)).toContainText(text);
 }
 
 /** Opens the first lesson's scenario in the Lab, at the end of a try without faults. */
 async function openHealthyTry(page: Page): Promise<Locator> {
-  const figure = await openLabScenario(page, 'neither');
-  await slider(figure, 'Replies lost').press('Home');
-  await expectOutcome(figure, RECEIPT);
-  return figure;
+  const lab = await openLabScenario(page, 'neither');
+  await slider(lab, 'Replies lost').press('Home');
+  await expectOutcome(lab, RECEIPT);
+  return lab;
 }
 
-async function undoFault(figure: Locator): Promise<void> {
-  await button(figure, 'Undo').click();
-  await expect(resultLine(figure)).toHaveText(RECEIPT);
-  await expect(markers(figure)).toHaveCount(0);
+async function undoFault(lab: Locator): Promise<void> {
+  await button(lab, 'Undo').click();
+  await expect(resultLine(lab)).toHaveText(RECEIPT);
+  await expect(faultBars(lab)).toHaveCount(0);
+  await seekToEnd(lab);
 }
 
 test('a mouse crashes, partitions, delays and drops', { tag: ['@slow', '@firefox'] }, async ({ page }) => {
-  const figure = await openHealthyTry(page);
-  await nodeTarget(figure, 'payment').hover();
+  const lab = await openHealthyTry(page);
+  await nodeTarget(lab, 'payment').hover();
   await expect(getByPart(page, 'stage-hint')).toHaveText('Crash payment');
-  await nodeTarget(figure, 'payment').click();
-  await expectOutcome(figure, NOT_CHARGED);
-  await expect(stageText(figure)).toContainText('payment: crashed');
-  await undoFault(figure);
+  await nodeTarget(lab, 'payment').click();
+  await expectOutcome(lab, NOT_CHARGED);
+  await expect(stageText(lab)).toContainText('payment: crashed');
+  await undoFault(lab);
 
-  const link = await getLinkCentre(figure);
+  const link = await getLinkCentre(lab);
   await drag(page, move(link, 0, -70), move(link, 10, 70));
-  await expectOutcome(figure, NOT_CHARGED);
-  await expect(stageText(figure)).toContainText('browser–payment: cut');
-  await undoFault(figure);
+  await expectOutcome(lab, NOT_CHARGED);
+  await expect(stageText(lab)).toContainText('browser–payment: cut');
+  await undoFault(lab);
 
   await drag(page, link, move(link, 0, 90));
-  await expectOutcome(figure, TOO_LATE);
-  await expect(stageText(figure)).toContainText(/browser–payment: \+\d/);
-  await undoFault(figure);
+  await expectOutcome(lab, TOO_LATE);
+  await expect(stageText(lab)).toContainText(/browser–payment: \+\d/);
+  await undoFault(lab);
 
-  await scrubTo(figure, HALFWAY_US);
+  await scrubTo(lab, HALFWAY_MS);
   await page.mouse.click(link.x, link.y);
-  await expectOutcome(figure, NOT_CHARGED);
-  await expect(markers(figure)).toHaveAccessibleName(/^Drop /);
-  await expect(previousTry(figure)).toBeVisible();
+  await expectOutcome(lab, NOT_CHARGED);
+  await expect(faultBars(lab)).toHaveText(/ dropped$/);
 });
 
 test('the keyboard alone crashes, partitions, delays and drops', { tag: '@firefox' }, async ({ page }) => {
-  const figure = await openLabScenario(page, 'neither');
+  const lab = await openLabScenario(page, 'neither');
   const input = keyboardDriver(page);
   const useTool = async (tool: string, target: Locator) => {
-    await input.press(button(figure, tool));
+    await input.press(button(lab, tool));
     await input.press(target);
   };
-  const link = linkTarget(figure, 'browser', 'payment');
+  const link = linkTarget(lab, 'browser', 'payment');
   const faults = [
-    ['Crash', () => useTool('Crash', nodeTarget(figure, 'payment')), NOT_CHARGED],
+    ['Crash', () => useTool('Crash', nodeTarget(lab, 'payment')), NOT_CHARGED],
     ['Partition', () => useTool('Partition', link), NOT_CHARGED],
     ['Delay', () => useTool('Delay', link), TOO_LATE],
-    ['Drop', () => dropRequest(figure, input), NOT_CHARGED],
+    ['Drop', () => dropRequest(lab, input), NOT_CHARGED],
   ] as const;
-  await input.pressKey(slider(figure, 'Replies lost'), 'Home');
-  await input.seekToEnd(timeSlider(figure));
+  await input.pressKey(slider(lab, 'Replies lost'), 'Home');
   for (const [tool, apply, outcome] of faults) {
-    await expect(resultLine(figure)).toHaveText(RECEIPT);
+    await seekToEnd(lab, input);
+    await expect(resultLine(lab)).toHaveText(RECEIPT);
     await apply();
-    await expect(figure.locator(':focus'), tool).toHaveCount(1);
-    await expect(button(figure, tool)).toHaveAttribute('aria-pressed', 'true');
-    await input.seekToEnd(timeSlider(figure));
-    await expect(resultLine(figure), tool).toContainText(outcome);
-    await input.press(button(figure, 'Undo'));
+    await expect(lab.locator(':focus'), tool).toHaveCount(1);
+    await expect(button(lab, tool)).toHaveAttribute('aria-pressed', 'true');
+    await input.seekToEnd(playhead(lab));
+    await expect(resultLine(lab), tool).toContainText(outcome);
+    await input.press(button(lab, 'Undo'));
   }
-  await input.press(button(figure, 'Partition'));
+  await input.press(button(lab, 'Partition'));
   await expect(link).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(link).toHaveCount(0);
 });
 
-test('keeps the focus in the figure when a key removes the focused button', async ({ page }) => {
-  const figure = await openLabScenario(page, 'network-is-reliable');
+test('keeps the focus in the Lab when a key removes the focused button', async ({ page }) => {
+  const lab = await openLabScenario(page, 'network-is-reliable');
   const input = keyboardDriver(page);
-  await input.press(button(figure, 'Partition'));
-  await input.press(linkTarget(figure, 'app', 'kitchen'));
-  await input.seekToEnd(timeSlider(figure));
-  await input.press(button(figure, 'Repair the partition'));
-  await expect(markers(figure)).toHaveCount(2);
-  await expect(figure.locator('[data-control=Play]')).toBeFocused();
+  await input.press(button(lab, 'Partition'));
+  await input.press(linkTarget(lab, 'app', 'kitchen'));
+  await input.seekToEnd(playhead(lab));
+  await input.press(button(lab, 'Repair the partition'));
+  await expect(button(lab, 'Repair the partition')).toHaveCount(0);
+  await expect(lab.locator(':focus')).toHaveCount(1);
 });
 
 test('shows the result while a slider or a link is held, and plays on release', {
   tag: '@firefox',
 }, async ({ page }) => {
-  const figure = await openLabScenario(page, 'neither');
-  const box = await getBox(slider(figure, 'Replies lost'));
+  const lab = await openLabScenario(page, 'neither');
+  const box = await getBox(slider(lab, 'Replies lost'));
   const min = { x: box.x + 2, y: box.y + box.height / 2 };
   const max = move(min, box.width - 12, 0);
   const releaseAndPlay = async () => {
     await page.mouse.up();
-    await expect(button(figure, 'Pause')).toBeVisible();
-    await expectEnded(figure);
+    await expect(button(lab, 'Pause')).toBeVisible();
+    await expectEnded(lab);
   };
   await dragAndHold(page, max, min);
-  await expect(resultLine(figure)).toHaveText(RECEIPT);
+  await expect(resultLine(lab)).toHaveText(RECEIPT);
   // A slider that is let go where it was picked up fires no `change` event.
   await page.mouse.move(max.x, max.y, { steps: 4 });
-  await expect(resultLine(figure)).toContainText(CHARGED);
+  await expect(resultLine(lab)).toContainText(CHARGED);
   await releaseAndPlay();
 
   await dragAndHold(page, max, min);
   await releaseAndPlay();
-  const link = await getLinkCentre(figure);
+  const link = await getLinkCentre(lab);
   await dragAndHold(page, link, move(link, 0, 90));
-  await expect(resultLine(figure)).toContainText(TOO_LATE);
+  await expect(resultLine(lab)).toContainText(TOO_LATE);
   await releaseAndPlay();
 });
 
-test('in a steady run, a fault and its repair act now', { tag: '@firefox' }, async ({ page }) => {
-  const figure = await openLabScenario(page, 'raft-5');
-  const openingUs = await readTimeUs(figure);
-  await nodeTarget(figure, 'S1').click();
-  await expect(stageText(figure)).toContainText('S1: crashed');
-  await button(figure, 'Restart S1').click();
-  await expect(stageText(figure)).not.toContainText(/crashed|cut/);
-  await button(figure, 'Pause').click();
-  expect(await readTimeUs(figure)).toBeGreaterThan(openingUs);
-  await expect(getByPart(page, 'strip').getByRole('img')).toBeVisible();
-  await expect(previousTry(figure)).toHaveCount(0);
+test('a fault and its repair act at the playhead', { tag: '@firefox' }, async ({ page }) => {
+  const lab = await openLabScenario(page, 'raft-5');
+  for (const [action, edge, timeMs] of [
+    ['Crash S1', 'start', 300],
+    ['Restart S1', 'end', 600],
+  ] as const) {
+    await scrubTo(lab, timeMs);
+    const time = await playhead(lab).getAttribute('aria-valuetext');
+    await button(lab, action).click();
+    await expect(slider(lab, `S1 down: ${edge}`)).toHaveAttribute('aria-valuetext', time ?? '');
+    await expect(button(lab, 'Play')).toBeVisible();
+  }
+  await expect(stageText(lab)).not.toContainText('crashed');
 });
 
 test.describe('on a touch screen', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
   test('a finger crashes, partitions, delays and drops with a picked tool', async ({ page }) => {
-    const figure = await openHealthyTry(page);
-    const link = linkTarget(figure, 'browser', 'payment');
-    await button(figure, 'Crash').tap();
-    await nodeTarget(figure, 'payment').tap();
-    await expectOutcome(figure, NOT_CHARGED);
-    await undoFault(figure);
+    const lab = await openHealthyTry(page);
+    const link = linkTarget(lab, 'browser', 'payment');
+    await button(lab, 'Crash').tap();
+    await nodeTarget(lab, 'payment').tap();
+    await expectOutcome(lab, NOT_CHARGED);
+    await undoFault(lab);
 
-    await button(figure, 'Partition').tap();
+    await button(lab, 'Partition').tap();
     expect(await touch(link, -1.5, { x: 140, y: -40 }), 'scrolled').toBe(0);
-    await expectOutcome(figure, NOT_CHARGED);
-    await expect(stageText(figure)).toContainText('browser–payment: cut');
-    await undoFault(figure);
+    await expectOutcome(lab, NOT_CHARGED);
+    await expect(stageText(lab)).toContainText('browser–payment: cut');
+    await undoFault(lab);
 
-    await button(figure, 'Delay').tap();
+    await button(lab, 'Delay').tap();
     expect(await touch(link, 0.5, { x: -70, y: -40 }), 'scrolled').toBe(0);
-    await expectOutcome(figure, TOO_LATE);
-    await undoFault(figure);
+    await expectOutcome(lab, TOO_LATE);
+    await undoFault(lab);
 
-    await scrubTo(figure, HALFWAY_US);
-    await button(figure, 'Drop').tap();
+    await scrubTo(lab, HALFWAY_MS);
+    await button(lab, 'Drop').tap();
     await link.tap();
-    await expectOutcome(figure, NOT_CHARGED);
-    await expect(markers(figure)).toHaveAccessibleName(/^Drop /);
+    await expectOutcome(lab, NOT_CHARGED);
+    await expect(faultBars(lab)).toHaveText(/ dropped$/);
   });
 
   test('without a tool, a finger pulls a link sideways, and turns a hand by its tip', async ({ page }) => {
-    let figure = await openHealthyTry(page);
-    const stage = figure.locator('[data-part=stage]');
-    const [box, link] = [await getBox(stage), await getLinkCentre(figure)];
+    let lab = await openHealthyTry(page);
+    const stage = lab.locator('[data-part=stage]');
+    const [box, link] = [await getBox(stage), await getLinkCentre(lab)];
     await touch(stage, (link.x - box.x - 8) / (box.width - 16), { x: 70, y: 6 });
-    await expectOutcome(figure, TOO_LATE);
+    await expectOutcome(lab, TOO_LATE);
 
-    figure = await openLabScenario(page, 'clocks');
-    await touch(figure.locator('[data-grip]').first(), 0.5, { x: 4, y: -50 });
-    await expect(slider(figure, 'A’s clock')).not.toHaveValue('0');
+    lab = await openLabScenario(page, 'clocks');
+    await expect(slider(lab, 'B’s clock')).toBeVisible();
+    await seekToEnd(lab);
+    await touch(lab.locator('[data-grip]').first(), 0.5, { x: 4, y: -50 });
+    await openTab(lab, 'Settings');
+    await expect(slider(lab, 'A’s clock')).not.toHaveValue('0');
   });
 
   for (const [slug, node] of [
@@ -216,11 +222,14 @@ test.describe('on a touch screen', () => {
     ['cascading', 'stock'],
   ] as const) {
     test(`swipes over ${slug} only scroll`, async ({ page }) => {
-      const figure = await openLabScenario(page, slug);
-      const sliders = await figure.getByRole('slider').all();
+      const lab = await openLabScenario(page, slug);
+      await seekToEnd(lab);
+      // Leaves room to scroll below the last slider.
+      await page.locator('main').evaluate(({ style }) => style.setProperty('padding-bottom', '100vh'));
+      const sliders = await lab.getByRole('slider').all();
       expect(sliders.length).toBeGreaterThan(1);
-      const targets = [figure.locator('[data-part=stage]'), nodeTarget(figure, node), ...sliders];
-      const readState = () => figure.ariaSnapshot();
+      const targets = [lab.locator('[data-part=stage]'), nodeTarget(lab, node), ...sliders];
+      const readState = () => lab.ariaSnapshot();
       const before = await readState();
       for (const target of targets)
         for (const fraction of [0.05, 0.3, 0.5, 0.9])
@@ -230,130 +239,129 @@ test.describe('on a touch screen', () => {
   }
 });
 
-test('a marker moves by mouse and keys, and is removed', { tag: '@firefox' }, async ({ page }) => {
-  const figure = await openHealthyTry(page);
-  const marker = markers(figure);
-  const readMs = async () => Number(/ at (\d+)/.exec((await marker.getAttribute('aria-label')) ?? '')?.[1]);
-  await nodeTarget(figure, 'payment').click();
-  await expectOutcome(figure, NOT_CHARGED);
-  const firstMs = await readMs();
-  await marker.press('ArrowRight');
-  await expect.poll(readMs).toBeGreaterThan(firstMs);
-  await expect(marker).toBeFocused();
+test('a fault moves by mouse and keys, and is removed', { tag: '@firefox' }, async ({ page }) => {
+  const lab = await openHealthyTry(page);
+  const start = slider(lab, 'Payment down: start');
+  await nodeTarget(lab, 'payment').click();
+  await expectOutcome(lab, NOT_CHARGED);
+  await expect(start).toHaveAttribute('aria-valuetext', '0 ms');
+  await start.press('ArrowRight');
+  await expect(start).not.toHaveAttribute('aria-valuetext', '0 ms');
+  await expect(start).toBeFocused();
 
   // By then, the service has sent its receipt.
-  await drag(page, await getCentre(marker), await getCentre(timeSlider(figure)));
-  await expectOutcome(figure, 'Charged once');
-  await expect(page.getByRole('menuitem')).toHaveCount(0);
-  await expect(stageText(figure)).toContainText('payment: crashed');
+  await drag(page, await getCentre(start), await getCentre(playhead(lab)));
+  await expectOutcome(lab, 'Charged once');
+  await expect(stageText(lab)).toContainText('payment: crashed');
 
-  await pointerDriver(page).selectMenuItem(marker, 'Remove');
-  await expect(marker).toHaveCount(0);
-  await expectOutcome(figure, RECEIPT);
-  await nodeTarget(figure, 'payment').click();
-  await marker.press('Delete');
-  await expect(marker).toHaveCount(0);
-  await expect(figure.locator(':focus')).toHaveCount(1);
+  await button(lab, 'Remove: Payment down').press('Enter');
+  await expect(faultBars(lab)).toHaveCount(0);
+  await expect(resultLine(lab)).toHaveText(RECEIPT);
+  await expect(lab.locator(':focus')).toHaveCount(1);
 });
 
-test('the scrubber’s keys move from the playhead while the run plays', async ({ page }) => {
-  const figure = await openLabScenario(page, 'causal');
-  await timeSlider(figure).press('Home');
+test('the playhead’s keys move from where it is while the run plays', async ({ page }) => {
+  const lab = await openLabScenario(page, 'causal');
+  await playhead(lab).press('Home');
   // The messages leave the text as soon as the run plays, before any time has passed.
-  const atStart = (await stageText(figure).textContent())?.split('. On the way')[0];
-  await button(figure, 'Play').click();
-  await expect(stageText(figure)).not.toContainText(atStart ?? '');
-  await timeSlider(figure).press('ArrowRight');
-  await expect(button(figure, 'Pause')).toHaveCount(0);
-  expect(Number(await timeSlider(figure).inputValue())).toBeGreaterThan(1);
-});
-
-test('a line recalls the previous try, and plays it again', async ({ page }) => {
-  const figure = await openHealthyTry(page);
-  await nodeTarget(figure, 'payment').click();
-  await expectOutcome(figure, NOT_CHARGED);
-  await slider(figure, 'Replies lost').press('End');
-  await markers(figure).press('Delete');
-  await expectOutcome(figure, 'The card was charged.');
-  await expect(previousTry(figure)).toHaveText(`Previous try: ${NOT_CHARGED}`);
-  await previousTry(figure).click();
-  await expect(slider(figure, 'Replies lost')).toHaveValue('0');
-  await expect(stageText(figure)).toContainText('payment: crashed');
-  await expectEnded(figure);
-  await expect(resultLine(figure)).toContainText(NOT_CHARGED);
-  await expect(previousTry(figure)).toHaveText(`Previous try: ${CHARGED}`);
+  const atStart = (await stageText(lab).textContent())?.split('. On the way')[0];
+  await button(lab, 'Play').click();
+  await expect(stageText(lab)).not.toContainText(atStart ?? '');
+  await playhead(lab).press('ArrowRight');
+  await expect(button(lab, 'Pause')).toHaveCount(0);
+  expect(Number(await playhead(lab).inputValue())).toBeGreaterThan(1);
 });
 
 test('with reduced motion, nothing starts by itself', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.clock.install();
-  const expectStill = async (figure: Locator) => {
+  const expectStill = async (lab: Locator) => {
     const readFrame = async () => [
-      await figure.ariaSnapshot(),
-      await figure
+      await lab.ariaSnapshot(),
+      await lab
         .locator('canvas')
         .evaluateAll((all: HTMLCanvasElement[]) => all.map((canvas) => canvas.toDataURL())),
     ];
     const before = await readFrame();
     await page.clock.runFor(20_000);
     expect(await readFrame()).toEqual(before);
-    await expect(button(figure, 'Pause')).toHaveCount(0);
+    await expect(button(lab, 'Pause')).toHaveCount(0);
   };
   for (const [slug, setting] of [
     ['network-is-reliable', 'Messages lost'],
-    ['cascading', 'Retries'],
+    ['cascading', 'Database slower'],
   ] as const) {
-    const figure = await openLabScenario(page, slug);
-    await expectStill(figure);
-    await slider(figure, setting).press('ArrowRight');
-    await expect(resultLine(figure)).not.toHaveText('Running…');
-    await expectStill(figure);
+    const lab = await openLabScenario(page, slug);
+    await expect(slider(lab, setting)).toBeVisible();
+    await expectEnded(lab);
+    await expectStill(lab);
+    await slider(lab, setting).press('ArrowRight');
+    await expectEnded(lab);
+    await expectStill(lab);
   }
 });
 
 for (const [slug, node, setting] of [
   ['network-is-reliable', 'app', 'Messages lost'],
-  ['cascading', 'stock', 'Retries'],
+  ['cascading', 'stock', 'Database slower'],
 ] as const) {
   test(`a link and an embed of ${slug} draw the frame that was shared`, async ({ page }) => {
     const readClipboard = await watchClipboard(page);
-    const figure = await openLabScenario(page, slug);
-    await slider(figure, setting).press('ArrowRight');
-    await nodeTarget(figure, node).click();
-    await expect(stageText(figure)).toContainText(`${node}: crashed`, { ignoreCase: true });
-    await button(figure, 'Step').click();
-    await expect(button(figure, 'Pause')).toHaveCount(0);
-    const shared = await readFigureState(figure);
-    await selectInMenu(figure, 'Copy link');
+    const lab = await openLabScenario(page, slug);
+    await slider(lab, setting).press('ArrowRight');
+    await playhead(lab).press('Home');
+    await playhead(lab).press('ArrowRight');
+    await nodeTarget(lab, node).press('Enter');
+    await expect(stageText(lab)).toContainText(`${node}: crashed`, { ignoreCase: true });
+    await button(lab, 'Step forward').click();
+    await expect(button(lab, 'Pause')).toHaveCount(0);
+    const shared = await readLabState(lab);
+    await button(lab, 'Share').click();
     await expect.poll(readClipboard).toContain('/lab/#s=');
     const link = await readClipboard();
-    await selectInMenu(figure, 'Copy embed code');
+    await selectInMenu(lab, 'Copy embed code');
     await expect.poll(readClipboard).toContain('<iframe');
     for (const url of [link, /src="([^"]+)"/.exec(await readClipboard())?.[1] ?? '']) {
       await page.goto('about:blank');
       await page.goto(url);
       await waitForPage(page);
-      await expect.poll(() => readFigureState(page.getByRole('figure').first()), url).toEqual(shared);
-      await expect(page.getByText('This run came out differently here')).toHaveCount(0);
+      await expect.poll(() => readLabState(labFrame(page)), url).toEqual(shared);
+      await expect(page.getByText('can’t be repeated exactly')).toHaveCount(0);
     }
   });
 }
 
 test('a run under load has no axe violations', async ({ page, axe }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const figure = await openLabScenario(page, 'cascading');
-  await button(figure, 'Partition').click();
-  await axe('a tool picked', '[data-part=figure]');
-  await linkTarget(figure, 'web', 'orders').click();
-  await nodeTarget(figure, 'stock').click({ button: 'right' });
+  const lab = await openLabScenario(page, 'cascading');
+  await button(lab, 'Partition').click();
+  await axe('a tool picked', '[data-part=lab]');
+  await linkTarget(lab, 'web', 'orders').click();
+  await nodeTarget(lab, 'stock').click({ button: 'right' });
   await expect(page.getByRole('menuitem', { name: 'Pause Stock' })).toBeVisible();
-  await axe('a partition, and a node’s menu', '[data-part=figure]');
+  await axe('a partition, and a node’s menu', '[data-part=lab]');
 });
 
 test('cuts one direction of a link by keyboard, and tells a screen reader which', async ({ page }) => {
-  const figure = await openLabScenario(page, 'neither');
+  const lab = await openLabScenario(page, 'neither');
   const input = keyboardDriver(page);
-  await selectInMenu(figure, 'Other faults', input);
-  await input.selectMenuItem(linkTarget(figure, 'browser', 'payment'), 'Cut only from payment to browser');
-  await expect(stageText(figure)).toContainText('browser–payment: cut only towards browser');
+  await seekToEnd(lab, input);
+  await input.press(button(lab, 'Other'));
+  await input.selectMenuItem(linkTarget(lab, 'browser', 'payment'), 'Cut only from payment to browser');
+  await expect(stageText(lab)).toContainText('browser–payment: cut only towards browser');
+});
+
+test('sets a clock by keyboard, undoes it, and shows its readings', async ({ page, axe }) => {
+  const lab = await openLabScenario(page, 'ntp');
+  const input = keyboardDriver(page);
+  await input.press(button(lab, 'Other'));
+  await input.selectMenuItem(nodeTarget(lab, 'B'), 'Set its clock .* back');
+  await expect(faultBars(lab)).toHaveCount(1);
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(faultBars(lab)).toHaveCount(0);
+  await seekToEnd(lab);
+  const state = await openTab(lab, 'State');
+  await state.getByLabel('State of').selectOption('B');
+  await expect(state).toContainText('monotonic clock');
+  await axe('the readings of a clock', '[data-part=lab]');
 });

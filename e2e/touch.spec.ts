@@ -2,11 +2,13 @@
 
 import type { Locator } from '@playwright/test';
 import {
-  firstFigure,
+  labFrame,
   openLabScenario,
   openLesson,
-  routeFigureScripts,
-  timeSlider,
+  playhead,
+  readTimeMs,
+  routeFrameScripts,
+  seekToEnd,
   waitForPage,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
@@ -14,8 +16,7 @@ import { SWIPE_UP, touch } from './support/touch';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-const knobSlider = (page: Page) =>
-  firstFigure(page).locator('[data-part=primary-controls] input[type=range]').first();
+const knobSlider = (page: Page) => labFrame(page).locator('[data-part=controls] input[type=range]').first();
 
 /** Records the `input` and `change` events that reach a slider's handlers. */
 const recordEvents = (slider: Locator) =>
@@ -61,7 +62,7 @@ test('before hydration, a swipe from a slider only scrolls, and a tap is replaye
     const unblocked = new Promise<void>((resolve) => {
       unblock = resolve;
     });
-    await routeFigureScripts(page, 'embed/timeouts/', (route) => unblocked.then(() => route.continue()));
+    await routeFrameScripts(page, 'embed/timeouts/', (route) => unblocked.then(() => route.continue()));
     await page.goto('embed/timeouts/');
     const slider = knobSlider(page);
     const expected = (await slider.getAttribute(distance ? 'value' : 'max')) ?? '';
@@ -74,14 +75,14 @@ test('before hydration, a swipe from a slider only scrolls, and a tap is replaye
   }
 });
 
-test('the time scrubber follows a horizontal drag, but not a vertical swipe', async ({ page }) => {
-  const figure = await openLabScenario(page, 'outbox');
-  const scrubber = figure.locator('[data-scrubber]');
-  const value = await timeSlider(figure).inputValue();
-  expect(await touch(scrubber, 0.8, SWIPE_UP)).toBeGreaterThan(50);
-  await expect(timeSlider(figure)).toHaveValue(value);
-  await touch(scrubber, 0.3, { x: 120, y: 0 });
-  await expect(timeSlider(figure)).not.toHaveValue(value);
+test('the playhead follows a horizontal drag, but not a vertical swipe', async ({ page }) => {
+  const lab = await openLabScenario(page, 'outbox');
+  await seekToEnd(lab);
+  const endMs = await readTimeMs(lab);
+  expect(await touch(playhead(lab), 0.5, SWIPE_UP)).toBeGreaterThan(50);
+  expect(await readTimeMs(lab)).toBe(endMs);
+  await touch(playhead(lab), 0.3, { x: 120, y: 0 });
+  expect(await readTimeMs(lab)).toBeLessThan(endMs);
 });
 
 test('a picture’s handle follows a horizontal drag, but not a vertical swipe', async ({ page }) => {

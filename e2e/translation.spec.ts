@@ -3,10 +3,10 @@
 import {
   button,
   expectEnded,
-  firstFigure,
+  labFrame,
   openCoursePage,
-  openPanel,
-  timeSlider,
+  openTab,
+  playhead,
   waitForPage,
 } from './support/actions';
 import { expect, test } from './support/fixtures';
@@ -14,6 +14,7 @@ import { feedback } from './support/frame';
 import { pointerDriver } from './support/input-driver';
 import { openArticle, openingFrame, revealPuzzle, solveFirstPuzzle } from './support/lesson-puzzles';
 import { answerCorrectly, answerIncorrectly } from './support/quiz';
+import { nodeTarget } from './support/stage';
 import {
   expectTranslatedJourney,
   installTranslator,
@@ -27,7 +28,7 @@ import {
 const seek =
   (key: 'Home' | 'End'): PageAction =>
   (page) =>
-    timeSlider(page.locator('main')).first().press(key);
+    playhead(page.locator('main')).first().press(key);
 
 const journeys: Record<string, PageAction[]> = {
   lesson: [
@@ -39,11 +40,11 @@ const journeys: Record<string, PageAction[]> = {
     async (page) => button(await revealPuzzle(page, 'get-a-receipt'), 'Wait 1 s').click(),
     press('Ask again'),
   ],
-  figure: [
+  embed: [
     visit('embed/network-is-reliable/'),
     press('Play'),
     seek('End'),
-    (page) => firstFigure(page).getByRole('slider', { name: 'Messages lost' }).press('Home'),
+    (page) => labFrame(page).getByRole('slider', { name: 'Messages lost' }).press('Home'),
     press('Crash Sam'),
     press('Restart Sam'),
   ],
@@ -56,12 +57,12 @@ const journeys: Record<string, PageAction[]> = {
   'lab and navigation': [
     visit('lab/'),
     (page) => page.locator('[href="#scenario=neither"]').click(),
-    (page) => openPanel(page.getByRole('figure').first(), 'Events'),
+    (page) => openTab(labFrame(page), 'Events'),
     seek('End'),
     seek('Home'),
     async (page) => {
-      await page.goto('lab/#scenario=raft-three');
-      await page.getByRole('figure', { name: 'Raft on three servers' }).waitFor();
+      await page.goto('lab/#scenario=raft-3');
+      await nodeTarget(labFrame(page), 'S1').waitFor();
     },
     seek('End'),
     async (page) => {

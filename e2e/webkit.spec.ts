@@ -5,7 +5,7 @@ import { bundleGoldenRuns } from './support/golden-bundle';
 import { type WebKitPage, withWebKitPage } from './support/webkit-page';
 
 const OPENING = '[data-part=opening]';
-const FIGURE = '[data-part=figure]';
+const LAB = '[data-part=lab]';
 
 const expectText = (page: WebKitPage, selector: string) =>
   expect.poll(() => page.evaluate(`document.querySelector('${selector}')?.textContent ?? ''`), {
@@ -24,14 +24,12 @@ test.describe('WebKit', { tag: '@webkit' }, () => {
       await expectText(page, `${OPENING} [data-part=feedback]`).toContain('You win');
     }));
 
-  test('a slider changes a figure’s result', ({ baseURL }) =>
+  test('a slider changes an embed’s result', ({ baseURL }) =>
     withWebKitPage(async (page) => {
       await page.goto(`${baseURL}embed/network-is-reliable/`);
-      await page.press(`${FIGURE} [aria-label=Time]`, 'End');
-      await expectText(page, `${FIGURE} [data-part=result] p`).toMatch(/8\spizzas/);
-      await page.press(`${FIGURE} [data-part=primary-controls] input[type=range]`, 'Home');
-      await page.press(`${FIGURE} [aria-label=Time]`, 'End');
-      await expectText(page, `${FIGURE} [data-part=result] p`).toMatch(/6\spizzas/);
+      await expectText(page, `${LAB} [data-part=headline]`).toMatch(/8\spizzas/);
+      await page.press(`${LAB} [data-part=controls] input[type=range]`, 'Home');
+      await expectText(page, `${LAB} [data-part=headline]`).toMatch(/6\spizzas/);
     }));
 
   test('computes the same digests as Node', () =>

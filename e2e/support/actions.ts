@@ -1,23 +1,23 @@
 // Locators and actions shared by the browser tests.
-import { expect, type Locator, type Page, type Route } from '@playwright/test';
+import { expect, type FrameLocator, type Locator, type Page, type Route } from '@playwright/test';
 import { type InputDriver, pointerDriver } from './input-driver';
 
 /** The Lab loads every scenario, which is slow on a busy machine. */
 const STARTUP_TIMEOUT = { timeout: 60_000 };
 
-/** Waits until the app shell has hydrated. Figures may still be loading. */
+/** Waits until the app shell has hydrated. Frames may still be loading. */
 export async function waitForShell(page: Page): Promise<void> {
   await expect(page.locator('html')).toHaveAttribute('data-ready', '', STARTUP_TIMEOUT);
 }
 
-/** Waits until the figures have hydrated too. */
+/** Waits until the frames have hydrated too. */
 export async function waitForPage(page: Page): Promise<void> {
   await waitForShell(page);
   await expect(page.locator('html')).toHaveAttribute('data-hydrated', '', STARTUP_TIMEOUT);
 }
 
 /** Intercepts every script other than those that the page at `path` loads first, for its shell. */
-export async function routeFigureScripts(
+export async function routeFrameScripts(
   page: Page,
   path: string,
   handle: (route: Route) => Promise<void>,
@@ -32,50 +32,54 @@ export async function routeFigureScripts(
 /** Finds an element by its `data-part` attribute, which the app uses as a test ID. */
 export const getByPart = (scope: Locator | Page, name: string): Locator =>
   scope.locator(`[data-part=${name}]`);
-export const firstFigure = (page: Page): Locator => getByPart(page, 'figure').first();
+export const labFrame = (scope: Page | FrameLocator): Locator => scope.locator('[data-part=lab]');
 
 export const button = (scope: Locator | Page, name: string | RegExp): Locator =>
   scope.getByRole('button', { name, exact: true });
-export const timeSlider = (figure: Locator): Locator =>
-  figure.getByRole('slider', { name: 'Time', exact: true });
-/** Finds the sentence that summarizes the run's result. */
-export const resultLine = (figure: Locator): Locator => figure.locator('[data-part=result] p').first();
+export const playhead = (frame: Locator): Locator =>
+  frame.getByRole('slider', { name: 'Playhead', exact: true });
+/** Finds the sentence that summarizes how the run ends. */
+export const resultLine = (frame: Locator): Locator => getByPart(frame, 'headline').locator('strong').last();
+export const faultBars = (frame: Locator): Locator => getByPart(frame, 'fault-bar');
 
-/** Selects an item of a figure's menu. */
-export const selectInMenu = (figure: Locator, label: string, input = pointerDriver(figure.page())) =>
-  input.selectMenuItem(button(figure, 'More'), label);
+/** Selects an item of a frame's menu. */
+export const selectInMenu = (frame: Locator, label: string, input = pointerDriver(frame.page())) =>
+  input.selectMenuItem(button(frame, 'More'), label);
 
-/** Waits until a finite run stands at its end. */
-export const expectEnded = (figure: Locator): Promise<void> =>
-  expect(button(figure, 'Play again')).toBeVisible();
+/** Waits until a run stands at its end. */
+export const expectEnded = (frame: Locator): Promise<void> =>
+  expect(button(frame, 'Play again')).toBeVisible();
 
-/** Opens a section of the Details drawer. */
-export async function openPanel(figure: Locator, name: string): Promise<Locator> {
-  if (!(await button(figure, 'Close details').isVisible())) await selectInMenu(figure, 'Details');
-  await figure.getByRole('tab', { name }).click();
-  return figure.getByRole('tabpanel');
+export async function openTab(lab: Locator, name: string): Promise<Locator> {
+  await lab.getByRole('tab', { name }).click();
+  return lab.getByRole('tabpanel', { name });
 }
 
-export async function closeDetails(figure: Locator): Promise<void> {
-  await button(figure, 'Close details').click();
-  await expect(figure.getByRole('tabpanel')).toHaveCount(0);
-}
-
-/** Opens every section of the Details drawer in turn. */
-export async function forEachPanel(figure: Locator, visit: (name: string) => Promise<void>): Promise<void> {
-  await openPanel(figure, 'Events');
-  for (const section of await figure.getByRole('tab').allInnerTexts()) {
-    await openPanel(figure, section);
-    await visit(section);
+export async function forEachTab(lab: Locator, visit: (name: string) => Promise<void>): Promise<void> {
+  for (const name of await lab.getByRole('tab').allInnerTexts()) {
+    await openTab(lab, name);
+    await visit(name);
   }
 }
 
-/** Reads the time, result and the stage's text, for comparing two displays of a run. */
-export async function readFigureState(figure: Locator) {
+/** Returns the time that the playhead announces, in milliseconds. Moves the focus there. */
+export async function readTimeMs(frame: Locator): Promise<number> {
+  // It follows the run only when it gets a key.
+  await playhead(frame).press('Shift');
+  const text = (await playhead(frame).getAttribute('aria-valuetext')) ?? '';
+  return Number(text.replace(/[^\d.]/g, '')) * (text.endsWith('ms') ? 1 : 1000);
+}
+
+/** Reads the time, result, faults and the stage's text, for comparing two displays of a run. */
+export async function readLabState(lab: Locator) {
   return {
-    timeText: await timeSlider(figure).getAttribute('aria-valuetext'),
-    result: await resultLine(figure).innerText(),
-    stage: await figure.locator('[data-part=stage-text]').textContent(),
+    timeMs: await readTimeMs(lab),
+    result: await resultLine(lab).textContent(),
+    faults: await faultBars(lab).allTextContents(),
+    faultTimes: await faultBars(lab)
+      .locator('input')
+      .evaluateAll((inputs) => inputs.map((input) => input.ariaValueText)),
+    stage: await getByPart(lab, 'stage-text').textContent(),
   };
 }
 
@@ -95,15 +99,16 @@ export async function watchClipboard(page: Page): Promise<() => Promise<string>>
 }
 
 export async function cutLinkOnHomePage(page: Page, input: InputDriver): Promise<void> {
-  const figure = page.getByRole('figure', { name: 'Are you there?' });
-  await input.press(button(figure, 'Cut the link'));
+  const frame = page.getByRole('figure', { name: 'Are you there?' });
+  await input.press(button(frame, 'Cut the link'));
   // A sees only silence, so it can't tell what happened to B.
-  await expect(figure.getByRole('status')).toHaveText('A hears nothing. Is B down?');
-  await expect(button(figure, 'Repair the link')).toBeVisible();
+  await expect(frame.getByRole('status')).toHaveText('A hears nothing. Is B down?');
+  await expect(button(frame, 'Repair the link')).toBeVisible();
 }
 
-export async function seekToEnd(figure: Locator, input: InputDriver): Promise<void> {
-  await input.seekToEnd(timeSlider(figure));
+export async function seekToEnd(frame: Locator, input = pointerDriver(frame.page())): Promise<void> {
+  await input.seekToEnd(playhead(frame));
+  await expectEnded(frame);
 }
 
 export async function openLesson(page: Page, slug: string): Promise<void> {
@@ -111,19 +116,19 @@ export async function openLesson(page: Page, slug: string): Promise<void> {
   await waitForPage(page);
 }
 
-/** Opens a scenario's page for embedding, which has a prerendered figure and nothing else. */
+/** Opens a scenario's page for embedding, which has a prerendered frame and nothing else. */
 export async function openEmbed(page: Page, scenario: string): Promise<Locator> {
   await page.goto(`embed/${scenario}/`);
   await waitForPage(page);
-  return firstFigure(page);
+  return labFrame(page);
 }
 
-/** Opens a scenario in the Lab, and returns its figure. */
+/** Opens a scenario in the Lab, and returns its frame. */
 export async function openLabScenario(page: Page, scenario: string): Promise<Locator> {
   await page.goto(`lab/#scenario=${scenario}`);
-  const figure = page.getByRole('figure').first();
-  await figure.waitFor(STARTUP_TIMEOUT);
-  return figure;
+  const frame = labFrame(page);
+  await frame.waitFor(STARTUP_TIMEOUT);
+  return frame;
 }
 
 export async function openCoursePage(page: Page): Promise<void> {

@@ -14,7 +14,7 @@ export type InputDriver = {
   /** Moves a slider by one step or to its minimum, with the keyboard. */
   pressKey(slider: Locator, key: 'ArrowRight' | 'Home'): Promise<void>;
   /** Seeks to the end of a run. */
-  seekToEnd(timeSlider: Locator): Promise<void>;
+  seekToEnd(playhead: Locator): Promise<void>;
 };
 
 /** Finds an item of the open menu. */
@@ -39,7 +39,7 @@ export function pointerDriver(page: Page | FrameLocator): InputDriver {
       await slider.click({ position: { x: box.width - 2, y: box.height / 2 } });
     },
     pressKey: (slider, key) => slider.press(key),
-    seekToEnd: (timeSlider) => timeSlider.press('End'),
+    seekToEnd: (playhead) => playhead.press('End'),
   };
 }
 
@@ -124,8 +124,8 @@ export function keyboardDriver(page: Page): InputDriver {
       await tabTo(slider);
       await keys.press(key);
     },
-    async seekToEnd(timeSlider) {
-      await tabTo(timeSlider);
+    async seekToEnd(playhead) {
+      await tabTo(playhead);
       await keys.press('End');
     },
   };

@@ -14,7 +14,7 @@ export const listArticlePuzzleIds = (slug: string): readonly string[] =>
 export const coreSlugs = lessonSlugs.filter((slug) => core.includes(slug));
 
 /**
- * The lessons for checks that hardly depend on the lesson: one for each kind of figure, or the one that
+ * The lessons for checks that hardly depend on the lesson: one for each kind of frame, or the one that
  * `--lesson` selects.
  */
 export const sampleSlugs: readonly string[] = process.env.FAULTLINE_LESSON

@@ -1,53 +1,35 @@
 // Locators and actions for the stage.
 import type { Locator, Page } from '@playwright/test';
-import { button, timeSlider } from './actions';
+import { button, playhead, readTimeMs } from './actions';
 import type { InputDriver } from './input-driver';
 
 /** Finds the description of the nodes and faults that a screen reader gets. */
-export const stageText = (figure: Locator): Locator => figure.locator('[data-part=stage-text]');
-export const markers = (figure: Locator): Locator => figure.locator('[data-part=marker]');
-export const previousTry = (figure: Locator): Locator => figure.locator('[data-part=previous-try]');
+export const stageText = (frame: Locator): Locator => frame.locator('[data-part=stage-text]');
 
-export const nodeTarget = (figure: Locator, id: string): Locator => figure.locator(`[data-target="${id}"]`);
+export const nodeTarget = (frame: Locator, id: string): Locator => frame.locator(`[data-target="${id}"]`);
 /** Only a picked tool gives links a button. */
-export const linkTarget = (figure: Locator, a: string, b: string): Locator =>
-  figure.locator(`[data-target="link ${a} ${b}"], [data-target="link ${b} ${a}"]`);
+export const linkTarget = (frame: Locator, a: string, b: string): Locator =>
+  frame.locator(`[data-target="link ${a} ${b}"], [data-target="link ${b} ${a}"]`);
 
-/** Returns the time that the scrubber announces, in microseconds. */
-export async function readTimeUs(figure: Locator): Promise<number> {
-  const text = (await timeSlider(figure).getAttribute('aria-valuetext')) ?? '';
-  return Number(text.replace(/[^\d.]/g, '')) * (text.endsWith('milliseconds') ? 1e3 : 1e6);
-}
-
-/** Moves the scrubber to its first position at or after a time. Only for a run with an end. */
-export async function scrubTo(figure: Locator, us: number): Promise<void> {
-  // It skips idle time, so this has to search. That is much faster in the page.
-  await timeSlider(figure).evaluate(async (slider: HTMLInputElement, us) => {
-    const moveTo = async (position: number) => {
-      Reflect.set(HTMLInputElement.prototype, 'value', String(position), slider);
-      slider.dispatchEvent(new Event('input', { bubbles: true }));
-      do await new Promise((resolve) => setTimeout(resolve));
-      while (slider.closest('figure')?.textContent.includes('Running…'));
-      const text = slider.ariaValueText ?? '';
-      return Number(text.replace(/[^\d.]/g, '')) * (text.endsWith('milliseconds') ? 1e3 : 1e6);
-    };
-    let [low, high] = [0, Number(slider.max)];
-    while (low < high) {
-      const middle = Math.floor((low + high) / 2);
-      if ((await moveTo(middle)) < us) low = middle + 1;
-      else high = middle;
-    }
-    await moveTo(low);
-  }, us);
+/** Clicks the timeline's axis at a time. Two earlier clicks measure its scale. */
+export async function scrubTo(frame: Locator, timeMs: number): Promise<void> {
+  await playhead(frame).scrollIntoViewIfNeeded();
+  async function clickAt(share: number): Promise<number> {
+    const { x, y, width, height } = await getBox(playhead(frame));
+    await frame.page().mouse.click(x + share * width, y + height / 2);
+    return readTimeMs(frame);
+  }
+  const [earlyMs, lateMs] = [await clickAt(0.3), await clickAt(0.6)];
+  await clickAt(0.3 + (0.3 * (timeMs - earlyMs)) / (lateMs - earlyMs));
 }
 
 /** Picks the first lesson's link with the picked tool, and then one of its faults. */
-const selectLinkFault = (figure: Locator, label: string, input: InputDriver) =>
-  input.selectMenuItem(linkTarget(figure, 'browser', 'payment'), label);
+const selectLinkFault = (frame: Locator, label: string, input: InputDriver) =>
+  input.selectMenuItem(linkTarget(frame, 'browser', 'payment'), label);
 
-export async function dropRequest(figure: Locator, input: InputDriver): Promise<void> {
-  await input.press(button(figure, 'Drop'));
-  await selectLinkFault(figure, 'Drop “charge.*', input);
+export async function dropRequest(frame: Locator, input: InputDriver): Promise<void> {
+  await input.press(button(frame, 'Drop'));
+  await selectLinkFault(frame, 'Drop “charge.*', input);
 }
 
 export async function getBox(element: Locator) {
@@ -70,8 +52,8 @@ export async function getCentre(...elements: Locator[]): Promise<Point> {
   );
 }
 
-export const getLinkCentre = (figure: Locator, a = 'browser', b = 'payment') =>
-  getCentre(nodeTarget(figure, a), nodeTarget(figure, b));
+export const getLinkCentre = (frame: Locator, a = 'browser', b = 'payment') =>
+  getCentre(nodeTarget(frame, a), nodeTarget(frame, b));
 
 export async function dragAndHold({ mouse }: Page, from: Point, to: Point): Promise<void> {
   await mouse.move(from.x, from.y);

@@ -1,4 +1,4 @@
-// Finds unreadable text in a figure: overlapping glyphs and clipped text. Use it while playback is paused.
+// Finds unreadable text in a frame: overlapping glyphs and clipped text. Use it while playback is paused.
 import type { Locator } from '@playwright/test';
 
 /** Returns each overlapping pair with its text and position. Runs in the page. */
@@ -29,7 +29,7 @@ function scanOverlaps(root: Element): string[] {
   const hasArea = ({ left, top, right, bottom }: Box) =>
     right - left > TOLERANCE_PX && bottom - top > TOLERANCE_PX;
 
-  /** Returns the screen rectangle of an SVG clip path. Figures only use axis-aligned rectangles. */
+  /** Returns the screen rectangle of an SVG clip path. Drawings only use axis-aligned rectangles. */
   function getClipPathBox(element: SVGGraphicsElement, id: string): Box | null {
     const clip = document.getElementById(id)?.querySelector('rect');
     const matrix = element.getScreenCTM();

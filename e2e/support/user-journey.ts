@@ -4,7 +4,8 @@ import {
   button,
   cutLinkOnHomePage,
   getByPart,
-  readFigureState,
+  labFrame,
+  readLabState,
   seekToEnd,
   selectInMenu,
   waitForPage,
@@ -40,30 +41,31 @@ export async function expectProgressRestored(page: Page): Promise<void> {
   await expectLessonDone(page);
 }
 
-/** Takes the opening's run to the Lab, changes it and copies its link. Returns the link and the figure's state. */
+/** Takes the opening's run to the Lab, changes it and copies its link. Returns the link and the Lab's state. */
 export async function copyRunLink(page: Page, input: InputDriver, readClipboard: () => Promise<string>) {
   await selectInMenu(openingFrame(page), 'Open in the Lab', input);
   await expect(page).toHaveURL(/\/lab\//);
-  const figure = page.getByRole('figure', { name: 'Take the money in silence' });
-  await input.pressKey(figure.getByRole('slider', { name: 'Network delay' }), 'Home');
-  await seekToEnd(figure, input);
-  await selectInMenu(figure, 'Copy link', input);
+  const lab = labFrame(page);
+  await input.pressKey(lab.getByRole('slider', { name: 'Network delay' }), 'Home');
+  await seekToEnd(lab, input);
+  await input.press(button(lab, 'Step back'));
+  await input.press(button(lab, 'Share'));
   await expect.poll(readClipboard).toContain('/lab/#s=v2.');
   const link = await readClipboard();
   expect(link.length, 'link length').toBeLessThan(2_000);
-  return { link, snapshot: await readFigureState(figure) };
+  return { link, snapshot: await readLabState(lab) };
 }
 
 export async function expectLinkOpens(
   page: Page,
   link: string,
-  snapshot: Awaited<ReturnType<typeof readFigureState>>,
+  snapshot: Awaited<ReturnType<typeof readLabState>>,
 ): Promise<Locator> {
   // From the Lab, only the hash would change.
   await page.goto('about/');
   await page.goto(link);
   await waitForPage(page);
-  const figure = page.getByRole('figure', { name: 'Take the money in silence' });
-  await expect.poll(() => readFigureState(figure)).toEqual(snapshot);
-  return figure;
+  const lab = labFrame(page);
+  await expect.poll(() => readLabState(lab)).toEqual(snapshot);
+  return lab;
 }
