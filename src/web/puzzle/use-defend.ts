@@ -1,6 +1,5 @@
 /** Derives all that a Defend shows from the saved play, the recorded verdicts and the state of its flow. */
 
-import { useDragThrottle } from '#/web/stage/drag-throttle';
 import { useMachine } from '@xstate/react';
 import { useEffect, useMemo } from 'react';
 import { type Defence, getInitialDefence, getTryMove, isAttack, listDefences } from '#/course/puzzles/defend';
@@ -8,6 +7,7 @@ import { failsTrial, judgeDay } from '#/course/puzzles/outcome';
 import { getTrialResults, isSolvedBy, isSoundDefence } from '#/course/puzzles/solution';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import type { ProtocolModule } from '#/engine/contracts';
+import { useDragThrottle } from '#/web/stage/drag-throttle';
 import { useOnLeave } from './ActiveRegion';
 import { type DefendInput, defendMachine, type Showing } from './defend-machine';
 import { recordShownSolution } from './help';

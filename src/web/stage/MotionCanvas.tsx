@@ -1,8 +1,8 @@
 import type { Point } from '#/engine/contracts';
 import type { Micros } from '#/engine/sim';
 import type { Shape } from '#/web/drawing/shapes';
-import { usePainter } from './cursor-hooks';
 import styles from './Stage.module.css';
+import { usePainter } from './use-painter';
 import { useShapeCanvas } from './use-shape-canvas';
 
 interface MotionCanvasProps {

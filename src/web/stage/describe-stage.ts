@@ -4,7 +4,6 @@ import { rollups } from 'd3-array';
 import { formatNode } from '#/engine/presentation/labels';
 import type { MessageView } from '#/engine/sim';
 import { formatPercent } from '#/engine/text';
-import { formatKind } from '#/web/lab/format-names';
 import { describeMark } from './draw-marks';
 import type { Run } from './run';
 import { findRoute, formatLink, joins, type StageLink, type StageModel } from './stage-model';
@@ -34,7 +33,7 @@ function describeMessages(run: Run, model: StageModel): readonly string[] {
     const [from, to] = [message.from, message.to].map((id) => formatNode(run.scenario, id));
     return {
       status,
-      text: `${formatKind(run, kind)}${token.text ? ` “${token.text}”` : ''} from ${from} to ${to}`,
+      text: `${run.labels.getMessage(kind).noun}${token.text ? ` “${token.text}”` : ''} from ${from} to ${to}`,
     };
   });
   return rollups(

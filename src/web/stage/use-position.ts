@@ -1,6 +1,6 @@
-import { DragThrottle } from './drag-throttle';
 import { useCallback, useSyncExternalStore } from 'react';
 import type { MessageView, Micros } from '#/engine/sim';
+import { DragThrottle } from './drag-throttle';
 import { getThinning } from './frame-monitor';
 import { type Run, useRun } from './run';
 
@@ -59,7 +59,8 @@ function subscribeBetweenFrames(run: Run, listener: () => void): () => void {
     lastReport = { ...lastReport, at: state.at };
     periodStartMs = performance.now();
     if (state.mode !== 'seeking') listener();
-    else if (isStream(run) || state.index !== previous.index || state.hasEnded !== previous.hasEnded) throttle.request(listener);
+    else if (isStream(run) || state.index !== previous.index || state.hasEnded !== previous.hasEnded)
+      throttle.request(listener);
   });
   const unsubscribeFromFrames = run.onPaint(() => {
     const nowMs = performance.now();

@@ -83,10 +83,10 @@ export function TeachPage() {
 
       <h2 id="share">Link to a run, or embed it</h2>
       <p>
-        Break a system in the Lab as you like, and press <b>Share</b>. The link replays exactly
-        that run, with your faults and settings, on any computer. It opens where you have paused. The <b>⋯</b> menu has the code that embeds the
-        run in your own page. If a later version changes the scenario, the link opens it with the faults
-        and settings that still apply, and says so.
+        Break a system in the Lab as you like, and press <b>Share</b>. The link replays exactly that run, with
+        your faults and settings, on any computer. It opens where you have paused. The <b>⋯</b> menu has the
+        code that embeds the run in your own page. If a later version changes the scenario, the link opens it
+        with the faults and settings that still apply, and says so.
       </p>
       <p>
         Every puzzle’s menu has <b>Copy embed code</b>. An embedded puzzle saves nothing, so use an assignment

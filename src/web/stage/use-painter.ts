@@ -1,20 +1,9 @@
 /** Hooks that follow the playback cursor without re-rendering on every animation frame. */
 
-import { useCallback, useLayoutEffect, useRef, useSyncExternalStore } from 'react';
+import { useCallback, useLayoutEffect, useRef } from 'react';
 import type { Micros } from '#/engine/sim';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
-import { type Run, useRun } from './run';
-
-/** Evaluates `selector` on every animation frame, and re-renders only when its result changes. */
-export function useCursorSelector<T extends string | number | boolean>(selector: (run: Run) => T): T {
-  const run = useRun();
-  const subscribe = useCallback((listener: () => void) => run.onPaint(listener), [run]);
-  return useSyncExternalStore(
-    subscribe,
-    () => selector(run),
-    () => selector(run),
-  );
-}
+import { useRun } from './run';
 
 /** Returns a getter for the time to draw. If the user prefers reduced motion, it jumps from event to event. */
 function useDisplayCursor(): () => Micros {
