@@ -173,18 +173,20 @@ export function DefenceControls({ state }: ControlProps) {
       It can’t be done
     </OptionButton>
   );
-  // While a trial plays, its meters count up, and a final number beside them would contradict them.
-  const showsValues = (index: number) =>
-    state.isKnown(showing.defence, index) &&
-    (index !== showing.trialIndex || state.runs.every(({ hasEnded }) => hasEnded));
+  // The trial's meters then count up, and its final numbers would contradict them.
+  const isReplaying = (index: number) =>
+    index === showing.trialIndex && state.isKnown(showing.defence, index) && !state.runs[0].hasEnded;
   const tests = listsTrials && (
     <fieldset className={styles.group} aria-label="Tests">
       {trials.map(({ title, limits }, index) => (
         <TestButton key={title} state={state} defence={showing.defence} index={index}>
           {attachUnits(title)}{' '}
           {limits?.map((limit, i) => (
-            <span key={limit.label} className={styles.limit}>
-              {formatLimit(limit, showsValues(index) ? state.results[index]?.values?.[i] : null)}
+            <span key={limit.label} className={styles.limit} aria-hidden={isReplaying(index)}>
+              {formatLimit(
+                limit,
+                state.isKnown(showing.defence, index) ? state.results[index]?.values?.[i] : null,
+              )}
             </span>
           ))}
         </TestButton>

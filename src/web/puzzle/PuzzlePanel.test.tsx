@@ -497,10 +497,11 @@ describe('a Defend', () => {
   test('shows a test’s final number only while the playhead is at its end', async () => {
     open(await loadCoursePuzzle('cascading', 'recover-without-help'));
     press('Once');
-    const readTest = () => page.get('[data-part=test][aria-current=true]').textContent;
+    const readTest = () =>
+      page.get('[data-part=test][aria-current=true]').querySelector('[aria-hidden=false]')?.textContent;
     expect(readTest()).toMatch(/%, max/);
     stepTo('Playhead', '0 s', -5);
-    expect(readTest()).toMatch(/: max/);
+    expect(readTest()).toBeUndefined();
   });
 
   test('draws the limit that a defence has missed', () => {
