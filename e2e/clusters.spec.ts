@@ -52,7 +52,8 @@ test('five Raft servers are partitioned, elect a second leader, take a write, he
   await seekToEnd(lab);
   await expect(stageText(lab)).not.toContainText(': cut');
   await expect.poll(() => listLeaders(lab)).toEqual(newLeaders);
-  await expect(resultLine(lab)).toContainText('“blue” is committed');
+  expect((await stageText(lab).textContent())?.match(/blue of term \d+, committed/g)).toHaveLength(5);
+  await expect(resultLine(lab)).toHaveText('All 3 requests were answered.');
   await expect(faultBars(lab)).toHaveText([/cut off$/, /^Bob: .*blue/]);
 
   const shared = await readLabState(lab);
@@ -79,10 +80,12 @@ test('crashes one Raft leader after another, and keeps what was written', async 
   await expect(resultLine(lab)).toContainText('“pizza” is committed');
   await replaceLeader();
   await button(lab, 'Write').click();
-  await expect(resultLine(lab)).toContainText('“blue” is committed');
+  await expect(resultLine(lab)).toHaveText('All 3 requests were answered.');
   await replaceLeader();
   await button(lab, 'Read').click();
-  await expect(resultLine(lab)).toHaveText(/Bob reads? “blue”|“blue” is committed, and Bob read it/);
+  await seekToEnd(lab);
+  await expect(resultLine(lab)).toHaveText('All 4 requests were answered.');
+  await expect(stageText(lab)).toContainText(/Bob: [^.]*blue/);
 });
 
 test('Ctrl+Z in a request’s value undoes the typing, and keeps the faults', async ({ page }) => {

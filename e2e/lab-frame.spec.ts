@@ -139,8 +139,8 @@ test('plays at the chosen speed, also after a change', async ({ page }) => {
   await seekToEnd(lab);
   await page.clock.pauseAt(3_600_000);
   const playHalfASecond = async () => {
-    await playhead(lab).press('Home');
-    await button(lab, 'Play').press('Enter');
+    await seekToEnd(lab);
+    await button(lab, 'Play again').press('Enter');
     await page.clock.runFor(500);
     return readTimeMs(lab);
   };

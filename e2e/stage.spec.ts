@@ -18,6 +18,7 @@ import {
   watchClipboard,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { feedback } from './support/frame';
 import { keyboardDriver } from './support/input-driver';
 import {
   drag,
@@ -45,7 +46,7 @@ const slider = (lab: Locator, name: string) => lab.getByRole('slider', { name })
 
 async function expectOutcome(lab: Locator, text: string): Promise<void> {
   await seekToEnd(lab);
-  await expect(resultLine(lab)).toContainText(text);
+  await expect(feedback(lab)).toContainText(text);
 }
 
 /** Opens the first lesson's scenario in the Lab, at the end of a try without faults. */
@@ -111,7 +112,7 @@ test('the keyboard alone crashes, partitions, delays and drops', { tag: '@firefo
     await expect(lab.locator(':focus'), tool).toHaveCount(1);
     await expect(button(lab, tool)).toHaveAttribute('aria-pressed', 'true');
     await input.seekToEnd(playhead(lab));
-    await expect(resultLine(lab), tool).toContainText(outcome);
+    await expect(feedback(lab), tool).toContainText(outcome);
     await input.press(button(lab, 'Undo'));
   }
   await input.press(button(lab, 'Partition'));
@@ -154,7 +155,7 @@ test('shows the result while a slider or a link is held, and plays on release', 
   await releaseAndPlay();
   const link = await getLinkCentre(lab);
   await dragAndHold(page, link, move(link, 0, 90));
-  await expect(resultLine(lab)).toContainText(TOO_LATE);
+  await expect(feedback(lab)).toContainText(TOO_LATE);
   await releaseAndPlay();
 });
 
@@ -165,9 +166,8 @@ test('a fault and its repair act at the playhead', { tag: '@firefox' }, async ({
     ['Restart S1', 'end', 600],
   ] as const) {
     await scrubTo(lab, timeMs);
-    const time = await playhead(lab).getAttribute('aria-valuetext');
     await button(lab, action).click();
-    await expect(slider(lab, `S1 down: ${edge}`)).toHaveAttribute('aria-valuetext', time ?? '');
+    await expect(slider(lab, `S1 down: ${edge}`)).toHaveAttribute('aria-valuetext', `${timeMs / 1000} s`);
     await expect(button(lab, 'Play')).toBeVisible();
   }
   await expect(stageText(lab)).not.toContainText('crashed');
