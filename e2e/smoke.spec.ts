@@ -24,6 +24,7 @@ const devServerTest = test.extend({
 for (const slug of sampleSlugs.slice(0, 1))
   devServerTest(`lesson ${slug}: plays after npm start`, { tag: '@smoke' }, async ({ page }) => {
     await waitForFirstBundle(page.request);
+    await expect(await page.request.get('favicon.ico'), 'the icon of Vite’s placeholder page').toBeOK();
     await expectLessonPlays(page, slug);
     // An open page would report the server's exit as an error.
     await page.close();

@@ -33,6 +33,12 @@ function injectBootScript(): Plugin {
   return {
     name: 'faultline:boot',
     apply: 'serve',
+    configureServer({ middlewares }) {
+      // Until its first bundle is ready, Vite serves a page without an icon, so browsers request the default one.
+      middlewares.use('/favicon.ico', (_request, response) => {
+        response.writeHead(302, { Location: '/icon.svg' }).end();
+      });
+    },
     transformIndexHtml: (html) =>
       html
         .replaceAll('href="./', 'href="/')
