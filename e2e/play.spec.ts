@@ -8,6 +8,7 @@ import { expect, type Page, test } from './support/fixtures';
 import { readSolvedPuzzles, solvePuzzle } from './support/frame';
 import { keyboardDriver, pointerDriver } from './support/input-driver';
 import { startIsolatedSite } from './support/isolated-site';
+import { getBox } from './support/stage';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const { slugs, game: chapters, finalBreaks } = readCourse(root);
@@ -154,6 +155,18 @@ for (const { puzzle } of puzzles.filter((level) => level.puzzle.kind === 'live')
     await solve(page, puzzle.id);
   });
 }
+
+test('a test with three faults leaves room for the stage on a phone', async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  for (const id of ['mean-saved', 'safe-failover']) {
+    await open(page, `play/${id}/`);
+    await solve(page, id);
+    await expect(getByPart(page, 'fault-bar').filter({ visible: true })).toHaveCount(3);
+    expect(await getByPart(page, 'timeline').ariaSnapshot()).toContain('A down');
+    expect((await getBox(getByPart(page, 'stage'))).height, id).toBeGreaterThan(140);
+  }
+});
 
 test('finds a dead end in a worker, and leads back to a win', { tag: '@firefox' }, async ({ page }) => {
   await open(page, 'play/beat-the-key/');
