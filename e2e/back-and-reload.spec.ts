@@ -48,6 +48,12 @@ for (const [name, restorePage] of RESTORES) {
     await expect(puzzleSlider(frame)).toHaveValue('400');
     await button(frame, 'Restart payment').click();
     await skipToResult(frame);
+    await expect(feedback(frame)).toContainText('restarted too late');
+
+    await restorePage(page);
+    await expect(feedback(frame)).toContainText('restarted too late');
+    await button(frame, /^Remove: /).click();
+    await skipToResult(frame);
     await expect(feedback(frame)).toContainText('You win');
 
     await restorePage(page);
