@@ -97,3 +97,18 @@ test('Ctrl+Z in a request’s value undoes the typing, and keeps the faults', as
   await expect(value).toHaveValue('blue');
   await expect(faultBars(lab)).toHaveText(['S1 down']);
 });
+
+test('Back from another size of the cluster brings the run back, and its address has it', async ({
+  page,
+}) => {
+  const lab = await openLabScenario(page, 'raft-5');
+  await nodeTarget(lab, 'S1').click();
+  await page.getByRole('link', { name: '7 servers' }).click();
+  await expect(nodeTarget(lab, 'S7')).toBeAttached();
+  await expect(faultBars(lab)).toHaveCount(0);
+  await page.goBack();
+  await expect(faultBars(lab)).toHaveText(['S1 down']);
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await expect(faultBars(other.locator('main'))).toHaveText(['S1 down']);
+});

@@ -15,7 +15,7 @@ import { endsFault } from './read-moves';
 
 type Cut = Extract<LiveMove, { type: 'cut' | 'lose' }>;
 
-const isCut = (move: LiveMove): move is Cut => move.type === 'cut';
+export const isCut = (move: LiveMove): move is Cut => move.type === 'cut';
 
 /** Names a fault by the state that it causes, and any other command by what it does. */
 function formatLabel(command: Command, context: FormatContext): string {
@@ -31,7 +31,7 @@ function formatLabel(command: Command, context: FormatContext): string {
 }
 
 /** Returns the servers that some cuts separate from the largest group. Clients pass no messages on. */
-function findSeparated(
+export function findSeparated(
   { scenario }: LiveSystem,
   { clientRole }: ProtocolModule,
   cuts: readonly Cut[],
@@ -62,10 +62,15 @@ function mergeCuts(system: LiveSystem, module: ProtocolModule, bars: readonly Fa
       .filter(({ span }) => span.fromUs <= fromUs && (toUs ?? Infinity) <= (span.toUs ?? Infinity))
       .flatMap((bar) => bar.moves.filter(isCut));
     const before = findSeparated(system, module, others);
-    const names = findSeparated(system, module, [...others, ...moves])
-      .filter((id) => !before.includes(id))
-      .map((id) => formatNode(system.scenario, id));
-    const label = names.length > 0 ? capitalize(`${formatList(names)} cut off`) : `${moves.length} links cut`;
+    const separated = findSeparated(system, module, [...others, ...moves]).filter(
+      (id) => !before.includes(id),
+    );
+    const names = formatList(separated.map((id) => formatNode(system.scenario, id)));
+    const areApart = moves.some(({ a, b }) => separated.includes(a) && separated.includes(b));
+    const label =
+      separated.length > 0
+        ? capitalize(`${names} cut off${areApart ? ' separately' : ''}`)
+        : `${moves.length} links cut`;
     return { ...first, label, moves };
   });
 }

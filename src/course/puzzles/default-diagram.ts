@@ -25,8 +25,9 @@ function formatObservation(observation: Observation, sent: Json | undefined): st
   if (observation.as !== 'value') return observation.as;
   const { value } = observation;
   const isShort = ['string', 'number'].includes(typeof value) && String(value).length <= MAX_VALUE_LENGTH;
+  if (!isShort) return 'done';
   // A write's answer repeats its value.
-  return isShort && value !== sent ? `gets ${formatValue(value)}` : 'done';
+  return value === sent ? `${formatValue(value)} done` : `gets ${formatValue(value)}`;
 }
 
 function markAnswer(

@@ -35,7 +35,21 @@ export function getWriteReasons(run: ShownRun): Reasons {
   );
   const wasImpaired = (id: string) =>
     hasCrashed(id) || run.hasCommand('cut', id) || run.hasCommand('pause', id);
+  const committed = getEffects<{ entry: Entry & { call: string; value: unknown } }>('applied')
+    .map(({ value }) => value.entry)
+    .filter(({ f, call }, i, all) => f === 'write' && all.findIndex((other) => other.call === call) === i)
+    .map(({ value }) => `“${value}”`);
   return {
+    '* still thinks that it leads: it hasn’t heard that * won term *.': (stale, name, term) => {
+      const state = view.nodes.find(({ id }) => id === stale)?.state as {
+        role: string;
+        currentTerm: number;
+      } | null;
+      return state?.role === 'leader' && state.currentTerm < Number(term) && hasWon(name, term);
+    },
+    'Only * is committed.': (value) => committed.join() === value,
+    'The last committed writes are *, in that order.': (list) =>
+      committed.join().endsWith(list.split(/,? and |, /).join()),
     '*’s first entry was discarded, and the retry finished after *’s read.': (writer, reader) =>
       new Set(writeTerms).size > 1 && findEvent('completed', writer) > findEvent('completed', reader),
     '*’s write finished after *’s read began, so the old value is allowed.': (writer, reader) =>

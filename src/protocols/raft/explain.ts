@@ -1,10 +1,10 @@
-/** Says why a run with one write has ended as it has, in the terms of the lesson on the log. */
+/** Says why a run has ended as it has, in the terms of the lesson on the log. */
 
 import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Micros, RequestRecord } from '#/engine/sim';
-import { formatDuration } from '#/engine/text';
+import { formatDuration, formatList } from '#/engine/text';
 import { getLog } from './cluster-state';
 import { LOG, TERM_AND_VOTE } from './disk';
 import { getServers, reachesMajority } from './election-state';
@@ -87,6 +87,19 @@ function formatClientFault(run: RunSnapshot, leaders: readonly Leader[], request
   return fault ? `: ${formatFault(run, fault)}` : '';
 }
 
+const MAX_LISTED_WRITES = 3;
+
+/** A write that a client has retried may be in the log twice, and takes effect at its first entry. */
+function listCommittedWrites(commits: readonly Commit[]): string | null {
+  const entries = commits.map(({ value }) => value.entry).filter(({ f }) => f === 'write');
+  const values = [...new Map(entries.map(({ call, value }) => [call, `“${String(value)}”`])).values()];
+  if (values.length === 0) return null;
+  const listed = formatList(values.slice(-MAX_LISTED_WRITES));
+  return values.length === 1
+    ? `Only ${listed} is committed.`
+    : `The last committed writes are ${listed}, in that order.`;
+}
+
 export function explain(
   run: RunSnapshot,
   leaders: readonly Leader[],
@@ -106,8 +119,13 @@ export function explain(
   const silence = explainSilence(run);
   if (silence) return silence;
 
+  const [current, stale] = getServers(view).filter(({ role }) => role === 'leader');
+  if (stale && current && stale.currentTerm < current.currentTerm && run.shortfall.length === 0)
+    return `${getName(stale.id)} still thinks that it leads: it hasn’t heard that ${getName(current.id)} won term ${current.currentTerm}.`;
+
   const [write, ...others] = run.requests.filter(({ f }) => f === 'write');
-  if (!write?.id || others.length > 0) return null;
+  if (others.length > 0) return listCommittedWrites(commits);
+  if (!write?.id) return null;
   const name = formatRequest(write);
   const copies = getEffects<LogEntry | readonly LogEntry[]>(run, LOG).filter(({ value }) =>
     [value].flat().some(({ call }) => call === write.id),

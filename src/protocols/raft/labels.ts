@@ -70,7 +70,7 @@ export const raftLabels = defineLabels<RaftMessages, RaftDisk>({
       text: (call) =>
         call.f === 'read' || call.f === 'cas' ? formatCommand(call) : `${call.f} ${formatValue(call.value)}`,
     },
-    answer: reply('reply to a client', formatAnswer),
+    answer: reply('client reply', formatAnswer),
     redirect: refusal('redirect to the leader', ({ leader }) => (leader ? `ask ${leader}` : 'no leader')),
     rejection: refusal('refusal', 'error'),
   },

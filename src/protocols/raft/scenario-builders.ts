@@ -48,7 +48,7 @@ export const knobs = {
   electionMax: {
     id: 'election-max',
     label: 'Election timeout, at most',
-    help: 'Each server draws its own between the two. Draw them too close together and votes are split.',
+    help: 'Each server picks a random timeout in this range, and a narrow range splits the votes. If this is below “at least”, all use that value.',
     bind: { param: 'electionMaxUs', scale: 1000 },
     kind: { unit: 'ms', min: 20, max: 1000, step: 10 },
     default: 300,

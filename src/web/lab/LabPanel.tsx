@@ -1,6 +1,7 @@
 /** Any system in the puzzles' frame, with every fault and setting. It stores nothing: the page passes the moves in. */
 
-import { useEffect, useId, useMemo, useState } from 'react';
+import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { listLabBars } from '#/course/lab/lab-bars';
 import type { LabSystem } from '#/course/lab/lab-system';
 import { readDefaultDiagram } from '#/course/puzzles/default-diagram';
@@ -56,6 +57,13 @@ export interface LabPanelProps {
   hidden?: readonly LabPart[] | undefined;
 }
 
+/** A suggested repair is for the end of the run. At the start of its fault, it would only remove that. */
+function describeMoment({ player, moves, tool, hasEnded, heldUs }: LiveRun, canBreak: boolean): string {
+  if (hasEnded) return formatReason(player.finalResult());
+  if (canBreak && moves.length === 0 && tool === null) return INVITATION;
+  return heldUs === null ? (player.finalResult().why ?? '') : 'Paused. Press Play to see what happens next.';
+}
+
 function describeResult(run: LiveRun, canBreak: boolean): ResultLine {
   const { error } = run.player;
   if (error !== null)
@@ -65,12 +73,11 @@ function describeResult(run: LiveRun, canBreak: boolean): ResultLine {
       text: `${error} Undo your last change, or press Reset.`,
     };
   const result = run.player.finalResult();
-  const isInviting = canBreak && run.moves.length === 0 && !run.hasEnded;
   return {
     ...VERDICTS[getDisplayStatus(result)],
     headline: result.text,
     isAway: !run.hasEnded,
-    text: describeActivity(run)?.text ?? (isInviting ? INVITATION : formatReason(result)),
+    text: describeActivity(run)?.text ?? describeMoment(run, canBreak),
   };
 }
 
@@ -109,6 +116,7 @@ function LabTimeline({ run, system, shows }: PartProps) {
 
 function LabTabs({ run, system, shows }: PartProps) {
   const id = useId();
+  const panelRef = useRef<HTMLDivElement>(null);
   const [choice, setChoice] = useState('faults');
   const faults = (
     <>
@@ -129,6 +137,13 @@ function LabTabs({ run, system, shows }: PartProps) {
   ].filter((tab) => tab !== false);
   const tab = tabs.find(({ value }) => value === choice) ?? tabs[0];
   if (!tab) return null;
+
+  function choose(value: string): void {
+    flushSync(() => setChoice(value));
+    // On a phone, the tab opens below the screen.
+    panelRef.current?.scrollIntoView({ block: 'nearest' });
+  }
+
   return (
     <>
       <Tabs
@@ -136,10 +151,15 @@ function LabTabs({ run, system, shows }: PartProps) {
         label="Controls"
         tabs={tabs}
         value={tab.value}
-        onChange={setChoice}
+        onChange={choose}
         className={styles.tabs}
       />
-      <div key={tab.value} {...getPanelProps(id, tab.value, tab.value)} className={styles.tabPanel}>
+      <div
+        ref={panelRef}
+        key={tab.value}
+        {...getPanelProps(id, tab.value, tab.value)}
+        className={styles.tabPanel}
+      >
         {tab.content}
       </div>
     </>

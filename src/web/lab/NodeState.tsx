@@ -99,7 +99,6 @@ function NodeDetails({ node, view }: { node: NodeView; view: View }) {
   const at = useRunState((s) => Math.max(view.at, s.mode === 'playing' ? view.at : s.at));
   const formatAxisTime = (us: number) => formatTime(us - (scenario.tryStartUs ?? 0));
   const fields: Field[] = [
-    { name: 'role', value: node.role },
     { name: 'state', value: formatNodeStatus(node) },
     ...(node.status === 'crashed' ? [] : node.facts),
     ...(node.log ? [{ name: 'log', value: formatLog(node.log, node.status === 'crashed') }] : []),

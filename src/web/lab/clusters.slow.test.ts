@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { findCluster } from '#/course/lab/cluster';
+import { readDefaultDiagram } from '#/course/puzzles/default-diagram';
 import { expectTrueResults } from '#/course/results/lesson-results.fixture';
 import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { readSpans } from '#/engine/presentation/read-trace';
@@ -108,4 +109,35 @@ describe('Raft with five servers', () => {
     }
     expect(lab.player.finalResult().status).toBe('ok');
   });
+});
+
+it('draws no delivery across a cut that lasts, whenever the run ends', async () => {
+  for (let atUs = 700_000; atUs < 760_000; atUs += 5_000) {
+    const lab = (await openLab('raft-3')).seek(300_000).pick('Cut off S1');
+    const { player, scenario, module } = lab.seek(atUs).request('bob', { f: 'read' });
+    const { arrows } = readDefaultDiagram({
+      ...player.finishedRun(),
+      scenario,
+      module,
+      judge: { meets: () => true },
+    });
+    const crossing = arrows.filter(
+      ({ from, sender, receiver }) => from > 300_000 && [sender, receiver].includes(0),
+    );
+    expect([...new Set(crossing.map(({ fate }) => fate))]).toEqual(['lost']);
+  }
+});
+
+it('gives two servers that are cut off separately one crack each', async () => {
+  const lab = (await openLab('raft-5')).seek(300_000).pick('Cut off S1').pick('Cut off S2');
+  expect(lab.model.cracks).toHaveLength(2);
+});
+
+it('joins a second server to a partition, and says why there are two leaders', async () => {
+  const lab = (await openLab('raft-5')).skip().pick('Cut off S1').skip().pick('Cut off S1 and S2 together');
+  expect(lab.model.links.find(({ a, b }) => a === 'S1' && b === 'S2')?.isCut).toBe(false);
+  expect(lab.model.cracks).toHaveLength(1);
+  expect(lab.player.finalResult().why).toMatch(
+    /^S1 still thinks that it leads: it hasn’t heard that S[345] won term 2/,
+  );
 });

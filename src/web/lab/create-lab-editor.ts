@@ -1,14 +1,21 @@
 /** Adds the Lab's further faults to the puzzles' editor, and lets it repair a scenario's own faults too. */
 
+import { findSeparated, isCut } from '#/course/lab/lab-bars';
 import { endsFault } from '#/course/lab/read-moves';
 import { getSpan, getSpanFrom, getStartUs, isInstant, placeFaults } from '#/course/puzzles/fault-spans';
 import { setUpTry } from '#/course/puzzles/live';
-import { addMoves, getDirections, isLasting, type LiveMove } from '#/course/puzzles/live-moves';
+import {
+  addMoves,
+  getDirections,
+  isLasting,
+  type LastingFault,
+  type LiveMove,
+} from '#/course/puzzles/live-moves';
 import type { LiveSystem } from '#/course/schema/sandbox';
 import { formatNode } from '#/engine/presentation/labels';
 import { getFaultDefaults, listLinksToIsolate, type TimedCommand } from '#/engine/scenario/faults';
 import type { Command, MessageName, Micros, NodeId } from '#/engine/sim';
-import { formatDuration } from '#/engine/text';
+import { formatDuration, formatList } from '#/engine/text';
 import { createFaultTiming, type Edit } from '#/web/puzzle/create-fault-timing';
 import { createMoveEditor, type EditedTry, findClockStop } from '#/web/puzzle/create-move-editor';
 import { formatSent, isSameMessage } from '#/web/puzzle/link-messages';
@@ -54,13 +61,15 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
     apply: () => play(...addCommand(system, moves, { at: getAtUs(), command })),
   });
 
+  function holdsNow(move: LastingFault): boolean {
+    const { fromUs, toUs } = getSpan(system, moves, move);
+    return fromUs <= timing.getNow() && timing.getNow() < (toUs ?? Infinity);
+  }
+
   /** Ends the learner's faults that the command would end. Only the scenario's own need the command itself. */
   function endFaults(command: Command): Edit {
     const at = timing.getNow();
-    const own = moves.filter(isLasting).filter((move) => {
-      const { fromUs, toUs } = getSpan(system, moves, move);
-      return endsFault(command, move) && fromUs <= at && at < (toUs ?? Infinity);
-    });
+    const own = moves.filter(isLasting).filter((move) => endsFault(command, move) && holdsNow(move));
     if (own.length === 0) return addCommand(system, moves, { at, command });
     const [ended] = timing.end(own);
     const ownLinks = own.flatMap(listCutDirections);
@@ -100,6 +109,26 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
       status === 'crashed' && repair('crash', `Restart ${name}`, { verb: 'restart', node }),
       links.length > 0 && links.every(({ isCut }) => isCut) && heal(`Reconnect ${name}`, links),
     ].filter((action) => action !== false);
+  }
+
+  /** Offers to put a server on the side of those that are cut off already, from the start of their partition. */
+  function listJoinedCuts({ links }: StageModel, node: NodeId): StageAction[] {
+    const cuts = moves.filter(isCut).filter(holdsNow);
+    const [first] = cuts;
+    const separated = findSeparated(system, module, cuts);
+    const isClient = scenario.nodes.some(({ id, role }) => id === node && role === module.clientRole);
+    if (!system.lab?.isContinuous || !first || isClient || separated.length === 0 || separated.includes(node))
+      return [];
+    const side = [...separated, node];
+    const isInside = ({ a, b }: Pick<StageLink, 'a' | 'b'>) => side.includes(a) && side.includes(b);
+    const added = listLinksToIsolate(scenario, module.clientRole, node, links)
+      .filter((link) => !isInside(link))
+      .map(({ a, b }) => ({ type: 'cut', a, b }) as const);
+    const kept = moves.filter((move) => !cuts.some((cut) => cut === move && isInside(cut)));
+    const span = getSpan(system, moves, first);
+    const label = `Cut off ${formatList(side.map((id) => formatNode(scenario, id)))} together`;
+    const apply = () => play(placeFaults(system, kept, added, span), span.fromUs);
+    return [{ tool: 'partition', label, isAlternative: true, apply }];
   }
 
   function listNodeFaults({ view }: StageModel, node: NodeId): StageAction[] {
@@ -149,7 +178,8 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
   }
 
   function listFurtherFaults(model: StageModel, target: Target): StageAction[] {
-    if (target.type === 'node') return listNodeFaults(model, target.node.id);
+    if (target.type === 'node')
+      return [...listJoinedCuts(model, target.node.id), ...listNodeFaults(model, target.node.id)];
     if (target.type === 'link') return listLinkFaults(model, target.link);
     return target.type === 'message' ? listMessageFaults(model, target.message) : [];
   }
@@ -169,6 +199,11 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
   return {
     ...base,
     turnableClocks: true,
+    cut(links) {
+      // A line through a cluster also crosses some of its clients' links, which aren't drawn.
+      const visible = links.filter(({ isQuiet }) => !isQuiet);
+      base.cut(visible.length > 0 ? visible : links);
+    },
     listActions(model, target) {
       const overrides = listOverrides(model, target);
       const usual = base

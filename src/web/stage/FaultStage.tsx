@@ -95,7 +95,9 @@ function useFaultActions(model: StageModel, editor: FaultEditor, { tool, onAct }
     if (target.type === 'crack') return actions;
     if (withTool !== null) {
       const matching = actions.filter((action) => action.tool === withTool);
-      return withTool === 'drop' ? matching : matching.slice(0, 1);
+      return withTool === 'drop'
+        ? matching
+        : matching.filter(({ isAlternative }, i) => i === 0 || isAlternative);
     }
     return target.type === 'node' && editor.asksForNodeFault ? actions : actions.slice(0, 1);
   }

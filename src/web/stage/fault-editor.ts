@@ -21,6 +21,8 @@ export interface StageAction {
   readonly label: string;
   /** Identifies it in a menu. Defaults to the label. */
   readonly id?: string;
+  /** Set if its tool could mean this as well as its first action, and so opens a menu. */
+  readonly isAlternative?: boolean;
   apply(): void;
 }
 

@@ -1,5 +1,6 @@
 /** What the stage shows after one event: the scene's marks, and the faults of nodes and links. */
 
+import { greatest } from 'd3-array';
 import {
   type Mark,
   type NodePlace,
@@ -226,9 +227,27 @@ const listPlannedCommands = ({ scenario, commands }: Run) =>
 
 /** More past and future cuts than this would bury the stage, and the timeline has them anyway. */
 const MAX_FAINT_CRACKS = 2;
+const MAX_SHORT_CRACKS = 3;
 
 /** The cracks of each run's latest partitions, because finding them takes longer than a frame may. */
 const crackCache = new WeakMap<Run, { readonly key: string; readonly cracks: readonly Crack[] }>();
+
+/** Nodes that are cut off one by one get a crack each, where otherwise many links would. */
+function findWalls(
+  links: readonly StageLink[],
+  surroundings: Parameters<typeof findCracks>[1],
+): ReturnType<typeof findCracks<StageLink>> {
+  const cracks = findCracks(links, surroundings);
+  if (cracks.length <= MAX_SHORT_CRACKS) return cracks;
+  const byNode = links
+    .flatMap(({ a, b }) => [a, b])
+    .map((id) => links.filter(({ a, b }) => a === id || b === id));
+  const most = greatest(byNode, (own) => own.length) ?? links;
+  const others = links.filter((link) => !most.includes(link));
+  return others.length === 0
+    ? cracks
+    : [...findCracks(most, surroundings), ...findWalls(others, surroundings)];
+}
 
 function createCracks(run: Run, links: readonly StageLink[], places: readonly NodePlace[], size: Point) {
   const { hasEnded } = run.store.getState();
@@ -275,7 +294,7 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
       ? [current, ...[...groups.values()].filter((group) => !group[0]?.isCut)]
       : [...groups.values()];
     const cracks = walls.flatMap((group) =>
-      findCracks(group, surroundings).map((crack) => ({ ...crack, phase: getPhase(group[0] as StageLink) })),
+      findWalls(group, surroundings).map((crack) => ({ ...crack, phase: getPhase(group[0] as StageLink) })),
     );
     const present = cracks.filter(({ phase }) => phase === 'present');
     crackCache.set(run, {

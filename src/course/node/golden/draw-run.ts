@@ -52,8 +52,7 @@ export function drawMoment(scenario: Scenario, module: ProtocolModule, { run, en
     marks: (layouts[0] ?? []).map(formatMark),
     headline: hasEnded ? `${getDisplayStatus(result)} “${result.text}”` : '',
     why: formatReason(result) || null,
-    // The second item is part of the recorded hashes.
-    hash: hash([layouts, undefined]),
+    hash: hash(layouts),
   };
   const shown = { history: run.history, view, result, marks: scene.draw(wide) };
   return { frame, wide, shown };

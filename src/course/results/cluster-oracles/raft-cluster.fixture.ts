@@ -16,7 +16,9 @@ const oracle: SceneOracle = (run) => {
       const term = (durable['term and vote'] as { currentTerm: number } | undefined)?.currentTerm ?? 0;
       const ownMarks = marks.filter(({ node }) => node === id);
       const hasCrown = ownMarks.some((mark) => 'glyph' in mark && mark.glyph === 'crown');
-      const shownTerms = ownMarks.flatMap((mark) => (mark.type === 'token' && mark.text) || []).join();
+      const shownTerms = ownMarks
+        .flatMap((mark) => (mark.type === 'token' && mark.text?.split(' ')[0]) || [])
+        .join();
       const storedTerms = getLog(durable)
         .slice(skipped)
         .map((entry) => entry.term)

@@ -16,7 +16,7 @@ import { formatValue } from '#/engine/text';
 import { getLog } from '../cluster-state';
 import { formatCommand } from '../describe';
 import type { ServerState } from '../state';
-import type { RaftDisk, RaftMessages } from '../types';
+import type { LogEntry, RaftDisk, RaftMessages } from '../types';
 import { drawSmallServer, drawVote } from './server-marks';
 
 const MIN_COLUMNS = 6;
@@ -56,6 +56,17 @@ function drawClient(run: SceneRun, { id: node }: NodeView, isFirst: boolean): Ma
   ];
 }
 
+const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
+
+const formatEntry = (entry: LogEntry): string =>
+  entry.f === 'write' && typeof entry.value === 'string'
+    ? `${entry.term} ${shorten(entry.value)}`
+    : String(entry.term);
+
+/** Estimates the width that the entries of one index need, in stage units. */
+const measureColumn = (entries: readonly LogEntry[]): number =>
+  Math.max(26, ...entries.map((entry) => 10 + 7.5 * formatEntry(entry).length));
+
 /** Draws the ends of the logs, aligned by index. An entry is solid once its own server knows that it is committed. */
 function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
   const { pick } = run;
@@ -67,12 +78,21 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
   const hasLongNumbers = Math.max(last, ...logs.map((log) => log.at(-1)?.term ?? 0)) > 99;
   const columns = hasLongNumbers ? MIN_COLUMNS : Math.min(MAX_COLUMNS, Math.max(MIN_COLUMNS, last));
   const first = Math.max(1, last - columns + 1);
-  const [left, top, step, rowStep] = pick(
-    [512, 84, Math.min(41, 246 / columns), Math.min(46, 240 / servers.length)],
-    [50, 288, Math.min(35, 306 / columns), Math.min(24, 126 / servers.length)],
+  const [left, top, room, maxStep, rowStep] = pick(
+    [512, 84, 246, 41, Math.min(46, 240 / servers.length)],
+    [50, 288, 306, 35, Math.min(24, 126 / servers.length)],
   );
+  // A write shows its value while there is room for that.
+  const valueWidths = Array.from({ length: last - first + 1 }, (_, i) =>
+    measureColumn(logs.flat().filter(({ index }) => index === first + i)),
+  );
+  const showsValues = sum(valueWidths) <= room;
+  const widths = showsValues
+    ? valueWidths
+    : Array.from({ length: columns }, () => Math.min(maxStep, room / columns));
+  const getWidth = (index: number) => widths[index - first] ?? 0;
   const rowTop = pick(top, 401 - rowStep * (servers.length - 0.5));
-  const getX = (index: number) => left + (index - first + 0.5) * step;
+  const getX = (index: number) => left + sum(widths.slice(0, index - first)) + getWidth(index) / 2;
   const label = { type: 'text', size: 14, isLight: true, alt: '' } as const;
 
   const rows = servers.flatMap((server, row): Mark[] => {
@@ -82,15 +102,15 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
     const cell = {
       type: 'token',
       node,
-      width: step - 2,
       height: rowStep - pick(6, 2),
-      size: pick(step > 30 ? 17 : 14, 14),
+      size: 14,
     } as const;
     const compacted = Array.from(
       { length: Math.max(0, getSnapshotIndex(server) - first + 1) },
       (_, i): Mark => ({
         ...cell,
         at: [getX(first + i), y],
+        width: getWidth(first + i) - 2,
         tone: 'ok',
         look: 'tint',
         alt: 'in its snapshot',
@@ -106,7 +126,8 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
           return {
             ...cell,
             at: [getX(entry.index), y],
-            text: String(entry.term),
+            width: getWidth(entry.index) - 2,
+            text: showsValues ? formatEntry(entry) : String(entry.term),
             ...(isCommitted ? { tone: 'ok', look: 'solid' } : { tone: 'stored' }),
             alt: `${formatCommand(entry)} of term ${entry.term}${isCommitted ? ', committed' : ''}`,
           };
@@ -117,9 +138,9 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
   const legendY = top + servers.length * rowStep + 4;
   const legend: Mark[] = [
     { type: 'text', at: [left, 18], text: 'Logs', size: 18, align: 'start' },
-    { ...label, at: [left + 50, 19], text: 'Each entry shows its term', align: 'start' },
+    { ...label, at: [left + 50, 19], text: 'The number is the term', align: 'start' },
     ...Array.from(
-      { length: columns },
+      { length: widths.length },
       (_, i): Mark => ({
         ...label,
         at: [getX(first + i), top - rowStep / 2 - 9],

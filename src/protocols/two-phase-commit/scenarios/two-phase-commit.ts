@@ -25,7 +25,7 @@ export default defineScenario({
   name: 'two-phase-commit',
   title: 'A room and the last seat',
   summary:
-    'A travel site uses two-phase commit to book a room and the last seat on a flight for Nora. Ben asks the airline for the same seat. Messages take about 200 ms. The site sends its decision to the hotel first, and to the airline 200 ms later. It crashes between the two.',
+    'A travel site uses two-phase commit to book a room and the last seat on a flight for Nora. Ben asks the airline for the same seat. Messages take about 200 ms. The site sends its decision to the hotel first, and to the airline 200 ms later. It crashes between the two. Against the protocol, a participant gives up after 2 s.',
   scene: 'booking',
   playbackUsPerSecond: 280 * ms,
   nodes: [

@@ -6,6 +6,7 @@
 import { useMemo } from 'react';
 import { LAB_PARTS, type LabPart } from '#/web/lab/lab-parts';
 import { LinkedLab, type OpenedRun } from '#/web/pages/lab/LinkedLab';
+import { omitMoves } from '#/web/pages/lab/use-address-moves';
 import { useOpenedRun } from '#/web/pages/lab/use-opened-run';
 import { useHash, useSearch } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
@@ -23,7 +24,7 @@ function listHiddenParts(search: string): LabPart[] {
 export function EmbedPage(own: Pick<OpenedRun, 'scenario' | 'module'>) {
   const { scenario } = own;
   const hidden = listHiddenParts(useSearch());
-  const hash = useHash();
+  const hash = omitMoves(useHash());
   const linkHash = hash.includes('s=') ? hash : null;
   const content = useMemo(() => ({ lessons: [], scenarios: { [scenario.name]: scenario } }), [scenario]);
   const opened = useOpenedRun(linkHash, content);

@@ -1,7 +1,9 @@
 /** The Lab page: the start page, or the scenario or shared run that the URL's hash names. */
+
 import { lazy, Suspense, useState } from 'react';
 import { useHash } from '#/web/router';
 import { LabStart } from './LabStart';
+import { omitMoves } from './use-address-moves';
 
 const LabRun = lazy(async () => {
   const [{ LabRun: Run }, content] = await Promise.all([
@@ -14,7 +16,7 @@ const LabRun = lazy(async () => {
 const namesRun = (hash: string) => /[#&](s|scenario)=/.test(hash);
 
 export function LabPage() {
-  const hash = useHash();
+  const hash = omitMoves(useHash());
   const [runHash, setRunHash] = useState(namesRun(hash) ? hash : '');
   // Other hashes, such as the skip link's, leave the page as it is.
   if (hash !== runHash && (hash === '' || namesRun(hash))) setRunHash(hash);

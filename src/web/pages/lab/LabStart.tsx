@@ -18,7 +18,7 @@ const CLUSTERS = [
     scenario: 'paxos-5',
     lesson: 'paxos',
     title: 'Paxos',
-    text: 'Let two proposers compete for five acceptors.',
+    text: 'Try to make five acceptors choose a second value.',
   },
   {
     scenario: 'quorum-5',

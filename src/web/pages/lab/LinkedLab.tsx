@@ -1,6 +1,6 @@
 /** The Lab's panel with a link's run, or with a scenario from its start. Reload and Back keep the learner's changes. */
 
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { createLabSystem, type LinkedRun } from '#/course/lab/lab-system';
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
@@ -8,7 +8,8 @@ import { LabPanel } from '#/web/lab/LabPanel';
 import type { LabPart } from '#/web/lab/lab-parts';
 import { useSiteUrl } from '#/web/pages/puzzles/use-site-url';
 import { ActiveRegion } from '#/web/puzzle/ActiveRegion';
-import { Button, ErrorBoundary, Notice, useEntrySnapshot } from '#/web/ui';
+import { Button, ErrorBoundary, Notice } from '#/web/ui';
+import { useAddressMoves } from './use-address-moves';
 
 export interface OpenedRun {
   readonly scenario: Scenario;
@@ -28,11 +29,6 @@ interface LinkedLabProps {
   isPaused?: boolean;
 }
 
-interface Changes {
-  readonly hash: string;
-  readonly moveIds: readonly string[];
-}
-
 export function LinkedLab({
   run: { scenario, module, link, difference },
   hash,
@@ -40,10 +36,8 @@ export function LinkedLab({
   isPaused,
 }: LinkedLabProps) {
   const system = useMemo(() => createLabSystem(scenario, module, link), [scenario, module, link]);
-  const [changes, setChanges] = useState<Changes>();
-  const restored = useEntrySnapshot(() => changes);
-  const moveIds = (changes ?? (restored?.hash === hash ? restored : system.lab.linked))?.moveIds ?? [];
-  const onChange = (ids: readonly string[]) => setChanges({ hash, moveIds: ids });
+  const [changedIds, onChange] = useAddressMoves(hash);
+  const moveIds = changedIds ?? system.lab.linked?.moveIds ?? [];
   const getUrl = useSiteUrl();
   const startUs = scenario.tryStartUs ?? 0;
   const atUs = Math.max(startUs, link?.cursor.at ?? 0);
