@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Command, nodeId, type View } from '#/engine/sim';
-import { sampleScenario } from './sample-scenario.fixture';
+import { sampleScenario } from '#/web/stage/sample-scenario.fixture';
 import { openLab, type TestLab } from './test-lab.fixture';
 
 const MS = 1_000;

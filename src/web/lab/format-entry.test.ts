@@ -7,9 +7,9 @@ import type { Entry } from '#/engine/sim';
 import { type Command, Recording } from '#/engine/sim';
 import { formatOrdinal, formatTime } from '#/engine/text';
 import { loadProtocol } from '#/protocols/load-protocol';
+import { sampleScenario } from '#/web/stage/sample-scenario.fixture';
 import { formatEntry, formatOutcome, isNotable } from './format-entry';
 import { formatSkew, summarizeValue } from './format-names';
-import { sampleScenario } from './sample-scenario.fixture';
 
 const module = await loadProtocol('rpc');
 const context = createFormatContext(sampleScenario, module);

@@ -14,7 +14,7 @@ import { createPayload } from '#/engine/share-links/payload';
 import { formatDigest, nodeId } from '#/engine/sim';
 import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { sampleScenario } from './sample-scenario.fixture';
+import { sampleScenario } from '#/web/stage/sample-scenario.fixture';
 import { openLab, type TestLab } from './test-lab.fixture';
 
 const SECOND = 1_000_000;

@@ -6,13 +6,13 @@ import type { Scene } from '#/engine/contracts';
 import { getScene } from '#/engine/presentation/scenes';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { sampleScenario } from '#/web/lab/sample-scenario.fixture';
 import { Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 import { render } from '#/web/ui/render.fixture';
 import type { Motion } from './draw-motion';
 import { RunProvider } from './run';
 import { StageView, useMotion, useStageModel } from './StageView';
+import { sampleScenario } from './sample-scenario.fixture';
 import { usePosition } from './use-position';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;

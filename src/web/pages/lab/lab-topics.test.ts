@@ -15,9 +15,9 @@ it('groups the systems as the course groups its lessons', () => {
   expect(['byzantine', 'ntp', 'raft-5'].map(findTitle)).toEqual(['Failure modes', 'Clocks', 'Consensus']);
 });
 
-it('gives every size of a playground its name, and no other scenario', () => {
+it('gives every size of a cluster its name, and no other scenario', () => {
   expect(['raft-7', 'raft-figure-8', 'raft-figure-7', 'raft'].map(findSystemName)).toEqual([
-    'Raft playground',
+    'Raft cluster',
     'Raft’s commit rule',
     undefined,
     'Raft leader election',

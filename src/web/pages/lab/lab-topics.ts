@@ -23,7 +23,7 @@ export const labTopics = [
   { title: 'Other systems', systems: systems.filter((system) => !findPart(system)) },
 ].filter((topic) => topic.systems.length > 0);
 
-/** Returns a scenario's textbook name, if it has one. All sizes of a playground share theirs. */
+/** Returns a scenario's textbook name, if it has one. All sizes of a cluster share theirs. */
 export function findSystemName(scenarioName: string): string | undefined {
   const withoutSize = (name: string) => name.replace(/^([a-z]+)-\d$/, '$1-n');
   return systems.find(({ scenario }) => withoutSize(scenario) === withoutSize(scenarioName))?.term;

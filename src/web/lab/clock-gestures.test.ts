@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '#/engine/sim';
 import { getCirclePoint } from '#/web/drawing/shapes';
-import { openLab } from '#/web/lab/test-lab.fixture';
+import { openLab } from './test-lab.fixture';
 
 /** Drags a hand to this share of a turn after true time, at the end of the run. */
 async function dragHand(node: string, turns: number) {

@@ -4,10 +4,10 @@ import type { Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { getCurvePoint } from '#/web/drawing/geometry';
 import type { Shape } from '#/web/drawing/shapes';
-import { openLab, type TestLab } from '#/web/lab/test-lab.fixture';
 import type { Player } from '#/web/player';
-import { createMotion, createQueueDrawer } from './draw-motion';
-import { createStageModel, findRoute, type StageLink } from './stage-model';
+import { createMotion, createQueueDrawer } from '#/web/stage/draw-motion';
+import { createStageModel, findRoute, type StageLink } from '#/web/stage/stage-model';
+import { openLab, type TestLab } from './test-lab.fixture';
 
 const MS = 1_000;
 const SECOND = 1_000_000;

@@ -4,10 +4,10 @@ import { useState } from 'react';
 import { afterEach, assert, beforeEach, expect, test, vi } from 'vitest';
 import { createLabSystem } from '#/course/lab/lab-system';
 import { loadProtocol } from '#/protocols/load-protocol';
+import { LabPanel, type LabPanelProps } from '#/web/lab/LabPanel';
+import { LAB_PARTS, type LabPart } from '#/web/lab/lab-parts';
 import { loadScenario } from '#/web/pages/lab/load-content';
 import { click, type Rendered, render } from '#/web/ui/render.fixture';
-import { LabPanel, type LabPanelProps } from './LabPanel';
-import { LAB_PARTS, type LabPart } from './lab-parts';
 
 let page: Rendered;
 
