@@ -39,9 +39,10 @@ it('follows a pointer that never rests', () => {
   expect(drag(100, 60).shown).toHaveLength(4);
 });
 
-it('drops a waiting value when the drag ends', () => {
+it('drops a waiting value when a drag ends, and shows the next drag’s first at once', () => {
   const { throttle, shown } = drag(9, 60);
   throttle.cancel();
   vi.runAllTimers();
-  expect(shown).toEqual([1, 2]);
+  throttle.request(() => shown.push(0));
+  expect(shown).toEqual([1, 2, 0]);
 });

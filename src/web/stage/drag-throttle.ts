@@ -6,7 +6,7 @@
 
 import { useEffect, useState } from 'react';
 
-const MAX_UPDATE_MS = 33;
+const TWO_FRAMES_MS = 33;
 const REST_MS = 80;
 /** A pointer that never rests still gets an update this often. */
 const MAX_WAIT_MS = 700;
@@ -17,15 +17,21 @@ export class DragThrottle {
   private lastUpdateMs = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
+  constructor(private readonly maxUpdateMs = TWO_FRAMES_MS) {}
+
   /** Runs `update` now or soon, in place of any that still waits. */
   request(update: () => void): void {
-    this.cancel();
+    clearTimeout(this.timer);
     const mustWait = this.slowUpdates >= 2 && performance.now() < this.lastUpdateMs + MAX_WAIT_MS;
     if (mustWait) this.timer = setTimeout(() => this.run(update), REST_MS);
     else this.run(update);
   }
 
-  cancel = (): void => clearTimeout(this.timer);
+  /** Ends a drag. The first value of the next one won't wait. */
+  cancel = (): void => {
+    clearTimeout(this.timer);
+    this.slowUpdates = 0;
+  };
 
   private run(update: () => void): void {
     const startMs = performance.now();
@@ -35,7 +41,7 @@ export class DragThrottle {
     requestAnimationFrame(() =>
       setTimeout(() => {
         this.lastUpdateMs = performance.now();
-        this.slowUpdates = this.lastUpdateMs - startMs > MAX_UPDATE_MS ? this.slowUpdates + 1 : 0;
+        this.slowUpdates = this.lastUpdateMs - startMs > this.maxUpdateMs ? this.slowUpdates + 1 : 0;
       }),
     );
   }

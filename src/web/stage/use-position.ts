@@ -12,6 +12,8 @@ const FULL_STREAM_PERIOD_MS = 300;
 const MIN_REPORT_INTERVAL_MS = 60;
 /** Times the thinning, while frames are late. Messages don't wait for a render: see `useMotion`. */
 const THINNED_REPORT_INTERVAL_MS = 125;
+/** A dragged playhead needs no new run, so its render should fit into about one frame. */
+const MAX_SEEK_RENDER_MS = 20;
 /** With more messages in flight, nobody follows a single one. */
 const MAX_FOLLOWED_MESSAGES = 8;
 
@@ -50,7 +52,7 @@ function subscribeBetweenFrames(run: Run, listener: () => void): () => void {
   let lastReport = { ms: -Infinity, at: 0 };
   let periodStartMs = performance.now();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const throttle = new DragThrottle();
+  const throttle = new DragThrottle(MAX_SEEK_RENDER_MS);
   const unsubscribeFromStore = run.store.subscribe((state, previous) => {
     eventKey = getEventKey(run);
     const isPlaying = state.mode === 'playing' && previous.mode === 'playing';
