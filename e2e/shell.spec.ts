@@ -369,7 +369,7 @@ test('an open page can load lazy chunks after another tab has updated', async ({
   await waitForPage(otherTab);
   await button(otherTab, 'Update').click();
   await expect(page.getByText('Another tab has updated the app.')).toBeVisible();
-  await page.getByRole('link', { name: 'Raft playground' }).click();
+  await page.getByRole('link', { name: 'Raft cluster' }).click();
   await expect(labFrame(page)).toBeVisible();
   await cleanUp();
 });

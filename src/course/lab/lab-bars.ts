@@ -50,7 +50,14 @@ export function findSeparated(
 
 /** A partition of a cluster cuts many links at once, and is moved as one bar. */
 function mergeCuts(system: LiveSystem, module: ProtocolModule, bars: readonly FaultBar[]): FaultBar[] {
-  const cutBars = bars.filter(({ moves }) => moves.every(isCut));
+  const clients = system.scenario.nodes.filter(({ role }) => role === module.clientRole);
+  // A client that is cut off keeps its own bar, because a partition is named after its servers.
+  const isOfClient = (cuts: readonly Cut[]) =>
+    clients.some(({ id }) => {
+      const count = system.scenario.links.filter(({ between }) => between.includes(id)).length;
+      return cuts.filter(({ a, b }) => a === id || b === id).length === count;
+    });
+  const cutBars = bars.filter(({ moves }) => moves.every(isCut) && !isOfClient(moves));
   const getKey = (bar: FaultBar) => (cutBars.includes(bar) ? JSON.stringify(bar.span) : bars.indexOf(bar));
   return groups(bars, getKey).map(([, group]) => {
     const first = group[0] as FaultBar;

@@ -61,7 +61,9 @@ export interface LabPanelProps {
 function describeMoment({ player, moves, tool, hasEnded, heldUs }: LiveRun, canBreak: boolean): string {
   if (hasEnded) return formatReason(player.finalResult());
   if (canBreak && moves.length === 0 && tool === null) return INVITATION;
-  return heldUs === null ? (player.finalResult().why ?? '') : 'Paused. Press Play to see what happens next.';
+  if (heldUs !== null) return 'Paused. Press Play to see what happens next.';
+  const { why } = player.finalResult();
+  return why ? `At the end: ${why}` : '';
 }
 
 function describeResult(run: LiveRun, canBreak: boolean): ResultLine {

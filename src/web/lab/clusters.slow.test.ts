@@ -122,7 +122,8 @@ it('draws no delivery across a cut that lasts, whenever the run ends', async () 
       judge: { meets: () => true },
     });
     const crossing = arrows.filter(
-      ({ from, sender, receiver }) => from > 300_000 && [sender, receiver].includes(0),
+      ({ from, sender, receiver }) =>
+        from > 300_000 && [sender, receiver].includes(0) && Math.max(sender, receiver) < 3,
     );
     expect([...new Set(crossing.map(({ fate }) => fate))]).toEqual(['lost']);
   }
@@ -140,4 +141,10 @@ it('joins a second server to a partition, and says why there are two leaders', a
   expect(lab.player.finalResult().why).toMatch(
     /^S1 still thinks that it leads: it hasn’t heard that S[345] won term 2/,
   );
+});
+
+it('cuts a client off only when it is picked, and gives that a bar of its own', async () => {
+  const lab = (await openLab('raft-5')).seek(300_000).pick('Cut off S1');
+  expect(lab.model.links.filter(({ isQuiet, isCut }) => isQuiet && isCut)).toEqual([]);
+  expect(lab.pick('Cut off Alice').bars.map(({ label }) => label)).toEqual(['S1 cut off', 'Alice cut off']);
 });

@@ -47,6 +47,12 @@ function listCutDirections(move: LiveMove) {
   return move.type === 'command' && move.command.verb === 'cut' ? move.command.links : [];
 }
 
+/** A cluster doesn't draw its clients' links, so a partition of its servers leaves them alone. */
+function omitHidden(links: readonly StageLink[]): readonly StageLink[] {
+  const visible = links.filter(({ isQuiet }) => !isQuiet);
+  return visible.length > 0 ? visible : links;
+}
+
 export function createLabEditor(edited: EditedTry): FaultEditor {
   const { system, player, moves, play, preview } = edited;
   const { scenario, module } = player;
@@ -107,7 +113,7 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
     return [
       status === 'paused' && repair('menu', `Resume ${name}`, { verb: 'resume', node }),
       status === 'crashed' && repair('crash', `Restart ${name}`, { verb: 'restart', node }),
-      links.length > 0 && links.every(({ isCut }) => isCut) && heal(`Reconnect ${name}`, links),
+      links.length > 0 && omitHidden(links).every(({ isCut }) => isCut) && heal(`Reconnect ${name}`, links),
     ].filter((action) => action !== false);
   }
 
@@ -121,7 +127,7 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
       return [];
     const side = [...separated, node];
     const isInside = ({ a, b }: Pick<StageLink, 'a' | 'b'>) => side.includes(a) && side.includes(b);
-    const added = listLinksToIsolate(scenario, module.clientRole, node, links)
+    const added = omitHidden(listLinksToIsolate(scenario, module.clientRole, node, links))
       .filter((link) => !isInside(link))
       .map(({ a, b }) => ({ type: 'cut', a, b }) as const);
     const kept = moves.filter((move) => !cuts.some((cut) => cut === move && isInside(cut)));
@@ -199,16 +205,17 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
   return {
     ...base,
     turnableClocks: true,
-    cut(links) {
-      // A line through a cluster also crosses some of its clients' links, which aren't drawn.
-      const visible = links.filter(({ isQuiet }) => !isQuiet);
-      base.cut(visible.length > 0 ? visible : links);
-    },
+    cut: (links) => base.cut(omitHidden(links)),
     listActions(model, target) {
       const overrides = listOverrides(model, target);
       const usual = base
         .listActions(model, target)
-        .filter(({ tool }) => !overrides.some((other) => other.tool === tool));
+        .filter(({ tool }) => !overrides.some((other) => other.tool === tool))
+        .map((action) => {
+          if (target.type !== 'node' || action.tool !== 'partition') return action;
+          const links = listLinksToIsolate(scenario, module.clientRole, target.node.id, model.links);
+          return { ...action, apply: () => base.cut(omitHidden(links)) };
+        });
       return [...overrides, ...usual, ...listFurtherFaults(model, target)];
     },
     listCrashPoints: (node) =>

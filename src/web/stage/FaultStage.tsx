@@ -121,7 +121,9 @@ function useFaultActions(model: StageModel, editor: FaultEditor, { tool, onAct }
       items: [
         ...actions.map(toItem),
         { heading: `Crash ${getTargetName(run, target)} right after it…` },
-        ...(target.type === 'node' ? (editor.listCrashPoints?.(target.node.id) ?? []).map(toItem) : []),
+        ...(target.type === 'node' && withTool === 'menu'
+          ? (editor.listCrashPoints?.(target.node.id) ?? []).map(toItem)
+          : []),
       ],
     });
     menuRef.current?.open(anchor);
