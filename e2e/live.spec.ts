@@ -239,12 +239,12 @@ test('a puzzle hides its canvases while it is off screen, and comes back as it w
   const first = await openArticle(page, 'retries');
   await button(first, 'Pause').click();
   const canvases = first.locator('canvas:visible');
-  await expect(canvases).toHaveCount(2);
+  await expect(canvases).toHaveCount(3);
   const before = await readMotion(first);
   await revealPuzzle(page, 'bring-back-the-last-phone');
   await expect(canvases).toHaveCount(0);
   await revealPuzzle(page, 'flood-the-service');
-  await expect(canvases).toHaveCount(2);
+  await expect(canvases).toHaveCount(3);
   expect(await readMotion(first)).toBe(before);
 });
 
