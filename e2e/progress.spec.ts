@@ -26,7 +26,7 @@ test('keeps the valid parts of progress that has an oversized run and an invalid
     page.evaluate(() => JSON.parse(localStorage.getItem('faultline.progress.7') ?? '{}'));
   await expect.poll(async () => (await readSaved()).lessons?.neither?.isDone).toBe(true);
   expect((await readSaved()).lessons.cap).toMatchObject({ isDone: true, finishedOn: null });
-  expect((await readSaved()).runs.neither[0].steps).toHaveLength(1);
+  expect((await readSaved()).runs.neither[0].steps).toHaveLength(500);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download the unreadable part' }).first().click();
   expect((await download).suggestedFilename()).toBe('faultline-unreadable.json');

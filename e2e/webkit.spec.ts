@@ -19,8 +19,8 @@ test.describe('WebKit', { tag: '@webkit' }, () => {
       await expectText(page, `${OPENING} [data-part=feedback]`).toContain('All is well');
       await page.press(`${OPENING} [data-target=payment]`, 'Enter');
       await expectText(page, `${OPENING} [data-part=feedback]`).toContain('Not yet');
-      await page.press(`${OPENING} [data-target=payment]`, 'Enter');
-      await page.press(`${OPENING} input[type=range]`, 'End');
+      await page.press(`${OPENING} [aria-label=Undo]`, 'Enter');
+      await page.press(`${OPENING} [data-part=controls] input[type=range]`, 'End');
       await expectText(page, `${OPENING} [data-part=feedback]`).toContain('You win');
     }));
 
