@@ -5,6 +5,7 @@ import type { LaneDiagram } from '#/course/puzzles/lane-diagram';
 import { listSpanTries } from '#/course/puzzles/list-tries';
 import { findSlider, parseTry, readTryDiagram } from '#/course/puzzles/live';
 import { getLiveMoveId, type LiveMove } from '#/course/puzzles/live-moves';
+import { lessons } from '#/course/results/lesson-results.fixture';
 import { crosses, getOverlap, toBox } from '#/web/drawing/place-labels';
 import { layOutLanes } from './draw-lanes';
 
@@ -14,13 +15,14 @@ const SIZES = [
   { name: 'a phone', width: 364, getHeight: () => 220 },
 ];
 
+const slugs = lessons.map(([slug]) => slug);
 const systems = [
-  ...(await loadCoursePuzzles()).flatMap(({ puzzle, module }) =>
+  ...(await loadCoursePuzzles(slugs)).flatMap(({ puzzle, module }) =>
     module && puzzle.kind === 'live'
       ? { name: puzzle.id, system: puzzle, module, solution: puzzle.solution }
       : [],
   ),
-  ...(await loadSandboxes()).map(({ lesson, sandbox, module }) => ({
+  ...(await loadSandboxes(slugs)).map(({ lesson, sandbox, module }) => ({
     name: `the sandbox of ${lesson}`,
     system: sandbox,
     module,
