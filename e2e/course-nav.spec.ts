@@ -10,45 +10,21 @@ import { selectTheme, themes } from './support/themes';
 
 /** Next is in the recap, and again after the optional sections. */
 const navLink = (page: Page, name: string) =>
-  page.getByRole('link', { name: new RegExp(`^${name}(:| in )`) }).first();
+  page.getByRole('link', { name: new RegExp(`^${name}:`) }).first();
 const outline = (page: Page) => page.getByRole('dialog', { name: 'Lessons' });
 const lessonLinks = (page: Page) => outline(page).getByRole('listitem').getByRole('link');
 const searchField = (page: Page) => outline(page).getByRole('searchbox');
 
-async function followCore(page: Page): Promise<void> {
-  await page.goto('course/');
-  await waitForPage(page);
-  await page.getByRole('link', { name: 'Start lesson', exact: true }).click();
-  await expect(page).toHaveURL(/learn\//);
-}
-
-test('a topic from the home page lasts through core lessons and a reload', async ({ page }) => {
-  await page.goto('');
-  await waitForPage(page);
-  await page.getByRole('link', { name: /^The eight fallacies/ }).click();
-  await page.getByRole('link', { name: /^Follow this topic: .*fallacies/ }).click();
-  await expect(navLink(page, 'Lessons')).toContainText('Unknown outcomes and the eight fallacies 1 of 9');
-  await page.reload();
-  await waitForPage(page);
-  for (const position of [2, 3, 4])
-    await page
-      .getByRole('region', { name: 'Recap' })
-      .getByRole('link', { name: `Next in this topic, ${position} of 9` })
-      .click();
-  await expect(page).toHaveURL(/learn\/bandwidth-is-infinite\/$/);
-});
-
 test('the topic is the heading, and Previous and Next lead to the adjacent lessons', async ({ page }) => {
-  const number = coreSlugs.indexOf('cap') + 1;
+  const number = lessonSlugs.indexOf('cap') + 1;
   const heading = page.getByRole('heading', { level: 1, name: 'The CAP theorem' });
-  await followCore(page);
   await openLesson(page, 'cap');
   await expect(page).toHaveTitle('The CAP theorem · Faultline');
   await expect(page.locator('main header')).toContainText('One account, two cash machines');
   await expect(heading).toBeVisible();
-  await expect(navLink(page, 'Lessons')).toContainText(`The core course ${number} of ${coreSlugs.length}`);
+  await expect(navLink(page, 'Lessons')).toContainText(`Replication and CAP ${number} of ${lessonSlugs.length}`);
 
-  const [first = '', second = ''] = coreSlugs;
+  const [first = '', second = ''] = lessonSlugs;
   await openLesson(page, first);
   await navLink(page, 'Next').click();
   await expect(page).toHaveURL(new RegExp(`learn/${second}/$`));
@@ -58,13 +34,14 @@ test('the topic is the heading, and Previous and Next lead to the adjacent lesso
   await expect(navLink(page, 'Previous')).toHaveCount(0);
 });
 
-test('a core lesson offers deeper ones, which lead back to the core', async ({ page }) => {
-  await followCore(page);
-  await openLesson(page, 'cap');
-  await page.locator('[data-part=deeper]').getByRole('link', { name: 'PACELC' }).click();
-  await expect(navLink(page, 'Lessons')).toContainText('Deeper');
+test('Next leads to the next lesson, and a second link skips to the core', async ({ page }) => {
+  const skip = navLink(page, 'Skip to the next core lesson');
+  await openLesson(page, 'latency-is-zero');
   await navLink(page, 'Next').click();
-  await expect(page).toHaveURL(/learn\/linearizability\/$/);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(/bandwidth/i);
+  await skip.click();
+  await expect(page).toHaveURL(/learn\/failover\/$/);
+  await expect(skip).toHaveCount(0);
 });
 
 test('the core course ends with what the learner has done, and what to do next', async ({ page, axe }) => {
@@ -75,6 +52,7 @@ test('the core course ends with what the learner has done, and what to do next',
     ),
   );
   await openLesson(page, String(coreSlugs.at(-1)));
+  await expect(page.getByText(`You have finished 1 of its ${coreSlugs.length} lessons.`)).toBeVisible();
   await page
     .getByRole('region', { name: 'Recap' })
     .getByRole('link', { name: 'Take the final test' })
@@ -97,7 +75,7 @@ test('the outline shows progress and the current lesson, and Escape closes it', 
     await selectTheme(page, theme);
     await navLink(page, 'Lessons').press('Enter');
     await expect(lessonLinks(page)).toHaveCount(lessonSlugs.length);
-    await expect(outline(page)).toContainText(`The core course: 1 of ${coreSlugs.length} done`);
+    await expect(outline(page)).toContainText(`1 of ${lessonSlugs.length} done`);
     await expect(lessonLinks(page).nth(lessonSlugs.indexOf('neither'))).toHaveAccessibleName(
       /Unknown outcomes.* done$/,
     );

@@ -2,9 +2,6 @@
  * The course's parts and their lessons, in reading order, and which of them form the core course. Each slug names a
  * folder beside this file. Lesson numbers, navigation and the weeks of a semester are derived from it. It can't
  * import anything.
- *
- * A lesson that isn't in `core` is offered as "Go deeper" by the core lesson above it in its part. If there is none,
- * the part's `deepens` names that core lesson.
  */
 
 // biome-ignore format: One lesson per line, so that moving a lesson moves a line.
@@ -55,7 +52,6 @@ export const parts = [
   },
   {
     title: 'Timeouts and retries',
-    deepens: 'retries',
     lessons: [
       'timeouts',
       'retries',
@@ -73,7 +69,6 @@ export const parts = [
   },
   {
     title: 'Overload and scale',
-    deepens: 'cascading',
     lessons: [
       'circuit-breaker',
       'bulkheads',
@@ -83,7 +78,6 @@ export const parts = [
   },
   {
     title: 'Transactions and messages',
-    deepens: 'idempotency-keys',
     lessons: [
       'isolation',
       'two-phase-commit',
@@ -103,7 +97,6 @@ export const parts = [
   },
   {
     title: 'Promises to users',
-    deepens: 'idempotency-keys',
     lessons: [
       'optimistic-ui',
       'correct',
@@ -112,7 +105,7 @@ export const parts = [
   },
 ];
 
-/** The default path, in the order of `parts`. None of these lessons may rely on one that isn't listed here. */
+/** The lessons that the final test covers. A learner may skip the others, so none of these may rely on one. */
 export const core = [
   'neither',
   'network-is-reliable',

@@ -20,7 +20,6 @@ const courseModule = z.object({
   parts: z.array(
     z.strictObject({
       title: z.string().check(z.minLength(1)),
-      deepens: z.optional(z.string()),
       lessons: z.array(z.string()),
     }),
   ),
@@ -37,8 +36,6 @@ interface Course {
   readonly slugs: readonly string[];
   /** The slugs of the core course, in reading order. */
   readonly core: readonly string[];
-  /** The core lesson that each of the other lessons deepens. */
-  readonly deepens: ReadonlyMap<string, string | undefined>;
   readonly game: readonly Chapter[];
   /** The ids of the puzzles that only the final test sets. */
   readonly finalBreaks: readonly string[];
@@ -56,14 +53,6 @@ export function readCourse(root: string): Course {
   const parts = file.parts.filter(({ lessons }) => lessons.length > 0);
   const slugs = parts.flatMap(({ lessons }) => lessons);
   const core = slugs.filter((slug) => file.core?.includes(slug) ?? true);
-  const deepens = new Map(
-    parts.flatMap((part) =>
-      part.lessons.flatMap((slug, i) => {
-        const above = part.lessons.slice(0, i).findLast((other) => core.includes(other));
-        return core.includes(slug) ? [] : [[slug, above ?? part.deepens] as const];
-      }),
-    ),
-  );
   const folders = readdirSync(join(root, 'lessons'), { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && !entry.name.startsWith('.'))
     .map(({ name }) => name)
@@ -81,15 +70,9 @@ export function readCourse(root: string): Course {
     ...(file.core ?? [])
       .filter((slug) => !slugs.includes(slug))
       .map((slug) => `${COURSE_FILE} has '${slug}' in \`core\`, but in no part.`),
-    ...[...deepens]
-      .filter(([, coreSlug]) => !core.includes(coreSlug ?? ''))
-      .map(
-        ([slug]) =>
-          `In ${COURSE_FILE}, '${slug}' deepens no core lesson. Name one in its part's \`deepens\`.`,
-      ),
   ];
   if (problems.length > 0) throw new CourseError(problems.join('\n'));
-  return { parts, slugs, core, deepens, game: file.game ?? [], finalBreaks: file.finalBreaks ?? [] };
+  return { parts, slugs, core, game: file.game ?? [], finalBreaks: file.finalBreaks ?? [] };
 }
 
 /** Evaluates the file on each call. Node would cache an import, and the dev server must see every edit. */

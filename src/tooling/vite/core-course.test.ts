@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { readLessons } from './read-lessons';
 
 const lessons = readLessons('.');
-const deeperLessons = lessons.filter(({ deepens }) => deepens !== null);
+const deeperLessons = lessons.filter(({ isCore }) => !isCore);
 
 /** Glossary terms that a reader understands in their everyday sense. */
 const EVERYDAY_WORDS = [
@@ -32,7 +32,7 @@ const readText = (folder: string): string =>
     .replace(/^---[\s\S]*?\n---/, '')
     .replace(/<(InProduction|Limitations|Sources)>[\s\S]*?<\/\1>|^#.*/gm, '');
 
-describe.each(lessons.filter(({ deepens }) => deepens === null))('the core lesson $slug', ({ folder }) => {
+describe.each(lessons.filter(({ isCore }) => isCore))('the core lesson $slug', ({ folder }) => {
   const text = readText(folder);
 
   it('opens without a link to a deeper lesson', () => {

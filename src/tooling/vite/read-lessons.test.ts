@@ -86,22 +86,15 @@ describe('readLessons', () => {
     expect(listLessons('cap')).toEqual(['2 cap']);
   });
 
-  it('numbers only the core lessons, and gives each other lesson one that it deepens', () => {
-    for (const slug of 'abcd') writeLesson(slug);
-    const write = (deepens?: string) => {
-      const parts = [
-        { title: 'One', lessons: ['a', 'b'] },
-        { title: 'Two', deepens, lessons: ['c', 'd'] },
-      ];
-      const source = `export const parts = ${JSON.stringify(parts)}; export const core = ['d', 'a'];`;
-      writeFileSync(join(root, 'lessons/course.ts'), source);
-    };
-    write('d');
-    expect(readLessons(root).map(({ number, deepens }) => number ?? deepens)).toEqual([1, 'a', 'd', 2]);
-    for (const deepens of [undefined, 'b']) {
-      write(deepens);
-      expect(() => readLessons(root)).toThrow("'c' deepens no core lesson");
-    }
+  it('numbers all lessons, and marks those of the core', () => {
+    for (const slug of 'abc') writeLesson(slug);
+    const parts = [
+      { title: 'One', lessons: ['a', 'b'] },
+      { title: 'Two', lessons: ['c'] },
+    ];
+    const source = `export const parts = ${JSON.stringify(parts)}; export const core = ['c', 'a'];`;
+    writeFileSync(join(root, 'lessons/course.ts'), source);
+    expect(readLessons(root).map(({ number, isCore }) => `${number} ${isCore}`)).toEqual(['1 true', '2 false', '3 true']);
   });
 
   it('rejects a lesson with a missing file', () => {

@@ -56,7 +56,6 @@ const validProgress = {
   },
   lessons: Object.fromEntries(slugs.map((slug, i) => [slug, createLesson(i + 1)])),
   runs: { neither: [{ ...createRun(1), savedAtMs: 1 }], raft: [{ ...createRun(2), savedAtMs: 2 }] },
-  route: { name: 'interview', updatedAtMs: 5 },
   checklist: {
     calls: [{ name: 'Payments', answers: { timeouts: 'no' } }],
     customItem: 'Who is called?',

@@ -66,20 +66,18 @@ it('keeps the learner’s value in every conflict, and says so', async () => {
   });
   tab.update('cap', (lesson) => ({ ...lesson, ...createLesson('mine') }));
   tab.updateChecklist(() => createChecklist('mine'));
-  tab.chooseRoute('mine');
   await tab.importRun('cap', { ...createRun(1), knobs: { loss: 1 } });
   const before = getProgress(tab);
   const message = await importFile(tab, {
     lessons: { cap: createLesson('theirs') },
     checklist: createChecklist('theirs'),
-    route: { name: 'theirs', updatedAtMs: 9e12 },
     runs: { cap: [{ ...createRun(1), knobs: { loss: 2 }, savedAtMs: 9e12 }] },
     resetAtMs: 9e12,
     runsDeletedAtMs: 9e12,
   });
   expect(getProgress(tab)).toEqual(before);
   expect(message).toMatch(
-    /^Nothing new.*Not added.*: 1 answer, 1 run, 6 checklist entries, the chosen route\.$/,
+    /^Nothing new.*Not added.*: 1 answer, 1 run, 6 checklist entries\.$/,
   );
 });
 

@@ -43,7 +43,6 @@ const ITEM_NAMES = {
   exercise: ['the hints or result of 1 exercise', 'the hints or results of # exercises'],
   puzzle: ['progress in 1 puzzle', 'progress in # puzzles'],
   checklist: ['1 checklist entry', '# checklist entries'],
-  route: ['the chosen route', 'the chosen routes'],
 } as const;
 type ItemKind = keyof typeof ITEM_NAMES;
 type Counts = Partial<Record<ItemKind, number>>;
@@ -170,12 +169,6 @@ class Importer {
     if (addedCount === 0) return own;
     return { calls: addedCalls > 0 ? calls : own.calls, customItem, updatedAtMs: own.updatedAtMs + 1 };
   }
-
-  importRoute(own: Progress['route'], { name }: Progress['route']): Progress['route'] {
-    if (name === null || name === own.name) return own;
-    this.count(own.name === null ? this.added : this.skipped, 'route');
-    return own.name === null ? { name, updatedAtMs: own.updatedAtMs + 1 } : own;
-  }
 }
 
 function importRecord<T>(
@@ -203,7 +196,6 @@ export function importProgress(
       importer.importLesson(a, b),
     ),
     runs: importRecord(own.runs, file.runs, [], (a, b) => importer.importRuns(a, b)),
-    route: importer.importRoute(own.route, file.route),
     checklist: importer.importChecklist(own.checklist, file.checklist),
     practice: importRecord(own.practice, file.practice, [], (a, b) => importer.importAnswers(a, b)),
     exercises: importRecord(own.exercises, file.exercises, emptyExerciseProgress, (a, b) =>

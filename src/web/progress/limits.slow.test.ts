@@ -50,13 +50,11 @@ describe('export and import', () => {
     const tabA = await new FakeBrowser().open();
     tabA.update('neither', (lesson) => ({ ...lesson, firstAnswers, quizRestarts: 3 }));
     await tabA.importRun('neither', createRun(5));
-    tabA.chooseRoute('outage');
     const tabB = await new FakeBrowser().open();
     tabB.update('neither', (lesson) => ({ ...lesson, isIntroTouched: true, quizRestarts: 4 }));
     expect(await tabB.importJson(tabA.exportJson())).toMatchObject({ ok: true, invalidPaths: [] });
     expect(tabB.getLesson('neither')).toMatchObject({ isIntroTouched: true, firstAnswers, quizRestarts: 4 });
     expect(getStepTimes(tabB.store.getState().progress.runs.neither)).toEqual([[5]]);
-    expect(tabB.store.getState().progress.route.name).toBe('outage');
   });
 
   it('restores progress and runs that were deleted after the export', async () => {

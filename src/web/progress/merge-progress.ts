@@ -130,7 +130,6 @@ export function mergeProgress(first: Progress, second: Progress): Progress {
       first.runsDeletedAtMs === second.runsDeletedAtMs
         ? mergeRecords(first.runs, second.runs, mergeRuns)
         : lastToDeleteRuns.runs,
-    route: second.route.updatedAtMs > first.route.updatedAtMs ? second.route : first.route,
     checklist:
       second.checklist.updatedAtMs > first.checklist.updatedAtMs ? second.checklist : first.checklist,
     practice: mergeRecords(first.practice, second.practice, mergePracticeAnswers),

@@ -34,7 +34,6 @@ import {
   movesSchema,
   practiceAnswerSchema,
   questionProgressSchema,
-  routeNameSchema,
   storedDesignSchema,
   storedRunSchema,
   timestampSchema,
@@ -261,8 +260,8 @@ class FieldParser {
   }
 }
 
-/** Unknown top-level keys are reported rather than dropped silently. */
-const knownKeys: ReadonlySet<string> = new Set(Object.keys(emptyProgress));
+/** Unknown top-level keys are reported rather than dropped silently. Until 2.0, `route` chose a path through the course. */
+const knownKeys: ReadonlySet<string> = new Set([...Object.keys(emptyProgress), 'route']);
 
 function parseFields(value: JsonObject, maxKeys: number): ParseResult {
   const parser = new FieldParser(maxKeys);
@@ -273,7 +272,6 @@ function parseFields(value: JsonObject, maxKeys: number): ParseResult {
       parser.invalidPaths.push(path);
       return [];
     };
-  const { route } = value;
   const parseTimestamp = (timestamp: unknown, path: string) =>
     parser.parseField(timestampSchema, timestamp, 0, path);
   const progress: Progress = {
@@ -288,12 +286,6 @@ function parseFields(value: JsonObject, maxKeys: number): ParseResult {
       if (items.some(isRunTooLong)) parser.invalidPaths.push(path);
       return [items.map(trimRun)];
     }),
-    route: isJsonObject(route)
-      ? {
-          name: parser.parseField(routeNameSchema, route.name, null, 'route.name'),
-          updatedAtMs: parseTimestamp(route.updatedAtMs, 'route.updatedAtMs'),
-        }
-      : emptyProgress.route,
     checklist: parser.parseChecklist(value.checklist),
     practice: parser.parseRecord(value.practice, 'practice', (list, path) => {
       const parsed = parser.parseList(practiceAnswerSchema, list, path);
@@ -309,7 +301,6 @@ function parseFields(value: JsonObject, maxKeys: number): ParseResult {
     resetAtMs: parseTimestamp(value.resetAtMs, 'resetAtMs'),
     runsDeletedAtMs: parseTimestamp(value.runsDeletedAtMs, 'runsDeletedAtMs'),
   };
-  if (route !== undefined && !isJsonObject(route)) parser.invalidPaths.push('route');
   for (const key of Object.keys(value)) if (!knownKeys.has(key)) parser.invalidPaths.push(key);
   return {
     ok: true,

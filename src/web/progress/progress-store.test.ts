@@ -37,19 +37,17 @@ describe('progress store', () => {
     expect(reloaded.store.getState().warning).toBeNull();
   });
 
-  it('records the last visited lesson, the completion date and the chosen route', async () => {
+  it('records the last visited lesson and the completion date', async () => {
     const browser = new FakeBrowser();
     const page = await browser.open();
     expect(findLastVisited(page.store.getState().progress)).toBeNull();
     page.update('neither', (lesson) => ({ ...lesson, isIntroTouched: true }));
     page.update('cap', (lesson) => ({ ...lesson, isIntroTouched: true }));
     page.update('neither', (lesson) => ({ ...lesson, isDone: true }));
-    page.chooseRoute('interview');
     const { progress } = (await browser.open()).store.getState();
     expect(findLastVisited(progress)).toBe('neither');
     expect(progress.lessons.neither?.finishedOn).toBe('2026-03-09');
     expect(progress.lessons.cap?.finishedOn).toBeNull();
-    expect(progress.route.name).toBe('interview');
     page.update('neither', (lesson) => ({ ...lesson, isIntroTouched: true }));
     expect(page.getLesson('neither').finishedOn).toBe('2026-03-09');
   });

@@ -62,8 +62,6 @@ export interface ProgressStore {
   readonly ready: Promise<void>;
   getLesson(slug: string): LessonProgress;
   update(slug: string, updateProgress: (lesson: LessonProgress) => LessonProgress): void;
-  /** Selects the route (a sequence of lessons) that "next" links follow. Null clears it. */
-  chooseRoute(name: string | null): void;
   /** Applies `update` to the latest checklist, so that edits from two tabs combine. */
   updateChecklist(update: (checklist: Checklist) => Checklist): void;
   /** Applies `update` to the latest designs, which are all dated before `nowMs`. */
@@ -158,11 +156,6 @@ export function createProgressStore(
     ready: sync.syncAll(),
     getLesson: (slug) => getLessonProgress(get(), slug),
     update: updateLesson,
-    chooseRoute: (name) =>
-      updateProgress((progress, nowMs) => {
-        const updatedAtMs = nextLogicalTime(progress.route.updatedAtMs, nowMs);
-        return { ...progress, route: { name, updatedAtMs } };
-      }),
     updateChecklist: (update) =>
       updateProgress((progress, nowMs) => {
         const updatedAtMs = nextLogicalTime(progress.checklist.updatedAtMs, nowMs);

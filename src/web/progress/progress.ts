@@ -68,8 +68,6 @@ export interface Progress {
   readonly lessons: Readonly<Record<string, LessonProgress>>;
   /** Runs that earlier releases saved, keyed by scenario name, oldest first. */
   readonly runs: Readonly<Record<string, readonly StoredRun[]>>;
-  /** The most recently chosen route (a sequence of lessons). `name` is null if it was deselected. */
-  readonly route: { readonly name: string | null; readonly updatedAtMs: number };
   readonly checklist: Checklist;
   /** Keyed by `<lesson slug>/<question id>`, oldest first. Answers to removed questions are retained. */
   readonly practice: Readonly<Record<string, readonly PracticeAnswer[]>>;
@@ -91,7 +89,6 @@ export const emptyProgress: Progress = {
   version: VERSION,
   lessons: {},
   runs: {},
-  route: { name: null, updatedAtMs: 0 },
   checklist: emptyChecklist,
   practice: {},
   exercises: {},

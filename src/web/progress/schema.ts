@@ -86,6 +86,5 @@ export const callSchema: z.ZodMiniType<Call> = z.strictObject({
 export const customItemSchema = z.string().check(z.maxLength(MAX_CUSTOM_ITEM_LENGTH));
 
 export const booleanSchema = z.boolean();
-export const routeNameSchema = z.nullable(stringSchema);
 export const dateSchema = z.nullable(z.string().check(z.regex(/^\d{4}-\d\d-\d\d$/)));
 export const creditSchema = z.strictObject({ mark: z.enum(MARKS), aidedOn: dateSchema });

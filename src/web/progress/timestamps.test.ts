@@ -12,7 +12,6 @@ async function work(tab: Tab, name: string, at: number): Promise<void> {
   });
   tab.addPracticeAnswer('cap/q', { mode: 'review', isCorrect: at === 2 });
   tab.update(name, (lesson) => ({ ...lesson, isDone: true }));
-  tab.chooseRoute(name);
   tab.updateChecklist((checklist) => ({ ...checklist, customItem: name }));
 }
 
@@ -23,7 +22,6 @@ function expectPresentIsNewest(tab: ProgressStore, nowMs: number): void {
     runs: { cap: [{ steps: [{ at: 1 }] }, { steps: [{ at: 2 }] }] },
     practice: { 'cap/q': [{ isCorrect: false }, { isCorrect: true }] },
     lessons: { future: { finishedOn: progress.lessons.present?.finishedOn } },
-    route: { name: 'present' },
     checklist: { customItem: 'present' },
   });
   expect(findLastVisited(progress)).toBe('present');

@@ -3,7 +3,7 @@ export const sitePages = {
   course: {
     title: 'Course',
     description:
-      'Faultline’s core course, the lessons that go deeper, and paths for an outage or a semester.',
+      'All of Faultline’s lessons in order, with the core marked, a list for outages and a plan for a semester.',
   },
   game: {
     title: 'You are the network',

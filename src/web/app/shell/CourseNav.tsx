@@ -2,21 +2,19 @@
 import { type ListedLesson, lessons } from 'virtual:lessons';
 import { type MouseEvent, type ReactNode, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { getActivePath, getPosition } from '#/web/pages/course/learning-paths';
+import { getTopic } from '#/web/pages/course/course-outline';
 import { OutlineDialog } from '#/web/pages/course/OutlineDialog';
 import { useSearchShortcut } from '#/web/pages/course/use-search-shortcut';
-import { emptyProgress, useAllProgress } from '#/web/progress';
 import { isPlainClick, Link, useRouteContext } from '#/web/router';
 import { ListIcon, SearchIcon, VisuallyHidden } from '#/web/ui';
 import styles from './CourseNav.module.css';
 
-function PathPosition({ lesson }: { lesson: ListedLesson }) {
-  const path = getActivePath(lesson, useAllProgress() ?? emptyProgress);
-  const position = getPosition(path, lesson.slug);
+function LessonPosition({ lesson }: { lesson: ListedLesson }) {
+  const { title } = getTopic(lesson);
   return (
-    <span className={styles.position} title={path.title}>
-      <span className={styles.pathName}>{path.title}</span>{' '}
-      <b>{position > 0 ? `${position} of ${path.lessons.length}` : 'Deeper'}</b>
+    <span className={styles.position} title={title}>
+      <span className={styles.topic}>{title}</span>{' '}
+      <b>{`${lesson.number} of ${lessons.length}`}</b>
     </span>
   );
 }
@@ -47,7 +45,7 @@ export function CourseNav({ children }: { children: ReactNode }) {
       {lesson && (
         <Link to="/course/" className={styles.outline} aria-haspopup="dialog" onClick={handleOutlineClick}>
           <ListIcon size={18} />
-          <VisuallyHidden>Lessons:</VisuallyHidden> <PathPosition lesson={lesson} />
+          <VisuallyHidden>Lessons:</VisuallyHidden> <LessonPosition lesson={lesson} />
         </Link>
       )}
       {children}

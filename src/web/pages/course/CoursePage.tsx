@@ -1,83 +1,77 @@
-/** The course page: where to start or continue, the core, and then all lessons by topic. */
-import { lessons } from 'virtual:lessons';
-import type { ReactNode } from 'react';
+/** The course page: where to start or continue, and then each lesson once, by topic. */
+import { type ListedLesson, lessons } from 'virtual:lessons';
 import { findSideTool } from '#/course/side-tools';
-import {
-  emptyProgress,
-  getLessonProgress,
-  getLessonStatus,
-  type LessonStatus,
-  useAllProgress,
-} from '#/web/progress';
+import { emptyProgress, getLessonProgress, getLessonStatus, type Progress, useAllProgress } from '#/web/progress';
 import { Link, useHash } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
-import { Disclosure, VisuallyHidden } from '#/web/ui';
-import { CourseMap } from './CourseMap';
+import { Disclosure } from '#/web/ui';
+import { CoreBadge } from './CoreBadge';
 import styles from './CoursePage.module.css';
-import {
-  coreLessons,
-  corePath,
-  findLessonToContinue,
-  formatDone,
-  formatWeeks,
-  LESSONS_PER_WEEK,
-  type LearningPath,
-  mainTopics,
-  mainTopicsPath,
-  semesterPath,
-  symptoms,
-  topicPaths,
-} from './learning-paths';
+import { coreLessons, formatDone, formatWeeks, getTopicUrl, LESSONS_PER_WEEK, mainTopics, symptoms, type Topic, topics } from './course-outline';
 import { formatLessonTime } from './lesson-time';
 import { NextSteps } from './NextSteps';
-import { PathLink } from './PathLink';
-import { StatusBadge } from './Tiles';
+import { Tile, TileGroup } from './Tiles';
 
-const firstTopics = mainTopics.map(({ path }) => path);
-const otherTopics = topicPaths.filter((path) => !firstTopics.includes(path));
+const findMainTopic = (topic: Topic) => mainTopics.find((main) => main.topic === topic);
+
+/** Release 2.0 had sections with these ids. Each now leads to the topic that came first in it. */
+const OLD_ANCHORS = new Map([
+  [topics.find(findMainTopic), 'five-topics'],
+  [topics.find((topic) => !findMainTopic(topic)), 'more-topics'],
+]);
 
 export function CoursePage() {
   const progress = useAllProgress() ?? emptyProgress;
-  const nextOfTopics = findLessonToContinue(mainTopicsPath, progress);
   return (
     <>
-      <PageHeader title="Course" status={formatDone(semesterPath, progress)}>
-        Start with the core. Later, <Link to="/practice/">review</Link> what you have learned, or look up a
+      <PageHeader title="Course" status={formatDone(lessons, progress)}>
+        Take the lessons in order. Later, <Link to="/practice/">review</Link> what you have learned, or look up a
         term in the <Link to="/glossary/">glossary</Link>.
       </PageHeader>
       <NextSteps />
-      <Introduction id={corePath.id} title={corePath.title}>
-        {`${coreLessons.length} lessons, from a lost message to Raft: ${formatLessonTime(coreLessons)}.`}{' '}
-        <Link to="/course/summary/">The final test and your results</Link>
-      </Introduction>
-      <ol className={styles.steps} aria-labelledby={corePath.id}>
-        {coreLessons.map(({ slug, number, term, title }) => (
-          <StepLink
-            key={slug}
-            to={`/learn/${slug}/`}
-            path={corePath}
-            title={`${number}. ${term}`}
-            note={title}
-            status={getLessonStatus(getLessonProgress(progress, slug))}
-          />
-        ))}
-      </ol>
-      <Introduction id={mainTopicsPath.id} title={mainTopicsPath.title}>
-        {`${mainTopicsPath.lessons.length} lessons: all eight fallacies, CAP, consistency models, clocks and failure modes.`}{' '}
-        {nextOfTopics && (
-          <PathLink path={mainTopicsPath} to={`/learn/${nextOfTopics.slug}/`}>
-            Follow them as one path
-          </PathLink>
-        )}
-      </Introduction>
-      <CourseMap topics={firstTopics} />
-      <Introduction id="more-topics" title="More topics">
-        {`${lessons.length - mainTopicsPath.lessons.length} lessons on building systems that survive these faults.`}
-      </Introduction>
-      <CourseMap topics={otherTopics} />
+      <p id="core" tabIndex={-1} className={styles.core}>
+        {`If you have less time, take the ${coreLessons.length} lessons marked `}
+        <CoreBadge />
+        {` (${formatLessonTime(coreLessons)}). `}
+        <Link to="/course/summary/">The final test</Link> covers those.
+      </p>
+      {topics.map((topic) => (
+        <div key={topic.id} id={OLD_ANCHORS.get(topic)}>
+          <TopicLessons topic={topic} progress={progress} />
+        </div>
+      ))}
       <Outages />
       <Semester />
     </>
+  );
+}
+
+function TopicLessons({ topic, progress }: { topic: Topic; progress: Progress }) {
+  const getStatus = ({ slug }: ListedLesson) => getLessonStatus(getLessonProgress(progress, slug));
+  const main = findMainTopic(topic);
+  return (
+    <TileGroup
+      id={topic.anchor}
+      title={topic.title}
+      {...(main && {
+        kicker: `Main topic ${mainTopics.indexOf(main) + 1} of ${mainTopics.length}`,
+        description: main.question,
+      })}
+      statuses={topic.lessons.map(getStatus)}
+    >
+      {topic.lessons.map((lesson) => (
+        <Tile
+          key={lesson.slug}
+          to={`/learn/${lesson.slug}/`}
+          slug={lesson.slug}
+          title={lesson.term}
+          isCore={lesson.isCore}
+          description={lesson.title}
+          note={{ new: formatLessonTime([lesson]), started: 'Started', done: 'Done' }[getStatus(lesson)]}
+          status={getStatus(lesson)}
+        />
+      ))}
+    </TileGroup>
   );
 }
 
@@ -104,14 +98,14 @@ function Semester() {
   const teaching = findSideTool('teaching');
   return (
     <Disclosure
-      summary={<span id={semesterPath.id}>Plan a semester</span>}
-      open={hash === `#${semesterPath.id}`}
+      summary={<span id="semester">Plan a semester</span>}
+      open={hash === '#semester'}
     >
       <p className={styles.summary}>
         {`The whole course, with ${LESSONS_PER_WEEK} lessons per week.`}{' '}
-        <PathLink path={semesterPath} to={`/learn/${lessons[0]?.slug}/`}>
+        <Link to={`/learn/${lessons[0]?.slug}/`}>
           Start week 1
-        </PathLink>
+        </Link>
         {teaching && (
           <>
             {' '}
@@ -120,10 +114,10 @@ function Semester() {
         )}
       </p>
       <ol className={styles.steps}>
-        {topicPaths.map((topic) => (
+        {topics.map((topic) => (
           <StepLink
             key={topic.id}
-            to={topic.url}
+            to={getTopicUrl(topic)}
             title={topic.title}
             note={`Week ${formatWeeks(topic.lessons)}`}
           />
@@ -133,33 +127,12 @@ function Semester() {
   );
 }
 
-function Introduction({ id, title, children }: { id: string; title: string; children: ReactNode }) {
-  return (
-    <>
-      <h2 id={id} tabIndex={-1} className={styles.heading}>
-        {title}
-      </h2>
-      <p className={styles.summary}>{children}</p>
-    </>
-  );
-}
-
-interface StepLinkProps {
-  to: string;
-  path?: LearningPath;
-  title: string;
-  note: string | undefined;
-  status?: LessonStatus;
-}
-
-function StepLink({ to, path, title, note, status = 'new' }: StepLinkProps) {
+function StepLink({ to, title, note }: { to: string; title: string; note: string | undefined }) {
   return (
     <li>
-      <PathLink to={to} path={path}>
+      <Link to={to}>
         <b>{title}</b> <span>{note}</span>
-        {status !== 'new' && <VisuallyHidden>{`, ${status}`}</VisuallyHidden>}
-      </PathLink>
-      <StatusBadge status={status} />
+      </Link>
     </li>
   );
 }

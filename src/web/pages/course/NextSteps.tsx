@@ -10,7 +10,6 @@ import {
   emptyProgress,
   getLessonProgress,
   getLessonStatus,
-  getProgressStore,
   hasStartedCourse,
   type Progress,
   useAllProgress,
@@ -19,7 +18,7 @@ import {
 import { hrefTo, useRouteContext } from '#/web/router';
 import { ArrowRightIcon, ButtonLink, cx } from '#/web/ui';
 import { listCoreResults } from './core-results';
-import { corePath, findStepToContinue, getPosition, topicPaths } from './learning-paths';
+import { findLessonToContinue } from './course-outline';
 import styles from './NextSteps.module.css';
 import { getLessonDrawing, Thumbnail } from './Thumbnail';
 
@@ -42,21 +41,18 @@ function describeNextStep(progress: Progress) {
   if (results.every(({ isFinished }) => isFinished) && !results.some(({ test }) => test))
     return {
       to: '/course/summary/',
-      path: corePath,
       slug: 'correct',
       kicker: 'Core lessons finished',
       title: 'The final test',
       detail: 'See what you can now do',
       action: 'Open the test',
     };
-  const { path, lesson = lessons[0] } = findStepToContinue(progress);
+  const lesson = findLessonToContinue(progress) ?? lessons[0];
   if (!lesson) return null;
-  const { slug, term, title } = lesson;
+  const { slug, number, term, title } = lesson;
   const { reason, action } = describeStart(slug, progress);
-  const position = getPosition(path, slug);
-  const kicker = `${position > 0 ? `Lesson ${position} of ${path.lessons.length}` : 'Go deeper'}, ${reason}`;
-  const detail = topicPaths.includes(path) ? path.title : title;
-  return { to: `/learn/${slug}/`, path, slug, kicker, title: term, detail, action };
+  const kicker = `Lesson ${number} of ${lessons.length}, ${reason}`;
+  return { to: `/learn/${slug}/`, slug, kicker, title: term, detail: title, action };
 }
 
 function describeReview(plan: ReviewPlan | null): string {
@@ -92,7 +88,6 @@ export function NextSteps() {
           isLarge
           href={hrefTo(path, step.to)}
           className={styles.action}
-          onClick={() => progress && getProgressStore().chooseRoute(step.path.id)}
         >
           {step.action} <ArrowRightIcon size={18} />
         </ButtonLink>

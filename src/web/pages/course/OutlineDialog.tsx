@@ -16,15 +16,8 @@ import { emptyProgress, useAllProgress, useLessonStatus } from '#/web/progress';
 import { isPlainClick, Link, useRouteContext } from '#/web/router';
 import { cx, Dialog, SearchIcon, VisuallyHidden } from '#/web/ui';
 import { LessonStatusIcon } from './LessonStatusIcon';
-import {
-  countDone,
-  findStepToContinue,
-  formatDone,
-  getActivePath,
-  getPosition,
-  type LearningPath,
-  semesterPath,
-} from './learning-paths';
+import { CoreBadge } from './CoreBadge';
+import { countDone, formatDone } from './course-outline';
 import styles from './OutlineDialog.module.css';
 import type { SearchMatch, SearchResults } from './search-lessons';
 import { useSearchShortcut } from './use-search-shortcut';
@@ -179,24 +172,12 @@ function formatMatchCount({ matches, terms }: SearchResults): string {
   return `${pagesText} and ${formatCount(terms.length, 'term')} match.`;
 }
 
-/** Returns the path of the open lesson, or else the one that the learner would continue. */
-function useActivePath(): LearningPath {
-  const { path } = useRouteContext();
-  const progress = useAllProgress() ?? emptyProgress;
-  const lesson = lessons.find(({ slug }) => `/${path}` === getLessonPath(slug));
-  return lesson ? getActivePath(lesson, progress) : findStepToContinue(progress).path;
-}
-
 function CourseProgress() {
   const progress = useAllProgress() ?? emptyProgress;
-  const path = useActivePath();
-  const doneCount = countDone(path, progress);
-  const otherCount = countDone(semesterPath, progress) - doneCount;
-  const others = otherCount > 0 ? `, plus ${formatCount(otherCount, 'other lesson')}` : '';
   return (
     <p className={styles.progress}>
-      {`${path.title}: ${formatDone(path, progress)}${others}`}
-      <progress value={doneCount} max={path.lessons.length} aria-hidden="true" />
+      {formatDone(lessons, progress)}
+      <progress value={countDone(lessons, progress)} max={lessons.length} aria-hidden="true" />
     </p>
   );
 }
@@ -295,7 +276,6 @@ function LessonRow({
 }: RowHandlers & { lesson: ListedLesson; match?: SearchMatch }) {
   const { path } = useRouteContext();
   const status = useLessonStatus(lesson.slug);
-  const position = getPosition(useActivePath(), lesson.slug);
   const to = getLessonPath(lesson.slug);
   return (
     <li>
@@ -305,9 +285,9 @@ function LessonRow({
         aria-current={`/${path}` === to ? 'page' : undefined}
         {...handlers}
       >
-        <span className={styles.number}>{position > 0 && position}</span>
+        <span className={styles.number}>{lesson.number}</span>
         <span className={styles.name}>
-          <b>{lesson.term}</b> <span>{lesson.title}</span>
+          <b>{lesson.term} {lesson.isCore && !match && <CoreBadge />}</b> <span>{lesson.title}</span>
         </span>
         {match?.text && <Excerpt {...match} />}
         {status !== 'new' && (

@@ -1,6 +1,6 @@
 /** The end of the core course: its final test, and then what the learner can do, should revisit, and can do next. */
 
-import { lessons } from 'virtual:lessons';
+import { findNeighbours, getTopic } from './course-outline';
 import { useEffect, useState } from 'react';
 import { listFinished } from '#/web/pages/review/list-finished';
 import { loadPool, loadPools } from '#/web/pages/review/load-pools';
@@ -105,9 +105,10 @@ function Results({ results, progress }: { results: readonly CoreResult[]; progre
   const ahead = results.filter(({ test, isFinished }) => !test && !isFinished);
   const finished = listFinished(progress);
   const deeper = passed
-    .flatMap(({ slug, term }) => {
-      const lesson = lessons.find((other) => other.deepens === slug && !finished.includes(other));
-      return lesson ? { ...lesson, note: `Builds on: ${term}` } : [];
+    .flatMap((result) => {
+      const { next } = findNeighbours(result);
+      const isDeeper = next && !next.isCore && !finished.includes(next) && getTopic(next) === getTopic(result);
+      return isDeeper ? { ...next, note: `Follows: ${result.term}` } : [];
     })
     .slice(-MAX_DEEPER_LESSONS);
   return (

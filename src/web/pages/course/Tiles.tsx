@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react';
 import type { LessonStatus } from '#/web/progress';
 import { LessonStatusIcon } from './LessonStatusIcon';
-import type { LearningPath } from './learning-paths';
-import { PathLink } from './PathLink';
+import { Link } from '#/web/router';
+import { CoreBadge } from './CoreBadge';
 import { StatusBar } from './StatusBar';
 import { getLessonDrawing, Thumbnail } from './Thumbnail';
 import styles from './Tiles.module.css';
@@ -19,8 +19,6 @@ interface TileGroupProps {
   description?: string;
   /** Draws a progress bar, with a segment for each status. */
   statuses?: readonly LessonStatus[];
-  /** Under the progress bar. */
-  action?: ReactNode;
   children: ReactNode;
 }
 
@@ -31,7 +29,6 @@ export function TileGroup({
   icon,
   description,
   statuses = [],
-  action,
   children,
 }: TileGroupProps) {
   return (
@@ -44,7 +41,6 @@ export function TileGroup({
         </h2>
         {description && <p className={styles.description}>{description}</p>}
         <StatusBar statuses={statuses} />
-        {action && <p className={styles.action}>{action}</p>}
       </div>
       <ul className={styles.tiles}>{children}</ul>
     </section>
@@ -64,26 +60,23 @@ export function StatusBadge({ status }: { status: LessonStatus }) {
 
 interface TileProps {
   to: string;
-  /** The path that the link chooses. */
-  path?: LearningPath | undefined;
   /** The lesson whose thumbnail is shown. */
   slug: string;
   title: string;
+  isCore?: boolean;
   description?: string;
   /** A last line, which also puts `status` into words. */
   note?: string;
   status?: LessonStatus;
 }
 
-export function Tile({ to, path, slug, title, description, note, status = 'new' }: TileProps) {
+export function Tile({ to, slug, title, isCore, description, note, status = 'new' }: TileProps) {
   return (
     <li className={styles.tile} data-mark={status}>
       <Thumbnail drawing={getLessonDrawing(slug)} className={styles.thumbnail} />
       <StatusBadge status={status} />
       <div>
-        <PathLink to={to} path={path}>
-          {title}
-        </PathLink>
+        <div><Link to={to}>{title}</Link> {isCore && <CoreBadge />}</div>
         {description && <p>{description}</p>}
         {note && <p className={styles.note}>{note}</p>}
       </div>

@@ -5,7 +5,7 @@ import type { Credit } from '#/web/progress/credit';
 import { emptyPuzzleProgress } from '#/web/progress/puzzle-progress';
 import { describeResults, listBreakResults, listCoreResults, planTest } from './core-results';
 import { coreSkills } from './core-skills';
-import { coreLessons } from './learning-paths';
+import { coreLessons } from './course-outline';
 
 const slugs = coreLessons.map(({ slug }) => slug);
 const right: PracticeAnswer = { answeredAtMs: 2, mode: 'final-test', isCorrect: true };

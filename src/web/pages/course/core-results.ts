@@ -8,7 +8,7 @@ import { getPuzzleMark, getPuzzleProgress, type Mark, type Progress } from '#/we
 import type { FirstAttemptResult } from '#/web/progress/answer';
 import { canEarnTick } from '#/web/progress/credit';
 import { formatLocalDate } from '#/web/progress/timestamps';
-import { coreLessons } from './learning-paths';
+import { coreLessons } from './course-outline';
 
 export interface CoreResult extends ListedLesson {
   readonly isFinished: boolean;

@@ -4,7 +4,7 @@ import { loadSections } from 'virtual:search-passages';
 import { expect, it } from 'vitest';
 import { findCurrent } from '#/course/grading/successors';
 import { SIDE_TOOLS } from '#/course/side-tools';
-import { symptoms as outageSymptoms } from './learning-paths';
+import { symptoms as outageSymptoms } from './course-outline';
 import reportedQueries from './reported-queries.fixture.tsv?raw';
 import { loadSearch } from './search-lessons';
 import { findWords, getExcerpt, toTerm } from './search-words';
@@ -147,7 +147,7 @@ it('reads only the start of a huge query', () => {
 
 it('ranks each lesson first for its own number, term and title', () => {
   for (const { slug, number, term, title } of lessons)
-    for (const query of [String(number ?? term), term, title])
+    for (const query of [String(number), term, title])
       expect.soft(findSlugs(query)[0], query).toBe(slug);
 });
 

@@ -1,11 +1,9 @@
 /** The home page. A returning learner sees where to continue, in place of the first lesson's button. */
 import { lessons } from 'virtual:lessons';
 import type { ReactNode } from 'react';
-import { coreLessons, corePath, mainTopics } from '#/web/pages/course/learning-paths';
+import { getTopicUrl, mainTopics } from '#/web/pages/course/course-outline';
 import { NextSteps } from '#/web/pages/course/NextSteps';
-import { PathLink } from '#/web/pages/course/PathLink';
 import { getLessonDrawing, Thumbnail } from '#/web/pages/course/Thumbnail';
-import { getProgressStore } from '#/web/progress';
 import { hrefTo, Link, useRouteContext } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { ArrowRightIcon, ButtonLink } from '#/web/ui';
@@ -26,8 +24,8 @@ export function HomePage({ demo }: { demo: ReactNode }) {
             <ButtonLink
               isLarge
               variant="primary"
-              href={hrefTo(path, `/learn/${coreLessons[0]?.slug}/`)}
-              onClick={() => getProgressStore().chooseRoute(corePath.id)}
+              href={hrefTo(path, `/learn/${lessons[0]?.slug}/`)}
+              
             >
               Start the first lesson <ArrowRightIcon size={18} />
             </ButtonLink>
@@ -40,15 +38,15 @@ export function HomePage({ demo }: { demo: ReactNode }) {
         <div>{demo}</div>
       </div>
       <ul className={styles.topics} aria-label="Topics">
-        {mainTopics.map((topic) => (
-          <li key={topic.slug}>
-            <PathLink path={topic.path} to={topic.path.url}>
-              <Thumbnail drawing={getLessonDrawing(topic.slug)} />
+        {mainTopics.map(({ slug, title, question, topic }) => (
+          <li key={slug}>
+            <Link to={getTopicUrl(topic)}>
+              <Thumbnail drawing={getLessonDrawing(slug)} />
               <div>
-                <h2>{topic.title}</h2>
-                <p>{topic.question}</p>
+                <h2>{title}</h2>
+                <p>{question}</p>
               </div>
-            </PathLink>
+            </Link>
           </li>
         ))}
       </ul>

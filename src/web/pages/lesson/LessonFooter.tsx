@@ -3,19 +3,7 @@
 import type { ListedLesson } from 'virtual:lessons';
 import { lessons } from 'virtual:lessons';
 import { listToolLinks } from '#/course/side-tools';
-import {
-  corePath,
-  findNeighbours,
-  findNextSteps,
-  formatDone,
-  getActivePath,
-  getPosition,
-  type LearningPath,
-  mainTopicsPath,
-  type PathStep,
-  semesterPath,
-} from '#/web/pages/course/learning-paths';
-import { PathLink } from '#/web/pages/course/PathLink';
+import { coreLessons, countDone, findNeighbours, formatDone, getTopic, getTopicUrl } from '#/web/pages/course/course-outline';
 import { StatusBar } from '#/web/pages/course/StatusBar';
 import {
   emptyProgress,
@@ -33,45 +21,72 @@ import styles from './LessonFooter.module.css';
 import { PrintButtons } from './PrintButtons';
 import { RestartLesson } from './RestartLesson';
 
-const getStepUrl = ({ lesson }: PathStep) => (lesson ? `/learn/${lesson.slug}/` : '/course/summary/');
+const FINAL_TEST_URL = '/course/summary/';
 
-function formatNextLabel({ path, lesson }: PathStep, current: LearningPath): string {
-  if (!lesson) return 'The end of the course';
-  const position = `${getPosition(path, lesson.slug)} of ${path.lessons.length}`;
-  if (path === corePath) return `Next in the core course, ${position}`;
-  if (path === mainTopicsPath) return `Next in the five topics, ${position}`;
-  if (path === semesterPath) return `Next in the course, ${position}`;
-  return path === current ? `Next in this topic, ${position}` : `Next topic: ${path.title}`;
+function LessonsBar({ among }: { among: readonly ListedLesson[] }) {
+  const progress = useAllProgress() ?? emptyProgress;
+  return <StatusBar statuses={among.map(({ slug }) => getLessonStatus(getLessonProgress(progress, slug)))} />;
 }
 
-/** The next lesson, and the progress on the learner's path. */
-export function NextLessonLink({ frontMatter }: { frontMatter: ListedLesson }) {
-  const loaded = useAllProgress();
-  const progress = loaded ?? emptyProgress;
-  const path = getActivePath(frontMatter, progress);
-  const { next } = findNextSteps(frontMatter, progress);
+/** Says how far the learner has come, at the end of the last core lesson. */
+function EndOfCore() {
+  const doneCount = countDone(coreLessons, useAllProgress() ?? emptyProgress);
+  const share = doneCount === coreLessons.length ? 'all' : `${doneCount} of`;
+  return (
+    <div className={styles.end} data-part="end-of-core">
+      <b>This is the end of the core</b>
+      <p>
+        It began with one lost message, and a browser that couldn’t tell whether it had paid. It ends with servers
+        that keep one log while messages are lost and leaders crash.{' '}
+        {`You have finished ${share} its ${coreLessons.length} lessons.`}
+      </p>
+      <LessonsBar among={coreLessons} />
+      <Link to={FINAL_TEST_URL} className={styles.skip}>
+        <b>Take the final test</b>
+        <ChevronRightIcon size={20} />
+      </Link>
+    </div>
+  );
+}
+
+/** The next lesson and, if that isn't in the core, the next one that is. */
+function NextLinks({ frontMatter }: Props) {
+  const { next, nextCore } = findNeighbours(frontMatter);
   return (
     <>
-      {/* Until the progress has loaded, the path is a guess, which must not replace a saved one. */}
-      <PathLink
-        path={loaded ? next.path : undefined}
-        to={getStepUrl(next)}
-        rel={next.lesson && 'next'}
-        className={styles.next}
-      >
+      <Link to={next ? `/learn/${next.slug}/` : FINAL_TEST_URL} rel={next && 'next'} className={styles.next}>
         <span>
-          <small>{formatNextLabel(next, path)}</small> <b>{next.lesson?.term ?? 'Take the final test'}</b>{' '}
-          {next.lesson && <span className={styles.teaser}>{next.lesson.teaser}</span>}
+          <small>{next ? `Next: lesson ${next.number} of ${lessons.length}` : 'The end of the course'}</small>{' '}
+          <b>{next?.term ?? 'Take the final test'}</b>{' '}
+          {next && <span className={styles.teaser}>{next.teaser}</span>}
         </span>
         <ChevronRightIcon size={26} />
-      </PathLink>
-      <div className={styles.path} data-part="path">
-        <Link to={path.url} className={styles.progress}>
-          {`${path.title}: `}
-          <b>{formatDone(path, progress)}</b>
-          <StatusBar
-            statuses={path.lessons.map(({ slug }) => getLessonStatus(getLessonProgress(progress, slug)))}
-          />
+      </Link>
+      {nextCore && nextCore !== next && (
+        <Link to={`/learn/${nextCore.slug}/`} className={styles.skip}>
+          <span>
+            Skip to the next core lesson: <b>{nextCore.term}</b>
+          </span>
+          <ChevronRightIcon size={20} />
+        </Link>
+      )}
+    </>
+  );
+}
+
+/** The way on from a lesson's recap, and the progress in its topic. */
+export function NextLessonLink({ frontMatter }: Props) {
+  const progress = useAllProgress() ?? emptyProgress;
+  const topic = getTopic(frontMatter);
+  return (
+    <>
+      {frontMatter.slug === coreLessons.at(-1)?.slug && <EndOfCore />}
+      <NextLinks frontMatter={frontMatter} />
+      <div className={styles.topic}>
+        <Link to={getTopicUrl(topic)} className={styles.progress}>
+          {`${topic.title}: `}
+          <b>{formatDone(topic.lessons, progress)}</b>
+          <LessonsBar among={topic.lessons} />
         </Link>
       </div>
     </>
@@ -83,32 +98,12 @@ interface Props {
 }
 
 export function LessonFooter({ frontMatter }: Props) {
-  const progress = useAllProgress();
-  const path = getActivePath(frontMatter, progress ?? emptyProgress);
-  const pathToKeep = progress ? path : undefined;
   const status = useLessonStatus(frontMatter.slug);
-  const { isDetour, previous } = findNeighbours(frontMatter, path);
-  const { alternative } = findNextSteps(frontMatter, progress ?? emptyProgress);
-  const deeperLessons = lessons.filter(
-    ({ slug, deepens }) =>
-      deepens === (frontMatter.deepens ?? frontMatter.slug) &&
-      slug !== frontMatter.slug &&
-      getPosition(path, slug) === 0,
-  );
+  const { previous } = findNeighbours(frontMatter);
   return (
     <div className="prose">
       <nav aria-label="Next lesson" className={styles.nav}>
-        <NextLessonLink frontMatter={frontMatter} />
-        {deeperLessons.length > 0 && (
-          <p className={styles.links} data-part="deeper">
-            <b>Go deeper</b>
-            {deeperLessons.map(({ slug, term }) => (
-              <PathLink path={pathToKeep} key={slug} to={`/learn/${slug}/`}>
-                {term}
-              </PathLink>
-            ))}
-          </p>
-        )}
+        <NextLinks frontMatter={frontMatter} />
         <p className={styles.links}>
           <AssignmentLink kind="lessons" slug={frontMatter.slug} />
           {listToolLinks(frontMatter.slug).map(({ text, to }) => (
@@ -116,20 +111,7 @@ export function LessonFooter({ frontMatter }: Props) {
               {text}
             </Link>
           ))}
-          {previous && (
-            <PathLink
-              path={pathToKeep}
-              to={`/learn/${previous.slug}/`}
-              rel="prev"
-            >{`${isDetour ? 'Builds on' : 'Previous'}: ${previous.term}`}</PathLink>
-          )}
-          {alternative && (
-            <PathLink path={alternative.path} to={getStepUrl(alternative)}>
-              {alternative.path === corePath
-                ? 'Switch to the core course'
-                : `Switch to the topic “${alternative.path.title}”`}
-            </PathLink>
-          )}
+{previous && <Link to={`/learn/${previous.slug}/`} rel="prev">{`Previous: ${previous.term}`}</Link>}
           <Link to="/course/">All lessons</Link>
           {repository && (
             <a href={createReportUrl(repository, frontMatter.term)} target="_blank" rel="noreferrer">

@@ -35,10 +35,9 @@ export interface LessonMinutes {
 /** The part of a lesson's front matter that every page loads. Keep it small. */
 export interface ListedLesson {
   slug: string;
-  /** The position in the core course, from 1. Null for a deeper lesson. */
-  number: number | null;
-  /** For a deeper lesson, the slug of the core lesson that offers it. */
-  deepens: string | null;
+  /** The position in the course, from 1. */
+  number: number;
+  isCore: boolean;
   /** The subtitle. */
   title: string;
   /** The technical term that the lesson teaches: its heading and page title. */

@@ -1,6 +1,6 @@
 /** The game's chapters and results: what the learner broke, what it is called, and where to go on. */
 import { chapters, levels, puzzles } from 'virtual:lesson-puzzle-index';
-import { coreLessons, corePath } from '#/web/pages/course/learning-paths';
+import { coreLessons } from '#/web/pages/course/course-outline';
 import {
   emptyProgress,
   getProgressStore,
@@ -73,7 +73,7 @@ export function EndingPage() {
             isLarge
             variant="primary"
             href={hrefTo(path, `/learn/${coreLessons[0]?.slug}/`)}
-            onClick={() => getProgressStore().chooseRoute(corePath.id)}
+            
           >
             Start the core course <ArrowRightIcon size={18} />
           </ButtonLink>

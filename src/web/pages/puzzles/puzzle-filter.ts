@@ -1,7 +1,7 @@
 /** A filter names a list of puzzles. It is in the query of the list's address, and of each puzzle opened from there. */
 
 import { type ListedPuzzle, puzzles } from 'virtual:lesson-puzzle-index';
-import { getPosition, type LearningPath, topicPaths } from '#/web/pages/course/learning-paths';
+import { hasLesson, type Topic, topics } from '#/web/pages/course/course-outline';
 
 /** In the order of the list. */
 export const LISTED_KINDS = ['brief', 'dare', 'break', 'defend', 'live'] as const;
@@ -19,7 +19,7 @@ const DIFFICULTY_RANKS = { Easy: 0, Medium: 1, Hard: 2 };
 
 export interface PuzzleFilter {
   readonly kind?: ListedKind | undefined;
-  readonly topic?: LearningPath | undefined;
+  readonly topic?: Topic | undefined;
 }
 
 /** Reads a query such as `?kind=break&topic=clocks`. Unknown values filter nothing. */
@@ -27,7 +27,7 @@ export function parseFilter(search: string): PuzzleFilter {
   const query = new URLSearchParams(search);
   return {
     kind: LISTED_KINDS.find((kind) => kind === query.get('kind')),
-    topic: topicPaths.find(({ id }) => id === query.get('topic')),
+    topic: topics.find(({ id }) => id === query.get('topic')),
   };
 }
 
@@ -42,7 +42,7 @@ export const getListPath = (filter: PuzzleFilter): string => `/puzzles/${formatF
 /** Lists the lessons' puzzles by kind, then easiest first, then in course order. Dares belong to no lesson. */
 export function listPuzzles({ kind, topic }: PuzzleFilter): readonly ListedPuzzle[] {
   return puzzles
-    .filter((puzzle) => (!kind || puzzle.kind === kind) && (!topic || getPosition(topic, puzzle.lesson) > 0))
+    .filter((puzzle) => (!kind || puzzle.kind === kind) && (!topic || hasLesson(topic, puzzle.lesson)))
     .sort(
       (a, b) =>
         LISTED_KINDS.indexOf(a.kind) - LISTED_KINDS.indexOf(b.kind) ||

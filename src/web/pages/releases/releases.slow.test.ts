@@ -128,7 +128,8 @@ it('keeps the plays, unfinished cards and design of 2.0.0 through a reload and a
 });
 
 it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
-  const { version, ...work } = JSON.parse(text);
+  // The course now has only one path, so there is no route to keep.
+  const { version, route, ...work } = JSON.parse(text);
   for (const lesson of Object.values<Record<string, unknown>>(work.lessons)) {
     // 1.0.0 writes these, but puts nothing into them.
     delete lesson.answers;

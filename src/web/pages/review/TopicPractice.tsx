@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { coreLessons, type LearningPath, topicPaths } from '#/web/pages/course/learning-paths';
+import { coreLessons, type Topic, topics } from '#/web/pages/course/course-outline';
 import { getProgressStore } from '#/web/progress';
 import { Button, ButtonRow } from '#/web/ui';
 import { loadPools } from './load-pools';
@@ -9,7 +9,7 @@ import { type SelectedQuestion, selectTopic } from './select-questions';
 /** Starts a sitting on any topic, whether or not its lessons are finished. */
 export function TopicPractice({ onStart }: { onStart: (questions: readonly SelectedQuestion[]) => void }) {
   const [status, setStatus] = useState<'idle' | 'loading' | 'failed'>('idle');
-  async function start({ lessons }: LearningPath): Promise<void> {
+  async function start({ lessons }: Topic): Promise<void> {
     setStatus('loading');
     const { ready, store } = getProgressStore();
     const [{ pools }] = await Promise.all([loadPools(lessons.map(({ slug }) => slug)), ready]);
@@ -32,7 +32,7 @@ export function TopicPractice({ onStart }: { onStart: (questions: readonly Selec
       <h2>Practise a topic now</h2>
       <p aria-live="polite">{texts[status]}</p>
       <ButtonRow label="Topics">
-        {topicPaths.map((topic) => (
+        {topics.map((topic) => (
           <Button key={topic.id} unavailable={status === 'loading'} onClick={() => void start(topic)}>
             {topic.title}
           </Button>

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { coreLessons } from '#/web/pages/course/learning-paths';
+import { coreLessons } from '#/web/pages/course/course-outline';
 import type { Progress } from '#/web/progress';
 import { listFinished } from './list-finished';
 import type { Review } from './select-questions';
