@@ -10,14 +10,14 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-/** Drags through the values from 1, one per frame. */
-function drag(count: number, updateMs: number) {
+/** Drags through the values from 1, one per frame. Their updates take the given times in turn. */
+function drag(count: number, ...updatesMs: number[]) {
   const throttle = new DragThrottle();
   const shown: number[] = [];
   for (let value = 1; value <= count; value++) {
     throttle.request(() => {
       shown.push(value);
-      vi.advanceTimersByTime(updateMs);
+      vi.advanceTimersByTime(updatesMs[(value - 1) % updatesMs.length] as number);
     });
     vi.advanceTimersByTime(16);
   }
@@ -33,6 +33,10 @@ it('shows the last value once the pointer rests on a slow device', () => {
   expect(shown).toEqual([1, 2]);
   vi.advanceTimersByTime(100);
   expect(shown).toEqual([1, 2, 9]);
+});
+
+it('also waits if only every second update is slow', () => {
+  expect(drag(9, 60, 10).shown).toEqual([1, 2, 3]);
 });
 
 it('follows a pointer that never rests', () => {

@@ -7,13 +7,14 @@
 import { useEffect, useState } from 'react';
 
 const TWO_FRAMES_MS = 33;
+const RECENT_UPDATES = 5;
 const REST_MS = 80;
 /** A pointer that never rests still gets an update this often. */
 const MAX_WAIT_MS = 700;
 
 export class DragThrottle {
-  /** The first update of a drag is often slow, so it takes two in a row. */
-  private slowUpdates = 0;
+  /** How long the latest updates took. The first of a drag is often slow, so one slow update isn't enough. */
+  private recentMs: readonly number[] = [];
   private lastUpdateMs = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -22,7 +23,8 @@ export class DragThrottle {
   /** Runs `update` now or soon, in place of any that still waits. */
   request(update: () => void): void {
     clearTimeout(this.timer);
-    const mustWait = this.slowUpdates >= 2 && performance.now() < this.lastUpdateMs + MAX_WAIT_MS;
+    const isSlow = this.recentMs.filter((ms) => ms > this.maxUpdateMs).length >= 2;
+    const mustWait = isSlow && performance.now() < this.lastUpdateMs + MAX_WAIT_MS;
     if (mustWait) this.timer = setTimeout(() => this.run(update), REST_MS);
     else this.run(update);
   }
@@ -30,7 +32,7 @@ export class DragThrottle {
   /** Ends a drag. The first value of the next one won't wait. */
   cancel = (): void => {
     clearTimeout(this.timer);
-    this.slowUpdates = 0;
+    this.recentMs = [];
   };
 
   private run(update: () => void): void {
@@ -41,7 +43,7 @@ export class DragThrottle {
     requestAnimationFrame(() =>
       setTimeout(() => {
         this.lastUpdateMs = performance.now();
-        this.slowUpdates = this.lastUpdateMs - startMs > this.maxUpdateMs ? this.slowUpdates + 1 : 0;
+        this.recentMs = [...this.recentMs, this.lastUpdateMs - startMs].slice(-RECENT_UPDATES);
       }),
     );
   }
