@@ -1,7 +1,6 @@
 import { definePuzzles, goal, ms, not, now, pause, restart, resume, run, say, second } from '#/course/author';
 import scenario from '#/protocols/lease/scenarios/frozen-lease';
 import { isBookedTwice } from './conditions';
-import { leaseTimeline } from './timeline';
 
 const withBobAt = (at: number) => [
   { id: 'nora-books', at: 0, node: 'A', op: { f: 'book', value: 'Nora' } },
@@ -90,95 +89,50 @@ export const optionalPuzzles = definePuzzles(
     fix: { variant: fencedReads },
   },
   {
-    kind: 'defend',
-    id: 'distrust-the-lock',
-    replaces: ['one-table'],
-    title: 'Never book the table twice',
+    kind: 'break',
+    id: 'repeat-a-token',
+    replaces: ['one-table', 'distrust-the-lock'],
+    title: 'Book twice, past a complete fence',
     situation:
-      'Two servers each take a lease, read a restaurant’s table, and book it if free. The storage checks each booking’s fencing token.',
-    rules: 'Let only one server book, even if we delay requests or wipe the lock service.',
-    concept: 'Compare-and-set',
-    hints: ['Which token does an empty lock service give out first? Which designs rely on that service?'],
+      'Two servers each take a lease, read a restaurant’s table, and book it if free. The storage checks and saves the fencing token of every read and every booking.',
+    rules:
+      'Make both servers book. A has token 1, and B will soon ask for the lease. You may replace the lock service with an empty one.',
+    concept: 'Tokens must not repeat',
+    hints: [
+      'Which token does an empty lock service give out first?',
+      'Replace it before B asks. Then both servers must read before either books.',
+    ],
     isOptional: true,
     scenario,
-    variant: fencedWrites,
-    timeline: leaseTimeline,
-    choices: [
-      {
-        label: 'What do you change?',
-        options: [
-          { id: 'fence', label: 'Let reads raise the stored token too', variant: fencedReads },
-          {
-            id: 'check',
-            label: 'Check the lease just before booking',
-            variant: { knobs: { 'checks-lease': true } },
-          },
-          { id: 'longer', label: 'Make the lease 10 s, instead of 3 s', variant: { knobs: { lease: 10 } } },
-          {
-            id: 'compare',
-            label: 'Book with compare-and-set',
-            variant: { knobs: { checks: 'free table' } },
-          },
-        ],
-      },
-    ],
-    trials: [
-      {
-        title: 'Slow requests',
-        network: { holds: ['read', 'write'], untilUs: 11 * second },
-        failures: [
-          say(
-            'A’s lease was valid when A checked it. But it ended while the booking was on its way, and B read “free”.',
-            isBookedTwice,
-            now.params({ checksLease: true }),
-          ),
-          say(
-            'A’s booking arrived after its lease had ended, and B had read “free”. A delay can outlast any lease.',
-            isBookedTwice,
-          ),
-        ],
-        success: 'The test tried each order and loss of 4 requests, up to 11 s late.',
-      },
-      {
-        title: 'Lock wiped',
-        variant: { workload: withBobAt(100 * ms) },
-        network: {
-          holds: ['read', 'write'],
-          untilUs: second,
-          actions: [
-            {
-              id: 'replace',
-              label: 'Replace the lock service',
-              commands: [{ verb: 'crash', node: 'lock', disk: 'lost' }, restart('lock')],
-            },
-          ],
+    variant: { ...fencedReads, workload: withBobAt(100 * ms) },
+    network: {
+      holds: ['read', 'write'],
+      untilUs: second,
+      actions: [
+        {
+          id: 'replace',
+          label: 'Replace the lock service',
+          commands: [{ verb: 'crash', node: 'lock', disk: 'lost' }, restart('lock')],
         },
-        failures: [
-          say(
-            'The new lock service gave out token 1 again, so the storage accepted both servers. Fencing needs tokens that never go back.',
-            isBookedTwice,
-          ),
-        ],
-        outcomes: [
-          {
-            ...doubleBooking,
-            when: [isBookedTwice, run.hasFacts({ hasLockLostData: true })],
-            decidedBy: [{ type: 'crashed' }],
-            text: 'New lock service reused token 1: 2 bookings',
-          },
-        ],
-        success: 'The test replaced the lock service at every step of two bookings.',
-      },
+      ],
+    },
+    goals: [goal('Nora and Bob have the table', 'The table isn’t booked twice', isBookedTwice)],
+    explanations: [
+      say(
+        'The new lock service gave out token 1 again, so the storage accepted both servers. Fencing needs tokens that never repeat.',
+      ),
+    ],
+    deadEnds: [
+      say(
+        'One server booked before the other had read the table, so the other can only read “taken”.',
+        isBookedOnce,
+      ),
+      say('B has asked the old lock service, which knows that token 1 is taken. Replace it before B asks.'),
     ],
     outcomes: [
-      doubleBooking,
-      {
-        when: [not(isBookedTwice)],
-        text: 'No double booking',
-        status: 'ok',
-      },
+      { ...doubleBooking, decidedBy: [{ type: 'crashed' }], text: 'Token 1 was used twice: 2 bookings' },
+      { when: [not(isBookedTwice)], text: 'No double booking', status: 'ok' },
     ],
-    explanation:
-      'The storage checks “still free” and books in one step, whoever has the lock. Work beyond one transaction still needs fencing tokens that never go back.',
+    fix: { variant: { knobs: { checks: 'free table' } } },
   },
 );

@@ -8,6 +8,12 @@ export const defineBrief = (brief: Omit<Brief, 'kind'>): Brief => ({ kind: 'brie
 /** An If card: `when('the key', 'present', { reply: 'ok', stop: true })`. */
 export const when = (item: string, is: Operand, ...then: Card[]): Card => ({ if: item, is, then });
 
+export const whenAbove = (item: string, isAbove: Operand, ...then: Card[]): Card => ({
+  if: item,
+  isAbove,
+  then,
+});
+
 export const unless = (item: string, isNot: Operand, ...then: Card[]): Card => ({ if: item, isNot, then });
 
 /** Promises that in the end, if all `conditions` are true, so is one of the other facts. */
