@@ -96,7 +96,8 @@ test.each<[Partial<LivePuzzle>, string]>([
   expect(auditLive({ ...loaded, puzzle: { ...puzzle, ...change } }).problems.join()).toContain(problem);
 });
 
-const retries = sliderChoice('Retries', [0, 1], 0, (count) => [`${count}`, { knobs: { retries: count } }]);
+const createRetrySlider = (stops: number[]) =>
+  sliderChoice('Retries', stops, 0, (count) => [`${count}`, { knobs: { retries: count } }]);
 const answered = { title: 'Answered', failures: [say('Fails.')], success: 'Passes.' };
 
 test.each([
@@ -104,7 +105,8 @@ test.each([
   ['untouched run meets the goal', { ...puzzle, goal: [run.counts('charges', 1)] }],
   ['solution misses the goal', { ...puzzle, solution: ['crash payment'] }],
   ['no slider called account', { ...puzzle, slider: 'account' }],
-  ['to its end, 1, wins', { ...defend, choices: [retries] }],
+  ['to its end, 1, wins', { ...defend, choices: [createRetrySlider([0, 1])] }],
+  ['the middle of “Retries”, 1, wins', { ...defend, choices: [createRetrySlider([0, 1, 2])] }],
   ['can tell the two worlds apart', { ...dilemma, trials: [dilemma.trials[0], answered] }],
 ])('verification reports: %s', (problem, input) => {
   expect(verify(input)).toContain(problem);

@@ -173,9 +173,20 @@ function validateChoices(puzzle: DefendPuzzle, solution: Solution): readonly str
     if (start && !options.some(({ id }) => id === start)) return `“${label}” has no option called ${start}.`;
     if (!isSlider)
       return options.length > MAX_BUTTONS ? `Give “${label}” at most ${MAX_BUTTONS} options.` : [];
-    return [...options.slice(0, 1), ...options.slice(-1)]
-      .filter((end) => isSoundDefence(solution, changeDefence(initial, i, end).id))
-      .map((end) => `Dragging “${label}” to its end, ${end.label}, wins. Add a trial or limit for its cost.`);
+    const wins = (option: (typeof options)[number]) =>
+      isSoundDefence(solution, changeDefence(initial, i, option).id);
+    const ends = [...options.slice(0, 1), ...options.slice(-1)];
+    const middle = options.filter((_, stop) => Math.abs(stop - (options.length - 1) / 2) < 1);
+    return [
+      ...ends
+        .filter(wins)
+        .map(
+          (end) => `Dragging “${label}” to its end, ${end.label}, wins. Add a trial or limit for its cost.`,
+        ),
+      ...middle
+        .filter(wins)
+        .map((stop) => `A tap on the middle of “${label}”, ${stop.label}, wins. Change its stops.`),
+    ];
   });
   if (isSoundDefence(solution, initial.id))
     errors.push('The defence at the start holds. Start with another.');
