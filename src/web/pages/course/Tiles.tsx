@@ -1,9 +1,9 @@
 /** The grid of the course and lab pages: a heading on the left, and illustrated links beside it. */
 import type { ReactNode } from 'react';
 import type { LessonStatus } from '#/web/progress';
-import { LessonStatusIcon } from './LessonStatusIcon';
 import { Link } from '#/web/router';
 import { CoreBadge } from './CoreBadge';
+import { LessonStatusIcon } from './LessonStatusIcon';
 import { StatusBar } from './StatusBar';
 import { getLessonDrawing, Thumbnail } from './Thumbnail';
 import styles from './Tiles.module.css';
@@ -19,6 +19,8 @@ interface TileGroupProps {
   description?: string;
   /** Draws a progress bar, with a segment for each status. */
   statuses?: readonly LessonStatus[];
+  /** Under the progress bar. */
+  action?: ReactNode;
   children: ReactNode;
 }
 
@@ -29,6 +31,7 @@ export function TileGroup({
   icon,
   description,
   statuses = [],
+  action,
   children,
 }: TileGroupProps) {
   return (
@@ -41,6 +44,7 @@ export function TileGroup({
         </h2>
         {description && <p className={styles.description}>{description}</p>}
         <StatusBar statuses={statuses} />
+        {action && <p className={styles.action}>{action}</p>}
       </div>
       <ul className={styles.tiles}>{children}</ul>
     </section>
@@ -76,7 +80,9 @@ export function Tile({ to, slug, title, isCore, description, note, status = 'new
       <Thumbnail drawing={getLessonDrawing(slug)} className={styles.thumbnail} />
       <StatusBadge status={status} />
       <div>
-        <div><Link to={to}>{title}</Link> {isCore && <CoreBadge />}</div>
+        <div>
+          <Link to={to}>{title}</Link> {isCore && <CoreBadge />}
+        </div>
         {description && <p>{description}</p>}
         {note && <p className={styles.note}>{note}</p>}
       </div>

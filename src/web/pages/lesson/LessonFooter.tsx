@@ -3,7 +3,14 @@
 import type { ListedLesson } from 'virtual:lessons';
 import { lessons } from 'virtual:lessons';
 import { listToolLinks } from '#/course/side-tools';
-import { coreLessons, countDone, findNeighbours, formatDone, getTopic, getTopicUrl } from '#/web/pages/course/course-outline';
+import {
+  coreLessons,
+  countDone,
+  findNeighbours,
+  formatDone,
+  getTopic,
+  getTopicUrl,
+} from '#/web/pages/course/course-outline';
 import { StatusBar } from '#/web/pages/course/StatusBar';
 import {
   emptyProgress,
@@ -36,8 +43,8 @@ function EndOfCore() {
     <div className={styles.end} data-part="end-of-core">
       <b>This is the end of the core</b>
       <p>
-        It began with one lost message, and a browser that couldn’t tell whether it had paid. It ends with servers
-        that keep one log while messages are lost and leaders crash.{' '}
+        It began with one lost message, and a browser that couldn’t tell whether it had paid. It ends with
+        servers that keep one log while messages are lost and leaders crash.{' '}
         {`You have finished ${share} its ${coreLessons.length} lessons.`}
       </p>
       <LessonsBar among={coreLessons} />
@@ -80,8 +87,10 @@ export function NextLessonLink({ frontMatter }: Props) {
   const topic = getTopic(frontMatter);
   return (
     <>
-      {frontMatter.slug === coreLessons.at(-1)?.slug && <EndOfCore />}
-      <NextLinks frontMatter={frontMatter} />
+      <div>
+        {frontMatter.slug === coreLessons.at(-1)?.slug && <EndOfCore />}
+        <NextLinks frontMatter={frontMatter} />
+      </div>
       <div className={styles.topic}>
         <Link to={getTopicUrl(topic)} className={styles.progress}>
           {`${topic.title}: `}
@@ -111,7 +120,7 @@ export function LessonFooter({ frontMatter }: Props) {
               {text}
             </Link>
           ))}
-{previous && <Link to={`/learn/${previous.slug}/`} rel="prev">{`Previous: ${previous.term}`}</Link>}
+          {previous && <Link to={`/learn/${previous.slug}/`} rel="prev">{`Previous: ${previous.term}`}</Link>}
           <Link to="/course/">All lessons</Link>
           {repository && (
             <a href={createReportUrl(repository, frontMatter.term)} target="_blank" rel="noreferrer">
