@@ -13,7 +13,8 @@ export const linkTarget = (frame: Locator, a: string, b: string): Locator =>
 
 /** Clicks the timeline's axis at a time. Two earlier clicks measure its scale. */
 export async function scrubTo(frame: Locator, timeMs: number): Promise<void> {
-  await playhead(frame).scrollIntoViewIfNeeded();
+  // In Firefox, `scrollIntoViewIfNeeded` also scrolls to an element that is in view.
+  await playhead(frame).evaluate((input) => input.scrollIntoView({ block: 'nearest', behavior: 'instant' }));
   async function clickAt(share: number): Promise<number> {
     const { x, y, width, height } = await getBox(playhead(frame));
     await frame.page().mouse.click(x + share * width, y + height / 2);
