@@ -9,7 +9,7 @@ export const quiz = [
     question:
       'The app repeats each of 6 orders until it is confirmed, and Sam remembers no IDs. The link loses 2 orders and 1 confirmation, and nothing is late. How many pizzas does Sam bake?',
     pauseBefore: { type: 'delivered' },
-    section: 'Repeat until Sam confirms',
+    section: 'Repeating turns losses into duplicates',
     isScale: true,
     hints: ['Each loss causes one repeat. Has Sam already baked that order when the repeat arrives?'],
     reason: 'Repeating a lost order is harmless. Repeating an order that did arrive makes an extra pizza.',
@@ -94,7 +94,7 @@ export const reserve = [
       '  return UNKNOWN;',
       '}',
     ]),
-    section: 'Neither too few nor too many',
+    section: 'An ID tells a repeat from a new order',
     hints: ['The first charge succeeds, and its reply gets lost. What does the server see next?'],
     reason:
       'The receiver can recognise a repeat only if every attempt carries the same ID, and every new request carries a new ID.',

@@ -1,42 +1,19 @@
+import { definePuzzles, goal, ms, not, now, run, say, sayTiming, used } from '#/course/author';
+import brief from './brief';
 import {
-  bothWays,
-  definePuzzles,
-  goal,
-  latency,
-  ms,
-  not,
-  now,
-  range,
-  run,
-  say,
-  slider,
-  used,
-} from '#/course/author';
-import scenario, { loseConfirmation, loseOrder } from './scenario';
+  hasAppCrashed,
+  hasExtraPizza,
+  hasGivenUp,
+  hasOrder,
+  hasPizzas,
+  hungryCustomers,
+  losesConfirmation,
+} from './conditions';
+import scenario, { liveScenario } from './scenario';
+import timeline from './timeline';
 
-const hasOrder = (number: number, fields: { attempts?: number; status?: string }) =>
-  now.node('app', { state: { orders: { [number]: fields } } });
-const hasPizzas = (orderNumber: number, count: number) =>
-  run.has({ type: 'persisted', key: 'ledger', contains: { from: 'app', orderNumber, amount: 1 } }, count);
-
-const repeatAfter = (timeoutMs: number) => ({
-  id: `after-${timeoutMs}`,
-  label: `${timeoutMs} ms`,
-  variant: { knobs: { 'repeat-after': timeoutMs } },
-});
-const sendsOnce = now.params({ sends: 'once' });
-const hasExtraPizza = run.counts('extra', { atLeast: 1 });
-const isConfirmed = hasOrder(1, { status: 'confirmed' });
-const isOneHungry = run.counts('missing', 1);
-const hasLostConfirmation = run.has({ type: 'dropped', kind: 'confirmation' });
-
-const travelTime = slider(
-  'travel-time',
-  'Travel time',
-  latency(bothWays('app', 'kitchen')),
-  range(50, 150, 10, 'ms'),
-  { default: 50 },
-);
+const isOneHungry = run.counts('pizzas', 3);
+const losesOrdersTo = (reason: string) => run.has({ type: 'dropped', kind: 'order', reason }, { atLeast: 2 });
 
 export default definePuzzles(
   {
@@ -51,37 +28,64 @@ export default definePuzzles(
       'Each order takes two messages. Which of them does Sam need to bake the pizza?',
       'Drop one order. Then drop the confirmation of another.',
     ],
-    scenario: { ...scenario, knobs: [...scenario.knobs, travelTime] },
-    variant: { knobs: { lost: 0, sends: 'once' }, params: { orders: 4 } },
+    scenario: liveScenario,
+    variant: { knobs: { lost: 0, sends: 'once' } },
     healthy: 'All is well: Sam bakes and confirms all four orders.',
-    slider: travelTime.id,
+    slider: 'travel-time',
+    timeline,
+    explainsSpans: true,
+    settleUs: 700 * ms,
     goal: [isOneHungry, run.counts('givenUp', { atLeast: 2 })],
     solution: ['drop order 2 app>kitchen', 'drop confirmation 2 kitchen>app'],
     outcomes: [
-      { when: [run.counts('orders', 0)], text: 'No orders, 4 hungry', status: 'degraded' },
-      { when: [run.counts('givenUp', 0)], text: '4 orders, 4 pizzas', status: 'ok' },
-      { when: [run.counts('orders', 4)], text: '{givenUp} given up, {missing} hungry', status: 'degraded' },
+      ...hungryCustomers.map(
+        ({ isHungry, reaction }) =>
+          ({
+            when: [isOneHungry, isHungry],
+            text: '{givenUp} given up, 1 hungry',
+            status: 'degraded',
+            reaction,
+          }) as const,
+      ),
+      {
+        when: [run.counts('pizzas', { atMost: 2 })],
+        text: 'Sam baked {pizzas} of the 4 pizzas',
+        status: 'degraded',
+      },
+      { when: [hasGivenUp], text: '{givenUp} given up, but all 4 eat', status: 'degraded' },
+      { when: [run.counts('pizzas', 4)], text: '4 orders, 4 pizzas', status: 'ok' },
     ],
     explanations: [
       say(
-        'One order was lost, and Sam baked the other three. But a lost or late confirmation makes the app give up too.',
-        hasLostConfirmation,
+        'One order never reached Sam. Another was baked, but its “OK” was lost. To the app, both look the same.',
+        losesConfirmation,
+        not(hasAppCrashed),
       ),
-      say('One order was lost. Sam baked the other three, but their confirmations came too late.'),
+      say('One order never reached Sam. Another was baked, but got no “OK” in time. The app gave up anyway.'),
     ],
     misses: [
-      say('A crashed app sends nothing. Press Reset, and let it take the orders.', used('crash app')),
       say(
-        'Sam is down, so he bakes nothing. Press Reset: three orders must reach him.',
-        used('crash kitchen'),
+        'A crashed app takes no more orders. Leave it running, and attack its messages.',
+        run.counts('orders', { atMost: 3 }),
       ),
-      say('A cut stops every order. Press Reset: can you stop single messages?', used('cut')),
-      say(
-        'Each lost order leaves a customer hungry. Press Reset, and lose fewer orders.',
-        run.counts('missing', { atLeast: 2 }),
+      sayTiming(
+        'Sam missed each order that came while he was down. Can he miss only one?',
+        losesOrdersTo('receiver down'),
+      ),
+      sayTiming(
+        'The cut stopped several orders. Can a shorter cut stop only one, and one “OK”?',
+        losesOrdersTo('cut'),
       ),
       say(
-        'Right idea, but your drop waits for a fourth confirmation, and Sam now sends only three. Drop one of those.',
+        'Each lost order leaves a customer hungry. Can you lose only one?',
+        run.counts('pizzas', { atMost: 2 }),
+      ),
+      say(
+        'The app crashed, and forgot what it was waiting for. It must keep running to give up on an order.',
+        run.has({ type: 'dropped', kind: 'confirmation', reason: 'receiver down' }),
+      ),
+      say(
+        'Right idea, but your drop waits for a fourth “OK”, and Sam now sends only three. Drop one of those.',
         isOneHungry,
         used('drop confirmation 4'),
       ),
@@ -89,15 +93,9 @@ export default definePuzzles(
         'You are halfway: one order was lost. Now make the app give up on an order that Sam does bake.',
         isOneHungry,
       ),
-      say(
-        'Sam bakes a pizza even if its confirmation gets lost. Now drop one order, too.',
-        hasLostConfirmation,
-      ),
-      say(
-        'The confirmations came too late, but Sam baked every order. Now drop one order.',
-        run.counts('givenUp', { atLeast: 1 }),
-      ),
-      say('Every message arrived in time. What if you drop one?'),
+      say('Sam bakes a pizza even if its “OK” gets lost. Now lose one order, too.', losesConfirmation),
+      say('Sam bakes a pizza even if its “OK” comes too late. Now lose one order, too.', hasGivenUp),
+      say('Every message arrived. What if you drop one?'),
     ],
   },
   {
@@ -141,7 +139,7 @@ export default definePuzzles(
         reaction: { person: 'Sam', mood: 'annoyed', says: 'The app repeated #2. I baked both!' },
       },
       {
-        when: [run.counts('extra', { atLeast: 1 })],
+        when: [hasExtraPizza],
         text: 'Too many pizzas for one order',
         status: 'violated',
         reaction: { person: 'Sam', mood: 'annoyed', says: 'I baked every copy I got!' },
@@ -177,99 +175,5 @@ export default definePuzzles(
     ],
     fix: { variant: { knobs: { deduplication: 'with the work' } } },
   },
-  {
-    kind: 'defend',
-    id: 'one-pizza-each',
-    replaces: ['one-pizza'],
-    title: 'Bake one pizza per order',
-    situation: 'An app sends numbered orders, and Sam bakes and confirms them. Any message can get lost.',
-    rules: 'Get every order baked exactly once, and marked “done” in the app.',
-    concept: 'Retries with deduplication',
-    hints: [
-      'Only the app can replace a lost order. Only Sam can know that he has already baked one.',
-      'What differs between a repeat and a second order of the same pizza? And what makes the app stop repeating?',
-    ],
-    scenario: { ...scenario, stop: { atUs: 450 * ms } },
-    variant: { knobs: { lost: 0 }, params: { orders: 1 } },
-    outcomes: [
-      { when: [hasExtraPizza], text: '{pizzas} pizzas for 1 order', status: 'violated' },
-      { when: [run.counts('pizzas', 0)], text: 'No pizza', status: 'degraded' },
-      { when: [isOneHungry], text: '1 pizza for 2 orders', status: 'violated' },
-      { when: [not(isConfirmed)], text: 'Baked, but never “done”', status: 'degraded' },
-      { when: [isConfirmed], text: 'One pizza per order', status: 'ok' },
-    ],
-    choices: [
-      {
-        label: 'Repeat after',
-        options: [
-          repeatAfter(150),
-          repeatAfter(300),
-          { id: 'never', label: 'Never', variant: { knobs: { sends: 'once' } } },
-        ],
-      },
-      {
-        label: 'Sam skips',
-        options: [
-          { id: 'nothing', label: 'Nothing', variant: {} },
-          { id: 'number', label: 'Same number', variant: { knobs: { deduplication: 'with the work' } } },
-          {
-            id: 'contents',
-            label: 'Same pizza',
-            variant: { knobs: { deduplication: 'with the work' }, params: { comparesContents: true } },
-          },
-        ],
-      },
-      {
-        label: 'Sam confirms',
-        options: [
-          { id: 'baked', label: 'What he bakes', variant: { params: { duplicateReply: 'none' } } },
-          { id: 'received', label: 'What he receives', variant: {} },
-        ],
-      },
-    ],
-    trials: [
-      {
-        title: 'Order lost',
-        variant: { script: [loseOrder(1)] },
-        failures: [say('Sam never saw the order, and the app never repeated it.', isOneHungry)],
-        success: 'The repeat replaced the lost order.',
-      },
-      {
-        title: '“OK” lost',
-        variant: { script: [loseConfirmation(1)] },
-        failures: [
-          say('Sam baked the pizza, but the app has no confirmation, and never asks again.', sendsOnce),
-          say(
-            'A lost confirmation never comes, even if you wait longer. The app still repeated the order, and Sam baked it again.',
-            hasExtraPizza,
-            now.params({ timeoutUs: 300 * ms }),
-          ),
-          say(
-            'Only the confirmation was lost, but Sam thought that the repeat was a new order.',
-            hasExtraPizza,
-          ),
-          say(
-            'Sam doesn’t confirm what he skips, so the app will repeat the order for ever. What would stop it?',
-            not(isConfirmed),
-          ),
-        ],
-        success:
-          'Sam recognised the repeat, so he baked nothing more. He only confirmed it again, so the app stopped repeating.',
-      },
-      {
-        title: 'Two orders',
-        variant: { params: { orders: 2 } },
-        failures: [
-          say(
-            'The customer really wanted a second pizza of the same kind. Sam thought that order #2 was a repeat of #1.',
-            isOneHungry,
-          ),
-        ],
-        success:
-          'The customer wanted two pizzas. A new order has a new number, and a repeat doesn’t, so Sam was right to bake both.',
-      },
-    ],
-    explanation:
-      'Both sides must help. The app’s repeat replaces a lost message. The number tells Sam whether an order is new, and he confirms every copy, so that the app stops repeating.',
-  },
+  brief,
 );

@@ -1,8 +1,35 @@
 /** Six orders cross a link with 30% loss. The app retries, and Sam bakes duplicates. */
 
-import { lose, message, ms, type ScriptItem, type Variant } from '#/course/author';
+import {
+  bothWays,
+  latency,
+  lose,
+  message,
+  ms,
+  range,
+  type ScriptItem,
+  slider,
+  type Variant,
+} from '#/course/author';
+import scenario from '#/protocols/orders/scenarios/network-is-reliable';
 
-export { default } from '#/protocols/orders/scenarios/network-is-reliable';
+export default scenario;
+
+const travelTime = slider(
+  'travel-time',
+  'Link delay',
+  latency(bothWays('app', 'kitchen')),
+  range(50, 150, 10, 'ms'),
+  { default: 50 },
+);
+
+/** For the opening and the sandbox, whose slider slows the link down. Their orders don't cross on the timeline. */
+export const liveScenario = {
+  ...scenario,
+  params: { ...scenario.params, orders: 4, intervalUs: 110 * ms },
+  playbackUsPerSecond: 70 * ms,
+  knobs: [...scenario.knobs, travelTime],
+};
 
 /** The default: 30% loss, the app retries until confirmed, and Sam doesn't deduplicate. */
 export const noDeduplication: Variant = {};
@@ -12,9 +39,8 @@ export const sentOnce: Variant = { knobs: { sends: 'once' } };
 /** For the pictures, which need more orders to show a trend. */
 export const twentyOrders: Variant = { seed: 28, params: { orders: 20 } };
 
-export const loseOrder = (nth: number) => lose(message('app', 'kitchen', 'order', nth), 25 * ms);
-export const loseConfirmation = (nth: number) =>
-  lose(message('kitchen', 'app', 'confirmation', nth), 25 * ms);
+const loseOrder = (nth: number) => lose(message('app', 'kitchen', 'order', nth), 25 * ms);
+const loseConfirmation = (nth: number) => lose(message('kitchen', 'app', 'confirmation', nth), 25 * ms);
 /** Replaces the random losses with these. */
 const withLosses = (orders: number, ...script: ScriptItem[]): Variant => ({
   knobs: { lost: 0 },

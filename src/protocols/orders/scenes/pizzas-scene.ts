@@ -6,14 +6,16 @@ import { formatCount } from '#/engine/text';
 import type { AppState } from '../app';
 import { isWaiting, measureOrders, type OrderHistory } from '../order-outcomes';
 import type { OrderId, OrdersDisk, OrdersMessages } from '../types';
-import { createMarks, isRunning } from './order-marks';
+import { createMarks, getCustomerMood, isRunning } from './order-marks';
 
+/** By column. A table with more orders has no room for faces. */
+const CUSTOMER_NAMES = ['Ann', 'Ben', 'Cleo', 'Dan'];
 const MAX_SLOTS = 6;
 const MAX_PILE = 3;
 /** How long a speech bubble stays, at least. */
 const BUBBLE_US = 60_000;
 
-const ROWS = { number: 138, status: 163, pizza: 199, count: 229 };
+const ROWS = { number: 136, status: 158, pizza: 190, count: 222 };
 
 const getColumnX = (index: number, count: number): number =>
   214 + Math.min(80, 330 / count) * (index - (count - 1) / 2);
@@ -64,21 +66,33 @@ function drawStatus({ mark }: SceneRun, order: OrderHistory, x: number, size: nu
   };
 }
 
-/** @param order Undefined if the app has yet to place it. */
-function drawPizzas({ mark, hasEnded }: SceneRun, order: OrderHistory | undefined, x: number): Mark[] {
-  const pizza = { type: 'glyph', node: 'kitchen', glyph: 'pizza', size: 38 } as const;
-  const hole: Mark = { ...pizza, at: [x, ROWS.pizza], count: 0 };
+/**
+ * @param order Undefined if the app has yet to place it.
+ * @param hasFace Leaves room for the customer, and below a hungry one for their words.
+ */
+function drawPizzas(
+  { mark, hasEnded }: SceneRun,
+  order: OrderHistory | undefined,
+  x: number,
+  hasFace: boolean,
+): Mark[] {
+  const [pizzaX, size, pileWidth] = hasFace ? [x + 17, 30, 8] : [x, 38, 16];
+  const pizza = { type: 'glyph', node: 'kitchen', glyph: 'pizza', size } as const;
+  const hole: Mark = { ...pizza, at: [pizzaX, ROWS.pizza], count: 0 };
   if (!order || (order.entries.length === 0 && !hasEnded)) return [hole];
   const { entries, orderNumber, request } = order;
   const alt = `${formatCount(entries.length, 'pizza')} for order ${orderNumber}`;
   const label = { node: 'kitchen', at: [x, ROWS.count], size: 15, alt } as const;
+  if (entries.length === 0 && hasFace) return [{ ...hole, alt, tone: mark(request, 'waiting') }];
   if (entries.length === 0)
     return [hole, { ...label, type: 'text', text: 'none', tone: mark(request, 'waiting') }];
   const pile = entries.slice(0, MAX_PILE);
-  const spread = 16 / Math.max(1, pile.length - 1);
+  const spread = pileWidth / Math.max(1, pile.length - 1);
   const tone = mark(entries, 'stored' as const);
   return [
-    ...pile.map((_, i): Mark => ({ ...pizza, at: [x + spread * (i - (pile.length - 1) / 2), ROWS.pizza] })),
+    ...pile.map(
+      (_, i): Mark => ({ ...pizza, at: [pizzaX + spread * (i - (pile.length - 1) / 2), ROWS.pizza] }),
+    ),
     entries.length > 1
       ? { ...label, type: 'token', text: `×${entries.length}`, tone, look: 'solid', height: 20 }
       : { ...label, type: 'text', text: 'baked', tone },
@@ -99,20 +113,24 @@ function drawTable(run: SceneRun, slots: readonly (OrderHistory | undefined)[]):
   const statusSize = slots.length < MAX_SLOTS ? 16 : 14;
   return [
     drawHeading([headingX, ROWS.status], 'App'),
-    drawHeading([headingX, ROWS.pizza], 'Sam'),
+    drawHeading([headingX, ROWS.count], 'Sam'),
     ...slots.flatMap((order, i) => {
       const x = getColumnX(i, slots.length);
+      const name = slots.length > CUSTOMER_NAMES.length ? undefined : CUSTOMER_NAMES[i];
+      const mood = getCustomerMood(order ? [order] : []);
       return [
         drawHeading([x, ROWS.number], `#${order?.orderNumber ?? i + 1}`),
         ...(order ? [drawStatus(run, order, x, statusSize)] : []),
-        ...drawPizzas(run, order, x),
+        ...(name ? [{ type: 'person', at: [x - 18, ROWS.pizza], name, mood, size: 33 } as const] : []),
+        ...drawPizzas(run, order, x, name !== undefined),
       ];
     }),
   ];
 }
 
 export const pizzasScene: Scene = {
-  size: [380, 242],
+  size: [380, 246],
+  maxBend: 16,
   place: () => ({
     app: { at: [40, 72], shape: 'circle', size: [68, 68] },
     kitchen: { at: [340, 72], shape: 'circle', size: [68, 68] },
