@@ -10,7 +10,7 @@ export const quiz = [
     replaces: ['pay-again'],
     question:
       'Nora buys a pizza with key 1. She reinstalls her app, which counts from 1 again, and buys a second pizza. Receipts get lost, so the app sends each payment twice. How many charges are there?',
-    section: 'The first puzzle',
+    section: 'A key names the purchase, not the try',
     hints: ['How many different keys reach Payments?'],
     reason:
       'Payments charges once per key. So keep a key for all tries of one purchase, and never use it for another.',
@@ -62,7 +62,7 @@ export const quiz = [
       '  );',
       '}',
     ]),
-    section: 'The first puzzle',
+    section: 'A key names the purchase, not the try',
     hints: ['The key must be the same when the job runs again, and different for another invoice.'],
     reason:
       'A key names the operation. It must survive every kind of retry, including a restart of the caller.',
@@ -71,7 +71,7 @@ export const quiz = [
         'A random key covers the retries inside one run. After a crash, the job makes a new key and pays again.',
       ),
       answer('invoice', '`invoice.id`').right(
-        'It is the same for every try and every run, and differs between invoices.',
+        'It is the same for every try and every run, and differs between invoices. Only after a definite refusal would you need a new key.',
       ),
       answer('content', '`hash(invoice.sellerId, invoice.cents)`').wrong(
         'Two invoices of one seller can have the same amount. The second would never be paid.',
@@ -112,7 +112,7 @@ export const reserve = [
     question:
       'Payments charges the card, and then saves the key. This time it crashes between the two, and restarts. The phone retries with the same key. How many times is the card charged?',
     pauseBefore: { type: 'delivered', kind: 'order' },
-    section: 'Save the key first',
+    section: 'A crash can separate two writes',
     isScale: true,
     hints: ['What has Payments saved when the retry arrives?'],
     reason: 'The charge was saved, but the key wasn’t. So the retry looks like a new purchase.',
@@ -147,7 +147,7 @@ export const reserve = [
       'First, the handler adds the request’s key to a cache, with an atomic “set if absent”. If the key was already there, it replies with success at once.',
       'Otherwise, it adds the money to the wallet in the SQL database, once, and then replies with success.',
     ]),
-    section: 'Close both gaps',
+    section: 'Save the key and the charge as one step',
     hints: ['Suppose the handler crashes between its two writes. What does the retry find?'],
     reason:
       'Save the key and its effect in one transaction. With two writes, a crash can come between them in either order.',

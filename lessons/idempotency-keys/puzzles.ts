@@ -1,21 +1,21 @@
-import {
-  bothWays,
-  crash,
-  definePuzzles,
-  goal,
-  latency,
-  ms,
-  now,
-  range,
-  restart,
-  run,
-  say,
-  slider,
-  used,
-} from '#/course/author';
+import { crash, definePuzzles, goal, ms, now, restart, run, say, sayTiming, second } from '#/course/author';
 import brief from './brief';
+import {
+  answersRepeat,
+  chargesBothKeys,
+  chargesOneKeyTwice,
+  deliversNoTry,
+  hasForgotten,
+  hasGivenUp,
+  overcharged,
+  paysNothing,
+  paysOnce,
+  paysTooMuch,
+  sendsNothing,
+} from './conditions';
 import reloadBrief from './reload-brief';
-import scenario, { pressAgain } from './scenario';
+import scenario, { liveScenario, pressAgain } from './scenario';
+import timeline from './timeline';
 
 const network = { holds: ['order', 'confirmation'], untilUs: 1000 * ms, opening: ['wait'] };
 
@@ -23,18 +23,18 @@ const crashNow = { id: 'crash', label: 'Crash Payments', commands: [crash('till'
 
 const hasReceipt = run.counts('receipts', 1);
 const isPaidTwice = run.counts('paid', 20);
-const isUnpaid = [run.counts('paid', 0), now.node('till', { timers: [] })];
+const isUnpaid = [paysNothing, now.node('till', { timers: [] })];
 
 const chargedOutcomes = [
   {
-    when: [run.counts('paid', 10), hasReceipt],
+    when: [paysOnce, hasReceipt],
     decidedBy: [{ type: 'persisted', node: 'till' }],
     text: 'Charged once: $10',
     status: 'ok',
     reaction: { person: 'Nora', mood: 'pleased', says: 'One pizza, one charge!' },
   },
   {
-    when: [run.counts('paid', 10)],
+    when: [paysOnce],
     decidedBy: [{ type: 'persisted', node: 'till' }],
     text: 'Charged once: $10',
     status: 'ok',
@@ -43,16 +43,8 @@ const chargedOutcomes = [
 
 const unchargedOutcomes = [
   { when: isUnpaid, text: 'No charge, and no receipt', status: 'degraded' },
-  { when: [run.counts('paid', 0)], text: 'The charge is still running', status: 'ok' },
+  { when: [paysNothing], text: 'The charge is still running', status: 'ok' },
 ] as const;
-
-const travelTime = slider(
-  'travel-time',
-  'Travel time',
-  latency(bothWays('phone', 'till')),
-  range(50, 250, 25, 'ms'),
-  { default: 50 },
-);
 
 export default definePuzzles(
   {
@@ -67,44 +59,57 @@ export default definePuzzles(
       'Payments recognises the phone’s retry. Which request would it not recognise?',
       'Let the first payment through. Then drop both receipts, so that Nora’s phone gives up.',
     ],
-    // Without the scripted restart, so that a crash lasts.
-    scenario: {
-      ...scenario,
-      script: (scenario.script ?? []).filter((item) => !('when' in item)),
-      knobs: [...scenario.knobs, travelTime],
-      playbackUsPerSecond: 66 * ms,
-    },
+    scenario: liveScenario,
     variant: { knobs: { crashes: false, retries: 1 }, params: { timeoutUs: 200 * ms }, script: [pressAgain] },
     healthy: 'All is well: Payments charges $10, saves key 1, and sends a receipt.',
-    slider: travelTime.id,
-    goal: [isPaidTwice],
+    slider: 'travel-time',
+    timeline,
+    explainsSpans: true,
+    settleUs: 2 * second,
+    goal: [paysTooMuch],
     solution: ['drop confirmation 1 till>phone', 'drop confirmation 2 till>phone'],
     outcomes: [
-      { when: [isPaidTwice], text: 'Two keys, $20 charged', status: 'violated' },
-      { when: [run.counts('paid', 10)], text: 'Charged once', status: 'ok' },
-      { when: [run.counts('paid', 0)], text: 'Nothing charged', status: 'degraded' },
+      overcharged,
+      { when: [paysOnce], text: 'Charged once', status: 'ok' },
+      { when: [paysNothing], text: 'Nothing charged', status: 'degraded' },
     ],
     explanations: [
-      say('No receipt came in time, so Nora pressed Pay again. To Payments, key 2 is a new purchase.'),
-    ],
-    misses: [
-      say('A crashed phone sends no payment. Press Reset, and let Nora pay.', used('crash phone')),
-      say('Payments is down, so it charges nothing. Press Reset, and let it work.', used('crash till')),
-      say('A cut stops the payments too. Press Reset: can you stop only the receipts?', used('cut')),
-      {
-        ...say(
-          'Nora pressed Pay again, but Payments didn’t get both keys. Press Reset, and let the requests through.',
-          run.has({ type: 'invoked' }, 2),
-        ),
-        unreached: 'It takes a drop of both tries, and the audit drops only messages of the healthy run.',
-      },
       say(
-        'The key worked: Payments recognised the retry. Can you stop both receipts, so that the phone gives up?',
-        run.has({ type: 'delivered', kind: 'order' }, 2),
+        'No receipt came in time, so Nora pressed Pay again. To Payments, key 2 is a new purchase.',
+        ...chargesBothKeys,
       ),
       say(
-        'The phone sent two tries, but only one arrived. Press Reset, and stop the receipts instead.',
-        run.counts('tries', 2),
+        'Two tries with one key arrived before that key was saved. You have found the next puzzle’s bug!',
+        chargesOneKeyTwice,
+      ),
+    ],
+    misses: [
+      say('Her phone was down, so it sent no payment. Let Nora pay, and attack the receipts.', sendsNothing),
+      say(
+        'Her phone crashed, and forgot the purchase. Keep it running, and attack the receipts.',
+        hasForgotten,
+      ),
+      sayTiming(
+        'No try reached Payments. Can you let the first one through, and stop only the receipts?',
+        deliversNoTry,
+      ),
+      sayTiming('Payments crashed before it had finished a charge. Let it charge key 1 first.', paysNothing),
+      sayTiming(
+        'Her phone gave up, but Payments never charged a second key. Let Nora’s next press get through.',
+        hasGivenUp,
+        now.stores('till', 'keys', 1),
+      ),
+      sayTiming(
+        'Nora pressed Pay again, but Payments had never charged key 1. Let that first charge happen.',
+        hasGivenUp,
+      ),
+      say(
+        'The key worked: Payments recognised the retry. Can you stop both receipts, so that the phone gives up?',
+        answersRepeat,
+      ),
+      say(
+        'The phone sent two tries, but Payments finished only one. Can you stop the receipts instead?',
+        run.has({ type: 'sent', kind: 'order' }, 2),
       ),
       say('The receipt came within 200 ms, so the phone didn’t even retry. Can you stop the receipt?'),
     ],
@@ -147,7 +152,7 @@ export default definePuzzles(
       ),
     ],
     deadEnds: [
-      say('The key is saved, so Payments will recognise the other request.', run.counts('paid', 10)),
+      say('The key is saved, so Payments will recognise the other request.', paysOnce),
       say('The charge takes 80 ms, so its key is saved before the phone retries.', run.counts('tries', 1)),
     ],
     fix: { variant: { knobs: { 'saves-key': 'with the work' } } },
@@ -173,7 +178,7 @@ export default definePuzzles(
         reaction: { person: 'Nora', mood: 'calm', says: 'A receipt? But I paid nothing.' },
       },
       {
-        when: [run.counts('paid', 10)],
+        when: [paysOnce],
         decidedBy: [{ type: 'persisted', node: 'till' }],
         text: 'Charged once: $10',
         status: 'ok',
@@ -197,7 +202,7 @@ export default definePuzzles(
       ),
     ],
     deadEnds: [
-      say('The card has been charged, and nothing takes that back.', run.counts('paid', 10)),
+      say('The card has been charged, and nothing takes that back.', paysOnce),
       say('That crash came before the key was saved, so the next request is charged normally.'),
     ],
     fix: { variant: { knobs: { 'saves-key': 'with the work' } } },

@@ -127,5 +127,5 @@ export default defineBrief({
   explanation:
     'The order’s ID outlives a reload, so every try has the same key, and the provider charges once. The receipt comes after the charge and its record, so Nora’s retry finishes what a failure has left.',
   production:
-    'If Nora gives up after the charge, her order stays unpaid. So also match the provider’s records against your orders. Check how long it keeps keys, and make a new key after a declined card.',
+    'Providers remember a decline too, so add an attempt number to the key, and raise it only after a definite refusal. If Nora gives up, her order may stay unpaid, so compare the provider’s records with yours.',
 });

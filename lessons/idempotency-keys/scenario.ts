@@ -1,8 +1,38 @@
 /** Nora pays for a pizza. The service crashes between the charge and its key, and charges her retry too. */
 
-import { crash, invoke, lose, message, ms, restart, type ScriptItem, type Variant } from '#/course/author';
+import {
+  bothWays,
+  crash,
+  invoke,
+  latency,
+  lose,
+  message,
+  ms,
+  range,
+  restart,
+  type ScriptItem,
+  slider,
+  type Variant,
+} from '#/course/author';
+import scenario from '#/protocols/orders/scenarios/idempotency-keys';
 
-export { default } from '#/protocols/orders/scenarios/idempotency-keys';
+export default scenario;
+
+const travelTime = slider(
+  'travel-time',
+  'Link delay',
+  latency(bothWays('phone', 'till')),
+  range(50, 250, 25, 'ms'),
+  { default: 50 },
+);
+
+/** For the opening and the sandbox. It has no scripted restart, so that a crash lasts. */
+export const liveScenario = {
+  ...scenario,
+  script: (scenario.script ?? []).filter((item) => !('when' in item)),
+  knobs: [...scenario.knobs, travelTime],
+  playbackUsPerSecond: 66 * ms,
+};
 
 /** Replaces the scenario's own crash with this script. */
 export const withScript = (keyTiming: string, script: readonly ScriptItem[] = []): Variant => ({

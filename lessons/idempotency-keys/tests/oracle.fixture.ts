@@ -29,6 +29,9 @@ const oracle: SceneOracle = (run) => {
     'Her phone gave up, but the receipt was only late, not lost.': history.some(
       ({ type }) => type === 'late',
     ),
+    'Her phone gave up, but her second press kept the key.':
+      history.some((item) => item.type === 'invoked' && item.f === 'resend') &&
+      run.getEffects('order placed', 'phone').length === 1,
     'No try got as far as a charge: *.': (fault) => charges.length === 0 && isTrueFault(run, fault),
     'No try got as far as a charge.': charges.length === 0,
     'The card was charged, but no receipt reached her phone.': charges.length > 0 && !hasReceipt,

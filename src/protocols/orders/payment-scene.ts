@@ -7,7 +7,6 @@ import type { EntryType, NodeView } from '#/engine/sim';
 import { drawCharges, drawStatement } from '../rpc/draw-charges';
 import { type AppState, getTimeoutTimerName } from './app';
 import { getRequests, isConfirmed, measureOrders } from './order-outcomes';
-import { isSecondPress } from './payment-spec';
 import { createMarks, getCustomerMood } from './scenes/order-marks';
 import type { LedgerEntry, OrdersDisk, OrdersMessages } from './types';
 
@@ -36,7 +35,7 @@ function drawPhone(run: SceneRun, node: NodeView): Mark[] {
   if (order)
     marks.push(text([4, 95], `key ${order.orderNumber}, try ${order.attempts}`, { size: 15, isLight: true }));
   if (seesOvercharge) marks.push(drawStatement(`$${paid}`, at('phone', 16, 128)));
-  if (timer && histories.some(isSecondPress))
+  if (timer && history.requests.some(({ f }) => f === 'pay again' || f === 'resend'))
     marks.push(
       token([-42, -66], 'Error? I’ll press Pay again', { align: 'start', size: 15, tail: at('phone') }),
     );
@@ -160,6 +159,7 @@ function describeService({ trigger, entries, after }: SceneEvent): string | null
 
 export const paymentScene: Scene = {
   size: [380, 242],
+  maxBend: 20,
   place: () => ({
     phone: { at: [50, 82], shape: 'circle', size: [80, 80] },
     till: { at: [332, 82], shape: 'box', size: [90, 56] },
@@ -172,7 +172,7 @@ export const paymentScene: Scene = {
 
   drawMessage(message) {
     const { kind, body } = asMessage<OrdersMessages>(message);
-    if (kind !== 'order' || !('amount' in body)) return { glyph: 'receipt', size: 38 };
+    if (kind !== 'order' || !('amount' in body)) return { glyph: 'receipt', size: 28 };
     return { text: `pay $${body.amount}, key ${body.orderNumber}`, tone: 'stored', look: 'solid', size: 15 };
   },
 

@@ -22,7 +22,10 @@ const formatPaid = ({
     : `Nora paid $${paid} for ${purchases} pizzas${paid === price ? '' : ` that cost $${price}`}.`;
 
 /** True if Nora has pressed Pay again for the pizza that she had already tried to pay for. It has a new key. */
-export const isSecondPress = ({ request }: OrderHistory): boolean => request.f === 'pay again';
+const isSecondPress = ({ request }: OrderHistory): boolean => request.f === 'pay again';
+
+/** True if a second press has sent the purchase again under its old key, and got the receipt. */
+const isResent = (order: OrderHistory): boolean => order.status === 'confirmed' && !!findTimeout(order);
 
 /** Says why a purchase was charged twice. */
 function explainRepeat(run: RunSnapshot, { entries: [first, second] }: OrderHistory): string | null {
@@ -56,6 +59,7 @@ function explainPurchase(run: RunSnapshot, order: OrderHistory, tries: number): 
     return `No try got as far as a charge${fault ? `: ${formatFault(run, fault)}` : ''}.`;
   }
   if (!isCharged) return 'Payments saved the key but no charge, and took the key as proof.';
+  if (isResent(order)) return 'Her phone gave up, but her second press kept the key.';
   if (timeout) return 'Her phone gave up, but the receipt was only late, not lost.';
   if (tries < 2) return null;
   return `Her phone sent ${tries} tries, ${deduplication === 'with the work' ? 'but the key was saved in one write with the charge' : 'and only one was charged'}.`;

@@ -1,0 +1,28 @@
+/** What the puzzles, the timeline and the sandbox ask about a run. */
+
+import { anyOf, run } from '#/course/author';
+
+export const charge = { type: 'persisted', key: 'ledger' } as const;
+const countsCharges = (orderNumber: number, atLeast: number) =>
+  run.has({ ...charge, contains: { from: 'phone', orderNumber, amount: 10 } }, { atLeast });
+
+export const paysNothing = run.counts('paid', 0);
+export const paysOnce = run.counts('paid', 10);
+export const paysTooMuch = run.counts('paid', { atLeast: 20 });
+export const chargesBothKeys = [countsCharges(1, 1), countsCharges(2, 1)];
+export const chargesOneKeyTwice = anyOf(countsCharges(1, 2), countsCharges(2, 2));
+
+export const hasReceipt = run.counts('receipts', { atLeast: 1 });
+export const hasGivenUp = run.has({ type: 'completed', observation: 'timeout' });
+export const sendsNothing = run.has({ type: 'sent' }, 0);
+export const deliversNoTry = run.has({ type: 'delivered', kind: 'order' }, 0);
+export const hasForgotten = run.has({ type: 'completed', observation: 'crash' });
+/** Payments has answered several tries. If it has charged once, a key has stopped a second charge. */
+export const answersRepeat = run.has({ type: 'sent', kind: 'confirmation' }, { atLeast: 2 });
+
+export const overcharged = {
+  when: [paysTooMuch],
+  text: '{paid} dollars for one pizza',
+  status: 'violated',
+  reaction: { person: 'Nora', mood: 'upset', says: 'I bought one pizza!' },
+} as const;

@@ -1,0 +1,22 @@
+import { defineTimeline, ms } from '#/course/author';
+import { charge, paysTooMuch } from './conditions';
+
+/** Shows which key each try carries, and whether Payments has saved that key when the try arrives. */
+export default defineTimeline({
+  lanes: { phone: 'Nora', till: 'Payments' },
+  untilUs: 680 * ms,
+  arrows: [
+    { on: { type: 'sent', kind: 'order' }, label: 'key {orderNumber}', isDeciding: true },
+    { on: { type: 'sent', kind: 'confirmation' } },
+  ],
+  bars: [
+    { from: { type: 'persisted', node: 'till' }, until: [], label: 'has key {orderNumber}', tone: 'stored' },
+  ],
+  marks: [
+    { on: { type: 'invoked', nth: 1 }, label: 'pays' },
+    { on: { type: 'invoked' }, label: 'pays again', tone: 'waiting' },
+    { on: { type: 'sent', kind: 'order', contains: 1, message: 2 }, label: 'retry' },
+    { on: { ...charge, nth: 1 }, label: 'charges $10', tone: 'stored' },
+    { on: charge, label: 'charges again', tone: 'harm', when: [paysTooMuch] },
+  ],
+});
