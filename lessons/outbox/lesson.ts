@@ -20,7 +20,7 @@ export const quiz = [
     question:
       'The shop’s outbox repeats messages until confirmed. The warehouse doesn’t recognise repeats. The first message for Ann’s order gets lost, and nothing else fails. How many parcels does Ann get?',
     pauseBefore: { type: 'dropped' },
-    section: 'Rewrite the shop',
+    section: 'Save the message with the data',
     isScale: true,
     hints: ['Does the shop keep the message? Count the copies that reach the warehouse.'],
     reason: 'An outbox also helps without a crash: it keeps a message until the receiver has confirmed it.',
@@ -66,7 +66,7 @@ export const quiz = [
       '  await broker.publish(row.message);',
       '}',
     ]),
-    section: 'Rewrite the shop',
+    section: 'Save the message with the data',
     hints: ['Suppose the relay crashes between lines 2 and 3. What does it find after the restart?'],
     reason:
       'Mark a message as sent only after it is confirmed. A crash then repeats the message instead of losing it.',
@@ -91,7 +91,7 @@ export const quiz = [
       'The sign-up handler opens a transaction, inserts the user, and publishes a “user created” event. It commits only after the broker has confirmed the event.',
       'If publishing fails or times out, the handler rolls back.',
     ]),
-    section: 'Rewrite the shop',
+    section: 'Save the message with the data',
     hints: ['What can a rollback take back, and what can’t it?'],
     reason:
       'A transaction covers only its own database. To tie a message to it, save the message in that database.',
@@ -114,7 +114,7 @@ export const reserve = [
     pauseBefore: { type: 'delivered', kind: 'order', nth: 2 },
     question:
       'The shop saves Ben’s order, crashes before it tells the warehouse, and restarts. What does Ben have in the end?',
-    section: 'The first puzzle',
+    section: 'A failure can come between two writes',
     hints: [
       'What is on the server’s disk after the crash?',
       'His order is. But who knows that the warehouse must still be told?',

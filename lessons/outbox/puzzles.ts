@@ -1,6 +1,4 @@
 import {
-  adapt,
-  anyOf,
   crash,
   definePuzzles,
   goal,
@@ -10,33 +8,35 @@ import {
   restart,
   run,
   say,
+  sayTiming,
   second,
-  used,
 } from '#/course/author';
 import brief from './brief';
 import scenario from './scenario';
+import {
+  ANN,
+  BEN,
+  CUSTOMERS,
+  extraLamps,
+  getLostLamp,
+  hasExtra,
+  hasParcel,
+  isAnyMissing,
+  isSaved,
+  isSkipped,
+  isUnshipped,
+  liveShop,
+  losesMessage,
+  NOTIFY_DELAY_US,
+  shopCrash,
+  telling,
+} from './shop';
+import createTimeline from './timeline';
 
-const [ANN, BEN, CLEO, DAN] = [1, 2, 3, 4];
-const hasParcel = (orderNumber: number) => now.stores('warehouse', 'parcels', orderNumber);
-const isSaved = (orderNumber: number) => now.stores('shop', 'orders', orderNumber);
-const isBenSkipped = [now.stores('shop', 'sent', BEN), not(hasParcel(BEN))];
+const [CLEO, DAN] = [3, 4];
+const isBenSkipped = isSkipped(BEN);
 const isWarehouseUp = now.node('warehouse', { status: 'running' });
-
-const isBenForgotten = [isSaved(BEN), not(hasParcel(BEN))];
-const hasExtra = run.counts('extra', { atLeast: 1 });
-const isAnswerLost = run.has({ type: 'dropped', kind: 'shipped' });
-
-const liveShop = adapt(scenario, {
-  scene: 'two-parcels',
-  workload: [500, 1500].map((atMs) => ({
-    at: atMs * ms,
-    node: 'customers',
-    op: { f: 'buy', value: 'lamp' },
-  })),
-  tryStartUs: 450 * ms,
-  stop: { atUs: 3700 * ms },
-  playbackUsPerSecond: 240 * ms,
-});
+const losesConfirmation = { type: 'dropped', kind: 'shipped' } as const;
 
 export default definePuzzles(
   {
@@ -45,14 +45,14 @@ export default definePuzzles(
     title: 'Take Ben’s money, and send no lamp',
     situation:
       'Ann and Ben each buy a lamp. The shop saves each order together with its payment, and then tells the warehouse to ship.',
-    rules: 'Take Ben’s money, but never send his lamp. A fault lasts 0.3 s: choose when it hits his order.',
+    rules: 'Take Ben’s money, but send no lamp. A fault lasts 0.3 s, and you can move it.',
     concept: 'Dual write',
     hints: [
       'The shop takes two steps for Ben. Can the first work, and the second not?',
-      'Crash the shop after it has saved Ben’s order.',
+      'Crash the shop. Then drag the crash, so that it begins just after Ben’s order is saved.',
     ],
     scenario: liveShop,
-    variant: { seed: 5, knobs: { down: 0 }, params: { notifyDelayUs: 280 * ms } },
+    variant: { seed: 5, knobs: { down: 0 }, params: { notifyDelayUs: NOTIFY_DELAY_US } },
     healthy: 'Each order is saved, and each customer’s lamp is sent.',
     slider: 'lost',
     moments: [
@@ -61,50 +61,50 @@ export default definePuzzles(
       { id: 'done', label: 'After “thanks”', atUs: 2200 * ms },
     ],
     faultDurationUs: 300 * ms,
-    goal: isBenForgotten,
-    solution: ['crash shop', 'moment saved'],
+    timeline: createTimeline(BEN, 2500),
+    explainsSpans: true,
+    settleUs: 1800 * ms,
+    goal: isUnshipped(BEN),
+    solution: ['crash shop from 1900ms to 2200ms'],
     outcomes: [
-      { when: isBenForgotten, text: 'Ben has paid, and gets no lamp', status: 'violated' },
-      {
-        when: [isSaved(ANN), not(hasParcel(ANN))],
-        text: 'Ann has paid, and gets no lamp',
-        status: 'violated',
-      },
+      ...CUSTOMERS.map(({ name, number }) => ({ ...getLostLamp(name), when: isUnshipped(number) })),
       { when: [not(isSaved(BEN))], text: 'No lamp, but Ben hasn’t paid', status: 'degraded' },
       { when: [hasParcel(BEN)], text: 'Ben gets his lamp', status: 'ok' },
     ],
     explanations: [
       say(
         'The shop saved his order, and crashed before it told the warehouse. A restart doesn’t finish that job.',
-        run.has({ type: 'sent', kind: 'ship', contains: BEN }, 0),
+        run.has(telling(BEN), 0),
       ),
       say(
         'The warehouse never got the message, and the shop sends it only once. Can a crash of the shop do the same?',
+        losesMessage,
       ),
     ],
     misses: [
-      say('His order never reached the shop. Undo that drop, and let him pay first.', used('drop order 2')),
-      say('His order was lost before the shop could save it. Try a later moment.', not(isSaved(BEN))),
       say(
-        'But the message for Ben’s lamp arrived. Can you do the same to him?',
-        isSaved(ANN),
-        not(hasParcel(ANN)),
+        'Her order was saved, and the warehouse never heard of it. Can you do the same to Ben?',
+        ...isUnshipped(ANN),
       ),
       say(
-        'By luck, the message for his lamp arrived. Can you stop it for certain, with a crash?',
-        used('slider'),
+        'His order never reached the shop. Undo that drop, and let him pay first.',
+        run.has({ type: 'dropped', kind: 'order', message: 2, reason: 'dropped manually' }),
       ),
-      say('The warehouse already had the message for his lamp. Try an earlier moment.', used('moment done')),
-      say(
-        'That fault ended before the shop told the warehouse. Try a later moment.',
-        used('moment before'),
-        anyOf(used('crash warehouse'), used('cut warehouse'), used('lose warehouse')),
+      sayTiming(
+        'His order never reached the shop, so nothing was saved. Can your fault begin after the save?',
+        not(isSaved(BEN)),
       ),
-      say(
-        'A delay only makes a message late. Can you stop the shop before it tells the warehouse?',
-        used('delay'),
+      sayTiming(
+        'The shop was running from his save to his “ship”. Can the crash begin between the two?',
+        run.has(shopCrash),
       ),
-      say('The message still reached the warehouse. Can you stop the shop before it sends that message?'),
+      sayTiming(
+        'The warehouse was running when his “ship” arrived. Can it be down at that moment?',
+        run.has({ type: 'crashed', node: 'warehouse' }),
+      ),
+      sayTiming(
+        'His order was saved, and his “ship” reached the warehouse. Can you stop only the second step?',
+      ),
     ],
   },
   brief,
@@ -114,8 +114,7 @@ export default definePuzzles(
     title: 'Send two lamps for one order',
     situation:
       'A shop saves each order together with a message for the warehouse. It sends that message every 0.5 s, until the warehouse confirms it.',
-    rules:
-      'Make the warehouse send two lamps to a customer who ordered one. This time, a fault lasts until you undo it.',
+    rules: 'Make the warehouse send two lamps to a customer who ordered one.',
     concept: 'At-least-once delivery',
     hints: [
       'How does the shop learn that a message has arrived?',
@@ -125,42 +124,48 @@ export default definePuzzles(
     variant: { seed: 4, knobs: { down: 0, notification: 'outbox' } },
     healthy: 'Each message stays in the outbox until the warehouse confirms it.',
     slider: 'lost',
+    timeline: createTimeline(ANN, 2500),
+    explainsSpans: true,
+    settleUs: 2 * second,
     goal: [hasExtra],
     solution: ['drop shipped 1 warehouse>shop'],
     outcomes: [
-      { when: [hasExtra], text: '{parcels} lamps were sent, {extra} too many', status: 'violated' },
+      ...extraLamps,
       { when: [run.counts('paid', 0)], text: 'No order, so no lamp', status: 'degraded' },
       {
-        when: [run.counts('missing', { atLeast: 1 })],
-        text: 'Still in the outbox: {missing}',
+        when: [isAnyMissing],
+        text: 'Lamps that still wait in the outbox: {missing}',
         status: 'degraded',
       },
-      { when: [run.counts('missing', 0)], text: 'Every order got one lamp', status: 'ok' },
+      { when: [run.counts('missing', 0)], text: 'Every saved order got one lamp', status: 'ok' },
     ],
     explanations: [
       say(
-        'A confirmation was lost, so the shop sent the message again. The warehouse treated it as a new order.',
-        isAnswerLost,
-        not(used('delay warehouse')),
+        'Nothing from the warehouse was lost. But the shop repeated “ship” before the confirmation had arrived.',
+        run.has(losesConfirmation, 0),
       ),
       say(
-        'No confirmation came within 0.5 s, so the shop sent the message again. The warehouse shipped each copy.',
+        'The shop had no confirmation, so it sent “ship” again. The warehouse shipped each copy that arrived.',
       ),
     ],
     misses: [
-      say(
-        'The shop got no order, so it has nothing to repeat. Press Reset, and let the customers pay.',
+      sayTiming(
+        'The shop got no order, so it has nothing to repeat. Let a customer pay first.',
         run.counts('paid', 0),
       ),
-      say(
-        'Nothing is forgotten now, but nothing arrives. Press Reset: can a message arrive, and still be repeated?',
-        anyOf(used('crash warehouse'), used('cut warehouse')),
+      sayTiming(
+        'Nothing is forgotten now, only late. Can a “ship” arrive, and still be repeated?',
+        isAnyMissing,
+      ),
+      sayTiming(
+        'The shop missed a confirmation, but no repeat has reached the warehouse. Can you let one through?',
+        run.has(losesConfirmation),
       ),
       say(
-        'The shop repeated a lost message, but no order arrived twice. What else would make it repeat?',
-        run.has({ type: 'dropped', kind: 'ship' }),
+        'A “ship” was lost, and just one copy of each arrived. What else would make the shop repeat?',
+        losesMessage,
       ),
-      say('Each confirmation came within 0.5 s, so the shop repeated nothing. Can you change that?'),
+      say('Each confirmation came in time, so no “ship” arrived twice. Can you change that?'),
     ],
   },
   {
@@ -191,8 +196,8 @@ export default definePuzzles(
       holds: ['order'],
       untilUs: 600 * ms,
       actions: [
-        { id: 'crash', label: 'Crash Warehouse', commands: [crash('warehouse')] },
-        { id: 'restart', label: 'Restart Warehouse', commands: [restart('warehouse')] },
+        { id: 'crash', label: 'Crash the warehouse', commands: [crash('warehouse')] },
+        { id: 'restart', label: 'Restart it', commands: [restart('warehouse')] },
       ],
     },
     goals: [
@@ -230,6 +235,7 @@ export default definePuzzles(
         decidedBy: [{ type: 'delivered', kind: 'ship', contains: BEN }],
         text: 'The warehouse ignored the retry for Ben',
         status: 'violated',
+        reaction: { person: 'Ben', mood: 'upset' },
       },
       { when: isBenSkipped, text: '{skipped} lamps lost, not only Ben’s', status: 'violated' },
       {
@@ -240,7 +246,7 @@ export default definePuzzles(
         reaction: { person: 'Ben', mood: 'pleased' },
       },
       {
-        when: [run.counts('missing', { atLeast: 1 })],
+        when: [isAnyMissing],
         text: 'Unshipped orders are still in the outbox',
         status: 'degraded',
       },

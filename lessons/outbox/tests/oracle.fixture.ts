@@ -22,6 +22,8 @@ const oracle: SceneOracle = (run) => {
   const shows = (alt: string) => marks.some((mark) => mark.alt === alt);
   const hasOutbox = params.notification === 'outbox';
   const hasRepeat = parcels.some(({ number }) => countParcels(number) > 1);
+  const isIgnored = (number: number) =>
+    countParcels(number) === 0 && getWrites('sent').some((sent) => sent.number === number);
   const reasons: Reasons = {
     'An order arrived twice, and the shop saved both copies.':
       new Set(orders.map(({ number }) => number)).size < orders.length,
@@ -35,6 +37,8 @@ const oracle: SceneOracle = (run) => {
       params.notification === 'before saving' && crashes.length > 0 && unshipped.length > 0,
     'The crash cut off one answer. Also, *.': (fault) => orders.some(endsInCrash) && isTrueFault(run, fault),
     '*, and customers don’t try again.': (fault) => run.isIncomplete && isTrueFault(run, fault),
+    'The warehouse mistook a late order for a repeat.':
+      params.remembersOnlyHighest === true && orders.some(({ number }) => isIgnored(number)),
     'The shop’s disk was wiped.': hasLostDisk('shop'),
     'The outbox was wiped with the shop’s disk.': hasOutbox && hasLostDisk('shop'),
     'A message stays on the shop’s disk until the warehouse confirms it.': hasOutbox && unshipped.length > 0,
@@ -53,7 +57,8 @@ const oracle: SceneOracle = (run) => {
       const count = countParcels(i + 1);
       const isMissing = unshipped.some(({ number }) => number === i + 1);
       return [
-        shows(`${name}: no parcel`) !== isMissing && `is wrong about ${name}’s missing parcel`,
+        shows(`${name}: ${isIgnored(i + 1) ? 'ignored' : 'no parcel'}`) !== isMissing &&
+          `is wrong about ${name}’s missing parcel`,
         count > 0 &&
           !shows(`${name}: ${count > 1 ? `${count} parcels` : 'sent'}`) &&
           `miscounts ${name}’s parcels`,

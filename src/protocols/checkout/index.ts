@@ -12,7 +12,7 @@ import { type CheckoutParams, DEFAULT_PARAMS, PARAM_CHOICES } from './params';
 import { payments } from './payments';
 import { releasesScene } from './releases-scene';
 import { smallShop } from './small-shop';
-import { createSmallShopScene } from './small-shop-scene';
+import { parcelsScene, twoParcelsScene } from './small-shop-scene';
 import { parcelsSpec } from './small-shop-spec';
 import { totalsScene } from './totals-scene';
 import type { CheckoutDisk, CheckoutMessages } from './types';
@@ -28,8 +28,8 @@ export const checkout: ProtocolModule = {
   specs: { parcels: parcelsSpec, incident: incidentSpec, dashboard: dashboardSpec },
   labels: checkoutLabels,
   scenes: {
-    parcels: createSmallShopScene(4),
-    'two-parcels': createSmallShopScene(2),
+    parcels: parcelsScene,
+    'two-parcels': twoParcelsScene,
     incident: incidentScene,
     dashboard: dashboardScene,
     releases: releasesScene,

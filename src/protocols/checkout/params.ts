@@ -26,7 +26,7 @@ export const DEFAULT_PARAMS = {
   // The `shop` role.
   /** When the shop notifies the warehouse of an order. */
   notification: 'after saving' as (typeof PARAM_CHOICES.notification)[number],
-  /** With `after saving`: the time between the save and the message. At 0, one handler does both. */
+  /** Except with `before saving`: the time between the save and the message. At 0, one handler does both. */
   notifyDelayUs: 0,
   customerTimeoutUs: 1_000_000,
   /** The outbox's resend interval, and the maximum sends per message (0 for no limit). */

@@ -4,7 +4,7 @@ import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
-import { CUSTOMER_NAMES, getCustomerName, getOrderNumber } from './customer';
+import { getCustomerName, getOrderNumber } from './customer';
 import { getUnsentOrders } from './outbox';
 import type { CheckoutParams } from './params';
 import { NOTIFY_TIMER } from './small-shop';
@@ -54,14 +54,11 @@ function drawSteps(run: SceneRun): Mark[] {
   });
 }
 
-const LINE_HEIGHT = 37;
 const COLUMNS = { customers: 19, shop: 156, warehouse: 284 };
 type Column = keyof typeof COLUMNS;
 
-const getLinePlace = (column: Column, index: number): Point => [COLUMNS[column], 128 + LINE_HEIGHT * index];
-
 /** Draws one customer's line. Orders and parcels outlast a crash, so they don't fade with their nodes. */
-function drawLine(run: SceneRun, name: string, index: number): Mark[] {
+function drawLine(run: SceneRun, name: string, index: number, y: number): Mark[] {
   const { mark, view, history, hasEnded } = run;
   const isOwn = ({ orderNumber }: Order) => orderNumber === index + 1;
   const find = (key: string) => getEffects<Order>(history, key).filter(({ value }) => isOwn(value));
@@ -70,18 +67,17 @@ function drawLine(run: SceneRun, name: string, index: number): Mark[] {
   const orderCount = disk.orders?.filter(isOwn).length ?? 0;
   const request = history.requests.find(({ id }) => getOrderNumber(String(id)) === index + 1);
   const size = 32;
-  const getPlace = (column: Column) => getLinePlace(column, index);
+  const getPlace = (column: Column): Point => [COLUMNS[column], y];
   const drawNote = (column: Column, text: string | false, tone?: SceneTone): Mark[] => {
     if (!text) return [];
-    const [x, y] = getPlace(column);
-    const at: Point = [x + 20, column === 'customers' ? y + 8 : y];
+    const at: Point = [COLUMNS[column] + 20, column === 'customers' ? y + 8 : y];
     return [{ type: 'text', at, text, tone, size: 15, align: 'start', alt: `${name}: ${text}` }];
   };
 
-  const [x, y] = getPlace('customers');
+  const x = COLUMNS.customers;
   const isThanked = request?.outcome === 'ok';
   const unansweredText = request?.outcome === 'open' ? 'waiting' : 'no answer';
-  const answer = isThanked ? 'got “OK”' : unansweredText;
+  const answer = isThanked ? 'thanked' : unansweredText;
   const answerTone = request ? mark(request, isThanked ? ('ok' as const) : ('waiting' as const)) : 'plain';
   const isOrderMissing = orderCount === 0 && saves.length + parcels.length > 0;
   const orderTone = mark(saves.length > 0 ? saves : parcels, 'waiting' as const);
@@ -141,20 +137,19 @@ function drawLine(run: SceneRun, name: string, index: number): Mark[] {
 }
 
 /** Draws each order's number and the warehouse's highest, if that is all that it remembers. */
-function drawOrderNumbers(run: SceneRun): Mark[] {
+function drawOrderNumbers(run: SceneRun, lineYs: readonly number[]): Mark[] {
   const { view, history, at } = run;
   if (!getRunParams<CheckoutParams>(view).remembersOnlyHighest) return [];
   const highest = getEffects<Order>(history, 'parcels').at(-1)?.value.orderNumber;
   const text = highest ? `highest: #${highest}` : 'highest: none';
-  const numbers = CUSTOMER_NAMES.map((name, i): Mark => {
-    const [x, y] = getLinePlace('shop', i);
-    return {
+  const numbers = lineYs.map(
+    (y, i): Mark => ({
       type: 'text',
-      at: [x - 27, y],
+      at: [COLUMNS.shop - 27, y],
       text: `#${i + 1}`,
-      alt: `${name}: order ${i + 1}`,
-    };
-  });
+      alt: `${getCustomerName(i + 1)}: order ${i + 1}`,
+    }),
+  );
   return [...numbers, { type: 'text', at: at('warehouse', -26, 54), text, tone: 'stored', size: 15 }];
 }
 
@@ -175,14 +170,15 @@ function describeEvent({ trigger, entries, after }: SceneEvent): string | null {
     : `The warehouse only confirms #${body.orderNumber}.`;
 }
 
-/** Creates the scene with a line for each of the first customers. */
-export const createSmallShopScene = (customerCount: number): Scene => ({
-  size: [380, 110 + LINE_HEIGHT * customerCount],
+/** Creates the scene with a line for each of the first customers, at these heights. */
+const createScene = (lineYs: readonly number[], height: number): Scene => ({
+  size: [380, height],
+  maxBend: 8,
 
   place: () => ({
-    customers: { at: [26, 48], shape: 'circle', size: [46, 46] },
-    shop: { at: [190, 48], shape: 'box', size: [120, 82] },
-    warehouse: { at: [354, 48], shape: 'circle', size: [46, 46] },
+    customers: { at: [26, 54], shape: 'circle', size: [46, 46] },
+    shop: { at: [190, 54], shape: 'box', size: [120, 82] },
+    warehouse: { at: [354, 54], shape: 'circle', size: [46, 46] },
   }),
 
   draw: (run) => [
@@ -204,8 +200,8 @@ export const createSmallShopScene = (customerCount: number): Scene => ({
       size: 15,
     },
     ...drawSteps(run),
-    ...drawOrderNumbers(run),
-    ...CUSTOMER_NAMES.slice(0, customerCount).flatMap((name, i) => drawLine(run, name, i)),
+    ...drawOrderNumbers(run, lineYs),
+    ...lineYs.flatMap((y, i) => drawLine(run, getCustomerName(i + 1), i, y)),
   ],
 
   drawMessage(message, { params }) {
@@ -228,3 +224,7 @@ export const createSmallShopScene = (customerCount: number): Scene => ({
 
   describeEvent,
 });
+
+export const parcelsScene = createScene([134, 171, 208, 245], 264);
+/** Has room between its lines for what a customer says. */
+export const twoParcelsScene = createScene([134, 206], 226);

@@ -18,8 +18,8 @@ const findRepeats = (effects: readonly Effect<Order>[]) =>
 
 /** Returns the saves that a crash of the shop followed as the very next step. */
 function findInterrupted({ outages, commands, view }: RunSnapshot, saves: readonly Effect<Order>[]) {
-  const { notification, notifyDelayUs } = getRunParams<CheckoutParams>(view);
-  if (notification === 'after saving' && notifyDelayUs > 0)
+  const { notifyDelayUs } = getRunParams<CheckoutParams>(view);
+  if (notifyDelayUs > 0)
     return saves.filter((save) =>
       outages.some(
         ({ node, from }) => node === save.node && save.at <= from && from < save.at + notifyDelayUs,

@@ -22,8 +22,8 @@ function onOrder(ctx: CheckoutContext, state: SmallShopState, from: NodeId, orde
   const { deduplicates, notification, notifyDelayUs } = ctx.params;
   const { orderNumber } = order;
   const isNew = !(deduplicates && hasOrder(ctx, 'orders', order));
-  if (isNew && notification === 'after saving' && notifyDelayUs > 0) {
-    ctx.append('orders', { from, orderNumber });
+  if (isNew && notification !== 'before saving' && notifyDelayUs > 0) {
+    ctx.append('orders', { from, orderNumber, ...(notification === 'outbox' && { message: true }) });
     ctx.after(`${NOTIFY_TIMER} ${formatOrder(order)}`, notifyDelayUs, { from, orderNumber });
     return;
   }
@@ -46,7 +46,8 @@ export const smallShop: CheckoutRole<SmallShopState> = {
   onTimer(ctx, state, { name, data }) {
     const order = data as Order;
     if (!name.startsWith(NOTIFY_TIMER)) return sendFromOutbox(ctx, state.sendCounts, order);
-    notifyWarehouse(ctx, order);
+    if (ctx.params.notification === 'outbox') sendFromOutbox(ctx, state.sendCounts, order);
+    else notifyWarehouse(ctx, order);
     ctx.send(nodeId(order.from), 'confirmed', { orderNumber: order.orderNumber });
   },
   describe(_state, durable) {
