@@ -60,7 +60,7 @@ export const quiz = [
       '- name: invoice_errors',
       '  when: invoice_failures > 0',
     ]),
-    section: 'Check your data',
+    section: 'Check the property itself, for each order',
     hints: ['A worker that does nothing produces no errors and no measurements.'],
     reason: 'To check a liveness property, give it a deadline and look for work that has missed it.',
     options: [
@@ -87,7 +87,7 @@ export const quiz = [
       '  if (refunds.length === 0) alert(id);',
       '}',
     ]),
-    section: 'Check your data',
+    section: 'Check the property itself, for each order',
     hints: ['In each case, does line 4 run, and what does it find?'],
     reason:
       '“Exactly once” is two properties: in the end, and never twice. Check both, and alert if the check stops.',
@@ -110,7 +110,7 @@ export const reserve = [
     question:
       'The link to the warehouse loses messages. The shop waits 1 s for the warehouse, and then thanks the customer anyway. What goes wrong?',
     pauseBefore: { type: 'command', verb: 'rule' },
-    section: 'The first puzzle',
+    section: 'No errors doesn’t mean no harm',
     hints: ['What does a customer see if the warehouse never hears of the order?'],
     reason: 'A dashboard sees the shop’s answers. It doesn’t see what should have happened afterwards.',
     options: [

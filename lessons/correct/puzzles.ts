@@ -1,5 +1,4 @@
 import {
-  adapt,
   crash,
   definePuzzles,
   goal,
@@ -9,27 +8,18 @@ import {
   restart,
   run,
   say,
+  sayTiming,
   second,
-  used,
   withoutNodes,
 } from '#/course/author';
-import { lossSlider } from '#/protocols/checkout/scenarios/starting-small';
 import scenario from './scenario';
+import { complaint, isEveryOrderSaved, isGreen, isLampMissing, liveShop } from './shop';
 
 const [ANN, BEN] = ['customer 0', 'customer 1'];
 const isSaved = (customer: string) => now.stores('shop', 'orders', customer);
 const hasParcel = (customer: string) => now.stores('warehouse', 'parcels', customer);
 const hasRestarted = run.has({ type: 'crashed' });
 const hasTwoParcels = run.has({ type: 'persisted', key: 'parcels' }, 2);
-
-const shop = adapt(withoutNodes(scenario, 'train'), {
-  params: { ...scenario.params, purchases: 30 },
-  knobs: [...scenario.knobs, lossSlider],
-  playbackUsPerSecond: 1500 * ms,
-});
-
-const isGreen = [run.counts('errors', 0), run.counts('timeouts', 0)];
-const isLampMissing = run.counts('missing', { atLeast: 1 });
 
 export default definePuzzles(
   {
@@ -38,46 +28,55 @@ export default definePuzzles(
     title: 'Do harm, and raise no alarm',
     situation:
       'Thirty customers each buy a lamp. The shop calls Payments, and then the warehouse. Its team watches a dashboard that counts the customers’ errors and timeouts.',
-    rules: 'Make a customer pay and get no lamp, while the dashboard stays green. A fault lasts 2 s.',
+    rules: 'Lose a paid order, while the dashboard stays green. A fault lasts 2 s.',
     concept: 'Silent failure',
     hints: [
       'The dashboard sees only the shop’s answers. Which part can fail without changing them?',
       'Once a customer has paid, the shop thanks them, whatever happens next.',
     ],
-    scenario: shop,
-    variant: { seed: 2, knobs: { incident: 'none' } },
+    ...liveShop,
+    variant: { seed: 2, knobs: { incident: 'none' }, params: { metrics: false } },
     healthy: 'Each dot is a customer. All who pay get a lamp, and the dashboard is green.',
-    slider: 'lost',
-    moments: [{ id: 'early', label: 'after 2 s', atUs: 2 * second }],
-    faultDurationUs: 2 * second,
+    explainsSpans: true,
     goal: [isLampMissing, ...isGreen],
     solution: ['crash warehouse'],
     outcomes: [
       {
         when: [isLampMissing, ...isGreen],
-        text: 'No errors, but {missing} paid and got no lamp',
+        text: 'No errors, but {missing} got no lamp',
         status: 'violated',
+        reaction: complaint,
       },
-      { when: [isLampMissing], text: '{missing} paid and got no lamp', status: 'violated' },
+      {
+        when: [isLampMissing],
+        text: '{missing} paid and got no lamp',
+        status: 'violated',
+        reaction: complaint,
+      },
       { when: [not(...isGreen)], text: 'The dashboard raised an alarm', status: 'degraded' },
       { when: isGreen, text: 'All who paid got a lamp', status: 'ok' },
     ],
     explanations: [
-      say('Not every order reached the warehouse. The shop had the money, so it said “thanks” anyway.'),
+      say(
+        'Not every order reached the warehouse. The shop had the money, so it reported no error.',
+        isEveryOrderSaved,
+      ),
+      {
+        ...say(
+          'A card was charged, but the shop never saved that order. Its customer had left, so nobody saw an error.',
+        ),
+        unreached: 'It takes a crash of the shop during a charge, and then one of the customers.',
+      },
     ],
     misses: [
       say(
-        'But the dashboard showed errors or timeouts. Try less loss, and no other fault.',
-        isLampMissing,
-        used('slider'),
-      ),
-      say(
-        'But the dashboard showed errors or timeouts. Press Reset, and let every customer pay.',
+        'But the dashboard showed errors or timeouts. Can every customer get a “thanks” in time?',
         isLampMissing,
       ),
-      say(
-        'Yet all who paid got a lamp. Press Reset: which part can fail after a customer has paid?',
-        not(...isGreen),
+      say('Yet all who paid got a lamp. Which part can fail after a customer has paid?', not(...isGreen)),
+      sayTiming(
+        'No order arrived while the warehouse was down. Can it fail while customers are buying?',
+        run.has({ type: 'crashed', node: 'warehouse' }),
       ),
       say('The dashboard stayed green, but no paid order was lost. Can you lose an order after its payment?'),
     ],
@@ -136,6 +135,7 @@ export default definePuzzles(
         decidedBy: [{ type: 'crashed' }],
         text: 'Totals match, but Ann got 2 parcels, Ben 0',
         status: 'violated',
+        reaction: { person: 'Ben', mood: 'upset', says: 'I paid too!' },
       },
       {
         when: [hasTwoParcels, not(hasParcel(ANN))],

@@ -13,6 +13,9 @@ import type { Order } from './types';
 const MAX_QUEUE_DOTS = 30;
 const GLYPHS = { order: 'user', charge: 'card', receipt: 'receipt', ship: 'mail' } as const;
 
+/** After this time, the check of each order counts a parcel as missing, even if the shop is still trying. */
+const PARCEL_DEADLINE_US = 4_000_000;
+
 type Line = readonly [text: string, tone?: SceneTone | undefined];
 
 /** Draws a node's name, with one line below it. */
@@ -112,8 +115,14 @@ function formatOverpaid(chargedTwice: number, wrongAmount: number): string {
   return '';
 }
 
+const getGrid = (node: string, purchases: number) => ({
+  ...(purchases > 30 ? { columns: 18, pitch: 7 } : { columns: 10, pitch: 11.5 }),
+  ...(node === 'payments' ? { gridY: 26, noteY: 10 } : { gridY: 200, noteY: 243 }),
+});
+const getLowGrid = ([, y]: Point) => ({ columns: 15, pitch: 7.5, gridY: y + 33, noteY: y + 55 });
+
 /** Draws what happened to each customer's money and parcel. That outlasts a crash, so it doesn't fade. */
-function drawLedgers(run: SceneRun, report: Report): Mark[] {
+function drawLedgers(run: SceneRun, report: Report, isLow: boolean): Mark[] {
   const { at, mark, view, history, hasEnded } = run;
   const { chargedTwice, wrongAmount, doubleParcels, involved } = report;
   const pending = hasEnded ? new Set() : getPendingCustomers(view);
@@ -132,7 +141,7 @@ function drawLedgers(run: SceneRun, report: Report): Mark[] {
     const [done, harmed] = [toCustomers(getEffects<Order>(history, key)), toCustomers(wrong)];
     const wrongTone = mark(wrong, 'waiting' as const);
     const { purchases } = getRunParams<CheckoutParams>(view);
-    const [columns, pitch] = purchases > 30 ? [18, 7] : [10, 11.5];
+    const { columns, pitch, gridY, noteY } = isLow ? getLowGrid(at(node)) : getGrid(node, purchases);
     const items = Array.from({ length: purchases }, (_, buyer) => {
       const customer = formatCustomer(buyer);
       if (done.has(customer)) return { tone: harmed.has(customer) ? wrongTone : ('ok' as const) };
@@ -142,7 +151,6 @@ function drawLedgers(run: SceneRun, report: Report): Mark[] {
     });
     const rows = { length: columns, step: [0, pitch] } as const;
     const middle = at(node)[0] - 4;
-    const [gridY, noteY] = node === 'payments' ? [26, 10] : [200, 243];
     const corner: Point = [middle - ((rows.length - 1) * pitch) / 2, gridY];
     const note: Mark = {
       type: 'text',
@@ -177,18 +185,15 @@ function drawLedgers(run: SceneRun, report: Report): Mark[] {
       overpaid,
       mark(involved.wrongCharges, 'waiting'),
     ]),
-    ...drawLosses(run, 'payments', [216, 64]),
     ...drawLabels(run, 'warehouse', [
       `${getEffects(history, 'parcels').length} shipped`,
       mark(involved.repeatedParcels, 'ok' as const),
     ]),
     ...drawGrid('warehouse', 'parcels', involved.repeatedParcels, parcelNote),
-    ...drawLosses(run, 'warehouse', [222, 181]),
   ];
 }
 
-function drawDashboard(_: SceneRun, { errors, timeouts, hasAnswers }: Report): Mark[] {
-  const [x, y] = [176, 233];
+function drawDashboard({ errors, timeouts, hasAnswers }: Report, [x, y]: Point): Mark[] {
   const text = errors > 0 || timeouts === 0 ? formatCount(errors, 'error') : formatCount(timeouts, 'timeout');
   const healthyTone = hasAnswers ? 'ok' : 'plain';
   const tone = errors + timeouts > 0 ? 'waiting' : healthyTone;
@@ -196,6 +201,30 @@ function drawDashboard(_: SceneRun, { errors, timeouts, hasAnswers }: Report): M
   return [
     { type: 'text', at: [x, y - height / 2 - 11], text: 'Dashboard', size: 15, isLight: true },
     { type: 'token', at: [x, y], text, tone, look: 'solid', size: 17, width, height },
+  ];
+}
+
+/** Draws the check of each order's charges and parcels, if the team has `metrics`. */
+function drawOrderCheck({ view, now }: SceneRun, { involved }: Report): Mark[] {
+  if (!getRunParams<CheckoutParams>(view).metrics) return [];
+  const { wrongCharges, repeatedParcels, unshipped } = involved;
+  const pending = getPendingCustomers(view);
+  const overdue = unshipped.filter(
+    ({ value, at }) => !pending.has(value.from) || now - at > PARCEL_DEADLINE_US,
+  );
+  const count = new Set([...wrongCharges, ...repeatedParcels, ...overdue].map(({ value }) => value.from))
+    .size;
+  const text = `Check: ${count} wrong`;
+  return [
+    {
+      type: 'token',
+      at: [72, 172],
+      text,
+      tone: count > 0 ? 'waiting' : 'ok',
+      look: 'solid',
+      size: 15,
+      height: 26,
+    },
   ];
 }
 
@@ -238,24 +267,46 @@ function drawLateOrders({ getRecentEntries, now }: SceneRun): Mark[] {
 
 const placeBox = (at: Point): NodePlace => ({ at, shape: 'box', size: [106, 46] });
 
-function createScene(drawPanel: (run: SceneRun, report: Report) => Mark[]): Scene {
+const FULL_LAYOUT: Pick<Scene, 'size' | 'place'> = {
+  size: [380, 254],
+  place: () => ({
+    customers: placeBox([55, 26]),
+    train: placeBox([55, 228]),
+    shop: { at: [140, 127], shape: 'box', size: [116, 76] },
+    payments: placeBox([318, 97]),
+    warehouse: placeBox([318, 166]),
+  }),
+};
+
+/** Leaves room for a chart. It fits 30 customers, and none on a train. */
+const LOW_LAYOUT: typeof FULL_LAYOUT = {
+  size: [430, 188],
+  place: () => ({
+    customers: placeBox([55, 26]),
+    shop: { at: [200, 104], shape: 'box', size: [116, 76] },
+    payments: placeBox([368, 26]),
+    warehouse: placeBox([368, 122]),
+  }),
+};
+
+function createScene(
+  layout: typeof FULL_LAYOUT,
+  drawPanel: (run: SceneRun, report: Report) => Mark[],
+): Scene {
+  const isLow = layout === LOW_LAYOUT;
   return {
-    size: [380, 254],
+    ...layout,
     sampleEvery: 1,
-    place: () => ({
-      customers: placeBox([55, 26]),
-      train: placeBox([55, 228]),
-      shop: { at: [140, 127], shape: 'box', size: [116, 76] },
-      payments: placeBox([318, 97]),
-      warehouse: placeBox([318, 166]),
-    }),
     draw(run) {
       const report = createReport(run.history);
       return [
         ...getRoleNodes(run.view, 'crowd').flatMap(({ id }) => drawCrowd(run, id, report)),
         ...drawWorkers(run, report),
         ...drawQueue(run),
-        ...drawLedgers(run, report),
+        ...drawLedgers(run, report, isLow),
+        ...(isLow
+          ? []
+          : [...drawLosses(run, 'payments', [216, 64]), ...drawLosses(run, 'warehouse', [222, 181])]),
         ...drawPanel(run, report),
       ];
     },
@@ -266,5 +317,13 @@ function createScene(drawPanel: (run: SceneRun, report: Report) => Mark[]): Scen
   };
 }
 
-export const incidentScene = createScene((run) => [...drawPatterns(run), ...drawLateOrders(run)]);
-export const dashboardScene = createScene(drawDashboard);
+export const incidentScene = createScene(FULL_LAYOUT, (run) => [
+  ...drawPatterns(run),
+  ...drawLateOrders(run),
+]);
+export const dashboardScene = createScene(FULL_LAYOUT, (_, report) => drawDashboard(report, [176, 233]));
+export const lowIncidentScene = createScene(LOW_LAYOUT, () => []);
+export const lowDashboardScene = createScene(LOW_LAYOUT, (run, report) => [
+  ...drawDashboard(report, [182, 38]),
+  ...drawOrderCheck(run, report),
+]);

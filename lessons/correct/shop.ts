@@ -1,0 +1,35 @@
+/** The shop of the opening and the sandbox, and what both ask about its runs. */
+
+import { adapt, ms, run, second, withoutNodes } from '#/course/author';
+import { lossSlider } from '#/protocols/checkout/scenarios/starting-small';
+import scenario from './scenario';
+
+export const liveShop = {
+  scenario: adapt(withoutNodes(scenario, 'train'), {
+    params: { ...scenario.params, purchases: 30 },
+    knobs: [...scenario.knobs, lossSlider],
+    scene: 'low-dashboard',
+    stop: { atUs: 18 * second },
+    playbackUsPerSecond: 1500 * ms,
+  }),
+  /** Shows a gap in the lamps, while payments go on and no error appears. */
+  chart: {
+    title: 'Orders',
+    stepUs: 800 * ms,
+    max: 6,
+    series: [
+      { label: 'paid', tone: 'stored', effect: 'charges' },
+      { label: 'shipped', tone: 'ok', effect: 'parcels' },
+      { label: 'errors', tone: 'waiting', outcomes: ['failed'] },
+    ],
+  },
+  slider: 'lost',
+  moments: [{ id: 'early', label: 'after 2 s', atUs: 2 * second }],
+  faultDurationUs: 2 * second,
+  settleUs: 10 * second,
+} as const;
+
+export const isGreen = [run.counts('errors', 0), run.counts('timeouts', 0)];
+export const isLampMissing = run.counts('missing', { atLeast: 1 });
+export const isEveryOrderSaved = run.counts('unsaved', 0);
+export const complaint = { person: 'Ben', mood: 'upset', says: 'My lamp?' } as const;
