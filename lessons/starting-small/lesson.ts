@@ -44,7 +44,7 @@ export const quiz = [
     question:
       'On a train, each message takes 2.5 s, so customers tap “Buy” again after 4 s. Nothing is lost. The shop never retries, and has no idempotency keys. What do these customers get?',
     pauseBefore: { type: 'command' },
-    section: 'Plan three releases',
+    section: 'Each release must be safe by itself',
     isScale: true,
     hints: ['The shop gets the same order twice. Can any service tell that it is the same?'],
     reason: 'People retry too, so you need idempotency keys even if your code never retries.',
@@ -99,7 +99,7 @@ export const quiz = [
       '# Customers are asked to pay again',
       '# for orders that are marked failed.',
     ]),
-    section: 'Plan three releases',
+    section: 'Each release must be safe by itself',
     hints: [
       'After a timeout, the card may have been charged. Which changes send the charge again, by code or by hand?',
     ],
@@ -127,7 +127,7 @@ export const reserve = [
     question:
       'The shop has four workers and no timeouts. Twice, for 5 s, the link to Payments loses one message in five. How many lost messages stop the shop?',
     pauseBefore: { type: 'command' },
-    section: 'The first puzzle',
+    section: 'Without a timeout, a short fault never ends',
     isScale: true,
     hints: ['What does a worker do if its answer never comes?', 'What do the other workers do meanwhile?'],
     reason: 'Without a timeout, each lost message blocks a worker for ever.',

@@ -1,5 +1,4 @@
 import {
-  adapt,
   anyOf,
   crash,
   definePuzzles,
@@ -10,23 +9,22 @@ import {
   rule,
   run,
   say,
+  sayTiming,
   second,
   set,
-  used,
-  withoutNodes,
 } from '#/course/author';
-import { DAYS, lossSlider, SHOP_DAY_US } from '#/protocols/checkout/scenarios/starting-small';
-import scenario from './scenario';
-
-const shop = adapt(withoutNodes(scenario, 'train'), {
-  params: { ...scenario.params, purchases: 30 },
-  knobs: [...scenario.knobs, lossSlider],
-  playbackUsPerSecond: 1.75 * second,
-});
-
-const isStopped = run.hasFacts({ isShopStuck: true });
-const hasPaidTwice = run.counts('chargedTwice', { atLeast: 1 });
-const stopped = { when: [isStopped], text: 'The shop has stopped', status: 'violated' } as const;
+import { DAYS, SHOP_DAY_US } from '#/protocols/checkout/scenarios/starting-small';
+import {
+  hasBusyWorker,
+  hasExtraParcel,
+  hasPaidTwice,
+  isParcelMissing,
+  isStopped,
+  liveShop,
+  overcharged,
+  shop,
+  stopped,
+} from './shop';
 
 const RELEASES = [
   { id: 'retry', label: 'Retry', command: set('tries', 2) },
@@ -61,16 +59,16 @@ const failures = [
   ),
   say(
     'Some orders were only late, not lost. The outbox sent them again, and the warehouse shipped every copy that arrived.',
-    run.counts('doubleParcels', { atLeast: 1 }),
+    hasExtraParcel,
   ),
   say(
     'Orders to the warehouse were lost. A breaker only stops calls: it sends nothing again.',
-    run.counts('missing', { atLeast: 1 }),
+    isParcelMissing,
     now.params({ breaker: true }),
   ),
   say(
     'Orders to the warehouse were lost, and nothing sent them again. This shop retries only its charges.',
-    run.counts('missing', { atLeast: 1 }),
+    isParcelMissing,
   ),
 ];
 
@@ -87,42 +85,46 @@ export default definePuzzles(
       'What does a worker do if its answer never comes?',
       'Leave the shop running, and stop a service that it calls.',
     ],
-    scenario: shop,
+    ...liveShop,
     variant: { knobs: { incident: 'none' } },
     healthy: 'Each dot is a customer. All pay once, and get their lamp.',
-    slider: 'lost',
-    moments: [{ id: 'early', label: 'after 2 s', atUs: 2 * second }],
-    faultDurationUs: 2 * second,
+    explainsSpans: true,
     goal: [isStopped],
     solution: ['crash payments'],
     outcomes: [
       stopped,
-      { when: [hasPaidTwice], text: 'Still open, although {chargedTwice} paid twice', status: 'violated' },
+      {
+        when: [hasPaidTwice],
+        text: 'Still open, although {chargedTwice} paid twice',
+        status: 'violated',
+        reaction: overcharged,
+      },
       { when: [not(isStopped)], text: 'The shop is still open', status: 'degraded' },
     ],
     explanations: [
       say(
-        'Most messages still arrive. But each lost one blocks a worker for ever, so four were enough.',
-        not(anyOf(used('crash'), used('cut'), used('lose'))),
+        'Other messages still arrived. But each lost call or answer blocks a worker for ever, so four were enough.',
+        ...['cut', 'receiver down'].map((reason) => run.has({ type: 'dropped', reason }, 0)),
       ),
-      say('The fault has ended, but all four workers still wait for answers that will never come.'),
+      say('Every service is running, but all four workers still wait for answers that will never come.'),
     ],
     misses: [
       say(
         'They waited too long, and tapped “Buy” again. But not every worker is blocked. Can you block all four?',
         hasPaidTwice,
       ),
+      say('Blocked for ever: {busyWorkers} of 4 workers. Can you lose a call of each one?', hasBusyWorker),
       say(
-        'Blocked for ever: {busyWorkers} of 4 workers. Press Reset: one fault can block all four.',
-        run.counts('busyWorkers', { atLeast: 1 }),
+        'A restarted shop has four free workers. Leave it running, and make them wait.',
+        run.has({ type: 'crashed', node: 'shop' }),
       ),
       say(
-        'The restart freed all workers, and unanswered customers tap “Buy” again. Press Reset, and make the workers wait.',
-        used('crash shop'),
+        'An order that doesn’t arrive blocks no worker. Let the customers in, and stop what the shop calls.',
+        anyOf(run.has({ type: 'dropped', kind: 'order' }), run.counts('absent', { atLeast: 1 })),
       ),
-      say(
-        'An order that doesn’t arrive blocks no worker. Press Reset, and let the customers in.',
-        anyOf(used('crash customers'), used('cut customers')),
+      sayTiming(
+        'No worker called that service while it was down. Can it fail while customers are buying?',
+        anyOf(...['payments', 'warehouse'].map((node) => run.has({ type: 'crashed', node }))),
       ),
       say('Every worker got its answer in the end. What if an answer never comes?'),
     ],
@@ -212,12 +214,12 @@ export default definePuzzles(
         status: 'violated',
       },
       {
-        when: [run.counts('doubleParcels', { atLeast: 1 })],
+        when: [hasExtraParcel],
         text: '{doubleParcels} got extra parcels',
         status: 'violated',
       },
       {
-        when: [run.counts('missing', { atLeast: 1 })],
+        when: [isParcelMissing],
         text: '{missing} got no parcel',
         status: 'violated',
       },

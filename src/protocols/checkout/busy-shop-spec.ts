@@ -192,9 +192,9 @@ const FEW_CUSTOMERS = 4;
 function findWiderHarm({ missing, errors, unanswered, causes }: Report, count = 0) {
   if (!causes) return undefined;
   return [
-    { size: missing, text: `${missing} got no parcel.`, cause: causes.missing },
-    { size: errors, text: `${errors} saw an error.`, cause: causes.errors },
-    { size: unanswered, text: `${unanswered} got no answer.`, cause: causes.unanswered },
+    { size: missing, fate: 'got no parcel', cause: causes.missing },
+    { size: errors, fate: 'saw an error', cause: causes.errors },
+    { size: unanswered, fate: 'got no answer', cause: causes.unanswered },
   ]
     .filter(({ size }) => size > Math.max(count, FEW_CUSTOMERS))
     .sort((a, b) => b.size - a.size)[0];
@@ -203,7 +203,7 @@ function findWiderHarm({ missing, errors, unanswered, causes }: Report, count = 
 /** @param count How many customers `text` is about. */
 function addWiderHarm(text: string, report: Report, count = 0): string {
   const harm = findWiderHarm(report, count);
-  return harm ? `${text} ${harm.text}` : text;
+  return harm ? `${text} ${harm.size} ${harm.fate}.` : text;
 }
 
 function describeCharges(report: Report): string | null {
@@ -291,7 +291,7 @@ function describeOutage(report: Report): string | null {
     return hiddenCharges ?? addWiderHarm(`For ${outageSeconds} s, most customers couldn’t buy.`, report);
   if (fastPagePercent >= 90) return null;
   const harm = findWiderHarm(report);
-  if (harm) return hiddenCharges ?? `Of ${formatCustomers(report.customers)}, ${harm.text}`;
+  if (harm) return hiddenCharges ?? `${formatCustomers(harm.size)} ${harm.fate}.`;
   return fastPagePercent === 0
     ? 'Almost no page opened within 1 s.'
     : `Only ${fastPagePercent} % of pages opened within 1 s.`;

@@ -59,12 +59,12 @@ function drawDay(run: SceneRun, report: Report, name: string, day: number): Mark
   );
   const patterns = hasBegun ? listPatterns(run, (day + 1) * SHOP_DAY_US) : [];
   const marks: Mark[] = [
-    { type: 'token', at: [x, 162], width: 122, height: 124, look: hasBegun ? 'outline' : 'ghost' },
-    { type: 'text', at: [x, 113], text: name, size: 16 },
+    { type: 'token', at: [x, 182], width: 122, height: 124, look: hasBegun ? 'outline' : 'ghost' },
+    { type: 'text', at: [x, 133], text: name, size: 16 },
     ...patterns.map(
       (text, i): Mark => ({
         type: 'text',
-        at: [x, 133 + 18 * i],
+        at: [x, 153 + 18 * i],
         text: `+ ${text}`,
         tone: 'stored',
         size: 15,
@@ -72,7 +72,7 @@ function drawDay(run: SceneRun, report: Report, name: string, day: number): Mark
     ),
     {
       type: 'dots',
-      at: [x - 49.5, 189],
+      at: [x - 49.5, 209],
       size: 10,
       step: [11, 0],
       items: fates.map((fate) => (fate ? { tone: fate.tone } : { look: 'tint' as const })),
@@ -85,18 +85,18 @@ function drawDay(run: SceneRun, report: Report, name: string, day: number): Mark
   const look = worst.kind === 'served' || worst.kind === 'error' ? 'tint' : 'solid';
   return [
     ...marks,
-    { type: 'token', at: [x, 209], text, tone: worst.tone, look, size: 15, width: 112, height: 22 },
+    { type: 'token', at: [x, 229], text, tone: worst.tone, look, size: 15, width: 112, height: 22 },
   ];
 }
 
 export const releasesScene: Scene = {
   ...incidentScene,
-  size: [380, 226],
+  size: [380, 246],
   place: () => ({
-    customers: { at: [24, 46], shape: 'circle', size: [42, 42] },
-    shop: { at: [146, 46], shape: 'box', size: [116, 76] },
-    payments: { at: [328, 22], shape: 'box', size: [100, 36] },
-    warehouse: { at: [328, 70], shape: 'box', size: [100, 36] },
+    customers: { at: [24, 66], shape: 'circle', size: [42, 42] },
+    shop: { at: [146, 66], shape: 'box', size: [116, 76] },
+    payments: { at: [328, 42], shape: 'box', size: [100, 36] },
+    warehouse: { at: [328, 90], shape: 'box', size: [100, 36] },
   }),
   draw(run) {
     const report = createReport(run.history);
