@@ -23,7 +23,7 @@ export const quiz = [
   ask.predict('looks-again', 'A new lookup after an error', variants.lookupAfterError, {
     question:
       'Three phones order every 2 s. Each keeps Sam’s address for 10 s, or until it hears “not here”. Sam moves, and a hairdresser at the old address answers “not here”. How many orders go there?',
-    section: 'The first puzzle',
+    section: 'A cached address outlives the move',
     hints: ['When does a phone stop using the old address? Who answers there until then?'],
     reason:
       'A new lookup after an error still costs you the failed call. Only keeping the old address working avoids that.',
@@ -75,7 +75,7 @@ export const quiz = [
       '  }',
       '}',
     ]),
-    section: 'The first puzzle',
+    section: 'A cached address outlives the move',
     hints: ['How often does line 1 run?'],
     reason:
       'An address in a variable is a cache that never expires. Look the name up again when you reconnect.',
@@ -90,7 +90,7 @@ export const quiz = [
         'The old address is in the worker’s own variable, not in that cache.',
       ),
       answer('drain', 'Keep the old address open for 30 s.').wrong(
-        'Draining for 30 s is enough for clients that follow the TTL. This worker keeps the address until it restarts.',
+        'A short drain helps only clients that follow the TTL. This worker keeps the address until it restarts.',
       ),
     ],
   }),
@@ -101,7 +101,7 @@ export const quiz = [
       'The DNS record has a TTL of 60 minutes.',
       'At 11:50, we lower the TTL to 1 minute. At 12:00, we change the record to the new address.',
     ]),
-    section: 'Move without losing an order',
+    section: 'An old address is harmless while it still works',
     hints: ['A client looks up the address just before 11:50. Which TTL does it get?'],
     reason: 'A shorter TTL applies only to later lookups. Lower it at least one old TTL before you move.',
     isScale: true,

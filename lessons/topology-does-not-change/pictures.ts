@@ -58,12 +58,29 @@ export const copies = picture.callTree({
     describeMisdirected(facts),
     'Each phone uses the old address until its own copy expires.',
   ],
-  caption: 'With a TTL of 10 s, Ivy’s phone gets its copy just before the move, so it is wrong the longest.',
+  caption:
+    'With a TTL of 10 s, 11 orders go wrong. Ivy’s phone gets its copy just before the move, so it is wrong the longest.',
   checks: [
     {
       at: { ttl: 10 },
       expect: [run.counts('misdirected', 11), run.has({ type: 'sent', kind: 'wrong address', to: 'ivy' }, 6)],
     },
+  ],
+});
+
+export const tradeOff = picture.curve({
+  x: { label: 'Cache TTL', values: [0, 2, 6, 8, 10, 12], start: 10, unit: 's' },
+  variant: ({ x }) => ({ knobs: { 'address-ttl': x } }),
+  plots: [
+    { title: 'Misdirected orders', value: (facts) => facts.number('misdirected') },
+    { title: 'Lookups', value: (facts) => facts.number('lookups') },
+  ],
+  verdict: (facts) => [describeMisdirected(facts), `The phones make ${facts.number('lookups')} lookups.`],
+  caption:
+    'Three phones order every 2 s, without draining. Drag from 10 s to 0. Misdirected orders fall from 11 to 3, while lookups rise from 9 to 43.',
+  checks: [
+    { at: { x: 10 }, expect: numbers({ misdirected: 11, lookups: 9 }) },
+    { at: { x: 0 }, expect: numbers({ misdirected: 3, lookups: 43 }) },
   ],
 });
 
@@ -85,7 +102,7 @@ export const drain = picture.callTree({
       : 'The kitchen in Elm St outlives the last copy of its address.',
   ],
   caption:
-    'The same copies, with a TTL of 10 s and no extra lookups. Shorten the drain time, and orders go wrong again.',
+    'The three phones’ copies again, with a TTL of 10 s and no extra lookups. Shorten the drain time, and orders go wrong again.',
   checks: [
     { at: { drain: 10 }, expect: numbers({ misdirected: 0, lookups: 9 }) },
     { where: ({ drain }) => drain < 10, expect: numbers({ misdirected: { atLeast: 1 } }) },

@@ -1,104 +1,100 @@
 import {
-  anyOf,
   breaks,
   definePuzzles,
   goal,
-  invoke,
   ms,
   not,
-  now,
   run,
   say,
   second,
   sliderChoice,
-  used,
   withoutNodes,
 } from '#/course/author';
+import {
+  allBaked,
+  hasAllPizzas,
+  hasPhoneCrashed,
+  hungry,
+  isMisdirected,
+  keepsOrderBack,
+  liveMove,
+  losesOrder,
+  misdirected,
+  moveAt,
+  noraAlone,
+  usesStaleCopy,
+} from './move';
 import scenario from './scenario';
+import timeline from './timeline';
 
 const hasUsedOakStreet = run.has({ type: 'persisted', node: 'new', key: 'ledger' });
 
-const isMisdirected = run.counts('misdirected', { atLeast: 1 });
 const wrongOrders = { number: 'misdirected', label: 'Wrong shop', atMost: 0 };
-const lookups = { number: 'lookups', label: 'Lookups', atMost: 10 };
+const lookups = { number: 'lookups', label: 'Lookups', atMost: 2 };
 
 export default definePuzzles(
   {
     kind: 'live',
-    id: 'order-at-the-hairdresser',
-    title: 'Send orders to the wrong shop',
+    id: 'order-at-the-old-address',
+    replaces: ['order-at-the-hairdresser'],
+    title: 'Send an order to the wrong shop',
     situation:
-      'Three phones look up Sam’s kitchen in an address book, and remember the answer for a while. If Sam moves, the book changes at once, and a hairdresser gets his old shop.',
-    rules: 'The address book is always right. Get 10 or more orders to the hairdresser anyway.',
+      'Nora’s phone finds Sam’s kitchen in an address book, and keeps the answer for a while. After her first pizza, Sam moves, and a hairdresser gets his old shop.',
+    rules: 'The book changes as soon as Sam moves. Get an order to the hairdresser anyway.',
     concept: 'Stale cache',
     hints: [
-      'Move Sam, and watch the address on each phone. When does it change?',
-      'The slider sets how long a phone keeps an address. Try about 10 s.',
+      'Watch the address under Nora. When does her phone ask the book?',
+      'Let her phone keep “Elm St” until she orders again.',
     ],
-    scenario: {
-      ...scenario,
-      tryStartUs: 7 * second,
-      stop: { atUs: 19_900 * ms },
-      knobs: scenario.knobs.map((knob) =>
-        knob.id === 'address-ttl' ? { ...knob, label: 'Phones remember an address for' } : knob,
-      ),
-    },
-    variant: {
-      knobs: { 'address-ttl': 2 },
-      workload: [],
-      script: [{ when: { type: 'invoked', node: 'old' }, command: invoke('book', 'move') }],
-    },
-    healthy: 'All is well: every order reaches Sam in Elm St.',
-    slider: 'address-ttl',
-    action: { label: 'Move Sam', command: invoke('old', 'move out') },
-    moments: [{ id: 'soon', label: 'after a moment', atUs: 8 * second }],
-    goal: [run.counts('misdirected', { atLeast: 10 })],
-    solution: ['action', 'slider 10'],
-    outcomes: [
-      { when: [isMisdirected], text: 'The hairdresser got {misdirected} of the orders', status: 'degraded' },
-      {
-        when: [run.counts('unanswered', { atLeast: 1 })],
-        text: 'Not every order was answered',
-        status: 'degraded',
-      },
-      { when: [not(isMisdirected)], text: 'No order went to a wrong shop', status: 'ok' },
-    ],
+    ...liveMove,
+    healthy: 'All is well: Nora’s phone asks before each order, so it follows Sam to Oak St.',
+    explainsSpans: true,
+    goal: [isMisdirected],
+    solution: ['slider 6'],
+    outcomes: [{ ...misdirected, status: 'degraded' }, hungry, allBaked],
     explanations: [
-      say('A phone that remembers an address doesn’t ask the book, so it can’t learn of the move.'),
+      say(
+        'Nora’s phone still had “Elm St”, so it didn’t ask the book, and couldn’t learn of the move.',
+        ...usesStaleCopy,
+      ),
+      say('“Elm St” was true when the book said it. But Sam moved before the order got there.'),
     ],
     misses: [
+      say('A lost order reaches no shop at all. Can one arrive, but with an old address?', losesOrder),
       say(
-        'With the book down, a phone can order only while it remembers an address. Press Reset.',
-        used('crash book'),
+        'Without an answer from the book in time, the phone can’t order. Let it use an old answer instead.',
+        keepsOrderBack,
+        not(hasPhoneCrashed),
       ),
       say(
-        'Your fault stops or slows orders, but their address is right. Press Reset, and move Sam.',
-        not(used('action')),
-        run.counts('unanswered', { atLeast: 1 }),
+        'A phone that is down orders nothing, and forgets the address. You need it to remember.',
+        keepsOrderBack,
+        hasPhoneCrashed,
       ),
-      say('Sam is still in Elm St, so there is no hairdresser yet. What if he moves?', not(used('action'))),
-      say('Phones still tried Elm St, but a crashed shop receives nothing. Press Reset.', used('crash old')),
       say(
-        'You need no crash or lost message here. Press Reset: what keeps the phones ordering in Elm St?',
-        anyOf(used('crash'), run.has({ type: 'dropped' })),
+        'After the move, the phone asked the book, and heard “Oak St”. What if it still had “Elm St”?',
+        hasAllPizzas,
+        hasUsedOakStreet,
       ),
-      say('A phone finds Sam when it next asks the book. Can you make the phones ask later?'),
     ],
   },
   {
     kind: 'defend',
-    id: 'move-safely',
+    id: 'plan-the-move',
+    replaces: ['move-safely'],
     title: 'Move without a wrong order',
     situation:
-      'Sam moves from Elm St to Oak St. Three phones look his address up, and keep it for one TTL (time to live). When Sam closes Elm St, a hairdresser gets it.',
-    rules: 'Move Sam with no order at the wrong shop, and with at most 10 lookups.',
+      'Nora orders five pizzas. Her phone keeps Sam’s address for one TTL (time to live). Just after her first lookup, Sam moves to Oak St. When he closes Elm St, a hairdresser gets it.',
+    rules: 'Get all five orders to a kitchen, with at most 2 lookups.',
     concept: 'Draining',
     hints: [
-      'First find a TTL that needs few lookups. How long after the move can a phone then still use Elm St?',
+      'First find a TTL that needs few lookups. How long after the move can the phone then still use Elm St?',
     ],
-    scenario: { ...scenario, playbackUsPerSecond: 3 * second },
+    scenario: { ...noraAlone, stop: { atUs: 20 * second }, playbackUsPerSecond: 2500 * ms },
+    variant: { params: { orders: 5 }, workload: moveAt(second) },
+    timeline: { ...timeline, untilUs: 20 * second },
     choices: [
-      sliderChoice('TTL', [0, 2, 6, 10, 15, 20], 0, (ttl) => [`${ttl} s`, { knobs: { 'address-ttl': ttl } }]),
+      sliderChoice('TTL', [1, 2, 4, 8, 12, 16], 1, (ttl) => [`${ttl} s`, { knobs: { 'address-ttl': ttl } }]),
       sliderChoice('Close Elm St', [0, 2, 4, 6, 8, 10, 12], 0, (seconds) => [
         seconds === 0 ? 'at once' : `after ${seconds} s`,
         { knobs: { 'grace-period': seconds } },
@@ -110,29 +106,25 @@ export default definePuzzles(
         limits: [wrongOrders, lookups],
         failures: [
           say(
-            'Even without a cache, some orders and addresses were already on their way when Elm St closed.',
-            breaks(wrongOrders),
-            now.params({ addressTtlUs: 0 }),
+            'Sam moved while “Elm St” was on its way to Nora. No TTL is short enough for that.',
+            run.has({ type: 'sent', kind: 'wrong address', contains: 1 }),
           ),
           say(
-            'Elm St closed while phones still used its address. How long can a copy last after the move?',
+            'Elm St closed while Nora’s phone still used its address. How long can a copy last after the move?',
             breaks(wrongOrders),
           ),
           say(
-            'Every order found a kitchen. But the phones forget the address so soon that they made {lookups} lookups.',
+            'Every order found a kitchen. But the phone forgets the address so soon that it made {lookups} lookups.',
             breaks(lookups),
           ),
         ],
-        success: 'Elm St stayed open until no phone used it.',
+        success: 'Elm St stayed open until Nora’s last order for it had arrived.',
       },
     ],
     outcomes: [
-      {
-        when: [anyOf(breaks(wrongOrders), breaks(lookups))],
-        text: '{misdirected} wrong, {lookups} lookups',
-        status: 'degraded',
-      },
-      { when: [not(isMisdirected)], text: 'None wrong, {lookups} lookups', status: 'ok' },
+      { ...misdirected, status: 'degraded' },
+      { when: [breaks(lookups)], text: 'Too many lookups', status: 'degraded' },
+      { when: [not(isMisdirected)], text: '5 pizzas, with {lookups} lookups', status: 'ok' },
     ],
     explanation:
       'An old address does no harm as long as it still works. A longer TTL saves lookups, but the old place must then stay open for longer.',
@@ -154,29 +146,23 @@ export default definePuzzles(
     variant: {
       knobs: { 'address-ttl': 5, 'grace-period': 5 },
       params: { timeoutUs: 10 * second },
-      workload: [
-        { at: 100 * ms, node: 'old', op: { f: 'move out' } },
-        { at: 100 * ms, node: 'book', op: { f: 'move' } },
-      ],
+      workload: moveAt(100 * ms),
     },
     network: { holds: ['address'], untilUs: 6 * second, opening: ['wait'] },
     goals: [
       goal('Oak St bakes a pizza', 'Oak St baked no pizza', hasUsedOakStreet),
-      goal(
-        'The hairdresser gets an order',
-        'The hairdresser got no order',
-        run.counts('misdirected', { atLeast: 1 }),
-      ),
+      goal('The hairdresser gets an order', 'The hairdresser got no order', isMisdirected),
     ],
     outcomes: [
       {
-        when: [run.counts('misdirected', { atLeast: 1 }), hasUsedOakStreet],
+        when: [isMisdirected, hasUsedOakStreet],
         decidedBy: [{ type: 'delivered', kind: 'address', message: 1 }],
         text: 'An old address sent Ben to the hairdresser',
         status: 'degraded',
+        reaction: { person: 'Ben', mood: 'annoyed', says: 'But I had the new address!' },
       },
       {
-        when: [run.counts('misdirected', { atLeast: 1 })],
+        when: [isMisdirected],
         text: 'Ben never ordered at Oak St',
         status: 'degraded',
         reaction: { person: 'Ben', mood: 'annoyed', says: 'A hairdresser? Where did Sam go?' },

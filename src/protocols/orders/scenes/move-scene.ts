@@ -1,55 +1,69 @@
 /** A kitchen moves: each phone's cached address, between the address book and the two streets. */
 
 import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts/scene';
-import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
+import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
-import { formatCount } from '#/engine/text';
+import { formatCount, formatDuration } from '#/engine/text';
 import type { AppState } from '../app';
-import { countMisdirected, getRecorded } from '../order-outcomes';
+import { countMisdirected, getOrderHistories, getRecorded } from '../order-outcomes';
 import type { OrdersDisk, OrdersMessages } from '../types';
-import { createMarks, drawTimer, findNode } from './order-marks';
+import { createMarks, drawTimer, findNode, getCustomerMood } from './order-marks';
 
 const PHONES = ['nora', 'ben', 'ivy'];
 const STREETS = ['old', 'new'];
 /** A street's name. */
-const SIGN = { size: 14, width: 52, height: 20, look: 'solid' } as const;
+const SIGN = { size: 15, width: 58, height: 22, look: 'solid' } as const;
 
 const getDisk = (run: SceneRun, node: string) => getNodeDisk<OrdersDisk>(findNode(run, node));
 const getCachedAddress = (run: SceneRun, node: string) =>
   getNodeState<AppState>(findNode(run, node))?.addressCache.address;
 const getListedAddress = (run: SceneRun) => getDisk(run, 'book').address ?? 'old';
 
+const getStreetTone = (street: string | null) => (street === 'new' ? 'ok' : 'stored');
+
+/** A lone customer has room for a face, and for words that say what the address is. */
 function drawPhone(run: SceneRun, node: string): Mark[] {
-  const { getName } = run;
-  const { text, token } = createMarks(run, node);
+  const { getName, history, params, view } = run;
+  const { text, person, token } = createMarks(run, node);
   const address = getCachedAddress(run, node);
-  const isStale = address === 'old' && getDisk(run, 'old')['moved at'] !== undefined;
-  const oldAddressTone = isStale ? 'waiting' : 'stored';
-  const tone = address === 'new' ? 'ok' : oldAddressTone;
-  return [
-    ...(address ? drawTimer(run, node, 'address expiry') : []),
-    text([0, -12], getName(node), { size: 15 }),
+  const drawAddress = (y: number) =>
     address
-      ? token([0, 9], getName(address), { ...SIGN, tone, alt: `has cached ${getName(address)}` })
-      : token([0, 9], '?', { ...SIGN, width: 36, look: 'ghost', alt: 'has no address' }),
+      ? token([0, y], getName(address), {
+          ...SIGN,
+          tone: getStreetTone(address),
+          alt: `has cached ${getName(address)}`,
+        })
+      : token([0, y], '?', { ...SIGN, look: 'ghost', alt: 'has cached nothing' });
+  const timer = address ? drawTimer(run, node, 'address expiry') : [];
+  if (getRoleNodes(view, 'app').length > 1)
+    return [...timer, text([0, -15], getName(node), { size: 15 }), drawAddress(6)];
+  return [
+    ...timer,
+    person([0, -9], getName(node), getCustomerMood(getOrderHistories(history)), 44),
+    text([0, 22], getName(node), { size: 15 }),
+    drawAddress(60),
+    text([0, 84], address ? `kept for ${formatDuration(Number(params.addressTtlUs))}` : 'no address', {
+      size: 15,
+      isLight: true,
+    }),
   ];
 }
 
 function drawBook(run: SceneRun): Mark[] {
-  const { getName } = run;
+  const { getName, history } = run;
   const { text, glyph, token } = createMarks(run, 'book');
   const address = getListedAddress(run);
-  const tone = address === 'new' ? 'ok' : 'stored';
+  const lookups = getRecorded(history, 'address looked up').length;
   return [
-    text([-27, -74], 'Address', { size: 15, align: 'start' }),
-    text([-27, -56], 'book', { size: 15, align: 'start' }),
-    glyph([0, -15], 'book', 36),
-    token([0, 21], getName(address), { ...SIGN, tone, alt: `lists ${getName(address)}` }),
-    text([-27, 60], formatCount(getRecorded(run.history, 'address looked up').length, 'lookup'), {
-      size: 15,
-      align: 'start',
-      isLight: true,
+    text([0, -40], 'Address', { size: 15 }),
+    text([0, -23], 'book', { size: 15 }),
+    glyph([0, 4], 'book', 36),
+    token([0, 37], getName(address), {
+      ...SIGN,
+      tone: getStreetTone(address),
+      alt: `lists ${getName(address)}`,
     }),
+    text([-34, 68], formatCount(lookups, 'lookup'), { size: 15, align: 'start', isLight: true }),
   ];
 }
 
@@ -79,31 +93,34 @@ function drawStreet(run: SceneRun, node: string): Mark[] {
         mark(getRecorded(history, 'order misdirected'), 'waiting' as const),
       ]
     : [formatCount(pizzas.length, 'pizza'), mark(pizzas, 'plain' as const)];
-  const oldStreetTone = isClosed || occupant === 'still open' ? 'waiting' : 'stored';
-  const streetTone = node === 'new' ? 'ok' : oldStreetTone;
   return [
     ...(isClosed ? [{ type: 'body', node, tone: 'waiting' } as const] : []),
     drawing === 'chef'
       ? person([0, -9], occupant === 'Sam' ? 'Sam' : 'Leo', 'calm', 42)
       : glyph([0, -9], drawing, 36),
-    token([0, -42], run.getName(node), { ...SIGN, tone: streetTone }),
+    token([0, -41], run.getName(node), { ...SIGN, tone: getStreetTone(node) }),
     text([0, 22], occupant, { size: 14, isLight: true }),
     text([0, 41], count, { tone, size: 15 }),
   ];
 }
 
 export const moveScene: Scene = {
-  size: [360, 240],
-  place() {
-    const phone = (at: Point): NodePlace => ({ at, shape: 'circle', size: [58, 58] });
-    const street = (at: Point): NodePlace => ({ at, shape: 'box', size: [80, 114] });
+  size: [420, 240],
+  maxBend: 20,
+  place(_pick, nodes) {
+    const phones = nodes.filter(({ role }) => role === 'app');
+    const diameter = phones.length > 1 ? 64 : 72;
+    const phone = (row: number): NodePlace => ({
+      at: [200, (240 * (row + 0.5)) / phones.length],
+      shape: 'circle',
+      size: [diameter, diameter],
+    });
+    const street = (at: Point): NodePlace => ({ at, shape: 'box', size: [88, 112] });
     return {
-      book: { at: [29, 120], shape: 'box', size: [56, 80] },
-      nora: phone([167, 40]),
-      ben: phone([167, 120]),
-      ivy: phone([167, 200]),
-      old: street([318, 59]),
-      new: street([318, 181]),
+      book: { at: [37, 120], shape: 'box', size: [70, 108] },
+      ...Object.fromEntries(phones.map(({ id }, row) => [id, phone(row)])),
+      old: street([374, 58]),
+      new: street([374, 182]),
     };
   },
 
@@ -111,17 +128,6 @@ export const moveScene: Scene = {
     ...drawBook(run),
     ...PHONES.filter((phone) => findNode(run, phone)).flatMap((phone) => drawPhone(run, phone)),
     ...STREETS.flatMap((street) => drawStreet(run, street)),
-    ...['Ring: time until', 'a phone forgets'].map(
-      (text, i): Mark => ({
-        type: 'text',
-        at: [2, 213 + 17 * i],
-        text,
-        size: 14,
-        align: 'start',
-        isLight: true,
-        tone: 'plain',
-      }),
-    ),
   ],
 
   isIdleLink(a, b, run) {
@@ -131,11 +137,11 @@ export const moveScene: Scene = {
 
   drawMessage(message, { getName }) {
     const { kind, body } = asMessage<OrdersMessages>(message);
-    if (kind === 'lookup') return { text: 'Sam?', size: 14 };
+    if (kind === 'lookup') return { text: 'where?', size: 14 };
     if (kind === 'address')
       return {
         text: getName(body.address ?? ''),
-        tone: body.address === 'new' ? 'ok' : 'stored',
+        tone: getStreetTone(body.address),
         look: 'solid',
         size: 14,
       };

@@ -1,0 +1,38 @@
+import { defineTimeline, second } from '#/course/author';
+
+const forgets = [{ type: 'timer fired', name: 'address expiry' }, { type: 'crashed' }] as const;
+const elmStreet = { label: 'Elm St', tone: 'stored' } as const;
+const oakStreet = { label: 'Oak St', tone: 'ok' } as const;
+const hairdresser = { until: [], label: 'hairdresser', tone: 'waiting' } as const;
+
+/** Shows whether Nora's copy of “Elm St” lasts longer than the kitchen there. */
+export default defineTimeline({
+  lanes: { book: 'Book', nora: 'Nora', old: 'Elm St', new: 'Oak St' },
+  untilUs: 15 * second,
+  arrows: [
+    { on: { type: 'sent', kind: 'lookup' }, label: '' },
+    { on: { type: 'sent', kind: 'address', contains: 'old' }, label: '', isDeciding: true },
+    { on: { type: 'sent', kind: 'address' }, label: '' },
+    { on: { type: 'sent', kind: 'order', to: 'old' }, label: '', isDeciding: true },
+    { on: { type: 'sent', kind: 'order' }, label: '' },
+  ],
+  bars: [
+    { from: { type: 'started', node: 'old' }, until: [], label: 'Sam', tone: 'stored' },
+    { from: { type: 'persisted', node: 'book' }, until: [], ...oakStreet },
+    { from: { type: 'delivered', kind: 'address', contains: 'old' }, until: forgets, ...elmStreet },
+    { from: { type: 'delivered', kind: 'address', contains: 'new' }, until: forgets, ...oakStreet },
+    { from: { type: 'persisted', key: 'moved at' }, ...hairdresser },
+    {
+      from: { type: 'timer set', name: 'close' },
+      until: [{ type: 'crashed' }],
+      label: 'still open',
+      tone: 'stored',
+    },
+    { from: { type: 'timer fired', name: 'close' }, ...hairdresser },
+  ],
+  marks: [
+    { on: { type: 'delivered', kind: 'lookup' }, label: 'lookup' },
+    { on: { type: 'sent', kind: 'wrong address' }, label: '“not here”', tone: 'waiting' },
+    { on: { type: 'persisted', key: 'ledger' }, label: 'pizza', tone: 'ok' },
+  ],
+});
