@@ -33,7 +33,7 @@ export const quiz = [
       '// old app',
       'show("$" + (response.price ?? 0));',
     ]),
-    section: 'When can the old name go?',
+    section: 'Silence doesn’t prove that the old name is gone',
     hints: ['Run the old app’s line with each reply. What does the customer see?'],
     reason: 'In a reply, add the new field and keep the old one. Never give an old name a new meaning.',
     options: [
@@ -52,7 +52,7 @@ export const quiz = [
   ask.predict('apps-first', 'Orders on their way during a rename', variants.withDeployTimes(6, 5, 5, 5), {
     question:
       'Both apps order often, and switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then both names. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
-    section: 'Rename without losing an address',
+    section: 'The receiver learns both names first',
     hints: [
       'For each app, when can its last old order arrive, and its first new one? What does Sam read then?',
     ],
@@ -100,7 +100,7 @@ export const quiz = [
       'Step 3: deploy code that writes both columns and reads “phone”. Step 4: deploy code that writes both and reads “mobile”.',
       'Step 5: deploy code that uses only “mobile”. Step 6: drop “phone”.',
     ]),
-    section: 'Rename without losing an address',
+    section: 'The receiver learns both names first',
     hints: ['A user changes their number just after step 2. Which column has the new number at step 4?'],
     reason:
       'Write both columns first, then backfill. Otherwise the copy goes out of date before anything keeps it up to date.',

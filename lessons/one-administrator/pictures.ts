@@ -1,4 +1,4 @@
-import { ms, numbers, run, second } from '#/course/author';
+import { bothWays, constantLatency, ms, numbers, rule, run, second } from '#/course/author';
 import { control, formatCount, type PictureRun, picture, type Span } from '#/course/author/pictures';
 import { fiveOrders, withDeployTimes } from './scenario';
 
@@ -106,6 +106,33 @@ export const threeSteps = picture.callTree({
   checks: [
     { at: { overlap: [3, 4] }, expect: numbers({ lost: 0 }) },
     { where: ({ overlap }) => overlap < 3, expect: numbers({ lost: { atLeast: 1 } }) },
+  ],
+});
+
+const setPhoneLatency = (at: number, latencyUs: number) => ({
+  at,
+  command: rule(bothWays('phone', 'kitchen'), constantLatency(latencyUs)),
+});
+
+export const gap = picture.timeline({
+  variant: {
+    ...withDeployTimes(1, 8, 1, 2.5),
+    params: { orders: 2, initialDelayUs: 1100 * ms, extendsDualRead: true },
+    script: [setPhoneLatency(0, 100 * ms), setPhoneLatency(2 * second, 2 * second)],
+  },
+  lanes: ['phone', 'kitchen'],
+  from: second,
+  until: 4600 * ms,
+  isToScale: true,
+  messages: { order: () => NAMES.old },
+  bands: [{ text: '2.5 s of silence', tone: 'waiting', row: 'kitchen', from: 1200 * ms, until: 3700 * ms }],
+  notes: [{ at: orderArrives(2), title: 'Too late.', text: 'Sam has removed “address”.', tone: 'harm' }],
+  verdict: (facts) => [describeLost(facts), 'Sam can’t count an order that is on its way.'],
+  caption: 'Two orders leave 1 s apart, and arrive almost 3 s apart.',
+  checks: [
+    {
+      expect: [run.counts('lost', 1), run.inOrder({ type: 'timer fired', node: 'kitchen' }, orderArrives(2))],
+    },
   ],
 });
 

@@ -1,33 +1,21 @@
+import { definePuzzles, goal, ms, not, now, run, say, sayTiming, sliderChoice, used } from '#/course/author';
 import {
-  bothWays,
-  definePuzzles,
-  goal,
-  latency,
-  ms,
-  not,
-  now,
-  range,
-  run,
-  say,
-  slider,
-  sliderChoice,
-  used,
-} from '#/course/author';
+  addressLost,
+  hasAllPizzas,
+  hasLostAddress,
+  hasStoppedApp,
+  hasTimeout,
+  isNewNameEarly,
+  isOldNameLate,
+  liveRename,
+  losesOrder,
+  noneLost,
+  pizzasMissing,
+  withPhoneLink,
+} from './rename';
 import scenario, { fiveOrders, withDeployTimes } from './scenario';
+import timeline from './timeline';
 
-const hasLostAddress = run.counts('lost', { atLeast: 1 });
-const hasTimeout = run.counts('timeouts', { atLeast: 1 });
-
-const withPhoneLink = {
-  ...scenario,
-  playbackUsPerSecond: 900 * ms,
-  knobs: [
-    ...scenario.knobs,
-    slider('phone-link', 'Phone’s link', latency(bothWays('phone', 'kitchen')), range(0.1, 2.3, 0.2, 's'), {
-      default: 0.7,
-    }),
-  ],
-};
 const withoutWebShop = {
   ...scenario,
   nodes: scenario.nodes.filter(({ id }) => id !== 'web'),
@@ -38,15 +26,9 @@ const withoutWebShop = {
 };
 const together = { ...withDeployTimes(3, 3, 3), params: fiveOrders };
 
-const addressLost = {
-  when: [hasLostAddress],
-  text: 'No address on {lost} of the pizzas',
-  status: 'violated',
-} as const;
-const noneLost = { when: [not(hasLostAddress)], text: 'Every pizza has an address', status: 'ok' } as const;
 const addedTooLate = say(
   'An order with “deliverTo” arrived before Sam could read that name. Who must go first?',
-  run.inOrder({ type: 'persisted', key: 'ledger', contains: null }, { type: 'invoked', node: 'kitchen' }),
+  ...isNewNameEarly,
 );
 
 export default definePuzzles(
@@ -62,33 +44,37 @@ export default definePuzzles(
       'The new code changes the apps and the kitchen. Where else can the old name be?',
       'Keep an order on its way while the code changes.',
     ],
-    scenario: withPhoneLink,
+    ...liveRename,
     variant: together,
     healthy: 'All is well: all three change the name together, and every pizza has an address.',
-    slider: 'phone-link',
+    explainsSpans: true,
     goal: [hasLostAddress],
     solution: ['slider 1.7'],
-    outcomes: [
-      addressLost,
-      {
-        when: [run.counts('pizzas', { atMost: 9 })],
-        text: 'Sam baked {pizzas} of 10 pizzas',
-        status: 'degraded',
-      },
-      noneLost,
-    ],
+    outcomes: [addressLost, pizzasMissing, noneLost],
     explanations: [
       say(
         'An order left with the old name, and arrived when Sam read only the new one. He still confirmed it.',
+        isOldNameLate,
       ),
     ],
     misses: [
-      say('A crashed kitchen reads no order at all. Press Reset, and let Sam work.', used('crash kitchen')),
       say(
-        'An order that never arrives can’t be misread. Press Reset: can one arrive at a bad moment?',
-        run.counts('pizzas', { atMost: 9 }),
+        'An order that never reaches Sam can’t be misread. Can one arrive at a bad moment instead?',
+        losesOrder,
       ),
-      say('Each order with the old name reached Sam before the change. Can one arrive after it?'),
+      say(
+        'A crashed app sends nothing. You need an order that is on its way while the code changes.',
+        hasStoppedApp,
+      ),
+      sayTiming(
+        'Each order with the old name still arrived before the change. Hold the last one back for longer.',
+        hasAllPizzas,
+        used('delay'),
+      ),
+      say(
+        'Each order with the old name reached Sam before the change. Can one arrive after it?',
+        hasAllPizzas,
+      ),
     ],
   },
   {
@@ -105,6 +91,7 @@ export default definePuzzles(
     ],
     scenario: withPhoneLink,
     variant: together,
+    timeline: { ...timeline, arrows: [{ on: { type: 'sent', kind: 'order' }, label: '' }] },
     choices: [
       sliderChoice('Add new name', [1, 2, 3, 4, 5], 3, (at) => [
         `at ${at} s`,
