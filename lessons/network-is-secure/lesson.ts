@@ -14,7 +14,7 @@ export const quiz = [
   ask.predict('readable-order', 'Hiding an order or protecting it', variants.bitFlippedWithOnlyMac, {
     question:
       'Nora’s order has a MAC (a checksum made with a secret key), but isn’t encrypted. Your router has no key. It flips the bit that turns “1 pizza” into “9”. Nora doesn’t retry. What does Sam bake?',
-    section: 'Protect the order',
+    section: 'A MAC protects the order, and a certificate the key',
     hints: ['Does anything in the message let Sam detect a change? Does anything let him undo it?'],
     reason:
       'Encryption hides a message, and a MAC reveals changes. Neither does the other’s job, and neither repairs a message.',
@@ -121,7 +121,7 @@ export const reserve = [
       '  payOut(parse(request.body));',
       '}',
     ]),
-    section: 'Get a second pizza',
+    section: 'A MAC must cover the message’s ID',
     hints: [
       'The attacker sends the request again, unchanged. Does the code still fit?',
       'Which parts of a request can the attacker change without breaking the code?',

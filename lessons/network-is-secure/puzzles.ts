@@ -1,5 +1,16 @@
-import { definePuzzles, goal, ms, not, now, param, range, run, say, set, slider } from '#/course/author';
-import scenario, { withAttack } from './scenario';
+import { definePuzzles, goal, ms, not, now, run, say, second, set } from '#/course/author';
+import {
+  bakesNothing,
+  bakesOne,
+  forged,
+  hasArrived,
+  hasForgottenKey,
+  isForged,
+  isRejected,
+  orderArrives,
+} from './conditions';
+import scenario, { withAttack, withBitSlider } from './scenario';
+import timeline from './timeline';
 
 /** A choice that must be made before Nora orders. */
 const prepare = (menu: string, name: string, value: string | boolean) => ({
@@ -10,11 +21,7 @@ const prepare = (menu: string, name: string, value: string | boolean) => ({
 const switchOff = (name: string) => prepare('Switch off', name, false);
 const plan = (attack: string) => prepare('Plan an attack', 'attack', attack);
 
-const haveBothArrived = run.has({ type: 'delivered', kind: 'order', to: 'kitchen' }, 2);
-
-const isForged = run.counts('pizzas', { atLeast: 2 });
-const isRejected = run.counts('rejected', 1);
-const forged = { when: [isForged], text: 'Sam baked {pizzas} pizzas', status: 'violated' } as const;
+const haveBothArrived = run.has(orderArrives, 2);
 
 export default definePuzzles(
   {
@@ -26,25 +33,18 @@ export default definePuzzles(
     rules: 'Make Sam bake nine pizzas. In bits, the digit “9” is 00111001.',
     concept: 'Bit-flipping attack',
     hints: ['Compare the bits of “9” with those of Nora’s “1”. The slider counts them from the left.'],
-    scenario: {
-      ...scenario,
-      playbackUsPerSecond: 60 * ms,
-      knobs: [
-        ...scenario.knobs,
-        slider('bit', 'Flip bit number', param('flippedBit'), range(0, 8, 1), {
-          default: 0,
-          help: 'Counted from the left. At 0, no bit is flipped.',
-        }),
-      ],
-    },
+    scenario: withBitSlider,
+    timeline,
+    explainsSpans: true,
+    settleUs: 3 * second,
     healthy: 'Nora and Sam agree on a secret key. Your router passes the order on, unread.',
     slider: 'bit',
     goal: [run.counts('pizzas', 9)],
     solution: ['slider 5'],
     outcomes: [
       forged,
-      { when: [run.counts('pizzas', 1)], text: 'Sam baked 1 pizza', status: 'ok' },
-      { when: [run.counts('pizzas', 0)], text: 'Sam baked nothing', status: 'degraded' },
+      { when: [bakesOne], text: 'Sam baked 1 pizza', status: 'ok' },
+      { when: [bakesNothing], text: 'Sam baked nothing', status: 'degraded' },
     ],
     explanations: [
       say('You never read the order. The bit that you flipped stayed flipped when Sam decrypted it.'),
@@ -53,10 +53,17 @@ export default definePuzzles(
       say('Your change got through the encryption. Now find the bit in which “1” and “9” differ.', isForged),
       say('That bit turned the “1” into an invalid amount. In which bit do “1” and “9” differ?', isRejected),
       say(
-        'The order never reached Sam, and no encryption prevents that. Press Reset, and let it arrive.',
-        run.counts('pizzas', 0),
+        'Sam’s crash erased the secret key, so he couldn’t read the order. You need him to accept it.',
+        ...hasForgottenKey,
       ),
-      say('The order arrived as Nora wrote it. You can’t read its bits, but the slider can flip one.'),
+      say(
+        'No order reached Sam, and encryption can’t prevent that. But you need the order to arrive, changed.',
+        not(hasArrived),
+      ),
+      say(
+        'The order arrived as Nora wrote it. You can’t read its bits, but the slider can flip one.',
+        bakesOne,
+      ),
     ],
   },
   {
@@ -70,6 +77,7 @@ export default definePuzzles(
     hints: ['For each option, ask: could the router produce the same thing?'],
     scenario: { ...scenario, playbackUsPerSecond: 60 * ms },
     variant: withAttack('none', 'encrypt'),
+    timeline,
     // Neither attack depends on the length of a key or on a name, so those options change nothing in the run.
     choices: [
       {
@@ -163,7 +171,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [run.counts('pizzas', { atLeast: 2 })],
-        decidedBy: [{ type: 'delivered', kind: 'order', to: 'kitchen' }],
+        decidedBy: [orderArrives],
         text: 'Sam couldn’t spot the forgery: {pizzas} pizzas',
         status: 'violated',
         reaction: { person: 'Nora', mood: 'annoyed', says: 'I ordered only ONE!' },
@@ -180,7 +188,7 @@ export default definePuzzles(
         status: 'violated',
       },
       {
-        when: [run.counts('pizzas', 1), now.params({ attack: 'copy with another number' }), haveBothArrived],
+        when: [bakesOne, now.params({ attack: 'copy with another number' }), haveBothArrived],
         text: 'Sam’s check caught your forged copy',
         status: 'ok',
         reaction: { person: 'Sam', mood: 'pleased', says: 'That copy was changed. Rejected!' },
@@ -192,20 +200,20 @@ export default definePuzzles(
         reaction: { person: 'Sam', mood: 'calm', says: 'I won’t bake a changed order.' },
       },
       {
-        when: [run.counts('pizzas', 1), now.params({ attack: 'copy' }), haveBothArrived],
-        decidedBy: [{ type: 'delivered', kind: 'order', to: 'kitchen' }],
+        when: [bakesOne, now.params({ attack: 'copy' }), haveBothArrived],
+        decidedBy: [orderArrives],
         text: 'Same ID: Sam ignored your copy',
         status: 'ok',
         reaction: { person: 'Sam', mood: 'pleased', says: 'I already baked that order.' },
       },
       {
-        when: [run.counts('pizzas', 1)],
+        when: [bakesOne],
         text: '1 pizza ordered, 1 baked',
         status: 'ok',
         reaction: { person: 'Sam', mood: 'pleased', says: 'Only one order reached me.' },
       },
       {
-        when: [run.counts('pizzas', 0)],
+        when: [bakesNothing],
         text: 'No valid order, so no pizza',
         status: 'degraded',
         reaction: { person: 'Nora', mood: 'waiting', says: 'Where is my pizza?' },

@@ -1,8 +1,21 @@
 /** Nora orders over a café's Wi-Fi, and the learner controls the router. */
 
-import { ms, type Variant } from '#/course/author';
+import { ms, param, range, slider, type Variant } from '#/course/author';
+import scenario from '#/protocols/orders/scenarios/network-is-secure';
 
-export { default } from '#/protocols/orders/scenarios/network-is-secure';
+export default scenario;
+
+export const withBitSlider = {
+  ...scenario,
+  playbackUsPerSecond: 60 * ms,
+  knobs: [
+    ...scenario.knobs,
+    slider('bit', 'Flip bit number', param('flippedBit'), range(0, 8, 1), {
+      default: 0,
+      help: 'Counted from the left. At 0, no bit is flipped.',
+    }),
+  ],
+};
 
 const PROTECTIONS = ['encrypt', 'mac', 'certificate'] as const;
 export type Protection = (typeof PROTECTIONS)[number];

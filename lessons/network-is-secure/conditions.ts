@@ -1,0 +1,36 @@
+/** What the puzzles, the timeline and the sandbox ask about a run. */
+
+import { anyOf, not, now, run } from '#/course/author';
+import { getPrivateKey, getPublicKey } from '#/protocols/orders/toy-cipher';
+
+export const routerKey = {
+  type: 'sent',
+  from: 'router',
+  contains: getPublicKey(getPrivateKey('router')),
+} as const;
+export const orderArrives = { type: 'delivered', kind: 'order', to: 'kitchen' } as const;
+export const forwardedOrder = { type: 'sent', kind: 'order', from: 'router' } as const;
+
+export const isForged = run.counts('pizzas', { atLeast: 2 });
+export const isRejected = run.counts('rejected', 1);
+export const bakesOne = run.counts('pizzas', 1);
+export const bakesNothing = run.counts('pizzas', 0);
+export const hasArrived = run.has(orderArrives);
+export const hasForgottenKey = [
+  hasArrived,
+  bakesNothing,
+  not(isRejected),
+  run.has({ type: 'restarted', node: 'kitchen' }),
+];
+/** The sandbox's router may begin to pose as Sam after it has passed the order on. */
+export const flipsBit = [
+  not(now.params({ flippedBit: 0 })),
+  anyOf(now.params({ attack: 'flip' }), run.inOrder(forwardedOrder, { type: 'command', verb: 'set' })),
+];
+
+export const forged = {
+  when: [isForged],
+  text: 'Sam baked {pizzas} pizzas',
+  status: 'violated',
+  reaction: { person: 'Nora', mood: 'annoyed', says: 'I said one!' },
+} as const;

@@ -1,0 +1,102 @@
+import { defineSandbox, not, now, run, say, second, set } from '#/course/author';
+import {
+  bakesNothing,
+  bakesOne,
+  flipsBit,
+  forged,
+  forwardedOrder,
+  hasArrived,
+  hasForgottenKey,
+  isForged,
+  isRejected,
+  routerKey,
+} from './conditions';
+import { withAttack, withBitSlider } from './scenario';
+import timeline from './timeline';
+
+const usesMac = now.params({ usesMac: true });
+const hasCard = run.counts('cards', 1);
+const isConfirmed = run.endsWith('nora-orders', 'ok');
+const trustsRouter = [
+  run.has({ ...routerKey, kind: 'certificate' }),
+  run.has({ type: 'sent', kind: 'order' }),
+];
+
+export default defineSandbox({
+  replays: 'nine-pizzas',
+  attack: ['slider 5'],
+  rules: 'Try to get extra pizzas, or Nora’s card number.',
+  healthy: 'All is well: Nora checks Sam’s certificate, and Sam checks the order’s MAC.',
+  scenario: withBitSlider,
+  variant: withAttack('flip', 'encrypt', 'mac', 'certificate'),
+  slider: 'bit',
+  action: { label: 'Pose as Sam', command: set('attack', 'impersonate') },
+  timeline,
+  settleUs: 3 * second,
+  switches: [
+    { id: 'mac', label: 'MAC', off: { knobs: { mac: false } } },
+    { id: 'certificate', label: 'Certificate check', off: { knobs: { certificate: false } } },
+  ],
+  outcomes: [
+    forged,
+    {
+      when: [hasCard],
+      text: 'You have Nora’s card number',
+      status: 'violated',
+      reaction: { person: 'Nora', mood: 'upset', says: 'My card!' },
+      unreached: 'The sample lacks these three moves: off certificate, action, drop order 1 router>kitchen.',
+    },
+    { when: [bakesOne, isConfirmed], text: '1 pizza, and the card is safe', status: 'ok' },
+    { when: [bakesOne], text: '1 pizza, but no receipt in time', status: 'degraded' },
+    { when: [bakesNothing], text: 'Safe, but no pizza', status: 'degraded' },
+  ],
+  reasons: [
+    say('Without a MAC, Sam couldn’t tell that you had flipped a bit.', isForged, ...flipsBit),
+    say(
+      'Nora’s phone took your key for Sam’s. Encryption and a MAC don’t stop a router that has the secret key.',
+      ...trustsRouter,
+      hasCard,
+    ),
+    say(
+      'Your key wasn’t signed as Sam’s, so Nora’s phone sent no order.',
+      run.hasFacts({ isCertificateRejected: true }),
+    ),
+    say(
+      'Without the key, you couldn’t make the MAC fit your change. Sam can reject the order, but not repair it.',
+      isRejected,
+      usesMac,
+    ),
+    say(
+      'That bit made the amount invalid. Sam was lucky: without a MAC, another bit gets through.',
+      isRejected,
+    ),
+    say('Sam’s crash erased the secret key, so he couldn’t read the order.', ...hasForgottenKey),
+    say(
+      'Your router had no key for this order, and threw it away. To get one, it must swap both public keys.',
+      run.has({ type: 'delivered', kind: 'order', to: 'router' }),
+      run.has(forwardedOrder, 0),
+    ),
+    say('No order reached Sam. Cryptography can’t make a message arrive.', not(hasArrived)),
+    say('The order arrived unchanged, and your router saw only noise.', bakesOne, isConfirmed),
+    say('The order arrived unchanged. But a secure channel doesn’t promise Nora an answer.', bakesOne),
+  ],
+  goals: [
+    {
+      text: 'Get nine pizzas while the MAC is on.',
+      when: [isForged, usesMac],
+      hint: 'You need the secret key. Which check keeps Nora from sharing one with you?',
+      solution: ['off certificate', 'action'],
+    },
+    {
+      text: 'With both fixes on, make Nora give up on a pizza that Sam bakes.',
+      when: [
+        bakesOne,
+        usesMac,
+        now.params({ checksCertificate: true }),
+        run.has({ type: 'completed', observation: 'timeout' }),
+      ],
+      hint: 'You can’t change a message unnoticed, but you can stop one. Let the order through first.',
+      solution: ['drop confirmation 1 router>phone'],
+    },
+  ],
+});
