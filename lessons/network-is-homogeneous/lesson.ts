@@ -50,7 +50,7 @@ export const quiz = [
   ask.predict('same-hiccup', 'Answers suddenly get slower', variants.slowerWithAdaptiveTimeout, {
     question:
       'Answers take about 10 ms in the office, 400 ms on the train and 600 ms on the ferry. So far, each app’s adaptive timeout is 2 to 3 times that. Now all answers take 200 ms more. Which apps time out?',
-    section: 'Sam takes a short break',
+    section: 'A pause needs the same margin on every link',
     hints: ['For each app, compare its timeout with the time that an answer takes now.'],
     reason:
       'What counts is the margin between a link’s usual time and its timeout. A fast link isn’t always the safest.',

@@ -1,4 +1,5 @@
 import {
+  adapt,
   breaks,
   crash,
   definePuzzles,
@@ -7,9 +8,11 @@ import {
   now,
   run,
   say,
+  second,
   sliderChoice,
   withoutNodes,
 } from '#/course/author';
+import { falseAlarm, hasAlarm, hasCrash, hasLoss } from './conditions';
 import scenario, {
   adaptiveTimeout,
   FAULT_AT_US,
@@ -18,16 +21,14 @@ import scenario, {
   SETTLED_ORDERS,
   TIMEOUT_CHANGES,
 } from './scenario';
+import { ALL_LANES, createTimeline, timeoutOf } from './timeline';
 
-const hasTimedOut = (node: string) => run.has({ type: 'timer fired', node, name: 'wait for order 1' });
+const hasTimedOut = (node: string) => run.has({ ...timeoutOf(1), node });
 const isLastAnswerLate = (app: string) =>
   now.node(app, { state: { orders: { [SETTLED_ORDERS]: { status: 'confirmed-late' } } } });
-const hasAlarm = run.counts('alarms', { atLeast: 1 });
-const hasCrash = run.has({ type: 'crashed' });
-const hasLoss = run.has({ type: 'dropped' });
 
 const alarms = { number: 'alarms', label: 'False alarms', atMost: 0 };
-const officeWait = { number: 'detectionMs', label: 'Wait', unit: 'ms', atMost: 50 };
+const officeWait = { number: 'detectionMs', label: 'Office waits', unit: 'ms', atMost: 50 };
 const isCrashNoticedLate = not(run.counts('detectionMs', { atMost: 500 }));
 
 export default definePuzzles(
@@ -40,7 +41,14 @@ export default definePuzzles(
     rules: 'Make an app say “Order failed”. Crash nothing, and lose no message.',
     concept: 'False alarm',
     hints: ['The 500 ms must cover the way to Sam and the way back. Which app has little time to spare?'],
-    scenario: { ...withoutNodes(scenario, 'office'), actions: [], playbackUsPerSecond: 120 * ms },
+    scenario: adapt(withoutNodes(scenario, 'office'), {
+      actions: [],
+      playbackUsPerSecond: 120 * ms,
+      knobs: { 'ferry-delay': { healthy: 150 } },
+    }),
+    timeline: createTimeline({ train: 'Train', kitchen: 'Sam', ferry: 'Ferry' }, [1], 960 * ms),
+    explainsSpans: true,
+    settleUs: 3 * second,
     variant: { knobs: { 'ferry-delay': 150 }, params: { orders: 1 } },
     healthy: 'All is well: each app gets its answer in time. A delay counts twice: there and back.',
     slider: 'ferry-delay',
@@ -49,22 +57,25 @@ export default definePuzzles(
     outcomes: [
       { when: [hasCrash], text: 'A real crash', status: 'degraded' },
       { when: [hasLoss], text: 'A message was lost', status: 'degraded' },
-      { when: [hasAlarm], text: '“Failed”, but baked', status: 'degraded' },
+      { ...falseAlarm, status: 'degraded' },
       { when: [not(hasAlarm)], text: 'No order failed', status: 'ok' },
     ],
     explanations: [
       say(
-        'The ferry’s answer was still on its way after 500 ms. Nothing was broken, only slow.',
+        'Both apps gave up after 500 ms, and Sam’s answers came after that. They were only slow.',
         hasTimedOut('ferry'),
+        hasTimedOut('train'),
       ),
-      say('The train’s answer was still on its way after 500 ms. Nothing was broken, only slow.'),
+      ...['ferry', 'train'].map((app) =>
+        say(
+          `The ${app}’s app gave up after 500 ms, and Sam’s “OK” came after that. It was only slow.`,
+          hasTimedOut(app),
+        ),
+      ),
     ],
     misses: [
-      say(
-        'The goal allows no crash. Press Reset: can an order fail while Sam and both apps keep running?',
-        hasCrash,
-      ),
-      say('The goal allows no loss. Press Reset: can an order fail although every message arrives?', hasLoss),
+      say('The goal allows no crash. Can an order fail while Sam and both apps keep running?', hasCrash),
+      say('The goal allows no loss. Can an order fail although every message arrives?', hasLoss),
       say('The slowest answer took {slowestMs} ms, and the apps wait 500 ms. Can you make it slower?'),
     ],
   },
@@ -80,6 +91,7 @@ export default definePuzzles(
     isDilemma: true,
     scenario,
     variant: { params: { orders: 1 } },
+    timeline: createTimeline(ALL_LANES, [1], 1200 * ms),
     choices: [
       sliderChoice('Timeout', [50, 200, 500, 700, 1000], 500, (timeout) => [
         `${timeout} ms`,
@@ -140,6 +152,7 @@ export default definePuzzles(
       faultDefaults: { atUs: FAULT_AT_US, downtimeUs: 750 * ms, delayUs: 100 * ms },
     },
     variant: { ...adaptiveTimeout, params: { orders: SETTLED_ORDERS } },
+    timeline: createTimeline(ALL_LANES, [SETTLED_ORDERS], FAULT_AT_US + 1200 * ms),
     choices: [
       {
         label: 'Each timeout',

@@ -55,9 +55,13 @@ const placeCircle = (at: Point): NodePlace => ({ at, shape: 'circle', size: [60,
 
 export const alarmsScene: Scene = {
   size: [390, 236],
+  maxBend: 24,
   place(_pick, nodes) {
     const apps = nodes.filter(({ role }) => role === 'app');
-    const rows = apps.map(({ id }, i) => [id, placeCircle([164, (236 * (i + 0.5)) / apps.length])]);
+    const rows = apps.map(({ id }, i) => [
+      id,
+      placeCircle([164, 40 + (156 * i) / Math.max(1, apps.length - 1)]),
+    ]);
     return { ...Object.fromEntries(rows), kitchen: placeCircle([356, 118]) };
   },
 
