@@ -9,7 +9,7 @@ export const quiz = [
   ask.predict('lost-refusal', 'A refusal gets lost', variants.firstRejectionLost, {
     question:
       'Nora has closed the comments, so the server refuses yours. Only its first answer is lost. Your phone retries after every timeout. What does its label say after 30 s?',
-    section: 'Make the label true',
+    section: 'Only an answer may change the label',
     hints: ['Which answer, if any, reaches your phone?'],
     reason: 'The label shows what your phone knows. Only an answer that arrives can change it.',
     pauseBefore: { type: 'dropped' },
@@ -59,7 +59,7 @@ export const quiz = [
       '  }',
       '}',
     ]),
-    section: 'Make the label true',
+    section: 'Only an answer may change the label',
     hints: [
       'The reply gets lost, and the user does what the message says. Which ID does the new request carry?',
     ],

@@ -1,37 +1,23 @@
+import { anyOf, definePuzzles, goal, invoke, ms, run, say, sayTiming, second } from '#/course/author';
 import {
-  bothWays,
-  definePuzzles,
-  goal,
-  invoke,
-  latency,
-  ms,
-  range,
-  run,
-  say,
-  second,
-  slider,
-  used,
-} from '#/course/author';
+  falseLabel,
+  hasForgotten,
+  hasLied,
+  hasSentNothing,
+  isPostedTwice,
+  isSent,
+  isStillSending,
+  isUnposted,
+  saysNotSent,
+  saysRefused,
+  withTravelTime,
+} from './comment';
 import scenario, { answerDropped, commentDropped, faultFree } from './scenario';
+import timeline from './timeline';
 
-const hasLied = run.violates('not sent means not shown');
-const isSent = run.counts('sent', 1);
-const isUnposted = run.counts('shown', 0);
-const isPostedTwice = run.counts('shown', 2);
-const saysNotSent = run.counts('unsent', 1);
-const saysRefused = run.counts('refused', 1);
-const isStillSending = run.hasFacts({ sent: 0, unsent: 0, refused: 0 });
 const bothWorldsWork =
   'A retry replaces a lost comment. If only the answer was lost, the server must recognise the key and confirm again.';
 const detectsRepeats = { knobs: { deduplication: 'with the work' } };
-
-const travelTime = slider(
-  'travel-time',
-  'Travel time',
-  latency(bothWays('phone', 'server')),
-  range(150, 750, 100, 'ms'),
-  { default: 150 },
-);
 
 export default definePuzzles(
   {
@@ -46,32 +32,45 @@ export default definePuzzles(
       'What does the label say if no answer comes? When is that false?',
       'Let the comment reach the server, and then lose the answer.',
     ],
-    scenario: { ...scenario, knobs: [...scenario.knobs, travelTime], playbackUsPerSecond: 150 * ms },
+    scenario: withTravelTime,
+    timeline,
+    explainsSpans: true,
+    settleUs: 8 * second,
     variant: faultFree,
     healthy: 'All is well: friends see your comment, and the label changes to “sent”.',
-    slider: travelTime.id,
+    slider: 'travel-time',
     goal: [hasLied],
     solution: ['drop confirmation 1 server>phone'],
     outcomes: [
-      { when: [hasLied], text: '“Not sent”, but friends saw it', status: 'violated' },
+      falseLabel,
       { when: [isSent], text: '“Sent” is true', status: 'ok' },
       { when: [saysNotSent], text: '“Not sent” is true', status: 'degraded' },
-      { when: [isUnposted], text: 'No label at all', status: 'degraded' },
+      { when: [anyOf(hasSentNothing, hasForgotten)], text: 'No label at all', status: 'degraded' },
     ],
     explanations: [
       say(
         'Nothing was lost, only late. For a while, friends saw the comment while your phone said “not sent”.',
         isSent,
       ),
-      say('The answer was lost, and your phone treated the silence as a failure.'),
+      say(
+        'The server posted the comment, but no answer came within 1 s. Your phone took that silence for a failure.',
+      ),
     ],
     misses: [
-      say('A crashed phone posts nothing. Press Reset, and let it send the comment.', used('crash phone')),
+      say('A crashed phone posts nothing. Let it send the comment.', hasSentNothing),
       say(
-        'The server never got the comment, so your phone guessed right. Press Reset, and let the comment arrive.',
+        'Your phone crashed, and forgot the comment with its label. Keep it running, and make it guess.',
+        hasForgotten,
+      ),
+      sayTiming(
+        'The cut stopped the comment itself, so your phone guessed right. Can the cut begin later?',
+        run.has({ type: 'dropped', kind: 'order', reason: 'cut' }),
+      ),
+      say(
+        'The server never got the comment, so your phone guessed right. Let the comment arrive.',
         isUnposted,
       ),
-      say('The answer came within 1 s. What does your phone say if it doesn’t?'),
+      say('The answer came within 1 s. What does your phone say if it doesn’t?', isSent),
     ],
   },
   {
@@ -179,14 +178,14 @@ export default definePuzzles(
         decidedBy: [{ type: 'delivered', kind: 'order' }],
         text: '“Refused”, but the other try was posted',
         status: 'violated',
-        reaction: { person: 'Nora', mood: 'calm', says: 'Refused? But I can read it.' },
+        reaction: { person: 'Nora', mood: 'calm', says: 'But I can read it!' },
       },
       {
         when: [run.counts('sent', 1), run.counts('shown', 1)],
         decidedBy: [{ type: 'delivered', kind: 'confirmation', nth: 1 }],
         text: '“Sent” came first, and it’s true',
         status: 'ok',
-        reaction: { person: 'Nora', mood: 'pleased', says: 'Thanks for the birthday wishes!' },
+        reaction: { person: 'Nora', mood: 'pleased', says: 'Thank you!' },
       },
       {
         when: [run.counts('refused', 1), run.counts('shown', 0)],

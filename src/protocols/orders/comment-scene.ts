@@ -14,7 +14,7 @@ const MAX_COMMENTS = 3;
 const LABEL_TONES = { sending: 'waiting', sent: 'ok', 'not sent': 'plain', refused: 'plain' } as const;
 
 /** Returns the centre of a row on a node's screen. Row 0 is the title. */
-const onScreen = (node: string, row: number): Point => [node === 'phone' ? 76 : 304, 96 + 25 * row];
+const onScreen = (node: string, row: number): Point => [node === 'phone' ? 76 : 344, 110 + 25 * row];
 
 function drawScreen(node: string, title: string, comments: readonly Token[]): Mark[] {
   const rows = comments.length > 0 ? comments.slice(0, MAX_COMMENTS) : [{ look: 'ghost' } as const];
@@ -107,16 +107,22 @@ function drawServer(run: SceneRun, node: NodeView): Mark[] {
 }
 
 export const commentScene: Scene = {
-  size: [380, 190],
+  size: [420, 204],
+  maxBend: 24,
   place: () => ({
-    phone: { at: [38, 50], shape: 'circle', size: [56, 56] },
-    server: { at: [344, 50], shape: 'circle', size: [56, 56] },
+    phone: { at: [38, 52], shape: 'circle', size: [56, 56] },
+    server: { at: [384, 52], shape: 'circle', size: [56, 56] },
   }),
 
   draw(run) {
     const [phone, server] = run.view.nodes as [NodeView, NodeView];
     const comment = measureComments(run.history).all.findLast(({ isForgotten }) => !isForgotten);
-    return [...drawPhone(run, phone, comment), ...drawServer(run, server)];
+    const mood = getNodeDisk<OrdersDisk>(server).ledger?.length ? 'pleased' : 'calm';
+    const nora: Mark[] = [
+      { type: 'person', at: [246, 179], name: 'Nora', mood, size: 46 },
+      { type: 'text', at: [220, 193], text: 'Nora', size: 15, align: 'end', isLight: true, alt: '' },
+    ];
+    return [...drawPhone(run, phone, comment), ...drawServer(run, server), ...nora];
   },
 
   drawMessage(message, context) {

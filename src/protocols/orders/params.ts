@@ -50,7 +50,7 @@ export const PARAM_CHOICES = {
   sends: ['once', 'with retries', 'until confirmed'],
   timeoutMode: ['fixed', 'adaptive'],
   deduplication: ['never', 'after the work', 'before the work', 'with the work'],
-  duplicateReply: ['confirmation', 'refusal', 'none'],
+  duplicateReply: ['confirmation', 'confirmation even if closed', 'refusal', 'none'],
   attack: ['none', 'read', 'flip', 'impersonate', 'copy', 'copy with another number', 'each in turn'],
 } as const;
 

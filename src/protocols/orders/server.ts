@@ -104,8 +104,8 @@ function onOrder(
   const readsBoth = state.readableFields?.address && state.readableFields.deliverTo;
   if (ctx.params.extendsDualRead && readsBoth && 'address' in body) scheduleDualReadEnd(ctx);
   if (isDuplicate(ctx, order)) {
-    if (ctx.params.duplicateReply === 'confirmation') sendConfirmation(ctx, sender, order);
     if (ctx.params.duplicateReply === 'refusal') rejectMisdirected(ctx, state, sender, order);
+    else if (ctx.params.duplicateReply !== 'none') sendConfirmation(ctx, sender, order);
     return;
   }
   saveKeyBeforeWork(ctx, order);
@@ -189,7 +189,9 @@ export const server: OrdersRole<ServerState> = {
   onMessage(ctx, state, { from, kind, body }) {
     if (kind === 'hello') return handleHello(ctx, state.sessionKeys, from, body);
     if (kind !== 'order') return;
-    if (state.isOpen) onOrder(ctx, state, from, body);
+    const checksKeyFirst = ctx.params.duplicateReply === 'confirmation even if closed';
+    if (state.isOpen || (checksKeyFirst && 'amount' in body && isDuplicate(ctx, body)))
+      onOrder(ctx, state, from, body);
     else rejectMisdirected(ctx, state, from, body);
   },
   onTimer(ctx, state, timer) {

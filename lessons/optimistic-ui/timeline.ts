@@ -1,0 +1,31 @@
+import { defineTimeline, ms, run } from '#/course/author';
+
+const until = [{ type: 'crashed' }] as const;
+const posted = { type: 'persisted', key: 'ledger' } as const;
+const ends = (observation: 'value' | 'error' | 'timeout') =>
+  ({ type: 'completed', node: 'phone', observation }) as const;
+
+/** Shows the phone's label above what friends see at the same moment. */
+export default defineTimeline({
+  lanes: { phone: 'Phone', server: 'Server' },
+  untilUs: 2000 * ms,
+  arrows: [
+    { on: { type: 'sent', from: 'phone' } },
+    { on: { type: 'sent', from: 'server' }, isDeciding: true },
+  ],
+  bars: [
+    { from: { type: 'invoked', node: 'phone' }, until, label: '“sending”', tone: 'waiting' },
+    { from: ends('timeout'), until, label: '“not sent”', tone: 'plain' },
+    { from: ends('error'), until, label: '“refused”', tone: 'plain' },
+    { from: ends('value'), until, label: '“sent”', tone: 'ok' },
+    { from: { type: 'late' }, until, label: '“sent”', tone: 'ok' },
+    { from: posted, until: [], label: 'friends see it', tone: 'stored' },
+  ],
+  marks: [
+    { on: { ...posted, nth: 1 }, label: 'posts it', tone: 'stored' },
+    { on: posted, label: 'posts it again', tone: 'harm', when: [run.violates('shown at most once')] },
+    { on: ends('timeout'), label: 'gives up', tone: 'waiting' },
+    { on: { type: 'timer fired', node: 'phone' }, label: 'retries', when: [run.has(ends('timeout'), 0)] },
+    { on: { type: 'persisted', key: 'moved at' }, label: 'comments close' },
+  ],
+});
