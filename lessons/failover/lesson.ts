@@ -35,7 +35,7 @@ export const quiz = [
       question:
         'The shop takes 50 orders per second, and A waits for no replica. B lags by 200 ms, and C by 400 ms. A crashes, and the most up-to-date replica takes over. How many confirmed orders are lost?',
       pauseBefore: { type: 'crashed' },
-      section: 'The first puzzle',
+      section: 'A failover loses what wasn’t copied yet',
       isScale: true,
       hints: ['Which replica takes over?', 'Count the orders that A confirms during that replica’s lag.'],
       reason: 'A failover loses the write rate times the lag of the promoted replica.',
@@ -77,7 +77,7 @@ export const quiz = [
       'failover:',
       '  promote: most_up_to_date',
     ]),
-    section: 'Make “saved” true',
+    section: 'Say “saved” only after a replica has it',
     hints: ['What does the primary tell its clients after the first 10 s?'],
     reason:
       'A primary that stops waiting replicates asynchronously, at the very time when its replicas get nothing.',
@@ -103,7 +103,7 @@ export const reserve = [
     question:
       'There are three databases, and the primary always waits for two replicas. A crashes and stays down. B takes over, and C is running. What do the customers notice?',
     pauseBefore: { type: 'crashed' },
-    section: 'Stay safe, and keep selling',
+    section: 'Ask every replica that could have the only copy',
     hints: ['How many replicas does B have?'],
     reason: 'To keep accepting writes after a failure, you need more replicas than you wait for.',
     options: [
@@ -160,7 +160,7 @@ export const reserve = [
       '03:12:14 db4: no answer',
       '03:12:14 waiting for an operator',
     ]),
-    section: 'Stay safe, and keep selling',
+    section: 'Ask every replica that could have the only copy',
     hints: ['Which replica acknowledged the last confirmed write? Can you tell?'],
     reason:
       'If each write waits for one replica, you must compare all replicas. Any of them may hold the only copy.',

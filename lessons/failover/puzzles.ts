@@ -1,51 +1,51 @@
 import {
-  adapt,
   anyOf,
   bothWays,
-  constantLatency,
   crash,
   cut,
   definePuzzles,
   goal,
   heal,
-  link,
   ms,
   not,
   now,
   restart,
   run,
   say,
-  used,
+  sayTiming,
 } from '#/course/author';
-import base, { AFTER_RAJ_US, crashAfterRaj, cutBeforeRaj } from './scenario';
+import {
+  hasCrashed,
+  hasFailedOver,
+  isCrashUnnoticed,
+  isLost,
+  isSafe,
+  isWaiting,
+  lossOutcomes,
+} from './conditions';
+import {
+  AFTER_RAJ_US,
+  afterRaj,
+  crashAfterRaj,
+  cutBeforeRaj,
+  linksWithSlowCopies,
+  fiveOrders as scenario,
+} from './scenario';
+import { followOrder } from './timeline';
 
 /** A crashes between Ada's order and Raj's, whose timeout starts the failover. */
 const crashBetweenOrders = {
   params: { ordersPerSecond: 2 },
   script: [{ at: 203 * ms, command: crash('A') }],
 };
+/** Allows for the round trip to a replica, so that the shop asks around only after a failure. */
+const patientShop = { replyTimeoutUs: 350 * ms };
 const network = {
   holds: [{ kind: 'replicate', from: 'A' }, 'status'],
   keepsLatest: ['status'],
   untilUs: 1400 * ms,
   opening: ['wait'],
 };
-/** Without the Lab's scripted crash, and with five orders. */
-const scenario = {
-  ...base,
-  script: [],
-  params: { ordersPerSecond: 5 },
-  knobs: adapt(base, { name: base.name, knobs: { lag: { label: 'Copy delay' } } }).knobs.filter(
-    ({ id }) => id !== 'rate' && id !== 'downtime',
-  ),
-};
-
-/** Raj's copies are still on these links when the learner's faults begin, so a cut can stop them. */
-const linksWithSlowCopies = base.links.map((old) =>
-  old.between[0] === 'A' ? link('A', old.between[1], constantLatency(120 * ms)) : old,
-);
-
-const isLost = run.counts('lost', { atLeast: 1 });
 const hasNoCopy = run.has({ type: 'delivered', kind: 'replicate', from: 'A' }, 0);
 const hasLog = (node: string) => run.has({ type: 'persisted', node, key: 'log' });
 const roles = [
@@ -62,8 +62,9 @@ const lostOrder = {
   status: 'violated',
 } as const;
 
-const hasFailedOver = run.counts('failovers', { atLeast: 1 });
-const hasCrashed = (node: string) => run.has({ type: 'crashed', node });
+const NEEDS_LATE_CRASH = 'It takes a lasting crash of A after the last order, which the sample lacks.';
+const hasLag = not(now.params({ lagUs: 0 }));
+const isFirstFailover = [run.counts('failovers', 1), not(run.hasFacts({ promoted: 'A' }))];
 
 const erasedOnReturn = say(
   'Database A came back with Raj’s order, but B had given its place in the log to Mia. To follow B, A had to delete it.',
@@ -86,79 +87,75 @@ export default definePuzzles(
     ],
     scenario: { ...scenario, links: linksWithSlowCopies, stop: { atUs: 1200 * ms } },
     variant: { knobs: { lag: 0 } },
-    healthy: 'All is well. Your faults will start just after Raj, the second customer, hears “saved”.',
+    healthy: 'Every order reaches all three disks. A new fault starts just after Raj hears “saved”.',
     slider: 'lag',
-    moments: [{ id: 'saved', label: 'After Raj’s “saved”', atUs: AFTER_RAJ_US }],
+    moments: [afterRaj],
+    timeline: followOrder('Raj', 1200 * ms),
+    explainsSpans: true,
     goal: [isLost],
     solution: ['slider 200', 'crash A'],
     outcomes: [
-      { when: [run.counts('lost', 1)], text: '1 saved order is gone', status: 'violated' },
-      { when: [isLost], text: '{lost} saved orders are gone', status: 'violated' },
-      { when: [hasFailedOver], text: '{promoted} took over, and lost nothing', status: 'ok' },
-      { when: [run.counts('confirmed', 5)], text: 'No order is lost', status: 'ok' },
-      { when: [not(hasFailedOver)], text: 'Only {confirmed} of 5 heard “saved”', status: 'degraded' },
+      ...lossOutcomes,
+      { when: [isSafe, hasFailedOver], text: '{promoted} took over, and lost nothing', status: 'ok' },
+      { when: isCrashUnnoticed, text: 'No failover yet', status: 'degraded', unreached: NEEDS_LATE_CRASH },
+      { when: [isSafe, run.counts('confirmed', 5)], text: 'No order is lost', status: 'ok' },
+      { when: [isSafe], text: '{confirmed} of 5 heard “saved”', status: 'degraded' },
     ],
     explanations: [
       say(
-        'Database A said “saved” before B had a copy, and B took over. Copies to C are delayed twice as long.',
-        used('slider'),
-        run.hasFacts({ promoted: 'B' }),
-      ),
-      say(
-        'Database A said “saved” before {promoted} had a copy. Then {promoted} took over, and now only its disk counts.',
+        'The primary said “saved” before {promoted} had a copy. Then {promoted} took over, and now only its disk counts.',
       ),
     ],
     misses: [
       say(
-        'Only the shop can switch to another database. Press Reset, and attack a database.',
+        'Only the shop can switch to another database. Let it run, and attack a database.',
         hasCrashed('shop'),
       ),
-      say(
-        'You stopped a “saved”, and the shop repeats such orders. Press Reset, and let Raj hear it.',
-        hasFailedOver,
-        used('drop saved 2'),
-      ),
-      say(
-        'The dropped order never reached A, so the shop sent it again. Press Reset, and let Raj hear “saved”.',
-        hasFailedOver,
-        used('drop order 2'),
+      sayTiming(
+        'Raj didn’t hear “saved” before the failover, and the shop repeats such orders. Let him hear it first.',
+        ...isFirstFailover,
+        anyOf(
+          ...[1, 2, 3, 4, 5].map((number) => now.stores('shop', 'receipts', { id: 2, number, epoch: 2 })),
+        ),
       ),
       say(
         'Database A kept running, and its copies reached {promoted} in time. Can you stop A before they leave?',
-        hasFailedOver,
-        used('slider'),
+        ...isFirstFailover,
+        hasLag,
         not(hasCrashed('A')),
       ),
       say(
-        'Each order that A had confirmed still reached {promoted} in time. Can you stop both copies of Raj’s order?',
-        hasFailedOver,
-        anyOf(used('A B'), used('A C')),
-      ),
-      say(
-        '{promoted} got a copy of each order that A had confirmed. Can you stop Raj’s copies, or make them leave later?',
+        '{promoted} already had each confirmed order. Can you stop both copies of an order, or make them leave later?',
+        isSafe,
         hasFailedOver,
       ),
+      {
+        ...sayTiming(
+          'A went down after its last “saved”. No order waits, so the shop hasn’t noticed. Crash A earlier.',
+          ...isCrashUnnoticed,
+        ),
+        unreached: NEEDS_LATE_CRASH,
+      },
       say(
-        'Database A is down, but B and C can’t take over, because of your other faults. Undo those.',
-        hasCrashed('A'),
+        'An order that still waits isn’t lost: the shop keeps trying. No replica has taken over yet.',
+        isSafe,
+        isWaiting,
+      ),
+      sayTiming(
+        'Database A came back with its disk before the shop had replaced it. Keep it down for longer.',
+        isSafe,
+        run.has({ type: 'restarted', node: 'A' }),
       ),
       say(
-        'The shop tried to replace A, but neither B nor C answered in time. Undo your faults on them.',
-        anyOf(used('cut shop A'), run.has({ type: 'sent', kind: 'promote' })),
-      ),
-      say(
-        'An order that still waits isn’t lost: the shop will send it again. Press Reset, and make B take over.',
-        run.counts('unanswered', { atLeast: 1 }),
-      ),
-      say(
-        'You crashed a replica, but A still has every saved order. Press Reset: which database does the shop use?',
+        'You crashed a replica, but A still has every saved order. Which database does the shop use?',
+        isSafe,
         anyOf(hasCrashed('B'), hasCrashed('C')),
       ),
+      say('Each order is now only on A for longer. What if the shop had to go on without A?', isSafe, hasLag),
       say(
-        'Each order is now only on A for a while (yellow). What if the shop had to go on without A?',
-        used('slider'),
+        'Database A is still the primary, and has every saved order. What would make the shop switch?',
+        isSafe,
       ),
-      say('Database A is still the primary, and has every saved order. What would make the shop switch?'),
     ],
   },
   {
@@ -174,6 +171,7 @@ export default definePuzzles(
     ],
     scenario: { ...scenario, stop: { atUs: 1450 * ms }, playbackUsPerSecond: 165 * ms },
     variant: { knobs: { lag: 100 } },
+    timeline: followOrder('Raj', 1450 * ms),
     choices: [
       {
         label: 'Change one thing',
@@ -296,13 +294,14 @@ export default definePuzzles(
       'Database A copies orders to the replicas B and C. If A crashes, the shop asks them how many orders they have, and promotes the replica that reports the most.',
     rules:
       'Lose no confirmed order, whichever messages we delay. And keep confirming orders while C is down.',
-    concept: 'Overlapping quorums',
+    concept: 'Safe failover',
     hints: [
       'With C down, how many replicas can A wait for?',
       'The shop doesn’t know which replica has the last order. How many must it hear from to be sure?',
     ],
     scenario: { ...scenario, stop: { atUs: 1600 * ms }, playbackUsPerSecond: 180 * ms },
     variant: { knobs: { lag: 0 } },
+    timeline: followOrder('Ada', 1200 * ms, { showsAnswers: true }),
     choices: [
       {
         label: 'A waits for',
@@ -353,6 +352,7 @@ export default definePuzzles(
       {
         title: 'C is down',
         variant: {
+          params: patientShop,
           script: [{ at: 0, command: crash('C') }],
         },
         outcomes: [
@@ -379,11 +379,12 @@ export default definePuzzles(
       {
         title: 'B is late',
         variant: {
+          params: patientShop,
           script: [
             { at: 0, command: cut(bothWays('A', 'C')) },
             crashAfterRaj,
             { at: AFTER_RAJ_US, command: cut(bothWays('shop', 'B')) },
-            { at: 760 * ms, command: heal(bothWays('shop', 'B')) },
+            { at: 860 * ms, command: heal(bothWays('shop', 'B')) },
           ],
         },
         outcomes: [

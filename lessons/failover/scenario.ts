@@ -21,7 +21,7 @@ import {
 
 const linkRules = constantLatency(80 * ms);
 
-export default adapt(
+const base = adapt(
   {},
   {
     name: 'failover',
@@ -78,8 +78,26 @@ export default adapt(
   },
 );
 
+export default base;
+
+/** Without the Lab's scripted crash, and with five orders. */
+export const fiveOrders = {
+  ...base,
+  script: [],
+  params: { ordersPerSecond: 5 },
+  knobs: adapt(base, { name: base.name, knobs: { lag: { label: 'Copy delay' } } }).knobs.filter(
+    ({ id }) => id !== 'rate' && id !== 'downtime',
+  ),
+};
+
+/** Raj's copies are still on these links when the learner's faults begin, so a cut can stop them. */
+export const linksWithSlowCopies = base.links.map((old) =>
+  old.between[0] === 'A' ? link('A', old.between[1], constantLatency(120 * ms)) : old,
+);
+
 /** In the puzzles and their pictures, five customers order. By this time, Ada and Raj have heard "saved". */
 export const AFTER_RAJ_US = 370 * ms;
+export const afterRaj = { id: 'saved', label: 'After Raj’s “saved”', atUs: AFTER_RAJ_US };
 export const crashAfterRaj = { at: AFTER_RAJ_US, command: crash('A') };
 export const cutBeforeRaj = { at: 270 * ms, command: cut(bothWays('A', 'B', 'C')) };
 

@@ -34,6 +34,7 @@ export const failover: ProtocolModule = {
       replicasToWaitFor: 0,
       promotion: 'most up to date',
       needsAllReplicas: false,
+      replyTimeoutUs: 250_000,
     },
     // A real failover manager keeps its state in a consensus store, and order IDs come from the customers.
     configKeys: ['primary', 'probe round', 'orders placed'],

@@ -19,8 +19,8 @@ import type { FailoverDisk, FailoverMessages, FailoverParams } from './types';
 const MAX_FULL_NAMES = 5;
 /** With more orders than this, cells and messages have no text. */
 const MAX_NAMED_ORDERS = 10;
-const [WIDTH, HEIGHT] = [360, 256];
-const ROW_WIDTH = 168;
+const [WIDTH, HEIGHT] = [448, 260];
+const ROW_WIDTH = 190;
 
 const PROGRESS_KEYS = ['orders placed', 'receipts', 'membership'];
 
@@ -46,7 +46,11 @@ function drawRow(
   cells: readonly (Token & { id: number; alt: string })[],
 ): Mark[] {
   const count = getOrderCount(getRunParams<FailoverParams>(run.view));
-  const [x, y] = run.at(node, 0, run.at(node)[1] < HEIGHT / 2 ? -44 : 44);
+  const [x, y] = run.at(
+    node,
+    run.at(node)[0] < WIDTH / 2 ? -18 : 18,
+    run.at(node)[1] < HEIGHT / 2 ? -46 : 46,
+  );
   const width = ROW_WIDTH / count;
   return [
     { type: 'token', node, at: [x, y], width: ROW_WIDTH, height: 25, look: 'tint' },
@@ -72,17 +76,9 @@ function drawRow(
 const hasOnlyCopy = (run: SceneRun, database: NodeView) =>
   getLog(database).some(({ id }) => hasOneCopy(run, id));
 
-/** Explains the amber cells of B or C, above that log. */
-function drawLowerLegend(run: SceneRun): Mark[] {
-  const node = run.view.nodes.find((database) => database.id !== 'A' && hasOnlyCopy(run, database))?.id;
-  if (!node) return [];
-  const at = run.at(node, node === 'C' ? 66 : -66, 21);
-  return [{ type: 'text', at, text: `Only on ${node}`, size: 15, tone: 'waiting', alt: '' }];
-}
-
-/** Says what the red or amber cells mean, above A's log. */
-function drawLegend(run: SceneRun): Mark {
-  const label = { type: 'text', at: run.at('A', 0, -66), size: 15 } as const;
+/** Titles A's log with what is special about it. */
+function drawLogTitle(run: SceneRun): Mark {
+  const label = { type: 'text', at: run.at('A', 0, -68), size: 15 } as const;
   const lost = run.history.requests.filter((order) => order.outcome === 'ok' && run.mark(order, false));
   if (lost.length > 0)
     return { ...label, text: `${lost.length} saved, then lost`, tone: run.mark(lost, undefined) };
@@ -120,7 +116,7 @@ function drawDatabase(run: SceneRun, database: NodeView): Mark[] {
         id,
         alt: `${node} #${i + 1}: ${getCustomer(id)}`,
         look: 'solid',
-        tone: getHarm(run, id) ?? (hasOneCopy(run, id) ? 'waiting' : 'stored'),
+        tone: getHarm(run, id) ?? (node === 'A' && hasOneCopy(run, id) ? 'waiting' : 'stored'),
       })),
     ),
   ];
@@ -131,10 +127,13 @@ function drawCustomer(run: SceneRun, shop: NodeView): Mark[] {
   const { receipts = [] } = getNodeDisk<FailoverDisk>(shop);
   const lost = receipts.find(({ id }) => getHarm(run, id));
   const name = getCustomer((lost ?? receipts.at(-1))?.id ?? 1);
-  return [
-    { type: 'person', at: getSide(run, shop.id, -2), name, mood: lost ? 'upset' : 'calm', size: 44 },
-    { type: 'text', at: getSide(run, shop.id, 30), text: name, size: 15, alt: '' },
+  const at = getSide(run, shop.id, -2);
+  const marks: Mark[] = [
+    { type: 'person', at, name, mood: lost ? 'upset' : 'calm', size: 44 },
+    { type: 'text', at: run.at(shop.id, -100, 0), text: name, size: 15, alt: '' },
   ];
+  if (!lost) return marks;
+  return [...marks, { type: 'token', at: run.at(shop.id, -84, 46), text: 'It’s gone?!', size: 15, tail: at }];
 }
 
 function drawShop(run: SceneRun, shop: NodeView): Mark[] {
@@ -155,7 +154,7 @@ function drawShop(run: SceneRun, shop: NodeView): Mark[] {
         tone: 'waiting',
       }),
     ),
-    { type: 'text', node, at: run.at(node, 0, -66), text: 'Heard “saved”', size: 15, isLight: true },
+    { type: 'text', node, at: run.at(node, 0, -68), text: 'Heard “saved”', size: 15, isLight: true },
     ...drawRow(
       run,
       node,
@@ -211,21 +210,21 @@ function describeDatabase({ trigger, entries }: SceneEvent): string | null {
 
 export const failoverScene: Scene = {
   size: [WIDTH, HEIGHT],
+  maxBend: 8,
 
   place() {
     const database = (at: Point): NodePlace => ({ at, shape: 'database', size: [50, 42] });
     return {
-      shop: { at: [90, 75], shape: 'box', size: [56, 40] },
-      A: database([270, 75]),
-      B: database([270, 199]),
-      C: database([90, 199]),
+      shop: { at: [142, 77], shape: 'box', size: [56, 40] },
+      A: database([306, 77]),
+      B: database([306, 200]),
+      C: database([142, 200]),
     };
   },
 
   draw: (run) => [
     ...run.view.nodes.flatMap((node) => (node.role === 'shop' ? drawShop : drawDatabase)(run, node)),
-    drawLegend(run),
-    ...drawLowerLegend(run),
+    drawLogTitle(run),
   ],
 
   isIdleLink: (a, b, { view }) => ![a, b].includes(getPrimaryNode(view)?.id ?? a),
@@ -263,7 +262,7 @@ export const failoverScene: Scene = {
       case 'status':
         return { text: `I have ${body.length}`, size: 15 };
       case 'promote':
-        return { glyph: 'crown', size: 44 };
+        return { glyph: 'crown', size: 28 };
     }
   },
 

@@ -20,7 +20,6 @@ export interface ShopState {
 const ORDERING_SECONDS = 1;
 /** Keeps orders off round times, at which a scripted fault would coincide with them. */
 const FIRST_ORDER_US = 3_000;
-const REPLY_TIMEOUT_US = 250_000;
 const PROBE_TIMEOUT_US = 200_000;
 
 export const getOrderCount = ({ ordersPerSecond }: FailoverParams) => ordersPerSecond * ORDERING_SECONDS;
@@ -36,7 +35,7 @@ function sendOrders(ctx: FailoverContext, ids: readonly number[]): void {
 /** Ends any probe, and gives the primary a new timeout for the pending orders. */
 function resetTimeout(ctx: FailoverContext, state: ShopState): void {
   state.statuses = null;
-  if (state.pending.length > 0) ctx.after('timeout', REPLY_TIMEOUT_US);
+  if (state.pending.length > 0) ctx.after('timeout', ctx.params.replyTimeoutUs);
   else ctx.cancel('timeout');
 }
 

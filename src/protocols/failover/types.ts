@@ -46,6 +46,8 @@ export interface FailoverParams {
   readonly promotion: (typeof PROMOTION_POLICIES)[number];
   /** Whether a failover waits until every replica has answered. */
   readonly needsAllReplicas: boolean;
+  /** How long the shop waits for a confirmation before it probes the databases. */
+  readonly replyTimeoutUs: number;
 }
 
 export type Primary = { readonly node: NodeId; readonly epoch: number };

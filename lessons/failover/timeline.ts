@@ -1,0 +1,62 @@
+import { defineTimeline, run } from '#/course/author';
+import { isLost } from './conditions';
+
+const ORDER_IDS = { Ada: 1, Raj: 2 };
+/** An order that is sent again is saved by a later primary, and maybe under another number. */
+const EPOCHS = [1, 2, 3];
+const NUMBERS = [1, 2, 3, 4, 5];
+const takeover = { type: 'persisted', key: 'membership', contains: true } as const;
+const copy = { type: 'sent', kind: 'replicate' } as const;
+const answers = ['B', 'C'].map((from) => ({ on: { type: 'sent', kind: 'status', from } }) as const);
+
+/**
+ * Shows which disks have one customer's order when they hear "saved", and when a replica takes over.
+ * @param showsAnswers Adds what the replicas tell the shop before a failover.
+ */
+export function followOrder(name: keyof typeof ORDER_IDS, untilUs: number, { showsAnswers = false } = {}) {
+  const id = ORDER_IDS[name];
+  const entries = EPOCHS.map((epoch) => ({ id, epoch }));
+  const receipts = entries.flatMap((entry) => NUMBERS.map((number) => ({ ...entry, number })));
+  return defineTimeline({
+    lanes: { shop: 'Shop', A: 'A', B: 'B', C: 'C' },
+    untilUs,
+    arrows: [
+      { on: { type: 'sent', kind: 'order', contains: [id] }, label: 'order' },
+      ...receipts.map(
+        (contains) =>
+          ({ on: { type: 'sent', kind: 'saved', contains }, label: '', isDeciding: true }) as const,
+      ),
+      { on: { ...copy, from: 'A', contains: { id, epoch: 1 } }, label: 'copy', isDeciding: true },
+      ...entries.flatMap((contains) =>
+        ['B', 'C'].map((to) => ({ on: { ...copy, to, contains }, label: 'copy' })),
+      ),
+      { on: { type: 'sent', kind: 'stored', contains: { epoch: 1, length: id } } },
+      { on: { type: 'sent', kind: 'promote' } },
+      ...(showsAnswers ? answers : []),
+    ],
+    bars: entries.map((contains) => ({
+      from: { type: 'persisted', key: 'log', contains },
+      until: [{ type: 'persisted', key: 'log', append: false }],
+      label: `${name}’s order`,
+      tone: 'stored',
+      endLabel: 'deletes it',
+    })),
+    marks: [
+      ...receipts.map(
+        (contains) =>
+          ({
+            on: { type: 'persisted', key: 'receipts', contains },
+            label: `${name} hears “saved”`,
+            tone: 'ok',
+          }) as const,
+      ),
+      {
+        on: takeover,
+        label: 'takes over, out of date',
+        tone: 'harm',
+        when: [isLost, run.counts('failovers', 1)],
+      },
+      { on: takeover, label: 'takes over' },
+    ],
+  });
+}
