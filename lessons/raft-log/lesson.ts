@@ -24,7 +24,7 @@ export const quiz = [
   ask.predict('three-down', 'Several servers crash', variants.threeDown, {
     question:
       'Of five servers, S1, S2 and S3 have committed “pizza”. S4 and S5 missed it. Now S1, S2 and S3 crash, and stay down. What does Bob get when he reads?',
-    section: 'Does the cook see the order?',
+    section: 'A read needs a majority too',
     hints: ['Only a leader answers. How many running servers does it take to elect one?'],
     reason:
       'With a majority, Raft elects a leader that has every committed entry. Without a majority, it gives no answer.',
@@ -70,7 +70,7 @@ export const quiz = [
     replaces: ['matching-logs'],
     question:
       'S1 led term 1, and was copying a second write, “sushi”, when it crashed. It stays down, and the other four hold an election.',
-    section: 'An order without an answer',
+    section: 'An uncommitted entry may survive or not',
     hints: ['A winner needs three votes, including its own. Which servers would refuse each candidate?'],
     reason:
       'Every possible winner has the committed entries. Whether the other entries survive depends on who wins.',
@@ -105,7 +105,7 @@ export const quiz = [
       '  throw new NotLeaderError();',
       '}',
     ]),
-    section: 'Does the cook see the order?',
+    section: 'A read needs a majority too',
     hints: ['How does a leader find out that it has been replaced?'],
     reason: 'Before it answers a read, a leader must check with a majority that it still leads.',
     options: [
@@ -136,7 +136,7 @@ export const reserve = [
   ask.transfer('next-leader', 'Who can lead next', {
     question:
       'S1 led this Raft cluster of five servers in term 2, and has crashed. It stays down. Which servers could win the next election?',
-    section: 'Who deserves a vote?',
+    section: 'A voter refuses an older log',
     hints: [
       'A server refuses a candidate whose log is older than its own. Count each candidate’s possible votes.',
     ],
@@ -174,7 +174,7 @@ export const reserve = [
       'await Promise.any(copies);',
       "reply('saved');",
     ]),
-    section: 'Who deserves a vote?',
+    section: 'A voter refuses an older log',
     hints: ['How many servers may lack the entry when the leader replies? How many votes win?'],
     reason: 'Voters can protect a write only if every majority includes a server that has it.',
     options: [
@@ -195,7 +195,7 @@ export const reserve = [
   ask.possibilities('mixed-terms', 'Votes among mixed terms', {
     question:
       'These Raft logs have entries of two terms. S1 has crashed, and now the other four lose power. All keep their logs, and some restart.',
-    section: 'Who deserves a vote?',
+    section: 'A voter refuses an older log',
     hints: ['A voter compares the terms of the last entries. Length counts only if those are equal.'],
     reason: 'A winner’s log must be at least as up-to-date as the logs of a majority, not of all servers.',
     variant: variants.mixedTerms('S2', 'S3', 'S5'),
@@ -228,7 +228,7 @@ export const reserve = [
   ask.possibilities('old-entry', 'Four copies of an old entry', {
     question:
       'In Raft, S2 leads term 3. The “pizza” of term 1 is now in four logs, and S4 has an entry of term 2 in its place. Then the power fails, and only S3, S4 and S5 restart.',
-    section: 'Why weren’t two copies enough?',
+    section: 'A leader counts copies only for its own term',
     hints: ['A winner needs all three votes. Whose log ends in the highest term?'],
     reason:
       'Copies alone don’t commit an entry of an earlier term. It is committed once the leader has an entry of its own term on a majority.',

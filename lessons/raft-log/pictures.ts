@@ -39,7 +39,7 @@ const readLogs =
           entries: getLog(server).map((entry) => {
             const look = committedIds.includes(getEntryId(entry)) ? COMMITTED : STORED;
             const term = `term ${entry.term}`;
-            return entry.f === 'write' ? { ...look, text: 'pizza', detail: term } : { ...look, text: term };
+            return { ...look, text: entry.f === 'write' ? 'pizza' : 'no-op', detail: term };
           }),
         };
       });
@@ -47,8 +47,6 @@ const readLogs =
 
 const hasWon = (facts: PictureRun | null, node: string) => facts?.find(elected(node)) != null;
 const getOthers = (members: readonly string[]) => SERVERS.filter((name) => !members.includes(name));
-
-const aliceIsAnswered = { type: 'sent', from: 'S1', to: 'alice', kind: 'answer' } as const;
 
 export const overlap = picture.quorums({
   controls: { compares: control.toggle('Voters compare logs', true) },
@@ -233,26 +231,5 @@ export const olderTerm = picture.logs({
     },
     { at: { countsOld: false }, expect: [run.endsWith('alice-writes', 'unknown'), run.hasStatus('ok')] },
     { expect: [run.inOrder(storesPizza('S2'), crashOfS3), run.returns('bob-reads', 0)] },
-  ],
-});
-
-export const brokenRun = picture.logs({
-  variant: {
-    knobs: { cut: 0, voters: 'votes-for-any-log' },
-    script: [{ at: 395 * ms, command: cut(['S4', 'S5'].map((to) => ({ from: 'S1', to }))) }],
-  },
-  properties,
-  rows: readLogs(SERVERS),
-  at: elected('S4'),
-  verdict: () => ['S4 wins without “pizza”.', 'It will erase a write that Alice was told is saved.'],
-  caption: 'These voters don’t compare logs.',
-  checks: [
-    {
-      expect: [
-        run.inOrder(aliceIsAnswered, elected('S4')),
-        run.returns('bob-reads', 0),
-        run.hasStatus('violated'),
-      ],
-    },
   ],
 });

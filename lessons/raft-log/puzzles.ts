@@ -1,5 +1,6 @@
 import { anyOf, definePuzzles, goal, invoke, ms, not, now, run, say, withoutNodes } from '#/course/author';
 import { accountScenario, withdrawal } from '#/protocols/raft/scenarios/puzzles/account';
+import { aliceIsUpset, hasPizza, isSaved, leaderLacksPizza } from './conditions';
 import lessonScenario from './scenario';
 import { timedPuzzles } from './timed-puzzles';
 
@@ -29,12 +30,10 @@ const strandPizza = [...electS1, 'wait', 'drop AppendEntries 2 S1>S2', 'drop App
 /** S3 wins term 2, and stores its no-op. */
 const electS3 = ['wait', 'deliver RequestVote 1 S3>S1', 'deliver RequestVote 1 S3>S2'];
 
-const hasPizza = (server: string) => now.stores(server, 'log', 'pizza');
-const isSaved = run.endsWith('alice-writes', 'ok');
 const isErased = not(anyOf(...['S1', 'S2', 'S3'].map(hasPizza)));
 const goals = [
   goal('Alice is told “saved”', 'Alice wasn’t told “saved”', isSaved),
-  goal('No log has the pizza', 'A log still has the pizza', isErased),
+  goal('A new leader lacks the pizza', 'No leader lacks the saved pizza', leaderLacksPizza),
 ];
 const replacedTooSoon = say(
   'S1 stopped leading before it had counted two copies, so it won’t tell Alice “saved”.',
@@ -43,27 +42,23 @@ const replacedTooSoon = say(
 );
 const outcomes = [
   {
-    when: [isSaved, isErased],
+    when: [isSaved, leaderLacksPizza],
     decidedBy: [{ type: 'delivered', kind: 'Vote', contains: true }],
-    text: 'A new leader lacked the pizza, and erased it',
+    text: 'S3 leads, and will erase the pizza',
     status: 'violated',
-  },
-  {
-    when: [run.violates('leader completeness')],
-    text: 'A leader lacks the “saved” order',
-    status: 'violated',
+    reaction: aliceIsUpset,
   },
   {
     when: [isSaved],
     text: 'Every leader kept the “saved” order',
     status: 'ok',
-    reaction: { person: 'Alice', mood: 'pleased', says: 'My pizza is on its way!' },
+    reaction: { person: 'Alice', mood: 'pleased', says: 'Pizza is coming!' },
   },
   {
     when: [not(isSaved)],
     text: 'Never “saved”, so no promise was broken',
     status: 'degraded',
-    reaction: { person: 'Alice', mood: 'waiting', says: 'Did my order go through?' },
+    reaction: { person: 'Alice', mood: 'waiting', says: 'Is it saved?' },
   },
 ] as const;
 
@@ -101,6 +96,7 @@ export default definePuzzles(
         decidedBy: [{ type: 'delivered', kind: 'RequestVote', from: 'S1', to: 'S2' }],
         text: 'Alice gave up, but her order is committed',
         status: 'ok',
+        reaction: { person: 'Alice', mood: 'annoyed', says: 'I thought it had failed!' },
       },
       { when: [isErased], text: 'Erased, but Alice was never told “saved”', status: 'ok' },
       { when: [hasPizza('S1')], text: 'The pizza is stored, but not committed', status: 'degraded' },
@@ -120,16 +116,17 @@ export default definePuzzles(
   },
   {
     kind: 'break',
-    id: 'figure-8',
-    title: 'Erase an order that has two copies',
+    id: 'lose-two-copies',
+    replaces: ['figure-8'],
+    title: 'Lose an order that has two copies',
     situation:
       '<Term>Raft</Term> leader S1 has Alice’s order from term 1. Each box is a log entry, with its term. Voters refuse a log that ends in a lower term. A leader’s entries replace any that differ.',
     rules:
-      'Here, two copies commit even an entry of an earlier term. Let Alice hear “saved”, and then erase her pizza from every log. You deliver the requests.',
+      'Here, two copies commit even an entry of an earlier term. Let Alice hear “saved”, and get a leader elected that lacks her pizza. You deliver the requests.',
     concept: 'Raft’s Figure 8',
     hints: [
       'S3’s log ends in term 2. What may S2 store, and still vote for S3?',
-      'Give S2 the pizza, but not the no-op after it. S3 starts an election only after it has heard of term 3.',
+      'Give S2 the pizza, but not the no-op after it. Then wait for S3’s election.',
     ],
     scenario,
     // With this seed, S1 and S3 time out in turn, and S2 never does.
@@ -146,6 +143,7 @@ export default definePuzzles(
         'wait',
         'deliver RequestVote 2 S1>S2',
         'drop AppendEntries 3 S1>S3',
+        'deliver RequestVote 2 S1>S3',
       ],
     },
     goals,

@@ -1,7 +1,25 @@
 /** The puzzles that play in time: Alice's order on three servers. */
 
-import { anyOf, crash, definePuzzles, ms, not, now, restart, run, say, used } from '#/course/author';
+import { anyOf, crash, definePuzzles, ms, not, now, restart, run, say, sayTiming } from '#/course/author';
 import { shop, shopInSecondTerm, shopWithCook } from '#/protocols/raft/scenarios/puzzles/shop';
+import {
+  aliceIsUpset,
+  bobIsMisled,
+  hasCrashed,
+  hasNewLeader,
+  hasPizza,
+  hasWon,
+  isBobAnswered,
+  isSaved,
+  isStale,
+  leaderLacksPizza,
+  losesPizza,
+  seesNoOrder,
+  seesPizza,
+  storesPizza,
+  winsWithoutPizza,
+} from './conditions';
+import { leaderTimeline, pizzaTimeline } from './timeline';
 
 /** S3 is down until Alice has heard “saved”, and then S1 crashes. */
 const failOver = (s3CrashUs: number) => ({
@@ -13,15 +31,13 @@ const failOver = (s3CrashUs: number) => ({
 });
 
 const anyLog = { params: { mutant: 'votes-for-any-log' } };
-const isSaved = run.endsWith('alice-writes', 'ok');
-const leaderLacksPizza = run.violates('leader completeness');
-const hasWon = (node: string) => run.has({ type: 'persisted', node, key: 'leaderships' });
-const hasNewLeader = anyOf(hasWon('S2'), hasWon('S3'));
-const hasPizza = (node: string) => now.stores(node, 'log', 'pizza');
-const neverSaved = { when: [not(isSaved)], text: 'No “saved” yet', status: 'degraded' } as const;
-const neverOrdered = say('Alice never ordered. Undo her crash.', used('crash alice'));
-const isStale = run.violates('linearizable');
-const seesPizza = run.returns('bob-reads', 'pizza');
+const isDown = (node: string) => now.node(node, { status: 'crashed' });
+const isStored = run.has({ type: 'persisted', key: 'log', contains: 'pizza' });
+const aliceCrashed = say(
+  'Alice crashed before she heard “saved”. Let her run.',
+  not(isSaved),
+  hasCrashed('alice'),
+);
 const compareBy = (id: string, label: string, logOrder: string) => ({
   id,
   label,
@@ -31,8 +47,8 @@ const compareBy = (id: string, label: string, logOrder: string) => ({
 export const timedPuzzles = definePuzzles(
   {
     kind: 'live',
-    id: 'leader-without-pizza',
-    replaces: ['erase-the-pizza'],
+    id: 'elect-without-pizza',
+    replaces: ['leader-without-pizza', 'erase-the-pizza'],
     title: 'Lose an order that was saved',
     situation:
       'The leader, S1, tells Alice “saved” once two of three servers have her pizza order in their log. A server that hears no heartbeats starts an election, and any server can win.',
@@ -44,59 +60,74 @@ export const timedPuzzles = definePuzzles(
     ],
     scenario: shop,
     variant: anyLog,
-    healthy: 'Each box is a log entry, marked with its leader’s term. Green entries count as saved.',
-    slider: 'heartbeat',
-    goal: [isSaved, leaderLacksPizza],
+    healthy:
+      'S1 adds the pizza to its log, after an empty entry (no-op). With a second copy, it turns green.',
+    slider: 'cut',
+    timeline: pizzaTimeline,
+    settleUs: 500 * ms,
+    explainsSpans: true,
+    goal: losesPizza,
     solution: ['cut S1 S3'],
     outcomes: [
-      neverSaved,
-      { when: [leaderLacksPizza], text: 'A leader lacks the pizza', status: 'violated' },
-      { when: [isSaved], text: 'The order is kept', status: 'ok' },
+      { when: [not(isSaved)], text: 'No “saved” yet', status: 'degraded' },
+      { when: losesPizza, text: 'A leader lacks the pizza', status: 'violated', reaction: aliceIsUpset },
+      { when: [not(leaderLacksPizza)], text: 'The order is kept', status: 'ok' },
     ],
-    explanations: [
+    explanations: ['S3', 'S2'].map((node) =>
       say(
-        'S3 missed the order, and still won the election. A leader’s log overwrites those of its followers.',
-        hasWon('S3'),
+        `${node} missed the order, and still won an election. A leader’s log overwrites those of its followers.`,
+        winsWithoutPizza(node),
       ),
-      say(
-        'S2 missed the order, and still won the election. A leader’s log overwrites those of its followers.',
-        hasWon('S2'),
-      ),
-    ],
+    ),
     misses: [
-      neverOrdered,
+      aliceCrashed,
       say(
-        'S1 crashed before the order came. Undo the crash. What else makes a follower start an election?',
-        used('crash S1'),
+        'S1 was down when the order came. Let it run. What else makes a follower start an election?',
+        not(isStored),
+        run.has({ type: 'dropped', kind: 'request', to: 'S1', reason: 'receiver down' }),
       ),
       say(
-        'S1 never stored the order. Let Alice reach S1 while it leads, and break a link between servers.',
-        not(run.has({ type: 'persisted', node: 'S1', key: 'log', contains: 'pizza' })),
+        'No server stored the order. Let Alice reach S1 while it leads, and break a link between servers.',
+        not(isStored),
       ),
       say(
-        'S1 answered, but Alice hasn’t got that answer. Undo the fault between Alice and S1.',
+        'A leader answered, but Alice hasn’t got that answer. Keep her links healthy.',
         not(isSaved),
-        run.has({ type: 'sent', from: 'S1', kind: 'answer' }),
+        run.has({ type: 'sent', kind: 'answer' }),
       ),
       say(
-        'S1 didn’t count a second copy in time. Let Alice, S1 and one follower talk without faults.',
+        'No leader counted a second copy in time. Let Alice, S1 and one follower talk without faults.',
         not(isSaved),
       ),
       say(
-        'A new leader won, but it had the pizza too. You need a follower that is running, but never gets the pizza.',
+        'A new leader won, but the order survived. The winner must be a follower that missed the saved pizza.',
         hasNewLeader,
+        not(leaderLacksPizza),
       ),
       say(
-        'The crashed server missed the pizza, but it can’t start an election. Undo the crash, and try another fault.',
-        used('crash'),
+        'The crashed server missed the pizza, but it can’t start an election. Can it miss the pizza while it runs?',
+        anyOf(...['S2', 'S3'].map((node) => not(anyOf(not(isDown(node)), hasPizza(node))))),
+      ),
+      sayTiming(
+        'The cut ended, and the pizza arrived before any follower had won an election. Make the cut last longer.',
+        not(hasNewLeader),
+        hasPizza('S2'),
+        hasPizza('S3'),
+        anyOf(
+          ...['S2', 'S3'].map((to) =>
+            run.inOrder({ type: 'dropped', kind: 'AppendEntries', to, reason: 'cut' }, storesPizza(to)),
+          ),
+        ),
       ),
       say(
-        'All three logs got the pizza: S1 sends it until it arrives. Which fault stops every copy to one follower?',
+        'All three logs got the pizza. Which fault stops every copy to one follower, from the first?',
+        not(leaderLacksPizza),
         hasPizza('S2'),
         hasPizza('S3'),
       ),
       say(
-        'A follower lacks the pizza, but got no vote in time. Break only its link to S1, not its other links.',
+        'A follower lacks the pizza, but hasn’t won an election. It must hear nothing from S1, and still reach a voter.',
+        not(hasNewLeader),
       ),
     ],
   },
@@ -115,6 +146,7 @@ export const timedPuzzles = definePuzzles(
     ],
     scenario: shopInSecondTerm,
     variant: anyLog,
+    timeline: { ...pizzaTimeline, lanes: { S1: 'S1', S2: 'S2', S3: 'S3' }, untilUs: 880 * ms },
     choices: [
       {
         label: 'Compare logs by',
@@ -152,7 +184,7 @@ export const timedPuzzles = definePuzzles(
       },
     ],
     outcomes: [
-      { when: [leaderLacksPizza], text: 'Pizza erased', status: 'violated' },
+      { when: [leaderLacksPizza], text: 'Pizza erased', status: 'violated', reaction: aliceIsUpset },
       { when: [hasWon('S2'), hasPizza('S2')], text: 'Pizza kept', status: 'ok' },
     ],
     explanation:
@@ -173,43 +205,51 @@ export const timedPuzzles = definePuzzles(
     scenario: shopWithCook,
     variant: { params: { mutant: 'reads-without-quorum' } },
     healthy: 'S2 sends Alice to the leader, S1, which saves her order. Then Bob asks S1, and sees the pizza.',
+    timeline: leaderTimeline,
+    settleUs: 300 * ms,
+    explainsSpans: true,
     goal: [isSaved, isStale],
     solution: ['cut S1 S2', 'cut S1 S3'],
     outcomes: [
-      { when: [isStale], text: 'A stale read', status: 'violated' },
+      { when: [isStale], text: 'A stale read', status: 'violated', reaction: bobIsMisled },
       { when: [seesPizza], text: 'Bob sees the pizza', status: 'ok' },
-      { when: [run.returns('bob-reads', 0)], text: '“No order” is allowed', status: 'degraded' },
-      { when: [not(run.endsWith('bob-reads', 'ok'))], text: 'Bob has no answer', status: 'degraded' },
+      { when: [seesNoOrder], text: '“No order” is allowed', status: 'degraded' },
+      { when: [not(isBobAnswered)], text: 'Bob has no answer', status: 'degraded' },
     ],
     explanations: [
       say('A new leader saved the order. S1 still thought that it led, and answered Bob from its old log.'),
     ],
     misses: [
-      neverOrdered,
+      say('S1 led, and had committed the order itself. Can you make another server save it?', seesPizza),
+      aliceCrashed,
       say(
-        'Alice asks S2 first, and S2 is down, so no server got her order. Undo the crash.',
-        used('crash S2'),
+        'Alice asks S2 first, and S2 was down, so no server got her order. Let S2 run.',
+        seesNoOrder,
+        not(isStored),
+        run.has({ type: 'dropped', kind: 'request', to: 'S2', reason: 'receiver down' }),
       ),
-      say('S1 had saved the order itself. Can you make another server save it?', seesPizza),
-      say(
-        'Alice hadn’t heard “saved” when Bob asked. Repair her links, and let S2 and S3 elect a leader in time.',
-        run.returns('bob-reads', 0),
+      sayTiming(
+        'Alice hadn’t heard “saved” when Bob asked. When her order came, S2 wasn’t the leader yet. Replace S1 earlier.',
+        seesNoOrder,
+        run.inOrder(
+          { type: 'sent', from: 'S2', kind: 'redirect' },
+          { type: 'persisted', key: 'leaderships', nth: 2 },
+        ),
       ),
       say(
-        'A crashed server gives no wrong answers. Undo the crash. Can S1 be replaced while it runs?',
-        used('crash S1'),
+        'Alice hadn’t heard “saved” when Bob asked. She must reach a leader that has a follower.',
+        seesNoOrder,
       ),
       say(
-        'S1 heard of a higher term and stopped leading, so it refused Bob’s read. S1 must hear nothing from S2 or S3.',
+        'A crashed server gives no wrong answers. Can S1 be replaced while it runs?',
+        run.has({ type: 'dropped', from: 'bob', reason: 'receiver down' }),
+      ),
+      say(
+        'S1 knew that it no longer led, so it refused Bob’s read. It must keep running, and hear nothing from S2 or S3.',
         run.has({ type: 'sent', to: 'bob', kind: 'redirect' }),
       ),
-      say(
-        'Bob is cut off from S1, so he can’t ask. Repair his link, and cut only links between servers.',
-        used('cut bob S1'),
-      ),
-      say(
-        'Bob must reach S1, and hear its reply in time. Undo that fault, and break only links between servers.',
-      ),
+      say('Bob crashed before he had an answer. Let him run.', hasCrashed('bob')),
+      say('Bob must reach S1, and hear its reply in time. Break only links between servers.'),
     ],
   },
 );

@@ -34,7 +34,7 @@ const oracle: SceneOracle = (run) => {
         const isCommitted = applied.some(
           (entry) => entry.index === index && entry.term === term && entry.f === f,
         );
-        return `term ${term} ${value === 'pizza'} ${isCommitted}`;
+        return `${isPuzzle && f === 'no-op' ? 'no-op, ' : ''}term ${term} ${value === 'pizza'} ${isCommitted}`;
       });
     return shown.join() !== expected.join() && `the log of ${node.id} shows ${shown}, but is ${expected}`;
   });

@@ -32,6 +32,8 @@ function isUpToDate(ctx: RaftContext, { lastLogIndex, lastLogTerm }: RequestVote
       return termLead >= 0;
     case 'length':
       return lengthLead >= 0;
+    case 'nothing':
+      return true;
   }
 }
 

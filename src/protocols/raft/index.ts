@@ -89,7 +89,7 @@ export const raft: ProtocolModule = {
   choices: {
     mutant: ['none', ...Object.keys(mutants)],
     reads: ['read index', 'lease', 'log'],
-    logOrder: ['term, length', 'length, term', 'term', 'length'],
+    logOrder: ['term, length', 'length, term', 'term', 'length', 'nothing'],
   },
   mutants,
   history: { object: 'cas-register', initial: INITIAL_VALUE, ignoredOps: ['add', 'remove'] },

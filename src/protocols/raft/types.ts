@@ -107,7 +107,7 @@ export interface RaftParams {
   /** 0 disables periodic heartbeats. */
   readonly heartbeatUs: number;
   /** What a voter compares to decide which log is newer. Only Raft's rule, `term, length`, is safe. */
-  readonly logOrder: 'term, length' | 'length, term' | 'term' | 'length';
+  readonly logOrder: 'term, length' | 'length, term' | 'term' | 'length' | 'nothing';
   /** Unsafe: a candidate wins with its own vote. */
   readonly winsAlone: boolean;
   /** Unsafe: a server that has voted also votes for later candidates of that term. */

@@ -21,7 +21,7 @@ const findSavedWrite = ({ history }: SceneRun) =>
   history.requests.find(({ f, outcome }) => f === 'write' && outcome === 'ok');
 
 const drawEntry = (entry: LogEntry): Token => ({
-  text: `term ${entry.term}`,
+  text: `${entry.f === 'no-op' ? 'no-op, ' : ''}term ${entry.term}`,
   glyph: isPizza(entry) ? 'pizza' : undefined,
   tone: 'stored',
   size: 15,
@@ -29,7 +29,7 @@ const drawEntry = (entry: LogEntry): Token => ({
 
 /** Longer logs show their last entries. */
 const MAX_ENTRIES = 4;
-const COLUMN_WIDTH = 84;
+const COLUMN_WIDTH = 108;
 const ROW_HEIGHT = 26;
 
 /** Whether a server has stored the pizza, and then replaced it. */
@@ -43,7 +43,7 @@ const hasErasedPizza = ({ history }: SceneRun, server: NodeView) =>
 function drawLog(run: SceneRun, server: NodeView, row: number): Mark[] {
   const node = server.id;
   const log = getLog(server).slice(-MAX_ENTRIES);
-  const left = run.at('S1')[0] - 136;
+  const left = run.at('S1')[0] - 184;
   const y = run.at('S2')[1] + 57 + row * ROW_HEIGHT;
   const committedIds = new Set(getCommits(run.history).map(({ value }) => getEntryId(value.entry)));
   const entries = log.map((entry, column): Mark => {
@@ -67,7 +67,7 @@ function drawLog(run: SceneRun, server: NodeView, row: number): Mark[] {
   ];
   if (!hasErasedPizza(run, server) || log.length === MAX_ENTRIES) return marks;
   const tone = run.mark(findSavedWrite(run), 'waiting' as const);
-  const text = log.length < MAX_ENTRIES - 1 ? 'pizza erased' : 'no pizza';
+  const text = 'pizza erased';
   return [...marks, { ...label, at: [left + log.length * COLUMN_WIDTH + 6, y], align: 'start', text, tone }];
 }
 
@@ -78,13 +78,13 @@ function drawClient(run: SceneRun, node: string): Mark[] {
   const request = run.history.requests.findLast((other) => other.node === node);
   const mood = run.mark(request, 'ok') === 'ok' ? getMood(request) : 'upset';
   const marks: Mark[] = [
-    { type: 'text', node, at: at(node, 50 * side, -16), text: name, size: 15 },
-    { type: 'person', node, at: at(node), name, mood, size: 56 },
+    { type: 'text', node, at: at(node, 0, -34), text: name, size: 15 },
+    { type: 'person', node, at: at(node), name, mood, size: 50 },
   ];
   if (!request) return marks;
   const outcome = drawOutcome(run, request);
   const text = request.observation?.value === INITIAL_VALUE ? 'no order' : outcome.text;
-  return [...marks, { type: 'token', node, at: at(node, 66 * side, 42), size: 15, ...outcome, text }];
+  return [...marks, { type: 'token', node, at: at(node, 74 * side, -30), size: 15, ...outcome, text }];
 }
 
 function describeReplication({ trigger, name, before, after, previous, state }: ServerEvent): string | null {
@@ -116,14 +116,14 @@ const placeNodes = (width: number, baseY: number): ReturnType<Scene['place']> =>
   S1: { at: [width / 2, 59], ...SERVER_BODY },
   S2: { at: [48, baseY], ...SERVER_BODY },
   S3: { at: [width - 48, baseY], ...SERVER_BODY },
-  alice: { at: [38, 28], ...PERSON_BODY },
-  bob: { at: [width - 38, 28], ...PERSON_BODY },
+  alice: { at: [38, 46], ...PERSON_BODY },
+  bob: { at: [width - 38, 46], ...PERSON_BODY },
 });
 
 /** For Breaks, whose sentences need `maxEntries: 1`. */
 export const entryScene: Scene = {
-  size: [450, 360],
-  place: () => placeNodes(450, 236),
+  size: [500, 360],
+  place: () => placeNodes(500, 236),
   isQuietLink,
 
   draw: (run) => [
@@ -138,9 +138,7 @@ export const entryScene: Scene = {
     const { kind, body } = asMessage<RaftMessages>(message);
     if (kind === 'answer') return { text: 'saved', tone: 'ok', look: 'solid' };
     const entry = kind === 'AppendEntries' && body.entries[0];
-    if (entry) return { ...drawEntry(entry), ...(entry.f === 'no-op' && { text: `no-op ${entry.term}` }) };
-    if (kind === 'RequestVote') return { text: 'vote for me?', tone: 'waiting', size: 15 };
-    return drawServerMessage(message);
+    return entry ? drawEntry(entry) : drawServerMessage(message);
   },
 
   describeEvent(event) {
@@ -156,17 +154,21 @@ export const entryScene: Scene = {
 
 /** For runs that play in time. No messages wait on the links, so these can be shorter. */
 export const compactEntryScene: Scene = {
-  size: [400, 292],
-  place: () => placeNodes(400, 170),
+  size: [500, 314],
+  place: () => placeNodes(500, 192),
   isQuietLink(a, b) {
     const ends = [a, b];
     return isQuietLink(a, b) && !ends.includes('S1') && !(ends.includes('alice') && ends.includes('S2'));
   },
+  maxBend: 8,
   draw: entryScene.draw,
 
   drawMessage(message, run) {
     const { kind, body } = asMessage<RaftMessages>(message);
     if (kind === 'answer' && body.value === INITIAL_VALUE) return { text: 'no order', tone: 'stored' };
-    return logScene.drawMessage(message, run);
+    if (kind === 'AppendEntries' && body.entries.length > 0 && !body.entries.some(isPizza))
+      return drawEntry(body.entries.at(-1) as LogEntry);
+    const token = logScene.drawMessage(message, run);
+    return token?.glyph === 'pizza' ? { ...token, size: 26 } : token;
   },
 };

@@ -1,6 +1,17 @@
 /** Alice's pizza order on three Raft servers, for puzzles that play in time. */
 
-import { adapt, constantLatency, link, ms, param, range, slider } from '#/engine/scenario/builders';
+import {
+  adapt,
+  bothWays,
+  constantLatency,
+  cut,
+  durationOf,
+  link,
+  ms,
+  range,
+  slider,
+  timedFault,
+} from '#/engine/scenario/builders';
 import { createDisk } from '../../scenario-builders';
 import fiveServers from '../raft-log';
 
@@ -24,13 +35,17 @@ export const shop = adapt(fiveServers, {
   // S1 has the shortest timeout, and S2 the longest.
   seed: 1447,
   links: [...connect('S1', 'S2', 'S3'), ...connect('S2', 'S3'), ...connect('alice', 'S1', 'S2', 'S3')],
-  params: { electionMinUs: 150 * ms, electionMaxUs: 250 * ms, retryUs: 0, timeoutUs: 0 },
+  params: {
+    electionMinUs: 150 * ms,
+    electionMaxUs: 250 * ms,
+    heartbeatUs: 60 * ms,
+    retryUs: 0,
+    timeoutUs: 0,
+  },
   workload: [orderAt(320 * ms)],
-  script: [],
-  knobs: [
-    slider('heartbeat', 'Heartbeat every', param('heartbeatUs'), range(60, 300, 60, 'ms'), { default: 60 }),
-  ],
-  primaryKnobs: ['heartbeat'],
+  script: [timedFault('cut', 310 * ms, 300 * ms, cut(bothWays('S1', 'S3')))],
+  knobs: [slider('cut', 'Cut S1–S3 for', durationOf('cut'), range(0, 300, 30, 'ms'), { default: 0 })],
+  primaryKnobs: ['cut'],
   tryStartUs: 310 * ms,
   stop: { atUs: 700 * ms },
   playbackUsPerSecond: 45 * ms,
@@ -61,5 +76,16 @@ export const shopWithCook = adapt(shop, {
   durable: { alice: { home: 'S2' }, bob: { home: 'S1', pinned: true } },
   workload: [orderAt(540 * ms), { id: 'bob-reads', at: 730 * ms, node: 'bob', op: { f: 'read' } }],
   stop: { atUs: 810 * ms },
+  playbackUsPerSecond: 50 * ms,
+});
+
+/** Alice and Bob both ask S1 first, and try the next server if they get no answer. */
+export const shopWithRetries = adapt(shop, {
+  nodes,
+  links: [...shop.links, ...connect('bob', 'S1', 'S2', 'S3')],
+  params: { ...shop.params, retryUs: 250 * ms },
+  durable: { alice: { home: 'S1' }, bob: { home: 'S1' } },
+  workload: [orderAt(320 * ms), { id: 'bob-reads', at: 850 * ms, node: 'bob', op: { f: 'read' } }],
+  stop: { atUs: 1600 * ms },
   playbackUsPerSecond: 50 * ms,
 });

@@ -1,0 +1,8 @@
+type Log = { lastTerm: number; length: number };
+// ---cut---
+export function mayVoteFor(
+  candidate: Log,
+  mine: Log,
+) {
+  return candidate.length >= mine.length;
+}

@@ -1,0 +1,67 @@
+import { defineTimeline, ms } from '#/course/author';
+import { isStale } from './conditions';
+
+const wins = { type: 'persisted', key: 'leaderships' } as const;
+const hearsSaved = {
+  on: { type: 'completed', node: 'alice', outcome: 'ok' },
+  label: 'hears “saved”',
+  tone: 'ok',
+} as const;
+const bobHears = (contains: string | number) =>
+  ({ type: 'completed', node: 'bob', outcome: 'ok', contains }) as const;
+const copiesPizza = { type: 'sent', kind: 'AppendEntries', contains: 'pizza' } as const;
+
+export const readMarks = [
+  { on: bobHears(0), label: '“no order”', tone: 'harm', when: [isStale] },
+  { on: bobHears(0), label: '“no order”' },
+  { on: bobHears('pizza'), label: 'sees the pizza', tone: 'ok' },
+] as const;
+
+/** Shows which servers have the pizza when an election is won, and whose vote decided it. */
+export const pizzaTimeline = defineTimeline({
+  lanes: { alice: 'Alice', S1: 'S1', S2: 'S2', S3: 'S3' },
+  untilUs: 700 * ms,
+  arrows: [
+    { on: { type: 'sent', kind: 'request' } },
+    { on: { type: 'sent', kind: 'answer' }, label: '' },
+    { on: copiesPizza },
+    { on: { type: 'sent', kind: 'AppendEntries', contains: 'no-op' }, label: 'no-op' },
+    { on: { type: 'sent', kind: 'RequestVote' } },
+    { on: { type: 'sent', kind: 'Vote' }, isDeciding: true },
+  ],
+  bars: [
+    {
+      from: { type: 'persisted', key: 'log', contains: 'pizza' },
+      until: [{ type: 'persisted', key: 'log', append: false }],
+      label: 'has pizza',
+      tone: 'stored',
+      endLabel: 'erased',
+    },
+  ],
+  marks: [hearsSaved, { on: wins, label: 'wins term {term}' }],
+});
+
+/** Shows whether S1 still believes that it leads when Bob asks, and which leader has saved the order. */
+export const leaderTimeline = defineTimeline({
+  lanes: { bob: 'Bob', S1: 'S1', S3: 'S3', S2: 'S2', alice: 'Alice' },
+  untilUs: 810 * ms,
+  arrows: [
+    { on: { type: 'sent', kind: 'request' } },
+    { on: { type: 'sent', kind: 'redirect' } },
+    { on: { type: 'sent', kind: 'answer', to: 'bob' }, label: '', isDeciding: true },
+    { on: { type: 'sent', kind: 'answer' }, label: '' },
+    { on: copiesPizza },
+    { on: { type: 'sent', kind: 'RequestVote' } },
+    { on: { type: 'sent', kind: 'Vote' }, label: '' },
+  ],
+  bars: [
+    {
+      from: wins,
+      until: [{ type: 'persisted', key: 'term and vote' }, { type: 'crashed' }],
+      label: 'leads term {term}',
+      tone: 'stored',
+      endLabel: 'steps down',
+    },
+  ],
+  marks: [hearsSaved, ...readMarks],
+});
