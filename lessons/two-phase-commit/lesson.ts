@@ -10,7 +10,7 @@ export const quiz = [
     question:
       'Participants never give up, and nothing crashes. Both vote yes, but the hotel’s vote is lost and isn’t sent again. The site’s timeout for votes is 1 s. How does the transaction end?',
     pauseBefore: { type: 'dropped' },
-    section: 'The first puzzle',
+    section: 'A yes vote keeps its lock until the decision arrives',
     hints: ['Can any participant have committed when the site’s timeout runs out?'],
     reason: 'Until it has logged a commit, the coordinator may abort after a timeout.',
     options: [
@@ -87,7 +87,7 @@ export const quiz = [
       '52  prepared  voted no   prepared',
       '53  prepared  prepared   prepared',
     ]),
-    section: 'Now you are the airline',
+    section: 'A participant in doubt can only wait',
     hints: ['For each row, ask whether both “commit” and “abort” could be in the coordinator’s log.'],
     reason: 'You may finish a prepared transaction only if you can prove what the decision is, or must be.',
     items: [
@@ -112,7 +112,7 @@ export const reserve = [
     question:
       'The site decided to commit, crashed before it told the airline, and stays down. The airline voted yes, and never gives up. An operator restarts its database. What is the seat’s state then?',
     pauseBefore: { type: 'crashed', node: 'airline' },
-    section: 'Now you are the airline',
+    section: 'A participant in doubt can only wait',
     hints: ['Where did the airline store its vote?'],
     reason: 'A yes vote is on disk, so the vote and its locks survive a restart.',
     options: [

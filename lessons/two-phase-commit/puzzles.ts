@@ -6,17 +6,28 @@ import {
   cut,
   definePuzzles,
   goal,
-  latency,
   ms,
   not,
   now,
-  range,
   run,
   say,
-  slider,
-  used,
+  sayTiming,
 } from '#/course/author';
-import scenario from './scenario';
+import {
+  abortsAtRestart,
+  hasBenSeat,
+  hasLogged,
+  hasRoom,
+  hasSeat,
+  hasStatus,
+  isBenWaiting,
+  isHalfBooked,
+  isSeatLocked,
+  isSeatSold,
+  isSiteDown,
+} from './conditions';
+import scenario, { healthyTrip } from './scenario';
+import timeline from './timeline';
 
 const workload = [
   { id: 'ben-buys', at: 0, node: 'ben', op: { f: 'buy', value: 'seat' } },
@@ -29,13 +40,7 @@ const network = {
   untilUs: 2_000 * ms,
 };
 
-const hasStatus = (node: string, status: string) => now.node(node, { durable: { status } });
-const hasRoom = hasStatus('hotel', 'committed');
-const hasLogged = (log: string) => now.node('site', { durable: { log } });
-const hasBenSeat = run.endsWith('ben-buys', 'ok');
-const isSiteDown = now.node('site', { status: 'crashed' });
 const isSiteCutOff = run.has({ type: 'command', verb: 'cut' });
-const isBenWaiting = now.node('airline', { state: { waiting: [{ customer: 'ben' }] } });
 const areBothInDoubt = [hasStatus('hotel', 'prepared'), hasStatus('airline', 'prepared')];
 
 const sharedOutcomes = [
@@ -44,7 +49,7 @@ const sharedOutcomes = [
     decidedBy: [{ type: 'delivered', kind: 'commit', to: 'airline' }],
     text: 'Both heard the decision: the trip is booked',
     status: 'ok',
-    reaction: { person: 'Nora', mood: 'pleased', says: 'A room and a seat!' },
+    reaction: { person: 'Nora', mood: 'pleased' },
   },
   {
     when: [hasStatus('airline', 'prepared')],
@@ -60,32 +65,11 @@ const sharedOutcomes = [
     when: [not(hasLogged('commit'))],
     text: 'No trip: nothing half booked or locked',
     status: 'ok',
-    reaction: { person: 'Nora', mood: 'calm', says: 'Then I’ll try another day.' },
+    reaction: { person: 'Nora', mood: 'calm' },
   },
 ] as const;
 
-/** Without the outage, and with participants that wait for the decision. */
-const healthyTrip = adapt(scenario, {
-  summary:
-    'A travel site books a room and the last seat for Nora with two-phase commit. Ben asks the airline for the same seat.',
-  script: [],
-  knobs: [
-    slider(
-      'latency',
-      'Network delay',
-      latency(bothWays('site', 'hotel', 'airline')),
-      range(200, 700, 100, 'ms'),
-      { default: 200 },
-    ),
-  ],
-  primaryKnobs: ['latency'],
-  stop: { atUs: 3500 * ms },
-  playbackUsPerSecond: 230 * ms,
-});
-const isSeatLocked = hasStatus('airline', 'prepared');
 const wasNeverLocked = not(run.has({ type: 'persisted', node: 'airline', contains: 'prepared' }));
-const hasSeat = hasStatus('airline', 'committed');
-const isHalfBooked = run.violates('atomic');
 const crashSite = [{ at: 500 * ms, command: crash('site') }];
 const decideAlone = (guess: string) => ({ params: { givesUp: true, guess, giveUpUs: 2000 * ms } });
 const staysLocked = say(
@@ -96,7 +80,8 @@ const staysLocked = say(
 export default definePuzzles(
   {
     kind: 'live',
-    id: 'keep-the-seat-locked',
+    id: 'lock-the-last-seat',
+    replaces: ['keep-the-seat-locked'],
     title: 'Keep the last seat locked',
     situation:
       'Nora wants a room and the last seat: both, or neither. The travel site asks the hotel and the airline to vote, and then announces the result. Ben wants the same seat.',
@@ -108,18 +93,16 @@ export default definePuzzles(
     ],
     scenario: healthyTrip,
     healthy: 'Both vote yes, so the site commits. Ben hears “sold out”.',
-    slider: 'latency',
-    moments: [
-      { id: 'start', label: 'At once', atUs: 0 },
-      { id: 'votes', label: 'Mid-vote', atUs: 300 * ms },
-      { id: 'end', label: 'Later', atUs: 850 * ms },
-    ],
+    slider: 'downtime',
+    timeline,
+    settleUs: 2200 * ms,
+    explainsSpans: true,
     goal: [isSeatLocked, isBenWaiting],
-    solution: ['crash site', 'moment votes'],
+    solution: ['crash site from 300ms'],
     outcomes: [
       { when: [isSeatLocked], text: 'Still locked', status: 'degraded' },
       { when: [hasSeat], text: 'Nora has the seat', status: 'ok' },
-      { when: [hasBenSeat], text: 'Ben has the seat', status: 'ok' },
+      { when: [isSeatSold], text: 'Sold to Ben', status: 'ok' },
       { when: [not(isSeatLocked)], text: 'The seat isn’t locked', status: 'degraded' },
     ],
     explanations: [
@@ -128,48 +111,56 @@ export default definePuzzles(
         isSiteDown,
       ),
       say(
-        'The airline voted yes, and no decision has reached it. A bad link blocks it just as a crashed site would.',
+        'The airline voted yes, and no decision has reached it. To the airline, that is the same as a crashed site.',
       ),
     ],
     misses: [
       say(
-        'But the airline must keep running. Undo that crash. Which server does it depend on?',
-        used('crash airline'),
+        'But the airline must keep running. Which server does it depend on?',
+        now.node('airline', { status: 'crashed' }),
       ),
-      say('But Ben’s request isn’t waiting at the airline. Undo the fault on Ben or his link.', isSeatLocked),
       say(
-        'Too early: the airline never got “prepare”, so it never locked the seat. Change “When”.',
+        'But Ben’s request isn’t waiting at the airline. Use no fault on Ben, his link or the airline.',
+        isSeatLocked,
+      ),
+      sayTiming(
+        'Too early: the airline never got “prepare”, so it never locked the seat. Let your fault begin after its vote.',
         wasNeverLocked,
-        used('moment start'),
-        anyOf(used('crash site'), used('cut site airline')),
+        anyOf(
+          run.has({ type: 'sent', kind: 'prepare' }, 0),
+          run.has({ type: 'dropped', kind: 'prepare', to: 'airline', reason: 'cut' }),
+        ),
       ),
       say(
         'The airline never voted yes, so it never locked the seat. Let “prepare” arrive in time.',
         wasNeverLocked,
       ),
+      sayTiming(
+        'The restarted site found no decision in its log, so it aborted. That unlocked the seat. Keep it down for longer.',
+        abortsAtRestart,
+      ),
       say(
         'A vote didn’t come within 1 s, so the site sent “abort”, which unlocked the seat. Can a fault stop that message?',
-        hasLogged('abort'),
+        run.hasFacts({ hasVoteTimedOut: true }),
       ),
       say(
         'Her room stays locked for her until the hotel hears “commit”. Can you make the airline wait like that?',
+        hasSeat,
         hasStatus('hotel', 'prepared'),
       ),
+      sayTiming(
+        'The site crashed, but “commit” had already left for the airline. Crash it between the vote and that message.',
+        hasSeat,
+        isSiteDown,
+      ),
       say(
-        'The airline asked for the decision, and “commit” unlocked the seat. Which fault stops every answer?',
+        'The airline had to wait, but in the end “commit” unlocked the seat. Which fault stops every answer?',
+        hasSeat,
         run.has({ type: 'sent', from: 'airline', kind: 'inquiry' }),
       ),
       say(
-        '“Commit” reached the airline, and unlocked the seat. Start your fault earlier: change “When”.',
-        used('moment end'),
-        anyOf(used('crash site'), used('cut site airline')),
-      ),
-      say(
-        'A fault on Ben or his link doesn’t keep the seat locked. Undo it, and stop the airline’s “commit”.',
-        anyOf(used('crash ben'), used('cut airline ben')),
-      ),
-      say(
         '“Commit” reached the airline, and unlocked the seat. Which fault lets it vote, but stops that message?',
+        hasSeat,
       ),
     ],
   },
@@ -275,13 +266,13 @@ export default definePuzzles(
         ],
         text: 'The airline gave up, and sold Nora’s seat',
         status: 'violated',
-        reaction: { person: 'Nora', mood: 'upset', says: 'A room, but no flight!' },
+        reaction: { person: 'Nora', mood: 'upset' },
       },
       {
         when: [run.violates('atomic')],
         text: 'Trip booked, but a service stopped waiting',
         status: 'violated',
-        reaction: { person: 'Nora', mood: 'upset', says: 'But it said “booked”!' },
+        reaction: { person: 'Nora', mood: 'upset' },
       },
       ...sharedOutcomes,
     ],
@@ -341,13 +332,13 @@ export default definePuzzles(
         decidedBy: [{ type: 'sent', kind: 'vote' }],
         text: 'Neither heard “abort”, so both stay locked',
         status: 'degraded',
-        reaction: { person: 'Ben', mood: 'annoyed', says: 'Still locked?' },
+        reaction: { person: 'Ben', mood: 'annoyed' },
       },
       {
         when: [isBenWaiting, anyOf(isSiteDown, isSiteCutOff)],
         text: 'The site is silent, so the seat stays locked',
         status: 'degraded',
-        reaction: { person: 'Ben', mood: 'waiting', says: 'Is it free?' },
+        reaction: { person: 'Ben', mood: 'waiting' },
       },
       ...sharedOutcomes,
     ],

@@ -1,19 +1,38 @@
 /** Nora's trip needs a room and the last seat. The site decides at 420 ms, and tells the airline at 620 ms. */
 
 import {
+  adapt,
   crash,
   delay,
+  durationOf,
   inFlight,
   lose,
   message,
   ms,
+  range,
   restart,
   type ScriptItem,
   second,
+  slider,
+  timedFault,
   type Variant,
 } from '#/course/author';
+import scenario from '#/protocols/two-phase-commit/scenarios/two-phase-commit';
 
-export { default } from '#/protocols/two-phase-commit/scenarios/two-phase-commit';
+export default scenario;
+
+/** The participants wait for the decision. The slider crashes the site while both votes are on their way. */
+export const healthyTrip = adapt(scenario, {
+  summary:
+    'A travel site books a room and the last seat for Nora with two-phase commit. Ben asks the airline for the same seat.',
+  script: [timedFault('outage', 300 * ms, second, crash('site'))],
+  knobs: [
+    slider('downtime', 'Crash Site for', durationOf('outage'), range(0, 2.5, 0.5, 's'), { default: 0 }),
+  ],
+  primaryKnobs: ['downtime'],
+  stop: { atUs: 2750 * ms },
+  playbackUsPerSecond: 230 * ms,
+});
 
 /** The site crashes between its two commit messages, and is down for 4 s. */
 const airlineWaits: Variant = { knobs: { 'gives-up': false } };

@@ -6,6 +6,7 @@ import { asMessage, getNodeDisk, getNodeState, getRunParams } from '#/engine/con
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView, RequestRecord } from '#/engine/sim';
 import type { CoordinatorState } from './coordinator';
+import { isAborted } from './spec';
 import { type BookingDisk, type BookingMessages, type BookingParams, SOLD_OUT } from './types';
 
 const ITEMS = [
@@ -142,7 +143,7 @@ function drawNora(run: SceneRun): Mark[] {
   });
   // Nora holds what was booked, so she sees the gap beside it.
   const statuses = ITEMS.map(({ node }) => getDisk(run, node).status);
-  const hasHalfATrip = statuses.includes('committed') && statuses.includes('aborted');
+  const hasHalfATrip = statuses.includes('committed') && statuses.some(isAborted);
   const mood = hasHalfATrip ? 'upset' : getMood(trip);
   return [
     { type: 'person', at, name: 'Nora', mood, size: 50 },
@@ -153,7 +154,7 @@ function drawNora(run: SceneRun): Mark[] {
             type: 'token',
             at: [56, 17],
             tail: at,
-            ...answer,
+            text: hasHalfATrip ? 'Half a trip!' : answer.text,
             tone: mark(trip, answer.tone),
           } as const,
         ]
@@ -181,7 +182,7 @@ function drawBen(run: SceneRun): Mark[] {
     answer !== undefined && {
       type: 'token',
       node,
-      text: answer.text,
+      text: run.hasEnded && purchase?.outcome === 'open' ? 'Is it free or not?' : answer.text,
       tail: at(node),
       at: at(node, 10, -50),
       tone: mark(getEffects(history, 'buyer'), answer.tone),
@@ -235,12 +236,13 @@ function describeEvent(event: SceneEvent): string | null {
 }
 
 export const bookingScene: Scene = {
-  size: [440, 236],
+  size: [480, 276],
+  maxBend: 12,
   place: () => ({
-    site: { at: [220, 52], shape: 'circle', size: [84, 84] },
-    hotel: { at: [60, 158], shape: 'circle', size: [76, 76] },
-    airline: { at: [380, 158], shape: 'circle', size: [76, 76] },
-    ben: { at: [206, 188], shape: 'none', size: [48, 48] },
+    site: { at: [240, 52], shape: 'circle', size: [84, 84] },
+    hotel: { at: [66, 198], shape: 'circle', size: [76, 76] },
+    airline: { at: [414, 198], shape: 'circle', size: [76, 76] },
+    ben: { at: [226, 230], shape: 'none', size: [48, 48] },
   }),
 
   draw: (run) => [
@@ -265,7 +267,7 @@ export const bookingScene: Scene = {
       case 'purchase':
         return { text: 'buy seat' };
       case 'result':
-        return body.isBooked ? { glyph: 'seat', size: 48 } : { text: SOLD_OUT };
+        return body.isBooked ? { glyph: 'seat', size: 28 } : { text: SOLD_OUT };
     }
   },
 
