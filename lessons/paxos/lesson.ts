@@ -27,7 +27,7 @@ export const quiz = [
     pauseBefore: { type: 'delivered', to: 'ann', kind: 'promise' },
     question:
       'Ann is about to send her accept. You are Bob’s server, and prepare later. S1 then reports no value, and S2 reports “Ann”. You can’t reach S3 or Ann’s server.',
-    section: 'When is the seat really taken?',
+    section: 'Accepted isn’t chosen',
     hints: ['You don’t know what S3 has accepted, or which replies Ann’s server got.'],
     reason:
       'Perhaps the seat is Ann’s, and perhaps it isn’t yet. You can’t know, so you propose “Ann”. That is right in every case.',
@@ -81,7 +81,7 @@ export const reserve = [
     question:
       'The acceptors have accepted “Ann” in ballot #1. Without a prepare phase, Bob’s server sends “Bob” in ballot #2. What will Bob be told?',
     pauseBefore: { type: 'invoked', node: 'bob' },
-    section: 'The first puzzle',
+    section: 'An answer can go out of date',
     hints: ['Which ballots does an acceptor reject?'],
     reason:
       'Acceptors let a higher ballot replace their value. A value survives only if the next proposer finds it.',
@@ -135,7 +135,7 @@ export const reserve = [
       '  return accepted(n);',
       '}',
     ]),
-    section: 'Keep the answer true',
+    section: 'A promise keeps the answer true',
     hints: ['The acceptor promises ballot #2 and restarts. Then a late accept request of ballot #1 arrives.'],
     reason: 'An acceptor must save its promise to disk before it answers.',
     options: [
@@ -156,7 +156,7 @@ export const reserve = [
   ask.possibilities('duel', 'Two proposers at once', {
     question:
       'Paxos books a seat. Ann’s server has sent accept #1, but Bob’s prepare #2 has reached every acceptor first. Rejected proposers retry at once.',
-    section: 'Keep the answer true',
+    section: 'A promise keeps the answer true',
     hints: ['What do the acceptors do with Ann’s accept? What does her next prepare do to Bob’s accept?'],
     reason:
       'Duelling proposers never choose two values, but can block each other for ever. Random waits or a single leader end the duel.',
@@ -194,7 +194,7 @@ export const reserve = [
       '   write your name to two copies',
       'C: Paxos, with the servers as acceptors',
     ]),
-    section: 'The first puzzle',
+    section: 'An answer can go out of date',
     hints: ['How many servers must answer? What can change between a read and the write that follows it?'],
     reason:
       'For copies of one value, Paxos needs only a majority. It can’t replace two-phase commit between different databases, where a single no must stop the commit.',

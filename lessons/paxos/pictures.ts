@@ -267,22 +267,3 @@ export const duel = picture.timeline({
     'Every message arrives, and no server fails. S1 and S3 see the same as S2, and the replies aren’t drawn.',
   checks: [{ expect: [run.hasFacts({ owner: null }), run.has({ type: 'dropped' }, 0)] }],
 });
-
-export const brokenRun = picture.timeline({
-  variant: race('promises-nothing', { P1: 0, P2: 300 * ms, A1: 600 * ms, A2: 900 * ms }),
-  properties,
-  lanes: ['ann', 'S1', 'bob'],
-  messages: {
-    promise: ({ to }) => (to === 'bob' ? 'no value' : null),
-    accepted: ({ to }) => (to === 'ann' ? 'accepted #1' : 'accepted #2'),
-  },
-  marks: [{ at: { type: 'delivered', from: 'S1', kind: 'accepted' }, icon: 'wrong', tone: 'harm' }],
-  verdict: () => [
-    'The seat is sold twice.',
-    'The acceptors told Bob “no value”, and then accepted Ann’s older ballot.',
-  ],
-  caption: 'S2 and S3 reply like S1.',
-  checks: [
-    { expect: [run.violates(ONE_VALUE), run.returns('ann-books', 'Ann'), run.returns('bob-books', 'Bob')] },
-  ],
-});

@@ -10,20 +10,15 @@ import {
   ms,
   not,
   now,
-  range,
   restart,
   run,
   say,
-  second,
-  used,
 } from '#/course/author';
-import scenario from './scenario';
+import { hasBobAdopted, hasCrashed, isSoldTwice, isUnsold, slowAnn, soldTwice, unsold } from './conditions';
+import scenario, { backToBack, workload } from './scenario';
+import timeline from './timeline';
 
 const acceptors = ['S1', 'S2', 'S3'];
-const workload = [
-  { id: 'ann-books', at: 0, node: 'ann', op: { f: 'book', value: 'Ann' } },
-  { id: 'bob-books', at: 0, node: 'bob', op: { f: 'book', value: 'Bob' } },
-];
 /** Each proposer has one ballot, and nothing waits for a timer. */
 const params = { diskWriteUs: 0, maxBallot: 2 };
 const network = {
@@ -34,9 +29,7 @@ const network = {
 
 const hasBobSeat = run.returns('bob-books', 'Bob');
 const hasAnnSeat = run.returns('ann-books', 'Ann');
-const hasRestarted = (node: string) => run.has({ type: 'crashed', node });
 const hasHeardOfAnn = now.node('bob', { state: { proposal: { value: 'Ann' } } });
-const hasBobAdopted = run.has({ type: 'sent', from: 'bob', kind: 'accept', contains: 'Ann' });
 const isAnnRejected = now.node('ann', { state: { phase: 'refused' } });
 const adoptionDeadEnds = [
   say(
@@ -72,29 +65,10 @@ const outcomes = [
   { when: [run.hasFacts({ chosen: [] })], text: 'No majority, so no owner', status: 'degraded' },
 ] as const;
 
-/** Bob starts just as Ann finishes, and disks take no time. */
-const backToBack = adapt(scenario, {
-  summary:
-    'Ann and then Bob try to book one seat. Each asks three acceptors what they have, and then sends them a name.',
-  workload: workload.map((call, i) => ({ ...call, at: i * 200 * ms })),
-  script: [],
-  params: { diskWriteUs: 0 },
-  knobs: scenario.knobs
-    .filter(({ id }) => id === 'latency')
-    .map((knob) => ({ ...knob, kind: range(50, 150, 20, 'ms') })),
-  primaryKnobs: ['latency'],
-  stop: { atUs: 2 * second },
-  playbackUsPerSecond: 60 * ms,
-  faultDefaults: { atUs: 120 * ms, downtimeUs: 200 * ms, delayUs: 50 * ms },
-});
 const withoutPromises = { params: { mutant: 'promises-nothing' } };
 const guardedBy = (guard: string) => ({ params: { mutant: 'none', guard } });
 /** Makes Ann's accept arrive between Bob's prepare and his accept. */
 const delayAccept = (to: string) => inFlight(delay(message('ann', to, 'accept'), 150 * ms));
-const isSoldTwice = run.violates('one value is chosen');
-const isUnsold = run.hasFacts({ chosen: [] });
-const soldTwice = { when: [isSoldTwice], text: 'Sold twice', status: 'violated' } as const;
-const unsold = { when: [isUnsold], text: 'Not sold', status: 'degraded' } as const;
 const soldOnce = { when: [not(isUnsold)], text: 'Sold to {owner}', status: 'ok' } as const;
 
 export default definePuzzles(
@@ -115,41 +89,42 @@ export default definePuzzles(
     healthy:
       'Attempt #1: Ann asks, and stores her name. Attempt #2: Bob finds her name, and stores it again.',
     slider: 'latency',
+    timeline,
+    settleUs: 1600 * ms,
+    explainsSpans: true,
     goal: [isSoldTwice],
-    solution: ['delay S1 ann 50ms', 'delay ann S2 50ms', 'delay ann S3 50ms'],
+    solution: slowAnn,
     outcomes: [
       soldTwice,
       soldOnce,
       { ...unsold, unreached: 'It takes two crashed acceptors, a pair that the sample lacks.' },
     ],
     explanations: [
-      say(
-        'Both heard “no value”, because both asked before the other’s name had arrived. Then each got a majority.',
-      ),
+      say('Each asked two servers before the other’s name had reached them. Then each name got a majority.'),
     ],
     misses: [
-      say(
-        'It takes two customers to sell a seat twice. Restart Ann, and only slow her down.',
-        used('crash ann'),
-      ),
-      say('It takes two customers to sell a seat twice. Restart Bob.', used('crash bob')),
-      say(
-        'Ann’s name still reached a server before Bob’s question. Slow all her links by about 50 ms, and leave Bob’s alone.',
-        hasBobAdopted,
-        used('delay ann'),
+      ...['Ann', 'Bob'].map((name) =>
+        say(
+          `${name} crashed, and never sent a name. It takes two customers to sell a seat twice.`,
+          hasCrashed(name.toLowerCase()),
+          run.has({ type: 'sent', kind: 'accept', from: name.toLowerCase() }, 0),
+        ),
       ),
       say(
-        'A server told Bob about “Ann”, so he kept her name. Can he ask while her name is still on its way?',
+        'A server told Bob about “Ann”, so he kept her name. Can he ask while her name is still on its way to all three?',
         hasBobAdopted,
       ),
       say(
-        'Ann was too late: a server with Bob’s #2 rejects her older #1. Two of her links must be only a little slow.',
+        'Ann was too late: a server with Bob’s name rejects her older attempt. Her links must be only a little slow.',
         run.hasFacts({ owner: 'Bob' }),
         run.has({ type: 'sent', to: 'ann', kind: 'rejection' }),
+        run.has({ type: 'dropped' }, 0),
       ),
       say(
-        'Ann and Bob must each get through to two servers. Undo what blocks them: you need late messages, not lost ones.',
+        'A server told Ann about “Bob”, so she kept his name. Her first attempt must get through, only a little late.',
+        run.has({ type: 'sent', from: 'ann', kind: 'accept', contains: 'Bob' }),
       ),
+      say('Ann and Bob must each get a name through to two servers. You need late messages, not lost ones.'),
     ],
   },
   {
@@ -169,6 +144,7 @@ export default definePuzzles(
       playbackUsPerSecond: 80 * ms,
     }),
     variant: withoutPromises,
+    timeline,
     choices: [
       {
         label: 'The acceptors’ rule',
@@ -299,10 +275,7 @@ export default definePuzzles(
     deadEnds: [
       ...adoptionDeadEnds,
       say('S2 remembered its promise, and rejected Ann. She has given up ballot #1.', isAnnRejected),
-      say(
-        'Ann can only reach S2, so S2 must forget its promise. No restart is left.',
-        not(hasRestarted('S2')),
-      ),
+      say('Ann can only reach S2, so S2 must forget its promise. No restart is left.', not(hasCrashed('S2'))),
       say(
         'Accepting Bob’s ballot is a promise too, so S2 will reject Ann. No restart is left.',
         now.node('S2', { state: { promised: 2 } }),

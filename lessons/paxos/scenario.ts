@@ -9,12 +9,36 @@ import {
   lose,
   message,
   ms,
+  range,
   type ScriptItem,
+  second,
   type Variant,
 } from '#/course/author';
 import paxos from '#/protocols/paxos/scenarios/paxos-crash';
 
-export default adapt(paxos, { name: 'paxos', title: 'One seat, two customers' });
+const scenario = adapt(paxos, { name: 'paxos', title: 'One seat, two customers' });
+export default scenario;
+
+export const workload = [
+  { id: 'ann-books', at: 0, node: 'ann', op: { f: 'book', value: 'Ann' } },
+  { id: 'bob-books', at: 0, node: 'bob', op: { f: 'book', value: 'Bob' } },
+];
+
+/** Bob starts just as Ann finishes, and disks take no time. */
+export const backToBack = adapt(scenario, {
+  summary:
+    'Ann and then Bob try to book one seat. Each asks three acceptors what they have, and then sends them a name.',
+  workload: workload.map((call, i) => ({ ...call, at: i * 200 * ms })),
+  script: [],
+  params: { diskWriteUs: 0 },
+  knobs: scenario.knobs
+    .filter(({ id }) => id === 'latency')
+    .map((knob) => ({ ...knob, kind: range(50, 150, 20, 'ms') })),
+  primaryKnobs: ['latency'],
+  stop: { atUs: 2 * second },
+  playbackUsPerSecond: 60 * ms,
+  faultDefaults: { atUs: 120 * ms, downtimeUs: 200 * ms, delayUs: 50 * ms },
+});
 
 /** Cuts the link in both directions from the start. */
 const disconnect = (server: string, acceptor: string): ScriptItem => ({

@@ -66,10 +66,10 @@ function drawProposer(run: SceneRun, proposer: NodeView): Mark[] {
       node,
       at: at(node),
       name,
-      mood: getMood(owner === null || isOwner ? request : undefined),
+      mood: tone === 'wrong' ? 'upset' : getMood(owner === null || isOwner ? request : undefined),
       size: 60,
     },
-    { type: 'text', node, at: at(node, 0, -42), text: name },
+    { type: 'text', node, at: at(node, 0, -46), text: name },
     (state?.phase === 'prepare' || state?.phase === 'accept') && {
       type: 'dots',
       node,
@@ -90,7 +90,7 @@ function drawProposer(run: SceneRun, proposer: NodeView): Mark[] {
       tone,
       size: 15,
       tail: at(node),
-      at: at(node, isLeft ? -30 : 30, -116),
+      at: at(node, isLeft ? -30 : 30, -122),
       align: isLeft ? 'start' : 'end',
     },
   ];
@@ -116,13 +116,14 @@ const clusterScene = createPaxosScene(3, ['ann', 'bob']);
 
 export const seatScene: Scene = {
   ...clusterScene,
-  size: [440, 300],
+  size: [490, 300],
+  maxBend: 10,
   place: () => ({
     ann: { at: [34, 150], ...PERSON_BODY },
-    S1: { at: [220, 36], ...ACCEPTOR_BODY },
-    S2: { at: [220, 150], ...ACCEPTOR_BODY },
-    S3: { at: [220, 264], ...ACCEPTOR_BODY },
-    bob: { at: [406, 150], ...PERSON_BODY },
+    S1: { at: [245, 36], ...ACCEPTOR_BODY },
+    S2: { at: [245, 150], ...ACCEPTOR_BODY },
+    S3: { at: [245, 264], ...ACCEPTOR_BODY },
+    bob: { at: [456, 150], ...PERSON_BODY },
   }),
 
   draw(run) {

@@ -1,0 +1,80 @@
+import { adapt, defineSandbox, ms, not, now, run, say, second } from '#/course/author';
+import { hasBobAdopted, hasCrashed, isSoldTwice, isUnsold, slowAnn, soldTwice, unsold } from './conditions';
+import { backToBack } from './scenario';
+import timeline from './timeline';
+
+const promises = now.params({ mutant: 'none' });
+const isDuel = [
+  isUnsold,
+  ...['ann', 'bob'].map((to) => run.has({ type: 'delivered', kind: 'rejection', to }, { atLeast: 6 })),
+  run.has({ type: 'dropped' }, 0),
+];
+const bobFinishesForAnn = [
+  hasCrashed('ann'),
+  hasBobAdopted,
+  run.returns('bob-books', 'Ann'),
+  not(run.endsWith('ann-books', 'ok')),
+];
+
+export default defineSandbox({
+  replays: 'sell-the-seat-twice',
+  attack: slowAnn,
+  rules: 'Try to sell the seat twice now.',
+  healthy: 'Ann gets the seat in ballot #1. Bob finds her name in #2, and adopts it.',
+  scenario: adapt(backToBack, { stop: { atUs: 3500 * ms }, playbackUsPerSecond: 80 * ms }),
+  // A duel needs rejections that are faster than promises, which wait for the disk.
+  variant: { params: { diskWriteUs: 30 * ms, backoffUs: 600 * ms } },
+  slider: 'latency',
+  timeline: {
+    ...timeline,
+    untilUs: 1000 * ms,
+    // Replies that wait for the disk form no bundle, and would be too many arrows.
+    arrows: timeline.arrows.filter(({ on }) => on.kind !== 'promise' && on.kind !== 'accepted'),
+  },
+  settleUs: 3 * second,
+  switches: [
+    { id: 'promises', label: 'Answers are promises', off: { params: { mutant: 'promises-nothing' } } },
+    { id: 'waits', label: 'Random wait to retry', off: { params: { backoffUs: 0 } } },
+  ],
+  outcomes: [
+    soldTwice,
+    unsold,
+    { when: [run.hasFacts({ uninformed: [] })], text: 'Sold to {owner}', status: 'ok' },
+    { when: [not(isUnsold)], text: 'Sold to {owner}, but not all know', status: 'degraded' },
+  ],
+  reasons: [
+    say(
+      'An acceptor answered a higher ballot, and then still accepted a lower one. So its answer became false.',
+      isSoldTwice,
+    ),
+    say(
+      'Each new prepare gets the rival’s accept rejected. Paxos stays safe, but chooses nothing.',
+      ...isDuel,
+    ),
+    say(
+      'Ann crashed without an answer. Bob found her name, adopted it, and finished her booking.',
+      ...bobFinishesForAnn,
+    ),
+    say(
+      'An acceptor had promised Bob’s #2, so it rejected Ann’s #1. She tried again, found his name, and adopted it.',
+      promises,
+      run.returns('ann-books', 'Bob'),
+      run.returns('bob-books', 'Bob'),
+      run.has({ type: 'sent', kind: 'rejection', contains: { n: 1, promised: 2 } }),
+    ),
+  ],
+  goals: [
+    {
+      text: 'Crash Ann before she has an answer, and let Bob finish her booking.',
+      when: bobFinishesForAnn,
+      hint: 'Let the crash begin after her name has left, and before the replies are back.',
+      solution: ['crash ann from 180ms'],
+    },
+    {
+      text: 'Lose no message, and make Ann and Bob block each other until the end.',
+      when: isDuel,
+      hint: 'Switch the random waits off. Then slow the network, until each prepare arrives just before the rival’s accept.',
+      solution: ['off waits', 'slider 90'],
+    },
+  ],
+});
