@@ -63,7 +63,7 @@ export const quiz = [
       '  holds.delete(orderId);',
       '}',
     ]),
-    section: 'Fix the airline’s code',
+    section: 'A tombstone makes the order irrelevant',
     hints: ['Try both: `release` twice, and `release` before `reserve`.'],
     reason: 'A compensation must leave a record, so that the step is refused if it arrives later.',
     options: [
@@ -93,7 +93,7 @@ export const quiz = [
       '  - do: charge_card',
       '    undo: refund_card',
     ]),
-    section: 'Clean up after a failure',
+    section: 'Undo every step that may have run',
     hints: ['What does the customer have if the card is declined?'],
     reason: 'Do last what you can’t undo.',
     options: [

@@ -1,5 +1,4 @@
 import {
-  adapt,
   crash,
   definePuzzles,
   goal,
@@ -11,24 +10,20 @@ import {
   restart,
   run,
   say,
+  sayTiming,
 } from '#/course/author';
 import brief from './brief';
-import scenario from './scenario';
+import { hasSiteCrashed, isUndone, keeps, onlyFlight, onlyHotel } from './conditions';
+import scenario, { shortTrip } from './scenario';
+import timeline from './timeline';
 
-const isUndone = run.hasFacts({ loggedStatus: 'compensated' });
-
-const shortTrip = adapt(scenario, {
-  summary: 'A travel site books Nora a flight, and then a hotel. It waits 1 s for each answer.',
-  playbackUsPerSecond: 60 * ms,
-});
 const withoutUndo = { knobs: { late: 0, 'hotel-full': false, compensates: false } };
-const keeps = (...bookedServices: string[]) => run.hasFacts({ bookedServices });
-const onlyFlight = { when: [keeps('flight')], text: 'A flight, but no hotel', status: 'violated' } as const;
 const nothing = { when: [keeps()], text: 'Nothing is booked', status: 'ok' } as const;
 const bothUnknown = {
   when: [keeps('flight', 'hotel'), run.hasFacts({ answer: 'failed' })],
   text: '“Failed”, but both are booked',
   status: 'violated',
+  reaction: { person: 'Nora', mood: 'annoyed', says: 'Why the bill?' },
 } as const;
 const undoesNothing = say(
   'The site told Nora “failed”, but never sent “cancel”. An error undoes no booking.',
@@ -49,12 +44,19 @@ export default definePuzzles(
     variant: withoutUndo,
     healthy: 'The airline books, then the hotel books, and Nora has her trip.',
     slider: 'late',
+    timeline,
+    explainsSpans: true,
     goal: [keeps('flight')],
     solution: ['crash hotel'],
     outcomes: [
       onlyFlight,
       nothing,
       bothUnknown,
+      {
+        when: [keeps('flight', 'hotel'), hasSiteCrashed],
+        text: 'Booked, but Nora doesn’t know',
+        status: 'degraded',
+      },
       { when: [keeps('flight', 'hotel')], text: 'The whole trip', status: 'ok' },
     ],
     explanations: [
@@ -63,18 +65,23 @@ export default definePuzzles(
         run.has({ type: 'sent', to: 'hotel' }),
       ),
       say(
+        'The site crashed before it asked the hotel. But the airline did book, and nothing undoes that.',
+        hasSiteCrashed,
+      ),
+      say(
         'The site got no answer from the airline in time, and never asked the hotel. But the airline did book.',
       ),
     ],
     misses: [
       say(
-        'No request reached the airline, so the trip ended before it began. Undo that fault, and break a later step.',
+        'No request reached the airline, so the trip ended before it began. Break a later step instead.',
         keeps(),
       ),
       say(
         'The site gave up, but the hotel did book. That is a bug too. Can you stop the request itself?',
         ...bothUnknown.when,
       ),
+      sayTiming('The site crashed after it had asked the hotel. Can it crash earlier?', hasSiteCrashed),
       say('Both answers came within the site’s timeout of 1 s. Can you make one step fail?'),
     ],
   },
@@ -89,6 +96,7 @@ export default definePuzzles(
     hints: ['What does the site know about a step that timed out? And about a “cancel” that got no answer?'],
     scenario: shortTrip,
     variant: withoutUndo,
+    timeline: { ...timeline, untilUs: 1900 * ms },
     choices: [
       {
         label: 'Cancel steps that replied',
@@ -113,7 +121,7 @@ export default definePuzzles(
     trials: [
       {
         title: 'Hotel is silent',
-        variant: { script: [lose(message('hotel', 'site', 'done'), 25 * ms)] },
+        variant: { script: [lose(message('hotel', 'site', 'done'), 60 * ms)] },
         failures: [
           undoesNothing,
           say(
@@ -127,7 +135,7 @@ export default definePuzzles(
         title: 'Hotel is full',
         variant: {
           knobs: { 'hotel-full': true },
-          script: [lose(message('site', 'flight', 'compensation'), 25 * ms)],
+          script: [lose(message('site', 'flight', 'compensation'), 60 * ms)],
         },
         failures: [
           undoesNothing,
@@ -136,12 +144,7 @@ export default definePuzzles(
         success: 'The first “cancel” got lost, and the second freed the seat.',
       },
     ],
-    outcomes: [
-      onlyFlight,
-      nothing,
-      bothUnknown,
-      { when: [keeps('hotel')], text: 'A hotel, but no flight', status: 'violated' },
-    ],
+    outcomes: [onlyFlight, nothing, bothUnknown, onlyHotel],
     explanation:
       'A step that timed out may have run, so cancel it too. A “cancel” can get lost, so repeat it until it is confirmed.',
   },

@@ -1,8 +1,16 @@
 /** Nora books a trip. The request for her flight is late, and its cancellation overtakes it. */
 
-import { crash, ms, restart, type Variant } from '#/course/author';
+import { adapt, constantLatency, crash, link, ms, restart, type Variant } from '#/course/author';
+import scenario from '#/protocols/sagas/scenarios/sagas';
 
-export { default } from '#/protocols/sagas/scenarios/sagas';
+export default scenario;
+
+/** Its links are slow enough for a message and the timeout to be seen on one axis. */
+export const shortTrip = adapt(scenario, {
+  summary: 'A travel site books Nora a flight, and then a hotel. It waits 1 s for each answer.',
+  links: ['flight', 'hotel'].map((service) => link('site', service, constantLatency(120 * ms))),
+  playbackUsPerSecond: 140 * ms,
+});
 
 const crashSite = (at: number, log = false): Variant => ({
   knobs: { late: 0, 'hotel-full': false, log },

@@ -34,10 +34,9 @@ function drawNora(run: SceneRun): Mark[] {
   const { mark } = run;
   const at: Point = [40, 74];
   const [text, tone] = describeAnswer(run);
-  const bubble = {
+  const answer = {
     type: 'token',
-    at: [68, 18],
-    tail: at,
+    at: [68, 22],
     size: 15,
   } as const;
   return [
@@ -49,7 +48,7 @@ function drawNora(run: SceneRun): Mark[] {
       size: 62,
     },
     { type: 'text', at: [at[0], at[1] + 42], text: 'Nora', size: 16 },
-    ...(getTrip(run) ? [{ ...bubble, text, tone: mark(getTrip(run), tone) }] : []),
+    ...(getTrip(run) ? [{ ...answer, text, tone: mark(getTrip(run), tone) }] : []),
   ];
 }
 

@@ -1,0 +1,21 @@
+/** What the puzzles and the sandbox ask about a run. */
+
+import { run } from '#/course/author';
+
+export const keeps = (...bookedServices: string[]) => run.hasFacts({ bookedServices });
+export const isUndone = run.hasFacts({ loggedStatus: 'compensated' });
+/** A crash before or after Nora's request doesn't count. */
+export const hasSiteCrashed = run.hasFacts({ isInterrupted: true });
+
+export const onlyFlight = {
+  when: [keeps('flight')],
+  text: 'A flight, but no hotel',
+  status: 'violated',
+  reaction: { person: 'Nora', mood: 'upset', says: 'Where will I sleep?' },
+} as const;
+export const onlyHotel = {
+  when: [keeps('hotel')],
+  text: 'A hotel, but no flight',
+  status: 'violated',
+  reaction: { person: 'Nora', mood: 'upset', says: 'How do I get there?' },
+} as const;
