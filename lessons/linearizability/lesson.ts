@@ -18,7 +18,7 @@ export const quiz = [
   ask.linearizationPoints('place-points', 'A moment for each operation', {
     question:
       'The value starts at 0. Could a single copy give these answers? Put the operations in order, or say that no order works.',
-    section: 'The first puzzle',
+    section: 'One moment inside each operation must explain every answer',
     hints: [
       'Start with bars that don’t overlap. Their order is fixed.',
       'A read comes after the write whose value it returns, and before the next write.',
@@ -32,7 +32,7 @@ export const quiz = [
   ask.predict('early-read', 'An operation that starts first', variants.earlyRead, {
     question:
       'Bob starts a read at 0 ms, and B passes it on to A. Alice starts to write 1 at 10 ms. A message takes 80 ms between A and B, and 20 ms elsewhere. What does Bob get?',
-    section: 'Make two copies act as one',
+    section: 'One server can give every operation its moment',
     pauseBefore: { type: 'delivered', kind: 'read' },
     hints: [
       'When does each operation reach A?',
@@ -84,7 +84,7 @@ export const quiz = [
   ask.linearizationPoints('two-writers', 'Two writers, two readers', {
     question:
       'The value starts at 0, and two writes overlap. Could a single copy give these answers? Put the operations in order, or say that no order works.',
-    section: 'The first puzzle',
+    section: 'One moment inside each operation must explain every answer',
     hints: [
       'Which operations must take effect before either read?',
       'Both writes end before the reads start. Can the value change between the two reads?',
@@ -110,7 +110,7 @@ export const quiz = [
       '  return value;',
       '}',
     ]),
-    section: 'The first puzzle',
+    section: 'One moment inside each operation must explain every answer',
     hints: [
       'An earlier read finds the cache empty, and pauses between lines 8 and 9. What can happen in that pause?',
     ],
@@ -146,10 +146,10 @@ export const reserve = [
       '   65   75  read 4: off',
       '   95   99  read 5: off',
     ]),
-    section: 'Catch them without a stale read',
+    section: 'After one client has read a write, it has happened for all',
     hints: ['By when must the write have taken effect? Which reads start after that?'],
     reason:
-      'Once a read has returned the new value, every read that starts later must return it too, even while the write is still running.',
+      'Once a read has returned the new value, every read that starts later must return it or a newer one, even while the write is still running.',
     isScale: true,
     options: [
       answer('two', 'Read 2').wrong(
@@ -179,7 +179,7 @@ export const reserve = [
       '   60   74  Carol reads 2',
       '   70   82  Bob reads 1',
     ]),
-    section: 'The first puzzle',
+    section: 'One moment inside each operation must explain every answer',
     hints: [
       'For each read, find the write whose value it returned. Which writes came later?',
       'A newer write counts only if it ended before the read started.',

@@ -10,31 +10,43 @@ import {
   now,
   run,
   say,
+  sayTiming,
   used,
 } from '#/course/author';
+import {
+  aliceHearsDone,
+  bobAsks,
+  bobReads,
+  isBobDone,
+  isBroken,
+  isConfirmed,
+  staleOutcome,
+} from './conditions';
 import scenario from './scenario';
+import timeline from './timeline';
+
+const withHistory = { ...scenario, scene: 'lamp-history' };
 
 const write = { id: 'alice-writes', at: 0, node: 'alice', op: { f: 'write', value: 1 } };
 const withBobAt = (at: number) => [write, { id: 'bob-reads', at, node: 'bob', op: { f: 'read' } }];
 const aliceReads = { id: 'alice-reads', label: 'Let Alice read', commands: [invoke('alice', 'read')] };
 
-const isConfirmed = run.endsWith('alice-writes', 'ok');
-const isBroken = run.violates('linearizable');
-const bobReads = (value: number) => run.returns('bob-reads', value);
-const bobAsks = { type: 'invoked', node: 'bob' } as const;
+const losesUpdate = (reason?: string) =>
+  run.inOrder(
+    { type: 'dropped', kind: 'replicate', ...(reason && { reason }) },
+    { type: 'delivered', kind: 'read' },
+  );
 const staleRead = {
+  ...staleOutcome,
   when: [run.counts('stale', { atLeast: 1 })],
   decidedBy: [
     { type: 'sent', kind: 'replicate' },
     { type: 'delivered', kind: 'read', to: 'B' },
   ],
-  text: 'Bob read 0 after “done”',
-  status: 'violated',
 } as const;
 
 const isLampOn = now.node('A', { durable: { register: { cells: { '': { versions: [{ value: 1 }] } } } } });
-const isAliceDone = run.has({ type: 'completed', node: 'alice', outcome: 'ok' });
-const isBobDone = run.has({ type: 'completed', node: 'bob', outcome: 'ok' });
+const isAliceDone = run.has(aliceHearsDone);
 const hasAliceGivenUp = now.node('alice', { state: { unknown: 2 } });
 const hasAliceTimedOut = run.has({ type: 'completed', node: 'alice', outcome: 'unknown' });
 
@@ -44,61 +56,67 @@ export default definePuzzles(
     id: 'expose-the-copy',
     title: 'Prove that there are two lamps',
     situation:
-      'Servers A and B pretend to be one lamp: 0 is off, and 1 is on. Alice switches it on at A, and then Bob looks at B. Each bar is a call, from its start to its answer.',
+      'Servers A and B pretend to be one lamp: 0 is off, and 1 is on. Alice switches it on at A, and then Bob looks at B.',
     rules: 'Give Bob a value that a single lamp could never give him.',
     concept: 'Stale read',
     hints: [
-      'The row “Allowed” shows what a single lamp could say. When does 0 stop being allowed?',
+      'Once Alice has heard “done”, a single lamp can only be on. How does B learn of that?',
       'Let Alice hear “done” before Bob asks, but don’t let the 1 reach B in time.',
     ],
     scenario: adapt(scenario, {
       name: scenario.name,
       playbackUsPerSecond: 20 * ms,
-      knobs: { latency: { label: 'Copy delay' } },
+      knobs: { latency: { label: 'A–B delay' } },
     }),
     variant: { knobs: { latency: 20 }, params: { timeoutUs: 300 * ms, resendUs: 0 } },
-    healthy: 'Each bar is a call, from start to answer. “Allowed” is what a single lamp could show.',
+    healthy: 'Alice hears “done”, and then Bob reads 1, just as with a single lamp.',
     slider: 'latency',
+    timeline,
+    explainsSpans: true,
+    settleUs: 800 * ms,
     goal: [isBroken],
-    solution: ['slider 80'],
+    solution: ['cut A B'],
     outcomes: [
-      { when: [isBroken], text: 'Bob read 0 after “done”', status: 'violated' },
+      staleOutcome,
       { when: [bobReads(0)], text: 'Bob’s 0 is allowed', status: 'ok' },
       { when: [bobReads(1)], text: 'Bob read 1', status: 'ok' },
       { when: [not(isBobDone)], text: 'Bob got no value', status: 'degraded' },
     ],
     explanations: [
       say(
-        'The update never reached B. Alice’s write had ended before Bob asked, so a single lamp could only say 1.',
-        run.has({ type: 'dropped', kind: 'replicate' }),
+        'The cut stopped the update, so B was still off. After Alice’s “done”, a single lamp could only be on.',
+        losesUpdate('cut'),
       ),
       say(
-        'The update reached B too late. Alice’s write had ended before Bob asked, so a single lamp could only say 1.',
+        'B was down, and missed the update. After Alice’s “done”, a single lamp could only be on.',
+        losesUpdate('receiver down'),
       ),
+      say(
+        'The update was lost, so B was still off. After Alice’s “done”, a single lamp could only be on.',
+        losesUpdate(),
+      ),
+      say('Bob’s read reached B before the update. After Alice’s “done”, a single lamp could only be on.'),
     ],
     misses: [
+      say('Silence proves nothing, because a single lamp can fail too. Let B answer Bob.', not(isBobDone)),
       say(
-        'Silence proves nothing: a single lamp can fail too. Press Reset, and let B answer Bob.',
-        not(isBobDone),
-      ),
-      say(
-        'Alice never heard “done”, so a single lamp could still be off. Press Reset, and let her write end.',
+        'Alice never heard “done”, so a single lamp could still be off. Let her write end.',
         not(isConfirmed),
         bobReads(0),
       ),
       say(
-        'The bars overlap: Alice was still waiting when Bob asked, so a single lamp could still be off. Undo her delay.',
+        'Alice hadn’t heard “done” when Bob asked, so a single lamp could still be off. Let her write end first.',
         bobReads(0),
       ),
       say(
-        'Alice hadn’t heard “done” when Bob asked, so both 0 and 1 were allowed. Press Reset, and let her write end first.',
-        not(isConfirmed, run.inOrder({ type: 'completed', node: 'alice' }, bobAsks)),
+        'Alice hadn’t heard “done” when Bob asked, so both 0 and 1 were allowed. Let her write end first.',
+        not(run.inOrder(aliceHearsDone, bobAsks)),
       ),
-      say(
-        'Slowing Bob only gives A’s update more time to reach B. Undo that: which message should be late?',
-        used('delay bob'),
+      sayTiming(
+        'The update crossed to B while that link wasn’t cut. Drag the cut over that moment.',
+        used('cut A B'),
       ),
-      say('A’s update still reached B before Bob’s question did. Can you make the update arrive later?'),
+      say('A’s update reached B before Bob’s read did. Can you make the update lose that race?'),
     ],
   },
   {
@@ -113,7 +131,7 @@ export default definePuzzles(
       'A timeout doesn’t undo a write. Can A have the 1 although Alice never gets “done”?',
       'Keep the 1 on A and the 0 on B, and let Alice time out. Who must read first?',
     ],
-    scenario,
+    scenario: withHistory,
     variant: { workload: [write], params: { timeoutUs: 100 * ms, resendUs: 0 } },
     network: {
       holds: ['write', 'replicate', { kind: 'answer', to: 'alice' }],
@@ -159,6 +177,7 @@ export default definePuzzles(
         ],
         text: 'Alice read 1, and then Bob read 0',
         status: 'violated',
+        reaction: { person: 'Bob', mood: 'annoyed', says: 'Who switched it off?' },
       },
       {
         when: [
@@ -195,6 +214,7 @@ export default definePuzzles(
     concept: 'Reading from the leader',
     hints: ['B can’t tell a late update from no update. Which replica always has every write?'],
     scenario: { ...scenario, stop: { atUs: 200 * ms }, playbackUsPerSecond: 35 * ms },
+    timeline: { ...timeline, untilUs: 200 * ms },
     variant: { workload: withBobAt(60 * ms), params: { timeoutUs: 0, peerTimeoutUs: 0, resendUs: 0 } },
     choices: [
       {
@@ -239,7 +259,10 @@ export default definePuzzles(
           ),
           say('An update can take longer than any pause, and B can’t know that it is missing one.', isBroken),
         ],
-        outcomes: [staleRead, { when: [not(isBroken)], text: 'Like one lamp', status: 'ok' }],
+        outcomes: [
+          { ...staleRead, text: 'Stale read' },
+          { when: [not(isBroken)], text: 'Like one lamp', status: 'ok' },
+        ],
         success: 'We tried every order and loss of the messages for one write and one read.',
       },
       {
@@ -260,7 +283,7 @@ export default definePuzzles(
             when: [not(isConfirmed)],
             text: 'Write fails',
             status: 'degraded',
-            reaction: { person: 'Alice', mood: 'annoyed' },
+            reaction: { person: 'Alice', mood: 'annoyed', says: 'But my server is up!' },
           },
           {
             when: [isConfirmed],
@@ -283,7 +306,7 @@ export default definePuzzles(
       'Alice writes 1 to turn a lamp on. Server A skips her older request after a newer one. Get the lamp on again after Bob writes 0. You deliver the writes. Alice can retry after a <Term>timeout</Term>. Bob can write once the lamp is on, and Alice has “done” or two timeouts.',
     concept: 'A delayed retry',
     hints: ['A timeout ends Alice’s wait. Does it end her request?'],
-    scenario,
+    scenario: withHistory,
     variant: {
       workload: [write],
       knobs: { reads: 'leader' },

@@ -37,8 +37,14 @@ function describeCall({ hasEnded }: SceneRun, { f, value, outcome, observation }
   ];
 }
 
+/** Returns a person's last call. At the end, a call that went wrong takes its place. */
+export function findShownCall(run: SceneRun, node: string): OperationRecord | undefined {
+  const calls = run.history.operations.filter((call) => call.node === node);
+  return calls.findLast((call) => run.hasEnded && run.mark(call, false)) ?? calls.at(-1);
+}
+
 /**
- * Draws a person with their name and their last call. At the end, a call that went wrong takes its place.
+ * Draws a person with their name and the call that `findShownCall` picks.
  * @param captionAt Where the three lines of text start, if they stand beside the person, who is then smaller.
  */
 export function drawCaller(
@@ -48,7 +54,7 @@ export function drawCaller(
   captionAt?: { readonly x: number; readonly align: 'start' | 'end' },
 ): Mark[] {
   const calls = run.history.operations.filter((call) => call.node === node);
-  const call = calls.findLast((other) => run.hasEnded && run.mark(other, false)) ?? calls.at(-1);
+  const call = findShownCall(run, node);
   const [text, ownTone] = call ? describeCall(run, call) : (['', 'plain'] as const);
   const tone = run.mark(call, ownTone);
   const waitUs = call?.outcome === 'ok' ? Number(call.completedAt) - call.invokedAt : 0;

@@ -1,17 +1,24 @@
-/** The scene of one value on two replicas: a lamp for each copy, above the history of the calls. */
+/** The scene of one value on two replicas: a lamp for each copy, and beside each person the lamp that they know of. */
 
 import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
-import { asMessage } from '#/engine/contracts/selectors';
+import { asMessage, getRoleNodes } from '#/engine/contracts/selectors';
 import type { Json, NodeView, OperationRecord } from '#/engine/sim';
 import { isEqual, readCell } from '../cell';
 import { getClient } from '../replica-context';
 import type { RegisterMessages } from '../types';
-import { describeWait, drawCaller, drawRegisterMessage, formatShort, getCopy, type Phrase } from './calls';
+import {
+  describeWait,
+  drawCaller,
+  drawRegisterMessage,
+  findShownCall,
+  formatShort,
+  getCopy,
+  type Phrase,
+} from './calls';
 import { getCopyChange, getSentMessages } from './events';
 
 const MAX_BARS = 4;
-/** The time axis separates the servers from the history. */
-const TIME_AXIS_Y = 186;
+const HISTORY_Y = 194;
 
 const getLamp = (value: Json) => (value === 0 ? 'lamp-off' : 'lamp-on');
 
@@ -32,6 +39,9 @@ function getSpeech(run: SceneRun, replica: NodeView): Phrase | null {
   if (!read || sent.to !== getClient(body.call)) return null;
   const isRelayed = run.params.policy === 'leader' && replica.id !== 'A';
   if (isRelayed && read.observation?.as === 'error') return ['A answered too late', 'waiting'];
+  const copy = getCopy(run, replica, body.value).value;
+  if (!isRelayed && run.mark(read, false) && !isEqual(copy, body.value))
+    return [`I got the ${formatShort(copy)} too late`, run.mark(read, 'plain')];
   return [`${isRelayed ? 'A' : 'My copy'} said ${formatShort(body.value)}`, run.mark(read, 'plain')];
 }
 
@@ -39,7 +49,7 @@ function drawReplica(run: SceneRun, replica: NodeView, initial: Json): Mark[] {
   const { at } = run;
   const node = replica.id;
   const { value } = getCopy(run, replica, initial);
-  const marks: Mark[] = [
+  return [
     { type: 'body', node, tone: 'stored' },
     {
       type: 'text',
@@ -58,15 +68,20 @@ function drawReplica(run: SceneRun, replica: NodeView, initial: Json): Mark[] {
       tone: 'stored',
     },
   ];
+}
+
+function drawSpeech(run: SceneRun, replica: NodeView): Mark[] {
+  const { at } = run;
+  const node = replica.id;
   const speech = getSpeech(run, replica);
-  if (!speech) return marks;
-  const [dx, dy, align] = node === 'A' ? ([46, -70, 'start'] as const) : ([-46, -39, 'end'] as const);
+  if (!speech) return [];
+  const [dx, align] = node === 'A' ? ([-56, 'start'] as const) : ([56, 'end'] as const);
   return [
-    ...marks,
     {
       type: 'token',
       node,
-      at: at(node, dx, dy),
+      at: at(node, dx, 46),
+      height: 24,
       align,
       tail: at(node),
       text: speech[0],
@@ -95,7 +110,7 @@ function drawHistory(run: SceneRun, initial: Json): Mark[] {
   const getStartX = (entry: number) => first + (entries.indexOf(entry) + 0.1) * slot;
   const getEndX = (entry: number) => getStartX(entry) + 0.8 * slot;
   const pitch = calls.length > 2 ? 21 : 28;
-  const getY = (row: number) => TIME_AXIS_Y + 8 + (row + 0.5) * pitch;
+  const getY = (row: number) => HISTORY_Y + (row + 0.5) * pitch;
   const drawBar = (row: number, from: number, to: number) =>
     ({
       type: 'token',
@@ -201,28 +216,44 @@ function describeEvent(event: SceneEvent, initial: Json): string | null {
 const removeCheer = (mark: Mark): Mark =>
   mark.type === 'person' && mark.mood === 'pleased' ? { ...mark, mood: 'calm' } : mark;
 
-/** Expects Alice at the replica A, which leads if there is a leader, and Bob at B. */
-export const createLampScene = (initial: Json): Scene => ({
-  size: [360, 278],
+/** @param side Points away from the middle of the stage. */
+function drawPerson(run: SceneRun, node: string, side: -1 | 1): Mark[] {
+  const caption = { x: run.at(node, -28 * side)[0], align: side < 0 ? 'start' : 'end' } as const;
+  const marks = drawCaller(run, node, run.at(node), caption).map(removeCheer);
+  const call = findShownCall(run, node);
+  if (call?.outcome !== 'ok') return marks;
+  const glyph = getLamp(call.observation?.value ?? null);
+  const balloon = { at: run.at(node, 48 * side, -6), tail: run.at(node), width: 34, height: 36, size: 20 };
+  return [...marks, { type: 'token', node, glyph, look: 'outline', alt: '', ...balloon }];
+}
+
+/**
+ * Expects Alice at the replica A, which leads if there is a leader, and Bob at B.
+ * @param showsHistory Draws the calls in place of the replicas' speech, for a puzzle that has no timeline.
+ */
+export const createLampScene = (initial: Json, showsHistory = false): Scene => ({
+  size: [360, showsHistory ? 278 : 216],
+  maxBend: 18,
 
   place() {
     const person = (at: Point): NodePlace => ({ at, shape: 'none', size: [42, 42] });
     const replica = (at: Point): NodePlace => ({ at, shape: 'database', size: [80, 46] });
     return {
-      alice: person([46, 28]),
-      A: replica([46, 152]),
-      B: replica([314, 152]),
-      bob: person([314, 28]),
+      alice: person([66, 28]),
+      A: replica([66, 156]),
+      B: replica([294, 156]),
+      bob: person([294, 28]),
     };
   },
 
   draw: (run) => [
-    ...drawCaller(run, 'alice', run.at('alice'), { x: 76, align: 'start' }).map(removeCheer),
-    ...drawCaller(run, 'bob', run.at('bob'), { x: 284, align: 'end' }).map(removeCheer),
-    ...run.view.nodes.flatMap((node) => (node.role === 'replica' ? drawReplica(run, node, initial) : [])),
-    { type: 'arrow', at: [2, TIME_AXIS_Y], to: [320, TIME_AXIS_Y], tone: 'plain' },
-    { type: 'text', at: [358, TIME_AXIS_Y], align: 'end', text: 'time', size: 15, isLight: true },
-    ...drawHistory(run, initial),
+    ...drawPerson(run, 'alice', -1),
+    ...drawPerson(run, 'bob', 1),
+    ...getRoleNodes(run.view, 'replica').flatMap((replica) => [
+      ...drawReplica(run, replica, initial),
+      ...(showsHistory ? [] : drawSpeech(run, replica)),
+    ]),
+    ...(showsHistory ? drawHistory(run, initial) : []),
   ],
 
   drawMessage(message, run) {

@@ -1,0 +1,18 @@
+/** What the puzzles, the timeline and the sandbox ask about a run. */
+
+import { run } from '#/course/author';
+
+export const bobAsks = { type: 'invoked', node: 'bob' } as const;
+export const aliceHearsDone = { type: 'completed', node: 'alice', outcome: 'ok' } as const;
+
+export const isBroken = run.violates('linearizable');
+export const isConfirmed = run.endsWith('alice-writes', 'ok');
+export const isBobDone = run.has({ type: 'completed', node: 'bob', outcome: 'ok' });
+export const bobReads = (value: number) => run.returns('bob-reads', value);
+
+export const staleOutcome = {
+  when: [isBroken],
+  text: 'Bob read 0 after “done”',
+  status: 'violated',
+  reaction: { person: 'Bob', mood: 'annoyed', says: 'But Alice said it’s on!' },
+} as const;
