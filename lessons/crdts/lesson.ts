@@ -11,7 +11,7 @@ export const quiz = [
     question:
       'The phones use an OR-set, and both lists say cheese and ham. Offline, Sam adds cheese once more. Later, still offline, Kim deletes cheese and ham. What do the lists say after they sync?',
     pauseBefore: { type: 'invoked', node: 'kim' },
-    section: 'Find a rule that keeps every edit',
+    section: 'A deletion needs a record of what it deleted',
     hints: [
       'Which tags does the deleting phone know?',
       'Each addition has a tag of its own, even if the item is already on the list.',

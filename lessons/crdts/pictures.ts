@@ -8,11 +8,9 @@ import * as variants from './scenario';
 const lanes = ['kim', 'sam'];
 
 const edits = (node: string) => ({ type: 'persisted', node }) as const;
-const merges = (node: string) => ({ type: 'persisted', node, nth: 2 }) as const;
 const endsWith = (...items: string[]) => run.hasFacts({ items });
 
 /** Sam's phone is the first to try again after the outage, and Kim's phone replies. */
-const samFirst = { knobs: { merge: 'observed-remove set', sam: 1.6 } };
 const labelUpdate =
   (text: string) =>
   ({ from, nth }: { from: string; nth: number }) =>
@@ -80,7 +78,8 @@ export const anyOrder = picture.interleaving({
     status === 'ok'
       ? ['Both lists say ham.', 'Both phones know the same changes, so they show the same list.']
       : ['Both lists say cheese and ham.', 'They agree, but Kim’s deletion is undone.'],
-  caption: 'Reorder the steps. The result depends on what you merge, and never on the order.',
+  caption:
+    'Reorder the steps. Merging the changes keeps both edits in every order, and merging the lists never does.',
   checks: [
     { at: { merge: 'observed-remove set' }, expect: [run.hasStatus('ok'), endsWith('ham')], count: 6 },
     { at: { merge: 'grow-only set' }, expect: [endsWith('cheese', 'ham')], count: 6 },
@@ -88,7 +87,7 @@ export const anyOrder = picture.interleaving({
 });
 
 const KEPT = {
-  agree: ['The lists end up equal.', 'The rule gives the same result in any order.'],
+  agree: ['The lists end up equal.', 'Both phones merge until nothing changes.'],
   added: ['No addition is lost.', 'A merge keeps the additions of both phones.'],
   deleted: ['No deletion is undone.', 'A tombstone blocks every older copy of its item.'],
 } as const;
@@ -100,7 +99,7 @@ export const rules = picture.grid({
     'observed-remove set': 'OR-set',
   },
   columns: {
-    agree: { label: 'The lists agree', property: 'the lists agree' },
+    agree: { label: 'Equal in the end', property: 'the lists agree' },
     added: { label: 'Additions stay', property: 'nothing added gets lost' },
     deleted: { label: 'Deletions stay', property: 'nothing deleted comes back' },
   },
@@ -179,17 +178,4 @@ export const bothBuy = picture.timeline({
   checks: [
     { expect: [endsWith(), run.returns('kim-buys', ['cheese 0']), run.returns('sam-buys', ['cheese 0'])] },
   ],
-});
-
-export const brokenRun = picture.timeline({
-  variant: { knobs: { ...samFirst.knobs, merge: 'grow-only set' } },
-  lanes,
-  messages: { list: labelUpdate('cheese, ham') },
-  notes: [
-    { at: edits('kim'), title: 'Kim deletes the cheese.', text: 'Nothing records that.' },
-    { at: merges('kim'), title: 'Her phone merges.', text: 'The cheese looks new.', tone: 'harm' },
-  ],
-  verdict: () => ['The deleted cheese is back.', 'Sam’s list still had it.'],
-  caption: 'Whole lists are merged.',
-  checks: [{ expect: [endsWith('cheese', 'ham')] }],
 });

@@ -1,32 +1,9 @@
-import {
-  bothWays,
-  definePuzzles,
-  goal,
-  invoke,
-  latency,
-  ms,
-  now,
-  range,
-  run,
-  say,
-  slider,
-  used,
-} from '#/course/author';
-import scenario, { cheeseAgain, editsInTurn, observedRemove } from './scenario';
+import { definePuzzles, goal, invoke, ms, now, run, say, sayTiming } from '#/course/author';
+import { areDifferent, endsWith, isBack, isLost, kimProtests, lostOutcomes, warnsSam } from './conditions';
+import scenario, { cheeseAgain, editsInTurn, observedRemove, phones } from './scenario';
+import timeline from './timeline';
 
-const delaySlider = slider(
-  'latency',
-  'Message delay',
-  latency(bothWays('kim', 'sam')),
-  range(0.4, 2, 0.2, 's'),
-  { default: 0.4 },
-);
-/** The lesson's phones, on a link whose delay can be set. */
-const phones = { ...scenario, knobs: [...scenario.knobs, delaySlider], playbackUsPerSecond: 500 * ms };
-
-const endsWith = (...items: string[]) => run.hasFacts({ items });
 const hasEverything = endsWith('cheese', 'ham', 'tea');
-const isBack = run.violates('nothing deleted comes back');
 const unionFails = say(
   'Kim’s list has no cheese and no ham. So both look new to her phone, and it adds both.',
   isBack,
@@ -40,7 +17,7 @@ export default definePuzzles(
     title: 'Bring the deleted cheese back',
     situation:
       'Kim and Sam share a shopping list, and the list that was changed last wins. Kim deletes the cheese, Sam adds ham, and then Kim adds tea.',
-    rules: 'Bring the cheese back, without losing the ham or the tea. Each fault lasts 3 seconds.',
+    rules: 'Bring the cheese back, without losing the ham or the tea.',
     concept: 'A list can’t say “deleted”',
     hints: [
       'Right after Kim’s deletion, where is there still a copy of the cheese?',
@@ -51,12 +28,16 @@ export default definePuzzles(
     healthy: 'On a normal day, both lists end with ham and tea.',
     slider: 'latency',
     faultDurationUs: 3000 * ms,
+    canResizeFaults: true,
+    timeline,
+    explainsSpans: true,
     goal: [hasEverything],
     solution: ['drop list 1 kim>sam'],
     outcomes: [
-      { when: [hasEverything], text: 'The cheese is back', status: 'violated' },
+      { when: [hasEverything], text: 'The cheese is back', status: 'violated', reaction: kimProtests },
       { when: [endsWith('ham', 'tea')], text: 'The cheese stays deleted', status: 'ok' },
-      { when: [run.counts('items lost', 1)], text: 'The {missing} is lost', status: 'violated' },
+      ...lostOutcomes,
+      { when: [areDifferent], text: 'The lists still differ', status: 'degraded' },
     ],
     explanations: [
       say(
@@ -64,26 +45,27 @@ export default definePuzzles(
       ),
     ],
     misses: [
-      say(
-        'Kim’s phone missed the ham. She edited after its restart, so her list won. Undo the crash, and stop a message.',
-        used('crash kim'),
-        endsWith('tea'),
+      sayTiming(
+        'Kim added tea before Sam’s ham reached her, and her list won. His list must get through sooner.',
+        isLost('ham'),
+      ),
+      sayTiming(
+        'Sam edited last, without having the tea, and his list won. He must add his ham before Kim adds tea.',
+        isLost('tea'),
       ),
       say(
-        'Sam’s phone missed the tea. He added ham after its restart, so his list won. Undo the crash, and stop a message.',
-        used('crash sam'),
-      ),
-      say(
-        'Kim’s empty list reached Sam before he added ham. What if he hadn’t got it?',
+        'Kim’s deletion reached Sam before he added ham. What if he hadn’t got it?',
         endsWith('ham', 'tea'),
+        warnsSam,
       ),
-      say(
-        'The partition stopped Sam’s list too, so Kim’s last list won. Undo it: can you stop only her deletion?',
-        used('cut'),
+      sayTiming(
+        'The latest list hasn’t reached the other phone. Let the phones sync again in the end.',
+        areDifferent,
       ),
-      say(
-        'Kim added tea before Sam’s list reached her, so her list won. His list must get through sooner.',
-        endsWith('tea'),
+      sayTiming(
+        'A phone was down, so its owner couldn’t edit. You need all three edits.',
+        run.has({ type: 'crashed' }),
+        run.has({ type: 'invoked' }, { atMost: 2 }),
       ),
     ],
   },
@@ -103,6 +85,7 @@ export default definePuzzles(
       primaryKnobs: ['offline'],
     },
     variant: { knobs: { offline: 0 }, params: { merge: 'last writer wins' } },
+    timeline: { ...timeline, untilUs: 3500 * ms },
     choices: [
       {
         label: 'Merge rule',
@@ -115,8 +98,13 @@ export default definePuzzles(
       },
     ],
     outcomes: [
-      { when: [isBack], text: 'Not deleted', status: 'violated' },
-      { when: [run.counts('items lost', 1)], text: 'Lost: {missing}', status: 'violated' },
+      { when: [isBack], text: 'Not deleted', status: 'violated', reaction: kimProtests },
+      {
+        when: [run.counts('items lost', 1)],
+        text: 'Lost: {missing}',
+        status: 'violated',
+        reaction: { person: 'Sam', mood: 'upset', says: 'My {missing}!' },
+      },
       { when: [run.counts('items lost', 0)], text: 'Edits kept', status: 'ok' },
     ],
     trials: [
@@ -182,13 +170,13 @@ export default definePuzzles(
         decidedBy: [{ type: 'delivered', kind: 'merged', to: 'kim' }],
         text: 'An old list brought deleted cheese back',
         status: 'violated',
-        reaction: { person: 'Kim', mood: 'annoyed', says: 'My phone forgot that I deleted it!' },
+        reaction: kimProtests,
       },
       {
         when: [run.has({ type: 'completed', node: 'kim' })],
         text: 'Kim deleted the cheese, and it stayed gone',
         status: 'ok',
-        reaction: { person: 'Kim', mood: 'pleased', says: 'The cheese is still deleted.' },
+        reaction: { person: 'Kim', mood: 'pleased', says: 'Still deleted.' },
       },
     ],
     explanations: [

@@ -1,8 +1,19 @@
 /** Two phones merge their lists by union, so a deleted item reappears. */
 
-import { ms, type Variant } from '#/course/author';
+import { bothWays, latency, ms, range, slider, type Variant } from '#/course/author';
+import scenario from '#/protocols/or-set/scenarios/crdts';
 
-export { default } from '#/protocols/or-set/scenarios/crdts';
+export default scenario;
+
+const delaySlider = slider(
+  'latency',
+  'Message delay',
+  latency(bothWays('kim', 'sam')),
+  range(0.4, 2, 0.2, 's'),
+  { default: 0.4 },
+);
+/** The lesson's phones, on a link whose delay can be set. */
+export const phones = { ...scenario, knobs: [...scenario.knobs, delaySlider], playbackUsPerSecond: 500 * ms };
 
 const orSet = { merge: 'observed-remove set' };
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { UnionSet } from './broken';
 import { OrSet } from './fixed';
 
 function shareCheese() {
@@ -27,4 +28,15 @@ it('keeps an addition that the deletion has not seen', () => {
   kim.merge(sam);
   sam.merge(kim);
   expect([read(kim), read(sam)]).toEqual([['cheese'], ['cheese']]);
+});
+
+it('leaves two unions different after both have received a deletion, and then undoes it', () => {
+  const [kim, sam] = [new UnionSet(), new UnionSet()];
+  kim.add('cheese');
+  sam.merge(kim);
+  kim.remove('cheese');
+  sam.merge(kim);
+  expect([kim.has('cheese'), sam.has('cheese')]).toEqual([false, true]);
+  kim.merge(sam);
+  expect(kim.has('cheese')).toBe(true);
 });

@@ -26,6 +26,7 @@ const oracle: SceneOracle = (run) => {
     'A whole list wins by its timestamp, and that list had no *.': (item) =>
       params.merge === 'last writer wins' && phones.some(({ items }) => !items.includes(item)),
     'A union can’t tell a deleted item from an item that is new.': params.merge === 'grow-only set',
+    'The tombstone had been erased, so an old copy looked new.': params.keepsTombstones === false,
     'This * has another tag, which no tombstone names.': isListed,
     'A tombstone says that the * was deleted, so no merge brings it back.': (item) => !isListed(item),
   };

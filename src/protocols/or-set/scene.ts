@@ -137,7 +137,9 @@ function describeEvent({ trigger, before, after, getName }: SceneEvent): string 
 
 /** Expects the phones kim and sam. */
 export const listScene: Scene = {
-  size: LIST_SCENE_SIZE,
+  // The strip under the phones has room for a wide flag or a reaction.
+  size: [LIST_SCENE_SIZE[0], LIST_SCENE_SIZE[1] + 32],
+  maxBend: 14,
 
   place: () => placePhones('kim', 'sam'),
 

@@ -6,7 +6,7 @@ import { findUnshared } from '../register/edit-specs';
 import { explainDivergence } from '../register/explain-edits';
 import { findFitting, toViolation } from '../register/spec-facts';
 import { findAnomalies, getConvergedItems, getPayloads } from './lists';
-import { getItem, getItems, type Payload } from './payload';
+import { getItem, getItems, type Payload, usesTombstones } from './payload';
 
 /** Returns the items that a merge brought back to a list they were deleted from, each with who deleted it. */
 export function findResurrections({ effects, getName }: RunSnapshot): ReadonlyMap<string, string> {
@@ -137,6 +137,7 @@ export const mergeSpec = defineSpec({
     if (wipe) return `${run.getName(wipe.node)}’s phone lost its disk, and all that it had stored.`;
     if (merge === 'last writer wins' && (back || lost))
       return `A whole list wins by its timestamp, and that list ${back ? `still had ${back[0]}` : `had no ${lost}`}.`;
+    if (back && usesTombstones(merge)) return 'The tombstone had been erased, so an old copy looked new.';
     if (back) return 'A union can’t tell a deleted item from an item that is new.';
     if (!items) return explainDivergence(run, (node) => `${run.getName(node)}’s phone`);
     const [deleted] = getPayloads(run.view)[0]?.removed.map(getItem) ?? [];
