@@ -72,7 +72,7 @@ export const quiz = [
   ask.possibilities('five-replicas', 'Quorums with five replicas', {
     question:
       'A read must see every write that finished before it started. Reads and writes must also keep working while any one replica is down.',
-    section: 'Wait for fewer copies',
+    section: 'A read is fresh if its quorum overlaps the write’s',
     hints: [
       'Can a read miss all the replicas that were written?',
       'How many replicas can answer while one is down?',
@@ -107,7 +107,7 @@ export const quiz = [
       'Both regions will answer reads and writes within 10 ms. Every read will see all writes that finished before it started, in either region.',
       'Our link is redundant, so the CAP theorem doesn’t limit us.',
     ]),
-    section: 'The first puzzle',
+    section: 'A fresh answer costs a round trip, even on a good day',
     hints: ['A write finishes in Frankfurt. 20 ms later, a read starts in Sydney. What can Sydney know?'],
     reason:
       'Even without a partition, you choose between latency and consistency: the write waits, the read waits, or the read may be stale.',
@@ -148,7 +148,7 @@ export const reserve = [
   ask.transfer('legal-quorums', 'Quorums for six replicas', {
     question:
       'There are six replicas. Every read must see the latest write, and two writes must never get the same version. Which quorum sizes guarantee both?',
-    section: 'Wait for fewer copies',
+    section: 'A read is fresh if its quorum overlaps the write’s',
     hints: ['Can a read miss a write’s replicas? Can one write miss another’s?'],
     reason:
       'With R + W > N, a read shares a replica with every write. Here, any two writes must share a replica too, which needs W > N/2.',

@@ -1,5 +1,17 @@
-import { adapt, anyOf, definePuzzles, goal, invoke, ms, not, run, say, used } from '#/course/author';
+import { adapt, definePuzzles, goal, invoke, ms, not, run, say, used } from '#/course/author';
+import {
+  annProtests,
+  hasAnsweredLeo,
+  hasReceivedWrite,
+  isBackwards,
+  isLeoKeptWaiting,
+  isSaved,
+  isStale,
+  keptWaiting,
+  neverSaved,
+} from './conditions';
 import lessonScenario, { withQuorums } from './scenario';
+import timeline from './timeline';
 
 /** Without resends, whose timers would only add moves. */
 const scenario = { ...lessonScenario, params: { ...lessonScenario.params, resendUs: 0 } };
@@ -7,22 +19,14 @@ const scenario = { ...lessonScenario, params: { ...lessonScenario.params, resend
 const write = { id: 'leo-saves', at: 0, node: 'leo', op: { f: 'write', value: '$12' } };
 const annReads = { id: 'ann-reads', label: 'Let Ann read', commands: [invoke('ann', 'read')] };
 
-const isStale = run.counts('stale', { atLeast: 1 });
-const isBackwards = run.violates('linearizable');
 const MAX_WAIT_MS = 210;
 const isWriteSlow = not(run.counts('writeMs', { atMost: MAX_WAIT_MS }));
 const isReadSlow = not(run.counts('readMs', { atMost: MAX_WAIT_MS }));
-const isSaved = run.endsWith('leo-saves', 'ok');
-const isLeoKeptWaiting = run.counts('writeMs', { atLeast: 501 });
 const answersLast = (last: string, first: string) =>
   run.inOrder(
     { type: 'delivered', kind: 'stored', from: first },
     { type: 'delivered', kind: 'stored', from: last },
   );
-const isOnlyLeoSlow = [
-  used('delay leo'),
-  not(anyOf(used('slider'), used('delay york singapore'), used('delay dublin singapore'))),
-];
 const hasAnnRead = run.has({ type: 'completed', node: 'ann' });
 const bobGets = (price: string) => run.returns('bob-reads', price);
 const hasNewPrice = (node: string) => run.has({ type: 'persisted', node });
@@ -52,57 +56,50 @@ export default definePuzzles(
     variant: withQuorums(3, 1),
     healthy: 'Leo waits 240 ms. After that, both customers get the new price at once.',
     slider: 'link',
+    timeline,
+    explainsSpans: true,
     goal: [isLeoKeptWaiting],
     solution: ['slider 250'],
     outcomes: [
-      { when: [isLeoKeptWaiting], text: 'Leo waited {writeMs} ms', status: 'degraded' },
+      keptWaiting,
+      neverSaved,
       { when: [isSaved], text: 'Leo waited only {writeMs} ms', status: 'ok' },
-      { when: [not(isSaved)], text: 'Leo never hears “saved”', status: 'degraded' },
     ],
     explanations: [
       say(
-        'You slowed his own connection. Can you do it from the other side of the world too?',
-        ...isOnlyLeoSlow,
+        'His wait is the time on his own link, plus the round trip to the slowest copy.',
+        used('delay leo'),
       ),
-      say('Leo waited for his own slow link, and for the round trip to the slowest copy.', used('delay leo')),
       say(
         'Singapore had the price at once, but it waited for the slowest copy: New York, there and back.',
         answersLast('york', 'dublin'),
       ),
-      say('Singapore had the price at once, but it waited for the slowest copy, which is now Dublin.'),
+      say(
+        'Singapore had the price at once, but it waited for the slowest copy: Dublin, there and back.',
+        answersLast('dublin', 'york'),
+      ),
     ],
     misses: [
       say(
-        'Your fault stopped his request or its answer. Press Reset, and try the links between the cities.',
+        'His request never reached Singapore. Let it arrive, and try the links between the cities.',
+        not(hasReceivedWrite),
+      ),
+      say(
+        'Singapore confirmed the write, but Leo never got that answer. Try the links between the cities.',
         not(isSaved),
-        anyOf(
-          used('crash leo'),
-          used('crash singapore'),
-          run.has({ type: 'dropped', from: 'leo' }),
-          run.has({ type: 'dropped', to: 'leo' }),
-        ),
+        hasAnsweredLeo,
       ),
       say(
-        'His write needs all three cities, so one missing answer stops it. Press Reset: can you only slow it down?',
+        'His write needs all three cities, so a failure at any one of them stops it. Can you only slow it down?',
         not(isSaved),
       ),
       say(
-        'His own link is slower now. But what does Singapore wait for before it answers?',
-        ...isOnlyLeoSlow,
-      ),
-      say(
-        'He waits for the slowest round trip from Singapore. Make that trip longer still.',
+        'He waits for the slowest round trip from Singapore. Can you make that trip longer?',
         run.counts('writeMs', { atLeast: 241 }),
       ),
       say(
-        'Dublin is slower now, but New York still sets the time. Only the slowest copy counts.',
-        used('delay dublin singapore'),
+        'That is his usual wait, for the round trip to New York. Slow down a message that Singapore waits for.',
       ),
-      say(
-        'Your link loses only some messages, and his got through. Try to slow them instead.',
-        used('lose singapore'),
-      ),
-      say('Your change didn’t slow his write. Which messages does Singapore wait for?'),
     ],
   },
   {
@@ -118,6 +115,7 @@ export default definePuzzles(
       'The written copies and the read copies must overlap. Which settings have to wait for the slowest link?',
     ],
     scenario: { ...scenario, stop: { atUs: 550 * ms }, playbackUsPerSecond: 70 * ms },
+    timeline: { ...timeline, untilUs: 550 * ms },
     choices: [
       { label: 'Writes wait for', options: listSizes('write-quorum') },
       { label: 'Reads wait for', options: listSizes('read-quorum') },
@@ -138,6 +136,7 @@ export default definePuzzles(
             when: [isStale],
             decidedBy: [{ type: 'sent', kind: 'store', to: 'york' }],
             text: 'Ann got $10 after “saved”',
+            reaction: annProtests,
             status: 'violated',
           },
           { when: [not(isStale)], text: 'No old price after “saved”', status: 'ok' },
@@ -166,13 +165,13 @@ export default definePuzzles(
             when: [isWriteSlow],
             text: 'Leo waited {writeMs} ms',
             status: 'degraded',
-            reaction: { person: 'Leo', mood: 'annoyed', says: 'I waited for New York.' },
+            reaction: { person: 'Leo', mood: 'annoyed', says: 'Why so slow?' },
           },
           {
             when: [isReadSlow],
             text: 'Ann waited {readMs} ms',
             status: 'degraded',
-            reaction: { person: 'Ann', mood: 'annoyed', says: 'I waited for Singapore.' },
+            reaction: { person: 'Ann', mood: 'annoyed', says: 'Why so slow?' },
           },
           { when: [isStale], text: 'Fast, but stale', status: 'violated' },
           {
@@ -181,7 +180,7 @@ export default definePuzzles(
             status: 'ok',
           },
         ],
-        success: 'The write took {writeMs} ms, and the reads took {readMs} ms.',
+        success: 'The write took {writeMs} ms, and the slower read {readMs} ms.',
       },
     ],
     explanation:
@@ -230,6 +229,7 @@ export default definePuzzles(
         when: [isBackwards],
         decidedBy: [{ type: 'delivered', kind: 'query', from: 'york' }],
         text: 'Bob got Singapore’s $12, then Ann an old $10',
+        reaction: annProtests,
         status: 'violated',
       },
       {

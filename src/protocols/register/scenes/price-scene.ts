@@ -107,6 +107,7 @@ function describeEvent(event: SceneEvent, initial: Json): string | null {
  */
 export const createPriceScene = (initial: Json, height: number): Scene => ({
   size: [360, height],
+  maxBend: 12,
 
   place() {
     const replica = (at: Point): NodePlace => ({ at, shape: 'database', size: [80, 60] });
@@ -115,8 +116,8 @@ export const createPriceScene = (initial: Json, height: number): Scene => ({
 
   draw: (run) => [
     ...getRoleNodes(run.view, 'replica').flatMap((replica) => drawReplica(run, replica, initial)),
-    ...drawCaller(run, 'ann', [28, 28], { x: 56, align: 'start' }),
-    ...drawCaller(run, 'bob', [332, 28], { x: 304, align: 'end' }),
+    ...drawCaller(run, 'ann', [104, 28], { x: 80, align: 'end' }),
+    ...drawCaller(run, 'bob', [256, 28], { x: 280, align: 'start' }),
     ...drawLeo(run, height - 28),
   ],
 

@@ -1,0 +1,32 @@
+import { defineTimeline, ms } from '#/course/author';
+
+const until = [{ type: 'completed' }] as const;
+const READERS = Object.entries({ ann: 'Ann', bob: 'Bob' });
+
+/** Shows that each person waits as long as the slowest round trip that their quorum needs. */
+export default defineTimeline({
+  lanes: { dublin: 'Dublin', singapore: 'Singapore', york: 'New York' },
+  untilUs: 620 * ms,
+  arrows: [
+    { on: { type: 'sent', kind: 'store', from: 'singapore' }, isDeciding: true },
+    { on: { type: 'sent', kind: 'stored', to: 'singapore' }, isDeciding: true },
+    { on: { type: 'sent', kind: 'value' } },
+  ],
+  bars: [
+    { from: { type: 'invoked' }, until, label: 'waits', tone: 'waiting' },
+    ...['dublin', 'york'].map(
+      (from) =>
+        ({ from: { type: 'sent', kind: 'store', from }, until, label: 'repair', tone: 'stored' }) as const,
+    ),
+  ],
+  marks: [
+    { on: { type: 'completed', node: 'leo', outcome: 'ok' }, label: 'Leo: “saved”', tone: 'ok' },
+    ...READERS.flatMap(
+      ([node, name]) =>
+        [
+          { on: { type: 'completed', node, contains: '$12' }, label: `${name} gets $12`, tone: 'ok' },
+          { on: { type: 'completed', node, contains: '$10' }, label: `${name} gets $10`, tone: 'waiting' },
+        ] as const,
+    ),
+  ],
+});
