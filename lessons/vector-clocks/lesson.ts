@@ -28,7 +28,7 @@ export const quiz = [
   ask.predict('slow-update', 'A slow update', variants.withPizzaDelayedTo('B'), {
     question:
       'The phones use version vectors. Ann chooses pizza, and Bob chooses sushi 300 ms later. Messages take 100 ms, but Ann’s update to Bob takes 600 ms. What does Ann’s phone keep?',
-    section: 'Find out which plans conflict',
+    section: 'One counter per writer shows what an author had seen',
     pauseBefore: { type: 'invoked', node: 'bob' },
     hints: [
       'Which plans has each person seen when they choose?',
@@ -80,7 +80,7 @@ export const quiz = [
       'Party    A1 B2     10:02',
       'Food     A1 B1 C1  10:03',
     ]),
-    section: 'Find out which plans conflict',
+    section: 'One counter per writer shows what an author had seen',
     hints: [
       'A version can go only if another version is at least as large in every counter. A missing counter is 0.',
     ],
@@ -102,7 +102,7 @@ export const quiz = [
     question:
       'Server B merges these two siblings into one cart, and saves it as a new change of its own. By the rule for version vectors, which version does the merged cart get?',
     exhibit: exhibit.log('Siblings of one cart', ['A4 B1     [book, lamp]', 'A2 B2 C1  [book, mug]']),
-    section: 'Cem joins in',
+    section: 'A change replaces exactly what its author had seen',
     hints: ['The new version must dominate both siblings, and must not claim changes that never happened.'],
     reason: 'To resolve siblings, take the larger value of each counter, then add 1 to your own.',
     options: [

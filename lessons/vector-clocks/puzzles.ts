@@ -1,15 +1,16 @@
-import { adapt, definePuzzles, goal, invoke, ms, not, now, run, say, used } from '#/course/author';
+import { adapt, definePuzzles, goal, invoke, ms, not, now, run, say, sayTiming } from '#/course/author';
 import { choose } from '#/protocols/register/scenarios/vector-clocks';
+import { annProtests, areDifferent, endsWith, isPizzaLost } from './conditions';
 import scenario, { vectorClocks } from './scenario';
+import timeline from './timeline';
 
-const hasChosen = (node: string) => run.has({ type: 'completed', node });
+const hasChosen = (node: string) => run.has({ type: 'completed', node, outcome: 'ok' });
 const hasReceivedPizza = (to: string) => run.has({ type: 'delivered', from: 'A', to });
 const versions = [{ value: 'pizza' }, { value: 'tacos' }];
 const hasPizzaAndTacos = now.node('B', { durable: { register: { cells: { '': { versions } } } } });
 
-const isPizzaLost = run.hasFacts({ lost: ['pizza'] });
 const isPizzaReplaced = run.returns('bob-chooses', 'pizza');
-const hasOnlySushi = run.hasFacts({ agreedPlans: ['sushi'] });
+const hasOnlySushi = endsWith('sushi');
 const fastLinks = { knobs: { latency: 30 }, params: { resendUs: 0 } };
 
 export default definePuzzles(
@@ -28,32 +29,29 @@ export default definePuzzles(
     variant: { ...fastLinks, knobs: { ...fastLinks.knobs, gap: 70 } },
     healthy: 'Bob sees pizza (v1), and replaces it on purpose with sushi (v2).',
     slider: 'latency',
+    timeline,
+    explainsSpans: true,
     goal: [isPizzaLost],
     solution: ['slider 100'],
     outcomes: [
-      { when: [isPizzaLost], text: 'Pizza is gone, unseen', status: 'violated' },
+      { when: [isPizzaLost], text: 'Pizza is gone, unseen', status: 'violated', reaction: annProtests },
       { when: [not(hasChosen('ann'))], text: 'Ann’s choice isn’t confirmed', status: 'degraded' },
       { when: [not(hasChosen('bob'))], text: 'Bob’s choice isn’t confirmed', status: 'degraded' },
-      { when: [run.counts('plans', 0)], text: 'The phones disagree', status: 'degraded' },
+      { when: [areDifferent], text: 'The phones disagree', status: 'degraded' },
       { when: [hasOnlySushi], text: 'The plan is sushi', status: 'ok' },
-      { when: [run.hasFacts({ agreedPlans: ['pizza'] })], text: 'The plan is pizza', status: 'ok' },
+      { when: [endsWith('pizza')], text: 'The plan is pizza', status: 'ok' },
     ],
     explanations: [
       say('Both plans got v1, and the phones break a tie by name. Ann thinks that Bob rejected her pizza.'),
     ],
     misses: [
       say(
-        'Both must save a plan. Press Reset, and try the links between the phones.',
+        'Both must save a plan. Keep their phones running, and try the links between the phones.',
         not(hasChosen('ann'), hasChosen('bob')),
       ),
       say(
-        'Ann was so late that she saw sushi first, and replaced it. Press Reset, and let her choose first.',
+        'Ann was so late that she saw sushi first, and replaced it. Let her choose first.',
         run.returns('ann-chooses', 'sushi'),
-      ),
-      say(
-        'Your delay only gave pizza more time to reach Bob. Press Reset, and slow the pizza instead.',
-        isPizzaReplaced,
-        used('delay bob'),
       ),
       say(
         'Pizza reached Bob before he chose, so he replaced it on purpose. Can you make it arrive later?',
@@ -61,11 +59,12 @@ export default definePuzzles(
         hasOnlySushi,
       ),
       say(
-        'Bob saw pizza before he chose, and a phone missed his sushi. Press Reset: how did pizza reach him?',
+        'Bob saw pizza before he chose, and a phone missed his sushi. How did pizza reach him?',
         isPizzaReplaced,
       ),
-      say(
-        'Bob never saw pizza, but his sushi didn’t reach every phone. Press Reset, and delay or drop only the pizza.',
+      sayTiming(
+        'Bob never saw pizza, but his sushi didn’t reach every phone. Can you stop only the pizza?',
+        areDifferent,
       ),
     ],
   },
@@ -82,6 +81,7 @@ export default definePuzzles(
     ],
     scenario: adapt(scenario, { playbackUsPerSecond: 32 * ms }),
     variant: fastLinks,
+    timeline,
     choices: [
       {
         label: 'The phones',
@@ -131,7 +131,7 @@ export default definePuzzles(
       },
     ],
     outcomes: [
-      { when: [isPizzaLost], text: 'Pizza is lost', status: 'violated' },
+      { when: [isPizzaLost], text: 'Pizza is lost', status: 'violated', reaction: annProtests },
       { when: [hasOnlySushi], text: 'Only sushi', status: 'ok' },
       { when: [run.counts('plans', 2)], text: 'Both stay', status: 'ok' },
       { when: [run.counts('plans', 3)], text: 'All stay', status: 'ok' },
@@ -175,25 +175,25 @@ export default definePuzzles(
         decidedBy: [{ type: 'delivered', kind: 'replicate', from: 'B', to: 'C' }],
         text: 'Tacos replaced only sushi',
         status: 'ok',
-        reaction: { person: 'Cem', mood: 'calm', says: 'I had seen only sushi.' },
+        reaction: { person: 'Cem', mood: 'calm', says: 'I saw only sushi.' },
       },
       {
         when: [run.counts('plans', 3)],
         text: 'All three plans stay',
         status: 'ok',
-        reaction: { person: 'Cem', mood: 'calm', says: 'We chose without seeing other plans.' },
+        reaction: { person: 'Cem', mood: 'calm', says: 'I saw no plan.' },
       },
       {
         when: [run.counts('plans', { atLeast: 1 }), hasChosen('bob'), hasChosen('cem')],
         text: 'Pizza was seen, so replaced',
         status: 'ok',
-        reaction: { person: 'Ann', mood: 'calm', says: 'My friend saw pizza, then chose.' },
+        reaction: { person: 'Ann', mood: 'calm', says: 'Fine, no pizza.' },
       },
       {
-        when: [run.counts('plans', 0)],
+        when: [areDifferent],
         text: 'The phones still disagree',
         status: 'degraded',
-        reaction: { person: 'Bob', mood: 'waiting', says: 'So what’s for dinner?' },
+        reaction: { person: 'Bob', mood: 'waiting', says: 'Which one?' },
       },
     ],
     explanations: [

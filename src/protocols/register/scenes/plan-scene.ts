@@ -143,14 +143,16 @@ function describeEvent(event: SceneEvent, initial: string): string | null {
 
 /**
  * Expects the phones A, B and C.
- * @param height In stage units. Two messages that wait on one link need about 320.
+ * Two messages that wait on one link need a height of about 320, and a wide flag beside C a width of 430.
  */
-export const createPlanScene = (initial: string, height: number): Scene => ({
-  size: [360, height],
+export const createPlanScene = (initial: string, [width, height]: Point): Scene => ({
+  size: [width, height],
+  maxBend: 4,
 
   place() {
     const phone = (at: Point): NodePlace => ({ at, shape: 'box', size: [138, 76] });
-    return { A: phone([70, 67]), B: phone([290, 67]), C: phone([180, height - 39]) };
+    const x = width / 2;
+    return { A: phone([x - 110, 67]), B: phone([x + 110, 67]), C: phone([x, height - 39]) };
   },
 
   draw: (run) => getRoleNodes(run.view, 'replica').flatMap((phone) => drawPhone(run, phone, initial)),
