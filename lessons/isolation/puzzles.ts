@@ -1,10 +1,10 @@
-import { adapt, definePuzzles, goal, ms, not, now, run, say, used } from '#/course/author';
+import { adapt, definePuzzles, goal, ms, not, now, run, say } from '#/course/author';
 import brief from './brief';
-import scenario from './scenario';
+import { areBothSold, hasWaited, isKitchenEmpty, isUpdateLost, lostUpdate } from './conditions';
+import scenario, { withAnnsDelay } from './scenario';
+import timeline, { cooksTimeline } from './timeline';
 
-const isKitchenEmpty = run.violates('a cook stays on duty');
 const isAborted = now.node('ben', { state: { attempt: { failure: { reason: '40001' } } } });
-const isUpdateLost = run.violates('no update is lost');
 
 export default definePuzzles(
   {
@@ -16,46 +16,39 @@ export default definePuzzles(
     rules: 'Let both sales commit, but leave the counter at 1.',
     concept: 'Lost update',
     hints: ['Ben writes what he has read, plus 1. Until when does the counter still say 0?'],
-    scenario: adapt(scenario, {
-      playbackUsPerSecond: 70 * ms,
-      knobs: { 'ben-starts': { label: 'Ben starts' } },
-    }),
+    scenario: withAnnsDelay,
     variant: { knobs: { 'ben-starts': 410, retry: 'never' } },
     healthy: 'Ann reads 0 and writes 1. Ben reads 1 and writes 2.',
-    slider: 'ben-starts',
+    slider: 'latency',
+    timeline,
+    explainsSpans: true,
     goal: [isUpdateLost],
-    solution: ['slider 160'],
+    solution: ['slider 100'],
     outcomes: [
-      { when: [isUpdateLost], text: '2 sold, 1 counted', status: 'violated' },
-      { when: [run.counts('sold', 2)], text: '2 sold, 2 counted', status: 'ok' },
+      lostUpdate,
+      { when: [areBothSold], text: '2 sold, 2 counted', status: 'ok' },
       { when: [not(isUpdateLost)], text: '{sold} sold, {counter} counted', status: 'degraded' },
     ],
     explanations: [
       say(
         'Both read 0. The second write waited for the first to commit, but it still said “set to 1”.',
-        run.counts('waits', { atLeast: 1 }),
+        hasWaited,
       ),
       say('Both read 0 before either had committed, so both wrote 1. The database saw nothing wrong.'),
     ],
     misses: [
       say(
-        'A sale that doesn’t commit is no sale, so the counter is right. Press Reset, and change only the timing.',
-        not(run.counts('sold', 2)),
+        'A sale that doesn’t commit is no sale, so the counter is right. Can you change only the timing?',
+        not(areBothSold),
       ),
       say(
-        'Ann was so slow that Ben committed before she read. Can you make their sales overlap?',
+        'Ben committed before Ann read, so she saw his 1. Can you make their sales overlap?',
         run.inOrder(
           { type: 'sent', kind: 'committed', to: 'ben' },
           { type: 'sent', kind: 'rows', to: 'ann' },
         ),
       ),
-      say(
-        'Your delay made Ben read later, and he saw Ann’s 1. Repair his link: what if he read sooner?',
-        used('delay ben'),
-      ),
-      say(
-        'Ben read after Ann had committed, so he saw her 1. What if he started sooner, or she were slower?',
-      ),
+      say('Ben read after Ann had committed, so he saw her 1. What if her commit came later?'),
     ],
   },
   brief,
@@ -75,6 +68,7 @@ export default definePuzzles(
     ],
     scenario: adapt(scenario, { playbackUsPerSecond: 80 * ms }),
     variant: { knobs: { job: 'sign off', retry: 'never' } },
+    timeline: cooksTimeline,
     choices: [
       {
         label: 'Isolation level',
@@ -152,19 +146,19 @@ export default definePuzzles(
         decidedBy: [{ type: 'delivered', from: 'database', nth: 2 }],
         text: 'The kitchen is empty',
         status: 'violated',
-        reaction: { person: 'Ann', mood: 'annoyed', says: 'I thought Ben was staying!' },
+        reaction: { person: 'Ann', mood: 'annoyed', says: 'Ben left too?' },
       },
       {
         when: [isAborted],
         text: 'Safe, but Ben gets an error',
         status: 'degraded',
-        reaction: { person: 'Ben', mood: 'annoyed', says: 'We clashed, and I can’t retry!' },
+        reaction: { person: 'Ben', mood: 'annoyed', says: 'May I go or not?' },
       },
       {
         when: [run.counts('onDuty', 1), now.node('ben', { state: { attempt: { result: 'stays' } } })],
         text: 'Ben stayed',
         status: 'ok',
-        reaction: { person: 'Ben', mood: 'calm', says: 'I’ll watch the oven.' },
+        reaction: { person: 'Ben', mood: 'calm', says: 'Bye, Ann!' },
       },
     ],
     explanation:
@@ -211,7 +205,7 @@ export default definePuzzles(
         decidedBy: [{ type: 'delivered', to: 'ben', nth: 1 }],
         text: '{sold} pizzas sold, but only {counter} counted',
         status: 'violated',
-        reaction: { person: 'Ann', mood: 'upset', says: 'One sale overwrote another!' },
+        reaction: { person: 'Ann', mood: 'upset', says: 'We sold more!' },
       },
       { when: [not(isUpdateLost)], text: 'Counted right, but only {sold} of 3 sold', status: 'degraded' },
     ],

@@ -1,8 +1,21 @@
 /** Two overlapping transactions read the same counter, and one overwrites the other's update. */
 
-import type { Variant } from '#/course/author';
+import { adapt, bothWays, latency, ms, range, slider, type Variant } from '#/course/author';
+import scenario from '#/protocols/transactions/scenarios/isolation';
 
-export { default } from '#/protocols/transactions/scenarios/isolation';
+export default scenario;
+
+/** The same shop, with a slider that slows Ann's connection. */
+export const withAnnsDelay = adapt(scenario, {
+  playbackUsPerSecond: 80 * ms,
+  knobs: [
+    ...scenario.knobs,
+    slider('latency', 'Ann’s delay', latency(bothWays('ann', 'database')), range(50, 260, 10, 'ms'), {
+      default: 50,
+      healthy: 50,
+    }),
+  ],
+});
 
 export const overlapping: Variant = {};
 

@@ -72,7 +72,7 @@ function drawClient(run: SceneRun, client: NodeView, index: number): Mark[] {
         count: sold,
         size: 36,
         alt: `${run.getName(node)} has sold ${sold > 1 ? `${sold} pizzas` : 'a pizza'}`,
-        at: at(node, 76 * inward, -10),
+        at: at(node, 120 * inward, 4),
       },
   ];
   return marks.filter((shown) => shown !== false);
@@ -171,11 +171,12 @@ function describeEvent({ trigger, entries, getName }: SceneEvent): string | null
 
 export const transactionsScene: Scene = {
   size: [360, 244],
+  maxBend: 12,
 
   place: () => ({
-    ann: { at: [32, 182], shape: 'none', size: [46, 46] },
+    ann: { at: [32, 182], shape: 'none', size: [58, 58] },
     database: { at: [180, 54], shape: 'database', size: [108, 102] },
-    ben: { at: [328, 182], shape: 'none', size: [46, 46] },
+    ben: { at: [328, 182], shape: 'none', size: [58, 58] },
   }),
 
   draw: (run) => [
