@@ -13,7 +13,7 @@ export const quiz = [
     question:
       'Consumer A reads ten refunds in batches of 4, and commits its offset after each batch. It crashes when it has paid 7 refunds, and B takes over. What happens to the refunds?',
     pauseBefore: { type: 'crashed' },
-    section: 'Survive the crash',
+    section: 'The work and the offset must be one write',
     hints: ['Which offset did A commit last? B starts there.'],
     reason:
       'A crash repeats or skips the work between the committed offset and the consumer’s real position: at most one batch.',
@@ -62,7 +62,7 @@ export const quiz = [
       'For each order, the consumer opens a Kafka transaction, sends the email through our mail provider, and writes an “email sent” event back to Kafka.',
       'It commits its offset in the same transaction. Readers see only committed events.',
     ]),
-    section: 'Survive the crash',
+    section: 'The work and the offset must be one write',
     hints: ['Which of the three effects can Kafka take back?'],
     reason:
       'A transaction covers only the system that runs it. Anything else needs an idempotency key, or can happen twice.',
@@ -92,7 +92,7 @@ export const quiz = [
       '  await consumer.commit();',
       '}',
     ]),
-    section: 'Survive the crash',
+    section: 'The work and the offset must be one write',
     hints: ['When line 5 runs, how many of the jobs have finished?'],
     reason:
       'Commit an offset only when the work on every earlier message has finished, and not when it has been started.',
@@ -118,7 +118,7 @@ export const quiz = [
       '41      R-18    paid',
       '42      R-17    paid',
     ]),
-    section: 'Two consumers, one refund',
+    section: 'Only the database can refuse the second payment',
     hints: ['Did the consumer read any offset twice?'],
     reason:
       'An offset recognises a message that was read twice. Only an ID recognises a message that was published twice.',

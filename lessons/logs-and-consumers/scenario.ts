@@ -1,8 +1,12 @@
 /** A consumer crashes in the middle of a batch, and another one takes over. */
 
-import { crash, ms, pause, resume, type Variant } from '#/course/author';
+import { crash, ms, pause, resume, second, type Variant } from '#/course/author';
+import scenario from '#/protocols/consumer-group/scenarios/logs-and-consumers';
 
-export { default } from '#/protocols/consumer-group/scenarios/logs-and-consumers';
+export default scenario;
+
+/** Long enough for `shortLog`, also with a takeover. */
+export const timedScenario = { ...scenario, stop: { atUs: 9 * second } };
 
 /** The system of the puzzles: three refunds, and no fault. */
 export const shortLog: Variant = {

@@ -37,16 +37,10 @@ function drawBroker(run: SceneRun): Mark[] {
   const { at } = run;
   const node = 'broker';
   const { log = [], committed = 0, assignment } = getDisk(run, 'broker');
-  const tail = getSlot(run, node, Math.min(committed, SLOTS - 0.3));
-  const reach = 118;
-  const x = Math.min(reach, Math.max(-reach, tail[0] - at(node)[0]));
+  const owner = assignment?.consumer ? `log assigned to ${assignment.consumer}` : 'log unassigned';
   return [
-    ...drawHeader(
-      run,
-      node,
-      -49,
-      assignment?.consumer ? `log is assigned to ${assignment.consumer}` : 'log is unassigned',
-    ),
+    ...drawHeader(run, node, -28, ''),
+    { type: 'text', node, at: at(node, -25, -28), text: owner, size: 14, isLight: true },
     ...log.slice(0, SLOTS).map(
       ({ offset }): Mark => ({
         type: 'token',
@@ -64,36 +58,31 @@ function drawBroker(run: SceneRun): Mark[] {
     {
       type: 'token',
       node,
-      key: 'committed',
       text: `committed ${committed}`,
       tone: 'stored',
       look: 'solid',
-      at: at(node, x, -29),
-      tail,
+      at: at(node, 170, -28),
+      align: 'end',
       size: 14,
       height: 19,
     },
   ];
 }
 
-function describeConsumer({ phase, position, failures, batch }: ConsumerState): string | null {
-  if (phase === 'polling') return null;
-  if (phase === 'reading') return 'Which offset?';
-  if (phase === 'committing') return `Commit ${(batch.at(-1)?.offset ?? 0) + 1}`;
-  return failures > 0 ? `Can’t read #${position}` : `Paying #${position}`;
+function describeConsumer({ phase, position, failures, batch }: ConsumerState): string {
+  if (phase === 'polling') return 'polling';
+  if (phase === 'reading') return 'which offset?';
+  if (phase === 'committing') return `commit ${(batch.at(-1)?.offset ?? 0) + 1}`;
+  return failures > 0 ? `can’t read #${position}` : `paying #${position}`;
 }
 
-function drawConsumer(run: SceneRun, consumer: NodeView, index: number): Mark[] {
+function drawConsumer(run: SceneRun, consumer: NodeView): Mark[] {
   const { at } = run;
   const node = consumer.id;
   const state = getNodeState<ConsumerState>(consumer);
   const { batch = [], position = 0, failures = 0 } = state ?? {};
-  const text = state && describeConsumer(state);
-  const done = batch.filter(({ offset }) => offset < position).length;
-  const idleStatus = state ? 'polling' : 'memory lost';
-  const status = batch.length > 0 ? `${done} of ${batch.length} done` : idleStatus;
-  const [side, step] = [index === 0 ? 1 : -1, 9];
-  const marks: (Mark | false)[] = [
+  const step = 9;
+  return [
     { type: 'text', node, at: at(node, 0, -13), text: run.getName(node), size: 15 },
     {
       type: 'dots',
@@ -107,22 +96,12 @@ function drawConsumer(run: SceneRun, consumer: NodeView, index: number): Mark[] 
       type: 'text',
       node,
       at: at(node, 0, batch.length > 0 ? 14 : 10),
-      text: status,
+      text: state ? describeConsumer(state) : 'memory lost',
+      tone: failures > 0 ? 'waiting' : undefined,
       size: 14,
       isLight: true,
     },
-    text !== null && {
-      type: 'token',
-      node,
-      text,
-      size: 14,
-      tail: at(node),
-      align: side > 0 ? 'start' : 'end',
-      at: at(node, side * 62, -13 * side),
-      tone: failures > 0 ? 'waiting' : undefined,
-    },
   ];
-  return marks.filter((shown) => shown !== false);
 }
 
 function drawDatabase(run: SceneRun): Mark[] {
@@ -209,18 +188,19 @@ function describeEvent({ trigger, entries }: SceneEvent): string | null {
 }
 
 export const refundsScene: Scene = {
-  size: [360, 264],
+  size: [396, 272],
+  maxBend: 2,
 
   place: () => ({
-    broker: { at: [180, 59], shape: 'box', size: [354, 30] },
-    A: { at: [53, 143], shape: 'box', size: [100, 48] },
-    B: { at: [307, 143], shape: 'box', size: [100, 48] },
-    database: { at: [180, 227], shape: 'box', size: [354, 30] },
+    broker: { at: [198, 39], shape: 'box', size: [354, 30] },
+    A: { at: [52, 137], shape: 'box', size: [100, 62] },
+    B: { at: [344, 137], shape: 'box', size: [100, 62] },
+    database: { at: [198, 235], shape: 'box', size: [354, 30] },
   }),
 
   draw: (run) => [
     ...drawBroker(run),
-    ...getRoleNodes(run.view, 'consumer').flatMap((consumer, i) => drawConsumer(run, consumer, i)),
+    ...getRoleNodes(run.view, 'consumer').flatMap((consumer) => drawConsumer(run, consumer)),
     ...drawDatabase(run),
   ],
 
@@ -244,10 +224,15 @@ export const refundsScene: Scene = {
         return { text: `commit ${body.offset}`, tone: 'stored', look: 'solid' };
       case 'read':
         return { text: 'offset?' };
+      // The broker's replies are dots, which have room to pass a repeated commit.
       case 'committed':
-        return { text: 'ok' };
+        return { tone: 'ok', look: 'solid', size: 9 };
       case 'rejected':
-        return { text: kind, tone: 'waiting', look: 'solid' };
+        return {
+          ...(message.from === 'broker' ? { size: 9 } : { text: kind }),
+          tone: 'waiting',
+          look: 'solid',
+        };
       // The database's replies are too quick to watch, and polls never end.
       case 'offset':
       case 'written':

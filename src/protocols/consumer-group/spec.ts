@@ -62,11 +62,16 @@ function explainRepeat(run: RunSnapshot, [first, second]: readonly Effect<Paymen
   }
   if (run.view.params.commit === 'transaction')
     return 'The stored offset moved after it was read, and the database doesn’t check that.';
-  if (run.outages.some(({ node, from }) => node === a && from <= second.at && from >= first.at))
-    return `Consumer ${a} crashed before its commit, and ${a === b ? 'later' : b} read the same refunds.`;
   const hasTimedOut = getEffects<Assignment>(run, 'assignment').some(
     ({ at, value }) => !value.consumer && at < second.at,
   );
+  // A payment can arrive after its sender's crash. Without a timeout, only a crash makes a consumer start again.
+  if (
+    run.outages.some(
+      ({ node, from }) => node === a && from <= second.at && (from >= first.at || !hasTimedOut),
+    )
+  )
+    return `Consumer ${a} crashed before its commit, and ${a === b ? 'later' : b} read the same refunds.`;
   return hasTimedOut ? 'The broker got no commit in time, so it handed the same refunds out again.' : null;
 }
 
