@@ -41,6 +41,14 @@ test.each([
   expect(marks.map(({ lane, label }) => `${lanes[lane]} ${label}`)).toEqual(expected);
 });
 
+test('writes a field in microseconds as milliseconds', async () => {
+  const log = await loadCoursePuzzle<LivePuzzle>('lamport', 'cook-before-paying');
+  const marks = [{ on: { type: 'persisted', key: 'log' } as const, label: '{text} {clock:ms}' }];
+  const timeline = { lanes: { shop: 'Shop' }, untilUs: 800 * ms, arrows: [], bars: [], marks };
+  const diagram = read({ ...log, puzzle: { ...log.puzzle, timeline } });
+  expect(diagram.marks.map(({ label }) => label)).toEqual(['ordered 600', 'ordered 700']);
+});
+
 test('reduces heartbeats that change nothing to stubs', () => {
   const { arrows } = read(election);
   expect(arrows.filter(({ weight }) => weight === 'repeat').length).toBeGreaterThan(10);
