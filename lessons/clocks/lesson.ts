@@ -31,7 +31,7 @@ export const quiz = [
     replaces: ['fast-clocks'],
     question:
       'A’s clock is 300 ms fast, and B’s 200 ms fast. Twice, Ann writes “on” at A and then “off” at B: first 150 ms apart, then 60 ms apart. The later timestamp wins. Which “off” is lost?',
-    section: 'Is it safe if Ann waits?',
+    section: 'What counts is how far apart the clocks are',
     hints: ['How far apart are the two clocks? Compare that with the time between “on” and “off”.'],
     reason: 'A write at the slower clock is lost if the skew is larger than the time between the writes.',
     pauseBefore: { type: 'delivered', kind: 'write', to: 'A' },
@@ -81,7 +81,7 @@ export const quiz = [
       '12:00:25 via B  status=shipped    ok',
       '12:00:38 via C  status=delivered  ok',
     ]),
-    section: 'Is it safe if Ann waits?',
+    section: 'What counts is how far apart the clocks are',
     hints: ['Work out the timestamp that each write gets.'],
     reason:
       'A write with a timestamp from the future hides later writes until the other clocks have caught up. Each of them still gets “ok”.',
@@ -134,7 +134,7 @@ export const reserve = [
   ask.transfer('merged-logs', 'Two lines from two servers', {
     question:
       'Each server stamps its log with its own wall clock. NTP keeps each clock within 50 ms of the right time. What do these lines tell you about the real order?',
-    section: 'Is it safe if Ann waits?',
+    section: 'What counts is how far apart the clocks are',
     hints: ['What is the earliest and the latest real time of each line?'],
     reason:
       'Timestamps from two clocks give the order only if they are further apart than the clocks can be.',
@@ -164,7 +164,7 @@ export const reserve = [
       ' 0 ms  sent: what time is it?',
       '40 ms  received: it is 1,000 ms',
     ]),
-    section: 'Would better clocks help?',
+    section: 'Better clocks only make the loss rarer',
     hints: [
       'The server read its clock when it answered. How short, and how long, can the way back have been?',
     ],

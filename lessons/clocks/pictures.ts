@@ -1,4 +1,4 @@
-import { ms, numbers, run, type Variant } from '#/course/author';
+import { delay, inFlight, message, ms, numbers, run, type Variant } from '#/course/author';
 import { control, type PictureRun, picture, type Token } from '#/course/author/pictures';
 import { type Entry, type EntryOf, getClockReadings, nodeId } from '#/engine/sim';
 import { formatNumber } from '#/engine/text';
@@ -105,6 +105,44 @@ export const betterClocks = picture.curve({
   checks: [
     { at: { skewMs: '1', x: 100 }, expect: numbers({ percent: { atLeast: 2.43, atMost: 2.44 } }) },
     { at: { skewMs: '10', x: 10 }, expect: numbers({ percent: { atLeast: 2.43, atMost: 2.44 } }) },
+  ],
+});
+
+const isOnRejected = (facts: PictureRun) => facts.effects('reject').length > 0;
+
+export const lateWrite = picture.causality({
+  lanes: [{ node: 'ann', label: 'Ann' }, A],
+  events: {
+    on: { at: { type: 'sent', kind: 'write', contains: 'on' }, label: 'sends “on”' },
+    off: { at: { type: 'sent', kind: 'write', contains: 'off' }, label: 'sends “off”' },
+    saved: { at: { ...receivesWrite('A'), contains: 'off' }, label: '“off” is v1' },
+    late: { at: { ...receivesWrite('A'), contains: 'on' }, label: '“on” arrives' },
+  },
+  messages: { write: () => 'saw v0' },
+  outcomes: {
+    label: 'The lamp',
+    get(node: string, facts: PictureRun): Token {
+      if (node === 'ann') return { text: 'wants it off', tone: 'plain' };
+      return isOnRejected(facts) ? { text: 'off', tone: 'ok' } : { text: 'on', tone: 'waiting' };
+    },
+  },
+  controls: { checksVersions: control.toggle('Reject old versions') },
+  variant: ({ checksVersions }) => ({
+    ...variants.oneReplica,
+    params: { timestamps: 'counter', checksVersions, timeoutUs: 90 * ms },
+    script: [inFlight(delay(message('ann', 'A', 'write'), 160 * ms), ms)],
+  }),
+  verdict: ({ run: facts }) =>
+    isOnRejected(facts)
+      ? [
+          'The lamp stays off.',
+          'The late “on” is based on v0, but the lamp is at v1. Ann’s first write fails.',
+        ]
+      : ['The lamp goes on.', 'The late “on” becomes v2, and replaces Ann’s newer “off”.'],
+  caption: 'Ann’s “on” is delayed, so she stops waiting, and sends “off”. Only the check keeps the lamp off.',
+  checks: [
+    { at: { checksVersions: false }, expect: [run.hasFacts({ storedValues: ['on', 'on'] })] },
+    { at: { checksVersions: true }, expect: [run.hasFacts({ storedValues: ['off', 'off'] })] },
   ],
 });
 

@@ -1,5 +1,17 @@
-import { definePuzzles, goal, ms, not, now, run, say, used } from '#/course/author';
+import { definePuzzles, goal, ms, not, now, run, say, sayTiming } from '#/course/author';
+import brief from './brief';
+import {
+  hasLamps,
+  isOffDiscarded,
+  isOffDone,
+  isOffUnsent,
+  liveLamp,
+  receives,
+  stillOn,
+  usesOnlyA,
+} from './conditions';
 import lamp from './scenario';
+import timeline from './timeline';
 
 /** Without resends, the player decides about each update once. */
 const scenario = { ...lamp, params: { ...lamp.params, gossipUs: 0 } };
@@ -24,10 +36,6 @@ const network = {
   untilUs: 600 * ms,
   actions: ['A', 'B'].flatMap((node) => [setClock(node, 'forward'), setClock(node, 'back')]),
 };
-const isOffDiscarded = run.counts('discarded', 1);
-const hasLamps = (a: string, b: string) => run.hasFacts({ storedValues: [a, b] });
-const isOffDone = run.endsWith('ann-turns-it-off', 'ok');
-const receivesWrite = (to: string) => ({ type: 'delivered', kind: 'write', to }) as const;
 const isClockRight = now.node('B', { offsetUs: 0 });
 const oneReplica = { knobs: { 'both-replicas': false } };
 const counters = { params: { timestamps: 'counter' } };
@@ -52,58 +60,50 @@ export default definePuzzles(
       '“On” gets the timestamp 420, and “off” gets 480. Where does each number come from?',
       'B reads its own clock. Make that clock show less than 420 when “off” arrives.',
     ],
-    scenario: lamp,
+    scenario: liveLamp,
     variant: { knobs: { 'b-clock': 0 } },
     healthy: 'All is well: “off” gets the later timestamp, so both replicas keep it.',
     slider: 'b-clock',
+    timeline,
+    explainsSpans: true,
+    settleUs: 1500 * ms,
     goal: [isOffDone, hasLamps('on', 'on')],
     solution: ['slider -100'],
     outcomes: [
-      {
-        when: [isOffDone, hasLamps('on', 'on')],
-        text: '“Done”, but the lamp is on',
-        status: 'violated',
-      },
+      { ...stillOn, when: [isOffDone, hasLamps('on', 'on')] },
       { when: [hasLamps('off', 'off')], text: 'The lamp is off', status: 'ok' },
       { when: [not(isOffDone)], text: 'No “done” for “off”', status: 'degraded' },
-      { when: [run.has(receivesWrite('A'), 0)], text: 'Only B got a write', status: 'degraded' },
       { when: [isOffDone], text: 'The replicas disagree', status: 'degraded' },
     ],
-    explanations: [say('B’s slow clock gave “off” the earlier timestamp, so both replicas threw it away.')],
+    explanations: [
+      say(
+        'B’s slow clock gave “off” the earlier timestamp, so both replicas threw it away.',
+        run.inOrder(receives('on'), receives('off')),
+      ),
+      {
+        ...say('Ann’s old “on” arrived after her “off”, and got the later timestamp.'),
+        unreached: 'It takes a short delay of “on”, and a restart of Ann before it arrives.',
+      },
+    ],
     misses: [
-      say('Ann has crashed, so she sends nothing. Press Reset, and let her write.', used('crash ann')),
+      say('Ann was down, so she never sent “off”. Can it arrive, and still lose?', isOffUnsent),
       say(
-        '“Off” never reached B, and Ann can tell that something is wrong. Press Reset: can it arrive, and still lose?',
-        run.has(receivesWrite('B'), 0),
+        '“Off” never reached a running replica. Can it arrive, and still lose?',
+        run.has(receives('off'), 0),
       ),
       say(
-        '“On” never reached A, so Ann sent “off” only after a timeout. Press Reset, and let both writes arrive.',
-        run.has(receivesWrite('A'), 0),
+        '“On” never reached a running replica, so “off” had nothing to lose to. Let both arrive.',
+        run.has(receives('on'), 0),
       ),
-      say(
-        'B’s answer was lost, but Ann must hear it. Press Reset, and watch the two timestamps.',
-        not(isOffDone),
-      ),
-      say(
-        'Their updates don’t get through, so each keeps its own write. Undo your fault, so that they compare timestamps.',
+      say('“Off” arrived, but Ann didn’t get the answer. She must hear “done”.', not(isOffDone)),
+      sayTiming(
+        'The winning write hasn’t reached the other replica. What happens once they can talk again?',
         not(hasLamps('off', 'off')),
       ),
+      say('After her restart, Ann sent “off” to A too. So one clock stamped both writes.', usesOnlyA),
       say(
         'The timestamps were equal, and B’s write wins a tie. You are very close.',
         run.counts('stampLeadMs', 0),
-      ),
-      say(
-        'A lost update is sent again, and “off” still had the later timestamp. Where does that number come from?',
-        isClockRight,
-        run.has({ type: 'dropped', kind: 'gossip' }),
-      ),
-      say(
-        '“Off” won by {stampLeadMs} ms. Your delay on its way to B only makes its timestamp later, so take the delay away.',
-        used('delay ann B'),
-      ),
-      say(
-        'Ann waited for A’s answer, so your fault only made “off” later. Press Reset: can “off” look older instead?',
-        run.counts('gapMs', { atLeast: 81 }),
       ),
       say(
         'The timestamp of “off” was {stampLeadMs} ms later. Where does B get that timestamp from?',
@@ -166,73 +166,5 @@ export default definePuzzles(
     ],
     fix: { variant: { ...oneReplica, ...counters } },
   },
-  {
-    kind: 'defend',
-    id: 'order-the-writes',
-    replaces: ['keep-the-last-write'],
-    title: 'Make Ann’s last write win',
-    situation:
-      'Ann writes “on” at replica B, hears “done”, and writes “off” 60 ms later. The later stamp wins, or B’s in a tie. A counter stamps a write with its replica’s stored number plus 1.',
-    rules: 'Make “off” always win. An attack may delay updates, and move each clock by 120 ms.',
-    concept: 'One replica numbers the writes',
-    hints: [
-      'A clock can also jump between the two writes.',
-      'A counter gives a write the stored number plus 1. What if that replica hasn’t heard of “on” yet?',
-    ],
-    // Ann starts at B, so that a tie doesn't save her second write by luck.
-    scenario: { ...scenario, durable: { ann: { home: 'B' } } },
-    variant: { knobs: { 'b-clock': 0 } },
-    choices: [
-      {
-        label: '“Off” to',
-        options: [
-          { id: 'both', label: 'A', variant: {} },
-          { id: 'one', label: 'B', variant: oneReplica },
-          { id: 'pause', label: 'A, after 150 ms', variant: { workload: writeWithGap(150 * ms) } },
-        ],
-      },
-      {
-        label: 'Stamp with',
-        options: [
-          { id: 'clock', label: 'Wall clock', variant: {} },
-          { id: 'counter', label: 'Local counter', variant: counters },
-        ],
-      },
-    ],
-    trials: [
-      {
-        title: 'Under attack',
-        network,
-        failures: [
-          say(
-            'Replica A hadn’t heard of “on”, so both writes got number 1, and B’s “on” won the tie. A counter orders only the writes that it has seen.',
-            isOffDiscarded,
-            now.params(counters.params),
-          ),
-          say(
-            'B’s clock was set back between the writes, so “off” looked older. Even a single wall clock can jump back, by mistake or to correct it.',
-            isOffDiscarded,
-            now.params({ roundRobin: false }),
-          ),
-          say(
-            'The clock skew exceeded the {gapMs} ms between the writes. Waiting does work if Ann waits longer than the worst skew, here 240 ms.',
-            isOffDiscarded,
-          ),
-        ],
-        success:
-          'B numbers both writes, so “off” always gets the larger number. No clock jump, late update or lost update changed that.',
-      },
-    ],
-    outcomes: [
-      lostWrite,
-      {
-        when: [not(isOffDiscarded)],
-        text: 'No write is lost',
-        status: 'ok',
-        reaction: { person: 'Ann', mood: 'pleased', says: 'My last write counts.' },
-      },
-    ],
-    explanation:
-      'B numbers every write as it arrives, so no clock takes part. But Ann can’t write while B is down. To use both replicas, Ann can carry the number between them (a Lamport clock). With wall clocks, she must wait longer than the worst skew.',
-  },
+  brief,
 );

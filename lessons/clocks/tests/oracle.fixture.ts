@@ -6,9 +6,7 @@ const oracle: SceneOracle = (run) => {
   const values = ['A', 'B'].map((replica) => getStoredValue(run, replica));
   const lamps = marks.flatMap((mark) => (mark.type === 'glyph' && mark.node !== 'ann' ? mark.glyph : []));
   const [first, second] = marks.flatMap((mark) =>
-    mark.type === 'token' && mark.key
-      ? { x: mark.at[0], ms: Number(mark.text?.replace('−', '-').replace(/[^\d-]/g, '')) }
-      : [],
+    mark.type === 'token' && mark.key ? Number(mark.text?.replace('−', '-').replace(/[^\d-]/g, '')) : [],
   );
   return [
     ...findStoreErrors(run),
@@ -16,8 +14,9 @@ const oracle: SceneOracle = (run) => {
     run.result.text.startsWith('The lamp is off') && values.includes('on') && 'a lamp is still on',
     first !== undefined &&
       second !== undefined &&
-      (first.x - second.x) * (first.ms - second.ms) < 0 &&
-      'the ruler is out of order',
+      first !== second &&
+      !marks.some((mark) => mark.type === 'text' && mark.text === (first > second ? 'beats' : 'loses to')) &&
+      'the wrong write is said to win',
   ];
 };
 

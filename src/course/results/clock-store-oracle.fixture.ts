@@ -55,6 +55,7 @@ export function findStoreErrors(run: ShownRun): ReturnType<SceneOracle> {
     'The servers haven’t synced, because *.': (fault) => a !== b && isTrueFault(run, fault),
     '(The “done” didn’t arrive:|The write is sent only once, and) *.': (fault) =>
       lacksAnswer() && isTrueFault(run, fault),
+    'The write was based on an old version.': getEffects('reject').length > 0,
     'A server lost its disk.': hasLostDisk(),
     '* discarded it for its older timestamp, and no “done” came back.': (server) =>
       lacksAnswer() && run.hasEffect('stamp', server),

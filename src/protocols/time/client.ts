@@ -64,11 +64,15 @@ function finishCall(ctx: StoreContext, state: ClientState, result: string): void
 }
 
 function onMessage(ctx: StoreContext, state: ClientState, message: TimeMessage): void {
-  if (message.kind !== 'done' && message.kind !== 'value') return;
+  if (message.kind !== 'done' && message.kind !== 'value' && message.kind !== 'rejected') return;
   const { call, value = null, clock } = message.body;
   if (hybridClock.compare(state.latestTimestamp, clock) === -1) {
     state.latestTimestamp = clock;
     ctx.persist('latestTimestamp', clock);
+  }
+  if (message.kind === 'rejected') {
+    if (call === state.call) finishCall(ctx, state, 'rejected');
+    return ctx.complete(call, 'failed', { as: 'error', value: 'old version' });
   }
   if (call === state.call)
     finishCall(ctx, state, message.kind === 'done' ? 'acknowledged' : formatValue(value));

@@ -38,6 +38,7 @@ export const clockStore: ProtocolModule = {
     params: {
       ...DEFAULT_DISCIPLINE_PARAMS,
       timestamps: 'wall clock',
+      checksVersions: false,
       commitWaitUs: 0,
       roundRobin: false,
       discipline: 'off',

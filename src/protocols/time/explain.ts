@@ -56,6 +56,8 @@ export function explainOrder(
 export function explainSilence(run: RunSnapshot, request: RequestRecord, wasSaved: boolean): string | null {
   const { id, node: client } = request;
   if (id === null) return null;
+  if (getEffects(run, 'reject').some(({ value }) => value === id))
+    return 'The write was based on an old version.';
   const stamp = getEffects<Stamp>(run, 'stamp').find(({ value }) => value.call === id);
   const servers = stamp
     ? [stamp.node]

@@ -29,6 +29,7 @@ const shared: Pick<LabelTables<TimeMessages, TimeDisk>, 'messages' | 'writes' | 
     read: 'read',
     write: { noun: 'write', text: ({ value }) => `write ${formatValue(value)}` },
     done: reply('done'),
+    rejected: reply('rejection'),
     value: reply('value', ({ value }) => formatValue(value ?? null)),
     gossip: { noun: 'update', text: formatGossip },
     'time request': { noun: 'time request', text: 'time?' },

@@ -171,14 +171,18 @@ function broadcastCells(ctx: StoreContext, state: ReplicaState, cells: Cells, is
   }
 }
 
+const checksVersions = ({ params }: StoreContext): boolean =>
+  params.checksVersions && params.timestamps === 'counter';
+
 function sendReply(
   ctx: StoreContext,
   state: ReplicaState,
   to: NodeId,
   call: string,
   kind: ReplyKind,
-  body: Reply,
+  reply: Reply,
 ): void {
+  const body = checksVersions(ctx) ? { ...reply, clock: getMaxTimestamp(ctx, INITIAL_CLOCK) } : reply;
   state.replies[call] = { kind, body };
   ctx.send(to, kind, body);
 }
@@ -199,6 +203,14 @@ function commitWrite(ctx: StoreContext, state: ReplicaState, write: TimestampedW
   if (mergeCells(ctx, { [key]: cell }) === 0) state.ignored++;
   sendReply(ctx, state, from, call, 'done', { call, value, clock: state.clock });
   broadcastCells(ctx, state, { [key]: cell });
+}
+
+function onWrite(ctx: StoreContext, state: ReplicaState, request: ClientRequest, from: NodeId): void {
+  const { call, key, latestTimestamp } = request;
+  const isOutOfDate = checksVersions(ctx) && latestTimestamp.c < (readCells(ctx)[key]?.timestamp.c ?? 0);
+  if (!isOutOfDate) return commitWrite(ctx, state, beginWrite(ctx, state, { request, from }));
+  ctx.record({ kind: 'effect', name: 'reject', value: call });
+  sendReply(ctx, state, from, call, 'rejected', { call, clock: state.clock });
 }
 
 function onRead(ctx: StoreContext, state: ReplicaState, { call, key }: ClientRequest, from: NodeId): void {
@@ -224,7 +236,7 @@ function onMessage(ctx: StoreContext, state: ReplicaState, message: TimeMessage)
   const cached = state.replies[request.call];
   if (cached) return ctx.send(from, cached.kind, cached.body);
   state.clock = tickClock(ctx, state.clock, getMaxTimestamp(ctx, request.latestTimestamp));
-  if (kind === 'write') commitWrite(ctx, state, beginWrite(ctx, state, { request, from }));
+  if (kind === 'write') onWrite(ctx, state, request, from);
   else onRead(ctx, state, request, from);
 }
 

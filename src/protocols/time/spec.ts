@@ -196,8 +196,9 @@ const createStoreSpec = (wording: StoreWording) =>
       'every write is answered': {
         findViolation({ unanswered, shortfall: involved }) {
           if (!unanswered) return null;
-          const { id, client, value, wasSaved } = unanswered;
+          const { id, client, value, outcome, wasSaved } = unanswered;
           if (id === null) return { text: `${client} didn’t send ${quote(value)}.`, involved };
+          if (outcome === 'failed') return { text: `${client}’s ${quote(value)} was rejected.`, involved };
           const text = wasSaved
             ? `${quote(value)} was saved, but ${client} got no answer.`
             : `No server saved ${quote(value)}, and ${client} got no answer.`;

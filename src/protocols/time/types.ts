@@ -45,7 +45,7 @@ export interface Reply {
   readonly clock: ClockValue;
 }
 
-export type ReplyKind = 'done' | 'value';
+export type ReplyKind = 'done' | 'value' | 'rejected';
 
 /** `requestId` is a poll number, or the call ID of a write that needs a timestamp. */
 export type TimeRequest = { readonly requestId: number | string; readonly t0: Micros };
@@ -68,6 +68,8 @@ export interface SyncParams {
 
 export interface StoreParams extends SyncParams {
   readonly timestamps: 'wall clock' | 'hybrid' | 'oracle' | 'counter';
+  /** With counters: rejects a write whose client hasn't seen the stored version. */
+  readonly checksVersions: boolean;
   /** Commit wait: the delay between timestamping a write and storing and acknowledging it. */
   readonly commitWaitUs: Micros;
   /** Sends each call to the next replica, like a load balancer. */

@@ -1,4 +1,4 @@
-/** The scene of the lamp: two clocks with a copy each, above a ruler on which the writes land by their timestamps. */
+/** The scene of the lamp: two clocks with a copy each, above a comparison of the two writes' timestamps. */
 
 import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
@@ -7,7 +7,7 @@ import { getEffects } from '#/engine/contracts/spec';
 import { formatCount, formatValue } from '#/engine/text';
 import { getCells } from '../replica';
 import { formatStamp, isSupersededBy } from '../timestamp';
-import type { Cell, Discard, Stamp, TimeDisk, TimeMessages } from '../types';
+import type { Cell, Discard, Stamp, TimeMessages } from '../types';
 import {
   describeWrite,
   drawClock,
@@ -63,10 +63,10 @@ function drawClient(run: SceneRun, node: string): Mark[] {
   ];
 }
 
-/** Places the last two writes in the order of their timestamps. Their distance grows with the difference. */
-function drawRuler(run: SceneRun): Mark[] {
+/** Shows the last two writes in the order in which they arrived, and says which timestamp wins. */
+function drawComparison(run: SceneRun): Mark[] {
   const { at, history } = run;
-  const [centre, y, reach] = [180, 204, 176];
+  const [centre, y] = [190, 215];
   const stamps = getEffects<Stamp>(history, 'stamp');
   const [firstCall, secondCall] = [...new Set(stamps.map(({ value }) => value.call))].slice(-2);
   const first = stamps.find(({ value }) => value.call === firstCall);
@@ -76,9 +76,8 @@ function drawRuler(run: SceneRun): Mark[] {
   // In a tie, B's write wins.
   const side =
     Math.sign(differenceMs || countDifference) || (first?.node === 'B' && second?.node === 'A' ? -1 : 1);
-  const isHomeB = getNodeDisk<TimeDisk>(run.view.nodes.find(({ id }) => id === 'ann')).home === 'B';
-  const [home, other] = isHomeB ? (['B', 'A'] as const) : (['A', 'B'] as const);
-  const dx = second ? side * Math.min(96, 70 + Math.abs(differenceMs) / 8) : 0;
+  const dx = 104;
+  const verdict = side > 0 ? 'loses to' : 'beats';
   const drawStamp = (stamp: typeof first, key: string, place: Point, replica: string): Mark =>
     stamp
       ? {
@@ -98,20 +97,17 @@ function drawRuler(run: SceneRun): Mark[] {
     discards.some(({ value }) => value.discarded.call === id),
   ).length;
   const lostText = lostCount > 0 ? `${formatCount(lostCount, 'write')} lost` : '';
-  const label = { type: 'text', size: 15, tone: 'plain', isLight: true, alt: '' } as const;
   return [
-    { type: 'arrow', at: [centre - reach, y], to: [centre + reach, y] },
-    { ...label, at: [centre + reach, y + 26], text: 'the later timestamp wins', align: 'end' },
     {
       type: 'text',
-      at: [centre - reach, y + 26],
+      at: [centre, 190],
       text: lostText,
       size: 15,
-      align: 'start',
       tone: lostText ? run.mark(harmed, 'plain') : undefined,
     },
-    drawStamp(first, 'first', [centre - dx, y], home),
-    drawStamp(second, 'then', [centre + dx, y], run.params.roundRobin ? other : home),
+    drawStamp(first, 'first', [centre - dx, y], 'A'),
+    { type: 'text', at: [centre, y], size: 15, text: second ? verdict : '' },
+    drawStamp(second, 'then', [centre + dx, y], run.params.roundRobin ? 'B' : 'A'),
   ];
 }
 
@@ -147,17 +143,18 @@ function describeEvent({ trigger, entries, before, getName }: SceneEvent): strin
 }
 
 export const lampScene: Scene = {
-  size: [360, 240],
+  size: [380, 230],
+  maxBend: 10,
   place: () => ({
-    A: placeCircle([52, 61], DIAL_SIZE),
-    B: placeCircle([308, 61], DIAL_SIZE),
-    ann: placeCircle([180, 134], 46, 'none'),
+    A: placeCircle([44, 61], DIAL_SIZE),
+    B: placeCircle([336, 61], DIAL_SIZE),
+    ann: placeCircle([190, 134], 46, 'none'),
   }),
 
   draw: (run) => [
     ...REPLICAS.flatMap((replica) => drawReplica(run, replica)),
     ...drawClient(run, 'ann'),
-    ...drawRuler(run),
+    ...drawComparison(run),
   ],
 
   drawMessage: drawStoreMessage,

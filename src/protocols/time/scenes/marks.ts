@@ -22,10 +22,11 @@ export const drawClock = (
   periodUs: Micros,
   {
     name = run.getName(node),
+    nameAt = run.at(node, 0, -size / 2 - 23),
     ...dial
-  }: { name?: string } & Pick<Extract<Mark, { type: 'dial' }>, 'pin' | 'hasDigits'> = {},
+  }: { name?: string; nameAt?: Point } & Pick<Extract<Mark, { type: 'dial' }>, 'pin' | 'hasDigits'> = {},
 ): Mark[] => [
-  { type: 'text', node, at: run.at(node, 0, -size / 2 - 23), text: name, size: 15 },
+  { type: 'text', node, at: nameAt, text: name, size: 15 },
   { type: 'dial', node, at: run.at(node), size, periodUs, ...dial },
 ];
 
@@ -49,14 +50,15 @@ export function markStored(run: SceneRun, replica: string): SceneTone {
   );
 }
 
+const ANSWER_TEXTS: Readonly<Record<string, string>> = { ok: 'done', open: 'waiting', failed: 'rejected' };
+
 /** Says what a client has heard about its last write. */
 export function describeWrite({ history }: SceneRun, client: string) {
   const write = history.requests.findLast(
     ({ node, f, id }) => node === client && f === 'write' && id !== null,
   );
   if (!write) return null;
-  const unansweredText = write.outcome === 'open' ? 'waiting' : 'no answer';
-  const text = write.outcome === 'ok' ? 'done' : unansweredText;
+  const text = ANSWER_TEXTS[write.outcome] ?? 'no answer';
   return { write, text, tone: write.outcome === 'ok' ? 'ok' : 'waiting' } as const;
 }
 
@@ -73,6 +75,8 @@ export const drawStoreMessage: Scene['drawMessage'] = (message) => {
     }
     case 'done':
       return { text: 'done', tone: 'ok' };
+    case 'rejected':
+      return { text: 'no', tone: 'waiting' };
     case 'read':
       return { text: 'read' };
     case 'value':

@@ -1,0 +1,145 @@
+import { defineBrief, inTheEnd, when } from '#/course/author/briefs';
+
+/** Each save adds 1 to both the level and the version, so one number stands for both. */
+const LAMP = 'the lamp';
+const STAMP = 'the timestamp';
+const save = { write: LAMP, value: { read: LAMP, plus: 1 } } as const;
+const READ = 'SELECT level, version FROM lamps\nWHERE id = :id;';
+const SAVE = 'UPDATE lamps\nSET level = :level + 1, version = :version + 1';
+
+export default defineBrief({
+  id: 'count-every-press',
+  replaces: ['order-the-writes', 'keep-the-last-write'],
+  title: 'Make every press count',
+  situation:
+    'A lamp is dim, at version 1 (v1). Ann and Ben each press “brighter” once. Ann’s phone stamps her press with 420, and Ben’s slow phone stamps his with 380. You may refuse a press.',
+  rules: 'Never lose a press that you confirm.',
+  concept: 'Version check',
+  hints: [
+    'Both presses can read “dim, v1”. How can the second save notice that it is out of date?',
+    'Save only if the version hasn’t changed. Then don’t confirm a press that wasn’t saved.',
+  ],
+  system: {
+    parts: { Server: 'service', Database: 'database' },
+    items: { [LAMP]: { in: 'Database', start: 1 }, [STAMP]: { in: 'Database' } },
+    users: [
+      { name: 'Ann', asks: 'press', value: 420 },
+      { name: 'Ben', asks: 'press', value: 380 },
+    ],
+  },
+  looks: {
+    [LAMP]: { glyph: 'lamp-on', values: { 1: 'dim, v1', 2: 'medium, v2', 3: 'bright, v3' } },
+    [STAMP]: { glyph: 'phone', values: { 380: 'time 380', 420: 'time 420' } },
+  },
+  flows: [
+    {
+      name: 'press',
+      service: 'Server',
+      on: 'request',
+      trigger: 'For each press of “brighter”',
+      slots: 4,
+      start: ['read', 'later', 'confirm'],
+      cards: [
+        {
+          id: 'read',
+          isRequired: true,
+          text: 'Read the lamp’s level and version',
+          code: READ,
+          steps: [{ read: LAMP }],
+        },
+        {
+          id: 'later',
+          text: 'Save the next level, if this press has the latest timestamp',
+          code: `${SAVE},\n  changed_ms = :ms\nWHERE id = :id AND changed_ms < :ms;`,
+          steps: [{ write: STAMP, value: { request: true }, only: 'higher' }, when('last', 'ok', save)],
+        },
+        {
+          id: 'confirm',
+          isRequired: true,
+          text: 'Confirm the press',
+          code: '-- Reply "ok".',
+          steps: [{ reply: 'ok' }],
+        },
+        {
+          id: 'number',
+          text: 'Save the next level, with the next version number',
+          code: `${SAVE}\nWHERE id = :id;`,
+          steps: [save],
+        },
+        {
+          id: 'refuse',
+          text: 'If that saved nothing, refuse the press',
+          code: '-- If no row changed:\n-- reply "try again", and stop.',
+          // The outer test makes the card need a read, so that there is a step before it.
+          steps: [when(LAMP, 'present', when('last', 'refused', { reply: 'refused', stop: true }))],
+        },
+        {
+          id: 'unchanged',
+          text: 'Save the next level, if the version is unchanged',
+          code: `${SAVE}\nWHERE id = :id AND version = :version;`,
+          steps: [{ ...save, only: 'unchanged' }],
+        },
+        {
+          id: 'reread',
+          text: 'Read the lamp again, to get its newest version',
+          code: READ,
+          steps: [{ read: LAMP }],
+        },
+      ],
+    },
+  ],
+  promises: [
+    {
+      promise: inTheEnd(
+        [
+          { told: 'ok', user: 'Ann' },
+          { told: 'ok', user: 'Ben' },
+        ],
+        { item: LAMP, is: 3 },
+      ),
+      harm: 'Both confirmed, but a press is lost',
+      reason: 'The server confirmed a press without knowing that it had made the lamp brighter.',
+      cases: [
+        {
+          cards: ['number', 'confirm'],
+          reason:
+            'Both presses read v1, so both saved “medium, v2”. A version protects nothing unless each save checks it.',
+        },
+        {
+          cards: ['later', 'refuse', 'confirm'],
+          reason:
+            'Both presses read “dim”, and Ann’s later timestamp let her overwrite Ben. A timestamp doesn’t say what the writer had seen.',
+        },
+        {
+          cards: ['later', 'confirm'],
+          reason:
+            'Timestamps only pick which write stays. The other press is lost, although it was confirmed.',
+        },
+        {
+          cards: ['unchanged', 'confirm'],
+          reason:
+            'The version had changed, so the second press saved nothing. But the server still confirmed it.',
+        },
+      ],
+    },
+  ],
+  goodEnding: {
+    facts: [{ item: LAMP, is: 2 }, { told: 'refused' }],
+    text: 'the out-of-date press is refused',
+  },
+  reasons: [
+    {
+      text: 'Versions tell the server who really pressed first',
+      rebuttal: 'They only count saves. The first press to be saved gets v2, even if it was made later.',
+    },
+    { text: 'A save from an old version fails, and the user is told' },
+    {
+      text: 'Two presses can never read the same version of the lamp',
+      rebuttal: 'Both can read v1. A read makes no other press wait.',
+    },
+  ],
+  explanation:
+    'The database checks the version and saves in one step, so only one press can turn v1 into v2. If the other press also read v1, it is refused, and its user can press again. No clock takes part.',
+  production:
+    'One database must check all writes to the lamp. After a refusal, the app can read the lamp and try again by itself. After a timeout, the press may already have counted.',
+});
