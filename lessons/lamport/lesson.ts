@@ -17,7 +17,7 @@ export const quiz = [
   ask.predict('lost-order', 'Counting after a lost message', variants.pizzaLost, {
     question:
       'Shop sends a pizza order with timestamp 1, then a taco order with 2. The pizza order is lost. Payment starts at 0, and logs one line per order that arrives. Where does its counter end?',
-    section: 'Put the log in order',
+    section: 'Count on from the largest number that you have seen',
     pauseBefore: { type: 'delivered', to: 'payment' },
     hints: [
       'A new line must sort after the line that caused it, and after its server’s earlier lines.',
@@ -78,7 +78,7 @@ export const quiz = [
       '  log("received " + m.body);',
       '}',
     ]),
-    section: 'Put the log in order',
+    section: 'Count on from the largest number that you have seen',
     hints: [
       'The next line must come after the sender’s lines, and after this server’s own lines. Try counters of 3 and 9, both ways round.',
     ],
@@ -134,7 +134,7 @@ export const reserve = [
       'api     12       09:00:06    user created',
       'mail     4       09:00:08    cache cleared',
     ]),
-    section: 'Put the log in order',
+    section: 'Count on from the largest number that you have seen',
     hints: ['The new line must sort after its cause, and after the earlier lines of `mail`.'],
     reason: 'The receiver takes the larger of the two counters, and adds 1. Wall clocks play no part.',
     isScale: true,
@@ -147,7 +147,7 @@ export const reserve = [
   ask.fillClocks('stamp-events', 'Stamp each event', {
     question:
       'Give each event its Lamport timestamp. Every counter starts at 0. Sends and receives count too.',
-    section: 'Put the log in order',
+    section: 'Count on from the largest number that you have seen',
     hints: [
       'A receiver takes the larger of its own counter and the message’s timestamp. Then every event adds 1.',
     ],

@@ -1,5 +1,4 @@
 import {
-  adapt,
   bothWays,
   constantLatency,
   definePuzzles,
@@ -11,38 +10,34 @@ import {
   ms,
   not,
   now,
-  range,
   run,
   say,
   second,
-  used,
-  withoutNodes,
 } from '#/course/author';
+import {
+  cookedFirst,
+  hasAllLines,
+  ignoresMessages,
+  isByClock,
+  isClockRight,
+  isCookedFirst,
+  isInOrder,
+  isPaymentEarly,
+  losesMessage,
+  missesOrder,
+  paidFirst,
+  withoutDoor,
+  withTacoAfter,
+} from './conditions';
 import scenario, { cookSoup } from './scenario';
+import timeline from './timeline';
 
-const withoutDoor = withoutNodes(scenario, 'door');
 const knobs = { sort: 'number', 'payment-clock': 0 };
 /** Both orders wait between Shop and Payment. */
 const network = { holds: ['job', 'notify'], untilUs: 2 * second, opening: ['wait', 'wait'] };
 
 const hasCounter = (node: string, number: number) => now.node(node, { state: { number } });
 const hasSent = run.has({ type: 'sent', kind: 'notify' });
-
-const isCookedFirst = run.counts('misplaced of kitchen', { atLeast: 1 });
-const isPaymentEarly = run.counts('misplaced of payment', { atLeast: 1 });
-const isInOrder = run.counts('misplaced', 0);
-const isByClock = now.params({ sort: 'clock' });
-const ignoresMessages = now.params({ counterRule: 'own' });
-
-/** A pizza is ordered at 600 ms, and a taco soon enough for both to play in a few seconds. */
-const withTacoAfter = (gapUs: number, playbackUsPerSecond: number) =>
-  adapt(withoutDoor, {
-    workload: (withoutDoor.workload ?? []).map((order, i) => ({ ...order, at: 600 * ms + i * gapUs })),
-    knobs: { 'payment-clock': { label: 'Clock error', kind: range(-200, 200, 20, 'ms') } },
-    tryStartUs: 600 * ms - playbackUsPerSecond / 2,
-    playbackUsPerSecond,
-    faultDefaults: { atUs: 500 * ms, downtimeUs: 300 * ms, delayUs: gapUs },
-  });
 
 const setLatency = (latencyMs: number) =>
   bothWays('payment', 'shop', 'kitchen').map((link) => ({ ...link, rules: constantLatency(latencyMs * ms) }));
@@ -71,37 +66,38 @@ export default definePuzzles(
     variant: { knobs: { 'payment-clock': 0 } },
     healthy: 'All is well: each arrow in the log points down, from a cause to its effect.',
     slider: 'payment-clock',
+    timeline,
+    explainsSpans: true,
+    settleUs: second,
     goal: [isCookedFirst],
     solution: ['slider 200'],
     outcomes: [
-      { when: [isCookedFirst], text: 'The log says: cooked, then paid', status: 'violated' },
-      { when: [isPaymentEarly], text: 'The log says: paid, then ordered', status: 'violated' },
-      { when: [run.counts('lines', 6)], text: 'Causes still come first', status: 'ok' },
+      cookedFirst,
+      paidFirst,
+      { when: [hasAllLines], text: 'Causes still come first', status: 'ok' },
       { when: [isInOrder], text: 'Lines are missing', status: 'degraded' },
     ],
     explanations: [say('Kitchen did nothing wrong. Payment’s fast clock moved “paid” down the log.')],
     misses: [
       say(
-        'No order reached Kitchen, so nothing was cooked. Press Reset, and let the orders through.',
-        run.counts('number of kitchen', 0),
-      ),
-      say(
         'Payment’s slow clock moved “paid” up, which is false too. Can you move it below “cooked”?',
         isPaymentEarly,
       ),
       say(
-        'A lost message removes lines, but moves none. What decides where a line goes?',
-        run.counts('lines', { atMost: 5 }),
+        'A message that doesn’t arrive removes lines, but moves none. What decides where a line goes?',
+        losesMessage,
+      ),
+      say(
+        'Shop took no orders while it was down. That removes lines, but moves none. What decides where a line goes?',
+        missesOrder,
       ),
       say(
         'While all clocks are right, an effect always gets a later time than its cause. Who writes those times?',
-        now.node('payment', { offsetUs: 0 }),
+        isClockRight,
       ),
       say(
-        'Each effect got a later time than its cause, or the same time. A delay only hides a wrong clock, so remove it.',
-        used('delay'),
+        'The messages took long enough to hide the error of Payment’s clock. Can the error exceed their travel time?',
       ),
-      say('A message takes 40 ms, which hides such a small error of Payment’s clock. Try a larger one.'),
     ],
   },
   {
@@ -116,6 +112,7 @@ export default definePuzzles(
       'Payment’s last line has a 3, and a late order brings a 1. What must the next line get? And if it brings a 7?',
     ],
     scenario: withTacoAfter(20 * ms, 12 * ms),
+    timeline: { ...timeline, untilUs: 700 * ms },
     variant: { knobs: { 'payment-clock': 200 }, rules: setLatency(10) },
     choices: [
       {
@@ -198,7 +195,7 @@ export default definePuzzles(
         status: 'ok',
       },
       {
-        when: [run.counts('lines', 6)],
+        when: [hasAllLines],
         decidedBy: [{ type: 'delivered', kind: 'job', to: 'kitchen' }],
         text: 'Longest path: {number of kitchen} lines, not 6',
         status: 'ok',

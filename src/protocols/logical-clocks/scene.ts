@@ -19,6 +19,8 @@ const JOB_GLYPHS: Readonly<Record<string, GlyphName>> = {
   door: 'door',
 };
 const SERVER_SIZE = 46;
+/** Stands where the link to Door would be. */
+const COOK: Mark = { type: 'person', at: [110, 210], name: 'Cook', mood: 'calm', size: 46 };
 
 const isByCounter = ({ params }: Pick<SceneRun, 'params'>) => params.sort === 'number';
 const formatReading = ({ clock }: LogLine) => `${Math.round(clock / 1000)}`.replace('-', '−');
@@ -28,8 +30,8 @@ const getMissingLines = ({ hasEnded, history }: SceneRun) => (hasEnded ? findMis
 function layOutList(rowCount: number) {
   const step = 177 / (rowCount - 1);
   return {
-    stampX: 228,
-    lineX: 313,
+    stampX: 248,
+    lineX: 333,
     row: { width: 98, height: Math.min(29, step - 2), size: 15 },
     getY: (index: number) => 58 + index * step,
   };
@@ -43,7 +45,7 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
   const at = run.at(node);
   const counter = getNodeState<ServerState>(server)?.number;
   // A name above its server leaves room for a tag.
-  const nameAt = run.at(node, 0, at[1] < 120 ? -46 : 36);
+  const nameAt = run.at(node, 0, at[1] < 120 ? -57 : 36);
   const alt = counter === undefined ? '' : `counter ${counter}`;
   return [
     { type: 'text', node, at: nameAt, text: run.getName(node) },
@@ -127,10 +129,11 @@ function drawArrows(run: SceneRun, lines: readonly MergedLine[], list: ListLayou
 }
 
 export const mergedLogScene: Scene = {
-  size: [380, 250],
+  size: [400, 250],
+  maxBend: 14,
   place: () => ({
-    shop: placeCircle([28, 57], SERVER_SIZE),
-    payment: placeCircle([164, 57], SERVER_SIZE),
+    shop: placeCircle([28, 68], SERVER_SIZE),
+    payment: placeCircle([164, 68], SERVER_SIZE),
     kitchen: placeCircle([164, 203], SERVER_SIZE),
     door: placeCircle([28, 203], SERVER_SIZE),
   }),
@@ -138,7 +141,8 @@ export const mergedLogScene: Scene = {
   draw(run) {
     const lines = mergeWrittenLines(run.history);
     const missing = getMissingLines(run);
-    const expectedCount = run.view.nodes.some(({ id }) => id === 'door') ? ROW_COUNT : ROW_COUNT - 1;
+    const hasDoor = run.view.nodes.some(({ id }) => id === 'door');
+    const expectedCount = hasDoor ? ROW_COUNT : ROW_COUNT - 1;
     const list = layOutList(Math.max(expectedCount, lines.length + missing.length));
     const order = isByCounter(run) ? 'by counter' : 'by time, in ms';
     const freeRows = Array.from(
@@ -166,6 +170,7 @@ export const mergedLogScene: Scene = {
       ...run.view.nodes.flatMap((server) => drawServer(run, server)),
       { type: 'text', at: [list.lineX, 11], text: 'Merged log' },
       { type: 'text', at: [list.lineX, 30], text: order, size: 15, tone: 'plain', isLight: true },
+      ...(hasDoor ? [] : [COOK]),
       ...freeRows,
       ...drawArrows(run, lines, list),
       ...drawRows(run, lines, list),
@@ -175,7 +180,7 @@ export const mergedLogScene: Scene = {
   drawMessage(message, run) {
     const { kind, body } = asMessage<ClockMessages>(message);
     const glyph = kind === 'job' ? JOB_GLYPHS[body.job] : 'key';
-    return isByCounter(run) ? { glyph, text: `${body.number}`, tone: 'stored' } : { glyph, size: 36 };
+    return isByCounter(run) ? { glyph, text: `${body.number}`, tone: 'stored' } : { glyph, size: 30 };
   },
 
   describeEvent({ trigger, entries, before, after, getName }) {

@@ -1,0 +1,39 @@
+/** What the puzzles, the timeline and the sandbox share. */
+
+import { adapt, ms, now, range, run, withoutNodes } from '#/course/author';
+import scenario from './scenario';
+
+export const withoutDoor = withoutNodes(scenario, 'door');
+
+/** A pizza is ordered at 600 ms, and a taco soon enough for both to play in a few seconds. */
+export const withTacoAfter = (gapUs: number, playbackUsPerSecond: number) =>
+  adapt(withoutDoor, {
+    workload: (withoutDoor.workload ?? []).map((order, i) => ({ ...order, at: 600 * ms + i * gapUs })),
+    knobs: { 'payment-clock': { label: 'Clock error', kind: range(-200, 200, 20, 'ms') } },
+    tryStartUs: 600 * ms - playbackUsPerSecond / 2,
+    playbackUsPerSecond,
+    faultDefaults: { atUs: 500 * ms, downtimeUs: 300 * ms, delayUs: gapUs },
+  });
+
+export const isCookedFirst = run.counts('misplaced of kitchen', { atLeast: 1 });
+export const isPaymentEarly = run.counts('misplaced of payment', { atLeast: 1 });
+export const isInOrder = run.counts('misplaced', 0);
+export const isByClock = now.params({ sort: 'clock' });
+export const ignoresMessages = now.params({ counterRule: 'own' });
+
+export const hasAllLines = run.counts('lines', 6);
+export const losesMessage = run.has({ type: 'dropped' });
+export const missesOrder = run.counts('number of shop', { atMost: 1 });
+export const isClockRight = now.node('payment', { offsetUs: 0 });
+
+export const cookedFirst = {
+  when: [isByClock, isCookedFirst],
+  text: 'The log says: cooked, then paid',
+  status: 'violated',
+  reaction: { person: 'Cook', mood: 'annoyed', says: 'But it was paid!' },
+} as const;
+export const paidFirst = {
+  when: [isByClock, isPaymentEarly],
+  text: 'The log says: paid, then ordered',
+  status: 'violated',
+} as const;
