@@ -74,7 +74,7 @@ export const quiz = [
   ask.fillClocks('stamp-events', 'Stamp each event', {
     question:
       'Give each event its hybrid timestamp, written as time + counter. Sending and receiving count as events. “Wall” is the server’s wall clock.',
-    section: 'Repair the backup',
+    section: 'Take the later time, and count if it isn’t new',
     hints: [
       'Compare the wall clock with the latest timestamp that the server has given out or received.',
       'If the wall clock is later, use it with a counter of 0. Otherwise, add 1 to that timestamp’s counter.',
@@ -98,7 +98,7 @@ export const quiz = [
       'At 01:00, when all earlier writes have arrived, we export every record with a hybrid timestamp up to midnight.',
       'Orders tells Shipping about each order in a message that carries the timestamp. Support keeps its notes on a third server, which exchanges no messages with the others.',
     ]),
-    section: 'Repair the backup',
+    section: 'Take the later time, and count if it isn’t new',
     hints: ['Along which ways does a timestamp travel? Is a hybrid timestamp the real time?'],
     reason:
       'Hybrid timestamps order causes and effects along messages that carry them. They are only close to the real time.',
@@ -126,7 +126,7 @@ export const reserve = [
       '12:00:01 received   13:00:01 + 1',
       '12:00:02 write      13:00:01 + 2',
     ]),
-    section: 'Is the backup complete?',
+    section: 'One fast clock pulls the others ahead',
     hints: ['Which is larger at 12:05:00: B’s wall clock, or the latest timestamp that B knows?'],
     reason:
       'A hybrid clock never goes back. One fast clock pulls the others ahead, and they only count until their own clocks catch up.',

@@ -1,5 +1,4 @@
 import {
-  adapt,
   definePuzzles,
   delay,
   goal,
@@ -7,16 +6,24 @@ import {
   message,
   ms,
   not,
+  now,
   run,
   say,
+  second,
   withoutNodes,
 } from '#/course/author';
+import {
+  isBaked,
+  isBroken,
+  isInaccurate,
+  isPaid,
+  isUnordered,
+  openingScenario,
+  paidOnly,
+  scenario,
+} from './conditions';
 import shop from './scenario';
-
-const scenario = adapt(shop, {
-  knobs: { backup: { label: 'Backup' }, 'payment-clock': { label: 'Clock error' } },
-  faultDefaults: { atUs: 1_120 * ms, downtimeUs: 300 * ms, delayUs: 60 * ms },
-});
+import timeline from './timeline';
 
 const orderAt = (atMs: number) => ({
   id: `order-${atMs}`,
@@ -27,51 +34,55 @@ const orderAt = (atMs: number) => ({
 
 const hasCountedToTwo = run.counts('highest count of payment', { atLeast: 2 });
 const isCounterZero = run.counts('count of payment', 0);
-const isBroken = run.counts('broken', { atLeast: 1 });
-const isInaccurate = run.counts('errorMs', { atLeast: 201 });
-const isPaid = run.counts('lines', { atLeast: 2 });
-const isBaked = run.counts('lines', 3);
 const isBakedInTime = run.counts('clock of kitchen', { atMost: 1200 });
-const isOrderSaved = run.counts('saved of shop', 1);
 const isBakingSaved = run.counts('saved of kitchen', 1);
+const shopIsDown = say('Shop was down, so it never took the order. Let the order through.', isUnordered);
 
 export default definePuzzles(
   {
     kind: 'live',
-    id: 'back-up-a-payment',
+    id: 'back-up-only-the-payment',
+    replaces: ['back-up-a-payment'],
     title: 'Back up a payment with no order',
     situation:
-      'Three servers log a pizza’s steps, each by its own clock. A backup takes every line stamped up to a time that you choose.',
-    rules: 'Get the payment into the backup, without its order.',
+      'Nora orders a pizza at 1,100 ms. Three servers stamp its steps, each by its own clock. A backup takes everything stamped up to 1,000 ms.',
+    rules: 'Back up Nora’s payment, but not her order. The slider sets Payment’s clock.',
     concept: 'Inconsistent snapshot',
-    hints: ['The backup sees only timestamps. Which step has the earliest, and which comes next?'],
-    scenario,
-    variant: { knobs: { backup: 1400 } },
-    healthy: 'All is well: Payment’s clock is slow, but the backup has all three steps.',
-    slider: 'backup',
+    hints: ['The backup sees only timestamps. What must Payment’s clock show when Nora pays?'],
+    scenario: openingScenario,
+    variant: { knobs: { 'payment-clock': 0 } },
+    healthy: 'All is well: all three steps come after 1,000 ms, so the backup has none of them.',
+    slider: 'payment-clock',
+    timeline,
+    explainsSpans: true,
+    settleUs: second,
     goal: [isBroken],
-    solution: ['slider 1000'],
+    solution: ['slider -200'],
     outcomes: [
-      { when: [isBroken], text: 'Paid, but never ordered', status: 'violated' },
+      paidOnly,
       { when: [not(isPaid)], text: 'Nothing was paid', status: 'degraded' },
       { when: [not(isBaked)], text: 'Paid, but never baked', status: 'degraded' },
-      { when: [isOrderSaved], text: 'The backup has the order', status: 'ok' },
-      { when: [isPaid], text: 'The backup is empty', status: 'ok' },
+      { when: [isPaid], text: 'The backup has no payment', status: 'ok' },
     ],
     explanations: [
-      say('Payment’s slow clock stamped the payment before its order, and your backup ends between the two.'),
+      say('Payment’s slow clock stamped the payment before its order, and the backup ends between the two.'),
     ],
     misses: [
-      say('The order never reached Payment. Press Reset, and let it through.', not(isPaid)),
+      shopIsDown,
+      say('Payment never got the order. Let it through, and watch the timestamps.', not(isPaid)),
       say(
-        'Your delay made the payment’s timestamp later, so no backup time has only the payment. Remove the delay.',
-        run.counts('time of payment', { atLeast: 1081 }),
+        'Kitchen never got the order. That doesn’t change the payment’s timestamp. What does?',
+        not(isBaked),
       ),
       say(
-        'The order’s timestamp, 1,100, is inside the backup. When must the backup end to leave it out?',
-        isOrderSaved,
+        'Payment’s clock was right, so it showed more than 1,000 ms. What if it is wrong?',
+        now.node('payment', { offsetUs: 0 }),
       ),
-      say('Every timestamp is later than the backup’s time. Which step has the earliest timestamp?'),
+      say(
+        'The payment now looks older than its order, but it is still too late for the backup. Make it earlier.',
+        run.counts('time of payment', { atMost: 1099 }),
+      ),
+      say('Payment’s clock showed more than 1,000 ms when the order arrived. Can it show less?'),
     ],
   },
   {
@@ -85,6 +96,7 @@ export default definePuzzles(
     concept: 'Hybrid logical clock',
     hints: ['When is the sender’s time the better one, and when is the server’s own clock?'],
     scenario: { ...scenario, tryStartUs: 970 * ms },
+    timeline: { ...timeline, untilUs: 1_420 * ms },
     choices: [
       {
         label: 'Your fix',
@@ -125,7 +137,7 @@ export default definePuzzles(
       },
     ],
     outcomes: [
-      { when: [isBroken], text: 'Paid, not ordered', status: 'violated' },
+      { ...paidOnly, text: 'Paid, not ordered' },
       { when: [isInaccurate], text: '{errorMs} ms wrong', status: 'degraded' },
       { when: [not(isBroken)], text: 'Consistent', status: 'ok' },
     ],
@@ -205,21 +217,30 @@ export default definePuzzles(
     variant: { knobs: { 'payment-clock': 0, timestamps: 'hybrid', backup: 1200 } },
     healthy: 'All is well: the pizza is baked at 1,180 ms, and the backup has all three steps.',
     slider: 'payment-clock',
+    timeline,
+    explainsSpans: true,
+    settleUs: second,
     goal: [isBaked, isBakedInTime, not(isBakingSaved)],
     solution: ['slider 200'],
     outcomes: [
       { when: [not(isBaked)], text: 'The pizza wasn’t baked', status: 'degraded' },
       { when: [isBakingSaved], text: 'The backup has “baked”', status: 'ok' },
-      { when: [isBakedInTime], text: 'Baked in time, but left out', status: 'degraded' },
+      {
+        when: [isBakedInTime],
+        text: 'Baked in time, but left out',
+        status: 'degraded',
+        reaction: { person: 'Nora', mood: 'annoyed', says: 'But it was baked!' },
+      },
       { when: [isBaked], text: 'Baked after 1,200 ms', status: 'ok' },
     ],
     explanations: [
       say('Kitchen took the time from Payment’s fast clock, so its timestamp is {ahead} ms in the future.'),
     ],
     misses: [
-      say('The order never reached Kitchen. Press Reset, and let it through.', not(isBaked)),
+      shopIsDown,
+      say('Kitchen never got the order. Let it through.', not(isBaked)),
       say(
-        'With your delay, the pizza was in fact baked too late. Press Reset: can only its timestamp be late?',
+        'The order reached Kitchen late, so the backup is right to leave it out. Can only its timestamp be late?',
         not(isBakedInTime),
       ),
       say(

@@ -9,8 +9,6 @@ interface Line {
   readonly time: { readonly l: number; readonly c: number };
 }
 
-const ROUNDING_ERROR = 1e-9;
-
 const format = (us: number) => formatNumber(Math.round(us / 1000)).replace('-', '−');
 
 const oracle: SceneOracle = (run) => {
@@ -20,9 +18,8 @@ const oracle: SceneOracle = (run) => {
   );
   const isSaved = lines.map(({ time }) => time.l <= Number(params.backupUs));
   const hasOrphan = isSaved.some((saved, i) => saved && isSaved[i - 1] === false);
-  const box = marks.find((mark) => mark.type === 'token');
-  const edge = (box?.at[0] ?? 0) + (box?.width ?? 0) / 2;
-  const pizzas = marks.flatMap((mark) => (mark.type === 'glyph' && !mark.tone ? mark.at[0] : []));
+  const hasAlt = (text: string) => marks.some(({ alt }) => alt === text);
+  const cards = marks.filter((mark) => mark.type === 'token' && mark.glyph);
   const hasText = (text: string) => marks.some((mark) => mark.type === 'text' && mark.text === text);
   const stamps = lines.map(({ time: { l, c } }) => `${format(l)}${c > 0 ? ` + ${c}` : ''}`);
   const hasEarlyLine = lines.some(({ time }, i) =>
@@ -50,10 +47,11 @@ const oracle: SceneOracle = (run) => {
     reasons,
     lines.some(({ time, clock }) => time.l !== clock && !hasText(`clock ${format(clock)}`)) &&
       'the clock reading beside a timestamp is missing',
-    pizzas.length !== lines.length && 'the ruler lacks a line',
-    pizzas.some((x, i) => x <= edge + ROUNDING_ERROR !== isSaved[i]) &&
-      'a line is on the wrong side of the backup’s edge',
-    !stamps.every(hasText) && 'a timestamp is wrong',
+    cards.length !== lines.length && 'a log lacks a line',
+    lines.some(({ text }, i) => hasAlt(`“${text}” is in the backup`) !== isSaved[i]) &&
+      'the backup shows the wrong lines',
+    hasText('missing') !== hasOrphan && 'the gap in the backup is wrong',
+    !stamps.every((stamp) => hasText(`at ${stamp}`)) && 'a timestamp is wrong',
     run.checkViolation('the backup has the cause of every line', hasOrphan),
     run.checkNumbers({ saved: isSaved.filter(Boolean).length }),
   ];

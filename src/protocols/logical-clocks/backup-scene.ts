@@ -1,8 +1,8 @@
-/** The scene of the backup: each log line lands on a ruler by its timestamp, inside the backup or outside it. */
+/** The scene of the backup: each server stamps one step of Nora's order, and the early ones glide into the backup. */
 
-import type { Mark, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
+import type { GlyphName, Mark, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk } from '#/engine/contracts/selectors';
-import type { Micros } from '#/engine/sim';
+import type { Micros, NodeView } from '#/engine/sim';
 import { drawClock, placeCircle } from '../time/scenes/marks';
 import { formatStamp } from '../time/timestamp';
 import type { MergedLine } from './merged-log';
@@ -11,125 +11,101 @@ import { ZERO_TIME } from './timestamps';
 import type { ClockDisk, ClockMessages } from './types';
 
 const DIAL_PERIOD_US = 1_400_000;
-/** The ends of the ruler. A timestamp beyond them stands at the end. */
-const [FROM_US, UNTIL_US] = [750_000, 1_550_000];
 const DIAL_SIZE = 46;
-const PIZZA_SIZE = 22;
-/** The edges of the backup's box. */
-const [LEFT, TOP, BOTTOM] = [84, 114, 232];
-const TICKS_US = [800_000, 1_100_000, 1_400_000];
-const LIGHT_TEXT = { type: 'text', size: 15, tone: 'plain', isLight: true } as const;
+const STEP_GLYPHS: readonly GlyphName[] = ['receipt', 'banknote', 'pizza'];
+const BACKUP = { x: 116, y: 205, width: 228, height: 84 };
 
 const formatTime = (us: Micros) => formatStamp({ l: us, c: 0 });
+const getStepName = (server: NodeView) => getNodeDisk<ClockDisk>(server).task?.text ?? '';
 
-const getRowY = (step: number) => TOP + 19 + step * 40;
-
-function getX(us: Micros): number {
-  const share = Math.min(1, Math.max(0, (us - FROM_US) / (UNTIL_US - FROM_US)));
-  return 132 + share * 146;
-}
-
-/** Draws two lines of text to the right (1) or left (−1) of a pizza. */
-const drawLabel = ([x, y]: Point, side: 1 | -1, texts: readonly string[], tone: SceneTone | undefined) =>
-  texts.map(
-    (text, i): Mark => ({
-      type: 'text',
-      at: [x + 15 * side, y - 9 + 18 * i],
-      align: side > 0 ? 'start' : 'end',
-      size: 15,
-      text,
-      tone,
-    }),
-  );
-
-function drawLine({ mark, history }: SceneRun, line: MergedLine, lines: readonly MergedLine[]): Mark[] {
-  const cause = lines.find(({ step }) => step === line.step - 1);
+/** Draws a server's log line with its timestamp, and the clock's reading if that differs. */
+function drawLine(run: SceneRun, server: NodeView, line: MergedLine | undefined): Mark[] {
+  const { at, mark, history } = run;
+  const node = server.id;
+  const card = { type: 'token', node, at: at(node, 0, 44), width: 100, height: 26, size: 15 } as const;
+  if (!line) {
+    const [missing] = run.hasEnded ? findMissingLines(history) : [];
+    const text = missing && `not ${getStepName(server)}`;
+    return [{ ...card, look: 'ghost', text, tone: missing && mark(missing.request, 'waiting') }];
+  }
   const time = line.time ?? ZERO_TIME;
-  const [x, y] = [getX(time.l), getRowY(line.step)];
   const writes = getLineWrites(history, [line]);
   const isErased = getErasedWrites(history).some((write) => writes.includes(write));
-  // A label stays on its pizza's side of the backup's edge.
-  const side = line.isInBackup ? -1 : 1;
-  const marks: Mark[] = [
-    { type: 'glyph', at: [x, y], glyph: 'pizza', size: PIZZA_SIZE, count: isErased ? 0 : 1 },
-    ...drawLabel([x, y], side, [isErased ? 'erased' : line.text, formatStamp(time)], mark(writes, undefined)),
+  const tone = mark(writes, line.isInBackup ? 'stored' : undefined);
+  const reading = time.l === line.clock ? '' : `clock ${formatTime(line.clock)}`;
+  return [
+    { ...card, tone, glyph: STEP_GLYPHS[line.step], text: isErased ? 'erased' : line.text },
+    { type: 'text', node, at: at(node, 0, 68), tone, text: `at ${formatStamp(time)}` },
+    { type: 'text', node, at: at(node, 0, 86), size: 15, tone: 'plain', isLight: true, text: reading },
   ];
-  if (cause) {
-    const from: Point = [getX((cause.time ?? ZERO_TIME).l), getRowY(cause.step) + PIZZA_SIZE / 2 + 2];
-    const tone = line.misplacedCause ? mark(writes, 'waiting') : 'plain';
-    marks.push({ type: 'arrow', at: from, to: [x, y - PIZZA_SIZE / 2 - 2], tone });
-  }
-  if (time.l !== line.clock)
-    marks.push({ ...LIGHT_TEXT, at: [4, y + 9], align: 'start', text: `clock ${formatTime(line.clock)}` });
-  return marks;
 }
 
-/** Draws the name of each server's row, and the axis of timestamps. */
-const drawAxes = ({ view, getName }: SceneRun): Mark[] => [
-  ...view.nodes.map(
-    ({ id }, row): Mark => ({
-      ...LIGHT_TEXT,
-      at: [4, getRowY(row) - 9],
-      align: 'start',
-      text: `${getName(id)}:`,
-      alt: '',
-    }),
-  ),
-  { type: 'arrow', at: [LEFT, BOTTOM + 1], to: [356, BOTTOM + 1] },
-  { ...LIGHT_TEXT, at: [4, BOTTOM + 12], align: 'start', text: 'Timestamp', alt: '' },
-  ...TICKS_US.map(
-    (us): Mark => ({ ...LIGHT_TEXT, at: [getX(us), BOTTOM + 12], text: formatTime(us), alt: '' }),
-  ),
-];
-
-/** Names the steps that never happened, in their rows. */
-function drawMissing(run: SceneRun, lineCount: number): Mark[] {
-  const [missing] = run.hasEnded ? findMissingLines(run.history) : [];
-  if (!missing) return [];
-  return run.view.nodes.slice(lineCount).map((server, i) => ({
-    type: 'text',
-    at: [354, getRowY(lineCount + i)],
-    align: 'end',
-    text: `not ${getNodeDisk<ClockDisk>(server).task?.text}`,
-    tone: run.mark(missing.request, 'waiting'),
-  }));
+/** Draws a step's place in the backup: its copy, a gap if only its effect is there, or nothing. */
+function drawCopy(run: SceneRun, server: NodeView, step: number, lines: readonly MergedLine[]): Mark[] {
+  const key = `copy ${server.id}`;
+  const x = BACKUP.x + 72 * (step - 1);
+  const glyph = {
+    type: 'glyph',
+    at: [x, BACKUP.y + 2],
+    glyph: STEP_GLYPHS[step] ?? 'pizza',
+    size: 34,
+  } as const;
+  const label = { type: 'text', at: [x, BACKUP.y + 29], size: 15 } as const;
+  const name = getStepName(server);
+  if (lines.some((line) => line.step === step && line.isInBackup))
+    return [
+      { ...glyph, key },
+      { ...label, text: name, alt: `“${name}” is in the backup` },
+    ];
+  // The copy waits at its line, so that it glides from there.
+  const waiting: Mark = { type: 'text', key, at: run.at(server.id, 0, 44), text: '' };
+  const effects = lines.filter((line) => line.step === step + 1 && line.isInBackup);
+  if (effects.length === 0) return [waiting];
+  const tone = run.mark(getLineWrites(run.history, effects), 'waiting');
+  return [
+    waiting,
+    { ...glyph, count: 0, tone },
+    { ...label, text: 'missing', tone, alt: `“${name}” is missing` },
+  ];
 }
 
 export const backupScene: Scene = {
-  size: [360, BOTTOM + 21],
+  size: [390, 248],
+  maxBend: 10,
   place: () => ({
-    shop: placeCircle([54, 56], DIAL_SIZE),
-    payment: placeCircle([180, 56], DIAL_SIZE),
-    kitchen: placeCircle([306, 56], DIAL_SIZE),
+    shop: placeCircle([52, 66], DIAL_SIZE),
+    payment: placeCircle([195, 66], DIAL_SIZE),
+    kitchen: placeCircle([338, 66], DIAL_SIZE),
   }),
 
   draw(run) {
-    const { view, history, params } = run;
-    const lines = mergeWrittenLines(history).toSorted((a, b) => a.step - b.step);
-    const backupUs = Number(params.backupUs);
-    const width = getX(backupUs) - LEFT;
-    const title = `Backup to ${formatTime(backupUs)}`;
+    const lines = mergeWrittenLines(run.history);
+    const { x, y, width, height } = BACKUP;
+    const title = `Backup: stamps up to ${formatTime(Number(run.params.backupUs))}`;
+    const note = lines.some(({ isInBackup }) => isInBackup) ? '' : 'nothing of Nora’s order';
     return [
-      {
-        type: 'token',
-        at: [LEFT + width / 2, (TOP + BOTTOM) / 2],
-        width,
-        height: BOTTOM - TOP,
-        tone: 'stored',
-        look: 'tint',
-      },
-      { type: 'text', size: 15, at: [4, TOP - 12], align: 'start', tone: 'stored', text: title },
-      ...drawAxes(run),
-      ...view.nodes.flatMap(({ id }) => drawClock(run, id, DIAL_SIZE, DIAL_PERIOD_US)),
-      ...lines.flatMap((line) => drawLine(run, line, lines)),
-      ...drawMissing(run, lines.length),
+      { type: 'token', at: [x, y], width, height, tone: 'stored', look: 'tint' },
+      { type: 'text', at: [x, y - 28], size: 15, tone: 'stored', text: title },
+      { type: 'text', at: [x, y + 10], size: 15, tone: 'plain', isLight: true, text: note },
+      ...run.view.nodes.flatMap((server, step) => [
+        ...drawClock(run, server.id, DIAL_SIZE, DIAL_PERIOD_US, { nameAt: run.at(server.id, 0, -57) }),
+        ...drawLine(
+          run,
+          server,
+          lines.findLast(({ node }) => node === server.id),
+        ),
+        ...drawCopy(run, server, step, lines),
+      ]),
+      { type: 'person', at: [364, y - 2], name: 'Nora', mood: 'calm', size: 48 },
+      { type: 'text', at: [364, y + 33], size: 15, text: 'Nora', alt: '' },
     ];
   },
 
   drawMessage(message, { params }) {
-    const { time } = asMessage<ClockMessages>(message).body;
-    return params.timestamps !== 'clock' && time
-      ? { glyph: 'pizza', text: formatStamp(time), tone: 'stored', size: 15 }
-      : { glyph: 'pizza', size: 38 };
+    const { kind, body } = asMessage<ClockMessages>(message);
+    const glyph = kind === 'job' ? STEP_GLYPHS[body.step - 1] : 'mail';
+    return params.timestamps !== 'clock' && body.time
+      ? { glyph, text: formatStamp(body.time), tone: 'stored', size: 15 }
+      : { glyph, size: 30 };
   },
 };
