@@ -19,7 +19,7 @@ export const quiz = [
     question:
       'B’s clock is 200 ms fast, so the two checkouts never show the same time at once. They take 100 orders in one second, with milliseconds as IDs and no unique constraint. What most likely happens?',
     pauseBefore: { type: 'delivered' },
-    section: 'Was Nora just unlucky?',
+    section: 'Every pair of orders is a chance to collide',
     hints: ['B’s clock shows 600 now. Will A’s clock ever show 600?'],
     reason:
       'Two orders collide if their clocks show the same number. They don’t have to come at the same time.',
@@ -69,7 +69,7 @@ export const quiz = [
       '  # from 0 to 1023',
       '  MACHINE_ID: 7',
     ]),
-    section: 'Store every order',
+    section: 'Give each machine its own range of IDs',
     hints: ['Sixty instances form 1,770 pairs. For each change, can any pair still share a machine ID?'],
     reason:
       'Separate ranges work only if something makes sure that they are separate. Ten bits are too few to leave that to chance.',
@@ -97,7 +97,7 @@ export const quiz = [
       'const id = randomUUID().slice(0, 8);',
       'await photos.upsert({ id, image });',
     ]),
-    section: 'What if you don’t control the machines?',
+    section: 'A long random ID needs no coordination',
     hints: [
       'What does the ID depend on? How many pairs do the photos form? What does an upsert do with a known key?',
     ],

@@ -1,21 +1,32 @@
 import {
-  adapt,
-  anyOf,
-  constantLatency,
   crash,
   definePuzzles,
   goal,
-  link,
   ms,
   not,
   now,
   restart,
   run,
   say,
+  second,
   used,
   withoutNodes,
 } from '#/course/author';
+import {
+  findsDatabaseDown,
+  hasCheckoutCrashed,
+  isAllConfirmed,
+  isOverwritten,
+  isRefused,
+  isRejected,
+  losesOrder,
+  losesReply,
+  missesCustomers,
+  overwrites,
+  scenario,
+} from './conditions';
 import lessonScenario from './scenario';
+import timeline from './timeline';
 
 const arrivals = ['Ada', 'Ben', 'Cleo', 'Nora'].map((customer, i) => ({
   customer,
@@ -25,18 +36,6 @@ const arrivals = ['Ada', 'Ben', 'Cleo', 'Nora'].map((customer, i) => ({
 const hasSent = (contains: string) => run.has({ type: 'sent', kind: 'order', contains });
 const hasRestarted = run.has({ type: 'crashed' });
 const isClockSetBack = run.has({ type: 'clock changed' });
-
-/** Plays faster than the Lab's run, on links that are slow enough to follow an order. */
-const scenario = adapt(lessonScenario, {
-  knobs: { orders: { label: 'Orders in 1 s' } },
-  playbackUsPerSecond: 150 * ms,
-  links: [link('A', 'database', constantLatency(120 * ms)), link('B', 'database', constantLatency(160 * ms))],
-});
-
-const isOverwritten = run.counts('overwritten', { atLeast: 1 });
-const isRejected = run.counts('rejected', { atLeast: 1 });
-const isRefused = run.counts('refused', { atLeast: 1 });
-const isAllConfirmed = run.hasFacts({ unanswered: 0, missed: 0 });
 
 const outcomes = [
   { when: [isOverwritten], text: '{overwritten} overwritten', status: 'violated' },
@@ -74,10 +73,13 @@ export default definePuzzles(
     variant: { knobs: { orders: 20 } },
     healthy: 'By the end, all 20 orders are confirmed, and the database has 20 rows.',
     slider: 'orders',
+    timeline,
+    explainsSpans: true,
+    settleUs: 3 * second,
     goal: [isOverwritten, isAllConfirmed],
     solution: ['slider 40'],
     outcomes: [
-      { when: [isOverwritten], text: '{confirmed} confirmed, {overwritten} overwritten', status: 'violated' },
+      ...overwrites,
       { when: [isAllConfirmed], text: '{confirmed} orders, {confirmed} rows', status: 'ok' },
       {
         when: [not(isAllConfirmed)],
@@ -90,31 +92,29 @@ export default definePuzzles(
     ],
     misses: [
       say(
-        'Almost. But your fault left some customers without a confirmation. Take the fault away.',
+        'Almost. But some customers got no confirmation. Does the overwriting need a fault at all?',
         isOverwritten,
       ),
       say(
-        'A crashed database stores nothing and confirms nothing. Press Reset: when would two orders get the same ID?',
-        used('crash database'),
+        'While the database is down, it stores nothing and confirms nothing. When would two orders get the same ID?',
+        findsDatabaseDown,
+      ),
+      say(
+        'While a checkout is down, it takes no orders. When would two orders get the same ID?',
+        missesCustomers,
+      ),
+      say(
+        'A lost order gets no row, but no confirmation either. When would two orders get the same ID?',
+        losesOrder,
+      ),
+      say('A lost reply leaves a row without a confirmation. You need the opposite.', losesReply),
+      say(
+        'A checkout forgot an order in a crash, and ignored the reply. When would two orders get the same ID?',
+        hasCheckoutCrashed,
         not(isAllConfirmed),
       ),
       say(
-        'A crashed checkout takes no orders, so it confirms none. Press Reset: when would two orders get the same ID?',
-        anyOf(used('crash A'), used('crash B')),
-        not(isAllConfirmed),
-      ),
-      say(
-        'Order and reply must both arrive. A lost reply leaves an unconfirmed row. Press Reset, and add orders.',
-        run.has({ type: 'dropped', from: 'database' }),
-        not(isAllConfirmed),
-      ),
-      say(
-        'An order that doesn’t reach the database gets no row, but no confirmation either. Press Reset, and add orders.',
-        run.has({ type: 'dropped', to: 'database' }),
-        not(isAllConfirmed),
-      ),
-      say(
-        'A late order keeps its ID, and still gets its own row. When would two orders share a row?',
+        'A delay changes no ID, so each order still got its own row. When would two orders share a row?',
         used('delay'),
       ),
       say('Each order came in its own millisecond. What if more orders come in the same second?'),

@@ -141,6 +141,7 @@ function describeEvent({ trigger, entries, after }: SceneEvent): string | null {
 
 export const ordersScene: Scene = {
   size: [380, 246],
+  maxBend: 8,
   place: () => ({
     A: placeCircle([52, 56], DIAL_SIZE),
     B: placeCircle([52, 182], DIAL_SIZE),
