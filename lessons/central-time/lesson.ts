@@ -23,7 +23,7 @@ export const quiz = [
       'round_trip_between_servers: 30ms',
       'commit_wait: ?',
     ]),
-    section: 'Cancel the order for sure',
+    section: 'Wait until every clock has passed the timestamp',
     hints: ['One server’s clock can be fast while another server’s clock is slow.'],
     reason:
       'Commit wait must cover the largest difference between two clocks. That is twice the error bound of one clock.',
@@ -47,7 +47,7 @@ export const quiz = [
     question:
       'Commit wait is 14 ms, but today A’s clock is 13 ms fast, and B’s is 13 ms slow. A saves “ordered”, and B saves “cancelled” 21 ms later. The later timestamp wins. What happens?',
     pauseBefore: { type: 'persisted' },
-    section: 'Attack your fix',
+    section: 'The error bound must always be true',
     hints: [
       'How far apart are the two clocks today?',
       'They are 26 ms apart. “Cancelled” arrives only 21 ms after “ordered”.',

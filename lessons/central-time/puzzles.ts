@@ -1,53 +1,25 @@
+import { breaks, definePuzzles, ms, not, now, run, say, sayTiming, sliderChoice } from '#/course/author';
 import {
-  adapt,
-  breaks,
-  definePuzzles,
-  ms,
-  not,
-  now,
-  range,
-  run,
-  say,
-  sliderChoice,
-  withoutNodes,
-} from '#/course/author';
+  bothHave,
+  healthy,
+  isBaked,
+  isCancelDone,
+  isOrderDone,
+  isUpdateFirst,
+  outcomes,
+  withoutTimestampServer,
+} from './conditions';
 import scenario from './scenario';
+import timeline from './timeline';
 
-const withoutTimestampServer = adapt(withoutNodes(scenario, 'time'), {
-  knobs: { 'replication-delay': { label: 'A to B takes', kind: range(4, 20, 2, 'ms') } },
-  playbackUsPerSecond: 4_000,
-});
-/** A's update reaches B just before the cancellation does. */
-const healthy = { timestamps: 'hybrid', error: 20, 'replication-delay': 4 };
-
-const bothHave = (value: string) => run.hasFacts({ storedValues: [value, value] });
-const isCancelDone = run.has({ type: 'completed', node: 'bank', outcome: 'ok' });
-const isUpdateFirst = run.inOrder(
-  { type: 'delivered', kind: 'gossip', to: 'B' },
-  { type: 'delivered', kind: 'write', to: 'B' },
-);
 const lostWrites = { number: 'discarded', label: 'Lost writes', atMost: 0 };
-const saveTime = { number: 'writeMs', label: 'Save', unit: 'ms', atMost: 50 };
-
-const goal = [isCancelDone, bothHave('ordered')];
-const outcomes = [
-  { when: goal, text: 'A cancelled pizza gets baked', status: 'violated' },
-  { when: [not(isCancelDone)], text: 'No “done” for Billing', status: 'degraded' },
-  { when: [bothHave('cancelled')], text: 'The order is cancelled', status: 'ok' },
-  { when: [isCancelDone], text: 'The servers disagree', status: 'degraded' },
-] as const;
+const saveTime = { number: 'writeMs', label: 'A save takes', unit: 'ms', atMost: 50 };
 
 const blockedMisses = [
-  say(
-    'The shop heard no “done”, so it never asked the bank. Press Reset, and let both writes finish.',
-    not(run.endsWith('shop-orders', 'ok')),
-  ),
-  say(
-    'Your fault stopped Billing’s write or its answer. Press Reset: can the write finish, and still lose?',
-    not(isCancelDone),
-  ),
-  say(
-    'Their updates never arrive, so each keeps its own write. Press Reset: what if an update is only late?',
+  say('The shop heard no “done”, so it never asked the bank. Let both writes finish.', not(isOrderDone)),
+  say('Billing’s write didn’t finish. Can it finish, and still lose?', not(isCancelDone)),
+  sayTiming(
+    'The winning write hasn’t reached the other server. What if an update is only late?',
     not(bothHave('cancelled')),
   ),
 ];
@@ -69,7 +41,10 @@ export default definePuzzles(
     variant: { knobs: healthy },
     healthy: 'A’s update tells B the time 48. B adds a counter (+ 2), so “cancelled” is later and wins.',
     slider: 'replication-delay',
-    goal,
+    timeline: { ...timeline, untilUs: 58 * ms },
+    explainsSpans: true,
+    settleUs: 600 * ms,
+    goal: isBaked,
     solution: ['slider 12'],
     outcomes,
     explanations: [
@@ -78,7 +53,7 @@ export default definePuzzles(
     misses: [
       ...blockedMisses,
       say(
-        'A’s update reached B before Billing’s write, so B chose a later timestamp. What if the update is late?',
+        'A’s update reached B before Billing’s write, and B chose a later timestamp. What if the update is late?',
         isUpdateFirst,
       ),
       {
@@ -91,8 +66,8 @@ export default definePuzzles(
   },
   {
     kind: 'defend',
-    id: 'cancel-for-sure',
-    replaces: ['cancel-with-bad-clocks', 'cancel-in-time'],
+    id: 'cancel-for-certain',
+    replaces: ['cancel-for-sure', 'cancel-with-bad-clocks', 'cancel-in-time'],
     title: 'Cancel the order, with bad clocks',
     situation:
       'Server A confirms “ordered”. Then B saves “cancelled”, before hearing from A. The later timestamp wins, and each clock may be 20 ms wrong. Server T, 30 ms away, gives out timestamps.',
@@ -108,6 +83,7 @@ export default definePuzzles(
       stop: { atUs: 400 * ms },
       playbackUsPerSecond: 16 * ms,
     },
+    timeline: { ...timeline, lanes: { shop: 'Shop', A: 'A', time: 'T', B: 'B', bank: 'Billing' } },
     variant: { knobs: { error: 20, distance: 30 } },
     choices: [
       {
@@ -118,7 +94,7 @@ export default definePuzzles(
           { id: 'oracle', label: 'Server T', variant: { knobs: { timestamps: 'oracle' } } },
         ],
       },
-      sliderChoice('Delay “done”', [0, 10, 20, 30, 40, 50, 60, 70], 0, (wait) => [
+      sliderChoice('Delay “done”', [0, 10, 20, 30, 40, 50, 60, 70, 80, 90, 100], 0, (wait) => [
         `${wait} ms`,
         { knobs: { wait } },
       ]),
@@ -176,11 +152,14 @@ export default definePuzzles(
     variant: { knobs: { ...healthy, wait: 40 } },
     healthy: 'All is well: each server waits 40 ms before “done”, and “cancelled” wins.',
     slider: 'error',
-    goal,
+    timeline,
+    explainsSpans: true,
+    settleUs: 600 * ms,
+    goal: isBaked,
     solution: ['slider 30', 'delay A B 10ms'],
     outcomes,
     explanations: [
-      say('The update came late, and the clocks were further apart than the wait. No server noticed.'),
+      say('B hadn’t got A’s update yet, and the clocks were further apart than the wait. No server noticed.'),
     ],
     misses: [
       ...blockedMisses,

@@ -13,6 +13,7 @@ import { describeWrite, drawClock, drawStoreMessage, getStored, markStored, plac
 /** Puts the pinned timestamp at the side of the dial, clear of the tag below it. */
 const DIAL_PERIOD_US = 200_000;
 const DIAL_SIZE = 64;
+const COOK: Mark = { type: 'person', at: [194, 160], name: 'Cook', mood: 'calm', size: 42 };
 
 const getStamps = ({ history }: SceneRun) => getEffects<Stamp>(history, 'stamp');
 
@@ -35,20 +36,22 @@ function drawReplica(run: SceneRun, replica: NodeView): Mark[] {
   const stored = getStored(run, node);
   const tone = markStored(run, node);
   const timer = replica.timers.find(({ name }) => isCommitWaitTimer(name));
-  const [x, y] = run.at(node, node === 'A' ? 78 : -78, 62);
+  const [x, y] = run.at(node, node === 'A' ? -66 : 66, 60);
   const wait = describeWait(replica);
   const line = { type: 'text', node, size: 15 } as const;
   const marks: Mark[] = [
     ...drawClock(run, node, DIAL_SIZE, DIAL_PERIOD_US, {
       name: `Server ${node}`,
-      hasDigits: !run.hasEnded,
+      nameAt: [x, y - 26],
+      // Once both writes have their timestamps, the readings decide nothing more.
+      hasDigits: !run.hasEnded && getStamps(run).length < 2,
       pin: node === 'B' ? getPin(run) : undefined,
     }),
     {
       type: 'token',
       node,
       at: [x, y],
-      width: 88,
+      width: 84,
       size: 15,
       tone,
       ...(stored ? { text: formatValue(stored.value), look: 'tint' } : { text: 'empty', look: 'ghost' }),
@@ -87,7 +90,7 @@ function drawClient(run: SceneRun, node: string): Mark[] {
     {
       type: 'text',
       node,
-      at: at(node, isShop ? 8 : -8, 30),
+      at: at(node, isShop ? -24 : 24, 30),
       text,
       size: 15,
       // Never green: a write that is done may still be too slow, or lose.
@@ -121,16 +124,17 @@ function drawNode(run: SceneRun, node: NodeView): Mark[] {
 }
 
 export const orderScene: Scene = {
-  size: [360, 244],
+  size: [436, 244],
+  maxBend: 8,
   place: () => ({
-    A: placeCircle([48, 65], DIAL_SIZE),
-    B: placeCircle([312, 65], DIAL_SIZE),
-    time: placeCircle([180, 19], 34),
-    shop: { at: [48, 203], shape: 'box', size: [76, 34] },
-    bank: { at: [312, 203], shape: 'box', size: [76, 34] },
+    A: placeCircle([122, 59], DIAL_SIZE),
+    B: placeCircle([314, 59], DIAL_SIZE),
+    time: placeCircle([218, 19], 34),
+    shop: { at: [122, 203], shape: 'box', size: [76, 34] },
+    bank: { at: [314, 203], shape: 'box', size: [76, 34] },
   }),
 
-  draw: (run) => [...run.view.nodes.flatMap((node) => drawNode(run, node)), ...drawBank(run)],
+  draw: (run) => [...run.view.nodes.flatMap((node) => drawNode(run, node)), ...drawBank(run), COOK],
   drawMessage: drawStoreMessage,
   isQuietLink: (a, b) => a === 'time' || b === 'time',
 };
