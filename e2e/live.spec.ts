@@ -241,7 +241,7 @@ test('a puzzle hides its canvases while it is off screen, and comes back as it w
   const canvases = first.locator('canvas:visible');
   await expect(canvases).toHaveCount(3);
   const before = await readMotion(first);
-  await revealPuzzle(page, 'bring-back-the-last-phone');
+  await revealPuzzle(page, 'reach-the-last-phone');
   await expect(canvases).toHaveCount(0);
   await revealPuzzle(page, 'flood-the-service');
   await expect(canvases).toHaveCount(3);

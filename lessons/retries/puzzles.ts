@@ -1,33 +1,19 @@
-import {
-  anyOf,
-  breaks,
-  definePuzzles,
-  ms,
-  not,
-  now,
-  run,
-  say,
-  second,
-  sliderChoice,
-  used,
-} from '#/course/author';
+import { anyOf, breaks, definePuzzles, not, now, run, say, second, sliderChoice } from '#/course/author';
 import liveScores from '#/protocols/service/scenarios/live-scores';
 import longOutage from '#/protocols/service/scenarios/scores-long-outage';
 import shortOutage from '#/protocols/service/scenarios/scores-short-outage';
-
-const chart = {
-  title: 'Calls',
-  // A fifth of the time between two waves, so that their bars are evenly spaced.
-  stepUs: 440 * ms,
-  max: 100,
-  series: [
-    { effect: 'accepted', label: 'got in', tone: 'ok' },
-    { effect: 'no room', label: 'no room', tone: 'waiting' },
-    { effect: 'down', label: 'no service', tone: 'plain' },
-  ],
-  band: { param: 'rejectsAll', label: 'down' },
-} as const;
-const longChart = { ...chart, stepUs: second, backlog: 'offline' };
+import {
+  complaint,
+  hasJitter,
+  hasLongestWait,
+  hasNoCall,
+  isFlooded,
+  isGrowing,
+  NO_LIMIT_SECONDS,
+  noraOffline,
+  someOffline,
+} from './conditions';
+import { chart, longChart } from './timeline';
 
 const maxCalls = (atMost: number) => ({ number: 'calls', label: 'Calls', atMost });
 const maxSeconds = (atMost: number) => ({
@@ -38,16 +24,8 @@ const maxSeconds = (atMost: number) => ({
   isDeadline: true,
 });
 
-const isFlooded = run.counts('callsWithoutRoom', { atLeast: 1 });
-const isAllBack = run.counts('offline', 0);
-const hasJitter = now.params({ backoff: 'full jitter' });
-const isGrowing = not(now.params({ backoffGrowthPercent: 0 }));
-
-const NO_LIMIT_SECONDS = 600;
-const hasLongestWait = not(now.params({ backoffCapUs: NO_LIMIT_SECONDS * second }));
-
-const growth = (factors: readonly number[], start: number) =>
-  sliderChoice('Per failure', factors, start, (factor) => [
+const growth = (start: number) =>
+  sliderChoice('Per failure', [1, 1.25, 1.5, 2, 3], start, (factor) => [
     `wait × ${factor}`,
     { knobs: { growth: 100 * (factor - 1) } },
   ]);
@@ -56,15 +34,9 @@ const spread = { calls: maxCalls(225), time: maxSeconds(8) };
 const spare = {
   calls: maxCalls(700),
   time: maxSeconds(10),
-  back: { number: 'connected', label: 'Back by 60 s', atLeast: 75 },
+  back: { number: 'connected', label: 'Phones online', atLeast: 75 },
 };
 const finish = { calls: maxCalls(850), time: maxSeconds(45) };
-
-const stillOffline = {
-  when: [not(isAllBack)],
-  text: '{offline} phones still offline',
-  status: 'degraded',
-} as const;
 
 /** Returns the outcomes of a trial that breaks one of its limits, and of one that keeps all. */
 const listOutcomes = (text: string, ...limits: Parameters<typeof breaks>[0][]) =>
@@ -93,32 +65,36 @@ export default definePuzzles(
     faultDurationUs: second,
     goal: [isFlooded],
     solution: ['crash service'],
+    explainsSpans: true,
     outcomes: [
       {
-        when: [isFlooded, isAllBack],
-        text: 'Reconnecting took {calls} calls and {seconds} s.',
+        when: [isFlooded],
+        text: '{callsWithoutRoom} calls found no room.',
         status: 'degraded',
+        reaction: complaint,
       },
-      { when: [run.counts('calls', 0)], text: 'No phone had to call.', status: 'ok' },
+      { when: [hasNoCall], text: 'No phone had to call.', status: 'ok' },
     ],
     explanations: [
       say(
-        'The phones restarted together, so they called in waves. Only 25 got in each time.',
-        used('crash phones'),
+        'The phones restarted together, so they called together. Equal waits then kept them in waves.',
+        run.inOrder({ type: 'restarted', node: 'phones' }, { type: 'sent', kind: 'request' }),
       ),
       say(
-        'When the service was back, the phones still came in waves. Only 25 got in each time.',
+        'The phones failed together and waited equally long. So they still came in waves when the service was back.',
         run.counts('callsWhileDown', { atLeast: 1 }),
       ),
       say(
-        'The scores stopped for 1.5 s, so all phones called together, in waves. Only 25 got in each time.',
-        used('delay'),
+        'All phones lost their scores together, so they called together. Equal waits then kept them in waves.',
       ),
-      say('The fault was already over, but the phones came in waves. Only 25 got in each time.'),
     ],
     misses: [
-      say('The scores were only a little late. A phone calls after 1.5 s without any score.', used('delay')),
-      say('Enough scores got through. A phone calls after 1.5 s without any: can you stop them all?'),
+      say(
+        'Enough scores got through. A phone calls after 1.5 s without any: can you stop them all?',
+        hasNoCall,
+        run.has({ type: 'dropped' }),
+      ),
+      say('The scores kept coming. A phone calls only after 1.5 s without any score.', hasNoCall),
     ],
   },
   {
@@ -154,7 +130,7 @@ export default definePuzzles(
       {
         title: 'Down for 2 s',
         limits: [spread.calls, spread.time],
-        outcomes: [stillOffline, ...listOutcomes('{calls} calls in {seconds} s', spread.calls, spread.time)],
+        outcomes: [noraOffline, ...listOutcomes('{calls} calls in {seconds} s', spread.calls, spread.time)],
         failures: [
           say(
             'Without a wait, {callsWhileDown} calls hit a service that was still down. Then the phones came in waves anyway.',
@@ -188,7 +164,8 @@ export default definePuzzles(
   },
   {
     kind: 'defend',
-    id: 'spare-the-service',
+    id: 'suit-both-outages',
+    replaces: ['spare-the-service'],
     title: 'Protect a service that is down',
     situation:
       '100 phones call a service that is down. After each failed call, a phone waits for a random time. It doesn’t know how long the outage will last.',
@@ -202,11 +179,11 @@ export default definePuzzles(
     variant: { knobs: { wait: 'full jitter' } },
     chart: longChart,
     choices: [
-      sliderChoice('Wait', [1, 2, 3, 4, 6, 8, 12], 2, (seconds) => [
+      sliderChoice('Wait', [1, 2, 4, 6, 8, 12, 16], 2, (seconds) => [
         `0–${seconds} s`,
         { knobs: { 'first-wait': seconds } },
       ]),
-      growth([1, 1.25, 1.5, 2, 3, 4], 1),
+      growth(1),
     ],
     trials: [
       {
@@ -219,7 +196,7 @@ export default definePuzzles(
             'The waits got long too soon. The outage lasted 2 s, but the last phone needed {seconds} s.',
             breaks(spare.time),
             isGrowing,
-            not(anyOf(...[8, 12].map((seconds) => now.params({ backoffBaseUs: seconds * second })))),
+            not(anyOf(...[8, 12, 16].map((seconds) => now.params({ backoffBaseUs: seconds * second })))),
           ),
           say(
             'With long waits, an outage of 2 s cost the last phone {seconds} s. Could the waits start short?',
@@ -231,7 +208,7 @@ export default definePuzzles(
       {
         title: 'Down for 30 s',
         limits: [spare.calls, spare.back],
-        outcomes: listOutcomes('{calls} calls, {connected} back', spare.calls, spare.back),
+        outcomes: listOutcomes('{calls} calls, {connected} phones online', spare.calls, spare.back),
         failures: [
           say(
             'The phones slowed down, but not enough. Most of their {calls} calls went to a service that was down.',
@@ -255,7 +232,8 @@ export default definePuzzles(
   },
   {
     kind: 'defend',
-    id: 'bring-back-the-last-phone',
+    id: 'reach-the-last-phone',
+    replaces: ['bring-back-the-last-phone'],
     title: 'Bring back the last phone',
     situation:
       'A service is down for 30 s, and 100 phones keep calling it. A phone first waits a random 0 to 2 s, and doubles that range after each failure.',
@@ -269,10 +247,10 @@ export default definePuzzles(
     variant: { knobs: { wait: 'full jitter', 'first-wait': 2 } },
     chart: longChart,
     choices: [
-      growth([1, 1.25, 1.5, 2, 3], 2),
+      growth(2),
       sliderChoice(
         'Longest wait',
-        [2, 4, 6, 8, 10, 12, 20, 30, 60, NO_LIMIT_SECONDS],
+        [2, 4, 8, 12, 20, 30, 45, 60, NO_LIMIT_SECONDS],
         NO_LIMIT_SECONDS,
         (seconds) => [
           seconds === NO_LIMIT_SECONDS ? 'no limit' : `${seconds} s`,
@@ -284,7 +262,11 @@ export default definePuzzles(
       {
         title: 'Down for 30 s',
         limits: [finish.calls, finish.time],
-        outcomes: [stillOffline, ...listOutcomes('{calls} calls in {seconds} s', finish.calls, finish.time)],
+        outcomes: [
+          noraOffline,
+          someOffline,
+          ...listOutcomes('{calls} calls in {seconds} s', finish.calls, finish.time),
+        ],
         failures: [
           say(
             'Quick enough, but {calls} calls. The waits stayed too short while the service was down.',
@@ -297,7 +279,7 @@ export default definePuzzles(
             hasLongestWait,
           ),
           say(
-            'After a minute, {offline} phones were still waiting, beside an idle service. Must the waits grow for ever?',
+            'The last phones kept waiting, beside an idle service. Must the waits grow for ever?',
             breaks(finish.time),
           ),
         ],

@@ -23,6 +23,8 @@ const checkLiveScores: SceneOracle = (run) => {
   return [
     reasons,
     run.checkNumbers({ connected, calls: count('call'), callsWhileDown: count('down') }),
+    getTexts('phones').includes('gets scores') === (run.isDown('phones') || offline.has('phone 100')) &&
+      'is wrong about Nora’s phone',
     listResponses(history).length > count('accepted') && 'connects a phone without an accepted call',
     !getTexts('phones').includes(`${connected} connected`) && `doesn’t show ${connected} connected`,
   ];

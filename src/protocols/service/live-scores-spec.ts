@@ -3,19 +3,23 @@
 import { getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';
-import { CALL_EFFECTS, countConnected, type PhonesState } from './live-scores';
+import { CALL_EFFECTS, countConnected, NORAS_PHONE, type PhonesState } from './live-scores';
 import type { ServiceParams } from './params';
+import { measureActiveFaults } from './traffic-spec';
 
 export const liveScoresSpec = defineSpec({
   requests: { noun: ['phone', 'phones'], ignoredOps: ['reconnect'] },
   measure(run) {
     const { requests, view } = run;
     const count = (name: string) => getEffects(run, name).length;
-    const connected = countConnected(getNodeState<PhonesState>(getRoleNodes(view, 'phones')[0]));
+    const phones = getNodeState<PhonesState>(getRoleNodes(view, 'phones')[0]);
+    const connected = countConnected(phones);
     const startAt = requests[0]?.startedAt ?? 0;
     const endAt = Math.max(startAt, ...requests.map(({ endedAt }) => endedAt ?? view.at));
     return {
+      ...measureActiveFaults(view),
       connected,
+      isNoraOffline: phones?.attempts[NORAS_PHONE] !== 0,
       offline: getRunParams<ServiceParams>(view).users - connected,
       calls: count(CALL_EFFECTS.sent),
       callsWithoutRoom: count(CALL_EFFECTS.full),

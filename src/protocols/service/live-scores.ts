@@ -14,19 +14,22 @@ const MAX_SILENCE_US = 1_500_000;
 export const CALL_EFFECTS = { sent: 'call', accepted: 'accepted', full: 'no room', down: 'down' } as const;
 
 export interface PhonesState {
-  /** For each phone, its calls since it lost its connection. 0 while it is connected. */
+  /** For each phone, the number of its latest call, or of its first if that is due. 0 while it is connected. */
   attempts: number[];
 }
 
 export const countConnected = (state: PhonesState | null): number =>
   state?.attempts.filter((count) => count === 0).length ?? 0;
 
+/** The index of the phone that the stage follows. */
+export const NORAS_PHONE = 99;
+
 /** Names a phone's request, and its one timer: a timeout during a call, and a backoff after it. */
-const getCallId = (phone: number) => `phone ${phone + 1}`;
+export const getCallId = (phone: number) => `phone ${phone + 1}`;
 const getPhone = (callId: string) => Number(callId.split(' ')[1]) - 1;
 
-function sendCall(ctx: ServiceContext, { attempts }: PhonesState, phone: number): void {
-  const [call, attempt] = [getCallId(phone), (attempts[phone] ?? 0) + 1];
+function sendCall(ctx: ServiceContext, { attempts }: PhonesState, phone: number, attempt: number): void {
+  const call = getCallId(phone);
   attempts[phone] = attempt;
   ctx.record({ kind: 'effect', name: CALL_EFFECTS.sent });
   for (const to of ctx.nodes('score-service'))
@@ -46,7 +49,12 @@ function reconnect(ctx: ServiceContext, state: PhonesState): void {
   state.attempts.forEach((count, phone) => {
     if (count > 0) return;
     ctx.record({ kind: 'request', id: getCallId(phone), f: 'call' });
-    sendCall(ctx, state, phone);
+    const { firstCallJitterUs } = ctx.params;
+    if (firstCallJitterUs === 0) sendCall(ctx, state, phone, 1);
+    else {
+      state.attempts[phone] = 1;
+      ctx.after(getCallId(phone), Math.round((firstCallJitterUs * ctx.choose(1000)) / 1000), 'first call');
+    }
   });
 }
 
@@ -79,9 +87,10 @@ export const phones: ServiceRole<PhonesState> = {
     ctx.record({ kind: 'response', id: body.call, outcome: 'ok', observation });
   },
   onTimer(ctx, state, { name, data }) {
-    if (name === SILENCE_TIMER) reconnect(ctx, state);
-    else if (data === 'retry') sendCall(ctx, state, getPhone(name));
-    else backOff(ctx, state, getPhone(name));
+    if (name === SILENCE_TIMER) return reconnect(ctx, state);
+    const phone = getPhone(name);
+    if (data === 'timeout') backOff(ctx, state, phone);
+    else sendCall(ctx, state, phone, data === 'retry' ? (state.attempts[phone] ?? 0) + 1 : 1);
   },
   describe: (state) => ({ label: `${countConnected(state)} connected`, facts: [] }),
 };

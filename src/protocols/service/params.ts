@@ -16,6 +16,8 @@ export interface ServiceParams extends CallerParams, ArrivalParams, BulkheadPoli
   readonly deadlineUs: number;
   /** How much the wait of the `phones` role grows after each failure. A `client` always doubles it. */
   readonly backoffGrowthPercent: number;
+  /** A phone that has lost its connection waits for a random part of this time before its first call. */
+  readonly firstCallJitterUs: number;
   readonly workers: number;
   readonly queueCapacity: number;
   readonly order: PoolPolicy['order'];
@@ -43,6 +45,7 @@ export const DEFAULT_PARAMS: ServiceParams = {
   backoffBaseUs: 100_000,
   backoffCapUs: 2_000_000,
   backoffGrowthPercent: 100,
+  firstCallJitterUs: 0,
   budget: false,
   budgetPercent: 10,
   budgetBurst: 10,

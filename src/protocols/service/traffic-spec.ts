@@ -64,6 +64,13 @@ export const getAddedDelayUs = ({ links }: View, a: string, b: string): Micros =
     .filter(({ from, to }) => [from, to].every((end) => end === a || end === b))
     .reduce((sum, { rules }) => sum + rules.delayUs, 0);
 
+/** Returns facts about the faults that hold now. `linkDelayMs` is what they add to a round trip over all links. */
+export const measureActiveFaults = ({ nodes, links }: View) => ({
+  isBlocked: nodes.some(({ status }) => status !== 'running') || links.some(({ cut }) => cut),
+  isLossy: links.some(({ rules }) => rules.loss > 0),
+  linkDelayMs: links.reduce((sum, { rules }) => sum + rules.delayUs, 0) / 1000,
+});
+
 /** A state in which the system doesn't serve its callers. */
 export interface ServiceFailure {
   readonly calls: readonly RequestRecord[];

@@ -1,0 +1,128 @@
+import { adapt, defineSandbox, not, now, run, say, second } from '#/course/author';
+import liveScores, { backoffKnobs, createOutageKnob } from '#/protocols/service/scenarios/live-scores';
+import {
+  complaint,
+  hasJitter,
+  hasLongestWait,
+  hasNoCall,
+  isAllBack,
+  isFlooded,
+  isGrowing,
+  NO_LIMIT_SECONDS,
+  noraOffline,
+  someOffline,
+} from './conditions';
+import { longChart } from './timeline';
+
+const arePhonesOff = now.node('phones', { status: 'crashed' });
+const isBlocked = run.hasFacts({ isBlocked: true });
+const isRepaired = run.hasFacts({ isBlocked: false, isLossy: false, linkDelayMs: 0 });
+const hasNoRetry = run.has({ type: 'sent', kind: 'request', contains: 2 }, 0);
+const hasManyRetries = run.has({ type: 'sent', kind: 'request', contains: 5 }, { atLeast: 50 });
+const waitsTooLong = [not(isAllBack), isRepaired, hasJitter, isGrowing, not(hasLongestWait)];
+
+export default defineSandbox({
+  replays: 'flood-the-service',
+  attack: ['crash service'],
+  rules: 'Try to flood your service now.',
+  healthy: 'The scores flow, so no phone needs to call.',
+  scenario: adapt(liveScores, {
+    scene: 'live-scores-fast',
+    stop: { atUs: 31 * second },
+    knobs: [createOutageKnob('Planned outage', 18, 0), ...backoffKnobs],
+    playbackUsPerSecond: 3 * second,
+  }),
+  variant: {
+    knobs: { wait: 'full jitter', 'first-wait': 2, growth: 100, 'longest-wait': 8 },
+    params: { firstCallJitterUs: 2 * second },
+  },
+  chart: longChart,
+  slider: 'down',
+  faultDurationUs: second,
+  canResizeFaults: true,
+  // A timeout, the longest wait and one more call.
+  settleUs: 14 * second,
+  switches: [
+    {
+      id: 'jitter',
+      label: 'Jitter',
+      off: { knobs: { wait: 'exponential' }, params: { firstCallJitterUs: 0 } },
+    },
+    { id: 'doubling', label: 'Doubling', off: { knobs: { growth: 0 } } },
+    { id: 'cap', label: 'Cap of 8 s', off: { knobs: { 'longest-wait': NO_LIMIT_SECONDS } } },
+  ],
+  outcomes: [
+    {
+      when: [isFlooded],
+      text: 'No room for {callsWithoutRoom} of {calls} calls',
+      status: 'violated',
+      reaction: complaint,
+    },
+    { when: [arePhonesOff], text: 'The phones are switched off', status: 'degraded' },
+    { ...noraOffline, status: 'violated' },
+    { ...someOffline, status: 'violated' },
+    { when: [hasNoCall], text: 'No phone had to call', status: 'ok' },
+    { when: [hasNoRetry], text: 'All back, without a retry', status: 'ok' },
+    { when: [isAllBack], text: 'All back, after {calls} calls', status: 'degraded' },
+  ],
+  reasons: [
+    say(
+      'Without jitter, the phones call at the same moment, and the service has room for only 25.',
+      isFlooded,
+      not(hasJitter),
+    ),
+    say(
+      'The calls left at random times, but too many arrived together. Jitter only makes that unlikely.',
+      isFlooded,
+    ),
+    say('They make no calls until you restart them.', arePhonesOff),
+    say(
+      'No way of waiting helps while no call gets through. End your fault, and watch the phones return.',
+      not(isAllBack),
+      isBlocked,
+    ),
+    say('The link is still bad. Repair it, and watch the phones return.', not(isAllBack), not(isRepaired)),
+    say(
+      'The service is ready, but a waiting phone can’t know that. Without a cap, the waits kept doubling.',
+      not(isAllBack),
+      isGrowing,
+      not(hasLongestWait),
+    ),
+    say('The scores never stopped for 1.5 s, so the phones kept their connections.', hasNoCall),
+    say(
+      'Each phone waited for a random time before it called, so the service had room for every call.',
+      isAllBack,
+      hasNoRetry,
+    ),
+    say(
+      'The service was never full. But without doubling, the phones kept failing and never slowed down.',
+      isAllBack,
+      hasManyRetries,
+      not(isGrowing),
+    ),
+    say(
+      'Calls kept failing, so the phones called less and less often. The service was never full.',
+      isAllBack,
+      hasManyRetries,
+    ),
+    say(
+      'Some calls had to be repeated. The retries came at random times, so the service was never full.',
+      isAllBack,
+      hasJitter,
+    ),
+  ],
+  goals: [
+    {
+      text: 'With jitter on, keep a phone waiting long after the service is back.',
+      when: [...waitsTooLong, not(isFlooded)],
+      hint: 'Switch the cap off. The waits double only when calls fail, so let many calls fail.',
+      solution: ['off cap', 'slider 18'],
+    },
+    {
+      text: 'With jitter on, make the service run out of room.',
+      when: [hasJitter, isFlooded],
+      hint: 'Crash the service, and delay the link by about 1 s. End the delay just before 3 s, so that early and late calls meet.',
+      solution: ['crash service', 'delay phones service 1200ms from 900ms to 3600ms'],
+    },
+  ],
+});
