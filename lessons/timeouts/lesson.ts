@@ -27,7 +27,7 @@ export const quiz = [
       '  });',
       '}',
     ]),
-    section: 'Then a crowd arrives',
+    section: 'Skip the work that can’t finish in time',
     hints: ['How much longer will the caller wait when the search begins?'],
     reason: 'Pass on the time that is left, not the time that you were given.',
     isScale: true,

@@ -10,42 +10,36 @@ import {
   second,
   set,
   sliderChoice,
-  used,
 } from '#/course/author';
-import lessonScenario, { evenWork, withMargin } from './scenario';
-
-const scenario = {
-  ...lessonScenario,
-  script: lessonScenario.script?.map((slowdown) => ({ ...slowdown, at: second })),
-  stop: { atUs: 9 * second },
-};
-
-const chart = {
-  title: 'Users',
-  stepUs: 500 * ms,
-  max: 40,
-  series: [
-    { outcomes: ['ok'], label: 'served', tone: 'ok' },
-    { outcomes: ['unknown'], label: 'left', tone: 'waiting' },
-    { outcomes: ['failed'], label: 'rejected', tone: 'plain' },
-  ],
-} as const;
-
-/** In seconds. By then, an overload has filled the queue. */
-const END = [7, 9] as const;
-const isBusy = run.measures('saturation', END, { node: 'database', atLeast: 0.99 });
-const servesNobody = run.measures('goodput', END, { atMost: 0 });
-const isBlocked = anyOf(used('crash'), used('cut'));
+import { evenWork, withMargin } from './scenario';
+import {
+  areUsersOffline,
+  END,
+  givesUp,
+  hasNoFailure,
+  isBlocked,
+  isBusy,
+  isDelayed,
+  isLossy,
+  isQueueTooLong,
+  isTooSlow,
+  liveSite,
+  scenario,
+  servesAll,
+  servesNobody,
+} from './site';
+import { chart } from './timeline';
 
 const served = { ...run.measures('goodput', END, { atLeast: 25 }), label: 'Served' };
-const failed = { ...run.measures('errors', [0, 9], { atMost: 0 }), label: 'Failed' };
+const failed = { ...hasNoFailure, label: 'Failed' };
 
 const slowDay = {
   title: 'A slow day',
   limits: [served],
   outcomes: [
-    { when: [breaks(served)], text: '{measure} in time', status: 'degraded' },
-    { when: [not(breaks(served))], text: '{measure} in time', status: 'ok' },
+    { when: [servesNobody], text: 'No user is served', status: 'degraded', reaction: givesUp },
+    { when: [breaks(served)], text: '{measure} are served', status: 'degraded' },
+    { when: [not(breaks(served))], text: '{measure} are served', status: 'ok' },
   ],
 } as const;
 
@@ -53,9 +47,6 @@ const rush = [
   { at: 7200 * ms, command: set('callsPerSecond', 400) },
   { at: 7400 * ms, command: set('callsPerSecond', 50) },
 ];
-
-/** Changes nothing. Without it, a crash of the users would end the run while the database still looks busy. */
-const lastEvent = { at: 8900 * ms, command: set('callsPerSecond', 50) };
 
 const queueSize = (sizes: readonly number[], start: number) =>
   sliderChoice('Queue size', sizes, start, (size) => [String(size), { knobs: { 'queue-capacity': size } }]);
@@ -75,42 +66,58 @@ export default definePuzzles(
       'A user leaves after 1 s. What happens to their request?',
       'Let the database handle far fewer than 50 requests per second, and watch its queue.',
     ],
-    scenario,
-    variant: { ...evenWork, knobs: { slowdown: 1 }, script: [lastEvent] },
-    chart,
-    healthy: 'The database has time to spare, and every user gets an answer.',
-    slider: 'slowdown',
-    moments: [{ id: 'soon', label: 'after 1 s', atUs: second }],
+    ...liveSite,
+    healthy: 'The database is often idle, and every user gets an answer.',
     goal: [isBusy, servesNobody],
     solution: ['slider 3'],
+    explainsSpans: true,
     outcomes: [
-      { when: [isBusy, servesNobody], text: '100 % busy, and no user is served.', status: 'degraded' },
-      { when: [servesNobody], text: 'No user is served.', status: 'degraded' },
-      { when: [not(breaks(failed))], text: 'Every user is served.', status: 'ok' },
+      { when: [areUsersOffline], text: 'The users are offline.', status: 'degraded' },
+      {
+        when: [isBusy, servesNobody],
+        text: '100 % busy, 0 % served.',
+        status: 'degraded',
+        reaction: givesUp,
+      },
+      { when: [servesNobody], text: 'No user is served.', status: 'degraded', reaction: givesUp },
+      { when: [hasNoFailure], text: 'Every user is served.', status: 'ok' },
+      { when: [servesAll], text: 'Every user is served again.', status: 'degraded' },
       { when: [not(servesNobody)], text: 'Some users are still served.', status: 'degraded' },
     ],
     explanations: [
       say(
-        'Every answer arrives after its user has left, and the database does the work anyway.',
-        used('delay'),
-      ),
-      say(
         'Each request waits too long in the queue. Its user leaves, and the database does the work anyway.',
+        isQueueTooLong,
+        not(isBlocked),
       ),
+      {
+        ...say(
+          'No answer reaches its user in time. The database can’t know that, so it does the work anyway.',
+        ),
+        unreached: 'It takes a very slow database and a late crash or cut, which the sample doesn’t combine.',
+      },
     ],
     misses: [
       say(
-        'But the database gets no new work either. Repair your crash or partition, and try the slider.',
+        'No new work reaches the database either. Repair your crash or partition, and try the slider.',
         isBlocked,
       ),
-      say('Lost requests make no work for the database. Let them all arrive.', used('lose'), not(isBusy)),
+      say('Lost requests make no work for the database. Let them all arrive.', isLossy, not(isBusy)),
       say(
-        'The slow link makes every answer late, but the database still has idle time. Can you keep it busier?',
+        'The slow link makes the answers late, but the database still has idle time. Can you keep it busier?',
         not(isBusy),
         servesNobody,
+        isDelayed,
       ),
-      say('The database falls behind, but only slowly. Can you make its queue grow faster?', isBusy),
-      say('The database keeps up, and has idle time. What if it were too slow to keep up?', not(isBusy)),
+      say(
+        'Some requests still got through the queue in time. Can you make it grow faster?',
+        isTooSlow,
+        not(servesNobody),
+      ),
+      say(
+        'The database is fast enough for all its users. What if it were too slow for them?',
+        not(isTooSlow),
+      ),
     ],
   },
   {

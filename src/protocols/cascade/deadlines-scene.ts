@@ -1,20 +1,25 @@
-/** The scene of wasted work: the database's queue, in which a request turns hollow when its user leaves. */
+/**
+ * The scene of wasted work. Two bars compare how busy the database is with how many users it serves. In its queue, a
+ * request turns hollow when its user leaves.
+ */
 
-import type { Mark, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Mood, QueueMark, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import type { NodeView, View } from '#/engine/sim';
-import { ANSWER, drawLegend, drawNote, drawText, ERROR, REQUEST } from '../service/load-marks';
+import { formatCount } from '#/engine/text';
+import { ANSWER, drawNote, drawText, ERROR, REQUEST } from '../service/load-marks';
 import { GOODPUT_WINDOW_US, toPercent } from '../service/traffic-spec';
-import { drawFaces, listEndedCalls } from './draw-users';
+import { listEndedCalls } from './draw-users';
 import { getCapacity, isAwaited } from './observe';
 import type { Job, TierState } from './tier';
 import type { CascadeParams } from './types';
 
-const SAMPLE_EVERY = 6;
 const ABANDONED: Token = { tone: 'waiting', look: 'outline', size: 10 };
 /** The grid of the queue's dots, whose oldest is at the top right. */
-const PITCH = 9.5;
-const COLUMN_LENGTH = 8;
+const QUEUE = { left: 118, right: 318, y: 156, pitch: 9.7, rows: 5 };
+const WORKER = [353, 156] as const;
+const BAR = { left: 240, width: 148, height: 9 };
+const PEOPLE = ['Alice', 'Bob', 'Nora'];
 const node = 'database';
 
 function readDatabase(view: View) {
@@ -37,88 +42,137 @@ function getBusyPercent({ view, now, getRecentEntries }: SceneRun): number {
   return busyUs && Math.round((100 * busyUs) / windowUs);
 }
 
-/** Draws the users, with the share of the calls that were answered, of those that ended lately. */
-function drawUsers(run: SceneRun): Mark[] {
-  const calls = listEndedCalls(run, GOODPUT_WINDOW_US);
-  const served = calls.filter(({ outcome }) => outcome === 'ok').length;
-  const { faces, tone } = drawFaces(run, 'users', calls);
-  const text = calls.length > 0 ? `${toPercent(served, calls.length)} % served` : 'no answers';
+function drawBar(owner: string, y: number, text: string, percent: number, tone: SceneTone): Mark[] {
+  const { left, width, height } = BAR;
+  const bar = { type: 'token', node: owner, at: [left, y + 16], align: 'start', height } as const;
+  const filled = Math.max(height, (width * percent) / 100);
   return [
-    ...faces,
-    drawText('users', run.at('users', 0, 30), 'Users', { size: 15 }),
-    drawText('users', run.at('users', -20, 48), text, { size: 15, tone, align: 'start' }),
+    drawText(owner, [left + width, y], text, { size: 15, align: 'end', tone }),
+    { ...bar, width },
+    ...(percent > 0 ? [{ ...bar, width: filled, tone, look: 'solid' } as const] : []),
   ];
 }
 
+/** Draws the users, with the share of the calls that were answered, of those that ended lately. */
+function drawUsers(run: SceneRun): Mark[] {
+  const calls = listEndedCalls(run, GOODPUT_WINDOW_US);
+  const unserved = calls.filter(({ outcome }) => outcome !== 'ok');
+  const percent = toPercent(calls.length - unserved.length, calls.length);
+  const tone = percent === 100 ? 'ok' : run.mark(unserved, 'waiting' as const);
+  function getMood(index: number): Mood {
+    if (calls.length === 0) return 'calm';
+    return index < Math.round((PEOPLE.length * percent) / 100) ? 'pleased' : 'annoyed';
+  }
+  return [
+    ...PEOPLE.map(
+      (name, i): Mark => ({
+        type: 'person',
+        node: 'users',
+        name,
+        mood: getMood(i),
+        at: run.at('users', 33 * (i - 1)),
+        size: 42,
+      }),
+    ),
+    drawText('users', run.at('users', 0, -31), 'Users', { size: 15 }),
+    drawNote('users', [BAR.left, 9], 'Users', { align: 'start', alt: '' }),
+    ...drawBar('users', 9, calls.length > 0 ? `${percent} % served` : 'no answers', percent, tone),
+  ];
+}
+
+/** Draws the queue's frame, and names each kind of dot in it. */
+function drawQueueLabels({ view }: SceneRun): Mark[] {
+  const { queueCapacity, userTimeoutUs } = getRunParams<CascadeParams>(view);
+  const { database, queue } = readDatabase(view);
+  const { left, right, y, pitch, rows } = QUEUE;
+  const waitedUs = database.monotonic - (queue[0]?.arrivedUs ?? database.monotonic);
+  const waiting = queue.filter((job) => isAwaited(view, job)).length;
+  const gone = queue.length - waiting;
+  const width = pitch * Math.ceil(queueCapacity / rows) + 6;
+  const drawLabel = (x: number, dy: number, text: string, tone: SceneTone | undefined) =>
+    drawText(node, [x, y + dy], text, { size: 14, align: 'end', tone });
+  return [
+    drawNote(node, [left, y - 38], `queue for ${queueCapacity}`, { align: 'start' }),
+    { type: 'token', node, at: [right, y], align: 'end', width, height: pitch * rows + 6 } as const,
+    queue.length > 0 &&
+      drawLabel(
+        right - 6,
+        -38,
+        `oldest: ${(waitedUs / 1_000_000).toFixed(1)} s`,
+        waitedUs > userTimeoutUs ? 'waiting' : 'plain',
+      ),
+    queue.length === 0 && drawNote(node, [right, y + 38], 'empty', { align: 'end' }),
+    waiting > 0 &&
+      drawLabel(
+        gone > 0 ? right - 102 : right,
+        38,
+        formatCount(waiting, 'user waits', 'users wait'),
+        REQUEST.tone,
+      ),
+    gone > 0 && drawLabel(right, 38, formatCount(gone, 'has left', 'have left'), ABANDONED.tone),
+  ].filter((mark) => mark !== false);
+}
+
 export const deadlinesScene: Scene = {
-  size: [360, 160],
-  sampleEvery: SAMPLE_EVERY,
+  size: [390, 208],
+  sampleEvery: 6,
   streamWidth: 7,
+  maxBend: 20,
 
   place: () => ({
-    users: { at: [24, 84], shape: 'none', size: [40, 40] },
-    web: { at: [104, 83], shape: 'box', size: [40, 34] },
-    database: { at: [262, 80], shape: 'box', size: [190, 114] },
+    users: { at: [54, 40], shape: 'none', size: [104, 44] },
+    web: { at: [26, 156], shape: 'box', size: [46, 38] },
+    database: { at: [249, 156], shape: 'box', size: [278, 100] },
   }),
 
   draw(run) {
     const { view, at } = run;
     const params = getRunParams<CascadeParams>(view);
-    const { database, queue } = readDatabase(view);
-    const waitedUs = database.monotonic - (queue[0]?.arrivedUs ?? database.monotonic);
-    const capacity = getCapacity(database, params);
-    const queueWidth = PITCH * Math.ceil(params.queueCapacity / COLUMN_LENGTH) + 6;
+    const capacity = getCapacity(readDatabase(view).database, params);
+    const busyPercent = getBusyPercent(run);
     return [
       ...drawUsers(run),
       drawText('web', at('web'), 'Web', { size: 15 }),
-      drawText(node, at(node, -93, -69), 'Database', { size: 15, align: 'start' }),
-      drawText(node, at(node, 93, -69), `can do ${capacity}/s`, {
-        size: 15,
+      drawText(node, [BAR.left - 10, 96], 'Database', { size: 15, align: 'start' }),
+      drawText(node, [BAR.left + BAR.width, 96], `can do ${capacity}/s`, {
+        size: 14,
         align: 'end',
         tone: capacity < params.callsPerSecond ? 'waiting' : 'plain',
       }),
-      drawNote(node, at(node, 40, -44), `queue for ${params.queueCapacity}`, { align: 'end' }),
-      {
-        type: 'token',
-        node,
-        at: at(node, 42 - queueWidth / 2, 9),
-        width: queueWidth,
-        height: PITCH * COLUMN_LENGTH + 6,
-        alt: `${queue.length} queued, ${queue.filter((job) => !isAwaited(view, job)).length} of them for users who have left`,
-      },
-      { type: 'token', node, at: at(node, 68, 23), width: 38, height: 38 },
-      drawText(node, at(node, 68, -25), `${getBusyPercent(run)} %`, { size: 15 }),
-      drawNote(node, at(node, 68, -8), 'busy'),
-      drawText(
-        node,
-        at(node, 0, 70),
-        queue.length > 0 ? `oldest has waited ${(waitedUs / 1_000_000).toFixed(1)} s` : 'empty queue',
-        { size: 15, tone: waitedUs > params.userTimeoutUs ? 'waiting' : 'plain' },
-      ),
-      ...drawLegend(
-        [8, 10],
-        [
-          [REQUEST, 'user still waits'],
-          [ABANDONED, `user left after ${params.userTimeoutUs / 1_000_000} s`],
-          [null, `links show 1 in ${SAMPLE_EVERY}`],
-        ],
-      ),
+      drawNote(node, [BAR.left, 45], 'Database', { align: 'start', alt: '' }),
+      ...drawBar(node, 45, `${busyPercent} % busy`, busyPercent, 'stored'),
+      ...drawQueueLabels(run),
+      drawNote(node, [WORKER[0], WORKER[1] - 38], 'works for', { alt: '' }),
+      { type: 'token', node, at: WORKER, width: 60, height: 54 },
     ];
   },
 
-  drawQueues({ view, at }) {
+  drawQueues({ view }) {
     const { queue, running } = readDatabase(view);
-    const getToken = (job: Job) => (isAwaited(view, job) ? REQUEST : ABANDONED);
+    const { right, y, pitch, rows } = QUEUE;
+    const drawWork = (job: Job): QueueMark =>
+      isAwaited(view, job)
+        ? { type: 'glyph', at: WORKER, glyph: 'user', size: 34, tone: REQUEST.tone }
+        : {
+            type: 'token',
+            at: WORKER,
+            text: 'nobody',
+            size: 14,
+            width: 60,
+            height: 54,
+            tone: 'waiting',
+            look: 'tint',
+          };
     return [
       {
         type: 'dots',
-        at: at(node, 39 - PITCH / 2, 9 - (PITCH * (COLUMN_LENGTH - 1)) / 2),
-        items: queue.map(getToken),
-        size: PITCH - 1.5,
-        step: [0, PITCH],
-        rows: { length: COLUMN_LENGTH, step: [-PITCH, 0] },
+        at: [right - 3 - pitch / 2, y - (pitch * (rows - 1)) / 2],
+        items: queue.map((job) => (isAwaited(view, job) ? REQUEST : ABANDONED)),
+        size: pitch - 1.5,
+        step: [0, pitch],
+        rows: { length: rows, step: [-pitch, 0] },
       },
-      { type: 'dots', at: at(node, 68, 23), items: running.map(getToken), size: 24, step: [0, 0] },
+      ...running.map(drawWork),
     ];
   },
 

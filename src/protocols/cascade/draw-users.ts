@@ -1,4 +1,4 @@
-/** The crowd of users, which both scenes draw. */
+/** The crowd of users, and their latest calls. */
 
 import type { Mark, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import type { Micros, RequestRecord } from '#/engine/sim';

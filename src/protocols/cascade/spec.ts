@@ -16,6 +16,7 @@ import {
   GOODPUT_WINDOW_US,
   getAddedDelayUs,
   getMaxCallDurationUs,
+  measureActiveFaults,
   type ServiceFailure,
   toPercent,
 } from '../service/traffic-spec';
@@ -193,10 +194,13 @@ function explainAllFailures(run: RunSnapshot): string | null {
   const isOverloaded =
     params.callsPerSecond * params.databaseWorkUs * params.slowdown > params.databaseWorkers * SECOND_US;
   const slowFrom = effects.find(({ name }) => name === SLOWDOWN_EFFECT)?.at ?? Number.POSITIVE_INFINITY;
+  const fullQueueUs =
+    ((params.queueCapacity + 1) * params.databaseWorkUs * params.slowdown) / params.databaseWorkers;
+  const isQueueInTime = params.propagatesDeadline || fullQueueUs < params.userTimeoutUs;
   const faults = shortfall.map((call) => {
     const isQueued = isOverloaded && call.startedAt >= slowFrom;
-    // A deadline keeps the queue just short enough, so that any delay can make an answer late.
-    const isDelayFatal = !isQueued || (params.propagatesDeadline && call.outcome !== 'failed');
+    // A deadline or a short queue keeps the wait just short enough, so that a delay makes the answer late.
+    const isDelayFatal = !isQueued || (isQueueInTime && call.outcome !== 'failed');
     return findChainFault(run, call, isDelayFatal ? 0 : params.userTimeoutUs / 2);
   });
   const backlog = params.slowdown > 1 ? 'the slow database couldn’t keep up' : null;
@@ -269,10 +273,20 @@ function describeUtilization(
   return `Last ${formatDuration(GOODPUT_WINDOW_US)}: ${utilization}${users}.`;
 }
 
+/** Returns how long the database needs for one request, and for all that it holds. */
+function measureDatabase(view: View) {
+  const { databaseWorkUs, slowdown } = getRunParams<CascadeParams>(view);
+  const { queue = [], busy = 0 } = getNodeState<TierState>(view.nodes.at(-1))?.pool ?? {};
+  const workMs = Math.round((databaseWorkUs * slowdown) / 1000);
+  return { workMs, backlogMs: workMs * (queue.length + busy) };
+}
+
 /** Contrasts the database's utilization with the share of users who get an answer. */
 export const utilizationSpec = defineTrafficSpec({
   requests,
   measure: (run) => ({
+    ...measureActiveFaults(run.view),
+    ...measureDatabase(run.view),
     'seconds that users wait': getRunParams<CascadeParams>(run.view).userTimeoutUs / SECOND_US,
     serviceFailure: findTierOverload(run),
     'per cent served now': getServedPercent(countRecentCalls(run)),

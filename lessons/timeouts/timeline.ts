@@ -1,0 +1,14 @@
+import { ms } from '#/course/author';
+
+/** Shows the moment from which users leave instead of being served, and whether rejecting some saves the others. */
+export const chart = {
+  title: 'Users',
+  stepUs: 500 * ms,
+  max: 40,
+  series: [
+    { outcomes: ['ok'], label: 'served', tone: 'ok' },
+    { outcomes: ['unknown'], label: 'left', tone: 'waiting' },
+    { outcomes: ['failed'], label: 'rejected', tone: 'plain' },
+  ],
+  band: { param: 'slowdown', label: 'slow' },
+} as const;
