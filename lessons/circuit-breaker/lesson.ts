@@ -33,7 +33,7 @@ export const quiz = [
       '  open_at: 25% failed',
       '  open_for: 5s',
     ]),
-    section: 'Now only some calls fail',
+    section: 'A breaker bets that the next call will fail too',
     hints: ['What share of all calls fails? Which calls does the open breaker stop?'],
     reason:
       'A breaker stops good calls together with bad ones. Give each part that fails separately a breaker of its own.',
@@ -56,7 +56,7 @@ export const quiz = [
     replaces: ['double-charge'],
     question:
       '`BreakerOpen` means that the breaker stopped the call. The two providers know nothing of each other.',
-    section: 'Free the shop’s threads',
+    section: 'A circuit breaker remembers the failures',
     hints: ['For each error, ask whether a request has left your server.'],
     reason:
       'An open breaker sends nothing, so you know that the call had no effect. After a timeout, you don’t know.',
@@ -87,7 +87,7 @@ export const quiz = [
   ask.predict('busy-service', 'A breaker and a busy service', variants.slow, {
     question:
       'Payments can handle 16 calls per second, and gets 20. Only the first 13 % of customers can pay, before its queue gets too long. You add a breaker that opens for 1 s at a time. How many can pay now?',
-    section: 'Now only some calls fail',
+    section: 'A breaker bets that the next call will fail too',
     hints: ['Does the queue grow until calls fail? What happens to it while a breaker is open?'],
     reason:
       'A breaker takes load away only after calls fail. That helps an overloaded service, but doesn’t make it faster.',
@@ -131,7 +131,7 @@ export const reserve = [
   ask.predict('bet', 'A breaker on a bad link', variants.flaky, {
     question:
       'Payments works, but 40 % of requests get lost, so about 60 % of customers can pay. You add a breaker that opens for 1 s if 5 of the last 10 calls fail. How many can pay now?',
-    section: 'Now only some calls fail',
+    section: 'A breaker bets that the next call will fail too',
     hints: ['On average, too few calls fail to open the breaker. Is every group of 10 calls average?'],
     reason:
       'A breaker bets that the next call would fail too. If calls fail only sometimes, it does best by staying closed.',

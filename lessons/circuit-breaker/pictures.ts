@@ -118,7 +118,7 @@ export const allWait = picture.callTree({
     `${facts.number('failed after a wait')} customers wait for an error.`,
     'The last waits just as long as the first.',
   ],
-  caption: 'In the row “Timed out”, each line is one customer.',
+  caption: 'Payments is down for 5 s. In the row “Timed out”, each line is one customer.',
   checks: [{ expect: numbers({ 'failed after a wait': 101 }) }],
 });
 
@@ -139,7 +139,7 @@ export const fewWait = picture.callTree({
       `The others get it at once. But the breaker closes ${formatDuration(delayUs)} after Payments is back.`,
     ];
   },
-  caption: 'The same outage, now with a breaker.',
+  caption: 'Sam’s busy shop again, with a breaker, in an outage of 5 s.',
   checks: [
     { expect: [...numbers({ 'failed after a wait': 23 }), run.measures('goodput', [6, 7], { atMost: 0 })] },
   ],

@@ -1,41 +1,23 @@
+import { anyOf, breaks, definePuzzles, not, now, run, say, second, sliderChoice } from '#/course/author';
+import { earlyOutage } from './scenario';
 import {
-  anyOf,
-  breaks,
-  definePuzzles,
-  ms,
-  not,
-  now,
-  run,
-  say,
-  second,
-  sliderChoice,
-  used,
-} from '#/course/author';
-import lessonScenario, { earlyOutage } from './scenario';
+  allPay,
+  complaint,
+  hasBreaker,
+  hasLongSilence,
+  hasPaymentsCrashed,
+  hasShopCrashed,
+  liveShop,
+  losesNothing,
+  lostSales,
+  manyWait,
+  nobodyWaits,
+  scenario,
+} from './shop';
+import { chart } from './timeline';
 
-const scenario = {
-  ...lessonScenario,
-  // The options go beyond the ranges of the breaker's sliders.
-  knobs: lessonScenario.knobs.filter(({ id }) => !['failures', 'open'].includes(id)),
-  primaryKnobs: ['lost', 'breaker'],
-  stop: { atUs: 10 * second },
-  playbackUsPerSecond: 1500 * ms,
-};
 const healthy = { knobs: { down: 0 } };
 
-const chart = {
-  title: 'Calls',
-  stepUs: 500 * ms,
-  max: 18,
-  series: [
-    { outcomes: ['ok'], label: 'paid', tone: 'ok' },
-    { outcomes: ['unknown'], label: 'timed out', tone: 'waiting' },
-    { outcomes: ['failed'], label: 'failed fast', tone: 'stored' },
-  ],
-} as const;
-
-const manyWait = run.counts('failed after a wait', { atLeast: 50 });
-const hasBreaker = now.params({ breaker: true });
 const hasRetried = [now.params({ retries: 1 }), not(now.node('shop', { state: { lateReplies: 0 } }))];
 const pauseFor = (seconds: number) => ({ params: { breakerOpenUs: seconds * second } });
 
@@ -55,7 +37,12 @@ const outage = {
   title: 'Outage of 5 s',
   variant: earlyOutage,
   outcomes: [
-    { when: [breaks(paid.outage)], text: 'Sales don’t restart in time', status: 'degraded' },
+    {
+      when: [breaks(paid.outage)],
+      text: 'Sales don’t restart in time',
+      status: 'degraded',
+      reaction: lostSales,
+    },
     ...listOutcomes('Errors took {mean ms to an error} ms', waited),
   ],
   success:
@@ -78,39 +65,39 @@ export default definePuzzles(
       'The shop waits as long as it hears nothing.',
       'Crash Payments. Does the shop ever stop calling it?',
     ],
-    scenario,
+    ...liveShop,
     variant: healthy,
     chart: { ...chart, series: chart.series.slice(0, 2) },
     healthy: 'Payments replies in about 60 ms, so hardly any customer waits.',
-    slider: 'lost',
-    moments: [{ id: 'soon', label: 'after 1 s', atUs: second }],
-    faultDurationUs: 5 * second,
     goal: [manyWait],
     solution: ['crash payments'],
+    explainsSpans: true,
     outcomes: [
-      { when: [run.counts('share', 100)], text: 'Everybody paid.', status: 'ok' },
+      { when: [allPay], text: 'Everybody paid.', status: 'ok' },
+      { when: [nobodyWaits], text: 'No customer waited for an error.', status: 'degraded' },
       {
-        when: [run.counts('share', { atMost: 99 })],
+        when: [manyWait],
         text: '{failed after a wait} waited for an error.',
         status: 'degraded',
+        reaction: complaint,
       },
+      { when: [not(manyWait)], text: 'Only {failed after a wait} waited for an error.', status: 'degraded' },
     ],
     explanations: [
-      say('While the shop was running, it waited 0.5 s for every lost request.', used('crash shop')),
       say(
-        'For 5 s, no reply came. Yet the shop sent each new call, and waited another 0.5 s.',
-        anyOf(used('crash payments'), used('cut')),
+        'Nothing was lost, but the replies missed the timeout. Those cards were charged, despite the error.',
+        losesNothing,
+        not(hasPaymentsCrashed),
       ),
       say(
-        'Payments was running, but a lost message looks the same as a dead service: the shop waits 0.5 s each time.',
-        run.has({ type: 'dropped' }, { atLeast: 50 }),
+        'Call after call timed out. Yet the shop sent each new call, and waited another 0.5 s.',
+        hasLongSilence,
       ),
-      say(
-        'Payments was running, but many replies missed the timeout. Those cards were charged, despite the error.',
-      ),
+      say('The shop can’t tell why a reply is missing. It waits the full 0.5 s each time.'),
     ],
     misses: [
-      say('A crashed shop shows nothing, not even an error. Keep it running.', used('crash shop')),
+      say('A crashed shop shows nothing, not even an error. Keep it running.', hasShopCrashed),
+      say('Every reply came within 0.5 s. Can you stop the replies, or make them later?', allPay),
       say('Too many replies still came within 0.5 s. Can you stop more of them?'),
     ],
   },
@@ -229,7 +216,10 @@ export default definePuzzles(
         // This seed packs the bad luck of a longer day into 10 s: once, 8 of 10 calls fail.
         variant: { seed: 3, knobs: { lost: 30 } },
         limits: [paid.lossy],
-        outcomes: listOutcomes('{share} % paid', paid.lossy),
+        outcomes: [
+          { when: [breaks(paid.lossy)], text: '{share} % paid', status: 'degraded', reaction: lostSales },
+          { when: [not(breaks(paid.lossy))], text: '{share} % paid', status: 'ok' },
+        ],
         failures: [
           say(
             'A few failures came together by chance, and the breaker stopped {failed at once} calls. Most of them would have worked.',

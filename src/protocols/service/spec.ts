@@ -17,6 +17,7 @@ import {
   findOverload,
   getLatestFailures,
   getMaxCallDurationUs,
+  measureActiveFaults,
   type ServiceFailure,
   toPercent,
 } from './traffic-spec';
@@ -65,6 +66,16 @@ export function countErrors(requests: readonly RequestRecord[]) {
 export function countUnserved({ shortfall, unstarted }: RunSnapshot): number {
   const { atOnce, afterWait } = countErrors(shortfall);
   return unstarted + shortfall.length - atOnce - afterWait;
+}
+
+/** Returns the most calls in a row that were sent, and timed out. */
+function countTimeoutsInARow(requests: readonly RequestRecord[]): number {
+  let [most, current] = [0, 0];
+  for (const { observation } of requests) {
+    current = observation?.as === 'timeout' ? current + 1 : 0;
+    most = Math.max(most, current);
+  }
+  return most;
 }
 
 function describePayments(answered: number, ended: number, atOnce: number, afterWait: number): string {
@@ -166,6 +177,8 @@ export const paymentsSpec = defineTrafficSpec({
     const ended = total - inProgress + run.unstarted;
     const current = run.hasEnded ? null : describeCurrentPayments(run);
     return {
+      ...measureActiveFaults(run.view),
+      'timeouts in a row': countTimeoutsInARow(run.requests),
       'failed at once': atOnce,
       'failed after a wait': afterWait,
       'mean ms to an error': Math.round(waitedUs / 1000 / Math.max(1, atOnce + afterWait)),
@@ -437,6 +450,8 @@ export const bulkheadSpec = defineTrafficSpec({
     const orders = countEnded(run, ({ node }) => node !== heavyClient);
     const reviews = countEnded(run, ({ node }) => node === heavyClient);
     return {
+      ...measureActiveFaults(view),
+      'blocked workers': blocked,
       orders: orders.ended,
       'failed orders': orders.failed,
       'visitors without reviews': reviews.failed,

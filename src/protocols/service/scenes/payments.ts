@@ -12,6 +12,8 @@ import { countErrors, countUnserved } from '../spec';
 import type { ServiceMessages } from '../types';
 
 const MAX_CUSTOMERS = 12;
+/** Sam worries when this many customers wait at once. */
+const MANY_CUSTOMERS = 6;
 
 /** The lever's tip, relative to its pivot, and what each state means. */
 const MODES = {
@@ -48,36 +50,39 @@ function drawBreaker({ view, at }: SceneRun): Mark[] {
   ];
 }
 
-function drawTotals({ history, mark }: SceneRun): Mark[] {
+function drawTotals({ history, mark, view }: SceneRun): Mark[] {
   const { atOnce, afterWait } = countErrors(history.requests);
   const unserved = countUnserved(history);
   const totals = [
     [history.counts.answered, 'paid', 'ok'],
     [afterWait, 'timed out', mark(history.shortfall, 'waiting' as const)],
-    [atOnce, 'failed fast', 'stored'],
+    ...(atOnce > 0 || getRunParams<ServiceParams>(view).breaker
+      ? [[atOnce, 'failed fast', 'stored'] as const]
+      : []),
     ...(unserved > 0 ? [[unserved, 'no answer', 'waiting'] as const] : []),
   ] as const;
-  const xs = unserved > 0 ? [30, 118, 224, 316] : [40, 116, 196];
+  const xs = [90, 166, 250, 340];
   return totals.flatMap(([count, label, tone], i) => {
     const x = xs[i] as number;
     return [
-      drawText(undefined, [x, 130], formatNumber(count), {
+      drawText(undefined, [x, 181], formatNumber(count), {
         size: 20,
         tone: count > 0 ? tone : 'plain',
       }),
-      drawNote(undefined, [x, 150], label),
+      drawNote(undefined, [x, 199], label),
     ];
   });
 }
 
 export const paymentsScene: Scene = {
-  size: [360, 160],
+  size: [390, 208],
   // A probe is a single call, so none is left out.
   sampleEvery: 1,
+  maxBend: 20,
 
   place: () => ({
     shop: { at: [120, 58], shape: 'box', size: [234, 110] },
-    payments: { at: [326, 58], shape: 'circle', size: [52, 52] },
+    payments: { at: [356, 58], shape: 'circle', size: [52, 52] },
   }),
 
   draw(run) {
@@ -89,8 +94,16 @@ export const paymentsScene: Scene = {
         alt: `${waiting} customers wait, and each blocks a thread`,
       }),
       ...drawBreaker(run),
+      {
+        type: 'person',
+        name: 'Sam',
+        at: [28, 156],
+        size: 52,
+        mood: waiting < MANY_CUSTOMERS ? 'calm' : 'waiting',
+      },
+      drawText(undefined, [28, 193], 'Sam', { size: 15, alt: '' }),
       { type: 'glyph', node: 'payments', at: at('payments'), glyph: 'card', size: 34 },
-      drawText('payments', at('payments', -4, -49), 'Payments', { size: 15 }),
+      drawText('payments', at('payments', -4, -40), 'Payments', { size: 15 }),
       ...(getQueue(view).length > 0 ? [drawNote('payments', at('payments', -60, 42), 'queue')] : []),
       ...drawTotals(run),
     ];
@@ -103,7 +116,7 @@ export const paymentsScene: Scene = {
       (_, i): QueueMark => ({
         type: 'glyph',
         glyph: 'user',
-        at: at('shop', -38 - 20 * Math.floor(i / 3), 20 * (((i + 1) % 3) - 1)),
+        at: at('shop', -96 + 20 * (i % 4), 22 - 20 * Math.floor(i / 4)),
         size: 20,
         tone: 'waiting',
       }),

@@ -1,0 +1,34 @@
+/** The running shop that the puzzles and the sandbox share, and the conditions that tell its runs apart. */
+
+import { ms, now, run, second } from '#/course/author';
+import lessonScenario from './scenario';
+
+export const scenario = {
+  ...lessonScenario,
+  // The options go beyond the ranges of the breaker's sliders.
+  knobs: lessonScenario.knobs.filter(({ id }) => !['failures', 'open'].includes(id)),
+  primaryKnobs: ['lost', 'breaker'],
+  stop: { atUs: 10 * second },
+  playbackUsPerSecond: 1500 * ms,
+};
+
+export const liveShop = {
+  scenario,
+  slider: 'lost',
+  moments: [{ id: 'soon', label: 'after 1 s', atUs: second }],
+  faultDurationUs: 5 * second,
+  // A probe's timeout, another second of an open breaker, and time to see the sales.
+  settleUs: 4 * second,
+};
+
+export const manyWait = run.counts('failed after a wait', { atLeast: 50 });
+export const hasBreaker = now.params({ breaker: true });
+export const allPay = run.counts('share', 100);
+export const nobodyWaits = run.counts('failed after a wait', 0);
+export const hasLongSilence = run.counts('timeouts in a row', { atLeast: 40 });
+export const hasShopCrashed = run.has({ type: 'crashed', node: 'shop' });
+export const hasPaymentsCrashed = run.has({ type: 'crashed', node: 'payments' });
+export const losesNothing = run.has({ type: 'dropped' }, 0);
+
+export const complaint = { person: 'Sam', mood: 'annoyed', says: 'They wait for nothing!' } as const;
+export const lostSales = { person: 'Sam', mood: 'annoyed', says: 'But Payments works!' } as const;
