@@ -24,7 +24,7 @@ export const quiz = [
       '  # shared by all workers',
       '  max_connections: 15',
     ]),
-    section: 'Keep the orders going',
+    section: 'A wall limits what slow work can take',
     hints: ['The workers are separate. What else can slow exports use up?'],
     reason: 'A bulkhead must divide every resource that can run out, not only the workers.',
     options: [
@@ -45,7 +45,7 @@ export const quiz = [
   ask.predict('mild-slowdown', 'Reviews that are a little slow', variants.withSlowdown(4), {
     question:
       'Six shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Now reviews slow down to 200 ms. How many orders fail?',
-    section: 'Keep the orders going',
+    section: 'A wall limits what slow work can take',
     hints: ['Busy workers = requests per second × seconds per request. Add up orders and reviews.'],
     reason: 'Orders start to fail when all features together need more workers than the shared pool has.',
     pauseBefore: { type: 'command', verb: 'set' },
@@ -87,7 +87,7 @@ export const quiz = [
     replaces: ['counter'],
     question:
       'A server has 20 shared workers, and each waits for its call. `fetchAds` has no timeout. Five calls to it hang, and will never return.',
-    section: 'Keep the orders going',
+    section: 'A wall limits what slow work can take',
     hints: ['What is `active` now? What has to happen before it goes down?'],
     reason:
       'A bulkhead limits how many workers a dependency can hold. Only a timeout limits how long it holds them.',
@@ -125,7 +125,7 @@ export const reserve = [
       'tax           20          50 ms',
       'email          5         200 ms',
     ]),
-    section: 'Keep the orders going',
+    section: 'A wall limits what slow work can take',
     hints: ['Busy workers = requests per second × seconds per request.'],
     reason: 'Little’s law tells you how much of a pool one slow dependency will take.',
     isScale: true,

@@ -120,38 +120,26 @@ export const separate = picture.callTree({
 });
 
 export const idle = picture.callTree({
-  controls: { forOrders: control.slider('Workers for orders', [1, 3, 6], { start: 3 }) },
-  variant: ({ forOrders }) => variants.withPhotos(forOrders, 9 - forOrders),
+  controls: { forOrders: control.slider('Workers for orders', [1, 3, 5], { start: 3 }) },
+  variant: ({ forOrders }) => variants.withPhotos(forOrders, 8 - forOrders),
   timeline: {
     parts,
     fromUs: 2 * second,
     untilUs: 6 * second,
-    rows: (facts, { forOrders }) => getSplitRows(facts, forOrders, 9 - forOrders),
+    rows: (facts, { forOrders }) => getSplitRows(facts, forOrders, 8 - forOrders),
   },
   verdict: (facts) => [
     describeOrders(facts),
     `Visitors without reviews: ${facts.number('visitors without reviews')}.`,
   ],
   caption:
-    'A gap in a lane is an idle worker. With 1 or 6 workers for orders, one side fails while the other has gaps.',
+    'A gap in a lane is an idle worker. With 1 or 5 workers for orders, one side fails while the other has gaps.',
   checks: [
     { at: { forOrders: 1 }, expect: numbers({ 'failed orders': { atLeast: 50 } }) },
     {
       at: { forOrders: 3 },
       expect: numbers({ 'failed orders': 0, 'visitors without reviews': { atMost: 5 } }),
     },
-    { at: { forOrders: 6 }, expect: numbers({ 'visitors without reviews': { atLeast: 50 } }) },
+    { at: { forOrders: 5 }, expect: numbers({ 'visitors without reviews': { atLeast: 50 } }) },
   ],
-});
-
-export const brokenRun = picture.callTree({
-  variant: { knobs: { slower: 40, workers: 6 } },
-  timeline: {
-    ...aroundSlowdown,
-    moments: (facts) => aroundSlowdown.moments(facts, { slower: 40 }),
-    rows: getSharedRows,
-  },
-  verdict: (facts) => [describeOrders(facts), 'The workers are waiting for reviews.'],
-  caption: 'All features share one pool.',
-  checks: [{ expect: numbers({ 'failed orders': { atLeast: 200 } }) }],
 });

@@ -1,30 +1,26 @@
+import { anyOf, breaks, definePuzzles, not, now, run, say, second, sliderChoice } from '#/course/author';
+import { withPhotos } from './scenario';
 import {
-  anyOf,
-  breaks,
-  definePuzzles,
-  ms,
-  not,
-  now,
-  run,
-  say,
-  second,
-  sliderChoice,
-  used,
-} from '#/course/author';
-import lessonScenario, { withPhotos } from './scenario';
+  areCustomersOffline,
+  hasBlockedWorkers,
+  liveShop,
+  noOrderFails,
+  noPizza,
+  noReviewFails,
+  scenario,
+  touchesOrders,
+} from './shop';
+import { chart, failuresChart } from './timeline';
 
-const scenario = { ...lessonScenario, tryStartUs: 2 * second, playbackUsPerSecond: 1400 * ms };
 /** A burst of orders at 12 s would hide the idle workers in the last frame. */
 const calmEnding = { ...scenario, stop: { atUs: 11 * second } };
 
 const ordersFail = run.counts('failed orders', { atLeast: 100 });
-const noOrderFails = run.counts('failed orders', 0);
-const touchesOrders = anyOf(used('customers'), used('crash shop'));
 
-const orders = { number: 'failed orders', label: 'Lost orders', atMost: 5 };
-const reviews = { number: 'visitors without reviews', label: 'Lost reviews', atMost: 5 };
+const orders = { number: 'failed orders', label: 'Failed orders', atMost: 5 };
+const reviews = { number: 'visitors without reviews', label: 'Failed reviews', atMost: 5 };
 
-const WORKERS = 9;
+const WORKERS = 8;
 
 export default definePuzzles(
   {
@@ -39,39 +35,43 @@ export default definePuzzles(
       'Orders need no reviews. What do they share with them?',
       'A worker that has asked for a review waits for it. Make that take long.',
     ],
-    scenario,
+    ...liveShop,
     variant: { knobs: { slower: 1 } },
     healthy: 'Each request takes about 50 ms, so a worker is soon free for the next.',
-    slider: 'slower',
-    moments: [{ id: 'soon', label: 'after 1 s', atUs: 3 * second }],
     goal: [ordersFail, not(touchesOrders)],
     solution: ['slider 40'],
+    explainsSpans: true,
     outcomes: [
-      { when: [used('crash customers')], text: 'The customers are gone.', status: 'degraded' },
-      { when: [noOrderFails, run.hasStatus('ok')], text: 'No request failed.', status: 'ok' },
+      { when: [areCustomersOffline], text: 'The customers are offline.', status: 'degraded' },
+      { when: [noOrderFails, noReviewFails], text: 'No request failed.', status: 'ok' },
       { when: [noOrderFails], text: 'No order failed.', status: 'degraded' },
-      { when: [not(noOrderFails)], text: '{failed orders} of {orders} orders failed.', status: 'degraded' },
+      {
+        when: [not(noOrderFails)],
+        text: '{failed orders} of {orders} orders failed.',
+        status: 'degraded',
+        reaction: noPizza,
+      },
     ],
     explanations: [
       say(
         'The workers wait for reviews that will never come. Orders need no reviews, but they need a worker.',
-        anyOf(used('crash reviews'), used('cut reviews'), used('lose reviews')),
+        hasBlockedWorkers(4),
       ),
       say(
-        'The workers spend their time waiting for slow reviews. Orders need no reviews, but they need a worker.',
+        'The workers spent their time waiting for reviews. Orders need no reviews, but they need a worker.',
       ),
     ],
     misses: [
       say(
-        'You touched the orders’ own path, which doesn’t count. Repair that, and try another part.',
+        'You touched the orders’ own path, which doesn’t count. Remove that fault, and try another part.',
         touchesOrders,
       ),
       say(
-        'Fewer visitors reach the shop, which leaves more workers for orders. Let the visitors in.',
-        anyOf(used('crash readers'), used('cut readers'), used('lose readers')),
+        'Fewer visitors reached the shop, which left more workers for orders. Let the visitors in.',
+        anyOf(run.has({ type: 'crashed', node: 'readers' }), run.has({ type: 'dropped', from: 'readers' })),
       ),
       say('Every order still found a free worker in time. What could keep the workers busy?', noOrderFails),
-      say('The workers are running out, but most orders still get one. Can you hold them for longer?'),
+      say('At times, all workers were busy, but most orders still got one. Can you hold them for longer?'),
     ],
   },
   {
@@ -80,7 +80,7 @@ export default definePuzzles(
     title: 'Keep the orders going',
     situation:
       'A shop gets 30 orders and 30 review requests per second. An order holds a worker for 50 ms. Today, a review holds one for 2 s. Everybody waits at most 1 s.',
-    rules: 'A review now takes 2 s, and you can’t change that. Lose at most 5 orders.',
+    rules: 'A review now takes 2 s, and you can’t change that. Let at most 5 orders fail.',
     concept: 'Bulkhead',
     hints: [
       'Each second, 30 visitors arrive, and each holds a worker for 2 s. How many workers is that?',
@@ -88,6 +88,7 @@ export default definePuzzles(
     ],
     scenario,
     variant: { knobs: { slower: 1 } },
+    chart,
     choices: [
       sliderChoice('Workers', [6, 12, 18, 24], 6, (workers) => [
         String(workers),
@@ -109,7 +110,12 @@ export default definePuzzles(
         variant: { knobs: { slower: 40 } },
         limits: [orders],
         outcomes: [
-          { when: [breaks(orders)], text: '{failed orders} orders failed', status: 'degraded' },
+          {
+            when: [breaks(orders)],
+            text: '{failed orders} orders failed',
+            status: 'degraded',
+            reaction: noPizza,
+          },
           { when: [noOrderFails], text: 'No order failed', status: 'ok' },
         ],
         failures: [
@@ -136,20 +142,21 @@ export default definePuzzles(
   },
   {
     kind: 'defend',
-    id: 'place-the-wall',
-    replaces: ['size-the-pools', 'divide-the-workers'],
-    title: 'Divide nine workers',
+    id: 'divide-eight-workers',
+    replaces: ['place-the-wall', 'size-the-pools', 'divide-the-workers'],
+    title: 'Divide eight workers',
     situation:
       'A shop gets 30 orders and 30 review requests per second, and has separate workers for each. An order holds a worker for 50 ms, and a review for 150 ms.',
-    rules: 'Divide the nine workers so that at most 5 orders and 5 reviews fail.',
+    rules: 'Divide the eight workers so that at most 5 orders and 5 reviews fail.',
     concept: 'Little’s law',
     hints: [
       'Busy workers = requests per second × seconds per request.',
       'Requests come unevenly, so each side needs more workers than its average.',
     ],
     scenario: calmEnding,
+    chart: failuresChart,
     choices: [
-      sliderChoice('Orders : reviews', [1, 2, 3, 4, 5, 6, 7, 8], 6, (forOrders) => [
+      sliderChoice('Orders : reviews', [1, 2, 3, 4, 5, 6, 7], 5, (forOrders) => [
         `${forOrders} : ${WORKERS - forOrders}`,
         withPhotos(forOrders, WORKERS - forOrders),
       ]),
@@ -159,7 +166,12 @@ export default definePuzzles(
         title: 'A normal day',
         limits: [orders, reviews],
         outcomes: [
-          { when: [breaks(orders)], text: '{failed orders} orders failed', status: 'degraded' },
+          {
+            when: [breaks(orders)],
+            text: '{failed orders} orders failed',
+            status: 'degraded',
+            reaction: noPizza,
+          },
           { when: [breaks(reviews)], text: '{visitors without reviews} reviews failed', status: 'degraded' },
           { when: [not(breaks(reviews))], text: 'Enough workers for both', status: 'ok' },
         ],

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { callService } from './broken';
 import { createBulkhead } from './fixed';
 
 /** Starts 30 review calls that never end, and counts how many of six shared connections stay free. */
@@ -13,7 +14,7 @@ function countFreeConnections(run: ReturnType<typeof createBulkhead>) {
 }
 
 it('slow reviews take all connections without a bulkhead, and three with it', () => {
-  expect(countFreeConnections((call) => call())).toBe(0);
+  expect(countFreeConnections(callService)).toBe(0);
   expect(countFreeConnections(createBulkhead(3))).toBe(3);
 });
 

@@ -9,7 +9,8 @@ import type { ServiceParams } from '../params';
 import { getJobs, getPoolPolicy, type ServerState } from '../server';
 import type { ServiceMessages } from '../types';
 
-const SAMPLE_EVERY = 6;
+/** A caller's face follows this many calls, which is more than can be waiting. */
+const RECENT_CALLS = 60;
 
 const getGlyph = ({ heavy }: { readonly heavy: boolean }) => (heavy ? 'star' : 'pizza');
 const countFailed = ({ history }: SceneRun, node: string) =>
@@ -20,7 +21,7 @@ function layOutPools({ view, at }: SceneRun) {
   const params = getRunParams<ServiceParams>(view);
   const { queued, running } = getJobs(getNodeState<ServerState>(view.nodes.find(({ id }) => id === 'shop')));
   const compartments: Compartment[] = params.layout === 'split' ? ['quick', 'heavy'] : ['all'];
-  const [width, height] = [100, 156 / compartments.length];
+  const [width, height] = [92, 118 / compartments.length];
   return compartments.map((name, i) => {
     const y = 10 + (i - (compartments.length - 1) / 2) * (height + 6);
     const { workers } = getPoolPolicy(params, name);
@@ -30,13 +31,13 @@ function layOutPools({ view, at }: SceneRun) {
     const places = Array.from({ length: workers }, (_item, k) =>
       at(
         'shop',
-        31 + ((k % columns) - (columns - 1) / 2) * pitch,
+        38 + ((k % columns) - (columns - 1) / 2) * pitch,
         y + (Math.floor(k / columns) - (rows - 1) / 2) * pitch,
       ),
     );
     const isOwn = ({ pool }: { pool: Compartment }) => pool === name;
     const jobs = { queued: queued.filter(isOwn), running: running.filter(isOwn) };
-    return { ...jobs, places, size: pitch - 4, queueAt: at('shop', -52, y) };
+    return { ...jobs, places, size: pitch - 4, queueAt: at('shop', -46, y) };
   });
 }
 
@@ -44,19 +45,19 @@ function drawShop(run: SceneRun): Mark[] {
   const { at } = run;
   const node = 'shop';
   const pools = layOutPools(run);
-  const top = -82;
+  const top = -62;
   const hasQueue = getRunParams<ServiceParams>(run.view).queueCapacity !== 0;
   return [
-    drawText(node, at(node, 0, -107), 'Shop'),
-    drawNote(node, at(node, -52, top), hasQueue ? 'queue' : 'no queue', { alt: '' }),
-    drawNote(node, at(node, 31, top), 'workers', { alt: '' }),
+    drawText(node, at(node, 0, 86), 'Shop', { size: 15 }),
+    drawNote(node, at(node, -46, top), hasQueue ? 'queue' : 'no queue', { alt: '' }),
+    drawNote(node, at(node, 38, top), 'workers', { alt: '' }),
     ...pools.flatMap(({ places, size, queueAt, queued, running }): Mark[] => [
       {
         type: 'token',
         node,
         at: queueAt,
-        width: 56,
-        height: 69,
+        width: 68,
+        height: 54,
         alt: `${queued.length} queued, ${running.filter(({ heavy }) => heavy).length} of ${places.length} workers on reviews`,
       },
       ...places.map((place): Mark => ({ type: 'token', node, at: place, width: size, height: size })),
@@ -67,7 +68,7 @@ function drawShop(run: SceneRun): Mark[] {
             type: 'token',
             node,
             at: at(node, 0, 10),
-            width: 172,
+            width: 176,
             height: 5,
             look: 'solid',
             alt: 'bulkhead',
@@ -77,14 +78,18 @@ function drawShop(run: SceneRun): Mark[] {
   ];
 }
 
-function drawCaller(run: SceneRun, node: string, glyph: 'pizza' | 'star'): Mark[] {
+function drawCaller(run: SceneRun, node: string, name: string, glyph: 'pizza' | 'star'): Mark[] {
   const { at, history, mark, getName } = run;
   const failed = countFailed(run, node);
   const calls = history.requests.filter((call) => call.node === node);
+  const isFailing = calls
+    .slice(-RECENT_CALLS)
+    .some(({ outcome }) => outcome === 'failed' || outcome === 'unknown');
   return [
-    { type: 'glyph', node, at: at(node), glyph, size: 32 },
-    drawText(node, at(node, 0, -35), getName(node), { size: 15 }),
-    drawText(node, at(node, 0, 35), `${formatNumber(failed)} failed`, {
+    { type: 'glyph', node, at: at(node, -22, 6), glyph, size: 26 },
+    { type: 'person', node, name, at: at(node, 14), size: 44, mood: isFailing ? 'annoyed' : 'calm' },
+    drawText(node, at(node, 0, -31), getName(node), { size: 15 }),
+    drawText(node, at(node, 0, 31), `${formatNumber(failed)} failed`, {
       size: 15,
       tone: mark(calls, failed > 0 ? ('waiting' as const) : ('ok' as const)),
     }),
@@ -92,32 +97,32 @@ function drawCaller(run: SceneRun, node: string, glyph: 'pizza' | 'star'): Mark[
 }
 
 export const bulkheadScene: Scene = {
-  size: [360, 236],
-  sampleEvery: SAMPLE_EVERY,
+  size: [400, 212],
+  sampleEvery: 6,
+  maxBend: 16,
   streamWidth: 7,
 
   place: () => ({
-    customers: { at: [40, 64], shape: 'circle', size: [46, 46] },
-    readers: { at: [40, 172], shape: 'circle', size: [46, 46] },
-    shop: { at: [184, 118], shape: 'box', size: [172, 190] },
-    reviews: { at: [330, 118], shape: 'circle', size: [44, 44] },
+    customers: { at: [40, 40], shape: 'none', size: [72, 44] },
+    readers: { at: [40, 172], shape: 'none', size: [72, 44] },
+    shop: { at: [214, 117], shape: 'box', size: [176, 150] },
+    reviews: { at: [372, 160], shape: 'circle', size: [44, 44] },
   }),
 
   draw(run) {
     const { view, at } = run;
     const { workUs, heavyFactor } = getRunParams<ServiceParams>(view);
     return [
-      ...drawCaller(run, 'customers', 'pizza'),
-      ...drawCaller(run, 'readers', 'star'),
+      ...drawCaller(run, 'customers', 'Nora', 'pizza'),
+      ...drawCaller(run, 'readers', 'Bob', 'star'),
       ...drawShop(run),
       { type: 'glyph', node: 'reviews', at: at('reviews'), glyph: 'star', count: 3, size: 26 },
-      drawText('reviews', at('reviews', -2, -35), 'Reviews', { size: 15 }),
-      drawText('reviews', at('reviews', -2, 35), formatDuration(workUs * heavyFactor), {
+      drawText('reviews', at('reviews', -2, -70), 'Reviews', { size: 15 }),
+      drawText('reviews', at('reviews', -2, -51), formatDuration(workUs * heavyFactor), {
         size: 15,
         tone: heavyFactor > 1 ? 'waiting' : 'plain',
       }),
-      drawNote('reviews', at('reviews', -2, 53), 'each'),
-      drawNote(undefined, [356, 226], `links show 1 in ${SAMPLE_EVERY} messages`, { align: 'end', alt: '' }),
+      drawNote('reviews', at('reviews', -2, -34), 'each'),
     ];
   },
 
@@ -126,7 +131,7 @@ export const bulkheadScene: Scene = {
       ...queued.map(
         (job, i): QueueMark => ({
           type: 'glyph',
-          at: [x + 19 - 12.6 * Math.floor(i / 5), y - 25 + 12.6 * (i % 5)],
+          at: [x + 25 - 12.6 * Math.floor(i / 4), y - 18.6 + 12.4 * (i % 4)],
           glyph: getGlyph(job),
           size: 12.5,
         }),
@@ -146,6 +151,4 @@ export const bulkheadScene: Scene = {
     if (kind === 'rejection') return ERROR;
     return ANSWER;
   },
-
-  // Failures don't compare across runs: at the end, a rejection has counted, but a coming timeout hasn't.
 };

@@ -1,0 +1,24 @@
+import { ms } from '#/course/author';
+
+/** Shows whether the orders stop when the reviews are in trouble, although no order needs a review. */
+export const chart = {
+  title: 'Orders',
+  stepUs: 500 * ms,
+  max: 25,
+  series: [
+    { outcomes: ['ok'], node: 'customers', label: 'served', tone: 'ok' },
+    { outcomes: ['failed', 'unknown'], node: 'customers', label: 'failed', tone: 'waiting' },
+  ],
+  band: { param: 'heavyFactor', label: 'slow reviews' },
+} as const;
+
+/** Shows which side of the wall has too few workers. */
+export const failuresChart = {
+  title: 'Failed',
+  stepUs: 500 * ms,
+  max: 15,
+  series: [
+    { outcomes: ['failed', 'unknown'], node: 'customers', label: 'orders', tone: 'waiting' },
+    { outcomes: ['failed', 'unknown'], node: 'readers', label: 'reviews', tone: 'stored' },
+  ],
+} as const;
