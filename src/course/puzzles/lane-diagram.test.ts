@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { ms } from '../author';
-import type { LivePuzzle } from '../schema/puzzle';
+import type { BreakPuzzle, LivePuzzle } from '../schema/puzzle';
+import { startBreak } from './break';
 import { loadCoursePuzzle } from './course-puzzles.fixture';
-import type { LaneDiagram } from './lane-diagram';
+import { type LaneDiagram, readLaneDiagram } from './lane-diagram';
 import { parseTry, readTryDiagram } from './live';
 
 const bank = await loadCoursePuzzle<LivePuzzle>('cap', 'rob-the-bank');
@@ -24,6 +25,22 @@ test('ends a bar when its state ends, in the learner’s own run', () => {
     110 * ms,
     Infinity,
   ]);
+});
+
+test('draws a message that waits for a move as held, although its link has no latency', async () => {
+  const { puzzle, module } = await loadCoursePuzzle<BreakPuzzle>('causal', 'hold-the-answer');
+  const play = startBreak(puzzle, module);
+  const { arrows } = readLaneDiagram(
+    {
+      lanes: { Ann: 'Ann', Cem: 'Cem' },
+      untilUs: 0,
+      arrows: [{ on: { type: 'sent' } }],
+      bars: [],
+      marks: [],
+    },
+    { scenario: puzzle.scenario, module, trace: play.trace, view: play.view, judge: play.createJudge() },
+  );
+  expect(arrows.map(({ fate }) => fate)).toEqual(['held', 'held']);
 });
 
 test('marks harm only in a run that has it', () => {
