@@ -11,25 +11,57 @@ import {
   now,
   run,
   say,
+  sayTiming,
   sliderChoice,
   used,
   type Variant,
   withoutNodes,
 } from '#/course/author';
+import {
+  hasFalseAlarm,
+  hasMiss,
+  hasMonitorCrashed,
+  hasServerCrashed,
+  isFound,
+  lateOrders,
+  lostWork,
+  SERVERS,
+} from './conditions';
 import scenario, { withOrders } from './scenario';
+import timeline, { longTimeline, orderTimeline } from './timeline';
 
 const isCalledDead = (server: string) =>
   now.node('monitor', { state: { peers: { [server]: { isDead: true } } } });
 const hasCrashed = now.node('A', { status: 'crashed' });
-const hasFalseAlarm = run.counts('falseAlarms', { atLeast: 1 });
 const hasAnsweredLast = (server: string) =>
   now.node('monitor', { state: { peers: { [server]: { unanswered: 0 } } } });
-const isFound = run.counts('dead', { atLeast: 1 });
 const isFoundLate = not(isFound, run.counts('secondsSinceCrash', { atMost: 3 }));
-const hasLoss = anyOf(used('slider'), used('lose'), used('drop'), used('cut'));
+
+const DROP_REASONS = ['cut', 'lost', 'dropped manually', 'receiver down'];
+const isAccused = (server: string) => run.hasFacts({ falseAlarmServer: server });
+const losesMessage = (server: string, reason?: string) =>
+  anyOf(
+    ...[{ from: server }, { to: server }].map((end) =>
+      run.has({ type: 'dropped', ...end, ...(reason && { reason }) }),
+    ),
+  );
+/** The server of the first false alarm lost messages for these reasons alone, and its link had no delay. */
+const isSilencedBy = (...reasons: string[]) =>
+  SERVERS.map((server) => {
+    const others = DROP_REASONS.filter((reason) => !reasons.includes(reason));
+    return not(
+      isAccused(server),
+      anyOf(used(`delay ${server}`), ...others.map((reason) => losesMessage(server, reason))),
+    );
+  });
+const isOnlyLate = SERVERS.map((server) => not(isAccused(server), losesMessage(server)));
+const falseAlarm = {
+  status: 'degraded',
+  reaction: { person: 'Sam', mood: 'annoyed', says: 'Dead? Really?' },
+} as const;
 
 const noFaults = { down: 0, frozen: 0, unplugged: 0 };
-const stuckOrders = { number: 'stuckOrders', label: 'Stuck', atMost: 3 };
+const stuckOrders = { number: 'stuckOrders', label: 'Stuck orders', atMost: 3 };
 const needlessRestarts = { number: 'falseAlarms', label: 'Restarts', atMost: 0 };
 
 /** A choice of how long a silence may last. The monitor asks twice per second. */
@@ -60,49 +92,57 @@ export default definePuzzles(
     variant: { seed: 9, knobs: { ...noFaults, limit: 3 } },
     healthy: 'Each “?” gets a heart as its answer, so the monitor calls all three servers alive.',
     slider: 'lost',
+    timeline,
+    explainsSpans: true,
+    settleUs: 2000 * ms,
     goal: [hasFalseAlarm],
     solution: ['cut monitor B'],
     outcomes: [
       {
         when: [run.counts('falseAlarms', 1)],
-        text: '{falseAlarmServer} is alive, but was declared dead',
-        status: 'degraded',
+        text: '{falseAlarmServer} was declared dead while alive',
+        ...falseAlarm,
       },
-      { when: [hasFalseAlarm], text: '{falseAlarms} living servers were declared dead', status: 'degraded' },
-      { when: [isFound], text: 'The monitor is right', status: 'ok' },
-      { when: [used('crash monitor')], text: 'The monitor is down', status: 'degraded' },
+      { when: [hasFalseAlarm], text: '{falseAlarms} false alarms', ...falseAlarm },
+      { when: [isFound], text: 'The monitor was right', status: 'ok' },
+      { when: [hasMonitorCrashed], text: 'The monitor crashed', status: 'degraded' },
       { when: [run.counts('declared', 0)], text: 'No server was declared dead', status: 'ok' },
     ],
     explanations: [
-      say(
-        'A server that is cut off is just as silent as a server that has crashed.',
-        run.hasFacts({ falseAlarmCause: 'cut' }),
-      ),
+      say('A server that is cut off is just as silent as a server that has crashed.', ...isSilencedBy('cut')),
       say(
         'An answer that comes after the next question counts as missed. Slow looks the same as dead.',
-        not(hasLoss),
+        ...isOnlyLate,
       ),
       say(
         'Messages were lost 3 times in a row. To the monitor, that looks like a crash.',
-        not(used('delay')),
+        ...isSilencedBy('cut', 'lost', 'dropped manually'),
       ),
-      say('Three answers in a row were lost or late. To the monitor, both look like a crash.'),
+      say('The monitor missed 3 answers in a row, and it can’t see why.'),
     ],
     misses: [
+      say('A crashed server really is dead. Can you cause the same silence without a crash?', isFound),
       say(
-        'It can’t declare any server dead now. Undo the crash, and let the monitor make a mistake.',
-        used('crash monitor'),
+        'While it is down, it declares no server dead. Let it run, and make it miss answers.',
+        hasMonitorCrashed,
       ),
       say(
-        'A crashed server really is dead. Undo that: can you cause the same silence without a crash?',
-        isFound,
+        'A real crash went unreported: the server was back before it had missed 3 answers.',
+        hasServerCrashed,
+      ),
+      sayTiming(
+        'The cut stopped messages, but no server missed 3 answers in a row. Can it last longer?',
+        run.has({ type: 'dropped', reason: 'cut' }),
       ),
       say(
-        'The monitor missed an answer, but never 3 in a row from one server. Can you make the silence longer?',
+        'At least one message got lost, but no server missed 3 answers in a row. Can you lose more?',
         run.has({ type: 'dropped' }),
       ),
-      say('Each answer still came before the next question. Can you make the answers later?', used('delay')),
-      say('By luck, no message was lost. The monitor must miss 3 answers in a row from one server.'),
+      say(
+        'An answer that comes before the next question resets the count. Can you delay answers more, or for longer?',
+        hasMiss,
+      ),
+      say('The monitor missed no answer. It must miss 3 in a row from one server.'),
     ],
   },
   {
@@ -121,6 +161,7 @@ export default definePuzzles(
     ],
     scenario: { ...scenario, tryStartUs: 0, stop: { atUs: 5050 * ms }, playbackUsPerSecond: 900 * ms },
     variant: { knobs: noFaults },
+    timeline: longTimeline,
     choices: [
       {
         label: 'Ask every',
@@ -177,7 +218,7 @@ export default definePuzzles(
       },
     ],
     outcomes: [
-      { when: [hasFalseAlarm], text: 'False alarm', status: 'degraded' },
+      { when: [hasFalseAlarm], text: 'False alarm', ...falseAlarm },
       { when: [not(hasFalseAlarm)], text: 'No false alarm', status: 'ok' },
     ],
     explanation:
@@ -220,6 +261,7 @@ export default definePuzzles(
         when: [hasCrashed, not(isCalledDead('A')), isCalledDead('B'), hasAnsweredLast('A')],
         decidedBy: [{ type: 'delivered', kind: 'answer', from: 'A' }],
         text: 'Fooled by A’s old answer and B’s silence',
+        reaction: { person: 'Sam', mood: 'annoyed', says: 'Both are wrong!' },
         status: 'degraded',
       },
       {
@@ -289,6 +331,7 @@ export default definePuzzles(
     ],
     scenario: { ...scenario, playbackUsPerSecond: 800 * ms },
     variant: withOrders,
+    timeline: orderTimeline,
     choices: [
       chooseSilence('Restart after', (limit) => ({ knobs: { limit } })),
       chooseSilence('Stop orders after', (readinessLimit) => ({ params: { readinessLimit } })),
@@ -299,7 +342,12 @@ export default definePuzzles(
         variant: { knobs: { down: 60 } },
         limits: [stuckOrders],
         outcomes: [
-          { when: [breaks(stuckOrders)], text: '{stuckOrders} orders got stuck', status: 'degraded' },
+          {
+            when: [breaks(stuckOrders)],
+            text: '{stuckOrders} orders got stuck',
+            status: 'degraded',
+            reaction: lateOrders,
+          },
           { when: [not(breaks(stuckOrders))], text: 'Only {stuckOrders} orders got stuck', status: 'ok' },
         ],
         failures: [
@@ -315,7 +363,7 @@ export default definePuzzles(
         variant: { knobs: { frozen: 4 } },
         limits: [needlessRestarts],
         outcomes: [
-          { when: [hasFalseAlarm], text: 'B was restarted', status: 'degraded' },
+          { when: [hasFalseAlarm], text: 'B was restarted', status: 'degraded', reaction: lostWork },
           { when: [not(hasFalseAlarm)], text: 'B wasn’t restarted', status: 'ok' },
         ],
         failures: [

@@ -38,7 +38,10 @@ function sendQuestions(ctx: DetectorContext, state: MonitorState): void {
 function sendOrders(ctx: DetectorContext, state: MonitorState): void {
   for (const peer of ctx.nodes('responder')) {
     const record = state.peers[peer] ?? INITIAL_PEER;
-    if (!isReady(record, ctx.params)) continue;
+    const getsOrders = isReady(record, ctx.params);
+    const last = ctx.durable('routing')?.findLast((change) => change.peer === peer);
+    if (getsOrders !== (last?.getsOrders ?? true)) ctx.append('routing', { peer, getsOrders });
+    if (!getsOrders) continue;
     const id = state.idOffset + record.question;
     ctx.record({ kind: 'effect', name: 'order sent', value: { peer, id } });
     ctx.send(peer, 'order', id);

@@ -17,6 +17,7 @@ export const detectorLabels = defineLabels<DetectorMessages, DetectorDisk>({
       append: ({ peer, status }) =>
         status === 'dead' ? `declares ${peer} dead` : `notes that ${peer} is back`,
     },
+    routing: { append: ({ peer, getsOrders }) => `${getsOrders ? 'resumes' : 'stops'} ${peer}’s orders` },
   },
   timers: { 'wait for': TIMEOUT, heartbeat: 'heartbeat timer', answer: WORK, orders: 'order timer' },
 });

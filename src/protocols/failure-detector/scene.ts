@@ -90,31 +90,35 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
   const node = server.id;
   const truth = describeTruth(run, server);
   const stuck = listStuckOrders(history).filter(({ peer }) => peer === node).length;
-  const label = { type: 'text', size: 15, tone: 'waiting' } as const;
-  const marks: Mark[] = [{ type: 'text', node, at: at(node), text: node, size: 22 }];
-  if (truth) marks.push({ ...label, at: at(node, 0, 37), alt: `${node}: ${truth.text}`, ...truth });
-  if (stuck > 0)
-    marks.push(
-      {
-        ...label,
-        at: at(node, 62, -1),
-        text: formatCount(stuck, 'order'),
-        alt: `${formatCount(stuck, 'order')} stuck at ${node}`,
-      },
-      { ...label, at: at(node, 62, 17), text: 'stuck', alt: '' },
-    );
-  return marks;
+  const orders = `${formatCount(stuck, 'order')} stuck`;
+  const lines = [
+    ...(truth ? [{ alt: `${node}: ${truth.text}`, ...truth }] : []),
+    ...(stuck > 0 ? [{ text: orders, tone: 'waiting', alt: `${orders} at ${node}` } as const] : []),
+  ];
+  return [
+    { type: 'text', node, at: at(node), text: node, size: 22 },
+    ...lines.map(
+      (line, i): Mark => ({
+        type: 'text',
+        at: at(node, 29, 18 * i - 9 * (lines.length - 1)),
+        size: 15,
+        align: 'start',
+        ...line,
+      }),
+    ),
+  ];
 }
 
-const placeServer = (y: number): NodePlace => ({ at: [280, y], shape: 'circle', size: [46, 46] });
+const placeServer = (y: number): NodePlace => ({ at: [300, y], shape: 'circle', size: [46, 46] });
 
 export const verdictScene: Scene = {
-  size: [380, 250],
+  size: [444, 250],
+  maxBend: 14,
 
   place(_, nodes) {
-    const monitor: NodePlace = { at: [77, 119], shape: 'box', size: [146, 224] };
-    if (!nodes.some(({ id }) => id === 'C')) return { monitor, A: placeServer(62), B: placeServer(186) };
-    return { monitor, A: placeServer(36), B: placeServer(119), C: placeServer(202) };
+    const monitor: NodePlace = { at: [77, 125], shape: 'box', size: [146, 224] };
+    if (!nodes.some(({ id }) => id === 'C')) return { monitor, A: placeServer(32), B: placeServer(218) };
+    return { monitor, A: placeServer(24), B: placeServer(125), C: placeServer(226) };
   },
 
   draw(run) {
@@ -127,7 +131,7 @@ export const verdictScene: Scene = {
         type: 'text',
         node,
         at: at(node, 0, -72),
-        text: 'counts misses',
+        text: 'missed answers',
         size: 15,
         tone: 'plain',
         isLight: true,
@@ -137,12 +141,14 @@ export const verdictScene: Scene = {
         drawRecord(run, server, -72 + (168 * (row + 0.5)) / servers.length),
       ),
       ...servers.flatMap((server) => drawServer(run, server)),
+      { type: 'person', at: [412, 166], name: 'Sam', mood: 'calm', size: 40 },
+      { type: 'text', at: [412, 195], text: 'Sam', size: 15 },
     ];
   },
 
   drawMessage({ kind }) {
     if (kind === 'question') return { text: '?', size: 15 };
-    return kind === 'order' ? { glyph: 'pizza', size: 26 } : { glyph: 'heart', tone: 'ok', size: 26 };
+    return kind === 'order' ? { glyph: 'pizza', size: 18 } : { glyph: 'heart', tone: 'ok', size: 18 };
   },
 
   describeEvent({ trigger, before, after }) {

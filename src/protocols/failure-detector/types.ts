@@ -40,6 +40,8 @@ export interface PeerVerdict {
 
 export interface DetectorDisk {
   verdicts: readonly PeerVerdict[];
+  /** A log of when each peer's orders stopped, and began again. */
+  routing: readonly { readonly peer: string; readonly getsOrders: boolean }[];
 }
 
 export type DetectorContext = Context<DetectorMessages, DetectorParams, DetectorDisk>;
