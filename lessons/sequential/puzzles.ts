@@ -1,34 +1,30 @@
-import { adapt, anyOf, definePuzzles, goal, ms, not, now, run, say, set, used } from '#/course/author';
-import scenario, { lisbonSequencer, slowLink } from './scenario';
+import { anyOf, definePuzzles, goal, ms, not, now, run, say, sayTiming, set } from '#/course/author';
+import {
+  agreeOn,
+  hasTwoWinners,
+  isDown,
+  isEmpty,
+  listsBoth,
+  showsFirst,
+  twoWinners,
+  unfair,
+  wasHeldBack,
+} from './conditions';
+import scenario, { lisbonSequencer, show, slowLink } from './scenario';
+import timeline from './timeline';
 
-const showsFirst = (city: string, player: string) =>
-  anyOf(
-    now.node(city, { durable: { screen: [{ text: player }] } }),
-    now.node(city, { durable: { screen: [{ text: player }, {}] } }),
-  );
 const hasMoved = now.params({ order: 'first is sequencer' });
-
-const hasTwoWinners = run.counts('winners', 2);
-const listsBoth = [now.stores('Oslo', 'screen', 'Ben'), now.stores('Lisbon', 'screen', 'Ann')];
-const isEmpty = (city: string) => run.has({ type: 'persisted', node: city, key: 'screen' }, 0);
-const agreeOn = (player: string) => [showsFirst('Oslo', player), showsFirst('Lisbon', player)];
+const isAnyDown = anyOf(isDown('Oslo'), isDown('Lisbon'));
+const arrivalOf = (player: string) => ({ type: 'delivered', kind: 'post', contains: player }) as const;
+const isInOrder = anyOf(run.has(arrivalOf('Ann'), 0), run.inOrder(arrivalOf('Ben'), arrivalOf('Ann')));
 const oneWinner = ['Ann', 'Ben'].map(
   (player) => ({ when: agreeOn(player), text: `${player} wins on both`, status: 'ok' }) as const,
 );
-const twoWinners = { when: [hasTwoWinners], text: 'Two winners', status: 'violated' } as const;
-const wasHeldBack = anyOf(run.counts('released', 1), now.node('Oslo', { state: { holdback: [{}] } }));
 const bothNumberOne = say(
   'Ann is Oslo’s number 1, and Ben is Lisbon’s. Two counters can’t say who was first.',
   hasTwoWinners,
   now.params({ order: 'causal' }),
 );
-
-const show = {
-  ...adapt(scenario, { name: scenario.name, knobs: { latency: { label: 'Latency' } } }),
-  playbackUsPerSecond: 22 * ms,
-  stop: { atUs: 400 * ms },
-  gracePeriodUs: 1000 * ms,
-};
 
 export default definePuzzles(
   {
@@ -44,24 +40,34 @@ export default definePuzzles(
     variant: { knobs: { ...slowLink, latency: 20 } },
     healthy: 'On a normal day, Ann wins on both screens.',
     slider: 'latency',
+    timeline,
+    explainsSpans: true,
+    settleUs: 900 * ms,
     goal: [hasTwoWinners, ...listsBoth],
     solution: ['slider 40'],
     outcomes: [
       { when: [hasTwoWinners, not(...listsBoth)], text: 'A buzz is missing', status: 'violated' },
       twoWinners,
       { when: agreeOn('Ann'), text: 'Ann wins on both', status: 'ok' },
-      { when: [used('crash')], text: 'A screen is down', status: 'degraded' },
+      { when: [isAnyDown], text: 'A screen is down', status: 'degraded' },
     ],
     explanations: [
-      say('Ben pressed while Ann’s buzz was on its way. Both buzzes arrived, yet the screens disagree.'),
+      say(
+        'Each city got its own buzz first. No single order explains both screens, so they aren’t sequentially consistent.',
+      ),
     ],
     misses: [
-      say('A crashed screen shows no winner. Restart it, and work on the link instead.', used('crash')),
       say(
-        'The winners differ, but each screen must list both players. Undo the fault that loses a message.',
+        'The winners differ, but a crashed screen receives nothing. What if it restarts?',
+        hasTwoWinners,
+        isAnyDown,
+      ),
+      say(
+        'The winners differ, but each screen must list both players. Can the buzz be late instead of lost?',
         hasTwoWinners,
       ),
-      say('Ann’s buzz reached Lisbon before Ben pressed. What if it came later?'),
+      say('Lisbon got Ann’s buzz before Ben’s. What if hers came later?', ...agreeOn('Ann')),
+      say('A crashed screen shows no winner. Keep both running, and work on the link.', isAnyDown),
     ],
   },
   {
@@ -80,6 +86,7 @@ export default definePuzzles(
       primaryKnobs: ['latency', 'gap'],
     },
     variant: { knobs: slowLink, params: { resendUs: 130 * ms } },
+    timeline,
     choices: [
       {
         label: 'Your fix',
@@ -123,29 +130,55 @@ export default definePuzzles(
       'Ann buzzes in Oslo, and Ben in Lisbon. Lisbon numbers all buzzes, and sends them to Oslo until they are confirmed.',
     rules: 'Make “2. Ann” reach Oslo before “1. Ben”. Does that give Ann the win?',
     concept: 'Sequential consistency',
-    hints: ['A fault of the whole link treats both numbers alike. Which tool hits a single message?'],
+    hints: ['A lasting fault of the link treats both numbers alike. Which tool hits a single message?'],
     scenario: { ...show, playbackUsPerSecond: 28 * ms },
     variant: { knobs: { ...slowLink, order: 'last is sequencer' }, params: { resendUs: 130 * ms } },
     healthy: 'Oslo gets “1. Ben” and then “2. Ann”, so Ben wins on both screens.',
+    timeline: { ...timeline, untilUs: 320 * ms },
+    explainsSpans: true,
+    settleUs: 600 * ms,
     goal: [wasHeldBack],
     solution: ['drop post 1 Lisbon>Oslo'],
     outcomes: [
-      { when: [isEmpty('Oslo')], text: 'No winner in Oslo', status: 'degraded' },
+      {
+        when: [isEmpty('Oslo')],
+        text: 'No winner in Oslo',
+        status: 'degraded',
+        reaction: { person: 'Ann', mood: 'waiting', says: 'Who won?' },
+      },
       { when: agreeOn('Ben'), text: 'Ben still wins on both', status: 'ok' },
     ],
     explanations: [
       say('Oslo holds “2. Ann” back, and is still waiting for number 1.', isEmpty('Oslo')),
-      say('Oslo held number 2 back until number 1 came. Its screen was late, but never wrong.'),
+      say(
+        'Oslo held number 2 back until number 1 came. Late, but in the same order: that is sequentially consistent.',
+      ),
     ],
     misses: [
-      say('Without the sequencer, no buzz gets a number. Restart Lisbon.', used('crash Lisbon')),
-      say('A crashed screen receives neither number. Restart Oslo.', used('crash Oslo')),
-      say('No number reached Oslo. Repair the link: can you stop only number 1?', isEmpty('Oslo')),
       say(
-        'Number 1 was sent again before number 2 could pass it. Undo your faults, and stop only “1. Ben”.',
-        run.has({ type: 'dropped', kind: 'post', message: 1 }),
+        'Without the sequencer, no buzz gets a number. Restart Lisbon.',
+        isDown('Lisbon'),
+        isEmpty('Lisbon'),
       ),
-      say('Number 1 reached Oslo first. Can you stop only that message?'),
+      say('A crashed screen receives no numbers. Restart Oslo.', isDown('Oslo'), isEmpty('Oslo')),
+      sayTiming(
+        'Neither number is in Oslo. Can you stop number 1, and let number 2 through?',
+        isEmpty('Oslo'),
+      ),
+      say(
+        'Ann’s buzz never reached the sequencer, so there is no number 2. Stop only “1. Ben”.',
+        not(now.stores('Lisbon', 'screen', 'Ann')),
+      ),
+      say(
+        'Number 1 was lost, but it was sent again before number 2 could pass it. Stop only “1. Ben”.',
+        run.has({ type: 'dropped', kind: 'post', message: 1 }),
+        isInOrder,
+      ),
+      say('Number 1 reached Oslo first. Can you stop only that message?', isInOrder),
+      say(
+        'Number 2 came first, but Oslo lost it in a crash. Keep Oslo running, and see what it does.',
+        run.has({ type: 'crashed', node: 'Oslo' }),
+      ),
     ],
   },
   {
@@ -191,7 +224,7 @@ export default definePuzzles(
         decidedBy: [{ type: 'delivered', kind: 'request' }],
         text: 'Number 1 given out twice: 2 winners',
         status: 'violated',
-        reaction: { person: 'Ann', mood: 'annoyed', says: 'But I buzzed first!' },
+        reaction: unfair,
       },
       {
         when: [run.counts('winners', 2)],

@@ -1,8 +1,17 @@
 /** A quiz show in two cities: two players press their buzzers, and each city has its own screen. */
 
-import { bothWays, cut, ms, run, type Variant } from '#/course/author';
+import { adapt, bothWays, cut, ms, run, type Variant } from '#/course/author';
+import scenario from '#/protocols/ordered-broadcast/scenarios/sequential';
 
-export { default } from '#/protocols/ordered-broadcast/scenarios/sequential';
+export default scenario;
+
+/** The shorter run of the puzzles. */
+export const show = {
+  ...adapt(scenario, { name: scenario.name, knobs: { latency: { label: 'Link delay' } } }),
+  playbackUsPerSecond: 22 * ms,
+  stop: { atUs: 400 * ms },
+  gracePeriodUs: 1000 * ms,
+};
 
 /** The article’s timing: Ben presses 30 ms after Ann, and a message takes 40 ms. */
 export const slowLink = { gap: 30, latency: 40 };

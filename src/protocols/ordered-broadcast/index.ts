@@ -13,7 +13,7 @@ export const broadcastProtocol: Protocol<BroadcastMessages, BroadcastParams, Bro
   name: 'ordered-broadcast',
   roles: { screen },
   assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'pause', 'resume', 'slow'],
-  params: { order: 'arrival', replyUs: 2_000_000, resendUs: 500_000 },
+  params: { order: 'arrival', holdsBack: true, replyUs: 2_000_000, resendUs: 500_000 },
   configKeys: ['autoReply'],
 };
 

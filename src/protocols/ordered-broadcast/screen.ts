@@ -22,6 +22,7 @@ function getSequencer(ctx: BroadcastContext): NodeId | null {
 }
 
 function canDeliver(ctx: BroadcastContext, post: Post, delivered: readonly Post[]): boolean {
+  if (!ctx.params.holdsBack) return true;
   if (post.position !== undefined) return post.position <= delivered.length;
   if (ctx.params.order !== 'causal') return true;
   return (

@@ -201,6 +201,7 @@ export const quizSpec = defineSpec({
     `Both screens ${isAnyScreenDown ? 'showed' : 'show'} ${winner} first.${waited > 0 ? ` ${slowestPlayer} waited ${waited} ms.` : ''}`,
   explain({ run, conflict, winner, released }) {
     if (hasLostDisk(run)) return LOST_DISK;
+    if (conflict && !run.view.params.holdsBack) return null;
     if (conflict) return 'Each screen showed its own player’s buzz before the other buzz arrived.';
     const outage = explainOutage(run);
     if (outage !== undefined || !winner) return outage ?? null;
@@ -534,7 +535,8 @@ export const chatSpec = defineSpec({
     if (hasLostDisk(run)) return LOST_DISK;
     const outage = explainOutage(run);
     if (outage !== undefined) return outage;
-    const { order } = run.view.params;
+    const { order, holdsBack } = run.view.params;
+    if (!holdsBack) return null;
     if (order === 'one copy') return waited > 0 ? 'Every read travels to the only copy, and back.' : null;
     if (order === 'arrival' && (missingCause || orderConflict))
       return 'Each server shows messages as they arrive.';

@@ -53,6 +53,8 @@ export const DELIVERY_ORDERS = ['arrival', 'first is sequencer', 'last is sequen
 
 export interface BroadcastParams {
   readonly order: (typeof DELIVERY_ORDERS)[number] | 'one copy';
+  /** If false, a post is shown on arrival, even if a lower number or one of its causes is missing. */
+  readonly holdsBack: boolean;
   readonly replyUs: number;
   /** The interval for resending unacknowledged posts. With 0, a post is sent once and not acknowledged. */
   readonly resendUs: number;

@@ -69,6 +69,8 @@ function drawPlayer(run: SceneRun, { id: node }: NodeView): Mark[] {
   const unansweredText = isWaiting ? 'waiting' : 'no answer';
   const wait = waitUs === null ? unansweredText : `waited ${formatDuration(waitUs)}`;
   const hasWaited = buzz !== undefined && waitUs !== 0;
+  // The players stand towards the middle, where their speech has room.
+  const inward = node === 'Oslo' ? 1 : -1;
   const drawLine = (row: number, text: string, style: object): Mark => ({
     type: 'text',
     node,
@@ -81,23 +83,24 @@ function drawPlayer(run: SceneRun, { id: node }: NodeView): Mark[] {
     {
       type: 'person',
       node,
-      at: at(node, -22, 102),
+      at: at(node, 22 * inward, 102),
       name: PLAYERS[node] ?? node,
       mood: mood === 'pleased' && !isWinner ? 'calm' : mood,
       size: 52,
     },
-    { type: 'text', node, at: at(node, 26, 106), text: PLAYERS[node] ?? '', size: 18 },
+    { type: 'text', node, at: at(node, -26 * inward, 106), text: PLAYERS[node] ?? '', size: 18 },
     ...(buzz ? [drawLine(0, `pressed at ${formatDuration(buzz.startedAt)}`, { isLight: true })] : []),
     ...(hasWaited ? [drawLine(1, wait, { tone: 'waiting' })] : []),
   ];
 }
 
 export const quizScene: Scene = {
-  size: [360, 244],
+  size: [420, 244],
+  maxBend: 24,
 
   place: () => ({
     Oslo: { at: [61, 78], shape: 'box', size: [116, 132] },
-    Lisbon: { at: [299, 78], shape: 'box', size: [116, 132] },
+    Lisbon: { at: [359, 78], shape: 'box', size: [116, 132] },
   }),
 
   draw: (run) => run.view.nodes.flatMap((node) => [...drawScreen(run, node), ...drawPlayer(run, node)]),
