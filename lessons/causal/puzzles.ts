@@ -1,19 +1,17 @@
-import { definePuzzles, goal, ms, not, now, run, say, second, used } from '#/course/author';
+import { definePuzzles, goal, ms, not, now, say, second } from '#/course/author';
+import { deleted, isDeleted, isDown, isMixedUp, sees } from './conditions';
 import scenario, {
   ANSWER,
   answerFirst,
   causalOrder,
   lostQuestion,
+  PROPOSAL,
   QUESTION,
   questionFirst,
 } from './scenario';
+import timeline from './timeline';
 
 const holdsAnswer = (node: string) => now.node(node, { state: { holdback: [{ text: ANSWER }] } });
-
-const sees = (node: string, text: string) => now.stores(node, 'screen', text);
-const isMixedUp = run.violates('no reply comes first');
-const isDeleted = run.counts('acted', 1);
-const deleted = { when: [isDeleted], text: 'Table deleted', status: 'violated' } as const;
 
 const chat = { ...scenario, playbackUsPerSecond: 1100 * ms };
 const equalLinks = { knobs: { 'ann-to-cem': 1 } };
@@ -32,6 +30,9 @@ export default definePuzzles(
     variant: equalLinks,
     healthy: 'On a normal day, Cem learns that the table is still used, and keeps it.',
     slider: 'ann-to-cem',
+    timeline,
+    explainsSpans: true,
+    settleUs: 16 * second,
     goal: [isDeleted],
     solution: ['slider 5'],
     outcomes: [
@@ -47,21 +48,30 @@ export default definePuzzles(
     ],
     explanations: [say('Ann’s question hadn’t reached Cem, so he read: “Delete it? Yes.”')],
     misses: [
-      say('You need all three: Ann to ask, Bob to answer, and Cem to act. Undo the crash.', used('crash')),
       say(
-        'Almost: “Yes.” came first, but the question arrived before Cem could act. Slow it more.',
+        'Almost: “Yes.” came first, but the question arrived before Cem could act. Make it later.',
         answerFirst,
       ),
       say(
         'Cem read “Still used?” before “Yes.”, so he knew what Bob meant. What if he hadn’t?',
         questionFirst,
       ),
+      say('Cem’s phone is down, so he can’t act on an answer. Restart it.', isDown('Cem')),
       say(
-        'Bob answers only after Ann’s question reaches him. Undo your fault between those two.',
+        'Ann’s phone is down, so she never asked, and Bob had nothing to answer.',
+        not(sees('Ann', QUESTION)),
+      ),
+      say(
+        'Bob’s phone is down, so he hasn’t answered. Cem acts only on a “Yes.”',
+        isDown('Bob'),
         not(sees('Bob', ANSWER)),
       ),
       say(
-        '“Yes.” came alone, but the run ended before Cem could act. Undo your delay on Bob’s links.',
+        'Ann’s question didn’t reach Bob in time, so he hasn’t answered. Cem acts only on a “Yes.”',
+        not(sees('Bob', ANSWER)),
+      ),
+      say(
+        '“Yes.” came alone, but the run ended before Cem could act. Let it reach him sooner.',
         sees('Cem', ANSWER),
       ),
       say('Cem acts only on a “Yes.”, and none came in time. Clear the way from Ann through Bob to Cem.'),
@@ -78,6 +88,7 @@ export default definePuzzles(
     hints: ['No fixed time is long enough. How could Cem’s phone know that a message is missing?'],
     scenario: { ...chat, stop: { atUs: 11 * second } },
     variant: equalLinks,
+    timeline: { ...timeline, untilUs: 11 * second },
     choices: [
       {
         label: 'Your fix',
@@ -151,13 +162,13 @@ export default definePuzzles(
         decidedBy: [{ type: 'delivered', kind: 'post', from: 'Bob' }],
         text: 'Two phones hold “Yes.” back',
         status: 'degraded',
-        reaction: { person: 'Ann', mood: 'waiting', says: 'Why doesn’t Bob answer me?' },
+        reaction: { person: 'Ann', mood: 'waiting', says: 'Why no answer?' },
       },
       {
         when: [holdsAnswer('Ann')],
         text: 'Only Ann’s phone holds “Yes.”',
         status: 'degraded',
-        reaction: { person: 'Ann', mood: 'waiting', says: 'Why doesn’t Bob answer me?' },
+        reaction: { person: 'Ann', mood: 'waiting', says: 'Why no answer?' },
       },
       {
         when: [holdsAnswer('Cem')],
@@ -170,19 +181,19 @@ export default definePuzzles(
         decidedBy: [{ type: 'delivered', kind: 'post', from: 'Bob' }],
         text: 'Both see the question first, then “Yes.”',
         status: 'ok',
-        reaction: { person: 'Cem', mood: 'pleased', says: 'Now I know what Bob means.' },
+        reaction: { person: 'Cem', mood: 'pleased', says: 'Now I understand.' },
       },
       {
         when: [not(sees('Bob', ANSWER))],
         text: 'Bob hasn’t written “Yes.”',
         status: 'degraded',
-        reaction: { person: 'Ann', mood: 'waiting', says: 'Why doesn’t Bob answer me?' },
+        reaction: { person: 'Ann', mood: 'waiting', says: 'Why no answer?' },
       },
       {
         when: [sees('Bob', ANSWER)],
         text: '“Yes.” didn’t reach both phones',
         status: 'degraded',
-        reaction: { person: 'Bob', mood: 'waiting', says: 'Did you both get my answer?' },
+        reaction: { person: 'Bob', mood: 'waiting', says: 'Did you get it?' },
       },
     ],
     explanations: [
@@ -191,7 +202,7 @@ export default definePuzzles(
       ),
     ],
     deadEnds: [
-      say('Ann has both questions now, so her phone has nothing to wait for.', sees('Ann', 'Delete it?')),
+      say('Ann has both questions now, so her phone has nothing to wait for.', sees('Ann', PROPOSAL)),
       say('Cem has both questions now, so his phone has nothing to wait for.', sees('Cem', QUESTION)),
       say('Bob had seen only Ann’s question when he answered, and Ann’s phone already shows that.'),
     ],

@@ -4,6 +4,7 @@ import { invoke, lose, message, ms, run, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/ordered-broadcast/scenarios/causal';
 
+export const PROPOSAL = 'Delete it?';
 export const QUESTION = 'Still used?';
 export const ANSWER = 'Yes.';
 
@@ -30,10 +31,10 @@ export const lostQuestion: Variant = { script: [lose(message('Ann', 'Cem', 'post
 
 export const causalAndFast: Variant = { knobs: { ...causalDelivery, 'ann-to-cem': 1 } };
 
-export const screenUpdate = (text: string) =>
-  ({ type: 'persisted', node: 'Cem', key: 'screen', contains: text }) as const;
-export const postDelivery = (text: string) =>
-  ({ type: 'delivered', to: 'Cem', kind: 'post', contains: text }) as const;
+export const screenUpdate = (text: string, node = 'Cem') =>
+  ({ type: 'persisted', node, key: 'screen', contains: text }) as const;
+export const postDelivery = (text: string, to = 'Cem') =>
+  ({ type: 'delivered', to, kind: 'post', contains: text }) as const;
 
 export const questionFirst = run.inOrder(screenUpdate(QUESTION), screenUpdate(ANSWER));
 export const answerFirst = run.inOrder(screenUpdate(ANSWER), screenUpdate(QUESTION));

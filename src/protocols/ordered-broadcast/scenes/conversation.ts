@@ -7,10 +7,10 @@ import { findMissingAuthor, getHeldPosts, getNodePosts, isTypingReply } from '..
 import { findDeletions, findMissingPosts, getScreenHistory } from '../spec';
 import type { BroadcastMessages, Post } from '../types';
 import { describeScreenEvent } from './describe-event';
-import { CHAT_ROWS, CHAT_SCENE_SIZE, layOutChat, placePhones } from './phone';
+import { CHAT_MAX_BEND, CHAT_ROWS, CHAT_SCENE_SIZE, layOutChat, placePhones } from './phone';
 
 /** Where a post waits: outside the phone, clear of its chat. */
-const WAITING_PLACES: Readonly<Record<string, Point>> = { Ann: [86, 130], Bob: [46, 203], Cem: [274, 130] };
+const WAITING_PLACES: Readonly<Record<string, Point>> = { Ann: [50, 194], Bob: [70, 250], Cem: [410, 194] };
 
 /** Lets a post glide from where it waits into the chat. */
 const getPostKey = (node: string, { author, sequenceNumber }: Post) => `${node} ${author} ${sequenceNumber}`;
@@ -80,16 +80,17 @@ function drawTable({ history, mark }: SceneRun): Mark[] {
   const deletions = findDeletions(history);
   const isDeleted = deletions.length > 0;
   const tone = mark(deletions, undefined);
-  const [x, y] = [304, 233];
+  const [x, y] = [344, 238];
   const text = isDeleted ? 'Table deleted' : 'Table in use';
   return [
-    { type: 'glyph', at: [x, y], glyph: 'table', size: 60, count: isDeleted ? 0 : 1, tone },
-    { type: 'text', at: [x, y + 42], text, size: 15, tone },
+    { type: 'glyph', at: [x, y], glyph: 'table', size: 52, count: isDeleted ? 0 : 1, tone },
+    { type: 'text', at: [x, y + 37], text, size: 15, tone },
   ];
 }
 
 export const conversationScene: Scene = {
   size: CHAT_SCENE_SIZE,
+  maxBend: CHAT_MAX_BEND,
 
   place: () => placePhones('Ann', 'Bob', 'Cem'),
 

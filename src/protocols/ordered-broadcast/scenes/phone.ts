@@ -5,7 +5,9 @@ import type { Post } from '../types';
 
 export const CHAT_ROWS = 4;
 
-export const CHAT_SCENE_SIZE: Point = [360, 286];
+export const CHAT_SCENE_SIZE: Point = [460, 286];
+/** Keeps a slow link's messages off the phones. */
+export const CHAT_MAX_BEND = 10;
 
 const WIDTH = 122;
 const ROW_HEIGHT = 23;
@@ -16,7 +18,7 @@ const INITIAL_SIZE = 18;
 export function placePhones(left: string, middle: string, right: string): Record<string, NodePlace> {
   const size = [WIDTH, CHAT_ROWS * ROW_HEIGHT + 2 * MARGIN] as const;
   const placePhone = (at: Point) => ({ at, shape: 'box', size }) as const;
-  return { [left]: placePhone([63, 62]), [middle]: placePhone([180, 233]), [right]: placePhone([297, 62]) };
+  return { [left]: placePhone([63, 62]), [middle]: placePhone([230, 233]), [right]: placePhone([397, 62]) };
 }
 
 /** Returns the parts of a phone's chat. Rows count from 0. */

@@ -1,0 +1,29 @@
+/** What the puzzles, the timeline and the sandbox ask about a run. */
+
+import { not, now, run } from '#/course/author';
+import { ANSWER, PROPOSAL, postDelivery, QUESTION, screenUpdate } from './scenario';
+
+export const sees = (node: string, text: string) => now.stores(node, 'screen', text);
+export const isDown = (node: string) => now.node(node, { status: 'crashed' });
+export const isCausal = now.params({ order: 'causal' });
+export const isMixedUp = run.violates('no reply comes first');
+export const isDeleted = run.counts('acted', 1);
+
+export const cemHeldAnswer = [
+  isCausal,
+  run.has(postDelivery(ANSWER)),
+  not(run.inOrder(screenUpdate(QUESTION), postDelivery(ANSWER))),
+];
+export const bobHeldQuestion = [
+  isCausal,
+  run.has(postDelivery(QUESTION, 'Bob')),
+  run.inOrder(screenUpdate(PROPOSAL, 'Ann'), screenUpdate(QUESTION, 'Ann')),
+  not(run.inOrder(screenUpdate(PROPOSAL, 'Bob'), postDelivery(QUESTION, 'Bob'))),
+];
+
+export const deleted = {
+  when: [isDeleted],
+  text: 'Table deleted',
+  status: 'violated',
+  reaction: { person: 'Bob', mood: 'upset', says: 'We need that table!' },
+} as const;
