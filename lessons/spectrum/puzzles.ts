@@ -1,20 +1,8 @@
-import {
-  anyOf,
-  bothWays,
-  cut,
-  definePuzzles,
-  goal,
-  invoke,
-  ms,
-  not,
-  now,
-  run,
-  say,
-  used,
-} from '#/course/author';
-import scenario, { causal, fastLink, withModel } from './scenario';
+import { anyOf, bothWays, cut, definePuzzles, goal, invoke, ms, not, now, run, say } from '#/course/author';
+import { chooses, FRIENDS, type Friend, isReplyFirst, READS } from './conditions';
+import { causal, chat, dinner, fastLink, question, withModel } from './scenario';
+import timeline, { designTimeline } from './timeline';
 
-const question = { id: 'bob-writes', at: 0, node: 'Bob', op: { f: 'append', value: 'Sushi?' } };
 const annReplies = {
   id: 'ann-replies',
   label: 'Let Ann reply',
@@ -22,20 +10,9 @@ const annReplies = {
 };
 const cemReads = { id: 'cem-reads', label: 'Let Cem read', commands: [invoke('Cem', 'get')] };
 
-/** Cem reads at other times here, so the knob for the time of his read has to go. */
-const chat = {
-  ...scenario,
-  workload: [question],
-  script: [],
-  // Enough for a resend, however early a puzzle stops.
-  gracePeriodUs: 2500 * ms,
-  params: { resendUs: 0 },
-  knobs: scenario.knobs.filter(({ id }) => id !== 'cem-looks'),
-};
-
-const chooses = (plans: Record<string, string | null>) => run.hasFacts({ plans });
-const isReplyFirst = run.violates('causal');
-
+const hadRead = (node: Friend, text: string) =>
+  run.inOrder({ type: 'persisted', node, key: 'screen', contains: text }, READS[node]);
+const hasUnreadChat = not(...FRIENDS.map((node) => run.inOrder({ type: 'started', node }, READS[node])));
 const annEatsAlone = chooses({ Ann: 'Sushi?', Bob: 'Pizza?', Cem: 'Pizza?' });
 
 export default definePuzzles(
@@ -45,41 +22,35 @@ export default definePuzzles(
     title: 'Make Ann eat alone',
     situation:
       'Three friends chat, each through their own server. Ann suggests pizza, Bob suggests sushi, and Ann writes “OK.” Each reads the chat once, and eats the food just above “OK.”',
-    rules: 'Make Ann eat sushi, while Bob and Cem eat pizza. You need two faults together.',
+    rules: 'Make Ann eat sushi, while Bob and Cem eat pizza. Try two faults together.',
     concept: 'Anomalies',
     hints: [
       'Cem mustn’t see “Sushi?”. Bob wrote it, so in his chat “Pizza?” must come after it.',
       'Cut Bob’s link to Cem, and delay his link to Ann a little.',
     ],
-    scenario: {
-      ...chat,
-      knobs: chat.knobs.map((knob) => (knob.id === 'bob-to-cem' ? { ...knob, label: 'Bob to Cem' } : knob)),
-      params: scenario.params,
-      script: scenario.script,
-      workload: [
-        { at: 10 * ms, node: 'Ann', op: { f: 'append', value: 'Pizza?' } },
-        { ...question, at: 45 * ms },
-        { id: 'ann-looks', at: 140 * ms, node: 'Ann', op: { f: 'get' } },
-        { at: 185 * ms, node: 'Cem', op: { f: 'get' } },
-        { at: 250 * ms, node: 'Bob', op: { f: 'get' } },
-      ],
-      stop: { atUs: 280 * ms },
-      faultDefaults: { atUs: 0, downtimeUs: 50 * ms, delayUs: 50 * ms },
-      playbackUsPerSecond: 36 * ms,
-    },
+    scenario: dinner,
     variant: { knobs: fastLink },
     healthy: 'On a normal day, all three eat sushi.',
     slider: 'bob-to-cem',
+    timeline,
+    explainsSpans: true,
+    // Each friend reads only once, so a later resend changes no choice.
+    settleUs: 280 * ms,
     goal: [annEatsAlone],
     solution: ['delay Ann Bob 50ms', 'slider 150'],
     outcomes: [
-      { when: [annEatsAlone], text: 'Ann eats alone', status: 'degraded' },
+      {
+        when: [annEatsAlone],
+        text: 'Ann eats alone',
+        status: 'degraded',
+        reaction: { person: 'Ann', mood: 'annoyed', says: 'Where are you?' },
+      },
       {
         when: [chooses({ Ann: 'Sushi?', Bob: 'Sushi?', Cem: 'Sushi?' })],
         text: 'All three eat sushi',
         status: 'ok',
       },
-      { when: [used('crash')], text: 'A server is down', status: 'degraded' },
+      { when: [hasUnreadChat], text: 'A server is down', status: 'degraded' },
       { when: [chooses({ Ann: 'Pizza?' })], text: 'Ann eats pizza', status: 'degraded' },
       ...['Cem', 'Bob'].map(
         (name) =>
@@ -95,36 +66,46 @@ export default definePuzzles(
       ),
     ],
     explanations: [
-      say('Ann and Bob read the suggestions in different orders, and Cem read “OK.” without “Sushi?”.'),
+      say(
+        'Ann and Bob read the suggestions in different orders, and Cem got “OK.” before “Sushi?”.',
+        isReplyFirst,
+      ),
+      say(
+        'Ann read “Pizza? Sushi?”, but the others read “Sushi? Pizza?”. One copy could never show both orders.',
+      ),
     ],
     misses: [
-      say('All three must read the chat. Undo the crash, and delay a message instead.', used('crash')),
       say(
-        '“Sushi?” hadn’t reached her when she read. Between Ann and Bob, use only a small delay.',
+        'All three must read the chat, and a crashed server shows none. Delay a message instead.',
+        hasUnreadChat,
+      ),
+      say(
+        '“Sushi?” hadn’t reached her when she read. Let it arrive before that.',
         chooses({ Ann: 'Pizza?' }),
+        not(hadRead('Ann', 'Sushi?')),
       ),
       say(
-        'He saw no suggestion with an “OK.” below it. Undo your fault between Ann and Cem.',
-        chooses({ Cem: null }),
+        'He saw no suggestion with an “OK.” below it. Let Ann’s messages reach him before he reads.',
+        anyOf(chooses({ Cem: null }), chooses({ Bob: null })),
       ),
-      say('“OK.” hadn’t reached him when he read. Let Ann’s messages reach Bob.', chooses({ Bob: null })),
-      say(
-        'Bob can’t choose pizza if “Pizza?” never reaches him. Make it late instead.',
-        not(now.stores('Bob', 'screen', 'Pizza?')),
-      ),
-      say(
-        'Cem can’t choose pizza if “Pizza?” never reaches him. Undo that, and stop “Sushi?” instead.',
-        not(now.stores('Cem', 'screen', 'Pizza?')),
+      ...(['Bob', 'Cem'] as const).map((name) =>
+        say(
+          `${name} can’t choose pizza, because “Pizza?” hadn’t reached him when he read.`,
+          not(hadRead(name, 'Pizza?')),
+        ),
       ),
       say(
-        'He read the reply “OK.” without “Sushi?”. Add a fault: what if “Pizza?” reached Bob a little later?',
-        chooses({ Cem: 'Pizza?' }),
+        'Cem has “Pizza?” just above “OK.” Add a fault: what if it reached Bob just after his own suggestion?',
+        chooses({ Ann: 'Sushi?', Cem: 'Pizza?' }),
       ),
       say(
         '“Pizza?” reached him after he wrote “Sushi?”. Add a fault: what if “Sushi?” reached Cem too late?',
-        chooses({ Bob: 'Pizza?' }),
+        chooses({ Ann: 'Sushi?', Bob: 'Pizza?' }),
       ),
-      say('Each chat had “Sushi?” just above “OK.” What if it hadn’t reached Cem yet?'),
+      say(
+        'Each chat had “Sushi?” just above “OK.” What if it hadn’t reached Cem yet?',
+        chooses({ Ann: 'Sushi?' }),
+      ),
     ],
   },
   {
@@ -140,6 +121,7 @@ export default definePuzzles(
       'Three designs keep a reply after its question. Which of them need Bob’s server for every message?',
     ],
     scenario: { ...chat, stop: { atUs: 180 * ms } },
+    timeline: designTimeline,
     choices: [
       {
         label: 'Design',
@@ -207,7 +189,7 @@ export default definePuzzles(
             when: [not(run.returns('cem-looks', 'Pizza?'))],
             text: 'Ann can’t write',
             status: 'degraded',
-            reaction: { person: 'Ann', mood: 'annoyed', says: 'But my link to Cem works!' },
+            reaction: { person: 'Ann', mood: 'annoyed', says: 'But Cem is online!' },
           },
         ],
         success:
@@ -269,7 +251,7 @@ export default definePuzzles(
         decidedBy: [{ type: 'delivered', kind: 'request', from: 'Cem' }],
         text: '“Pizza?” came between Ann’s read and “OK.”',
         status: 'degraded',
-        reaction: { person: 'Ann', mood: 'annoyed', says: 'I said OK to SUSHI!' },
+        reaction: { person: 'Ann', mood: 'annoyed', says: 'I meant sushi!' },
       },
       {
         when: [anyOf(chooses({ Ann: 'Sushi?', Bob: 'Sushi?' }), chooses({ Ann: 'Pizza?', Bob: 'Pizza?' }))],

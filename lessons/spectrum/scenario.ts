@@ -1,6 +1,37 @@
-import { bothWays, cut, type Variant } from '#/course/author';
+import { bothWays, cut, ms, type Variant } from '#/course/author';
+import scenario from '#/protocols/ordered-broadcast/scenarios/spectrum';
 
-export { default } from '#/protocols/ordered-broadcast/scenarios/spectrum';
+export default scenario;
+
+export const question = { id: 'bob-writes', at: 0, node: 'Bob', op: { f: 'append', value: 'Sushi?' } };
+
+/** Cem reads at other times here, so the knob for the time of his read has to go. */
+export const chat = {
+  ...scenario,
+  workload: [question],
+  script: [],
+  // Enough for a resend, however early a puzzle stops.
+  gracePeriodUs: 2500 * ms,
+  params: { resendUs: 0 },
+  knobs: scenario.knobs.filter(({ id }) => id !== 'cem-looks'),
+};
+
+/** The chat of the opening, in which all three agree on a normal day. */
+export const dinner = {
+  ...chat,
+  params: scenario.params,
+  script: scenario.script,
+  workload: [
+    { at: 10 * ms, node: 'Ann', op: { f: 'append', value: 'Pizza?' } },
+    { ...question, at: 45 * ms },
+    { id: 'ann-looks', at: 140 * ms, node: 'Ann', op: { f: 'get' } },
+    { at: 185 * ms, node: 'Cem', op: { f: 'get' } },
+    { at: 250 * ms, node: 'Bob', op: { f: 'get' } },
+  ],
+  stop: { atUs: 280 * ms },
+  faultDefaults: { atUs: 0, downtimeUs: 50 * ms, delayUs: 50 * ms },
+  playbackUsPerSecond: 36 * ms,
+};
 
 export const withModel = (consistency: string): Variant => ({ knobs: { consistency } });
 

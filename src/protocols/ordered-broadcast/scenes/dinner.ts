@@ -10,7 +10,7 @@ import { formatPost, getCoordinator, getHeldPosts, getNodePosts } from '../posts
 import { findMissingPosts } from '../spec';
 import type { BroadcastMessages } from '../types';
 import { describeScreenEvent } from './describe-event';
-import { CHAT_ROWS, CHAT_SCENE_SIZE, layOutChat, placePhones } from './phone';
+import { CHAT_MAX_BEND, CHAT_ROWS, CHAT_SCENE_SIZE, layOutChat, placePhones } from './phone';
 
 const RESTAURANTS = [
   { idea: 'Pizza?', glyph: 'pizza' },
@@ -89,7 +89,7 @@ function drawAnomalies({ history: { operations }, getName }: SceneRun): Mark[] {
     staleRead && `${getName(staleRead.reader)}: stale read`,
   ].flatMap((text) => text || []);
   if (texts.length === 0) return [];
-  const getRowPoint = (row: number): Point => [302, 271 - 26 * (texts.length - row)];
+  const getRowPoint = (row: number): Point => [400, 271 - 26 * (texts.length - row)];
   return [
     { type: 'text', at: getRowPoint(0), text: 'Anomalies', size: 15, isLight: true, alt: '' },
     ...texts.map(
@@ -110,6 +110,7 @@ function drawAnomalies({ history: { operations }, getName }: SceneRun): Mark[] {
 
 export const dinnerScene: Scene = {
   size: CHAT_SCENE_SIZE,
+  maxBend: CHAT_MAX_BEND,
 
   place: () => placePhones('Bob', 'Ann', 'Cem'),
 
@@ -124,16 +125,7 @@ export const dinnerScene: Scene = {
     const text = view.params.order === 'one copy' ? 'only copy' : 'sequencer';
     return [
       ...marks,
-      {
-        type: 'token',
-        node,
-        at: at(node, -6, 132),
-        tail: at(node, -41),
-        glyph: 'crown',
-        text,
-        size: 14,
-        height: 24,
-      },
+      { type: 'text', node, at: at(node, -59, 122), align: 'start', text, size: 15, tone: 'stored' },
     ];
   },
 
@@ -141,7 +133,7 @@ export const dinnerScene: Scene = {
     const { kind, body } = asMessage<BroadcastMessages>(message);
     switch (kind) {
       case 'post':
-        return { text: formatPost(body), tone: 'stored' };
+        return { text: formatPost(body), tone: 'stored', size: 15 };
       case 'request':
         return { text: 'post' in body ? body.post.text : body.text };
       case 'read':

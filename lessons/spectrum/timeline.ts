@@ -1,0 +1,39 @@
+import { defineTimeline, ms } from '#/course/author';
+import { chooses, FOODS, FRIENDS, READS } from './conditions';
+
+const post = { type: 'sent', kind: 'post' } as const;
+
+/** Shows which suggestions have reached each friend, and in which order, when they read the chat and choose. */
+const timeline = defineTimeline({
+  lanes: { Ann: 'Ann', Bob: 'Bob', Cem: 'Cem' },
+  untilUs: 280 * ms,
+  arrows: [
+    { on: { type: 'sent', to: 'Bob', contains: 'Pizza?' }, isDeciding: true },
+    { on: { ...post, to: 'Cem', contains: 'Sushi?' }, isDeciding: true },
+    { on: { type: 'sent' } },
+  ],
+  bars: [{ from: { type: 'persisted', key: 'screen' }, until: [], label: '{text} first', tone: 'plain' }],
+  marks: FRIENDS.flatMap((name) => [
+    ...FOODS.map(({ idea, food }) => ({
+      on: READS[name],
+      label: `picks ${food}`,
+      when: [chooses({ [name]: idea })],
+    })),
+    { on: READS[name], label: 'reads' },
+  ]),
+});
+
+export default timeline;
+
+/** Shows whether a design sends Ann's message straight to Cem, or through Bob's server. */
+export const designTimeline = defineTimeline({
+  lanes: { Bob: 'Bob', Ann: 'Ann', Cem: 'Cem' },
+  untilUs: 180 * ms,
+  arrows: [
+    { on: { ...post, to: 'Cem' }, isDeciding: true },
+    { on: { type: 'sent', kind: 'request' }, isDeciding: true },
+    { on: { type: 'sent' } },
+  ],
+  bars: [],
+  marks: [{ on: { type: 'invoked', node: 'Cem' }, label: 'opens the chat' }],
+});
