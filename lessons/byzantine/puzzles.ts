@@ -10,12 +10,22 @@ import {
   range,
   run,
   say,
-  set,
+  sayTiming,
   slider,
   used,
   withoutNodes,
 } from '#/course/author';
+import {
+  hack,
+  hasLied,
+  isDisobeyed,
+  isMessageMissing,
+  isSplit,
+  isUndecided,
+  twoBalances,
+} from './conditions';
 import scenario, { cInventsPayment, cLies, honest } from './scenario';
+import timeline, { timelineWithD } from './timeline';
 
 const decides = (node: string, pays: boolean) => now.node(node, { durable: { pays } });
 const allDecide = (pays: boolean) => ['B', 'C', 'D'].map((node) => decides(node, pays));
@@ -36,12 +46,8 @@ const threeServers = {
   ],
 };
 
-const isSplit = run.violates('honest servers agree');
-const isDisobeyed = run.violates('an honest order is followed');
-const isMessageMissing = run.hasFacts({ isAnyMessageMissing: true });
-
 const tieOutcomes = [
-  { when: [isSplit], text: 'B and C disagree', status: 'violated' },
+  { when: [isSplit], text: 'B and C disagree', status: 'violated', reaction: twoBalances },
   { when: [isDisobeyed], text: 'Disobeys A', status: 'violated' },
   { when: [run.hasFacts({ isCommanderHonest: true })], text: 'Obeys A', status: 'ok' },
   { when: [not(isSplit)], text: 'They agree', status: 'ok' },
@@ -74,29 +80,47 @@ export default definePuzzles(
     variant: honest,
     healthy: 'B and C hear “pay” from A, and again via each other. Both pay.',
     slider: 'loss',
-    action: { label: 'Hack A', command: set('commanderLies', 'C') },
+    action: hack,
+    timeline,
+    explainsSpans: true,
+    settleUs: 200 * ms,
     goal: [isSplit, not(isMessageMissing)],
     solution: ['action'],
     outcomes: [
-      { when: [isSplit, decides('B', true)], text: 'B pays, and C doesn’t', status: 'violated' },
-      { when: [isSplit], text: 'C pays, and B doesn’t', status: 'violated' },
+      {
+        when: [isSplit, decides('B', true)],
+        text: 'B pays, and C doesn’t',
+        status: 'violated',
+        reaction: twoBalances,
+      },
+      { when: [isSplit], text: 'C pays, and B doesn’t', status: 'violated', reaction: twoBalances },
       { when: [run.counts('paying', 2)], text: 'Both pay', status: 'ok' },
       { when: [decides('B', false), decides('C', false)], text: 'Neither pays', status: 'degraded' },
+      { when: [isUndecided], text: 'A decision is missing', status: 'degraded' },
     ],
     explanations: [say('Server A told B “pay”, and told C “don’t”. Each obeyed the order that it got.')],
     misses: [
-      say('A crashed server is only silent. Press Reset: what is worse than silence?', used('crash')),
       say(
-        'Server A lied, but a message was also lost or late. Undo your other faults: is the lie enough?',
-        used('action'),
+        'A server crashed before it could decide, so it contradicts no other. What is worse than silence?',
+        isUndecided,
       ),
       say(
-        'But an order was lost or late, which counts as “don’t”. Press Reset, and attack a server instead.',
+        'Server A lied, but a message was also lost or late. Is the lie alone enough?',
+        hasLied,
+        isMessageMissing,
+      ),
+      say(
+        'But an order was lost or late, which counts as “don’t”. Can you split them without touching the network?',
         isSplit,
       ),
       say(
-        'No order came in time, and silence counts as “don’t”. Press Reset: what is worse than silence?',
+        'No order came in time, and silence counts as “don’t”. What is worse than silence?',
         run.counts('paying', 0),
+      ),
+      sayTiming(
+        'Server A had already sent its orders when you hacked it. Can the hack begin earlier?',
+        used('action'),
+        not(hasLied),
       ),
       say('Both got the same order from A in time. Can you make A give two different orders?'),
     ],
@@ -113,6 +137,7 @@ export default definePuzzles(
     hints: ['Compare what B hears in the first two tests. Can B act differently in them?'],
     isDilemma: true,
     scenario: threeServers,
+    timeline,
     choices: [
       {
         label: 'In a tie',
@@ -160,6 +185,7 @@ export default definePuzzles(
     concept: '3f + 1 servers',
     hints: ['It is one server’s word against another’s. What settles such a dispute in a court?'],
     scenario,
+    timeline: timelineWithD,
     choices: [
       {
         label: 'Add',

@@ -74,9 +74,10 @@ function drawLieutenant(run: SceneRun, server: NodeView): Mark[] {
   const { at, mark, view, history } = run;
   const node = server.id;
   const lieutenants = getLieutenants(run);
-  if (!lieutenants.includes(server)) return [];
+  if (!lieutenants.includes(server))
+    return [{ type: 'text', node, at: at(node), text: `${node}: not in use`, isLight: true }];
 
-  const [width, height] = BOX_SIZE;
+  const [width] = BOX_SIZE;
   const state = getNodeState<LieutenantState>(server);
   const { pays } = getNodeDisk<GeneralsDisk>(server);
   const isOwn = (effect: { node: string }) => effect.node === node;
@@ -112,12 +113,7 @@ function drawLieutenant(run: SceneRun, server: NodeView): Mark[] {
   const decision = pays === undefined ? '' : ` ${verb}`;
   const reason = getReason(state, senders.length, getRunParams<GeneralsParams>(view));
   const liar = drawLiar(run, node);
-  // D has no body of its own, because it isn't always there.
-  const look = server.status === 'crashed' ? 'ghost' : 'outline';
   return [
-    ...(node === 'D'
-      ? [{ type: 'token', node, at: at(node), width, height, look, tone: tone ?? 'plain' } as const]
-      : []),
     ...(tone ? [{ type: 'body', node, tone } as const] : []),
     {
       type: 'text',
@@ -150,16 +146,17 @@ function describeEvent({ trigger, entries, before }: SceneEvent): string | null 
 const placeBox = (at: Point): NodePlace => ({ at, shape: 'box', size: BOX_SIZE });
 
 export const generalsScene: Scene = {
-  size: [380, 274],
+  size: [456, 280],
+  maxBend: 14,
 
   place: () => ({
     A: { at: [76, 61], shape: 'circle', size: [56, 56] },
-    B: placeBox([76, 213]),
-    C: placeBox([304, 213]),
-    D: { ...placeBox([304, 61]), shape: 'none' },
+    B: placeBox([76, 219]),
+    C: placeBox([380, 219]),
+    D: placeBox([380, 61]),
   }),
 
-  isQuietLink: (a, b) => a === 'D' || b === 'D',
+  isIdleLink: (a, b, { view }) => [a, b].includes('D') && !view.params.hasFourthServer,
 
   draw(run) {
     const { at, view } = run;
@@ -171,7 +168,7 @@ export const generalsScene: Scene = {
             {
               type: 'token',
               node: 'A',
-              at: at('A', 72, -24),
+              at: at('A', 0, -45),
               size: 15,
               ...liar,
             } as const,
@@ -192,10 +189,10 @@ export const generalsScene: Scene = {
 /** A lower layout, for a scenario without D. */
 export const threeGeneralsScene: Scene = {
   ...generalsScene,
-  size: [380, 218],
+  size: [430, 250],
   place: () => ({
-    A: { at: [190, 40], shape: 'circle', size: [56, 56] },
-    B: placeBox([76, 157]),
-    C: placeBox([304, 157]),
+    A: { at: [215, 61], shape: 'circle', size: [56, 56] },
+    B: placeBox([76, 189]),
+    C: placeBox([354, 189]),
   }),
 };
