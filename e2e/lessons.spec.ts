@@ -6,7 +6,7 @@ import { button, getByPart, openEmbed, openLesson } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
 import { pointerDriver } from './support/input-driver';
-import { openArticle, revealPuzzle, revealQuiz } from './support/lesson-puzzles';
+import { openArticle, revealPuzzle, revealQuiz, revealSandbox } from './support/lesson-puzzles';
 import { lessonSlugs, listArticlePuzzleIds, sampleSlugs } from './support/lesson-slugs';
 import { getBox } from './support/stage';
 import { findClippedText, findOverlaps, findTruncatedLabels } from './support/text-layout';
@@ -92,7 +92,7 @@ const FIREFOX_LESSONS = ['neither', 'cascading'];
 const LOW_PHONE = { width: 390, height: 664 };
 const LAPTOP = { width: 1366, height: 650 };
 
-/** Wins each puzzle of an article as a new learner, and visits its frame at each step. */
+/** Wins each puzzle of an article as a new learner, and visits its frame at each step. Then visits the sandbox. */
 async function solveArticle(
   page: Page,
   slug: string,
@@ -105,6 +105,10 @@ async function solveArticle(
     const frame = await revealPuzzle(page, solved.puzzle.id);
     await solvePuzzle(frame, solved, pointerDriver(page), (state) => visit(frame, state));
   }
+  const sandbox = await revealSandbox(page);
+  await skipToResult(sandbox);
+  await expect(sandbox).not.toHaveAttribute('data-tone', 'broken');
+  await visit(sandbox, 'the sandbox, after the first attack');
 }
 
 for (const slug of lessonSlugs) {

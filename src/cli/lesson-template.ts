@@ -175,7 +175,6 @@ export default definePuzzles(
     slider: 'replies-lost',
     timeline,
     // The texts below must be true whenever a fault begins and ends.
-    explainsSpans: true,
     goal: [chargedInSilence],
     solution: ['drop receipt 1 payment>browser'],
     outcomes: [{ when: [chargedInSilence], text: 'WRITE what happened', status: 'degraded' }],

@@ -3,19 +3,23 @@ import type { Puzzle } from '#/course/schema/puzzle';
 import { verifyArticle } from '#/course/verify/article';
 import { parseOutline } from './verify-lesson';
 
+const STATEMENT = '<Statement>\n\nIt holds.\n\n<Conditions title="If" />\n\n</Statement>';
+const SET_UP = '<SetUp title="Pay twice" />';
 const PAGE = [
   '<Opening puzzle="first">',
   'Nora pays.',
   '</Opening>',
-  '<Explanation of="first">',
+  '<Explanation of="first" question="Why?">',
+'## An idea',
   '<Picture name="a" />',
   '</Explanation>',
-  '<Puzzle id="second" />',
-  '<Explanation of="second">',
+STATEMENT, SET_UP, '<Puzzle id="second" />',
+  '<Explanation of="second" question="Why?">',
+'## An idea',
   '<Still caption="Paid." trial="Crash" />',
   '</Explanation>',
   '<Quiz />',
-  '<Recap />',
+'<Sandbox />', '<Recap>', 'Look for `a.b`. It takes 1.5 s.', '</Recap>',
 ].join('\n\n');
 const first = { id: 'first', kind: 'live', slider: 'loss', situation: 'Nora pays.' };
 const second = { id: 'second', kind: 'defend', trials: [{ title: 'Crash' }], situation: 'Nora pays.' };
@@ -30,7 +34,7 @@ interface Changes {
 async function verify({ page = PAGE, puzzles = [first, second], data = { quiz: [onStage, {}] } }: Changes) {
   const entries = puzzles.map((puzzle) => ({ puzzle: puzzle as Puzzle, solution: undefined }));
   const { components } = await parseOutline(page);
-  return verifyArticle({ slug: 'pay', data, puzzles: entries, finalBreaks: ['final'] }, components);
+  return verifyArticle({ slug: 'pay', data, puzzles: entries, sandbox: {}, finalBreaks: ['final'] }, components);
 }
 
 const edit = (from: string, to: string): Changes => ({ page: PAGE.replace(from, to) });
@@ -53,8 +57,9 @@ it.each<[string, Changes]>([
   ['with <Explanation of="second">', edit('of="second"', 'of="first"')],
   ['must follow its own puzzle', edit('<Puzzle id="second" />', '')],
   ['in a <Picture> or <Still>', edit('<Picture name="a" />', 'Text.')],
-  ['needs a <Statement>', edit('<Picture', '## Why\n\n<Picture')],
-  ['move <Still> into', edit('<Recap />', '<Still caption="A" />')],
+  ['needs a <Statement>', edit(STATEMENT, '')],
+['Place <Sandbox />', edit('<Sandbox />', '')],
+  ['move <Still> into', edit('<Sandbox />', '<Still caption="A" />')],
   ["no trial 'Cut'", edit('Crash', 'Cut')],
   ['a brief has no still', { puzzles: [first, { ...second, kind: 'brief' }] }],
   ['questions, not 5', { data: { quiz: Array(5).fill(onStage) } }],
@@ -63,16 +68,6 @@ it.each<[string, Changes]>([
   expect(await verify(changes)).toMatchObject([
     { verdict: 'failed', detail: expect.stringContaining(message) },
   ]);
-});
-
-const STATEMENT = '<Statement>\n\nIt holds.\n\n<Conditions title="If" />\n\n</Statement>';
-const SET_UP = '<SetUp title="Pay twice" />';
-const PAGE_WITH_STATEMENT = PAGE.replaceAll(/(<Explanation of="\w+")>/g, '$1 question="Why?">\n\n## An idea')
-  .replace('<Puzzle', `${STATEMENT}\n\n${SET_UP}\n\n<Puzzle`)
-  .replace('<Recap />', '<Recap>\n\nLook for `a.b`. It takes 1.5 s.\n\n</Recap>');
-
-it('accepts an article with a statement', async () => {
-  expect(await verify({ page: PAGE_WITH_STATEMENT })).toMatchObject([{ verdict: 'passed' }]);
 });
 
 it.each([
@@ -87,9 +82,8 @@ it.each([
   ['start this explanation with a ## heading', '## An idea', 'Text.\n\n## An idea'],
   ['give it no other', '## An idea', '## An idea\n\n## Another'],
   ['at most 2 sentences', 'Look for', 'Why? Look for'],
-  ['the place of <Rule>', '</Recap>', '<Rule />\n\n</Recap>'],
-])('reports “%s” in an article with a statement', async (message, from, to) => {
-  expect(await verify({ page: PAGE_WITH_STATEMENT.replace(from, to) })).toMatchObject([
+])('reports “%s” in the text around the puzzles', async (message, from, to) => {
+  expect(await verify({ page: PAGE.replace(from, to) })).toMatchObject([
     { verdict: 'failed', detail: expect.stringContaining(message) },
   ]);
 });

@@ -12,8 +12,8 @@ import { getLiveMoveId } from './live-moves';
 import { getSandboxResult, type LoadedSandbox } from './sandbox';
 import type { LoadedPuzzle } from './solution';
 
-/** For each sentence, in the golden file. An id with a span is three times as long. */
-const MAX_LISTED_TRIES = { plain: 14, withSpans: 3 };
+/** For each sentence, in the golden file. */
+const MAX_LISTED_TRIES = 3;
 /** The headline and three lines on a phone. */
 const MAX_RESULT_LENGTH = 140;
 
@@ -35,7 +35,6 @@ interface AuditSubject {
   readonly system: LiveSystem;
   readonly module: ProtocolModule;
   readonly tries: SweptTries;
-  readonly hasSpans: boolean;
   readonly reasons: readonly Case[];
   readonly outcomes: readonly OutcomeCase[];
   getResult(judge: Judge): LiveResult;
@@ -44,7 +43,7 @@ interface AuditSubject {
 }
 
 function audit(subject: AuditSubject, sweep: Sweep): LiveAudit {
-  const { system, module, tries, hasSpans, reasons, outcomes } = subject;
+  const { system, module, tries, reasons, outcomes } = subject;
   const problems = new Map<string, string>();
   const groups = new Map<string, string[]>();
   const shown = new Set<unknown>();
@@ -62,7 +61,7 @@ function audit(subject: AuditSubject, sweep: Sweep): LiveAudit {
     if (!reason) unexplained++;
     const found = [
       subject.validate(result),
-      hasSpans && !reason && tries.basic.has(moves) && `Add a reason for “${outcome.text}”.`,
+      !reason && tries.basic.has(moves) && `Add a reason for “${outcome.text}”.`,
       sentence.length > MAX_RESULT_LENGTH && `Shorten “${wording}” to ${MAX_RESULT_LENGTH} characters.`,
       outcome.status === 'ok' &&
         judge.getResult().status === 'violated' &&
@@ -71,7 +70,6 @@ function audit(subject: AuditSubject, sweep: Sweep): LiveAudit {
     for (const problem of found)
       if (problem && !problems.has(problem)) problems.set(problem, `${problem} For example: ${name}.`);
   }
-  const maxListed = hasSpans ? MAX_LISTED_TRIES.withSpans : MAX_LISTED_TRIES.plain;
   return {
     problems: [
       ...problems.values(),
@@ -83,7 +81,7 @@ function audit(subject: AuditSubject, sweep: Sweep): LiveAudit {
     wins,
     unexplained,
     plays: Object.fromEntries(
-      [...groups].map(([wording, names]) => [wording, names.slice(0, maxListed).join(TRY_SEPARATOR)]),
+      [...groups].map(([wording, names]) => [wording, names.slice(0, MAX_LISTED_TRIES).join(TRY_SEPARATOR)]),
     ),
   };
 }
@@ -94,7 +92,6 @@ export const auditLive = ({ puzzle, module }: LoadedPuzzle<LivePuzzle>, sweep: S
       system: puzzle,
       module,
       tries: listAuditedTries(puzzle, module, sweep),
-      hasSpans: puzzle.explainsSpans ?? false,
       reasons: [...puzzle.explanations, ...puzzle.misses],
       outcomes: puzzle.outcomes ?? [],
       getResult: (judge) => getLiveResult(puzzle, judge),
@@ -109,7 +106,6 @@ export const auditSandbox = ({ sandbox, module }: LoadedSandbox, sweep: Sweep = 
       system: sandbox,
       module,
       tries: listSandboxTries(sandbox, module, sweep),
-      hasSpans: true,
       reasons: sandbox.reasons,
       outcomes: sandbox.outcomes,
       getResult: (judge) => getSandboxResult(sandbox, judge),

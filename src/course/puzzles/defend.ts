@@ -67,7 +67,7 @@ export const changeDefence = (
 export const getTryMove = ({ isDilemma }: DefendPuzzle, { id }: Defence): string =>
   isDilemma ? `try: ${id}` : id;
 
-export const getDefenceVariant = (puzzle: DefendPuzzle, defence: Defence): Variant =>
+const getDefenceVariant = (puzzle: DefendPuzzle, defence: Defence): Variant =>
   mergeVariants(puzzle.variant, ...defence.options.map(({ variant }) => variant));
 
 export const getTrialVariant = (puzzle: DefendPuzzle, defence: Defence, trial: Trial): Variant =>

@@ -89,17 +89,6 @@ describe('a late fault', () => {
       850 * ms + restUs,
     );
   });
-
-  test('gets the spec’s words in a puzzle whose own aren’t about spans', () => {
-    const puzzle = { ...bank.puzzle, explainsSpans: false };
-    const late = judge(bank, 'cut A B from 20ms');
-    expect(getLiveResult(puzzle, late)).toMatchObject({
-      isWon: true,
-      outcome: { text: late.getResult().text },
-      source: undefined,
-    });
-    expect(getLiveResult(puzzle, judge(bank, 'cut A B')).source).toBeDefined();
-  });
 });
 
 test.each([

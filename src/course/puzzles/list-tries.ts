@@ -196,7 +196,7 @@ function combine(parts: readonly SweptTries[]): SweptTries {
   return { all, basic: new Set(all.filter((moves) => basicKeys.has(getKey(moves)))) };
 }
 
-/** Lists the tries of a puzzle's audit, which have spans only if its texts are about them. */
+/** Lists the tries of a puzzle's audit, with and without spans. */
 export function listAuditedTries(
   puzzle: LivePuzzle,
   module: ProtocolModule,
@@ -205,7 +205,7 @@ export function listAuditedTries(
   const solution = parseTry(puzzle, puzzle.solution) ?? [];
   return combine([
     listDefaultTries(puzzle, module, solution, PAIRS),
-    ...(puzzle.explainsSpans ? [listSpanTries(puzzle, module, solution, sweep)] : []),
+    listSpanTries(puzzle, module, solution, sweep),
   ]);
 }
 

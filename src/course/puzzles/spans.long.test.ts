@@ -5,7 +5,7 @@ import { auditLive, auditSandbox } from './audit-live';
 import { loadCoursePuzzles, loadSandboxes } from './course-puzzles.fixture';
 
 const puzzles = (await loadCoursePuzzles()).flatMap(({ puzzle, module, solution }) =>
-  module && puzzle.kind === 'live' && puzzle.explainsSpans ? { puzzle, module, solution } : [],
+  module && puzzle.kind === 'live' ? { puzzle, module, solution } : [],
 );
 
 test.each(puzzles)('$puzzle.id explains each win and each plain repair', (loaded) => {

@@ -1,13 +1,11 @@
 /** A Defend: the learner changes a defence until it passes all its tests. */
 
-import { useState } from 'react';
-import { type Defence, formatDefence, isAttack } from '#/course/puzzles/defend';
+import { formatDefence, isAttack } from '#/course/puzzles/defend';
 import { describeOutcome } from '#/course/puzzles/describe-play';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { Button } from '#/web/ui';
 import styles from './Controls.module.css';
 import { DefenceControls } from './DefenceControls';
-import { FreePlayPanel } from './FreePlayPanel';
 import { useHint } from './help';
 import { PuzzleFrame, type ResultLine, StageBox } from './PuzzleFrame';
 import { PlayButton, SkipButton, StepButton } from './playback';
@@ -114,18 +112,9 @@ export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
   const state = useDefend(props);
   const { puzzle, flow, showing, runs, playback } = state;
   const hint = useHint(props, showing);
-  const [attacked, setAttacked] = useState<Defence | null>(null);
-  if (attacked) return <FreePlayPanel panel={props} defence={attacked} onClose={() => setAttacked(null)} />;
-
-  const attack = onOpenSandbox
-    ? { id: 'attack', label: 'Go to the sandbox', onSelect: onOpenSandbox }
-    : { id: 'attack', label: 'Try other faults', onSelect: () => setAttacked(showing.defence) };
   // Of two worlds, the Lab gets the one that fails. It can't replay an attack, whose messages wait.
   const labRun = runs.find(({ index }) => !state.results[index]?.holds) ?? runs[0];
-  const canAttack = state.isSound && flow.matches('judged') && (onOpenSandbox || !props.loaded.sandboxPath);
-  // In an article, a button would lead the learner past the rest of the lesson.
-  const hasButton = canAttack && !next && !onOpenSandbox;
-  const action = next ?? (hasButton && <Button onClick={attack.onSelect}>{attack.label}</Button>);
+  const isWon = state.isSound && flow.matches('judged');
   return (
     <PuzzleFrame
       panel={props}
@@ -133,7 +122,7 @@ export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
       isStacked={puzzle.viewpoint !== undefined}
       stage={<DefendStage state={state} />}
       timeline={!flow.matches('concluded') && <TrialTimeline state={state} isSlim={props.hasSlimTimeline} />}
-      result={hint.line ?? describeResult(state, isInArticle, action)}
+      result={hint.line ?? describeResult(state, isInArticle, next)}
       controls={<DefenceControls state={state} />}
       tools={
         <>
@@ -149,7 +138,8 @@ export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
       onShowSolution={state.showSolution}
       onOpenInLab={onOpenInLab && !labRun.play ? () => onOpenInLab(labRun.setup) : undefined}
       dare={saved.hasGivenUp ? undefined : formatDare(state)}
-      menuItems={canAttack && !hasButton ? [attack] : []}
+      // A button would lead the learner past the rest of the lesson.
+      menuItems={isWon && onOpenSandbox ? [{ id: 'sandbox', label: 'Go to the sandbox', onSelect: onOpenSandbox }] : []}
     />
   );
 }

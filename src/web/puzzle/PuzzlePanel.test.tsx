@@ -486,14 +486,6 @@ describe('a Defend', () => {
     expect(saved.best).toEqual(['1']);
   });
 
-  test('lets the learner attack a winning defence, without changing their win', () => {
-    open(receipt, {}, { isInArticle: true });
-    press('Ask again', 'Try other faults', 'Delay', 'Delay browser');
-    expect(readHeadline()).toBe('With your faults: The card was charged twice for one payment.');
-    press('Back to the tests');
-    expect([readHeadline(), saved.moves]).toEqual(['You win The test passes.', ['retry']]);
-  });
-
   test('shows a test’s final number only while the playhead is at its end', async () => {
     open(await loadCoursePuzzle('cascading', 'recover-without-help'));
     press('Once');

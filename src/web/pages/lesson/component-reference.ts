@@ -204,13 +204,6 @@ const docs: ComponentDocs = {
     example:
       '<Recap>\n\nLook for code that treats a timeout as a failure.\n\n<Snippet file="broken.ts" kind="bug" title="Two outcomes" />\n\n<Snippet file="fixed.ts" kind="fix" title="Three outcomes" />\n\n</Recap>',
   },
-  Rule: {
-    description:
-      'Only in lessons that have no `<Statement>` yet: a fix in words, beside the Recap’s picture of the broken run.',
-    reads: [],
-    props: { title: 'The rule, in a few words.', children: 'What to do, and how that changes the run.' },
-    example: '<Rule title="Save the vote first">\n\nS1 then finds its vote after the restart.\n\n</Rule>',
-  },
   Sources: {
     description: 'The lesson’s references.',
     reads: [],

@@ -72,16 +72,6 @@ function Caption({ kind, children }: { kind: SnippetProps['kind']; children: Rea
   );
 }
 
-/** A fix in words, beside the picture of the run that it prevents. Only for lessons without a `<Statement>`. */
-export function Rule({ title, children }: { title: string; children: ReactNode }) {
-  return (
-    <figure className={styles.snippet} data-kind="fix">
-      <Caption kind="fix">{title}</Caption>
-      <div className={styles.rule}>{children}</div>
-    </figure>
-  );
-}
-
 /** A captioned block of code. It has a copy button, unless it shows a bug. */
 export function Snippet({ kind, title, evidence, hasNotes, children }: SnippetProps) {
   const figure = useRef<HTMLElement>(null);

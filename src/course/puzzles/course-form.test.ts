@@ -1,0 +1,25 @@
+/** Rules for the course's puzzles that no single puzzle can check. */
+
+import { expect, test } from 'vitest';
+import { readCourse } from '../node/read-course';
+import { loadCoursePuzzles, loadSandboxes } from './course-puzzles.fixture';
+import { listDefences } from './defend';
+
+/** A learner can tap through this many defences without thinking. */
+const MAX_MENU_DEFENCES = 5;
+const { slugs, core } = readCourse('.');
+
+test.each(core)('the core lesson %s has at most one menu', async (slug) => {
+  const menus = (await loadCoursePuzzles([slug])).flatMap(({ puzzle }) =>
+    puzzle.kind === 'defend' && !puzzle.isDilemma && listDefences(puzzle).length <= MAX_MENU_DEFENCES ? puzzle.id : [],
+  );
+  expect(menus.slice(1)).toEqual([]);
+});
+
+test.each(slugs)('%s draws each Live puzzle and its sandbox as lanes or a chart', async (slug) => {
+  const systems = [
+    ...(await loadCoursePuzzles([slug])).flatMap(({ puzzle }) => (puzzle.kind === 'live' ? puzzle : [])),
+    ...(await loadSandboxes([slug])).map(({ sandbox }) => sandbox),
+  ];
+  expect(systems.filter(({ timeline, chart }) => !timeline && !chart).map(({ rules }) => rules)).toEqual([]);
+});
