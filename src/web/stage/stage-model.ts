@@ -352,7 +352,7 @@ export function createStageModel(run: Run, layout: Layout): StageModel {
   const { scene } = run;
   const { view } = sceneRun;
   const size = scene.size ?? STAGE_SIZES[layout];
-  const places = getPlaces(run.scenario, scene, layout);
+  const places = getPlaces(run.scenario, scene, layout, view);
   const sharedLoss = findSharedLoss(view);
   const links = createLinks(run, scene, places, sharedLoss);
   const marks = aimTails(scene.draw(sceneRun), [...places.values()]);
