@@ -19,7 +19,7 @@ export const quiz = [
     replaces: ['faster-server'],
     question:
       'Nora loads 12 dishes, one after another, in 180 ms. Each takes 10 ms of travel, there and back, and 5 ms of work. You make the server 10× faster. How long does the menu take?',
-    section: 'Speed up the menu in Sydney',
+    section: 'Fewer round trips beat faster hardware',
     hints: ['Work out the new time for one dish: travel plus work.'],
     reason: 'A faster server shortens only the work. Find out first whether work or travel takes the time.',
     pauseBefore: { type: 'delivered', kind: 'request' },
@@ -65,7 +65,7 @@ export const quiz = [
       'const tax = await getTax(user.country);',
       'show(user, cart, offers, prices, tax);',
     ]),
-    section: 'Speed up the menu in Sydney',
+    section: 'Fewer round trips beat faster hardware',
     hints: ['Which calls need the answer of another call?'],
     reason:
       'The longest chain of calls that need each other’s answers sets the time, not the number of calls.',
@@ -88,7 +88,7 @@ export const quiz = [
   ask.transfer('slow-tiles', 'A page of parallel calls', {
     question:
       'One call in 20 takes a second, independently of the others. All other calls take 10 ms. About how many page loads take a second?',
-    section: 'Now and then, an answer is late',
+    section: 'Parallel requests wait for the slowest answer',
     hints: [
       'The page is fast only if all 20 calls are fast.',
       'On average, a page load has one slow call. Some have several, and some have none.',

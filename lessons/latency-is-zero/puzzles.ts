@@ -11,9 +11,11 @@ import {
   say,
   second,
   sliderChoice,
-  used,
 } from '#/course/author';
+import { FAST_THRESHOLD_MS } from '#/protocols/round-trips/spec';
+import { hasPhoneForgotten, incomplete, isLoaded, isNeverOpened, isOpenedLate, slow } from './conditions';
 import base, { fastServer, oneRequest, parallelRequests } from './scenario';
+import timeline from './timeline';
 
 const scenario = {
   ...base,
@@ -23,17 +25,16 @@ const scenario = {
 
 const VISITS = 10;
 const VISIT_INTERVAL_US = 1300 * ms;
-/** Every 35th answer. The first comes early, so that every design meets one. */
-const DELAYED_ANSWERS = [4, 39, 74, 109];
+/** Every 25th answer. The first comes early, so that every design meets one. */
+const DELAYED_ANSWERS = [4, 29, 54, 79, 104];
 
-const isLoaded = run.counts('dishes', 12);
 /** From here on, the stage rounds the wait to 2 s. */
 const isSlow = run.counts('ms', { atLeast: 1995 });
 const hasFastServer = now.params({ workUs: 500 });
 
-const wait = { number: 'ms', label: 'Wait', unit: 'ms', atMost: 250 };
-const usualWait = { number: 'faultFreeMs', label: 'Usual wait', unit: 'ms', atMost: 200 };
-const slowMenus = { number: 'slowMenus', label: 'Menus over 1 s', atMost: 1 };
+const isTooSlow = run.counts('ms', { atLeast: 251 });
+const usualWait = { number: 'faultFreeMs', label: 'Usual wait', unit: 'ms', atMost: FAST_THRESHOLD_MS };
+const slowMenus = { number: 'slowMenus', label: 'Slow menus', atMost: 1 };
 const annoyedNora = { person: 'Nora', mood: 'annoyed' } as const;
 
 export default definePuzzles(
@@ -53,38 +54,60 @@ export default definePuzzles(
     variant: { knobs: { distance: 3500 } },
     healthy: 'All is well: Nora has her menu in half a second.',
     slider: 'distance',
-    goal: [isLoaded, isSlow, run.counts('oneWayMs', { atMost: 100 })],
+    timeline,
+    explainsSpans: true,
+    settleUs: 8 * second,
+    goal: [isLoaded, isSlow, run.counts('slowestMs', { atMost: 100 })],
     solution: ['slider 17000'],
     outcomes: [
       { when: [isLoaded, run.counts('slowMenus', 0)], text: 'Nora waited {wait}', status: 'ok' },
-      { when: [isLoaded], text: 'Nora waited {wait}', status: 'degraded' },
-      { when: [not(isLoaded)], text: 'Nora got {dishes} of 12 dishes', status: 'degraded' },
+      { ...slow, status: 'degraded' },
+      { ...incomplete, status: 'degraded' },
     ],
     explanations: [
       say(
-        'Each message took only {oneWayMs} ms. But there were {crossings}, and each waited for the one before.',
+        'No message took over {slowestMs} ms. But there were {crossings}, and each waited for the one before.',
       ),
     ],
     misses: [
       say(
-        'A crashed phone asks for nothing. Press Reset: the menu must be slow, but complete.',
-        used('crash phone'),
-      ),
-      say('No request gets through a cut. Press Reset: the menu must be slow, but complete.', used('cut')),
-      say(
-        'A crashed server answers nothing. Press Reset: the menu must be slow, but complete.',
-        used('crash server'),
+        'A crashed phone asks for nothing. Undo the crash: the menu must be slow, but complete.',
+        isNeverOpened,
       ),
       say(
-        'A message was lost, and this phone never asks again. Press Reset, and let every message arrive.',
-        not(isLoaded),
+        'The phone could ask only after its restart. Undo the crash: can travel alone make Nora wait?',
+        isOpenedLate,
+        isLoaded,
       ),
       say(
-        'That is long enough, but each message took {oneWayMs} ms. Can you do it with 100 ms or less?',
+        'The cut stopped a message, and this phone never asks again. The menu must be slow, but complete.',
+        run.has({ type: 'dropped', reason: 'cut' }),
+      ),
+      say(
+        'The phone crashed before it had the menu. Undo the crash: the menu must be slow, but complete.',
+        hasPhoneForgotten,
+      ),
+      say(
+        'The server was down when a request came, and this phone never asks again. Let every message arrive.',
+        run.has({ type: 'dropped', to: 'server', reason: 'receiver down' }),
+      ),
+      say(
+        'A message was lost, and this phone never asks again. Let every message arrive.',
+        run.has({ type: 'dropped' }),
+      ),
+      say(
+        'That is long enough, but a message took {slowestMs} ms. Can you do it with 100 ms or less?',
+        isLoaded,
         isSlow,
       ),
       say(
-        'Each message took about {oneWayMs} ms, and you may use up to 100 ms. What makes a message take longer?',
+        'A message took {slowestMs} ms, but a few slow messages aren’t enough. Make all 24 a little slower instead.',
+        isLoaded,
+        run.counts('slowestMs', { atLeast: 100.1 }),
+      ),
+      say(
+        'The slowest message took {slowestMs} ms, and all 24 may take 100 ms each. What makes every message take longer?',
+        isLoaded,
       ),
     ],
   },
@@ -98,6 +121,7 @@ export default definePuzzles(
     concept: 'Batching',
     hints: ['A trip to London and back takes 170 ms. How many of those fit into 250 ms?'],
     scenario: { ...scenario, playbackUsPerSecond: 70 * ms },
+    timeline,
     choices: [
       {
         label: 'Make one change',
@@ -112,16 +136,15 @@ export default definePuzzles(
     trials: [
       {
         title: 'From Sydney',
-        limits: [wait],
         failures: [
           say(
             'The work fell from 60 ms to 6 ms, but the travel still took 2.04 s. What would shorten the long bar?',
-            breaks(wait),
+            isTooSlow,
             hasFastServer,
           ),
           say(
             'More bandwidth carries more data, at the same speed. These messages are small, and each still travelled for 85 ms.',
-            breaks(wait),
+            isTooSlow,
           ),
         ],
         success:
@@ -129,19 +152,24 @@ export default definePuzzles(
       },
     ],
     outcomes: [
-      { when: [breaks(wait)], text: 'Nora waited {wait}', status: 'degraded', reaction: annoyedNora },
-      { when: [not(breaks(wait))], text: 'Nora waited {wait}', status: 'ok' },
+      {
+        when: [isTooSlow],
+        text: 'Nora waited {wait}',
+        status: 'degraded',
+        reaction: { ...annoyedNora, says: 'It feels the same.' },
+      },
+      { when: [not(isTooSlow)], text: 'Nora waited {wait}', status: 'ok' },
     ],
     explanation:
       'Almost all of the wait was travel, which neither a faster server nor more bandwidth shortens. One request for all dishes needs only one round trip. Sending all 12 requests at once works too.',
   },
   {
     kind: 'defend',
-    id: 'make-slow-menus-rare',
-    replaces: ['rarely-slow', 'fast-menu'],
+    id: 'shorten-the-tail',
+    replaces: ['make-slow-menus-rare', 'rarely-slow', 'fast-menu'],
     title: 'Make slow menus rare',
     situation:
-      'Nora’s phone loads 12 dishes from London, and sends all its requests at once. The network delays 1 answer in 35 by a second.',
+      'Nora’s phone loads 12 dishes from London, and sends all its requests at once. The network delays 1 answer in 25 by a second.',
     rules: 'Nora opens the menu 10 times. At least 9 menus must load within 200 ms.',
     concept: 'Tail latency',
     hints: [
@@ -160,6 +188,20 @@ export default definePuzzles(
         at: 1 + i * VISIT_INTERVAL_US,
         node: 'phone',
         op: { f: 'open the menu' },
+      })),
+    },
+    timeline: {
+      ...timeline,
+      untilUs: VISITS * VISIT_INTERVAL_US,
+      arrows: DELAYED_ANSWERS.map((nth) => ({
+        on: { type: 'sent', kind: 'answer', message: nth },
+        label: '',
+        isDeciding: true,
+      })),
+      marks: DELAYED_ANSWERS.map((nth) => ({
+        on: { type: 'delivered', kind: 'answer', message: nth },
+        label: 'late answer',
+        tone: 'waiting',
       })),
     },
     choices: [
@@ -207,13 +249,13 @@ export default definePuzzles(
         when: [breaks(usualWait)],
         text: 'All 10 menus took over 200 ms',
         status: 'degraded',
-        reaction: annoyedNora,
+        reaction: { ...annoyedNora, says: 'It’s never quick.' },
       },
       {
         when: [breaks(slowMenus)],
         text: '{slowMenus} of 10 menus took over 1 s',
         status: 'degraded',
-        reaction: annoyedNora,
+        reaction: { ...annoyedNora, says: 'It’s slow so often!' },
       },
       { when: [not(breaks(slowMenus))], text: '9 of 10 menus took {faultFreeMs} ms', status: 'ok' },
     ],

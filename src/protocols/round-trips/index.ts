@@ -12,7 +12,7 @@ export const roundTrips: ProtocolModule = {
     name: 'round-trips',
     roles: { phone, server },
     assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
-    params: { dishes: 12, workUs: 5_000, strategy: 'sequential', batchSize: 1 },
+    params: { dishes: 12, workUs: 5_000, strategy: 'sequential', batchSize: 1, hedgeUs: 0 },
   }),
   specs: { menu: menuSpec },
   labels: menuLabels,
@@ -20,7 +20,7 @@ export const roundTrips: ProtocolModule = {
   limitations: [
     'There is no connection to be set up, which costs further round trips.',
     'Signals take the shortest way, at 200,000 km per second. Real cables make detours.',
-    'The phone never asks again: if a message is lost, the menu stays incomplete.',
+    'Without hedged requests, the phone never asks again: if a message is lost, the menu stays incomplete.',
     'A phone that crashes forgets the menu, and doesn’t open it again.',
   ],
   choices: { strategy: REQUEST_STRATEGIES },

@@ -15,5 +15,5 @@ export const menuLabels = defineLabels<MenuMessages>({
   },
   operations: { 'open the menu': 'request for the menu' },
   writes: {},
-  timers: { request: WORK },
+  timers: { request: WORK, hedge: 'hedge timer' },
 });

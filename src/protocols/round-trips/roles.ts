@@ -14,8 +14,10 @@ export interface MenuParams {
   /** The server's work time per dish. */
   readonly workUs: number;
   readonly strategy: (typeof REQUEST_STRATEGIES)[number];
-  /** For parallel requests: how many dishes each asks for. */
+  /** How many dishes a sequential or parallel request asks for. */
   readonly batchSize: number;
+  /** The phone repeats a request once if it has no answer after this time. 0 means never. */
+  readonly hedgeUs: number;
 }
 
 type MenuContext = Context<MenuMessages, MenuParams>;
@@ -35,22 +37,23 @@ export type MenuProgress = { readonly op: string; readonly dishes: number; reado
 /** Dishes are numbered from 1. */
 type DishRange = { readonly from: number; readonly count: number };
 
-function requestDishes(ctx: MenuContext, state: PhoneState, firstDish: number, count: number): void {
-  const server = ctx.nodes('server')[0];
-  if (server === undefined) return;
+function sendRequest(ctx: MenuContext, dishes: DishRange): void {
+  for (const server of ctx.nodes('server')) ctx.send(server, 'request', dishes);
+}
+
+function requestDishes(ctx: MenuContext, state: PhoneState, from: number): void {
+  const { dishes, strategy, batchSize, hedgeUs } = ctx.params;
+  const count = strategy === 'batched' ? dishes : Math.min(batchSize, dishes - from + 1);
   state.requests++;
-  ctx.send(server, 'request', { from: firstDish, count });
+  sendRequest(ctx, { from, count });
+  if (hedgeUs > 0) ctx.after(`hedge ${from}`, hedgeUs, { from, count });
 }
 
 function openMenu(ctx: MenuContext, state: PhoneState, operationId: string): void {
   Object.assign(state, { op: operationId, dishes: [], requests: 0 });
-  const dishCount = ctx.params.dishes;
-  const { strategy, batchSize } = ctx.params;
-  if (strategy === 'batched') requestDishes(ctx, state, 1, dishCount);
-  else if (strategy === 'sequential') requestDishes(ctx, state, 1, 1);
-  else
-    for (let dish = 1; dish <= dishCount; dish += batchSize)
-      requestDishes(ctx, state, dish, Math.min(batchSize, dishCount - dish + 1));
+  const { dishes, strategy, batchSize } = ctx.params;
+  if (strategy !== 'parallel') requestDishes(ctx, state, 1);
+  else for (let dish = 1; dish <= dishes; dish += batchSize) requestDishes(ctx, state, dish);
 }
 
 export const phone: MenuRole<PhoneState> = {
@@ -60,6 +63,7 @@ export const phone: MenuRole<PhoneState> = {
     const { from, count } = message.body;
     // A duplicate answer must not trigger another request.
     if (state.op === null || state.dishes.includes(from)) return;
+    if (ctx.params.hedgeUs > 0) ctx.cancel(`hedge ${from}`);
     for (let dish = from; dish < from + count; dish++) state.dishes.push(dish);
     // Parallel requests count as one round trip.
     const trips = ctx.params.strategy === 'parallel' ? 1 : state.requests;
@@ -68,8 +72,9 @@ export const phone: MenuRole<PhoneState> = {
     const dishCount = ctx.params.dishes;
     if (state.dishes.length >= dishCount)
       ctx.complete(state.op, 'ok', { as: 'value', value: state.dishes.length });
-    else if (ctx.params.strategy === 'sequential') requestDishes(ctx, state, from + 1, 1);
+    else if (ctx.params.strategy === 'sequential') requestDishes(ctx, state, from + count);
   },
+  onTimer: (ctx, _state, { data }) => sendRequest(ctx, data as DishRange),
   describe: ({ dishes, requests }: PhoneState) => ({
     label: dishes.length === 1 ? '1 dish' : `${dishes.length} dishes`,
     facts: [{ name: 'requests', value: String(requests) }],

@@ -26,6 +26,16 @@ describe('a menu of twelve dishes', () => {
     }
   });
 
+  it('repeats each late request once, and takes the first answer', () => {
+    const run = runToEnd(scenario, module, { params: { batchSize: 6, hedgeUs: 50_000 } });
+    expect(getResult(scenario, module, run).numbers).toMatchObject({
+      dishes: 12,
+      requests: 4,
+      trips: 2,
+      ms: 400,
+    });
+  });
+
   it.each([
     [5, 3, 195],
     [20, 1, 230],

@@ -1,11 +1,18 @@
-/** The scene of the menu: dishes fill the phone, and two bars split the wait into travel and server work. */
+/** The scene of the menu: the wire grows with the distance, dishes fill the phone, and two bars split the wait. */
 
 import { getMood } from '#/engine/contracts/mood';
 import type { GlyphName, Mark, Point, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { formatCount } from '#/engine/text';
 import type { MenuMessages, PhoneState } from './roles';
-import { describeLocation, formatLoadTime, measureMenu, SLOW_THRESHOLD_MS } from './spec';
+import {
+  describeLocation,
+  FAST_THRESHOLD_MS,
+  formatLoadTime,
+  getDistanceKm,
+  measureMenu,
+  SLOW_THRESHOLD_MS,
+} from './spec';
 
 type MenuFacts = ReturnType<typeof measureMenu>;
 
@@ -17,14 +24,20 @@ const WATCHED_FIRST_US = 880_000;
 const WATCHED_LAST_US = 180_000;
 const SHORT_WATCHED_US = 100_000;
 
+const WIRE_Y = 98;
+const PLACES_Y = 159;
+
+/** Even in London, the wire has room for a message. */
+const getPhoneX = (km: number) => Math.round(192 + 0.0094 * Math.min(km, 20_000));
+
 const getDishGlyph = (dish: number) => ['dish', 'pizza', 'sushi', 'taco'][dish % 4] as GlyphName;
 
-function drawPhone(run: SceneRun, { all, km, ms, involved }: MenuFacts): Mark[] {
+function drawPhone(run: SceneRun, { all, ms, involved }: MenuFacts): Mark[] {
   const { view, at, mark, history } = run;
   const mood = getMood(history.requests.at(-1));
   const dishes = (view.nodes[0] && getNodeState<PhoneState>(view.nodes[0])?.dishes) ?? [];
   const columns = Math.max(3, Math.ceil(Math.sqrt(0.75 * all)));
-  const step = 80 / columns;
+  const step = 66 / columns;
   const top = (1 - Math.ceil(all / columns)) / 2;
   const slots = Array.from({ length: all }, (_, i): Mark => {
     const isLoaded = dishes.includes(i + 1);
@@ -39,13 +52,12 @@ function drawPhone(run: SceneRun, { all, km, ms, involved }: MenuFacts): Mark[] 
     };
   });
   const marks: Mark[] = [
-    { type: 'text', at: [6, 13], text: `Nora ${describeLocation(km)}`, align: 'start' },
     {
       type: 'person',
-      at: at('phone', 74, -44),
+      at: at('phone', 0, -72),
       name: 'Nora',
       mood: mood === 'pleased' && ms > SLOW_THRESHOLD_MS ? 'annoyed' : mood,
-      size: 50,
+      size: 48,
     },
     ...slots,
   ];
@@ -55,11 +67,11 @@ function drawPhone(run: SceneRun, { all, km, ms, involved }: MenuFacts): Mark[] 
 function drawServer({ view, at }: SceneRun, { requests }: MenuFacts): Mark[] {
   const isWorking = Boolean(view.nodes[1]?.timers.length);
   const marks: Mark[] = [
-    { type: 'text', at: [354, 13], text: 'Server in London', align: 'end' },
-    { type: 'text', at: at('server', 0, -10), text: String(requests), size: 28 },
+    { type: 'text', at: at('server', 0, -25), text: 'Server', size: 15 },
+    { type: 'text', at: at('server', 0, 0), text: String(requests), size: 24 },
     {
       type: 'text',
-      at: at('server', 0, 18),
+      at: at('server', 0, 24),
       text: requests === 1 ? 'request' : 'requests',
       size: 15,
       isLight: true,
@@ -74,7 +86,7 @@ function drawBars({ hasEnded }: SceneRun, { ms, workMs, isOnlyTravel, outcome }:
   if (hasEnded && outcome !== 'ok') return [];
   const [left, fullWidth] = [104, 180];
   const drawBar = (row: number, label: string, barMs: number, tone: SceneTone): Mark[] => {
-    const y = 198 + 26 * row;
+    const y = 194 + 26 * row;
     const width = Math.max(2, (fullWidth * Math.min(barMs, FULL_BAR_MS)) / FULL_BAR_MS);
     const text = barMs > FULL_BAR_MS ? 'off the scale' : undefined;
     return [
@@ -89,7 +101,7 @@ function drawBars({ hasEnded }: SceneRun, { ms, workMs, isOnlyTravel, outcome }:
   ];
 }
 
-const getVisitPoint = (i: number): Point => [38 + 71 * (i % 5), 190 + 36 * Math.floor(i / 5)];
+const getVisitPoint = (i: number): Point => [44 + 83 * (i % 5), 182 + 34 * Math.floor(i / 5)];
 
 /** Draws a dot for each answer under its menu's wait. A late answer is large and amber. */
 function drawAnswers({ history, getRecentEntries, now }: SceneRun): Mark[] {
@@ -118,7 +130,8 @@ function drawAnswers({ history, getRecentEntries, now }: SceneRun): Mark[] {
 function drawWaits({ waitsMs, outcome }: MenuFacts): Mark[] {
   const visits = waitsMs.map((ms): Token => {
     const text = formatLoadTime(ms);
-    return ms > SLOW_THRESHOLD_MS ? { text, tone: 'waiting', look: 'solid' } : { text, tone: 'ok' };
+    if (ms > SLOW_THRESHOLD_MS) return { text, tone: 'waiting', look: 'solid' };
+    return { text, tone: ms > FAST_THRESHOLD_MS ? 'waiting' : 'ok' };
   });
   if (outcome === 'open') visits.push({ text: 'waiting', tone: 'waiting', look: 'tint' });
   return visits.slice(-MAX_WAITS).map((visit, i) => ({
@@ -131,54 +144,60 @@ function drawWaits({ waitsMs, outcome }: MenuFacts): Mark[] {
   }));
 }
 
-function describeWait({ hasEnded }: SceneRun, { isOnlyRequest, outcome, wait }: MenuFacts): string {
-  if (!isOnlyRequest) return 'Her waits (a dot is an answer)';
-  return hasEnded && outcome !== 'ok' ? 'The menu hasn’t loaded' : `Her wait: ${wait}`;
-}
-
-/** Parallel messages cover each other, so their number is written beside the link. */
-function drawLink({ view, hasEnded }: SceneRun, { oneWayMs }: MenuFacts): Mark[] {
-  const { length } = view.messages;
+/** Names both ends of the wire. */
+function drawPlaces({ km }: MenuFacts): Mark[] {
+  const x = Math.min(340, getPhoneX(km));
   return [
-    { type: 'text', at: [210, 56], text: length > 1 && !hasEnded ? `${length} at once` : '', size: 15 },
-    {
-      type: 'text',
-      at: [354, 168],
-      text: `${formatLoadTime(oneWayMs)} each way`,
-      align: 'end',
-      size: 15,
-      isLight: true,
-    },
+    { type: 'text', node: 'server', at: [40, PLACES_Y], text: 'London' },
+    { type: 'text', node: 'phone', at: [x, PLACES_Y], text: `Nora ${describeLocation(km)}` },
   ];
 }
 
+function drawOneVisit(run: SceneRun, facts: MenuFacts): Mark[] {
+  const text = run.hasEnded && facts.outcome !== 'ok' ? 'Menu incomplete' : `Nora’s wait: ${facts.wait}`;
+  return [
+    { type: 'text', node: 'phone', at: [4, 12], text, align: 'start' },
+    ...drawPlaces(facts),
+    ...drawBars(run, facts),
+  ];
+}
+
+const drawVisits = (run: SceneRun, facts: MenuFacts): Mark[] => [
+  { type: 'text', node: 'phone', at: [4, 12], text: `Nora ${describeLocation(facts.km)}`, align: 'start' },
+  { type: 'text', node: 'phone', at: [10, PLACES_Y], text: 'Her waits (a dot is an answer)', align: 'start' },
+  ...drawWaits(facts),
+  ...drawAnswers(run),
+];
+
 export const menuScene: Scene = {
-  size: [360, 250],
-  place: () => ({
-    phone: { at: [50, 92], shape: 'box', size: [88, 116] },
-    server: { at: [314, 92], shape: 'box', size: [80, 80] },
+  size: [420, 238],
+  maxBend: 18,
+  place: (_pick, _nodes, view) => ({
+    phone: { at: [getPhoneX(getDistanceKm(view)), WIRE_Y], shape: 'box', size: [74, 96] },
+    server: { at: [40, WIRE_Y], shape: 'box', size: [74, 80] },
   }),
 
   draw(run) {
     const facts = measureMenu(run.history);
-    const outcomeTone = facts.outcome === 'ok' ? 'ok' : undefined;
+    const outcomeTone = facts.outcome === 'ok' && facts.isOnlyRequest ? 'ok' : undefined;
     const tone = facts.ms > SLOW_THRESHOLD_MS ? 'waiting' : outcomeTone;
+    const latency = `${formatLoadTime(facts.oneWayMs)} each way`;
     return [
       ...(tone ? [{ type: 'body', node: 'phone', tone } as const] : []),
       ...drawPhone(run, facts),
       ...drawServer(run, facts),
-      ...(facts.isOnlyRequest ? drawBars(run, facts) : [...drawWaits(facts), ...drawAnswers(run)]),
-      ...drawLink(run, facts),
-      { type: 'text', at: [6, 168], text: describeWait(run, facts), align: 'start', node: 'phone' },
+      ...(facts.isOnlyRequest ? drawOneVisit : drawVisits)(run, facts),
+      { type: 'text', at: [4, 32], text: latency, align: 'start', size: 15, isLight: true },
     ];
   },
 
   drawMessage(message) {
     const { kind, body } = asMessage<MenuMessages>(message);
     const { from, count } = body;
-    if (kind === 'request') return { text: count > 1 ? `${count} dishes?` : `dish ${from}?`, size: 15 };
-    if (count > 1) return { text: `${count} dishes`, tone: 'stored', look: 'solid', size: 15 };
-    return { glyph: getDishGlyph(from), size: 38 };
+    const batch = `dish ${from}–${from + count - 1}`;
+    if (kind === 'request') return { text: count > 1 ? `${batch}?` : `dish ${from}?`, size: 15 };
+    if (count > 1) return { text: batch, tone: 'stored', look: 'solid', size: 15 };
+    return { glyph: getDishGlyph(from), size: 30 };
   },
 
   omitRepetition(trace) {

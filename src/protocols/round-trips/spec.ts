@@ -10,6 +10,8 @@ import type { MenuParams, MenuProgress } from './roles';
 
 /** Customers tend to leave after this long. */
 export const SLOW_THRESHOLD_MS = 1000;
+/** The shop's goal for a usual visit. */
+export const FAST_THRESHOLD_MS = 200;
 
 /** Examples: "61 ms", "2.05 s". Two decimals show what a faster server saves. */
 export const formatLoadTime = (ms: number): string =>
@@ -19,7 +21,7 @@ export const formatLoadTime = (ms: number): string =>
 const US_PER_KM = 5;
 
 /** Derives the distance from the link's latency. */
-function getDistanceKm({ links }: View): number {
+export function getDistanceKm({ links }: View): number {
   const latency = links[0]?.rules.latency;
   return latency?.profile === 'constant' ? latency.us / US_PER_KM : 0;
 }
@@ -55,11 +57,20 @@ function measureWorkUs(run: RunSnapshot, startUs: Micros, endUs: Micros): Micros
   return workUs;
 }
 
+/** Returns the longest time for which an arrival followed the last step. For sequential requests, that is a message's travel. */
+function measureSlowestUs({ effects }: RunSnapshot, startUs: Micros): Micros {
+  const steps = effects.filter(({ at }) => at >= startUs);
+  const gaps = steps.map(({ name, at }, i) =>
+    name === 'work finished' ? 0 : at - (steps[i - 1]?.at ?? startUs),
+  );
+  return Math.max(0, ...gaps);
+}
+
 /** Returns how long the menu takes with the run's settings, but without faults. */
 function getFaultFreeUs(view: View): Micros {
   const { dishes, workUs, strategy, batchSize } = getRunParams<MenuParams>(view);
   const travelUs = 2 * US_PER_KM * getDistanceKm(view);
-  if (strategy === 'sequential') return dishes * (travelUs + workUs);
+  if (strategy === 'sequential') return Math.ceil(dishes / batchSize) * travelUs + dishes * workUs;
   return travelUs + (strategy === 'batched' ? dishes : Math.min(dishes, batchSize)) * workUs;
 }
 
@@ -95,6 +106,8 @@ export function measureMenu(run: RunSnapshot) {
     km: getDistanceKm(view),
     /** How long a request travels, with any delay on its link. */
     oneWayMs: Math.floor((US_PER_KM * getDistanceKm(view) + (view.links[0]?.rules.delayUs ?? 0)) / 100) / 10,
+    slowestMs: Math.floor(measureSlowestUs(run, startUs) / 100) / 10,
+    isHedging: getRunParams<MenuParams>(view).hedgeUs > 0,
     outcome: request?.outcome,
     involved: request ? [request] : [],
     isOnlyRequest: run.requests.length <= 1,
@@ -114,6 +127,8 @@ function explainMenu(facts: ReturnType<typeof measureMenu>): string | null {
     return `${capitalize(facts.earlierFault)}. Nora’s phone crashed only later.`;
   if (facts.isAbandoned && outcome === 'ok') return 'Nora’s phone crashed, and missed another visit.';
   if (facts.isAbandoned) return 'Nora’s phone crashed before it had the menu.';
+  if (outcome === 'open' && isSettled && facts.isHedging)
+    return 'The phone repeats a request only once, and that wasn’t enough.';
   if (outcome === 'open' && hasLostWork && isSettled)
     return `${hasServerCrashed ? 'The server crashed' : 'A message was lost'}, and the phone never repeats a request.`;
   if (outcome !== 'ok') return null;
