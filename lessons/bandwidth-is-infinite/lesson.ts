@@ -16,7 +16,7 @@ export const quiz = [
   ask.predict('zoom', 'A burst of large pictures', variants.earlyZoom, {
     question:
       'The link carries 200 kB/s. The camera sends a 100 kB picture each second, but 300 kB from 20 s to 30 s. None is dropped. How late does the picture taken at 80 s arrive?',
-    section: 'How many pictures may wait?',
+    section: 'A buffer absorbs a burst, but not an overload',
     hints: ['How much data is waiting when the burst ends? How much spare bandwidth is there to clear it?'],
     reason: 'A queue shrinks only while the link can carry more than it gets.',
     pauseBefore: { type: 'command', verb: 'set' },
@@ -60,7 +60,7 @@ export const quiz = [
       'Our servers write 12 MB of audit records per second. The link to the archive carries 10 MB per second. The buffer of 1 GB is full, and we drop records.',
       'We will replace it with an empty buffer of 100 GB. Then every record will reach the archive.',
     ]),
-    section: 'How many pictures may wait?',
+    section: 'A buffer absorbs a burst, but not an overload',
     hints: ['By how much does the buffer grow per second? When does it shrink?'],
     reason:
       'A buffer absorbs bursts. If you always send more than the link carries, you must send less or get a faster link.',

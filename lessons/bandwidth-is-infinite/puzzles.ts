@@ -1,18 +1,27 @@
 import { breaks, definePuzzles, not, run, say, second, sliderChoice, used } from '#/course/author';
+import {
+  burntOutcomes,
+  hasCrash,
+  hasLoss,
+  isBurnt,
+  isSeen,
+  isTakenOut,
+  saved,
+  takenOutBurnt,
+} from './conditions';
 import scenario, { withBuffer, withBurst, withPictures } from './scenario';
+import timeline from './timeline';
 
-const isBurnt = run.counts('burnt', 1);
 const isOverloaded = run.counts('picture', { atLeast: 126 });
-const hasLoss = run.counts('missing', { atLeast: 1 });
-const isSeen = not(run.hasFacts({ sighting: null }));
+const isSaved = [isTakenOut, not(isBurnt)];
+
+const isBurst = run.has({ type: 'command', verb: 'set' });
+const picture = { type: 'sent', kind: 'picture' } as const;
+/** The four large pictures, and those that queue directly after them. */
+const BURST_PICTURES = [21, 22, 23, 24, 25, 26, 27, 28];
 
 const late = { number: 'late', label: 'Late by', unit: 's', atMost: 9 };
 const dropped = { number: 'missing', label: 'Dropped', atMost: 0 };
-
-const outcomes = [
-  { when: [isBurnt], text: 'The pizza is burnt', status: 'violated' },
-  { when: [run.hasFacts({ isTakenOut: true })], text: 'Sam saved the pizza', status: 'ok' },
-] as const;
 
 export default definePuzzles(
   {
@@ -32,12 +41,15 @@ export default definePuzzles(
     variant: withPictures(100),
     healthy: 'All is well: Sam sees that the pizza is done, and takes it out.',
     slider: 'picture',
-    goal: [isBurnt, isOverloaded, not(hasLoss), not(used('crash'))],
+    timeline,
+    explainsSpans: true,
+    settleUs: 17 * second,
+    goal: [isBurnt, isOverloaded, not(hasLoss), not(hasCrash)],
     solution: ['slider 150'],
-    outcomes: [...outcomes, { when: [not(isSeen)], text: 'The pizza will burn', status: 'violated' }],
+    outcomes: [...burntOutcomes, saved],
     explanations: [
       say(
-        'Each picture had to wait for the older ones, and your delay came on top. Can you do it without the delay?',
+        'Nothing was lost, but each picture had to wait for the older ones. Does the pizza burn without your delay too?',
         used('delay'),
       ),
       say(
@@ -50,15 +62,24 @@ export default definePuzzles(
     ],
     misses: [
       say(
-        'But with that crash, Sam sees no picture at all. Press Reset, and keep the pictures coming.',
-        used('crash'),
+        'A picture of the finished pizza still came in time. Undo the crash, and slow the video down instead.',
+        hasCrash,
+        ...isSaved,
       ),
-      say('But no picture gets through a cut. Press Reset, and keep the pictures coming.', used('cut')),
-      say('But not every message arrived. Press Reset: can you do it without any loss?', hasLoss, isBurnt),
       say(
-        'A lost picture hardly matters, because the next one replaces it. Press Reset, and let them all arrive.',
-        hasLoss,
+        'But a crash stops the video, and your goal is a video that falls behind. Undo the crash.',
+        hasCrash,
       ),
+      say(
+        'A lost picture hardly matters if a newer one arrives in time. Let them all arrive, but late.',
+        hasLoss,
+        ...isSaved,
+      ),
+      say(
+        'But no picture gets through a cut. Undo it: can you burn the pizza while every picture arrives?',
+        run.has({ type: 'dropped', kind: 'picture', reason: 'cut' }),
+      ),
+      say('But not every message arrived. Can you do it without any loss?', hasLoss),
       {
         ...say(
           'The pictures did fall behind, but only by {late} s, and Sam has 10 s. Send a little more.',
@@ -66,13 +87,9 @@ export default definePuzzles(
         ),
         unreached: 'The sweep skips 130 kB and 135 kB.',
       },
+      say('But your delay adds a fixed time, which doesn’t grow. What would make pictures queue?', isBurnt),
       say(
-        'The picture and Sam’s “take it out” both came late. But your delay doesn’t grow. What would make pictures queue?',
-        used('delay'),
-        isBurnt,
-      ),
-      say(
-        'Your delay made every picture equally late. What would make a picture wait for the one before?',
+        'A delay adds a fixed time, which doesn’t grow. What would make a picture wait for the one before?',
         used('delay'),
       ),
       say('The camera sends {picture} kB per second, and the link can carry 125 kB. No picture had to wait.'),
@@ -80,8 +97,8 @@ export default definePuzzles(
   },
   {
     kind: 'defend',
-    id: 'choose-the-buffer',
-    replaces: ['size-the-buffer'],
+    id: 'bound-the-buffer',
+    replaces: ['choose-the-buffer', 'size-the-buffer'],
     title: 'Save the pizza and the pictures',
     situation:
       'Sam’s oven camera sends a picture per second. In an overload, each takes 1.2 s to send. In a burst, four take 2 s each. Pictures wait in a buffer, and are dropped if it is full.',
@@ -97,8 +114,20 @@ export default definePuzzles(
       playbackUsPerSecond: 13 * second,
       compressIdleTime: false,
     },
+    timeline: {
+      ...timeline,
+      arrows: [
+        ...timeline.arrows,
+        ...BURST_PICTURES.map((message) => ({ on: { ...picture, message }, label: '' })),
+      ],
+      marks: [
+        { on: { ...picture, message: 20 }, label: 'burst begins', tone: 'waiting', when: [isBurst] },
+        { on: { type: 'delivered', kind: 'picture', message: 28 }, label: 'catching up', when: [isBurst] },
+        ...timeline.marks,
+      ],
+    },
     choices: [
-      sliderChoice('The buffer has room for', [2, 3, 4, 5, 6, 10, 15, 25, 50, 100], 100, (size) => [
+      sliderChoice('The buffer has room for', [2, 3, 4, 5, 6, 10, 15, 20, 25, 50, 75, 100], 100, (size) => [
         `${size} pictures`,
         withBuffer(size),
       ]),
@@ -135,7 +164,7 @@ export default definePuzzles(
         success: 'No picture was dropped. The buffer held them until the link caught up.',
       },
     ],
-    outcomes,
+    outcomes: [takenOutBurnt, saved],
     explanation:
       'The burst needs room for five pictures. A lasting overload fills any buffer in the end, and then each place adds 1.2 s of delay. Make a buffer big enough for your bursts, and no bigger.',
   },

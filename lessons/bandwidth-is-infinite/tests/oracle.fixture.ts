@@ -57,7 +57,8 @@ const oracle: SceneOracle = (run) => {
     run.result.status === 'ok' && takenOutAt === undefined && 'the pizza was never taken out',
     seenAt !== undefined && run.checkNumbers({ late: Math.round((seenAt - DONE_AT_US) / 1e6) }),
     (oven?.type === 'glyph' && oven.glyph === 'burnt-pizza') !== isBurnt && 'the oven shows another pizza',
-    getTexts('tablet').includes('Take it out') !== (seenAt !== undefined) && 'Sam’s bubble is wrong',
+    getTexts('tablet').includes('Take it out') !== (seenAt !== undefined && !(isBurnt && takenOutAt)) &&
+      'Sam’s bubble is wrong',
   ];
 };
 

@@ -77,14 +77,15 @@ function drawTablet(run: SceneRun, { screen, sighting, isBurnt, isTakenOut }: Ov
       tone,
     });
   }
-  if (sighting) {
+  // Once he holds a burnt pizza, he has something else to say.
+  if (sighting && !(isBurnt && isTakenOut)) {
     const bubbleAt = at('tablet', -62, -88);
     marks.push({ type: 'token', at: bubbleAt, text: 'Take it out', tail: samAt });
   }
   return marks.map((own) => ({ ...own, node: 'tablet' }));
 }
 
-function drawLink({ view, now }: SceneRun, { picture, bandwidth, missing }: OvenFacts): Mark[] {
+function drawLink({ view }: SceneRun, { picture, bandwidth, missing }: OvenFacts): Mark[] {
   const inFlight = view.messages.filter(({ kind }) => kind === 'picture').length;
   // A delay keeps one more picture on its way for each second, but those aren't in a queue.
   const queued = inFlight - Math.ceil((view.links[0]?.rules.delayUs ?? 0) / 1_000_000);
@@ -95,12 +96,12 @@ function drawLink({ view, now }: SceneRun, { picture, bandwidth, missing }: Oven
   const excess = sent > carried ? ({ tone: 'waiting', isLight: false } as const) : {};
   const counts = { type: 'text', size: 15, tone: 'waiting' } as const;
   return [
-    { ...rates, at: [6, 20], text: `camera sends ${sent} kB/s`, ...excess },
-    { ...rates, at: [6, 42], text: `link carries ${carried} kB/s` },
-    { ...counts, at: [180, 67], text: backlog > 0 ? `${backlog} pictures behind` : '' },
+    { ...rates, at: [6, 14], text: `camera sends ${sent} kB/s`, ...excess },
+    { ...rates, at: [6, 34], text: `link carries ${carried} kB/s` },
+    { ...counts, at: [180, 62], text: backlog > 0 ? `${backlog} pictures behind` : '' },
     {
       type: 'dots',
-      at: [114, 84],
+      at: [114, 77],
       items: Array.from({ length: Math.min(backlog, 2 * DOTS_PER_ROW) }, () => ({
         tone: 'waiting',
         look: 'solid',
@@ -111,14 +112,15 @@ function drawLink({ view, now }: SceneRun, { picture, bandwidth, missing }: Oven
     },
     {
       ...counts,
-      at: [180, 166],
-      text: missing > 0 ? `${missing} dropped in ${formatSeconds(now)}` : '',
+      at: [180, 186],
+      text: missing > 0 ? `${missing} dropped` : '',
     },
   ];
 }
 
 export const ovenScene: Scene = {
   size: [360, 226],
+  maxBend: 10,
   place: () => ({
     camera: { at: [52, 122], shape: 'box', size: [92, 100] },
     tablet: { at: [308, 122], shape: 'box', size: [92, 100] },
@@ -132,7 +134,7 @@ export const ovenScene: Scene = {
   drawMessage(message) {
     const { kind, body } = asMessage<UpdateMessages>(message);
     if (kind !== 'picture') return { text: 'take it out' };
-    return { glyph: PIZZAS[String(body.text)] ?? 'photo', size: 38 };
+    return { glyph: PIZZAS[String(body.text)] ?? 'photo', size: 32 };
   },
 
   // The pictures are a stream. Only its start matters, and the time from “done” until Sam sees that.
