@@ -19,7 +19,7 @@ export const quiz = [
   ask.predict('lost-push', 'One of three pushes is lost', variants.secondChangeLost, {
     question:
       'The tracker pushes each status once: “on its way”, “nearby”, “at the door”. Nora’s phone shows what it last got, and never polls. The second push is lost. What does Nora see in the end?',
-    section: 'Cut the bill, and keep Nora informed',
+    section: 'Push for speed, and poll to repair',
     hints: ['Does any message reach the phone after the lost one?'],
     reason: 'With push alone, only the next change repairs a lost update, and there may be no next change.',
     pauseBefore: { type: 'dropped', kind: 'change' },
@@ -67,7 +67,7 @@ export const quiz = [
       '14:20 shop      up',
       '18:00 shop      order 81: awaiting payment',
     ]),
-    section: 'Cut the bill, and keep Nora informed',
+    section: 'Push for speed, and poll to repair',
     hints: ['To the shop, how does a lost push differ from a customer who hasn’t paid?'],
     reason: 'Push for speed, and poll rarely to repair what push has missed.',
     options: [
@@ -94,7 +94,7 @@ export const quiz = [
       'reply: the whole file  # 500 kB',
       'compress: false        # would be 100 kB',
     ]),
-    section: 'Cut the bill, and keep Nora informed',
+    section: 'Push for speed, and poll to repair',
     hints: ['How many of the replies contain something new?'],
     reason:
       'Make “nothing has changed” cheap to say. Then you can still ask often enough to repair a lost message.',

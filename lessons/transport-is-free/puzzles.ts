@@ -8,34 +8,29 @@ import {
   heal,
   not,
   now,
-  param,
-  range,
   run,
   say,
+  sayTiming,
   second,
-  slider,
   sliderChoice,
-  used,
 } from '#/course/author';
 import { createReport } from '#/protocols/live-updates/scenarios/transport-is-free';
-import scenario from './scenario';
+import scenario, { shop } from './scenario';
+import timeline from './timeline';
 
 const shows = (text: string) => now.node('phone', { state: { current: { text } } });
 const trackerKnows = (text: string) => now.stores('tracker', 'latest', text);
 
-const shortInterval = slider('poll-interval', 'Asks every', param('pollIntervalUs'), range(1, 10, 1, 's'), {
-  default: 5,
-});
 const isExpensive = run.counts('dollars', { atLeast: 50 });
 const hasNoNews = run.counts('news', 0);
 
 /** Longer than the run. */
 const NEVER_SECONDS = 600;
 const onlyPolls = now.params({ delivery: 'poll' });
-const bill = { number: 'dollars', label: 'Bill in $', atMost: 20 };
+const bill = { number: 'dollars', label: 'Bill', unit: '$', atMost: 20 };
 const usualWait = { number: 'late', label: 'Wait', unit: 's', atMost: 2 };
 const longestWait = { ...usualWait, atMost: 10 };
-const unseen = { number: 'unseen', label: 'Never seen', atMost: 0 };
+const unseen = { number: 'unseen', label: 'Missed reports', atMost: 0 };
 const phoneLinks = bothWays('phone', 'tracker');
 
 export default definePuzzles(
@@ -44,42 +39,52 @@ export default definePuzzles(
     id: 'pay-for-nothing',
     title: 'Make the shop pay for nothing',
     situation:
-      'Nora’s phone asks a shop’s tracker where her pizza is. The shop pays for every byte that the tracker sends. The bill is for one minute and a million such customers.',
+      'Nora’s phone asks a shop’s tracker where her pizza is. The shop pays for every byte that the tracker sends. The bill is for a million such customers.',
     rules: 'Raise the bill above $50, although Nora gets no news at all.',
     concept: 'The cost of polling',
     hints: [
       'You need two changes. Where does news come from, and what makes the tracker send an answer?',
       'Stop the courier’s reports, and let the phone ask more often.',
     ],
-    scenario: {
-      ...scenario,
-      tryStartUs: 0,
-      knobs: scenario.knobs.map((knob) => (knob.id === 'poll-interval' ? shortInterval : knob)),
-    },
+    scenario: shop,
     healthy: 'The phone asks every 5 s, and Nora gets all three of the courier’s reports.',
     slider: 'poll-interval',
+    timeline,
+    explainsSpans: true,
+    settleUs: 11 * second,
     goal: [isExpensive, hasNoNews],
     solution: ['crash courier', 'slider 1'],
     outcomes: [
-      { when: [hasNoNews], text: '{price}, and no news', status: 'degraded' },
-      { when: [not(run.hasStatus('ok'))], text: '{price}, and Nora got news', status: 'degraded' },
-      { when: [not(hasNoNews)], text: '{price}, and Nora got news', status: 'ok' },
+      {
+        when: [hasNoNews],
+        text: '{price}, and no news',
+        status: 'degraded',
+        reaction: { person: 'Nora', mood: 'annoyed', says: 'Where’s my pizza?' },
+      },
+      { when: [not(run.hasStatus('ok'))], text: 'Nora still got news', status: 'degraded' },
+      { when: [not(hasNoNews)], text: 'Nora still got news', status: 'ok' },
     ],
     explanations: [
       say('The tracker sent {messages} answers. Nora learned nothing from them, but each was on the bill.'),
     ],
     misses: [
       say(
-        'A crashed tracker sends nothing, so it costs nothing. Press Reset, and let it answer.',
-        used('crash tracker'),
+        'A crashed tracker sends nothing, so it costs nothing. Undo the crash, and let it answer.',
+        run.counts('messages', 0),
+        run.has({ type: 'dropped', kind: 'question', reason: 'receiver down' }),
       ),
       say(
-        'No question reached the tracker, so it sent nothing. Press Reset, and let the phone ask.',
+        'No question reached the tracker, so it sent nothing. Let the phone’s questions through.',
         run.counts('messages', 0),
       ),
       say(
         'The shop still pays for each answer. Keep the news away, and make the tracker answer more often.',
         hasNoNews,
+      ),
+      sayTiming(
+        'The bill is high enough, but a report came while the courier was running. Can the crash cover all three?',
+        isExpensive,
+        run.has({ type: 'crashed', node: 'courier' }),
       ),
       say(
         'The bill is high enough. Now keep the courier’s reports away, but let the answers flow.',
@@ -101,6 +106,7 @@ export default definePuzzles(
       'Let the tracker send each change, and spend the rest of the $20 on questions.',
     ],
     scenario,
+    timeline,
     choices: [
       sliderChoice('Phone asks', [1, 2, 5, 10, 15, 30, NEVER_SECONDS], 1, (seconds) => [
         seconds === NEVER_SECONDS ? 'never' : `every ${seconds} s`,
@@ -174,6 +180,7 @@ export default definePuzzles(
         when: [run.counts('unseen', { atLeast: 1 })],
         text: 'The pizza gets cold',
         status: 'violated',
+        reaction: { person: 'Nora', mood: 'waiting', says: 'Still not here?' },
       },
       { when: [run.counts('unseen', 0)], text: '{price}, and news within {late} s', status: 'ok' },
     ],

@@ -1,8 +1,20 @@
 /** Nora's phone, the shop's tracker and a courier. Every byte that the tracker sends is billed. */
 
-import { lose, message, ms, type ScriptItem, type Variant } from '#/course/author';
+import { lose, message, ms, param, range, type ScriptItem, slider, type Variant } from '#/course/author';
+import scenario from '#/protocols/live-updates/scenarios/transport-is-free';
 
-export { default } from '#/protocols/live-updates/scenarios/transport-is-free';
+export default scenario;
+
+const shortInterval = slider('poll-interval', 'Asks every', param('pollIntervalUs'), range(1, 10, 1, 's'), {
+  default: 5,
+});
+
+/** The stage of the opening and the sandbox. */
+export const shop = {
+  ...scenario,
+  tryStartUs: 0,
+  knobs: scenario.knobs.map((knob) => (knob.id === 'poll-interval' ? shortInterval : knob)),
+};
 
 const loseChange = (nth: number): ScriptItem => lose(message('tracker', 'phone', 'change', nth), 200 * ms);
 /** Loses the third update, "at the door". */

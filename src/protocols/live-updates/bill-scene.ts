@@ -11,7 +11,7 @@ import type { UpdateDisk, UpdateMessages } from './types';
 const MAX_NEWS = 3;
 
 const RECEIPTS = {
-  repeat: { label: 'nothing new', tone: 'plain', look: 'outline' },
+  repeat: { label: 'without news', tone: 'plain', look: 'outline' },
   news: { label: 'with news', tone: 'ok', look: 'solid' },
   missing: { label: 'missing', tone: 'waiting', look: 'solid' },
 } as const;
@@ -27,6 +27,13 @@ function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten, news, late
   const tone: SceneTone | undefined =
     unseen.length > 0 || isOverwritten ? mark(requests, 'waiting') : undefined;
   const marks: Mark[] = [
+    {
+      type: 'person',
+      at: at('phone', 16, -68),
+      name: 'Nora',
+      mood: text === 'at the door' ? 'pleased' : 'waiting',
+      size: 52,
+    },
     { type: 'text', at: at('phone', 0, -25), text: 'Nora' },
     { type: 'glyph', at: at('phone'), glyph: 'phone', size: 26, tone: tone ?? 'stored' },
     { type: 'text', at: at('phone', 0, 25), text, size: 15, tone },
@@ -34,8 +41,8 @@ function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten, news, late
   if (hasEnded && late > 0 && news > 0 && unseen.length === 0)
     marks.push({
       type: 'text',
-      at: at('phone', -46, -52),
-      align: 'start',
+      at: at('phone', 44, 52),
+      align: 'end',
       size: 15,
       text: `up to ${late} s late`,
       isLight: true,
@@ -53,7 +60,7 @@ function drawTracker(run: SceneRun, { dollars }: BillFacts): Mark[] {
       type: 'text',
       at: at('tracker'),
       text: formatDollars(dollars),
-      size: 24,
+      size: 21,
       tone: 'waiting',
     },
     {
@@ -78,14 +85,14 @@ function drawTracker(run: SceneRun, { dollars }: BillFacts): Mark[] {
 function drawCourier({ at }: SceneRun, { reports }: BillFacts): Mark[] {
   const text = reports.findLast(({ isSent }) => isSent)?.text;
   const marks: Mark[] = [
-    { type: 'text', at: at('courier', 60, -14), text: 'Courier' },
+    { type: 'text', at: at('courier', 2, 40), text: 'Courier' },
     { type: 'glyph', at: at('courier'), glyph: 'car', size: 48 },
     ...(text
       ? [
           {
             type: 'token',
-            at: at('courier', -34, 0),
-            align: 'end',
+            at: at('courier', -26, -58),
+            align: 'start',
             size: 15,
             text,
             tail: at('courier'),
@@ -100,8 +107,8 @@ function drawCourier({ at }: SceneRun, { reports }: BillFacts): Mark[] {
 function drawReceipts(_run: SceneRun, { receipts }: BillFacts): Mark[] {
   // A longer run has smaller dots, in the same area.
   const rowCount = Math.max(3, Math.ceil(Math.sqrt(receipts.length / 10)));
-  const [length, step] = [10 * rowCount, 11.6 * (3 / rowCount)];
-  const [left, top] = [12, 205];
+  const [length, step] = [10 * rowCount, 13 * (3 / rowCount)];
+  const [left, top] = [12, 198];
   const counts = Object.entries(RECEIPTS).flatMap(([kind, { label, tone }]) => {
     const count = receipts.filter((other) => other === kind).length;
     return count > 0 ? { text: `${count} ${label}`, tone } : [];
@@ -109,7 +116,7 @@ function drawReceipts(_run: SceneRun, { receipts }: BillFacts): Mark[] {
   return [
     ...(counts.length > 0 ? counts : [{ text: '0 messages to Nora', isLight: true }]).map(
       (count, i): Mark => {
-        const at = [left - step / 2 + 128 * i, top - 19] as const;
+        const at = [left - step / 2 + 140 * i, top - 19] as const;
         return { type: 'text', at, align: 'start', size: 15, ...count };
       },
     ),
@@ -156,11 +163,12 @@ function describeEvent({ trigger, after }: SceneEvent): string | null {
 }
 
 export const billScene: Scene = {
-  size: [360, 236],
+  size: [440, 232],
+  maxBend: 14,
   place: () => ({
-    phone: { at: [50, 130], shape: 'box', size: [92, 78] },
-    tracker: { at: [304, 130], shape: 'box', size: [104, 78] },
-    courier: { at: [142, 28], shape: 'none', size: [52, 40] },
+    phone: { at: [392, 100], shape: 'box', size: [92, 78] },
+    tracker: { at: [196, 100], shape: 'box', size: [92, 78] },
+    courier: { at: [28, 100], shape: 'none', size: [50, 40] },
   }),
 
   draw(run) {
@@ -169,13 +177,12 @@ export const billScene: Scene = {
   },
 
   drawMessage(message): Token {
-    const { body } = asMessage<UpdateMessages>(message);
-    if (body === null) return { text: 'news?', size: 15 };
+    const { kind, body } = asMessage<UpdateMessages>(message);
+    if (kind === 'question') return { text: 'news?', size: 15 };
+    if (body === null) return { text: '304', size: 15, tone: 'plain' };
     if (!('isNew' in body)) return { text: String(body.text), size: 15, tone: 'ok' };
-    // Whatever the tracker sends is a big box. A repeated update is news to a phone that missed it.
-    const box = { width: 88, height: 40, size: 15 };
-    if (body.isNew) return { ...box, text: String(body.text), tone: 'ok', look: 'solid' };
-    return { ...box, text: body.text ?? 'not yet', tone: 'plain' };
+    // A whole page is a parcel. A repeated update keeps its text, because it is news to a phone that missed it.
+    return { glyph: 'parcel', text: body.text ?? 'not yet', size: 15, tone: body.isNew ? 'ok' : 'plain' };
   },
 
   describeEvent,

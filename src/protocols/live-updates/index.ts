@@ -32,6 +32,7 @@ export const liveUpdates: ProtocolModule = {
       delivery: 'poll',
       pollIntervalUs: 1_000_000,
       ignoresOlderUpdates: true,
+      hasConditionalPolls: false,
       answerBytes: 20_000,
       changeBytes: 20_000,
     },

@@ -20,6 +20,7 @@ export const updateLabels = defineLabels<UpdateMessages, UpdateDisk>({
     'take out': reply('take it out'),
     question: { noun: 'poll', text: 'any news?' },
     answer: reply('answer', formatUpdate),
+    'not modified': reply('not modified'),
     change: { noun: 'push', text: formatUpdate },
     report: { noun: 'report', text: ({ text }) => text },
   },

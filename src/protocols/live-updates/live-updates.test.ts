@@ -36,6 +36,13 @@ it('keeps result sentences complete and within 60 characters throughout a run', 
   );
 });
 
+it('bills a whole answer for a conditional poll only if it has news', () => {
+  const run = runToEnd(tracker, module, { params: { hasConditionalPolls: true } });
+  const { messages, news, dollars } = getResult(tracker, module, run).numbers;
+  expect([messages, news]).toEqual([60, 3]);
+  expect(dollars).toBeCloseTo(3 * 1.8 + 57 * 0.045, 1);
+});
+
 describe('a camera over the oven', () => {
   it('shows the pizza in time only if the link has enough bandwidth', () => {
     expect(getResultText(camera, { picture: 120 })).toBe('Sam saw the finished pizza 1 s late. It’s good.');

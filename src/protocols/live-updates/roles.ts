@@ -34,8 +34,8 @@ function handleScreenMessage(
   state: ScreenState,
   { kind, body: update }: Message<UpdateMessages>,
 ): void {
-  if (update === null) return;
   state.messages++;
+  if (update === null) return ctx.record({ kind: 'effect', name: 'no news' });
   const shownNumber = state.current?.sequenceNumber ?? 0;
   const isIgnored = ctx.params.ignoresOlderUpdates && update.sequenceNumber < shownNumber;
   if (isIgnored || update.sequenceNumber === shownNumber) {
@@ -57,9 +57,10 @@ export const screen: UpdateRole<ScreenState> = {
     if (shouldPoll) ctx.after('next poll', ctx.params.pollIntervalUs);
     return { current: null, messages: 0, updateCount: 0, maxDelayUs: 0 };
   },
-  onTimer(ctx) {
+  onTimer(ctx, { current }) {
     const tracker = ctx.nodes('tracker')[0];
-    if (tracker !== undefined) ctx.send(tracker, 'question', null, 500);
+    if (tracker !== undefined)
+      ctx.send(tracker, 'question', ctx.params.hasConditionalPolls ? current : null, 500);
     ctx.after('next poll', ctx.params.pollIntervalUs);
   },
   onMessage: handleScreenMessage,
@@ -152,6 +153,13 @@ interface TrackerState {
   sentBytes: number;
 }
 
+const NOT_MODIFIED_BYTES = 500;
+
+function bill(ctx: UpdateContext, state: TrackerState, bytes: number): void {
+  ctx.record({ kind: 'effect', name: 'billed', value: bytes });
+  state.sentBytes += bytes;
+}
+
 function sendLatest(
   ctx: UpdateContext,
   state: TrackerState,
@@ -160,8 +168,7 @@ function sendLatest(
   bytes: number,
 ): void {
   const { sequenceNumber, at, text } = ctx.durable('latest') ?? { sequenceNumber: 0, at: 0, text: null };
-  ctx.record({ kind: 'effect', name: 'billed', value: bytes });
-  state.sentBytes += bytes;
+  bill(ctx, state, bytes);
   ctx.send(to, kind, { sequenceNumber, at, text, isNew: sequenceNumber > state.lastSentNumber }, bytes);
   state.lastSentNumber = Math.max(state.lastSentNumber, sequenceNumber);
 }
@@ -171,7 +178,11 @@ export const tracker: UpdateRole<TrackerState> = {
   init: (): TrackerState => ({ lastSentNumber: 0, sentBytes: 0 }),
   onMessage(ctx, state, message) {
     if (message.kind === 'question') {
-      return sendLatest(ctx, state, message.from, 'answer', ctx.params.answerBytes);
+      const isCurrent = message.body?.sequenceNumber === ctx.durable('latest')?.sequenceNumber;
+      if (!ctx.params.hasConditionalPolls || !isCurrent)
+        return sendLatest(ctx, state, message.from, 'answer', ctx.params.answerBytes);
+      bill(ctx, state, NOT_MODIFIED_BYTES);
+      return ctx.send(message.from, 'not modified', null, NOT_MODIFIED_BYTES);
     }
     const update = message.body;
     if (update === null || update.sequenceNumber <= (ctx.durable('latest')?.sequenceNumber ?? 0)) return;

@@ -180,7 +180,7 @@ function listReceipts(run: RunSnapshot): readonly ('news' | 'repeat' | 'missing'
     if (name !== 'shown') return name === 'no news' ? ('repeat' as const) : [];
     return shown.size < shown.add(value).size ? ('news' as const) : ('repeat' as const);
   });
-  const inFlight = run.view.messages.filter(({ kind }) => kind === 'answer' || kind === 'change');
+  const inFlight = run.view.messages.filter(({ kind }) => kind !== 'question' && kind !== 'report');
   // At the end, the receipts must add up to the bill.
   const missingCount =
     getEffects(run, 'billed').length - arrived.length - (run.hasEnded ? 0 : inFlight.length);
@@ -244,6 +244,8 @@ export function measureBill(run: RunSnapshot) {
     unseen: reports.filter(({ isSent, isPending }) => isSent && isPending).length,
     /** True if the screen shows an older update than it has shown before. */
     isOverwritten: shown.some(({ value }) => value > Number(shown.at(-1)?.value)),
+    /** The same at any time, even if a later message has repaired it. */
+    wasOverwritten: shown.some(({ value }, i) => value < Number(shown[i - 1]?.value)),
     receipts: listReceipts(run),
     delivery: getRunParams<UpdateParams>(run.view).delivery,
     hasEnded: run.hasEnded,

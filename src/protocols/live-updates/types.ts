@@ -15,8 +15,9 @@ export const EMPTY_CAPTION = 'oven empty';
 export interface UpdateMessages {
   picture: Update;
   report: Update;
-  /** A poll, and its reply. */
-  question: null;
+  /** A poll, and its replies. A conditional poll names the update that the screen shows. */
+  question: Update | null;
+  'not modified': null;
   answer: Update & { readonly isNew: boolean };
   /** A pushed update. */
   change: Update & { readonly isNew: boolean };
@@ -37,6 +38,8 @@ export interface UpdateParams {
   readonly pollIntervalUs: number;
   /** If false, the screen shows whichever update has arrived last. */
   readonly ignoresOlderUpdates: boolean;
+  /** If true, a poll that would bring nothing new gets a short `not modified`. */
+  readonly hasConditionalPolls: boolean;
   readonly answerBytes: number;
   readonly changeBytes: number;
 }
