@@ -71,7 +71,7 @@ export const quiz = [
     question:
       'The cache, which uses leases, is down, so reads fall back to the database, which runs 8 queries at once and rejects more. 20 visitors arrive together, with no coalescing. How many get an error?',
     pauseBefore: { type: 'invoked', op: 'crowd-reads' },
-    section: 'Here comes a crowd',
+    section: 'While an entry is missing, every reader queries',
     isScale: true,
     hints: ['Which node hands out the leases, and tells the other readers to wait?'],
     reason:
@@ -117,7 +117,7 @@ export const quiz = [
       "  return page ?? load('front');",
       '}',
     ]),
-    section: 'Here comes a crowd',
+    section: 'While an entry is missing, every reader queries',
     hints: ['Does one server know about the query that another server is running?'],
     reason:
       'Coalescing gives you one query per process and key. For one query in all, the shared cache must choose the reader.',

@@ -258,20 +258,3 @@ export const oneQuery = picture.callTree({
     { at: { defence: ['coalescing', 'leases'] }, expect: [run.hasStatus('ok'), run.counts('queries', 1)] },
   ],
 });
-
-export const brokenRun = picture.timeline({
-  variant: createRace({ read: 0, write: STEP_US, delete: 2 * STEP_US, set: 3 * STEP_US }, 'write first'),
-  lanes: ['web', 'cache', 'admin'],
-  messages: { miss: true, set: true, delete: true },
-  marks: [{ at: { type: 'delivered', kind: 'set' }, icon: 'wrong', tone: 'harm' }],
-  verdict: () => ['The cache keeps $10, but the price is $12.', 'The set arrived after the delete.'],
-  caption: 'The cache accepts every set.',
-  checks: [
-    {
-      expect: [
-        ...STALE,
-        run.inOrder({ type: 'delivered', kind: 'delete' }, { type: 'delivered', kind: 'set' }),
-      ],
-    },
-  ],
-});

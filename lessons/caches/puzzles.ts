@@ -1,47 +1,32 @@
-import {
-  definePuzzles,
-  durationOf,
-  goal,
-  invoke,
-  ms,
-  not,
-  pause,
-  range,
-  run,
-  say,
-  slider,
-  startOf,
-  timedFault,
-  used,
-} from '#/course/author';
+import { definePuzzles, goal, invoke, ms, not, range, run, say, slider, startOf } from '#/course/author';
 import brief from './brief';
-import scenario from './scenario';
+import {
+  bypassesCrashedCache,
+  hasLateSet,
+  isCacheStale,
+  isOldPriceDeleted,
+  isOverloaded,
+  keepsOldPrice,
+  overloaded,
+} from './conditions';
+import scenario, { createPriceChange, shop, visit } from './scenario';
+import timeline, { crowdTimeline } from './timeline';
 
 const change = { id: 'change', at: 0, node: 'admin', op: { f: 'change', value: 12 } };
 
 const isChanged = run.endsWith('change', 'ok');
 const isReadStale = run.counts('staleReads', 1);
 
-const visit = (atMs: number) => ({ at: atMs * ms, node: 'web', op: { f: 'read' } });
-const isCacheStale = run.hasFacts({ isCacheStale: true });
-const hasLateSet = run.hasFacts({ latePrice: '$10' });
-const isOverloaded = run.counts('rejectedQueries', { atLeast: 1 });
 /** More misses than the database has connections. */
 const crowdMisses = { count: { type: 'delivered', kind: 'miss' }, atLeast: 9 } as const;
 /** Nine of Web's timers bring the crowd. Each further one is a timeout. */
 const crowdTimesOut = { count: { type: 'timer fired', node: 'web' }, atLeast: 18 } as const;
+const oldSet = { type: 'delivered', kind: 'set', contains: 10 } as const;
 const hit = { type: 'sent', kind: 'hit' } as const;
 const deletion = { type: 'delivered', kind: 'delete' } as const;
 
-/** The shop without its scripted pause. Each Live puzzle adds a slider of its own. */
-const shop = {
-  ...scenario,
-  script: [],
-  knobs: scenario.knobs.filter(({ id }) => id !== 'pause'),
-  primaryKnobs: ['visitors', 'design', 'coalesces'],
-  stop: { atUs: 2500 * ms },
-  faultDefaults: { atUs: 100 * ms, downtimeUs: 500 * ms, delayUs: 100 * ms },
-};
+/** Outlasts a read that waits for the cache's and the database's timeouts. */
+const SETTLE_US = 4500 * ms;
 
 export default definePuzzles(
   {
@@ -53,28 +38,17 @@ export default definePuzzles(
     rules: 'Make the cache end with the old $10, although the delete reaches it.',
     concept: 'Stale set',
     hints: ['Two messages change the cache: “set $10” and “delete”. What if they swap places?'],
-    scenario: {
-      ...shop,
-      faultDefaults: { ...shop.faultDefaults, delayUs: 150 * ms },
-      workload: [visit(100)],
-      // The later calls follow the first read, so that a slow link can't make it miss the $10.
-      script: [
-        timedFault('pause', 310 * ms, 200 * ms, pause('web')),
-        { when: { type: 'sent', kind: 'row' }, afterUs: 60 * ms, command: invoke('admin', 'change', 12) },
-        { when: { type: 'completed', node: 'web' }, afterUs: 230 * ms, command: invoke('web', 'read') },
-      ],
-      knobs: [
-        ...shop.knobs,
-        slider('pause', 'Web pauses', durationOf('pause'), range(0, 400, 50, 'ms'), { default: 0 }),
-      ],
-    },
+    scenario: createPriceChange('read'),
     variant: { params: { queryUs: 20 * ms } },
     healthy: 'On a normal day, the delete removes $10, and the next visitor sees $12.',
     slider: 'pause',
+    timeline,
+    explainsSpans: true,
+    settleUs: SETTLE_US,
     goal: [isCacheStale, hasLateSet],
     solution: ['slider 200'],
     outcomes: [
-      { when: [isCacheStale, hasLateSet], text: 'The cache keeps $10', status: 'violated' },
+      { when: [isCacheStale, hasLateSet], ...keepsOldPrice },
       { when: [isCacheStale], text: '$10 stays, but no delete came', status: 'degraded' },
       { when: [run.counts('price', 10)], text: 'The price never changed', status: 'degraded' },
       { when: [run.counts('cachedPrice', 12)], text: 'The cache has $12', status: 'ok' },
@@ -84,29 +58,42 @@ export default definePuzzles(
       say('Web read $10 before the change, but its “set $10” reached the cache after the delete.'),
     ],
     misses: [
+      say('That is a real risk too. But let the delete through: can $10 survive it?', isCacheStale),
       say(
-        'You need all four servers to do their work. Undo the crash, and try to slow one down.',
-        used('crash'),
-      ),
-      say('That is a real risk too. But undo that fault: can $10 survive a delete?', isCacheStale),
-      say(
-        'Admin starts only after Web’s query has read $10. Undo the fault that stops that query.',
+        'Admin starts only after the database has answered Web’s query. Let that query through.',
         run.has({ type: 'sent', kind: 'row' }, 0),
       ),
       say(
-        'Admin’s “write $12” didn’t reach the database. Undo your fault between them.',
+        'Admin was down, so it sent no “write $12”. Let it work, and slow Web down instead.',
+        run.has({ type: 'sent', kind: 'write' }, 0),
+        run.has({ type: 'crashed', node: 'admin' }),
+      ),
+      say(
+        'Admin’s “write $12” didn’t reach the database. Let it through, and slow Web down instead.',
         run.counts('price', 10),
       ),
       say(
         '“set $10” arrived before a delete, which removed it. What if the set came last?',
-        run.has({ type: 'delivered', kind: 'set', contains: 10 }),
+        isOldPriceDeleted,
       ),
       say(
-        'Web gave up on the cache after 500 ms, so it didn’t store $10. Undo that fault, or try a small delay.',
-        run.has({ type: 'delivered', kind: 'row', contains: 10 }),
+        'The cache had $10, but a crash empties its memory. Keep it running.',
+        run.inOrder(oldSet, { type: 'crashed', node: 'cache' }),
+      ),
+      say(
+        '“set $10” arrived, but a later “set $12” replaced it. Can the old set come last?',
+        run.inOrder(oldSet, { ...oldSet, contains: 12 }),
+      ),
+      say(
+        'The cache was down, so Web served visitors from the database. That is slower, but not stale.',
+        ...bypassesCrashedCache,
+      ),
+      say(
+        'Web got no answer from the cache within 500 ms, so it didn’t store $10. Try a small delay.',
+        run.has({ type: 'completed', node: 'web', contains: 10 }),
         run.has({ type: 'sent', kind: 'set', contains: 10 }, 0),
       ),
-      say('The $10 never reached the cache. Undo your fault: it must be late, not lost.'),
+      say('The $10 never reached the cache. It must be late, not lost.', run.has(oldSet, 0)),
     ],
   },
   brief,
@@ -121,6 +108,8 @@ export default definePuzzles(
     hints: ['What does each of the ten visitors do if the entry is missing just then?'],
     scenario: {
       ...shop,
+      // The axis then agrees with the slider's times.
+      tryStartUs: 0,
       workload: [{ ...change, at: 100 * ms }, visit(150)],
       script: [
         { when: { type: 'completed', node: 'web' }, afterUs: 160 * ms, command: invoke('web', 'crowd') },
@@ -133,10 +122,13 @@ export default definePuzzles(
     variant: { knobs: { visitors: 10 }, params: { queryUs: 90 * ms, crowdGapUs: 5 * ms } },
     healthy: 'One visitor fills the cache, so the ten who come at 600 ms need no query.',
     slider: 'change',
+    timeline: crowdTimeline,
+    explainsSpans: true,
+    settleUs: SETTLE_US,
     goal: [isOverloaded, crowdMisses],
     solution: ['slider 450'],
     outcomes: [
-      { when: [isOverloaded], text: 'The database is overloaded', status: 'degraded' },
+      { ...overloaded, status: 'degraded' },
       { when: [isCacheStale], text: 'A stale price, but no overload', status: 'degraded' },
       { when: [run.counts('answeredReads', 11)], text: 'Every visitor gets a price', status: 'ok' },
       { when: [not(isOverloaded)], text: 'No query was rejected', status: 'degraded' },
@@ -150,11 +142,11 @@ export default definePuzzles(
     ],
     misses: [
       say(
-        'But the cache didn’t answer. Undo that fault: can you overload the database while the cache works?',
+        'But the cache didn’t answer every read in time. Can you overload the database while the cache works?',
         isOverloaded,
       ),
       say(
-        'The crowd comes only after the first visitor has a price. Undo the fault that blocks that read.',
+        'Not even the first visitor got a price. Undo your faults, and aim at the cached entry.',
         run.counts('answeredReads', 0),
       ),
       say(
@@ -162,7 +154,7 @@ export default definePuzzles(
         run.inOrder(hit, deletion),
       ),
       say(
-        'The delete came early, and the entry was filled in time for the crowd. What if it came later?',
+        'The entry was filled after the delete, and the crowd could read it. What if the delete came later?',
         run.inOrder(deletion, hit),
       ),
       say('The entry was in the cache when the crowd came. What if it was missing just then?', run.has(hit)),

@@ -41,13 +41,13 @@ function drawVisitors(run: SceneRun): Mark[] {
     answers.filter((other) => other.text === text && other.look === look);
   const distinctAnswers = answers.filter((answer) => listEqual(answer)[0] === answer);
   return [
-    { type: 'text', text: 'Visitors', at: [180, 92], size: 15, isLight: true },
+    { type: 'text', text: 'Visitors', at: [196, 90], size: 15, isLight: true },
     ...distinctAnswers.map(
       (answer, i): Mark => ({
         ...answer,
         type: 'token',
         text: `${listEqual(answer).length} ${answer.text}`,
-        at: [180, 119 + 26 * i],
+        at: [196, 113 + 25 * i],
         size: 15,
         height: 24,
       }),
@@ -78,7 +78,7 @@ function drawCache(run: SceneRun): Mark[] {
     {
       type: 'text',
       node,
-      at: at(node, 0, -20),
+      at: at(node, 0, -25),
       text: tone ? 'Cache (stale)' : 'Cache',
       size: 15,
     },
@@ -86,28 +86,21 @@ function drawCache(run: SceneRun): Mark[] {
       ? {
           type: 'token',
           node,
-          at: at(node, 0, 11),
+          at: at(node, 0, text ? 0 : 8),
           text: lease === null ? 'empty' : 'leased',
           look: 'ghost',
           size: 16,
+          height: 24,
         }
       : {
           type: 'text',
           node,
-          at: at(node, 0, 11),
+          at: at(node, 0, text ? 0 : 8),
           text: formatPrice(price),
-          size: 32,
+          size: 26,
           tone: tone ?? 'stored',
         },
-    text !== null && {
-      type: 'token',
-      node,
-      text,
-      tail: at(node),
-      size: 14,
-      at: at(node, 52, 52),
-      align: 'end',
-    },
+    text !== null && { type: 'text', node, text, size: 14, at: at(node, 0, 25), isLight: true },
   ];
   return marks.filter((shown) => shown !== false);
 }
@@ -181,13 +174,14 @@ function describeEvent({ trigger, entries, before, after }: SceneEvent): string 
 }
 
 export const priceScene: Scene = {
-  size: [360, 250],
+  size: [446, 256],
+  maxBend: 14,
 
   place: () => ({
-    web: { at: [54, 40], shape: 'circle', size: [68, 68] },
-    cache: { at: [304, 40], shape: 'box', size: [104, 68] },
-    database: { at: [54, 204], shape: 'database', size: [102, 88] },
-    admin: { at: [304, 204], shape: 'circle', size: [72, 72] },
+    web: { at: [76, 42], shape: 'circle', size: [68, 68] },
+    cache: { at: [316, 42], shape: 'box', size: [120, 78] },
+    database: { at: [76, 210], shape: 'database', size: [102, 88] },
+    admin: { at: [316, 210], shape: 'circle', size: [72, 72] },
   }),
 
   draw: (run) => [
@@ -196,6 +190,8 @@ export const priceScene: Scene = {
     ...drawCache(run),
     ...drawDatabase(run),
     ...drawServer(run, 'admin', 'Admin', describeAdmin(run)),
+    { type: 'person', at: [414, 206], name: 'Sam', mood: 'calm', size: 52 },
+    { type: 'text', at: [414, 244], text: 'Sam', size: 15 },
   ],
 
   drawMessage(message): Token {
@@ -204,6 +200,8 @@ export const priceScene: Scene = {
       const text = `${kind === 'set' || kind === 'write' ? `${kind} ` : ''}${formatPrice(body.price)}`;
       return { text, tone: 'stored', look: 'solid', size: 16 };
     }
+    // The later visitors of a crowd have their number at the end of the id.
+    if (kind === 'query') return { text: ['query', ...body.id.split('.').slice(1)].join(' '), size: 14 };
     if (kind === 'delete') return { text: kind, look: 'solid', size: 16 };
     if (kind === 'rejected' || kind === 'wait') return { text: kind, tone: 'waiting', size: 14 };
     return { text: kind === 'miss' && body.lease !== null ? 'miss + lease' : kind, size: 15 };

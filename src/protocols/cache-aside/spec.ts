@@ -115,6 +115,11 @@ export const priceSpec = defineSpec({
       outdatedReads: findOutdatedReads(run).length,
       /** What the first delete removed, if one has arrived. */
       removed: deletes[0]?.value,
+      isOldPriceDeleted: deletes.some(
+        ({ value, index }) =>
+          value === 'entry' &&
+          getEffects(run, EFFECTS.filled).findLast((fill) => fill.index < index)?.value !== price,
+      ),
       hasWriterCrashed: change?.observation?.as === 'crash',
       awaitedStep: getNodeState<WriterState>(getRoleNodes(run.view, 'writer')[0])?.steps[0],
       isChangeUnsent: change?.id === null,
