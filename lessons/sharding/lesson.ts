@@ -89,7 +89,7 @@ export const quiz = [
       '+const dbs = [db0, db1, db2, db3, db4];',
       ' const db = dbs[hash(userId) % dbs.length];',
     ]),
-    section: 'Save every comment',
+    section: 'More shards don’t split a hot key',
     hints: ['Try the hashes 0 to 19. For which of them are `% 4` and `% 5` equal?'],
     reason: 'With modulo, the number of shards is part of every key’s address.',
     options: [
@@ -119,7 +119,7 @@ export const reserve = [
       'shard 2   8,000  (tenant "acme": 7,000)',
       'shard 3   1,000',
     ]),
-    section: 'Save every comment',
+    section: 'More shards don’t split a hot key',
     hints: ['Compare the largest tenant alone with the limit of one shard.'],
     reason: 'If one key needs more than a shard can do, no placement helps. The key itself must change.',
     options: [

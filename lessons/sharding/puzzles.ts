@@ -12,21 +12,26 @@ import {
   used,
   withoutNodes,
 } from '#/course/author';
-import scenario from './scenario';
+import chart from './chart';
+import {
+  hasOverflowed,
+  isAllAnswered,
+  isKeyTooHot,
+  overflowed,
+  overloadsShardB,
+  rejectedAnn,
+  unanswered,
+} from './conditions';
+import scenario, { site } from './scenario';
 
 const [ANN, BEN] = [0, 1];
 const [OLD_SHARD, NEW_SHARD] = ['shard0', 'shard1'];
 const hasComment = (shard: string, id: number) => now.stores(shard, 'comments', id);
 const isAnnLeftBehind = [run.counts('moved', 1), hasComment(OLD_SHARD, ANN), not(hasComment(NEW_SHARD, ANN))];
 
-/** No shard joins during the run. */
-const site = { ...scenario, scene: 'compact shards', workload: [], playbackUsPerSecond: 600 * ms };
-
 const rejections = { number: 'rejected', label: 'Rejected', atMost: 0 };
 const readShards = { number: 'viralShards', label: 'Shards read', atMost: 2 };
 const isRejecting = breaks(rejections);
-const hasOverflowed = run.counts('overflowed', { atLeast: 1 });
-const isAllAnswered = run.counts('unanswered', 0);
 
 export default definePuzzles(
   {
@@ -35,45 +40,51 @@ export default definePuzzles(
     title: 'Overload a shard',
     situation:
       'A video site spreads its videos over three database servers, called shards. Together they can write 150 comments per second, and they get only 100. Video ★ may go viral.',
-    rules: 'Make a shard reject comments because its queue is full. The total stays at 100 per second.',
+    rules: 'Make a shard reject comments.',
     concept: 'Hot key',
     hints: ['Each video lives on one shard. What if the videos aren’t equally popular?'],
     scenario: withoutNodes(site, 'shard3'),
     variant: { knobs: { hot: 0 } },
-    healthy: 'All is well: each shard gets 33 comments per second, and can write 50.',
+    healthy: 'Each shard has room to spare, but video ★ may go viral.',
     slider: 'hot',
+    chart,
+    explainsSpans: true,
+    settleUs: 1200 * ms,
     goal: [hasOverflowed],
     solution: ['slider 60'],
     outcomes: [
-      { when: [hasOverflowed], text: 'Rejected comments: {overflowed}', status: 'degraded' },
+      { ...overflowed, status: 'degraded' },
       { when: [isAllAnswered], text: 'Every comment is saved', status: 'ok' },
-      { when: [not(isAllAnswered)], text: '{unanswered} comments got no answer', status: 'degraded' },
+      unanswered,
     ],
     explanations: [
-      say('All comments on the starred video go to Shard B. The other shards can’t take any of them.'),
-    ],
-    misses: [
-      say('A crashed app sends nothing, so no queue fills. Press Reset.', used('crash app')),
       say(
-        'The video is busy enough, but too few comments reach Shard B. Undo the fault.',
-        run.counts('busiestPercent', { atLeast: 51 }),
+        'All comments on the starred video go to Shard B. The other shards can’t take any of them.',
+        ...overloadsShardB,
       ),
       say(
-        'Messages were lost or late, but no queue filled up. Can you make one shard busier?',
+        'When the delay ended, late and new comments arrived together. That burst passes. Can you cause a lasting overload?',
+        used('delay'),
+      ),
+    ],
+    misses: [
+      say('A crashed app sends nothing, so no queue fills. Undo the crash.', run.has({ type: 'sent' }, 0)),
+      say('The video is busy enough, but too few comments reached Shard B. Let them through.', isKeyTooHot),
+      say(
+        'No answer isn’t a rejection, and no queue overflowed. Can you make one shard busier?',
         not(isAllAnswered),
       ),
       say(
         'Shard B now gets {busiestPercent} comments per second, and can write 50. Keep going.',
         not(now.params({ hotPercent: 0 })),
       ),
-      say(
-        'A slow link makes comments late, but each shard still gets 33 per second. Can you make one shard busier?',
-      ),
+      say('The app still sends each shard only 33 comments per second. Can you make one shard busier?'),
     ],
   },
   {
     kind: 'defend',
-    id: 'save-every-comment',
+    id: 'survive-a-viral-video',
+    replaces: ['save-every-comment'],
     title: 'Save every comment',
     situation:
       'Three shards can each write 50 comments per second. They get 100, and 60 of those are on one viral video (★). Its page must read every shard that has some of its comments.',
@@ -81,6 +92,7 @@ export default definePuzzles(
     concept: 'Splitting a hot key',
     hints: ['The viral video alone brings 60 comments per second. How many shards does that need?'],
     scenario: site,
+    chart,
     choices: [
       {
         label: 'Shards',
@@ -90,7 +102,10 @@ export default definePuzzles(
           { id: 'user', label: '3, by user', variant: { params: { shardKey: 'user' } } },
         ],
       },
-      sliderChoice('IDs for the viral video', [1, 2, 3, 4], 1, (parts) => [`${parts}`, { knobs: { parts } }]),
+      sliderChoice('IDs for the viral video', [1, 2, 3, 4, 5, 6], 1, (parts) => [
+        `${parts}`,
+        { knobs: { parts } },
+      ]),
     ],
     trials: [
       {
@@ -121,7 +136,7 @@ export default definePuzzles(
       },
     ],
     outcomes: [
-      { when: [isRejecting], text: 'Shard B is overloaded', status: 'degraded' },
+      { when: [isRejecting], text: 'Shard B is overloaded', status: 'degraded', reaction: rejectedAnn },
       { when: [breaks(readShards)], text: 'Reading costs too much', status: 'degraded' },
       { when: [not(isRejecting)], text: 'Every comment is saved', status: 'ok' },
     ],

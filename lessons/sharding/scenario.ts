@@ -1,8 +1,12 @@
 /** One video gets most of the comments, and overloads its shard. A further shard doesn't help. */
 
-import type { Variant } from '#/course/author';
+import { ms, type Variant } from '#/course/author';
+import scenario from '#/protocols/sharding/scenarios/sharding';
 
-export { default } from '#/protocols/sharding/scenarios/sharding';
+export default scenario;
+
+/** The stage of the puzzles and the sandbox. No shard joins during the run. */
+export const site = { ...scenario, scene: 'compact shards', workload: [], playbackUsPerSecond: 600 * ms };
 
 export const viral: Variant = {};
 export const onRing: Variant = { knobs: { placement: 'ring' } };

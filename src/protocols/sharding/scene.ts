@@ -105,15 +105,16 @@ function drawRule({ view, at, pick }: SceneRun): Mark[] {
 
 const getQueueStart = ({ at, pick }: SceneRun, node: string) => pick(at(node, -4, 22), at(node, -30, 34));
 
-function drawShard(run: SceneRun, { id: node }: NodeView, index: number, rate: number): Mark[] {
-  const { view, history, at, pick, mark } = run;
+type Tile = { readonly at: Point; readonly width: number; readonly height: number; readonly size: number };
+
+/** Draws a tile for each video that the shard at an index owns. */
+function drawVideos(
+  { view, history, mark }: SceneRun,
+  node: string,
+  index: number,
+  getTile: (i: number) => Tile,
+): Mark[] {
   const params = getRunParams<ShardingParams>(view);
-  const name = drawText(node, pick(at(node, -128, 22), at(node, 0, -54)), run.getName(node), {
-    size: pick(17, 15),
-    align: pick('start', 'middle'),
-  });
-  if (index >= countShards(view))
-    return [name, drawNote(node, pick(at(node, 0, -14), at(node)), 'spare', { size: 16 })];
   const { moves = [] } = readApp(view);
   const findMove = (key: number) => moves.findLast((move) => move.key === key);
   const keys = listKeys(params).filter((key) => {
@@ -121,9 +122,8 @@ function drawShard(run: SceneRun, { id: node }: NodeView, index: number, rate: n
     return move ? move.shard === node : placeKey(key, params.shards, params.placement) === index;
   });
   const fences = getEffects<number>(history, 'fences').filter((fence) => fence.node === node);
-  const [pitch, rowLength] = pick([33, 8], [26, 3]) as [number, number];
-  const tiles = keys.map((key, i): Mark => {
-    const [column, row] = [i % rowLength, Math.floor(i / rowLength)];
+  return keys.map((key, i): Mark => {
+    const tile = getTile(i);
     const fence = fences.find(({ value }) => value === key);
     const comments = history.requests.filter(({ value }) => (value as KeyOwner).key === key);
     const unfencedLook = findMove(key) ? 'solid' : 'tint';
@@ -131,16 +131,36 @@ function drawShard(run: SceneRun, { id: node }: NodeView, index: number, rate: n
       type: 'token',
       node,
       key: `video ${key}`,
-      width: pitch - 3,
-      height: pick(30, 19),
-      size: pick(16, 14),
-      at: pick(at(node, -114 + column * pitch, -16), at(node, (column - 1) * pitch, -32 + row * 21)),
-      ...(isViral(key) ? { glyph: 'star', size: pick(17, 12), alt: 'viral video' } : { text: String(key) }),
+      ...tile,
+      ...(isViral(key)
+        ? { glyph: 'star', size: Math.min(17, tile.height - 7), alt: 'viral video' }
+        : { text: String(key) }),
       look: fence ? 'ghost' : unfencedLook,
       tone: mark(
         [...comments, ...(fence ? [fence] : [])],
         fence ? ('waiting' as const) : ('stored' as const),
       ),
+    };
+  });
+}
+
+function drawShard(run: SceneRun, { id: node }: NodeView, index: number, rate: number): Mark[] {
+  const { view, at, pick } = run;
+  const params = getRunParams<ShardingParams>(view);
+  const name = drawText(node, pick(at(node, -128, 22), at(node, 0, -54)), run.getName(node), {
+    size: pick(17, 15),
+    align: pick('start', 'middle'),
+  });
+  if (index >= countShards(view))
+    return [name, drawNote(node, pick(at(node, 0, -14), at(node)), 'spare', { size: 16 })];
+  const [pitch, rowLength] = pick([33, 8], [26, 3]) as [number, number];
+  const tiles = drawVideos(run, node, index, (i) => {
+    const [column, row] = [i % rowLength, Math.floor(i / rowLength)];
+    return {
+      width: pitch - 3,
+      height: pick(30, 19),
+      size: pick(16, 14),
+      at: pick(at(node, -114 + column * pitch, -16), at(node, (column - 1) * pitch, -32 + row * 21)),
     };
   });
   const isOverloaded = rate > WRITES_PER_SECOND;
@@ -165,14 +185,19 @@ function drawShard(run: SceneRun, { id: node }: NodeView, index: number, rate: n
   ];
 }
 
-/** Draws the shards with their rates, and the legends. */
-function drawShards(run: SceneRun): Mark[] {
-  const { view, history, now, pick } = run;
+/** Returns a function that gives the comments per second that a shard gets. */
+function readRates({ view, history, now }: SceneRun) {
   // After the last comment, the rates stay as they were.
   const endUs = (getRunParams<ShardingParams>(view).comments * 1_000_000) / COMMENTS_PER_SECOND;
   const rates = getRates(history.requests, Math.min(now, endUs));
-  const getRate = ({ id, status }: NodeView) =>
+  return ({ id, status }: NodeView) =>
     status === 'crashed' || view.links.some(({ to, cut }) => cut && to === id) ? 0 : (rates.get(id) ?? 0);
+}
+
+/** Draws the shards with their rates, and the legends. */
+function drawShards(run: SceneRun): Mark[] {
+  const { view, history, pick } = run;
+  const getRate = readRates(run);
   const hasFence = getEffects(history, 'fences').length > 0;
   return [
     ...getRoleNodes(view, 'shard').flatMap((shard, i) => drawShard(run, shard, i, getRate(shard))),
@@ -188,6 +213,11 @@ function drawShards(run: SceneRun): Mark[] {
     ]),
   ];
 }
+
+const listQueue = (shard: NodeView) =>
+  (getNodeState<ShardState>(shard)?.queue ?? []).map(({ comment }) =>
+    isViral(comment.key) ? VIRAL : REQUEST,
+  );
 
 export const shardsScene: Scene = {
   // Only about 25 comments are in flight, so all are drawn.
@@ -211,9 +241,7 @@ export const shardsScene: Scene = {
       (shard): QueueMark => ({
         type: 'dots',
         at: getQueueStart(run, shard.id),
-        items: (getNodeState<ShardState>(shard)?.queue ?? []).map(({ comment }) =>
-          isViral(comment.key) ? VIRAL : REQUEST,
-        ),
+        items: listQueue(shard),
         size: run.pick(12, 10),
         step: [run.pick(14, 12), 0],
       }),
@@ -228,42 +256,71 @@ export const shardsScene: Scene = {
   },
 };
 
-const asNarrow = (run: SceneRun): SceneRun => ({ ...run, pick: (_, narrow) => narrow });
+const getRowQueue = ({ at }: SceneRun, node: string) =>
+  ({ type: 'dots', at: at(node, -2, 10), size: 9, step: [10, 0] }) as const;
 
-/** Names a shard's queue, or counts the comments that it had no room for. */
-function drawQueueLabel({ at, history }: SceneRun, node: string): Mark {
-  const count = getEffects(history, REJECTION_EFFECT).filter((effect) => effect.node === node).length;
-  return count > 0
-    ? drawText(node, at(node, 0, 17), `${count} rejected`, { size: 14, tone: 'waiting' })
-    : drawNote(node, at(node, 0, 17), 'queue', { alt: '' });
+/** Draws a shard with its queue, and beside it its videos and its load. */
+function drawRow(run: SceneRun, node: string, index: number, rate: number): Mark[] {
+  const { at, view, history, params } = run;
+  const name = drawText(node, at(node, 0, -10), run.getName(node), { size: 16 });
+  if (index >= countShards(view)) return [name, drawNote(node, at(node, 0, 10), 'spare')];
+  const isOverloaded = rate > WRITES_PER_SECOND;
+  const rejected = getEffects(history, REJECTION_EFFECT).filter((effect) => effect.node === node).length;
+  const line = { size: 15, align: 'start' } as const;
+  return [
+    ...(isOverloaded ? [{ type: 'body', node, tone: 'waiting' } as const] : []),
+    name,
+    drawNote(node, at(node, -31, 9), 'queue', { alt: '' }),
+    {
+      ...getRowQueue(run, node),
+      node,
+      items: Array.from({ length: QUEUE_CAPACITY }, () => ({ look: 'tint' })),
+    },
+    ...(params.shardKey === 'video'
+      ? drawVideos(run, node, index, (i) => ({
+          at: at(node, 76 + 24 * i, -14),
+          width: 22,
+          height: 19,
+          size: 14,
+        }))
+      : [drawNote(node, at(node, 65, -14), 'all of them', line)]),
+    drawText(node, at(node, 65, 5), `gets ${rate}/s, max ${WRITES_PER_SECOND}`, {
+      ...line,
+      tone: isOverloaded ? 'waiting' : 'plain',
+    }),
+    ...(rejected > 0
+      ? [drawText(node, at(node, 65, 21), `${rejected} rejected`, { ...line, tone: 'waiting' })]
+      : []),
+  ];
 }
 
-/** Low enough for a puzzle's frame on a phone: the app only names its rule, which must be modulo. */
+/** Low enough to stand above a chart: the app only names its rule, which must be modulo. */
 export const compactShardsScene: Scene = {
   ...shardsScene,
-  size: [360, 250],
+  size: [450, 232],
+  maxBend: 14,
   place: (_, nodes) =>
     Object.fromEntries(
       nodes.map(({ id, role }, i): [string, NodePlace] => [
         id,
         role === 'app'
-          ? { at: [180, 24], shape: 'box', size: [112, 44] }
-          : {
-              at: [(360 * (i - 0.5)) / (nodes.length - 1), 182],
-              shape: 'box',
-              size: [nodes.length > 4 ? 88 : 104, 132],
-            },
+          ? { at: [50, 122], shape: 'box', size: [96, 46] }
+          : { at: [242, 42 + (160 * (i - 1)) / (nodes.length - 2)], shape: 'box', size: [116, 44] },
       ]),
     ),
-  draw: (run) => [
-    drawText('app', run.at('app', 0, -10), 'App', { size: 16 }),
-    drawNote('app', run.at('app', 0, 10), `${run.params.shardKey} ID % ${countShards(run.view)}`, {
-      size: 15,
-    }),
-    ...drawShards(asNarrow(run)),
-    ...getRoleNodes(run.view, 'shard')
-      .slice(0, countShards(run.view))
-      .map(({ id }) => drawQueueLabel(run, id)),
-  ],
-  drawQueues: (run) => shardsScene.drawQueues?.(asNarrow(run)) ?? [],
+  draw(run) {
+    const getRate = readRates(run);
+    return [
+      { type: 'person', at: run.at('app', -18, -47), name: 'Ann', mood: 'calm', size: 48 },
+      { type: 'text', at: [307, 8], text: 'videos', size: 14, align: 'start', isLight: true, alt: '' },
+      drawText('app', run.at('app', 0, -10), 'App', { size: 16 }),
+      drawNote('app', run.at('app', 0, 10), `${run.params.shardKey} ID % ${countShards(run.view)}`),
+      ...getRoleNodes(run.view, 'shard').flatMap((shard, i) => drawRow(run, shard.id, i, getRate(shard))),
+    ];
+  },
+  drawQueues: (run) =>
+    getRoleNodes(run.view, 'shard').map((shard) => ({
+      ...getRowQueue(run, shard.id),
+      items: listQueue(shard),
+    })),
 };

@@ -1,0 +1,13 @@
+import { ms } from '#/course/author';
+
+/** Shows that rejections begin while the total number of comments stays the same. */
+export default {
+  title: 'Comments',
+  stepUs: 250 * ms,
+  max: 35,
+  series: [
+    { label: 'saved', tone: 'ok', outcomes: ['ok'] },
+    { label: 'rejected', tone: 'waiting', outcomes: ['failed'] },
+    { label: 'no answer', tone: 'plain', outcomes: ['unknown'] },
+  ],
+} as const;
