@@ -22,7 +22,7 @@ export const quiz = [
     question:
       'Workers send heartbeats, the visibility timeout is 3 s, and the printer prints every request. Just after A gets a 4 s job, its link to the queue is cut. A keeps working, and B is idle. What happens?',
     pauseBefore: { type: 'command', verb: 'cut' },
-    section: 'Is A slow, or dead?',
+    section: 'Heartbeats let a short timeout cover a long job',
     isScale: true,
     hints: ['What does the queue receive from A? What could stop a second book?'],
     reason:
@@ -76,7 +76,7 @@ export const quiz = [
       'await printer.print(pdf);',
       'await orders.markPrinted(id);',
     ]),
-    section: 'Write the job',
+    section: 'An idempotent job makes the second run harmless',
     hints: ['At which line is the first worker when the second one runs line 1?'],
     reason:
       'A check before the work misses a run that hasn’t finished. The printer itself must reject the repeat.',

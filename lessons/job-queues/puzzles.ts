@@ -10,15 +10,29 @@ import {
   resume,
   run,
   say,
+  sayTiming,
   second,
   sliderChoice,
-  used,
 } from '#/course/author';
 import brief from './brief';
-import scenario from './scenario';
+import {
+  annAfterLongWait,
+  annWithTwoBooks,
+  extraBooks,
+  hasExtraBook,
+  hasNoBook,
+  hasNoOverlap,
+  hasTimedOut,
+  isVeryLate,
+  noBook,
+  ONE_BOOK,
+} from './conditions';
+import scenario, { printShop } from './scenario';
+import timeline from './timeline';
 
-const hasNoOverlap = run.counts('overlaps', 0);
-const hasNoBook = run.counts('books', 0);
+const expiry = { type: 'timer fired', name: 'visibility' } as const;
+const crashOfA = { type: 'crashed', node: 'A' } as const;
+const isPrintedByA = run.has({ type: 'persisted', key: 'books', contains: { worker: 'A', delivery: 1 } });
 const hasHeartbeats = now.params({ hasHeartbeats: true });
 const books = { number: 'books', label: 'Books', atMost: 1 };
 const wait = { number: 'waitSeconds', label: 'Wait', unit: 's', atMost: 12 };
@@ -26,7 +40,8 @@ const wait = { number: 'waitSeconds', label: 'Wait', unit: 's', atMost: 12 };
 export default definePuzzles(
   {
     kind: 'live',
-    id: 'keep-ann-waiting',
+    id: 'make-ann-wait',
+    replaces: ['keep-ann-waiting'],
     title: 'Keep Ann waiting',
     situation:
       'A queue holds the job for Ann’s photo book. Worker A takes it, renders the book, has it printed, and deletes the job. Worker B is idle.',
@@ -36,51 +51,59 @@ export default definePuzzles(
       'Watch the ring around the queue. What happens if it runs out?',
       'Stop A from finishing, and leave B alone.',
     ],
-    scenario: { ...scenario, stop: { atUs: 24 * second } },
+    ...printShop,
     variant: { knobs: { timeout: 10 } },
     healthy: 'All is well: A finishes and deletes the job, so B has nothing to do.',
-    slider: 'work',
-    moments: [{ id: 'working', label: 'while A works', atUs: 1500 * ms }],
-    goal: [run.counts('waitMs', { atLeast: 15_000 })],
+    timeline,
+    explainsSpans: true,
+    goal: [isVeryLate],
     solution: ['crash A'],
     outcomes: [
-      { when: [hasNoBook], text: 'No book yet', status: 'degraded' },
-      { when: [breaks(books)], text: '{books} books, the first after {waitSeconds} s', status: 'violated' },
-      { when: [run.counts('deliveries', 1)], text: 'A book after {waitSeconds} s', status: 'ok' },
-      { when: [run.counts('books', 1)], text: 'A book after {waitSeconds} s', status: 'degraded' },
+      noBook,
+      extraBooks,
+      { when: [isVeryLate], text: ONE_BOOK, status: 'degraded', reaction: annAfterLongWait },
+      { when: [run.hasStatus('ok'), not(hasTimedOut)], text: ONE_BOOK, status: 'ok' },
+      { when: [run.counts('books', 1)], text: ONE_BOOK, status: 'degraded' },
     ],
     explanations: [
       say(
-        'Worker A was gone, but the queue couldn’t know that. It kept the job hidden until the timeout.',
-        run.has({ type: 'crashed', node: 'A' }),
+        'Worker A froze, but the queue couldn’t know that. It kept the job hidden until the timeout.',
+        run.hasFacts({ isFirstOverdue: true }),
+        run.inOrder(expiry, { type: 'resumed' }),
       ),
-      say('A lost message ended the first try, but the queue kept the job hidden until the timeout.'),
+      say(
+        'Worker A crashed, but the queue couldn’t know that. It kept the job hidden until the timeout.',
+        run.inOrder({ type: 'delivered', kind: 'job', to: 'A' }, crashOfA),
+        run.inOrder(crashOfA, expiry),
+        run.has({ type: 'sent', kind: 'print', contains: 1 }, 0),
+      ),
+      say(
+        'The first try didn’t get through to the printer, but the queue kept the job hidden until the timeout.',
+        hasTimedOut,
+        run.has({ type: 'dropped', kind: 'print', from: 'A', message: 1 }),
+      ),
+      say('{firstExpiry}', hasTimedOut),
+      say('Ann waited, but not for the queue’s timeout. Can you do it by stopping only worker A?'),
     ],
     misses: [
-      say(
-        '{outage} Press Reset, and leave a way to finish the job.',
-        hasNoBook,
-        not(run.hasFacts({ outage: null })),
-      ),
-      say('No try has reached the printer so far. Press Reset, and stop only the first try.', hasNoBook),
-      say(
-        'The job waited for the timeout, but you also shortened the work. Set the work back to 4 s.',
-        not(run.has({ type: 'persisted', key: 'books', contains: { worker: 'A', delivery: 1 } })),
+      say('{outage} Leave a way to finish the job.', hasNoBook, not(run.hasFacts({ outage: null }))),
+      say('No try has reached the printer so far. Stop only the first try.', hasNoBook),
+      say('{repeatReason} But the first book came too soon.', hasExtraBook),
+      sayTiming(
+        'Worker A never took the job, so B got it. Let your fault begin after A has the job.',
+        run.has({ type: 'sent', kind: 'job', to: 'B', contains: 1 }),
       ),
       say(
-        'Worker A got no answer from the printer within 2 s, so it didn’t delete the job. Can you stop the first book?',
-        breaks(books),
-        run.has({ type: 'timer fired', node: 'A', name: 'timeout' }),
+        'Worker A froze, but woke up and finished the job. What if it stays silent for longer?',
+        isPrintedByA,
+        run.has({ type: 'resumed' }),
       ),
-      say(
-        'No “delete” came in time, so the job ran again. Press Reset: can you stop the first book?',
-        breaks(books),
+      sayTiming(
+        'Worker A had already sent the book to the printer. What if it crashes earlier?',
+        isPrintedByA,
+        run.inOrder({ type: 'sent', kind: 'print' }, crashOfA),
       ),
-      say(
-        'The length of the work alone can’t make Ann wait 15 s. Which fault stops A from finishing?',
-        used('slider'),
-      ),
-      say('Worker A already had the job, and still reached the printer. What if A never finishes?'),
+      say('Worker A had the job, and still reached the printer. What if A never finishes?', isPrintedByA),
     ],
   },
   {
@@ -95,6 +118,7 @@ export default definePuzzles(
       'The timeout must be longer than the longest silence of a living worker. Can you shorten that silence?',
     ],
     scenario,
+    timeline,
     choices: [
       sliderChoice('Timeout', [2, 3, 4, 6, 8, 10], 10, (timeout) => [`${timeout} s`, { knobs: { timeout } }]),
       {
@@ -138,9 +162,9 @@ export default definePuzzles(
       },
     ],
     outcomes: [
-      { when: [breaks(books)], text: '{books} books', status: 'violated' },
-      { when: [breaks(wait)], text: 'A book after {waitSeconds} s', status: 'degraded' },
-      { when: [run.counts('books', 1)], text: 'A book after {waitSeconds} s', status: 'ok' },
+      { when: [breaks(books)], text: '{books} books', status: 'violated', reaction: annWithTwoBooks },
+      { when: [breaks(wait)], text: ONE_BOOK, status: 'degraded', reaction: annAfterLongWait },
+      { when: [run.counts('books', 1)], text: ONE_BOOK, status: 'ok' },
     ],
     explanation:
       'With regular reports, called heartbeats, the timeout no longer has to cover the whole job. It only has to cover the longest gap between two heartbeats.',
@@ -176,21 +200,21 @@ export default definePuzzles(
     ],
     outcomes: [
       {
-        when: [run.counts('books', { atLeast: 2 }), hasNoOverlap],
+        when: [hasExtraBook, hasNoOverlap],
         decidedBy: [
           { type: 'sent', kind: 'delete' },
           { type: 'delivered', kind: 'delete' },
         ],
         text: 'The finished job ran again: {books} books',
         status: 'violated',
-        reaction: { person: 'Ann', mood: 'annoyed', says: 'I ordered only ONE!' },
+        reaction: annWithTwoBooks,
       },
       {
-        when: [run.counts('books', { atLeast: 2 })],
+        when: [hasExtraBook],
         isFinal: true,
         text: '{books} books, but A and B overlapped',
         status: 'violated',
-        reaction: { person: 'Ann', mood: 'annoyed', says: 'I ordered only ONE!' },
+        reaction: annWithTwoBooks,
       },
       {
         when: [not(hasNoOverlap)],

@@ -4,17 +4,41 @@ import {
   bothWays,
   crash,
   cut,
+  durationOf,
   lose,
   message,
   ms,
   pause,
+  range,
   resume,
   type ScriptItem,
   second,
+  slider,
+  timedFault,
   type Variant,
 } from '#/course/author';
+import scenario from '#/protocols/job-queue/scenarios/job-queues';
 
-export { default } from '#/protocols/job-queue/scenarios/job-queues';
+export default scenario;
+
+const WORKING_AT_US = 1500 * ms;
+
+/** What the opening and the sandbox share: a slider freezes worker A, and new faults begin while it works. */
+export const printShop = {
+  scenario: {
+    ...scenario,
+    stop: { atUs: 24 * second },
+    script: [timedFault('freeze', WORKING_AT_US, second, pause('A'))],
+    knobs: [
+      ...scenario.knobs,
+      slider('freeze', 'A freezes for', durationOf('freeze'), range(0, 18, 1, 's'), { default: 0 }),
+    ],
+  },
+  slider: 'freeze',
+  moments: [{ id: 'working', label: 'while A works', atUs: WORKING_AT_US }],
+  // The longest timeout, and a whole job.
+  settleUs: 20 * second,
+};
 
 const withHeartbeats = (...script: ScriptItem[]): Variant => ({ knobs: { heartbeats: true }, script });
 

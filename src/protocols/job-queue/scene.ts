@@ -41,17 +41,17 @@ function drawQueue({ at, mark, history, params }: SceneRun, queue: NodeView): Ma
   const timeout = formatDuration(Number(params.visibilityTimeoutUs));
   const marks: Mark[] = [
     { ...label, at: at(node), text: 'Queue', size: 16 },
-    { ...label, at: at(node, 6, -60), text: `timeout ${timeout}`, isLight: true },
+    { ...label, at: at(node, 6, -68), text: `timeout ${timeout}`, isLight: true },
     {
       ...label,
-      at: at(node, 6, 60),
+      at: at(node, 6, 68),
       text: status && status !== 'dead letter' ? `job ${status}` : (status ?? 'empty'),
       tone,
     },
     ...drawRing(queue, VISIBILITY_TIMER),
   ];
   if (delivery > 1)
-    marks.push({ ...label, at: at(node, 6, 80), text: `${delivery} deliveries`, tone: 'waiting' });
+    marks.push({ ...label, at: at(node, 6, 88), text: `${delivery} deliveries`, tone: 'waiting' });
   return marks;
 }
 
@@ -75,6 +75,7 @@ function drawWorker({ at, getName }: SceneRun, worker: NodeView): Mark[] {
 function drawPrinter({ at, mark, history }: SceneRun): Mark[] {
   const node = 'printer';
   const books = getEffects<Attempt>(history, 'books');
+  const otherMood = books.length > 1 ? 'annoyed' : 'waiting';
   const shown = books.length > 0 ? books.slice(0, MAX_BOOKS) : [undefined];
   const tone = mark(books, books.length > 0 ? ('ok' as const) : undefined);
   const label = { type: 'text', size: 15 } as const;
@@ -85,7 +86,7 @@ function drawPrinter({ at, mark, history }: SceneRun): Mark[] {
       (book, i): Mark => ({
         type: 'glyph',
         node,
-        at: at(node, 32 * (i - (shown.length - 1) / 2) - 14, 64),
+        at: at(node, 32 * (i - (shown.length - 1) / 2) + 36, 64),
         glyph: 'book',
         size: 34,
         alt: '',
@@ -93,12 +94,24 @@ function drawPrinter({ at, mark, history }: SceneRun): Mark[] {
         tone: mark(book, undefined),
       }),
     ),
-    { ...label, node, at: at(node, -14, 92), text: formatCount(books.length, 'book'), tone },
-    { ...label, at: at(node, -14, -92), text: books.length > 0 ? 'Ann waited' : 'Ann waits', isLight: true },
-    { ...label, at: at(node, -14, -70), text: `${getWaitSeconds(history)} s`, size: 20 },
+    { ...label, node, at: at(node, 36, 92), text: formatCount(books.length, 'book'), tone },
+    {
+      type: 'person',
+      at: at(node, 66, 0),
+      name: 'Ann',
+      mood: books.length === 1 ? 'pleased' : otherMood,
+      size: 52,
+    },
+    {
+      ...label,
+      at: at(node, 92, -110),
+      align: 'end',
+      size: 18,
+      text: `Ann ${books.length > 0 ? 'waited' : 'waits'} ${getWaitSeconds(history)} s`,
+    },
   ];
   if (getEffects(history, 'ignored').length > 0)
-    marks.push({ ...label, node, at: at(node, -22, 110), text: 'repeat ignored', isLight: true });
+    marks.push({ ...label, node, at: at(node, 36, 110), text: 'repeat ignored', isLight: true });
   return marks;
 }
 
@@ -128,7 +141,8 @@ function describeEvent({ trigger, entries }: SceneEvent): string | null {
 }
 
 export const bookScene: Scene = {
-  size: [390, 244],
+  size: [450, 244],
+  maxBend: 14,
   place: () => ({
     queue: { at: [42, 122], shape: 'circle', size: [64, 64] },
     A: { at: [198, 42], shape: 'circle', size: [66, 66] },
