@@ -42,7 +42,6 @@ export default definePuzzles(
     healthy: 'All is well: Sam sees that the pizza is done, and takes it out.',
     slider: 'picture',
     timeline,
-    explainsSpans: true,
     settleUs: 17 * second,
     goal: [isBurnt, isOverloaded, not(hasLoss), not(hasCrash)],
     solution: ['slider 150'],

@@ -40,7 +40,6 @@ export default definePuzzles(
     healthy: 'Each request takes about 50 ms, so a worker is soon free for the next.',
     goal: [ordersFail, not(touchesOrders)],
     solution: ['slider 40'],
-    explainsSpans: true,
     outcomes: [
       { when: [areCustomersOffline], text: 'The customers are offline.', status: 'degraded' },
       { when: [noOrderFails, noReviewFails], text: 'No request failed.', status: 'ok' },

@@ -82,7 +82,6 @@ export default definePuzzles(
     slider: 'loss',
     action: hack,
     timeline,
-    explainsSpans: true,
     settleUs: 200 * ms,
     goal: [isSplit, not(isMessageMissing)],
     solution: ['action'],

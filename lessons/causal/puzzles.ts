@@ -31,7 +31,6 @@ export default definePuzzles(
     healthy: 'On a normal day, Cem learns that the table is still used, and keeps it.',
     slider: 'ann-to-cem',
     timeline,
-    explainsSpans: true,
     settleUs: 16 * second,
     goal: [isDeleted],
     solution: ['slider 5'],

@@ -71,7 +71,6 @@ export default definePuzzles(
     healthy: 'Payments replies in about 60 ms, so hardly any customer waits.',
     goal: [manyWait],
     solution: ['crash payments'],
-    explainsSpans: true,
     outcomes: [
       { when: [allPay], text: 'Everybody paid.', status: 'ok' },
       { when: [nobodyWaits], text: 'No customer waited for an error.', status: 'degraded' },

@@ -65,7 +65,6 @@ export default definePuzzles(
     healthy: 'All is well: “off” gets the later timestamp, so both replicas keep it.',
     slider: 'b-clock',
     timeline,
-    explainsSpans: true,
     settleUs: 1500 * ms,
     goal: [isOffDone, hasLamps('on', 'on')],
     solution: ['slider -100'],

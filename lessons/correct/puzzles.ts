@@ -37,7 +37,6 @@ export default definePuzzles(
     ...liveShop,
     variant: { seed: 2, knobs: { incident: 'none' }, params: { metrics: false } },
     healthy: 'Each dot is a customer. All who pay get a lamp, and the dashboard is green.',
-    explainsSpans: true,
     goal: [isLampMissing, ...isGreen],
     solution: ['crash warehouse'],
     outcomes: [

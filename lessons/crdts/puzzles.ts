@@ -30,7 +30,6 @@ export default definePuzzles(
     faultDurationUs: 3000 * ms,
     canResizeFaults: true,
     timeline,
-    explainsSpans: true,
     goal: [hasEverything],
     solution: ['drop list 1 kim>sam'],
     outcomes: [

@@ -91,7 +91,6 @@ export default definePuzzles(
     slider: 'lag',
     moments: [afterRaj],
     timeline: followOrder('Raj', 1200 * ms),
-    explainsSpans: true,
     goal: [isLost],
     solution: ['slider 200', 'crash A'],
     outcomes: [

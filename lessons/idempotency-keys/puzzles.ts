@@ -64,7 +64,6 @@ export default definePuzzles(
     healthy: 'All is well: Payments charges $10, saves key 1, and sends a receipt.',
     slider: 'travel-time',
     timeline,
-    explainsSpans: true,
     settleUs: 2 * second,
     goal: [paysTooMuch],
     solution: ['drop confirmation 1 till>phone', 'drop confirmation 2 till>phone'],

@@ -21,7 +21,6 @@ export default definePuzzles(
     healthy: 'Ann reads 0 and writes 1. Ben reads 1 and writes 2.',
     slider: 'latency',
     timeline,
-    explainsSpans: true,
     goal: [isUpdateLost],
     solution: ['slider 100'],
     outcomes: [

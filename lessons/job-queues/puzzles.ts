@@ -55,7 +55,6 @@ export default definePuzzles(
     variant: { knobs: { timeout: 10 } },
     healthy: 'All is well: A finishes and deletes the job, so B has nothing to do.',
     timeline,
-    explainsSpans: true,
     goal: [isVeryLate],
     solution: ['crash A'],
     outcomes: [

@@ -67,7 +67,6 @@ export default definePuzzles(
     healthy: 'All is well: each arrow in the log points down, from a cause to its effect.',
     slider: 'payment-clock',
     timeline,
-    explainsSpans: true,
     settleUs: second,
     goal: [isCookedFirst],
     solution: ['slider 200'],

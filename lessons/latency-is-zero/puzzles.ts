@@ -55,7 +55,6 @@ export default definePuzzles(
     healthy: 'All is well: Nora has her menu in half a second.',
     slider: 'distance',
     timeline,
-    explainsSpans: true,
     settleUs: 8 * second,
     goal: [isLoaded, isSlow, run.counts('slowestMs', { atMost: 100 })],
     solution: ['slider 17000'],

@@ -72,7 +72,6 @@ export default definePuzzles(
     healthy: 'Alice hears “done”, and then Bob reads 1, just as with a single lamp.',
     slider: 'latency',
     timeline,
-    explainsSpans: true,
     settleUs: 800 * ms,
     goal: [isBroken],
     solution: ['cut A B'],

@@ -47,7 +47,6 @@ export default definePuzzles(
       knobs: { 'ferry-delay': { healthy: 150 } },
     }),
     timeline: createTimeline({ train: 'Train', kitchen: 'Sam', ferry: 'Ferry' }, [1], 960 * ms),
-    explainsSpans: true,
     settleUs: 3 * second,
     variant: { knobs: { 'ferry-delay': 150 }, params: { orders: 1 } },
     healthy: 'All is well: each app gets its answer in time. A delay counts twice: there and back.',

@@ -33,7 +33,6 @@ export default definePuzzles(
     healthy: 'All is well: Sam bakes and confirms all four orders.',
     slider: 'travel-time',
     timeline,
-    explainsSpans: true,
     settleUs: 700 * ms,
     goal: [isOneHungry, run.counts('givenUp', { atLeast: 2 })],
     solution: ['drop order 2 app>kitchen', 'drop confirmation 2 kitchen>app'],

@@ -35,7 +35,6 @@ export default definePuzzles(
     hints: ['Compare the bits of “9” with those of Nora’s “1”. The slider counts them from the left.'],
     scenario: withBitSlider,
     timeline,
-    explainsSpans: true,
     settleUs: 3 * second,
     healthy: 'Nora and Sam agree on a secret key. Your router passes the order on, unread.',
     slider: 'bit',

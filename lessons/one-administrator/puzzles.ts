@@ -47,7 +47,6 @@ export default definePuzzles(
     ...liveRename,
     variant: together,
     healthy: 'All is well: all three change the name together, and every pizza has an address.',
-    explainsSpans: true,
     goal: [hasLostAddress],
     solution: ['slider 1.7'],
     outcomes: [addressLost, pizzasMissing, noneLost],

@@ -34,7 +34,6 @@ export default definePuzzles(
     ],
     scenario: withTravelTime,
     timeline,
-    explainsSpans: true,
     settleUs: 8 * second,
     variant: faultFree,
     healthy: 'All is well: friends see your comment, and the label changes to “sent”.',

@@ -57,7 +57,6 @@ export default definePuzzles(
     healthy: 'Leo waits 240 ms. After that, both customers get the new price at once.',
     slider: 'link',
     timeline,
-    explainsSpans: true,
     goal: [isLeoKeptWaiting],
     solution: ['slider 250'],
     outcomes: [

@@ -93,7 +93,6 @@ export default definePuzzles(
     healthy: 'Each “?” gets a heart as its answer, so the monitor calls all three servers alive.',
     slider: 'lost',
     timeline,
-    explainsSpans: true,
     settleUs: 2000 * ms,
     goal: [hasFalseAlarm],
     solution: ['cut monitor B'],

@@ -91,7 +91,6 @@ export default definePuzzles(
     slider: 'latency',
     timeline,
     settleUs: 1600 * ms,
-    explainsSpans: true,
     goal: [isSoldTwice],
     solution: slowAnn,
     outcomes: [

@@ -65,7 +65,6 @@ export const timedPuzzles = definePuzzles(
     slider: 'cut',
     timeline: pizzaTimeline,
     settleUs: 500 * ms,
-    explainsSpans: true,
     goal: losesPizza,
     solution: ['cut S1 S3'],
     outcomes: [
@@ -207,7 +206,6 @@ export const timedPuzzles = definePuzzles(
     healthy: 'S2 sends Alice to the leader, S1, which saves her order. Then Bob asks S1, and sees the pizza.',
     timeline: leaderTimeline,
     settleUs: 300 * ms,
-    explainsSpans: true,
     goal: [isSaved, isStale],
     solution: ['cut S1 S2', 'cut S1 S3'],
     outcomes: [

@@ -104,7 +104,6 @@ export const timedPuzzles = definePuzzles(
     slider: 'latency',
     timeline,
     settleUs: SETTLE_US,
-    explainsSpans: true,
     goal: [crowns(0), electionsFail, hindersVotes, anyOf(crashes(0), crashes(1))],
     solution: ['crash S1', 'cut S2 S3'],
     outcomes: [

@@ -65,7 +65,6 @@ export default definePuzzles(
     faultDurationUs: second,
     goal: [isFlooded],
     solution: ['crash service'],
-    explainsSpans: true,
     outcomes: [
       {
         when: [isFlooded],

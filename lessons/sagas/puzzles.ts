@@ -45,7 +45,6 @@ export default definePuzzles(
     healthy: 'The airline books, then the hotel books, and Nora has her trip.',
     slider: 'late',
     timeline,
-    explainsSpans: true,
     goal: [keeps('flight')],
     solution: ['crash hotel'],
     outcomes: [

@@ -48,7 +48,6 @@ export default definePuzzles(
     healthy: 'Each shard has room to spare, but video ★ may go viral.',
     slider: 'hot',
     chart,
-    explainsSpans: true,
     settleUs: 1200 * ms,
     goal: [hasOverflowed],
     solution: ['slider 60'],

@@ -33,7 +33,6 @@ export default definePuzzles(
     healthy: 'On a normal day, all three eat sushi.',
     slider: 'bob-to-cem',
     timeline,
-    explainsSpans: true,
     // Each friend reads only once, so a later resend changes no choice.
     settleUs: 280 * ms,
     goal: [annEatsAlone],

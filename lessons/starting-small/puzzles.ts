@@ -88,7 +88,6 @@ export default definePuzzles(
     ...liveShop,
     variant: { knobs: { incident: 'none' } },
     healthy: 'Each dot is a customer. All pay once, and get their lamp.',
-    explainsSpans: true,
     goal: [isStopped],
     solution: ['crash payments'],
     outcomes: [

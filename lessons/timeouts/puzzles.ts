@@ -70,7 +70,6 @@ export default definePuzzles(
     healthy: 'The database is often idle, and every user gets an answer.',
     goal: [isBusy, servesNobody],
     solution: ['slider 3'],
-    explainsSpans: true,
     outcomes: [
       { when: [areUsersOffline], text: 'The users are offline.', status: 'degraded' },
       {

@@ -48,7 +48,6 @@ export default definePuzzles(
     ],
     ...liveMove,
     healthy: 'All is well: Nora’s phone asks before each order, so it follows Sam to Oak St.',
-    explainsSpans: true,
     goal: [isMisdirected],
     solution: ['slider 6'],
     outcomes: [{ ...misdirected, status: 'degraded' }, hungry, allBaked],

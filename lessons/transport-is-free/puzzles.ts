@@ -50,7 +50,6 @@ export default definePuzzles(
     healthy: 'The phone asks every 5 s, and Nora gets all three of the courier’s reports.',
     slider: 'poll-interval',
     timeline,
-    explainsSpans: true,
     settleUs: 11 * second,
     goal: [isExpensive, hasNoNews],
     solution: ['crash courier', 'slider 1'],

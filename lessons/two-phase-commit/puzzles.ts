@@ -96,7 +96,6 @@ export default definePuzzles(
     slider: 'downtime',
     timeline,
     settleUs: 2200 * ms,
-    explainsSpans: true,
     goal: [isSeatLocked, isBenWaiting],
     solution: ['crash site from 300ms'],
     outcomes: [

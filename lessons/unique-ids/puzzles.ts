@@ -74,7 +74,6 @@ export default definePuzzles(
     healthy: 'By the end, all 20 orders are confirmed, and the database has 20 rows.',
     slider: 'orders',
     timeline,
-    explainsSpans: true,
     settleUs: 3 * second,
     goal: [isOverwritten, isAllConfirmed],
     solution: ['slider 40'],

@@ -30,7 +30,6 @@ export default definePuzzles(
     healthy: 'Bob sees pizza (v1), and replaces it on purpose with sushi (v2).',
     slider: 'latency',
     timeline,
-    explainsSpans: true,
     goal: [isPizzaLost],
     solution: ['slider 100'],
     outcomes: [

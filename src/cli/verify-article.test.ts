@@ -10,16 +10,21 @@ const PAGE = [
   'Nora pays.',
   '</Opening>',
   '<Explanation of="first" question="Why?">',
-'## An idea',
+  '## An idea',
   '<Picture name="a" />',
   '</Explanation>',
-STATEMENT, SET_UP, '<Puzzle id="second" />',
+  STATEMENT,
+  SET_UP,
+  '<Puzzle id="second" />',
   '<Explanation of="second" question="Why?">',
-'## An idea',
+  '## An idea',
   '<Still caption="Paid." trial="Crash" />',
   '</Explanation>',
   '<Quiz />',
-'<Sandbox />', '<Recap>', 'Look for `a.b`. It takes 1.5 s.', '</Recap>',
+  '<Sandbox />',
+  '<Recap>',
+  'Look for `a.b`. It takes 1.5 s.',
+  '</Recap>',
 ].join('\n\n');
 const first = { id: 'first', kind: 'live', slider: 'loss', situation: 'Nora pays.' };
 const second = { id: 'second', kind: 'defend', trials: [{ title: 'Crash' }], situation: 'Nora pays.' };
@@ -34,7 +39,10 @@ interface Changes {
 async function verify({ page = PAGE, puzzles = [first, second], data = { quiz: [onStage, {}] } }: Changes) {
   const entries = puzzles.map((puzzle) => ({ puzzle: puzzle as Puzzle, solution: undefined }));
   const { components } = await parseOutline(page);
-  return verifyArticle({ slug: 'pay', data, puzzles: entries, sandbox: {}, finalBreaks: ['final'] }, components);
+  return verifyArticle(
+    { slug: 'pay', data, puzzles: entries, sandbox: {}, finalBreaks: ['final'] },
+    components,
+  );
 }
 
 const edit = (from: string, to: string): Changes => ({ page: PAGE.replace(from, to) });
@@ -58,7 +66,7 @@ it.each<[string, Changes]>([
   ['must follow its own puzzle', edit('<Puzzle id="second" />', '')],
   ['in a <Picture> or <Still>', edit('<Picture name="a" />', 'Text.')],
   ['needs a <Statement>', edit(STATEMENT, '')],
-['Place <Sandbox />', edit('<Sandbox />', '')],
+  ['Place <Sandbox />', edit('<Sandbox />', '')],
   ['move <Still> into', edit('<Sandbox />', '<Still caption="A" />')],
   ["no trial 'Cut'", edit('Crash', 'Cut')],
   ['a brief has no still', { puzzles: [first, { ...second, kind: 'brief' }] }],

@@ -11,7 +11,9 @@ const { slugs, core } = readCourse('.');
 
 test.each(core)('the core lesson %s has at most one menu', async (slug) => {
   const menus = (await loadCoursePuzzles([slug])).flatMap(({ puzzle }) =>
-    puzzle.kind === 'defend' && !puzzle.isDilemma && listDefences(puzzle).length <= MAX_MENU_DEFENCES ? puzzle.id : [],
+    puzzle.kind === 'defend' && !puzzle.isDilemma && listDefences(puzzle).length <= MAX_MENU_DEFENCES
+      ? puzzle.id
+      : [],
   );
   expect(menus.slice(1)).toEqual([]);
 });

@@ -109,3 +109,10 @@ test('says that a leader steps down only after another has won, and never of a c
   expect(stepDown?.at).toBeGreaterThan(bars.find(({ label }) => label === 'leads term 2')?.from ?? Infinity);
   expect(read(election, 'crash S1').marks.map(({ label }) => label)).not.toContain('steps down');
 });
+
+test('draws a repeated request in full if its answer matters', async () => {
+  const move = await loadCoursePuzzle<LivePuzzle>('topology-does-not-change', 'order-at-the-old-address');
+  const { arrows, lanes } = read(move);
+  const lookups = arrows.filter(({ receiver }) => lanes[receiver] === 'Book');
+  expect(lookups.map(({ weight }) => weight)).toEqual(['plain', 'plain', 'plain']);
+});

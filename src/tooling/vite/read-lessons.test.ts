@@ -94,7 +94,11 @@ describe('readLessons', () => {
     ];
     const source = `export const parts = ${JSON.stringify(parts)}; export const core = ['c', 'a'];`;
     writeFileSync(join(root, 'lessons/course.ts'), source);
-    expect(readLessons(root).map(({ number, isCore }) => `${number} ${isCore}`)).toEqual(['1 true', '2 false', '3 true']);
+    expect(readLessons(root).map(({ number, isCore }) => `${number} ${isCore}`)).toEqual([
+      '1 true',
+      '2 false',
+      '3 true',
+    ]);
   });
 
   it('rejects a lesson with a missing file', () => {

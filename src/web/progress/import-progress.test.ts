@@ -76,9 +76,7 @@ it('keeps the learner’s value in every conflict, and says so', async () => {
     runsDeletedAtMs: 9e12,
   });
   expect(getProgress(tab)).toEqual(before);
-  expect(message).toMatch(
-    /^Nothing new.*Not added.*: 1 answer, 1 run, 6 checklist entries\.$/,
-  );
+  expect(message).toMatch(/^Nothing new.*Not added.*: 1 answer, 1 run, 6 checklist entries\.$/);
 });
 
 it.each([

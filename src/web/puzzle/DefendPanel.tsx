@@ -139,7 +139,9 @@ export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
       onOpenInLab={onOpenInLab && !labRun.play ? () => onOpenInLab(labRun.setup) : undefined}
       dare={saved.hasGivenUp ? undefined : formatDare(state)}
       // A button would lead the learner past the rest of the lesson.
-      menuItems={isWon && onOpenSandbox ? [{ id: 'sandbox', label: 'Go to the sandbox', onSelect: onOpenSandbox }] : []}
+      menuItems={
+        isWon && onOpenSandbox ? [{ id: 'sandbox', label: 'Go to the sandbox', onSelect: onOpenSandbox }] : []
+      }
     />
   );
 }

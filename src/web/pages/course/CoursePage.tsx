@@ -1,13 +1,29 @@
 /** The course page: where to start or continue, and then each lesson once, by topic. */
 import { type ListedLesson, lessons } from 'virtual:lessons';
 import { findSideTool } from '#/course/side-tools';
-import { emptyProgress, getLessonProgress, getLessonStatus, type Progress, useAllProgress } from '#/web/progress';
+import {
+  emptyProgress,
+  getLessonProgress,
+  getLessonStatus,
+  type Progress,
+  useAllProgress,
+} from '#/web/progress';
 import { Link, useHash } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
 import { Disclosure } from '#/web/ui';
 import { CoreBadge } from './CoreBadge';
 import styles from './CoursePage.module.css';
-import { coreLessons, formatDone, formatWeeks, getTopicUrl, LESSONS_PER_WEEK, mainTopics, symptoms, type Topic, topics } from './course-outline';
+import {
+  coreLessons,
+  formatDone,
+  formatWeeks,
+  getTopicUrl,
+  LESSONS_PER_WEEK,
+  mainTopics,
+  symptoms,
+  type Topic,
+  topics,
+} from './course-outline';
 import { formatLessonTime } from './lesson-time';
 import { NextSteps } from './NextSteps';
 import { Tile, TileGroup } from './Tiles';
@@ -25,8 +41,8 @@ export function CoursePage() {
   return (
     <>
       <PageHeader title="Course" status={formatDone(lessons, progress)}>
-        Take the lessons in order. Later, <Link to="/practice/">review</Link> what you have learned, or look up a
-        term in the <Link to="/glossary/">glossary</Link>.
+        Take the lessons in order. Later, <Link to="/practice/">review</Link> what you have learned, or look
+        up a term in the <Link to="/glossary/">glossary</Link>.
       </PageHeader>
       <NextSteps />
       <p id="core" tabIndex={-1} className={styles.core}>
@@ -97,15 +113,10 @@ function Semester() {
   const hash = useHash();
   const teaching = findSideTool('teaching');
   return (
-    <Disclosure
-      summary={<span id="semester">Plan a semester</span>}
-      open={hash === '#semester'}
-    >
+    <Disclosure summary={<span id="semester">Plan a semester</span>} open={hash === '#semester'}>
       <p className={styles.summary}>
         {`The whole course, with ${LESSONS_PER_WEEK} lessons per week.`}{' '}
-        <Link to={`/learn/${lessons[0]?.slug}/`}>
-          Start week 1
-        </Link>
+        <Link to={`/learn/${lessons[0]?.slug}/`}>Start week 1</Link>
         {teaching && (
           <>
             {' '}

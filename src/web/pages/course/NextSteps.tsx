@@ -84,11 +84,7 @@ export function NextSteps() {
           <p className={styles.title}>{step.title}</p>
           <p>{step.detail}</p>
         </div>
-        <ButtonLink
-          isLarge
-          href={hrefTo(path, step.to)}
-          className={styles.action}
-        >
+        <ButtonLink isLarge href={hrefTo(path, step.to)} className={styles.action}>
           {step.action} <ArrowRightIcon size={18} />
         </ButtonLink>
       </div>

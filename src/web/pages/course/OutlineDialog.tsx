@@ -15,9 +15,9 @@ import type { GlossaryEntry } from '#/web/pages/glossary/glossary-entries';
 import { emptyProgress, useAllProgress, useLessonStatus } from '#/web/progress';
 import { isPlainClick, Link, useRouteContext } from '#/web/router';
 import { cx, Dialog, SearchIcon, VisuallyHidden } from '#/web/ui';
-import { LessonStatusIcon } from './LessonStatusIcon';
 import { CoreBadge } from './CoreBadge';
 import { countDone, formatDone } from './course-outline';
+import { LessonStatusIcon } from './LessonStatusIcon';
 import styles from './OutlineDialog.module.css';
 import type { SearchMatch, SearchResults } from './search-lessons';
 import { useSearchShortcut } from './use-search-shortcut';
@@ -287,7 +287,10 @@ function LessonRow({
       >
         <span className={styles.number}>{lesson.number}</span>
         <span className={styles.name}>
-          <b>{lesson.term} {lesson.isCore && !match && <CoreBadge />}</b> <span>{lesson.title}</span>
+          <b>
+            {lesson.term} {lesson.isCore && !match && <CoreBadge />}
+          </b>{' '}
+          <span>{lesson.title}</span>
         </span>
         {match?.text && <Excerpt {...match} />}
         {status !== 'new' && (

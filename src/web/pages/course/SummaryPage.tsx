@@ -1,6 +1,5 @@
 /** The end of the core course: its final test, and then what the learner can do, should revisit, and can do next. */
 
-import { findNeighbours, getTopic } from './course-outline';
 import { useEffect, useState } from 'react';
 import { listFinished } from '#/web/pages/review/list-finished';
 import { loadPool, loadPools } from '#/web/pages/review/load-pools';
@@ -23,6 +22,7 @@ import {
   planTest,
 } from './core-results';
 import { coreSkills } from './core-skills';
+import { findNeighbours, getTopic } from './course-outline';
 import styles from './SummaryPage.module.css';
 import { getLessonDrawing, Thumbnail } from './Thumbnail';
 import { StatusBadge, Tile, TileGroup } from './Tiles';
@@ -107,7 +107,8 @@ function Results({ results, progress }: { results: readonly CoreResult[]; progre
   const deeper = passed
     .flatMap((result) => {
       const { next } = findNeighbours(result);
-      const isDeeper = next && !next.isCore && !finished.includes(next) && getTopic(next) === getTopic(result);
+      const isDeeper =
+        next && !next.isCore && !finished.includes(next) && getTopic(next) === getTopic(result);
       return isDeeper ? { ...next, note: `Follows: ${result.term}` } : [];
     })
     .slice(-MAX_DEEPER_LESSONS);

@@ -147,8 +147,7 @@ it('reads only the start of a huge query', () => {
 
 it('ranks each lesson first for its own number, term and title', () => {
   for (const { slug, number, term, title } of lessons)
-    for (const query of [String(number), term, title])
-      expect.soft(findSlugs(query)[0], query).toBe(slug);
+    for (const query of [String(number), term, title]) expect.soft(findSlugs(query)[0], query).toBe(slug);
 });
 
 it('finds each lesson by each of its symptoms and glossary terms', () => {

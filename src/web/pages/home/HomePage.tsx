@@ -21,12 +21,7 @@ export function HomePage({ demo }: { demo: ReactNode }) {
           </PageTitle>
           <div className={styles.start}>
             <p>Faultline teaches distributed systems by letting you break small ones.</p>
-            <ButtonLink
-              isLarge
-              variant="primary"
-              href={hrefTo(path, `/learn/${lessons[0]?.slug}/`)}
-              
-            >
+            <ButtonLink isLarge variant="primary" href={hrefTo(path, `/learn/${lessons[0]?.slug}/`)}>
               Start the first lesson <ArrowRightIcon size={18} />
             </ButtonLink>
             <small>Free, no account</small>

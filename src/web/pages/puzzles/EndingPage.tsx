@@ -69,12 +69,7 @@ export function EndingPage() {
           {suggestions.map((puzzle) => (
             <PuzzleCard key={puzzle.id} puzzle={puzzle} />
           ))}
-          <ButtonLink
-            isLarge
-            variant="primary"
-            href={hrefTo(path, `/learn/${coreLessons[0]?.slug}/`)}
-            
-          >
+          <ButtonLink isLarge variant="primary" href={hrefTo(path, `/learn/${coreLessons[0]?.slug}/`)}>
             Start the core course <ArrowRightIcon size={18} />
           </ButtonLink>
           <div className={styles.more}>
