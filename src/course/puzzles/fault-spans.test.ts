@@ -4,7 +4,7 @@ import type { LivePuzzle } from '../schema/puzzle';
 import { loadCoursePuzzle, loadCoursePuzzles } from './course-puzzles.fixture';
 import { listMoveBars } from './fault-bars';
 import { getLatestEdgeUs, getSpan, placeFaults } from './fault-spans';
-import { getLiveResult, judgeTry, parseTry, readTry, setUpTry } from './live';
+import { judgeTry, parseTry, readTry, setUpTry } from './live';
 import { getLiveMoveId, isLasting, type LiveMove } from './live-moves';
 import type { LoadedPuzzle } from './solution';
 
