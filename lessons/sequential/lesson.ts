@@ -8,7 +8,7 @@ export const quiz = [
     question:
       'Lisbon, the sequencer, numbers the buzzes. The link is down, and stays down. Ann presses in Oslo, and then Ben in Lisbon. Lost messages are sent again. What does Oslo’s screen show in the end?',
     pauseBefore: { type: 'invoked', op: 'ann-buzzes' },
-    section: 'Get one winner',
+    section: 'One counter gives one order',
     hints: ['What does a buzz need before a screen may show it?'],
     reason: 'A replica that can’t reach the sequencer stays late. It doesn’t guess an order.',
     options: [
@@ -54,7 +54,7 @@ export const quiz = [
       '10:00:01 Ann writes limit = 500',
       '10:00:02 Ben reads  limit: 500',
     ]),
-    section: 'Can the network still change the order?',
+    section: 'A replica may be late, but it may not show another order',
     hints: [
       'Can you move the read before Ann’s write, without changing the order of that client’s own steps?',
     ],
@@ -109,7 +109,7 @@ export const reserve = [
       'received 42: set limit = 500',
       'waiting reads: 3',
     ]),
-    section: 'Get one winner',
+    section: 'A replica may be late, but it may not show another order',
     hints: ['You don’t know what 41 changes. Which states will the other replicas show?'],
     reason: 'With sequential consistency, a replica may be late, but it may not show another order.',
     options: [
@@ -130,7 +130,7 @@ export const reserve = [
   ask.possibilities('two-variables', 'Two variables, one order', {
     question:
       'x and y start as 0. `W(x)1` writes 1 to x, and `R(y)0` reads 0 from y. Each line shows one client’s operations in order.',
-    section: 'Can the network still change the order?',
+    section: 'A replica may be late, but it may not show another order',
     hints: [
       'A read of 0 must come before the write of that variable. Follow these rules and each client’s order: do they form a circle?',
     ],
