@@ -2,8 +2,8 @@
 import { fileURLToPath } from 'node:url';
 import { expect, type Locator } from '@playwright/test';
 import { readPuzzles } from '../../src/course/node/read-puzzles';
-import { getStartUs } from '../../src/course/puzzles/fault-spans';
-import { parseLiveMove } from '../../src/course/puzzles/live-moves';
+import { getStartUs, hasFixedDuration } from '../../src/course/puzzles/fault-spans';
+import { getLiveMoveId, isLasting, type LiveMove, parseLiveMove } from '../../src/course/puzzles/live-moves';
 import type { BreakPuzzle, DefendPuzzle, LivePuzzle, Puzzle } from '../../src/course/schema/puzzle';
 import { formatDuration } from '../../src/engine/text';
 import { button, getByPart, selectInMenu } from './actions';
@@ -42,15 +42,15 @@ export async function skipToResult(frame: Locator): Promise<void> {
 /** Returns the source of a regular expression for a label, whose spaces may be non-breaking. */
 const toPattern = (label: string) => label.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&').replace(/\s/g, '\\s');
 
-/** Moves a fault later with the arrow key, to the first stop that isn't before `fromUs`. */
-async function moveStart(frame: Locator, label: string, fromUs: number): Promise<void> {
-  const start = frame.getByRole('slider', { name: `${label}: start` });
+/** Moves an end of a fault with the arrow keys, to the first stop that isn't before `atUs` on the axis. */
+async function moveEdge(edge: Locator, atUs: number): Promise<void> {
   const readUs = async () => {
-    const [value, unit] = ((await start.getAttribute('aria-valuetext')) ?? '').split(' ');
-    return Math.round(Number(value) * (unit === 's' ? 1_000_000 : 1000));
+    const [value, unit] = ((await edge.getAttribute('aria-valuetext')) ?? '').split(/\s/);
+    return value === 'never' ? Infinity : Math.round(Number(value) * (unit === 's' ? 1_000_000 : 1000));
   };
-  await start.evaluate((input) => input.focus({ preventScroll: true }));
-  while ((await readUs()) < fromUs) await frame.page().keyboard.press('ArrowRight');
+  await edge.evaluate((input) => input.focus({ preventScroll: true }));
+  if ((await readUs()) > atUs) await edge.page().keyboard.press('Home');
+  while ((await readUs()) < atUs) await edge.page().keyboard.press('ArrowRight');
 }
 
 async function playLiveMove(
@@ -61,6 +61,24 @@ async function playLiveMove(
 ): Promise<void> {
   const move = parseLiveMove(id);
   if (!move) throw new Error(`“${id}” is not a move.`);
+  await addLiveMove(frame, puzzle, move, input);
+  if (!isLasting(move) || !move.span) return;
+  const { fromUs, toUs } = move.span;
+  const startUs = getStartUs(puzzle.scenario);
+  const findEdge = (name: RegExp) => frame.getByRole('slider', { name }).last();
+  // The start can't pass the end, so the end goes first.
+  if (toUs !== null && !hasFixedDuration(puzzle)) await moveEdge(findEdge(/: end$/), toUs - startUs);
+  await moveEdge(findEdge(/: start$/), fromUs - startUs);
+}
+
+/** Makes a move with its default span. */
+async function addLiveMove(
+  frame: Locator,
+  puzzle: LivePuzzle,
+  move: LiveMove,
+  input: InputDriver,
+): Promise<void> {
+  const id = getLiveMoveId(move);
   const pickFault = async (target: Locator, label: string) => {
     await selectInMenu(frame, 'Pick a fault from a list', input);
     // A click on a link could hit a message that is passing.
@@ -88,11 +106,8 @@ async function playLiveMove(
       await linkTarget(frame, from, to).press('Enter');
       return frame.locator(`[data-item="${id}"]`).press('Enter');
     }
-    case 'action': {
-      const label = puzzle.action?.label ?? id;
-      await input.press(button(frame, label));
-      return move.span && moveStart(frame, label, move.span.fromUs - getStartUs(puzzle.scenario));
-    }
+    case 'action':
+      return input.press(button(frame, puzzle.action?.label ?? id));
     case 'moment':
       return input.press(button(frame, puzzle.moments?.find((moment) => moment.id === move.id)?.label ?? id));
     case 'slider':

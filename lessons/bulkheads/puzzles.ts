@@ -46,7 +46,7 @@ export default definePuzzles(
       { when: [noOrderFails], text: 'No order failed.', status: 'degraded' },
       {
         when: [not(noOrderFails)],
-        text: '{failed orders} of {orders} orders failed.',
+        text: '{failed orders} of {orders} orders unconfirmed.',
         status: 'degraded',
         reaction: noPizza,
       },

@@ -31,7 +31,7 @@ export default defineSandbox({
   outcomes: [
     {
       when: [not(noOrderFails)],
-      text: '{failed orders} of {orders} orders failed',
+      text: '{failed orders} of {orders} orders unconfirmed',
       status: 'violated',
       reaction: noPizza,
     },
@@ -51,7 +51,7 @@ export default defineSandbox({
       run.has({ type: 'crashed', node: 'shop' }),
     ),
     say(
-      'Your fault was on the orders’ own path. The wall protects them only from the reviews.',
+      'A fault was on the orders’ own path. The wall protects them only from the reviews.',
       not(noOrderFails),
       hasWall,
       touchesOrders,

@@ -78,7 +78,7 @@ export default definePuzzles(
         ...chargesBothKeys,
       ),
       say(
-        'Two tries with one key arrived before that key was saved. You have found the next puzzle’s bug!',
+        'Two tries with one key arrived before that key was saved. You have found the next puzzle’s bug.',
         chargesOneKeyTwice,
       ),
     ],

@@ -12,7 +12,7 @@ import {
   second,
   sliderChoice,
 } from '#/course/author';
-import { FAST_THRESHOLD_MS } from '#/protocols/round-trips/spec';
+import { FAST_THRESHOLD_MS } from '#/protocols/round-trips/scenarios/latency-is-zero';
 import { hasPhoneForgotten, incomplete, isLoaded, isNeverOpened, isOpenedLate, slow } from './conditions';
 import base, { fastServer, oneRequest, parallelRequests } from './scenario';
 import timeline from './timeline';

@@ -1,12 +1,12 @@
 /** What the puzzles, the timeline and the sandbox ask about a run. */
 
 import { anyOf, not, now, run } from '#/course/author';
-import { getPrivateKey, getPublicKey } from '#/protocols/orders/toy-cipher';
+import { ROUTER_PUBLIC_KEY } from '#/protocols/orders/scenarios/network-is-secure';
 
 export const routerKey = {
   type: 'sent',
   from: 'router',
-  contains: getPublicKey(getPrivateKey('router')),
+  contains: ROUTER_PUBLIC_KEY,
 } as const;
 export const orderArrives = { type: 'delivered', kind: 'order', to: 'kitchen' } as const;
 export const forwardedOrder = { type: 'sent', kind: 'order', from: 'router' } as const;

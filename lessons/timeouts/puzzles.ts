@@ -114,6 +114,12 @@ export default definePuzzles(
         not(servesNobody),
       ),
       say(
+        'Users got no answer during your fault, but that has passed. What if the database were too slow for them?',
+        not(isTooSlow),
+        servesAll,
+        not(hasNoFailure),
+      ),
+      say(
         'The database is fast enough for all its users. What if it were too slow for them?',
         not(isTooSlow),
       ),
@@ -165,7 +171,7 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'The database can’t serve everybody, so it must reject some requests. If a full queue takes less time than users wait, all of its work is useful.',
+      'The database can’t serve everybody, so it must reject some requests. If a full queue, the work and the travel take less time than users wait, all of its work is useful.',
   },
   {
     kind: 'defend',
@@ -228,6 +234,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'A queue’s size counts requests, but users count time. So keep the queue long, and start a request only if it can finish before its deadline.',
+      'A queue’s size counts requests, but users count time. A long queue is safe here, because a request starts only if it can finish before its deadline.',
   },
 );

@@ -186,7 +186,7 @@ export default definePuzzles(
     ],
     explanations: [
       say(
-        'Ben already knew Oak St, but your late answer replaced it with Elm St. His 5 s began only when that answer arrived, so his copy lasted longer than the old kitchen. Drain for one TTL plus the time that messages can be on their way.',
+        'Ben already knew Oak St, but your late answer replaced it with Elm St. His 5 s began only when that answer arrived, so his copy lasted longer than the old kitchen. Drain for at least one TTL plus the time that messages can be on their way.',
       ),
     ],
     deadEnds: [

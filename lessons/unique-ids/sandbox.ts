@@ -55,7 +55,7 @@ export default defineSandbox({
       findsDatabaseDown,
     ),
     say(
-      'A checkout took no orders while it was down. But every confirmed order has its row.',
+      'A checkout that is down takes no orders, and hears no replies. But every confirmed order has its row.',
       missesCustomers,
     ),
     say('A lost order isn’t sent again. But every confirmed order has its row.', losesOrder),

@@ -16,7 +16,7 @@ import { solve } from './solver';
 
 const payTwice = await loadCoursePuzzle<BreakPuzzle>('neither', 'pay-twice');
 const dilemma = await loadCoursePuzzle<DefendPuzzle>('neither', 'exactly-once');
-const distrustTheLock = await loadCoursePuzzle<DefendPuzzle>('split-brain', 'distrust-the-lock');
+const actAsOneCopy = await loadCoursePuzzle<DefendPuzzle>('linearizability', 'act-as-one-copy');
 const { puzzle, module, solution } = payTwice;
 const start = startBreak(puzzle, module);
 const change = (changes: object) => ({ ...puzzle, ...changes }) as BreakPuzzle;
@@ -116,7 +116,7 @@ describe('the solver', () => {
 });
 
 test('a Defend with one choice starts from the system that its rules describe', () => {
-  const { puzzle, module } = distrustTheLock;
+  const { puzzle, module } = actAsOneCopy;
   const { view } = startAttack(puzzle, module, getInitialDefence(puzzle), puzzle.trials[0] as Attack);
   expect(view.params).toEqual({
     ...module.protocol.params,
@@ -129,8 +129,8 @@ describe('grading', () => {
     [payTwice, ['wait', REQUEST, RETRY], true],
     [payTwice, [REQUEST, 'wait'], false],
     [payTwice, [REQUEST, RETRY], false],
-    [distrustTheLock, ['check', 'compare'], true],
-    [distrustTheLock, ['check', 'constructor'], false],
+    [actAsOneCopy, ['pause', 'leader'], true],
+    [actAsOneCopy, ['pause', 'constructor'], false],
     [dilemma, ['retry', 'retry'], false],
     [dilemma, ['retry', 'give-up'], true],
   ])('judges $1 as $2', (loaded, moves, isSolved) => {

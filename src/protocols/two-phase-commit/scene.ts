@@ -154,7 +154,7 @@ function drawNora(run: SceneRun): Mark[] {
             type: 'token',
             at: [56, 17],
             tail: at,
-            text: hasHalfATrip ? 'Half a trip!' : answer.text,
+            text: hasHalfATrip ? 'Half a trip?' : answer.text,
             tone: mark(trip, answer.tone),
           } as const,
         ]

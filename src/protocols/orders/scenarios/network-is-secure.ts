@@ -5,7 +5,10 @@
 
 import { bothWays, constantLatency, defineScenario, link, ms, second } from '#/engine/scenario/builders';
 import { attackKnob, certificateKnob, encryptKnob, lossKnob, macKnob } from '../knobs';
+import { getPrivateKey, getPublicKey } from '../toy-cipher';
 import { SERVER_ROLE } from '../types';
+
+export const ROUTER_PUBLIC_KEY = getPublicKey(getPrivateKey('router'));
 
 export default defineScenario({
   protocol: 'orders',

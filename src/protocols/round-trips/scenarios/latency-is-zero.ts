@@ -60,3 +60,5 @@ export default defineScenario({
   ],
   primaryKnobs: ['distance', 'strategy'],
 });
+
+export { FAST_THRESHOLD_MS } from '../spec';
