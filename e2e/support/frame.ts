@@ -108,12 +108,11 @@ async function addLiveMove(
     }
     case 'action':
       return input.press(button(frame, puzzle.action?.label ?? id));
-    case 'moment':
-      return input.press(button(frame, puzzle.moments?.find((moment) => moment.id === move.id)?.label ?? id));
     case 'slider':
       return puzzleSlider(frame).fill(String(move.value));
+    case 'moment':
     case 'off':
-      throw new Error('A puzzle has no switches.');
+      throw new Error(`A puzzle has no control for “${id}”.`);
   }
 }
 
