@@ -109,6 +109,9 @@ async function solveArticle(
   await skipToResult(sandbox);
   await expect(sandbox).not.toHaveAttribute('data-tone', 'broken');
   await visit(sandbox, 'the sandbox, after the first attack');
+  await button(sandbox, 'Show me').click();
+  await expect(feedback(sandbox)).toContainText('A solution');
+  await visit(sandbox, 'the sandbox, at its first goal');
 }
 
 for (const slug of lessonSlugs) {

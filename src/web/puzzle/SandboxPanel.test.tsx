@@ -56,13 +56,13 @@ test('tells apart a system that holds, one that holds at a price, and one that i
   expect([read('headline'), readTone()]).toEqual([expect.stringContaining('Broken $120'), 'broken']);
 });
 
-test('offers its goals in turn, and says when one is reached, in the colour of what became of the system', () => {
+test('offers its goals in turn, and shows a reached one as a success, although the system is broken', () => {
   open(['delay alice A 210ms']);
   expect(read('rules')).toContain(bank.sandbox.rules);
   press('Skip');
   expect(read('rules')).toContain(bank.sandbox.goals[0]?.text);
   click(page.container.querySelectorAll('[role=switch]')[1] as HTMLElement);
-  expect([read('headline'), readTone()]).toEqual([expect.stringContaining('Goal reached'), 'broken']);
+  expect([read('headline'), readTone()]).toEqual([expect.stringContaining('Goal reached'), 'success']);
   press('Next goal');
   expect(read('rules')).toContain(bank.sandbox.goals[1]?.text);
   expect(page.container.querySelector('[data-part=fault-bar]')).toBeNull();

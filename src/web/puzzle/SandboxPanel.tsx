@@ -87,12 +87,7 @@ export function SandboxPanel(props: SandboxPanelProps) {
     const action = <Button onClick={goToNextGoal}>{label}</Button>;
     return isSolution
       ? { ...line, action, verdict: 'A solution:' }
-      : {
-          ...line,
-          action,
-          verdict: 'Goal reached',
-          tone: outcome.status === 'violated' ? 'broken' : 'success',
-        };
+      : { ...line, action, verdict: 'Goal reached', tone: 'success' };
   }
 
   function goToNextGoal(): void {
