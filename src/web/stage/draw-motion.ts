@@ -417,7 +417,7 @@ export function createMotion(
       return last ? { ...last, progress: 0.5 } : [];
     });
     // Beside other losses, those that a crash explains would only bury the last frame.
-    return latest.length > 1 ? latest.filter(({ reason }) => reason !== 'receiver down') : latest;
+    return losses.length > 1 ? latest.filter(({ reason }) => reason !== 'receiver down') : latest;
   }
   const drops = listLastingLosses().flatMap((loss) => {
     const [token, route] = [findToken(loss), getRoute(loss)];
