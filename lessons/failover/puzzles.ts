@@ -87,7 +87,8 @@ export default definePuzzles(
     ],
     scenario: { ...scenario, links: linksWithSlowCopies, stop: { atUs: 1200 * ms } },
     variant: { knobs: { lag: 0 } },
-    healthy: 'Every order reaches all three disks. A new fault starts just after Raj hears “saved”.',
+    healthy:
+      'Every order reaches all three disks. If you add a fault, it starts just after Raj hears “saved”.',
     slider: 'lag',
     moments: [afterRaj],
     timeline: followOrder('Raj', 1200 * ms),
@@ -101,6 +102,15 @@ export default definePuzzles(
       { when: [isSafe], text: '{confirmed} of 5 heard “saved”', status: 'degraded' },
     ],
     explanations: [
+      say(
+        'Database A said “saved” before B had a copy, and then B took over. C is still empty: its copies are delayed too.',
+        hasLag,
+        run.hasFacts({ promoted: 'B' }),
+        hasLog('B'),
+        not(hasLog('C')),
+        not(hasCrashed('B')),
+        run.has({ type: 'sent', kind: 'replicate', to: 'C' }, 0),
+      ),
       say(
         'The primary said “saved” before {promoted} had a copy. Then {promoted} took over, and now only its disk counts.',
       ),
@@ -130,7 +140,7 @@ export default definePuzzles(
       ),
       {
         ...sayTiming(
-          'A went down after its last “saved”. No order waits, so the shop hasn’t noticed. Crash A earlier.',
+          'Database A went down after its last “saved”. No order waits, so the shop hasn’t noticed. Crash A earlier.',
           ...isCrashUnnoticed,
         ),
         unreached: NEEDS_LATE_CRASH,
@@ -207,7 +217,8 @@ export default definePuzzles(
             isLost,
           ),
         ],
-        success: 'No replica answered, so A never told Raj “saved”. The shop sent his order again, to B.',
+        success:
+          'No replica answered, so A didn’t confirm Raj’s order. The shop sent it again, and his “saved” came from B.',
       },
     ],
     outcomes: [

@@ -91,7 +91,7 @@ export default defineSandbox({
       not(hasCrashed('shop')),
     ),
     say(
-      'A went down after its last “saved”. No order waits, so the shop hasn’t noticed.',
+      'Database A went down after its last “saved”. No order waits, so the shop hasn’t noticed.',
       ...isCrashUnnoticed,
     ),
     say(
@@ -121,7 +121,7 @@ export default defineSandbox({
     {
       text: 'Lose a saved order, while writes wait for a replica.',
       when: [isLost, waits, not(hearsBoth), run.counts('failovers', 1)],
-      hint: 'Switch the second fix off. Keep Raj’s order from C, and B’s answer from the shop. Crash A after Raj’s “saved”.',
+      hint: 'Switch the second fix off. Cut the links A–C and Shop–B. Crash A, and drag that crash to just after Raj’s “saved”.',
       solution: ['off both', 'cut A C', 'cut shop B', 'crash A from 620ms'],
     },
     {

@@ -1,13 +1,22 @@
 import { defineTimeline, run } from '#/course/author';
 import { isLost } from './conditions';
 
-const ORDER_IDS = { Ada: 1, Raj: 2 };
+const ORDER_IDS = { Ada: 1, Raj: 2, Mia: 3, Eli: 4, Ida: 5 };
 /** An order that is sent again is saved by a later primary, and maybe under another number. */
 const EPOCHS = [1, 2, 3];
 const NUMBERS = [1, 2, 3, 4, 5];
 const takeover = { type: 'persisted', key: 'membership', contains: true } as const;
 const copy = { type: 'sent', kind: 'replicate' } as const;
 const answers = ['B', 'C'].map((from) => ({ on: { type: 'sent', kind: 'status', from } }) as const);
+const otherReceipts = Object.entries(ORDER_IDS).map(
+  ([name, id]) =>
+    ({
+      on: { type: 'persisted', key: 'receipts', contains: { id, number: id, epoch: 1 } },
+      label: `${name}: “saved”`,
+      tone: 'ok',
+      when: [run.counts('lost', { atLeast: 2 })],
+    }) as const,
+);
 
 /**
  * Shows which disks have one customer's order when they hear "saved", and when a replica takes over.
@@ -17,6 +26,13 @@ export function followOrder(name: keyof typeof ORDER_IDS, untilUs: number, { sho
   const id = ORDER_IDS[name];
   const entries = EPOCHS.map((epoch) => ({ id, epoch }));
   const receipts = entries.flatMap((entry) => NUMBERS.map((number) => ({ ...entry, number })));
+  const original = { id, epoch: 1 };
+  const onDisk = {
+    until: [{ type: 'persisted', key: 'log', append: false }],
+    label: `${name}’s order`,
+    tone: 'stored',
+    endLabel: 'deletes it',
+  } as const;
   return defineTimeline({
     lanes: { shop: 'Shop', A: 'A', B: 'B', C: 'C' },
     untilUs,
@@ -26,30 +42,35 @@ export function followOrder(name: keyof typeof ORDER_IDS, untilUs: number, { sho
         (contains) =>
           ({ on: { type: 'sent', kind: 'saved', contains }, label: '', isDeciding: true }) as const,
       ),
-      { on: { ...copy, from: 'A', contains: { id, epoch: 1 } }, label: 'copy', isDeciding: true },
+      { on: { ...copy, from: 'A', contains: original }, label: 'copy', isDeciding: true },
       ...entries.flatMap((contains) =>
         ['B', 'C'].map((to) => ({ on: { ...copy, to, contains }, label: 'copy' })),
       ),
       { on: { type: 'sent', kind: 'stored', contains: { epoch: 1, length: id } } },
-      { on: { type: 'sent', kind: 'promote' } },
       ...(showsAnswers ? answers : []),
     ],
-    bars: entries.map((contains) => ({
-      from: { type: 'persisted', key: 'log', contains },
-      until: [{ type: 'persisted', key: 'log', append: false }],
-      label: `${name}’s order`,
-      tone: 'stored',
-      endLabel: 'deletes it',
-    })),
+    bars: [
+      {
+        ...onDisk,
+        from: { type: 'persisted', node: 'A', key: 'log', append: true, contains: original },
+        label: `${name}’s copy not sent`,
+        tone: 'waiting',
+      },
+      { ...onDisk, from: { ...copy, from: 'A', contains: original } },
+      ...entries.map(
+        (contains) => ({ ...onDisk, from: { type: 'persisted', key: 'log', contains } }) as const,
+      ),
+    ],
     marks: [
       ...receipts.map(
         (contains) =>
           ({
             on: { type: 'persisted', key: 'receipts', contains },
-            label: `${name} hears “saved”`,
+            label: `${name}: “saved”`,
             tone: 'ok',
           }) as const,
       ),
+      ...otherReceipts,
       {
         on: takeover,
         label: 'takes over, out of date',
