@@ -1,10 +1,11 @@
-import { defineSandbox, ms, not, now, run, say } from '#/course/author';
+import { anyOf, defineSandbox, ms, not, now, run, say } from '#/course/author';
 import { shopWithRetries } from '#/protocols/raft/scenarios/puzzles/shop';
 import {
   aliceIsUpset,
   bobIsMisled,
   hasCrashed,
   hasNewLeader,
+  hasPizza,
   isBobAnswered,
   isSaved,
   isStale,
@@ -20,6 +21,7 @@ const comparesLogs = now.params({ logOrder: 'term, length' });
 const checksReads = now.params({ mutant: 'none' });
 /** An order that Alice had to send again may have come after that election. */
 const isLost = [...losesPizza, run.has({ type: 'sent', from: 'alice' }, 1)];
+const isBack = [...isLost, seesPizza, anyOf(...['S1', 'S2', 'S3'].map(hasPizza))];
 const isAnswered = (to: string) => run.has({ type: 'sent', kind: 'answer', to });
 const refuses = (from: string, to: string) =>
   ({ type: 'sent', kind: 'Vote', from, to, contains: false }) as const;
@@ -40,6 +42,7 @@ export default defineSandbox({
     ...pizzaTimeline,
     lanes: { ...pizzaTimeline.lanes, bob: 'Bob' },
     untilUs: 1100 * ms,
+    arrows: pizzaTimeline.arrows.filter(({ on }) => on.kind === 'Vote' || on.contains === 'pizza'),
     marks: [...pizzaTimeline.marks, ...readMarks],
   },
   settleUs: 1000 * ms,
@@ -48,6 +51,12 @@ export default defineSandbox({
     { id: 'reads', label: 'Reads ask a majority', off: { params: { mutant: 'reads-without-quorum' } } },
   ],
   outcomes: [
+    {
+      when: isBack,
+      text: 'The pizza survived only by luck',
+      status: 'violated',
+      reaction: { person: 'Alice', mood: 'annoyed', says: 'You almost lost it!' },
+    },
     { when: isLost, text: 'A leader lacked the pizza', status: 'violated', reaction: aliceIsUpset },
     { when: [leaderLacksPizza], text: 'A leader lacked an entry', status: 'violated' },
     { when: [isStale], text: 'A stale read', status: 'violated', reaction: bobIsMisled },
@@ -58,6 +67,10 @@ export default defineSandbox({
     { when: [not(isSaved)], text: 'Alice has no answer', status: 'degraded' },
   ],
   reasons: [
+    say(
+      'A server won without the saved pizza. Bob saw it only because a leader that still had a copy answered him.',
+      ...isBack,
+    ),
     say('No voter compared logs, so a server won although it lacked a committed entry.', leaderLacksPizza),
     say(
       'A leader answered from its own copy, which didn’t show the order that another leader had saved.',
@@ -103,7 +116,7 @@ export default defineSandbox({
     {
       text: 'With both fixes on, let Bob see the pizza, although Alice never hears “saved”.',
       when: [seesPizza, not(isSaved), comparesLogs, checksReads],
-      hint: 'Let her order reach S1. After that, keep the leader’s answers from her.',
+      hint: 'Let her order reach S1. After that, cut her link to S1.',
       solution: ['cut alice S1 from 380ms'],
     },
   ],

@@ -33,6 +33,7 @@ const failOver = (s3CrashUs: number) => ({
 const anyLog = { params: { mutant: 'votes-for-any-log' } };
 const isDown = (node: string) => now.node(node, { status: 'crashed' });
 const isStored = run.has({ type: 'persisted', key: 'log', contains: 'pizza' });
+const losesNoOp = [leaderLacksPizza, ...['S1', 'S2', 'S3'].map(hasPizza)];
 const aliceCrashed = say(
   'Alice crashed before she heard “saved”. Let her run.',
   not(isSaved),
@@ -71,6 +72,7 @@ export const timedPuzzles = definePuzzles(
       { when: [not(isSaved)], text: 'No “saved” yet', status: 'degraded' },
       { when: losesPizza, text: 'A leader lacks the pizza', status: 'violated', reaction: aliceIsUpset },
       { when: [not(leaderLacksPizza)], text: 'The order is kept', status: 'ok' },
+      { when: losesNoOp, text: 'Only a no-op was lost', status: 'violated' },
     ],
     explanations: ['S3', 'S2'].map((node) =>
       say(
@@ -97,6 +99,10 @@ export const timedPuzzles = definePuzzles(
       say(
         'No leader counted a second copy in time. Let Alice, S1 and one follower talk without faults.',
         not(isSaved),
+      ),
+      sayTiming(
+        'All three have the pizza. A leader lacked only an empty entry. Start your fault before the pizza is copied.',
+        ...losesNoOp,
       ),
       say(
         'A new leader won, but the order survived. The winner must be a follower that missed the saved pizza.',

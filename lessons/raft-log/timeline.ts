@@ -25,7 +25,6 @@ export const pizzaTimeline = defineTimeline({
     { on: { type: 'sent', kind: 'request' } },
     { on: { type: 'sent', kind: 'answer' }, label: '' },
     { on: copiesPizza },
-    { on: { type: 'sent', kind: 'AppendEntries', contains: 'no-op' }, label: 'no-op' },
     { on: { type: 'sent', kind: 'RequestVote' } },
     { on: { type: 'sent', kind: 'Vote' }, isDeciding: true },
   ],
