@@ -48,13 +48,6 @@ export default defineBrief({
           steps: [{ read: KEY }, when(KEY, 'present', sendReceipt)],
         },
         {
-          id: 'charge',
-          isRequired: true,
-          text: 'Charge Nora $10',
-          code: 'UPDATE accounts SET paid = paid + 10\nWHERE id = :user; -- locks the row',
-          steps: [{ change: TOTAL, by: 1 }],
-        },
-        {
           id: 'save',
           text: 'Save the key',
           code: 'INSERT INTO keys VALUES (:key)\nON CONFLICT (key) DO UPDATE SET key = :key;',
@@ -85,6 +78,14 @@ export default defineBrief({
           code: 'SELECT 1 FROM keys WHERE key = :key\nFOR UPDATE;\n-- If found: send the receipt, and stop\n-- without a commit.',
           steps: [{ read: KEY, lock: true }, when(KEY, 'present', sendReceipt)],
         },
+        // Last, so that the recorded solution inserts the key first, as the article's SQL does.
+        {
+          id: 'charge',
+          isRequired: true,
+          text: 'Charge Nora $10',
+          code: 'UPDATE accounts SET paid = paid + 10\nWHERE id = :user; -- locks the row',
+          steps: [{ change: TOTAL, by: 1 }],
+        },
       ],
     },
   ],
@@ -95,6 +96,18 @@ export default defineBrief({
       reason:
         'Both tries charged. The second must find the first one’s key, and stop before its own charge is saved.',
       cases: [
+        ...[
+          ['charge', 'begin'],
+          ['commit', 'charge'],
+        ].map((cards) => ({
+          cards,
+          reason:
+            'The charge is outside the transaction, so it is saved without the key. Only the cards between Begin and Commit are saved together.',
+        })),
+        {
+          cards: ['charge', 'commit', 'insert'],
+          reason: 'The insert comes after Commit. By then, it is too late to stop a second charge.',
+        },
         { cards: ['charge', 'commit', 'save'], reason: 'The charge was committed without its key.' },
         {
           cards: ['begin', 'look-up', 'charge', 'save', 'commit'],

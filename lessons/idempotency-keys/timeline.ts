@@ -6,8 +6,8 @@ export default defineTimeline({
   lanes: { phone: 'Nora', till: 'Payments' },
   untilUs: 680 * ms,
   arrows: [
-    { on: { type: 'sent', kind: 'order' }, label: 'key {orderNumber}', isDeciding: true },
-    { on: { type: 'sent', kind: 'confirmation' } },
+    { on: { type: 'sent', kind: 'order' }, label: 'key {orderNumber}' },
+    { on: { type: 'sent', kind: 'confirmation' }, isDeciding: true },
   ],
   bars: [
     { from: { type: 'persisted', node: 'till' }, until: [], label: 'has key {orderNumber}', tone: 'stored' },
@@ -16,6 +16,8 @@ export default defineTimeline({
     { on: { type: 'invoked', nth: 1 }, label: 'pays' },
     { on: { type: 'invoked' }, label: 'pays again', tone: 'waiting' },
     { on: { type: 'sent', kind: 'order', contains: 1, message: 2 }, label: 'retry' },
+    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },
+    { on: { type: 'completed', outcome: 'ok' }, label: 'has a receipt', tone: 'ok' },
     { on: { ...charge, nth: 1 }, label: 'charges $10', tone: 'stored' },
     { on: charge, label: 'charges again', tone: 'harm', when: [paysTooMuch] },
   ],
