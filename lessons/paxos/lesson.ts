@@ -34,7 +34,7 @@ export const quiz = [
     node: 'bob',
     items: [
       possibility('only-one', 'Could S2 be the only acceptor that has “Ann”?', variants.oneStored).yes(
-        'One of three isn’t a majority. But from your side, it looks the same.',
+        'In this run, only S2 had “Ann” when you asked. Then your own accept copied it to S1, and only that made it chosen.',
       ),
       possibility(
         'told',
@@ -47,9 +47,9 @@ export const quiz = [
     question:
       'There are five acceptors. Carol’s server wants the seat for her, and has these three promises for ballot #9. Which value should it send in its accept now?',
     exhibit: exhibit.log('Replies to prepare #9', [
-      'S1  promise, has accepted Ann #7',
-      'S2  promise, has accepted Bob #8',
-      'S3  promise, has accepted Ann #7',
+      'S1  promise, accepted “Ann” in #7',
+      'S2  promise, accepted “Bob” in #8',
+      'S3  promise, accepted “Ann” in #7',
       'S4  no reply',
       'S5  no reply',
     ]),

@@ -44,12 +44,6 @@ const adoptionDeadEnds = [
 
 const outcomes = [
   {
-    when: [run.hasFacts({ chosen: ['Bob'] }), isAnnRejected],
-    decidedBy: [{ type: 'delivered', kind: 'accept', from: 'ann' }],
-    text: 'A promise stopped Ann: Bob’s seat',
-    status: 'ok',
-  },
-  {
     when: [run.hasFacts({ chosen: ['Bob'] })],
     decidedBy: [{ type: 'delivered', kind: 'prepare', from: 'bob' }],
     text: 'A majority gave Bob the seat',
@@ -99,7 +93,9 @@ export default definePuzzles(
       { ...unsold, unreached: 'It takes two crashed acceptors, a pair that the sample lacks.' },
     ],
     explanations: [
-      say('Each asked two servers before the other’s name had reached them. Then each name got a majority.'),
+      say(
+        'Two servers told Bob “no value” before Ann’s name reached them. So he sent his own, and both names got a majority.',
+      ),
     ],
     misses: [
       ...['Ann', 'Bob'].map((name) =>
@@ -210,7 +206,15 @@ export default definePuzzles(
     variant: { workload, params },
     network,
     goals: [goal('Bob gets the seat', 'Bob didn’t get the seat', hasBobSeat)],
-    outcomes,
+    outcomes: [
+      {
+        when: [run.hasFacts({ chosen: ['Bob'] }), isAnnRejected],
+        decidedBy: [{ type: 'delivered', kind: 'accept', from: 'ann' }],
+        text: 'A promise stopped Ann: Bob’s seat',
+        status: 'ok',
+      },
+      ...outcomes,
+    ],
     explanations: [
       say(
         'Only S1 had accepted “Ann”, so that name wasn’t chosen. S2 and S3 reported no name, and promised to reject Ann’s older ballot. So Bob could safely propose his own. If two acceptors had accepted “Ann”, he would have heard from at least one.',
@@ -263,6 +267,13 @@ export default definePuzzles(
         decidedBy: [{ type: 'crashed' }],
         text: 'A restart erased a promise: 1 seat, 2 owners',
         status: 'violated',
+      },
+      {
+        when: [isAnnRejected],
+        decidedBy: [{ type: 'delivered', kind: 'accept', from: 'ann' }],
+        text: 'S2 kept its promise, and stopped Ann',
+        status: 'ok',
+        isFinal: true,
       },
       ...outcomes,
     ],

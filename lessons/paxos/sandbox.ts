@@ -28,8 +28,13 @@ export default defineSandbox({
   timeline: {
     ...timeline,
     untilUs: 1000 * ms,
-    // Replies that wait for the disk form no bundle, and would be too many arrows.
-    arrows: timeline.arrows.filter(({ on }) => on.kind !== 'promise' && on.kind !== 'accepted'),
+    marks: [
+      { on: { type: 'persisted', key: 'promised', contains: 2 }, label: 'promises #2', when: [promises] },
+      ...timeline.marks
+        .filter(({ on }) => on.type !== 'invoked')
+        .map((mark) => (mark.on.kind === 'promise' ? { ...mark, when: [not(promises)] } : mark)),
+      { on: { type: 'sent', kind: 'prepare', to: 'S1' }, label: '#{n}' },
+    ],
   },
   settleUs: 3 * second,
   switches: [
@@ -48,7 +53,7 @@ export default defineSandbox({
       isSoldTwice,
     ),
     say(
-      'Each new prepare gets the rival’s accept rejected. Paxos stays safe, but chooses nothing.',
+      'After each new prepare, the acceptors reject the other customer’s accept. Paxos stays safe, but chooses nothing.',
       ...isDuel,
     ),
     say(
@@ -73,7 +78,7 @@ export default defineSandbox({
     {
       text: 'Lose no message, and make Ann and Bob block each other until the end.',
       when: isDuel,
-      hint: 'Switch the random waits off. Then slow the network, until each prepare arrives just before the rival’s accept.',
+      hint: 'Switch the random waits off. Then slow the network, until each prepare arrives just before the other’s accept.',
       solution: ['off waits', 'slider 90'],
     },
   ],

@@ -9,24 +9,35 @@ export default defineTimeline({
   lanes: { ann: 'Ann', S1: 'S1', S2: 'S2', S3: 'S3', bob: 'Bob' },
   untilUs: 450 * ms,
   arrows: [
-    { on: { type: 'sent', kind: 'accept', contains: { n: 1, value: 'Ann' } }, isDeciding: true },
-    { on: { type: 'sent', kind: 'prepare', contains: { n: 2 } }, isDeciding: true },
-    { on: { type: 'sent', kind: 'prepare' } },
-    { on: { type: 'sent', kind: 'promise' } },
-    { on: { type: 'sent', kind: 'accept' } },
-    { on: { type: 'sent', kind: 'accepted' }, label: '' },
-    { on: { type: 'sent', kind: 'rejection' } },
+    { on: { type: 'sent', kind: 'accept', contains: 1 }, label: '', isDeciding: true },
+    { on: { type: 'sent', kind: 'prepare', contains: 2 }, label: '' },
   ],
   bars: [
     {
       from: { type: 'persisted', key: 'accepted', contains: 'Ann' },
       until: [],
-      label: 'Ann',
+      label: '“Ann”',
       tone: 'stored',
     },
-    { from: { type: 'persisted', key: 'accepted', contains: 'Bob' }, until: [], label: 'Bob', tone: 'plain' },
+    {
+      from: { type: 'persisted', key: 'accepted', contains: 'Bob' },
+      until: [],
+      label: '“Bob”',
+      tone: 'plain',
+    },
   ],
   marks: [
+    { on: { type: 'invoked' }, label: 'asks' },
+    { on: { type: 'sent', kind: 'promise', to: 'bob', contains: null }, label: '“no value”' },
+    ...['ann', 'bob'].map(
+      (from) =>
+        ({
+          on: { type: 'sent', kind: 'accept', from, nth: 1 },
+          label: 'sends “{value}”',
+          tone: 'stored',
+        }) as const,
+    ),
+    { on: { type: 'sent', kind: 'rejection', contains: 1 }, label: 'rejects #1', tone: 'waiting' },
     ...getsSeat.flatMap(
       (on) =>
         [

@@ -43,7 +43,7 @@ const oracle: SceneOracle = (run) => {
       const last = accepted.findLast(
         (item) => item.node === node && item.event > (findWipe(node)?.event ?? -1),
       );
-      return !getTexts(node).includes(last ? `${last.value} #${last.n}` : 'no value') && `${node} is wrong`;
+      return !getTexts(node).includes(last ? `#${last.n} “${last.value}”` : 'no value') && `${node} is wrong`;
     }),
     ...(['Ann', 'Bob'] as const).flatMap((name) => {
       const node = name.toLowerCase();

@@ -8,10 +8,26 @@ import { getAcceptedProposals } from './acceptor';
 import type { ProposerState } from './proposer';
 import { createPaxosScene, describeBallot } from './scene';
 import { type ConsensusFacts, measureConsensus } from './spec';
-import type { PaxosDisk, PaxosMessages } from './types';
+import type { PaxosDisk, PaxosMessages, Proposal } from './types';
 
 const makesPromises = ({ mutant, guard }: SceneRun['params']) =>
   guard === 'promise' && mutant !== 'promises-nothing' && mutant !== 'skips-prepare';
+
+/** The quotes keep the value from being read as the ballot's sender. */
+const formatProposal = ({ n, value }: Proposal) => `#${n} “${value}”`;
+
+/** Returns the ballot that an acceptor promised before it accepted a lower one, if a restart made it do so. */
+function findForgottenPromise({ params, getRecentEntries }: SceneRun, node: string): number | null {
+  if (params.mutant !== 'forgets-its-promise') return null;
+  let promised = 0;
+  for (const entry of getRecentEntries(Infinity)) {
+    if (entry.type !== 'sent' || entry.from !== node) continue;
+    const { kind, body } = asMessage<PaxosMessages>(entry);
+    if (kind === 'accepted' && body.n < promised) return promised;
+    promised = Math.max(promised, body.n);
+  }
+  return null;
+}
 
 /** Says what an acceptor's latest answer binds it to. */
 function describeGuard({ params }: SceneRun, promised: number, acceptedBallot: number): string {
@@ -27,22 +43,24 @@ function drawAcceptor(run: SceneRun, acceptor: NodeView, { chosen, acceptances }
   const promised = getNodeState<Pick<PaxosDisk, 'promised'>>(acceptor)?.promised ?? disk.promised ?? 0;
   const accepted = getAcceptedProposals(disk).at(-1);
   const write = acceptances.findLast((effect) => effect.node === node);
+  const forgotten = findForgottenPromise(run, node);
   const value: Token = accepted
     ? {
-        text: `${accepted.value} #${accepted.n}`,
+        text: formatProposal(accepted),
         tone: mark(write, chosen.includes(accepted.value) ? 'ok' : 'stored'),
         look: 'solid',
       }
     : { text: 'no value', look: 'ghost' };
   return [
     { type: 'text', node, at: at(node, -43, -10), text: run.getName(node) },
-    { type: 'token', node, at: at(node, 13, -10), ...value, size: 16, width: 82, height: 28 },
+    { type: 'token', node, at: at(node, 13, -10), ...value, size: 15, width: 82, height: 28 },
     {
       type: 'text',
       node,
       at: at(node, 0, 19),
-      text: describeGuard(run, promised, accepted?.n ?? 0),
-      isLight: true,
+      ...(forgotten
+        ? { text: `forgot #${forgotten}`, tone: mark(acceptances, 'waiting') }
+        : { text: describeGuard(run, promised, accepted?.n ?? 0), isLight: true }),
     },
   ];
 }
@@ -139,7 +157,7 @@ export const seatScene: Scene = {
     const token = clusterScene.drawMessage(message, run);
     const { kind, body } = asMessage<PaxosMessages>(message);
     if (kind === 'prepare') return { ...token, text: kind };
-    if (kind === 'accept') return { ...token, text: `${body.value} #${body.n}` };
+    if (kind === 'accept') return { ...token, text: formatProposal(body) };
     return kind === 'promise' ? { ...token, text: body.last ? `has ${body.last.value}` : 'no value' } : token;
   },
 };
