@@ -12,15 +12,15 @@ export const isFlooded = run.counts('callsWithoutRoom', { atLeast: 1 });
 export const isAllBack = run.counts('offline', 0);
 export const hasNoCall = run.counts('calls', 0);
 
-export const complaint = { person: 'Nora', mood: 'annoyed', says: 'I missed the best part!' } as const;
+export const complaint = { person: 'Nora', mood: 'annoyed', says: 'What did I miss?' } as const;
 
 export const someOffline = {
   when: [not(isAllBack)],
-  text: '{offline} of 100 phones still offline',
+  text: '{offline} of 100 still offline',
   status: 'degraded',
 } as const;
 export const noraOffline = {
   ...someOffline,
   when: [run.hasFacts({ isNoraOffline: true })],
-  reaction: { person: 'Nora', mood: 'annoyed', says: 'Where are my scores?' },
+  reaction: { person: 'Nora', mood: 'annoyed', says: 'Still no scores?' },
 } as const;

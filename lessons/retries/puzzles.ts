@@ -84,16 +84,25 @@ export default definePuzzles(
         run.counts('callsWhileDown', { atLeast: 1 }),
       ),
       say(
+        'The crash closed every connection, so all phones called together. Equal waits then kept them in waves.',
+        run.inOrder({ type: 'crashed', node: 'service' }, { type: 'sent', kind: 'request', nth: 1 }),
+        run.has({ type: 'dropped', kind: 'score' }, 0),
+        run.has({ type: 'command', verb: 'rule' }, 0),
+      ),
+      say(
         'All phones lost their scores together, so they called together. Equal waits then kept them in waves.',
       ),
     ],
     misses: [
       say(
-        'Enough scores got through. A phone calls after 1.5 s without any: can you stop them all?',
+        'Enough scores got through, so the phones stayed connected. What would close every connection?',
         hasNoCall,
         run.has({ type: 'dropped' }),
       ),
-      say('The scores kept coming. A phone calls only after 1.5 s without any score.', hasNoCall),
+      say(
+        'The scores kept coming, so the phones stayed connected. What would close every connection?',
+        hasNoCall,
+      ),
     ],
   },
   {
@@ -244,7 +253,7 @@ export default definePuzzles(
     ],
     scenario: longOutage,
     variant: { knobs: { wait: 'full jitter', 'first-wait': 2 } },
-    chart: longChart,
+    chart: { ...longChart, backlog: 'offline' },
     choices: [
       growth(2),
       sliderChoice(

@@ -83,12 +83,12 @@ export default defineSandbox({
     ),
     say('The link is still bad. Repair it, and watch the phones return.', not(isAllBack), not(isRepaired)),
     say(
-      'The service is ready, but a waiting phone can’t know that. Without a cap, the waits kept doubling.',
+      'The service is ready. But without a cap, the waits grew too long.',
       not(isAllBack),
       isGrowing,
       not(hasLongestWait),
     ),
-    say('The scores never stopped for 1.5 s, so the phones kept their connections.', hasNoCall),
+    say('Enough scores got through, so the phones kept their connections.', hasNoCall),
     say(
       'Each phone waited for a random time before it called, so the service had room for every call.',
       isAllBack,

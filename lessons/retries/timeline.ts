@@ -14,5 +14,5 @@ export const chart = {
   band: { param: 'rejectsAll', label: 'down' },
 } as const;
 
-/** Also shows the phones that still wait after a long outage. */
-export const longChart = { ...chart, stepUs: second, backlog: 'offline' };
+/** For long outages, in which calls with jitter are few per second. */
+export const longChart = { ...chart, stepUs: second, max: 50 };
