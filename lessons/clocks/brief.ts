@@ -13,7 +13,7 @@ export default defineBrief({
   title: 'Make every press count',
   situation:
     'A lamp is dim, at version 1 (v1). Ann and Ben each press “brighter” once. Ann’s phone stamps her press with 420, and Ben’s slow phone stamps his with 380. You may refuse a press.',
-  rules: 'Never lose a press that you confirm.',
+  rules: 'Each confirmed press must make the lamp brighter.',
   concept: 'Version check',
   hints: [
     'Both presses can read “dim, v1”. How can the second save notice that it is out of date?',
@@ -97,7 +97,7 @@ export default defineBrief({
         ],
         { item: LAMP, is: 3 },
       ),
-      harm: 'Both confirmed, but a press is lost',
+      harm: 'Two presses, but the lamp isn’t bright',
       reason: 'The server confirmed a press without knowing that it had made the lamp brighter.',
       cases: [
         {

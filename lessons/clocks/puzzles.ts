@@ -53,7 +53,7 @@ export default definePuzzles(
     id: 'ignore-the-off',
     title: 'Keep the lamp on',
     situation:
-      'Ann sends “on” to replica A, and 60 ms later “off” to B. Each stamps its write with the time, in ms. Both keep the write with the later timestamp.',
+      'Ann sends “on” to replica A, and 60 ms later “off” to B. Each stamps its write with its own clock, in ms. Both keep the write with the later timestamp.',
     rules: 'Leave the lamp on at both replicas, although Ann hears “done” for her “off”.',
     concept: 'Last writer wins can lose writes',
     hints: [
@@ -62,7 +62,7 @@ export default definePuzzles(
     ],
     scenario: liveLamp,
     variant: { knobs: { 'b-clock': 0 } },
-    healthy: 'All is well: “off” gets the later timestamp, so both replicas keep it.',
+    healthy: 'A’s clock says 420 when “on” arrives. B’s says 480 for “off”, so “off” wins.',
     slider: 'b-clock',
     timeline,
     settleUs: 1500 * ms,
@@ -71,7 +71,7 @@ export default definePuzzles(
     outcomes: [
       { ...stillOn, when: [isOffDone, hasLamps('on', 'on')] },
       { when: [hasLamps('off', 'off')], text: 'The lamp is off', status: 'ok' },
-      { when: [not(isOffDone)], text: 'No “done” for “off”', status: 'degraded' },
+      { when: [not(isOffDone)], text: '“Off” wasn’t confirmed', status: 'degraded' },
       { when: [isOffDone], text: 'The replicas disagree', status: 'degraded' },
     ],
     explanations: [
@@ -91,7 +91,7 @@ export default definePuzzles(
         run.has(receives('off'), 0),
       ),
       say(
-        '“On” never reached a running replica, so “off” had nothing to lose to. Let both arrive.',
+        '“On” never reached a running replica, so “off” was the only write. Let both arrive.',
         run.has(receives('on'), 0),
       ),
       say('“Off” arrived, but Ann didn’t get the answer. She must hear “done”.', not(isOffDone)),

@@ -26,13 +26,13 @@ export default defineTimeline({
   marks: [
     {
       on: stamps('off'),
-      label: '“off” gets {l:ms}: loses',
+      label: 'clock: {l:ms}, loses',
       tone: 'harm',
       when: [isOffDiscarded, not(counts)],
     },
     ...['on', 'off'].flatMap((value) => [
-      { on: stamps(value), label: `“${value}” gets #{c}`, when: [counts] },
-      { on: stamps(value), label: `“${value}” gets {l:ms}` },
+      { on: stamps(value), label: `“${value}” gets v{c}`, when: [counts] },
+      { on: stamps(value), label: 'clock: {l:ms}' },
     ]),
     { on: { type: 'sent', kind: 'rejected' }, label: 'rejects it', tone: 'waiting' },
     { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },

@@ -46,11 +46,11 @@ export const maxClock = (a: HybridTimestamp, b: HybridTimestamp): HybridTimestam
 type Reading = Omit<Timestamp, 'writer'>;
 
 function formatReading({ c, isCounter }: Reading, milliseconds: string): string {
-  if (isCounter) return `#${c}`;
+  if (isCounter) return `v${c}`;
   return c > 0 ? `${milliseconds} ms + ${c}` : `${milliseconds} ms`;
 }
 
-/** Formats a clock value as "420 ms", as "420 ms + 1" with a counter, or as "#1" if it is only a counter. */
+/** Formats a clock value as "420 ms", as "420 ms + 1" with a counter, or as "v1" if it is only a counter. */
 export const formatClock = (clock: Reading): string => formatReading(clock, String(clock.l / 1000));
 
 /** Like `formatClock`, in whole milliseconds with grouped digits: "1,100 ms + 1". */

@@ -20,17 +20,17 @@ import {
 
 const REPLICAS = ['A', 'B'];
 const DIAL_PERIOD_US = 1_000_000;
-const DIAL_SIZE = 56;
+const DIAL_SIZE = 72;
 
 function drawReplica(run: SceneRun, node: string): Mark[] {
   const outward = node === 'A' ? -1 : 1;
   const stored = getStored(run, node);
   return [
-    ...drawClock(run, node, DIAL_SIZE, DIAL_PERIOD_US, { name: `Replica ${node}` }),
+    ...drawClock(run, node, DIAL_SIZE, DIAL_PERIOD_US, { name: `Replica ${node}`, hasDigits: true }),
     {
       type: 'glyph',
       node,
-      at: run.at(node, 6 * outward, 73),
+      at: run.at(node, 6 * outward, 70),
       size: 52,
       count: stored ? 1 : 0,
       glyph: stored?.value === 'on' ? 'lamp-on' : 'lamp-off',
@@ -38,7 +38,7 @@ function drawReplica(run: SceneRun, node: string): Mark[] {
     {
       type: 'text',
       node,
-      at: run.at(node, 6 * outward, 110),
+      at: run.at(node, 6 * outward, 107),
       tone: markStored(run, node),
       text: stored ? `${formatValue(stored.value)} ${formatStamp(stored.timestamp)}` : 'empty',
     },
@@ -146,8 +146,8 @@ export const lampScene: Scene = {
   size: [380, 230],
   maxBend: 10,
   place: () => ({
-    A: placeCircle([44, 61], DIAL_SIZE),
-    B: placeCircle([336, 61], DIAL_SIZE),
+    A: placeCircle([44, 68], DIAL_SIZE),
+    B: placeCircle([336, 68], DIAL_SIZE),
     ann: placeCircle([190, 134], 46, 'none'),
   }),
 
