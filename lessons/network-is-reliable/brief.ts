@@ -2,15 +2,16 @@ import { defineBrief, inTheEnd, when } from '#/course/author/briefs';
 
 const ORDER = 'the order';
 const CONTENTS = 'the entry “ham, Elm St”';
+const NUMBERS = { Ann: 17, Ben: 18 };
 const addPizza = { change: ORDER, by: 1 };
-const addIfNew = { write: ORDER, only: 'absent' } as const;
+const addIfNew = { write: ORDER, value: { request: true }, only: 'absent' } as const;
 
 export default defineBrief({
   id: 'bake-each-order-once',
   replaces: ['one-pizza-each', 'one-pizza'],
   title: 'Bake one pizza per order',
   situation:
-    'Ann and Ben each order a ham pizza to Elm Street. Their apps number each order, and repeat it until the kitchen says “OK”. Sam bakes every order that the kitchen saves. Messages can get lost, and the kitchen can crash.',
+    'Ann and Ben each order a ham pizza to Elm Street. Their apps give each order a number, and repeat it until the kitchen says “OK”. Sam bakes every order that the kitchen saves. Messages can get lost, and the kitchen can crash.',
   rules: 'Bake each order once, and say “OK”.',
   concept: 'Retries with deduplication',
   hints: [
@@ -20,10 +21,16 @@ export default defineBrief({
   system: {
     parts: { Kitchen: 'service', 'Sam’s list': 'database' },
     items: { [ORDER]: { in: 'Sam’s list', per: 'user' }, [CONTENTS]: { in: 'Sam’s list' } },
-    users: ['Ann', 'Ben'].map((name) => ({ name, asks: 'order', retries: 'same key', insists: true })),
+    users: Object.entries(NUMBERS).map(([name, value]) => ({
+      name,
+      value,
+      asks: 'order',
+      retries: 'same key',
+      insists: true,
+    })),
   },
   looks: {
-    [ORDER]: { glyph: 'pizza', values: { 1: '1 pizza', 2: '2 pizzas' } },
+    [ORDER]: { glyph: 'pizza', values: { 1: 'pizza', 2: '2 pizzas', 17: 'order #17', 18: 'order #18' } },
     [CONTENTS]: { glyph: 'ham', values: { 1: 'ham, Elm St' } },
   },
   flows: [
@@ -77,8 +84,8 @@ export default defineBrief({
     },
   ],
   goodEnding: {
-    facts: ['Ann', 'Ben'].map((user) => ({ item: ORDER, is: 1, user })),
-    text: 'each gets one pizza',
+    facts: Object.entries(NUMBERS).map(([user, is]) => ({ item: ORDER, is, user })),
+    text: 'one pizza each',
   },
   reasons: [
     {

@@ -9,7 +9,7 @@ import {
   hungryCustomers,
   losesConfirmation,
 } from './conditions';
-import scenario, { liveScenario } from './scenario';
+import { liveScenario, puzzleScenario } from './scenario';
 import timeline from './timeline';
 
 const isOneHungry = run.counts('pizzas', 3);
@@ -21,21 +21,21 @@ export default definePuzzles(
     id: 'one-hungry-customer',
     title: 'Leave one customer hungry',
     situation:
-      'Four customers order a pizza each. The app sends each order to Sam once, and gives up if he hasn’t confirmed it after 150 ms.',
+      'Four customers order a pizza each. The app sends each order to Sam once, and gives up if his “OK” hasn’t come after 150 ms.',
     rules: 'Make the app give up on two or more orders, but leave only one customer hungry.',
     concept: 'At-most-once delivery',
     hints: [
       'Each order takes two messages. Which of them does Sam need to bake the pizza?',
-      'Drop one order. Then drop the confirmation of another.',
+      'Drop the “OK” of one order. Then drop a later order.',
     ],
     scenario: liveScenario,
     variant: { knobs: { lost: 0, sends: 'once' } },
     healthy: 'All is well: Sam bakes and confirms all four orders.',
     slider: 'travel-time',
     timeline,
-    settleUs: 700 * ms,
+    settleUs: 1150 * ms,
     goal: [isOneHungry, run.counts('givenUp', { atLeast: 2 })],
-    solution: ['drop order 2 app>kitchen', 'drop confirmation 2 kitchen>app'],
+    solution: ['drop confirmation 1 kitchen>app', 'drop order 3 app>kitchen'],
     outcomes: [
       ...hungryCustomers.map(
         ({ isHungry, reaction }) =>
@@ -108,9 +108,9 @@ export default definePuzzles(
     concept: 'At-least-once delivery',
     hints: [
       'The app can’t tell a late message from a lost message.',
-      'When you press Wait, the app repeats every order that has no confirmation. Which order should that be?',
+      'When you press Wait, the app repeats every order that has no “OK”. Which order should that be?',
     ],
-    scenario,
+    scenario: puzzleScenario,
     variant: { params: { orders: 2, intervalUs: 1 } },
     network: { holds: ['order', 'confirmation'], untilUs: 310 * ms, opening: ['wait'] },
     goals: [
@@ -155,12 +155,12 @@ export default definePuzzles(
     ],
     explanations: [
       say(
-        'Nothing was lost. The confirmation for #1 only came late, so the app repeated the order, and Sam baked both copies. The app shows “done” for both orders, and no error. If a sender repeats, the receiver must expect duplicates.',
+        'Nothing was lost. The “OK” for #1 only came late, so the app repeated the order, and Sam baked both copies. The app shows “done” for both orders, and no error. If a sender repeats, the receiver must expect duplicates.',
       ),
     ],
     deadEnds: [
       say(
-        'Order #2 had no confirmation, so the app repeated it. You must deliver both copies, and Sam will bake both.',
+        'Order #2 had no “OK”, so the app repeated it. You must deliver both copies, and Sam will bake both.',
         hasOrder(2, { attempts: 2 }),
       ),
       say(
@@ -168,7 +168,7 @@ export default definePuzzles(
         hasOrder(1, { attempts: 3 }),
       ),
       say(
-        'The app has its confirmation for #1, so it will never repeat that order.',
+        'The app has its “OK” for #1, so it will never repeat that order.',
         hasOrder(1, { status: 'confirmed' }),
       ),
     ],

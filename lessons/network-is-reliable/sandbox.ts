@@ -31,14 +31,14 @@ const isAnyLost = not(...ORDER_NUMBERS.map((number) => not(...isLost(number))));
 
 export default defineSandbox({
   replays: 'one-hungry-customer',
-  attack: ['drop order 2 app>kitchen', 'drop confirmation 2 kitchen>app'],
+  attack: ['drop confirmation 1 kitchen>app', 'drop order 3 app>kitchen'],
   rules: 'Try to leave a customer hungry now.',
   healthy: 'All is well: Sam bakes and confirms all four orders.',
-  scenario: { ...liveScenario, stop: { atUs: 1000 * ms } },
+  scenario: { ...liveScenario, stop: { atUs: 1450 * ms } },
   variant: { knobs: { lost: 0, deduplication: 'with the work' } },
   slider: 'travel-time',
   timeline,
-  settleUs: 900 * ms,
+  settleUs: 1350 * ms,
   switches: [
     { id: 'repeats', label: 'App repeats', off: { knobs: { sends: 'once' } } },
     { id: 'ids', label: 'Sam checks IDs', off: { knobs: { deduplication: 'never' } } },
@@ -110,7 +110,7 @@ export default defineSandbox({
       text: 'With both fixes on, lose an order for ever.',
       when: [isAnyLost, not(sendsOnce), skipsRepeats],
       hint: 'Only the app’s memory holds an unconfirmed order. Drop one, and crash the app before it repeats.',
-      solution: ['drop order 4 app>kitchen', 'crash app from 410ms to 470ms'],
+      solution: ['drop order 4 app>kitchen', 'crash app from 860ms to 920ms'],
     },
   ],
 });

@@ -23,11 +23,14 @@ const travelTime = slider(
   { default: 50 },
 );
 
-/** For the opening and the sandbox, whose slider slows the link down. Their orders don't cross on the timeline. */
+/** Calls a confirmation what the stage calls it. */
+export const puzzleScenario = { ...scenario, kinds: { confirmation: { noun: '“OK”' } } };
+
+/** For the opening and the sandbox. An order, its timeout and one repeat all end before the next order leaves. */
 export const liveScenario = {
-  ...scenario,
-  params: { ...scenario.params, orders: 4, intervalUs: 110 * ms },
-  playbackUsPerSecond: 70 * ms,
+  ...puzzleScenario,
+  params: { ...scenario.params, orders: 4, intervalUs: 260 * ms },
+  playbackUsPerSecond: 80 * ms,
   knobs: [...scenario.knobs, travelTime],
 };
 

@@ -181,11 +181,11 @@ export const pizzasScene: Scene = {
     const receiver = before.nodes.find(({ id }) => id === trigger.to);
     if (trigger.kind === 'confirmation')
       return getNodeState<AppState>(receiver)?.orders[number]?.status === 'confirmed'
-        ? `The app already has a confirmation for #${number}, and ignores this one.`
-        : `The app has its confirmation, and won’t send #${number} again.`;
+        ? `The app already has an “OK” for #${number}, and ignores this one.`
+        : `The app has its “OK”, and won’t send #${number} again.`;
     if (!hasWritten) return `Sam remembers #${number}, and only sends the confirmation again.`;
     return getNodeDisk<OrdersDisk>(receiver).ledger?.some(({ orderNumber }) => orderNumber === number)
       ? `Sam treats #${number} as a new order, and bakes it again.`
-      : `Sam bakes #${number}, and sends a confirmation.`;
+      : `Sam bakes #${number}, and sends an “OK”.`;
   },
 };
