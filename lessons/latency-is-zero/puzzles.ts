@@ -189,20 +189,6 @@ export default definePuzzles(
         op: { f: 'open the menu' },
       })),
     },
-    timeline: {
-      ...timeline,
-      untilUs: VISITS * VISIT_INTERVAL_US,
-      arrows: DELAYED_ANSWERS.map((nth) => ({
-        on: { type: 'sent', kind: 'answer', message: nth },
-        label: '',
-        isDeciding: true,
-      })),
-      marks: DELAYED_ANSWERS.map((nth) => ({
-        on: { type: 'delivered', kind: 'answer', message: nth },
-        label: 'late answer',
-        tone: 'waiting',
-      })),
-    },
     choices: [
       {
         label: 'Server',

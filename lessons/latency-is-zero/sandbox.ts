@@ -63,6 +63,11 @@ export default defineSandbox({
       ...losesNothing,
     ),
     say('An answer was still missing after 300 ms, so the phone asked again.', asksAgain),
+    say(
+      'Without batches, the server is 25 ms quicker. But Nora needs 12 answers instead of 2, and each could be late.',
+      now.params({ strategy: 'parallel', batchSize: 1 }),
+      run.counts('ms', { atMost: 250 }),
+    ),
     say('No request waited for another, so Nora paid for the distance only once.', run.counts('trips', 1)),
   ],
   goals: [

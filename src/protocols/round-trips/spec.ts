@@ -66,12 +66,17 @@ function measureSlowestUs({ effects }: RunSnapshot, startUs: Micros): Micros {
   return Math.max(0, ...gaps);
 }
 
+/** Returns the work that a menu has to wait for. Work on a second copy of a request adds nothing to it. */
+function getNeededWorkUs(view: View): Micros {
+  const { dishes, workUs, strategy, batchSize } = getRunParams<MenuParams>(view);
+  return (strategy === 'parallel' ? Math.min(dishes, batchSize) : dishes) * workUs;
+}
+
 /** Returns how long the menu takes with the run's settings, but without faults. */
 function getFaultFreeUs(view: View): Micros {
-  const { dishes, workUs, strategy, batchSize } = getRunParams<MenuParams>(view);
-  const travelUs = 2 * US_PER_KM * getDistanceKm(view);
-  if (strategy === 'sequential') return Math.ceil(dishes / batchSize) * travelUs + dishes * workUs;
-  return travelUs + (strategy === 'batched' ? dishes : Math.min(dishes, batchSize)) * workUs;
+  const { dishes, strategy, batchSize } = getRunParams<MenuParams>(view);
+  const trips = strategy === 'sequential' ? Math.ceil(dishes / batchSize) : 1;
+  return 2 * trips * US_PER_KM * getDistanceKm(view) + getNeededWorkUs(view);
 }
 
 export function measureMenu(run: RunSnapshot) {
@@ -101,7 +106,7 @@ export function measureMenu(run: RunSnapshot) {
     requests: getEffects(run, 'work started').length,
     ms: toMs(endUs - startUs),
     wait: formatLoadTime(toMs(endUs - startUs)),
-    workMs: toMs(measureWorkUs(run, startUs, endUs)),
+    workMs: toMs(Math.min(measureWorkUs(run, startUs, endUs), getNeededWorkUs(view))),
     faultFreeMs: toMs(getFaultFreeUs(view)),
     km: getDistanceKm(view),
     /** How long a request travels, with any delay on its link. */
