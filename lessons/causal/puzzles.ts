@@ -1,4 +1,4 @@
-import { definePuzzles, goal, ms, not, now, say, second } from '#/course/author';
+import { definePuzzles, goal, ms, not, now, run, say, second } from '#/course/author';
 import { deleted, isDeleted, isDown, isMixedUp, sees } from './conditions';
 import scenario, {
   ANSWER,
@@ -8,6 +8,7 @@ import scenario, {
   PROPOSAL,
   QUESTION,
   questionFirst,
+  screenUpdate,
 } from './scenario';
 import timeline from './timeline';
 
@@ -22,7 +23,7 @@ export default definePuzzles(
     id: 'delete-the-table',
     title: 'Make Cem delete the table',
     situation:
-      'Cem finds an old database table, and asks the team chat: “Delete it?” Ann asks: “Still used?” Bob answers her: “Yes.”',
+      'Cem finds an old database table, and asks the team chat: “Delete it?” Ann sees the table too, and asks: “Still used?” Bob answers her: “Yes.”',
     rules: 'Nobody lies, and Cem does what the chat says. Make him delete the table.',
     concept: 'An answer before its question',
     hints: ['Read Cem’s chat, and leave out one message. Which one changes the meaning?'],
@@ -45,7 +46,15 @@ export default definePuzzles(
       { when: [sees('Cem', ANSWER)], text: 'The table is safe', status: 'ok' },
       { when: [not(isDeleted)], text: 'The table is safe', status: 'degraded' },
     ],
-    explanations: [say('Ann’s question hadn’t reached Cem, so he read: “Delete it? Yes.”')],
+    explanations: [
+      say(
+        'Without Ann’s question, Cem read: “Delete it? Yes.” Ann’s chat is wrong too: “Yes.” came without Cem’s question.',
+        run.inOrder(screenUpdate(PROPOSAL, 'Bob'), screenUpdate(ANSWER, 'Bob')),
+        sees('Ann', ANSWER),
+        not(run.inOrder(screenUpdate(PROPOSAL, 'Ann'), screenUpdate(ANSWER, 'Ann'))),
+      ),
+      say('Ann’s question hadn’t reached Cem, so he read: “Delete it? Yes.”'),
+    ],
     misses: [
       say(
         'Almost: “Yes.” came first, but the question arrived before Cem could act. Make it later.',
@@ -103,7 +112,7 @@ export default definePuzzles(
     outcomes: [deleted, { when: [questionFirst], text: 'Table safe', status: 'ok' }],
     trials: [
       {
-        title: 'Slow question',
+        title: 'Question is slow',
         variant: { knobs: { 'ann-to-cem': 5 } },
         failures: [
           say(
@@ -119,7 +128,7 @@ export default definePuzzles(
         success: 'The question took 5 s, and Cem saw “Yes.” only after it.',
       },
       {
-        title: 'Lost question',
+        title: 'Question gets lost',
         variant: lostQuestion,
         failures: [
           say(

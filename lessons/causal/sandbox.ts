@@ -77,7 +77,7 @@ export default defineSandbox({
     {
       text: 'Make Bob’s phone hold Ann’s question back.',
       when: bobHeldQuestion,
-      hint: 'What had Ann seen when she asked? Keep that message from Bob for a while.',
+      hint: 'What had Ann seen when she asked? Delay that message on its way to Bob.',
       solution: ['delay Bob Cem 3000ms'],
     },
     {
