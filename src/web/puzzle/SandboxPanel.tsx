@@ -80,7 +80,9 @@ export function SandboxPanel(props: SandboxPanelProps) {
     const activity = describeActivity(run);
     if (activity || !result) return activity ?? { text: sandbox.healthy };
     const { outcome, reason, isWon } = result;
-    const text = isFirstAttack ? `${attack.name} has failed. ${reason}` : reason;
+    // At a price, the attack may still do what it did in the opening.
+    const fate = outcome.status === 'ok' ? ' has failed' : ', replayed';
+    const text = isFirstAttack ? `${attack.name}${fate}. ${reason}` : reason;
     const line = { headline: outcome.text, text, isAway: !run.hasEnded };
     if (!isWon) return { ...line, verdict: SANDBOX_VERDICTS[outcome.status], tone: TONES[outcome.status] };
     const label = goalIndex + 1 < sandbox.goals.length ? 'Next goal' : 'Play freely';
