@@ -13,7 +13,7 @@ const plot = { axis: { from: 0, to: 100, unit: 'time' }, left: 76, right: 346, h
 
 test('labels the harm and the two marks before it', () => {
   const { labels } = layOutAxisMarks(diagram, plot, 100, true);
-  expect(labels.map(({ text }) => text)).toEqual(['A: at 80', 'A: at 50', 'A: at 20']);
+  expect(labels.map(({ text }) => text)).toEqual(['A · at 80', 'A · at 50', 'A · at 20']);
 });
 
 test('draws only a dot for each mark that has passed, if faults take the room', () => {

@@ -9,7 +9,7 @@ import { AXIS_HEIGHT } from './draw-axis';
 import { drawMarkDot, drawMarkLabel, getX, type LaneLayout, measureLabel, type Plot } from './draw-lanes';
 
 /** From the axis to the middle of each line of labels. Both fit into the empty row of faults. */
-const LINE_OFFSETS = [12, 25];
+const LINE_OFFSETS = [25, 12];
 const MAX_LABELS = 3;
 
 /**
@@ -38,7 +38,7 @@ export function layOutAxisMarks(
   const labels: { text: string; box: Box }[] = [];
   const stems: Box[] = [];
   const timed = ranked.map(({ lane, at, label, tone }): { at: number; shapes: Shape[] } => {
-    const [x, text] = [getX(plot, at), `${lanes[lane]}: ${label}`];
+    const [x, text] = [getX(plot, at), `${lanes[lane]} · ${label}`];
     const size = measureLabel(text);
     const taken = [...labels.map(({ box }) => box), ...stems];
     // A label stands above its dot, and its stem may cross no other label.
@@ -52,7 +52,9 @@ export function layOutAxisMarks(
       ]),
     ).find((boxes) => boxes.every((box) => taken.every((other) => getOverlap(box, other) === 0)));
     const dot = drawMarkDot([x, y], tone);
-    if (!hasLabels || !place || labels.length >= MAX_LABELS) return { at, shapes: [dot] };
+    if (!hasLabels) return { at, shapes: [dot] };
+    // A dot without a label would seem to belong to the label above it.
+    if (!place || labels.length >= MAX_LABELS) return { at, shapes: [] };
     const [box, stem] = place;
     labels.push({ text, box });
     stems.push(stem);
