@@ -48,7 +48,7 @@ const MIN_SHARE = 0.5;
 /** …or, whatever else was pasted with it, if one of its entries has keywords with this total rarity… */
 const MIN_RARITY = { phrase: 10, error: 10, prose: 24 };
 /** …or if its topicality is this high. */
-const MIN_TOPICALITY = 1.2;
+const MIN_TOPICALITY = 1.25;
 /** Additive smoothing, in paragraphs, so that a word doesn't belong to the one page that happens to use it. */
 const PRIOR_USES = 20;
 /** Up to about this share of a word's uses, a page gains in proportion. Beyond it, the gain is logarithmic. */
