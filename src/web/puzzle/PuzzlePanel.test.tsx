@@ -491,7 +491,7 @@ describe('a Defend', () => {
     press('Once');
     const readTest = () =>
       page.get('[data-part=test][aria-current=true]').querySelector('[aria-hidden=false]')?.textContent;
-    expect(readTest()).toMatch(/%, max/);
+    expect(readTest()).toMatch(/% \(max/);
     stepTo('Playhead', '0 s', -5);
     expect(readTest()).toBeUndefined();
   });

@@ -85,11 +85,9 @@ export function SandboxPanel(props: SandboxPanelProps) {
     const text = isFirstAttack ? `${attack.name}${fate}. ${reason}` : reason;
     const line = { headline: outcome.text, text, isAway: !run.hasEnded };
     if (!isWon) return { ...line, verdict: SANDBOX_VERDICTS[outcome.status], tone: TONES[outcome.status] };
-    const label = goalIndex + 1 < sandbox.goals.length ? 'Next goal' : 'Play freely';
-    const action = <Button onClick={goToNextGoal}>{label}</Button>;
     return isSolution
-      ? { ...line, action, verdict: 'A solution:' }
-      : { ...line, action, verdict: 'Goal reached', tone: 'success' };
+      ? { ...line, verdict: 'A solution:' }
+      : { ...line, verdict: 'Goal reached', tone: 'success' };
   }
 
   function goToNextGoal(): void {
@@ -97,6 +95,7 @@ export function SandboxPanel(props: SandboxPanelProps) {
     run.change([]);
   }
 
+  const nextLabel = goalIndex + 1 < sandbox.goals.length ? 'Next goal' : 'Play freely';
   const puzzle = {
     kind: 'live',
     title: sandbox.rules,
@@ -117,6 +116,8 @@ export function SandboxPanel(props: SandboxPanelProps) {
         </>
       }
       tools={<LiveTools run={run} />}
+      // Beside several switches, a low window has no room for this button below the result.
+      actions={result?.isWon && !run.isPreview ? <Button onClick={goToNextGoal}>{nextLabel}</Button> : undefined}
       onHint={goal && (() => setHinted(run.moves))}
       onShowSolution={goal && (() => run.send({ type: 'show solution', moves: goal.solution }))}
       menuItems={listLiveMenuItems(run)}
