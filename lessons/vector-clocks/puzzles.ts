@@ -19,7 +19,7 @@ export default definePuzzles(
     id: 'overwrite-unseen',
     title: 'Erase a plan that Bob never saw',
     situation:
-      'Three phones share a dinner plan. Each change gets the next version number, and the highest wins. Ann chooses pizza, and then Bob chooses sushi.',
+      'Three phones share a dinner plan. Each change gets the next version number. The highest wins. Names break ties. Ann picks pizza, then Bob sushi.',
     rules: 'Make Bob’s sushi erase pizza from every phone, without Bob ever seeing pizza.',
     concept: 'A hidden conflict',
     hints: [
@@ -144,7 +144,7 @@ export default definePuzzles(
     title: 'Replace sushi, but keep pizza',
     situation:
       'Ann has chosen pizza for dinner. Bob wants sushi, and Cem wants tacos. On each phone, a new plan replaces only the plans that its author had seen.',
-    rules: 'Let Bob choose sushi, but leave his phone with just pizza and tacos. You deliver the plans.',
+    rules: 'Let Bob pick sushi, but leave him just pizza and tacos. You deliver plans to Bob and Cem.',
     concept: 'Concurrent versions',
     hints: [
       'Tacos must replace sushi. What must Cem have seen when he chooses?',

@@ -23,7 +23,7 @@ function getSpeech(run: SceneRun, phone: NodeView): string | null {
   const { own, incoming } = findLastMerge(run, phone) ?? {};
   if (!own || !incoming || run.params.merge === 'keep all') return null;
   if (incoming.vector) {
-    if (dominates(own, incoming)) return `I’ve seen ${formatStamp(incoming)}`;
+    if (dominates(own, incoming)) return 'Nothing new';
     return dominates(incoming, own) ? `${formatStamp(incoming)} dominates` : 'A conflict';
   }
   const [winner, loser] = mergeLatest(own, incoming) === own ? [own, incoming] : [incoming, own];
