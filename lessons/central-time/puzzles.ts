@@ -39,7 +39,7 @@ export default definePuzzles(
     ],
     scenario: withoutTimestampServer,
     variant: { knobs: healthy },
-    healthy: 'A’s update tells B the time 48. B adds a counter (+ 2), so “cancelled” is later and wins.',
+    healthy: 'B hears A’s time, 48. “48 + 2” means two events after 48, so “cancelled” wins.',
     slider: 'replication-delay',
     timeline: { ...timeline, untilUs: 58 * ms },
     settleUs: 600 * ms,
@@ -105,7 +105,7 @@ export default definePuzzles(
     ],
     trials: [
       {
-        title: 'Bad clocks',
+        title: 'The limits',
         limits: [lostWrites, saveTime],
         failures: [
           say(

@@ -1,4 +1,7 @@
 import { defineTimeline, ms, run } from '#/course/author';
+import { bothHave } from './conditions';
+
+const cancelArrives = { type: 'delivered', kind: 'write', to: 'B' } as const;
 
 /** Shows the race to B between A's update and the cancellation, and how a commit wait holds the cancellation back. */
 export default defineTimeline({
@@ -22,10 +25,12 @@ export default defineTimeline({
     },
   ],
   marks: [
-    { on: { type: 'completed', node: 'shop', outcome: 'ok' }, label: '“done”: asks the bank' },
+    { on: cancelArrives, label: 'older stamp', tone: 'harm', when: [run.counts('discarded', 1)] },
+    { on: cancelArrives, label: 'later stamp', tone: 'ok', when: [bothHave('cancelled')] },
+    { on: { type: 'completed', node: 'shop', outcome: 'ok' }, label: 'asks the bank' },
     {
       on: { type: 'completed', node: 'bank', outcome: 'ok' },
-      label: '“done”, but it loses',
+      label: 'false “done”',
       tone: 'harm',
       when: [run.counts('discarded', 1)],
     },
