@@ -32,5 +32,5 @@ export const forged = {
   when: [isForged],
   text: 'Sam baked {pizzas} pizzas',
   status: 'violated',
-  reaction: { person: 'Nora', mood: 'annoyed', says: 'I said one!' },
+  reaction: { person: 'Nora', mood: 'annoyed', says: 'Just one!' },
 } as const;

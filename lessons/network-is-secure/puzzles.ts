@@ -30,7 +30,7 @@ export default definePuzzles(
     title: 'Turn one pizza into nine',
     situation:
       'Nora orders one pizza from Sam, through your café’s router. Her order is encrypted, and you have no key. You only know which byte holds the amount.',
-    rules: 'Make Sam bake nine pizzas. In bits, the digit “9” is 00111001.',
+    rules: 'Use the slider to make Sam bake nine. In bits, “9” is 00111001.',
     concept: 'Bit-flipping attack',
     hints: ['Compare the bits of “9” with those of Nora’s “1”. The slider counts them from the left.'],
     scenario: withBitSlider,
@@ -50,7 +50,7 @@ export default definePuzzles(
     ],
     misses: [
       say('Your change got through the encryption. Now find the bit in which “1” and “9” differ.', isForged),
-      say('That bit turned the “1” into an invalid amount. In which bit do “1” and “9” differ?', isRejected),
+      say('Sam got no digit from 1 to 9. Where do 00110001 (“1”) and 00111001 (“9”) differ?', isRejected),
       say(
         'Sam’s crash erased the secret key, so he couldn’t read the order. You need him to accept it.',
         ...hasForgottenKey,
@@ -113,12 +113,12 @@ export default definePuzzles(
         variant: { knobs: { attack: 'impersonate' } },
         failures: [
           say(
-            'The router called its own key “Sam”, and the phone trusted it. So the router could rewrite the order, and its hash too.',
+            'As “Sam”, the router shares one key with Nora and another with Sam. It encrypted a new order, with a new hash.',
             isForged,
             now.params({ usesMac: true }),
           ),
           say(
-            'The router called its own key “Sam”, and the phone encrypted the order for it. What can’t a router fake?',
+            'The router called its own key “Sam”, read the order, and encrypted a new one. What can’t a router fake?',
             isForged,
           ),
         ],
