@@ -152,7 +152,7 @@ export default definePuzzles(
             ignoresMessages,
           ),
           say(
-            'Payment logged the taco with 3. Then the late pizza brought a 1, so Payment’s next line got a 2. Its counter went back.',
+            'Payment gave the taco a 3, and then the late pizza a 2. So the log says that the pizza was paid first, which is false.',
             isPaymentEarly,
           ),
         ],
