@@ -12,5 +12,5 @@ export const hasMiss = anyOf(...SERVERS.map((server) => run.has(timeoutOf(server
 export const hasMonitorCrashed = run.has({ type: 'crashed', node: 'monitor' });
 export const hasServerCrashed = anyOf(...SERVERS.map((node) => run.has({ type: 'crashed', node })));
 
-export const lostWork = { person: 'Sam', mood: 'upset', says: 'Its work is lost!' } as const;
+export const lostWork = { person: 'Sam', mood: 'upset', says: 'Why restart it?' } as const;
 export const lateOrders = { person: 'Sam', mood: 'annoyed', says: 'People are hungry!' } as const;
