@@ -218,10 +218,10 @@ export default definePuzzles(
       ),
     ],
     deadEnds: [
-      say('Bob got $10: neither of his two copies had the new price.', bobGets('$10')),
+      say('Both copies still had $10 when Bob’s read checked them.', bobGets('$10')),
       say('Singapore answered first, so Ann’s read found the $12.', hasAnnRead),
-      say('With $12 in Dublin and Singapore, any two copies include the new price.', hasNewPrice('dublin')),
-      say('With $12 in New York and Singapore, any two copies include the new price.', hasNewPrice('york')),
+      say('With $12 in Dublin and Singapore, Ann’s read will always find it.', hasNewPrice('dublin')),
+      say('With $12 in New York and Singapore, Ann’s read will always find it.', hasNewPrice('york')),
     ],
     outcomes: [
       {

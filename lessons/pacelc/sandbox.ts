@@ -16,6 +16,10 @@ import timeline from './timeline';
 const overlaps = now.params({ writeQuorum: 2, readQuorum: 2 });
 const areBothServed = run.counts('reads', 2);
 const isEarly = run.counts('early', { atLeast: 1 });
+const isAnnUpdatedDirectly = run.inOrder(
+  { type: 'delivered', kind: 'store', from: 'singapore', to: 'york' },
+  { type: 'sent', kind: 'answer', to: 'ann' },
+);
 const readAt = (node: string, at: number) => ({ id: `${node}-reads`, at, node, op: { f: 'read' } });
 
 export default defineSandbox({
@@ -41,11 +45,10 @@ export default defineSandbox({
   slider: 'link',
   timeline: {
     ...timeline,
-    lanes: { singapore: 'Singapore', dublin: 'Dublin', york: 'New York' },
     untilUs: 700 * ms,
   },
   switches: [
-    { id: 'quorums', label: 'Quorums of 2', off: writeOneReadOne },
+    { id: 'quorums', label: 'Quorum 1 → 2', off: writeOneReadOne },
     { id: 'repair', label: 'Read repair', off: { params: { writeBack: false } } },
   ],
   outcomes: [
@@ -96,6 +99,10 @@ export default defineSandbox({
     ),
     say('A read began before “saved”, so its $10 is allowed.', isEarly),
     say('Each request waited only for the first other city to answer, and both customers got $12.', overlaps),
+    say(
+      'R + W is only 2. By luck, Bob’s read repair took $12 to Ann’s city in time.',
+      not(isAnnUpdatedDirectly),
+    ),
     say('Both customers got $12, by luck: R + W is only 2, but the price arrived in time.'),
   ],
   goals: [

@@ -1,6 +1,6 @@
 import { defineTimeline, ms } from '#/course/author';
 
-const until = [{ type: 'completed' }] as const;
+const until = [{ type: 'sent', kind: 'answer' }, { type: 'crashed' }] as const;
 const READERS = Object.entries({ ann: 'Ann', bob: 'Bob' });
 
 /** Shows that each person waits as long as the slowest round trip that their quorum needs. */
@@ -11,9 +11,12 @@ export default defineTimeline({
     { on: { type: 'sent', kind: 'store', from: 'singapore' }, isDeciding: true },
     { on: { type: 'sent', kind: 'stored', to: 'singapore' }, isDeciding: true },
     { on: { type: 'sent', kind: 'value' } },
+    { on: { type: 'sent', kind: 'store', from: 'dublin', to: 'york' }, label: 'repair' },
   ],
   bars: [
-    { from: { type: 'invoked' }, until, label: 'waits', tone: 'waiting' },
+    ...['write', 'read'].map(
+      (kind) => ({ from: { type: 'delivered', kind }, until, label: 'waits', tone: 'waiting' }) as const,
+    ),
     ...['dublin', 'york'].map(
       (from) =>
         ({ from: { type: 'sent', kind: 'store', from }, until, label: 'repair', tone: 'stored' }) as const,
