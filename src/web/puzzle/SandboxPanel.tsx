@@ -117,7 +117,9 @@ export function SandboxPanel(props: SandboxPanelProps) {
       }
       tools={<LiveTools run={run} />}
       // Beside several switches, a low window has no room for this button below the result.
-      actions={result?.isWon && !run.isPreview ? <Button onClick={goToNextGoal}>{nextLabel}</Button> : undefined}
+      actions={
+        result?.isWon && !run.isPreview ? <Button onClick={goToNextGoal}>{nextLabel}</Button> : undefined
+      }
       onHint={goal && (() => setHinted(run.moves))}
       onShowSolution={goal && (() => run.send({ type: 'show solution', moves: goal.solution }))}
       menuItems={listLiveMenuItems(run)}
