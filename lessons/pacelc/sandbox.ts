@@ -48,7 +48,7 @@ export default defineSandbox({
     untilUs: 700 * ms,
   },
   switches: [
-    { id: 'quorums', label: 'Quorum 1 → 2', off: writeOneReadOne },
+    { id: 'quorums', label: 'Quorums of 2', off: writeOneReadOne },
     { id: 'repair', label: 'Read repair', off: { params: { writeBack: false } } },
   ],
   outcomes: [
@@ -66,7 +66,7 @@ export default defineSandbox({
     },
     { when: [isBackwards], text: 'First $12, and then $10', status: 'violated', reaction: annProtests },
     neverSaved,
-    { when: [not(areBothServed)], text: 'Not every customer got a price', status: 'degraded' },
+    { when: [not(areBothServed)], text: 'Not every customer is served', status: 'degraded' },
     keptWaiting,
     {
       when: [run.counts('readMs', { atLeast: 301 })],
