@@ -108,6 +108,7 @@ export default defineBrief({
     {
       promise: { ...inTheEnd([{ told: 'ok', user: 'Sam' }], { item: ENTRY, isNot: 10 }), promptly: true },
       harm: 'The cache keeps the old price',
+      reaction: { says: 'I said $12!' },
       reason: 'A reader read $10 before the change, and cached it after the delete.',
       cases: [
         {
@@ -125,6 +126,7 @@ export default defineBrief({
     {
       promise: { possible: [{ item: ENTRY, is: 12 }] },
       harm: 'The cache never keeps a price',
+      reaction: { says: 'Why is my shop so slow?' },
       reason: 'No run ends with $12 in the cache, so every reader would go to the database.',
     },
   ],

@@ -98,6 +98,7 @@ export default defineBrief({
         { item: LAMP, is: 3 },
       ),
       harm: 'Two presses, but the lamp isn’t bright',
+      reaction: { says: 'But we both pressed!' },
       reason: 'The server confirmed a press without knowing that it had made the lamp brighter.',
       cases: [
         {

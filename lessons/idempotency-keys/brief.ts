@@ -93,6 +93,7 @@ export default defineBrief({
     {
       promise: { never: [{ item: TOTAL, is: 2 }] },
       harm: 'Nora pays twice',
+      reaction: { says: 'It only cost $10!' },
       reason:
         'Both tries charged. The second must find the first one’s key, and stop before its own charge is saved.',
       cases: [
@@ -129,6 +130,7 @@ export default defineBrief({
     {
       promise: inTheEnd([{ told: 'ok' }], { item: TOTAL, isNot: 0 }),
       harm: 'A receipt, but no payment',
+      reaction: { says: 'Wait, was that free?' },
       cases: [
         {
           cards: ['begin', 'receipt', 'commit'],

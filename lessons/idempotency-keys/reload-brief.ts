@@ -27,7 +27,7 @@ export default defineBrief({
   looks: {
     [PAID]: { glyph: 'receipt', values: { 1: 'paid' } },
     [STARTED]: { glyph: 'lock', values: { 1: 'started' } },
-    charge: { glyph: 'banknote' },
+    charge: { glyph: 'banknote', values: { 0: 'nothing paid', 2: 'paid twice' } },
   },
   flows: [
     {
@@ -89,6 +89,7 @@ export default defineBrief({
     {
       promise: { effect: 'charge', atMost: 1 },
       harm: 'Nora pays twice',
+      reaction: { says: 'I only ordered once!' },
       reason: 'The two calls had different keys, so the provider saw two different payments.',
       cases: [
         {
@@ -100,11 +101,13 @@ export default defineBrief({
     {
       promise: inTheEnd([isPaid], { effect: 'charge' }),
       harm: 'Marked as paid, but never charged',
+      reaction: { says: 'Wait, was that free?' },
       reason: '“Paid” was saved before the provider had confirmed a charge.',
     },
     {
       promise: inTheEnd([{ told: 'ok' }], isPaid),
       harm: 'A receipt for an unpaid order',
+      reaction: { says: 'But I have a receipt!' },
       reason: 'The receipt went out before “paid” was saved, so Nora stopped trying.',
     },
   ],

@@ -100,6 +100,7 @@ export default defineBrief({
     {
       promise: { never: bothOrders },
       harm: 'The pizza is sold twice',
+      reaction: { says: 'Hey, that’s my pizza!', about: STOCK },
       reason:
         'Nothing stopped the second sale before the order was saved. Check the stock and lower it, with no sale in between.',
       cases: [
@@ -120,16 +121,19 @@ export default defineBrief({
     {
       promise: inTheEnd([{ told: 'ok' }], { item: ORDER, is: 'present' }),
       harm: 'Confirmed, but no order',
+      reaction: { says: 'Where is my pizza?' },
       reason: 'The shop confirmed the sale before the order was committed.',
     },
     {
       promise: inTheEnd([{ item: STOCK, isNot: 1 }], ...bothOrders),
       harm: 'A pizza is gone, with no order',
+      reaction: { says: 'So who got the pizza?' },
       reason: 'The stock and the order were saved separately, and the shop stopped between them.',
     },
     {
       promise: inTheEnd([{ item: ORDER, is: 'present' }], { item: STOCK, is: 0 }),
       harm: 'The stock is wrong',
+      reaction: { says: 'That count is wrong!' },
       reason: 'Each order must take exactly 1 from the stock, and both must be saved together.',
     },
   ],

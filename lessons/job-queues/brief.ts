@@ -26,7 +26,7 @@ export default defineBrief({
   looks: {
     [DONE]: { glyph: 'receipt', values: { 1: 'done' } },
     [CLAIM]: { glyph: 'lock', values: { 1: 'claimed' } },
-    print: { glyph: 'book' },
+    print: { glyph: 'book', values: { 0: 'no book', 2: '2 books' } },
   },
   flows: [
     {
@@ -91,6 +91,7 @@ export default defineBrief({
     {
       promise: { effect: 'print', atMost: 1 },
       harm: 'Ann gets two books',
+      reaction: { says: 'I only ordered one!' },
       reason: 'The printer got two calls, and couldn’t tell that they were the same book.',
       cases: [
         {
@@ -107,6 +108,7 @@ export default defineBrief({
     {
       promise: inTheEnd([{ told: 'ok' }], { effect: 'print' }),
       harm: 'Ann never gets her book',
+      reaction: { says: 'Where is my book?' },
       reason: 'The job was deleted before the printer had printed, and the queue won’t offer it again.',
     },
     {
@@ -117,6 +119,7 @@ export default defineBrief({
         ],
       },
       harm: 'Marked as done, but not printed',
+      reaction: { says: 'Done? I see no book!' },
       reason:
         'The database says “done” while there is no book. If the worker stops here, any code that trusts the mark skips the job.',
     },

@@ -98,6 +98,7 @@ export default defineBrief({
     {
       promise: { never: [{ item: PAYMENT, is: 2 }] },
       harm: 'Nora gets two payments',
+      reaction: { says: 'You only owed me $10!' },
       reason: '“Pay $10” always pays, even if Nora has just been paid.',
       cases: [
         {
@@ -114,6 +115,7 @@ export default defineBrief({
     {
       promise: inTheEnd([{ told: 'ok' }], { item: PAYMENT, is: 'present' }),
       harm: 'Nora gets no payment',
+      reaction: { says: 'Where is my refund?' },
       reason:
         'The worker reported “done” while no payment was saved, and the log won’t offer the refund again.',
     },

@@ -69,11 +69,13 @@ export default defineBrief({
     {
       promise: { never: [{ item: ORDER, is: 2 }] },
       harm: 'Two pizzas for one order',
+      reaction: { says: 'I only ordered one!' },
       reason: 'The kitchen saved the repeat too.',
     },
     {
       promise: inTheEnd([{ told: 'ok' }], { item: ORDER, is: 'present' }),
       harm: 'An “OK”, but no pizza',
+      reaction: { says: 'Where is my pizza?' },
       reason: '“OK” ended the repeats, with the order still unsaved.',
       cases: [
         {

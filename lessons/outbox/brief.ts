@@ -32,7 +32,7 @@ export default defineBrief({
   looks: {
     [ORDER]: { glyph: 'receipt', values: { 1: 'order' } },
     [NOTE]: { glyph: 'document', values: { 1: 'note' } },
-    ship: { glyph: 'parcel' },
+    ship: { glyph: 'parcel', values: { 0: 'no parcel', 1: 'a parcel' } },
   },
   flows: [
     {
@@ -126,6 +126,7 @@ export default defineBrief({
     {
       promise: inTheEnd([isSaved], { effect: 'ship' }),
       harm: 'The order never ships',
+      reaction: { says: 'Where is my lamp?' },
       cases: [
         {
           cards: ['note', 'relay'],
@@ -155,6 +156,7 @@ export default defineBrief({
     {
       promise: inTheEnd([{ effect: 'ship' }], isSaved),
       harm: 'A parcel ships with no order',
+      reaction: { says: 'I have no such order!', about: 'ship' },
       reason:
         '“Ship it” took effect, and the order wasn’t kept. A transaction can join two writes to the database, but not a message.',
       cases: [
@@ -167,6 +169,7 @@ export default defineBrief({
     {
       promise: inTheEnd([{ told: 'ok' }], isSaved),
       harm: 'Thanked, but no order',
+      reaction: { says: 'But you thanked me!' },
       reason: 'The shop thanked Ben before his order was safe.',
     },
   ],

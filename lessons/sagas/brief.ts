@@ -113,6 +113,7 @@ export default defineBrief({
     {
       promise: inTheEnd([], { item: TRIP, isNot: 'booked' }),
       harm: 'Cancelled, but still booked',
+      reaction: { says: 'My trip was cancelled!' },
       reason: 'The cancellation left nothing that could stop a booking.',
       cases: [
         {
@@ -129,6 +130,7 @@ export default defineBrief({
     {
       promise: { possible: [{ told: 'ok', user: 'Nora' }] },
       harm: 'No flight can be booked',
+      reaction: { says: 'Why can’t I book?', about: TRIP },
       reason: 'Nora’s request needs a card that books the trip.',
     },
   ],

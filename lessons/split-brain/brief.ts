@@ -41,7 +41,7 @@ export default defineBrief({
       name: 'book',
       service: 'Leader',
       on: 'request',
-      trigger: 'When a guest asks a leader',
+      trigger: 'Each leader runs this',
       slots: 4,
       start: ['read', 'fenced', 'yes'],
       cards: [
@@ -105,6 +105,7 @@ export default defineBrief({
         ],
       },
       harm: 'One table, promised to both',
+      reaction: { says: 'Hey, that’s my table!', about: BOOKING },
       reason: 'A leader may say yes only after it has read “free”, and the storage has accepted its booking.',
       cases: [
         {
@@ -124,6 +125,7 @@ export default defineBrief({
     {
       promise: inTheEnd([{ told: 'ok' }], { item: BOOKING, is: own }),
       harm: 'Told yes, but not booked',
+      reaction: { says: 'But you said yes!' },
       reason: 'A guest may hear yes only after a booking that no other leader can overwrite.',
     },
   ],

@@ -3,7 +3,7 @@ import type { Program } from '#/engine/designs/program';
 import type { Attack } from '#/engine/designs/search/attacks';
 import { explainAttack } from '#/engine/designs/verdict/problems';
 import { canonicalJson } from '#/engine/sim';
-import type { Deck } from '../schema/puzzle';
+import type { Deck, Reaction } from '../schema/puzzle';
 import type { Arrangement } from './arrangement';
 import { compileBrief } from './compile-brief';
 
@@ -13,6 +13,7 @@ export interface Harm {
   /** What it means for people, as a headline. */
   readonly harm: string;
   readonly reason: string;
+  readonly reaction?: Reaction | undefined;
 }
 
 /** Returns a promise's first case that fits a design, or else the promise, which has the general reason. */
@@ -37,5 +38,5 @@ export function explainHarm(deck: Deck, arrangement: Arrangement, run: BrokenRun
   // A report from a worker has copies of the promises.
   const promise = deck.promises.find((other) => canonicalJson(other.promise) === canonicalJson(property));
   if (!promise) throw new Error(`${deck.id} doesn't promise this: ${formatProperty(property)}`);
-  return { harm: promise.harm, reason: findReason(promise, arrangement).reason };
+  return { harm: promise.harm, reason: findReason(promise, arrangement).reason, reaction: promise.reaction };
 }

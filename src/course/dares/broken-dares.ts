@@ -17,7 +17,10 @@ export const gym = defineDare({
     items: { [MEMBERSHIP]: { in: 'Database' } },
     users: [{ name: 'Nora', asks: 'join', retries: 'new key' }],
   },
-  looks: { [MEMBERSHIP]: { glyph: 'ticket', values: { 1: 'member' } }, charge: { glyph: 'banknote' } },
+  looks: {
+    [MEMBERSHIP]: { glyph: 'ticket', values: { 1: 'member' } },
+    charge: { glyph: 'banknote', values: { 2: 'paid twice' } },
+  },
   flows: [
     {
       name: 'join',
@@ -46,6 +49,7 @@ export const gym = defineDare({
     'Nora pays twice': { effect: 'charge', atMost: 1 },
     'Nora joins without paying': inTheEnd([{ item: MEMBERSHIP, is: 'present' }], { effect: 'charge' }),
   },
+  reaction: { says: 'I joined only once!' },
   hint: 'What does a second try find if the first has got only halfway?',
   explanation:
     'The retry found no membership yet, and the reload gave it a new key. An idempotency key must outlive a reload, as an order’s ID does.',
@@ -94,6 +98,7 @@ export const laptop = defineDare({
   promises: {
     'The laptop stays logged in': inTheEnd([{ told: 'ok', user: 'Ann' }], { item: SESSION, is: 'missing' }),
   },
+  reaction: { says: 'But I logged out!' },
   hint: 'Try Ann’s delete in each gap between the page’s cards.',
   explanation:
     'The delete came between the last check and the save, which brought the session back. A second check only narrows that gap. Use a conditional write: save only if the session still exists.',
@@ -140,6 +145,7 @@ export const hotel = defineDare({
     'Confirmed, but the room stays free': inTheEnd([{ told: 'ok' }], { item: BOOKING, is: 'present' }),
     'Both guests are given the room': { never: ['Kim', 'Leo'].map((user) => ({ told: 'ok', user })) },
   },
+  reaction: { says: 'Hey, that’s my room!', about: BOOKING },
   hint: 'Let both guests start. At which card does the second guest have to wait?',
   explanation:
     'Locking a missing row locks nothing, so both guests passed the check. Lock a row that exists, such as the room’s, or let a unique constraint refuse the second insert.',
@@ -201,6 +207,7 @@ export const ferry = defineDare({
     'Ben’s change is never saved': inTheEnd([], { item: TIME, is: 8 }),
     'The cache keeps 9:00 for ever': inTheEnd([], { item: COPY, isNot: 9 }),
   },
+  reaction: { says: 'I’ll miss the ferry!' },
   hint: 'Can Ivy miss the cache while the database still says 9:00?',
   explanation:
     'After an eviction, Ivy read 9:00, and cached it after Ben’s delete. This is a stale set. An expiry limits how long it lasts, and a lease that the delete cancels prevents it.',
@@ -219,7 +226,10 @@ export const bakery = defineDare({
     items: { [ORDER]: { in: 'Database' } },
     users: [{ name: 'Cleo', asks: 'order' }],
   },
-  looks: { [ORDER]: { glyph: 'receipt', values: { 1: 'order' } }, bake: { glyph: 'dish' } },
+  looks: {
+    [ORDER]: { glyph: 'receipt', values: { 1: 'order' } },
+    bake: { glyph: 'dish', values: { 0: 'no cake' } },
+  },
   flows: [
     {
       name: 'order',
@@ -259,6 +269,7 @@ export const bakery = defineDare({
     'An order gets no cake': inTheEnd([{ item: ORDER, is: 'present' }], { effect: 'bake' }),
     'A cake has no order': inTheEnd([{ effect: 'bake' }], { item: ORDER, is: 'present' }),
   },
+  reaction: { says: 'Where is my cake?' },
   hint: 'What is the earliest moment at which the worker can start, and what does it see then?',
   explanation:
     'The queue isn’t part of the transaction. The worker looked before the commit, found no order, and dropped the job. Use an outbox: save the job with the order, and queue it from there.',
@@ -331,6 +342,7 @@ export const photo = defineDare({
     }),
     'A confirmed photo is lost': inTheEnd([{ told: 'ok' }], { item: FILE, is: 'present' }),
   },
+  reaction: { says: 'Where is my photo?' },
   hint: 'A timeout ends a transaction, and frees its lock. What becomes of the request that timed out?',
   explanation:
     'The cleaner’s delete timed out, which freed the lock, and arrived after the upload. A lock can’t stop a late request to another store. Delete only the version of the file that you checked.',

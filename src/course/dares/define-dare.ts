@@ -2,7 +2,7 @@
 
 import type { Card, DesignPromise } from '#/engine/designs/schema';
 import { BEGIN, type COMMIT } from '../briefs/arrangement';
-import type { BriefCard, BriefFlow } from '../schema/puzzle';
+import type { BriefCard, BriefFlow, Reaction } from '../schema/puzzle';
 import type { Dare } from './dare';
 
 type DareCard = Omit<BriefCard, 'id'>;
@@ -17,6 +17,8 @@ interface DareSource extends Omit<Dare, 'flows' | 'arrangement' | 'promises' | '
   readonly flows: readonly DareFlow[];
   /** Each under the harm that it rules out. At most one may be breakable, and the explanation is about that one. */
   readonly promises: Readonly<Record<string, DesignPromise | DesignPromise[]>>;
+  /** To the promise that can be broken. */
+  readonly reaction?: Reaction;
 }
 
 export const card = (text: string, code: string, ...steps: Card[]): DareCard => ({ text, code, steps });
@@ -25,7 +27,7 @@ export const acknowledge = card('Acknowledge the job', 'queue.ack(job)', { ack: 
 export const refuse: Card = { reply: 'refused', stop: true };
 
 /** A dare with `reasons` claims to be safe. */
-export const defineDare = ({ flows, promises, ...dare }: DareSource): Dare => ({
+export const defineDare = ({ flows, promises, reaction, ...dare }: DareSource): Dare => ({
   ...dare,
   isSafe: dare.reasons !== undefined,
   flows: flows.map(({ cards, on = 'request', ...flow }) => ({
@@ -40,6 +42,6 @@ export const defineDare = ({ flows, promises, ...dare }: DareSource): Dare => ({
     cards.map((each, i) => (typeof each === 'string' ? each : `${name}-${i}`)),
   ),
   promises: Object.entries(promises).flatMap(([harm, stated]) =>
-    [stated].flat().map((promise) => ({ promise, harm, reason: dare.explanation })),
+    [stated].flat().map((promise) => ({ promise, harm, reaction, reason: dare.explanation })),
   ),
 });

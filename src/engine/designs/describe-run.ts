@@ -39,6 +39,10 @@ export interface RunDescription {
   readonly finalState: readonly string[];
 }
 
+/** Returns the execution that moves or fails in an event, as it was before. */
+export const getActor = ({ move, before }: RunEvent): Execution | undefined =>
+  'execution' in move ? before.executions[move.execution] : undefined;
+
 export function formatOwner({ users }: Program, user: number): string {
   return users.length > 1 && user !== NO_USER ? ` for ${users[user]?.name}` : '';
 }

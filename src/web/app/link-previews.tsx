@@ -6,8 +6,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { getStartArrangement } from '#/course/briefs/arrangement';
 import { compileBrief } from '#/course/briefs/compile-brief';
 import type { Brief } from '#/course/schema/puzzle';
-import { createStage } from '#/web/cards/create-stage';
-import { drawDesign } from '#/web/cards/draw-design';
+import { drawOverview } from '#/web/cards/draw-overview';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import type { Player } from '#/web/player';
 import { createStartPlayer } from '#/web/puzzle/create-start-player';
@@ -74,10 +73,10 @@ const renderStage = (player: Player) => (
 function renderBriefStage(brief: Brief) {
   const program = compileBrief(brief, getStartArrangement(brief));
   if (typeof program === 'string') throw new Error(program);
-  const stage = createStage({ program, looks: brief.looks, run: null });
+  const stage = drawOverview({ program, looks: brief.looks });
   return (
     <svg viewBox={`0 0 ${stage.size.join(' ')}`} className={stageStyles.drawing} aria-hidden="true">
-      <SvgShapes shapes={drawDesign(stage, 0)} />
+      <SvgShapes shapes={stage.shapes} />
     </svg>
   );
 }

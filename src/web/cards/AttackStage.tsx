@@ -1,18 +1,30 @@
-import { type ComponentProps, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import type { Choice } from '#/engine/designs/by-hand/choices';
 import { getMoveId } from '#/engine/designs/by-hand/referee';
 import type { Move } from '#/engine/designs/moves';
+import type { Slot } from '#/engine/designs/program';
+import { getFlow } from '#/engine/designs/state';
 import { capitalize } from '#/engine/text';
-import { Menu, type MenuHandle, PlayIcon } from '#/web/ui';
+import { CloseIcon, Menu, type MenuHandle, PlayIcon } from '#/web/ui';
 import styles from './Dare.module.css';
-import { DesignStage } from './DesignStage';
-import { listTargets, type Target } from './stage-targets';
+import { DesignStage, type DesignStageProps } from './DesignStage';
+import type { Target } from './FlowTable';
+import type { StageSource } from './stage-source';
 
-const MIN_TARGET_HEIGHT = 48;
-
-interface AttackStageProps extends ComponentProps<typeof DesignStage> {
+interface AttackStageProps extends DesignStageProps {
   choices: readonly Choice[];
   onMove: (id: string) => void;
+}
+
+const getFirstMove = ({ move, failures }: Choice) => move ?? (failures[0]?.move as Move);
+
+/** Finds the thing in the picture that stands for a move after the run's last event. */
+function locateMove({ program, run }: StageSource, move: Move): Target | undefined {
+  if ('user' in move) return `users ${program.users[move.user]?.name}`;
+  if ('slot' in move) return `parts ${(program.slots[move.slot] as Slot).item.store}`;
+  if ('service' in move) return program.flows.findIndex(({ service }) => service === move.service);
+  if ('flow' in move) return move.kind === 'tick' ? move.flow : `parts ${getFlow(program, move).on}`;
+  return run?.events.at(-1)?.state.executions[move.execution];
 }
 
 /** A stage on which you tap what should move or fail next. `ChoiceList` offers the same to keyboards and screen readers. */
@@ -20,7 +32,7 @@ export function AttackStage({ choices, onMove, ...stageProps }: AttackStageProps
   const menu = useRef<MenuHandle>(null);
   const [tapped, setTapped] = useState<readonly Choice[]>([]);
 
-  function handleTap({ choices: offered }: Target, element: HTMLElement): void {
+  function handleTap(offered: readonly Choice[], element: HTMLElement): void {
     const [first] = offered;
     if (offered.length === 1 && first?.move && first.failures.length === 0)
       return onMove(getMoveId(first.move));
@@ -29,24 +41,23 @@ export function AttackStage({ choices, onMove, ...stageProps }: AttackStageProps
   }
 
   function renderTarget(target: Target) {
-    const [x, y] = target.at;
-    const [width, height] = target.size;
-    const reach = Math.max(MIN_TARGET_HEIGHT, height);
+    const offered = choices.filter(
+      (choice) =>
+        (choice.move ?? choice.failures[0]) && locateMove(stageProps.source, getFirstMove(choice)) === target,
+    );
+    const [first] = offered;
     return (
-      <g key={target.at.join()} className={styles.target}>
-        <g transform={`translate(${x + width / 2 - 7} ${y + height / 2})`}>
-          <circle r={12} />
-          <path d={target.choices.some(({ move }) => move) ? 'M-3-4.5 4.5 0-3 4.5z' : 'M-4-4 4 4M4-4-4 4'} />
-        </g>
-        {/* A menu needs an HTML element as its anchor. It also covers the badge. */}
-        <foreignObject x={x - width / 2} y={y - reach / 2} width={width + 5} height={reach + 12}>
-          <div
-            aria-hidden="true"
-            data-target={target.choices[0]?.actor}
-            onClick={({ currentTarget }) => handleTap(target, currentTarget)}
-          />
-        </foreignObject>
-      </g>
+      first && (
+        <div
+          key={getMoveId(getFirstMove(first))}
+          className={styles.target}
+          aria-hidden="true"
+          data-target={first.actor}
+          onClick={({ currentTarget }) => handleTap(offered, currentTarget)}
+        >
+          <span>{offered.some(({ move }) => move) ? <PlayIcon size={12} /> : <CloseIcon size={12} />}</span>
+        </div>
+      )
     );
   }
 
@@ -57,7 +68,7 @@ export function AttackStage({ choices, onMove, ...stageProps }: AttackStageProps
   });
   return (
     <>
-      <DesignStage {...stageProps} renderOverlay={(stage) => listTargets(stage, choices).map(renderTarget)} />
+      <DesignStage {...stageProps} renderTarget={renderTarget} />
       <Menu
         ref={menu}
         label="What happens next"

@@ -32,8 +32,6 @@ interface CardBoardProps {
   editor: CardEditor;
   marks: readonly CardMark[];
   onWatch: (attack: Attack) => void;
-  /** The card that the replay is at. */
-  litCardId: string | undefined;
   /** Stands beside the flows, in place of the tray. */
   side: ReactNode;
 }
@@ -100,7 +98,7 @@ function FlowView({
   dragged: FlowCard | null;
   board: CardBoardProps;
 }) {
-  const { brief, editor, marks, onWatch, litCardId, side } = board;
+  const { brief, editor, marks, onWatch, side } = board;
   const ids = editor.getOrder(flow);
   const isEditable = flow.slots !== undefined;
   const incoming = editor.incoming?.flow === flow ? editor.incoming : null;
@@ -124,7 +122,6 @@ function FlowView({
           deck={brief}
           {...card}
           isFixed={!isEditable}
-          isLit={id === litCardId}
           isOpen={id === editor.selected?.id && id !== dragged?.id}
           isReplaceable={isReplaceable}
           onPress={() => (isReplaceable ? editor.replace(card) : editor.toggle(card))}

@@ -19,7 +19,6 @@ interface CardViewProps extends CardProps {
   /** It can't be dragged. */
   isFixed?: boolean;
   isInTray?: boolean;
-  isLit?: boolean;
   /** An open card shows its code. */
   isOpen?: boolean;
   /** Says that a press replaces it. */
@@ -83,7 +82,6 @@ export function CardFace(props: CardProps) {
 export function CardView({
   isFixed = false,
   isInTray,
-  isLit,
   isOpen,
   isReplaceable,
   onPress,
@@ -111,10 +109,9 @@ export function CardView({
         styles.card,
         isFixed && styles.fixed,
         isInTray && styles.inTray,
-        (isLit || isOpen) && styles.lit,
+        isOpen && styles.open,
         isDragging && styles.dragged,
       )}
-      aria-current={isLit ? 'step' : undefined}
       data-card={id}
     >
       <div ref={setNodeRef} className={styles.row}>

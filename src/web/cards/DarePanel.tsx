@@ -1,4 +1,4 @@
-/** "Safe, or broken?": the learner commits to a verdict, and then attacks the design by hand. */
+/** "Safe, or broken?": the learner guesses, attacks the design by hand, and may change their mind. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import { explainHarm, explainOwnHarm } from '#/course/briefs/explain-harm';
@@ -9,22 +9,24 @@ import type { Property } from '#/engine/designs/promises';
 import { DEFAULT_MAX_FAILURES } from '#/engine/designs/search/check-design';
 import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
 import { formatCount } from '#/engine/text';
-import { Panel, type PanelProps } from '#/web/puzzle/Panel';
+import { PuzzleFrame, type ResultLine } from '#/web/puzzle/PuzzleFrame';
+import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { ShareButton } from '#/web/puzzle/ShareButton';
 import { hrefTo, useRouteContext } from '#/web/router';
-import { Button, ButtonLink, cx, Disclosure } from '#/web/ui';
+import { Button, ButtonLink, cx } from '#/web/ui';
 import { AttackStage } from './AttackStage';
 import { ChoiceList } from './ChoiceList';
 import { Coverage } from './Coverage';
+import { listDeckRows, listDesignRows } from './card-rows';
 import styles from './Dare.module.css';
-import { DareBoard, findRunningCard } from './DareBoard';
-import { EventCaption, ReplayControls } from './DesignStage';
 import { getAttackPath } from './dare-link';
 import { GUIDING_HINT } from './dare-machine';
 import { ReasonQuestion } from './ReasonQuestion';
+import { ReplayControls } from './ReplayControls';
+import { revealPanel } from './reveal-panel';
 import { type DareSession, type DareState, useDare } from './use-dare';
 
-interface DarePanelProps extends DareSession, Pick<PanelProps, 'renderTitle'> {
+interface DarePanelProps extends DareSession, Pick<BriefPanelProps, 'renderTitle'> {
   /** The site path of the unplayed dare. */
   darePath: string;
   /** The main button at the end, which leads on. */
@@ -35,7 +37,12 @@ interface DarePanelProps extends DareSession, Pick<PanelProps, 'renderTitle'> {
 }
 
 type View = DareState & DarePanelProps & { readonly getHref: (path: string) => string };
-type Content = Omit<PanelProps, 'title' | 'stage'>;
+
+interface Content extends ResultLine {
+  readonly goals?: ReactNode;
+  readonly controls: ReactNode;
+  readonly tools?: ReactNode;
+}
 
 const SLOW = { attacking: { judging: 'slow' } } as const;
 const JUDGING = 'The search is working out what can happen next…';
@@ -70,16 +77,11 @@ function renderGoals({ deck, program, phase }: View) {
 function renderQuestion(view: View): Content {
   const examples = view.program.design.without?.length ? '' : ', such as crashes and lost or late messages';
   return {
-    rules: (
-      <>
-        <p>{view.dare.situation}</p>
-        {renderGoals(view)}
-      </>
-    ),
-    feedback: (
+    goals: renderGoals(view),
+    text: (
       <p>
         <strong>{DARES_TITLE}</strong>{' '}
-        {`It must ${view.deck ? 'also finish its work,' : 'keep its promises'} with any timing and up to ${DEFAULT_MAX_FAILURES} failures${examples}.`}
+        {`It must ${view.deck ? 'also finish its work,' : 'keep its promises'} with any timing and up to ${DEFAULT_MAX_FAILURES} failures${examples}. A timeout skips the remaining cards, unless a card handles it.`}
       </p>
     ),
     controls: (
@@ -114,7 +116,7 @@ function formatPrompt({ saved, isOwn, phase }: View, { moves, isEnding }: Positi
   if (phase.matches(SLOW)) return JUDGING;
   if (isEnding) return 'This run has kept every promise.';
   if (isOwn || moves.length > 0) return 'Who moves next?';
-  return saved.prediction === 'possible' ? 'You say broken. Prove it.' : 'You say safe. Now test it.';
+  return saved.prediction === 'possible' ? 'Prove it, or change your mind.' : 'You say safe. Now test it.';
 }
 
 function renderAttack(view: View, position: Position): Content {
@@ -122,14 +124,14 @@ function renderAttack(view: View, position: Position): Content {
   const rewindTo = view.isGuidancePending ? undefined : view.guidance?.rewindTo;
   const canRetry = rewindTo !== undefined || position.isEnding;
   return {
-    rules: renderGoals(view),
-    feedback: (
+    goals: renderGoals(view),
+    text: (
       <>
         {hintNumber > 0 && <p>{`Hint: ${formatHint(view)}`}</p>}
-        <p className={styles.prompt}>
+        <div className={styles.prompt}>
           <strong>{formatPrompt(view, position)}</strong>{' '}
           <span>{`${formatCount(position.failuresLeft, 'failure')} left`}</span>
-        </p>
+        </div>
       </>
     ),
     controls: (
@@ -158,9 +160,7 @@ function renderAttack(view: View, position: Position): Content {
             Let the rest run
           </Button>
         )}
-        {view.exit ?? (
-          <Button onClick={view.reveal}>{saved.prediction === 'possible' ? 'Give up' : 'It’s safe'}</Button>
-        )}
+        {view.exit ?? <Button onClick={view.reveal}>It’s safe</Button>}
       </>
     ),
   };
@@ -196,16 +196,16 @@ function renderEndTools(view: View) {
 }
 
 function renderBroken(view: View, broken: Property): Content {
-  const { deck, saved, isOwn } = view;
+  const { deck, saved } = view;
   const run = { property: broken, moves: view.moves ?? [] };
   const { harm, reason } = deck
     ? explainHarm(deck, deck.arrangement, run)
     : explainOwnHarm(view.program, run);
-  const isRight = isOwn || saved.prediction === 'possible';
   if (view.phase.matches('sent'))
     return {
-      headline: { text: harm },
-      feedback: <p>{`This attack came with your link. ${reason}`}</p>,
+      verdict: 'It breaks:',
+      headline: harm,
+      text: `This attack came with your link. ${reason}`,
       controls: (
         <>
           {view.next}
@@ -216,11 +216,9 @@ function renderBroken(view: View, broken: Property): Content {
   if (view.phase.matches('revealed'))
     return {
       tone: 'failure',
-      headline: {
-        verdict: isRight ? 'Not yet' : 'Not quite',
-        text: `It breaks. ${harm}`,
-      },
-      feedback: (
+      verdict: 'Not yet',
+      headline: `It breaks. ${harm}`,
+      text: (
         <p>{`This is the search’s attack. ${deck ? '“Broken” counts once you have played an attack yourself.' : reason}`}</p>
       ),
       controls: (
@@ -230,53 +228,46 @@ function renderBroken(view: View, broken: Property): Content {
       ),
     };
   return {
-    tone: isRight ? 'success' : 'failure',
-    headline: { verdict: isRight ? 'You broke it' : 'Not quite', text: harm },
-    feedback: <p>{isRight ? reason : `You said safe, but your own attack broke it. ${reason}`}</p>,
+    tone: 'success',
+    verdict: 'You broke it',
+    headline: harm,
+    text: saved.prediction === 'impossible' ? `It only looked safe. ${reason}` : reason,
     controls: view.next,
     tools: renderEndTools(view),
   };
 }
 
 /** The editor's verdict, where none is recorded, or its attack is too long to show. Only a green one is graded. */
-function renderVerdict(view: View, { headline: text, caveats, problems, isGreen }: DesignVerdict): Content {
-  const headline = { text: text.replace(/\.$/, '') };
+function renderVerdict(view: View, { headline, caveats, problems, isGreen }: DesignVerdict): Content {
   const content = {
     headline,
-    // The phone's controls stay on the screen, so a long list can't be among them.
-    rules: renderList(
+    goals: renderList(
       'The search’s result:',
       [...problems.map(({ title }) => title), ...caveats],
       styles.promises,
     ),
-    feedback: null,
     controls: view.next,
     tools: renderEndTools(view),
   };
   if (view.isOwn || !isGreen) return content;
-  return view.saved.prediction === 'impossible'
-    ? { ...content, tone: 'success', headline: { ...headline, verdict: 'Right' } }
-    : { ...content, tone: 'failure', headline: { ...headline, verdict: 'Not quite' } };
+  return { ...content, tone: 'success', verdict: 'It’s safe' };
 }
 
 function renderSafe(view: View, verdict: DesignVerdict): Content {
-  const { dare, saved, answers } = view;
+  const { dare, answers } = view;
   const { reasons = [] } = dare;
-  const text = verdict.headline.replace(/\.$/, '');
-  const miss = { tone: 'failure', headline: { verdict: 'Not quite', text } } as const;
-  const isRight = saved.prediction === 'impossible';
+  const { headline } = verdict;
   if (view.phase.matches({ revealed: 'safe' }))
     return {
-      ...(isRight || dare.reasons
-        ? { tone: 'success', headline: { verdict: dare.reasons ? 'Right reason' : 'Right', text } }
-        : miss),
-      feedback: <p>{`${dare.explanation} ${verdict.caveats.join(' ')}`}</p>,
+      tone: 'success',
+      verdict: dare.reasons ? 'Right reason' : 'It’s safe',
+      headline,
+      text: `${dare.explanation} ${verdict.caveats.join(' ')}`,
       controls: view.next,
       tools: renderEndTools(view),
     };
   return {
-    ...(isRight ? { headline: { text } } : miss),
-    feedback: null,
+    headline,
     controls: <ReasonQuestion id={dare.id} reasons={reasons} answers={answers} onAnswer={view.answer} />,
   };
 }
@@ -284,7 +275,7 @@ function renderSafe(view: View, verdict: DesignVerdict): Content {
 function renderUnplayable(view: View): Content {
   const { saved } = view;
   return {
-    feedback: view.phase.context.isTooLarge
+    text: view.phase.context.isTooLarge
       ? 'From here, this design is too large to attack by hand. It needs fewer users or cards.'
       : 'These moves can’t be played. The design has changed, or the page needs a reload.',
     controls: (
@@ -306,7 +297,7 @@ function renderRevealed(view: View): Content {
   if (verdict)
     return phase.matches({ revealed: 'reported' }) ? renderVerdict(view, verdict) : renderSafe(view, verdict);
   return {
-    feedback: formatSearchStatus(view),
+    text: formatSearchStatus(view),
     controls: !view.deck && <Button onClick={view.undo}>Back to your attack</Button>,
   };
 }
@@ -314,84 +305,60 @@ function renderRevealed(view: View): Content {
 function renderContent(view: View): Content {
   const { phase, broken, position } = view;
   if (phase.matches('predicting')) return renderQuestion(view);
-  if (phase.hasTag('replaying')) return { rules: renderGoals(view), feedback: null, controls: null };
+  if (phase.hasTag('replaying')) return { goals: renderGoals(view), controls: null };
   if (phase.hasTag('broken')) return renderBroken(view, broken as Property);
   if (phase.matches('revealed')) return renderRevealed(view);
   if (phase.matches({ attacking: 'unplayable' })) return renderUnplayable(view);
   if (position) return renderAttack(view, position);
-  return { rules: renderGoals(view), feedback: phase.matches(SLOW) ? JUDGING : '', controls: null };
-}
-
-/** Scrolls the stage and its caption into sight, above a phone's controls. */
-function uncoverStage(panel: HTMLElement): void {
-  const [stage, caption, controls] = ['design-stage', 'narration', 'feedback'].map((part) =>
-    panel.querySelector(`[data-part="${part}"]`)?.getBoundingClientRect(),
-  );
-  if (!stage || !caption || !controls || controls.right <= stage.left) return;
-  const distance = Math.min(stage.top, Math.max(0, caption.bottom + 8 - controls.top));
-  const isSticky = panel.querySelector('[data-tone="success"]') === null;
-  if (isSticky) window.scrollBy(0, distance);
+  return { goals: renderGoals(view), text: phase.matches(SLOW) ? JUDGING : '', controls: null };
 }
 
 export function DarePanel(props: DarePanelProps) {
   const state = useDare(props);
-  const { phase, dare, program, run, replay, broken, verdict } = state;
+  const { phase, dare, deck, program, source, replay, verdict } = state;
   const { path } = useRouteContext();
-  const isReplay = phase.hasTag('replaying') || phase.hasTag('broken');
   const view: View = { ...props, ...state, getHref: (to) => hrefTo(path, to) };
-  const content = renderContent(view);
+  const { goals, controls, tools, ...result } = renderContent(view);
+  const hasStarted = !phase.matches('predicting');
+  const isReplay = phase.hasTag('replaying') || phase.hasTag('broken');
 
-  // On a phone, the learner has scrolled down to read the cards, and each phase starts at the top.
   const ref = useRef<HTMLDivElement>(null);
-  const step = content.headline?.verdict ?? content.headline?.text ?? props.saved.prediction;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each of these changes the layout.
   useEffect(() => {
-    if (step && ref.current && ref.current.getBoundingClientRect().top < 0) ref.current.scrollIntoView();
-  }, [step]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the controls come back after a replay.
-  useEffect(() => {
-    if (ref.current && run) uncoverStage(ref.current);
-  }, [run, isReplay, step]);
+    if (ref.current && hasStarted) revealPanel(ref.current);
+  }, [hasStarted, isReplay, result.verdict, result.headline, state.answers.length]);
 
   return (
-    <div ref={ref} className={styles.dare}>
-      <Panel
-        title={dare.title}
-        renderTitle={props.renderTitle}
-        isExhibit
+    <div
+      ref={ref}
+      className={styles.dare}
+      data-layout={phase.matches({ revealed: 'asking' }) ? 'question' : 'replay'}
+    >
+      <PuzzleFrame
+        panel={{
+          loaded: { puzzle: { kind: 'brief', title: dare.title, rules: dare.situation, concept: '' } },
+          saved: props.saved,
+          renderTitle: props.renderTitle,
+          getShareUrl: () => getUrl(view, props.darePath),
+        }}
+        hasStarted={hasStarted}
+        goals={goals}
         stage={
-          <DareBoard loaded={props.loaded} run={run} replayPosition={isReplay ? replay.position : undefined}>
-            <AttackStage
-              choices={phase.matches({ attacking: 'choosing' }) ? state.choices : []}
-              onMove={state.play}
-              program={program}
-              looks={state.deck?.looks}
-              run={run}
-              replay={replay}
-              broken={broken}
-            />
-            <div data-part="narration">
-              {run &&
-                run.events.length > 0 &&
-                (isReplay ? (
-                  <ReplayControls
-                    run={run}
-                    replay={replay}
-                    card={findRunningCard(props.loaded, run.events[replay.position - 1])}
-                  />
-                ) : (
-                  <EventCaption event={run.events.at(-1)} isLive />
-                ))}
-            </div>
-            {!phase.matches('predicting') && (
-              <Disclosure summary="The story">
-                <p>{dare.situation}</p>
-              </Disclosure>
-            )}
+          <AttackStage
+            source={source}
+            replay={replay}
+            flows={deck ? listDeckRows(deck, deck.arrangement, program) : listDesignRows(program)}
+            choices={phase.matches({ attacking: 'choosing' }) ? state.choices : []}
+            onMove={state.play}
+          >
+            {source.run && <ReplayControls run={source.run} replay={replay} hasButtons={isReplay} />}
             {phase.matches('revealed') && verdict?.status === 'holds' && <Coverage verdict={verdict} />}
-            {props.isOwn && !content.headline && renderShareButton(view)}
-          </DareBoard>
+          </AttackStage>
         }
-        {...content}
+        result={result}
+        controls={controls}
+        tools={tools}
+        actions={props.isOwn === true && !result.headline && renderShareButton(view)}
       />
     </div>
   );

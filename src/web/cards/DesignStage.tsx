@@ -1,37 +1,61 @@
-/** A design's parts, and the replay of one of its runs. */
+/** A design's run: its cards, wired to the users on one side and to the other parts on the other. */
 
 import { type ReactNode, useLayoutEffect, useMemo, useRef } from 'react';
-import type { RunDescription, RunEvent } from '#/engine/designs/describe-run';
+import type { NodePlace, Point } from '#/engine/contracts';
 import { formatList } from '#/engine/text';
+import { getDistance } from '#/web/drawing/geometry';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
-import { Button, ChevronLeftIcon, ChevronRightIcon, cx, IconButton, PauseIcon, PlayIcon } from '#/web/ui';
-import { countFramesPerLayout, createStage, type Stage, type StageSource } from './create-stage';
+import type { FlowRows } from './card-rows';
+import { countFramesPerLayout, createPartsBand } from './create-parts-band';
+import { createUsersBand } from './create-users-band';
 import styles from './DesignStage.module.css';
-import { drawDesign } from './draw-design';
-import { getFlightMs } from './replay-pace';
+import { drawOverview, drawWires } from './draw-overview';
+import { FlowTable, type StageProps } from './FlowTable';
 import { type Flight, getFlight } from './stage-flights';
-import { TEXT_SIZE } from './stage-text';
-import type { Replay } from './use-replay';
+import { getWire, STAGE_WIDTH } from './stage-layout';
+import type { Band } from './stage-source';
+import type { Wording } from './stage-words';
 
-const MIN_TEXT_PX = 13;
-
-interface DesignStageProps extends StageSource {
-  replay: Replay;
-  /** Draws on top of the last frame, in the stage's units. */
-  renderOverlay?: ((stage: Stage) => ReactNode) | undefined;
+export interface DesignStageProps extends StageProps {
+  /** One for each of the program's flows. */
+  flows: readonly FlowRows[];
+  /** The caption and its controls. */
+  children?: ReactNode;
 }
 
-function FlyingMessage({ flight, durationMs }: { flight: Flight; durationMs: number }) {
+/** Spaces keyframes by distance, so that a message keeps its speed around corners. */
+function listKeyframes(route: readonly Point[]): Keyframe[] {
+  const getLength = (points: readonly Point[]) =>
+    points.reduce((sum, point, i) => sum + getDistance(point, points[i - 1] ?? point), 0);
+  return route.map(([x, y], i) => ({
+    transform: `translate(${x}px, ${y}px)`,
+    offset: getLength(route.slice(0, i + 1)) / getLength(route),
+  }));
+}
+
+/** The cards are HTML, so the end of the route at the running card is measured. */
+function FlyingMessage({ flight, band, durationMs }: { flight: Flight; band: Band; durationMs: number }) {
   const ref = useRef<SVGGElement>(null);
   useLayoutEffect(() => {
-    const keyframes = flight.route.map(([x, y]) => ({ transform: `translate(${x}px, ${y}px)` }));
-    const animation = ref.current?.animate(keyframes, {
+    const svg = ref.current?.ownerSVGElement;
+    const marker = svg?.parentElement?.querySelector('[data-current]')?.getBoundingClientRect();
+    if (!svg || !marker) return;
+    const centre = new DOMPoint(marker.x + marker.width / 2, marker.y + marker.height / 2);
+    const { x, y } = centre.matrixTransform(svg.getScreenCTM()?.inverse());
+    const route: Point[] = [
+      [x, y],
+      [x, band.edge],
+      ...getWire(band.places.get(flight.node) as NodePlace, band.edge),
+    ];
+    if (flight.isToCards) route.reverse();
+    const animation = ref.current?.animate(listKeyframes(route), {
+      iterations: flight.arrives ? 1 : 0.5,
       duration: durationMs,
       easing: 'ease-in-out',
       fill: 'forwards',
     });
     return () => animation?.cancel();
-  }, [flight, durationMs]);
+  }, [flight, band, durationMs]);
   return (
     <g ref={ref}>
       <SvgShapes shapes={flight.shapes} />
@@ -39,90 +63,117 @@ function FlyingMessage({ flight, durationMs }: { flight: Flight; durationMs: num
   );
 }
 
-export function DesignStage({ program, looks, broken, run, replay, renderOverlay }: DesignStageProps) {
-  const { position, leg } = replay;
+/** Scrolls a long list of cards, but never the page. */
+function revealCard(list: HTMLElement, card: Element): void {
+  const [outer, inner] = [list.getBoundingClientRect(), card.getBoundingClientRect()];
+  if (inner.top < outer.top || inner.bottom > outer.bottom)
+    list.scrollTop += inner.top - outer.top - (outer.height - inner.height) / 2;
+  if (inner.left < outer.left || inner.right > outer.right)
+    list.scrollLeft += inner.left - outer.left - outer.width / 2;
+}
+
+export function DesignStage({ flows, children, ...props }: DesignStageProps) {
+  const { source, replay } = props;
+  const { program, run, reaction } = source;
+  const { position, leg, status, keyStep } = replay;
   const event = run?.events[position - 1];
   const previous = Math.max(0, position - 1);
   const firstFrame = previous - (previous % countFramesPerLayout(program));
-  const stage = useMemo(
-    () => createStage({ program, looks, run, broken }, firstFrame),
-    [program, looks, run, broken, firstFrame],
+  const bands = useMemo(
+    () => ({ users: createUsersBand(source), parts: createPartsBand(source, firstFrame) }),
+    [source, firstFrame],
   );
-  const flight = useMemo(() => event && leg && getFlight(stage, event, leg), [stage, event, leg]);
+  const flight = useMemo(() => event && leg && getFlight(source, event, leg), [source, event, leg]);
   const isAtEnd = !leg && position === run?.events.length;
-  const names = [...program.users.map(({ name }) => name), ...stage.parts.keys()];
-  return (
-    <div className={styles.stage}>
-      {/* A strut, which keeps the text legible on a low screen without an inline style. */}
-      <svg width={0} height={Math.ceil((stage.size[1] * MIN_TEXT_PX) / TEXT_SIZE)} aria-hidden="true" />
+  const renderTarget = isAtEnd ? props.renderTarget : undefined;
+
+  const cards = useRef<HTMLElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each event has its own card.
+  useLayoutEffect(() => {
+    const card = cards.current?.querySelector(
+      status === 'ended' && keyStep ? '[data-key-step] > th' : '[data-current]',
+    );
+    if (cards.current && card) revealCard(cards.current, card);
+  }, [event, status, keyStep]);
+
+  function renderBand(name: Flight['band'], eventCount: number, ending: string | undefined) {
+    const band = bands[name];
+    const ends = [...band.places.values()].map((place) => getWire(place, band.edge)[0]?.[0] ?? 0);
+    return (
       <svg
-        className={styles.drawing}
-        viewBox={`0 0 ${stage.size.join(' ')}`}
+        className={styles[name]}
+        viewBox={`0 0 ${STAGE_WIDTH} ${band.height}`}
         role="img"
-        aria-label={isAtEnd ? `After the last event: ${run.finalState.join('; ')}.` : formatList(names)}
-        data-part="design-stage"
+        aria-label={(isAtEnd && ending) || formatList([...band.places.keys()]) || `No ${name}`}
       >
-        <SvgShapes shapes={drawDesign(stage, position, leg)} />
-        {event && flight && <FlyingMessage flight={flight} durationMs={getFlightMs(event)} />}
-        {isAtEnd && renderOverlay?.(stage)}
+        <path className={styles.trunk} d={`M-12 ${band.edge}H${Math.max(-12, ...ends)}`} />
+        <SvgShapes shapes={[drawWires(band), ...band.draw(eventCount)]} />
+        {flight?.band === name && <FlyingMessage flight={flight} band={band} durationMs={replay.flightMs} />}
+        {renderTarget &&
+          [...band.places].map(
+            ([
+              node,
+              {
+                at: [x, y],
+                size: [width, height],
+              },
+            ]) => (
+              <foreignObject key={node} x={x - width / 2} y={y - height / 2} width={width} height={height}>
+                {renderTarget(`${name} ${node}`)}
+              </foreignObject>
+            ),
+          )}
       </svg>
-    </div>
-  );
-}
+    );
+  }
 
-export function EventCaption({ event, isLive }: { event: RunEvent | undefined; isLive: boolean }) {
   return (
-    <p className={styles.caption} aria-live={isLive ? 'polite' : 'off'} data-part="caption">
-      <span className={cx(event?.failure && styles.failure)}>{event?.text}</span>
-    </p>
-  );
-}
-
-interface ReplayControlsProps {
-  run: RunDescription;
-  replay: Replay;
-  /** The text of the running card, for a board that is too narrow to show its cards beside the stage. */
-  card?: string | undefined;
-}
-
-export function ReplayControls({ run: { events }, replay, card }: ReplayControlsProps) {
-  const { position, isPlaying, seek, toggle } = replay;
-  const event = events[position - 1];
-  const isLast = position === events.length;
-  return (
-    <div className={styles.controls}>
-      <div className={styles.narration}>
-        {card && !(isLast && !isPlaying) && (
-          <p className={styles.card} data-part="running-card">
-            {`Card: ${card}`}
-          </p>
+    <div className={styles.container} data-key-kind={keyStep?.kind}>
+      <div className={styles.stage} data-part="design-stage">
+        {renderBand('users', leg ? previous : position, reaction && `A user says: ${reaction.says}`)}
+        <section
+          ref={cards}
+          className={styles.cards}
+          aria-label="The cards"
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: it can scroll.
+          tabIndex={0}
+          data-running={run !== null}
+        >
+          {program.flows.map(({ name }, i) => (
+            <FlowTable
+              key={name}
+              {...props}
+              flow={flows[i] as FlowRows}
+              flowIndex={i}
+              renderTarget={renderTarget}
+            />
+          ))}
+        </section>
+        {/* A part changes when the request arrives, and the rest after the answer. */}
+        {renderBand(
+          'parts',
+          leg === 'request' ? previous : position,
+          `After the last event: ${run?.finalState.join('; ')}.`,
         )}
-        <EventCaption event={event} isLive={!isPlaying} />
       </div>
-      <div className={styles.buttons}>
-        <IconButton
-          label={isPlaying ? 'Pause' : 'Play'}
-          data-move="play"
-          icon={isPlaying ? <PauseIcon size={16} /> : <PlayIcon size={16} />}
-          onClick={toggle}
-        />
-        <IconButton
-          label="Previous event"
-          icon={<ChevronLeftIcon />}
-          unavailable={position <= 1}
-          onClick={() => seek(position - 1)}
-        />
-        <span>{`${position} of ${events.length}`}</span>
-        <IconButton
-          label="Next event"
-          icon={<ChevronRightIcon />}
-          unavailable={isLast}
-          onClick={() => seek(position + 1)}
-        />
-        <Button variant="quiet" unavailable={isLast && !isPlaying} onClick={() => seek(events.length)}>
-          Skip to end
-        </Button>
-      </div>
+      {children}
     </div>
+  );
+}
+
+/** The system before any run, for the place beside cards that can be changed. */
+export function DesignOverview(wording: Wording) {
+  const { size, shapes } = drawOverview(wording);
+  const { users, design } = wording.program;
+  const names = [...users.map(({ name }) => name), ...Object.keys(design.parts)];
+  return (
+    <svg
+      className={styles.overview}
+      viewBox={`0 0 ${size.join(' ')}`}
+      role="img"
+      aria-label={formatList(names)}
+    >
+      <SvgShapes shapes={shapes} />
+    </svg>
   );
 }

@@ -1,14 +1,14 @@
 import { useMemo, useState } from 'react';
 import { loadSharedDare } from '#/course/dares/dare-play';
 import type { LoadedBrief, SavedPlay } from '#/course/puzzles/solution';
-import type { PanelProps } from '#/web/puzzle/Panel';
+import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { Button } from '#/web/ui';
 import { DarePanel } from './DarePanel';
 import { getDarePath } from './dare-link';
 
 const UNPLAYED: SavedPlay = { moves: [], hints: 0, best: null };
 
-interface OwnAttackPanelProps extends Pick<PanelProps, 'renderTitle'> {
+interface OwnAttackPanelProps extends Pick<BriefPanelProps, 'renderTitle'> {
   loaded: LoadedBrief;
   /** The id of a design that can run, from `formatArrangement`. */
   design: string;

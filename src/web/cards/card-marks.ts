@@ -4,13 +4,14 @@ import type { Arrangement } from '#/course/briefs/arrangement';
 import { findCardId } from '#/course/briefs/compile-brief';
 import { explainHarm } from '#/course/briefs/explain-harm';
 import type { Brief } from '#/course/schema/puzzle';
-import type { RunDescription, RunEvent } from '#/engine/designs/describe-run';
+import type { RunEvent } from '#/engine/designs/describe-run';
 import type { Program } from '#/engine/designs/program';
 import type { Attack, FailureMark } from '#/engine/designs/search/attacks';
 import { getStep } from '#/engine/designs/state';
 import { capitalize, formatList } from '#/engine/text';
-import { FAILURE_LABELS } from './draw-design';
-import { getActor } from './stage-workers';
+import { KEY_STEP_LABELS } from './key-step';
+import { listAffected } from './stage-lanes';
+import { FAILURE_LABELS } from './stage-words';
 
 export interface CardMark {
   /** Undefined for a failure that belongs to no card, such as an eviction. */
@@ -33,7 +34,7 @@ function toCardMark(
     ? `${harm}${attack.failures > 1 ? ', with a second failure' : ''}`
     : 'no harm alone';
   const mark = { cardId: undefined, isBefore: false, failures: FAILURE_LABELS[kind], consequence, attack };
-  if (typeof place === 'string') return { ...mark, failures: `crash of all of ${place}` };
+  if (typeof place === 'string') return { ...mark, failures: `${place} crashes with all its work` };
   if ('store' in place) return { ...mark, failures: `${mark.failures} of ${place.name}` };
   const cardId = findCardId(brief, arrangement, place);
   const isFirstStep =
@@ -73,37 +74,27 @@ export function listCardMarks(
   });
 }
 
-/** Returns the card that an event runs or disturbs, or the first card of the flow that it starts. */
-export function findEventCardId(
+/** Keeps an attack's fatal step in sight while the learner thinks about the cards. */
+export function markFatalStep(
   brief: Brief,
   arrangement: Arrangement,
   program: Program,
   event: RunEvent,
-): string | undefined {
-  const actor =
-    getActor(event) ?? event.state.executions.find(({ serial }) => serial === event.before.nextSerial);
-  return actor && findCardId(brief, arrangement, getStep(program, actor));
-}
-
-/** Marks one attack's own failures. If its run never finishes, marks the card at which it goes round instead. */
-export function listAttackMarks(
-  brief: Brief,
-  arrangement: Arrangement,
-  program: Program,
-  { events }: RunDescription,
   attack: Attack,
 ): CardMark[] {
-  const last = events.at(-1);
-  if (attack.property === 'completion' && last) {
-    const cardId = findEventCardId(brief, arrangement, program, last);
-    const consequence = explainHarm(brief, arrangement, attack).harm;
-    return [{ cardId, isBefore: false, failures: 'Every try ends here', consequence, attack }];
-  }
-  const failures = events.flatMap((event) => {
-    const actor = getActor(event);
-    return event.failure && actor
-      ? [{ kind: event.failure, place: getStep(program, actor), attacks: [attack] }]
-      : [];
-  });
-  return listCardMarks(brief, arrangement, failures);
+  const [actor] = listAffected(program, event);
+  if (!actor) return [];
+  const place = getStep(program, actor);
+  if (event.failure)
+    return listCardMarks(brief, arrangement, [{ kind: event.failure, place, attacks: [attack] }]);
+  const consequence = explainHarm(brief, arrangement, attack).harm;
+  return [
+    {
+      cardId: findCardId(brief, arrangement, place),
+      isBefore: false,
+      failures: KEY_STEP_LABELS.fatal,
+      consequence,
+      attack,
+    },
+  ];
 }

@@ -1,10 +1,9 @@
 /** How long each event of a replay takes. Routine is quick, so that a failure and its consequence stand out. */
 
-import type { RunEvent } from '#/engine/designs/describe-run';
-import { getActor } from './stage-workers';
+import { getActor, type RunEvent } from '#/engine/designs/describe-run';
 
-const ROUTINE = { flightMs: 480, pauseMs: 200, msPerCharacter: 11 };
-const NOTABLE = { flightMs: 850, pauseMs: 1000, msPerCharacter: 20 };
+const ROUTINE = { flightMs: 420, pauseMs: 480 };
+const NOTABLE = { flightMs: 850, pauseMs: 1900 };
 
 export type Leg = 'request' | 'answer';
 
@@ -22,22 +21,6 @@ const isSurprise = (event: RunEvent): boolean =>
   event.isRolledBack ||
   getActor(event)?.status === 'late';
 
-const isContended = ({ executions }: RunEvent['state']): boolean =>
-  executions.length > 1 && executions.some(({ locks }) => locks.length > 0);
-
-/** Returns the time that each of an event's legs takes. */
-export const getFlightMs = (event: RunEvent): number => (isSurprise(event) ? NOTABLE : ROUTINE).flightMs;
-
-/** Returns how long the stage stands still after one of these events. */
-export function getPauseMs(events: readonly RunEvent[], event: RunEvent): number {
-  const lastChange = events.findLast(
-    ({ before, state }) => before.rows !== state.rows || before.effects !== state.effects,
-  );
-  const isNotable =
-    isSurprise(event) ||
-    event === lastChange ||
-    event === events.at(-1) ||
-    (isContended(event.state) && !isContended(event.before));
-  const { pauseMs, msPerCharacter } = isNotable ? NOTABLE : ROUTINE;
-  return pauseMs + msPerCharacter * event.text.length;
-}
+/** Returns the time that each of an event's legs takes, and how long the stage then stands still. */
+export const getPace = (event: RunEvent, isKeyStep: boolean) =>
+  isKeyStep || isSurprise(event) ? NOTABLE : ROUTINE;

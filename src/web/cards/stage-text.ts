@@ -49,7 +49,7 @@ export function fitLabel(text: string, maxWidth: number, fill = '--ink'): Block 
   };
 }
 
-export function fitGlyphLabel(glyph: Token['glyph'], text: string, maxWidth: number, fill: string): Block {
+function fitGlyphLabel(glyph: Token['glyph'], text: string, maxWidth: number, fill: string): Block {
   if (!glyph) return fitLabel(text, maxWidth, fill);
   const indent = GLYPH_SIZE + 3;
   const label = fitLabel(text, maxWidth - indent, fill);

@@ -1,13 +1,12 @@
 /** Says what each part of a design holds in a state, and which of that is harm. */
 
 import type { SceneTone, Token } from '#/engine/contracts';
-import type { RunEvent } from '#/engine/designs/describe-run';
+import { getActor, type RunEvent } from '#/engine/designs/describe-run';
 import { NO_USER, type Program, type Slot } from '#/engine/designs/program';
-import { listFacts, matchesFacts, type Property } from '#/engine/designs/promises';
+import { listFactItems, listFacts, matchesFacts, type Property } from '#/engine/designs/promises';
 import type { Fact } from '#/engine/designs/schema';
 import { countEffects, type Row, type State } from '#/engine/designs/state';
 import { dropArticle, formatKey, formatRow, getOwn, getStepKey, shorten, type Wording } from './stage-words';
-import { getActor, isLockedByCard } from './stage-workers';
 
 /** Used only for what the broken promise is about. */
 export const HARM = 'wrong' as SceneTone;
@@ -46,7 +45,7 @@ export function listHarmedUsers({ program, state, broken }: Moment): number[] {
 }
 
 /** A row or an effect of one user, or of none. */
-interface Thing {
+export interface Thing {
   readonly kind: 'item' | 'effect';
   readonly name: string;
   readonly user: number;
@@ -56,15 +55,16 @@ const isSameThing = (a: Thing, b: Thing): boolean =>
   a.kind === b.kind && a.name === b.name && (a.user === b.user || [a.user, b.user].includes(NO_USER));
 
 /** A row that is only the condition of an "in the end" promise is no harm. An effect is, because it can't be taken back. */
-function listHarmedThings(moment: Moment): Thing[] {
+export function listHarmedThings(moment: Moment): Thing[] {
   const { program, broken } = moment;
   if (typeof broken !== 'object') return [];
   const things = listHarmedUsers(moment).flatMap((harmed) =>
     listFacts(broken).flatMap((fact): Thing[] => {
       const user = fact.user ? program.users.findIndex(({ name }) => name === fact.user) : harmed;
       if ('effect' in fact) return [{ kind: 'effect', name: fact.effect, user }];
-      if (!('item' in fact) || ('then' in broken && !broken.then.includes(fact))) return [];
-      return [{ kind: 'item', name: fact.item, user: program.items.get(fact.item)?.per ? user : NO_USER }];
+      const [name] = listFactItems(fact);
+      if (!name || ('then' in broken && !broken.then.includes(fact))) return [];
+      return [{ kind: 'item', name, user: program.items.get(name)?.per ? user : NO_USER }];
     }),
   );
   return things.filter((thing) => thing === things.find((other) => isSameThing(thing, other)));
@@ -81,6 +81,19 @@ export function formatSlotRow(moment: Moment, slot: number, row: Row): string {
 }
 
 export const listLocks = ({ executions }: State) => executions.flatMap(({ locks }) => locks);
+
+/**
+ * Whether a row is locked after these events because a card has asked for it. An uncommitted write locks its row too,
+ * but a padlock there would look like a safeguard that the design doesn't have.
+ */
+function isLockedByCard(events: readonly RunEvent[], slot: number): boolean {
+  for (const { state } of events.toReversed()) {
+    const lock = listLocks(state).find((each) => each.slot === slot);
+    if (!lock) return false;
+    if (lock.pending === undefined) return true;
+  }
+  return false;
+}
 
 function listRowTokens(moment: Moment, slot: number, isHarmed: boolean): Token[] {
   const { program, state, events } = moment;

@@ -1,10 +1,9 @@
 /** What a part doesn't hold, but almost did or once did. The state alone can't show why a run ended as it did. */
 
-import type { RunEvent } from '#/engine/designs/describe-run';
+import { getActor, type RunEvent } from '#/engine/designs/describe-run';
 import { type Execution, evaluate } from '#/engine/designs/state';
 import { formatSlotRow, listLocks, type Moment } from './stage-tokens';
 import { formatRow, getStepKey, shorten } from './stage-words';
-import { getActor } from './stage-workers';
 
 export interface Trace {
   readonly label:

@@ -3,9 +3,21 @@
 import type { Looks } from '#/course/schema/puzzle';
 import type { ValueFormat } from '#/engine/designs/describe-step';
 import type { Program, Step } from '#/engine/designs/program';
+import type { FailureKind } from '#/engine/designs/schema';
 import { type Execution, getFlow, type Value } from '#/engine/designs/state';
 
 const MAX_NAME_LENGTH = 28;
+
+export const FAILURE_LABELS: Readonly<Record<FailureKind, string>> = {
+  crash: 'crash',
+  'lost request': 'request lost',
+  'lost reply': 'reply lost',
+  late: 'request late',
+  outage: 'outage',
+  slow: 'too slow',
+  'early expiry': 'early expiry',
+  eviction: 'eviction',
+};
 
 export interface Wording {
   readonly program: Program;

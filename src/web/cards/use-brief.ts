@@ -53,11 +53,18 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
   const played = attack ?? result?.rematch;
   const isEditing = view === 'editing';
   // biome-ignore lint/correctness/useExhaustiveDependencies: unchanged cards get a new run, which plays from its start.
-  const run = useMemo(
-    () => (program && played ? describeRun(program, played.moves, createQuotedFormat(brief.looks)) : null),
-    [brief, program, played, isEditing],
-  );
-  const replay = useReplay(isEditing ? null : run, isRestored);
+  const source = useMemo(() => {
+    if (!program || !played) return null;
+    return {
+      program,
+      looks: brief.looks,
+      run: describeRun(program, played.moves, createQuotedFormat(brief.looks)),
+      ...('property' in played
+        ? { broken: played.property, reaction: explainHarm(brief, arrangement, played).reaction }
+        : { safeguardIndex: played.safeguardIndex }),
+    };
+  }, [brief, arrangement, program, played, isEditing]);
+  const replay = useReplay(source, isRestored || isEditing);
 
   function saveDraft(id: string, nextUndoStack: readonly string[]): void {
     send({ type: 'edit', undoStack: nextUndoStack });
@@ -88,7 +95,7 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
     result,
     attack,
     loss: attack && explainHarm(brief, arrangement, attack),
-    run,
+    source,
     replay,
     undo() {
       editor.clear();
@@ -109,7 +116,7 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
       if (brief.reasons[index]?.rebuttal) return send({ type: 'wrong answer', index });
       onChange({ ...saved, best: listTriedDesigns(saved.moves) });
       send({ type: 'right answer' });
-      if (run) replay.seek(run.events.length);
+      replay.seek(Infinity);
     },
     showSolution() {
       editor.clear();

@@ -2,6 +2,7 @@
 
 import { useMachine } from '@xstate/react';
 import { useEffect, useLayoutEffect, useMemo } from 'react';
+import { explainHarm } from '#/course/briefs/explain-harm';
 import { hasDeck } from '#/course/dares/dare';
 import { isDareSolved, REVEAL, splitMoves } from '#/course/dares/dare-play';
 import type { SavedPlay } from '#/course/puzzles/solution';
@@ -38,11 +39,19 @@ export function useDare(session: DareSession) {
   const shownAttack = phase.matches('revealed') ? attack : null;
   const moves = (shownAttack ?? position)?.moves;
   const formatValue = useMemo(() => createQuotedFormat(deck?.looks), [deck]);
-  const run = useMemo(
-    () => (moves ? describeRun(program, moves, formatValue) : null),
-    [program, moves, formatValue],
+  const broken = shownAttack?.property ?? position?.broken[0];
+  const source = useMemo(
+    () => ({
+      program,
+      looks: deck?.looks,
+      run: moves ? describeRun(program, moves, formatValue) : null,
+      broken,
+      reaction:
+        deck && moves && broken && explainHarm(deck, deck.arrangement, { property: broken, moves }).reaction,
+    }),
+    [program, deck, moves, broken, formatValue],
   );
-  const replay = useReplay(run, firstNewEvent === null, firstNewEvent ?? 1);
+  const replay = useReplay(source, firstNewEvent === null, firstNewEvent ?? 1);
   const hasReplayEnded = phase.hasTag('replaying') && replay.isFinished;
   useLayoutEffect(() => {
     if (hasReplayEnded) send({ type: 'end replay' });
@@ -80,10 +89,10 @@ export function useDare(session: DareSession) {
     position,
     choices: position ? listChoices(program, position, formatValue) : [],
     moves,
-    broken: shownAttack?.property ?? position?.broken[0],
+    broken,
     verdict,
     hasSearchFailed: result instanceof Error,
-    run,
+    source,
     replay,
     answers: splitMoves(phase.context.saved.moves).answers,
     hintNumber,

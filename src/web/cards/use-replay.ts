@@ -1,63 +1,82 @@
-import { useEffect, useState } from 'react';
-import type { RunDescription } from '#/engine/designs/describe-run';
+import { useEffect, useMemo, useState } from 'react';
 import { useMediaQuery } from '#/web/ui';
-import { getFlightMs, getPauseMs, type Leg, listLegs } from './replay-pace';
+import { findKeyStep, type KeyStep } from './key-step';
+import { getPace, type Leg, listLegs } from './replay-pace';
+import type { StageSource } from './stage-source';
 
 interface Cursor {
   /** How many events have started. */
   readonly position: number;
   /** What is still on its way in the last of them. */
   readonly leg: Leg | undefined;
-  readonly isPlaying: boolean;
+  /** `ended` follows the last event, and looks back at the key step. */
+  readonly status: 'playing' | 'paused' | 'ended';
 }
 
 export interface Replay extends Cursor {
+  readonly keyStep: KeyStep | null;
+  /** Of the current leg. */
+  readonly flightMs: number;
   /** Whether the end has been watched or skipped to. It stays true while the run is watched again. */
   readonly isFinished: boolean;
+  /** Any position after the last event ends the replay. */
   readonly seek: (position: number) => void;
   readonly toggle: () => void;
 }
 
-const standAt = (position: number): Cursor => ({ position, leg: undefined, isPlaying: false });
+const pauseAt = (position: number): Cursor => ({ position, leg: undefined, status: 'paused' });
 
-/** Plays a run event by event, and starts again for another run. With reduced motion, it stands at the end. */
-export function useReplay(run: RunDescription | null, startsAtEnd: boolean, firstEvent = 1): Replay {
+/**
+ * Plays a run event by event, and pauses on its key step. With reduced motion, it stands at the end.
+ * @param source Must keep its identity. Another run starts the replay again.
+ */
+export function useReplay(source: StageSource | null, startsAtEnd: boolean, firstEvent = 1): Replay {
   const isStill = useMediaQuery('(prefers-reduced-motion: reduce)');
+  const keyStep = useMemo(() => source && findKeyStep(source), [source]);
+  const run = source?.run;
   const events = run?.events ?? [];
-  function startEvent(position: number, isPlaying: boolean): Cursor {
+  function startEvent(position: number, status: Cursor['status']): Cursor {
     const event = events[position - 1];
-    if (!event) return standAt(events.length);
-    return { position, isPlaying, leg: isStill ? undefined : listLegs(event)[0] };
+    if (!event) return { ...pauseAt(events.length), status: 'ended' };
+    return { position, status, leg: isStill ? undefined : listLegs(event)[0] };
   }
 
-  const initial = isStill || startsAtEnd ? standAt(events.length) : startEvent(firstEvent, true);
+  const initial = startEvent(isStill || startsAtEnd ? Infinity : firstEvent, 'playing');
   const [stored, setStored] = useState({ ...initial, run, wasFinished: false });
   if (stored.run !== run) setStored({ ...initial, run, wasFinished: false });
-  const { position, leg, isPlaying } = stored.run === run ? stored : initial;
-  const isFinished =
-    (stored.run === run && stored.wasFinished) || (position === events.length && !leg && !isPlaying);
+  const { position, leg, status } = stored.run === run ? stored : initial;
+  const isFinished = (stored.run === run && stored.wasFinished) || status === 'ended';
   const moveTo = (cursor: Cursor) => setStored({ ...cursor, run, wasFinished: isFinished });
+  const event = events[position - 1];
+  const isKeyStep = keyStep?.index === position - 1;
+  const pace = event && getPace(event, isKeyStep);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: each cursor gets one timer.
   useEffect(() => {
-    const event = events[position - 1];
-    if (!event || !(isPlaying || leg)) return;
+    if (!event || !pace || (status !== 'playing' && !leg)) return;
+    if (isKeyStep && !leg && position < events.length) return moveTo(pauseAt(position));
     const legs = listLegs(event);
     const next = leg
-      ? { position, isPlaying, leg: legs[legs.indexOf(leg) + 1] }
-      : startEvent(position + 1, true);
-    const pauseMs = getPauseMs(events, event) + (isStill ? getFlightMs(event) : 0);
-    const timer = setTimeout(() => moveTo(next), leg ? getFlightMs(event) : pauseMs);
+      ? { position, status, leg: legs[legs.indexOf(leg) + 1] }
+      : startEvent(position + 1, 'playing');
+    const pauseMs = pace.pauseMs + (isStill || legs.length === 0 ? pace.flightMs : 0);
+    const timer = setTimeout(() => moveTo(next), leg ? pace.flightMs : pauseMs);
     return () => clearTimeout(timer);
-  }, [run, position, leg, isPlaying]);
+  }, [run, position, leg, status]);
 
   return {
     position,
     leg,
-    isPlaying,
+    status,
+    keyStep,
+    flightMs: pace?.flightMs ?? 0,
     isFinished,
-    seek: (target) =>
-      moveTo(target === position + 1 && target < events.length ? startEvent(target, false) : standAt(target)),
-    toggle: () => moveTo(isPlaying ? standAt(position) : startEvent((position % events.length) + 1, true)),
+    seek: (target) => moveTo(target > position ? startEvent(target, 'paused') : pauseAt(target)),
+    toggle: () =>
+      moveTo(
+        status === 'playing'
+          ? pauseAt(position)
+          : startEvent(status === 'ended' ? 1 : position + 1, 'playing'),
+      ),
   };
 }

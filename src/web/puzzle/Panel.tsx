@@ -1,4 +1,4 @@
-/** The layout of a question, a dare and the game's other pages. It is as high as the viewport, less the CSS variable `--panel-offset`. */
+/** The layout of a question, and of the game's other pages. It is as high as the viewport, less the CSS variable `--panel-offset`. */
 
 import { type ReactNode, useRef, useState } from 'react';
 import { Button, cx } from '#/web/ui';

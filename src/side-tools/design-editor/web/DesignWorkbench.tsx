@@ -4,14 +4,9 @@ import { useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { compileDesign } from '#/engine/designs/compile-design';
 import { CardError } from '#/engine/designs/compile-flow';
-import { describeRun } from '#/engine/designs/describe-run';
 import type { Program } from '#/engine/designs/program';
 import { type Design, DesignError } from '#/engine/designs/schema';
-import { getStep } from '#/engine/designs/state';
-import { createValueFormat } from '#/engine/designs/verdict/explainer';
 import type { Story } from '#/engine/designs/verdict/problems';
-import { getActor } from '#/web/cards/stage-workers';
-import { useReplay } from '#/web/cards/use-replay';
 import { ChevronDownIcon, cx, useToast } from '#/web/ui';
 import { editDesign } from '../model/edit-design';
 import styles from './DesignWorkbench.module.css';
@@ -62,30 +57,17 @@ function describeState(compiled: Program | DesignError, state: VerdictState | nu
   return state.isFinal ? state.verdict : { headline: 'Still trying 2 failures at once…', caveats: [] };
 }
 
-/** Plays a story of a program. An edit makes another program, and so ends it. */
+/** Selects a story of a program. An edit makes another program, and so ends it. */
 function useStory(program: Program | null) {
   const [watched, setWatched] = useState<{ program: Program | null; story: Story | undefined }>();
   const opener = useRef<HTMLElement | null>(null);
   const story = watched?.program === program ? watched.story : undefined;
-  const run = useMemo(
-    () => (program && story ? describeRun(program, story.moves, createValueFormat(program)) : null),
-    [program, story],
-  );
-  const replay = useReplay(run, false);
-  const event = run?.events[replay.position - 1];
-  const actor = event && getActor(event);
   function onWatch(next: Story | undefined): void {
     if (!story) opener.current = document.activeElement as HTMLElement;
     flushSync(() => setWatched({ program, story: next }));
     if (!next) opener.current?.focus();
   }
-  return {
-    story,
-    run,
-    replay,
-    onWatch,
-    litPlace: program && actor ? getStep(program, actor) : undefined,
-  };
+  return { story, onWatch };
 }
 
 export function DesignWorkbench({ design, name, onChange }: DesignWorkbenchProps) {
@@ -99,7 +81,7 @@ export function DesignWorkbench({ design, name, onChange }: DesignWorkbenchProps
   const verdict = program && state && !(state.verdict instanceof Error) ? state.verdict : null;
   const isStale = state?.program !== program;
   const content = describeState(compiled, state);
-  const { story, run, replay, onWatch, litPlace } = useStory(program);
+  const { story, onWatch } = useStory(program);
 
   const editor: Editor = {
     design,
@@ -120,7 +102,6 @@ export function DesignWorkbench({ design, name, onChange }: DesignWorkbenchProps
       [problem, ...problem.siteStories].some((each) => each === story),
     ),
     error: compiled instanceof CardError ? compiled : undefined,
-    litPlace,
     onWatch,
   });
 
@@ -139,9 +120,7 @@ export function DesignWorkbench({ design, name, onChange }: DesignWorkbenchProps
           </button>
         </div>
         <section ref={result} tabIndex={-1} className={styles.result} aria-label="Result">
-          {program && story && run && (
-            <StoryView program={program} story={story} run={run} replay={replay} onWatch={onWatch} />
-          )}
+          {program && story && <StoryView program={program} story={story} onWatch={onWatch} />}
           <div hidden={story !== undefined}>
             <Headline content={content} />
             {state && verdict && (

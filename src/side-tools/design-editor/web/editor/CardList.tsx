@@ -29,8 +29,6 @@ import { type Editor, useEditor } from './editor-context';
 
 /** What the result says about a card. A transaction's steps are at its commit. */
 export interface CardNotes {
-  /** The replay is at this card. */
-  readonly isLit: boolean;
   readonly problem: string | undefined;
   readonly before: ReactNode;
   readonly after: ReactNode;
@@ -177,19 +175,13 @@ function EditableCard({ card, address, board }: { card: Card; address: Address; 
   const { setNodeRef, listeners, isDragging } = useDraggable({ id, data: address });
   const focus = board.focus?.id === id ? board.focus : undefined;
   const ref = useFocusRequest(focus !== undefined, focus?.isNew ? 'select, button' : 'button');
-  const { isLit, problem, before, after } = board.getNotes(address);
+  const { problem, before, after } = board.getNotes(address);
   const isTransaction = 'transaction' in card;
   const glyph = getGlyph(card);
-  const isFaceLit = isLit && !isTransaction;
   return (
     <div className={cx(isDragging && cardStyles.dragged)}>
       {!isTransaction && before}
-      <div
-        ref={setNodeRef}
-        className={cx(cardStyles.card, isFaceLit && cardStyles.lit)}
-        aria-current={isFaceLit && 'step'}
-        data-card={id}
-      >
+      <div ref={setNodeRef} className={cardStyles.card} data-card={id}>
         <div ref={ref} className={styles.face}>
           <span className={styles.handle} data-part="grip" {...listeners}>
             <GripIcon size={16} />
@@ -225,10 +217,7 @@ function EditableCard({ card, address, board }: { card: Card; address: Address; 
       ))}
       {isTransaction && before}
       {isTransaction && (
-        <div
-          className={cx(cardStyles.card, cardStyles.fixed, isLit && cardStyles.lit)}
-          aria-current={isLit && 'step'}
-        >
+        <div className={cx(cardStyles.card, cardStyles.fixed)}>
           <p className={styles.keyword}>Commit</p>
           {after}
         </div>

@@ -1,24 +1,23 @@
-/** Puts a result on the cards: the failures that lead to a problem, the replay's card, and what is wrong with a card. */
+/** Puts a result on the cards: the failures that lead to a problem, and what is wrong with a card. */
 
 import type { CardError } from '#/engine/designs/compile-flow';
 import type { CardPlace } from '#/engine/designs/program';
 import type { Design } from '#/engine/designs/schema';
 import type { Problem, SiteStory } from '#/engine/designs/verdict/problems';
 import { capitalize, formatList } from '#/engine/text';
-import { FAILURE_LABELS } from '#/web/cards/draw-design';
 import { Mark } from '#/web/cards/Mark';
+import { FAILURE_LABELS } from '#/web/cards/stage-words';
 import { type Address, getAddressId, listCards } from '../../model/card-tree';
 import type { CardNotes } from '../editor/CardList';
 import type { Watch } from './ProblemList';
 
 interface Annotations {
   readonly problem: Problem | undefined;
-  readonly litPlace: CardPlace | undefined;
   readonly error: CardError | undefined;
   readonly onWatch: Watch;
 }
 
-export function createCardNotes(design: Design, { problem, litPlace, error, onWatch }: Annotations) {
+export function createCardNotes(design: Design, { problem, error, onWatch }: Annotations) {
   const idsByFlow = new Map(
     design.flows.map(({ name }, flow) => [
       name,
@@ -47,7 +46,6 @@ export function createCardNotes(design: Design, { problem, litPlace, error, onWa
   return (address: Address): CardNotes => {
     const id = getAddressId(address);
     return {
-      isLit: getId(litPlace) === id,
       problem: getId(error?.place) === id ? error?.problem : undefined,
       before: renderMark(id, true),
       after: renderMark(id, false),

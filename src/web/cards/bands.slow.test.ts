@@ -17,10 +17,15 @@ import { move } from '#/web/drawing/geometry';
 import { drawPerson } from '#/web/drawing/people';
 import type { Shape } from '#/web/drawing/shapes';
 import { textWidth } from '#/web/drawing/text-metrics';
-import { countFramesPerLayout, createStage, getMoment, type Stage } from './create-stage';
-import { drawDesign, listFailureTags } from './draw-design';
-import { listLegs } from './replay-pace';
-import { getFlight } from './stage-flights';
+import { explainHarm } from '#/course/briefs/explain-harm';
+import { countFramesPerLayout, createPartsBand } from './create-parts-band';
+import { createUsersBand } from './create-users-band';
+import { drawOverview } from './draw-overview';
+import { findKeyStep } from './key-step';
+import { describeHarm } from './stage-harm';
+import { STAGE_WIDTH } from './stage-layout';
+import { createQuotedFormat } from './stage-words';
+import { type Band, getMoment, type StageSource } from './stage-source';
 import { listPartTokens } from './stage-tokens';
 
 interface Box {
@@ -45,7 +50,7 @@ function listTexts(shapes: readonly Shape[], origin: Point = [0, 0], scale = 1):
 }
 
 /** Plays up to 30 moves, of which two are failures. */
-function createPlayedStage(design: Design, seed: number): Stage {
+function createPlayedStage(design: Design, seed: number): StageSource {
   const program = compileDesign(design);
   const moves: Move[] = [];
   let state = createInitialState(program);
@@ -58,49 +63,25 @@ function createPlayedStage(design: Design, seed: number): Stage {
     moves.push(next);
     state = applyMove(program, state, next).state;
   }
-  return createStage({
-    program,
-    run: describeRun(program, moves),
-    broken: design.promises[0] ?? 'completion',
-  });
+  return { program, run: describeRun(program, moves), broken: design.promises[0] ?? 'completion' };
 }
 
-function expectLegible(source: Stage): void {
-  const count = countFramesPerLayout(source.program);
-  for (let first = 0; first < (source.run?.events.length ?? 0); first += count)
-    expectLegibleFrames(createStage(source, first), first, count);
-}
-
-function expectLegibleFrames(stage: Stage, first: number, count: number): void {
-  const whole: Box = { at: move([0, 0], stage.size, 0.5), size: stage.size };
-  const nodes = [...stage.users, ...stage.parts.values()];
+function expectLegibleFrame({ height, places, draw }: Band, eventCount: number): void {
+  const whole: Box = { at: [STAGE_WIDTH / 2, height / 2], size: [STAGE_WIDTH, height] };
+  const [nodes, texts] = [[...places.values()], listTexts(draw(eventCount))];
   const listMisplaced = (boxes: readonly Box[]) =>
     boxes.filter((box) => !contains(whole, box) || boxes.some((other) => overlaps(box, other)));
   expect(listMisplaced(nodes)).toEqual([]);
-  const lanes = [...stage.parts.values()].flatMap((part) => part.lanes);
-  expect(listMisplaced(lanes)).toEqual([]);
-  expect(lanes.filter((lane) => !nodes.some((node) => contains(node, lane)))).toEqual([]);
-  for (const [i, event] of stage.run?.events.slice(first, first + count).entries() ?? []) {
-    const texts = listTexts(drawDesign(stage, first + i + 1));
-    expect(listMisplaced(texts)).toEqual([]);
-    expect(texts.filter(({ size }) => size[1] < 15)).toEqual([]);
-    const tags = listFailureTags(stage, first + i + 1);
-    const holders = [...nodes, ...tags, ...(stage.bubble ? [stage.bubble] : [])];
-    expect(texts.filter((text) => !holders.some((holder) => contains(holder, text)))).toEqual([]);
-    const workers = lanes.filter(({ lifetimes }) => lifetimes.some(({ start }) => start <= first + i + 1));
-    // No edge of a worker or a tag cuts through a text.
-    expect(
-      texts.filter((text) =>
-        [...workers, ...tags].some((box) => overlaps(box, text) && !contains(box, text)),
-      ),
-    ).toEqual([]);
-    for (const leg of listLegs(event)) {
-      const { route = [], shapes = [] } = getFlight(stage, event, leg) ?? {};
-      expect(route.flatMap((at) => listTexts(shapes, at)).filter((text) => !contains(whole, text))).toEqual(
-        [],
-      );
-    }
-  }
+  expect(listMisplaced(texts)).toEqual([]);
+  expect(texts.filter(({ size }) => size[1] < 15)).toEqual([]);
+  expect(texts.filter((text) => nodes.some((node) => overlaps(node, text) && !contains(node, text)))).toEqual([]);
+}
+
+function expectLegible(source: StageSource): void {
+  const [count, length] = [countFramesPerLayout(source.program), source.run?.events.length ?? 0];
+  for (let first = 0; first < length; first += count)
+    for (const band of [createUsersBand(source), createPartsBand(source, first)])
+      for (let frame = first; frame <= Math.min(length, first + count); frame++) expectLegibleFrame(band, frame);
 }
 
 function createCrowdedDesign(count: number, letters: string): Design {
@@ -143,24 +124,20 @@ const DECKS = [
   ).map((brief) => ({ ...brief, arrangement: getStartArrangement(brief) })),
 ];
 
-it.each(DECKS)(
-  'draws the attacks on $id legibly, with a complaint at the end',
-  ({ arrangement, ...deck }) => {
-    const program = compileBrief(deck, arrangement) as Program;
-    expectLegible({ ...createPlayedStage(program.design, 2), looks: deck.looks });
-    const { attack, failureMap } = checkDesign(program);
-    for (const { moves, property } of [attack ?? [], ...failureMap.map(({ attacks }) => attacks)].flat()) {
-      const stage = createStage({
-        program,
-        looks: deck.looks,
-        run: describeRun(program, moves),
-        broken: property,
-      });
-      expectLegible(stage);
-      expect(stage.bubble).not.toBeNull();
-    }
-  },
-);
+it.each(DECKS)('ends each attack on $id with a complaint and a thing, after a fatal step', ({ arrangement, ...deck }) => {
+  const program = compileBrief(deck, arrangement) as Program;
+  const { attack, failureMap } = checkDesign(program);
+  for (const each of [attack ?? [], ...failureMap.map(({ attacks }) => attacks)].flat()) {
+    const { reaction } = explainHarm(deck, arrangement, each);
+    const run = describeRun(program, each.moves, createQuotedFormat(deck.looks));
+    const source = { program, looks: deck.looks, run, broken: each.property, reaction };
+    const texts = listTexts(createUsersBand(source).draw(each.moves.length));
+    expectLegible(source);
+    expect(texts.map(({ text }) => text).join(' ')).toContain(reaction?.says);
+    expect(describeHarm(getMoment(source, each.moves.length), reaction)?.prop).toBeDefined();
+    expect(findKeyStep(source), run.events.map(({ text }) => text).join('\n')).not.toBeNull();
+  }
+});
 
 it.each([0, 1, 3, 4, 8])('draws %i users, each with parts of their own and the longest names', (count) => {
   for (const letters of ['W', ' word', '語'])
@@ -171,11 +148,11 @@ it.each(['constructor', '__proto__'])('shows an item called %s by its name', (na
   const program = compileDesign(
     createDesign([{ read: name }], { items: { [name]: { in: 'db', start: 'name' } } }),
   );
-  const texts = listTexts(drawDesign(createStage({ program, looks: {}, run: null }), 0));
+  const texts = listTexts(drawOverview({ program, looks: {} }).shapes);
   expect(texts.map(({ text }) => text)).toContain(`${name}: name`);
 });
 
-it('shows a timer’s new keys, an amount, and a part that never fails', () => {
+it('shows a timer’s new keys, and a part that never fails', () => {
   const steps = [
     { call: 'pay', at: 'bank', key: 'run' },
     { change: 'y', by: 5, subtracts: true },
@@ -186,9 +163,8 @@ it('shows a timer’s new keys, an amount, and a part that never fails', () => {
     99,
   );
   expectLegible(stage);
-  const flight = getFlight(stage, stage.run?.events[2] ?? expect.unreachable(), 'request');
-  expect(listTexts([...drawDesign(stage, 5), ...(flight?.shapes ?? [])]).map(({ text }) => text)).toEqual(
-    expect.arrayContaining(['pay, key #1', 'pay, key #2', 'take 5', 'bank (never fails)']),
+  expect(listTexts(createPartsBand(stage).draw(5)).map(({ text }) => text)).toEqual(
+    expect.arrayContaining(['pay, key #1', 'pay, key #2', 'bank (never fails)']),
   );
 });
 
@@ -207,8 +183,7 @@ it('shows no cheering and nothing green beside the harm', () => {
     { tone: 'stored' },
     { text: 'x: missing', tone: 'wrong' },
   ]);
-  expect(drawDesign(stage, 4)).toContainEqual(drawPerson('Ann', 'upset', [190, 28], 54));
-  expect(drawDesign(createStage({ ...stage, broken: undefined }), 4)).toContainEqual(
-    drawPerson('Ann', 'pleased', [190, 28], 54),
-  );
+  const drawUsers = (source: StageSource) => createUsersBand(source).draw(4).flatMap((shape) => (shape.type === 'group' ? shape.shapes : []));
+  expect(drawUsers(stage)).toContainEqual(drawPerson('Ann', 'upset', [0, 25], 50));
+  expect(drawUsers({ ...stage, broken: undefined })).toContainEqual(drawPerson('Ann', 'pleased', [0, 25], 50));
 });
