@@ -20,9 +20,7 @@ test('wins a brief by keyboard', { tag: '@slow' }, async ({ page }) => {
   await open(page, 'last-pizza');
   await solveBrief(page, lastPizza, 'begin lock take ticket commit thank', keyboardDriver(page));
   await page.reload();
-  await expect(getByPart(page, 'headline')).toContainText(
-    'You win The same race, and the pizza is sold only once',
-  );
+  await expect(getByPart(page, 'headline')).toContainText(`You win ${lastPizza.rematch.headline}`);
 });
 
 test('drags cards in and out, undoes that, and keeps a draft', { tag: '@firefox' }, async ({ page }) => {
@@ -69,7 +67,7 @@ test('shows a solution, and then returns to the learner’s cards', async ({ pag
   await open(page, 'last-pizza');
   await button(page, 'Show me').click();
   await button(page, 'Skip to end').click();
-  await expect(getByPart(page, 'headline')).toContainText('A solution: The same race');
+  await expect(getByPart(page, 'headline')).toContainText(`A solution: ${lastPizza.rematch.headline}`);
   await button(page, 'Back to your cards').click();
   await expect.poll(() => readOrder(page)).toEqual(['check', 'begin', 'set', 'ticket', 'commit', 'thank']);
 });

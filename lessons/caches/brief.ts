@@ -128,12 +128,14 @@ export default defineBrief({
       reason: 'No run ends with $12 in the cache, so every reader would go to the database.',
     },
   ],
-  goodEnding: {
-    facts: [
+  rematch: {
+    attack: { kind: 'race', user: 'Ann', before: ['fill-signed', 'fill'] },
+    safeguards: ['fill-signed'],
+    ending: [
       { item: PRICE, is: 12 },
       { item: ENTRY, isNot: 10 },
     ],
-    text: 'the old price isn’t in the cache',
+    headline: 'Ann is late, and her old price stays out of the cache',
   },
   reasons: [
     {

@@ -123,9 +123,14 @@ export default defineBrief({
       ],
     },
   ],
-  goodEnding: {
-    facts: [{ item: LAMP, is: 2 }, { told: 'refused' }],
-    text: 'the out-of-date press is refused',
+  rematch: {
+    attack: { kind: 'race', user: 'Ben', before: ['unchanged', 'later'] },
+    safeguards: ['unchanged'],
+    ending: [
+      { item: LAMP, is: 2 },
+      { told: 'refused', user: 'Ben' },
+    ],
+    headline: 'Two presses race, and the out-of-date press is refused',
   },
   reasons: [
     {

@@ -139,7 +139,12 @@ export default defineBrief({
         'The receipt went out while no charge was saved. A key proves a charge only if the two are committed together.',
     },
   ],
-  goodEnding: { facts: [{ item: TOTAL, is: 1 }, { told: 'ok' }], text: 'Nora pays only once' },
+  rematch: {
+    attack: { kind: 'crash', user: 'Nora', after: ['commit', 'charge'] },
+    safeguards: ['insert', 'look-up', 'lock'],
+    ending: [{ item: TOTAL, is: 1 }, { told: 'ok' }],
+    headline: 'A crash after the charge, and Nora pays only once',
+  },
   reasons: [
     {
       text: 'A transaction always finishes, even after a crash',

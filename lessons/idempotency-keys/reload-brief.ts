@@ -108,7 +108,12 @@ export default defineBrief({
       reason: 'The receipt went out before “paid” was saved, so Nora stopped trying.',
     },
   ],
-  goodEnding: { facts: [{ effect: 'charge', times: 'once' }, { told: 'ok' }], text: 'Nora pays only once' },
+  rematch: {
+    attack: { kind: 'crash', user: 'Nora', after: ['order-key', 'page-key'] },
+    safeguards: ['order-key'],
+    ending: [{ effect: 'charge', times: 'once' }, { told: 'ok' }],
+    headline: 'A crash and a reload, and Nora pays only once',
+  },
   reasons: [
     { text: 'The provider sees the same key on every try' },
     {

@@ -133,9 +133,14 @@ export default defineBrief({
       reason: 'Each order must take exactly 1 from the stock, and both must be saved together.',
     },
   ],
-  goodEnding: {
-    facts: [{ item: STOCK, is: 0 }, { told: 'ok' }, { item: ORDER, is: 'present' }],
-    text: 'the pizza is sold only once',
+  rematch: {
+    attack: { kind: 'race', user: 'Ann', before: ['commit'] },
+    safeguards: ['lock', 'swap'],
+    ending: [
+      { item: ORDER, is: 'present', user: 'Ann' },
+      { told: 'refused', user: 'Ben' },
+    ],
+    headline: 'Two buyers race, and only Ann gets the pizza',
   },
   reasons: [
     {

@@ -121,7 +121,12 @@ export default defineBrief({
         'The database says “done” while there is no book. If the worker stops here, any code that trusts the mark skips the job.',
     },
   ],
-  goodEnding: { facts: [{ effect: 'print', times: 'once' }], text: 'Ann gets exactly one book' },
+  rematch: {
+    attack: { kind: 'crash', user: 'Ann', after: ['refund-job', 'ack'] },
+    safeguards: ['refund-job'],
+    ending: [{ effect: 'print', times: 'once' }],
+    headline: 'The worker crashes, and Ann gets exactly one book',
+  },
   reasons: [
     {
       text: 'Deleting the job last means that it runs only once',

@@ -118,7 +118,12 @@ export default defineBrief({
         'The worker reported “done” while no payment was saved, and the log won’t offer the refund again.',
     },
   ],
-  goodEnding: { facts: [{ item: PAYMENT, is: 1 }], text: 'Nora is paid only once' },
+  rematch: {
+    attack: { kind: 'slow', user: 'Nora', before: ['pay-if', 'pay'] },
+    safeguards: ['pay-if'],
+    ending: [{ item: PAYMENT, is: 1 }],
+    headline: 'Two tries run at once, and Nora is paid only once',
+  },
   reasons: [
     { text: 'The database checks for a payment and saves it in one step' },
     {

@@ -83,9 +83,11 @@ export default defineBrief({
       ],
     },
   ],
-  goodEnding: {
-    facts: Object.entries(NUMBERS).map(([user, is]) => ({ item: ORDER, is, user })),
-    text: 'one pizza each',
+  rematch: {
+    attack: { kind: 'crash', user: 'Ann', after: ['number', 'confirm'] },
+    safeguards: ['number'],
+    ending: Object.entries(NUMBERS).map(([user, is]) => ({ item: ORDER, is, user })),
+    headline: 'The kitchen crashes, and each order is baked once',
   },
   reasons: [
     {

@@ -170,7 +170,12 @@ export default defineBrief({
       reason: 'The shop thanked Ben before his order was safe.',
     },
   ],
-  goodEnding: { facts: [isSaved, { effect: 'ship' }], text: 'the order still ships' },
+  rematch: {
+    attack: { kind: 'crash', user: 'Ben', after: ['commit'] },
+    safeguards: ['relay'],
+    ending: [isSaved, { effect: 'ship' }],
+    headline: 'The shop crashes, and the order still ships',
+  },
   reasons: [
     {
       text: 'The transaction also covers the message to the queue',

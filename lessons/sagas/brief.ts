@@ -132,7 +132,12 @@ export default defineBrief({
       reason: 'Nora’s request needs a card that books the trip.',
     },
   ],
-  goodEnding: { facts: [{ item: TRIP, is: 'cancelled' }], text: 'the trip stays cancelled' },
+  rematch: {
+    attack: { kind: 'race', user: 'Nora', before: ['insert', 'book'] },
+    safeguards: ['insert'],
+    ending: [{ item: TRIP, is: 'cancelled' }],
+    headline: 'The booking is late, and the trip stays cancelled',
+  },
   reasons: [
     {
       text: 'The cancellation waits until the booking has arrived',

@@ -127,7 +127,12 @@ export default defineBrief({
       reason: 'A guest may hear yes only after a booking that no other leader can overwrite.',
     },
   ],
-  goodEnding: { facts: [{ told: 'ok', user: 'Bob' }], text: 'only Bob gets the table' },
+  rematch: {
+    attack: { kind: 'race', user: 'Bob', before: ['fenced'] },
+    safeguards: ['fenced'],
+    ending: [{ told: 'ok', user: 'Bob' }],
+    headline: 'Both leaders read “free”, and only Bob gets the table',
+  },
   reasons: [
     {
       text: 'The old leader notices that its lease has ended',

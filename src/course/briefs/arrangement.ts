@@ -66,6 +66,12 @@ export function placeCard(ids: readonly string[], id: string, gap: number): read
   return ids.toSpliced(gap, 0, id).filter((other, i) => other !== id || i === gap);
 }
 
+/** Adds a card inside an empty transaction, or else at the end. */
+export function addCard(ids: readonly string[], id: string): readonly string[] {
+  const commit = ids.indexOf(COMMIT);
+  return placeCard(ids, id, ids[commit - 1] === BEGIN ? commit : ids.length);
+}
+
 /** Returns the id under which an arrangement is saved and graded: "begin lock take commit reply". */
 export const formatArrangement = ({ flows }: Brief, arrangement: Arrangement): string =>
   arrangement.flatMap((ids, i) => (flows[i]?.slots === undefined ? [] : [ids.join(' ')])).join('/');

@@ -4,7 +4,14 @@ import { checkDesign } from '#/engine/designs/search/check-design';
 import { loadCoursePuzzle } from '../puzzles/course-puzzles.fixture';
 import { isSolvedBy, type LoadedBrief } from '../puzzles/solution';
 import { verifyBrief } from '../verify/brief';
-import { type Arrangement, listNeedlessCards, parseArrangement, placeCard, removeCard } from './arrangement';
+import {
+  type Arrangement,
+  addCard,
+  listNeedlessCards,
+  parseArrangement,
+  placeCard,
+  removeCard,
+} from './arrangement';
 import { compileBrief, findCardId } from './compile-brief';
 import { explainHarm } from './explain-harm';
 import { withDraft, withTriedDesign } from './saved-designs';
@@ -42,6 +49,12 @@ it.each([
 ])('breaks "%s"', (text, harm) => {
   const { attack } = structuredClone(checkDesign(compileBrief(brief, parse(text)) as Program));
   expect(attack && explainHarm(brief, parse(text), attack).harm).toBe(harm);
+});
+
+it('adds a card inside an empty transaction, and otherwise at the end', () => {
+  expect(addCard(['begin', 'commit', 'a'], 'b')).toEqual(['begin', 'b', 'commit', 'a']);
+  expect(addCard(['begin', 'a', 'commit'], 'b')).toEqual(['begin', 'a', 'commit', 'b']);
+  expect(addCard(['a'], 'begin')).toEqual(['a', 'begin', 'commit']);
 });
 
 it('finds the card of each step', () => {

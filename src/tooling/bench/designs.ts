@@ -58,9 +58,8 @@ function measureMemory(): ReportRow {
   };
 }
 
-function timeBrief(loaded: LoadedBrief): ReportRow {
-  const { puzzle, solution } = loaded;
-  const attack = (arrangement: Arrangement) => finishSearch(attackBrief({ loaded, arrangement, tried: [] }));
+function timeBrief({ puzzle, solution }: LoadedBrief): ReportRow {
+  const attack = (arrangement: Arrangement) => finishSearch(attackBrief({ brief: puzzle, arrangement }));
   const winning = parseArrangement(puzzle, solution.moves[0] ?? '') ?? [];
   const times = timeInterleaved(
     { first: () => attack(getStartArrangement(puzzle)), winning: () => attack(winning) },

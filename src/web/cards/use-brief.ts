@@ -39,14 +39,9 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
   const program = typeof compiled === 'string' ? null : compiled;
 
   const isAttacked = program !== null && (isSolution || saved.moves.at(-1) === design);
-  // As a text, so that saving a hint or the win searches nothing again.
-  const triedText = JSON.stringify(isSolution ? [] : listTriedDesigns(saved.moves));
   const settled = useDesignJob(
     'attackBriefDesign',
-    useMemo(
-      () => (isAttacked ? { loaded, arrangement, tried: JSON.parse(triedText) } : null),
-      [isAttacked, loaded, arrangement, triedText],
-    ),
+    useMemo(() => (isAttacked ? { brief, arrangement } : null), [isAttacked, brief, arrangement]),
   );
   const result = settled instanceof Error ? null : settled;
   const attack = result && (picked?.design === design ? picked.attack : result.attack);

@@ -1,8 +1,9 @@
-/** Edits a brief's flows. A new card goes to the end of its flow. If the flow is full, it waits to replace a card. */
+/** Edits a brief's flows. If a flow is full, a new card waits to replace a card. */
 
 import { useState } from 'react';
 import {
   type Arrangement,
+  addCard,
   countFreeSlots,
   getCard,
   isValidOrder,
@@ -51,9 +52,8 @@ export function useCardEditor(brief: Brief, arrangement: Arrangement, onEdit: (n
     clear: () => setActive(null),
     toggle: (card: FlowCard) => setActive(card.id === active?.id ? null : card),
     add(card: FlowCard) {
-      const ids = getOrder(card.flow);
       setActive(card);
-      save(card, placeCard(ids, card.id, ids.length));
+      save(card, addCard(getOrder(card.flow), card.id));
     },
     /** @param gap As in `placeCard`. */
     drop(card: FlowCard, gap: number) {

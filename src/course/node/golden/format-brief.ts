@@ -14,17 +14,18 @@ import type { Solution } from '../../puzzles/solution';
 import type { Brief } from '../../schema/puzzle';
 
 /** Formats the run that a learner watches after attacking a design. */
-function formatReplay(brief: Brief, solution: Solution, arrangement: Arrangement | null): string[] {
+function formatReplay(brief: Brief, arrangement: Arrangement | null): string[] {
   if (!arrangement) return [];
   const program = compileBrief(brief, arrangement);
   if (typeof program === 'string') return [program];
-  const loaded = { puzzle: brief, solution, module: null };
-  const { attack, rematch } = finishSearch(attackBrief({ loaded, arrangement, tried: [] }));
+  const { attack, rematch } = finishSearch(attackBrief({ brief, arrangement }));
   const loss = attack && explainHarm(brief, arrangement, attack);
   return [
     `## ${formatArrangement(brief, arrangement)}`,
-    ...describeRun(program, (attack ?? rematch)?.moves ?? []).events.map(({ text }) => `  ${text}`),
-    loss ? `${loss.harm}. ${loss.reason}` : `${rematch?.name}, and ${brief.goodEnding.text}`,
+    ...describeRun(program, (attack ?? rematch)?.moves ?? []).events.map(
+      ({ text }, i) => `${i === rematch?.safeguardIndex ? '✓' : ' '} ${text}`,
+    ),
+    loss ? `${loss.harm}. ${loss.reason}` : brief.rematch.headline,
   ];
 }
 
@@ -35,8 +36,8 @@ export function formatBrief(brief: Brief, solution: Solution): string[] {
     (id) => listNeedlessCards(brief, parseArrangement(brief, id) ?? [], holding).length === 0,
   );
   return [
-    ...formatReplay(brief, solution, getStartArrangement(brief)),
-    ...formatReplay(brief, solution, parseArrangement(brief, solution.moves[0] ?? '')),
+    ...formatReplay(brief, getStartArrangement(brief)),
+    ...formatReplay(brief, parseArrangement(brief, solution.moves[0] ?? '')),
     '## Holds',
     ...minimal.map((id) => `  ${id}`),
     `explanation: ${brief.explanation}`,
