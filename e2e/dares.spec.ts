@@ -61,18 +61,18 @@ test('breaks a design in the picture, and gives the verdict after the replay', a
 
 test('gives no mark for "broken" without an attack', async ({ page }) => {
   await open(page, 'dare/room-12/');
-  await press(page, 'Broken', 'Give up', SKIP);
+  await press(page, 'Broken', 'It’s safe', SKIP);
   await expect(headline(page)).toContainText('Not yet');
   await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
   await expect(page.getByRole('link', { name: 'Room 12', exact: true })).toBeVisible();
 });
 
-test('asks why a design is safe, also offline', { tag: '@slow' }, async ({ browser }) => {
+test('asks why a design is safe after a change of mind, also offline', { tag: '@slow' }, async ({ browser }) => {
   const { server, monitor, page, cleanUp } = await startIsolatedSite(browser);
   await server.close();
   monitor.allow(/dare\/book-auction\/ \(|ERR_CONNECTION_REFUSED$/, 'pages try the network before the cache');
   await open(page, 'dare/book-auction/');
-  await press(page, 'Safe', 'It’s safe', /^The read makes/);
+  await press(page, 'Broken', 'It’s safe', /^The read makes/);
   await expect(getByPart(page, 'reason-question')).toContainText('Not quite');
   await press(page, /^The update compares/);
   await expect(headline(page)).toContainText('Right reason');
@@ -92,7 +92,7 @@ test('sends a design without its verdict, and an attack back', async ({ page }) 
   await expect(button(page, 'Safe')).toBeVisible();
   await expect(getByPart(page, 'mark').or(headline(page))).toHaveCount(0);
   await press(page, 'Safe', /^Ann: send/, /^Ben: send/, /^Shop \(Ben\): read/, 'Let the rest run', SKIP);
-  await expect(headline(page)).toHaveText('Not quite The pizza is sold twice');
+  await expect(headline(page)).toHaveText('You broke it The pizza is sold twice');
   await press(page, 'Send your attack');
   await followLink('&attack=');
   await press(page, SKIP);

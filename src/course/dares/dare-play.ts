@@ -73,8 +73,6 @@ export function isDareSolved(dare: Dare, moves: readonly string[], position: Pos
   return isRevealed && (!dare.reasons || answers.some((answer) => isRightReason(dare, answer)));
 }
 
-/** Failed attacks are free. A hint, a wrong verdict or a wrong reason is not. */
-export const isDareUnaided = (dare: Dare, { hints, prediction, moves }: SavedPlay): boolean =>
-  hints === 0 &&
-  prediction === (dare.isSafe ? 'impossible' : 'possible') &&
-  splitMoves(moves).answers.every((answer) => isRightReason(dare, answer));
+/** The first guess and failed attacks are free. A hint or a wrong reason is not. */
+export const isDareUnaided = (dare: Dare, { hints, moves }: SavedPlay): boolean =>
+  hints === 0 && splitMoves(moves).answers.every((answer) => isRightReason(dare, answer));

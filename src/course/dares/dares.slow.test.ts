@@ -6,6 +6,7 @@ import { StateSpace } from '#/engine/designs/search/state-space';
 import { formatArrangement, getStartArrangement } from '../briefs/arrangement';
 import { loadCoursePuzzles } from '../puzzles/course-puzzles.fixture';
 import type { LoadedBrief } from '../puzzles/solution';
+import { gym } from './broken-dares';
 import {
   isDareSolved,
   isDareUnaided,
@@ -37,6 +38,12 @@ describe.each(PREPARED_DARES)('$id', (dare) => {
     expect(verdict).toBe(dare.isSafe ? 'holds' : 'breaks');
     if (attack) expect(isSolvedBy(loaded, attack.moves.map(getMoveId))).toBe(true);
     else expect([...ineffectiveSteps, ...bounds]).toEqual([]);
+  });
+
+  it('says in its story whether people retry, and whether they ever give up', () => {
+    const { users } = program;
+    expect(/retr(y|ies)|again/.test(dare.situation)).toBe(users.some(({ retries }) => retries));
+    expect(/retr(y|ies) until/.test(dare.situation)).toBe(users.some(({ insists }) => insists));
   });
 
   it('is not solved by watching it or by asking for the answer', () => {
@@ -76,11 +83,13 @@ it.each(['', '__proto__', 'ticket set check thank'])('makes no dare of the desig
   ).toBeNull();
 });
 
-it('gives a tick only for the right verdict and reason, without a hint', () => {
+it('gives a tick for the right reason without a hint, whatever the first guess was', () => {
   const play = { moves: [RUN_TO_END, REVEAL, '1'], hints: 0, best: null, prediction: 'impossible' } as const;
   expect(isSolvedBy(loadDare(auction) as LoadedDare, play.moves)).toBe(true);
   expect(isSolvedBy(loadDare(auction) as LoadedDare, [REVEAL, '0', '7'])).toBe(false);
   expect(isDareUnaided(auction, play)).toBe(true);
-  for (const change of [{ hints: 1 }, { prediction: 'possible' }, { moves: [REVEAL, '0', '1'] }] as const)
+  expect(isDareUnaided(auction, { ...play, prediction: 'possible' })).toBe(true);
+  expect(isDareUnaided(gym, { ...play, moves: [RUN_TO_END] })).toBe(true);
+  for (const change of [{ hints: 1 }, { moves: [REVEAL, '0', '1'] }] as const)
     expect(isDareUnaided(auction, { ...play, ...change })).toBe(false);
 });

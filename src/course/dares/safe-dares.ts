@@ -75,7 +75,7 @@ export const windowSeat = defineDare({
   id: 'window-seat',
   title: 'The window seat',
   situation:
-    'Ivy and Dan both pick seat 7A, which has no owner yet. The airline uses no transaction, and never looks at whether its insert worked. After an error or silence, a passenger may try again.',
+    'Ivy and Dan both pick seat 7A, which has no owner yet. The airline uses no transaction, and never checks whether its insert added a row or did nothing. After an error or silence, a passenger may try again.',
   system: {
     parts: { Airline: 'service', Database: 'database' },
     items: { [OWNER]: { in: 'Database' } },
@@ -94,7 +94,7 @@ export const windowSeat = defineDare({
           { write: OWNER, value: { request: true }, only: 'absent' },
         ),
         card(
-          'Read the owner. If it is another passenger, refuse',
+          'Read the owner. Unless it is this passenger, refuse',
           "SELECT owner FROM owners WHERE seat = '7A';",
           { read: OWNER },
           unless(OWNER, { request: true }, refuse),
@@ -264,7 +264,7 @@ export const wages = defineDare({
   id: 'fridays-wages',
   title: 'Friday’s wages',
   situation:
-    'Sam approves Leo’s payslip. A queue offers the job until it is acknowledged, so a slow worker and its replacement can run at once. The bank makes one transfer for each reference.',
+    'Sam approves Leo’s payslip, and may retry. A queue offers the job until it is acknowledged, so a slow worker and its replacement can run at once. The bank makes one transfer for each reference.',
   system: {
     parts: { Payroll: 'service', Worker: 'service', Queue: 'queue', Database: 'database', Bank: 'outside' },
     items: { [MARK]: { in: 'Database' } },

@@ -1,4 +1,4 @@
-/** "Safe, or broken?": the learner commits to a verdict, and then attacks the design by hand. */
+/** "Safe, or broken?": the learner guesses, attacks the design by hand, and may change their mind. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
 import { explainHarm, explainOwnHarm } from '#/course/briefs/explain-harm';
@@ -79,7 +79,7 @@ function renderQuestion(view: View): Content {
     feedback: (
       <p>
         <strong>{DARES_TITLE}</strong>{' '}
-        {`It must ${view.deck ? 'also finish its work,' : 'keep its promises'} with any timing and up to ${DEFAULT_MAX_FAILURES} failures${examples}.`}
+        {`It must ${view.deck ? 'also finish its work,' : 'keep its promises'} with any timing and up to ${DEFAULT_MAX_FAILURES} failures${examples}. A timeout skips the remaining cards, unless a card handles it.`}
       </p>
     ),
     controls: (
@@ -114,7 +114,7 @@ function formatPrompt({ saved, isOwn, phase }: View, { moves, isEnding }: Positi
   if (phase.matches(SLOW)) return JUDGING;
   if (isEnding) return 'This run has kept every promise.';
   if (isOwn || moves.length > 0) return 'Who moves next?';
-  return saved.prediction === 'possible' ? 'You say broken. Prove it.' : 'You say safe. Now test it.';
+  return saved.prediction === 'possible' ? 'Prove it, or change your mind.' : 'You say safe. Now test it.';
 }
 
 function renderAttack(view: View, position: Position): Content {
@@ -158,9 +158,7 @@ function renderAttack(view: View, position: Position): Content {
             Let the rest run
           </Button>
         )}
-        {view.exit ?? (
-          <Button onClick={view.reveal}>{saved.prediction === 'possible' ? 'Give up' : 'It’s safe'}</Button>
-        )}
+        {view.exit ?? <Button onClick={view.reveal}>It’s safe</Button>}
       </>
     ),
   };
@@ -196,12 +194,11 @@ function renderEndTools(view: View) {
 }
 
 function renderBroken(view: View, broken: Property): Content {
-  const { deck, saved, isOwn } = view;
+  const { deck, saved } = view;
   const run = { property: broken, moves: view.moves ?? [] };
   const { harm, reason } = deck
     ? explainHarm(deck, deck.arrangement, run)
     : explainOwnHarm(view.program, run);
-  const isRight = isOwn || saved.prediction === 'possible';
   if (view.phase.matches('sent'))
     return {
       headline: { text: harm },
@@ -216,10 +213,7 @@ function renderBroken(view: View, broken: Property): Content {
   if (view.phase.matches('revealed'))
     return {
       tone: 'failure',
-      headline: {
-        verdict: isRight ? 'Not yet' : 'Not quite',
-        text: `It breaks. ${harm}`,
-      },
+      headline: { verdict: 'Not yet', text: `It breaks. ${harm}` },
       feedback: (
         <p>{`This is the search’s attack. ${deck ? '“Broken” counts once you have played an attack yourself.' : reason}`}</p>
       ),
@@ -230,9 +224,9 @@ function renderBroken(view: View, broken: Property): Content {
       ),
     };
   return {
-    tone: isRight ? 'success' : 'failure',
-    headline: { verdict: isRight ? 'You broke it' : 'Not quite', text: harm },
-    feedback: <p>{isRight ? reason : `You said safe, but your own attack broke it. ${reason}`}</p>,
+    tone: 'success',
+    headline: { verdict: 'You broke it', text: harm },
+    feedback: <p>{saved.prediction === 'impossible' ? `It only looked safe. ${reason}` : reason}</p>,
     controls: view.next,
     tools: renderEndTools(view),
   };
@@ -254,28 +248,23 @@ function renderVerdict(view: View, { headline: text, caveats, problems, isGreen 
     tools: renderEndTools(view),
   };
   if (view.isOwn || !isGreen) return content;
-  return view.saved.prediction === 'impossible'
-    ? { ...content, tone: 'success', headline: { ...headline, verdict: 'Right' } }
-    : { ...content, tone: 'failure', headline: { ...headline, verdict: 'Not quite' } };
+  return { ...content, tone: 'success', headline: { ...headline, verdict: 'It’s safe' } };
 }
 
 function renderSafe(view: View, verdict: DesignVerdict): Content {
-  const { dare, saved, answers } = view;
+  const { dare, answers } = view;
   const { reasons = [] } = dare;
   const text = verdict.headline.replace(/\.$/, '');
-  const miss = { tone: 'failure', headline: { verdict: 'Not quite', text } } as const;
-  const isRight = saved.prediction === 'impossible';
   if (view.phase.matches({ revealed: 'safe' }))
     return {
-      ...(isRight || dare.reasons
-        ? { tone: 'success', headline: { verdict: dare.reasons ? 'Right reason' : 'Right', text } }
-        : miss),
+      tone: 'success',
+      headline: { verdict: dare.reasons ? 'Right reason' : 'It’s safe', text },
       feedback: <p>{`${dare.explanation} ${verdict.caveats.join(' ')}`}</p>,
       controls: view.next,
       tools: renderEndTools(view),
     };
   return {
-    ...(isRight ? { headline: { text } } : miss),
+    headline: { text },
     feedback: null,
     controls: <ReasonQuestion id={dare.id} reasons={reasons} answers={answers} onAnswer={view.answer} />,
   };
