@@ -99,6 +99,17 @@ test('sends a design without its verdict, and an attack back', async ({ page }) 
   await expect(headline(page)).toHaveText('The pizza is sold twice');
 });
 
+test('offers a brief’s own dares once it is solved', async ({ page }) => {
+  const offers = page.getByText('Judge another design').getByRole('link');
+  await open(page, 'play/last-pizza/');
+  await press(page, 'Attack', SKIP);
+  await expect(offers).toHaveCount(0);
+  await press(page, 'Show me');
+  await expect(offers).toHaveText(['Room 12', 'The restaurant review']);
+  await offers.first().click();
+  await expect(button(page, 'Broken')).toBeVisible();
+});
+
 test('explains damaged links', async ({ page }) => {
   await open(page, 'dare/#design=__proto__&brief=last-pizza');
   await expect(page.getByText('This link can’t be opened')).toBeVisible();

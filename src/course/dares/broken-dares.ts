@@ -9,6 +9,7 @@ const MEMBERSHIP = 'the membership';
 /** After `new-key.false-fix`. */
 export const gym = defineDare({
   id: 'gym-membership',
+  briefId: 'pay-after-a-reload',
   title: 'The gym membership',
   situation:
     'Nora joins a gym for $30. Each load of the page makes a payment key, and the bank charges each key only once. If Nora isn’t welcomed, she may reload and try again.',
@@ -58,6 +59,7 @@ const readSession = (text: string) =>
 /** After `logout-undone.false-fix`. */
 export const laptop = defineDare({
   id: 'borrowed-laptop',
+  briefId: 'count-every-press',
   title: 'The borrowed laptop',
   situation:
     'Ann is still logged in on Bob’s laptop, so she ends that session from her phone. She retries until it is confirmed. Meanwhile Bob opens a page, and every page renews its session.',
@@ -104,6 +106,7 @@ const BOOKING = 'the booking';
 /** After `probe-transaction.lock-on-missing-row`. */
 export const hotel = defineDare({
   id: 'room-12',
+  briefId: 'last-pizza',
   title: 'Room 12',
   situation:
     'Kim and Leo both want room 12, which has no booking yet. A booking is a row in PostgreSQL, with its default settings. A row’s lock makes other locks and writes wait until the commit.',
@@ -152,6 +155,7 @@ const timeLook = { glyph: 'ferry', values: { 8: '8:00', 9: '9:00' } } as const;
 /** After `cache-before-commit.fix`. */
 export const ferry = defineDare({
   id: 'morning-ferry',
+  briefId: 'two-readers',
   title: 'The morning ferry',
   situation:
     'Ben moves the ferry from 9:00 to 8:00, and retries until that is confirmed. Ivy looks up the time. The cache holds 9:00 now. Its entries never expire, but it may evict them to make room.',
@@ -211,6 +215,7 @@ const ORDER = 'the order';
 /** After `job-before-commit.bug`. */
 export const bakery = defineDare({
   id: 'birthday-cake',
+  briefId: 'ship-every-order',
   title: 'The birthday cake',
   situation:
     'Cleo orders a cake. The shop’s transaction saves all its database writes or none. A separate queue offers each job until it is acknowledged. The bakery bakes only once for each order number.',
@@ -275,6 +280,7 @@ const lockAlbum = card('Lock the album', 'SELECT 1 FROM albums WHERE id = :album
 /** After `blob-cleanup.fix-two-stores`. */
 export const photo = defineDare({
   id: 'wedding-photo',
+  briefId: 'build-the-fence',
   title: 'The wedding photo',
   situation:
     'Alice uploads a photo: a file in a file store, and an entry in her album’s database. A cleaner deletes files that have no entry. Both lock the album first, and keep the lock until their transaction ends.',

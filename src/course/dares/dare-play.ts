@@ -41,6 +41,7 @@ export function loadSharedDare(
   return loadDare({
     ...brief,
     id: `${brief.id}/${id}`,
+    briefId: brief.id,
     title,
     situation: stripTerms(getFullRules(brief)),
     arrangement,

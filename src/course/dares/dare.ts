@@ -23,6 +23,8 @@ export interface BaseDare {
 /** A dare with cards and promises in an author's words. */
 export interface Dare extends BaseDare, Deck {
   readonly id: string;
+  /** The brief that prepares for it. A prepared dare is offered once that is won, or its solution is shown. */
+  readonly briefId: string;
   readonly arrangement: Arrangement;
   /** The search's verdict, recorded so that marks needn't wait for it. The tests compute it again. */
   readonly isSafe: boolean;

@@ -40,6 +40,10 @@ describe.each(PREPARED_DARES)('$id', (dare) => {
     else expect([...ineffectiveSteps, ...bounds]).toEqual([]);
   });
 
+  it('follows a brief of the course', () => {
+    expect(briefs.map(({ puzzle }) => puzzle.id)).toContain(dare.briefId);
+  });
+
   it('says in its story whether people retry, and whether they ever give up', () => {
     const { users } = program;
     expect(/retr(y|ies)|again/.test(dare.situation)).toBe(users.some(({ retries }) => retries));

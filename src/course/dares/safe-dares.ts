@@ -9,6 +9,7 @@ const BID = 'the top bid';
 /** After `late-webhook.fix`. */
 export const auction = defineDare({
   id: 'book-auction',
+  briefId: 'two-statuses',
   title: 'The book auction',
   situation:
     'The top bid for a book is $10. Ann bids $20, and Bob bids $30. Their requests can arrive in any order, or very late. A bidder who gets no confirmation may send the same bid again.',
@@ -73,6 +74,7 @@ const PASSENGERS = ['Ivy', 'Dan'];
 /** After `oversell.fix`, with a retry that finds its own sale. */
 export const windowSeat = defineDare({
   id: 'window-seat',
+  briefId: 'stop-the-zombie',
   title: 'The window seat',
   situation:
     'Ivy and Dan both pick seat 7A, which has no owner yet. The airline uses no transaction, and never checks whether its insert added a row or did nothing. After an error or silence, a passenger may try again.',
@@ -140,6 +142,7 @@ const contractLook = { glyph: 'document', values: { 1: 'contract' } } as const;
 /** After `move-job.fix`, with retries that finish the move. */
 export const contract = defineDare({
   id: 'signed-contract',
+  briefId: 'bake-each-order-once',
   title: 'The signed contract',
   situation:
     'Kim and Cem both move the same contract from the inbox to the archive. These are two databases, and no transaction covers both. The contract never changes. Both people retry until the move is confirmed.',
@@ -197,6 +200,7 @@ const BALANCE = 'the balance';
 /** After `oversell.fix`, where a delete takes the lock. */
 export const giftCard = defineDare({
   id: 'gift-card',
+  briefId: 'charge-once',
   title: 'The gift card',
   situation:
     'Alice and Bob share an account, and both redeem the same $50 gift card. Either may retry. The shop uses PostgreSQL with its default settings, where a transaction saves nothing unless it commits.',
@@ -262,6 +266,7 @@ const MARK = 'the paid mark';
 /** After `long-job.fix`. */
 export const wages = defineDare({
   id: 'fridays-wages',
+  briefId: 'print-one-book',
   title: 'Friday’s wages',
   situation:
     'Sam approves Leo’s payslip, and may retry. A queue offers the job until it is acknowledged, so a slow worker and its replacement can run at once. The bank makes one transfer for each reference.',
@@ -328,6 +333,7 @@ const REVIEW = 'the review';
 /** After `logout-undone.fix`, with the lock of `oversell.fix`. */
 export const restaurantReview = defineDare({
   id: 'restaurant-review',
+  briefId: 'last-pizza',
   title: 'The restaurant review',
   situation:
     'Dan edits his review just as Cleo, a moderator, removes it. Either may retry. The review is a row in PostgreSQL, with its default settings. Only the edit asks for a lock, which lasts until its transaction ends.',
