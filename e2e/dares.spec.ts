@@ -67,7 +67,9 @@ test('gives no mark for "broken" without an attack', async ({ page }) => {
   await expect(page.getByRole('link', { name: 'Room 12', exact: true })).toBeVisible();
 });
 
-test('asks why a design is safe after a change of mind, also offline', { tag: '@slow' }, async ({ browser }) => {
+test('asks why a design is safe after a change of mind, also offline', { tag: '@slow' }, async ({
+  browser,
+}) => {
   const { server, monitor, page, cleanUp } = await startIsolatedSite(browser);
   await server.close();
   monitor.allow(/dare\/book-auction\/ \(|ERR_CONNECTION_REFUSED$/, 'pages try the network before the cache');

@@ -8,7 +8,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { readCourse } from '#/course/node/read-course';
-import { readPuzzles, readSandbox } from '#/course/node/read-puzzles';
+import { readPuzzles } from '#/course/node/read-puzzles';
 import type { RawContent, RawLesson } from '#/course/parse-content';
 import { getErrorMessage, UsageError, withUsageErrors } from './command';
 
@@ -63,7 +63,7 @@ export async function loadLesson(
     data,
     variants,
     pictures: await importIfPresent('pictures.ts'),
-    sandbox: await readSandbox(root, slug),
+    sandbox: (await importIfPresent('sandbox.ts')).default,
     puzzles: await readPuzzles(root, slug).catch((error: unknown) => {
       throw new UsageError(
         `lessons/${slug}/puzzles.ts or its solutions.json cannot be read: ${getErrorMessage(error)}`,

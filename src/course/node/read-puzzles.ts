@@ -25,10 +25,9 @@ export async function readPuzzles(
   return puzzles.map((puzzle) => ({ puzzle, solution: solutions[puzzle.id] }));
 }
 
-/** Reads a lesson's sandbox, if it has one. Nothing is validated. */
-export async function readSandbox(root: string, lesson: string): Promise<Sandbox | undefined> {
+/** Reads a lesson's sandbox, and throws if it has none. Nothing is validated. */
+export async function readSandbox(root: string, lesson: string): Promise<Sandbox> {
   const source = resolve(root, 'lessons', lesson, 'sandbox.ts');
-  return existsSync(source)
-    ? (await import(/* @vite-ignore */ pathToFileURL(source).href)).default
-    : undefined;
+  if (!existsSync(source)) throw new Error(`lessons/${lesson} has no sandbox.ts.`);
+  return (await import(/* @vite-ignore */ pathToFileURL(source).href)).default;
 }

@@ -39,7 +39,7 @@ interface Loaded<Kind extends Puzzle, Module> {
   readonly module: Module;
   /** Of the terms in its rules. Only pages load them. */
   readonly definitions?: TermDefinitions | undefined;
-  /** The address of its lesson's sandbox, if that has one. Only pages set it. */
+  /** The address of its lesson's sandbox. Only pages set it. */
   readonly sandboxPath?: string | undefined;
 }
 

@@ -50,10 +50,10 @@ export function generatePuzzleIndexModule(
   ].join('\n');
 }
 
-export function generatePuzzleLoadersModule(root: string, slugs: readonly string[]): string {
-  const loaders = slugs
-    .filter((slug) => existsSync(join(root, 'lessons', slug, 'puzzles.ts')))
-    .map((slug) => `${JSON.stringify(slug)}: () => import('virtual:lesson-puzzles/${slug}')`);
+export function generatePuzzleLoadersModule(slugs: readonly string[]): string {
+  const loaders = slugs.map(
+    (slug) => `${JSON.stringify(slug)}: () => import('virtual:lesson-puzzles/${slug}')`,
+  );
   return `export const puzzleLoaders = { ${loaders.join(', ')} };`;
 }
 
@@ -62,9 +62,7 @@ export const generatePuzzlesModule = (root: string, slug: string, definitions: T
   [
     `export const definitions = ${JSON.stringify(definitions)};`,
     `export { default as puzzles } from '/lessons/${slug}/puzzles.ts';`,
-    existsSync(join(root, 'lessons', slug, 'sandbox.ts'))
-      ? `export { default as sandbox } from '/lessons/${slug}/sandbox.ts';`
-      : 'export const sandbox = null;',
+    `export { default as sandbox } from '/lessons/${slug}/sandbox.ts';`,
     existsSync(join(root, 'lessons', slug, 'solutions.json'))
       ? `export { default as solutions } from '/lessons/${slug}/solutions.json';`
       : 'export const solutions = {};',

@@ -13,7 +13,8 @@ const validLines = [
   'symptoms: [It hangs]',
   'terms: [{ term: timeout, means: It ends a wait. }]',
 ];
-const createMdx = (lines: string[]) => `---\n${lines.join('\n')}\n---\n\nWords.\n`;
+const createMdx = (lines: string[]) =>
+  `---\n${lines.join('\n')}\n---\n\n<Statement kind="Rule" name="Timeout">\n`;
 
 const createMdxReplacing = (from: string | RegExp, to: string) =>
   createMdx(validLines.map((line) => line.replace(from, to)));
@@ -112,13 +113,13 @@ describe('parseStatementTitle', () => {
   const parse = (source: string) =>
     parseStatementTitle(source, 'f', [{ term: 'timeout', means: '', also: [] }]);
 
-  it('returns the kind and the name, or nothing for a page without a statement', () => {
+  it('returns the kind and the name', () => {
     expect(parse('A\n\n<Statement kind="Rule" name="Timeout">')).toEqual({ kind: 'Rule', name: 'Timeout' });
-    expect(parse('A')).toBeUndefined();
   });
 
   it.each([
     ['<Statement kind="Law" name="Timeout">', 'one of these kinds'],
+    ['no statement', 'write <Statement kind'],
     ['<Statement name="Timeout">', 'write <Statement kind'],
     ['<Statement kind="Rule" name="Retry">', 'add "Retry" to the terms'],
   ])('rejects %s', (source, message) => {

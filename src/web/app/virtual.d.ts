@@ -31,12 +31,12 @@ declare module 'virtual:lesson-puzzle-index' {
 }
 
 declare module 'virtual:lesson-puzzle-loaders' {
-  /** By the slug of a lesson that has puzzles. Use `loadPuzzles`. */
+  /** By the lesson's slug. Use `loadPuzzles`. */
   export const puzzleLoaders: Record<
     string,
     () => Promise<{
       puzzles: readonly import('#/course/schema/puzzle').Puzzle[];
-      sandbox: import('#/course/schema/sandbox').Sandbox | null;
+      sandbox: import('#/course/schema/sandbox').Sandbox;
       solutions: Record<string, import('#/course/puzzles/solution').Solution>;
       definitions: import('#/course/term-markup').TermDefinitions;
     }>

@@ -22,7 +22,7 @@ export const glossaryEntries: readonly GlossaryEntry[] = lessons
   .flatMap(({ slug, term: topic, terms, statement }) =>
     terms.map((entry) => {
       const id = getHeadingId(entry.term);
-      const statementKind = statement && getHeadingId(statement.name) === id ? statement.kind : undefined;
+      const statementKind = getHeadingId(statement.name) === id ? statement.kind : undefined;
       const path = `/learn/${slug}/${statementKind ? `#${STATEMENT_ANCHOR}` : ''}`;
       return { ...entry, id, lesson: { slug, topic }, statementKind, path };
     }),

@@ -48,7 +48,7 @@ export interface ListedLesson {
   teaser: string;
   minutes: LessonMinutes;
   /** The header links to the lesson's `<Statement>` under this name. */
-  statementKind?: StatementTitle['kind'] | undefined;
+  statementKind: StatementTitle['kind'];
 }
 
 /** The front matter that search and the glossary use. It loads on demand. */
@@ -56,5 +56,5 @@ export interface SearchableLesson extends Pick<ListedLesson, 'slug' | 'number' |
   symptoms: string[];
   /** The glossary entries: a term, its definition and its synonyms. */
   terms: { term: string; means: string; also: string[] }[];
-  statement?: StatementTitle | undefined;
+  statement: StatementTitle;
 }

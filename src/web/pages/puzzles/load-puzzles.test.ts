@@ -14,6 +14,6 @@ it('loads the puzzles that the index lists, ready to be played', async () => {
   expect(loaded.map((entry) => isSolvedBy(entry, entry.solution.moves))).toEqual([true, true, true, true]);
 });
 
-it('has no puzzles for an unknown lesson', async () => {
-  expect(await loadPuzzles('constructor')).toEqual([]);
+it('rejects an unknown lesson', async () => {
+  await expect(loadPuzzles('constructor')).rejects.toThrow('no lesson called');
 });

@@ -5,19 +5,20 @@ import { loadModule, loadSandboxModule } from '#/course/puzzles/load-module';
 import type { LoadedSandbox } from '#/course/puzzles/sandbox';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 
-const findLoader = (lesson: string) =>
-  Object.hasOwn(puzzleLoaders, lesson) ? puzzleLoaders[lesson] : undefined;
+function importChunk(lesson: string) {
+  const load = Object.hasOwn(puzzleLoaders, lesson) && puzzleLoaders[lesson];
+  if (!load) throw new Error(`There is no lesson called ${lesson}.`);
+  return load();
+}
 
 /**
- * Loads a lesson's puzzles, which may be none. They are one chunk, which is cached offline with the lesson.
+ * Loads a lesson's puzzles. They are one chunk, which is cached offline with the lesson.
  * @param lesson The lesson's slug.
  * @throws If the chunk can't be fetched, or a puzzle has no recorded solution.
  */
 async function loadChunk(lesson: string): Promise<LoadedPuzzle[]> {
-  const load = findLoader(lesson);
-  if (!load) return [];
-  const { puzzles, solutions, definitions, sandbox } = await load();
-  const sandboxPath = sandbox ? `/learn/${lesson}/#${SANDBOX_ID}` : undefined;
+  const { puzzles, solutions, definitions } = await importChunk(lesson);
+  const sandboxPath = `/learn/${lesson}/#${SANDBOX_ID}`;
   return Promise.all(
     puzzles.map(async (puzzle) => {
       const solution = solutions[puzzle.id];
@@ -41,8 +42,8 @@ export const loadPuzzle = async ({
 }: Pick<ListedPuzzle, 'lesson' | 'id'>): Promise<LoadedPuzzle | undefined> =>
   (await loadChunk(lesson)).find(({ puzzle }) => puzzle.id === id);
 
-/** Resolves to null if the lesson has no sandbox. It is in the chunk of the lesson's puzzles, and throws if that can't be fetched. */
-export async function loadSandbox(lesson: string): Promise<LoadedSandbox | null> {
-  const { sandbox } = (await findLoader(lesson)?.()) ?? {};
-  return sandbox ? loadSandboxModule(sandbox) : null;
+/** Loads a lesson's sandbox. Throws if the chunk of its puzzles can't be fetched. */
+export async function loadSandbox(lesson: string): Promise<LoadedSandbox> {
+  const { sandbox } = await importChunk(lesson);
+  return loadSandboxModule(sandbox);
 }
