@@ -152,7 +152,7 @@ function describeMove(
     case 'tick':
       return `A timer starts ${getName(move)}.`;
     case 'service crash':
-      return `${move.service} crashes, with every flow that it is running.`;
+      return `${move.service} crashes, and loses all its unfinished work.`;
     case 'expiry':
       return `Time passes, and ${formatSlot(program, move.slot)} expires.`;
     case 'early expiry':

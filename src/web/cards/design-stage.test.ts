@@ -118,7 +118,7 @@ it('stops on the step that follows a stale read, and not on a crash that didn’
   const race = 'request.0 request.1 step.0 step.1 rest';
   for (const ids of [race, `request.2 crash.0 ${race}`])
     expect(play([...REFUSE_IF_TAKEN, { write: 'x' }, CHARGE], { users, ...CHARGE_ONCE }, ids).keyStep).toMatch(
-      /\(Bob\) saves x. It had read “no x”, but that had changed to “x: 1”/,
+      /\(Bob\) saves x. It relies on “no x”/,
     );
 });
 

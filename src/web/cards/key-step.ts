@@ -1,7 +1,6 @@
 import type { RunEvent } from '#/engine/designs/describe-run';
 import { type FatalStep, findFatalStep } from '#/engine/designs/find-fatal-step';
 import type { Slot } from '#/engine/designs/program';
-import type { Value } from '#/engine/designs/state';
 import type { StageSource } from './stage-source';
 import { formatRow } from './stage-words';
 
@@ -22,10 +21,9 @@ export function findKeyStep(source: StageSource): KeyStep | null {
     return { kind: 'safeguard', index: safeguardIndex, text: getEvent(safeguardIndex).text };
   const fatal = broken && findFatalStep(program, run.events, broken);
   if (!fatal) return null;
-  const { text, before } = getEvent(fatal.index);
+  const { text } = getEvent(fatal.index);
   if (!fatal.staleRead) return { ...fatal, kind: 'fatal', text };
   const { index, slot } = fatal.staleRead;
-  const format = (value: Value) => `“${formatRow(source, (program.slots[slot] as Slot).item.name, value)}”`;
-  const change = `It had read ${format(getEvent(index).value)}, but that had changed to ${format(before.rows[slot]?.value ?? null)}.`;
-  return { ...fatal, kind: 'fatal', text: `${text} ${change}` };
+  const row = formatRow(source, (program.slots[slot] as Slot).item.name, getEvent(index).value);
+  return { ...fatal, kind: 'fatal', text: `${text} It relies on “${row}”, which it read earlier. That is out of date.` };
 }

@@ -1,3 +1,4 @@
+import { findFatalStep } from '#/engine/designs/find-fatal-step';
 import { describeRun } from '#/engine/designs/describe-run';
 import { finishSearch } from '#/engine/designs/search/check-design';
 import {
@@ -20,11 +21,11 @@ function formatReplay(brief: Brief, arrangement: Arrangement | null): string[] {
   if (typeof program === 'string') return [program];
   const { attack, rematch } = finishSearch(attackBrief({ brief, arrangement }));
   const loss = attack && explainHarm(brief, arrangement, attack);
+  const { events } = describeRun(program, (attack ?? rematch)?.moves ?? []);
+  const [keyIndex, mark] = attack ? [findFatalStep(program, events, attack.property)?.index, '✗'] : [rematch?.safeguardIndex, '✓'];
   return [
     `## ${formatArrangement(brief, arrangement)}`,
-    ...describeRun(program, (attack ?? rematch)?.moves ?? []).events.map(
-      ({ text }, i) => `${i === rematch?.safeguardIndex ? '✓' : ' '} ${text}`,
-    ),
+    ...events.map(({ text }, i) => `${i === keyIndex ? mark : ' '} ${text}`),
     loss ? `${loss.harm}. ${loss.reason}` : brief.rematch.headline,
   ];
 }
