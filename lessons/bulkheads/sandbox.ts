@@ -11,6 +11,7 @@ import {
 
 const hasWall = now.params({ layout: 'split' });
 const isRepaired = run.hasFacts({ isBlocked: false, isLossy: false, linkDelayMs: 0 });
+const areVisitorsOffline = now.node('readers', { status: 'crashed' });
 const areReviewsSlow = anyOf(not(now.params({ heavyFactor: 1 })), used('delay reviews'));
 const areReviewsStuck = [hasWall, noOrderFails, hasBlockedWorkers(3)];
 const freesWorkers = [
@@ -36,6 +37,7 @@ export default defineSandbox({
       reaction: noPizza,
     },
     { when: [areCustomersOffline], text: 'The customers are offline', status: 'degraded' },
+    { when: [noReviewFails, areVisitorsOffline], text: 'The visitors are offline', status: 'degraded' },
     { when: [noReviewFails], text: 'No request failed', status: 'ok' },
     { when: [noOrderFails], text: 'Only requests for reviews failed', status: 'degraded' },
   ],
@@ -69,6 +71,7 @@ export default defineSandbox({
       not(touchesOrders),
     ),
     say('They send no orders until you restart them.', noOrderFails, areCustomersOffline),
+    say('They ask for no reviews until you restart them.', noOrderFails, noReviewFails, areVisitorsOffline),
     say(
       'Three workers wait for ever for lost reviews. The wall limits how many wait, but not for how long.',
       ...areReviewsStuck,

@@ -53,6 +53,12 @@ export default defineSandbox({
       status: 'violated',
       reaction: complaint,
     },
+    {
+      when: [manyWait, stopsNoCall],
+      text: 'Only {share} % of the customers paid',
+      status: 'violated',
+      reaction: complaint,
+    },
     { when: staysOpen, text: 'Payments runs, but nobody can pay', status: 'violated', reaction: lostSales },
     {
       when: hasOpened,

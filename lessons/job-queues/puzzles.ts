@@ -87,7 +87,7 @@ export default definePuzzles(
     misses: [
       say('{outage} Leave a way to finish the job.', hasNoBook, not(run.hasFacts({ outage: null }))),
       say('No try has reached the printer so far. Stop only the first try.', hasNoBook),
-      say('{repeatReason} But the first book came too soon.', hasExtraBook),
+      say('{repeatReason} Can you delay the first book more?', hasExtraBook),
       sayTiming(
         'Worker A never took the job, so B got it. Let your fault begin after A has the job.',
         run.has({ type: 'sent', kind: 'job', to: 'B', contains: 1 }),

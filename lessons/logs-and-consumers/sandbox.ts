@@ -43,7 +43,10 @@ export default defineSandbox({
       hasPaid('A'),
       hasPaid('B'),
     ),
-    say('A paid nothing, and B paid all three.', not(hasPaid('A'))),
+    say(
+      'A paid nothing, so B had nothing to repeat. To test the fix, stop A later, after a payment.',
+      not(hasPaid('A')),
+    ),
     say('A paid all three, and each payment moved the stored offset in the same transaction.', storesOffset),
     say(
       'No payment reached the database twice. But with the offset only at the broker, nothing prevents that.',

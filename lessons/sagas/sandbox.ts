@@ -4,6 +4,11 @@ import { shortTrip } from './scenario';
 import timeline from './timeline';
 
 const isBroken = run.hasStatus('violated');
+/** The site may still be down, but its restart would undo nothing. */
+const isAbandoned = [
+  hasSiteCrashed,
+  anyOf(now.params({ keepsLog: false }), now.params({ compensates: false })),
+];
 const wasTold = (answer: string) => run.hasFacts({ answer });
 const isOvertaken = [wasTold('cancelled'), run.counts('booked', { atLeast: 1 })];
 const undoesWholeTrip = [
@@ -29,6 +34,7 @@ export default defineSandbox({
   ],
   outcomes: [
     { ...onlyFlight, when: [...onlyFlight.when, isBroken] },
+    { ...onlyFlight, when: [...onlyFlight.when, ...isAbandoned] },
     {
       when: [isBroken],
       text: 'A failed trip had a booking left',
