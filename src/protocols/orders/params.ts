@@ -21,8 +21,6 @@ export const DEFAULT_PARAMS = {
   minTimeoutUs: 0,
   // Deduplication.
   deduplication: 'never' as Choice<'deduplication'>,
-  /** A false fix: the server takes any order with the same contents for a duplicate, whatever its ID. */
-  comparesContents: false,
   duplicateReply: 'confirmation' as Choice<'duplicateReply'>,
   workUs: 0,
   // Address lookup.
@@ -50,7 +48,7 @@ export const PARAM_CHOICES = {
   sends: ['once', 'with retries', 'until confirmed'],
   timeoutMode: ['fixed', 'adaptive'],
   deduplication: ['never', 'after the work', 'before the work', 'with the work'],
-  duplicateReply: ['confirmation', 'confirmation even if closed', 'refusal', 'none'],
+  duplicateReply: ['confirmation', 'confirmation even if closed', 'refusal'],
   attack: ['none', 'read', 'flip', 'impersonate', 'copy', 'copy with another number', 'each in turn'],
 } as const;
 

@@ -24,14 +24,12 @@ import {
 // both crashes and concurrent duplicates.
 
 function isDuplicate(ctx: OrdersContext, order: LedgerEntry): boolean {
-  const { deduplication, comparesContents } = ctx.params;
+  const { deduplication } = ctx.params;
   if (deduplication === 'never') return false;
   const processedOrders = ctx.list(deduplication === 'with the work' ? 'ledger' : 'keys');
   for (let i = 0; i < (processedOrders?.length ?? 0); i++) {
     const item = processedOrders?.[i];
-    if (!item) continue;
-    if (comparesContents ? 'amount' in item && item.amount === order.amount : isSameOrder(item, order))
-      return true;
+    if (item && isSameOrder(item, order)) return true;
   }
   return false;
 }
@@ -105,7 +103,7 @@ function onOrder(
   if (ctx.params.extendsDualRead && readsBoth && 'address' in body) scheduleDualReadEnd(ctx);
   if (isDuplicate(ctx, order)) {
     if (ctx.params.duplicateReply === 'refusal') rejectMisdirected(ctx, state, sender, order);
-    else if (ctx.params.duplicateReply !== 'none') sendConfirmation(ctx, sender, order);
+    else sendConfirmation(ctx, sender, order);
     return;
   }
   saveKeyBeforeWork(ctx, order);
