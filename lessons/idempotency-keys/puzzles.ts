@@ -49,7 +49,8 @@ const unchargedOutcomes = [
 export default definePuzzles(
   {
     kind: 'live',
-    id: 'press-pay-again',
+    id: 'pay-double',
+    replaces: ['press-pay-again'],
     title: 'Make one pizza cost $20',
     situation:
       'Each press of Pay gets an ID, called a key, and Payments skips keys that it has saved. Without a receipt, Nora’s phone retries once. If it gives up, Nora presses Pay once more.',

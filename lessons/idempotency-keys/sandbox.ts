@@ -34,7 +34,7 @@ const withSecondPress = (operation: 'resend' | 'pay again') => {
 };
 
 export default defineSandbox({
-  replays: 'press-pay-again',
+  replays: 'pay-double',
   attack: ['drop confirmation 1 till>phone', 'drop confirmation 2 till>phone'],
   rules: 'Try to make Nora pay twice now.',
   healthy: 'Payments saves the charge and key 1 together, and then sends a receipt.',

@@ -9,7 +9,8 @@ const isAborted = now.node('ben', { state: { attempt: { failure: { reason: '4000
 export default definePuzzles(
   {
     kind: 'live',
-    id: 'lose-a-sale',
+    id: 'miss-a-sale',
+    replaces: ['lose-a-sale'],
     title: 'Make two sales count as one',
     situation:
       'Ann and Ben each sell a pizza. Each sale is one database transaction: read the counter, set it one higher, and commit.',

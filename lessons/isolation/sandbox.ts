@@ -17,7 +17,7 @@ const outlastsAnn = [
 ];
 
 export default defineSandbox({
-  replays: 'lose-a-sale',
+  replays: 'miss-a-sale',
   attack: ['slider 100'],
   rules: 'Try to make two sales count as one now.',
   healthy: 'Ann adds 1, and then Ben adds 1. The counter says 2.',

@@ -40,7 +40,8 @@ const annoyedNora = { person: 'Nora', mood: 'annoyed' } as const;
 export default definePuzzles(
   {
     kind: 'live',
-    id: 'slow-the-menu',
+    id: 'make-the-menu-slow',
+    replaces: ['slow-the-menu'],
     title: 'Make Nora wait 2 seconds',
     situation:
       'Nora is in Cairo. Her phone loads a menu of 12 dishes from a server in London, which needs 5 ms for each dish.',

@@ -9,7 +9,7 @@ const asksAgain = run.has({ type: 'timer fired', node: 'phone' });
 const losesNothing = [run.has({ type: 'dropped' }, 0), run.has({ type: 'crashed' }, 0)];
 
 export default defineSandbox({
-  replays: 'slow-the-menu',
+  replays: 'make-the-menu-slow',
   attack: ['slider 17000'],
   rules: 'Try to make Nora wait over a second now.',
   healthy: 'Two requests for 6 dishes leave together, so the menu needs one round trip.',

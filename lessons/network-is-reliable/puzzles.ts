@@ -18,7 +18,8 @@ const losesOrdersTo = (reason: string) => run.has({ type: 'dropped', kind: 'orde
 export default definePuzzles(
   {
     kind: 'live',
-    id: 'one-hungry-customer',
+    id: 'leave-one-hungry',
+    replaces: ['one-hungry-customer'],
     title: 'Leave one customer hungry',
     situation:
       'Four customers order a pizza each. The app sends each order to Sam once, and gives up if his “OK” hasn’t come after 150 ms.',

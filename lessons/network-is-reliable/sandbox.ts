@@ -30,7 +30,7 @@ const isLost = (number: number) => [
 const isAnyLost = not(...ORDER_NUMBERS.map((number) => not(...isLost(number))));
 
 export default defineSandbox({
-  replays: 'one-hungry-customer',
+  replays: 'leave-one-hungry',
   attack: ['drop confirmation 1 kitchen>app', 'drop order 3 app>kitchen'],
   rules: 'Try to leave a customer hungry now.',
   healthy: 'All is well: Sam bakes and confirms all four orders.',

@@ -19,7 +19,7 @@ const forgetsVote = now.params({ mutant: 'forgets-vote' });
 const isFirstTerm = run.counts('highest term', 1);
 
 export default defineSandbox({
-  replays: 'no-leader',
+  replays: 'leave-no-leader',
   attack: ['crash S1', 'cut S2 S3'],
   rules: 'Try to get two leaders in one term.',
   healthy: 'S1 leads term 1, and its heartbeats refill the rings before they run out.',

@@ -89,7 +89,8 @@ const isSplit = (currentTerm: number) =>
 export const timedPuzzles = definePuzzles(
   {
     kind: 'live',
-    id: 'no-leader',
+    id: 'leave-no-leader',
+    replaces: ['no-leader'],
     title: 'Leave the bank without a leader',
     situation:
       'Three servers run a bank, and S1 leads. Each ring is a timer, which the leader’s heartbeats refill. If a ring runs out, its server starts an election.',
@@ -204,7 +205,8 @@ export const timedPuzzles = definePuzzles(
   },
   {
     kind: 'defend',
-    id: 'tune-the-timeouts',
+    id: 'tune-the-election',
+    replaces: ['tune-the-timeouts'],
     title: 'Replace only a dead leader',
     situation:
       'S1 leads three Raft servers. A follower that hears no heartbeat for its timeout starts an election. It picks that timeout at random from your range. Messages take 0.3 s.',

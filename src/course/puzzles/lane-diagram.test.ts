@@ -7,7 +7,7 @@ import { type LaneDiagram, readLaneDiagram } from './lane-diagram';
 import { parseTry, readTryDiagram } from './live';
 
 const bank = await loadCoursePuzzle<LivePuzzle>('cap', 'rob-the-bank');
-const election = await loadCoursePuzzle<LivePuzzle>('raft', 'no-leader');
+const election = await loadCoursePuzzle<LivePuzzle>('raft', 'leave-no-leader');
 
 const read = ({ puzzle, module }: typeof bank, ...ids: string[]) =>
   readTryDiagram(puzzle, module, parseTry(puzzle, ids) ?? []) as LaneDiagram;

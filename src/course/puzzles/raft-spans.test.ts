@@ -8,7 +8,7 @@ import { getLiveResult, judgeTry, parseTry, readTryDiagram } from './live';
 import type { LiveMove } from './live-moves';
 import { isSoundDefence } from './solution';
 
-const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('raft', 'no-leader');
+const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('raft', 'leave-no-leader');
 
 function play(...ids: string[]) {
   const moves = parseTry(puzzle, ids) as LiveMove[];
@@ -70,7 +70,7 @@ test.each([7100, 7500, 8000])(
 );
 
 test('every winning range of timeouts ends on a split vote', async () => {
-  const { puzzle: defend, solution } = await loadCoursePuzzle<DefendPuzzle>('raft', 'tune-the-timeouts');
+  const { puzzle: defend, solution } = await loadCoursePuzzle<DefendPuzzle>('raft', 'tune-the-election');
   const winners = listDefences(defend).filter(({ id }) => isSoundDefence(solution, id));
   expect(winners).toHaveLength(14);
   for (const defence of winners) {
