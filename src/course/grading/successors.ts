@@ -11,13 +11,3 @@ export const listIds = ({ id, replaces = [] }: Replaceable): string[] => [...rep
 /** Finds the item that has an id, or has replaced it. */
 export const findCurrent = <Item extends Replaceable>(items: readonly Item[], id: string): Item | undefined =>
   items.find((item) => listIds(item).includes(id));
-
-/**
- * Returns the ids whose work satisfies an assigned id, oldest first. Retired items don't stand in for each other.
- * @param current What `findCurrent` returns for that id.
- * @sideTools
- */
-export function listAcceptedIds(assignedId: string, current: Replaceable | undefined): string[] {
-  if (!current) return [assignedId];
-  return current.id === assignedId ? listIds(current) : [assignedId, current.id];
-}

@@ -186,7 +186,8 @@ it.each([
   ['old', 'old', { score: 1, unverified: 1, unaided: 1 }],
   ['old', 'pay-twice', { score: 1, unverified: 0, unaided: 1 }],
   ['pay-twice', 'old', { score: 1, unverified: 1, unaided: 1 }],
-  ['old', 'other', { score: 0, unverified: 0, unaided: 0 }],
+  ['old', 'other', { score: 1, unverified: 1, unaided: 1 }],
+  ['old', 'unrelated', { score: 0, unverified: 0, unaided: 0 }],
 ])('grades the assigned puzzle %s by a win of %s', async (assigned, slug, expected) => {
   const puzzles = [{ slug, moves: [...payTwice.solution.moves], hints: 0 }];
   const { cells } = await gradeWork(

@@ -1,6 +1,6 @@
 /** Grades a class's files into one table. The teachers' page and `lab grade` both use it. */
 
-import { listAcceptedIds } from '#/course/grading/successors';
+import { listIds } from '#/course/grading/successors';
 import { formatCount } from '#/engine/text';
 import { escapeInvisible } from '#/engine/text-input/escape-invisible';
 import { type Assignment, ITEM_KINDS, type ItemKind } from './assignment';
@@ -44,10 +44,10 @@ async function listWorkWarnings(
   for (const kind of ITEM_KINDS) {
     for (const slug of assignment[kind]) {
       const accepted =
-        kind === 'puzzles' ? listAcceptedIds(slug, (await grader.loadPuzzle(slug))?.puzzle) : [slug];
-      const work = submission[kind].find((other) => accepted.includes(other.slug));
-      if (!work) missing.push(formatItem(kind, slug));
-      else if (!hasWork(work)) untouched.push(formatItem(kind, slug));
+        kind === 'puzzles' ? listIds((await grader.loadPuzzle(slug))?.puzzle ?? { id: slug }) : [slug];
+      const work = submission[kind].filter((other) => accepted.includes(other.slug));
+      if (work.length === 0) missing.push(formatItem(kind, slug));
+      else if (!work.some(hasWork)) untouched.push(formatItem(kind, slug));
     }
   }
   const retired = new Set([

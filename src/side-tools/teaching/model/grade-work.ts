@@ -6,7 +6,7 @@
 
 import { wasUnaidedInFirstRelease } from '#/course/grading/first-release';
 import { getQuestionState } from '#/course/grading/question-state';
-import { listAcceptedIds, listIds } from '#/course/grading/successors';
+import { listIds } from '#/course/grading/successors';
 import { isSolvedBy, type LoadedPuzzle } from '#/course/puzzles/solution';
 import type { Question } from '#/course/schema/quiz';
 import { formatCount } from '#/engine/text';
@@ -99,7 +99,7 @@ async function gradeLesson(slug: string, { lessons }: Submission, grader: Grader
 
 async function gradePuzzle(id: string, { puzzles }: Submission, grader: Grader): Promise<Grade> {
   const loaded = await grader.loadPuzzle(id);
-  const plays = listAcceptedIds(id, loaded?.puzzle).flatMap(
+  const plays = listIds(loaded?.puzzle ?? { id }).flatMap(
     (accepted) => puzzles.find(({ slug }) => slug === accepted) ?? [],
   );
   const current = plays.find(({ slug }) => slug === loaded?.puzzle.id);

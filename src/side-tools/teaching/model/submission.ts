@@ -8,6 +8,8 @@ export const SUBMISSION_FORMAT = 'faultline-submission-1';
 export const MAX_NAME_LENGTH = 80;
 /** In UTF-16 code units: room for the code in files from 2.0.0 and earlier. */
 export const MAX_SUBMISSION_LENGTH = 2_000_000;
+/** A file has a play for each version of each assigned puzzle. */
+const MAX_PLAYS = 5 * MAX_ITEMS;
 
 const slug = z.string().check(z.regex(SLUG));
 const count = z.int().check(z.minimum(0), z.maximum(1000));
@@ -40,7 +42,7 @@ const submission = z.object({
   studentId: z.optional(z.string().check(z.maxLength(MAX_NAME_LENGTH))),
   assignment: z.string().check(z.maxLength(MAX_TITLE_LENGTH)),
   lessons: listOf(z.object({ slug, firstAnswers: listOf(firstAnswer) })),
-  puzzles: listOf(play),
+  puzzles: z.array(play).check(z.maxLength(MAX_PLAYS)),
   /** Retired, so only files from 2.0.0 and earlier list any. */
   exercises: listOf(z.object({ slug })),
 });

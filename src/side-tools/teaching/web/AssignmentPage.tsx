@@ -97,7 +97,7 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
         path: `/play/${id}/`,
         title: puzzle.title,
         kind: 'Puzzle',
-        ...getPuzzleItemStatus(progress, id, puzzle, winChecks.get(id)),
+        ...getPuzzleItemStatus(progress, puzzle, winChecks.get(id)),
       };
     }),
   ];

@@ -1,6 +1,6 @@
 /** What a student has left to do. It describes what the file will hold, so that they see what the teacher will. */
 
-import { listAcceptedIds, listIds, type Replaceable } from '#/course/grading/successors';
+import { listIds, type Replaceable } from '#/course/grading/successors';
 import { formatCount } from '#/engine/text';
 import { getPuzzleProgress, type Progress } from '#/web/progress';
 import type { LessonProgress } from '#/web/progress/progress';
@@ -33,12 +33,10 @@ export function getLessonItemStatus(
  */
 export function getPuzzleItemStatus(
   progress: Progress,
-  assignedId: string,
   puzzle: Replaceable,
   isWin: ((moves: readonly string[]) => boolean) | undefined,
 ): ItemStatus {
-  const retiredIds = listAcceptedIds(assignedId, puzzle).filter((id) => id !== puzzle.id);
-  if (retiredIds.some((id) => getPuzzleProgress(progress, id).best))
+  if (puzzle.replaces?.some((id) => getPuzzleProgress(progress, id).best))
     return { isDone: true, text: 'You solved the puzzle that this one replaces' };
   const { moves, hints, best, credit } = getPuzzleProgress(progress, puzzle.id);
   if (!best && credit.mark === 'revisit')

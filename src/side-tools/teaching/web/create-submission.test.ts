@@ -45,10 +45,10 @@ it('hands in the best win of a puzzle, and shows it as done only while it still 
   const { progress } = tab.store.getState();
   const { puzzles } = createSubmission(assignment, { student: 'Ann' }, progress);
   expect(puzzles).toEqual([{ slug: 'assigned', moves: ['wait'], hints: 1, isUnaided: false }]);
-  expect(getPuzzleItemStatus(progress, 'assigned', { id: 'assigned' }, () => true).isDone).toBe(true);
-  expect(getPuzzleItemStatus(progress, 'assigned', { id: 'assigned' }, () => false).isDone).toBe(false);
+  expect(getPuzzleItemStatus(progress, { id: 'assigned' }, () => true).isDone).toBe(true);
+  expect(getPuzzleItemStatus(progress, { id: 'assigned' }, () => false).isDone).toBe(false);
   expect(
-    getPuzzleItemStatus(progress, 'new', { id: 'new', replaces: ['assigned'] }, () => false).isDone,
+    getPuzzleItemStatus(progress, { id: 'new', replaces: ['assigned'] }, () => false).isDone,
   ).toBe(true);
 });
 
@@ -61,7 +61,7 @@ it('hands in no win after Show me, and an aided one once the student has solved 
   const handIn = () => createSubmission(assignment, { student: 'Ann' }, getProgress()).puzzles;
   tab.savePlay(id, { moves: [], hints: 1, best: null, hasGivenUp: true }, grader);
   expect(handIn()).toEqual([{ slug: id, moves: null, hints: 1, isUnaided: false }]);
-  expect(getPuzzleItemStatus(getProgress(), id, { id }, grader.isWin).text).toMatch(/Solve it yourself/);
+  expect(getPuzzleItemStatus(getProgress(), { id }, grader.isWin).text).toMatch(/Solve it yourself/);
   tab.savePlay(id, { moves: ['cut A B'], hints: 1, best: ['cut A B'] }, grader);
   expect(handIn()).toEqual([{ slug: id, moves: ['cut A B'], hints: 1, isUnaided: false }]);
 });

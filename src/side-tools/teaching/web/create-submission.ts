@@ -1,6 +1,6 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { listTriedDesigns } from '#/course/briefs/saved-designs';
-import { findCurrent, listAcceptedIds } from '#/course/grading/successors';
+import { findCurrent, listIds } from '#/course/grading/successors';
 import { getLessonProgress, getPuzzleProgress, type Progress } from '#/web/progress';
 import type { Assignment } from '../model/assignment';
 import { SUBMISSION_FORMAT, type Submission } from '../model/submission';
@@ -12,7 +12,7 @@ export function createSubmission(
   progress: Progress,
 ): Submission {
   const puzzleIds = new Set(
-    assignment.puzzles.flatMap((id) => listAcceptedIds(id, findCurrent(puzzles, id))),
+    assignment.puzzles.flatMap((id) => listIds(findCurrent(puzzles, id) ?? { id })),
   );
   return {
     format: SUBMISSION_FORMAT,

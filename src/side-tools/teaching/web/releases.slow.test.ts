@@ -24,8 +24,8 @@ async function gradeRelease(folder: string, edit = (question: Question) => quest
     ...browserGrader,
     loadQuiz: async (slug: string) => (await browserGrader.loadQuiz(slug)).map(edit),
   };
-  const rows = [];
-  for await (const { cells } of gradeSubmissions(files, grader, assignment)) rows.push(cells);
+  const rows: Record<string, unknown>[] = [];
+  for await (const { cells, warnings } of gradeSubmissions(files, grader, assignment)) rows.push({ ...cells, warnings: warnings.join(' ') });
   return rows;
 }
 
@@ -33,20 +33,29 @@ it.each(links)('opens the assignment of $release', ({ hash }) => {
   expect(parseGradingLink(hash, courseItems)).toMatchObject({ isDamaged: false });
 });
 
-it('keeps the full score for every question and puzzle of 1.0.0, from a hand-in and from progress', async () => {
+it.each([
+  ['v1-0-0-everything', 140, 69],
+  ['v2-0-0-everything', 140, 169],
+])('keeps the full score of %s, from a hand-in and from progress', async (release, questions, puzzles) => {
   // If this fails, a goal or key has changed. Give that item a new id, and list the old one in its `replaces`.
+  const score = questions + puzzles;
   const expected = {
-    score: 209,
-    unaided: 209,
-    'maximum score': 209,
-    'first answers right': 140,
-    'puzzles solved': 69,
+    score,
+    unaided: score,
+    'maximum score': score,
+    'first answers right': questions,
+    'puzzles solved': puzzles,
   };
-  for (const cells of await gradeRelease('v1-0-0-everything')) {
+  for (const cells of await gradeRelease(release)) {
+    expect(cells.warnings).not.toMatch(/No work on|Missing from the file/);
     const lost = Object.entries(cells).filter(([column, cell]) =>
       column.endsWith(': solved') ? cell === 'no' : /^(wrong|not answered)/.test(String(cell)),
     );
     expect(lost).toEqual([]);
+    for (const [column, cell] of Object.entries(cells)) {
+      const id = /^puzzle (.*): solved$/.exec(column)?.[1];
+      if (id) expect(cell, id).toBe(courseItems.puzzles.includes(id) ? 'yes' : 'yes (unverified)');
+    }
     expect(cells).toMatchObject(expected);
   }
 });
