@@ -47,9 +47,7 @@ it('hands in the best win of a puzzle, and shows it as done only while it still 
   expect(puzzles).toEqual([{ slug: 'assigned', moves: ['wait'], hints: 1, isUnaided: false }]);
   expect(getPuzzleItemStatus(progress, { id: 'assigned' }, () => true).isDone).toBe(true);
   expect(getPuzzleItemStatus(progress, { id: 'assigned' }, () => false).isDone).toBe(false);
-  expect(
-    getPuzzleItemStatus(progress, { id: 'new', replaces: ['assigned'] }, () => false).isDone,
-  ).toBe(true);
+  expect(getPuzzleItemStatus(progress, { id: 'new', replaces: ['assigned'] }, () => false).isDone).toBe(true);
 });
 
 it('hands in no win after Show me, and an aided one once the student has solved it too', async () => {

@@ -11,9 +11,7 @@ export function createSubmission(
   identity: Pick<Submission, 'student' | 'studentId'>,
   progress: Progress,
 ): Submission {
-  const puzzleIds = new Set(
-    assignment.puzzles.flatMap((id) => listIds(findCurrent(puzzles, id) ?? { id })),
-  );
+  const puzzleIds = new Set(assignment.puzzles.flatMap((id) => listIds(findCurrent(puzzles, id) ?? { id })));
   return {
     format: SUBMISSION_FORMAT,
     ...identity,

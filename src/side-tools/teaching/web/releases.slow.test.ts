@@ -25,7 +25,8 @@ async function gradeRelease(folder: string, edit = (question: Question) => quest
     loadQuiz: async (slug: string) => (await browserGrader.loadQuiz(slug)).map(edit),
   };
   const rows: Record<string, unknown>[] = [];
-  for await (const { cells, warnings } of gradeSubmissions(files, grader, assignment)) rows.push({ ...cells, warnings: warnings.join(' ') });
+  for await (const { cells, warnings } of gradeSubmissions(files, grader, assignment))
+    rows.push({ ...cells, warnings: warnings.join(' ') });
   return rows;
 }
 
