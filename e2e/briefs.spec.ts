@@ -53,10 +53,13 @@ test('shows one failure first, plays any mark of the map, and clears the marks o
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, 'charge-once');
   await button(page, 'Attack').click();
-  await expect(getByPart(page, 'mark')).toHaveCount(1);
+  await expect(getByPart(page, 'caption')).toContainText(/^Fatal step.* crashes/);
+  await axe('the end of a replay');
   await button(page, 'All failures').click();
   await axe('the failure map');
   await button(page, 'Too slow: Nora pays twice').click();
+  await expect(page.locator('[data-key-step]')).toContainText('too slow');
+  await button(page, 'Change the cards').click();
   await expect(getByPart(page, 'mark')).toHaveText(['Too slow: Nora pays twice']);
   await button(page, 'Remove: Save the key').click();
   await expect(getByPart(page, 'mark')).toHaveCount(0);
@@ -68,6 +71,7 @@ test('shows a solution, and then returns to the learner’s cards', async ({ pag
   await button(page, 'Show me').click();
   await button(page, 'Skip to end').click();
   await expect(getByPart(page, 'headline')).toContainText(`A solution: ${lastPizza.rematch.headline}`);
+  await expect(page.locator('[data-key-step=safeguard]')).toContainText('if the stock is unchanged');
   await button(page, 'Back to your cards').click();
   await expect.poll(() => readOrder(page)).toEqual(['check', 'begin', 'set', 'ticket', 'commit', 'thank']);
 });
@@ -75,7 +79,7 @@ test('shows a solution, and then returns to the learner’s cards', async ({ pag
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
 
-  test('drags a card with a finger, and shows the whole replay with its verdict', async ({ page }) => {
+  test('drags a card with a finger, stops on the fatal step, and then shows the harm', async ({ page }) => {
     await open(page, 'last-pizza');
     const [from, to] = [await getGrip(page, 'ticket'), await getGrip(page, 'set', -20)];
     const session = await page.context().newCDPSession(page);
@@ -90,9 +94,13 @@ test.describe('on a phone', () => {
     await expect.poll(() => readOrder(page)).toEqual(['check', 'begin', 'ticket', 'set', 'commit', 'thank']);
     await page.reload();
     await button(page, 'Attack').tap();
-    await button(page, 'Pause').tap();
+    await expect(button(page, 'Continue')).toBeInViewport();
+    await expect(page.locator('[data-key-step=fatal]')).toContainText('Save the stock that you read');
+    await expect(getByPart(page, 'design-stage')).toBeInViewport({ ratio: 0.99 });
+    await expect(getByPart(page, 'marker')).toHaveCount(2);
     await expect(getByPart(page, 'headline')).toHaveCount(0);
-    await button(page, 'Skip to end').tap();
+    await button(page, 'Continue').tap();
+    await expect(page.getByText('Hey, that’s my pizza')).toBeInViewport();
     for (const part of ['headline', 'design-stage'])
       await expect(getByPart(page, part)).toBeInViewport({ ratio: 0.99 });
   });

@@ -38,7 +38,7 @@ test('breaks a design by keyboard, across a reload, and earns its mark', async (
   await open(page, 'dare/gym-membership/');
   await expect(getByPart(page, 'feedback')).toContainText('1 failure left');
   await press(page, 'Let the rest run', SKIP);
-  await expect(headline(page)).toHaveText('You broke it Nora pays twice');
+  await expect(headline(page)).toHaveText('You broke it Nora pays twice.');
   await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
   await expect(page.getByRole('link', { name: /: The gym membership/ })).toBeVisible();
 });
@@ -51,11 +51,11 @@ test('breaks a design in the picture, and gives the verdict after the replay', a
     await page.locator('[data-target="Gym"]').click();
     await page.getByRole('menuitem', { name }).click();
   }
-  await expect(getByPart(page, 'design-stage')).toContainText('crashed');
+  await expect(getByPart(page, 'design-stage')).toContainText('crash');
   await press(page, 'Let the rest run');
-  await expect(getByPart(page, 'running-card')).toBeInViewport();
+  await expect(page.locator('[data-key-step=fatal]')).toBeInViewport();
   await expect(headline(page)).toHaveCount(0);
-  await expect(getByPart(page, 'design-stage')).toContainText('happened twice');
+  await expect(getByPart(page, 'design-stage')).toContainText('I joined only once');
   await expect(headline(page)).toContainText('You broke it');
 });
 
@@ -94,11 +94,11 @@ test('sends a design without its verdict, and an attack back', async ({ page }) 
   await expect(button(page, 'Safe')).toBeVisible();
   await expect(getByPart(page, 'mark').or(headline(page))).toHaveCount(0);
   await press(page, 'Safe', /^Ann: send/, /^Ben: send/, /^Shop \(Ben\): read/, 'Let the rest run', SKIP);
-  await expect(headline(page)).toHaveText('You broke it The pizza is sold twice');
+  await expect(headline(page)).toHaveText('You broke it The pizza is sold twice.');
   await press(page, 'Send your attack');
   await followLink('&attack=');
   await press(page, SKIP);
-  await expect(headline(page)).toHaveText('The pizza is sold twice');
+  await expect(headline(page)).toHaveText('It breaks: The pizza is sold twice.');
 });
 
 test('offers a brief’s own dares once it is solved', async ({ page }) => {
@@ -157,7 +157,7 @@ test('sends your own design as a dare, which hints lead a colleague to break', a
 test('gives no green to a pass with caveats', async ({ page }) => {
   await open(page, getCardsPath(createDesign([{ write: 'x', only: 'present' }, { reply: 'ok' }])));
   await press(page, 'Safe', 'It’s safe');
-  await expect(headline(page)).toHaveText('No problem found so far, but the check has gaps');
+  await expect(headline(page)).toContainText('No problem found so far, but the check has gaps');
   await expect(page.getByText('This card never took effect')).toBeInViewport();
 });
 

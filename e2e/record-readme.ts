@@ -9,8 +9,8 @@ import { fileURLToPath } from 'node:url';
 import { chromium, expect, type Locator, type Page } from '@playwright/test';
 import { ensureBrowser } from '../src/tooling/scripts/browsers.mjs';
 import { serve } from '../src/tooling/scripts/serve.mjs';
-import { button, waitForPage } from './support/actions';
-import { feedback, puzzleSlider } from './support/frame';
+import { button, getByPart, waitForPage } from './support/actions';
+import { feedback } from './support/frame';
 import { openArticle } from './support/lesson-puzzles';
 import { getBox, getCentre, getLinkCentre, move, type Point } from './support/stage';
 
@@ -18,7 +18,7 @@ const DIST = fileURLToPath(new URL('../dist/', import.meta.url));
 const GIF_FILE = fileURLToPath(new URL('../.github/lesson.gif', import.meta.url));
 const PREVIEW_FILE = fileURLToPath(new URL('../public/preview.png', import.meta.url));
 const FRAME_MS = 80;
-const MAX_FRAMES = 400;
+const MAX_FRAMES = 500;
 
 /** Runs in the page. Screenshots don't show the real pointer. */
 function drawPointer(): void {
@@ -79,7 +79,7 @@ async function createRecorder(panel: Locator) {
   return { frames, captureFrame, moveTo, wait: (durationMs: number) => moveTo(position, durationMs) };
 }
 
-/** Robs the bank of the CAP lesson twice: with a partition, and with slow links. */
+/** Robs the bank of the CAP lesson with a partition. Then drags the fault along the timeline, and repairs it. */
 async function recordLesson(page: Page): Promise<Buffer[]> {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.clock.install({ time: 0 });
@@ -99,21 +99,24 @@ async function recordLesson(page: Page): Promise<Buffer[]> {
   await expect(feedback(panel)).toContainText('You win');
   await wait(2400);
 
-  await moveTo(reset, 320);
+  const start = await getCentre(panel.locator('[data-handle=from]'));
+  await moveTo(start, 640);
+  await page.mouse.down();
+  await moveTo(move(start, 420, 0), 1440);
+  await wait(1200);
+  await expect(feedback(panel)).toContainText('Only $60 paid');
+  await moveTo(start, 1120);
+  await wait(800);
+  await page.mouse.up();
+  await wait(160);
+  while ((await getByPart(panel, 'headline').innerText()).includes('At the end')) await captureFrame();
+
+  await moveTo(await getCentre(button(panel, /^Repair/).first()), 640);
   await page.mouse.down();
   await wait(160);
   await page.mouse.up();
-  const { x, y, width, height } = await getBox(puzzleSlider(panel));
-  const getSliderPoint = (share: number) => ({ x: x + width * share, y: y + height / 2 });
-  // Around the stage, whose links would show their tooltips.
-  await moveTo({ ...reset, x }, 320);
-  await moveTo(getSliderPoint(0.25), 400);
-  await page.mouse.down();
-  await moveTo(getSliderPoint(0.1), 480);
-  await wait(800);
-  await moveTo(getSliderPoint(0.85), 1600);
-  await wait(2400);
-  await expect(feedback(panel)).toContainText('You win');
+  await moveTo(move(reset, 220, 0), 480);
+  await wait(4800);
   return frames;
 }
 

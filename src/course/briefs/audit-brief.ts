@@ -44,5 +44,8 @@ export function auditBrief(brief: Brief, { holding = [] }: Solution): BriefAudit
     .flatMap((promise) => [promise, ...(promise.cases ?? [])])
     .map((item) => ({ text: item.reason, unreached: item.unreached, isShown: examples.has(item) }));
   const shown = new Set(cases.filter(({ isShown }) => isShown));
-  return { problems: validateCoverage(cases, shown), examples: [...examples.values()] };
+  const silent = brief.promises
+    .filter(({ reaction }) => !reaction)
+    .map(({ harm }) => `Add a reaction to “${harm}”.`);
+  return { problems: [...validateCoverage(cases, shown), ...silent], examples: [...examples.values()] };
 }

@@ -171,6 +171,9 @@ function describeKind(context: StepContext, kind: ExecutionMove['kind'], name: s
 export function describeStep(context: StepContext, kind: ExecutionMove['kind'], name: string): string {
   const { program, execution, transition } = context;
   // A reply names its user anyway.
-  const subject = transition.step?.kind === 'reply' && transition.outcome === 'ok' ? getFlow(program, execution).service : name;
+  const subject =
+    transition.step?.kind === 'reply' && transition.outcome === 'ok'
+      ? getFlow(program, execution).service
+      : name;
   return `${describeKind(context, kind, subject)}${transition.isRolledBack ? ' Its transaction rolls back.' : ''}`;
 }

@@ -9,7 +9,7 @@ import { getActor, type RunEvent } from './describe-run';
 import { listExpiries, listFailureMoves, listFreeMoves, type Move } from './moves';
 import { getSlot, type Program } from './program';
 import { isFinished, matchesFacts, type Property } from './promises';
-import { countEffects, createInitialState, type State } from './state';
+import { countEffects, createInitialState, type Execution, type State } from './state';
 import { settle } from './verdict/serial-runs';
 
 /** Each suspected race costs a replay, and a run can have hundreds of events. */
@@ -20,6 +20,8 @@ export interface FatalStep {
   readonly index: number;
   /** Set if the step follows a read whose row another execution has changed since. */
   readonly staleRead?: { readonly index: number; readonly slot: number };
+  /** Set if the step does harm by coming after another execution's write. */
+  readonly overtakenBy?: Execution;
 }
 
 interface Suspect extends FatalStep {
@@ -150,10 +152,9 @@ function listLateArrivals(events: readonly RunEvent[]): Suspect[] {
     const write = events
       .slice(0, index)
       .findLast((other) => !isRead(other) && getTouchedSlot(other) === slot);
-    const serial = write && getActor(write)?.serial;
-    return slot === undefined || serial === undefined || serial === getActor(event)?.serial
-      ? []
-      : [{ index, serial }];
+    const writer = write && getActor(write);
+    if (slot === undefined || !writer || writer.serial === getActor(event)?.serial) return [];
+    return [{ index, serial: writer.serial, overtakenBy: writer }];
   });
   return suspects.reverse();
 }

@@ -326,7 +326,7 @@ export function DarePanel(props: DarePanelProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these changes the layout.
   useEffect(() => {
     if (ref.current && hasStarted) revealPanel(ref.current);
-  }, [hasStarted, isReplay, result.verdict, result.headline, state.answers.length]);
+  }, [hasStarted, source.run === null, isReplay, result.verdict, result.headline, state.answers.length]);
 
   return (
     <div

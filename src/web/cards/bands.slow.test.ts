@@ -74,14 +74,17 @@ function expectLegibleFrame({ height, places, draw }: Band, eventCount: number):
   expect(listMisplaced(nodes)).toEqual([]);
   expect(listMisplaced(texts)).toEqual([]);
   expect(texts.filter(({ size }) => size[1] < 15)).toEqual([]);
-  expect(texts.filter((text) => nodes.some((node) => overlaps(node, text) && !contains(node, text)))).toEqual([]);
+  expect(texts.filter((text) => nodes.some((node) => overlaps(node, text) && !contains(node, text)))).toEqual(
+    [],
+  );
 }
 
 function expectLegible(source: StageSource): void {
   const [count, length] = [countFramesPerLayout(source.program), source.run?.events.length ?? 0];
   for (let first = 0; first < length; first += count)
     for (const band of [createUsersBand(source), createPartsBand(source, first)])
-      for (let frame = first; frame <= Math.min(length, first + count); frame++) expectLegibleFrame(band, frame);
+      for (let frame = first; frame <= Math.min(length, first + count); frame++)
+        expectLegibleFrame(band, frame);
 }
 
 function createCrowdedDesign(count: number, letters: string): Design {
@@ -124,20 +127,23 @@ const DECKS = [
   ).map((brief) => ({ ...brief, arrangement: getStartArrangement(brief) })),
 ];
 
-it.each(DECKS)('ends each attack on $id with a complaint and a thing, after a fatal step', ({ arrangement, ...deck }) => {
-  const program = compileBrief(deck, arrangement) as Program;
-  const { attack, failureMap } = checkDesign(program);
-  for (const each of [attack ?? [], ...failureMap.map(({ attacks }) => attacks)].flat()) {
-    const { reaction } = explainHarm(deck, arrangement, each);
-    const run = describeRun(program, each.moves, createQuotedFormat(deck.looks));
-    const source = { program, looks: deck.looks, run, broken: each.property, reaction };
-    const texts = listTexts(createUsersBand(source).draw(each.moves.length));
-    expectLegible(source);
-    expect(texts.map(({ text }) => text).join(' ')).toContain(reaction?.says);
-    expect(describeHarm(getMoment(source, each.moves.length), reaction)?.prop).toBeDefined();
-    expect(findKeyStep(source), run.events.map(({ text }) => text).join('\n')).not.toBeNull();
-  }
-});
+it.each(DECKS)(
+  'ends each attack on $id with a complaint and a thing, after a fatal step',
+  ({ arrangement, ...deck }) => {
+    const program = compileBrief(deck, arrangement) as Program;
+    const { attack, failureMap } = checkDesign(program);
+    for (const each of [attack ?? [], ...failureMap.map(({ attacks }) => attacks)].flat()) {
+      const { reaction } = explainHarm(deck, arrangement, each);
+      const run = describeRun(program, each.moves, createQuotedFormat(deck.looks));
+      const source = { program, looks: deck.looks, run, broken: each.property, reaction };
+      const texts = listTexts(createUsersBand(source).draw(each.moves.length));
+      expectLegible(source);
+      expect(texts.map(({ text }) => text).join(' ')).toContain(reaction?.says);
+      expect(describeHarm(getMoment(source, each.moves.length), reaction)?.prop).toBeDefined();
+      expect(findKeyStep(source), run.events.map(({ text }) => text).join('\n')).not.toBeNull();
+    }
+  },
+);
 
 it.each([0, 1, 3, 4, 8])('draws %i users, each with parts of their own and the longest names', (count) => {
   for (const letters of ['W', ' word', '語'])
@@ -183,7 +189,12 @@ it('shows no cheering and nothing green beside the harm', () => {
     { tone: 'stored' },
     { text: 'x: missing', tone: 'wrong' },
   ]);
-  const drawUsers = (source: StageSource) => createUsersBand(source).draw(4).flatMap((shape) => (shape.type === 'group' ? shape.shapes : []));
+  const drawUsers = (source: StageSource) =>
+    createUsersBand(source)
+      .draw(4)
+      .flatMap((shape) => (shape.type === 'group' ? shape.shapes : []));
   expect(drawUsers(stage)).toContainEqual(drawPerson('Ann', 'upset', [0, 25], 50));
-  expect(drawUsers({ ...stage, broken: undefined })).toContainEqual(drawPerson('Ann', 'pleased', [0, 25], 50));
+  expect(drawUsers({ ...stage, broken: undefined })).toContainEqual(
+    drawPerson('Ann', 'pleased', [0, 25], 50),
+  );
 });

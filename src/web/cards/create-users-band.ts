@@ -37,8 +37,10 @@ function describeUser({ phase, told }: UserState): readonly [text: string, mood:
 }
 
 function fitProp({ glyph, count, label }: Prop, maxWidth: number, hasLabel: boolean): Block {
+  const thing = drawGlyph(glyph, [0, PROP_SIZE / 2], PROP_SIZE, RED);
+  const cross = path('M-16 8l32 32m0-32l-32 32', { stroke: RED, width: 3 });
   const copy = {
-    shapes: [drawGlyph(glyph, [0, PROP_SIZE / 2], PROP_SIZE, RED, count === 0)],
+    shapes: count > 0 ? [thing] : [group([0, 0], [thing], { opacity: 0.45 }), cross],
     width: PROP_SIZE,
     height: PROP_SIZE,
   };

@@ -34,8 +34,13 @@ function play(cards: Card[], overrides: Partial<Design>, ids: string) {
     harm: describeHarm(getMoment(stage, events.length), undefined),
     workers: executions.map((execution) => {
       const { name, inputs } = describeLane(stage, run, execution);
-      const notes = listCells(stage, listDesignRows(program)[0]?.rows ?? [], events, execution.serial).flatMap(
-        ({ value, hasLock, incident, failure }, row) => [value, hasLock && 'lock', incident, failure].flatMap((note) => (note ? `${note} @${row}` : [])),
+      const notes = listCells(
+        stage,
+        listDesignRows(program)[0]?.rows ?? [],
+        events,
+        execution.serial,
+      ).flatMap(({ value, hasLock, incident, failure }, row) =>
+        [value, hasLock && 'lock', incident, failure].flatMap((note) => (note ? `${note} @${row}` : [])),
       );
       return [name, ...inputs, ...notes].join(' / ');
     }),
@@ -102,7 +107,10 @@ it('shows the write that has lost', () => {
 
 it('lets a user say that the retries never end', () => {
   const users = [{ name: 'Ann', asks: 'main', retries: 'same key', insists: true } as const];
-  expect(play([{ read: 'x', stop: true }], { users }, 'rest').harm).toMatchObject({ victims: [0], says: 'Will this ever work?' });
+  expect(play([{ read: 'x', stop: true }], { users }, 'rest').harm).toMatchObject({
+    victims: [0],
+    says: 'Will this ever work?',
+  });
 });
 
 const REFUSE_IF_TAKEN: Card[] = [
@@ -117,24 +125,28 @@ it('stops on the step that follows a stale read, and not on a crash that didn’
   const users = ['Ann', 'Bob', 'Cy'].map((name) => ({ name, asks: 'main' }));
   const race = 'request.0 request.1 step.0 step.1 rest';
   for (const ids of [race, `request.2 crash.0 ${race}`])
-    expect(play([...REFUSE_IF_TAKEN, { write: 'x' }, CHARGE], { users, ...CHARGE_ONCE }, ids).keyStep).toMatch(
-      /\(Bob\) saves x. It relies on “no x”/,
-    );
+    expect(
+      play([...REFUSE_IF_TAKEN, { write: 'x' }, CHARGE], { users, ...CHARGE_ONCE }, ids).keyStep,
+    ).toMatch(/\(Bob\) saves x. It read “no x” earlier/);
 });
 
 it('stops on the one of two failures that the harm needs', () => {
   const users = [{ name: 'Ann', asks: 'main', retries: 'same key' } as const];
   const [harmless, harmful] = ['request.0 lost-request.0', 'request.0 step.0 step.0 crash.0'];
   for (const ids of [`${harmful} ${harmless} rest`, `${harmless} ${harmful} rest`])
-    expect(play([...REFUSE_IF_TAKEN, CHARGE, { write: 'x' }], { users, ...CHARGE_ONCE }, ids).keyStep).toContain(
-      'crashes before it can save x',
-    );
+    expect(
+      play([...REFUSE_IF_TAKEN, CHARGE, { write: 'x' }], { users, ...CHARGE_ONCE }, ids).keyStep,
+    ).toContain('crashes before it can save x');
 });
 
 it('stops on the write that comes last, if the other order does no harm', () => {
   const promises = [{ forbid: [{ item: 'x', is: 1 }] }];
-  const { keyStep } = play([{ write: 'x', value: { request: true } }], { ...TWO_USERS, promises }, 'request.1 rest');
-  expect(keyStep).toContain('(Ann) sets x to 1');
+  const { keyStep } = play(
+    [{ write: 'x', value: { request: true } }],
+    { ...TWO_USERS, promises },
+    'request.1 rest',
+  );
+  expect(keyStep).toContain('(Ann) sets x to 1. Bob got there first.');
 });
 
 it('blames no step if a card is missing, even after a crash', () => {

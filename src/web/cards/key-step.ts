@@ -1,4 +1,6 @@
-import type { RunEvent } from '#/engine/designs/describe-run';
+import { capitalize } from '#/engine/text';
+import { describeLane } from './stage-lanes';
+import type { RunDescription, RunEvent } from '#/engine/designs/describe-run';
 import { type FatalStep, findFatalStep } from '#/engine/designs/find-fatal-step';
 import type { Slot } from '#/engine/designs/program';
 import type { StageSource } from './stage-source';
@@ -13,6 +15,18 @@ export interface KeyStep extends FatalStep {
   readonly text: string;
 }
 
+function describeRace(
+  source: StageSource,
+  run: RunDescription,
+  { staleRead, overtakenBy }: FatalStep,
+): string {
+  if (overtakenBy) return `${capitalize(describeLane(source, run, overtakenBy).name)} got there first.`;
+  if (!staleRead) return '';
+  const { item } = source.program.slots[staleRead.slot] as Slot;
+  const { value } = run.events[staleRead.index] as RunEvent;
+  return `It read “${formatRow(source, item.name, value)}” earlier, but that is no longer true.`;
+}
+
 export function findKeyStep(source: StageSource): KeyStep | null {
   const { program, run, broken, safeguardIndex } = source;
   if (!run) return null;
@@ -21,9 +35,9 @@ export function findKeyStep(source: StageSource): KeyStep | null {
     return { kind: 'safeguard', index: safeguardIndex, text: getEvent(safeguardIndex).text };
   const fatal = broken && findFatalStep(program, run.events, broken);
   if (!fatal) return null;
-  const { text } = getEvent(fatal.index);
-  if (!fatal.staleRead) return { ...fatal, kind: 'fatal', text };
-  const { index, slot } = fatal.staleRead;
-  const row = formatRow(source, (program.slots[slot] as Slot).item.name, getEvent(index).value);
-  return { ...fatal, kind: 'fatal', text: `${text} It relies on “${row}”, which it read earlier. That is out of date.` };
+  return {
+    ...fatal,
+    kind: 'fatal',
+    text: `${getEvent(fatal.index).text} ${describeRace(source, run, fatal)}`.trimEnd(),
+  };
 }

@@ -15,7 +15,7 @@ const SPEAKER_ORDER: readonly Answer[] = ['ok', 'error', 'nothing', 'refused'];
 
 export interface Prop {
   readonly glyph: GlyphName;
-  /** 0 leaves an empty outline. */
+  /** With 0, one is drawn crossed out. */
   readonly count: number;
   readonly label: string;
 }

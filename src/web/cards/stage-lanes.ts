@@ -111,6 +111,8 @@ export function listCells(
     const indexes = actors.flatMap((actor, index) => (actor && isHere(actor) ? index : []));
     const own = indexes.map((index) => events[index] as RunEvent);
     const read = own.find(({ step }) => isRead(step));
+    // A card that has changed one row mustn't say “no change” of another.
+    const hasWritten = own.some(({ before, state }) => before.rows !== state.rows);
     const pending = copies.filter(isHere);
     const isBlocked = pending.some((each) => state && findBlocker(program, state, each));
     const hasTakenLock =
@@ -119,7 +121,12 @@ export function listCells(
       indexes,
       value:
         read?.step?.kind === 'statement' ? formatRow(wording, read.step.item.name, read.value) : undefined,
-      incident: isBlocked ? 'waits' : own.map(describeIncident).findLast(Boolean),
+      incident: isBlocked
+        ? 'waits'
+        : own
+            .filter(({ outcome }) => outcome === 'ok' || !hasWritten)
+            .map(describeIncident)
+            .findLast(Boolean),
       failure: own.flatMap(({ failure }) => failure ?? []).at(-1),
       hasLock: hasTakenLock === true && copies.some(({ locks }) => locks.length > 0),
       pending,

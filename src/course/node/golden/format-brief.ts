@@ -22,7 +22,9 @@ function formatReplay(brief: Brief, arrangement: Arrangement | null): string[] {
   const { attack, rematch } = finishSearch(attackBrief({ brief, arrangement }));
   const loss = attack && explainHarm(brief, arrangement, attack);
   const { events } = describeRun(program, (attack ?? rematch)?.moves ?? []);
-  const [keyIndex, mark] = attack ? [findFatalStep(program, events, attack.property)?.index, '✗'] : [rematch?.safeguardIndex, '✓'];
+  const [keyIndex, mark] = attack
+    ? [findFatalStep(program, events, attack.property)?.index, '✗']
+    : [rematch?.safeguardIndex, '✓'];
   return [
     `## ${formatArrangement(brief, arrangement)}`,
     ...events.map(({ text }, i) => `${i === keyIndex ? mark : ' '} ${text}`),
