@@ -133,6 +133,7 @@ export default defineBrief({
   rematch: {
     attack: { kind: 'race', user: 'Ann', before: ['fill-signed', 'fill'] },
     safeguards: ['fill-signed'],
+    caption: 'The cache entry no longer has Ann’s ID, so her old price isn’t cached.',
     ending: [
       { item: PRICE, is: 12 },
       { item: ENTRY, isNot: 10 },

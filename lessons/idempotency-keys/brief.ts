@@ -144,6 +144,7 @@ export default defineBrief({
   rematch: {
     attack: { kind: 'crash', user: 'Nora', after: ['commit', 'charge'] },
     safeguards: ['insert', 'look-up', 'lock'],
+    caption: 'The key was saved together with the charge. The retry meets that key, and stops.',
     ending: [{ item: TOTAL, is: 1 }, { told: 'ok' }],
     headline: 'A crash after the charge, and Nora pays only once',
   },

@@ -27,7 +27,7 @@ export default defineBrief({
   looks: {
     [PAID]: { glyph: 'receipt', values: { 1: 'paid' } },
     [STARTED]: { glyph: 'lock', values: { 1: 'started' } },
-    charge: { glyph: 'banknote', values: { 0: 'nothing paid', 2: 'paid twice' } },
+    charge: { glyph: 'banknote', values: { 0: 'nothing paid', 1: 'paid once', 2: 'paid twice' } },
   },
   flows: [
     {
@@ -114,6 +114,7 @@ export default defineBrief({
   rematch: {
     attack: { kind: 'crash', user: 'Nora', after: ['order-key', 'page-key'] },
     safeguards: ['order-key'],
+    caption: 'The retry has the same key, even after the reload. So the provider doesn’t charge again.',
     ending: [{ effect: 'charge', times: 'once' }, { told: 'ok' }],
     headline: 'A crash and a reload, and Nora pays only once',
   },

@@ -140,6 +140,7 @@ export default defineBrief({
   rematch: {
     attack: { kind: 'race', user: 'Ann', before: ['commit'] },
     safeguards: ['lock', 'swap'],
+    caption: 'Ben’s sale had to wait for Ann’s commit. It now finds that the pizza is gone.',
     ending: [
       { item: ORDER, is: 'present', user: 'Ann' },
       { told: 'refused', user: 'Ben' },

@@ -26,7 +26,7 @@ export default defineBrief({
   looks: {
     [DONE]: { glyph: 'receipt', values: { 1: 'done' } },
     [CLAIM]: { glyph: 'lock', values: { 1: 'claimed' } },
-    print: { glyph: 'book', values: { 0: 'no book', 2: '2 books' } },
+    print: { glyph: 'book', values: { 0: 'no book', 1: '1 book', 2: '2 books' } },
   },
   flows: [
     {
@@ -127,6 +127,7 @@ export default defineBrief({
   rematch: {
     attack: { kind: 'crash', user: 'Ann', after: ['refund-job', 'ack'] },
     safeguards: ['refund-job'],
+    caption: 'The job comes back, with the same ID. The printer knows that ID, and ignores the repeat.',
     ending: [{ effect: 'print', times: 'once' }],
     headline: 'The worker crashes, and Ann gets exactly one book',
   },

@@ -123,6 +123,7 @@ export default defineBrief({
   rematch: {
     attack: { kind: 'slow', user: 'Nora', before: ['pay-if', 'pay'] },
     safeguards: ['pay-if'],
+    caption: 'The slow try wants to pay too. But the payment already exists, so nothing changes.',
     ending: [{ item: PAYMENT, is: 1 }],
     headline: 'Two tries run at once, and Nora is paid only once',
   },

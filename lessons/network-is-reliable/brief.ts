@@ -30,7 +30,7 @@ export default defineBrief({
     })),
   },
   looks: {
-    [ORDER]: { glyph: 'pizza', values: { 1: 'pizza', 2: '2 pizzas', 17: 'order #17', 18: 'order #18' } },
+    [ORDER]: { glyph: 'pizza', values: { 1: '1 pizza', 2: '2 pizzas', 17: 'order #17', 18: 'order #18' } },
     [CONTENTS]: { glyph: 'ham', values: { 1: 'ham, Elm St' } },
   },
   flows: [
@@ -88,6 +88,7 @@ export default defineBrief({
   rematch: {
     attack: { kind: 'crash', user: 'Ann', after: ['number', 'confirm'] },
     safeguards: ['number'],
+    caption: 'Ann’s app has repeated order #17. That number is already saved, so no second pizza is added.',
     ending: Object.entries(NUMBERS).map(([user, is]) => ({ item: ORDER, is, user })),
     headline: 'The kitchen crashes, and each order is baked once',
   },

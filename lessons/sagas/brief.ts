@@ -137,6 +137,7 @@ export default defineBrief({
   rematch: {
     attack: { kind: 'race', user: 'Nora', before: ['insert', 'book'] },
     safeguards: ['insert'],
+    caption: 'The cancellation is saved, so the trip isn’t new. The late booking changes nothing.',
     ending: [{ item: TRIP, is: 'cancelled' }],
     headline: 'The booking is late, and the trip stays cancelled',
   },

@@ -132,6 +132,7 @@ export default defineBrief({
   rematch: {
     attack: { kind: 'race', user: 'Bob', before: ['fenced'] },
     safeguards: ['fenced'],
+    caption: 'Bob’s leader saved #2 before it read the table. Nora’s leader has only #1, so it can’t book.',
     ending: [{ told: 'ok', user: 'Bob' }],
     headline: 'Both leaders read “free”, and only Bob gets the table',
   },

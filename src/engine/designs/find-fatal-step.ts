@@ -138,8 +138,12 @@ function listStaleUses(events: readonly RunEvent[]): Suspect[] {
           event.outcome === 'ok' &&
           event.before.rows[slot]?.value !== read.before.rows[slot]?.value,
       );
+    // A call or an addition does the harm itself, even if the row is written only afterwards.
     const use =
-      uses.find((event) => event === touch) ?? uses.find(({ step }) => step?.kind !== 'reply') ?? uses[0];
+      uses.find(({ step }) => step && ('call' in step.card || 'change' in step.card)) ??
+      uses.find((event) => event === touch) ??
+      uses.find(({ step }) => step?.kind !== 'reply') ??
+      uses[0];
     return use ? [{ index: events.indexOf(use), serial, staleRead: { index: readIndex, slot } }] : [];
   });
   return suspects.sort((a, b) => a.index - b.index);

@@ -160,7 +160,11 @@ function renderAttack(view: View, position: Position): Content {
             Let the rest run
           </Button>
         )}
-        {view.exit ?? <Button onClick={view.reveal}>It’s safe</Button>}
+        {view.exit ?? (
+          <Button variant="quiet" onClick={view.reveal}>
+            It’s safe
+          </Button>
+        )}
       </>
     ),
   };
@@ -326,7 +330,7 @@ export function DarePanel(props: DarePanelProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these changes the layout.
   useEffect(() => {
     if (ref.current && hasStarted) revealPanel(ref.current);
-  }, [hasStarted, source.run === null, isReplay, result.verdict, result.headline, state.answers.length]);
+  }, [hasStarted, source.run, isReplay, result.verdict, result.headline, state.answers.length]);
 
   return (
     <div

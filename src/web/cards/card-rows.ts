@@ -14,6 +14,8 @@ export interface CardRow {
   readonly depth: number;
   /** Empty for a card that sends nothing, such as an If. */
   readonly steps: readonly Step[];
+  /** Outside a transaction, its step takes no lock all the same. */
+  readonly asksForLock?: boolean;
   /** Only an author's card has any. */
   readonly code?: string;
 }
@@ -24,6 +26,8 @@ export interface FlowRows {
   readonly rows: readonly CardRow[];
 }
 
+export const asksForLock = (card: Card): boolean => 'read' in card && card.lock === true;
+
 /** Lists the flows of a brief or a dare, in its author's words. */
 export const listDeckRows = (deck: Deck, arrangement: Arrangement, { steps }: Program): FlowRows[] =>
   deck.flows.map((flow, i) => ({
@@ -31,6 +35,7 @@ export const listDeckRows = (deck: Deck, arrangement: Arrangement, { steps }: Pr
     trigger: flow.trigger,
     rows: (arrangement[i] ?? []).map((id, index, ids) => ({
       ...getCard(flow, id),
+      asksForLock: getCard(flow, id).steps.some(asksForLock),
       depth: Number(isInTransaction(ids, index)),
       steps: steps.filter((step) => step.flow === flow.name && findCardId(deck, arrangement, step) === id),
     })),
@@ -56,7 +61,7 @@ function listFlowRows(program: Program, flow: Flow): CardRow[] {
       return [...listBlock(text, card.then), ...(card.else?.length ? listBlock('Else', card.else) : [])];
     if ('transaction' in card)
       return [...listBlock(text, card.transaction), { text: 'Commit', depth, steps }];
-    return [{ text, depth, steps }];
+    return [{ text, depth, steps, asksForLock: asksForLock(card) }];
   }
   return flow.steps.flatMap((card) => listRows(card, 0));
 }

@@ -7,11 +7,11 @@ import { move } from '#/web/drawing/geometry';
 import { drawPerson } from '#/web/drawing/people';
 import { arrowPath, boxPath, drawGlyph, group, path, type Shape } from '#/web/drawing/shapes';
 import { getColours, tailPath } from '#/web/stage/draw-marks';
-import { describeHarm, type HarmScene, type Prop } from './stage-harm';
+import { createProp, describeHarm, type HarmScene, type Prop } from './stage-harm';
 import { getBottom, MAX_COLUMNS, placeBand, STAGE_WIDTH, WIRE_LENGTH } from './stage-layout';
 import { type Band, getMoment, type StageSource } from './stage-source';
 import { type Block, fitLabel, LINE_HEIGHT, wrapBlocks } from './stage-text';
-import { HARM } from './stage-tokens';
+import { HARM, type Moment } from './stage-tokens';
 import { getOwn, shorten } from './stage-words';
 
 const PERSON_SIZE = 50;
@@ -36,7 +36,7 @@ function describeUser({ phase, told }: UserState): readonly [text: string, mood:
   return [ANSWERS[told], phase === 'done' ? 'calm' : 'annoyed'];
 }
 
-function fitProp({ glyph, count, label }: Prop, maxWidth: number, hasLabel: boolean): Block {
+function fitProp({ glyph, count, label }: Prop, maxWidth: number, labelColour: string | null): Block {
   const thing = drawGlyph(glyph, [0, PROP_SIZE / 2], PROP_SIZE, RED);
   const cross = path('M-16 8l32 32m0-32l-32 32', { stroke: RED, width: 3 });
   const copy = {
@@ -45,7 +45,7 @@ function fitProp({ glyph, count, label }: Prop, maxWidth: number, hasLabel: bool
     height: PROP_SIZE,
   };
   const copies = Array.from({ length: Math.max(1, count) }, () => copy);
-  return wrapBlocks([...copies, ...(hasLabel ? [fitLabel(label, maxWidth, RED_TEXT)] : [])], maxWidth);
+  return wrapBlocks([...copies, ...(labelColour ? [fitLabel(label, maxWidth, labelColour)] : [])], maxWidth);
 }
 
 /** @param side Where the speaker stands: -1 is left. */
@@ -71,7 +71,7 @@ function fitHarm({ victims, says, prop, isContested }: HarmScene, userCount: num
     says && speaker !== undefined && fitLabel(says, right - left - 2 * BALLOON_PADDING[0], ON_RED);
   const top = words ? words.height + 3 * BALLOON_PADDING[1] : 0;
   const hasClaims = isContested && userCount === 2;
-  const thing = prop && fitProp(prop, right - left, !hasClaims);
+  const thing = prop && fitProp(prop, right - left, hasClaims ? null : RED_TEXT);
   const shapes: Shape[] = [];
   if (words) shapes.push(...(speaker === 0 ? drawBalloon(words, left, -1) : drawBalloon(words, right, 1)));
   if (thing) shapes.push(group([middle, top], thing.shapes));
@@ -81,6 +81,18 @@ function fitHarm({ victims, says, prop, isContested }: HarmScene, userCount: num
       shapes.push(path(arrowPath([[x, top + 8], tip], 0), { stroke: RED, width: 2.5 }));
     }
   return { shapes, height: top + (thing?.height ?? 0) };
+}
+
+/** A user whose request crashed has no answer, so a win shows what they got all the same. */
+function fitDelivery(moment: Moment) {
+  const [effect] = moment.state.effects;
+  if (!effect || moment.program.users.length > 1) return undefined;
+  const { shapes, height } = fitProp(
+    createProp(moment, { ...effect, kind: 'effect' }),
+    STAGE_WIDTH / 2,
+    getColours('ok').text,
+  );
+  return { shapes: [group([STAGE_WIDTH / 2 + USER_WIDTH, 0], shapes)], height };
 }
 
 /** The first user stands on the left and the others on the right, which leaves the middle to the harm. */
@@ -122,8 +134,12 @@ function drawUser(
 
 export function createUsersBand(source: StageSource): Band {
   const names = source.program.users.map(({ name }) => name);
-  const harm = describeHarm(getMoment(source, source.run?.events.length ?? 0), source.reaction);
-  const scene = harm ? fitHarm(harm, names.length) : { shapes: [], height: 0 };
+  const end = getMoment(source, source.run?.events.length ?? 0);
+  const harm = describeHarm(end, source.reaction);
+  const scene = (harm ? fitHarm(harm, names.length) : source.safeguard && fitDelivery(end)) ?? {
+    shapes: [],
+    height: 0,
+  };
   const placed = placeUsers(names, scene.height);
   const places = new Map(names.map((name, i) => [name, placed[i] as NodePlace]));
   const height = Math.max(getBottom(placed) + WIRE_LENGTH, scene.height);
@@ -134,7 +150,7 @@ export function createUsersBand(source: StageSource): Band {
       const finalMood = harm?.victims.includes(user) ? 'upset' : 'calm';
       return drawUser(source, name, place, text, broken ? finalMood : mood);
     });
-    return broken ? [...users, ...scene.shapes] : users;
+    return eventCount === end.events.length ? [...users, ...scene.shapes] : users;
   }
   return { height, edge: height, places, draw };
 }

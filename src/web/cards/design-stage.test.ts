@@ -62,6 +62,11 @@ it('shows who waits for a lock, and what its holder has not committed', () => {
   expect(listTraces('db')).toEqual(['not committed y: 1']);
 });
 
+it('says that locking a missing row locks nothing', () => {
+  const { workers } = play([{ transaction: [{ read: 'x', lock: true }] }], {}, 'request.0 step.0');
+  expect(workers).toEqual(['Ann / no x @1 / nothing locked @1']);
+});
+
 it('shows no lock where a write only waits for another to commit', () => {
   const cards: Card[] = [{ transaction: [{ change: 'y', by: 1 }] }];
   expect(play(cards, TWO_USERS, 'request.0 step.0 request.1')).toMatchObject({

@@ -28,16 +28,14 @@ function describeRace(
 }
 
 export function findKeyStep(source: StageSource): KeyStep | null {
-  const { program, run, broken, safeguardIndex } = source;
+  const { program, run, broken, safeguard } = source;
   if (!run) return null;
-  const getEvent = (index: number) => run.events[index] as RunEvent;
-  if (safeguardIndex !== undefined)
-    return { kind: 'safeguard', index: safeguardIndex, text: getEvent(safeguardIndex).text };
+  if (safeguard) return { ...safeguard, kind: 'safeguard' };
   const fatal = broken && findFatalStep(program, run.events, broken);
   if (!fatal) return null;
   return {
     ...fatal,
     kind: 'fatal',
-    text: `${getEvent(fatal.index).text} ${describeRace(source, run, fatal)}`.trimEnd(),
+    text: `${run.events[fatal.index]?.text} ${describeRace(source, run, fatal)}`.trimEnd(),
   };
 }

@@ -29,7 +29,7 @@ export interface HarmScene {
   readonly isContested?: boolean;
 }
 
-function createProp(moment: Moment, { kind, name, user }: Thing): Prop {
+export function createProp(moment: Moment, { kind, name, user }: Thing): Prop {
   const { program, looks, state } = moment;
   const look = getOwn(looks, name);
   if (kind === 'effect') {

@@ -6,7 +6,7 @@ import type { Program, Step } from '#/engine/designs/program';
 import type { FailureKind } from '#/engine/designs/schema';
 import { type Execution, getFlow, getStep, type State } from '#/engine/designs/state';
 import { findBlocker } from '#/engine/designs/statements';
-import type { CardRow } from './card-rows';
+import { asksForLock, type CardRow } from './card-rows';
 import { formatRow, getStepKey, shorten, type Wording } from './stage-words';
 
 /** How many lanes fit beside the cards on a phone. Executions that run at once may need more. */
@@ -106,8 +106,8 @@ export function listCells(
   const state = events.at(-1)?.state;
   const copies = state ? listCopies(state, serial) : [];
   const actors = events.map((event) => listAffected(program, event).find((each) => each.serial === serial));
-  return rows.map(({ steps }) => {
-    const isHere = (execution: Execution) => steps.includes(getStep(program, execution));
+  return rows.map((row) => {
+    const isHere = (execution: Execution) => row.steps.includes(getStep(program, execution));
     const indexes = actors.flatMap((actor, index) => (actor && isHere(actor) ? index : []));
     const own = indexes.map((index) => events[index] as RunEvent);
     const read = own.find(({ step }) => isRead(step));
@@ -115,18 +115,17 @@ export function listCells(
     const hasWritten = own.some(({ before, state }) => before.rows !== state.rows);
     const pending = copies.filter(isHere);
     const isBlocked = pending.some((each) => state && findBlocker(program, state, each));
-    const hasTakenLock =
-      read && read.value !== null && read.step && 'lock' in read.step.card && read.step.card.lock;
+    const hasTakenLock = row.asksForLock && read?.step && read.value !== null && asksForLock(read.step.card);
+    const incidents = [
+      row.asksForLock && read && !hasTakenLock ? 'nothing locked' : undefined,
+      ...own.filter(({ outcome }) => outcome === 'ok' || !hasWritten).map(describeIncident),
+      isBlocked ? 'waits' : undefined,
+    ];
     return {
       indexes,
       value:
         read?.step?.kind === 'statement' ? formatRow(wording, read.step.item.name, read.value) : undefined,
-      incident: isBlocked
-        ? 'waits'
-        : own
-            .filter(({ outcome }) => outcome === 'ok' || !hasWritten)
-            .map(describeIncident)
-            .findLast(Boolean),
+      incident: incidents.findLast(Boolean),
       failure: own.flatMap(({ failure }) => failure ?? []).at(-1),
       hasLock: hasTakenLock === true && copies.some(({ locks }) => locks.length > 0),
       pending,

@@ -14,8 +14,8 @@ export interface StageSource extends Wording {
   /** What the run breaks. Its last frame shows the harm. */
   readonly broken?: Property | undefined;
   readonly reaction?: Reaction | undefined;
-  /** In a run that breaks nothing: the index of the event in which a safeguard does its work. */
-  readonly safeguardIndex?: number | undefined;
+  /** In a run that breaks nothing: the event in which a safeguard does its work. */
+  readonly safeguard?: { readonly index: number; readonly text: string } | undefined;
 }
 
 /** The drawing on one side of the cards: the users, or the parts that aren't services. */

@@ -56,7 +56,7 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
       run: describeRun(program, played.moves, createQuotedFormat(brief.looks)),
       ...('property' in played
         ? { broken: played.property, reaction: explainHarm(brief, arrangement, played).reaction }
-        : { safeguardIndex: played.safeguardIndex }),
+        : { safeguard: { index: played.safeguardIndex, text: brief.rematch.caption } }),
     };
   }, [brief, arrangement, program, played, isEditing]);
   const replay = useReplay(source, isRestored || isEditing);

@@ -28,7 +28,7 @@ function formatReplay(brief: Brief, arrangement: Arrangement | null): string[] {
   return [
     `## ${formatArrangement(brief, arrangement)}`,
     ...events.map(({ text }, i) => `${i === keyIndex ? mark : ' '} ${text}`),
-    loss ? `${loss.harm}. ${loss.reason}` : brief.rematch.headline,
+    loss ? `${loss.harm}. ${loss.reason}` : `${brief.rematch.headline}. ${brief.rematch.caption}`,
   ];
 }
 
