@@ -7,7 +7,7 @@ import { type Execution, getFlow, getStep } from '#/engine/designs/state';
 import { drawPerson } from '#/web/drawing/people';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { drawGlyph, type Shape } from '#/web/drawing/shapes';
-import { cx, DelayIcon, VisuallyHidden } from '#/web/ui';
+import { ClockIcon, cx, VisuallyHidden } from '#/web/ui';
 import { Listing } from './CardView';
 import type { CardRow, FlowRows } from './card-rows';
 import styles from './FlowTable.module.css';
@@ -44,7 +44,7 @@ const renderIcon = (shape: Shape, className?: string) => (
 /** A request has its user's face, and background work shows what started it. */
 function renderFace({ program, looks }: StageSource, execution: Execution) {
   const { on } = getFlow(program, execution);
-  if (on === 'timer') return <DelayIcon size={20} />;
+  if (on === 'timer') return <ClockIcon size={20} />;
   const name = program.users[execution.user]?.name ?? '';
   const glyph = on === 'request' ? getOwn(looks, name)?.glyph : 'mail';
   return renderIcon(

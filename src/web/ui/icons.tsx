@@ -78,4 +78,7 @@ export const DropIcon = fromLucide(lucide.MailX);
 export const ArrowRightIcon = fromLucide(lucide.ArrowRight);
 export const DelayIcon = fromLucide(lucide.Snail);
 
+/** Stands for a timer. */
+export const ClockIcon = fromLucide(lucide.Clock);
+
 export const CutIcon = fromShapes(<path d="M2 10h5M13 10h5M12 3.5l-4 13" />);
