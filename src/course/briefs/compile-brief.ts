@@ -72,7 +72,7 @@ export function exportBrief(deck: Deck, arrangement: Arrangement): Design {
 export function compileBrief(deck: Deck, arrangement: Arrangement): Program | string {
   const offered = deck.flows.flatMap(({ cards }) => cards.flatMap(({ steps }) => steps));
   try {
-    return compileDesign(toDesign(deck, arrangement), listCalls(offered));
+    return { ...compileDesign(toDesign(deck, arrangement), listCalls(offered)), promisesSuccess: true };
   } catch (error) {
     if (!(error instanceof UnreadItemError)) throw error;
     const flow = deck.flows.find(({ name }) => name === error.place.flow) as BriefFlow;

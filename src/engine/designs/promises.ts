@@ -2,19 +2,15 @@
 
 import { getSide } from './comparison';
 import { getSlot, type Item, NO_USER, type Program, type Slot } from './program';
-import type { Design, DesignPromise, Fact, Times } from './schema';
+import type { DesignPromise, Fact, Times } from './schema';
 import { countEffects, type State, satisfies, type Value } from './state';
 
 /**
- * A stated promise, or one of the two that every design makes.
+ * A stated promise, or a built-in one.
  * `completion`: every request and message is dealt with in the end.
- * `success`: without failures, a user is told ok.
+ * `success`: without failures, a user is told ok. Only puzzles promise this.
  */
 export type Property = DesignPromise | 'completion' | 'success';
-
-/** @sideTools */
-export const listBuiltInProperties = ({ users = [] }: Design): Property[] =>
-  users.length > 0 ? ['completion', 'success'] : ['completion'];
 
 /** Of an item per key, this returns the row of the user's newest key that has one. */
 export function lookUp({ items }: Program, { rows, users }: State, name: string, user: number): Value {
@@ -97,9 +93,11 @@ export const isFinished = ({ users, messages }: State): boolean =>
 /** Lists the properties that are broken if a run ends in this state, after this many failures. */
 export function listBrokenAtEnd(program: Program, state: State, failures: number): Property[] {
   const { users } = state;
-  // Other promises are about a run that has finished.
-  if (!isFinished(state)) return ['completion'];
-  if (failures === 0 && users.length > 0 && users.every(({ told }) => told !== 'ok')) return ['success'];
+  if (users.some(({ phase }) => phase !== 'done')) return ['completion'];
+  if (!isFinished(state))
+    return ['completion', ...(program.passesViolations ? listUnmetPromises(program, state) : [])];
+  const needsOk = program.promisesSuccess && failures === 0 && users.length > 0;
+  if (needsOk && users.every(({ told }) => told !== 'ok')) return ['success'];
   return listUnmetPromises(program, state);
 }
 

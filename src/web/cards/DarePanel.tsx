@@ -58,7 +58,6 @@ function renderGoals({ deck, program, phase }: View) {
   const hasStarted = !phase.matches('predicting');
   if (!deck) {
     const properties: Property[] = [...program.design.promises, 'completion'];
-    if (program.users.length > 0) properties.push('success');
     const heading = hasStarted ? 'Break one of these promises:' : 'The design promises this:';
     return renderList(heading, properties.map(formatProperty), styles.promises);
   }

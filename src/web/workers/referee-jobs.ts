@@ -23,7 +23,7 @@ export function replayAttack(
 ): Ruling {
   const { program, ids } = input;
   if (ids.length > MAX_MOVES) return 'illegal';
-  const key = JSON.stringify(program.design);
+  const key = JSON.stringify([program.design, program.promisesSuccess]);
   const cached = cache?.key === key ? cache.referee : undefined;
   const referee = cached ?? new Referee(program, context.yieldToPage ? MAIN_THREAD_MAX_BYTES : undefined);
   cache = { key, referee };

@@ -30,25 +30,40 @@ export function findCycle({ graph, states }: StateSpace, state: number): number[
   return [first, ...back.getEdges(graph.getTarget(first))];
 }
 
-/** Returns the attack with the fewest failures, and then the fewest moves. Null if nothing is broken. */
+/**
+ * Returns a function that finds the simplest path to any of some states: it has the fewest failures, crashes several
+ * executions at once only if it must, and then has the fewest moves.
+ */
+export function createPathFinder(space: StateSpace) {
+  const { graph, states, searchedFailures } = space;
+  const crashes = space.listServiceCrashes();
+  const searches = (crashes.length > 0 ? [crashes, []] : [[]]).map((sites) =>
+    findShortestPaths(graph, states.size, {
+      direction: 'outgoing',
+      roots: [INITIAL_STATE],
+      maxFailures: searchedFailures + 1,
+      avoiding: new Set(sites),
+    }),
+  );
+  return (targets: readonly number[]) =>
+    searches
+      .map(({ countFailures, countMoves, getEdges }) => {
+        const end = targets.reduce((best, id) =>
+          (countFailures(id) - countFailures(best) || countMoves(id) - countMoves(best)) < 0 ? id : best,
+        );
+        return { end, failures: countFailures(end), edges: getEdges(end) };
+      })
+      .reduce((best, other) => (other.failures < best.failures ? other : best));
+}
+
+/** Returns the attack with the simplest path. Null if nothing is broken. */
 export function findShortestAttack(space: StateSpace): Attack | null {
-  const { graph, states, violations, searchedFailures } = space;
-  if (violations.size === 0) return null;
-  const { countFailures, countMoves, getEdges } = findShortestPaths(graph, states.size, {
-    direction: 'outgoing',
-    roots: [INITIAL_STATE],
-    maxFailures: searchedFailures + 1,
-  });
-  const isNearer = (a: number, b: number) =>
-    (countFailures(a) - countFailures(b) || countMoves(a) - countMoves(b)) < 0;
-  const { property, state } = [...violations]
-    .map(([property, ids]) => ({
-      property,
-      state: ids.reduce((best, id) => (isNearer(id, best) ? id : best)),
-    }))
-    .reduce((best, other) => (isNearer(other.state, best.state) ? other : best));
-  const cycle = property === 'completion' ? findCycle(space, state) : [];
-  return { property, failures: countFailures(state), moves: space.getMoves([...getEdges(state), ...cycle]) };
+  const violations = [...space.violations];
+  if (violations.length === 0) return null;
+  const { end, failures, edges } = createPathFinder(space)(violations.flatMap(([, ids]) => ids));
+  const [property] = violations.find(([, ids]) => ids.includes(end)) as [Property, number[]];
+  const cycle = property === 'completion' ? findCycle(space, end) : [];
+  return { property, failures, moves: space.getMoves([...edges, ...cycle]) };
 }
 
 /** Returns, by site, the shortest path through it to one of `targets` that has exactly this many failures. */

@@ -203,8 +203,9 @@ describe('tests of the last step in a row', () => {
 });
 
 describe('the verdict', () => {
-  it('rejects a design that does nothing', () => {
-    expect(check(createDesign([])).attack?.property).toBe('success');
+  it('rejects a puzzle’s design that does nothing', () => {
+    const puzzle = { ...compileDesign(createDesign([])), promisesSuccess: true };
+    expect(checkDesign(puzzle).attack?.property).toBe('success');
     const promise = { possible: [{ item: 'copy', is: 1 }] };
     expect(check(createDesign([OK], { promises: [promise] })).attack?.property).toBe(promise);
   });

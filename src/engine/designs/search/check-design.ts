@@ -18,8 +18,6 @@ export interface CheckOptions {
   readonly maxBytes?: number;
   /** False stops at the first attack, which has the fewest failures but may not be the shortest. */
   readonly needsMap?: boolean;
-  /** True goes on to failures although a stated promise breaks without any. */
-  readonly passesRaces?: boolean;
   /** False turns the reductions off, to test and measure them. */
   readonly isReduced?: boolean;
 }
@@ -35,7 +33,7 @@ export interface DesignReport {
   readonly sampleCount: number;
   /** Null unless it breaks. No attack has fewer failures, unless this one is from a random run. */
   readonly attack: Attack | null;
-  /** Empty if it breaks without any failure. */
+  /** Empty if it breaks without any failure, and in a survey. */
   readonly failureMap: readonly FailureMark[];
   /** A flow that doesn't come to rest, if a survey has stopped early because of it. */
   readonly loopingFlow?: string | undefined;
@@ -54,12 +52,11 @@ export function* explore(space: StateSpace, options: CheckOptions): Generator<nu
   const mapBytes = needsMap ? MAP_BYTES : 0;
   let limitBytes = maxBytes;
   let count = 0;
-  const hasRace = () =>
-    space.searchedFailures <= 0 &&
-    [...space.violations.keys()].some((property) => !options.passesRaces || typeof property === 'string');
+  const isDecided = () => !space.program.passesViolations && space.violations.size > 0;
+  const hasRace = () => space.searchedFailures <= 0 && isDecided();
   while (space.searchedFailures < maxFailures && !hasRace()) {
     for (const _ of space.exploreLayer()) {
-      if (space.violations.size > 0) limitBytes = Math.min(limitBytes, space.estimatedBytes + mapBytes);
+      if (isDecided()) limitBytes = Math.min(limitBytes, space.estimatedBytes + mapBytes);
       if (space.estimatedBytes > limitBytes) return;
       if (++count % STATES_PER_SLICE === 0) yield space.states.size;
     }

@@ -15,11 +15,13 @@ interface PathQuery {
   readonly maxFailures: number;
   /** The failure sites that a path may not use. */
   readonly avoiding?: ReadonlySet<number>;
+  /** Which states a path may use. By default, all. */
+  readonly isAllowed?: (state: number) => boolean;
 }
 
 /** Finds each state's path with the fewest failures, and among those the fewest moves. */
 export function findShortestPaths(graph: Graph, stateCount: number, query: PathQuery): ShortestPaths {
-  const { direction, roots, maxFailures, avoiding } = query;
+  const { direction, roots, maxFailures, avoiding, isAllowed } = query;
   const adjacency = graph[direction];
   const failureCounts = new Int8Array(stateCount).fill(NONE);
   const moveCounts = new Int32Array(stateCount);
@@ -28,7 +30,7 @@ export function findShortestPaths(graph: Graph, stateCount: number, query: PathQ
   // Edges wait in buckets, by the failures and then the moves of the path that they end.
   const buckets = Array.from({ length: maxFailures + 1 }, (): number[][] => []);
   const visit = (state: number, parentEdge: number, failures: number, moves: number) => {
-    if (failureCounts[state] !== NONE) return;
+    if (failureCounts[state] !== NONE || isAllowed?.(state) === false) return;
     failureCounts[state] = failures;
     moveCounts[state] = moves;
     parentEdges[state] = parentEdge;

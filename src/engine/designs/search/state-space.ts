@@ -44,7 +44,7 @@ export class StateSpace {
   readonly graph = new Graph();
   readonly states: StateStore;
   readonly sites: FailureSite[] = [];
-  /** The states that break each property. A run stops at a broken invariant. */
+  /** The states that break each property. */
   readonly violations = new Map<Property, number[]>();
   /** The states in which a run can end. */
   readonly endings: number[] = [];
@@ -79,7 +79,8 @@ export class StateSpace {
     const failures = this.searchedFailures + 1;
     if (failures > 0) yield* this.injectFailures();
     yield* this.exploreFreeMoves(failures);
-    if (failures === 0 && this.violations.size === 0) this.checkPossibilities([...this.endings]);
+    if (failures === 0 && (this.program.passesViolations || this.violations.size === 0))
+      this.checkPossibilities([...this.endings]);
     this.searchedFailures = failures;
   }
 
@@ -99,13 +100,13 @@ export class StateSpace {
         const state = states.get(next);
         const broken = listBrokenInvariants(program, state);
         this.addViolations(next, broken);
-        if (broken.length === 0)
+        if (program.passesViolations || broken.length === 0)
           for (const move of listFreeMoves(program, state)) this.addMove(next, state, move);
         yield;
       }
       endings = findBottomComponents(this.graph, this.layerStart, states.size)
         .flatMap((component) => this.selectQuietest(component))
-        .filter((id) => listBrokenInvariants(program, states.get(id)).length === 0);
+        .filter((id) => !this.stopsAt(states.get(id)));
     } while (yield* this.addExpiries(endings, failures));
 
     for (const id of endings) {
@@ -137,12 +138,21 @@ export class StateSpace {
     });
   }
 
+  /** Lists the sites at which several executions crash together. */
+  listServiceCrashes(): number[] {
+    return this.sites.flatMap(({ place }, site) => (typeof place === 'string' ? site : []));
+  }
+
+  private stopsAt(state: State): boolean {
+    return !this.program.passesViolations && listBrokenInvariants(this.program, state).length > 0;
+  }
+
   private *injectFailures(): Generator<void> {
     const { program, states, layerStart: previousStart } = this;
     this.layerStart = states.size;
     for (let id = previousStart; id < this.layerStart; id++) {
       const state = states.get(id);
-      if (listBrokenInvariants(program, state).length > 0) continue;
+      if (this.stopsAt(state)) continue;
       for (const move of listFailureMoves(program, state))
         this.addMove(id, state, move, this.getSiteId(state, move));
       yield;

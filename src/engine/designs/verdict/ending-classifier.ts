@@ -7,6 +7,7 @@ import { isReservedValue } from '../compile-flow';
 import { listExpiries } from '../moves';
 import { NO_USER, type Program, type Slot } from '../program';
 import {
+  isFinished,
   listBrokenAtEnd,
   listBrokenBeforeExpiry,
   listBrokenInvariants,
@@ -18,7 +19,7 @@ import {
 } from '../promises';
 import type { Answer, Fact } from '../schema';
 import type { State } from '../state';
-import type { Ending } from './endings';
+import { type Ending, getViolationKey } from './endings';
 import { type FactReader, isUnsure, type View } from './fact-reader';
 
 /**
@@ -49,10 +50,26 @@ const MAX_COMBINED_ROWS = 4;
 const listSubsets = (slots: readonly number[]): number[][] =>
   slots.reduce<number[][]>((subsets, slot) => subsets.flatMap((subset) => [subset, [...subset, slot]]), [[]]);
 
-/** Whether a run without failures may not end in this state. */
+/** Lists the properties that a run without failures breaks if it ends in this state. */
+const listBroken = (program: Program, state: State): Property[] => [
+  ...listBrokenInvariants(program, state),
+  ...listBrokenBeforeExpiry(program, state),
+  ...(listExpiries(state).length === 0 ? listBrokenAtEnd(program, state, 0) : []),
+];
+
 export const breaksPromise = (program: Program, state: State): boolean =>
-  listBrokenInvariants(program, state).length + listBrokenBeforeExpiry(program, state).length > 0 ||
-  (listExpiries(state).length === 0 && listBrokenAtEnd(program, state, 0).length > 0);
+  listBroken(program, state).length > 0;
+
+/** Lists the items and calls that a fact is about. All answers are one subject. */
+function listSubjects(fact: Fact): string[] {
+  if ('told' in fact) return ['answers'];
+  return 'effect' in fact ? [`call ${fact.effect}`] : listFactItems(fact).map((item) => `item ${item}`);
+}
+
+function omitSubjects(facts: readonly Fact[], named: readonly Fact[]): Fact[] {
+  const subjects = named.flatMap(listSubjects);
+  return facts.filter((fact) => !listSubjects(fact).some((subject) => subjects.includes(subject)));
+}
 
 /** Returns a view in which the users who weren't served were refused. */
 function refuseUnserved(view: View): View {
@@ -65,6 +82,8 @@ function refuseUnserved(view: View): View {
 export class EndingClassifier {
   private readonly expected: readonly View[];
   private readonly goodDays: readonly State[];
+  /** What all good days break. It doesn't explain why an ending differs from them. */
+  private readonly alwaysBroken: readonly Property[];
 
   constructor(
     private readonly reader: FactReader,
@@ -74,13 +93,37 @@ export class EndingClassifier {
       .flatMap((state) => reader.listViews(state))
       .flatMap((view) => this.listDecays(view));
     this.goodDays = serialStates.filter(({ users }) => users.every(({ phase }) => phase !== 'new'));
+    this.alwaysBroken = this.goodDays
+      .map((state) => listBroken(reader.program, state))
+      .reduce((shared, broken) => shared.filter((property) => broken.includes(property)));
   }
 
-  /** Returns a finding for each promise that an ending breaks, or else for each user whose ending is unexpected. */
+  /** Returns a finding for each promise that an ending breaks, and for all else that is unexpected in it. */
   classify(ending: Ending): Finding[] {
-    if (ending.broken.length > 0)
-      return ending.broken.map((property) => this.classifyViolation(ending, property));
-    return this.reader.listViews(ending.state).flatMap((view) => this.classifyView(view, ending) ?? []);
+    const { reader, alwaysBroken } = this;
+    const { state, broken, isExample } = ending;
+    const violations = broken.map((property) => this.classifyViolation(ending, property));
+    if (isExample || (!isFinished(state) && !alwaysBroken.includes('completion'))) return violations;
+    const named = [...broken, ...listBrokenInvariants(reader.program, state)].flatMap((property) =>
+      typeof property === 'string' || alwaysBroken.includes(property) ? [] : listFacts(property),
+    );
+    return [
+      ...violations,
+      ...reader.listViews(state).flatMap((view) => this.classifyRest(view, ending, named)),
+    ];
+  }
+
+  /** Finds what is unexpected in a view, apart from the subjects that other findings have named. */
+  private classifyRest(view: View, ending: Ending, named: readonly Fact[]): Finding[] {
+    const facts = omitSubjects(this.listUnexcusedFacts(view, ending), named);
+    const finding = this.classifyView(view, ending, facts);
+    if (!finding || finding.severity === 'minor') return finding && named.length === 0 ? [finding] : [];
+    const { pattern } = finding;
+    // If two users both win, every row and call of theirs shows it again.
+    const isSymptom = named.length > 0 && new Set(pattern.flatMap(({ user }) => user ?? [])).size > 1;
+    const hasProgress = omitSubjects(facts, pattern).length < facts.length;
+    const rest = hasProgress ? this.classifyRest(view, ending, [...named, ...pattern]) : [];
+    return isSymptom ? rest : [finding, ...rest];
   }
 
   /** Finds what is unlikely to be meant even on a good day: a stale copy, or a repeated call. */
@@ -122,13 +165,14 @@ export class EndingClassifier {
     const facts = typeof property === 'string' ? [] : listFacts(property);
     const view = views.find((each) => this.reader.matches(each, facts)) ?? (views[0] as View);
     const isProhibition = typeof property === 'object' && 'forbid' in property;
-    const key = isProhibition ? this.getKey(view, facts, property.promptly) : JSON.stringify(property);
+    const key = isProhibition
+      ? this.getKey(view, facts, property.promptly)
+      : getViolationKey(property, ending.state);
     return { key, severity: 'broken', ending, view, pattern: [], property };
   }
 
-  private classifyView(view: View, ending: Ending): Finding | undefined {
+  private classifyView(view: View, ending: Ending, facts: readonly Fact[]): Finding | undefined {
     const { reader } = this;
-    const facts = this.listUnexcusedFacts(view, ending);
     const order = reader.listOrder(view);
     const comparable = this.listComparable(view, facts);
     const isAmong = (others: readonly View[], wanted: readonly Fact[]) =>
@@ -155,10 +199,7 @@ export class EndingClassifier {
     // What follows the expiry is an ending of its own.
     if (isWaitingForLease)
       return { ...this.createFinding('minor', ending, view, pattern), key: 'lease', difference: 'lease' };
-    return this.createFinding('unexpected', ending, view, [
-      ...pattern,
-      ...this.listOtherRepeats(essentials, pattern, comparable),
-    ]);
+    return this.createFinding('unexpected', ending, view, pattern);
   }
 
   private createFinding(severity: Severity, ending: Ending, view: View, pattern: readonly Fact[]): Finding {
@@ -228,22 +269,6 @@ export class EndingClassifier {
       else for (const left of differences) left.delete(clue);
     }
     return pattern.length > 0 ? pattern : [...facts];
-  }
-
-  /** A second email must not hide a second charge, so every other unexpected call or count joins the pattern. */
-  private listOtherRepeats(
-    facts: readonly Fact[],
-    pattern: readonly Fact[],
-    others: readonly View[],
-  ): Fact[] {
-    const listSubjects = (fact: Fact) => ('effect' in fact ? [`“${fact.effect}”`] : listFactItems(fact));
-    const named = pattern.flatMap(listSubjects);
-    return facts
-      .filter(
-        (fact) => 'effect' in fact || 'duplicated' in fact || ('item' in fact && typeof fact.is === 'number'),
-      )
-      .filter((fact) => !listSubjects(fact).some((subject) => named.includes(subject)))
-      .filter((fact) => !others.some((other) => this.reader.isTrue(other, fact)));
   }
 
   /** Drops the name from a pattern about one user, if it would be just as unexpected for any other. */

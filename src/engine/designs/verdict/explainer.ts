@@ -179,10 +179,28 @@ export class Explainer {
         ? this.formatAll([...mirrors, ...harms], view)
         : formatList([...new Set(harms.map((fact) => this.formatHarm(fact, view, good)))]);
     const hasOrder = context.some((fact) => 'askedAfter' in fact);
-    const given = [...context, ...wrong.filter((fact) => 'told' in fact)]
+    const stated = [...context, ...wrong.filter((fact) => 'told' in fact)];
+    const given = [...stated, ...this.listCountedUsers(stated, harms, view, good)]
       .filter((fact) => !isCovered(fact, wrong) && !isBystander(fact))
       .filter((fact) => !hasOrder || 'askedAfter' in fact);
     return { title: given.length > 0 ? `${this.formatAll(given, view)}, but ${summary}` : summary, summary };
+  }
+
+  /** A shared count is compared with that of a good day, so a title that names some of its users must name all. */
+  private listCountedUsers(stated: readonly Fact[], harms: readonly Fact[], view: View, good: View): Fact[] {
+    const isCount = (fact: Fact) => {
+      if (!('item' in fact) || isComparison(fact)) return false;
+      const { item, holdsUserValue } = this.reader.roles.get(fact.item) as ItemRole;
+      const values = [view, good].map(({ state }) => lookUp(this.program, state, item.name, view.user));
+      return !item.per && !holdsUserValue && values.every((value) => typeof value === 'number');
+    };
+    const named = stated.filter((fact) => 'told' in fact).map((fact) => this.getUser(fact, view));
+    if (named.length === 0 || !harms.some(isCount)) return [];
+    return view.state.users.flatMap(({ told }, user) =>
+      good.state.users[user]?.told === 'ok' && !named.includes(user)
+        ? { told, user: this.program.users[user]?.name }
+        : [],
+    );
   }
 
   private describeWrongAnswer(

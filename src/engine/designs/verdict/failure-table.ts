@@ -5,7 +5,6 @@ import type { Program } from '../program';
 import type { FailureKind } from '../schema';
 import type { FailureSite } from '../search/state-space';
 import { getPart } from './causes';
-import type { Ending } from './endings';
 import type { Problem, Story } from './problems';
 
 /** @sideTools */
@@ -31,18 +30,18 @@ export interface FailureRow {
   readonly cells: readonly FailureCell[];
 }
 
-/** Returns a row for each part that can fail. A problem that needs no failure is in no cell. */
+/** Returns a row for each part that can fail. */
 export function createFailureTable(
   program: Program,
-  endings: readonly Ending[],
+  firstSites: readonly FailureSite[],
   problems: readonly Problem[],
 ): FailureRow[] {
   function getCell(part: string, column: number): FailureCell {
-    const isHere = ({ site }: { site: FailureSite }) =>
+    const isHere = (site: FailureSite) =>
       COLUMN_INDEXES[site.kind] === column && getPart(program, site) === part;
-    if (!endings.some(({ siteRuns }) => siteRuns.some(isHere))) return null;
+    if (!firstSites.some(isHere)) return null;
     return problems.flatMap(({ siteStories }, index) => {
-      const story = siteStories.find(isHere);
+      const story = siteStories.find(({ site }) => isHere(site));
       return story ? { index, story } : [];
     });
   }
@@ -56,8 +55,7 @@ export const formatProblemNumbers = (indexes: readonly number[]): string =>
   `${indexes.length > 1 ? 'Problems' : 'Problem'} ${formatList(indexes.map((index) => String(index + 1)))}`;
 
 export function formatCell(cell: FailureCell, problems: readonly Problem[]): string {
-  // A run can stop at a broken promise before it gets there.
-  if (!cell) return problems[0]?.severity === 'broken' ? 'Not reached' : 'Doesn’t occur';
+  if (!cell) return 'Doesn’t occur';
   if (cell.length > 0) return formatProblemNumbers(cell.map(({ index }) => index));
   if (problems.some(({ failures }) => failures === 0)) return 'No other problem';
   return problems.length > 0 ? 'No problem alone' : 'No problem';

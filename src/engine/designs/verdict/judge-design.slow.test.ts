@@ -1,12 +1,14 @@
 import process from 'node:process';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { expectRefereeAgrees } from '../by-hand/referee.fixture';
 import { compileDesign } from '../compile-design';
 import { CASE_NAMES, randomDesign, readCase } from '../designs.fixture';
 import { isFailure } from '../moves';
 import type { Design } from '../schema';
 import { checkDesign } from '../search/check-design';
 import { forbid, judge } from './judge.fixture';
+import { TWO_BUGS } from './two-bugs.fixture';
 
 /** Each row must have words and a run that fits them, and forbidding it must break the design. */
 function expectSoundProblems(design: Design, maxFailures: number): number {
@@ -15,8 +17,8 @@ function expectSoundProblems(design: Design, maxFailures: number): number {
     expect([problem.title, problem.reason, problem.left, problem.expected].join()).not.toMatch(
       /undefined|null|\[object|^,/,
     );
-    for (const { moves } of [problem, ...problem.siteStories])
-      expect(moves.filter(isFailure)).toHaveLength(problem.failures);
+    expect(problem.moves.filter(isFailure)).toHaveLength(problem.failures);
+    for (const { moves } of problem.siteStories) expect(moves.filter(isFailure)).toHaveLength(1);
   }
   for (const problem of report.attack ? [] : problems.slice(0, 3)) {
     const { attack } = checkDesign(compileDesign(forbid(design, problem)), { needsMap: false });
@@ -47,6 +49,38 @@ it.each(['probe-outbox.one-user', 'probe-idempotency.completer', 'long-job.fix']
     expect(judge(readCase(name))).toMatchObject({ status: 'holds', problems: [] });
   },
 );
+
+describe.each(Object.entries(TWO_BUGS))('%s', (_, { create, signs }) => {
+  it.each([
+    [true, true],
+    [true, false],
+    [false, true],
+  ])('lists just the bugs that it has (%s, %s), with and without its promise', (...bugs) => {
+    for (const design of [create(...bugs), { ...create(...bugs), promises: [] }]) {
+      const text = judge(design)
+        .problems.flatMap((problem) => [problem, ...problem.otherStories])
+        .map(({ title, reason }) => `${title}: ${reason}`)
+        .join('\n');
+      expect(
+        signs.map((sign) => sign.test(text)),
+        text,
+      ).toEqual(bugs);
+    }
+  });
+
+  it('has no problem once both are fixed, and can’t be broken by hand', () => {
+    const { status, titles, program } = judge(create(false, false));
+    expect([status, titles]).toEqual(['holds', []]);
+    expect(expectRefereeAgrees(program).verdict).toBe('holds');
+  });
+});
+
+it('names every user whom a title’s number counts', () => {
+  const { titles } = judge(readCase('reported/three-users'), { maxFailures: 1 });
+  const counting = titles.filter((title) => /told ok.*instead of 3/.test(title));
+  expect(counting).not.toEqual([]);
+  for (const title of counting) expect(title.match(/Ann|Bob|Cat/g)).toHaveLength(3);
+});
 
 it('samples beyond its budget, finds only real endings, and is not green', () => {
   const design = { ...readCase('new-key.false-fix'), promises: [] };

@@ -252,6 +252,105 @@ describe('the list', () => {
   });
 });
 
+describe('a background job', () => {
+  const sweeper = readCase('reported/sweeper.fix');
+  const withSteps = (steps: Card[]) => ({
+    flows: sweeper.flows.map((flow) => (flow.on === 'request' ? { ...flow, steps } : flow)),
+    parts: { ...sweeper.parts, bank: 'outside' as const },
+    promises: [],
+  });
+
+  it('may come first, and have the user refused', () => {
+    const { status, report, problems, goodDays } = judge(sweeper);
+    expect([status, report.searchedFailures]).toEqual(['holds', 2]);
+    expect(problems.filter(({ failures }) => failures === 0)).toEqual([]);
+    expect(goodDays.map(({ title }) => title)).toEqual(['Good day', 'Good day (“sweep”, then Ann)']);
+  });
+
+  it('hides no failure by coming first', () => {
+    const { first } = judgeReported('sweeper.bug');
+    expect(first).toMatchObject({
+      severity: 'broken',
+      failures: 1,
+      title: expect.stringContaining('blob is gone'),
+    });
+  });
+
+  it('excuses no request that ignores it, or that is refused after a charge', () => {
+    const ignoring: Card[] = [{ write: 'attachment', value: 'linked' }, OK];
+    for (const steps of [ignoring, [CHARGE, ...(sweeper.flows[0]?.steps ?? [])]])
+      expect(judgeReported('sweeper.fix', withSteps(steps)).first).toMatchObject({
+        severity: 'unexpected',
+        failures: 0,
+      });
+  });
+
+  it('may come last, if a user can only succeed before it', () => {
+    const design = createDesign([], {
+      users: [ANN, { ...BOB, asks: 'redeem' }],
+      flows: [
+        { name: 'main', service: 'app', on: 'request', steps: [{ write: 'x' }, OK] },
+        {
+          name: 'redeem',
+          service: 'app',
+          on: 'request',
+          steps: [{ delete: 'x' }, { if: 'last', is: 'ok', then: [OK], else: [{ reply: 'refused' }] }],
+        },
+        { name: 'sweep', service: 'app', on: 'timer', steps: [{ delete: 'x' }] },
+      ],
+    });
+    expect(judge(design, { maxFailures: 0 }).titles).toEqual([]);
+  });
+});
+
+describe('one problem hides no other', () => {
+  it('lists a crash that ends like a race, and no failure that only accompanies the race', () => {
+    const { first, table, problems } = judgeReported('search-index');
+    expect(first.failures).toBe(0);
+    expect(first.otherStories.map(({ reason }) => reason).join()).toContain(
+      'If api crashes before publishing',
+    );
+    expect(table[0]?.cells.map((cell) => formatCell(cell, problems))).toEqual([
+      'Problem 1',
+      'No other problem',
+      'No other problem',
+    ]);
+  });
+
+  it('only warns if no run says ok, and still tries failures', () => {
+    const { status, isGreen, caveats } = judge(
+      createDesign([KEYED_CHARGE, { reply: 'refused' }], ONE_CHARGE),
+    );
+    expect([status, isGreen]).toEqual(['holds', false]);
+    expect(caveats.join()).toContain('No user was told ok');
+    expect(judge(createDesign([CHARGE, { reply: 'refused' }], ONE_CHARGE)).first.failures).toBe(1);
+  });
+
+  it('goes on after a promise that every run breaks', () => {
+    const promises: Design['promises'] = [
+      { never: [{ item: 'x', is: 1 }] },
+      { possible: [{ told: 'refused' }] },
+      { effect: 'charge', atMost: 1 },
+    ];
+    expect(judge(createDesign([{ write: 'x' }, CHARGE, OK], { ...INSISTING, promises })).headline).toBe(
+      '3 promises break.',
+    );
+  });
+
+  it('crashes several flows only where one isn’t enough', () => {
+    const judgeLimit = (atMost: number) =>
+      judge(
+        createDesign([CHARGE, { read: 'x' }, OK], {
+          users: [ANN, BOB].map((user) => ({ ...user, retries: 'same key' })),
+          promises: [{ effect: 'charge', atMost }],
+        }),
+        { maxFailures: 1 },
+      ).first;
+    expect(JSON.stringify(judgeLimit(2))).not.toMatch(/several flows|service crash/);
+    expect(judgeLimit(3).reason).toContain('with several flows under way');
+  });
+});
+
 it('refers to the list in the failure table', () => {
   const { table, problems } = judge(createDesign([CHARGE, { write: 'x' }, OK]));
   expect(table.map(({ part, cells }) => [part, ...cells.map((cell) => formatCell(cell, problems))])).toEqual([

@@ -93,9 +93,11 @@ function formatHeadline(
   problems: readonly Problem[],
   limit: string,
 ): string {
-  const broken = count(problems, 'broken');
+  const broken = new Set(
+    problems.filter(({ severity }) => severity === 'broken').map(({ property }) => property),
+  ).size;
   const isOnlyMinor = count(problems, 'unexpected') === 0;
-  const rest = problems.length - broken;
+  const rest = problems.length - count(problems, 'broken');
   const others = formatCount(rest, isOnlyMinor ? 'minor problem' : 'other problem');
   switch (status) {
     case 'breaks':
@@ -114,16 +116,10 @@ function formatHeadline(
   }
 }
 
-/** A run stops at a broken invariant, and an unfinished one isn't judged, so either can hide another broken promise. */
+/** A run in which a user retries for ever isn't judged, so it can hide another broken promise. */
 function listKeptPromises({ design }: Program, { endings }: Survey): DesignPromise[] {
   const broken = endings.flatMap((ending) => ending.broken);
-  const hidesOthers = broken.some(
-    (property) => typeof property === 'string' || 'never' in property || 'atMost' in property,
-  );
-  if (hidesOthers) return [];
-  return design.promises.filter(
-    (promise) => !broken.includes(promise) && (broken.length === 0 || !('possible' in promise)),
-  );
+  return broken.includes('completion') ? [] : design.promises.filter((promise) => !broken.includes(promise));
 }
 
 function formatScope({ users }: Program, report: DesignReport, unchecked: readonly string[]): string {
@@ -135,10 +131,11 @@ function formatScope({ users }: Program, report: DesignReport, unchecked: readon
 function createVerdict(program: Program, survey: Survey): DesignVerdict {
   const { report, endings } = survey;
   const { reliable = [] } = program.design;
-  const finder = new ProblemFinder(program, endings);
+  const finder = new ProblemFinder(program, endings, survey.listCauses);
   const problems = finder.listProblems();
   const status = getStatus(program, survey, problems);
   const isComplete = report.searchedFailures === report.maxFailures;
+  const isEverOk = endings.some(({ state }) => state.users.some(({ told }) => told === 'ok'));
   const gaps = [
     ...(isComplete ? [] : [formatReach(report)]),
     ...(endings.length >= MAX_ENDINGS
@@ -146,6 +143,9 @@ function createVerdict(program: Program, survey: Survey): DesignVerdict {
       : []),
     ...(finder.lacksOrders
       ? ['There are too many orders of users to compare with, so a row may be a false alarm.']
+      : []),
+    ...(program.users.length > 0 && !isEverOk
+      ? ['No user was told ok in any run. Check the Reply cards.']
       : []),
     ...listGaps(program, report),
   ];
@@ -177,7 +177,7 @@ function createVerdict(program: Program, survey: Survey): DesignVerdict {
     keptPromises: limit ? [] : listKeptPromises(program, survey),
     goodDays: finder.listGoodDays(),
     problems,
-    table: report.searchedFailures >= 1 ? createFailureTable(program, endings, problems) : [],
+    table: report.searchedFailures >= 1 ? createFailureTable(program, survey.firstSites, problems) : [],
     coverage: [...listCoverage(program, report), METHOD],
     report,
   };
@@ -193,7 +193,6 @@ export function* judgeDesign(
   const program = { ...compiled, tracksOrder: compiled.tracksOrder || needsOrder };
   const survey = yield* surveyDesign(program, {
     ...checkOptions,
-    passesRaces: true,
     ...(onInterim && { onInterim: (interim: Survey) => onInterim(createVerdict(program, interim)) }),
   });
   return createVerdict(program, survey);

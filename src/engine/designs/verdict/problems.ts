@@ -8,13 +8,14 @@ import { listFactItems, listFacts, matchesFacts, type Property } from '../promis
 import type { DesignPromise } from '../schema';
 import type { Attack } from '../search/attacks';
 import type { FailureSite } from '../search/state-space';
-import { createInitialState, type State } from '../state';
+import { createInitialState, getFlow, type State } from '../state';
 import {
   type Cause,
   formatCauses,
   formatFailure,
   formatReaction,
   getCause,
+  getPart,
   listFailureSites,
 } from './causes';
 import {
@@ -29,6 +30,7 @@ import { Explainer, type Wording } from './explainer';
 import { FactReader, isUnsure, type View } from './fact-reader';
 import { describeOverwrite, findStaleRead, type StaleRead } from './races';
 import { listSerialRuns, MAX_SERIAL_RUNS, type Run } from './serial-runs';
+import type { Survey } from './survey-design';
 
 /** A run to show, with words for its own final state. */
 export interface Story {
@@ -47,8 +49,14 @@ export interface SiteStory extends Story {
   readonly site: FailureSite;
 }
 
+/** @sideTools */
+export interface CauseStory extends Story {
+  /** Sentences on what leads there. */
+  readonly reason: string;
+}
+
 /** Final states that are wrong in the same way. Its story has the fewest failures. */
-export interface Problem extends Story, Wording {
+export interface Problem extends CauseStory, Wording {
   /** Stays the same after an edit, if the same thing is still wrong. */
   readonly key: string;
   readonly severity: Severity;
@@ -56,9 +64,9 @@ export interface Problem extends Story, Wording {
   readonly failures: number;
   /** What the nearest good day has instead. */
   readonly expected: readonly string[];
-  /** Sentences on what leads there. */
-  readonly reason: string;
-  /** If it takes exactly one failure: each that is enough, and a run for each place of one. */
+  /** Other ways there, which may need a fix of their own: failures in each other flow, and a pair of other failures. */
+  readonly otherStories: readonly CauseStory[];
+  /** Each single failure that causes it, and a run for each place of one. */
   readonly causes: readonly Cause[];
   readonly siteStories: readonly SiteStory[];
   /** The promises that would rule it out, and the items that set it apart. Empty if it breaks a promise. */
@@ -80,14 +88,19 @@ const EXTRA_MOVES: Partial<Record<Move['kind'], number>> = {
   'lost reply': 2,
   late: 3,
   slow: 2,
-  'service crash': 4,
 };
+
+const hasServiceCrash = ({ moves }: Run): boolean => moves.some(({ kind }) => kind === 'service crash');
 
 /** Harm after an ok is worse than after an error, so that is the story to tell. Of those, it is the simplest. */
 function compareStories(a: Run, b: Run): number {
   const isServed = ({ state }: Run) => Number(state.users.every(({ told }) => told === 'ok'));
   const measure = ({ moves }: Run) => moves.reduce((sum, { kind }) => sum + 1 + (EXTRA_MOVES[kind] ?? 0), 0);
-  return isServed(b) - isServed(a) || measure(a) - measure(b);
+  return (
+    Number(hasServiceCrash(a)) - Number(hasServiceCrash(b)) ||
+    isServed(b) - isServed(a) ||
+    measure(a) - measure(b)
+  );
 }
 
 /** Groups entries by a key's JSON, in the order of each group's first entry. */
@@ -104,8 +117,13 @@ function groupBy<T>(list: readonly T[], getKey: (entry: T) => unknown): T[][] {
 const dedupe = <T>(list: readonly T[], getKey: (entry: T) => unknown = (entry) => entry): T[] =>
   groupBy(list, getKey).map(([first]) => first as T);
 
-const formatOrder = ({ users }: Program, moves: readonly Move[]): string =>
-  moves.flatMap((move) => (move.kind === 'request' ? users[move.user]?.name : [])).join(', then ');
+/** Names the users in their order, after any timer that comes first. */
+function formatOrder(program: Program, moves: readonly Move[]): string {
+  const [first] = moves;
+  const names = moves.flatMap((move) => (move.kind === 'request' ? program.users[move.user]?.name : []));
+  if (first?.kind === 'tick') names.unshift(`“${getFlow(program, first).name}”`);
+  return names.length > 1 ? ` (${names.join(', then ')})` : '';
+}
 
 const listItems = (property: Property): string[] =>
   typeof property === 'string' ? [] : listFacts(property).flatMap(listFactItems);
@@ -116,8 +134,8 @@ const describeRefusal = (program: Program, moves: readonly Move[]): string | und
     ({ step, outcome }) => step?.kind === 'statement' && outcome === 'refused',
   )?.text;
 
-/** Drops each finding that repeats another, except that a further failure has cost a user the answer. */
-function dropEchoes(findings: readonly Finding[]): Finding[] {
+/** Maps each finding to one that it repeats, except that a further failure has cost a user the answer. */
+function findEchoes(findings: readonly Finding[]): Map<Finding, Finding> {
   const repeats = (echo: Finding, original: Finding) =>
     echo.severity !== 'broken' &&
     compareSeverity(original, echo) <= 0 &&
@@ -125,19 +143,20 @@ function dropEchoes(findings: readonly Finding[]): Finding[] {
     echo.ending.state.users.every(
       ({ told }, user) => isUnsure(told) || told === original.ending.state.users[user]?.told,
     );
-  const echoes = new Set(
-    groupBy(findings, ({ ending: { state } }) => [state.rows, state.effects]).flatMap((group) =>
-      group.filter((finding) => group.some((other) => other.key !== finding.key && repeats(finding, other))),
-    ),
-  );
-  return findings.filter((finding) => !echoes.has(finding));
+  const originals = new Map<Finding, Finding>();
+  for (const group of groupBy(findings, ({ ending: { state } }) => [state.rows, state.effects]))
+    for (const finding of group) {
+      const repeated = group.filter((other) => repeats(finding, other));
+      const original = repeated.find(({ key }) => key === finding.key) ?? repeated[0];
+      if (original && (original.key !== finding.key || originals.has(original)))
+        originals.set(finding, original);
+    }
+  return originals;
 }
 
-/** One run to a finding's final state. */
-interface Example {
-  readonly finding: Finding;
-  readonly run: Run;
-}
+/** Returns the flow, item or service in which a failure strikes. */
+const getScope = ({ place }: FailureSite) =>
+  typeof place === 'object' && 'flow' in place ? place.flow : [place];
 
 /** Compares the endings of a design with its good days. */
 export class ProblemFinder {
@@ -152,6 +171,7 @@ export class ProblemFinder {
   constructor(
     private readonly program: Program,
     private readonly endings: readonly Ending[],
+    private readonly listCauses: Survey['listCauses'],
   ) {
     const serialRuns = listSerialRuns(program);
     this.lacksOrders = serialRuns.length >= MAX_SERIAL_RUNS;
@@ -171,7 +191,7 @@ export class ProblemFinder {
         failures: 0,
         broken: [],
         isBeforeExpiry: run.state.rows.some((row) => row?.expires),
-        siteRuns: [],
+        isExample: false,
       }));
   }
 
@@ -182,7 +202,7 @@ export class ProblemFinder {
       ...this.describeEnd(run),
       title: [
         'Good day',
-        program.users.length > 1 ? ` (${formatOrder(program, run.moves)})` : '',
+        formatOrder(program, run.moves),
         breaksPromise(program, run.state) ? ', which breaks a promise' : '',
       ].join(''),
     }));
@@ -205,7 +225,9 @@ export class ProblemFinder {
   /** Lists the problems by severity, then by failures, and then by the length of their shortest run. */
   listProblems(): Problem[] {
     const { classifier, program } = this;
-    const found = dropEchoes(this.endings.flatMap((ending) => classifier.classify(ending)));
+    const all = this.endings.flatMap((ending) => classifier.classify(ending));
+    const originals = findEchoes(all);
+    const found = all.filter((finding) => !originals.has(finding));
     const shows = (other: Finding, { ending, pattern }: Finding) =>
       other.ending.failures <= ending.failures && matchesFacts(program, other.ending.state, pattern);
     const oddities = this.goodDays
@@ -213,20 +235,47 @@ export class ProblemFinder {
       .filter((oddity) => !found.some((other) => other.severity === 'broken' && shows(other, oddity)));
     // A state before an expiry is a problem of its own only if it shows something that doesn't last.
     const lasting = found.filter(({ ending }) => !ending.isBeforeExpiry);
-    const isRedundant = (finding: Finding) =>
-      finding.ending.isBeforeExpiry &&
-      finding.severity !== 'broken' &&
-      lasting.some((other) => compareSeverity(other, finding) <= 0 && shows(other, finding));
-    const findings = [...oddities, ...found].filter((finding) => !isRedundant(finding)).sort(compareSeverity);
+    for (const finding of [...oddities, ...found]) {
+      if (!finding.ending.isBeforeExpiry || finding.severity === 'broken') continue;
+      const original = lasting.find((other) => compareSeverity(other, finding) <= 0 && shows(other, finding));
+      if (original) originals.set(finding, original);
+    }
+    const getOriginal = (finding: Finding): Finding => {
+      const original = originals.get(finding);
+      return original ? getOriginal(original) : finding;
+    };
+    const findings = [...oddities, ...found]
+      .filter((finding) => !originals.has(finding))
+      .sort(compareSeverity);
     // Patterns that differ only in a bystander get one title, and so share a row.
     const rows = groupBy(
       groupBy(findings, ({ key }) => key),
       (group) => {
-        const { key, title, property } = this.createProblem(group);
+        const { key, title, property } = this.createProblem(group, []);
         return typeof property === 'object' && 'forbid' in property ? title : key;
       },
     );
-    return rows.map((groups) => this.createProblem(groups.flat()));
+    return rows.map((groups) => {
+      const row = new Set(groups.flat());
+      // A finding that gets no row of its own can still have a cause of its own.
+      return this.createProblem(
+        [...row],
+        this.findCauses(all.filter((finding) => row.has(getOriginal(finding)))),
+      );
+    });
+  }
+
+  /** Returns a problem's findings again, with a run for each cause. The best story comes first. */
+  private findCauses(findings: readonly Finding[]): Finding[] {
+    if (findings.some(({ property }) => typeof property === 'object' && 'possible' in property)) return [];
+    const searched = this.listCauses(dedupe(findings.map(({ ending }) => ending.key))).map((ending) => ({
+      ...(findings.find((finding) => finding.ending.key === ending.key) as Finding),
+      ending,
+    }));
+    // These may come from random runs, which the search doesn't know.
+    const own =
+      findings[0]?.ending.failures === 1 ? findings.filter(({ ending }) => ending.failures === 1) : [];
+    return [...own, ...searched].sort((a, b) => compareStories(a.ending, b.ending));
   }
 
   private describeEnd(run: Run): Omit<Story, 'title'> {
@@ -261,7 +310,7 @@ export class ProblemFinder {
     return { title: expiring.length > 0 ? title + until : title, summary };
   }
 
-  private createProblem(findings: readonly Finding[]): Problem {
+  private createProblem(findings: readonly Finding[], caused: readonly Finding[]): Problem {
     const { program, reader } = this;
     const {
       key,
@@ -278,7 +327,8 @@ export class ProblemFinder {
         ...(difference === 'lease' ? reader.listStored({ ...view, user: NO_USER }, true) : []),
       ]),
     ).filter((item) => !difference || (difference === 'lease' ? reader.isLease(item) : reader.isGuard(item)));
-    const tell = ({ finding, run }: Example) => {
+    const tell = (finding: Finding) => {
+      const run = finding.ending;
       const view = { state: run.state, user: finding.view.user };
       const good = this.classifier.findNearestGoodDay(view, finding.pattern);
       return {
@@ -288,13 +338,24 @@ export class ProblemFinder {
         expected: this.explainer.describeDifference(run.state, good.state),
       };
     };
-    const siteExamples = (failures === 1 ? nearest : [])
-      .flatMap((finding) => finding.ending.siteRuns.map((run) => ({ finding, run })))
-      .sort((a, b) => compareStories(a.run, b.run));
-    const examples = [...nearest.map((finding) => ({ finding, run: finding.ending })), ...siteExamples];
-    const example = examples.sort((a, b) => compareStories(a.run, b.run))[0] as Example;
+    const singles = this.listSingleFailures(caused);
+    const isNearest = ({ ending }: Finding) =>
+      ending.failures === failures && nearest.some((each) => each.ending.key === ending.key);
+    const example = [...nearest, ...singles.filter(isNearest)].sort((a, b) =>
+      compareStories(a.ending, b.ending),
+    )[0] as Finding;
     const story = tell(example);
-    const causes = dedupe(siteExamples.map(({ run }) => getCause(program, run.site)));
+    const listCauses = (group: typeof singles) => dedupe(group.map(({ site }) => getCause(program, site)));
+    const scopes = groupBy(singles, ({ site }) => (difference ? '' : getScope(site)));
+    const ownScope =
+      failures === 1
+        ? (scopes.find((group) => group.some(({ ending }) => ending === example.ending)) ?? scopes[0])
+        : undefined;
+    const tellCause = (finding: Finding, causes: readonly Cause[]) => ({
+      ...tell(finding),
+      reason: this.explainCauses(finding.ending, causes),
+    });
+    const pair = failures < 2 && !difference && caused.find(({ ending }) => ending.failures === 2);
     const staleRead = difference ? undefined : findStaleRead(program, story.moves);
     const detail =
       difference === 'refusal'
@@ -302,20 +363,40 @@ export class ProblemFinder {
         : (staleRead?.text ?? (failures === 0 ? describeOverwrite(program, story.moves, items) : undefined));
     return {
       ...story,
-      title: this.getLabel(example.finding, staleRead) + story.title,
+      title: this.getLabel(example, staleRead) + story.title,
       key,
       severity,
       failures,
-      reason: this.explainCauses(example.run, causes, detail),
-      causes,
-      siteStories: dedupe(siteExamples, ({ run }) => run.site).map((each) => ({
-        ...tell(each),
-        site: each.run.site,
-      })),
+      reason: this.explainCauses(example.ending, listCauses(ownScope ?? []), detail),
+      otherStories: [
+        ...scopes
+          .filter((group) => group !== ownScope)
+          .map((group) => tellCause(group[0] as Finding, listCauses(group))),
+        ...(pair ? [tellCause(pair, [])] : []),
+      ],
+      causes: listCauses(singles),
+      siteStories: singles.map((each) => ({ ...tell(each), site: each.site })),
       prohibitions:
         severity === 'broken' ? [] : dedupe(findings.map(({ property }) => property as DesignPromise)),
       items: severity === 'broken' ? [] : items,
     };
+  }
+
+  /** Keeps one run with a single failure for each site, and no crash of several flows where that of one is enough. */
+  private listSingleFailures(caused: readonly Finding[]): (Finding & { site: FailureSite })[] {
+    const { program } = this;
+    const singles = caused
+      .filter(({ ending }) => ending.failures === 1)
+      .map((finding) => ({
+        ...finding,
+        site: listFailureSites(program, finding.ending.moves)[0] as FailureSite,
+      }));
+    const crashing = singles
+      .filter(({ site, ending }) => site.kind === 'crash' && !hasServiceCrash(ending))
+      .map(({ site }) => getPart(program, site));
+    return dedupe(singles, ({ site }) => site).filter(
+      ({ site }) => !crashing.some((part) => part === site.place),
+    );
   }
 
   /** Returns the field's name for a problem, where its run shows that the name fits. */
@@ -331,7 +412,7 @@ export class ProblemFinder {
     return facts.some((fact) => 'askedAfter' in fact) ? 'Out of order: ' : '';
   }
 
-  private explainCauses(run: Run, causes: readonly Cause[], detail: string | undefined): string {
+  private explainCauses(run: Run, causes: readonly Cause[], detail?: string): string {
     const { program } = this;
     if (this.goodDays.some((day) => day === run))
       return 'Nothing has to fail or overlap: a good day ends like this.';
@@ -353,6 +434,14 @@ export class ProblemFinder {
 export function explainAttack(program: Program, { property, moves }: Omit<Attack, 'failures'>): Problem {
   const state = describeRun(program, moves).events.at(-1)?.state ?? createInitialState(program);
   const failures = moves.filter(isFailure).length;
-  const ending = { key: '', moves, state, failures, broken: [property], isBeforeExpiry: false, siteRuns: [] };
-  return new ProblemFinder(program, [ending]).listProblems()[0] as Problem;
+  const ending = {
+    key: '',
+    moves,
+    state,
+    failures,
+    broken: [property],
+    isBeforeExpiry: false,
+    isExample: true,
+  };
+  return new ProblemFinder(program, [ending], () => []).listProblems()[0] as Problem;
 }

@@ -5,9 +5,9 @@ import { applyMove } from '../apply-move';
 import { listFailureMoves, listFreeMoves, type Move } from '../moves';
 import type { Program } from '../program';
 import { isFinished, listBrokenInvariants } from '../promises';
-import { type FailureSite, getFailureSite, StateSpace } from '../search/state-space';
+import { StateSpace } from '../search/state-space';
 import { createInitialState } from '../state';
-import { type Ending, listEndings, MAX_ENDINGS } from './endings';
+import { type Ending, EndingReader, MAX_ENDINGS } from './endings';
 import { settle } from './serial-runs';
 
 const SEED = 1;
@@ -17,35 +17,35 @@ const MAX_RANDOM_MOVES = 200;
 const MAX_BYTES_PER_SAMPLE = 500_000;
 const MAX_TOTAL_BYTES = 60_000_000;
 
-function walkRandomly(program: Program, maxFailures: number, rng: Rng) {
+/** Stops at a broken invariant, unless a known ending breaks it with no more failures. */
+function walkRandomly(program: Program, maxFailures: number, known: readonly Ending[], rng: Rng) {
   let state = createInitialState(program);
   const moves: Move[] = [];
-  const sites: FailureSite[] = [];
+  let failureCount = 0;
+  const isBroken = () =>
+    listBrokenInvariants(program, state).some(
+      (property) =>
+        !known.some(({ broken, failures }) => broken.includes(property) && failures <= failureCount),
+    );
   const movesPerFailure = 2 + rng(1 + program.steps.length * Math.max(1, program.users.length));
   // Timers never stop, so a run that looks finished goes on only by chance.
   const isOver = () => isFinished(state) && state.executions.length === 0 && rng(4) === 0;
-  while (moves.length < MAX_RANDOM_MOVES && !isOver() && listBrokenInvariants(program, state).length === 0) {
+  while (moves.length < MAX_RANDOM_MOVES && !isOver() && !isBroken()) {
     const failures =
-      sites.length < maxFailures && rng(movesPerFailure) === 0 ? listFailureMoves(program, state) : [];
+      failureCount < maxFailures && rng(movesPerFailure) === 0 ? listFailureMoves(program, state) : [];
     const failure = failures.length > 0 ? pickOne(rng, failures) : undefined;
     const move: Move | undefined = failure ?? pickOne(rng, listFreeMoves(program, state));
     if (!move) break;
-    if (failure) sites.push(getFailureSite(program, state, failure));
+    if (failure) failureCount++;
     moves.push(move);
     state = applyMove(program, state, move).state;
   }
-  const isBroken = listBrokenInvariants(program, state).length > 0;
-  return { sites, run: isBroken ? { moves, state } : settle(program, { moves, state }) };
+  return { failures: failureCount, run: isBroken() ? { moves, state } : settle(program, { moves, state }) };
 }
 
-/** Keeps the shorter run, and a run for each site. */
-export function mergeEndings(known: Ending, found: Ending): Ending {
-  const isShorter = (found.failures - known.failures || found.moves.length - known.moves.length) < 0;
-  const newRuns = found.siteRuns.filter(
-    ({ site }) => !known.siteRuns.some((run) => run.site.kind === site.kind && run.site.place === site.place),
-  );
-  return { ...(isShorter ? found : known), siteRuns: [...known.siteRuns, ...newRuns] };
-}
+/** Keeps the run with fewer failures, or else the shorter one. */
+export const mergeEndings = (known: Ending, found: Ending): Ending =>
+  (found.failures - known.failures || found.moves.length - known.moves.length) < 0 ? found : known;
 
 /**
  * Adds the endings of random runs to those of a search. A small search finishes each run, so that "in the end" means
@@ -65,21 +65,17 @@ export function* sampleEndings(
   let totalBytes = 0;
   for (let i = 0; i < budgetShare * MAX_SAMPLES && totalBytes < budgetShare * MAX_TOTAL_BYTES; i++) {
     const failureLimit = maxFailures - (i % (maxFailures - searchedFailures));
-    const { run, sites } = walkRandomly(program, failureLimit, createRng(SEED, i));
-    const failures = sites.length;
+    const { run, failures } = walkRandomly(program, failureLimit, searched, createRng(SEED, i));
     if (failures <= searchedFailures) continue;
     const space = new StateSpace(program, true, run.state);
     for (const _ of space.exploreFreeMoves(failures)) if (space.estimatedBytes > MAX_BYTES_PER_SAMPLE) break;
     totalBytes += space.estimatedBytes;
-    const ends = listEndings(space, run.moves);
+    const ends = new EndingReader(space, run.moves).listEndings();
     if (ends.length > 0) sampleCount++;
     for (const end of ends) {
-      const siteRuns =
-        failures === 1 ? sites.map((site) => ({ site, moves: end.moves, state: end.state })) : [];
-      const found = { ...end, failures, siteRuns };
       const known = endings.get(end.key);
-      if (known) endings.set(end.key, mergeEndings(known, found));
-      else if (endings.size < MAX_ENDINGS || end.broken.length > 0) endings.set(end.key, found);
+      if (known) endings.set(end.key, mergeEndings(known, end));
+      else if (endings.size < MAX_ENDINGS || end.broken.length > 0) endings.set(end.key, end);
     }
     yield sampleCount;
   }

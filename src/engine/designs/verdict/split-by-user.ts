@@ -98,14 +98,10 @@ function findGoodDay(program: Program, user: number): Move[] | undefined {
 class SoloSpace extends StateSpace {
   constructor(
     program: Program,
-    private readonly user: number,
+    user: number,
     private readonly otherMoves: readonly Move[],
   ) {
     super({ ...program, soloUser: user }, true, play(program, createInitialState(program), otherMoves));
-  }
-
-  isAlwaysToldOk(): boolean {
-    return this.endings.every((id) => this.states.get(id).users[this.user]?.told === 'ok');
   }
 
   /** A story starts with this user if it can, and has the others only if it needs an ending. */
@@ -113,7 +109,11 @@ class SoloSpace extends StateSpace {
     const { program, otherMoves, states } = this;
     const moves = super.getMoves(edges);
     const end = play(program, states.get(INITIAL_STATE), moves);
-    if (listBrokenInvariants(program, end).length > 0) return moves;
+    const earlier = listBrokenInvariants(
+      program,
+      play(program, states.get(INITIAL_STATE), moves.slice(0, -1)),
+    );
+    if (listBrokenInvariants(program, end).some((property) => !earlier.includes(property))) return moves;
     return isFinished(end) && isQuiet(end) ? [...moves, ...otherMoves] : [...otherMoves, ...moves];
   }
 }
@@ -133,7 +133,7 @@ export function splitByUser(program: Program): StateSpace[] | null {
   const spaces = listDistinctUsers(program).map(
     (user) => new SoloSpace(program, user, goodDays.toSpliced(user, 1).flat()),
   );
-  // That a user is told ok, and what is `possible`, are promises about all users. But they ignore failures.
+  // What is `possible` is a promise about all users, and the others' good days must break nothing.
   const holds = spaces.every((space) => exploreFirstLayer(space) && space.violations.size === 0);
-  return holds && spaces.some((space) => space.isAlwaysToldOk()) ? spaces : null;
+  return holds ? spaces : null;
 }

@@ -65,7 +65,7 @@ function expectRealRuns(program: Program, { endings }: Survey): void {
     }
     expect(moves.filter(isFailure)).toHaveLength(failures);
     const found = [listBrokenInvariants, listBrokenBeforeExpiry, listBrokenAtEnd].flatMap((list) =>
-      list(program, state, failures),
+      list({ ...program, passesViolations: true }, state, failures),
     );
     expect(found).toEqual(expect.arrayContaining([...broken]));
   }

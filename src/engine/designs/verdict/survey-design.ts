@@ -1,7 +1,7 @@
 import { applyMove } from '../apply-move';
 import { listFreeMoves, type Move } from '../moves';
 import type { Program } from '../program';
-import type { Attack, FailureMark } from '../search/attacks';
+import type { Attack } from '../search/attacks';
 import {
   type CheckOptions,
   createReport,
@@ -10,9 +10,10 @@ import {
   type DesignReport,
   explore,
 } from '../search/check-design';
-import { StateSpace } from '../search/state-space';
+import { type FailureSite, StateSpace } from '../search/state-space';
 import { createInitialState, getFlow, type State } from '../state';
-import { type Ending, listEndings } from './endings';
+import { CauseFinder } from './cause-finder';
+import { type Ending, EndingReader } from './endings';
 import { mergeEndings, sampleEndings } from './sample-endings';
 import { type Run, settle } from './serial-runs';
 import { splitByUser } from './split-by-user';
@@ -25,6 +26,10 @@ export interface Survey {
   readonly report: DesignReport;
   /** By failures, and then by moves. */
   readonly endings: readonly Ending[];
+  /** Where the first failure of a run can strike. */
+  readonly firstSites: readonly FailureSite[];
+  /** Takes the endings with these keys for one harm, and lists a run for each of its causes. */
+  readonly listCauses: (keys: readonly string[]) => Ending[];
 }
 
 interface SurveyOptions extends CheckOptions {
@@ -37,17 +42,6 @@ const sortRuns = <Each extends Ending | Attack>(runs: readonly Each[]): Each[] =
 
 const unite = <Entry>(a: readonly Entry[], b: readonly Entry[]): Entry[] => [...new Set([...a, ...b])];
 
-function mergeMarks(marks: readonly FailureMark[]): FailureMark[] {
-  return marks.flatMap((mark) => {
-    const same = marks.filter(({ kind, place }) => kind === mark.kind && place === mark.place);
-    if (same[0] !== mark) return [];
-    const attacks = sortRuns(same.flatMap((each) => each.attacks)).filter(
-      (attack, _, all) => all.find(({ property }) => property === attack.property) === attack,
-    );
-    return [{ ...mark, attacks }];
-  });
-}
-
 /** Joins the reports on two users who were searched apart. */
 function mergeReports(a: DesignReport, b: DesignReport): DesignReport {
   const [attack] = sortRuns([a.attack ?? [], b.attack ?? []].flat());
@@ -56,7 +50,6 @@ function mergeReports(a: DesignReport, b: DesignReport): DesignReport {
     ...(isFirstWorse ? a : b),
     searchedFailures: Math.min(a.searchedFailures, b.searchedFailures),
     stateCount: a.stateCount + b.stateCount,
-    failureMap: mergeMarks([...a.failureMap, ...b.failureMap]),
     bounds: unite(a.bounds, b.bounds),
   };
   if (report.verdict !== 'holds') return report;
@@ -70,13 +63,19 @@ function mergeReports(a: DesignReport, b: DesignReport): DesignReport {
 
 function readSurvey(spaces: readonly StateSpace[], options: CheckOptions): Survey {
   const endings = new Map<string, Ending>();
-  for (const found of spaces.flatMap((space) => listEndings(space))) {
+  const sources = spaces.map((space) => ({
+    reader: new EndingReader(space),
+    finder: new CauseFinder(space),
+  }));
+  for (const found of sources.flatMap(({ reader }) => reader.listEndings())) {
     const known = endings.get(found.key);
     endings.set(found.key, known ? mergeEndings(known, found) : found);
   }
   return {
-    report: spaces.map((space) => createReport(space, options)).reduce(mergeReports),
+    report: spaces.map((space) => createReport(space, { ...options, needsMap: false })).reduce(mergeReports),
     endings: sortRuns([...endings.values()]),
+    firstSites: sources.flatMap(({ finder }) => finder.firstSites),
+    listCauses: (keys) => sources.flatMap(({ reader, finder }) => reader.listCauses(keys, finder)),
   };
 }
 
@@ -107,8 +106,9 @@ function findLoopingFlow(program: Program): string | undefined {
 }
 
 /** Searches as far as the budget allows, and samples the rest. It works in slices, as `searchDesign` does. */
-export function* surveyDesign(program: Program, options: SurveyOptions = {}): Generator<number, Survey> {
+export function* surveyDesign(compiled: Program, options: SurveyOptions = {}): Generator<number, Survey> {
   const { maxFailures = DEFAULT_MAX_FAILURES, maxBytes = DEFAULT_MAX_BYTES, onInterim } = options;
+  const program = { ...compiled, passesViolations: true };
   const spaces = (options.isReduced !== false && splitByUser(program)) || [
     new StateSpace(program, options.isReduced),
   ];
@@ -131,9 +131,8 @@ export function* surveyDesign(program: Program, options: SurveyOptions = {}): Ge
     yield* exploreAll(maxFailures);
   }
   const searched = readSurvey(spaces, options);
-  const { verdict, attack, searchedFailures } = searched.report;
-  const lacksTable = attack?.failures === 1 && searchedFailures < 1;
-  if (verdict !== 'too large' && !lacksTable) return searched;
+  const { attack, searchedFailures } = searched.report;
+  if (searchedFailures === maxFailures) return searched;
 
   const sampled = yield* sampleEndings(program, searched.endings, searchedFailures, maxFailures, budgetShare);
   const endings = sortRuns(sampled.endings);
@@ -141,5 +140,9 @@ export function* surveyDesign(program: Program, options: SurveyOptions = {}): Ge
     broken.map((property) => ({ property, failures, moves })),
   );
   const report = { ...searched.report, loopingFlow, sampleCount: sampled.sampleCount };
-  return { endings, report: found ? { ...report, verdict: 'breaks', attack: attack ?? found } : report };
+  return {
+    ...searched,
+    endings,
+    report: found ? { ...report, verdict: 'breaks', attack: attack ?? found } : report,
+  };
 }

@@ -5,6 +5,7 @@ import { DESIGN_STATUSES } from '#/engine/designs/verdict/judge-design';
 
 const count = z.int().min(0);
 const descriptions = z.record(z.string(), z.string());
+const story = z.array(z.strictObject({ text: z.string(), failure: z.enum(FAILURE_KINDS).nullable() }));
 
 const designProblem = z.strictObject({
   title: z.string(),
@@ -13,7 +14,10 @@ const designProblem = z.strictObject({
     .describe('broken: it breaks a promise. minor: it doesn’t affect the exit code.'),
   failures: count.describe('The fewest that lead to it, unless it was sampled.'),
   details: descriptions.describe('The lines below its title on the page, by their labels.'),
-  story: z.array(z.strictObject({ text: z.string(), failure: z.enum(FAILURE_KINDS).nullable() })),
+  story,
+  otherCauses: z
+    .array(z.strictObject({ reason: z.string(), story }))
+    .describe('Other ways to the same problem, which may need a fix of their own.'),
   sites: z
     .array(z.strictObject({ place: z.string(), failure: z.enum(FAILURE_KINDS) }))
     .describe('Each single failure that is enough. A crash comes just before its card.'),

@@ -22,8 +22,9 @@ import { formatPlace } from '#/engine/designs/verdict/coverage';
 import { createValueFormat } from '#/engine/designs/verdict/explainer';
 import { FAILURE_COLUMNS, formatCell } from '#/engine/designs/verdict/failure-table';
 import { type DesignVerdict, judgeDesign } from '#/engine/designs/verdict/judge-design';
+import type { Story } from '#/engine/designs/verdict/problems';
 import { formatCount } from '#/engine/text';
-import { formatEnding, listDetails } from '../model/format-problem';
+import { formatCauseLabel, formatEnding, listDetails } from '../model/format-problem';
 import type { DesignOutput } from './design-output';
 
 export const configure: ConfigureCommand = (command, context) => {
@@ -54,6 +55,8 @@ function compileFile(file: string, text: string): Program {
 function toJson(program: Program, verdict: DesignVerdict): DesignOutput {
   const { report, problems } = verdict;
   const formatValue = createValueFormat(program);
+  const listSteps = ({ moves }: Story) =>
+    describeRun(program, moves, formatValue).events.map(({ text, failure }) => ({ text, failure }));
   return {
     verdict: verdict.status,
     headline: verdict.headline,
@@ -65,10 +68,8 @@ function toJson(program: Program, verdict: DesignVerdict): DesignOutput {
       severity: problem.severity,
       failures: problem.failures,
       details: Object.fromEntries(listDetails(problem)),
-      story: describeRun(program, problem.moves, formatValue).events.map(({ text, failure }) => ({
-        text,
-        failure,
-      })),
+      story: listSteps(problem),
+      otherCauses: problem.otherStories.map((story) => ({ reason: story.reason, story: listSteps(story) })),
       sites: problem.siteStories.map(({ site }) => ({ place: formatPlace(site.place), failure: site.kind })),
     })),
     table: verdict.table.map(({ part, cells }) => ({
@@ -86,9 +87,13 @@ function toJson(program: Program, verdict: DesignVerdict): DesignOutput {
 const indent = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
 
 function formatProblem(
-  { title, severity, details, story, sites }: DesignOutput['problems'][number],
+  { title, severity, details, story, otherCauses, sites }: DesignOutput['problems'][number],
   index: number,
 ): string[] {
+  const formatSteps = (steps: typeof story) =>
+    steps.map(
+      ({ text, failure }, i) => `${String(i + 1).padStart(3)}. ${failure ? `[${failure}] ` : ''}${text}`,
+    );
   const places = [...new Set(sites.map(({ place }) => place))].sort().map((place) => {
     const failures = sites.filter((site) => site.place === place).map(({ failure }) => failure);
     return `${place}: ${failures.join(', ')}`;
@@ -97,9 +102,11 @@ function formatProblem(
     `Problem ${index + 1}${severity === 'minor' ? ' (minor)' : ''}: ${title}`,
     ...indent([
       ...Object.entries(details).map(([label, text]) => `${label}: ${text}`),
-      ...story.map(
-        ({ text, failure }, i) => `${String(i + 1).padStart(3)}. ${failure ? `[${failure}] ` : ''}${text}`,
-      ),
+      ...formatSteps(story),
+      ...otherCauses.flatMap((cause, i) => [
+        `${formatCauseLabel(i)}: ${cause.reason}`,
+        ...formatSteps(cause.story),
+      ]),
       ...(places.length > 0 ? ['Where one failure is enough (a crash comes just before its card):'] : []),
       ...indent(places),
     ]),

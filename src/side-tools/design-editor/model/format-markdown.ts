@@ -4,8 +4,8 @@ import type { Program } from '#/engine/designs/program';
 import type { Card } from '#/engine/designs/schema';
 import { createValueFormat } from '#/engine/designs/verdict/explainer';
 import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
-import type { Problem } from '#/engine/designs/verdict/problems';
-import { formatEnding, listDetails } from './format-problem';
+import type { Problem, Story } from '#/engine/designs/verdict/problems';
+import { formatCauseLabel, formatEnding, listDetails } from './format-problem';
 
 /** Names are only ever text, also in Markdown. */
 const escapeText = (text: string): string => text.replace(/[\\`*_[\]<>|#&~$]/g, '\\$&');
@@ -24,30 +24,39 @@ function formatCards(cards: readonly Card[], trigger: string, indent: string): s
   });
 }
 
-function formatRow(program: Program, problem: Problem, index: number): string {
-  const { events } = describeRun(program, problem.moves, createValueFormat(program));
-  const cells = [
-    [`${index + 1}`],
-    [
-      `**${escapeText(problem.title)}**${problem.severity === 'minor' ? ' (minor)' : ''}`,
-      ...listDetails(problem).map(([label, text]) => `${label}: ${escapeText(text)}`),
-    ],
-    events.map(
-      ({ text, failure }, i) => `${i + 1}. ${failure ? `**${escapeText(text)}**` : escapeText(text)}`,
+function formatRows(program: Program, problem: Problem, index: number): string[] {
+  function formatRow({ moves }: Story, heading: string, details: readonly [string, string][]): string {
+    const { events } = describeRun(program, moves, createValueFormat(program));
+    const cells = [
+      [`${index + 1}`],
+      [heading, ...details.map(([label, text]) => `${label}: ${escapeText(text)}`)],
+      events.map(
+        ({ text, failure }, i) => `${i + 1}. ${failure ? `**${escapeText(text)}**` : escapeText(text)}`,
+      ),
+    ];
+    return `| ${cells.map((lines) => lines.join('<br>')).join(' | ')} |`;
+  }
+  const title = `**${escapeText(problem.title)}**${problem.severity === 'minor' ? ' (minor)' : ''}`;
+  return [
+    formatRow(problem, title, listDetails(problem)),
+    ...problem.otherStories.map((story, i) =>
+      formatRow(story, `**${formatCauseLabel(i)}**`, [
+        ['When', story.reason],
+        ['Result', formatEnding(story)],
+      ]),
     ),
   ];
-  return `| ${cells.map((lines) => lines.join('<br>')).join(' | ')} |`;
 }
 
 /**
- * Formats a verdict for a design review, in GitHub's Markdown, with one row per problem.
+ * Formats a verdict for a design review, in GitHub's Markdown, with one row for each cause of a problem.
  * @param link The absolute address that opens the design.
  */
 export function formatMarkdown(name: string, link: string, program: Program, verdict: DesignVerdict): string {
   const { design } = program;
   const { headline, caveats, goodDays, problems, coverage } = verdict;
   const list = (texts: readonly string[]) => texts.map((text) => `- ${escapeText(text)}`);
-  const rows = problems.map((problem, index) => formatRow(program, problem, index));
+  const rows = problems.flatMap((problem, index) => formatRows(program, problem, index));
   const sections: [heading: string, lines: string[]][] = [
     ['Problems', rows.length > 0 ? ['| | Problem | Steps |', '| --- | --- | --- |', ...rows] : []],
     ['Promises', list(design.promises.map(formatProperty))],

@@ -10,6 +10,9 @@ export const formatEnding = ({ seen, left }: Story): string =>
   [seen, left.length > 0 && `Now ${formatFacts(left)}`].filter(Boolean).join(' ') ||
   'Nothing is left behind.';
 
+/** Names one of a problem's `otherStories`. Its own story has the first cause. */
+export const formatCauseLabel = (index: number): string => `Cause ${index + 2}`;
+
 /** Lists the lines below a problem's title. */
 export function listDetails(problem: Problem): [label: string, text: string][] {
   const { severity, property, reason, expected } = problem;

@@ -117,7 +117,7 @@ export function DesignWorkbench({ design, name, onChange }: DesignWorkbenchProps
   };
   const getNotes = createCardNotes(design, {
     problem: verdict?.problems.find((problem) =>
-      [problem, ...problem.siteStories].some((each) => each === story),
+      [problem, ...problem.otherStories, ...problem.siteStories].some((each) => each === story),
     ),
     error: compiled instanceof CardError ? compiled : undefined,
     litPlace,

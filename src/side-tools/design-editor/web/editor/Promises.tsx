@@ -3,7 +3,6 @@
 import { Fragment } from 'react';
 import { getSide, isNumeric } from '#/engine/designs/comparison';
 import { ANSWER_TEXTS, formatFact, formatHappened, formatProperty } from '#/engine/designs/format-design';
-import { listBuiltInProperties } from '#/engine/designs/promises';
 import type { Answer, Design, DesignPromise, Fact } from '#/engine/designs/schema';
 import { formatTimes } from '#/engine/text';
 import { Menu, PlusIcon } from '#/web/ui';
@@ -292,7 +291,7 @@ export function Promises() {
   }));
   return (
     <Section title="Promises">
-      <Row>{listBuiltInProperties(design).map(formatProperty).join(' ')}</Row>
+      <Row>{formatProperty('completion')}</Row>
       {[...design.promises.entries()].map(([index, promise]) => (
         <Row
           key={index}

@@ -4,19 +4,27 @@ import { Fragment } from 'react';
 import type { Problem, Story } from '#/engine/designs/verdict/problems';
 import { cx, PlayIcon } from '#/web/ui';
 import type { VerdictChanges } from '../../model/compare-verdicts';
-import { listDetails } from '../../model/format-problem';
+import { formatCauseLabel, listDetails } from '../../model/format-problem';
 import { useEditor } from '../editor/editor-context';
 import styles from './Result.module.css';
 
 /** Plays a story, or with undefined goes back to the list. */
 export type Watch = (story: Story | undefined) => void;
 
-export function WatchButton({ story, onWatch }: { story: Story; onWatch: Watch }) {
+export function WatchButton({
+  story,
+  label = story.title,
+  onWatch,
+}: {
+  story: Story;
+  label?: string;
+  onWatch: Watch;
+}) {
   return (
     <button
       type="button"
       className={styles.action}
-      aria-label={`Watch: ${story.title}`}
+      aria-label={`Watch: ${label}`}
       onClick={() => onWatch(story)}
     >
       <PlayIcon size={10} />
@@ -56,6 +64,19 @@ function ProblemRow({
           <Fragment key={label}>
             <dt>{label}</dt>
             <dd>{text}</dd>
+          </Fragment>
+        ))}
+        {problem.otherStories.map((story, index) => (
+          <Fragment key={JSON.stringify(story.moves)}>
+            <dt>{formatCauseLabel(index)}</dt>
+            <dd>
+              {story.reason}{' '}
+              <WatchButton
+                story={story}
+                label={`${formatCauseLabel(index)}, ${story.title}`}
+                onWatch={onWatch}
+              />
+            </dd>
           </Fragment>
         ))}
       </dl>

@@ -62,7 +62,7 @@ export function ResultPane({ name, program, verdict, changes, onWatch }: ResultP
       <div className={styles.goodDays} data-part="good-day">
         {changes?.isGoodDayChanged && <p className={styles.change}>Your edit has changed the good day.</p>}
         {goodDays.map((day) => (
-          <p key={day.title}>
+          <p key={day.title + formatEnding(day)}>
             <strong>{`${day.title}: `}</strong>
             {formatEnding(day)} <WatchButton story={day} onWatch={onWatch} />
           </p>
