@@ -6,6 +6,7 @@
 import { FREE } from '../search/graph';
 import { findShortestPaths, type ShortestPaths } from '../search/shortest-paths';
 import { type FailureSite, INITIAL_STATE, type StateSpace } from '../search/state-space';
+import { getScope } from './causes';
 
 /** Which failures count as causes, given the states before and after one, and how their runs go on. */
 interface Criterion {
@@ -29,11 +30,11 @@ export class CauseFinder {
   }
 
   /**
-   * Returns paths to the `harmful` states: one for each site at which a single failure causes the harm, and some with
-   * two failures at other sites.
+   * Returns paths to the `harmful` states: one for each pair of flows whose race causes the harm, one for each site at
+   * which a single failure does, and some with two failures elsewhere.
    */
   findPaths(harmful: readonly number[]): number[][] {
-    const { graph } = this.space;
+    const { graph, sites } = this.space;
     const after = this.findPathsTo(harmful, () => true);
     const isRace = has(after, INITIAL_STATE);
     const avoidable = isRace ? this.findEscapes(harmful) : undefined;
@@ -44,15 +45,39 @@ export class CauseFinder {
     for (const criterion of criteria)
       for (const [site, path] of this.selectPaths(this.firstFailures, this.fromStart, criterion))
         if (!singles.has(site)) singles.set(site, path);
-    if (isRace && this.space.searchedFailures < 2) return [...singles.values()];
+    const paths = [...(isRace ? this.findRaces(harmful) : []), ...singles.values()];
+    if (isRace && this.space.searchedFailures < 2) return paths;
 
     const avoiding = new Set([...singles.keys(), ...this.space.listServiceCrashes()]);
     const before = this.findPathsFromStart(avoiding);
-    const edges = this.listFailureEdges(before, 1).filter((edge) => !avoiding.has(graph.labels.get(edge)));
+    // In a flow that one failure breaks, a second is news only in the cards that handle the first.
+    const scopes = sites.filter((_, label) => singles.has(label)).map(getScope);
+    const isNews = sites.map(
+      (site, label) =>
+        !avoiding.has(label) && !(scopes.includes(getScope(site)) && this.firstSites.includes(site)),
+    );
+    const edges = this.listFailureEdges(before, 1).filter((edge) => isNews[graph.labels.get(edge)]);
     // Almost any two failures give a race another chance.
     const isCause = (source: number, target: number) =>
       !has(after, source) && !(avoidable && has(avoidable, target));
-    return [...singles.values(), ...this.selectPaths(edges, before, { after, isCause }).values()];
+    return [...paths, ...this.selectPaths(edges, before, { after, isCause }).values()];
+  }
+
+  /** Returns a path for each pair of flows whose overlap is enough. There are none if the harm needs no overlap. */
+  private findRaces(harmful: readonly number[]): number[][] {
+    const { states } = this.space;
+    const overlaps = new Map<number, string>();
+    for (let id = 0; id < states.size && this.fromStart.countFailures(id) === 0; id++) {
+      const flows = states.get(id).executions.map(({ flow }) => flow);
+      if (flows.length <= 2) overlaps.set(id, flows.length === 2 ? flows.sort().join() : '');
+    }
+    const allow = (pair: string) =>
+      this.findPathsTo(harmful, (id) => overlaps.get(id) === '' || overlaps.get(id) === pair);
+    if (has(allow(''), INITIAL_STATE)) return [];
+    return [...new Set(overlaps.values())].flatMap((pair) => {
+      const paths = allow(pair);
+      return has(paths, INITIAL_STATE) ? [paths.getEdges(INITIAL_STATE)] : [];
+    });
   }
 
   /** Finds the paths to an ending that avoid a harm. */

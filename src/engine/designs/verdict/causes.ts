@@ -33,6 +33,10 @@ export function getPart({ flows }: Program, { kind, place }: FailureSite): strin
   return isOwn ? flows.find(({ name }) => name === place.flow)?.service : place.part;
 }
 
+/** Returns a key for the flow, item or service in which a failure strikes. */
+export const getScope = ({ place }: FailureSite): string =>
+  JSON.stringify(typeof place === 'object' && 'flow' in place ? [place.flow] : place);
+
 function formatAction(step: Step): string {
   switch (step.kind) {
     case 'statement': {

@@ -119,8 +119,11 @@ export class EndingClassifier {
     const finding = this.classifyView(view, ending, facts);
     if (!finding || finding.severity === 'minor') return finding && named.length === 0 ? [finding] : [];
     const { pattern } = finding;
-    // If two users both win, every row and call of theirs shows it again.
-    const isSymptom = named.length > 0 && new Set(pattern.flatMap(({ user }) => user ?? [])).size > 1;
+    // If two users both win, or swap places, every row and call of theirs shows it again.
+    const users = pattern.flatMap((fact) =>
+      [fact.user ?? [], 'askedAfter' in fact ? fact.askedAfter : []].flat(),
+    );
+    const isSymptom = named.length > 0 && new Set(users).size > 1;
     const hasProgress = omitSubjects(facts, pattern).length < facts.length;
     const rest = hasProgress ? this.classifyRest(view, ending, [...named, ...pattern]) : [];
     return isSymptom ? rest : [finding, ...rest];

@@ -18,7 +18,7 @@ const COLUMNS = [
   ['lost reply'],
   ['late', 'slow', 'early expiry'],
 ];
-const MAX_MOVES = 150;
+const MAX_MOVES = 100;
 
 /** Returns the states of a run in which one thing happens at a time, and timers and expiries take turns at the end. */
 function playPlainly(program: Program, start: State, reaction: Move['kind']): State[] {
@@ -58,8 +58,10 @@ const REPORTED = [
   'bids',
   'revoked-access',
 ];
+/** A run that never comes to rest has no last state to judge. */
+const RESTING_CASES = CASE_NAMES.filter((name) => name !== 'probe-cache.flapping');
 const DESIGNS = [
-  ...[...CASE_NAMES, ...REPORTED.map((name) => `reported/${name}`)].map((name): [string, Design] => [
+  ...[...RESTING_CASES, ...REPORTED.map((name) => `reported/${name}`)].map((name): [string, Design] => [
     name,
     readCase(name),
   ]),

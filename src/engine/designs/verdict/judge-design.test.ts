@@ -3,6 +3,7 @@ import { createDesign, readCase } from '../designs.fixture';
 import type { Card, Design } from '../schema';
 import { formatCell } from './failure-table';
 import { forbid, judge } from './judge.fixture';
+import { describeOverlap } from './races';
 
 const OK: Card = { reply: 'ok' };
 const CHARGE: Card = { call: 'charge', at: 'bank' };
@@ -164,7 +165,7 @@ describe('the list', () => {
   it('hides no failure behind a race, even one that breaks a promise', () => {
     const design = forbid(readCase('reported/inventory'), judgeReported('inventory').first);
     expect(judgeReported('inventory', design).titles).toContain(
-      'Ann was refused, although reservation for Ann is saved',
+      'Bob was refused, although reservation for Bob is saved',
     );
   });
 
@@ -315,6 +316,20 @@ describe('one problem hides no other', () => {
       'No other problem',
       'No other problem',
     ]);
+  });
+
+  it('lists each pair of flows whose race is enough', () => {
+    const steps: Card[] = [{ read: 'y' }, { write: 'y', value: { read: 'y', plus: 1 } }, OK];
+    const design = createDesign([], {
+      users: [ANN, BOB, { name: 'Cat', asks: 'import' }],
+      flows: ['main', 'import'].map((name) => ({ name, service: 'app', on: 'request', steps })),
+      promises: [{ then: [{ item: 'y', is: 3 }] }],
+    });
+    const { first, program } = judge(design, { maxFailures: 0 });
+    expect([first, ...first.otherStories].map(({ moves }) => describeOverlap(program, moves)).sort()).toEqual(
+      ['It is enough that two runs of “main” overlap.', 'It is enough that “import” and “main” overlap.'],
+    );
+    expect(judgeReported('lost-update').first.otherStories).toEqual([]);
   });
 
   it('only warns if no run says ok, and still tries failures', () => {

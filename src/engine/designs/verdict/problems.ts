@@ -16,6 +16,7 @@ import {
   formatReaction,
   getCause,
   getPart,
+  getScope,
   listFailureSites,
 } from './causes';
 import {
@@ -28,7 +29,7 @@ import {
 import type { Ending } from './endings';
 import { Explainer, type Wording } from './explainer';
 import { FactReader, isUnsure, type View } from './fact-reader';
-import { describeOverwrite, findStaleRead, type StaleRead } from './races';
+import { describeOverlap, describeOverwrite, findStaleRead, type StaleRead } from './races';
 import { listSerialRuns, MAX_SERIAL_RUNS, type Run } from './serial-runs';
 import type { Survey } from './survey-design';
 
@@ -64,7 +65,7 @@ export interface Problem extends CauseStory, Wording {
   readonly failures: number;
   /** What the nearest good day has instead. */
   readonly expected: readonly string[];
-  /** Other ways there, which may need a fix of their own: failures in each other flow, and a pair of other failures. */
+  /** Other ways there, which may need a fix of their own: other races, failures in other flows, and a pair of failures. */
   readonly otherStories: readonly CauseStory[];
   /** Each single failure that causes it, and a run for each place of one. */
   readonly causes: readonly Cause[];
@@ -153,10 +154,6 @@ function findEchoes(findings: readonly Finding[]): Map<Finding, Finding> {
     }
   return originals;
 }
-
-/** Returns the flow, item or service in which a failure strikes. */
-const getScope = ({ place }: FailureSite) =>
-  typeof place === 'object' && 'flow' in place ? place.flow : [place];
 
 /** Compares the endings of a design with its good days. */
 export class ProblemFinder {
@@ -341,7 +338,8 @@ export class ProblemFinder {
     const singles = this.listSingleFailures(caused);
     const isNearest = ({ ending }: Finding) =>
       ending.failures === failures && nearest.some((each) => each.ending.key === ending.key);
-    const example = [...nearest, ...singles.filter(isNearest)].sort((a, b) =>
+    const races = difference ? [] : caused.filter(({ ending }) => ending.failures === 0);
+    const example = (races.length > 1 ? races : [...nearest, ...singles.filter(isNearest)]).sort((a, b) =>
       compareStories(a.ending, b.ending),
     )[0] as Finding;
     const story = tell(example);
@@ -353,7 +351,11 @@ export class ProblemFinder {
         : undefined;
     const tellCause = (finding: Finding, causes: readonly Cause[]) => ({
       ...tell(finding),
-      reason: this.explainCauses(finding.ending, causes),
+      reason: this.explainCauses(
+        finding.ending,
+        causes,
+        races.includes(finding) ? describeOverlap(program, finding.ending.moves) : undefined,
+      ),
     });
     const pair = failures < 2 && !difference && caused.find(({ ending }) => ending.failures === 2);
     const staleRead = difference ? undefined : findStaleRead(program, story.moves);
@@ -369,6 +371,7 @@ export class ProblemFinder {
       failures,
       reason: this.explainCauses(example.ending, listCauses(ownScope ?? []), detail),
       otherStories: [
+        ...races.slice(1).map((race) => tellCause(race, [])),
         ...scopes
           .filter((group) => group !== ownScope)
           .map((group) => tellCause(group[0] as Finding, listCauses(group))),

@@ -1,6 +1,6 @@
 /** Finds in a run how two executions got in each other's way. */
 
-import { describeRun, type RunDescription } from '../describe-run';
+import { describeRun, type RunDescription, type RunEvent } from '../describe-run';
 import type { Move } from '../moves';
 import { getSlot, type Program } from '../program';
 import { type Execution, getFlow, type Value } from '../state';
@@ -20,6 +20,15 @@ function formatExecution(
 ): string {
   const qualifier = qualifiers.get(execution.serial);
   return `${getFlow(program, execution).service}${qualifier ? ` (${qualifier})` : ''}`;
+}
+
+/** Says which two flows first overlap in a run that has an overlap. */
+export function describeOverlap(program: Program, moves: readonly Move[]): string {
+  const { state } = describeRun(program, moves).events.find(
+    (event) => event.state.executions.length > 1,
+  ) as RunEvent;
+  const [a, b] = state.executions.map((execution) => `“${getFlow(program, execution).name}”`).sort();
+  return `It is enough that ${a === b ? `two runs of ${a}` : `${a} and ${b}`} overlap.`;
 }
 
 /** Says who last saved one of these items, if that replaced another execution's value. */

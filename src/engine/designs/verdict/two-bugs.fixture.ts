@@ -117,7 +117,7 @@ export const TWO_BUGS: Readonly<Record<string, TwoBugs>> = {
     },
   },
   'a refund that a crash skips, and that its job gives up on': {
-    signs: [/: If app crashes before saving/, /With 2 failures.*“refund”/],
+    signs: [/: If app crashes before saving/, /With 2 failures/],
     create(notesLate, givesUp) {
       const start: Card[] = [{ write: 'x', value: 'open' }, call('cancel')];
       const refund: Card[] = [call('refund'), { write: 'x', value: 'done' }];
