@@ -98,6 +98,7 @@ export default defineBrief({
         { item: LAMP, is: 3 },
       ),
       harm: 'Two presses, but the lamp isn’t bright',
+      reaction: { says: 'But we both pressed!' },
       reason: 'The server confirmed a press without knowing that it had made the lamp brighter.',
       cases: [
         {
@@ -123,9 +124,14 @@ export default defineBrief({
       ],
     },
   ],
-  goodEnding: {
-    facts: [{ item: LAMP, is: 2 }, { told: 'refused' }],
-    text: 'the out-of-date press is refused',
+  rematch: {
+    attack: { kind: 'race', user: 'Ben', before: ['unchanged', 'later'] },
+    safeguards: ['unchanged'],
+    ending: [
+      { item: LAMP, is: 2 },
+      { told: 'refused', user: 'Ben' },
+    ],
+    headline: 'Two presses race, and the out-of-date press is refused',
   },
   reasons: [
     {

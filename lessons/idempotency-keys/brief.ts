@@ -93,6 +93,7 @@ export default defineBrief({
     {
       promise: { never: [{ item: TOTAL, is: 2 }] },
       harm: 'Nora pays twice',
+      reaction: { says: 'It only cost $10!' },
       reason:
         'Both tries charged. The second must find the first one’s key, and stop before its own charge is saved.',
       cases: [
@@ -129,6 +130,7 @@ export default defineBrief({
     {
       promise: inTheEnd([{ told: 'ok' }], { item: TOTAL, isNot: 0 }),
       harm: 'A receipt, but no payment',
+      reaction: { says: 'Wait, was that free?' },
       cases: [
         {
           cards: ['begin', 'receipt', 'commit'],
@@ -139,7 +141,12 @@ export default defineBrief({
         'The receipt went out while no charge was saved. A key proves a charge only if the two are committed together.',
     },
   ],
-  goodEnding: { facts: [{ item: TOTAL, is: 1 }, { told: 'ok' }], text: 'Nora pays only once' },
+  rematch: {
+    attack: { kind: 'crash', user: 'Nora', after: ['commit', 'charge'] },
+    safeguards: ['insert', 'look-up', 'lock'],
+    ending: [{ item: TOTAL, is: 1 }, { told: 'ok' }],
+    headline: 'A crash after the charge, and Nora pays only once',
+  },
   reasons: [
     {
       text: 'A transaction always finishes, even after a crash',

@@ -26,7 +26,7 @@ export default defineBrief({
   looks: {
     [DONE]: { glyph: 'receipt', values: { 1: 'done' } },
     [CLAIM]: { glyph: 'lock', values: { 1: 'claimed' } },
-    print: { glyph: 'book' },
+    print: { glyph: 'book', values: { 0: 'no book', 2: '2 books' } },
   },
   flows: [
     {
@@ -91,6 +91,7 @@ export default defineBrief({
     {
       promise: { effect: 'print', atMost: 1 },
       harm: 'Ann gets two books',
+      reaction: { says: 'I only ordered one!' },
       reason: 'The printer got two calls, and couldn’t tell that they were the same book.',
       cases: [
         {
@@ -107,6 +108,7 @@ export default defineBrief({
     {
       promise: inTheEnd([{ told: 'ok' }], { effect: 'print' }),
       harm: 'Ann never gets her book',
+      reaction: { says: 'Where is my book?' },
       reason: 'The job was deleted before the printer had printed, and the queue won’t offer it again.',
     },
     {
@@ -117,11 +119,17 @@ export default defineBrief({
         ],
       },
       harm: 'Marked as done, but not printed',
+      reaction: { says: 'Done? I see no book!' },
       reason:
         'The database says “done” while there is no book. If the worker stops here, any code that trusts the mark skips the job.',
     },
   ],
-  goodEnding: { facts: [{ effect: 'print', times: 'once' }], text: 'Ann gets exactly one book' },
+  rematch: {
+    attack: { kind: 'crash', user: 'Ann', after: ['refund-job', 'ack'] },
+    safeguards: ['refund-job'],
+    ending: [{ effect: 'print', times: 'once' }],
+    headline: 'The worker crashes, and Ann gets exactly one book',
+  },
   reasons: [
     {
       text: 'Deleting the job last means that it runs only once',

@@ -98,6 +98,7 @@ export default defineBrief({
     {
       promise: { never: [{ item: PAYMENT, is: 2 }] },
       harm: 'Nora gets two payments',
+      reaction: { says: 'You only owed me $10!' },
       reason: '“Pay $10” always pays, even if Nora has just been paid.',
       cases: [
         {
@@ -114,11 +115,17 @@ export default defineBrief({
     {
       promise: inTheEnd([{ told: 'ok' }], { item: PAYMENT, is: 'present' }),
       harm: 'Nora gets no payment',
+      reaction: { says: 'Where is my refund?' },
       reason:
         'The worker reported “done” while no payment was saved, and the log won’t offer the refund again.',
     },
   ],
-  goodEnding: { facts: [{ item: PAYMENT, is: 1 }], text: 'Nora is paid only once' },
+  rematch: {
+    attack: { kind: 'slow', user: 'Nora', before: ['pay-if', 'pay'] },
+    safeguards: ['pay-if'],
+    ending: [{ item: PAYMENT, is: 1 }],
+    headline: 'Two tries run at once, and Nora is paid only once',
+  },
   reasons: [
     { text: 'The database checks for a payment and saves it in one step' },
     {

@@ -39,6 +39,10 @@ export interface RunDescription {
   readonly finalState: readonly string[];
 }
 
+/** Returns the execution that moves or fails in an event, as it was before. */
+export const getActor = ({ move, before }: RunEvent): Execution | undefined =>
+  'execution' in move ? before.executions[move.execution] : undefined;
+
 export function formatOwner({ users }: Program, user: number): string {
   return users.length > 1 && user !== NO_USER ? ` for ${users[user]?.name}` : '';
 }
@@ -148,7 +152,7 @@ function describeMove(
     case 'tick':
       return `A timer starts ${getName(move)}.`;
     case 'service crash':
-      return `${move.service} crashes, with every flow that it is running.`;
+      return `${move.service} crashes, and loses all its unfinished work.`;
     case 'expiry':
       return `Time passes, and ${formatSlot(program, move.slot)} expires.`;
     case 'early expiry':

@@ -39,25 +39,27 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
   const program = typeof compiled === 'string' ? null : compiled;
 
   const isAttacked = program !== null && (isSolution || saved.moves.at(-1) === design);
-  // As a text, so that saving a hint or the win searches nothing again.
-  const triedText = JSON.stringify(isSolution ? [] : listTriedDesigns(saved.moves));
   const settled = useDesignJob(
     'attackBriefDesign',
-    useMemo(
-      () => (isAttacked ? { loaded, arrangement, tried: JSON.parse(triedText) } : null),
-      [isAttacked, loaded, arrangement, triedText],
-    ),
+    useMemo(() => (isAttacked ? { brief, arrangement } : null), [isAttacked, brief, arrangement]),
   );
   const result = settled instanceof Error ? null : settled;
   const attack = result && (picked?.design === design ? picked.attack : result.attack);
   const played = attack ?? result?.rematch;
   const isEditing = view === 'editing';
   // biome-ignore lint/correctness/useExhaustiveDependencies: unchanged cards get a new run, which plays from its start.
-  const run = useMemo(
-    () => (program && played ? describeRun(program, played.moves, createQuotedFormat(brief.looks)) : null),
-    [brief, program, played, isEditing],
-  );
-  const replay = useReplay(isEditing ? null : run, isRestored);
+  const source = useMemo(() => {
+    if (!program || !played) return null;
+    return {
+      program,
+      looks: brief.looks,
+      run: describeRun(program, played.moves, createQuotedFormat(brief.looks)),
+      ...('property' in played
+        ? { broken: played.property, reaction: explainHarm(brief, arrangement, played).reaction }
+        : { safeguardIndex: played.safeguardIndex }),
+    };
+  }, [brief, arrangement, program, played, isEditing]);
+  const replay = useReplay(source, isRestored || isEditing);
 
   function saveDraft(id: string, nextUndoStack: readonly string[]): void {
     send({ type: 'edit', undoStack: nextUndoStack });
@@ -88,7 +90,7 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
     result,
     attack,
     loss: attack && explainHarm(brief, arrangement, attack),
-    run,
+    source,
     replay,
     undo() {
       editor.clear();
@@ -109,7 +111,7 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
       if (brief.reasons[index]?.rebuttal) return send({ type: 'wrong answer', index });
       onChange({ ...saved, best: listTriedDesigns(saved.moves) });
       send({ type: 'right answer' });
-      if (run) replay.seek(run.events.length);
+      replay.seek(Infinity);
     },
     showSolution() {
       editor.clear();
