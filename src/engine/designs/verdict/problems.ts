@@ -155,6 +155,17 @@ function findEchoes(findings: readonly Finding[]): Map<Finding, Finding> {
   return originals;
 }
 
+/** Its run has a single failure. */
+interface SiteFinding extends Finding {
+  readonly site: FailureSite;
+}
+
+/** A run to show, and the single failures that it stands for. */
+interface CauseGroup {
+  readonly example: Finding;
+  readonly causes: readonly Cause[];
+}
+
 /** Compares the endings of a design with its good days. */
 export class ProblemFinder {
   /** Whether there were too many serial orders to list. */
@@ -272,7 +283,8 @@ export class ProblemFinder {
     // These may come from random runs, which the search doesn't know.
     const own =
       findings[0]?.ending.failures === 1 ? findings.filter(({ ending }) => ending.failures === 1) : [];
-    return [...own, ...searched].sort((a, b) => compareStories(a.ending, b.ending));
+    const rank = ({ ending }: Finding) => Number(ending.isBeforeExpiry);
+    return [...own, ...searched].sort((a, b) => rank(a) - rank(b) || compareStories(a.ending, b.ending));
   }
 
   private describeEnd(run: Run): Omit<Story, 'title'> {
@@ -336,28 +348,8 @@ export class ProblemFinder {
       };
     };
     const singles = this.listSingleFailures(caused);
-    const isNearest = ({ ending }: Finding) =>
-      ending.failures === failures && nearest.some((each) => each.ending.key === ending.key);
-    const races = difference ? [] : caused.filter(({ ending }) => ending.failures === 0);
-    const example = (races.length > 1 ? races : [...nearest, ...singles.filter(isNearest)]).sort((a, b) =>
-      compareStories(a.ending, b.ending),
-    )[0] as Finding;
+    const [{ example, causes }, ...others] = this.groupCauses(nearest, caused, singles);
     const story = tell(example);
-    const listCauses = (group: typeof singles) => dedupe(group.map(({ site }) => getCause(program, site)));
-    const scopes = groupBy(singles, ({ site }) => (difference ? '' : getScope(site)));
-    const ownScope =
-      failures === 1
-        ? (scopes.find((group) => group.some(({ ending }) => ending === example.ending)) ?? scopes[0])
-        : undefined;
-    const tellCause = (finding: Finding, causes: readonly Cause[]) => ({
-      ...tell(finding),
-      reason: this.explainCauses(
-        finding.ending,
-        causes,
-        races.includes(finding) ? describeOverlap(program, finding.ending.moves) : undefined,
-      ),
-    });
-    const pair = failures < 2 && !difference && caused.find(({ ending }) => ending.failures === 2);
     const staleRead = difference ? undefined : findStaleRead(program, story.moves);
     const detail =
       difference === 'refusal'
@@ -369,15 +361,13 @@ export class ProblemFinder {
       key,
       severity,
       failures,
-      reason: this.explainCauses(example.ending, listCauses(ownScope ?? []), detail),
-      otherStories: [
-        ...races.slice(1).map((race) => tellCause(race, [])),
-        ...scopes
-          .filter((group) => group !== ownScope)
-          .map((group) => tellCause(group[0] as Finding, listCauses(group))),
-        ...(pair ? [tellCause(pair, [])] : []),
-      ],
-      causes: listCauses(singles),
+      reason: this.explainCauses(example.ending, causes, detail),
+      otherStories: others.map((other) => {
+        const { ending } = other.example;
+        const overlap = ending.failures === 0 ? describeOverlap(program, ending.moves) : undefined;
+        return { ...tell(other.example), reason: this.explainCauses(ending, other.causes, overlap) };
+      }),
+      causes: dedupe(singles.map(({ site }) => getCause(program, site))),
       siteStories: singles.map((each) => ({ ...tell(each), site: each.site })),
       prohibitions:
         severity === 'broken' ? [] : dedupe(findings.map(({ property }) => property as DesignPromise)),
@@ -385,8 +375,33 @@ export class ProblemFinder {
     };
   }
 
+  /** Groups the ways to a problem that probably share a fix. The first is the best story among the `nearest`. */
+  private groupCauses(
+    nearest: readonly Finding[],
+    caused: readonly Finding[],
+    singles: readonly SiteFinding[],
+  ): [CauseGroup, ...CauseGroup[]] {
+    const best = nearest.toSorted((a, b) => compareStories(a.ending, b.ending))[0] as Finding;
+    const isMinor = best.severity === 'minor';
+    const listRuns = (failures: number): CauseGroup[] =>
+      caused.flatMap((example) =>
+        !isMinor && example.ending.failures === failures ? { example, causes: [] } : [],
+      );
+    const scopes = groupBy(singles, ({ site }) => isMinor || getScope(site)).map((group) => ({
+      example: group[0] as Finding,
+      causes: group.map(({ site }) => getCause(this.program, site)),
+    }));
+    const races = listRuns(0);
+    const pairs = best.ending.failures < 2 ? listRuns(2).slice(0, 1) : [];
+    const groups = [...(races.length > 1 ? races : []), ...scopes, ...pairs];
+    const main = groups.find(({ example: { ending } }) =>
+      nearest.some((each) => each.ending.key === ending.key && each.ending.failures === ending.failures),
+    );
+    return [main ?? { example: best, causes: [] }, ...groups.filter((group) => group !== main)];
+  }
+
   /** Keeps one run with a single failure for each site, and no crash of several flows where that of one is enough. */
-  private listSingleFailures(caused: readonly Finding[]): (Finding & { site: FailureSite })[] {
+  private listSingleFailures(caused: readonly Finding[]): SiteFinding[] {
     const { program } = this;
     const singles = caused
       .filter(({ ending }) => ending.failures === 1)

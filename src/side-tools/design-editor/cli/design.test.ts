@@ -54,6 +54,11 @@ it('exits with 0 if the promises hold, and counts the other problems beside them
   });
 });
 
+it('prints each other cause with its steps', async () => {
+  const { stdout } = await run(JSON.stringify(readCase('reported/search-index')), '--faults', '1');
+  expect(stdout).toMatch(/Cause \d: If api crashes before publishing.*\n +1\. /);
+});
+
 it('exits with 2 and names the card of a damaged design', async () => {
   const { stderr, exitCode } = await run(example.replace('"reply"', '"replay"'));
   expect(exitCode).toBe(2);

@@ -63,6 +63,14 @@ test('adds a second user and retries in one tap, and shows the bug without scrol
   await expect(page.getByText('Your edit has changed the good day.')).toBeInViewport();
 });
 
+test('replays the crash that ends like a race', async ({ page }) => {
+  await openEditor(page);
+  await page.getByLabel('A design file').setInputFiles(`${CASES}reported/search-index.json`);
+  await expect(verdict(page)).toHaveText('1 promise breaks.');
+  await button(page.locator('dd', { hasText: 'If api crashes' }), /^Watch: Cause/).click();
+  await expect(page.locator('[data-part="story"]')).toContainText('crashes');
+});
+
 test('gives a timer a new key on each run, and makes its parts reliable', async ({ page }) => {
   await openEditor(page);
   await page.getByLabel('A design file').setInputFiles(`${CASES}reported/timer-key.json`);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createDesign } from '#/engine/designs/designs.fixture';
+import { createDesign, readCase } from '#/engine/designs/designs.fixture';
 import type { Card, Design } from '#/engine/designs/schema';
 import { judge } from '#/engine/designs/verdict/judge.fixture';
 import { formatMarkdown } from './format-markdown';
@@ -16,6 +16,13 @@ it('says in a row what leads there, what is left, and what a good day leaves', (
     ['Result', 'Ann has no answer. Now “charge” happened once; x is missing.'],
     ['Good day', 'Ann was told ok; x is saved.'],
   ]);
+});
+
+it('gives each other cause a row with its steps', () => {
+  const verdict = judge(readCase('reported/search-index'), { maxFailures: 1 });
+  expect(formatMarkdown('Index', 'https://example.org/', verdict.program, verdict)).toMatch(
+    /^\| 1 \| \*\*Cause \d\*\*<br>When: If api crashes before publishing.*\| 1\. /m,
+  );
 });
 
 it('writes Markdown with a row per problem and the link, in which names are only text', () => {
