@@ -9,7 +9,7 @@ import { getActor, type RunEvent } from './describe-run';
 import { listExpiries, listFailureMoves, listFreeMoves, type Move } from './moves';
 import { getSlot, type Program } from './program';
 import { isFinished, matchesFacts, type Property } from './promises';
-import { countEffects, createInitialState, type State } from './state';
+import { countEffects, createInitialState, type Execution, type State } from './state';
 import { settle } from './verdict/serial-runs';
 
 /** Each suspected race costs a replay, and a run can have hundreds of events. */
@@ -20,6 +20,8 @@ export interface FatalStep {
   readonly index: number;
   /** Set if the step follows a read whose row another execution has changed since. */
   readonly staleRead?: { readonly index: number; readonly slot: number };
+  /** Set if the step does harm by coming after another execution's write. */
+  readonly overtakenBy?: Execution;
 }
 
 interface Suspect extends FatalStep {
@@ -136,8 +138,12 @@ function listStaleUses(events: readonly RunEvent[]): Suspect[] {
           event.outcome === 'ok' &&
           event.before.rows[slot]?.value !== read.before.rows[slot]?.value,
       );
+    // A call or an addition does the harm itself, even if the row is written only afterwards.
     const use =
-      uses.find((event) => event === touch) ?? uses.find(({ step }) => step?.kind !== 'reply') ?? uses[0];
+      uses.find(({ step }) => step && ('call' in step.card || 'change' in step.card)) ??
+      uses.find((event) => event === touch) ??
+      uses.find(({ step }) => step?.kind !== 'reply') ??
+      uses[0];
     return use ? [{ index: events.indexOf(use), serial, staleRead: { index: readIndex, slot } }] : [];
   });
   return suspects.sort((a, b) => a.index - b.index);
@@ -150,10 +156,9 @@ function listLateArrivals(events: readonly RunEvent[]): Suspect[] {
     const write = events
       .slice(0, index)
       .findLast((other) => !isRead(other) && getTouchedSlot(other) === slot);
-    const serial = write && getActor(write)?.serial;
-    return slot === undefined || serial === undefined || serial === getActor(event)?.serial
-      ? []
-      : [{ index, serial }];
+    const writer = write && getActor(write);
+    if (slot === undefined || !writer || writer.serial === getActor(event)?.serial) return [];
+    return [{ index, serial: writer.serial, overtakenBy: writer }];
   });
   return suspects.reverse();
 }

@@ -34,8 +34,13 @@ function play(cards: Card[], overrides: Partial<Design>, ids: string) {
     harm: describeHarm(getMoment(stage, events.length), undefined),
     workers: executions.map((execution) => {
       const { name, inputs } = describeLane(stage, run, execution);
-      const notes = listCells(stage, listDesignRows(program)[0]?.rows ?? [], events, execution.serial).flatMap(
-        ({ value, hasLock, incident, failure }, row) => [value, hasLock && 'lock', incident, failure].flatMap((note) => (note ? `${note} @${row}` : [])),
+      const notes = listCells(
+        stage,
+        listDesignRows(program)[0]?.rows ?? [],
+        events,
+        execution.serial,
+      ).flatMap(({ value, hasLock, incident, failure }, row) =>
+        [value, hasLock && 'lock', incident, failure].flatMap((note) => (note ? `${note} @${row}` : [])),
       );
       return [name, ...inputs, ...notes].join(' / ');
     }),
@@ -55,6 +60,11 @@ it('shows who waits for a lock, and what its holder has not committed', () => {
   expect(hasPadlock).toBe(true);
   expect(workers).toEqual(['Ann / y: 0 @1 / lock @1', 'Bob / waits @1']);
   expect(listTraces('db')).toEqual(['not committed y: 1']);
+});
+
+it('says that locking a missing row locks nothing', () => {
+  const { workers } = play([{ transaction: [{ read: 'x', lock: true }] }], {}, 'request.0 step.0');
+  expect(workers).toEqual(['Ann / no x @1 / nothing locked @1']);
 });
 
 it('shows no lock where a write only waits for another to commit', () => {
@@ -102,7 +112,10 @@ it('shows the write that has lost', () => {
 
 it('lets a user say that the retries never end', () => {
   const users = [{ name: 'Ann', asks: 'main', retries: 'same key', insists: true } as const];
-  expect(play([{ read: 'x', stop: true }], { users }, 'rest').harm).toMatchObject({ victims: [0], says: 'Will this ever work?' });
+  expect(play([{ read: 'x', stop: true }], { users }, 'rest').harm).toMatchObject({
+    victims: [0],
+    says: 'Will this ever work?',
+  });
 });
 
 const REFUSE_IF_TAKEN: Card[] = [
@@ -117,24 +130,28 @@ it('stops on the step that follows a stale read, and not on a crash that didn’
   const users = ['Ann', 'Bob', 'Cy'].map((name) => ({ name, asks: 'main' }));
   const race = 'request.0 request.1 step.0 step.1 rest';
   for (const ids of [race, `request.2 crash.0 ${race}`])
-    expect(play([...REFUSE_IF_TAKEN, { write: 'x' }, CHARGE], { users, ...CHARGE_ONCE }, ids).keyStep).toMatch(
-      /\(Bob\) saves x. It relies on “no x”/,
-    );
+    expect(
+      play([...REFUSE_IF_TAKEN, { write: 'x' }, CHARGE], { users, ...CHARGE_ONCE }, ids).keyStep,
+    ).toMatch(/\(Bob\) saves x. It read “no x” earlier/);
 });
 
 it('stops on the one of two failures that the harm needs', () => {
   const users = [{ name: 'Ann', asks: 'main', retries: 'same key' } as const];
   const [harmless, harmful] = ['request.0 lost-request.0', 'request.0 step.0 step.0 crash.0'];
   for (const ids of [`${harmful} ${harmless} rest`, `${harmless} ${harmful} rest`])
-    expect(play([...REFUSE_IF_TAKEN, CHARGE, { write: 'x' }], { users, ...CHARGE_ONCE }, ids).keyStep).toContain(
-      'crashes before it can save x',
-    );
+    expect(
+      play([...REFUSE_IF_TAKEN, CHARGE, { write: 'x' }], { users, ...CHARGE_ONCE }, ids).keyStep,
+    ).toContain('crashes before it can save x');
 });
 
 it('stops on the write that comes last, if the other order does no harm', () => {
   const promises = [{ forbid: [{ item: 'x', is: 1 }] }];
-  const { keyStep } = play([{ write: 'x', value: { request: true } }], { ...TWO_USERS, promises }, 'request.1 rest');
-  expect(keyStep).toContain('(Ann) sets x to 1');
+  const { keyStep } = play(
+    [{ write: 'x', value: { request: true } }],
+    { ...TWO_USERS, promises },
+    'request.1 rest',
+  );
+  expect(keyStep).toContain('(Ann) sets x to 1. Bob got there first.');
 });
 
 it('blames no step if a card is missing, even after a crash', () => {

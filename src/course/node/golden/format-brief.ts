@@ -22,11 +22,13 @@ function formatReplay(brief: Brief, arrangement: Arrangement | null): string[] {
   const { attack, rematch } = finishSearch(attackBrief({ brief, arrangement }));
   const loss = attack && explainHarm(brief, arrangement, attack);
   const { events } = describeRun(program, (attack ?? rematch)?.moves ?? []);
-  const [keyIndex, mark] = attack ? [findFatalStep(program, events, attack.property)?.index, '✗'] : [rematch?.safeguardIndex, '✓'];
+  const [keyIndex, mark] = attack
+    ? [findFatalStep(program, events, attack.property)?.index, '✗']
+    : [rematch?.safeguardIndex, '✓'];
   return [
     `## ${formatArrangement(brief, arrangement)}`,
     ...events.map(({ text }, i) => `${i === keyIndex ? mark : ' '} ${text}`),
-    loss ? `${loss.harm}. ${loss.reason}` : brief.rematch.headline,
+    loss ? `${loss.harm}. ${loss.reason}` : `${brief.rematch.headline}. ${brief.rematch.caption}`,
   ];
 }
 
