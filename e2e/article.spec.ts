@@ -128,13 +128,25 @@ test('an explanation shows its question again when the reader returns to its uns
   await expect(explanation(page)).toHaveCSS('opacity', '0');
 });
 
-test('the focus moves into an explanation when its button goes', async ({ page }) => {
+test('the focus stays at an explanation when its button goes', async ({ page }) => {
   await open(page);
   await button(page, 'Show the explanation')
     .first()
     .evaluate((element) => element.focus({ preventScroll: true }));
   await scrollExplanationTo(page, 0.3);
-  await expect(explanation(page)).toBeFocused();
+  await expect(explanation(page).locator('..')).toBeFocused();
+});
+
+test('Shift+Tab leads from the quiz to the opening, and never drops the focus', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open(page);
+  await button(page, /^Step 1: /).focus();
+  while ((await getByPart(page, 'opening').locator(':focus').count()) === 0) {
+    await page.keyboard.press('Shift+Tab');
+    // The scroll event, which may remove a cover, comes with the next frame.
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    await expect(page.locator('main :focus')).toBeVisible();
+  }
 });
 
 test('a win removes the still below the window, and a later visit has it', async ({ page }) => {

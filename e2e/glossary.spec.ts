@@ -12,7 +12,14 @@ test('a term’s pop-up shows its definition from another lesson, and leads to i
 }) => {
   await openLesson(page, 'idempotency-keys');
   const term = page.locator('dfn', { has: button(page, 'transaction') });
-  await term.getByRole('button').click();
+  const trigger = term.getByRole('button');
+  for (const toggle of [() => trigger.click(), () => trigger.press('Enter'), () => trigger.press('Space')])
+    for (const visible of [true, false]) {
+      await toggle();
+      await expect(trigger).toHaveAttribute('aria-expanded', String(visible));
+      await expect(term.getByRole('group')).toBeVisible({ visible });
+    }
+  await trigger.click();
   await expect(term.getByRole('group')).toContainText('saved together');
   await term.getByRole('link', { name: 'Open in the glossary' }).click();
   const entry = page.locator('#transaction');

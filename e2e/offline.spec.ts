@@ -101,7 +101,7 @@ test('opened lessons work offline; other lessons and failed downloads show instr
   await expect(page.getByText(/lessons aren’t downloaded yet/)).toBeVisible();
   await expectLessonMissing(page, 'paxos');
   await downloadButton(page).click();
-  await expect(page.getByText(/^The download stopped/)).toBeFocused();
+  await expect(page.getByText(/^The download stopped/)).toBeVisible();
   await cleanUp();
 });
 

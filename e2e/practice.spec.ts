@@ -68,6 +68,8 @@ test('the final test ends with Breaks that have no hints, and can be given up', 
   for (const _ of finalBreaks) {
     await expect(button(page, 'Give up')).toBeInViewport({ ratio: 1 });
     await expect(button(page, 'Hint')).toHaveCount(0);
+    await page.locator('[data-move]').first().press('Enter');
+    await expect(page.locator('[data-part=rules]'), 'the rules give way to the stage').toBeHidden();
     await button(page, 'Give up').press('Enter');
     await button(page, 'Show the solution').press('Enter');
     await button(page, /^(Next: break a system|See your results)$/).press('Enter');

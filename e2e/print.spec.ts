@@ -29,7 +29,7 @@ async function emulatePrint(page: Page): Promise<void> {
 async function expectHandout(page: Page): Promise<void> {
   await expect(page.locator('main h1')).toBeVisible();
   // A term is a button on screen, and a word of its sentence in print.
-  await expect(page.locator('dfn > button').first()).toBeVisible();
+  await expect(page.locator('dfn > [role=button]').first()).toBeVisible();
   // Controls are not printed.
   await expect(page.getByRole('button', { name: 'Hint' })).toHaveCount(0);
   await expect(page.getByRole('group', { name: 'Theme' })).toBeHidden();

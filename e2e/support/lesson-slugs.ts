@@ -44,3 +44,13 @@ function samplePictureSlugs(slugs: readonly string[]): readonly string[] {
 export const pictureSlugs = samplePictureSlugs(
   process.env.FAULTLINE_LESSON ? [process.env.FAULTLINE_LESSON] : lessonSlugs,
 );
+
+/** The first lesson with each kind of picture. Builders that share a kind's component have no folder. */
+export const pictureSlugByKind = new Map(
+  lessonSlugs.toReversed().flatMap((slug) =>
+    listPictureKinds(slug)
+      .map((builder) => builder.replace('picture.', '').replace(/[A-Z]/g, '-$&').toLowerCase())
+      .filter((kind) => existsSync(new URL(`../../src/web/pictures/${kind}`, import.meta.url)))
+      .map((kind) => [kind, slug] as const),
+  ),
+);

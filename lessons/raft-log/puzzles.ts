@@ -168,7 +168,7 @@ export default definePuzzles(
     id: 'stale-leader-read',
     title: 'Show Bob money that is gone',
     rules:
-      'Three <Term>Raft</Term> servers keep a $100 account. A leader pays once a second server copies the payout, but reads the balance from its own copy. Alice wants $60, and won’t retry. Get her paid, and then show Bob $100. You deliver the messages, and choose when Bob asks.',
+      'Three <Term>Raft</Term> servers keep a $100 account. A leader pays once a second server copies the payout, but reads the balance from its own copy. Alice wants $60, and won’t retry. You deliver the messages.',
     concept: 'Stale read from an old leader',
     hints: [
       'A leader knows of every payout that it has made. Could another server pay Alice?',

@@ -6,6 +6,7 @@ import type { TermDefinitions } from '../term-markup';
 import { meetsGoals, startBreak } from './break';
 import { listDefences } from './defend';
 import { judgeTry, parseTry } from './live';
+import { isLasting, parseLiveMove } from './live-moves';
 import type { PuzzleOutcome } from './outcome';
 
 export interface TrialResult {
@@ -65,7 +66,7 @@ const SLIDER_CASES = 3;
 
 /**
  * Rates a puzzle by how much there is to think through: a brief by how rare and how long its solutions are, a Defend
- * by its number of designs, and others by their moves.
+ * by its number of designs, a Live puzzle by whether its faults must be combined or timed, and a Break by its moves.
  */
 export function rateDifficulty(
   puzzle: Puzzle,
@@ -75,6 +76,12 @@ export function rateDifficulty(
     if (holding.length <= 2) return 'Hard';
     const cardCount = (moves[0] ?? '').split(/[ /]/).length;
     return cardCount <= 3 ? 'Easy' : 'Medium';
+  }
+  if (puzzle.kind === 'live') {
+    const parsed = moves.map(parseLiveMove);
+    const isTimed = parsed.some((move) => move && isLasting(move) && move.span);
+    // One gesture cuts several links, so only different kinds of move count.
+    return isTimed || new Set(parsed.map((move) => move?.type)).size > 1 ? 'Medium' : 'Easy';
   }
   const size =
     puzzle.kind === 'defend'

@@ -5,6 +5,7 @@ import { canonicalPath, startRouter } from '#/web/router';
 import { App } from './App';
 import { installCompositionGuard } from './composition-guard';
 import { installDoubleTapGuard } from './double-tap-guard';
+import { installFocusGuard } from './focus-guard';
 import { hideLoadFailure, reportLoadFailure } from './load-failure';
 import { loadNotDownloadedPage, loadPage, type Page } from './load-page';
 import { registerServiceWorker } from './offline/app-update';
@@ -33,6 +34,7 @@ async function start(): Promise<void> {
   installTranslationGuard();
   installDoubleTapGuard();
   installCompositionGuard();
+  installFocusGuard();
   const container = document.getElementById('root');
   if (container === null) throw new Error('The page has no element with the id "root".');
   const isPrerendered = container.dataset.path === path;

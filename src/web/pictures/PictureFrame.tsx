@@ -5,7 +5,7 @@ import { createPortal } from 'react-dom';
 import type { PictureVerdict } from '#/course/pictures/computed-picture';
 import { getStatusTone, toneClass } from '#/web/drawing/tones';
 import { Link } from '#/web/router';
-import { attachUnits, DownloadIcon } from '#/web/ui';
+import { attachUnits, cx, DownloadIcon } from '#/web/ui';
 import type { ExportDialogProps } from './ExportDialog';
 import { PictureControl } from './PictureControl';
 import styles from './PictureFrame.module.css';
@@ -33,7 +33,7 @@ export function PictureFrame({ state, verdict = state.frame.verdict, controls, c
     .reduce((a, b) => (getLength(b) > getLength(a) ? b : a));
   return (
     <figure className={styles.figure} data-kind={picture.kind}>
-      <div className={styles.panel} data-part="panel">
+      <div className={cx('supplemental', styles.panel)} data-part="panel">
         {children}
         <div className={styles.foot} data-controls={drawnControls.length}>
           {(drawnControls.length > 0 || controls) && (

@@ -137,6 +137,8 @@ export function BreakPanel(props: Props) {
       <PuzzleFrame
         panel={props}
         goals={<Goals puzzle={puzzle} play={onStage} />}
+        // Rules that include their situation are long, and the list of goals can stand for them.
+        hasStarted={!puzzle.situation && puzzle.goals.length > 1 && saved.moves.length > 0}
         stage={
           <StageBox>
             <PlayStage

@@ -6,7 +6,7 @@ import { Headline, type HeadlineProps, type VerdictTone } from './Headline';
 import type { HistorySource } from './history/HistoryView';
 import { LazyHistory } from './history/LazyHistory';
 import styles from './Panel.module.css';
-import { useKeptFocus } from './use-kept-focus';
+import { useVerdictInSight } from './use-verdict-in-sight';
 
 export interface PanelProps {
   title: string;
@@ -51,7 +51,7 @@ export function Panel(props: PanelProps) {
     tools,
   } = props;
   const ref = useRef<HTMLDivElement>(null);
-  useKeptFocus(ref);
+  useVerdictInSight(ref, headline && `${headline.verdict} ${headline.text}`);
   const [isSwitched, setIsSwitched] = useState(false);
   if (isSwitched && !history) setIsSwitched(false);
   const showsHistory = isSwitched !== (history?.kind === 'chart');
@@ -70,7 +70,7 @@ export function Panel(props: PanelProps) {
           {titleTool && <div className={styles.titleTool}>{titleTool}</div>}
           {rules && <div className={styles.rules}>{rules}</div>}
         </div>
-        <div className={isExhibit ? styles.exhibit : styles.stage} tabIndex={-1} data-keeps-focus>
+        <div className={isExhibit ? styles.exhibit : styles.stage} tabIndex={-1}>
           {isExhibit ? (
             stage
           ) : (
@@ -90,7 +90,7 @@ export function Panel(props: PanelProps) {
             </>
           )}
         </div>
-        <div className={cx(styles.response, hasRemark && styles.withRemark)} tabIndex={-1} data-keeps-focus>
+        <div className={cx(styles.response, hasRemark && styles.withRemark)} tabIndex={-1}>
           <div
             className={cx(styles.feedback, feedback !== null && !hasRemark && styles.reserved)}
             role="status"

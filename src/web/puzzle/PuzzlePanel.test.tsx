@@ -255,7 +255,7 @@ describe('a Break', () => {
 test.each([beatTheKey, limited, live])('$puzzle.id explains the term in its rules', (loaded) => {
   const puzzle = { ...loaded.puzzle, rules: beatTheKey.puzzle.rules };
   open({ ...loaded, puzzle, definitions: { 'idempotency key': 'Marks a retry.' } });
-  expect(page.get('dfn button').textContent).toBe('key');
+  expect(page.get('dfn [role=button]').textContent).toBe('key');
   expect(page.get('dfn [popover]').textContent).toBe('Marks a retry.');
   expect(page.container.textContent).not.toContain('Term');
 });

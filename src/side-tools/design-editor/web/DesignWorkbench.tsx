@@ -109,8 +109,6 @@ export function DesignWorkbench({ design, name, onChange }: DesignWorkbenchProps
         showToast({ text: `Not changed. ${edited.message}` });
         return false;
       }
-      // An edit from the result replaces its own button.
-      if (result.current?.contains(document.activeElement)) result.current.focus({ preventScroll: true });
       onChange(edited);
       return true;
     },

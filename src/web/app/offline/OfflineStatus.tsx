@@ -1,5 +1,4 @@
 /** Shows what works offline, with a button to download the remaining lessons. */
-import { useRef } from 'react';
 import { downloadCourse, useDownload } from '#/web/pages/lesson/lesson-download';
 import { Button } from '#/web/ui';
 
@@ -12,19 +11,13 @@ const MESSAGES = {
 
 export function OfflineStatus() {
   const { missingBytes, state } = useDownload();
-  const status = useRef<HTMLSpanElement>(null);
-  function handleDownload(): void {
-    // The button disappears when the download completes, so move focus to the status first.
-    status.current?.focus();
-    downloadCourse();
-  }
   return (
     <p>
-      <span ref={status} tabIndex={-1} aria-live="polite">
+      <span aria-live="polite">
         {MESSAGES[missingBytes === 0 ? 'done' : state]}
       </span>{' '}
       {missingBytes !== null && missingBytes > 0 && (
-        <Button variant="quiet" unavailable={state === 'downloading'} onClick={handleDownload}>
+        <Button variant="quiet" unavailable={state === 'downloading'} onClick={downloadCourse}>
           Download the course ({Math.ceil(missingBytes / 100_000) / 10} MB)
         </Button>
       )}

@@ -49,3 +49,14 @@ export function listPuzzles({ kind, topic }: PuzzleFilter): readonly ListedPuzzl
         DIFFICULTY_RANKS[a.difficulty] - DIFFICULTY_RANKS[b.difficulty],
     );
 }
+
+/** How many puzzles of each kind the list shows without a filter. */
+const PREVIEW_COUNT = 9;
+
+/** Takes the first puzzles of each difficulty in turn, and keeps their order. */
+export function selectPreview(all: readonly ListedPuzzle[]): readonly ListedPuzzle[] {
+  const getTurn = (puzzle: ListedPuzzle) =>
+    all.filter(({ difficulty }) => difficulty === puzzle.difficulty).indexOf(puzzle);
+  const selected = all.toSorted((a, b) => getTurn(a) - getTurn(b)).slice(0, PREVIEW_COUNT);
+  return all.filter((puzzle) => selected.includes(puzzle));
+}

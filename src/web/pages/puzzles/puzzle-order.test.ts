@@ -2,7 +2,7 @@ import { chapterMinutes } from 'virtual:lesson-lab-index';
 import { chapters, type ListedPuzzle, levels, puzzles } from 'virtual:lesson-puzzle-index';
 import { expect, it } from 'vitest';
 import { matchRoute } from '#/web/router';
-import { listPuzzles, parseFilter } from './puzzle-filter';
+import { listPuzzles, parseFilter, selectPreview } from './puzzle-filter';
 import {
   findActiveFilter,
   findNext,
@@ -69,6 +69,13 @@ it('starts the list with the briefs, easiest first', () => {
     'Medium brief',
     'Hard brief',
   ]);
+});
+
+it.each(['brief', 'break', 'defend', 'live'] as const)('previews every difficulty of the kind %s', (kind) => {
+  const listDifficulties = (list: readonly ListedPuzzle[]) => [...new Set(list.map(({ difficulty }) => difficulty))];
+  const all = listPuzzles({ kind });
+  expect(listDifficulties(selectPreview(all))).toEqual(listDifficulties(all));
+  expect(listDifficulties(all).length).toBeGreaterThan(1);
 });
 
 it.each([

@@ -9,8 +9,6 @@ export interface PopoverProps extends Omit<ButtonProps, 'children' | 'popoverTar
   /** The button text and the panel's accessible name. */
   label: ReactNode;
   align?: 'start' | 'end' | undefined;
-  /** Renders the panel as a span, for use inside a paragraph. */
-  inline?: boolean | undefined;
   /** Positions the panel so that it doesn't cover the button's parent element. */
   avoidParent?: boolean | undefined;
   /** A function receives a close callback and the open state. */
@@ -20,20 +18,19 @@ export interface PopoverProps extends Omit<ButtonProps, 'children' | 'popoverTar
 export function Popover({
   label,
   align = 'start',
-  inline = false,
   avoidParent = false,
   children,
   ...button
 }: PopoverProps) {
   const buttonId = useId();
   const { id, open, panel, trigger, hide } = usePopover({ align, avoidParent });
-  const Panel = inline ? 'span' : 'div';
   return (
     <>
       <Button {...button} id={buttonId} ref={trigger} popoverTarget={id} aria-expanded={open}>
         {label}
       </Button>
-      <Panel
+      {/* biome-ignore lint/a11y/useSemanticElements: it is not part of a form. */}
+      <div
         ref={panel}
         id={id}
         popover="auto"
@@ -42,7 +39,7 @@ export function Popover({
         className={cx(styles.panel, styles.wide)}
       >
         {typeof children === 'function' ? children(hide, open) : children}
-      </Panel>
+      </div>
     </>
   );
 }

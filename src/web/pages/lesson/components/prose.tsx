@@ -15,11 +15,11 @@ export interface PitfallsProps {
 export function Pitfalls({ title, children }: PitfallsProps) {
   const id = getHeadingId(title);
   return (
-    <aside className={cx('prose', styles.pitfalls)} aria-labelledby={id}>
+    <section className={cx('prose', styles.pitfalls)} aria-labelledby={id} data-part="incident">
       <p className={styles.label}>From a real system</p>
       <h2 id={id}>{title}</h2>
       {children}
-    </aside>
+    </section>
   );
 }
 
