@@ -14,11 +14,11 @@ const source = readFileSync(createRequire(import.meta.url).resolve('@mozilla/rea
 /** Each must be in the lesson, and survive word for word. */
 const PASSAGES = {
   opening: '#the-first-puzzle',
-  goal: '[data-part=puzzle-placeholder] > p, [data-part=article-puzzle] [data-part=rules]',
-  prose: '.prose > :is(h2, h3, h4, p, ul, ol, dl, pre, table, blockquote)',
+  goal: '#the-article [data-part=article-puzzle] :is([data-part=puzzle-placeholder] > p, [data-part=rules])',
+  // The incident is prose too.
+  prose: '.prose:not(:has(> nav)) > :is(h2, h3, h4, p, ul, ol, dl, pre, table, blockquote)',
   explanation: '[id^=explanation-] > p',
   statement: '#the-statement',
-  incident: '[data-part=incident] > p',
   caption: 'figcaption',
   recap: '[data-part=recap] :is(h2, h3, li, pre)',
 };

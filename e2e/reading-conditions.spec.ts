@@ -2,7 +2,6 @@
 
 import type { Locator } from '@playwright/test';
 import { button, getByPart, openLesson, waitForPage } from './support/actions';
-import { attack } from './support/cards';
 import { findBlanks } from './support/find-blanks';
 import { expect, type Page, test } from './support/fixtures';
 import { puzzleSlider, readSolvedPuzzles, solvePuzzle } from './support/frame';
@@ -60,7 +59,7 @@ const PLAYS: Record<string, (page: Page) => Promise<Locator>> = {
   },
   'a brief': async (page) => {
     const frame = await openPanel(page, 'play/ship-every-order/');
-    await attack(frame);
+    await button(frame, 'Attack').click();
     return frame;
   },
   'a dare': async (page) => {
@@ -71,7 +70,7 @@ const PLAYS: Record<string, (page: Page) => Promise<Locator>> = {
     }
     await page.getByRole('menuitem', { name: 'Crash before this step' }).press('Enter');
     await expect(panel.locator('[aria-busy=true]')).toHaveCount(0);
-    for (const name of ['Let the rest run', 'Skip to end']) await button(panel, name).press('Enter');
+    await button(panel, 'Let the rest run').press('Enter');
     return panel;
   },
 };
@@ -114,7 +113,7 @@ for (const [kind, slug] of pictureSlugByKind)
     softExpect(await picture.evaluate(findLayoutProblems)).toEqual([]);
     await expectNoSideScroll(page);
     const panel = getByPart(picture, 'panel');
-    for (const control of await panel.locator('[role=slider], input, button').filter({ visible: true }).first().all()) {
+    for (const control of await panel.locator('[role=slider], input, button:enabled').filter({ visible: true }).first().all()) {
       await control.press('ArrowRight');
       await softExpect(getByPart(picture, 'verdict')).toBeInViewport({ ratio: 0.95 });
     }
@@ -132,6 +131,17 @@ test('findBlanks detects what the browser’s own forced colours would blank', a
     Object.assign(element.appendChild(bar).style, { height: '5px', background: 'teal' });
   });
   expect(await findBlanks(frame)).toEqual(expect.arrayContaining(['text: Goal', 'shape: bar']));
+});
+
+test('the timeline’s canvas follows forced colours', async ({ page }) => {
+  const frame = await maximizeOpening(page, 'retries');
+  const readStroke = () =>
+    frame.locator('canvas').last().evaluate((canvas: HTMLCanvasElement) => canvas.getContext('2d')?.strokeStyle);
+  // The last line drawn is the playhead, in the colour of text.
+  for (const [colorScheme, ink] of [['light', '#000000'], ['dark', '#ffffff']] as const) {
+    await page.emulateMedia({ forcedColors: 'active', colorScheme });
+    await softExpect.poll(readStroke).toBe(ink);
+  }
 });
 
 test('a verdict does not pull back a reader who has scrolled on', async ({ page }) => {

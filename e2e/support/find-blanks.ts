@@ -14,17 +14,20 @@ export async function findBlanks(scope: Locator): Promise<string[]> {
     context.drawImage(image, 0, 0);
     const origin = root.getBoundingClientRect();
 
+    /** Looks at the middle of a box, clear of any border around it. */
+    const isFlat = (box: DOMRect): boolean => {
+      const [left, top] = [box.left - origin.left + 2, box.top - origin.top + box.height / 4];
+      const { data } = context.getImageData(left, top, box.width - 3, box.height / 2);
+      const greens = data.filter((_, i) => i % 4 === 1).sort();
+      return (greens.at(-1) ?? 0) - (greens[0] ?? 0) < MIN_BRIGHTNESS_RANGE;
+    };
+
     const isBlankText = (node: Node): boolean => {
       if (!(node instanceof Text) || !/\w\w|\d/.test(node.data)) return false;
       const range = document.createRange();
       range.selectNodeContents(node);
       const line = [...range.getClientRects()].find(({ width }) => width > 6);
-      if (!line) return false;
-      // The middle of the line, clear of any border around it.
-      const [left, top] = [line.left - origin.left + 2, line.top - origin.top + line.height / 4];
-      const { data } = context.getImageData(left, top, line.width - 3, line.height / 2);
-      const greens = data.filter((_, i) => i % 4 === 1).sort();
-      return (greens.at(-1) ?? 0) - (greens[0] ?? 0) < MIN_BRIGHTNESS_RANGE;
+      return line !== undefined && isFlat(line);
     };
 
     const isBlankShape = (element: Element): boolean => {

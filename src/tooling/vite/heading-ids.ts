@@ -18,7 +18,9 @@ export function headingIds() {
       const base = getHeadingId(getText(node)) || 'section';
       const count = counts.get(base) ?? 0;
       counts.set(base, count + 1);
-      node.properties = { ...node.properties, id: count === 0 ? base : `${base}-${count + 1}` };
+      const id = count === 0 ? base : `${base}-${count + 1}`;
+      // Without the class, a reader view deletes a heading whose ID has a word such as "menu".
+      node.properties = { ...node.properties, id, className: ['content'] };
     });
   };
 }

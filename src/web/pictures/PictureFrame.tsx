@@ -52,8 +52,9 @@ export function PictureFrame({ state, verdict = state.frame.verdict, controls, c
         </div>
       </div>
       <figcaption className={styles.caption}>
-        {attachUnits(picture.caption)}
-        <span data-part="picture-links" className={styles.links}>
+        {/* Readability drops a figure that has no text in a span or a paragraph. */}
+        <span>{attachUnits(picture.caption)}</span>
+        <span data-part="picture-links" className={cx('supplemental', styles.links)}>
           {frame.links.some(({ label }) => label) && ' Open in the Lab:'}
           {frame.links.map(({ label, hash }) => (
             <Fragment key={label}>

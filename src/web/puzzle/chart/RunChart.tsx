@@ -67,8 +67,8 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
     <div className={styles.chart} data-part="run-chart">
       <div className={styles.legend} aria-hidden="true">
         <b>{chart.title}</b>
-        {chart.series.map(({ label, tone }) => (
-          <span key={label} className={toneClass(tone)}>
+        {chart.series.map(({ label, tone }, i) => (
+          <span key={label} className={toneClass(tone)} data-shade={i}>
             {label}
           </span>
         ))}

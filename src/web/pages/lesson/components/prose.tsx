@@ -15,9 +15,9 @@ export interface PitfallsProps {
 export function Pitfalls({ title, children }: PitfallsProps) {
   const id = getHeadingId(title);
   return (
-    <section className={cx('prose', styles.pitfalls)} aria-labelledby={id} data-part="incident">
+    <section className={cx('prose', styles.pitfalls)} aria-labelledby={id}>
       <p className={styles.label}>From a real system</p>
-      <h2 id={id}>{title}</h2>
+      <h2 id={id} className="content">{title}</h2>
       {children}
     </section>
   );
