@@ -69,11 +69,13 @@ export default defineBrief({
     {
       promise: { never: [{ item: ORDER, is: 2 }] },
       harm: 'Two pizzas for one order',
+      reaction: { says: 'I only ordered one!' },
       reason: 'The kitchen saved the repeat too.',
     },
     {
       promise: inTheEnd([{ told: 'ok' }], { item: ORDER, is: 'present' }),
       harm: 'An “OK”, but no pizza',
+      reaction: { says: 'Where is my pizza?' },
       reason: '“OK” ended the repeats, with the order still unsaved.',
       cases: [
         {
@@ -83,9 +85,11 @@ export default defineBrief({
       ],
     },
   ],
-  goodEnding: {
-    facts: Object.entries(NUMBERS).map(([user, is]) => ({ item: ORDER, is, user })),
-    text: 'one pizza each',
+  rematch: {
+    attack: { kind: 'crash', user: 'Ann', after: ['number', 'confirm'] },
+    safeguards: ['number'],
+    ending: Object.entries(NUMBERS).map(([user, is]) => ({ item: ORDER, is, user })),
+    headline: 'The kitchen crashes, and each order is baked once',
   },
   reasons: [
     {

@@ -113,6 +113,7 @@ export default defineBrief({
     {
       promise: inTheEnd([], { item: TRIP, isNot: 'booked' }),
       harm: 'Cancelled, but still booked',
+      reaction: { says: 'My trip was cancelled!' },
       reason: 'The cancellation left nothing that could stop a booking.',
       cases: [
         {
@@ -129,10 +130,16 @@ export default defineBrief({
     {
       promise: { possible: [{ told: 'ok', user: 'Nora' }] },
       harm: 'No flight can be booked',
+      reaction: { says: 'Why can’t I book?', about: TRIP },
       reason: 'Nora’s request needs a card that books the trip.',
     },
   ],
-  goodEnding: { facts: [{ item: TRIP, is: 'cancelled' }], text: 'the trip stays cancelled' },
+  rematch: {
+    attack: { kind: 'race', user: 'Nora', before: ['insert', 'book'] },
+    safeguards: ['insert'],
+    ending: [{ item: TRIP, is: 'cancelled' }],
+    headline: 'The booking is late, and the trip stays cancelled',
+  },
   reasons: [
     {
       text: 'The cancellation waits until the booking has arrived',

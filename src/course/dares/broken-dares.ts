@@ -9,6 +9,7 @@ const MEMBERSHIP = 'the membership';
 /** After `new-key.false-fix`. */
 export const gym = defineDare({
   id: 'gym-membership',
+  briefId: 'pay-after-a-reload',
   title: 'The gym membership',
   situation:
     'Nora joins a gym for $30. Each load of the page makes a payment key, and the bank charges each key only once. If Nora isn’t welcomed, she may reload and try again.',
@@ -17,7 +18,10 @@ export const gym = defineDare({
     items: { [MEMBERSHIP]: { in: 'Database' } },
     users: [{ name: 'Nora', asks: 'join', retries: 'new key' }],
   },
-  looks: { [MEMBERSHIP]: { glyph: 'ticket', values: { 1: 'member' } }, charge: { glyph: 'banknote' } },
+  looks: {
+    [MEMBERSHIP]: { glyph: 'ticket', values: { 1: 'member' } },
+    charge: { glyph: 'banknote', values: { 2: 'paid twice' } },
+  },
   flows: [
     {
       name: 'join',
@@ -46,6 +50,7 @@ export const gym = defineDare({
     'Nora pays twice': { effect: 'charge', atMost: 1 },
     'Nora joins without paying': inTheEnd([{ item: MEMBERSHIP, is: 'present' }], { effect: 'charge' }),
   },
+  reaction: { says: 'I joined only once!' },
   hint: 'What does a second try find if the first has got only halfway?',
   explanation:
     'The retry found no membership yet, and the reload gave it a new key. An idempotency key must outlive a reload, as an order’s ID does.',
@@ -58,6 +63,7 @@ const readSession = (text: string) =>
 /** After `logout-undone.false-fix`. */
 export const laptop = defineDare({
   id: 'borrowed-laptop',
+  briefId: 'count-every-press',
   title: 'The borrowed laptop',
   situation:
     'Ann is still logged in on Bob’s laptop, so she ends that session from her phone. She retries until it is confirmed. Meanwhile Bob opens a page, and every page renews its session.',
@@ -94,6 +100,7 @@ export const laptop = defineDare({
   promises: {
     'The laptop stays logged in': inTheEnd([{ told: 'ok', user: 'Ann' }], { item: SESSION, is: 'missing' }),
   },
+  reaction: { says: 'But I logged out!' },
   hint: 'Try Ann’s delete in each gap between the page’s cards.',
   explanation:
     'The delete came between the last check and the save, which brought the session back. A second check only narrows that gap. Use a conditional write: save only if the session still exists.',
@@ -104,6 +111,7 @@ const BOOKING = 'the booking';
 /** After `probe-transaction.lock-on-missing-row`. */
 export const hotel = defineDare({
   id: 'room-12',
+  briefId: 'last-pizza',
   title: 'Room 12',
   situation:
     'Kim and Leo both want room 12, which has no booking yet. A booking is a row in PostgreSQL, with its default settings. A row’s lock makes other locks and writes wait until the commit.',
@@ -140,6 +148,7 @@ export const hotel = defineDare({
     'Confirmed, but the room stays free': inTheEnd([{ told: 'ok' }], { item: BOOKING, is: 'present' }),
     'Both guests are given the room': { never: ['Kim', 'Leo'].map((user) => ({ told: 'ok', user })) },
   },
+  reaction: { says: 'Hey, that’s my room!', about: BOOKING },
   hint: 'Let both guests start. At which card does the second guest have to wait?',
   explanation:
     'Locking a missing row locks nothing, so both guests passed the check. Lock a row that exists, such as the room’s, or let a unique constraint refuse the second insert.',
@@ -152,6 +161,7 @@ const timeLook = { glyph: 'ferry', values: { 8: '8:00', 9: '9:00' } } as const;
 /** After `cache-before-commit.fix`. */
 export const ferry = defineDare({
   id: 'morning-ferry',
+  briefId: 'two-readers',
   title: 'The morning ferry',
   situation:
     'Ben moves the ferry from 9:00 to 8:00, and retries until that is confirmed. Ivy looks up the time. The cache holds 9:00 now. Its entries never expire, but it may evict them to make room.',
@@ -201,6 +211,7 @@ export const ferry = defineDare({
     'Ben’s change is never saved': inTheEnd([], { item: TIME, is: 8 }),
     'The cache keeps 9:00 for ever': inTheEnd([], { item: COPY, isNot: 9 }),
   },
+  reaction: { says: 'I’ll miss the ferry!' },
   hint: 'Can Ivy miss the cache while the database still says 9:00?',
   explanation:
     'After an eviction, Ivy read 9:00, and cached it after Ben’s delete. This is a stale set. An expiry limits how long it lasts, and a lease that the delete cancels prevents it.',
@@ -211,6 +222,7 @@ const ORDER = 'the order';
 /** After `job-before-commit.bug`. */
 export const bakery = defineDare({
   id: 'birthday-cake',
+  briefId: 'ship-every-order',
   title: 'The birthday cake',
   situation:
     'Cleo orders a cake. The shop’s transaction saves all its database writes or none. A separate queue offers each job until it is acknowledged. The bakery bakes only once for each order number.',
@@ -219,7 +231,10 @@ export const bakery = defineDare({
     items: { [ORDER]: { in: 'Database' } },
     users: [{ name: 'Cleo', asks: 'order' }],
   },
-  looks: { [ORDER]: { glyph: 'receipt', values: { 1: 'order' } }, bake: { glyph: 'dish' } },
+  looks: {
+    [ORDER]: { glyph: 'receipt', values: { 1: 'order' } },
+    bake: { glyph: 'dish', values: { 0: 'no cake' } },
+  },
   flows: [
     {
       name: 'order',
@@ -259,6 +274,7 @@ export const bakery = defineDare({
     'An order gets no cake': inTheEnd([{ item: ORDER, is: 'present' }], { effect: 'bake' }),
     'A cake has no order': inTheEnd([{ effect: 'bake' }], { item: ORDER, is: 'present' }),
   },
+  reaction: { says: 'Where is my cake?' },
   hint: 'What is the earliest moment at which the worker can start, and what does it see then?',
   explanation:
     'The queue isn’t part of the transaction. The worker looked before the commit, found no order, and dropped the job. Use an outbox: save the job with the order, and queue it from there.',
@@ -275,6 +291,7 @@ const lockAlbum = card('Lock the album', 'SELECT 1 FROM albums WHERE id = :album
 /** After `blob-cleanup.fix-two-stores`. */
 export const photo = defineDare({
   id: 'wedding-photo',
+  briefId: 'build-the-fence',
   title: 'The wedding photo',
   situation:
     'Alice uploads a photo: a file in a file store, and an entry in her album’s database. A cleaner deletes files that have no entry. Both lock the album first, and keep the lock until their transaction ends.',
@@ -331,6 +348,7 @@ export const photo = defineDare({
     }),
     'A confirmed photo is lost': inTheEnd([{ told: 'ok' }], { item: FILE, is: 'present' }),
   },
+  reaction: { says: 'Where is my photo?' },
   hint: 'A timeout ends a transaction, and frees its lock. What becomes of the request that timed out?',
   explanation:
     'The cleaner’s delete timed out, which freed the lock, and arrived after the upload. A lock can’t stop a late request to another store. Delete only the version of the file that you checked.',

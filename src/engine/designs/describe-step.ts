@@ -109,6 +109,13 @@ const isFlag = ({ design, steps }: Program, { item }: Statement): boolean =>
       step.kind !== 'statement' || step.item.name !== item.name || getOperand(step.card) === undefined,
   );
 
+/** Whether a read makes its execution skip the rest of its flow. */
+function stopsEarly({ program, execution, transition }: StepContext): boolean {
+  const isCurrent = (each: Execution) => each.serial === execution.serial && each.status !== 'late';
+  const reader = transition.state.executions.find(isCurrent);
+  return !reader && getFlow(program, execution).code[execution.pc + 1]?.kind === 'branch';
+}
+
 /** Describes a step that has arrived. */
 function describeArrival(context: StepContext, name: string): string {
   const { step, outcome, value, bound } = context.transition;
@@ -124,7 +131,7 @@ function describeArrival(context: StepContext, name: string): string {
   if (outcome === 'refused') return `${tries}, but ${describeRefusal(context, step)}, so nothing happens.`;
   if ('read' in step.card && value !== null && isFlag(context.program, step))
     return `${name} finds ${step.item.name} in ${step.part}${step.card.lock ? ', and locks it' : ''}.`;
-  if ('read' in step.card) return `${does}, and finds ${found}.`;
+  if ('read' in step.card) return `${does}, and finds ${found}${stopsEarly(context) ? ', so it stops' : ''}.`;
   return `${does}${'change' in step.card ? ` to ${found}` : ''}${step.isTransactional ? ', not yet committed' : ''}.`;
 }
 
@@ -161,5 +168,12 @@ function describeKind(context: StepContext, kind: ExecutionMove['kind'], name: s
 }
 
 /** @param name Of the execution. */
-export const describeStep = (context: StepContext, kind: ExecutionMove['kind'], name: string): string =>
-  `${describeKind(context, kind, name)}${context.transition.isRolledBack ? ' Its transaction rolls back.' : ''}`;
+export function describeStep(context: StepContext, kind: ExecutionMove['kind'], name: string): string {
+  const { program, execution, transition } = context;
+  // A reply names its user anyway.
+  const subject =
+    transition.step?.kind === 'reply' && transition.outcome === 'ok'
+      ? getFlow(program, execution).service
+      : name;
+  return `${describeKind(context, kind, subject)}${transition.isRolledBack ? ' Its transaction rolls back.' : ''}`;
+}

@@ -1,3 +1,4 @@
+import { findFatalStep } from '#/engine/designs/find-fatal-step';
 import { describeRun } from '#/engine/designs/describe-run';
 import { finishSearch } from '#/engine/designs/search/check-design';
 import {
@@ -14,17 +15,20 @@ import type { Solution } from '../../puzzles/solution';
 import type { Brief } from '../../schema/puzzle';
 
 /** Formats the run that a learner watches after attacking a design. */
-function formatReplay(brief: Brief, solution: Solution, arrangement: Arrangement | null): string[] {
+function formatReplay(brief: Brief, arrangement: Arrangement | null): string[] {
   if (!arrangement) return [];
   const program = compileBrief(brief, arrangement);
   if (typeof program === 'string') return [program];
-  const loaded = { puzzle: brief, solution, module: null };
-  const { attack, rematch } = finishSearch(attackBrief({ loaded, arrangement, tried: [] }));
+  const { attack, rematch } = finishSearch(attackBrief({ brief, arrangement }));
   const loss = attack && explainHarm(brief, arrangement, attack);
+  const { events } = describeRun(program, (attack ?? rematch)?.moves ?? []);
+  const [keyIndex, mark] = attack
+    ? [findFatalStep(program, events, attack.property)?.index, '✗']
+    : [rematch?.safeguardIndex, '✓'];
   return [
     `## ${formatArrangement(brief, arrangement)}`,
-    ...describeRun(program, (attack ?? rematch)?.moves ?? []).events.map(({ text }) => `  ${text}`),
-    loss ? `${loss.harm}. ${loss.reason}` : `${rematch?.name}, and ${brief.goodEnding.text}`,
+    ...events.map(({ text }, i) => `${i === keyIndex ? mark : ' '} ${text}`),
+    loss ? `${loss.harm}. ${loss.reason}` : brief.rematch.headline,
   ];
 }
 
@@ -35,8 +39,8 @@ export function formatBrief(brief: Brief, solution: Solution): string[] {
     (id) => listNeedlessCards(brief, parseArrangement(brief, id) ?? [], holding).length === 0,
   );
   return [
-    ...formatReplay(brief, solution, getStartArrangement(brief)),
-    ...formatReplay(brief, solution, parseArrangement(brief, solution.moves[0] ?? '')),
+    ...formatReplay(brief, getStartArrangement(brief)),
+    ...formatReplay(brief, parseArrangement(brief, solution.moves[0] ?? '')),
     '## Holds',
     ...minimal.map((id) => `  ${id}`),
     `explanation: ${brief.explanation}`,

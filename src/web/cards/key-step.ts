@@ -1,0 +1,43 @@
+import { capitalize } from '#/engine/text';
+import { describeLane } from './stage-lanes';
+import type { RunDescription, RunEvent } from '#/engine/designs/describe-run';
+import { type FatalStep, findFatalStep } from '#/engine/designs/find-fatal-step';
+import type { Slot } from '#/engine/designs/program';
+import type { StageSource } from './stage-source';
+import { formatRow } from './stage-words';
+
+export const KEY_STEP_LABELS = { fatal: 'Fatal step', safeguard: 'Safeguard' } as const;
+
+/** The step on which a replay stops. */
+export interface KeyStep extends FatalStep {
+  readonly kind: keyof typeof KEY_STEP_LABELS;
+  /** What happens in it, as sentences. */
+  readonly text: string;
+}
+
+function describeRace(
+  source: StageSource,
+  run: RunDescription,
+  { staleRead, overtakenBy }: FatalStep,
+): string {
+  if (overtakenBy) return `${capitalize(describeLane(source, run, overtakenBy).name)} got there first.`;
+  if (!staleRead) return '';
+  const { item } = source.program.slots[staleRead.slot] as Slot;
+  const { value } = run.events[staleRead.index] as RunEvent;
+  return `It read “${formatRow(source, item.name, value)}” earlier, but that is no longer true.`;
+}
+
+export function findKeyStep(source: StageSource): KeyStep | null {
+  const { program, run, broken, safeguardIndex } = source;
+  if (!run) return null;
+  const getEvent = (index: number) => run.events[index] as RunEvent;
+  if (safeguardIndex !== undefined)
+    return { kind: 'safeguard', index: safeguardIndex, text: getEvent(safeguardIndex).text };
+  const fatal = broken && findFatalStep(program, run.events, broken);
+  if (!fatal) return null;
+  return {
+    ...fatal,
+    kind: 'fatal',
+    text: `${getEvent(fatal.index).text} ${describeRace(source, run, fatal)}`.trimEnd(),
+  };
+}
