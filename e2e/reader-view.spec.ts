@@ -9,7 +9,10 @@ import { lessonSlugs } from './support/lesson-slugs';
 
 declare const Readability: typeof library.Readability;
 
-const source = readFileSync(createRequire(import.meta.url).resolve('@mozilla/readability/Readability.js'), 'utf8');
+const source = readFileSync(
+  createRequire(import.meta.url).resolve('@mozilla/readability/Readability.js'),
+  'utf8',
+);
 
 /** Each must be in the lesson, and survive word for word. */
 const PASSAGES = {
@@ -32,7 +35,9 @@ async function findReaderProblems(page: Page): Promise<string[]> {
     if (!article) return ['no article'];
     const text = squeeze(article);
     const lesson = copyPage();
-    for (const extra of lesson.querySelectorAll('dfn > :not(:first-child), [data-part=picture-links], figcaption button'))
+    for (const extra of lesson.querySelectorAll(
+      'dfn > :not(:first-child), [data-part=picture-links], figcaption button',
+    ))
       extra.remove();
     const lost = Object.entries(passages).flatMap(([name, selector]) => {
       const all = [...lesson.querySelectorAll(selector)];

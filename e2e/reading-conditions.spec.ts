@@ -76,7 +76,9 @@ const PLAYS: Record<string, (page: Page) => Promise<Locator>> = {
 };
 
 async function expectNoSideScroll(page: Page): Promise<void> {
-  softExpect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
+  softExpect(
+    await page.evaluate(() => document.documentElement.scrollWidth - innerWidth),
+  ).toBeLessThanOrEqual(0);
 }
 
 async function expectNoBlanks(scope: Locator): Promise<void> {
@@ -85,20 +87,24 @@ async function expectNoBlanks(scope: Locator): Promise<void> {
     await scope.page().emulateMedia({ forcedColors: 'active', colorScheme });
     await softExpect.poll(() => findBlanks(scope), `blank in ${colorScheme} forced colours`).toEqual([]);
   }
-  await scope.screenshot({path:`/tmp/readers/s/f-${test.info().title.replace(/\W/g,'').slice(0,28)}.png`}); // ZZ
+  await scope.screenshot({
+    path: `/tmp/readers/s/f-${test.info().title.replace(/\W/g, '').slice(0, 28)}.png`,
+  }); // ZZ
 }
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
 for (const [kind, play] of Object.entries(PLAYS))
   for (const viewport of [ZOOMED, ZOOMED_NARROW])
-    test(`${kind} shows its verdict at ${viewport.width} × ${viewport.height}, and keeps the focus`, async ({ page }) => {
+    test(`${kind} shows its verdict at ${viewport.width} × ${viewport.height}, and keeps the focus`, async ({
+      page,
+    }) => {
       await page.setViewportSize(viewport);
       const panel = await play(page);
       await expect(panel).toHaveAttribute('data-tone');
       await softExpect(getByPart(panel, 'headline')).toBeInViewport({ ratio: 0.95 });
       await softExpect(panel.locator(':focus')).toHaveCount(1);
-      await page.screenshot({path:`/tmp/readers/s/z${viewport.width}-${kind.replace(/\W/g,'')}.png`}); // ZZ
+      await page.screenshot({ path: `/tmp/readers/s/z${viewport.width}-${kind.replace(/\W/g, '')}.png` }); // ZZ
       await expectNoSideScroll(page);
       if (viewport === ZOOMED) await expectNoBlanks(panel);
     });
@@ -113,11 +119,15 @@ for (const [kind, slug] of pictureSlugByKind)
     softExpect(await picture.evaluate(findLayoutProblems)).toEqual([]);
     await expectNoSideScroll(page);
     const panel = getByPart(picture, 'panel');
-    for (const control of await panel.locator('[role=slider], input, button:enabled').filter({ visible: true }).first().all()) {
+    for (const control of await panel
+      .locator('[role=slider], input, button:enabled')
+      .filter({ visible: true })
+      .first()
+      .all()) {
       await control.press('ArrowRight');
       await softExpect(getByPart(picture, 'verdict')).toBeInViewport({ ratio: 0.95 });
     }
-    await page.screenshot({path:`/tmp/readers/s/p-${kind}.png`}); // ZZ
+    await page.screenshot({ path: `/tmp/readers/s/p-${kind}.png` }); // ZZ
     await expectNoBlanks(panel);
   });
 
@@ -136,9 +146,15 @@ test('findBlanks detects what the browser’s own forced colours would blank', a
 test('the timeline’s canvas follows forced colours', async ({ page }) => {
   const frame = await maximizeOpening(page, 'retries');
   const readStroke = () =>
-    frame.locator('canvas').last().evaluate((canvas: HTMLCanvasElement) => canvas.getContext('2d')?.strokeStyle);
+    frame
+      .locator('canvas')
+      .last()
+      .evaluate((canvas: HTMLCanvasElement) => canvas.getContext('2d')?.strokeStyle);
   // The last line drawn is the playhead, in the colour of text.
-  for (const [colorScheme, ink] of [['light', '#000000'], ['dark', '#ffffff']] as const) {
+  for (const [colorScheme, ink] of [
+    ['light', '#000000'],
+    ['dark', '#ffffff'],
+  ] as const) {
     await page.emulateMedia({ forcedColors: 'active', colorScheme });
     await softExpect.poll(readStroke).toBe(ink);
   }
@@ -155,7 +171,9 @@ test('a verdict does not pull back a reader who has scrolled on', async ({ page 
 });
 
 for (const fate of ['removed', 'hidden', 'disabled', 'inert'])
-  test(`a control that becomes ${fate} leaves the focus with its parent`, { tag: '@firefox' }, async ({ page }) => {
+  test(`a control that becomes ${fate} leaves the focus with its parent`, { tag: '@firefox' }, async ({
+    page,
+  }) => {
     await openPanel(page, 'about/');
     const parent = page.locator('main p').first();
     await parent.evaluate((element, fate) => {

@@ -8,7 +8,9 @@ export async function findBlanks(scope: Locator): Promise<string[]> {
   const png = (await scope.screenshot({ animations: 'disabled', scale: 'css' })).toString('base64');
   return scope.evaluate(async (root, png) => {
     const MIN_BRIGHTNESS_RANGE = 80;
-    const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (char) => char.charCodeAt(0))]));
+    const image = await createImageBitmap(
+      new Blob([Uint8Array.from(atob(png), (char) => char.charCodeAt(0))]),
+    );
     const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
     if (!context) throw new Error('No canvas.');
     context.drawImage(image, 0, 0);
@@ -32,7 +34,8 @@ export async function findBlanks(scope: Locator): Promise<string[]> {
 
     const isBlankShape = (element: Element): boolean => {
       const { backgroundColor, borderStyle, boxShadow } = getComputedStyle(element);
-      const isPlain = element.matches(':is(div, span, i):empty') && borderStyle === 'none' && boxShadow === 'none';
+      const isPlain =
+        element.matches(':is(div, span, i):empty') && borderStyle === 'none' && boxShadow === 'none';
       return isPlain && backgroundColor === getComputedStyle(document.body).backgroundColor;
     };
 

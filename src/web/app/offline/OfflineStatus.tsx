@@ -13,9 +13,7 @@ export function OfflineStatus() {
   const { missingBytes, state } = useDownload();
   return (
     <p>
-      <span aria-live="polite">
-        {MESSAGES[missingBytes === 0 ? 'done' : state]}
-      </span>{' '}
+      <span aria-live="polite">{MESSAGES[missingBytes === 0 ? 'done' : state]}</span>{' '}
       {missingBytes !== null && missingBytes > 0 && (
         <Button variant="quiet" unavailable={state === 'downloading'} onClick={downloadCourse}>
           Download the course ({Math.ceil(missingBytes / 100_000) / 10} MB)

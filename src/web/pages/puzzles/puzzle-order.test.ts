@@ -72,7 +72,9 @@ it('starts the list with the briefs, easiest first', () => {
 });
 
 it.each(['brief', 'break', 'defend', 'live'] as const)('previews every difficulty of the kind %s', (kind) => {
-  const listDifficulties = (list: readonly ListedPuzzle[]) => [...new Set(list.map(({ difficulty }) => difficulty))];
+  const listDifficulties = (list: readonly ListedPuzzle[]) => [
+    ...new Set(list.map(({ difficulty }) => difficulty)),
+  ];
   const all = listPuzzles({ kind });
   expect(listDifficulties(selectPreview(all))).toEqual(listDifficulties(all));
   expect(listDifficulties(all).length).toBeGreaterThan(1);

@@ -15,13 +15,7 @@ export interface PopoverProps extends Omit<ButtonProps, 'children' | 'popoverTar
   children: ReactNode | ((close: () => void, open: boolean) => ReactNode);
 }
 
-export function Popover({
-  label,
-  align = 'start',
-  avoidParent = false,
-  children,
-  ...button
-}: PopoverProps) {
+export function Popover({ label, align = 'start', avoidParent = false, children, ...button }: PopoverProps) {
   const buttonId = useId();
   const { id, open, panel, trigger, hide } = usePopover({ align, avoidParent });
   return (

@@ -40,7 +40,9 @@ export function Term({ definition, href, children }: TermProps) {
         onPointerDown={() => {
           wasOpenAtPress.current = open;
         }}
-        onClick={({ currentTarget, detail }) => toggle(currentTarget, detail > 0 ? wasOpenAtPress.current : open)}
+        onClick={({ currentTarget, detail }) =>
+          toggle(currentTarget, detail > 0 ? wasOpenAtPress.current : open)
+        }
         onKeyDown={handleKeyDown}
       >
         {children}

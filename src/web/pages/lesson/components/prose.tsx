@@ -17,7 +17,9 @@ export function Pitfalls({ title, children }: PitfallsProps) {
   return (
     <section className={cx('prose', styles.pitfalls)} aria-labelledby={id}>
       <p className={styles.label}>From a real system</p>
-      <h2 id={id} className="content">{title}</h2>
+      <h2 id={id} className="content">
+        {title}
+      </h2>
       {children}
     </section>
   );
