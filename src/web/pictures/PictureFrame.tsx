@@ -5,7 +5,7 @@ import { createPortal } from 'react-dom';
 import type { PictureVerdict } from '#/course/pictures/computed-picture';
 import { getStatusTone, toneClass } from '#/web/drawing/tones';
 import { Link } from '#/web/router';
-import { attachUnits, DownloadIcon } from '#/web/ui';
+import { attachUnits, cx, DownloadIcon } from '#/web/ui';
 import type { ExportDialogProps } from './ExportDialog';
 import { PictureControl } from './PictureControl';
 import styles from './PictureFrame.module.css';
@@ -33,7 +33,7 @@ export function PictureFrame({ state, verdict = state.frame.verdict, controls, c
     .reduce((a, b) => (getLength(b) > getLength(a) ? b : a));
   return (
     <figure className={styles.figure} data-kind={picture.kind}>
-      <div className={styles.panel} data-part="panel">
+      <div className={cx('supplemental', styles.panel)} data-part="panel">
         {children}
         <div className={styles.foot} data-controls={drawnControls.length}>
           {(drawnControls.length > 0 || controls) && (
@@ -52,8 +52,9 @@ export function PictureFrame({ state, verdict = state.frame.verdict, controls, c
         </div>
       </div>
       <figcaption className={styles.caption}>
-        {attachUnits(picture.caption)}
-        <span data-part="picture-links" className={styles.links}>
+        {/* Readability drops a figure that has no text in a span or a paragraph. */}
+        <span>{attachUnits(picture.caption)}</span>
+        <span data-part="picture-links" className={cx('supplemental', styles.links)}>
           {frame.links.some(({ label }) => label) && ' Open in the Lab:'}
           {frame.links.map(({ label, hash }) => (
             <Fragment key={label}>
