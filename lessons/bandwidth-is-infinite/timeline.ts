@@ -5,7 +5,7 @@ const SAMPLES = [20, 40, 60].map((message) => ({ type: 'sent', kind: 'picture', 
 
 /** Shows that each picture travels longer than the one before, until Sam sees “done” when the pizza is burnt. */
 export default defineTimeline({
-  lanes: { camera: 'Camera', tablet: 'Sam' },
+  lanes: { camera: 'Camera', tablet: 'Tablet' },
   untilUs: 100 * second,
   arrows: [
     { on: { type: 'sent', contains: 'pizza done' }, label: '', isDeciding: true },

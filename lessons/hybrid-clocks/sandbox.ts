@@ -19,7 +19,7 @@ export default defineSandbox({
   settleUs: second,
   // With both off, a server has only its wall clock.
   switches: [
-    { id: 'own', label: 'Use own clock', off: { params: { timestamps: 'copied' } } },
+    { id: 'own', label: 'Take the later time', off: { params: { timestamps: 'copied' } } },
     { id: 'sender', label: 'Use sender’s time', off: { params: { timestamps: 'clock' } } },
   ],
   outcomes: [
@@ -52,7 +52,11 @@ export default defineSandbox({
       hasCounted('kitchen'),
     ),
     say('Each clock was already past the sender’s timestamp, so no counter was needed.', isHybrid),
-    say('No timestamp was early enough for the backup. But wall clocks alone don’t guarantee that.'),
+    say(
+      'That was luck: the payment is stamped before its order, and a later backup could end between the two.',
+      run.counts('time of payment', { atMost: 1099 }),
+    ),
+    say('This backup is empty. With wall clocks alone, another one could have an effect without its cause.'),
   ],
   goals: [
     {
@@ -64,7 +68,7 @@ export default defineSandbox({
     {
       text: 'Make a timestamp more than 200 ms wrong, although no clock is.',
       when: [isInaccurate],
-      hint: 'Let the servers only copy the sender’s time. Then make that time old.',
+      hint: 'Switch off “Take the later time”, so that the servers only copy the sender’s time. Then make that time old.',
       solution: ['off own', 'delay payment kitchen 180ms'],
     },
   ],

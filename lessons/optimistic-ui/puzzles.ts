@@ -1,4 +1,4 @@
-import { anyOf, definePuzzles, goal, invoke, ms, run, say, sayTiming, second } from '#/course/author';
+import { anyOf, definePuzzles, goal, invoke, ms, run, say, sayTiming, second, used } from '#/course/author';
 import {
   falseLabel,
   hasForgotten,
@@ -68,6 +68,11 @@ export default definePuzzles(
       say(
         'The server never got the comment, so your phone guessed right. Let the comment arrive.',
         isUnposted,
+      ),
+      sayTiming(
+        'Both messages crossed while the link wasn’t cut. Drag the cut over the answer.',
+        isSent,
+        used('cut'),
       ),
       say('The answer came within 1 s. What does your phone say if it doesn’t?', isSent),
     ],

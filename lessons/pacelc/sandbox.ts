@@ -97,6 +97,11 @@ export default defineSandbox({
       overlaps,
       not(used('delay leo')),
     ),
+    say(
+      'His wait includes his own link to Singapore, and no choice of quorums shortens that.',
+      isLeoKeptWaiting,
+      used('delay leo'),
+    ),
     say('A read began before “saved”, so its $10 is allowed.', isEarly),
     say('Each request waited only for the first other city to answer, and both customers got $12.', overlaps),
     say(

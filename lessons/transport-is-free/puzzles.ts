@@ -27,7 +27,7 @@ const hasNoNews = run.counts('news', 0);
 /** Longer than the run. */
 const NEVER_SECONDS = 600;
 const onlyPolls = now.params({ delivery: 'poll' });
-const bill = { number: 'dollars', label: 'Bill', unit: '$', atMost: 20 };
+const bill = { number: 'dollars', label: 'Bill in $', atMost: 20 };
 const usualWait = { number: 'late', label: 'Wait', unit: 's', atMost: 2 };
 const longestWait = { ...usualWait, atMost: 10 };
 const unseen = { number: 'unseen', label: 'Missed reports', atMost: 0 };

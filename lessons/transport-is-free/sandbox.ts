@@ -1,4 +1,4 @@
-import { anyOf, defineSandbox, not, now, run, say, second } from '#/course/author';
+import { anyOf, defineSandbox, not, now, run, say, second, used } from '#/course/author';
 import { shop } from './scenario';
 import timeline from './timeline';
 
@@ -11,6 +11,7 @@ const isUnseen = run.counts('unseen', { atLeast: 1 });
 const isLate = run.counts('late', { atLeast: 2.1 });
 const getsAllNews = run.counts('news', 3);
 const losesPush = run.has({ type: 'dropped', kind: 'change' });
+const isPushedAtOnce = [isPushing, getsAllNews, run.counts('late', { atMost: 5 })];
 
 export default defineSandbox({
   replays: 'pay-for-nothing',
@@ -73,10 +74,14 @@ export default defineSandbox({
       anyOf(run.counts('late', { atMost: 5 }), run.has({ type: 'command' }, 0)),
     ),
     say(
+      'No news waited for a poll, but a push can’t make a slow link faster.',
+      ...isPushedAtOnce,
+      isLate,
+      not(used('crash')),
+    ),
+    say(
       'Each report was pushed as soon as the tracker had it, so no news waited for a poll.',
-      isPushing,
-      getsAllNews,
-      run.counts('late', { atMost: 5 }),
+      ...isPushedAtOnce,
     ),
   ],
   goals: [
@@ -89,7 +94,7 @@ export default defineSandbox({
         run.has({ type: 'dropped' }, 1),
         run.counts('late', { atLeast: 9 }),
       ],
-      hint: 'A lost push is repaired by the next poll. Poll rarely, and lose a push that comes just after a poll.',
+      hint: 'Let the courier report again. The next poll repairs a lost push, so poll rarely, and lose a push just after a poll.',
       solution: ['slider 10', 'cut phone tracker from 11000ms to 15000ms'],
     },
     {

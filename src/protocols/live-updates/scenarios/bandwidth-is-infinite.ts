@@ -18,7 +18,7 @@ export default defineScenario({
   playbackUsPerSecond: 4 * second,
   nodes: [
     { id: 'camera', role: 'source', label: 'Camera' },
-    { id: 'tablet', role: 'screen', label: 'Sam' },
+    { id: 'tablet', role: 'screen', label: 'Tablet' },
   ],
   links: [link('camera', 'tablet', { latency: { profile: 'constant', us: 20 * ms }, fifo: true })],
   params: { pictureIntervalUs: 1_000_000, doneAtUs: 80_000_000, burntAtUs: 90_000_000 },

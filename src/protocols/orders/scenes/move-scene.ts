@@ -101,6 +101,10 @@ function drawStreet(run: SceneRun, node: string): Mark[] {
     token([0, -41], run.getName(node), { ...SIGN, tone: getStreetTone(node) }),
     text([0, 22], occupant, { size: 14, isLight: true }),
     text([0, 41], count, { tone, size: 15 }),
+    // A result counts the pizzas of both kitchens, so those of the closed one stay in sight.
+    ...(isClosed && pizzas.length > 0
+      ? [text([-50, -46], `baked ${pizzas.length}`, { size: 14, align: 'end', isLight: true })]
+      : []),
   ];
 }
 
