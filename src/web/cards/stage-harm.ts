@@ -15,7 +15,7 @@ const SPEAKER_ORDER: readonly Answer[] = ['ok', 'error', 'nothing', 'refused'];
 
 export interface Prop {
   readonly glyph: GlyphName;
-  /** 0 leaves an empty outline. */
+  /** With 0, one is drawn crossed out. */
   readonly count: number;
   readonly label: string;
 }
@@ -29,7 +29,7 @@ export interface HarmScene {
   readonly isContested?: boolean;
 }
 
-function createProp(moment: Moment, { kind, name, user }: Thing): Prop {
+export function createProp(moment: Moment, { kind, name, user }: Thing): Prop {
   const { program, looks, state } = moment;
   const look = getOwn(looks, name);
   if (kind === 'effect') {
