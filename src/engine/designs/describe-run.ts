@@ -4,7 +4,7 @@ import { formatOrdinal, formatTimes } from '#/engine/text';
 import { applyMove, type Transition } from './apply-move';
 import { describeStep, formatMessage, type ValueFormat } from './describe-step';
 import { ANSWER_TEXTS } from './format-design';
-import { getFailureKind, isFailure, type Move } from './moves';
+import { getFailureKind, isFailure, isRunningOn, type Move } from './moves';
 import { NO_USER, type Program, type Slot } from './program';
 import type { FailureKind, User } from './schema';
 import {
@@ -42,6 +42,14 @@ export interface RunDescription {
 /** Returns the execution that moves or fails in an event, as it was before. */
 export const getActor = ({ move, before }: RunEvent): Execution | undefined =>
   'execution' in move ? before.executions[move.execution] : undefined;
+
+/** Lists the executions that an event moves or disturbs, as they were before. */
+export function listAffected(program: Program, event: RunEvent): Execution[] {
+  const { move, before } = event;
+  return before.executions.filter((each) =>
+    'service' in move ? isRunningOn(program, each, move.service) : each === getActor(event),
+  );
+}
 
 export function formatOwner({ users }: Program, user: number): string {
   return users.length > 1 && user !== NO_USER ? ` for ${users[user]?.name}` : '';

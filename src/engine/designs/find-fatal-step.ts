@@ -5,7 +5,7 @@
 
 import { applyMove } from './apply-move';
 import { getMoveId } from './by-hand/referee';
-import { getActor, type RunEvent } from './describe-run';
+import { getActor, listAffected, type RunEvent } from './describe-run';
 import { listExpiries, listFailureMoves, listFreeMoves, type Move } from './moves';
 import { getSlot, type Program } from './program';
 import { isFinished, matchesFacts, type Property } from './promises';
@@ -113,6 +113,9 @@ class Rerun {
 const isDelay = ({ failure }: RunEvent) =>
   failure === 'slow' || failure === 'late' || failure === 'early expiry' || failure === 'eviction';
 
+const endsActor = (event: RunEvent) =>
+ event.state.executions.every(({ serial, status }) => serial !== getActor(event)?.serial || status === 'late');
+
 const isRead = ({ step }: RunEvent) => step !== null && 'read' in step.card;
 
 function getTouchedSlot(event: RunEvent): number | undefined {
@@ -185,7 +188,8 @@ export function findFatalStep(
         continue;
       if (!failures.includes(event)) rerun.repeat(event);
       // The run has no further moves of an execution that the failure has ended.
-      else if (event.failure !== 'slow') while (rerun.repeat(event, 'step'));
+      else if (endsActor(event)) while (rerun.repeat(event, 'step'));
+ else if (event.failure !== 'slow') rerun.repeat(event, 'step');
     }
     rerun.finish(
       postponedSerial,
@@ -205,7 +209,7 @@ export function findFatalStep(
     suspects.slice(0, MAX_SUSPECTS).find(({ serial }) => !breaksWithout(needless, serial));
   const losses = needed.filter((event) => !isDelay(event));
   // Postponing an execution also takes its failure away, which proves nothing about its read.
-  const isUnharmed = ({ serial }: Suspect) => losses.every((event) => getActor(event)?.serial !== serial);
+  const isUnharmed = ({ serial }: Suspect) => losses.flatMap((event) => listAffected(program, event)).every((each) => each.serial !== serial);
   return (
     findRace(listStaleUses(events).filter(isUnharmed)) ??
     blame(losses[0]) ??

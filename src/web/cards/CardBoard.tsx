@@ -229,7 +229,7 @@ export function CardBoard(props: CardBoardProps) {
             onWatch={onWatch}
           />
         </div>
-        <div className={styles.side} data-part="board-side">
+        <div className={styles.side}>
           {side || <Tray brief={brief} editor={editor} />}
         </div>
       </div>

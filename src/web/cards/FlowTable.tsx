@@ -1,7 +1,7 @@
 /** A flow's cards while they run. Each execution's marker moves down a lane, and leaves behind what it found. */
 
 import { type ReactNode, useMemo } from 'react';
-import type { RunDescription, RunEvent } from '#/engine/designs/describe-run';
+import { listAffected, type RunDescription, type RunEvent } from '#/engine/designs/describe-run';
 import type { Program } from '#/engine/designs/program';
 import { type Execution, getFlow, getStep } from '#/engine/designs/state';
 import { drawPerson } from '#/web/drawing/people';
@@ -12,7 +12,7 @@ import { Listing } from './CardView';
 import type { CardRow, FlowRows } from './card-rows';
 import styles from './FlowTable.module.css';
 import { KEY_STEP_LABELS } from './key-step';
-import { assignLanes, type Cell, describeLane, type Lifetime, listAffected, listCells } from './stage-lanes';
+import { assignLanes, type Cell, describeLane, type Lifetime, listCells } from './stage-lanes';
 import type { StageSource } from './stage-source';
 import { FAILURE_LABELS, getOwn } from './stage-words';
 import type { Replay } from './use-replay';

@@ -4,13 +4,14 @@ import type { Arrangement } from '#/course/briefs/arrangement';
 import { findCardId } from '#/course/briefs/compile-brief';
 import { explainHarm } from '#/course/briefs/explain-harm';
 import type { Brief } from '#/course/schema/puzzle';
-import type { RunEvent } from '#/engine/designs/describe-run';
+import { getActor, type RunEvent } from '#/engine/designs/describe-run';
 import type { Program } from '#/engine/designs/program';
 import type { Attack, FailureMark } from '#/engine/designs/search/attacks';
 import { getStep } from '#/engine/designs/state';
 import { capitalize, formatList } from '#/engine/text';
 import { KEY_STEP_LABELS } from './key-step';
-import { listAffected } from './stage-lanes';
+import { isFailure } from '#/engine/designs/moves';
+import { getFailureSite } from '#/engine/designs/search/state-space';
 import { FAILURE_LABELS } from './stage-words';
 
 export interface CardMark {
@@ -82,15 +83,13 @@ export function markFatalStep(
   event: RunEvent,
   attack: Attack,
 ): CardMark[] {
-  const [actor] = listAffected(program, event);
-  if (!actor) return [];
-  const place = getStep(program, actor);
-  if (event.failure)
-    return listCardMarks(brief, arrangement, [{ kind: event.failure, place, attacks: [attack] }]);
+  if (isFailure(event.move))
+    return listCardMarks(brief, arrangement, [{ ...getFailureSite(program, event.before, event.move), attacks: [attack] }]);
+  const actor = getActor(event);
   const consequence = explainHarm(brief, arrangement, attack).harm;
   return [
     {
-      cardId: findCardId(brief, arrangement, place),
+      cardId: actor && findCardId(brief, arrangement, getStep(program, actor)),
       isBefore: false,
       failures: KEY_STEP_LABELS.fatal,
       consequence,

@@ -1,8 +1,7 @@
 /** Says how far each execution has come through its cards, and what it found on the way. Each has a lane beside them. */
 
-import { getActor, type RunDescription, type RunEvent } from '#/engine/designs/describe-run';
-import { isRunningOn } from '#/engine/designs/moves';
-import type { Program, Step } from '#/engine/designs/program';
+import { listAffected, type RunDescription, type RunEvent } from '#/engine/designs/describe-run';
+import type { Step } from '#/engine/designs/program';
 import type { FailureKind } from '#/engine/designs/schema';
 import { type Execution, getFlow, getStep, type State } from '#/engine/designs/state';
 import { findBlocker } from '#/engine/designs/statements';
@@ -40,14 +39,6 @@ const listCopies = ({ executions }: State, serial: number) =>
 /** Returns the execution that an event starts, if any. */
 export const getStarted = ({ before, state }: RunEvent): Execution | undefined =>
   listCopies(state, before.nextSerial)[0];
-
-/** Lists the executions that an event moves or disturbs, as they were before. */
-export function listAffected(program: Program, event: RunEvent): Execution[] {
-  const { move, before } = event;
-  return before.executions.filter((each) =>
-    'service' in move ? isRunningOn(program, each, move.service) : each === getActor(event),
-  );
-}
 
 /**
  * Gives each execution of a flow a lane, in the order of the users. A finished one stays in sight until its lane is

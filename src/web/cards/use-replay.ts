@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
-import { useMediaQuery } from '#/web/ui';
+import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 import { findKeyStep, type KeyStep } from './key-step';
 import { getPace, type Leg, listLegs } from './replay-pace';
 import type { StageSource } from './stage-source';
@@ -31,7 +31,7 @@ const pauseAt = (position: number): Cursor => ({ position, leg: undefined, statu
  * @param source Must keep its identity. Another run starts the replay again.
  */
 export function useReplay(source: StageSource | null, startsAtEnd: boolean, firstEvent = 1): Replay {
-  const isStill = useMediaQuery('(prefers-reduced-motion: reduce)');
+  const isStill = useReducedMotion();
   const keyStep = useMemo(() => source && findKeyStep(source), [source]);
   const run = source?.run;
   const events = run?.events ?? [];
