@@ -114,7 +114,9 @@ const isDelay = ({ failure }: RunEvent) =>
   failure === 'slow' || failure === 'late' || failure === 'early expiry' || failure === 'eviction';
 
 const endsActor = (event: RunEvent) =>
- event.state.executions.every(({ serial, status }) => serial !== getActor(event)?.serial || status === 'late');
+  event.state.executions.every(
+    ({ serial, status }) => serial !== getActor(event)?.serial || status === 'late',
+  );
 
 const isRead = ({ step }: RunEvent) => step !== null && 'read' in step.card;
 
@@ -189,7 +191,7 @@ export function findFatalStep(
       if (!failures.includes(event)) rerun.repeat(event);
       // The run has no further moves of an execution that the failure has ended.
       else if (endsActor(event)) while (rerun.repeat(event, 'step'));
- else if (event.failure !== 'slow') rerun.repeat(event, 'step');
+      else if (event.failure !== 'slow') rerun.repeat(event, 'step');
     }
     rerun.finish(
       postponedSerial,
@@ -209,7 +211,8 @@ export function findFatalStep(
     suspects.slice(0, MAX_SUSPECTS).find(({ serial }) => !breaksWithout(needless, serial));
   const losses = needed.filter((event) => !isDelay(event));
   // Postponing an execution also takes its failure away, which proves nothing about its read.
-  const isUnharmed = ({ serial }: Suspect) => losses.flatMap((event) => listAffected(program, event)).every((each) => each.serial !== serial);
+  const isUnharmed = ({ serial }: Suspect) =>
+    losses.flatMap((event) => listAffected(program, event)).every((each) => each.serial !== serial);
   return (
     findRace(listStaleUses(events).filter(isUnharmed)) ??
     blame(losses[0]) ??

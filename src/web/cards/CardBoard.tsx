@@ -229,9 +229,7 @@ export function CardBoard(props: CardBoardProps) {
             onWatch={onWatch}
           />
         </div>
-        <div className={styles.side}>
-          {side || <Tray brief={brief} editor={editor} />}
-        </div>
+        <div className={styles.side}>{side || <Tray brief={brief} editor={editor} />}</div>
       </div>
       <div aria-live="polite">
         <VisuallyHidden>{editor.announcement}</VisuallyHidden>

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { getStartArrangement } from '#/course/briefs/arrangement';
 import { compileBrief } from '#/course/briefs/compile-brief';
+import { explainHarm } from '#/course/briefs/explain-harm';
 import { PREPARED_DARES } from '#/course/dares/prepared-dares';
 import type { Brief } from '#/course/schema/puzzle';
 import type { Point } from '#/engine/contracts';
@@ -17,16 +18,15 @@ import { move } from '#/web/drawing/geometry';
 import { drawPerson } from '#/web/drawing/people';
 import type { Shape } from '#/web/drawing/shapes';
 import { textWidth } from '#/web/drawing/text-metrics';
-import { explainHarm } from '#/course/briefs/explain-harm';
 import { countFramesPerLayout, createPartsBand } from './create-parts-band';
 import { createUsersBand } from './create-users-band';
 import { drawOverview } from './draw-overview';
 import { findKeyStep } from './key-step';
 import { describeHarm } from './stage-harm';
 import { STAGE_WIDTH } from './stage-layout';
-import { createQuotedFormat } from './stage-words';
 import { type Band, getMoment, type StageSource } from './stage-source';
 import { listPartTokens } from './stage-tokens';
+import { createQuotedFormat } from './stage-words';
 
 interface Box {
   readonly at: Point;

@@ -5,13 +5,13 @@ import { findCardId } from '#/course/briefs/compile-brief';
 import { explainHarm } from '#/course/briefs/explain-harm';
 import type { Brief } from '#/course/schema/puzzle';
 import { getActor, type RunEvent } from '#/engine/designs/describe-run';
+import { isFailure } from '#/engine/designs/moves';
 import type { Program } from '#/engine/designs/program';
 import type { Attack, FailureMark } from '#/engine/designs/search/attacks';
+import { getFailureSite } from '#/engine/designs/search/state-space';
 import { getStep } from '#/engine/designs/state';
 import { capitalize, formatList } from '#/engine/text';
 import { KEY_STEP_LABELS } from './key-step';
-import { isFailure } from '#/engine/designs/moves';
-import { getFailureSite } from '#/engine/designs/search/state-space';
 import { FAILURE_LABELS } from './stage-words';
 
 export interface CardMark {
@@ -84,7 +84,9 @@ export function markFatalStep(
   attack: Attack,
 ): CardMark[] {
   if (isFailure(event.move))
-    return listCardMarks(brief, arrangement, [{ ...getFailureSite(program, event.before, event.move), attacks: [attack] }]);
+    return listCardMarks(brief, arrangement, [
+      { ...getFailureSite(program, event.before, event.move), attacks: [attack] },
+    ]);
   const actor = getActor(event);
   const consequence = explainHarm(brief, arrangement, attack).harm;
   return [

@@ -137,7 +137,10 @@ it('stops on the step that follows a stale read, and not on a crash that didn’
 
 it('doesn’t blame a timeout that a card handles', () => {
   // biome-ignore lint/suspicious/noThenProperty: the file format's name.
-  const log: Card[] = [{ call: 'log', at: 'bank' }, { if: 'last', is: 'unknown', then: [] }];
+  const log: Card[] = [
+    { call: 'log', at: 'bank' },
+    { if: 'last', is: 'unknown', then: [] },
+  ];
   const cards = [...log, ...REFUSE_IF_TAKEN, { write: 'x' }, CHARGE];
   const ids = 'request.0 request.1 lost-request.1 step.0 step.0 step.1 rest';
   expect(play(cards, { ...TWO_USERS, ...CHARGE_ONCE }, ids).keyStep).toContain('It read “no x” earlier');

@@ -1,8 +1,8 @@
-import { capitalize } from '#/engine/text';
-import { describeLane } from './stage-lanes';
 import type { RunDescription, RunEvent } from '#/engine/designs/describe-run';
 import { type FatalStep, findFatalStep } from '#/engine/designs/find-fatal-step';
 import type { Slot } from '#/engine/designs/program';
+import { capitalize } from '#/engine/text';
+import { describeLane } from './stage-lanes';
 import type { StageSource } from './stage-source';
 import { formatRow } from './stage-words';
 

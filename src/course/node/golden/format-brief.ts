@@ -1,5 +1,5 @@
-import { findFatalStep } from '#/engine/designs/find-fatal-step';
 import { describeRun } from '#/engine/designs/describe-run';
+import { findFatalStep } from '#/engine/designs/find-fatal-step';
 import { finishSearch } from '#/engine/designs/search/check-design';
 import {
   type Arrangement,

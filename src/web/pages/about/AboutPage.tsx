@@ -18,11 +18,12 @@ export function AboutPage() {
         </p>
         <h2>How claims are checked</h2>
         <p>
-          The lessons’ networks run on one deterministic simulator: the same scenario, seed and faults always give the
-          same run. Each time the site is built, it computes the lessons’ pictures, runs the checks that their
-          authors wrote for them, and replays the network puzzles’ solutions. If a check fails, so does the
-          build. Most pictures show runs. The others show a formula, count a quorum, or judge an example that
-          was written by hand. Puzzles with cards don’t use the simulator: a separate search tries every order of their steps, with up to two failures.
+          The lessons’ networks run on one deterministic simulator: the same scenario, seed and faults always
+          give the same run. Each time the site is built, it computes the lessons’ pictures, runs the checks
+          that their authors wrote for them, and replays the network puzzles’ solutions. If a check fails, so
+          does the build. Most pictures show runs. The others show a formula, count a quorum, or judge an
+          example that was written by hand. Puzzles with cards don’t use the simulator: a separate search
+          tries every order of their steps, with up to two failures.
         </p>
         <p>
           Some claims cover one run, some cover many random runs, and some cover every order of events in a
