@@ -40,7 +40,7 @@ type View = DareState & DarePanelProps & { readonly getHref: (path: string) => s
 
 interface Content extends ResultLine {
   readonly goals?: ReactNode;
-  readonly controls: ReactNode;
+  readonly controls?: ReactNode;
   readonly tools?: ReactNode;
 }
 
@@ -235,7 +235,7 @@ function renderBroken(view: View, broken: Property): Content {
     verdict: 'You broke it',
     headline: harm,
     text: saved.prediction === 'impossible' ? `It only looked safe. ${reason}` : reason,
-    controls: view.next,
+    action: view.next,
     tools: renderEndTools(view),
   };
 }
@@ -249,7 +249,7 @@ function renderVerdict(view: View, { headline, caveats, problems, isGreen }: Des
       [...problems.map(({ title }) => title), ...caveats],
       styles.promises,
     ),
-    controls: view.next,
+    action: view.next,
     tools: renderEndTools(view),
   };
   if (view.isOwn || !isGreen) return content;
@@ -266,7 +266,7 @@ function renderSafe(view: View, verdict: DesignVerdict): Content {
       verdict: dare.reasons ? 'Right reason' : 'It’s safe',
       headline,
       text: `${dare.explanation} ${verdict.caveats.join(' ')}`,
-      controls: view.next,
+      action: view.next,
       tools: renderEndTools(view),
     };
   return {
@@ -308,12 +308,12 @@ function renderRevealed(view: View): Content {
 function renderContent(view: View): Content {
   const { phase, broken, position } = view;
   if (phase.matches('predicting')) return renderQuestion(view);
-  if (phase.hasTag('replaying')) return { goals: renderGoals(view), controls: null };
+  if (phase.hasTag('replaying')) return { goals: renderGoals(view) };
   if (phase.hasTag('broken')) return renderBroken(view, broken as Property);
   if (phase.matches('revealed')) return renderRevealed(view);
   if (phase.matches({ attacking: 'unplayable' })) return renderUnplayable(view);
   if (position) return renderAttack(view, position);
-  return { goals: renderGoals(view), text: phase.matches(SLOW) ? JUDGING : '', controls: null };
+  return { goals: renderGoals(view), text: phase.matches(SLOW) ? JUDGING : '' };
 }
 
 export function DarePanel(props: DarePanelProps) {

@@ -42,11 +42,10 @@ function FlyingMessage({ flight, band, durationMs }: { flight: Flight; band: Ban
     if (!svg || !marker) return;
     const centre = new DOMPoint(marker.x + marker.width / 2, marker.y + marker.height / 2);
     const { x, y } = centre.matrixTransform(svg.getScreenCTM()?.inverse());
-    const route: Point[] = [
-      [x, y],
-      [x, band.edge],
-      ...getWire(band.places.get(flight.node) as NodePlace, band.edge),
-    ];
+    const wire = getWire(band.places.get(flight.node) as NodePlace, band.edge);
+    // Cards that stand beside the band reach it along the trunk.
+    const corner: Point[] = x < 0 ? [[x, band.edge]] : [];
+    const route: Point[] = [[x, y], ...corner, ...wire];
     if (flight.isToCards) route.reverse();
     const animation = ref.current?.animate(listKeyframes(route), {
       iterations: flight.arrives ? 1 : 0.5,

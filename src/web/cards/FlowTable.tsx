@@ -59,7 +59,7 @@ function renderNotes({ value, incident, failure, hasLock }: Cell, isStale = fals
       {value && (
         <span className={cx(styles.value, isStale && styles.stale)}>
           {hasLock && renderIcon(drawGlyph('lock', [0, 0], 26, '--amber'), styles.lock)}
-          <span className={styles.verb}>saw</span> <span className={styles.reading}>{value}</span>
+          <span className={styles.verb}>saw</span> {value}
         </span>
       )}{' '}
       {incident && <span className={styles.incident}>{incident}</span>}{' '}

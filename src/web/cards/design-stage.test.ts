@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { when } from '#/course/author/briefs';
 import { Referee } from '#/engine/designs/by-hand/referee';
 import { compileDesign } from '#/engine/designs/compile-design';
 import { describeRun } from '#/engine/designs/describe-run';
@@ -118,11 +119,7 @@ it('lets a user say that the retries never end', () => {
   });
 });
 
-const REFUSE_IF_TAKEN: Card[] = [
-  { read: 'x' },
-  // biome-ignore lint/suspicious/noThenProperty: the file format's name.
-  { if: 'x', is: 'present', then: [{ reply: 'refused', stop: true }] },
-];
+const REFUSE_IF_TAKEN: Card[] = [{ read: 'x' }, when('x', 'present', { reply: 'refused', stop: true })];
 const CHARGE: Card = { call: 'charge', at: 'bank' };
 const CHARGE_ONCE = { promises: [{ effect: 'charge', atMost: 1 }] };
 
@@ -136,11 +133,7 @@ it('stops on the step that follows a stale read, and not on a crash that didn’
 });
 
 it('doesn’t blame a timeout that a card handles', () => {
-  // biome-ignore lint/suspicious/noThenProperty: the file format's name.
-  const log: Card[] = [
-    { call: 'log', at: 'bank' },
-    { if: 'last', is: 'unknown', then: [] },
-  ];
+  const log: Card[] = [{ call: 'log', at: 'bank' }, when('last', 'unknown')];
   const cards = [...log, ...REFUSE_IF_TAKEN, { write: 'x' }, CHARGE];
   const ids = 'request.0 request.1 lost-request.1 step.0 step.0 step.1 rest';
   expect(play(cards, { ...TWO_USERS, ...CHARGE_ONCE }, ids).keyStep).toContain('It read “no x” earlier');
