@@ -87,9 +87,6 @@ async function expectNoBlanks(scope: Locator): Promise<void> {
     await scope.page().emulateMedia({ forcedColors: 'active', colorScheme });
     await softExpect.poll(() => findBlanks(scope), `blank in ${colorScheme} forced colours`).toEqual([]);
   }
-  await scope.screenshot({
-    path: `/tmp/readers/s/f-${test.info().title.replace(/\W/g, '').slice(0, 28)}.png`,
-  }); // ZZ
 }
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
@@ -104,7 +101,6 @@ for (const [kind, play] of Object.entries(PLAYS))
       await expect(panel).toHaveAttribute('data-tone');
       await softExpect(getByPart(panel, 'headline')).toBeInViewport({ ratio: 0.95 });
       await softExpect(panel.locator(':focus')).toHaveCount(1);
-      await page.screenshot({ path: `/tmp/readers/s/z${viewport.width}-${kind.replace(/\W/g, '')}.png` }); // ZZ
       await expectNoSideScroll(page);
       if (viewport === ZOOMED) await expectNoBlanks(panel);
     });
@@ -127,7 +123,6 @@ for (const [kind, slug] of pictureSlugByKind)
       await control.press('ArrowRight');
       await softExpect(getByPart(picture, 'verdict')).toBeInViewport({ ratio: 0.95 });
     }
-    await page.screenshot({ path: `/tmp/readers/s/p-${kind}.png` }); // ZZ
     await expectNoBlanks(panel);
   });
 
@@ -136,9 +131,10 @@ test('findBlanks detects what the browser’s own forced colours would blank', a
   const frame = await openArticle(page, 'cap');
   expect(await findBlanks(frame)).toEqual([]);
   await frame.evaluate((element) => {
-    element.style.setProperty('forced-color-adjust', 'auto');
     const bar = Object.assign(document.createElement('div'), { className: 'bar' });
     Object.assign(element.appendChild(bar).style, { height: '5px', background: 'teal' });
+    for (const { style } of element.querySelectorAll<HTMLElement>('*'))
+      style.setProperty('forced-color-adjust', 'auto');
   });
   expect(await findBlanks(frame)).toEqual(expect.arrayContaining(['text: Goal', 'shape: bar']));
 });
