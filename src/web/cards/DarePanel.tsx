@@ -65,7 +65,6 @@ function renderGoals({ deck, program, phase }: View) {
   const hasStarted = !phase.matches('predicting');
   if (!deck) {
     const properties: Property[] = [...program.design.promises, 'completion'];
-    if (program.users.length > 0) properties.push('success');
     const heading = hasStarted ? 'Break one of these promises:' : 'The design promises this:';
     return renderList(heading, properties.map(formatProperty), styles.promises);
   }
@@ -160,7 +159,11 @@ function renderAttack(view: View, position: Position): Content {
             Let the rest run
           </Button>
         )}
-        {view.exit ?? <Button onClick={view.reveal}>It’s safe</Button>}
+        {view.exit ?? (
+          <Button variant="quiet" onClick={view.reveal}>
+            It’s safe
+          </Button>
+        )}
       </>
     ),
   };
@@ -326,7 +329,7 @@ export function DarePanel(props: DarePanelProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these changes the layout.
   useEffect(() => {
     if (ref.current && hasStarted) revealPanel(ref.current);
-  }, [hasStarted, source.run === null, isReplay, result.verdict, result.headline, state.answers.length]);
+  }, [hasStarted, source.run, isReplay, result.verdict, result.headline, state.answers.length]);
 
   return (
     <div
