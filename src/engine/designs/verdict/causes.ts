@@ -78,26 +78,30 @@ export function formatCauses(causes: readonly Cause[]): string {
 }
 
 /** Formats a failure with its moment: "Shop crashes before saving order". */
-export function formatFailure(program: Program, site: FailureSite): string {
+function formatFailure(program: Program, site: FailureSite): string {
   const { place, kind } = site;
   const { subject, predicate } = getCause(program, site);
   if (typeof place === 'string') return `${subject} crashes with several flows under way`;
   if ('store' in place) return `${subject} ${predicate}`;
-  if (kind === 'crash') return `${subject} crashes before ${formatAction(place)}`;
-  if (kind === 'slow') return `${subject} stalls before ${formatAction(place)}`;
+  const isAmbiguous = program.steps.some(
+    (step) => step.flow !== place.flow && formatAction(step) === formatAction(place),
+  );
+  const action = formatAction(place) + (isAmbiguous ? ` in “${place.flow}”` : '');
+  if (kind === 'crash') return `${subject} crashes before ${action}`;
+  if (kind === 'slow') return `${subject} stalls before ${action}`;
   if (place.kind === 'reply') return 'the reply to the user is lost';
-  if (kind === 'lost reply') return `${formatAction(place)} works, but the reply from ${subject} is lost`;
-  if (kind === 'late') return `${formatAction(place)} times out, but ${subject} does it later`;
-  return `${subject} is unreachable when ${formatAction(place)}`;
+  if (kind === 'lost reply') return `${action} works, but the reply from ${subject} is lost`;
+  if (kind === 'late') return `${action} times out, but ${subject} does it later`;
+  return `${subject} is unreachable when ${action}`;
 }
 
-/** Says what follows a run's failure: ", and Ann retries". Empty if nothing is repeated or given up. */
-export function formatReaction(program: Program, moves: readonly Move[]): string {
+/** Formats each failure of a run with what follows it: "Shop crashes before replying, and Ann retries". */
+export function formatFailures(program: Program, moves: readonly Move[]): string[] {
   const { events } = describeRun(program, moves);
   const failed = events
     .filter(({ failure }) => failure)
     .flatMap(({ move, before }) => ('execution' in move ? (before.executions[move.execution] ?? []) : []));
-  const reactions = events.slice(moves.findIndex(isFailure)).flatMap(({ move, before }) => {
+  const reactions = events.map(({ move, before }) => {
     if (move.kind === 'deliver') {
       const { id, queue } = before.messages[move.message] as Message;
       return failed.some(({ messageId }) => messageId === id) ? `${queue} delivers the message again` : [];
@@ -107,7 +111,11 @@ export function formatReaction(program: Program, moves: readonly Move[]): string
     if (move.kind === 'give up') return `${name} gives up`;
     return `${name} retries${retries === 'new key' ? ' with a new key' : ''}`;
   });
-  return [...new Set(reactions)].map((text) => `, and ${text}`).join('');
+  const starts = events.flatMap(({ move }, index) => (isFailure(move) ? index : []));
+  return listFailureSites(program, moves).map((site, i) => {
+    const reaction = [...new Set(reactions.slice(starts[i], starts[i + 1]).flat())].join(', and later ');
+    return formatFailure(program, site) + (reaction && `, and ${reaction}`);
+  });
 }
 
 /** Lists the failures of a run, in order. */

@@ -247,6 +247,20 @@ describe('the list', () => {
     expect(judge({ ...forbidden, ...INSISTING }).status).toBe('holds');
   });
 
+  it('has no row for two bugs together, and sets apart the failures after which a user gives up', () => {
+    const then: Card[] = [CHARGE, { write: 'x' }, { call: 'email', at: 'backup', key: 'user' }];
+    const design = createDesign([{ read: 'x' }, { if: 'x', is: 'missing', then }, OK], RETRYING);
+    const { problems, first } = judge(design);
+    expect(problems.map(({ failures }) => failures)).toEqual([1, 1]);
+    expect(first.reason).toMatch(/Ann retries\..* When a user gives up, also if .*bank loses a reply/);
+  });
+
+  it('explains an ok after a refused save', () => {
+    const save: Card = { write: 'y', value: { read: 'y', plus: 1 }, only: 'unchanged' };
+    const { first } = judge(createDesign([{ read: 'y' }, save, OK], { users: [ANN, BOB] }));
+    expect(first.reason).toContain('since it was read');
+  });
+
   it('hides no second charge behind a second email', () => {
     const design = createDesign([{ call: 'email', at: 'backup' }, CHARGE, OK], INSISTING);
     expect(judge(design).titles.join()).toContain('“charge” happened more than once');

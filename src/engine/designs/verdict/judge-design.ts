@@ -159,7 +159,9 @@ function createVerdict(program: Program, survey: Survey): DesignVerdict {
     headline: formatHeadline(program, status, problems, limit),
     caveats: [
       ...(status === 'no problem found'
-        ? ['This assumes that the good day is what you want, so check it.']
+        ? [
+            'Without promises, only final states are compared with the good day. Check that it is what you want.',
+          ]
         : []),
       ...(isPass ? [formatScope(program, report, listUnchecked(program))] : []),
       ...(reliable.length > 0

@@ -2,18 +2,18 @@
 
 import { formatList } from '#/engine/text';
 import { describeRun } from '../describe-run';
+import { formatFact } from '../format-design';
 import { isFailure, type Move } from '../moves';
 import { NO_USER, type Program } from '../program';
-import { listFactItems, listFacts, matchesFacts, type Property } from '../promises';
-import type { DesignPromise } from '../schema';
+import { isFinished, listFactItems, listFacts, matchesFacts, type Property } from '../promises';
+import type { DesignPromise, Fact } from '../schema';
 import type { Attack } from '../search/attacks';
 import type { FailureSite } from '../search/state-space';
 import { createInitialState, getFlow, type State } from '../state';
 import {
   type Cause,
   formatCauses,
-  formatFailure,
-  formatReaction,
+  formatFailures,
   getCause,
   getPart,
   getScope,
@@ -93,6 +93,8 @@ const EXTRA_MOVES: Partial<Record<Move['kind'], number>> = {
 
 const hasServiceCrash = ({ moves }: Run): boolean => moves.some(({ kind }) => kind === 'service crash');
 
+const hasGivenUp = ({ moves }: Run): boolean => moves.some(({ kind }) => kind === 'give up');
+
 /** Harm after an ok is worse than after an error, so that is the story to tell. Of those, it is the simplest. */
 function compareStories(a: Run, b: Run): number {
   const isServed = ({ state }: Run) => Number(state.users.every(({ told }) => told === 'ok'));
@@ -163,7 +165,7 @@ interface SiteFinding extends Finding {
 /** A run to show, and the single failures that it stands for. */
 interface CauseGroup {
   readonly example: Finding;
-  readonly causes: readonly Cause[];
+  readonly causes: readonly SiteFinding[];
 }
 
 /** Compares the endings of a design with its good days. */
@@ -246,6 +248,19 @@ export class ProblemFinder {
     for (const finding of [...oddities, ...found]) {
       if (!finding.ending.isBeforeExpiry || finding.severity === 'broken') continue;
       const original = lasting.find((other) => compareSeverity(other, finding) <= 0 && shows(other, finding));
+      if (original) originals.set(finding, original);
+    }
+    // Two bugs in one run can give a new title to facts that one of them causes alone.
+    const simple = all.filter(({ ending, severity }) => ending.failures < 2 && severity !== 'minor');
+    const listedKeys = new Set(simple.filter((each) => !originals.has(each)).map(({ key }) => key));
+    for (const finding of found) {
+      const { ending, severity, key, pattern } = finding;
+      if (ending.failures < 2 || severity !== 'unexpected' || listedKeys.has(key)) continue;
+      const showing = simple
+        .filter((other) => isFinished(other.ending.state) && shows(other, finding))
+        .filter((other) => ending.isBeforeExpiry || !other.ending.isBeforeExpiry);
+      const isShared = (fact: Fact) => pattern.map(formatFact).includes(formatFact(fact));
+      const original = showing.find((other) => other.pattern.some(isShared)) ?? showing[0];
       if (original) originals.set(finding, original);
     }
     const getOriginal = (finding: Finding): Finding => {
@@ -351,10 +366,9 @@ export class ProblemFinder {
     const [{ example, causes }, ...others] = this.groupCauses(nearest, caused, singles);
     const story = tell(example);
     const staleRead = difference ? undefined : findStaleRead(program, story.moves);
-    const detail =
-      difference === 'refusal'
-        ? describeRefusal(program, story.moves)
-        : (staleRead?.text ?? (failures === 0 ? describeOverwrite(program, story.moves, items) : undefined));
+    const refusal = describeRefusal(program, story.moves);
+    const conflict = failures === 0 ? (describeOverwrite(program, story.moves, items) ?? refusal) : undefined;
+    const detail = difference === 'refusal' ? refusal : (staleRead?.text ?? conflict);
     return {
       ...story,
       title: this.getLabel(example, staleRead) + story.title,
@@ -389,7 +403,7 @@ export class ProblemFinder {
       );
     const scopes = groupBy(singles, ({ site }) => isMinor || getScope(site)).map((group) => ({
       example: group[0] as Finding,
-      causes: group.map(({ site }) => getCause(this.program, site)),
+      causes: group,
     }));
     const races = listRuns(0);
     const pairs = best.ending.failures < 2 ? listRuns(2).slice(0, 1) : [];
@@ -430,19 +444,22 @@ export class ProblemFinder {
     return facts.some((fact) => 'askedAfter' in fact) ? 'Out of order: ' : '';
   }
 
-  private explainCauses(run: Run, causes: readonly Cause[], detail?: string): string {
+  private explainCauses(run: Run, causes: readonly SiteFinding[], detail?: string): string {
     const { program } = this;
     if (this.goodDays.some((day) => day === run))
       return 'Nothing has to fail or overlap: a good day ends like this.';
-    const sites = listFailureSites(program, run.moves);
-    const [site] = sites;
-    const failures = sites.map((each) => formatFailure(program, each)).join('; and then ');
-    const others = site ? dedupe([getCause(program, site), ...causes]).slice(1) : [];
-    const start = sites.length > 1 ? `With ${sites.length} failures, for example if` : 'If';
+    const failures = formatFailures(program, run.moves);
+    const others = dedupe(causes, ({ site }) => getCause(program, site)).slice(1);
+    const formatOthers = (lead: string, givesUp: boolean) => {
+      const group = others.filter(({ ending }) => hasGivenUp(ending) === givesUp);
+      return group.length > 0 && `${lead} ${formatCauses(group.map(({ site }) => getCause(program, site)))}.`;
+    };
+    const start = failures.length > 1 ? `With ${failures.length} failures, for example if` : 'If';
     const sentences = [
-      site ? `${start} ${failures}${formatReaction(program, run.moves)}.` : 'Nothing has to fail.',
+      failures.length > 0 ? `${start} ${failures.join('; and then ')}.` : 'Nothing has to fail.',
       detail,
-      others.length > 0 && `Also if ${formatCauses(others)}.`,
+      formatOthers('Also if', hasGivenUp(run)),
+      formatOthers(`When ${hasGivenUp(run) ? 'nobody' : 'a user'} gives up, also if`, !hasGivenUp(run)),
     ];
     return sentences.filter(Boolean).join(' ');
   }

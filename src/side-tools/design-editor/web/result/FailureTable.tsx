@@ -46,7 +46,7 @@ export function FailureTable({
   const notes = [0, 2].flatMap((failures) => {
     const indexes = [...problems.keys()].filter((index) => problems[index]?.failures === failures);
     if (indexes.length === 0) return [];
-    return `${formatProblemNumbers(indexes)} ${indexes.length > 1 ? 'need' : 'needs'} ${failures === 0 ? 'no failure' : 'two failures'}.`;
+    return `${formatProblemNumbers(indexes)} ${indexes.length > 1 ? 'were' : 'was'} found with ${failures === 0 ? 'no failure' : 'two failures'}.`;
   });
   return (
     <table className={styles.table} aria-label="The problems if one part fails once">

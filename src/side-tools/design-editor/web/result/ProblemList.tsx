@@ -47,6 +47,8 @@ function ProblemRow({
   const { edit } = useEditor();
   const { key, title, severity, prohibitions, items } = problem;
   const change = changes?.changed.get(key);
+  const hasOtherCauses = problem.otherStories.length > 0;
+  const watchButton = <WatchButton story={problem} onWatch={onWatch} />;
   const ignore = (name: string) =>
     edit((draft) => {
       const item = draft.items?.[name];
@@ -63,7 +65,9 @@ function ProblemRow({
         {listDetails(problem).map(([label, text]) => (
           <Fragment key={label}>
             <dt>{label}</dt>
-            <dd>{text}</dd>
+            <dd>
+              {text} {label === 'When' && hasOtherCauses && watchButton}
+            </dd>
           </Fragment>
         ))}
         {problem.otherStories.map((story, index) => (
@@ -81,7 +85,7 @@ function ProblemRow({
         ))}
       </dl>
       <div className={styles.actions}>
-        <WatchButton story={problem} onWatch={onWatch} />
+        {!hasOtherCauses && watchButton}
         {prohibitions.length > 0 && (
           <button
             type="button"
