@@ -79,7 +79,7 @@ export function findOrderConflict(
 }
 
 /** Whether two reads have the same two posts in opposite orders. A post that is only skipped doesn't count. */
-export function hasSwappedPosts(operations: Operations): boolean {
+function hasSwappedPosts(operations: Operations): boolean {
   const chats = getReads(operations).map(({ posts }) => posts);
   const isSwapped = (a: readonly string[], b: readonly string[]) => {
     const shared = a.filter((text) => b.includes(text));
@@ -122,4 +122,17 @@ export function findMissingCause(
     }
   }
   return null;
+}
+
+/** Lists the anomalies that have occurred, with the first reader who saw them. */
+export function listAnomalies(operations: Operations, getName: (node: string) => string): string[] {
+  const missingCause = findMissingCause(operations);
+  const staleRead = findStaleRead(operations);
+  const texts = [
+    missingCause && `${getName(missingCause.reader)}: reply first`,
+    hasSwappedPosts(operations) && 'different orders',
+    staleRead && `${getName(staleRead.reader)}: stale read`,
+  ].flatMap((text) => text || []);
+  // A new post above ones that others have already read is none of the three, but one copy would never show it.
+  return texts.length === 0 && findOrderConflict(operations) ? ['chats differ'] : texts;
 }

@@ -84,14 +84,15 @@ function drawPhone(run: SceneRun, node: NodeView, comment: Comment | undefined):
   return marks.map((own) => ({ ...own, node: 'phone' }));
 }
 
-function drawServer(run: SceneRun, node: NodeView): Mark[] {
+/** @param hasLabel False if the phone has forgotten its label, so that only the comment can show the harm. */
+function drawServer(run: SceneRun, node: NodeView, hasLabel: boolean): Mark[] {
   const { at, mark, history, params } = run;
   const entries = getEffects<LedgerEntry>(history, 'ledger').filter((entry) => !isErased(history, entry));
   const rows = entries.map(
     (entry, i): Token => ({
       text: formatComment(entry.value.orderNumber),
       look: 'tint',
-      tone: i > 0 ? mark(entry, 'stored') : 'stored',
+      tone: i > 0 || !hasLabel ? mark(entry, 'stored') : 'stored',
     }),
   );
   const title = entries.length > MAX_COMMENTS ? `friends see ${entries.length}` : 'friends see';
@@ -122,7 +123,7 @@ export const commentScene: Scene = {
       { type: 'person', at: [246, 179], name: 'Nora', mood, size: 46 },
       { type: 'text', at: [220, 193], text: 'Nora', size: 15, align: 'end', isLight: true, alt: '' },
     ];
-    return [...drawPhone(run, phone, comment), ...drawServer(run, server), ...nora];
+    return [...drawPhone(run, phone, comment), ...drawServer(run, server, comment !== undefined), ...nora];
   },
 
   drawMessage(message, context) {

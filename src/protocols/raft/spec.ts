@@ -165,7 +165,7 @@ export const clusterSpec = defineSpec({
   dependsOnRoutineTimers: (history) =>
     (history.requests.length === 0 && getLeaders(history).length === 0) ||
     // Lost heartbeats can start an election at any time.
-    history.faults.some(({ kind, to }) => kind === 'loss' && to === null),
+    history.faults.some(({ kind, to }) => (kind === 'loss' || kind === 'cut') && to === null),
   measure: (run) => ({
     run,
     leaders: getLeaders(run),

@@ -4,7 +4,7 @@ import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
-import { findMissingCause, findStaleRead, hasSwappedPosts } from '../anomalies';
+import { listAnomalies } from '../anomalies';
 import { getLastRead, getPlan } from '../dinner-plans';
 import { formatPost, getCoordinator, getHeldPosts, getNodePosts } from '../posts';
 import { findMissingPosts } from '../spec';
@@ -79,15 +79,8 @@ function drawPerson(run: SceneRun, { id: node }: NodeView): Mark[] {
   ];
 }
 
-/** Lists the anomalies that have occurred, with the first reader who saw them. */
 function drawAnomalies({ history: { operations }, getName }: SceneRun): Mark[] {
-  const missingCause = findMissingCause(operations);
-  const staleRead = findStaleRead(operations);
-  const texts = [
-    missingCause && `${getName(missingCause.reader)}: reply first`,
-    hasSwappedPosts(operations) && 'different orders',
-    staleRead && `${getName(staleRead.reader)}: stale read`,
-  ].flatMap((text) => text || []);
+  const texts = listAnomalies(operations, getName);
   if (texts.length === 0) return [];
   const getRowPoint = (row: number): Point => [400, 271 - 26 * (texts.length - row)];
   return [
