@@ -176,7 +176,7 @@ export default defineBrief({
   rematch: {
     attack: { kind: 'crash', user: 'Ben', after: ['commit'] },
     safeguards: ['relay'],
-    caption: 'The note has survived the crash in the database, so the relay sends “ship it”.',
+    caption: 'After the crash, the note is still in the database, so the relay sends “ship it”.',
     ending: [isSaved, { effect: 'ship' }],
     headline: 'The shop crashes, and the order still ships',
   },

@@ -24,7 +24,7 @@ import {
 
 const REPORT_DIR = resolve('.cache/test');
 /** Only catches hangs. */
-const STAGE_TIMEOUT_MS = 120 * 60_000;
+const STAGE_TIMEOUT_MS = 240 * 60_000;
 
 const { isTTY } = process.stdout;
 
