@@ -19,7 +19,7 @@ export const quiz = [
     replaces: ['faster-server'],
     question:
       'Nora loads 12 dishes, one after another, in 180 ms. Each takes 10 ms of travel, there and back, and 5 ms of work. You make the server 10× faster. How long does the menu take?',
-    section: 'Fewer round trips beat faster hardware',
+    section: 'If the wait is travel, make fewer round trips',
     hints: ['Work out the new time for one dish: travel plus work.'],
     reason: 'A faster server shortens only the work. Find out first whether work or travel takes the time.',
     pauseBefore: { type: 'delivered', kind: 'request' },
@@ -65,7 +65,7 @@ export const quiz = [
       'const tax = await getTax(user.country);',
       'show(user, cart, offers, prices, tax);',
     ]),
-    section: 'Fewer round trips beat faster hardware',
+    section: 'If the wait is travel, make fewer round trips',
     hints: ['Which calls need the answer of another call?'],
     reason:
       'The longest chain of calls that need each other’s answers sets the time, not the number of calls.',

@@ -29,7 +29,7 @@ export interface Wording {
 export const getOwn = <Value>(record: Readonly<Record<string, Value>> | undefined, name: string) =>
   record && Object.hasOwn(record, name) ? record[name] : undefined;
 
-export const createValueFormat =
+const createValueFormat =
   (looks: Looks | undefined): ValueFormat =>
   (item, value) =>
     getOwn(getOwn(looks, item)?.values, String(value)) ?? String(value);

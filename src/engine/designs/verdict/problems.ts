@@ -50,8 +50,7 @@ export interface SiteStory extends Story {
   readonly site: FailureSite;
 }
 
-/** @sideTools */
-export interface CauseStory extends Story {
+interface CauseStory extends Story {
   /** Sentences on what leads there. */
   readonly reason: string;
 }
