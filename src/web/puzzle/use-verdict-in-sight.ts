@@ -3,7 +3,8 @@ import { type RefObject, useEffect, useEffectEvent, useRef } from 'react';
 /** Scrolls as little as possible to show a panel's verdict, and its reason if both fit. */
 function revealVerdict(panel: Element): void {
   const headline = panel.querySelector('[data-part=headline]');
-  if (!headline) return;
+  // In a higher window, the learner has chosen to scroll it away, and a slider must stay under the finger.
+  if (!headline || !matchMedia('(height < 32rem)').matches) return;
   const { top, bottom } = headline.getBoundingClientRect();
   if (top >= 0 && bottom <= innerHeight) return;
   for (const part of [panel.querySelector('[data-part=feedback]'), headline])
@@ -11,7 +12,7 @@ function revealVerdict(panel: Element): void {
 }
 
 /**
- * Brings a new verdict into the window, if the learner's last action was in this panel. The page never moves under a
+ * Brings a new verdict into a low window, if the learner's last action was in this panel. The page never moves under a
  * held pointer, or once the learner has scrolled on.
  * @param verdict Its words, or undefined while there is none.
  */
