@@ -86,7 +86,7 @@ export function DesignStage({ flows, children, ...props }: DesignStageProps) {
   const isAtEnd = !leg && position === run?.events.length;
   const renderTarget = isAtEnd ? props.renderTarget : undefined;
 
-  const cards = useRef<HTMLElement>(null);
+  const cards = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each event has its own card.
   useLayoutEffect(() => {
     const card = cards.current?.querySelector(
@@ -130,10 +130,9 @@ export function DesignStage({ flows, children, ...props }: DesignStageProps) {
     <div className={styles.container} data-key-kind={keyStep?.kind}>
       <div className={styles.stage} data-part="design-stage">
         {renderBand('users', leg ? previous : position, reaction && `A user says: ${reaction.says}`)}
-        <section
+        <div
           ref={cards}
           className={styles.cards}
-          aria-label="The cards"
           // biome-ignore lint/a11y/noNoninteractiveTabindex: it can scroll.
           tabIndex={0}
           data-running={run !== null}
@@ -147,7 +146,7 @@ export function DesignStage({ flows, children, ...props }: DesignStageProps) {
               renderTarget={renderTarget}
             />
           ))}
-        </section>
+        </div>
         {/* A part changes when the request arrives, and the rest after the answer. */}
         {renderBand(
           'parts',
