@@ -1,7 +1,19 @@
 import { useMemo, useState } from 'react';
 import type { Micros } from '#/engine/sim';
 import type { Player } from '#/web/player';
+import { getThinning } from '#/web/stage/frame-monitor';
 import type { Playhead } from '#/web/timeline/Timeline';
+
+/** By the stage's thinning. The timeline's canvas costs as much as the stage's, and less moves on it. */
+const FRAMES_PER_PAINT = { 1: 1, 2: 2, 4: 8 };
+
+/** Calls `listener` on every frame of playback, or on fewer while frames are late, and after every jump or pause. */
+function followPlayer(player: Player, listener: () => void): () => void {
+  let frame = 0;
+  return player.onPaint(() => {
+    if (frame++ % FRAMES_PER_PAINT[getThinning(player)] === 0) listener();
+  });
+}
 
 /**
  * Returns the playhead of one run, or of two that play side by side.
@@ -15,7 +27,7 @@ export function usePlayhead(player: Player, stopUs: Micros | null, other: Player
       end: Math.max(...players.map(getEnd)),
       get: () => Math.max(...players.map((one) => one.now())),
       subscribe(listener) {
-        const stops = players.map((one) => one.onPaint(listener));
+        const stops = players.map((one) => followPlayer(one, listener));
         return () => {
           for (const stop of stops) stop();
         };

@@ -11,11 +11,12 @@ const PAUSE_MS = 500;
 const LATE_WINDOW_FRAMES = 30;
 /** Long, so that the stream doesn't keep changing its density. */
 const RECOVERY_FRAMES = 600;
-const MAX_THINNING = 4;
+
+/** A dense stream draws one dot in this many, more events share a render, and the timeline skips frames. */
+type Thinning = 1 | 2 | 4;
 
 export class FrameMonitor {
-  /** 1, 2 or 4. A dense stream draws one dot in this many, and more events share a render. */
-  thinning = 1;
+  thinning: Thinning = 1;
   private lastMs = Number.NEGATIVE_INFINITY;
   private framesSinceLate = LATE_WINDOW_FRAMES;
 
@@ -24,17 +25,16 @@ export class FrameMonitor {
     this.lastMs = nowMs;
     if (elapsedMs === 0 || elapsedMs > PAUSE_MS) return;
     if (elapsedMs > LATE_MS) {
-      if (this.framesSinceLate < LATE_WINDOW_FRAMES)
-        this.thinning = Math.min(MAX_THINNING, 2 * this.thinning);
+      if (this.framesSinceLate < LATE_WINDOW_FRAMES) this.thinning = this.thinning === 1 ? 2 : 4;
       this.framesSinceLate = 0;
-    } else if (++this.framesSinceLate % RECOVERY_FRAMES === 0) this.thinning = Math.max(1, this.thinning / 2);
+    } else if (++this.framesSinceLate % RECOVERY_FRAMES === 0) this.thinning = this.thinning === 4 ? 2 : 1;
   }
 }
 
 const monitors = new WeakMap<Run, FrameMonitor>();
 
 /** A run that isn't playing is always drawn in full. */
-export const getThinning = (run: Run): number =>
+export const getThinning = (run: Run): Thinning =>
   run.store.getState().mode === 'playing' ? (monitors.get(run)?.thinning ?? 1) : 1;
 
 /** Measures the frames of the run's playback, for `getThinning`. */

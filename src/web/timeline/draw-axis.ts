@@ -1,6 +1,7 @@
 /** Draws the axis with its ticks and the playhead, in the units of `draw-lanes.ts`. */
 
-import { boxPath, group, path, polylinePath, type Shape } from '#/web/drawing/shapes';
+import { clamp } from '#/web/drawing/geometry';
+import { boxPath, group, path, type Shape } from '#/web/drawing/shapes';
 import { textWidth } from '#/web/drawing/text-metrics';
 import { formatValue, listTicks } from './axis';
 import { drawText, FONT_SIZE, getX, type Plot } from './draw-lanes';
@@ -15,37 +16,32 @@ const KNOB = [
   path('M-4-4l-4 4 4 4M4-4l4 4-4 4', { stroke: '--surface', width: 1.75 }),
 ];
 
-/** @param plot Its `height` is that of the whole timeline, at whose bottom the axis is. */
-export function drawAxis(plot: Plot, now: number): Shape[] {
+/**
+ * Returns a function that draws the axis with the playhead at a value.
+ * @param plot Its `height` is that of the whole timeline, at whose bottom the axis is.
+ */
+export function layOutAxis(plot: Plot): (now: number) => Shape[] {
   const { axis, left, right, height } = plot;
   const [top, middle] = [height - AXIS_HEIGHT + 2, height - AXIS_HEIGHT / 2 + 1];
-  const headX = Math.max(left, Math.min(right, getX(plot, now)));
-  const ticks = listTicks(axis, (right - left) / TICK_DISTANCE).flatMap((value) => {
+  const ticks = listTicks(axis, (right - left) / TICK_DISTANCE).map((value) => {
     const text = value === axis.from ? '0' : formatValue(axis, value);
-    const [x, reach] = [getX(plot, value), textWidth(text, FONT_SIZE) / 2];
-    const hasRoom = Math.abs(x - headX) > reach + KNOB_WIDTH / 2 && x + reach < right + KNOB_WIDTH / 2;
-    return [
-      path(`M${x} ${top}v3`, { stroke: '--edge', width: 1 }),
-      ...(hasRoom ? [drawText(text, [x, middle], '--ink-2', false)] : []),
-    ];
+    const x = getX(plot, value);
+    return { x, reach: textWidth(text, FONT_SIZE) / 2, label: drawText(text, [x, middle], '--ink-2', false) };
   });
-  return [
-    path(
-      polylinePath([
-        [left, top],
-        [right, top],
-      ]),
-      { stroke: '--rule', width: 1.5 },
-    ),
-    path(
-      polylinePath([
-        [left, top],
-        [headX, top],
-      ]),
-      { stroke: '--ink-2', width: 2 },
-    ),
-    ...ticks,
-    path(`M${headX} 3V${top}`, { stroke: '--ink', width: 1, opacity: 0.7 }),
-    group([headX, middle - 1], KNOB),
-  ];
+  const line = path(`M${left} ${top}H${right}`, { stroke: '--rule', width: 1.5 });
+  const tickMarks = path(ticks.map(({ x }) => `M${x} ${top}v3`).join(''), { stroke: '--edge', width: 1 });
+  return (now) => {
+    const headX = clamp(getX(plot, now), left, right);
+    return [
+      line,
+      path(`M${left} ${top}H${headX}`, { stroke: '--ink-2', width: 2 }),
+      tickMarks,
+      ...ticks
+        .filter(({ x, reach }) => Math.abs(x - headX) > reach + KNOB_WIDTH / 2)
+        .filter(({ x, reach }) => x + reach < right + KNOB_WIDTH / 2)
+        .map(({ label }) => label),
+      path(`M${headX} 3V${top}`, { stroke: '--ink', width: 1, opacity: 0.7 }),
+      group([headX, middle - 1], KNOB),
+    ];
+  };
 }
