@@ -1,4 +1,4 @@
-// The addresses of the coding exercises and the fuzzer's page, and the code that learners have left there.
+// The addresses of the coding exercises, the fuzzer's page and replaced puzzles, and the code that learners have left.
 
 import { readFileSync } from 'node:fs';
 import { button, waitForPage } from './support/actions';
@@ -26,6 +26,20 @@ for (const [path, target] of [
     await expect(page.getByRole('button', { name: /^Download/ })).toHaveCount(0);
     await page.getByRole('main').getByRole('link').last().click();
     await expect(page).toHaveURL(baseURL + target);
+  });
+
+for (const [retired, successor] of [
+  ['close-the-fence', 'build-the-fence'],
+  ['distrust-the-lock', 'repeat-a-token'],
+])
+  test(`the Lab and the embed of ${retired} lead to ${successor}`, async ({ page, baseURL }) => {
+    await page.goto(`lab/#scenario=puzzle-${retired}`);
+    const link = page.getByText('The new puzzle is').getByRole('link');
+    const title = await link.innerText();
+    await link.click();
+    await expect(page).toHaveURL(`${baseURL}play/${successor}/`);
+    expect((await page.goto(`embed/puzzle-${retired}/#s=v2.old`))?.status()).toBe(200);
+    await expect(page.getByRole('heading', { level: 1 })).toContainText(title);
   });
 
 test('code from 1.0.0 can be downloaded on its page and in the footer', async ({ page, axe }) => {

@@ -23,10 +23,11 @@ function EmbeddedPuzzle({ loaded }: { loaded: LoadedPuzzle }) {
   );
 }
 
-export function EmbeddedPuzzlePage() {
+/** @param id Takes the place of the fragment. */
+export function EmbeddedPuzzlePage({ id }: { id?: string }) {
   const hash = useHash();
   const [loaded, setLoaded] = useState<LoadedPuzzle | 'loading' | 'missing' | 'failed'>('loading');
-  const listed = findCurrent(puzzles, hash.slice(1));
+  const listed = findCurrent(puzzles, id ?? hash.slice(1));
   const lesson = lessons.find(({ slug }) => slug === listed?.lesson);
   useEffect(() => {
     // The first render has no fragment yet.

@@ -37,6 +37,7 @@ export function loadContent(): Promise<Content> {
   return cached;
 }
 
+/** Lists the names that a link to an embed may have. */
 export async function loadScenarioNames(): Promise<string[]> {
   return [...Object.keys((await loadContent()).scenarios), ...puzzleScenarioNames];
 }

@@ -10,15 +10,19 @@ import {
 } from '#/course/lab/puzzle-scenario';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 
+/** The names that a link may have. They include those of all retired puzzles, whose kind may have been another. */
 export const puzzleScenarioNames = puzzles
-  .filter(opensInLab)
-  .flatMap(listIds)
+  .flatMap((puzzle) => (opensInLab(puzzle) ? listIds(puzzle) : (puzzle.replaces ?? [])))
   .map((id) => getLabScenarioName(id));
 
 const findListed = (name: string) =>
   findCurrent(puzzles.filter(opensInLab), parseLabScenarioName(name) ?? '');
 
 export const isPuzzleScenario = (name: string): boolean => findListed(name) !== undefined;
+
+/** Finds the puzzle that has replaced a scenario's. A link leads there if it has no scenario, as a brief hasn't. */
+export const findSuccessor = (name: string) =>
+  puzzles.find(({ replaces }) => replaces?.includes(parseLabScenarioName(name) ?? ''));
 
 /**
  * Resolves to undefined unless the name is that of a puzzle's scenario. A retired puzzle's leads to its successor's.
