@@ -35,8 +35,10 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
     <GameFrame current={listed} filter={filter} isResultPending={isResultPending} links={links}>
       {isDamaged && (
         <Notice tone="warning" live="polite">
-          Part of this link is damaged. This puzzle matches the rest, or you can{' '}
-          <Link to="/puzzles/">pick another</Link>.
+          <p>
+            Part of this link is damaged. This puzzle matches the rest, or you can{' '}
+            <Link to="/puzzles/">pick another</Link>.
+          </p>
         </Notice>
       )}
       <SavedPuzzle
