@@ -57,7 +57,7 @@ export function createErrorMonitor(origin: string): ErrorMonitor {
       context.on('console', (message) => {
         if (message.type() === 'error') report(`console: ${message.text()}`);
       });
-      context.on('weberror', (error) => report(`thrown: ${error.error().stack ?? error.error().message}`));
+      context.on('weberror', (error) => report(`thrown: ${error.error().stack || error.error().message}`));
       context.on('requestfailed', (request) => {
         const reason = request.failure()?.errorText ?? 'unknown';
         if (!CANCELLED_REQUEST.test(reason)) report(`request failed: ${request.url()} (${reason})`);
