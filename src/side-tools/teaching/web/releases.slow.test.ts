@@ -37,6 +37,7 @@ it.each(links)('opens the assignment of $release', ({ hash }) => {
 it.each([
   ['v1-0-0-everything', 140, 69],
   ['v2-0-0-everything', 140, 169],
+  ['v3-0-0-everything', 140, 169],
 ])('keeps the full score of %s, from a hand-in and from progress', async (release, questions, puzzles) => {
   // If this fails, a goal or key has changed. Give that item a new id, and list the old one in its `replaces`.
   const score = questions + puzzles;
@@ -119,6 +120,19 @@ it('keeps and verifies the scores of 2.0.0, from a hand-in and from progress', a
     'puzzle charge-once: designs tried': 1,
   };
   expect(await gradeRelease('v2-0-0')).toMatchObject([expected, expected]);
+});
+
+it('keeps and verifies the scores of 3.0.0, from a hand-in and from progress', async () => {
+  // One question is right at once. A Live puzzle is solved, and a brief with its second design.
+  const expected = {
+    score: 3,
+    unverified: 0,
+    'first answers right': 1,
+    'puzzle rob-the-bank: solved': 'yes',
+    'puzzle build-the-fence: solved': 'yes',
+    'puzzle build-the-fence: designs tried': 2,
+  };
+  expect(await gradeRelease('v3-0-0')).toMatchObject([expected, expected]);
 });
 
 const removeTwin = (question: Question): Question =>

@@ -7,7 +7,9 @@ import { assert, expect, it } from 'vitest';
 import { loadDesignDare } from '#/course/dares/design-dare';
 import { decodeDesign } from '#/course/designs/design-link';
 import { findCurrent } from '#/course/grading/successors';
+import { createLabSystem } from '#/course/lab/lab-system';
 import { linkSavedRun } from '#/course/lab/link-saved-run';
+import { readTry } from '#/course/puzzles/live';
 import { Referee } from '#/engine/designs/by-hand/referee';
 import { checkDesign } from '#/engine/designs/search/check-design';
 import { judge } from '#/engine/designs/verdict/judge.fixture';
@@ -46,8 +48,13 @@ async function openInLab(hash: string): Promise<string> {
 }
 
 async function expectScenarioToOpen(hash: string): Promise<void> {
-  const name = new URLSearchParams(hash.slice(1)).get('scenario');
-  expect(await (name ? loadScenario(name) : openInLab(hash))).toBeDefined();
+  const fields = new URLSearchParams(hash.slice(1));
+  const name = fields.get('scenario');
+  if (!name) return expect(await openInLab(hash)).toBeDefined();
+  const scenario = await loadScenario(name);
+  assert(scenario);
+  const system = createLabSystem(scenario, await loadProtocol(scenario.protocol));
+  expect(readTry(system, fields.getAll('move')).invalidIds).toEqual([]);
 }
 
 async function expectPictureToOpen(hash: string): Promise<void> {
@@ -91,6 +98,9 @@ it('replays each linked or saved run exactly, or says what is left out', async (
       "v2-0-0 lab/ puzzle-pay-in-silence, 1 of 1 steps, exact",
       "v2-0-0 lab/ puzzle-serve-some-users, 0 of 0 steps, exact",
       "v2-0-0 lab/ neither, 0 of 0 steps, exact",
+      "v3-0-0 lab/ puzzle-rob-the-bank, 4 of 4 steps, exact",
+      "v3-0-0 lab/ raft-5, 1 of 1 steps, exact",
+      "v3-0-0 embed/raft-5/ raft-5, 1 of 1 steps, exact",
       "v1-0-0 saved cap, 2 of 2 steps, exact",
     ]
   `);
