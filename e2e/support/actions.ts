@@ -85,6 +85,9 @@ export async function readLabState(lab: Locator) {
 
 /** Intercepts clipboard writes, because browsers don't allow reading them back. */
 export async function watchClipboard(page: Page): Promise<() => Promise<string>> {
+  // Chromium's headless shell would refuse the write, and the page would then show the text until it is dismissed.
+  if (page.context().browser()?.browserType().name() === 'chromium')
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.addInitScript(() => {
     const { clipboard } = navigator;
     // The initial blank page has no clipboard.
