@@ -172,7 +172,11 @@ async function dragOnTimeline(page: Page, panel: Locator, isSpan: boolean): Prom
     ? timeline.locator('[data-handle=from], [data-part=fault-bar] svg').first()
     : timeline.getByLabel('Playhead');
   const [box, { width }] = (await Promise.all([grip.boundingBox(), timeline.boundingBox()])) as [Box, Box];
-  const [x, y] = [box.x + (isSpan ? box.width / 2 : width / 4), box.y + box.height / 2];
+  // The playhead starts where the axis does, because a crash can end a run almost at once.
+  const gutter = await timeline.evaluate(({ style }) =>
+    Number.parseFloat(style.getPropertyValue('--gutter')),
+  );
+  const [x, y] = [box.x + (isSpan ? box.width / 2 : gutter), box.y + box.height / 2];
   const moveTo = (step: number) => page.mouse.move(x + (step * DRAG.share * width) / DRAG.moves, y);
   await moveTo(0);
   await timeline.evaluate((element) => window.lessonProbes.watchDrag(element));
