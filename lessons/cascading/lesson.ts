@@ -4,6 +4,8 @@ import * as variants from './scenario';
 
 export const extraScenarios = [shortSlowdown];
 
+const hasRecovered = run.measures('goodput', [8, 10], { atLeast: 9.5 });
+
 export const claims = [
   claim.run(
     'three-per-call',
@@ -17,6 +19,30 @@ export const claims = [
       ],
     },
   ),
+  // The box of the lesson on retries. This shop's services wait with full jitter.
+  claim.run(
+    'backoff-is-not-enough',
+    {},
+    {
+      extraScenario: shortSlowdown.name,
+      text: 'the normal load, with all its retries, fits the service’s capacity.',
+      checks: [run.measures('goodput', [8, 10], { atMost: 0 })],
+    },
+  ),
+  claim.run(
+    'fits-without-retries',
+    { knobs: { retries: 0 } },
+    {
+      extraScenario: shortSlowdown.name,
+      text: 'The normal load may be well below capacity.',
+      checks: [hasRecovered, run.measures('saturation', [8, 10], { node: 'database', atMost: 0.65 })],
+    },
+  ),
+  claim.run('not-metastable', variants.withBudgetOf(10), {
+    extraScenario: shortSlowdown.name,
+    text: 'An overload isn’t metastable if it takes no capacity away, and the load stays below capacity even while every request fails.',
+    checks: [run.measures('goodput', [2, 3], { atMost: 1 }), hasRecovered],
+  }),
 ];
 
 const expectDatabaseRequests = (expected: number) => [

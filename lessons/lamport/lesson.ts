@@ -8,6 +8,15 @@ export const claims = [
     schedules: 200,
     seed: 18,
   }),
+  // If Payment stamped first, its only line would get a 1, like the order that caused it.
+  claim.run('maximum-before-stamp', variants.tacoLost, {
+    text: 'Before it stamps anything, the receiver takes the larger of that value and its own.',
+    checks: [
+      run.has({ type: 'persisted', node: 'payment', key: 'log' }, 1),
+      run.counts('number of payment', 2),
+      run.satisfies('Lamport timestamps follow causes'),
+    ],
+  }),
 ];
 
 const paymentEndsAt = (counter: number) => run.counts('number of payment', counter);

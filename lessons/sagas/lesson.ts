@@ -1,7 +1,25 @@
-import { answer, ask, exhibit, option, run } from '#/course/author';
+import { answer, ask, claim, exhibit, option, run } from '#/course/author';
 import * as variants from './scenario';
 
-export const claims = [];
+/** The site restarts with only “begun” in its log, whether or not it has asked the hotel, which is its last step. */
+const expectSameLog = (hotelRequests: number) => [
+  run.inOrder({ type: 'persisted', key: 'log', contains: 'begun' }, { type: 'crashed' }),
+  run.inOrder({ type: 'crashed' }, { type: 'persisted', key: 'log', nth: 2 }),
+  run.has({ type: 'sent', kind: 'transaction', to: 'hotel' }, hotelRequests),
+];
+
+const lateCrashWithLog = { ...variants.crashWithLog, script: variants.crashAfterHotelRequest.script };
+
+export const claims = [
+  claim.run('last-step-not-reached', variants.crashWithLog, {
+    text: 'A trip that has only “begun” may have reached any step',
+    checks: expectSameLog(0),
+  }),
+  claim.run('last-step-reached', lateCrashWithLog, {
+    text: 'a step without a compensation comes last, is safe to repeat, and is logged before it starts.',
+    checks: expectSameLog(1),
+  }),
+];
 
 /** What Nora was told, and what is booked. */
 const expectTrip = (answer: string | null, ...bookedServices: string[]) =>
