@@ -1,5 +1,12 @@
-import { numbers, run } from '#/course/author';
-import { control, type LogEntry, type LogRow, type PictureRun, picture } from '#/course/author/pictures';
+import { now, numbers, run } from '#/course/author';
+import {
+  control,
+  type LogEntry,
+  type LogRow,
+  type PictureRun,
+  picture,
+  still,
+} from '#/course/author/pictures';
 import { getNodeState } from '#/engine/contracts/selectors';
 import type { Entry, View } from '#/engine/sim';
 import type { LieutenantState, Order } from '#/protocols/generals/roles';
@@ -118,5 +125,52 @@ export const signatures = picture.logs({
     { expect: [run.hasStatus('ok')] },
     { at: { liar: 'A' }, expect: numbers({ paying: 0 }) },
     { at: { liar: 'C' }, expect: numbers({ paying: 1 }) },
+  ],
+});
+
+export const oppositeDecisions = still({
+  checks: [
+    {
+      quote: 'B and C follow the same rule,',
+      expect: [
+        run.hasFacts({ honest: 2, isCommanderHonest: false }), // Each has a tie, and obeys A.
+        now.node('B', { state: { order: { pays: true }, reports: { C: { pays: false } } } }),
+        now.node('C', { state: { order: { pays: false }, reports: { B: { pays: true } } } }),
+      ],
+    },
+    {
+      quote: 'and do opposite things.',
+      expect: [now.node('B', { durable: { pays: true } }), now.node('C', { durable: { pays: false } })],
+    },
+  ],
+});
+
+export const lateReports = still({
+  checks: [
+    {
+      quote: 'One lie',
+      expect: [
+        now.node('A', { durable: { order: true } }),
+        run.has({ type: 'sent', kind: 'order', contains: false }, 1),
+      ],
+    },
+    {
+      quote: 'and two late reports',
+      expect: [
+        run.has({ type: 'sent', kind: 'report' }, 6),
+        run.has({ type: 'delivered', kind: 'report' }, 4),
+        now.waiting({ kind: 'report', from: 'B', to: 'D' }),
+        now.waiting({ kind: 'report', from: 'D', to: 'B' }),
+      ],
+    },
+    {
+      quote: 'split three honest servers.',
+      expect: [
+        run.hasFacts({ honest: 3 }),
+        now.node('B', { durable: { pays: false } }),
+        now.node('C', { durable: { pays: true } }),
+        now.node('D', { durable: { pays: false } }),
+      ],
+    },
   ],
 });

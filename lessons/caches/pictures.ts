@@ -1,5 +1,5 @@
-import { ms, numbers, run, second } from '#/course/author';
-import { control, type PictureRun, picture } from '#/course/author/pictures';
+import { ms, now, numbers, run, second } from '#/course/author';
+import { control, type PictureRun, picture, still } from '#/course/author/pictures';
 import { findStaleReads, getCachedPrice, getReads, getStoredPrice } from '#/protocols/cache-aside/spec';
 import { EFFECTS, formatPrice, INITIAL_PRICE, type Invalidation } from '#/protocols/cache-aside/types';
 import { createRace, createStampede, STEP_US } from '#/protocols/cache-aside/variants';
@@ -256,5 +256,26 @@ export const oneQuery = picture.callTree({
   checks: [
     { at: { defence: 'none' }, expect: OVERLOADED },
     { at: { defence: ['coalescing', 'leases'] }, expect: [run.hasStatus('ok'), run.counts('queries', 1)] },
+  ],
+});
+
+export const sharedOldAnswer = still({
+  checks: [
+    {
+      quote: 'The second visitor gets $10,',
+      expect: [
+        run.hasFacts({ answeredReads: 2, price: 12, stale: [{ id: 'web/1.2' }] }),
+        run.has({ type: 'delivered', kind: 'row' }, 1),
+        run.has({ type: 'delivered', kind: 'row', contains: 10 }, 1),
+      ],
+    },
+    {
+      quote: 'although the cache never had it.',
+      expect: [
+        run.has({ type: 'delivered', kind: 'miss' }),
+        run.has({ type: 'delivered', to: 'cache', contains: 10 }, 0),
+        now.node('cache', { state: { price: null } }),
+      ],
+    },
   ],
 });

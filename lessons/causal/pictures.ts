@@ -1,5 +1,5 @@
-import { invoke, ms, numbers, run } from '#/course/author';
-import { control, type PictureRun, picture } from '#/course/author/pictures';
+import { invoke, ms, now, numbers, run } from '#/course/author';
+import { control, type PictureRun, picture, still } from '#/course/author/pictures';
 import type { EntryOf } from '#/engine/sim';
 import { formatList } from '#/engine/text';
 import { getNodePosts } from '#/protocols/ordered-broadcast/posts';
@@ -167,6 +167,26 @@ export const concurrent = picture.causality({
       expect: [
         run.inOrder(shows('Ann', 'Pizza?'), shows('Ann', 'Sushi?')),
         run.inOrder(shows('Bob', 'Sushi?'), shows('Bob', 'Pizza?')),
+      ],
+    },
+  ],
+});
+
+export const missingCauses = still({
+  checks: [
+    {
+      quote: 'Ann and Cem each lack one message',
+      expect: [
+        now.node('Ann', { durable: { screen: [{ text: 'Still used?' }] } }),
+        now.node('Cem', { durable: { screen: [{ text: 'Delete it?' }] } }),
+      ],
+    },
+    {
+      quote: 'that Bob had seen.',
+      expect: [
+        now.node('Bob', {
+          durable: { screen: [{ text: 'Delete it?' }, { text: 'Still used?' }, { text: 'Yes.' }] },
+        }),
       ],
     },
   ],

@@ -1,5 +1,5 @@
-import { delay, inFlight, message, ms, numbers, run, type Variant } from '#/course/author';
-import { control, type PictureRun, picture, type Token } from '#/course/author/pictures';
+import { delay, inFlight, message, ms, now, numbers, run, used, type Variant } from '#/course/author';
+import { control, type PictureRun, picture, still, type Token } from '#/course/author/pictures';
 import { type Entry, type EntryOf, getClockReadings, nodeId } from '#/engine/sim';
 import { formatNumber } from '#/engine/text';
 import type { Measurement } from '#/protocols/time/stopwatch';
@@ -193,4 +193,34 @@ export const stopwatch = picture.timeline({
     at: { back },
     expect: [run.returns('query', { wallUs: (100 - back) * ms, monotonicUs: 100 * ms })],
   })),
+});
+
+export const ignoredOff = still({
+  checks: [
+    {
+      quote: 'B’s clock is 100 ms slow.',
+      expect: [
+        used('slider -100'),
+        run.hasFacts({ clockErrorMs: 100 }),
+        run.has({ type: 'sent', from: 'B', contains: '380 ms by B' }),
+      ],
+    },
+    {
+      quote: '“Off” came 60 ms after “on”,',
+      expect: [
+        run.inOrder(
+          { type: 'delivered', kind: 'write', contains: 'on' },
+          { type: 'delivered', kind: 'write', contains: 'off' },
+        ),
+        run.hasFacts({ gapMs: 60 }),
+      ],
+    },
+    {
+      quote: 'but its 380 loses to 420.',
+      expect: [
+        run.hasFacts({ newest: { value: 'off' }, stampLeadMs: -40, storedValues: ['on', 'on'] }),
+        ...['A', 'B'].map((node) => now.stores(node, 'store', '420 ms by A')),
+      ],
+    },
+  ],
 });

@@ -1,5 +1,5 @@
-import { crash, ms, numbers, restart, run, second } from '#/course/author';
-import { control, type PictureRun, picture } from '#/course/author/pictures';
+import { crash, ms, now, numbers, restart, run, second } from '#/course/author';
+import { control, type PictureRun, picture, still } from '#/course/author/pictures';
 import * as variants from './scenario';
 
 const getCustomers = (facts: PictureRun, effect: 'charges' | 'parcels', atUs: number) =>
@@ -113,5 +113,24 @@ export const failures = picture.failureGrid({
       expect: [run.hasStatus('degraded'), ...numbers({ errors: { atLeast: 45 } })],
     },
     { at: { row: 'shop', column: 'crash' }, expect: [run.hasStatus('violated'), ...numbers({ missing: 1 })] },
+  ],
+});
+
+export const matchingTotals = still({
+  checks: [
+    {
+      quote: 'Two charges',
+      expect: [
+        now.node('payments', { durable: { charges: [{ from: 'customer 0' }, { from: 'customer 1' }] } }),
+      ],
+    },
+    {
+      quote: 'and two parcels,',
+      expect: [run.has({ type: 'persisted', node: 'warehouse', key: 'parcels' }, 2)],
+    },
+    {
+      quote: 'but neither customer has the right number of lamps.',
+      expect: [run.hasFacts({ customers: 2, doubleParcels: 1, missing: 1 })],
+    },
   ],
 });

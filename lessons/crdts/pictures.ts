@@ -1,5 +1,5 @@
-import { bothWays, constantLatency, delay, inFlight, message, ms, run, second } from '#/course/author';
-import { control, picture } from '#/course/author/pictures';
+import { bothWays, constantLatency, delay, inFlight, message, ms, now, run, second } from '#/course/author';
+import { control, picture, still } from '#/course/author/pictures';
 import type { View } from '#/engine/sim';
 import { getPayloads } from '#/protocols/or-set/lists';
 import { formatPayload, getItems, type Payload } from '#/protocols/or-set/payload';
@@ -177,5 +177,65 @@ export const bothBuy = picture.timeline({
   caption: 'Both delete the cheese after buying it. The dashed line shows when the phones are offline.',
   checks: [
     { expect: [endsWith(), run.returns('kim-buys', ['cheese 0']), run.returns('sam-buys', ['cheese 0'])] },
+  ],
+});
+
+export const undoneDeletion = still({
+  checks: [
+    {
+      quote: 'Sam only added ham,',
+      expect: [
+        run.has({ type: 'invoked', node: 'sam' }, 1),
+        run.has({ type: 'completed', node: 'sam', contains: 'ham sam1' }),
+      ],
+    },
+    {
+      quote: 'but his list also undid Kim’s deletion.',
+      expect: [
+        run.inOrder(
+          { type: 'completed', node: 'kim', contains: 'cheese 0' },
+          { type: 'delivered', kind: 'list', from: 'sam', contains: ['cheese 0', 'ham sam1'] },
+        ),
+        run.hasFacts({ resurrections: [['cheese', 'Kim']], items: ['cheese', 'ham', 'tea'] }),
+      ],
+    },
+  ],
+});
+
+export const newTag = still({
+  checks: [
+    {
+      quote: 'The tombstone covers only the old cheese, with the tag “kim0”.',
+      expect: [
+        // The stage writes the first cheese's tag, 0, as “kim0”.
+        ...['kim', 'sam'].map((node) => now.node(node, { durable: { list: { removed: ['cheese 0'] } } })),
+      ],
+    },
+    {
+      quote: 'Sam’s new cheese has another tag,',
+      expect: [run.has({ type: 'completed', node: 'sam', contains: 'cheese sam1' })],
+    },
+    {
+      quote: 'so it stays.',
+      expect: [
+        ...['kim', 'sam'].map((node) => now.node(node, { durable: { list: { tags: ['cheese sam1'] } } })),
+      ],
+    },
+  ],
+});
+
+export const forgottenTombstone = still({
+  checks: [
+    {
+      quote: 'Without the tombstone,',
+      expect: [
+        run.has({ type: 'completed', node: 'kim', contains: 'cheese 0' }),
+        now.node('kim', { durable: { list: { removed: [] } } }),
+      ],
+    },
+    {
+      quote: 'the old cheese looks new to Kim’s phone.',
+      expect: [now.stores('kim', 'list', 'cheese 0'), run.hasFacts({ resurrections: [['cheese', 'Kim']] })],
+    },
   ],
 });

@@ -1,5 +1,5 @@
-import { constantLatency, delay, inFlight, message, ms, numbers, run } from '#/course/author';
-import { control, picture } from '#/course/author/pictures';
+import { constantLatency, delay, inFlight, message, ms, now, numbers, run } from '#/course/author';
+import { control, picture, still } from '#/course/author/pictures';
 import type { Json, View } from '#/engine/sim';
 import { createCell } from '#/protocols/register/cell';
 import { unionItems } from '#/protocols/register/edits';
@@ -168,5 +168,29 @@ export const statuses = picture.logsByFormula({
   checks: [
     { at: { rule: 'higher' }, expect: numbers({ final: 2 }) },
     { at: { rule: 'last' }, expect: numbers({ final: 1 }) },
+  ],
+});
+
+export const higherVersion = still({
+  checks: [
+    {
+      quote: 'Kim’s version 3 has replaced Sam’s version 2,',
+      expect: [
+        run.has({
+          type: 'persisted',
+          node: 'S',
+          contains: { value: 'flour, ham, cheese', versionNumber: 2, writer: 'S' },
+        }),
+        now.stores('S', 'register', { value: 'flour, ham, tea, pizza', versionNumber: 3, writer: 'K' }),
+        run.hasFacts({ lost: ['cheese'] }),
+      ],
+    },
+    {
+      quote: 'although his cheese was added last.',
+      expect: [
+        run.hasFacts({ added: 4 }),
+        run.inOrder({ type: 'completed', nth: 3 }, { type: 'invoked', node: 'sam', op: 'cheese' }),
+      ],
+    },
   ],
 });

@@ -1,10 +1,11 @@
-import { numbers, run } from '#/course/author';
+import { now, numbers, run } from '#/course/author';
 import {
   control,
   type LogEntry,
   type LogRow,
   type PictureRun,
   picture,
+  still,
   type Wording,
 } from '#/course/author/pictures';
 import { getNodeDisk } from '#/engine/contracts/selectors';
@@ -163,5 +164,43 @@ export const terms = picture.logsByFormula({
   checks: [
     { at: { rule: 'length' }, expect: numbers({ lost: 1 }) },
     { at: { rule: 'term' }, expect: numbers({ lost: 0 }) },
+  ],
+});
+
+export const replacedOrder = still({
+  checks: [
+    {
+      quote: 'B’s answer “I have 1” hasn’t reached the shop.',
+      expect: [
+        run.inOrder(
+          { type: 'persisted', node: 'B', key: 'log' },
+          { type: 'sent', kind: 'status', from: 'B' },
+        ),
+        now.waiting({ kind: 'status', from: 'B', to: 'shop' }),
+        run.has({ type: 'delivered', kind: 'status', from: 'B' }, 0),
+      ],
+    },
+    {
+      quote: 'Now Raj’s order has the place of Ada’s,',
+      expect: [
+        // Ada's order is the first, and Raj's the second.
+        now.node('shop', {
+          durable: {
+            receipts: [
+              { id: 1, number: 1 },
+              { id: 2, number: 1 },
+            ],
+          },
+        }),
+        now.node('C', { durable: { log: [{ id: 2 }] } }),
+      ],
+    },
+    {
+      quote: 'even on B.',
+      expect: [
+        run.has({ type: 'persisted', node: 'B', key: 'log', contains: { id: 1, epoch: 1 } }),
+        now.node('B', { durable: { log: [{ id: 2 }] } }),
+      ],
+    },
   ],
 });

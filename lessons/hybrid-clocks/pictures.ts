@@ -1,5 +1,5 @@
-import { ms, numbers, run } from '#/course/author';
-import { control, type PictureRun, picture, type Wording } from '#/course/author/pictures';
+import { ms, now, numbers, run } from '#/course/author';
+import { control, type PictureRun, picture, still, type Wording } from '#/course/author/pictures';
 import type { Entry } from '#/engine/sim';
 import { formatList, formatNumber } from '#/engine/text';
 import { mergeLines } from '#/protocols/logical-clocks/merged-log';
@@ -122,5 +122,23 @@ export const largestTime = picture.causality({
     },
     { at: { offset: [-20, 0] }, expect: numbers({ 'count of payment': 0 }) },
     { expect: numbers({ 'time of kitchen': 1180, 'count of kitchen': 0 }) },
+  ],
+});
+
+export const counterResets = still({
+  checks: [
+    {
+      quote: 'Payment’s counter goes 1, 2, 0,',
+      expect: [now.node('payment', { durable: { log: [1, 2, 0].map((c) => ({ time: { c } })) } })],
+    },
+    {
+      quote: 'and each timestamp is later than the one above it.',
+      expect: [
+        now.node('payment', {
+          durable: { log: [1_120_000, 1_120_000, 1_200_001].map((l) => ({ time: { l } })) },
+        }),
+        run.satisfies('an effect has the later timestamp'),
+      ],
+    },
   ],
 });

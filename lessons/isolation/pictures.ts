@@ -1,5 +1,5 @@
-import { numbers, run } from '#/course/author';
-import { control, type PictureRun, picture, type Token, type Wording } from '#/course/author/pictures';
+import { now, numbers, run } from '#/course/author';
+import { control, type PictureRun, picture, still, type Token, type Wording } from '#/course/author/pictures';
 import type { View } from '#/engine/sim';
 import { createOrderVariant, STEP_US } from '#/protocols/transactions/orders';
 import {
@@ -255,5 +255,19 @@ export const levels = picture.grid({
     { at: { row: 'repeatable read', column: 'sign off' }, expect: isViolated },
     { at: { row: 'repeatable read', column: 'sell' }, expect: numbers({ aborts: 1, sold: 1, counter: 1 }) },
     { at: { row: 'serializable' }, expect: numbers({ aborts: 1 }) },
+  ],
+});
+
+export const counterGoesBack = still({
+  checks: [
+    {
+      quote: 'Ben’s commit takes the counter from 2 back to 1.',
+      expect: [
+        now.node('database', {
+          durable: { commits: [{ value: 1 }, { value: 2 }, { client: 'ben', value: 1 }] },
+        }),
+        run.hasFacts({ counter: 1 }),
+      ],
+    },
   ],
 });

@@ -1,5 +1,5 @@
-import { ms, registerHistory, run } from '#/course/author';
-import { control, type PictureRun, picture } from '#/course/author/pictures';
+import { ms, now, registerHistory, run } from '#/course/author';
+import { control, type PictureRun, picture, still } from '#/course/author/pictures';
 import * as variants from './scenario';
 
 const lanes = ['alice', 'A', 'B', 'bob'];
@@ -112,5 +112,28 @@ export const askingA = picture.timeline({
   checks: [
     { at: { asksA: true }, expect: [run.hasStatus('ok'), run.returns('bob-reads', 1)] },
     { at: { asksA: false }, expect: [run.violates('linearizable'), run.returns('bob-reads', 0)] },
+  ],
+});
+
+export const staleLamp = still({
+  checks: [
+    {
+      quote: 'One way to do it: a cut stops the update,',
+      expect: [
+        run.has({ type: 'dropped', kind: 'replicate', reason: 'cut' }),
+        run.has({ type: 'delivered', kind: 'replicate' }, 0),
+      ],
+    },
+    {
+      quote: 'so Alice’s lamp is on',
+      expect: [
+        run.returns('alice-writes', 1),
+        now.stores('A', 'register', { value: 1, versionNumber: 1, writer: 'A' }),
+      ],
+    },
+    {
+      quote: 'and Bob’s is off.',
+      expect: [run.returns('bob-reads', 0), run.has({ type: 'persisted', node: 'B' }, 0)],
+    },
   ],
 });

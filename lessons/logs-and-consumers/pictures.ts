@@ -1,4 +1,4 @@
-import { crash, ms, numbers, pause, resume, run, type Variant } from '#/course/author';
+import { crash, ms, now, numbers, pause, resume, run, type Variant } from '#/course/author';
 import {
   control,
   formatCount,
@@ -6,6 +6,7 @@ import {
   type LogRow,
   type PictureRun,
   picture,
+  still,
   type Wording,
 } from '#/course/author/pictures';
 import type { View } from '#/engine/sim';
@@ -286,5 +287,42 @@ export const lag = picture.curve({
   checks: [
     { at: { partitions: 'three', x: [3, 4, 5, 6] }, expect: numbers({ lag: 6000 }) },
     { at: { partitions: 'twelve', x: [4, 5, 6] }, expect: numbers({ lag: 0, idle: 0 }) },
+  ],
+});
+
+export const sameOffset = still({
+  checks: [
+    {
+      quote: 'Both consumers saw offset 2,',
+      expect: [
+        ...['A', 'B'].map((from) =>
+          run.has(
+            {
+              type: 'sent',
+              kind: 'write',
+              from,
+              contains: { id: 'broker/1/2', offset: 2, isMalformed: false },
+            },
+            1,
+          ),
+        ),
+        run.has({ type: 'delivered', kind: 'offset', to: 'B', contains: 2 }),
+      ],
+    },
+    {
+      quote: 'and the database accepted both payments.',
+      expect: [
+        now.node('database', {
+          durable: {
+            payments: [
+              { offset: 0 },
+              { offset: 1 },
+              { offset: 2, consumer: 'A' },
+              { offset: 2, consumer: 'B' },
+            ],
+          },
+        }),
+      ],
+    },
   ],
 });

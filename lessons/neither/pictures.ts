@@ -1,5 +1,5 @@
-import { numbers, run, type Variant } from '#/course/author';
-import { control, type PictureRun, picture, type Span } from '#/course/author/pictures';
+import { now, numbers, run, type Variant } from '#/course/author';
+import { control, type PictureRun, picture, type Span, still } from '#/course/author/pictures';
 import * as variants from './scenario';
 
 const BROWSER = { node: 'browser', label: 'Browser' };
@@ -156,4 +156,18 @@ export const retry = picture.timeline({
   verdict: () => ['One receipt, but two charges.', 'The service treats the retry as a new payment.'],
   caption: 'The browser gets its receipt and reports success. It never learns of the first charge.',
   checks: [{ expect: [run.hasFacts({ response: 'receipt', charges: 2 })] }],
+});
+
+export const chargedInSilence = still({
+  checks: [
+    { quote: 'The receipt is lost.', expect: [run.has({ type: 'dropped', kind: 'receipt' }, 1)] },
+    {
+      quote: 'The $10 stays charged,',
+      expect: [now.node('payment', { durable: { ledger: [{ amount: 10 }] } })],
+    },
+    {
+      quote: 'and the browser has no answer.',
+      expect: [run.hasFacts({ response: 'timeout' }), run.has({ type: 'delivered', to: 'browser' }, 0)],
+    },
+  ],
 });

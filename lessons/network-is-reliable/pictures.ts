@@ -1,5 +1,12 @@
-import { delay, inFlight, message, ms, numbers, run, type Variant } from '#/course/author';
-import { control, formatCount, type PictureRun, picture, type Wording } from '#/course/author/pictures';
+import { delay, inFlight, message, ms, now, numbers, run, type Variant } from '#/course/author';
+import {
+  control,
+  formatCount,
+  type PictureRun,
+  picture,
+  still,
+  type Wording,
+} from '#/course/author/pictures';
 import * as variants from './scenario';
 
 const DESIGNS = {
@@ -147,5 +154,30 @@ export const reconnect = picture.timeline({
     { expect: [run.has({ type: 'delivered', kind: 'order' }, 2)] },
     { at: { remembers: false }, expect: numbers({ pizzas: 2 }) },
     { at: { remembers: true }, expect: numbers({ pizzas: 1 }) },
+  ],
+});
+
+export const sameSilence = still({
+  checks: [
+    {
+      quote: 'Orders #1 and #3 look the same in the app.',
+      expect: [
+        now.node('app', { state: { orders: { 1: { status: 'timed-out' }, 3: { status: 'timed-out' } } } }),
+      ],
+    },
+    {
+      quote: 'Sam baked #1,',
+      expect: [now.stores('kitchen', 'ledger', { from: 'app', orderNumber: 1, amount: 1 })],
+    },
+    {
+      quote: 'but he never saw #3.',
+      expect: [
+        run.has({ type: 'sent', to: 'kitchen', contains: { from: 'app', orderNumber: 3, amount: 1 } }),
+        run.has(
+          { type: 'delivered', to: 'kitchen', contains: { from: 'app', orderNumber: 3, amount: 1 } },
+          0,
+        ),
+      ],
+    },
   ],
 });

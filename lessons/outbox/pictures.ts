@@ -1,9 +1,10 @@
-import { crash, ms, numbers, restart, run, type Variant } from '#/course/author';
+import { crash, ms, not, now, numbers, restart, run, type Variant } from '#/course/author';
 import {
   control,
   type PictureCard,
   type PictureRun,
   picture,
+  still,
   type Token,
   type Wording,
 } from '#/course/author/pictures';
@@ -321,5 +322,37 @@ export const lateCommit = picture.logsByFormula({
     { at: { reads: 'cursor', commits: 'late' }, expect: numbers({ skipped: 1 }) },
     { at: { reads: 'unsent' }, expect: numbers({ skipped: 0 }) },
     { at: { commits: 'early' }, expect: numbers({ skipped: 0 }) },
+  ],
+});
+
+export const confirmedAndIgnored = still({
+  checks: [
+    {
+      quote: 'Ben’s message was confirmed,',
+      expect: [
+        // Ben's order is the second.
+        run.has({
+          type: 'delivered',
+          kind: 'shipped',
+          to: 'shop',
+          contains: { from: 'customers', orderNumber: 2 },
+        }),
+      ],
+    },
+    {
+      quote: 'so it has left the outbox.',
+      expect: [
+        now.stores('shop', 'sent', { from: 'customers', orderNumber: 2 }),
+        run.hasFacts({ isInOutbox: false }),
+      ],
+    },
+    {
+      quote: 'Nothing will send it again.',
+      expect: [
+        not(now.waiting('ship')),
+        now.node('shop', { timers: [] }),
+        run.has({ type: 'persisted', key: 'parcels', contains: { from: 'customers', orderNumber: 2 } }, 0),
+      ],
+    },
   ],
 });

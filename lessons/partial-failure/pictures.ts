@@ -1,5 +1,5 @@
-import { ms, numbers, restart, run, second, type Variant } from '#/course/author';
-import { control, type PictureRun, picture, type Span } from '#/course/author/pictures';
+import { ms, now, numbers, restart, run, second, type Variant } from '#/course/author';
+import { control, type PictureRun, picture, type Span, still } from '#/course/author/pictures';
 import type { PeerVerdict } from '#/protocols/failure-detector/types';
 import * as variants from './scenario';
 
@@ -212,4 +212,19 @@ export const comesBack = picture.timeline({
   verdict: () => ['B answers as if nothing had happened.', 'Declaring a server dead doesn’t stop it.'],
   caption: 'The questions during B’s pause of 4 s aren’t drawn.',
   checks: [{ expect: [...numbers({ falseAlarms: 1 }), run.has(BACK)] }],
+});
+
+export const wrongVerdicts = still({
+  checks: [
+    { quote: 'Server A has crashed,', expect: [now.node('A', { status: 'crashed' })] },
+    {
+      quote: 'and is called alive.',
+      expect: [now.node('monitor', { state: { peers: { A: { isDead: false } } } })],
+    },
+    { quote: 'B is running,', expect: [now.node('B', { status: 'running' })] },
+    {
+      quote: 'and is called dead.',
+      expect: [now.node('monitor', { state: { peers: { B: { isDead: true } } } })],
+    },
+  ],
 });

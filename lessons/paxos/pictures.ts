@@ -1,5 +1,5 @@
-import { bothWays, cut, delay, inFlight, lose, message, ms, run, type Variant } from '#/course/author';
-import { control, type PictureRun, picture, type Token, type Wording } from '#/course/author/pictures';
+import { bothWays, cut, delay, inFlight, lose, message, ms, now, run, type Variant } from '#/course/author';
+import { control, type PictureRun, picture, still, type Token, type Wording } from '#/course/author/pictures';
 import { getNodeDisk } from '#/engine/contracts/selectors';
 import type { View } from '#/engine/sim';
 import type { PaxosDisk, Proposal } from '#/protocols/paxos/types';
@@ -266,4 +266,39 @@ export const duel = picture.timeline({
   caption:
     'Every message arrives, and no server fails. S1 and S3 see the same as S2, and the replies aren’t drawn.',
   checks: [{ expect: [run.hasFacts({ owner: null }), run.has({ type: 'dropped' }, 0)] }],
+});
+
+export const forgottenPromise = still({
+  checks: [
+    {
+      quote: 'S1 accepted “Ann” and then “Bob”.',
+      expect: [now.node('S1', { durable: { accepted: [{ value: 'Ann' }, { value: 'Bob' }] } })],
+    },
+    {
+      quote: 'S2 accepted “Bob”, forgot its promise, and then accepted “Ann”.',
+      expect: [
+        now.node('S2', {
+          durable: {
+            accepted: [
+              { n: 2, value: 'Bob' },
+              { n: 1, value: 'Ann' },
+            ],
+          },
+        }),
+        run.inOrder(
+          { type: 'sent', kind: 'promise', from: 'S2', to: 'bob' },
+          { type: 'crashed', node: 'S2' },
+        ),
+        run.inOrder({ type: 'restarted', node: 'S2' }, { type: 'persisted', node: 'S2', contains: 'Ann' }),
+      ],
+    },
+    {
+      quote: 'Only the latest is drawn, but each name had a majority.',
+      expect: [
+        now.node('S1', { state: { promised: 2 } }),
+        now.node('S2', { state: { promised: 1 } }),
+        run.hasFacts({ chosen: ['Bob', 'Ann'] }),
+      ],
+    },
+  ],
 });

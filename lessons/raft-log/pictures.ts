@@ -1,5 +1,5 @@
-import { bothWays, crash, cut, lose, message, ms, restart, run } from '#/course/author';
-import { control, type LogRow, type PictureRun, picture } from '#/course/author/pictures';
+import { bothWays, crash, cut, lose, message, ms, not, now, restart, run, used } from '#/course/author';
+import { control, type LogRow, type PictureRun, picture, still } from '#/course/author/pictures';
 import { getNodeState } from '#/engine/contracts/selectors';
 import type { View } from '#/engine/sim';
 import { getLog } from '#/protocols/raft/cluster-state';
@@ -231,5 +231,111 @@ export const olderTerm = picture.logs({
     },
     { at: { countsOld: false }, expect: [run.endsWith('alice-writes', 'unknown'), run.hasStatus('ok')] },
     { expect: [run.inOrder(storesPizza('S2'), crashOfS3), run.returns('bob-reads', 0)] },
+  ],
+});
+
+export const leaderWithoutPizza = still({
+  checks: [
+    {
+      quote: 'One way to do it: S3 can’t hear S1.',
+      expect: [
+        used('cut S1 S3'),
+        run.has({ type: 'sent', from: 'S1', to: 'S3', contains: 'pizza' }),
+        run.has({ type: 'delivered', to: 'S3', contains: 'pizza' }, 0),
+      ],
+    },
+    {
+      quote: 'It leads term 2 without the pizza,',
+      expect: [
+        now.node('S3', { state: { role: 'leader', currentTerm: 2 } }),
+        not(now.stores('S3', 'log', 'pizza')),
+      ],
+    },
+    {
+      quote: 'and has overwritten S2’s copy.',
+      expect: [
+        run.has({ type: 'persisted', node: 'S2', key: 'log', contains: 'pizza' }),
+        now.node('S2', { durable: { log: [{ term: 1 }, { term: 2 }] } }),
+      ],
+    },
+    {
+      quote: 'Each box is a log entry, and those without a pizza are empty (no-ops).',
+      expect: [
+        now.node('S1', { durable: { log: [{ f: 'no-op' }, { value: 'pizza' }] } }),
+        ...['S2', 'S3'].map((node) => now.node(node, { durable: { log: [{ f: 'no-op' }, { f: 'no-op' }] } })),
+      ],
+    },
+  ],
+});
+
+export const refusedVote = still({
+  checks: [
+    {
+      quote: 'S2 refused to vote for S3,',
+      expect: [
+        run.has({
+          type: 'sent',
+          kind: 'Vote',
+          from: 'S2',
+          to: 'S3',
+          contains: { term: 3, voteGranted: false },
+        }),
+      ],
+    },
+    {
+      quote: 'and won the next election.',
+      expect: [now.node('S2', { state: { role: 'leader', currentTerm: 4 } })],
+    },
+    {
+      quote: 'Now S3 has a copy of S2’s log, with the pizza.',
+      expect: [
+        ...['S2', 'S3'].map((node) =>
+          now.node(node, { durable: { log: [{ term: 2 }, { term: 2, value: 'pizza' }, { term: 4 }] } }),
+        ),
+      ],
+    },
+  ],
+});
+
+export const lateCommit = still({
+  checks: [
+    {
+      quote: 'Alice got no answer in time,',
+      expect: [run.has({ type: 'completed', op: 'alice-writes', observation: 'timeout' })],
+    },
+    {
+      quote: 'and her order is committed two terms later.',
+      expect: [
+        now.node('S1', { durable: { log: [{}, { term: 1, value: 'pizza' }, { term: 3 }] } }),
+        now.node('S1', { state: { currentTerm: 3, commitIndex: 3 } }),
+        run.inOrder(
+          { type: 'persisted', key: 'leaderships', contains: { term: 3, base: 0, terms: [1, 1] } },
+          { type: 'sent', kind: 'answer', to: 'alice' },
+        ),
+      ],
+    },
+  ],
+});
+
+export const doomedCopies = still({
+  checks: [
+    { quote: 'S3 leads term 4.', expect: [now.node('S3', { state: { role: 'leader', currentTerm: 4 } })] },
+    {
+      quote: 'Its no-op of term 2 will replace',
+      expect: [
+        now.node('S3', { durable: { log: [{}, { term: 2, f: 'no-op' }, { term: 4 }] } }),
+        now.waiting({ kind: 'AppendEntries', from: 'S3', to: 'S1' }),
+        now.waiting({ kind: 'AppendEntries', from: 'S3', to: 'S2' }),
+        run.violates('leader completeness'),
+      ],
+    },
+    {
+      quote: 'both copies of the “saved” pizza.',
+      expect: [
+        now.node('S1', { durable: { log: [{}, { term: 1, value: 'pizza' }, {}] } }),
+        now.node('S2', { durable: { log: [{}, { term: 1, value: 'pizza' }] } }),
+        run.endsWith('alice-writes', 'ok'),
+      ],
+    },
   ],
 });

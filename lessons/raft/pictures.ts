@@ -1,5 +1,12 @@
-import { bothWays, crash, cut, heal, ms, restart, run, second, type Variant } from '#/course/author';
-import { control, type PictureCard, type PictureRun, picture, type Token } from '#/course/author/pictures';
+import { bothWays, crash, cut, heal, ms, now, restart, run, second, type Variant } from '#/course/author';
+import {
+  control,
+  type PictureCard,
+  type PictureRun,
+  picture,
+  still,
+  type Token,
+} from '#/course/author/pictures';
 import type { EntryOf } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import type { Leadership, RaftMessages, TermAndVote } from '#/protocols/raft/types';
@@ -350,6 +357,28 @@ export const checkQuorum = picture.timeline({
     {
       at: { isOn: false },
       expect: [run.counts('elections won', 1), run.violates('a leader has a majority')],
+    },
+  ],
+});
+
+export const endlessElections = still({
+  checks: [
+    {
+      quote: 'S2 and S3 start one election after another.',
+      expect: [
+        ...['S2', 'S3'].map((from) =>
+          run.has({ type: 'sent', kind: 'RequestVote', from, to: 'S1' }, { atLeast: 2 }),
+        ),
+        run.hasFacts({ leader: null }),
+      ],
+    },
+    {
+      quote: 'Each has only its own vote: one dot of three.',
+      expect: [
+        ...['S2', 'S3'].map((node) =>
+          now.node(node, { state: { role: 'candidate', votes: [node], members: ['S1', 'S2', 'S3'] } }),
+        ),
+      ],
     },
   ],
 });

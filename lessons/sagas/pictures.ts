@@ -1,5 +1,5 @@
-import { crash, delay, inFlight, message, ms, restart, run, second } from '#/course/author';
-import { control, type PictureRun, picture, type Token, type Wording } from '#/course/author/pictures';
+import { crash, delay, inFlight, message, ms, now, restart, run, second } from '#/course/author';
+import { control, type PictureRun, picture, still, type Token, type Wording } from '#/course/author/pictures';
 
 const MESSAGES = { transaction: 'book', done: 'booked', rejected: 'full', compensation: 'cancel' } as const;
 const booked = { type: 'persisted', node: 'flight' } as const;
@@ -229,4 +229,12 @@ export const visible = picture.timeline({
   ],
   caption: 'The saga ends with nothing booked, but the seat is taken until the compensation arrives.',
   checks: [{ expect: [run.has(booked, 2), keeps()] }],
+});
+
+export const flightWithoutHotel = still({
+  checks: [
+    { quote: 'One way to do it: the hotel is down.', expect: [now.node('hotel', { status: 'crashed' })] },
+    { quote: 'Nora hears “failed”,', expect: [run.hasFacts({ answer: 'failed' })] },
+    { quote: 'and still has a flight.', expect: [run.hasFacts({ bookedServices: ['flight'] })] },
+  ],
 });

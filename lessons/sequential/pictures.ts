@@ -1,5 +1,5 @@
-import { numbers, registerHistory, run } from '#/course/author';
-import { control, type PictureRun, picture, type Token } from '#/course/author/pictures';
+import { now, numbers, registerHistory, run } from '#/course/author';
+import { control, type PictureRun, picture, still, type Token } from '#/course/author/pictures';
 import type { View } from '#/engine/sim';
 import { getNodePosts } from '#/protocols/ordered-broadcast/posts';
 import * as variants from './scenario';
@@ -110,5 +110,24 @@ export const sequencer = picture.timeline({
     { expect: [run.hasStatus('ok'), ...numbers({ winners: 1, waited: 80 })] },
     { of: 'Oslo is the sequencer', expect: [variants.expectShownFirst('Lisbon', 'Ann')] },
     { of: 'Lisbon is the sequencer', expect: [variants.expectShownFirst('Oslo', 'Ben')] },
+  ],
+});
+
+export const twoFirsts = still({
+  checks: [
+    {
+      quote: 'Each screen has its own number 1,',
+      expect: [
+        now.node('Oslo', { durable: { screen: [{ text: 'Ben', position: 0 }] } }),
+        now.node('Lisbon', { durable: { screen: [{ text: 'Ann', position: 0 }] } }),
+      ],
+    },
+    {
+      quote: 'while the other is still on its way.',
+      expect: [
+        now.waiting({ kind: 'post', from: 'Oslo', to: 'Lisbon' }),
+        now.waiting({ kind: 'post', from: 'Lisbon', to: 'Oslo' }),
+      ],
+    },
   ],
 });

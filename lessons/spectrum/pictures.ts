@@ -1,5 +1,5 @@
 import { ms, numbers, run, type Variant } from '#/course/author';
-import { type PictureRun, picture } from '#/course/author/pictures';
+import { type PictureRun, picture, still } from '#/course/author/pictures';
 import { getReads } from '#/protocols/ordered-broadcast/anomalies';
 import * as variants from './scenario';
 
@@ -161,5 +161,22 @@ export const waiting = picture.callTree({
     { of: 'Sequential', expect: numbers({ waited: 0, wrote: 60 }) },
     { of: 'Causal', expect: numbers({ waited: 0, wrote: 0 }) },
     { of: 'None', expect: numbers({ waited: 0, wrote: 0 }) },
+  ],
+});
+
+export const twoRestaurants = still({
+  checks: [
+    {
+      quote: 'There is one copy',
+      expect: [
+        run.has({ type: 'persisted', node: 'Bob', key: 'screen' }),
+        ...['Ann', 'Cem'].map((node) => run.has({ type: 'persisted', node, key: 'screen' }, 0)),
+      ],
+    },
+    { quote: 'and no anomaly,', expect: [run.hasFacts({ anomalies: 0 }), run.satisfies('linearizable')] },
+    {
+      quote: 'and still they go to two restaurants.',
+      expect: [run.hasFacts({ plans: { Ann: 'Sushi?', Bob: 'Pizza?' } })],
+    },
   ],
 });

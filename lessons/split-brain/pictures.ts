@@ -1,9 +1,10 @@
-import { ms, pause as pauseNode, resume, run, second, type Variant } from '#/course/author';
+import { ms, now, pause as pauseNode, resume, run, second, type Variant } from '#/course/author';
 import {
   control,
   type PictureCard,
   type PictureRun,
   picture,
+  still,
   type Token,
   type Wording,
 } from '#/course/author/pictures';
@@ -222,5 +223,74 @@ export const reads = picture.timeline({
   checks: [
     { at: { checks: 'write tokens' }, expect: [run.violates(BOOKED_ONCE)] },
     { at: { checks: 'all tokens' }, expect: [run.hasStatus('ok'), run.endsWith('bob-books', 'ok')] },
+  ],
+});
+
+export const refusedToken = still({
+  checks: [
+    {
+      quote: 'A wakes up and writes with token 1.',
+      expect: [
+        run.inOrder(
+          { type: 'resumed', node: 'A' },
+          { type: 'sent', kind: 'write', from: 'A', contains: { token: 1, guest: 'Nora' } },
+        ),
+      ],
+    },
+    {
+      quote: 'The storage has seen token 2,',
+      expect: [
+        run.inOrder(
+          { type: 'persisted', key: 'highest lock number', contains: 2 },
+          { type: 'delivered', kind: 'write', from: 'A' },
+        ),
+      ],
+    },
+    {
+      quote: 'and refuses.',
+      expect: [
+        run.has({ type: 'delivered', kind: 'rejected', to: 'A' }),
+        now.node('storage', { durable: { bookings: [{ guest: 'Bob' }] } }),
+      ],
+    },
+  ],
+});
+
+export const tokensInOrder = still({
+  checks: [
+    {
+      quote: 'The tokens arrived in order,',
+      expect: [
+        run.inOrder(
+          { type: 'delivered', kind: 'write', contains: { token: 1, guest: 'Nora' } },
+          { type: 'delivered', kind: 'write', contains: { token: 2, guest: 'Bob' } },
+        ),
+      ],
+    },
+    { quote: 'and the table is booked twice.', expect: [run.counts('bookings', 2)] },
+  ],
+});
+
+export const repeatedToken = still({
+  checks: [
+    {
+      quote: 'Both servers have token 1,',
+      expect: [
+        ...['A', 'B'].map((to) => run.has({ type: 'delivered', kind: 'lock', to, contains: { token: 1 } })),
+      ],
+    },
+    {
+      quote: 'so the storage accepts both bookings.',
+      expect: [
+        now.node('storage', {
+          durable: {
+            bookings: [
+              { server: 'A', token: 1 },
+              { server: 'B', token: 1 },
+            ],
+          },
+        }),
+      ],
+    },
   ],
 });

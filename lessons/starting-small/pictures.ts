@@ -1,5 +1,5 @@
-import { numbers, run, second } from '#/course/author';
-import { control, findCalls, formatCount, type PictureRun, picture } from '#/course/author/pictures';
+import { now, numbers, run, second } from '#/course/author';
+import { control, findCalls, formatCount, type PictureRun, picture, still } from '#/course/author/pictures';
 import * as variants from './scenario';
 
 const PROPERTIES = {
@@ -187,6 +187,41 @@ export const perDependency = picture.timeline({
         run.has({ type: 'dropped', kind: 'ship' }),
         run.has({ type: 'sent', kind: 'charge' }, 90),
         run.has({ type: 'delivered', kind: 'receipt' }, 90),
+      ],
+    },
+  ],
+});
+
+export const ordersPileUp = still({
+  checks: [
+    {
+      quote: 'Payments was down for 2 s,',
+      expect: [
+        // Customers ask for a page every 200 ms, and ten of those fall into the outage.
+        run.inOrder(
+          { type: 'sent', kind: 'page', from: 'customers', nth: 10 },
+          { type: 'crashed', node: 'payments' },
+        ),
+        run.inOrder(
+          { type: 'crashed', node: 'payments' },
+          { type: 'sent', kind: 'page', from: 'customers', nth: 11 },
+        ),
+        run.inOrder(
+          { type: 'sent', kind: 'page', from: 'customers', nth: 20 },
+          { type: 'restarted', node: 'payments' },
+        ),
+        run.inOrder(
+          { type: 'restarted', node: 'payments' },
+          { type: 'sent', kind: 'page', from: 'customers', nth: 21 },
+        ),
+      ],
+    },
+    { quote: 'and is back.', expect: [now.node('payments', { status: 'running' })] },
+    {
+      quote: 'Yet orders only pile up.',
+      expect: [
+        run.inOrder({ type: 'persisted', key: 'charges', nth: 5 }, { type: 'crashed' }),
+        run.hasFacts({ paid: 5, unanswered: 25, isShopStuck: true }),
       ],
     },
   ],

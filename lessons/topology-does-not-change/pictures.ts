@@ -1,4 +1,4 @@
-import { numbers, run, second } from '#/course/author';
+import { now, numbers, run, second } from '#/course/author';
 import {
   control,
   findCalls,
@@ -6,6 +6,7 @@ import {
   type PictureRun,
   picture,
   type Span,
+  still,
 } from '#/course/author/pictures';
 
 const PHONES = { nora: 'Nora', ben: 'Ben', ivy: 'Ivy' };
@@ -106,5 +107,25 @@ export const drain = picture.callTree({
   checks: [
     { at: { drain: 10 }, expect: numbers({ misdirected: 0, lookups: 9 }) },
     { where: ({ drain }) => drain < 10, expect: numbers({ misdirected: { atLeast: 1 } }) },
+  ],
+});
+
+export const outlivedDrain = still({
+  checks: [
+    {
+      quote: 'Sam drained for a whole TTL,',
+      expect: [
+        now.params({ addressTtlUs: 5 * second, gracePeriodUs: 5 * second }),
+        run.has({ type: 'persisted', node: 'old', key: 'ledger' }),
+        now.node('old', { state: { isOpen: false } }),
+      ],
+    },
+    {
+      quote: 'and Ben’s phone still says Elm St.',
+      expect: [
+        now.node('ben', { state: { addressCache: { address: 'old' } } }),
+        now.node('book', { state: { address: 'new' } }),
+      ],
+    },
   ],
 });

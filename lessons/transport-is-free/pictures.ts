@@ -1,5 +1,5 @@
-import { ms, numbers, run, second } from '#/course/author';
-import { findCalls, type PictureRun, picture, type Span } from '#/course/author/pictures';
+import { ms, now, numbers, run, second } from '#/course/author';
+import { findCalls, type PictureRun, picture, type Span, still } from '#/course/author/pictures';
 import { formatDollars } from '#/protocols/live-updates/spec';
 import type { Update } from '#/protocols/live-updates/types';
 import * as variants from './scenario';
@@ -64,5 +64,24 @@ export const repair = picture.callTree({
   checks: [
     { of: PUSH, expect: numbers({ news: 2, dollars: 5.4 }) },
     { of: BOTH, expect: [...numbers({ news: 3, dollars: 16.2 }), run.hasStatus('ok')] },
+  ],
+});
+
+export const oldAnswerLast = still({
+  checks: [
+    {
+      quote: 'The tracker knows “at the door”,',
+      expect: [now.node('tracker', { durable: { latest: { text: 'at the door' } } })],
+    },
+    {
+      quote: 'but the old answer reached Nora last.',
+      expect: [
+        run.inOrder(
+          { type: 'delivered', to: 'phone', contains: 'at the door' },
+          { type: 'delivered', kind: 'answer', to: 'phone', contains: 'on its way' },
+        ),
+        now.node('phone', { state: { current: { text: 'on its way' } } }),
+      ],
+    },
   ],
 });

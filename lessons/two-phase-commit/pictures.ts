@@ -1,5 +1,5 @@
-import { crash, ms, restart, run, second } from '#/course/author';
-import { control, type PictureRun, picture, type Token, type Wording } from '#/course/author/pictures';
+import { crash, ms, now, restart, run, second } from '#/course/author';
+import { control, type PictureRun, picture, still, type Token, type Wording } from '#/course/author/pictures';
 import * as variants from './scenario';
 
 const status = (node: string, nth: number) => ({ type: 'persisted', key: 'status', node, nth }) as const;
@@ -215,5 +215,63 @@ export const limits = picture.curve({
       where: ({ x, limit }) => limit === 'never' || x < LIMITS[limit],
       expect: [ends('committed', 'committed')],
     },
+  ],
+});
+
+export const blockedBySite = still({
+  checks: [
+    {
+      quote: 'Both have voted yes,',
+      expect: [
+        ...['hotel', 'airline'].map((from) => run.has({ type: 'sent', kind: 'vote', from, contains: 'yes' })),
+      ],
+    },
+    {
+      quote: 'and wait for the site.',
+      expect: [
+        run.hasFacts({ statuses: { hotel: 'prepared', airline: 'prepared' } }),
+        now.node('site', { status: 'crashed' }),
+      ],
+    },
+    {
+      quote: 'So does Ben,',
+      expect: [
+        now.node('airline', { state: { waiting: [{ customer: 'ben' }] } }),
+        run.endsWith('ben-buys', 'open'),
+      ],
+    },
+    {
+      quote: 'who has never used it.',
+      expect: [
+        run.has({ type: 'sent', from: 'ben', to: 'airline' }),
+        run.has({ type: 'sent', from: 'ben', to: 'site' }, 0),
+      ],
+    },
+  ],
+});
+
+export const halfATrip = still({
+  checks: [
+    { quote: 'Nora was told “booked”,', expect: [run.returns('nora-books', 'booked')] },
+    { quote: 'and has a room.', expect: [now.node('hotel', { durable: { status: 'committed' } })] },
+    {
+      quote: 'Ben has her seat.',
+      expect: [
+        now.node('airline', { durable: { status: 'gave up', buyer: 'ben' } }),
+        run.returns('ben-buys', 'booked'),
+      ],
+    },
+  ],
+});
+
+export const abortAfterYes = still({
+  checks: [
+    {
+      quote: 'Both voted yes,',
+      expect: [
+        ...['hotel', 'airline'].map((from) => run.has({ type: 'sent', kind: 'vote', from, contains: 'yes' })),
+      ],
+    },
+    { quote: 'and the site’s log says “abort”.', expect: [now.node('site', { durable: { log: 'abort' } })] },
   ],
 });

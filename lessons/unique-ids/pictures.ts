@@ -1,5 +1,5 @@
 import { numbers, run } from '#/course/author';
-import { control, type PictureRun, picture } from '#/course/author/pictures';
+import { control, type PictureRun, picture, still } from '#/course/author/pictures';
 import type { Entry } from '#/engine/sim';
 import { formatNumber } from '#/engine/text';
 import type { Order } from '#/protocols/unique-ids/types';
@@ -161,5 +161,37 @@ export const constraint = picture.timeline({
   checks: [
     { at: { isUnique: true }, expect: numbers({ rejected: 1, overwritten: 0 }) },
     { at: { isUnique: false }, expect: numbers({ rejected: 0, overwritten: 1 }) },
+  ],
+});
+
+export const sharedId = still({
+  checks: [
+    { quote: 'Of 40 orders,', expect: [run.hasFacts({ customers: 40, confirmed: 40 })] },
+    {
+      quote: 'Nora’s and Ben’s both got the ID 408.',
+      expect: [
+        ...['Nora', 'Ben'].map((customer) =>
+          run.has({ type: 'sent', kind: 'order', contains: { customer, id: '408' } }),
+        ),
+      ],
+    },
+    {
+      quote: 'That row now holds only Ben’s.',
+      expect: [
+        run.hasFacts({ overwritten: 1, firstOverwrite: { customer: 'Ben', id: '408', replaced: 'Nora' } }),
+      ],
+    },
+  ],
+});
+
+export const repeatedId = still({
+  checks: [
+    {
+      quote: 'One checkout gave out the ID 400-1-0 twice.',
+      expect: [
+        run.has({ type: 'sent', kind: 'order', from: 'A', contains: '400-1-0' }, 2),
+        run.hasFacts({ firstOverwrite: { id: '400-1-0' } }),
+      ],
+    },
   ],
 });

@@ -1,5 +1,5 @@
-import { delay, inFlight, message, ms, numbers, run } from '#/course/author';
-import { control, type PictureRun, picture, type Token } from '#/course/author/pictures';
+import { delay, inFlight, message, ms, now, numbers, run } from '#/course/author';
+import { control, type PictureRun, picture, still, type Token } from '#/course/author/pictures';
 import type { Entry } from '#/engine/sim';
 import { formatCount, formatList } from '#/engine/text';
 import { type Cell, readCell } from '#/protocols/register/cell';
@@ -205,4 +205,27 @@ export const everyEvent = picture.causality({
   caption:
     'Dots are events, and arrows are messages. Pick any event: its clock dominates exactly the clocks in its past.',
   checks: [{ expect: numbers({ exceptions: 0 }) }],
+});
+
+export const silentLoss = still({
+  checks: [
+    {
+      quote: 'The phones agree on sushi.',
+      expect: [
+        run.hasFacts({ agreedPlans: ['sushi'] }),
+        ...['A', 'B', 'C'].map((node) => now.stores(node, 'register', 'sushi')),
+      ],
+    },
+    {
+      quote: 'Nobody is told that pizza was lost.',
+      expect: [
+        run.hasFacts({ lost: ['pizza'] }),
+        run.endsWith('ann-chooses', 'ok'),
+        run.has({ type: 'delivered', to: 'ann' }, 1),
+        run.has({ type: 'delivered', to: 'bob' }, 1),
+        run.has({ type: 'delivered', to: 'bob', contains: 'pizza' }, 0),
+        run.has({ type: 'delivered', to: 'cem' }, 0),
+      ],
+    },
+  ],
 });

@@ -258,7 +258,7 @@ export default defineSandbox({
 `;
 
 const PICTURES_SOURCE = `import { run } from '#/course/author';
-import { control, picture } from '#/course/author/pictures';
+import { control, picture, still } from '#/course/author/pictures';
 import * as variants from './scenario';
 
 // The kinds of picture are in src/course/pictures/README.md. lab pictures prints every frame's verdict.
@@ -275,6 +275,11 @@ export const mainIdea = picture.timeline({
     { at: { isRequestLost: false }, expect: [run.hasFacts({ response: 'timeout', charges: 1 })] },
     { at: { isRequestLost: true }, expect: [run.hasFacts({ response: 'timeout', charges: 0 })] },
   ],
+});
+
+// Each check quotes one claim of the caption in lesson.mdx. Together, they quote all of it.
+export const solutionEnd = still({
+  checks: [{ quote: 'WRITE what to see in the solution’s last frame.', expect: [run.counts('charges', 2)] }],
 });
 `;
 
@@ -360,7 +365,7 @@ WRITE the one thing that is new in the next puzzle.
 
 WRITE what all winning runs share, and what follows from it.
 
-<Still caption="WRITE what to see in the solution’s last frame." />
+<Still name="solutionEnd" caption="WRITE what to see in the solution’s last frame." />
 
 <Statement kind="Rule" name="WRITE a word that this lesson introduces">
 

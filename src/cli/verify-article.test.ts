@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { run } from '#/course/author';
+import { still } from '#/course/author/pictures';
 import type { Puzzle } from '#/course/schema/puzzle';
 import { verifyArticle } from '#/course/verify/article';
 import { parseOutline } from './verify-lesson';
@@ -18,7 +20,7 @@ const PAGE = [
   '<Puzzle id="second" />',
   '<Explanation of="second" question="Why?">',
   '## An idea',
-  '<Still caption="Paid." trial="Crash" />',
+  '<Still name="paid" caption="Paid once." trial="Crash" />',
   '</Explanation>',
   '<Quiz />',
   '<Sandbox />',
@@ -29,18 +31,33 @@ const PAGE = [
 const first = { id: 'first', kind: 'live', slider: 'loss', situation: 'Nora pays.' };
 const second = { id: 'second', kind: 'defend', trials: [{ title: 'Crash' }], situation: 'Nora pays.' };
 const onStage = { variant: {} };
+const paid = { quote: 'Paid', expect: [run.hasStatus('ok')] };
+const once = { quote: 'once.', expect: [run.counts('charges', 1)] };
 
 interface Changes {
   page?: string;
   puzzles?: readonly object[];
   data?: object;
+  checks?: readonly Parameters<typeof still>[0]['checks'][number][];
 }
 
-async function verify({ page = PAGE, puzzles = [first, second], data = { quiz: [onStage, {}] } }: Changes) {
+async function verify({
+  page = PAGE,
+  puzzles = [first, second],
+  data = { quiz: [onStage, {}] },
+  checks = [paid, once],
+}: Changes) {
   const entries = puzzles.map((puzzle) => ({ puzzle: puzzle as Puzzle, solution: undefined }));
   const { components } = await parseOutline(page);
   return verifyArticle(
-    { slug: 'pay', data, puzzles: entries, sandbox: {}, finalBreaks: ['final'] },
+    {
+      slug: 'pay',
+      data,
+      puzzles: entries,
+      pictures: { paid: still({ checks }) },
+      sandbox: {},
+      finalBreaks: ['final'],
+    },
     components,
   );
 }
@@ -68,6 +85,11 @@ it.each<[string, Changes]>([
   ['needs a <Statement>', edit(STATEMENT, '')],
   ['Place <Sandbox />', edit('<Sandbox />', '')],
   ['move <Still> into', edit('<Sandbox />', '<Still caption="A" />')],
+  ['the caption needs checks', edit(' name="paid"', '')],
+  ['the caption needs checks', { checks: [] }],
+  ['each must expect something', { checks: [paid, { ...once, expect: [] }] }],
+  ['for another caption, “Paid”', { checks: [paid] }],
+  ['for another caption, “Paid once.”', edit('once', 'twice')],
   ["no trial 'Cut'", edit('Crash', 'Cut')],
   ['a brief has no still', { puzzles: [first, { ...second, kind: 'brief' }] }],
   ['questions, not 5', { data: { quiz: Array(5).fill(onStage) } }],

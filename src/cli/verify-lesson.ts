@@ -34,7 +34,8 @@ export async function verifyRawLesson(
       ...verifyLesson(slug, data, module, outline, onlyKinds, pictures),
       ...(outline ? verifyArticle(lesson, outline.components) : []),
     );
-    if (!onlyKinds || onlyKinds.includes('puzzle')) results.push(...(await verifyLessonPuzzles(lesson)));
+    if (!onlyKinds || onlyKinds.includes('puzzle'))
+      results.push(...(await verifyLessonPuzzles(lesson, outline?.components)));
     return results;
   } catch (error) {
     return [...results, { lesson: slug, kind: 'schema', id: 'lesson', ...failed(getErrorMessage(error)) }];

@@ -21,6 +21,7 @@ export { control } from '../pictures/controls';
 export type { Wording } from '../pictures/definition';
 export type { LogEntry, LogRow } from '../pictures/log-rows';
 export type { PictureRun } from '../pictures/picture-run';
+export { still } from '../pictures/still';
 
 /** One builder for each kind. `web/pictures/load-kind.ts` has their components. */
 export const picture = {

@@ -5,7 +5,7 @@ import { openLink } from '#/engine/share-links/open';
 import outbox from '#/protocols/checkout/scenarios/outbox';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { crash, ms, numbers, restart, run, type Variant } from '../author';
-import { control, picture } from '../author/pictures';
+import { control, picture, still } from '../author/pictures';
 import { validatePictureUsages, verifyPicture } from '../verify/pictures';
 import { ScenarioRunner } from '../verify/scenario-runner';
 import { getFrame } from './computed-picture';
@@ -139,6 +139,14 @@ describe('a picture', () => {
     expect(validatePictureUsages(usages, { relay: null })).toEqual([
       expect.stringMatching(/^Line 7: pictures.ts exports no "rely"/),
       'The page has no <Picture name="relay" />.',
+    ]);
+  });
+
+  it('can’t stand in for a still’s checks, or the reverse', () => {
+    const usages = [{ component: 'Picture', attributes: { name: 'paid' }, line: 7 }];
+    expect(validatePictureUsages(usages, { paid: still({ checks: [] }) })).toEqual([
+      'Line 7: pictures.ts exports no "paid" for a <Picture>. There are: none.',
+      'The page has no <Still name="paid" />.',
     ]);
   });
 });

@@ -99,7 +99,7 @@ export class Judge {
   }
 
   /** In an extended run, a measure of the last seconds moves to the new end, and one of the whole run grows. */
-  private evaluateCheck(check: Check) {
+  evaluateCheck(check: Check) {
     const { run, scenario, module } = this;
     const { extensionUs } = this.context;
     if (!('measure' in check) || check.to + extensionUs < scenario.stop.atUs)

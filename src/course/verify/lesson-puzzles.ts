@@ -4,21 +4,31 @@ import { loadProtocol } from '#/protocols/load-protocol';
 import { SANDBOX_ID } from '../heading-id';
 import type { RawLesson } from '../parse-content';
 import { verifyBrief } from './brief';
+import type { ComponentUsage } from './component-usage';
 import { verifyPuzzle } from './puzzle';
 import { verifySandbox } from './sandbox';
+import { listPlacedStills } from './stills';
 import { failed, type ItemResult } from './verification-result';
 
-/** Returns one result per puzzle, and one for the sandbox. */
-export async function verifyLessonPuzzles(raw: RawLesson): Promise<readonly ItemResult[]> {
+/**
+ * Returns one result per puzzle, which covers its stills, and one for the sandbox.
+ * @param usages The components of `lesson.mdx`, in order.
+ */
+export async function verifyLessonPuzzles(
+  raw: RawLesson,
+  usages: readonly ComponentUsage[] = [],
+): Promise<readonly ItemResult[]> {
   const { slug: lesson, puzzles } = raw;
   if (!puzzles) return [];
   const results: ItemResult[] = [];
+  const stills = listPlacedStills(usages, raw.pictures);
   for (const { puzzle, solution } of puzzles) {
+    const ownStills = stills.filter(({ puzzleId }) => puzzleId === puzzle.id);
     // Without a scenario, any protocol will do: the schema rejects the puzzle first.
     const result =
       puzzle.kind === 'brief'
         ? verifyBrief(puzzle, solution)
-        : verifyPuzzle(puzzle, await loadProtocol(puzzle.scenario?.protocol ?? 'rpc'), solution);
+        : verifyPuzzle(puzzle, await loadProtocol(puzzle.scenario?.protocol ?? 'rpc'), solution, ownStills);
     results.push({ lesson, kind: 'puzzle', id: String(puzzle.id), ...result });
   }
   if (raw.sandbox !== undefined) {

@@ -4,6 +4,7 @@ import { validateScenario } from '#/engine/analysis/validate-scenario';
 import type { ProtocolModule } from '#/engine/contracts';
 import { getResult } from '#/engine/results/result';
 import { parseLesson, parseValidParts } from '../parse-lesson';
+import { isStillDefinition } from '../pictures/still';
 import type { LessonData } from '../schema/lesson';
 import { validateExtraScenarios, validateLesson } from '../validate';
 import { verifyClaim } from './claims';
@@ -137,9 +138,11 @@ function verifyContent(
       ),
     ),
     verifyItem('replay', 'results', () => verifyResults(runner, labeledVariants)),
-    ...Object.entries(pictures).map(([name, definition]) =>
-      verifyItem('picture', name, () => verifyPicture(definition, runner, extraRunners)),
-    ),
+    ...Object.entries(pictures)
+      .filter(([, definition]) => !isStillDefinition(definition))
+      .map(([name, definition]) =>
+        verifyItem('picture', name, () => verifyPicture(definition, runner, extraRunners)),
+      ),
     ...data.claims.map((claim) => verifyItem('claim', claim.id, () => verifyClaim(getRunner(claim), claim))),
     ...[...data.quiz, ...(data.reserve ?? [])].map((question) =>
       verifyItem('quiz', question.id, () => ({

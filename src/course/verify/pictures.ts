@@ -4,6 +4,7 @@ import { formatSuggestion } from '#/engine/sim';
 import { computePicture } from '../pictures/compute-picture';
 import type { ComputedPicture } from '../pictures/computed-picture';
 import type { PictureDefinition } from '../pictures/definition';
+import { isStillDefinition } from '../pictures/still';
 import type { ComponentUsage } from './component-usage';
 import type { ScenarioRunner } from './scenario-runner';
 import { failOnThrow, type VerificationResult } from './verification-result';
@@ -21,30 +22,34 @@ export const verifyPicture = (
   extraRunners: ReadonlyMap<string, ScenarioRunner>,
 ): VerificationResult & { readonly picture?: ComputedPicture } =>
   failOnThrow(() => {
-    if (!isDefinition(definition)) throw new Error('pictures.ts may only export pictures.');
+    if (!isDefinition(definition)) throw new Error('pictures.ts may only export pictures and stills.');
     const { extraScenario } = definition;
     const ownRunner = extraScenario === undefined ? runner : extraRunners.get(extraScenario);
     if (!ownRunner) throw new Error(`The lesson has no extra scenario called ${extraScenario}.`);
     return computePicture(definition, ownRunner);
   });
 
-/** Returns a message for each `<Picture>` with an unknown name, and for each picture that the page doesn't show. */
+/** Returns a message for each `<Picture>` or `<Still>` with an unknown name, and for each export that the page doesn't use. */
 export function validatePictureUsages(
   usages: readonly ComponentUsage[],
   pictures: PictureExports,
 ): readonly string[] {
-  const names = Object.keys(pictures);
-  const shown = usages
-    .filter(({ component }) => component === 'Picture')
-    .map(({ attributes: { name = '' }, line }) => ({ name, line }));
-  return [
-    ...shown
-      .filter(({ name }) => !names.includes(name))
-      .map(
-        ({ name, line }) => `Line ${line}: pictures.ts exports no "${name}".${formatSuggestion(name, names)}`,
-      ),
-    ...names
-      .filter((name) => !shown.some((usage) => usage.name === name))
-      .map((name) => `The page has no <Picture name="${name}" />.`),
-  ];
+  const getComponent = (name: string) => (isStillDefinition(pictures[name]) ? 'Still' : 'Picture');
+  return ['Picture', 'Still'].flatMap((component) => {
+    const names = Object.keys(pictures).filter((name) => getComponent(name) === component);
+    const shown = usages
+      .filter((usage) => usage.component === component)
+      .map(({ attributes: { name = '' }, line }) => ({ name, line }));
+    return [
+      ...shown
+        .filter(({ name }) => !names.includes(name))
+        .map(
+          ({ name, line }) =>
+            `Line ${line}: pictures.ts exports no "${name}" for a <${component}>.${formatSuggestion(name, names)}`,
+        ),
+      ...names
+        .filter((name) => !shown.some((usage) => usage.name === name))
+        .map((name) => `The page has no <${component} name="${name}" />.`),
+    ];
+  });
 }

@@ -1,4 +1,4 @@
-/** Verifies a puzzle without searching: its schema, its names, and that its recorded solution still replays. */
+/** Verifies a puzzle without searching: its schema, its names, that its recorded solution replays, and its stills. */
 
 import { findDuplicates } from '#/engine/analysis/validate-scenario';
 import type { ProtocolModule } from '#/engine/contracts';
@@ -22,6 +22,7 @@ import { flattenConditions } from '../puzzles/judge';
 import { findSlider, judgeTry, parseTry } from '../puzzles/live';
 import type { Play } from '../puzzles/play';
 import { getTrialResults, isSoundDefence, type Solution } from '../puzzles/solution';
+import { getBreakStill, getLiveStill, listSolutionStills } from '../puzzles/solution-stills';
 import {
   type BreakPuzzle,
   type Case,
@@ -33,6 +34,7 @@ import {
 } from '../schema/puzzle';
 import type { LiveSystem } from '../schema/sandbox';
 import { stripTerms } from '../term-markup';
+import { type PlacedStill, verifyStill } from './stills';
 import { failed, failIfAny, failOnThrow, type VerificationResult } from './verification-result';
 
 const MAX_RULE_WORDS = 60;
@@ -91,7 +93,12 @@ const validateNarration = (play: Play): readonly string[] =>
     outcome ? [] : `Let the scene’s describeEvent say what follows from: ${move}.`,
   );
 
-function validateBreak(puzzle: BreakPuzzle, module: ProtocolModule, { moves }: Solution): readonly string[] {
+function validateBreak(
+  puzzle: BreakPuzzle,
+  module: ProtocolModule,
+  { moves }: Solution,
+  stills: readonly PlacedStill[],
+): readonly string[] {
   const start = startBreak(puzzle, module);
   const isWon = (play: Play) => meetsGoals(puzzle, play.createJudge());
   const win = start.tryReplay(moves);
@@ -104,7 +111,7 @@ function validateBreak(puzzle: BreakPuzzle, module: ProtocolModule, { moves }: S
     errors.push('Add an explanation that fits the shortest win.');
   if (puzzle.oldTrick && start.replay(puzzle.oldTrick.moves).path.some(isWon))
     errors.push('The old trick still wins. Change the system or the goals, so that it fails.');
-  return errors;
+  return [...errors, ...stills.flatMap((still) => verifyStill(still, [getBreakStill(puzzle, win)]))];
 }
 
 /** Checks the names in a timeline's lanes, messages and conditions. Throws a `SimulationError` for an unknown one. */
@@ -152,7 +159,11 @@ export function validateLiveSystem(
   return errors;
 }
 
-function validateLive(puzzle: LivePuzzle, module: ProtocolModule): readonly string[] {
+function validateLive(
+  puzzle: LivePuzzle,
+  module: ProtocolModule,
+  stills: readonly PlacedStill[],
+): readonly string[] {
   const { goal, explanations, misses, outcomes = [] } = puzzle;
   const conditions = [...explanations, ...misses, ...outcomes].flatMap(({ when }) => when);
   const errors = validateLiveSystem(puzzle, module, [...goal, ...conditions]);
@@ -160,11 +171,13 @@ function validateLive(puzzle: LivePuzzle, module: ProtocolModule): readonly stri
     errors.push('The untouched run meets the goal. Change the goal.');
   const solution = parseTry(puzzle, puzzle.solution);
   if (!solution)
-    errors.push(
+    return [
+      ...errors,
       'The solution has a move that isn’t on offer. Spell moves like “cut A B” or “delay A B 200ms”.',
-    );
-  else if (!judgeTry(puzzle, module, solution).meets(goal)) errors.push('The solution misses the goal.');
-  return errors;
+    ];
+  const end = getLiveStill(puzzle, module, solution);
+  if (!end.judge.meets(goal)) errors.push('The solution misses the goal.');
+  return [...errors, ...stills.flatMap((still) => verifyStill(still, [end]))];
 }
 
 function validateChoices(puzzle: DefendPuzzle, solution: Solution): readonly string[] {
@@ -209,7 +222,12 @@ function validateViewpoint(puzzle: DefendPuzzle, module: ProtocolModule): readon
   return first === second ? [] : [`${viewpoint.nodes.join(' and ')} can tell the two worlds apart.`];
 }
 
-function validateDefend(puzzle: DefendPuzzle, module: ProtocolModule, solution: Solution): readonly string[] {
+function validateDefend(
+  puzzle: DefendPuzzle,
+  module: ProtocolModule,
+  solution: Solution,
+  stills: readonly PlacedStill[],
+): readonly string[] {
   validateTimeline(puzzle, module);
   const defences = listDefences(puzzle);
   const soundCount = defences.filter(({ id }) => isSoundDefence(solution, id)).length;
@@ -235,7 +253,11 @@ function validateDefend(puzzle: DefendPuzzle, module: ProtocolModule, solution: 
       else errors.push(`The recorded attack on “${defence.id}” no longer works. ${RECORD}`);
     });
   }
-  return errors;
+  // Without a winning defence or a valid attack, there is no frame to check.
+  if (errors.length > 0) return errors;
+  return stills.flatMap((still) =>
+    verifyStill(still, listSolutionStills({ puzzle, module, solution }, still.trial)),
+  );
 }
 
 function listSearches(
@@ -281,11 +303,13 @@ export function verifyPuzzleRules(input: unknown, module: ProtocolModule): Verif
  * @param input One item of a lesson's `puzzles.ts`.
  * @param module The protocol of the puzzle's scenario.
  * @param solution Its entry in `solutions.json`, if it has one.
+ * @param stills Those in its explanation, whose checks must hold.
  */
 export function verifyPuzzle(
   input: unknown,
   module: ProtocolModule,
   solution: Solution | undefined,
+  stills: readonly PlacedStill[] = [],
 ): VerificationResult {
   const rules = verifyPuzzleRules(input, module);
   if (rules.verdict !== 'passed') return rules;
@@ -294,11 +318,11 @@ export function verifyPuzzle(
     if (solution?.digest !== getPuzzleDigest(puzzle, module))
       return failed(`The solution is missing or out of date. ${RECORD}`);
     if (puzzle.kind === 'live')
-      return failIfAny(validateLive(puzzle, module), `Won by: ${solution.moves.join(', ')}.`);
+      return failIfAny(validateLive(puzzle, module, stills), `Won by: ${solution.moves.join(', ')}.`);
     return puzzle.kind === 'break'
-      ? failIfAny(validateBreak(puzzle, module, solution), `Won in ${solution.moves.length} moves.`)
+      ? failIfAny(validateBreak(puzzle, module, solution, stills), `Won in ${solution.moves.length} moves.`)
       : failIfAny(
-          [...new Set(validateDefend(puzzle, module, solution))],
+          [...new Set(validateDefend(puzzle, module, solution, stills))],
           `Solved by: ${solution.moves.join(', ')}.`,
         );
   });

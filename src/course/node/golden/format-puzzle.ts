@@ -226,20 +226,12 @@ function formatDetails({ puzzle, module, solution }: LoadedPuzzle, plays: CasePl
     : formatDefend({ puzzle, module, solution });
 }
 
-/**
- * @param stillCaptions What the article says about the solution's last frame, which is among those printed.
- * @throws {SimulationError} If a recorded move is no longer possible.
- */
-export function formatPuzzle(
-  loaded: LoadedPuzzle,
-  plays: CasePlays,
-  stillCaptions: readonly string[] = [],
-): string {
+/** @throws {SimulationError} If a recorded move is no longer possible. */
+export function formatPuzzle(loaded: LoadedPuzzle, plays: CasePlays): string {
   const { puzzle } = loaded;
   const details = formatDetails(loaded, plays);
   return [
     `# ${puzzle.id}: ${puzzle.title} (${puzzle.concept})`,
-    ...stillCaptions.map((caption) => `still: ${caption}`),
     `rules: ${stripTerms(puzzle.rules)}`,
     ...puzzle.hints.map((hint) => `hint: ${hint}`),
     ...details,

@@ -1,14 +1,13 @@
 /** A lesson's `tests/puzzles.txt`, and `tests/plays.json` with the moves that it replays. */
 
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { SimulationError } from '#/engine/sim';
 import { getBriefDigest } from '../../briefs/solve-brief';
 import { SANDBOX_ID } from '../../heading-id';
 import type { CasePlays } from '../../puzzles/audit-break';
 import { getPuzzleDigest } from '../../puzzles/compute-solution';
 import { loadModule, loadSandboxModule } from '../../puzzles/load-module';
-import { listStillCaptions } from '../../puzzles/placed-puzzles';
 import type { LoadedPuzzle } from '../../puzzles/solution';
 import { readPuzzles, readSandbox } from '../read-puzzles';
 import { formatPuzzle, formatSandbox } from './format-puzzle';
@@ -30,7 +29,6 @@ const isUpToDate = ({ puzzle, module, solution }: LoadedPuzzle): boolean =>
 /** @throws {SimulationError} If a recording is missing or out of date. The message has the command that renews it. */
 export async function formatPuzzleGolden(root: string, lesson: string): Promise<string> {
   const plays = readPlays(root, lesson);
-  const page = readFileSync(join(root, 'lessons', lesson, 'lesson.mdx'), 'utf8');
   const sections: string[] = [];
   for (const { puzzle, solution } of await readPuzzles(root, lesson)) {
     const loaded = solution && (await loadModule(puzzle, solution));
@@ -38,7 +36,7 @@ export async function formatPuzzleGolden(root: string, lesson: string): Promise<
       const ownPlays = hasPlays(puzzle) ? plays[puzzle.id] : {};
       if (!ownPlays || !loaded || !isUpToDate(loaded))
         throw new SimulationError('Its recording is missing or out of date.');
-      sections.push(`${formatPuzzle(loaded, ownPlays, listStillCaptions(page, puzzle.id))}\n`);
+      sections.push(`${formatPuzzle(loaded, ownPlays)}\n`);
     } catch (error) {
       if (!(error instanceof SimulationError)) throw error;
       throw new SimulationError(

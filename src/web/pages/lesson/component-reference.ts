@@ -78,10 +78,11 @@ const docs: ComponentDocs = {
       'Inside an `<Explanation>`: the computed last frame of that puzzle’s solution, with its outcome. A Defend shows its winning design in the first trial that needed a fix, or in both of two worlds. A dilemma shows each trial with the first design that fails it. A still has no chart, and a brief has no still. A learner who has just seen the puzzle’s end may not get it, so the text must not depend on it.',
     reads: [],
     props: {
-      caption: 'One sentence that says what to see in it.',
+      name: 'The `still({ checks })` in the lesson’s `pictures.ts` that [verifies the caption](../src/course/pictures/README.md#stills).',
+      caption: 'One sentence that says what to see in it. Each of its claims needs a check.',
       trial: 'Optional. The title of the only trial of a Defend to show.',
     },
-    example: '<Still caption="The retry replaces the lost request." trial="Request lost" />',
+    example: '<Still name="retried" caption="The retry replaces the lost request." trial="Request lost" />',
   },
   Statement: {
     description:
