@@ -37,24 +37,14 @@ export interface ObservedEntry {
 /**
  * Returns the entries that a node observes, each serialized without ids, causes, global time or network
  * counters.
- * @param opaqueFields Fields of message bodies to leave out too.
  */
-export function getObservations(
-  trace: readonly Entry[],
-  node: string,
-  opaqueFields: readonly string[] = [],
-): readonly ObservedEntry[] {
+export function getObservations(trace: readonly Entry[], node: string): readonly ObservedEntry[] {
   return trace.flatMap((entry) => {
     if (entry.node !== node || !OBSERVABLE_TYPES.has(entry.type)) return [];
     const { id, event, at, cause, ...localFields } = entry;
     const { request, call, copy, nth, ...observedFields } = localFields as typeof localFields &
       Partial<HiddenFields>;
-    if (opaqueFields.length === 0 || !('body' in observedFields))
-      return [{ entry, text: canonicalJson(observedFields) }];
-    const bodyFields = Object.entries(observedFields.body ?? {}).filter(
-      ([name]) => !opaqueFields.includes(name),
-    );
-    return [{ entry, text: canonicalJson({ ...observedFields, body: Object.fromEntries(bodyFields) }) }];
+    return [{ entry, text: canonicalJson(observedFields) }];
   });
 }
 
@@ -63,9 +53,8 @@ export function findLocalDivergence(
   left: readonly Entry[],
   right: readonly Entry[],
   node: string,
-  opaqueFields: readonly string[] = [],
 ): { readonly left: Entry | null; readonly right: Entry | null } | null {
-  const [a, b] = [getObservations(left, node, opaqueFields), getObservations(right, node, opaqueFields)];
+  const [a, b] = [getObservations(left, node), getObservations(right, node)];
   for (let i = 0; i < Math.max(a.length, b.length); i++) {
     if (a[i]?.text !== b[i]?.text) return { left: a[i]?.entry ?? null, right: b[i]?.entry ?? null };
   }

@@ -124,8 +124,6 @@ export const question = z.discriminatedUnion('kind', [
     pauseBefore: z.optional(pattern),
     /** For items with a run but no checks: the answer is yes if this node can't tell that run from the question's. */
     node: z.optional(name),
-    /** Fields of messages that mean nothing to the node, such as ciphertext. */
-    opaqueFields: z.optional(z.array(name)),
     /** What the node sees after this time doesn't count. */
     untilUs: z.optional(micros),
     items: z

@@ -215,12 +215,12 @@ function validateItemKey(
       ? [`${id} is marked yes, but its checks fail.`, ...failures]
       : [`${id} is marked no, but its checks hold.`];
   }
-  const { node, untilUs, opaqueFields } = question;
+  const { node, untilUs } = question;
   if (!node || !question.variant)
     return [`Nothing verifies the run of ${id}. Give it checks, or give the question a variant and a node.`];
   if (!runner.run(variant).view.nodes.some((other) => other.id === node)) return [`${node} is not a node.`];
   const getTrace = (run: Variant) => runner.run(run).trace.filter(({ at }) => at <= (untilUs ?? at));
-  const looksSame = !findLocalDivergence(getTrace(question.variant), getTrace(variant), node, opaqueFields);
+  const looksSame = !findLocalDivergence(getTrace(question.variant), getTrace(variant), node);
   if (isYes === looksSame) return [];
   return isYes
     ? [`${id} is marked yes, but ${node} can tell its variant from the actual run.`]
