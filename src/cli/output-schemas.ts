@@ -43,7 +43,6 @@ const protocolOutput = z.strictObject({
     }),
   ),
   invariants: descriptions.describe('The predicates over state that the model checker can check.'),
-  goals: descriptions,
   scenes: z.array(z.string()),
   calls: z.array(z.string()).describe('The operations that can be invoked on its nodes.'),
   kinds: z.record(z.string(), z.strictObject({ label: z.string(), isReply: z.optional(z.boolean()) })),
@@ -273,12 +272,6 @@ const terminalStates = z.record(
 const exploreOutput = z.strictObject({
   scenario: z.string(),
   states: count.describe('The number of explored states.'),
-  representedStates: count
-    .nullable()
-    .describe('The number of states before symmetry reduction. Null with partial-order reduction.'),
-  interchangeable: z
-    .array(z.array(z.string()))
-    .describe('Groups of symmetric nodes, with symmetry reduction.'),
   depth: count.describe('Edges from the initial state to the furthest state.'),
   complete: z.boolean().describe('False if a bound was reached.'),
   terminalStates: z.int().describe('The number of states in which a run has ended.'),
@@ -286,18 +279,6 @@ const exploreOutput = z.strictObject({
   statesPerSecond: count,
   edges: count,
   violations: terminalStates.describe('By violated property.'),
-  goals: z
-    .record(
-      z.string(),
-      z.strictObject({
-        holds: z.boolean().nullable().describe('Null if a bound was reached first.'),
-        checked: count.describe('The number of states checked.'),
-        stuck: count.describe('States from which the goal is unreachable.'),
-        undecided: count.describe('States from which every remaining path crosses a bound.'),
-        path: z.array(z.string()).nullable().describe('A shortest path to a stuck state.'),
-      }),
-    )
-    .describe('By goal: whether it is reachable from every state.'),
 });
 
 const fuzzOutput = z.strictObject({

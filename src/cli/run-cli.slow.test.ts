@@ -207,57 +207,15 @@ describe('lab explore', () => {
     expect(exitCode).toBe(1);
     expect(data.violations['charged at most once']?.path.length).toBeGreaterThan(3);
   });
-});
-
-describe('lab explore --reduce', () => {
-  it('reports how many states the symmetry-reduced states represent', async () => {
-    const unreduced = await runLabJson('explore two-phase-commit-tla', 'explore');
-    expect(unreduced.data).toMatchObject({ states: 288, representedStates: 288, interchangeable: [] });
-    const { data, exitCode } = await runLabJson('explore two-phase-commit-tla --reduce symmetry', 'explore');
-    expect(exitCode).toBe(0);
-    expect(data).toMatchObject({ states: 80, representedStates: 288, depth: 10, complete: true });
-    expect(data.interchangeable).toContainEqual(['rm1', 'rm2', 'rm3']);
-    expect((await runLab('explore two-phase-commit-tla --reduce symmetry')).stdout).toContain(
-      'They represent 288',
-    );
-  });
-  it('finds the same terminal states with partial-order reduction', async () => {
-    const line = 'explore two-phase-commit-tla --redelivers off';
-    const unreduced = await runLabJson(line, 'explore');
-    const { data } = await runLabJson(`${line} --reduce order`, 'explore');
-    expect(data.states).toBeLessThan(unreduced.data.states / 2);
-    expect(data.representedStates).toBeNull();
-    expect(data.terminalStates).toBe(unreduced.data.terminalStates);
-    expect(data.terminalStates).toBeGreaterThan(1);
-  });
-  it('rejects a reduction that does not apply', async () => {
-    const result = await runLab('explore call --reduce symmetry');
-    expect([result.exitCode, result.stderr]).toEqual([
-      2,
-      expect.stringContaining('Symmetry reduction failed'),
-    ]);
-    expect((await runLab('explore call --reduce luck')).exitCode).toBe(2);
-  });
-});
-
-describe('lab explore --goal', () => {
-  const goal = 'the transaction can still end';
-  const line = 'explore two-phase-commit-tla --goal all --max-crashes 1 --may-crash tm';
-  it('reports a reachable goal, or a path to a state from which it is unreachable', async () => {
-    const restarting = await runLabJson(line, 'explore');
-    expect(restarting.exitCode).toBe(0);
-    expect(restarting.data.goals[goal]).toMatchObject({ holds: true, stuck: 0, path: null });
-    const stayingDown = await runLabJson(`${line} --stays-down on`, 'explore');
-    expect(stayingDown.exitCode).toBe(1);
-    expect(stayingDown.data.goals[goal]).toMatchObject({ holds: false, undecided: 0 });
-    expect(stayingDown.data.goals[goal]?.path).toHaveLength(2);
-    expect((await runLab(`${line} --stays-down on`)).stdout).toContain(`FAILS: ${goal}: out of reach from`);
-  });
-  it('exits with 3 when a bound is reached, and rejects an unknown goal', async () => {
-    const limited = await runLabJson(`${line} --max-depth 2`, 'explore');
-    expect(limited.exitCode).toBe(3);
-    expect(limited.data.goals[goal]).toMatchObject({ holds: null });
-    expect((await runLab('explore two-phase-commit-tla --goal luck')).exitCode).toBe(2);
+  it('lets options override the scenario’s bounds', async () => {
+    const line = 'explore two-phase-commit-tla --resource-managers 2';
+    const explore = async (options: string) => (await runLabJson(`${line} ${options}`, 'explore')).data;
+    const redelivering = await explore('--redelivers on');
+    const deliveringOnce = await explore('--redelivers off');
+    const crashing = await explore('--redelivers off --max-crashes 1 --may-crash tm');
+    expect(redelivering.terminalStates).toBe(0);
+    expect(deliveringOnce.terminalStates).toBeGreaterThan(0);
+    expect(crashing.states).toBeGreaterThan(deliveringOnce.states);
   });
 });
 
@@ -357,11 +315,11 @@ it('runs as a process', () => {
 describe('misspelled names', () => {
   it.each([
     [
-      'explore two-phase-commit-tla --max-crashes 1 --may-crash coordinator --goal all --stays-down on',
+      'explore two-phase-commit-tla --max-crashes 1 --may-crash coordinator',
       /^There is no node called coordinator\. .*There are: /,
     ],
     ['explore two-phase-commit-tla --may-crash tn', /no node called tn\. Did you mean tm\?/],
-    ['explore two-phase-commit-tla --gaol all', /Did you mean --goal\?/],
+    ['explore two-phase-commit-tla --fatcs all', /Did you mean --facts\?/],
     ['explore two-phase-commit-tla --mutant nonne', /Did you mean/],
     ['run rafft', /no scenario called rafft\. Did you mean raft\?/],
     ['run call --los 50', /'--los'\n\(Did you mean --loss\?/],

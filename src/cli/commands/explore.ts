@@ -1,22 +1,16 @@
 /**
  * `lab explore`: model-checks every schedule of a scenario within bounds.
- * Exits with 1 if a property is violated or a goal is unreachable, and with 3 if a bound was reached.
+ * Exits with 1 if a property is violated, and with 3 if a bound was reached.
  */
 
-import { Option } from 'commander';
 import { findScenario } from '#/course/parse-content';
-import {
-  type ExploreScenarioOptions,
-  exploreScenario,
-  type Reduction,
-  reductions,
-} from '#/engine/analysis/explore';
-import { formatGoalResult, formatPath } from '#/engine/analysis/format-exploration';
+import { type ExploreScenarioOptions, exploreScenario } from '#/engine/analysis/explore';
+import { formatPath } from '#/engine/analysis/format-exploration';
 import type { ProtocolModule } from '#/engine/contracts';
 import { getGuaranteedProperties, getModelCheckName } from '#/engine/results/properties';
 import type { Scalar } from '#/engine/scenario/knobs';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
-import { type Choice, formatSuggestion } from '#/engine/sim';
+import type { Choice } from '#/engine/sim';
 import {
   type CommandResult,
   type ConfigureCommand,
@@ -25,7 +19,6 @@ import {
   integerBetween,
   mapValues,
   parseSwitch,
-  UsageError,
   withUsageErrors,
 } from '../command';
 import type { JsonOutput } from '../output-schemas';
@@ -47,9 +40,6 @@ interface ExploreOptions {
   readonly mayCrash?: string[];
   readonly redelivers?: boolean;
   readonly facts?: string[];
-  readonly goal?: string;
-  readonly staysDown?: boolean;
-  readonly reduce?: Reduction;
 }
 
 export const configure: ConfigureCommand = async (command, context) => {
@@ -64,10 +54,7 @@ export const configure: ConfigureCommand = async (command, context) => {
     .option('--max-crashes <n>', 'the maximum number of crashes', integerBetween(0, 100))
     .option('--may-crash <a,b>', 'the nodes that may crash', (text) => text.split(','))
     .option('--redelivers <on|off>', 'whether any sent message can be delivered again', parseSwitch)
-    .option('--facts <a,b>', 'group finished runs by these facts of the spec', (text) => text.split(','))
-    .option('--goal <name|all>', 'check that a goal is reachable from every state')
-    .option('--stays-down <on|off>', 'whether crashed nodes stay down on the way to a goal', parseSwitch)
-    .addOption(new Option('--reduce <kind>', 'use symmetry or partial-order reduction').choices(reductions));
+    .option('--facts <a,b>', 'group finished runs by these facts of the spec', (text) => text.split(','));
   const knobs = addKnobOptions(command, findScenario(content, context.firstOperand ?? ''));
   command.action(async (name: string | undefined, options: ExploreOptions) => {
     const scenario = getScenario(content, name);
@@ -81,36 +68,27 @@ function explore(
   knobs: Readonly<Record<string, Scalar>>,
   options: ExploreOptions,
 ): CommandResult {
-  const { mutant, reduce, staysDown = false } = options;
+  const { mutant } = options;
   validateMutant(mutant, module);
   const variant: Variant =
     mutant === undefined ? { knobs } : { knobs, params: { ...module.mutants?.[mutant]?.params, mutant } };
-  const goals = selectGoals(options.goal, module);
   const bounds = getBoundOverrides(options);
   const runExplorer = (extraOptions: ExploreScenarioOptions) =>
     withUsageErrors(() => exploreScenario(scenario, module, { bounds, variant, ...extraOptions }));
 
   const startMs = performance.now();
-  const result = runExplorer({
-    ...(reduce && { reduce }),
-    ...(options.facts && { outcomeFacts: options.facts }),
-  });
+  const result = runExplorer(options.facts ? { outcomeFacts: options.facts } : {});
   const seconds = Math.max(0.001, (performance.now() - startMs) / 1000);
 
-  // Partial-order reduction preserves only terminal states, so properties and goals are checked without it.
-  const safeReduction = reduce && reduce !== 'order' ? { reduce } : {};
   // Properties get their own pass, because they read the history, which makes more states distinct.
   const properties = getGuaranteedProperties(scenario, module, variant).map((name) =>
     getModelCheckName(module, name),
   );
-  const propertyResult = properties.length > 0 ? runExplorer({ ...safeReduction, properties }) : null;
-  const goalResults = goals.length > 0 ? runExplorer({ ...safeReduction, goals, staysDown }).goals : {};
+  const propertyResult = properties.length > 0 ? runExplorer({ properties }) : null;
 
   const json: JsonOutput<'explore'> = {
     scenario: scenario.name,
     states: result.states,
-    representedStates: result.representedStates,
-    interchangeable: result.interchangeable.map((group) => [...group]),
     depth: result.depth,
     complete: result.complete,
     terminalStates: result.terminalStates,
@@ -118,23 +96,10 @@ function explore(
     statesPerSecond: Math.round(result.states / seconds),
     edges: result.edges,
     violations: mapValues(propertyResult?.violations ?? {}, toTerminalStatesJson),
-    goals: mapValues(goalResults, (goal) => ({ ...goal, path: goal.path && formatSteps(goal.path) })),
   };
-  const goalLines = Object.entries(goalResults).map(([name, goal]) => {
-    const verdict = goal.holds ? 'Holds' : 'FAILS';
-    const status = goal.holds === null ? 'Unknown' : verdict;
-    const path = goal.path ? ` ${formatShortestPath(formatSteps(goal.path))}` : '';
-    return `${status}: ${name}: ${formatGoalResult(goal)}.${path}`;
-  });
-
-  const goalVerdicts = Object.values(goalResults).map(({ holds }) => holds);
-  const isViolated = Object.keys(json.violations).length > 0 || goalVerdicts.includes(false);
-  const isComplete = result.complete && (propertyResult?.complete ?? true) && !goalVerdicts.includes(null);
-  return {
-    json,
-    lines: [...formatSummary(json), ...goalLines],
-    exitCode: getExitCode(isViolated, !isComplete),
-  };
+  const isViolated = Object.keys(json.violations).length > 0;
+  const isComplete = result.complete && (propertyResult?.complete ?? true);
+  return { json, lines: formatSummary(json), exitCode: getExitCode(isViolated, !isComplete) };
 }
 
 function getBoundOverrides(options: ExploreOptions) {
@@ -151,37 +116,18 @@ function getBoundOverrides(options: ExploreOptions) {
   return Object.fromEntries(Object.entries(bounds).filter(([, value]) => value !== undefined));
 }
 
-function selectGoals(name: string | undefined, { goals = {}, protocol }: ProtocolModule): readonly string[] {
-  if (name === undefined) return [];
-  const names = Object.keys(goals);
-  if (name === 'all') return names;
-  if (names.includes(name)) return [name];
-  throw new UsageError(`${protocol.name} has no goal "${name}".${formatSuggestion(name, names)}`);
-}
-
-const formatSteps = (path: readonly Choice[]) => path.map((choice) => formatPath([choice]));
-
 const toTerminalStatesJson = ({ count, path }: { count: number; path: readonly Choice[] }) => ({
   ends: count,
-  path: formatSteps(path),
+  path: path.map((choice) => formatPath([choice])),
 });
 
 const formatShortestPath = (steps: readonly string[]) =>
   `Shortest path (${steps.length} steps): ${steps.join('; ') || 'the initial state'}.`;
 
 function formatSummary(json: JsonOutput<'explore'>): readonly string[] {
-  const { scenario, states, edges, depth, complete, statesPerSecond, representedStates } = json;
-  const groups = json.interchangeable.map((group) => group.join(', '));
+  const { scenario, states, edges, depth, complete, statesPerSecond } = json;
   return [
     `${scenario}: ${states} states, ${json.terminalStates} of them terminal, ${edges} edges, depth ${depth}, ${complete ? 'complete' : 'stopped at a bound'}; ${statesPerSecond} states per second.`,
-    ...(representedStates === null
-      ? ['Partial-order reduction explored one order of independent steps. It reaches every terminal state.']
-      : []),
-    ...(groups.length > 0
-      ? [
-          `They represent ${representedStates} states, because these nodes are symmetric: ${groups.join('; ')}.`,
-        ]
-      : []),
     ...formatTable(
       Object.entries(json.outcomes).map(([name, { ends, path }]) => [
         `  ${name}`,

@@ -33,7 +33,6 @@ export const configure: ConfigureCommand = (command, context) => {
         choices: [...(module.choices[param] ?? [])],
       })),
       invariants: mapValues(module.invariants ?? {}, (invariant) => invariant.description),
-      goals: mapValues(module.goals ?? {}, (goal) => goal.description),
       calls: [...labels.operationNames],
       kinds: Object.fromEntries(
         labels.messageKinds.map((kind) => {
@@ -96,7 +95,6 @@ function formatReference(json: JsonOutput<'protocol'>): readonly string[] {
       Object.entries(json.kinds).map(([kind, { label }]) => [kind, label]),
     ),
     ...formatSection('Invariants, for claims about all schedules:', Object.entries(json.invariants)),
-    ...formatSection('Goals, for `lab explore --goal`:', Object.entries(json.goals)),
     ...Object.entries(json.specs).flatMap(([name, { safety, liveness, numbers }]) => [
       ...formatSection(`Properties of spec ${name}, for the status, checks and claims:`, [
         ...safety.map((property) => ['safety', property]),

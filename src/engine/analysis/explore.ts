@@ -7,22 +7,13 @@ import { getSpecProperty, type Judgement, judgeRun } from '#/engine/results/judg
 import { getSpec } from '#/engine/results/snapshot';
 import { assertKnown, buildConfig } from '#/engine/scenario/build-config';
 import type { Bounds, Scenario, Variant } from '#/engine/scenario/schema/scenario';
-import {
-  type Exploration,
-  type ExploreOptions,
-  explore,
-  type Goal,
-  type StatePredicate,
-  type Symmetry,
-} from '#/engine/search';
+import { type Exploration, type ExploreOptions, explore, type StatePredicate } from '#/engine/search';
 import {
   type Choice,
-  formatSuggestion,
   type HandlerStats,
   type HistoryEvent,
   type HistoryScope,
   type LinkRef,
-  type NodeId,
   SimulationError,
   UntimedSimulation,
   type View,
@@ -54,13 +45,6 @@ export class PartitionedSimulation extends UntimedSimulation {
   }
 }
 
-/**
- * State-space reductions. `symmetry` merges states that differ only in node names. `order` is partial-order
- * reduction, which preserves only final states.
- */
-export const reductions = ['symmetry', 'order'] as const;
-export type Reduction = (typeof reductions)[number];
-
 export interface ExploreScenarioOptions {
   /** Overrides the scenario's bounds. */
   readonly bounds?: { readonly [K in keyof Bounds]?: Bounds[K] | undefined };
@@ -70,19 +54,13 @@ export interface ExploreScenarioOptions {
   readonly properties?: readonly string[];
   /** Names of the spec's facts by which finished runs are grouped into `outcomes`, keyed by `formatFacts`. */
   readonly outcomeFacts?: readonly string[];
-  /** Names of goals, which must be reachable from every state without further faults. */
-  readonly goals?: readonly string[];
-  /** If true, crashed nodes don't restart on the way to a goal. */
-  readonly staysDown?: boolean;
-  /** Exploration throws if the reduction doesn't apply. */
-  readonly reduce?: Reduction;
   /** Stops at the first violation, which is a shortest one. */
   readonly stopAtViolation?: boolean;
 }
 
 /**
  * Explores all schedules of a scenario within its bounds.
- * @throws {SimulationError} If the scenario has no bounds, or a property, fact or goal is unknown.
+ * @throws {SimulationError} If the scenario has no bounds, or a property or fact is unknown.
  */
 export function exploreScenario(
   scenario: Scenario,
@@ -113,40 +91,9 @@ export function exploreScenario(
     depth: bounds.depth,
     states: bounds.states,
     ...getChecks(scenario, module, options),
-    goals: getGoals(module, options.goals ?? []),
-    ...(options.staysDown ? { staysDown: true } : {}),
-    ...(options.reduce === 'symmetry' ? { symmetry: getSymmetry(scenario, module, bounds) } : {}),
-    ...(options.reduce === 'order' ? { partialOrder: true } : {}),
     ...(options.stopAtViolation ? { stopAtViolation: true } : {}),
   };
   return explore(simulation, exploreOptions);
-}
-
-const getGoals = (module: ProtocolModule, names: readonly string[]): Readonly<Record<string, Goal>> =>
-  Object.fromEntries(
-    names.map((name) => {
-      const goal = Object.hasOwn(module.goals ?? {}, name) ? module.goals?.[name] : undefined;
-      if (!goal)
-        throw new SimulationError(
-          `Protocol ${module.protocol.name} has no goal "${name}".${formatSuggestion(name, Object.keys(module.goals ?? {}))}`,
-        );
-      return [name, goal];
-    }),
-  );
-
-/** Groups interchangeable nodes. Nodes that may crash are not interchangeable with nodes that may not. */
-function getSymmetry(scenario: Scenario, { protocol, symmetric }: ProtocolModule, bounds: Bounds): Symmetry {
-  if (!symmetric)
-    throw new SimulationError(
-      `Symmetry reduction failed: ${protocol.name} declares no interchangeable nodes.`,
-    );
-  const mayCrash = (id: NodeId) => bounds.mayCrash === undefined || bounds.mayCrash.includes(id);
-  const groups = symmetric.roles.flatMap((role) =>
-    [true, false].map((canCrash) =>
-      scenario.nodes.flatMap((n, i) => (n.role === role && mayCrash(n.id) === canCrash ? [i] : [])),
-    ),
-  );
-  return { groups, ...(symmetric.sets ? { setKeys: symmetric.sets } : {}) };
 }
 
 /** Returns the part of a run's history that decides some spec properties. */

@@ -1,7 +1,7 @@
-/** Describes the results of model checking in text: coverage, goals and schedules. */
+/** Describes the results of model checking in text: coverage and schedules. */
 
 import type { FormatContext } from '#/engine/presentation/labels';
-import type { Exploration, GoalResult } from '#/engine/search';
+import type { Exploration } from '#/engine/search';
 import type { Choice } from '#/engine/sim';
 
 /** Describes how much of the state space was explored. */
@@ -9,18 +9,6 @@ export const formatCoverage = ({ states, depth, complete }: Exploration): string
   complete
     ? `all ${states} states, up to ${depth} steps deep`
     : `${states} states, ${depth} steps deep, then a bound was met`;
-
-/** Describes a goal's reachability, as a clause. */
-export function formatGoalResult({ holds, checked, stuck, undecided }: GoalResult): string {
-  const stateCount = checked === 1 ? 'the one state' : `${checked} states`;
-  if (holds === true)
-    return `in reach from ${checked === 1 ? stateCount : `all ${stateCount}`} that are asked`;
-  const undecidedNote = undecided > 0 ? `; not decided for ${undecided} at the bound` : '';
-  if (holds === false) return `out of reach from ${stuck} of ${stateCount} that are asked${undecidedNote}`;
-  return undecided > 0
-    ? `not decided: from ${undecided} of ${stateCount} that are asked every way on leads past the bound`
-    : `not decided: in reach from ${stateCount} that are asked, and a bound was met`;
-}
 
 function formatTimer(timer: string, node: string, context: FormatContext | undefined): string {
   if (!context) return `the ${timer} timer of ${node} goes off`;

@@ -22,16 +22,6 @@ export interface Invariant {
   readonly holds: (view: View) => boolean;
 }
 
-/** A state that must remain reachable from every state of a run. Verified by the model checker. */
-export interface Goal {
-  /** One sentence that states what must remain possible. */
-  readonly description: string;
-  /** May read only node states and disks. */
-  readonly holds: (view: View) => boolean;
-  /** Selects the states from which the goal must be reachable. Defaults to all states. */
-  readonly from?: (view: View) => boolean;
-}
-
 /** A small configuration in which fuzzing catches a mutant quickly and the counterexample is easy to follow. */
 interface MutantSetup {
   /** The name of a scenario in the protocol's `scenarios` folder. */
@@ -99,15 +89,6 @@ export interface ProtocolModule {
   readonly playbackTailUs?: number;
   /** For the model checker, by name. No name may be that of a spec property. */
   readonly invariants?: Readonly<Record<string, Invariant>>;
-  /** Reachability goals, keyed by a phrase such as "the transaction can still end". */
-  readonly goals?: Readonly<Record<string, Goal>>;
-  /**
-   * Declares nodes interchangeable, which enables symmetry reduction in the model checker. The checker
-   * validates the declaration.
-   * `roles`: roles whose nodes treat each other's IDs as opaque.
-   * `sets`: state fields that are unordered lists of node IDs.
-   */
-  readonly symmetric?: { readonly roles: readonly string[]; readonly sets?: readonly string[] };
   /** Short sentences about what real systems have and this model omits. Shown to the user. */
   readonly limitations: readonly string[];
   /** The allowed values of each string parameter. */

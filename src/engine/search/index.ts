@@ -7,7 +7,4 @@ export {
   explore,
   type StatePredicate,
 } from './model-check/explore';
-export type { Goal, GoalResult } from './model-check/goals';
-export type { Symmetry } from './model-check/symmetry';
-
 export type { FuzzCase, Property, TrialRun } from './trial';

@@ -42,8 +42,7 @@ export {
   type RequestRecord,
   type RunHistory,
 } from './trace/run-history';
-export { ChoiceGraph, type Edge, type EdgeVisitor, type HistoryScope } from './untimed/choice-graph';
-export type { NodeSwap } from './untimed/node-swap';
+export { ChoiceGraph, type Edge, type HistoryScope } from './untimed/choice-graph';
 export {
   type Choice,
   type HandlerStats,

@@ -55,7 +55,6 @@ export const paxos: ProtocolModule = {
   },
   specs: { seat: seatSpec, value: valueSpec },
   invariants,
-  symmetric: { roles: ['acceptor'], sets: ['responders'] },
   limitations: [
     'It decides a single value. Real systems run it again for each entry of a log, and mostly with one proposer.',
     'Proposers learn what is chosen. There are no other learners.',

@@ -1,6 +1,5 @@
 /** A test cluster: servers S1 to S5 (or fewer) and clients alice and bob, with 10 to 15 ms of latency. */
 
-import type { Invariant } from '#/engine/contracts/module';
 import { getNodeState } from '#/engine/contracts/selectors';
 import {
   type Command,
@@ -132,18 +131,6 @@ export function findViolations(simulation: Simulation): string[] {
     ...(isAnswered ? [] : ['every request is answered']),
   ];
 }
-
-/** False invariants, with which the model checker finds the states in which each of three servers leads. */
-export const leaderProbes: Readonly<Record<string, Invariant>> = Object.fromEntries(
-  ['S1', 'S2', 'S3'].map((id) => [
-    `${id} never leads`,
-    {
-      description: `${id} is not the leader.`,
-      property: 'election safety',
-      holds: (view: View) => getServerState(view, id).role !== 'leader',
-    },
-  ]),
-);
 
 /** Runs to the end. `results` lists the operations' outcomes in invocation order. */
 export function runCluster(options: ClusterOptions) {

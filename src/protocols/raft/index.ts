@@ -9,7 +9,7 @@ import { defineProtocol } from '#/engine/sim';
 import { client } from './client';
 import { isRoutine } from './describe';
 import { electionSpec } from './election-spec';
-import { goals, invariants } from './invariants';
+import { invariants } from './invariants';
 import { raftLabels } from './labels';
 import { mutants } from './mutants';
 import { accountScene } from './scenes/account-scene';
@@ -75,11 +75,9 @@ export const raft: ProtocolModule = {
     log: logScene,
   },
   invariants,
-  goals,
   isRoutine,
   isRoutineTimer: (name) => name === ELECTION_TIMER || name === HEARTBEAT_TIMER,
   specs: { cluster: clusterSpec, election: electionSpec },
-  symmetric: { roles: ['server'], sets: ['members', 'votes'] },
   limitations: [
     'Members change one at a time: no joint consensus, and a new server counts before it has caught up.',
     'A snapshot is sent whole, and leadership is never handed over on purpose.',

@@ -1,26 +1,20 @@
 /**
- * The model checker's invariants for the safety properties of Figure 3, and its goal.
+ * The model checker's invariants for the safety properties of Figure 3.
  *
  * The safety properties range over the whole execution, so nodes record history for them: the terms a server
  * led (on disk), the entries it applied since starting (in memory), and the entry that produced each reply
  * (on clients). Entries applied before a crash and never reported to a client are not checked.
  */
 
-import type { Goal, Invariant } from '#/engine/contracts/module';
-import {
-  getNodeDisk,
-  getNodeState,
-  getRoleNodes,
-  getRoleStates,
-  getRunParams,
-} from '#/engine/contracts/selectors';
+import type { Invariant } from '#/engine/contracts/module';
+import { getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { View } from '#/engine/sim';
 import type { ClientState } from './client';
 import { getLog } from './cluster-state';
 import { getEntryId } from './commit';
-import { getLeaderships, getTermAndVote } from './disk';
+import { getLeaderships } from './disk';
 import type { ServerState } from './state';
-import type { LogEntry, RaftDisk, RaftParams } from './types';
+import type { LogEntry, RaftDisk } from './types';
 
 function hasOneLeaderPerTerm(view: View): boolean {
   const leaderByTerm = new Map<number, string>();
@@ -129,22 +123,5 @@ export const invariants: Readonly<Record<string, Invariant>> = {
     description: 'No two servers apply different entries at the same index.',
     property: 'state-machine safety',
     holds: doAppliedEntriesAgree,
-  },
-};
-
-/** True if another election may start. Reaching `maxTerm` is not a liveness failure. */
-function canCampaign(view: View): boolean {
-  const maxTerm = getRunParams<RaftParams>(view).maxTerm;
-  return view.nodes.every(
-    (n) =>
-      n.role !== 'server' || maxTerm === 0 || getTermAndVote(getNodeDisk<RaftDisk>(n)).currentTerm < maxTerm,
-  );
-}
-
-export const goals: Readonly<Record<string, Goal>> = {
-  'a leader can still be elected': {
-    description: 'As long as an election can start, an election can end with a leader.',
-    from: canCampaign,
-    holds: (view) => getRoleStates<ServerState>(view, 'server').some(({ role }) => role === 'leader'),
   },
 };

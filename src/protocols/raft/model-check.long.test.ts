@@ -2,9 +2,10 @@
 
 import { describe, expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/analysis/explore';
+import type { Invariant } from '#/engine/contracts/module';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
-import type { NodeId } from '#/engine/sim';
-import { leaderProbes } from './cluster.fixture';
+import type { NodeId, View } from '#/engine/sim';
+import { getServerState } from './cluster.fixture';
 import { raft } from './index';
 import type { MutantName } from './mutants';
 import threeServers from './scenarios/raft-three';
@@ -19,10 +20,22 @@ const explore = (crashableNodes: readonly string[], mutant: MutantName | 'none' 
     properties: Object.keys(raft.invariants ?? {}),
   });
 
+/** False invariants, with which the model checker finds the states in which each of three servers leads. */
+const leaderProbes: Readonly<Record<string, Invariant>> = Object.fromEntries(
+  ['S1', 'S2', 'S3'].map((id) => [
+    `${id} never leads`,
+    {
+      description: `${id} is not the leader.`,
+      property: 'election safety',
+      holds: (view: View) => getServerState(view, id).role !== 'leader',
+    },
+  ]),
+);
+
 describe('every schedule of one election', () => {
   it('is safe, and can elect any server', () => {
     const result = explore([]);
-    expect(result.complete).toBe(true);
+    expect(result).toMatchObject({ states: 14_023, complete: true });
     expect(result.violations).toEqual({});
     const properties = Object.keys(leaderProbes);
     const probed = exploreScenario(

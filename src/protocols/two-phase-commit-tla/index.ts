@@ -4,16 +4,13 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol, type View } from '#/engine/sim';
+import { defineProtocol } from '#/engine/sim';
 import { commitLabels } from './labels';
 import { MUTANTS } from './mutants';
 import { getResourceStates, resourceManager } from './resource-manager';
 import { transactionSpec } from './spec';
 import { transactionManager } from './transaction-manager';
 import type { CommitDisk, CommitMessages, CommitParams } from './types';
-
-const haveAllDecided = (view: View): boolean =>
-  getResourceStates(view).every((state) => state !== 'working' && state !== 'prepared');
 
 export const twoPhaseCommitTla: ProtocolModule = {
   protocol: defineProtocol<CommitMessages, CommitParams, CommitDisk>({
@@ -56,13 +53,6 @@ export const twoPhaseCommitTla: ProtocolModule = {
         const states = getResourceStates(view);
         return !(states.includes('committed') && states.includes('aborted'));
       },
-    },
-  },
-  symmetric: { roles: ['resource'] },
-  goals: {
-    'the transaction can still end': {
-      description: 'Whatever has happened, every resource manager can still come to a decision.',
-      holds: haveAllDecided,
     },
   },
   limitations: [

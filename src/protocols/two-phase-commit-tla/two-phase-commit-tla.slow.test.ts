@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/analysis/explore';
 import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { runToEnd } from '#/engine/runs/finished-run';
+import { link } from '#/engine/scenario/builders';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '../load-protocol';
 import { MUTANTS } from './mutants';
@@ -79,4 +80,35 @@ describe('the consistency invariant', () => {
   it.each(mutantCases)('is violated by %s', (mutant, bounds, steps) => {
     expect(explore(mutant, bounds).violations.TCConsistent?.path).toHaveLength(steps);
   });
+});
+
+describe('termination, in all schedules of two resource managers', () => {
+  const explore = (bounds: object) =>
+    exploreScenario(scenario, module, {
+      bounds: { redelivers: false, ...bounds },
+      properties: ['everybody decides'],
+      variant: { params: { resourceManagers: 2 } },
+    });
+  it.each([
+    ['nothing fails', {}],
+    ['the manager crashes and restarts', { maxCrashes: 1, mayCrash: ['tm'] }],
+  ])('both decide if %s', (_, bounds) => {
+    const { complete, terminalStates, violations } = explore(bounds);
+    expect({ complete, violations }).toEqual({ complete: true, violations: {} });
+    expect(terminalStates).toBeGreaterThan(0);
+  });
+  it('one can stay undecided if a message is lost, because there are no retries', () => {
+    const { violations } = explore({ maxLost: 1 });
+    expect(violations['everybody decides']?.path).toContainEqual(expect.objectContaining({ do: 'lose' }));
+  });
+});
+
+it('has the published 296,448 states with a seventh resource manager', () => {
+  const larger = schema.parse({
+    ...scenarioData,
+    nodes: [...scenarioData.nodes, { id: 'rm7', role: 'resource' }],
+    links: [...scenarioData.links, link('tm', 'rm7')],
+  });
+  const result = exploreScenario(larger, module, { variant: { params: { resourceManagers: 7 } } });
+  expect(result).toMatchObject({ states: 296_448, depth: 22, complete: true });
 });

@@ -8,8 +8,6 @@ const INITIAL_SLOTS = 1 << 12;
 
 export class StateTable {
   size = 0;
-  /** The id of the state passed to the last `add`, or −1 if the table was full. */
-  lastId = -1;
   /** All rows, concatenated. */
   rows: Int32Array;
   /** By slot: the state id plus one, or 0 if empty. */
@@ -53,20 +51,17 @@ export class StateTable {
     return hash;
   }
 
-  /** Adds a state and returns its id; or −1 if it is already present, or −2 if the table holds `maxStates`. */
-  add(row: Int32Array, maxStates: number): number {
+  /** Adds a state, unless it is present or the table holds `maxStates`. Ids count up from 0. */
+  add(row: Int32Array, maxStates: number): 'added' | 'present' | 'full' {
     const hash = this.hash(row);
     const slot = this.findSlot(row, hash);
-    const occupant = this.slots[slot] as number;
-    this.lastId = occupant - 1;
-    if (occupant !== 0) return -1;
-    if (this.size >= maxStates) return -2;
+    if (this.slots[slot] !== 0) return 'present';
+    if (this.size >= maxStates) return 'full';
     this.rows.set(row, this.size * this.width);
     this.hashes[this.size] = hash;
-    this.lastId = this.size;
     this.slots[slot] = ++this.size;
     if (this.size * 2 >= this.slots.length) this.grow();
-    return this.size - 1;
+    return 'added';
   }
 
   private grow(): void {

@@ -16,7 +16,6 @@ import {
 } from '../runtime/state';
 import type { HistoryEvent } from '../trace/run-history';
 import type { View } from '../view';
-import { NodeSwap } from './node-swap';
 import { type InternedNode, StateInterner, StringInterner } from './state-interner';
 import { getMessageKey } from './state-key';
 import type { Choice, UntimedSimulation } from './untimed-simulation';
@@ -103,13 +102,8 @@ interface Transition {
   readonly crashes: 0 | 1;
 }
 
-/** Receives the outgoing edges of a state. */
-export interface EdgeVisitor {
-  /** Called with the target state in `graph.next`, which is overwritten afterwards. */
-  onEdge(edge: Edge): void;
-  /** Called for an edge that leaves the state unchanged. */
-  onSelfLoop(): void;
-}
+/** Receives an outgoing edge. Its target state is in `graph.next`, which is overwritten afterwards. */
+type EdgeVisitor = (edge: Edge) => void;
 
 export class ChoiceGraph {
   /**
@@ -122,15 +116,12 @@ export class ChoiceGraph {
   private readonly histories: HistoryInterner;
   private readonly initialHistory: number;
   private readonly base: SimulationState;
-  /** The number of nodes. */
-  readonly nodeCount: number;
+  private readonly nodeCount: number;
   private seq = 0;
   private readonly localTransitions: (readonly Transition[] | undefined)[] = [];
   private readonly deliveryTransitions: Map<number, readonly Transition[]>[] = [];
   private readonly loseEdges: Edge[] = [];
   private readonly duplicateEdges: Edge[] = [];
-  /** Every handler run so far. The message id is −1 for timers, calls and restarts. */
-  readonly handlers: (readonly [nodeStateId: number, messageId: number])[] = [];
 
   /**
    * @param simulation Is mutated by the graph and must not be used afterwards.
@@ -171,12 +162,10 @@ export class ChoiceGraph {
   }
 
   /**
-   * Visits every edge of the state at `offset` in `states`.
-   * @param nodeMask Restricts the choices to these nodes. A network fault counts towards the message's
-   * receiver.
-   * @returns The number of edges.
+   * Visits every edge of the state at `offset` in `states`, except those that leave it unchanged.
+   * @returns The number of edges, including those.
    */
-  visitEdges(states: Int32Array, offset: number, edges: EdgeVisitor, nodeMask = -1): number {
+  visitEdges(states: Int32Array, offset: number, visit: EdgeVisitor): number {
     const { next, interner, nodeCount, simulation } = this;
     const { budgets } = simulation;
     for (let i = 0; i < this.width; i++) next[i] = states[offset + i] as number;
@@ -184,16 +173,15 @@ export class ChoiceGraph {
     let count = 0;
     for (const messageId of interner.getDistinctMessages(inFlightId)) {
       const nodeIndex = (interner.messages[messageId] as InFlightMessage).to;
-      if ((nodeMask & (1 << nodeIndex)) === 0) continue;
       const remainingId = simulation.redelivers ? inFlightId : interner.remove(inFlightId, messageId);
       for (const transition of this.getDeliveryTransitions(next[nodeIndex] as number, messageId))
-        count += this.visitTransition(nodeIndex, remainingId, transition, edges);
+        count += this.visitTransition(nodeIndex, remainingId, transition, visit);
       if ((next[nodeCount + 1] as number) < budgets.maxLost) {
         count += this.visitNetworkFault(
           interner.remove(inFlightId, messageId),
           nodeCount + 1,
           this.getLoseEdge(messageId),
-          edges,
+          visit,
         );
       }
       if ((next[nodeCount + 2] as number) < budgets.maxDuplicated) {
@@ -201,14 +189,13 @@ export class ChoiceGraph {
           interner.union(inFlightId, interner.internMultiset([messageId])),
           nodeCount + 2,
           this.getDuplicateEdge(messageId),
-          edges,
+          visit,
         );
       }
     }
     for (let i = 0; i < nodeCount; i++) {
-      if ((nodeMask & (1 << i)) === 0) continue;
       for (const transition of this.getLocalTransitions(next[i] as number))
-        count += this.visitTransition(i, inFlightId, transition, edges);
+        count += this.visitTransition(i, inFlightId, transition, visit);
     }
     return count;
   }
@@ -218,7 +205,7 @@ export class ChoiceGraph {
     nodeIndex: number,
     remainingId: number,
     transition: Transition,
-    edges: EdgeVisitor,
+    visit: EdgeVisitor,
   ): number {
     const { next, nodeCount, interner } = this;
     const crashes = next[nodeCount + 3] as number;
@@ -235,15 +222,13 @@ export class ChoiceGraph {
       nextInFlightId === inFlightId &&
       transition.historySegment === 0 &&
       transition.crashes === 0
-    ) {
-      edges.onSelfLoop();
+    )
       return 1;
-    }
     next[nodeIndex] = transition.to;
     next[nodeCount] = nextInFlightId;
     next[nodeCount + 3] = crashes + transition.crashes;
     next[nodeCount + 4] = this.histories.append(history, transition.historySegment);
-    edges.onEdge(transition.edge);
+    visit(transition.edge);
     next[nodeIndex] = nodeStateId;
     next[nodeCount] = inFlightId;
     next[nodeCount + 3] = crashes;
@@ -256,13 +241,13 @@ export class ChoiceGraph {
     nextInFlightId: number,
     budgetColumn: number,
     edge: Edge,
-    edges: EdgeVisitor,
+    visit: EdgeVisitor,
   ): number {
     const { next, nodeCount } = this;
     const inFlightId = next[nodeCount] as number;
     next[nodeCount] = nextInFlightId;
     (next[budgetColumn] as number)++;
-    edges.onEdge(edge);
+    visit(edge);
     next[nodeCount] = inFlightId;
     (next[budgetColumn] as number)--;
     return 1;
@@ -279,7 +264,6 @@ export class ChoiceGraph {
         choice,
       ]);
       byMessage.set(message, transitions);
-      this.handlers.push([nodeStateId, message]);
     }
     return transitions;
   }
@@ -294,7 +278,6 @@ export class ChoiceGraph {
       const nodeChoices = choices.filter((choice) => this.simulation.affectedNode(choice) === nodeIndex);
       transitions = this.computeTransitions(state, nodeStateId, -1, nodeChoices);
       this.localTransitions[nodeStateId] = transitions;
-      this.handlers.push([nodeStateId, -1]);
     }
     return transitions;
   }
@@ -343,66 +326,6 @@ export class ChoiceGraph {
       }
     }
     return transitions;
-  }
-
-  /**
-   * Returns a handler's possible results: the id of the node's next state, and of the multiset of messages
-   * sent.
-   */
-  getResults(
-    nodeStateId: number,
-    message: number,
-  ): readonly { readonly to: number; readonly sends: number }[] {
-    return message < 0
-      ? this.getLocalTransitions(nodeStateId)
-      : this.getDeliveryTransitions(nodeStateId, message);
-  }
-
-  /** Returns the index of the node that a node state belongs to. */
-  getNodeIndex(nodeStateId: number): number {
-    return (this.interner.nodes[nodeStateId] as InternedNode).nodeIndex;
-  }
-
-  getReceiver(message: number): number {
-    return (this.interner.messages[message] as InFlightMessage).to;
-  }
-
-  /** Creates the permutation that swaps two nodes. */
-  createSwap(a: number, b: number, setKeys: readonly string[]): NodeSwap {
-    return new NodeSwap(this.interner, this.simulation.core.names, a, b, new Set(setKeys));
-  }
-
-  /** Returns whether running a handler commutes with swapping two node names. Operations are ignored. */
-  commutes(swap: NodeSwap, nodeStateId: number, message: number): boolean {
-    const toKey = (to: number, sends: number, crashes: number) => `${to},${sends},${crashes}`;
-    const original =
-      message < 0 ? this.getLocalTransitions(nodeStateId) : this.getDeliveryTransitions(nodeStateId, message);
-    const swapped =
-      message < 0
-        ? this.getLocalTransitions(swap.mapNode(nodeStateId))
-        : this.getDeliveryTransitions(swap.mapNode(nodeStateId), swap.mapMessage(message));
-    const renamedKeys = original
-      .map((transition) =>
-        toKey(swap.mapNode(transition.to), swap.mapMultiset(transition.sends), transition.crashes),
-      )
-      .sort();
-    const swappedKeys = swapped
-      .map((transition) => toKey(transition.to, transition.sends, transition.crashes))
-      .sort();
-    return renamedKeys.join(';') === swappedKeys.join(';');
-  }
-
-  messagesIn(multisetId: number): readonly number[] {
-    return this.interner.getMessages(multisetId);
-  }
-
-  /** Describes a handler for error messages. */
-  describeHandler(nodeStateId: number, message: number): string {
-    const { names } = this.simulation.core;
-    const name = names[(this.interner.nodes[nodeStateId] as InternedNode).nodeIndex];
-    if (message < 0) return `a timer, call or restart handler of ${name}`;
-    const { kind, from } = this.interner.messages[message] as InFlightMessage;
-    return `the handler of ${name} for ${kind} from ${names[from]}`;
   }
 
   private getLoseEdge(messageId: number): Edge {

@@ -69,7 +69,7 @@ export class StateInterner {
   }
 
   /** Returns the id of a node's state. The state is retained and must not be mutated afterwards. */
-  internNode(state: Pick<SimulationState, 'nodes' | 'queue'>, nodeIndex: number): number {
+  internNode(state: SimulationState, nodeIndex: number): number {
     const node = state.nodes[nodeIndex] as NodeState;
     const key = `${nodeIndex}:${getNodeKey(node)}[${getCallsKey(state, nodeIndex)}]`;
     const id = this.nodeIds.intern(`${key}${node.operationCount},${node.epoch}`);

@@ -27,7 +27,7 @@ export function getNodeKey(node: NodeState): string {
 }
 
 /** Serializes a node's pending calls, starting with those queued at the node. */
-export function getCallsKey(state: Pick<SimulationState, 'nodes' | 'queue'>, node: number): string {
+export function getCallsKey(state: SimulationState, node: number): string {
   const { queuedCalls } = state.nodes[node] as NodeState;
   const scheduledCalls = state.queue.filter((p): p is Task => p.type === 'invoke' && p.node === node);
   if (scheduledCalls.length + queuedCalls.length === 0) return '';

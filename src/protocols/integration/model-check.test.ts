@@ -6,8 +6,8 @@
 import { describe, expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/analysis/explore';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
-import { loadProtocol } from '../../load-protocol';
-import twoPhaseCommitTlaData from '../../two-phase-commit-tla/scenarios/two-phase-commit-tla';
+import { loadProtocol } from '../load-protocol';
+import twoPhaseCommitTlaData from '../two-phase-commit-tla/scenarios/two-phase-commit-tla';
 
 const scenario = schema.parse(twoPhaseCommitTlaData);
 const module = await loadProtocol('two-phase-commit-tla');
