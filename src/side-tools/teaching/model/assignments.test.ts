@@ -131,14 +131,17 @@ it('counts and names the work that a file leaves out', async () => {
 it.each([true, false])(
   'counts removed items only if they were earned (%s), as unverified',
   async (isEarned) => {
-    const answer = { question: 'balance', options: ['a'], isCorrect: isEarned, hints: 0 };
+    const answer = { question: 'survivor', options: ['asks'], isCorrect: isEarned, hints: 0 };
     const submission: Submission = {
       ...complete,
       format: SUBMISSION_FORMAT,
-      lessons: [{ slug: 'cap', firstAnswers: [answer, answer] }],
-      puzzles: [{ slug: 'gone', moves: isEarned ? ['wait'] : null, hints: 0 }],
+      lessons: [{ slug: 'raft', firstAnswers: [answer, answer] }],
+      puzzles: [{ slug: 'fast-menu', moves: isEarned ? ['parallel'] : null, hints: 0 }],
     };
-    const items = parseGradingLink('#v=2&lessons=cap&puzzles=gone&end=1', assignment);
+    const items = parseGradingLink('#v=2&lessons=raft&puzzles=fast-menu&end=1', {
+      lessons: ['raft'],
+      puzzles: [],
+    });
     if (typeof items === 'string') throw new Error(items);
     const { cells, warnings } = await gradeWork(submission, items, grader);
     const credit = Number(isEarned);
@@ -150,9 +153,10 @@ it.each([true, false])(
       'puzzles solved': credit,
       puzzles: credit,
       unverified: 2 * credit,
+      'score without unverified': 0,
     });
     expect(warnings).toEqual(
-      isEarned ? [expect.stringContaining('unverified: question balance of cap, puzzle gone.')] : [],
+      isEarned ? [expect.stringContaining('unverified: question survivor of raft, puzzle fast-menu.')] : [],
     );
   },
 );
@@ -164,12 +168,18 @@ it.each([
   ['slow-request', ['zero', 'two'], 0, 0],
   ['refund-handler', ['retry', 'unknown'], 0, 0],
   // A release had this question, but the grader's quiz doesn't.
-  ['balance', ['two'], 1, 1],
+  ['worth-retrying', ['no', 'yes', 'no'], 1, 1],
+  ['worth-retrying', ['no', 'yes', 'yes'], 0, 0],
+  ['worth-retrying', ['no', 'yes'], 0, 0],
+  ['worth-retrying', ['x'], 0, 0],
+  ['worth-retrying', [], 0, 0],
+  // Another lesson had this one.
+  ['survivor', ['asks'], 0, 0],
 ])(
   'grades a claim that %s was right with %j: %d earned, %d unverified',
   async (question, options, earned, unverified) => {
     const firstAnswers = [{ question, options, isCorrect: true, hints: 0 }];
-    const [graded] = await grade({ lessons: [{ slug: 'cap', firstAnswers }] });
+    const [graded] = await grade({ lessons: [{ slug: 'retries', firstAnswers }] });
     expect(graded?.cells).toMatchObject({ 'first answers right': earned, unverified });
   },
 );
@@ -178,18 +188,21 @@ const payTwice = await loadCoursePuzzle('neither', 'pay-twice');
 const successorGrader: Grader = {
   ...grader,
   loadQuiz: async () =>
-    neitherLesson.quiz.slice(0, 1).map((question) => ({ ...question, replaces: ['old'] })),
-  loadPuzzle: async () => ({ ...payTwice, puzzle: { ...payTwice.puzzle, replaces: ['old', 'other'] } }),
+    neitherLesson.quiz.slice(0, 1).map((question) => ({ ...question, replaces: ['survivor'] })),
+  loadPuzzle: async () => ({
+    ...payTwice,
+    puzzle: { ...payTwice.puzzle, replaces: ['fast-menu', 'rarely-slow'] },
+  }),
 };
 
 it.each([
-  ['old', 'old', { score: 1, unverified: 1, unaided: 1 }],
-  ['old', 'pay-twice', { score: 1, unverified: 0, unaided: 1 }],
-  ['pay-twice', 'old', { score: 1, unverified: 1, unaided: 1 }],
-  ['old', 'other', { score: 1, unverified: 1, unaided: 1 }],
-  ['old', 'unrelated', { score: 0, unverified: 0, unaided: 0 }],
-])('grades the assigned puzzle %s by a win of %s', async (assigned, slug, expected) => {
-  const puzzles = [{ slug, moves: [...payTwice.solution.moves], hints: 0 }];
+  ['fast-menu', 'fast-menu', ['parallel'], { score: 1, unverified: 1, unaided: 1 }],
+  ['fast-menu', 'pay-twice', payTwice.solution.moves, { score: 1, unverified: 0, unaided: 1 }],
+  ['pay-twice', 'fast-menu', ['parallel'], { score: 1, unverified: 1, unaided: 1 }],
+  ['fast-menu', 'rarely-slow', ['batched'], { score: 1, unverified: 1, unaided: 1 }],
+  ['fast-menu', 'fix-the-key', ['together'], { score: 0, unverified: 0, unaided: 0 }],
+])('grades the assigned puzzle %s by a win of %s', async (assigned, slug, moves, expected) => {
+  const puzzles = [{ slug, moves: [...moves], hints: 0 }];
   const { cells } = await gradeWork(
     { ...complete, format: SUBMISSION_FORMAT, lessons: [], puzzles },
     { title: '', lessons: [], puzzles: [assigned] },
@@ -203,11 +216,11 @@ it.each([true, false])(
   async (isCorrect) => {
     const firstAnswers = [
       { question: 'slow-request', options: ['one'], isCorrect: true, hints: 0 },
-      { question: 'old', options: ['a'], isCorrect, hints: 1 },
+      { question: 'survivor', options: [isCorrect ? 'asks' : 'a'], isCorrect, hints: 1 },
     ];
     const { cells } = await gradeWork(
-      { ...complete, format: SUBMISSION_FORMAT, lessons: [{ slug: 'cap', firstAnswers }] },
-      { title: '', lessons: ['cap'], puzzles: [] },
+      { ...complete, format: SUBMISSION_FORMAT, lessons: [{ slug: 'raft', firstAnswers }] },
+      { title: '', lessons: ['raft'], puzzles: [] },
       successorGrader,
     );
     expect(cells).toMatchObject({ score: Number(isCorrect), 'maximum score': 1, unaided: 0 });
@@ -232,17 +245,76 @@ it('gives nothing for invented questions, and flags the file', async () => {
   );
 });
 
-it.each([
-  ['replaced', 'pay-twice', successorGrader],
-  ['removed', 'old', grader],
-])('gives nothing for an empty play of a %s puzzle, and flags the file', async (_, assigned, course) => {
-  const { cells, warnings } = await gradeWork(
-    { ...complete, format: SUBMISSION_FORMAT, lessons: [], puzzles: [{ slug: 'old', moves: [], hints: 0 }] },
-    { title: '', lessons: [], puzzles: [assigned] },
-    course,
+/** Grades a claimed win of a retired puzzle, for an assignment that names only its successor. */
+const gradeRetiredWin = (slug: string, moves: string[]) =>
+  gradeWork(
+    {
+      ...complete,
+      format: SUBMISSION_FORMAT,
+      lessons: [],
+      puzzles: [{ slug, moves, hints: 0, isUnaided: true }],
+    },
+    { title: '', lessons: [], puzzles: ['pay-twice'] },
+    {
+      ...grader,
+      loadPuzzle: async () => ({ ...payTwice, puzzle: { ...payTwice.puzzle, replaces: [slug] } }),
+    },
   );
+
+it.each([
+  ['pay-or-refuse', ['majority', 'alone']],
+  ['fix-the-key', ['key-first', 'together']],
+  ['last-seat', ['check take ticket thank', 'begin lock take ticket commit thank']],
+  ['elect', ['wait', 'drop RequestVote 1 S3>S2', 'deliver RequestVote 1 S3>S1', 'deliver Vote 1 S1>S3']],
+  ['keep-the-seat-locked', ['crash site', 'moment votes', 'slider 700', 'delay site hotel 40ms']],
+])('counts a win of the retired %s, and shows the score without it', async (slug, moves) => {
+  const { cells, summary } = await gradeRetiredWin(slug, moves);
+  expect(cells).toMatchObject({ score: 1, unverified: 1, 'score without unverified': 0 });
+  expect(summary).toBe('1 of 1 puzzles solved (0 without the unverified ones)');
+});
+
+it.each([
+  ['pay-or-refuse', ['x']],
+  ['pay-or-refuse', ['alone']],
+  ['fix-the-key', ['key-first']],
+  ['fix-the-key', payTwice.solution.moves],
+  ['last-seat', ['check take ticket thank']],
+  ['last-seat', ['draft:begin lock take ticket commit thank']],
+  ['elect', ['wait']],
+  ['elect', ['wait', 'wait', 'x']],
+  ['elect', ['wait', 'wait', 'do x']],
+  ['elect', ['wait', 'wait', 'deliver Vote 1 S1>ZZ']],
+  ['elect', ['wait', 'wait', 'deliver Vote 0 S1>S2']],
+  ['no-leader', []],
+  ...[
+    '',
+    'x',
+    'wait',
+    'crash ZZ',
+    'cut S1 S1',
+    'delay S1 S2 NaNms',
+    'drop Vote NaN S1>S2',
+    'slider 1',
+    'action',
+    'moment x',
+    'command null',
+  ].map((move) => ['no-leader', ['crash S1', move]] as const),
+  ['never-released', ['wait']],
+  ['constructor', ['wait']],
+] as const)('gives nothing for the retired %s with %j, and flags the file', async (slug, moves) => {
+  const { cells, warnings } = await gradeRetiredWin(slug, [...moves]);
   expect(cells).toMatchObject({ score: 0, unverified: 0, unaided: 0 });
   expect(warnings).toEqual([expect.stringContaining('don’t solve it')]);
+});
+
+it('gives nothing for a puzzle that no release had, even if the assignment names it', async () => {
+  const puzzles = [{ slug: 'gone', moves: ['wait'], hints: 0 }];
+  const { cells } = await gradeWork(
+    { ...complete, format: SUBMISSION_FORMAT, lessons: [], puzzles },
+    { title: '', lessons: [], puzzles: ['gone'] },
+    grader,
+  );
+  expect(cells).toMatchObject({ score: 0, 'maximum score': 0 });
 });
 
 it('flags every file that shares a name or a student ID', async () => {

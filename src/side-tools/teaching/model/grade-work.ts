@@ -1,7 +1,7 @@
 /**
- * Grades the work in one file. A question or puzzle that has left the course can't be checked. If the file
- * records it as right, it counts towards both the score and the maximum, as unverified. Otherwise it counts towards
- * the maximum only if it has a successor. Invented questions and wins without a move earn nothing.
+ * Grades the work in one file. A question or puzzle that has left the course can't be replayed. If the file's answer
+ * or moves fit what is left of it, it counts towards both the score and the maximum, as unverified. Otherwise it
+ * counts towards the maximum only if it has a successor.
  */
 
 import { wasUnaidedInFirstRelease } from '#/course/grading/first-release';
@@ -11,7 +11,8 @@ import { isSolvedBy, type LoadedPuzzle } from '#/course/puzzles/solution';
 import type { Question } from '#/course/schema/quiz';
 import { formatCount } from '#/engine/text';
 import type { Assignment } from './assignment';
-import { RELEASED_QUESTIONS } from './released-questions';
+import { couldHaveWon } from './could-have-won';
+import { RETIRED_KEYS } from './retired-work';
 import type { FirstAnswer, Submission } from './submission';
 
 /** The course, as the browser or Node provides it. */
@@ -29,7 +30,7 @@ interface Grade {
   readonly isUnaided?: boolean;
   /** Starts the heading of the column that says so. */
   readonly name?: string;
-  /** Names the item, if only the file says that it was earned. */
+  /** Names the item, if it was earned in a version that has left the course. */
   readonly unverifiedName?: string | undefined;
   /** True if it has left the course without a successor. */
   readonly isRemoved?: boolean;
@@ -40,21 +41,32 @@ interface Grade {
 
 const formatFlag = (flag: boolean) => (flag ? 'yes' : 'no');
 
-/** Takes an answer to a question that has left the quiz as the file records it. */
-const gradeRetiredAnswer = (slug: string, { question, isCorrect, hints }: FirstAnswer): Grade => ({
-  kind: 'question',
-  isEarned: isCorrect,
-  isUnaided: isCorrect && hints === 0,
-  unverifiedName: isCorrect ? `question ${question} of ${slug}` : undefined,
-  cells: {},
-});
+const getRetiredKey = (slug: string, question: string) => RETIRED_KEYS[`${slug}/${question}`];
+
+function gradeRetiredAnswer(slug: string, { question, options, isCorrect, hints }: FirstAnswer): Grade {
+  const name = `question ${question} of ${slug}`;
+  const matchesKey = getRetiredKey(slug, question)?.every((response, i) => options[i] === response) ?? false;
+  const isEarned = isCorrect && matchesKey;
+  return {
+    kind: 'question',
+    isEarned,
+    isUnaided: isEarned && hints === 0,
+    unverifiedName: isEarned ? name : undefined,
+    cells: {},
+    warning:
+      isCorrect && !matchesKey
+        ? `The answer to ${name} is marked as right, but isn’t. The file has been changed.`
+        : undefined,
+  };
+}
 
 function gradeAnswer(slug: string, question: Question, answer: FirstAnswer | undefined, name: string): Grade {
   if (!answer) return { kind: 'question', name, isEarned: false, cells: { [name]: 'not answered' } };
   const right = answer.hints > 0 ? 'right with a hint' : 'right';
   if (answer.question !== question.id) {
-    const cell = `${answer.isCorrect ? right : 'wrong'} | an earlier version of this question`;
-    return { ...gradeRetiredAnswer(slug, answer), name, cells: { [name]: cell } };
+    const grade = gradeRetiredAnswer(slug, answer);
+    const cell = `${grade.isEarned ? right : 'wrong'} | an earlier version of this question`;
+    return { ...grade, name, cells: { [name]: cell } };
   }
   const { attempts, isFirstAttemptCorrect } = getQuestionState(question, answer.options);
   const isEarned = isFirstAttemptCorrect === true;
@@ -85,9 +97,7 @@ async function gradeLesson(slug: string, { lessons }: Submission, grader: Grader
     ungraded.delete(question.id);
   }
   // Removed, or moved to the reserve. These get no columns, because they differ from file to file.
-  const removed = [...ungraded.values()].filter(({ question }) =>
-    RELEASED_QUESTIONS[slug]?.includes(question),
-  );
+  const removed = [...ungraded.values()].filter(({ question }) => getRetiredKey(slug, question));
   for (const answer of removed) grades.push({ ...gradeRetiredAnswer(slug, answer), isRemoved: true });
   const inventedCount = ungraded.size - removed.length;
   if (inventedCount > 0) {
@@ -104,7 +114,9 @@ async function gradePuzzle(id: string, { puzzles }: Submission, grader: Grader):
   );
   const current = plays.find(({ slug }) => slug === loaded?.puzzle.id);
   const isVerified = Boolean(loaded && current?.moves && isSolvedBy(loaded, current.moves));
-  const firstWin = plays.find((play) => (play === current ? isVerified : Boolean(play.moves?.length)));
+  const firstWin = plays.find((play) =>
+    play === current ? isVerified : couldHaveWon(play.slug, play.moves ?? []),
+  );
   const name = `puzzle ${id}`;
   const counted = firstWin ?? current;
   // A dilemma ends by ruling out every design, tried or not.
@@ -140,6 +152,9 @@ async function gradePuzzle(id: string, { puzzles }: Submission, grader: Grader):
   };
 }
 
+const countVerified = (grades: readonly Grade[]): number =>
+  grades.filter(({ isEarned, unverifiedName }) => isEarned && !unverifiedName).length;
+
 /** Returns a file's summary, its cells by the heading of their column, and what the teacher should check. */
 export async function gradeWork(submission: Submission, assignment: Assignment, grader: Grader) {
   const grades: Grade[] = [];
@@ -151,16 +166,18 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
   function total(kind: Grade['kind'], label: string) {
     const items = counted.filter((grade) => grade.kind === kind);
     const score = items.filter(({ isEarned }) => isEarned).length;
+    const verified = countVerified(items);
+    const note = verified < score ? ` (${verified} without the unverified ones)` : '';
     return {
       cells: { [label]: score, [`${kind}s`]: items.length },
-      text: items.length > 0 && `${score} of ${items.length} ${label}`,
+      text: items.length > 0 && `${score} of ${items.length} ${label}${note}`,
     };
   }
   const totals = [total('question', 'first answers right'), total('puzzle', 'puzzles solved')];
   const warnings = grades.flatMap(({ warning }) => warning ?? []);
   if (unverified.length > 0)
     warnings.push(
-      `No longer part of this work, so counted as the file says, unverified: ${unverified.join(', ')}.`,
+      `No longer part of this work, so counted without a replay, unverified: ${unverified.join(', ')}.`,
     );
   const joinCells = (parts: readonly Pick<Grade, 'cells'>[]) =>
     Object.fromEntries(parts.flatMap(({ cells }) => Object.entries(cells)));
@@ -173,6 +190,7 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
       assignment: submission.assignment,
       score: counted.filter(({ isEarned }) => isEarned).length,
       'maximum score': counted.length,
+      'score without unverified': countVerified(counted),
       ...joinCells(totals),
       unverified: unverified.length,
       ...joinCells(grades),

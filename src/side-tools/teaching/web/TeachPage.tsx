@@ -56,8 +56,9 @@ export function TeachPage() {
         too. A puzzle’s hints and failed tries cost nothing, but the row counts its hints and designs. In work
         from version 1.2 or earlier, a puzzle’s hint still counts as help. Every file is graded against your
         link. Missing work, duplicate names and damaged files are flagged. If a question or puzzle has left
-        the course, a student who got it right keeps that credit, marked as unverified. The others get the one
-        that has replaced it. If there is none, it doesn’t count towards their maximum.
+        the course, a student who got it right keeps that credit, marked as unverified, and the row also has
+        their score without it. The others get the one that has replaced it. If there is none, it doesn’t
+        count towards their maximum.
       </p>
       <Gradebook link={link} onLinkChange={setLink} />
       <p>

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { listIds } from '#/course/grading/successors';
 import type { Question } from '#/course/schema/quiz';
 import { listReleaseLinks, readReleaseFiles } from '#/web/pages/releases/releases.fixture';
 import { parseProgress } from '#/web/progress/parse-progress';
@@ -39,7 +38,8 @@ it.each([
   ['v2-0-0-everything', 140, 169],
   ['v3-0-0-everything', 140, 169],
 ])('keeps the full score of %s, from a hand-in and from progress', async (release, questions, puzzles) => {
-  // If this fails, a goal or key has changed. Give that item a new id, and list the old one in its `replaces`.
+  // If this fails, a goal or key has changed. Give that item a new id, and list the old one in its `replaces`
+  // and in `retired-work.ts`.
   const score = questions + puzzles;
   const expected = {
     score,
@@ -58,7 +58,10 @@ it.each([
       const id = /^puzzle (.*): solved$/.exec(column)?.[1];
       if (id) expect(cell, id).toBe(courseItems.puzzles.includes(id) ? 'yes' : 'yes (unverified)');
     }
-    expect(cells).toMatchObject(expected);
+    expect(cells).toMatchObject({
+      ...expected,
+      'score without unverified': score - Number(cells.unverified),
+    });
   }
 });
 
@@ -144,16 +147,9 @@ function rewriteTwin(question: Question): Question {
   return { ...question, twin: { ...question.twin, options, key: `new-${question.twin.key}` } };
 }
 
-function replaceQuestion(question: Question): Question {
-  const successor = { ...question, id: `new-${question.id}`, replaces: listIds(question) };
-  if (successor.kind !== 'possibilities') return successor;
-  return { ...successor, items: successor.items.map((item) => ({ ...item, isYes: !item.isYes })) };
-}
-
 it.each([
   ['twin is removed', removeTwin],
   ['twin is rewritten', rewriteTwin],
-  ['question is replaced', replaceQuestion],
 ])('keeps the scores of right and wrong first answers if every %s', async (_, edit) => {
   const getScores = (rows: Awaited<ReturnType<typeof gradeRelease>>) =>
     rows.map((cells) => [cells.score, cells['maximum score'], cells.unaided]);
