@@ -1,5 +1,6 @@
 // Loading saved progress that is damaged or out of date, and starting a lesson again.
 
+import { readFile } from 'node:fs/promises';
 import { button, openLesson, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
 
@@ -22,11 +23,11 @@ test('keeps the valid parts of progress that has an oversized run and an invalid
   await waitForPage(page);
   const warning = page.getByText('Part of your progress could not be read.').first();
   await expect(warning).toBeVisible();
-  const readSaved = () =>
-    page.evaluate(() => JSON.parse(localStorage.getItem('faultline.progress.7') ?? '{}'));
-  await expect.poll(async () => (await readSaved()).lessons?.neither?.isDone).toBe(true);
-  expect((await readSaved()).lessons.cap).toMatchObject({ isDone: true, finishedOn: null });
-  expect((await readSaved()).runs.neither[0].steps).toHaveLength(500);
+  const exported = page.waitForEvent('download');
+  await button(page, 'Save as a file').click();
+  const saved = JSON.parse(await readFile(await (await exported).path(), 'utf8'));
+  expect(saved.lessons).toMatchObject({ neither: { isDone: true }, cap: { isDone: true, finishedOn: null } });
+  expect(saved.runs.neither[0].steps).toHaveLength(500);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download the unreadable part' }).first().click();
   expect((await download).suggestedFilename()).toBe('faultline-unreadable.json');

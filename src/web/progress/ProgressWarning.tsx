@@ -51,7 +51,8 @@ export interface ProgressWarningProps {
 /** Shows storage problems with actions that resolve them. Renders nothing if there are none. */
 export function ProgressWarning({ isLive = false, isDismissible = false, className }: ProgressWarningProps) {
   const warning = useProgressWarning();
-  const { quarantinedKeys, overflow, isPersistent } = useStorageStatus();
+  const status = useStorageStatus();
+  const { quarantinedKeys, overflow, hasRuns } = status;
   const [confirmation, setConfirmation] = useState<Confirmation | null>(null);
   const dismissedWarning = useDismissedWarning();
   if (warning === null || (isDismissible && warning === dismissedWarning)) return null;
@@ -82,8 +83,10 @@ export function ProgressWarning({ isLive = false, isDismissible = false, classNa
               </Button>
             </>
           )}
-          {(overflow || !isPersistent) && <Button onClick={downloadProgress}>Export my progress</Button>}
-          {overflow && (
+          {formatSaveFailure(status) !== null && (
+            <Button onClick={downloadProgress}>Export my progress</Button>
+          )}
+          {overflow && hasRuns && (
             <Button variant="quiet" onClick={() => setConfirmation(deleteRunsConfirmation)}>
               Delete saved runs
             </Button>
@@ -134,9 +137,7 @@ const deleteQuarantinedConfirmation: Confirmation = {
   title: 'Delete the unreadable part?',
   description:
     'What Faultline could read of it is already part of your progress. The rest cannot be brought back, unless you have downloaded it.',
-  onConfirm: (quarantinedKeys) => {
-    for (const key of quarantinedKeys) getProgressStore().deleteQuarantined(key);
-  },
+  onConfirm: (quarantinedKeys) => getProgressStore().deleteQuarantined(...quarantinedKeys),
 };
 
 const deleteRunsConfirmation: Confirmation = {

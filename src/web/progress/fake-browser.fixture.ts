@@ -17,6 +17,9 @@ interface StorageWrite {
 
 /** One tab's view of storage, or the actual contents if there is no tab. */
 class StorageView implements Storage {
+  /** Counts the values that were stored through this view. */
+  writeCount = 0;
+
   constructor(
     private readonly browser: FakeBrowser,
     private readonly source: object | null,
@@ -44,6 +47,7 @@ class StorageView implements Storage {
   private write(key: string, text: string | null): void {
     if (this.getItem(key) === text) return;
     this.put(key, text);
+    if (text !== null) this.writeCount++;
     this.browser.recordWrite({ source: this.source, key, text });
   }
   put(key: string, text: string | null): void {
@@ -53,6 +57,9 @@ class StorageView implements Storage {
 }
 
 export interface Tab extends ProgressStore {
+  readonly storage: StorageView;
+  /** Tells the tab that the learner has switched to another one, or closes it. */
+  leave(event?: 'visibilitychange' | 'pagehide'): void;
   /** Delivers the next storage event to this tab. Returns false if none is pending. */
   deliverEvent(): Promise<boolean>;
   /** Imports a file that holds one run, dated now. */
@@ -76,18 +83,12 @@ export class FakeBrowser {
     this.storage.put(write.key, write.text);
   }
 
-  async open(): Promise<Tab> {
+  /** Returns a new tab's view of storage, and the target of its events. */
+  connect() {
     const { log } = this;
     const tab = new EventTarget();
     const view = new StorageView(this, tab, new Map(this.storage.entries));
     let nextWriteIndex = log.length;
-    const store = createProgressStore(
-      createSafeStorage(() => view),
-      async () => ({ parseProgress }),
-      () => ++this.now,
-    );
-    store.listen(tab as never);
-    await store.ready;
     const deliverEvent = async () => {
       const write = log[nextWriteIndex];
       if (!write) return false;
@@ -104,11 +105,24 @@ export class FakeBrowser {
       for (let i = 0; i < 9; i++) await null;
       return true;
     };
+    return { storage: view, target: tab, deliverEvent };
+  }
+
+  async open(): Promise<Tab> {
+    const { storage, target, deliverEvent } = this.connect();
+    const store = createProgressStore(
+      createSafeStorage(() => storage),
+      async () => ({ parseProgress }),
+      () => ++this.now,
+    );
+    store.listen(target as never);
+    await store.ready;
+    const leave = (event = 'pagehide') => void target.dispatchEvent(new Event(event));
     const importRun = (scenario: string, run: SavedRun) =>
       store.importJson(
         JSON.stringify({ ...emptyProgress, runs: { [scenario]: [{ ...run, savedAtMs: ++this.now }] } }),
       );
-    return { ...store, deliverEvent, importRun };
+    return { ...store, storage, leave, deliverEvent, importRun };
   }
 }
 
@@ -116,7 +130,10 @@ export class FakeBrowser {
  * Delivers storage events until no tab has any pending.
  * @throws If the tabs are still writing after `maxRounds`.
  */
-export async function deliverAllEvents(tabs: readonly Tab[], maxRounds = 1_000): Promise<void> {
+export async function deliverAllEvents(
+  tabs: readonly Pick<Tab, 'deliverEvent'>[],
+  maxRounds = 1_000,
+): Promise<void> {
   for (let remaining = maxRounds; remaining > 0; remaining--) {
     let isIdle = true;
     for (const tab of tabs) if (await tab.deliverEvent()) isIdle = false;

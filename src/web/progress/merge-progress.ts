@@ -2,8 +2,8 @@
  * Merges two copies of a learner's progress, from two tabs. Where only one value can be kept,
  * such as a first answer, `first` wins.
  *
- * Tabs merge the stored copy with their own and write back any additions. This converges because merging only
- * adds, and the stored copy is always `first`.
+ * A tab merges the stored copy with its own before it writes. Tabs converge because merging only adds, and the
+ * stored copy is always `first`.
  */
 
 import { canonicalJson } from '#/engine/sim/values';

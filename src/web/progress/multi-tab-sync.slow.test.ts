@@ -125,6 +125,11 @@ it('converges on all changes, for any interleaving of actions and storage events
         for (let i = 0; i < deliveries; i++) await page.deliverEvent();
       }
       await deliverAllEvents(tabs);
+      // A change that was overwritten twice is saved when the learner leaves its tab.
+      for (const tab of tabs) {
+        tab.leave();
+        await deliverAllEvents(tabs);
+      }
       const pages = [...tabs, await browser.open()];
       expect(new Set(pages.map((page) => page.exportJson())).size).toBe(1);
       for (const page of pages) expect(invariants.filter((invariant) => !invariant(page))).toEqual([]);

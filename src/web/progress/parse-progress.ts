@@ -84,6 +84,17 @@ function countValues(value: unknown, max: number): number {
   return count;
 }
 
+/** Where 1.x noted how far the learner had got in parts of a lesson that are gone. */
+const RETIRED_LESSON_KEYS = [
+  'answers',
+  'challenge',
+  'doneTasks',
+  'isPredictionRevealed',
+  'isStoryFinished',
+  'prediction',
+  'storyStepsSeen',
+];
+
 /** Parses the fields of one document and collects the paths of invalid ones. */
 class FieldParser {
   readonly invalidPaths: string[] = [];
@@ -104,6 +115,20 @@ class FieldParser {
     this.budget -= size;
     this.invalidPaths.push(path);
     return [];
+  }
+
+  /**
+   * Reports the fields of `value` that `parsed` lacks, such as those of a later release.
+   * @param retiredKeys Fields of earlier releases that are dropped on purpose.
+   */
+  reportUnknownKeys(
+    value: JsonObject,
+    parsed: object,
+    prefix: string,
+    retiredKeys: readonly string[] = [],
+  ): void {
+    for (const key of Object.keys(value))
+      if (!Object.hasOwn(parsed, key) && !retiredKeys.includes(key)) this.invalidPaths.push(prefix + key);
   }
 
   /** Parses one value, or returns `fallback` if it is missing or invalid. */
@@ -159,6 +184,7 @@ class FieldParser {
     }
     const calls = this.parseList(callSchema, value.calls, 'checklist.calls');
     if (calls.length > MAX_CALLS) this.invalidPaths.push('checklist.calls');
+    this.reportUnknownKeys(value, emptyProgress.checklist, 'checklist.');
     return {
       calls: calls.slice(0, MAX_CALLS),
       customItem: this.parseField(customItemSchema, value.customItem, '', 'checklist.customItem'),
@@ -189,6 +215,7 @@ class FieldParser {
         `${path}.hasComparedSolution`,
       ),
     };
+    this.reportUnknownKeys(value, parsed, `${path}.`);
     const exercise = mergeExercises(parsed, emptyExerciseProgress);
     const sources = new Set(exercise.drafts.map(({ source }) => source));
     if (parsed.drafts.some(({ source }) => !sources.has(source))) this.invalidPaths.push(`${path}.drafts`);
@@ -211,20 +238,20 @@ class FieldParser {
       key: K,
       schema: z.ZodMiniType<PuzzleProgress[K]>,
     ) => this.parseField(schema, value[key], emptyPuzzleProgress[key], `${path}.${key}`);
-    return [
-      {
-        moves: parsePuzzleField('moves', movesSchema),
-        hints: parsePuzzleField('hints', countSchema),
-        prediction: parsePuzzleField('prediction', dilemmaPredictionSchema),
-        hasGivenUp: parsePuzzleField('hasGivenUp', givenUpSchema),
-        best: parsePuzzleField('best', bestMovesSchema),
-        movedAtMs: parsePuzzleField('movedAtMs', timestampSchema),
-        bestRevision: parsePuzzleField('bestRevision', countSchema),
-        restarts: parsePuzzleField('restarts', countSchema),
-        firstAttempt: parsePuzzleField('firstAttempt', firstAttemptSchema),
-        credit: parsePuzzleField('credit', creditSchema),
-      },
-    ];
+    const puzzle: PuzzleProgress = {
+      moves: parsePuzzleField('moves', movesSchema),
+      hints: parsePuzzleField('hints', countSchema),
+      prediction: parsePuzzleField('prediction', dilemmaPredictionSchema),
+      hasGivenUp: parsePuzzleField('hasGivenUp', givenUpSchema),
+      best: parsePuzzleField('best', bestMovesSchema),
+      movedAtMs: parsePuzzleField('movedAtMs', timestampSchema),
+      bestRevision: parsePuzzleField('bestRevision', countSchema),
+      restarts: parsePuzzleField('restarts', countSchema),
+      firstAttempt: parsePuzzleField('firstAttempt', firstAttemptSchema),
+      credit: parsePuzzleField('credit', creditSchema),
+    };
+    this.reportUnknownKeys(value, puzzle, `${path}.`);
+    return [puzzle];
   }
 
   parseLesson(value: unknown, path: string): LessonProgress[] {
@@ -256,12 +283,10 @@ class FieldParser {
       finishedOn: parseLessonField('finishedOn', dateSchema),
       updatedAtMs: parseLessonField('updatedAtMs', timestampSchema),
     };
+    this.reportUnknownKeys(value, lesson, `${path}.`, RETIRED_LESSON_KEYS);
     return [lesson];
   }
 }
-
-/** Unknown top-level keys are reported rather than dropped silently. Until 2.0, `route` chose a path through the course. */
-const knownKeys: ReadonlySet<string> = new Set([...Object.keys(emptyProgress), 'route']);
 
 function parseFields(value: JsonObject, maxKeys: number): ParseResult {
   const parser = new FieldParser(maxKeys);
@@ -301,7 +326,8 @@ function parseFields(value: JsonObject, maxKeys: number): ParseResult {
     resetAtMs: parseTimestamp(value.resetAtMs, 'resetAtMs'),
     runsDeletedAtMs: parseTimestamp(value.runsDeletedAtMs, 'runsDeletedAtMs'),
   };
-  for (const key of Object.keys(value)) if (!knownKeys.has(key)) parser.invalidPaths.push(key);
+  // Until 2.0, `route` chose a path through the course.
+  parser.reportUnknownKeys(value, progress, '', ['route']);
   return {
     ok: true,
     progress: upgradeProgress(progress, value.version as number),

@@ -158,6 +158,19 @@ describe('unreadable progress', () => {
     expect((await browser.open()).getLesson('neither').firstAnswers).toEqual(firstAnswers);
   });
 
+  it('is deleted from all keys at once, and its readable part stays', async () => {
+    const browser = createBrowserWith(PROGRESS_KEY, {
+      version: 7,
+      lessons: { cap: { isDone: true }, raft: 1 },
+    });
+    browser.storage.setItem(QUARANTINE_KEY, '{');
+    const page = await browser.open();
+    page.deleteQuarantined(...page.store.getState().storageStatus.quarantinedKeys);
+    const reloaded = await browser.open();
+    expect(reloaded.store.getState().warning).toBeNull();
+    expect(reloaded.getLesson('cap').isDone).toBe(true);
+  });
+
   it('is merged on retry once it becomes readable', async () => {
     const browser = createBrowserWith(QUARANTINE_KEY, '{"version":3,');
     const page = await browser.open();
@@ -222,6 +235,18 @@ describe('full storage', () => {
     expect(Object.keys(reloaded.store.getState().progress.runs)).toEqual(['s1', 's2']);
     page.deleteRuns();
     expect(page.store.getState().storageStatus.overflow).toBeNull();
+  });
+
+  it('advises deleting the saved runs only while there are some', async () => {
+    const browser = new FakeBrowser();
+    const page = await browser.open();
+    await page.importRun('neither', createRun(1));
+    browser.quota = 10;
+    page.update('neither', (lesson) => ({ ...lesson, firstAnswers }));
+    expect(page.store.getState().warning).toMatch(/no room left.*delete the saved runs/);
+    page.deleteRuns();
+    expect(page.store.getState().warning).toMatch(/no room left.*Export your progress/);
+    expect(page.store.getState().warning).not.toMatch(/runs/);
   });
 
   it('falls back to memory with a warning if not even an answer fits', async () => {

@@ -82,11 +82,11 @@ export interface ProgressStore {
   importJson(text: string): Promise<ImportResult>;
   /** Returns a quarantined value verbatim. */
   readQuarantined(name: string): string | null;
-  deleteQuarantined(name: string): void;
+  deleteQuarantined(...names: readonly string[]): void;
   /** Parses quarantined values again. */
   retryQuarantined(): Promise<void>;
   reset(): void;
-  /** Follows other tabs' changes, and asks before unsaved designs are lost. */
+  /** Follows other tabs' changes, saves on leaving what they have overwritten, and asks before unsaved designs are lost. */
   listen(target: Pick<Window, 'addEventListener'>): void;
 }
 
@@ -118,13 +118,13 @@ export function createProgressStore(
     update: (progress: Progress, nowMs: number) => Progress,
     getNotice: () => string | null = () => null,
   ): void {
-    void sync.sync();
+    void sync.read();
     const nowMs = now();
     const before = clampTimestamps(get(), nowMs);
     const progress = update(before, nowMs);
     if (progress === before) return;
     store.setState({ progress, notice: getNotice() });
-    sync.write();
+    sync.saveChange();
   }
 
   function updateLesson(slug: string, update: (lesson: LessonProgress) => LessonProgress): void {
@@ -153,7 +153,7 @@ export function createProgressStore(
 
   return {
     store,
-    ready: sync.syncAll(),
+    ready: sync.load(),
     getLesson: (slug) => getLessonProgress(get(), slug),
     update: updateLesson,
     updateChecklist: (update) =>
@@ -195,7 +195,7 @@ export function createProgressStore(
           reason: 'The code that reads it could not be fetched. Reload the page and try again.',
         };
       }
-      await sync.syncAll();
+      await sync.load();
       const file = parser.parseProgress(text);
       if (!file.ok) return file;
       const nowMs = now();
@@ -208,16 +208,16 @@ export function createProgressStore(
       if (!result.ok || result.invalidPaths.length > 0 || !sync.reserveSpace(progress))
         return { ok: false, reason: 'This browser has no room for it beside your own progress.' };
       store.setState({ progress, notice: null });
-      return { ok: true, added, skipped, invalidPaths: file.invalidPaths, isSaved: sync.write() };
+      return { ok: true, added, skipped, invalidPaths: file.invalidPaths, isSaved: sync.saveChange() };
     },
     readQuarantined: (name) => sync.readRaw(name),
-    deleteQuarantined: (name) => sync.deleteQuarantined(name),
+    deleteQuarantined: (...names) => sync.deleteQuarantined(names),
     retryQuarantined: () => sync.retry(),
     reset() {
       const resetAtMs = nextLogicalTime(get().resetAtMs, now());
       sync.clear();
       store.setState({ progress: { ...emptyProgress, resetAtMs }, notice: null });
-      sync.write();
+      sync.saveChange();
     },
     listen(target) {
       const onStorage = ({ key }: StorageEvent): void => {
@@ -225,15 +225,20 @@ export function createProgressStore(
         if (key === null) {
           sync.handleCleared();
           store.setState({ progress: emptyProgress });
-        } else if (key.startsWith(KEY_PREFIX)) void sync.sync([key]);
+        } else if (key.startsWith(KEY_PREFIX)) void sync.handleChanged(key);
       };
       // A page in the back/forward cache receives no storage events.
-      const onPageShow = (): void => void sync.sync();
+      const onPageShow = (): void => void sync.read();
+      const onLeave = (): void => sync.flush();
       const onBeforeUnload = (event: Event): void => {
+        sync.flush();
         if (hasUnsavedWork(store.getState())) event.preventDefault();
       };
       target.addEventListener('storage', onStorage);
       target.addEventListener('pageshow', onPageShow);
+      // This event bubbles from the document. A phone may discard a hidden page without any other.
+      target.addEventListener('visibilitychange', onLeave);
+      target.addEventListener('pagehide', onLeave);
       target.addEventListener('beforeunload', onBeforeUnload);
     },
   };

@@ -1,11 +1,14 @@
 /**
  * Synchronizes in-memory progress with browser storage. Never overwrites a value that it hasn't read: values
  * from other tabs are merged first, and unreadable ones are quarantined.
+ *
+ * Reading never writes, because a tab of another release may answer every write with one of its own. So the number
+ * of writes is bounded by what the learner does in this tab, whatever other tabs store.
  */
 
 import type { SafeStorage } from '#/web/ui/safe-storage';
 import { MAX_CHARACTERS } from './limits';
-import { mergeProgress } from './merge-progress';
+import { getContentKey, mergeProgress } from './merge-progress';
 import type { ParseResult } from './parse-progress';
 import { emptyProgress, KEY_PREFIX, PROGRESS_KEY, type Progress, QUARANTINE_KEY } from './progress';
 import { healthyStatus, type StorageStatus } from './storage-status';
@@ -38,7 +41,9 @@ export class ProgressSync {
   /** Keyed by storage key. */
   private readonly parsedValues = new Map<string, ParsedValue>();
   private parser: ProgressParser | null = null;
-  private pendingSync: Promise<void> | null = null;
+  private pendingRead: Promise<void> | null = null;
+  /** Each change in this tab allows one more write, in case a concurrent one from another tab overwrites it. */
+  private canWriteAgain = false;
 
   constructor(
     private readonly storage: SafeStorage,
@@ -70,29 +75,56 @@ export class ProgressSync {
     return this.parser;
   }
 
-  /** Merges stored values if any of `keys` changed. Runs synchronously if the parser is already loaded. */
-  sync(keys: readonly string[] = [PROGRESS_KEY]): Promise<void> {
-    if (this.pendingSync) return this.pendingSync;
+  /**
+   * Merges stored values into memory if any of `keys` changed, and leaves storage as it is. Runs synchronously if the
+   * parser is already loaded.
+   */
+  read(keys: readonly string[] = [PROGRESS_KEY]): Promise<void> {
+    if (this.pendingRead) return this.pendingRead;
     if (!keys.some((key) => this.hasChanged(key))) return Promise.resolve();
     if (this.parser) {
       this.mergeStored(this.parser);
       return Promise.resolve();
     }
-    this.pendingSync = this.getParser().then(
+    this.pendingRead = this.getParser().then(
       (parser) => {
-        this.pendingSync = null;
+        this.pendingRead = null;
         this.mergeStored(parser);
       },
       () => {
-        this.pendingSync = null;
+        this.pendingRead = null;
         this.updateStatus({ parserFailed: true });
       },
     );
-    return this.pendingSync;
+    return this.pendingRead;
   }
 
-  syncAll(): Promise<void> {
-    return this.sync([PROGRESS_KEY, ...this.getSecondaryKeys()]);
+  /** Reads all keys, and moves what older formats and readable quarantined values hold to the current key. */
+  async load(): Promise<void> {
+    await this.read([PROGRESS_KEY, ...this.getSecondaryKeys()]);
+    this.flush();
+    if (this.canWrite() && !this.hasUnsavedChanges())
+      for (const [key] of this.listMerged()) this.storage.remove(key);
+  }
+
+  /** Follows another tab's write to `key`. */
+  async handleChanged(key: string): Promise<void> {
+    await this.read([key]);
+    if (key !== PROGRESS_KEY || !this.canWriteAgain || !this.hasUnsavedChanges()) return;
+    this.canWriteAgain = false;
+    this.flush();
+  }
+
+  /** Compares the contents, because releases serialize the same progress differently. */
+  private hasUnsavedChanges(): boolean {
+    return getContentKey(this.target.get()) !== getContentKey(this.target.getSaved());
+  }
+
+  /** Writes the in-memory progress if storage lacks part of it. */
+  flush(): void {
+    if (!this.hasUnsavedChanges()) return;
+    void this.read();
+    this.write();
   }
 
   private mergeStored(parser: ProgressParser): void {
@@ -112,34 +144,17 @@ export class ProgressSync {
       const stored = clampTimestamps(result.progress, nowMs);
       this.target.set(mergeProgress(current, { ...stored, resetAtMs: current.resetAtMs }));
     }
-    const entries = [...this.parsedValues].filter(([key]) => storage.read(key) !== null);
     this.updateStatus({
       parserFailed: false,
-      isBlocked: entries.some(([key, { validity }]) => key === PROGRESS_KEY && validity !== 'valid'),
-      hasNewerVersion: entries.some(([, { validity }]) => validity === 'newer'),
-      quarantinedKeys: entries.filter(([, { validity }]) => validity === 'unreadable').map(([key]) => key),
+      hasRuns: hasRuns(this.target.get()),
+      ...this.getValidityStatus(),
     });
-    this.replaceMerged(entries.filter(([key, { validity }]) => key !== PROGRESS_KEY && validity === 'valid'));
   }
 
-  /** Writes the progress, and removes the quarantined values and older formats that it now holds in full. */
-  private replaceMerged(merged: readonly [key: string, value: ParsedValue][]): void {
-    const { storage } = this;
-    const isWritten = this.write();
-    if (merged.length === 0 || !(isWritten || this.canWrite())) return;
-    for (const [key] of merged) storage.remove(key);
-    if (isWritten) return;
-    // There may have been room for one copy, but not for two.
-    if (this.reserveSpace(this.target.get())) this.write();
-    else for (const [key, { text }] of merged) storage.write(key, text);
-  }
-
-  /** Merges the value at the current key, and quarantines it if overwriting it would lose data. */
   private mergeCurrentKey(parser: ProgressParser, nowMs: number): void {
     const text = this.storage.read(PROGRESS_KEY);
     if (text === null || !this.hasChanged(PROGRESS_KEY)) return;
     const result = parser.parseProgress(text);
-    const validity = getValidity(result);
     if (result.ok) {
       const { resetAtMs, runsDeletedAtMs } = result.progress;
       const current = this.target.get();
@@ -152,31 +167,74 @@ export class ProgressSync {
         ),
       );
     }
-    if (result.ok) this.target.setSaved(result.progress);
-    if (validity === 'unreadable' && this.storage.quarantine(PROGRESS_KEY, QUARANTINE_KEY))
-      this.parsedValues.delete(PROGRESS_KEY);
-    else this.parsedValues.set(PROGRESS_KEY, { text, validity });
+    this.target.setSaved(result.ok ? result.progress : emptyProgress);
+    this.parsedValues.set(PROGRESS_KEY, { text, validity: getValidity(result) });
+  }
+
+  /** Lists the parsed values of one validity that storage still holds. */
+  private listStored(validity: ParsedValue['validity']): [key: string, value: ParsedValue][] {
+    return [...this.parsedValues].filter(
+      ([key, value]) => value.validity === validity && this.storage.read(key) === value.text,
+    );
+  }
+
+  /** Lists the quarantined values and older formats that the in-memory progress holds in full. */
+  private listMerged(): [key: string, value: ParsedValue][] {
+    return this.listStored('valid').filter(([key]) => key !== PROGRESS_KEY);
+  }
+
+  private getValidityStatus(): Pick<StorageStatus, 'isBlocked' | 'hasNewerVersion' | 'quarantinedKeys'> {
+    const newerKeys = this.listStored('newer').map(([key]) => key);
+    const unreadableKeys = this.listStored('unreadable').map(([key]) => key);
+    return {
+      isBlocked:
+        newerKeys.includes(PROGRESS_KEY) || (this.status.isBlocked && unreadableKeys.includes(PROGRESS_KEY)),
+      hasNewerVersion: newerKeys.length > 0,
+      // The current key comes last, as it will once it has been moved.
+      quarantinedKeys: unreadableKeys.sort((a, b) => Number(a === PROGRESS_KEY) - Number(b === PROGRESS_KEY)),
+    };
   }
 
   private canWrite(): boolean {
     const { parserFailed, isBlocked, isPersistent } = this.status;
-    return isPersistent && !this.pendingSync && !parserFailed && !isBlocked;
+    return isPersistent && !this.pendingRead && !parserFailed && !isBlocked;
+  }
+
+  /** Quarantines the current key's value if overwriting it would lose data. Returns true if the key may be written. */
+  private prepareWrite(): boolean {
+    if (!this.canWrite()) return false;
+    if (!this.status.quarantinedKeys.includes(PROGRESS_KEY)) return true;
+    if (!this.storage.quarantine(PROGRESS_KEY, QUARANTINE_KEY)) {
+      this.updateStatus({ isBlocked: true });
+      return false;
+    }
+    this.target.setSaved(emptyProgress);
+    // Finds the copy under its new key.
+    void this.read(this.getSecondaryKeys());
+    this.updateStatus(this.getValidityStatus());
+    return true;
   }
 
   /** Writes `progress` if storage is in use. Returns false, and changes nothing, if there is no space for it. */
   reserveSpace(progress: Progress): boolean {
-    return !this.canWrite() || this.tryWrite(progress, JSON.stringify(progress)) || !this.status.isPersistent;
+    return !this.prepareWrite() || this.tryWrite(progress) || !this.status.isPersistent;
+  }
+
+  /** Saves a change that was made in this tab, as soon as storage has been read. Returns true if it is saved now. */
+  saveChange(): boolean {
+    this.canWriteAgain = true;
+    void this.pendingRead?.then(() => this.flush());
+    return this.write();
   }
 
   /**
    * Writes the in-memory progress, unless that would overwrite unread data. Returns true if everything was
    * saved.
    */
-  write(): boolean {
-    if (!this.canWrite()) return false;
+  private write(): boolean {
+    if (!this.prepareWrite()) return false;
     const progress = this.target.get();
-    const text = JSON.stringify(progress);
-    const isSaved = this.tryWrite(progress, text);
+    const isSaved = this.tryWrite(progress) || this.tryReplaceMerged(progress);
     if (!this.status.isPersistent) return false;
     if (isSaved) this.setOverflow(null);
     else {
@@ -186,16 +244,28 @@ export class ProgressSync {
         ...progress,
         runs: saved.runsDeletedAtMs === progress.runsDeletedAtMs ? saved.runs : {},
       };
-      this.setOverflow(this.tryWrite(withoutMergedRuns, JSON.stringify(withoutMergedRuns)) ? 'runs' : 'all');
+      this.setOverflow(this.tryWrite(withoutMergedRuns) ? 'runs' : 'all');
     }
     return isSaved;
   }
 
-  private setOverflow(overflow: StorageStatus['overflow']): void {
-    if (overflow !== this.status.overflow) this.updateStatus({ overflow });
+  /** Writes `progress` in place of the values that were merged into it. There may be room for one copy, but not two. */
+  private tryReplaceMerged(progress: Progress): boolean {
+    const merged = this.listMerged();
+    if (merged.length === 0 || !this.status.isPersistent) return false;
+    for (const [key] of merged) this.storage.remove(key);
+    if (this.tryWrite(progress)) return true;
+    for (const [key, { text }] of merged) this.storage.write(key, text);
+    return false;
   }
 
-  private tryWrite(progress: Progress, text: string): boolean {
+  private setOverflow(overflow: StorageStatus['overflow']): void {
+    const patch = { overflow, hasRuns: hasRuns(this.target.get()) };
+    if (overflow !== this.status.overflow || patch.hasRuns !== this.status.hasRuns) this.updateStatus(patch);
+  }
+
+  private tryWrite(progress: Progress): boolean {
+    const text = JSON.stringify(progress);
     if (text !== this.storage.read(PROGRESS_KEY)) {
       const error = text.length > MAX_CHARACTERS ? 'full' : this.storage.write(PROGRESS_KEY, text);
       if (error === 'forbidden') this.updateStatus({ isPersistent: false });
@@ -210,17 +280,21 @@ export class ProgressSync {
     return this.storage.read(key);
   }
 
-  deleteQuarantined(key: string): void {
-    this.storage.remove(key);
-    this.parsedValues.delete(key);
-    const quarantinedKeys = this.status.quarantinedKeys.filter((other) => other !== key);
-    this.updateStatus({ quarantinedKeys, isBlocked: this.status.isBlocked && key !== PROGRESS_KEY });
-    this.write();
+  deleteQuarantined(keys: readonly string[]): void {
+    // Another tab may have replaced a value with one that can be read.
+    for (const [key] of this.listStored('unreadable')) {
+      if (!keys.includes(key)) continue;
+      this.storage.remove(key);
+      // What could be read of it is now only in memory.
+      if (key === PROGRESS_KEY) this.target.setSaved(emptyProgress);
+    }
+    this.updateStatus(this.getValidityStatus());
+    this.flush();
   }
 
   retry(): Promise<void> {
     this.parsedValues.clear();
-    return this.syncAll();
+    return this.load();
   }
 
   /** Removes all stored progress, including quarantined values. */
@@ -236,6 +310,8 @@ export class ProgressSync {
     this.updateStatus({ ...healthyStatus, isPersistent: this.status.isPersistent });
   }
 }
+
+const hasRuns = ({ runs }: Progress): boolean => Object.values(runs).some((list) => list.length > 0);
 
 function getValidity(result: ParseResult): ParsedValue['validity'] {
   if (!result.ok) return result.isNewerVersion ? 'newer' : 'unreadable';

@@ -9,6 +9,8 @@ export interface StorageStatus {
   readonly hasNewerVersion: boolean;
   /** Set when storage is full: `runs` if only merged runs are not being saved, `all` if nothing is. */
   readonly overflow: 'runs' | 'all' | null;
+  /** True if there are saved runs, which can be deleted to make room. */
+  readonly hasRuns: boolean;
   /** Keys of values that could not be fully parsed. */
   readonly quarantinedKeys: readonly string[];
   /**
@@ -23,6 +25,7 @@ export const healthyStatus: StorageStatus = {
   parserFailed: false,
   hasNewerVersion: false,
   overflow: null,
+  hasRuns: false,
   quarantinedKeys: [],
   isBlocked: false,
 };
@@ -45,6 +48,7 @@ export function formatStorageWarning({
   parserFailed,
   hasNewerVersion,
   overflow,
+  hasRuns,
   quarantinedKeys,
   isBlocked,
 }: StorageStatus): string | null {
@@ -78,14 +82,18 @@ export function formatStorageWarning({
       'There is no room to put it aside, so what you do now lasts until you close this page. Download the unreadable part and delete it here to make room.',
     );
   }
-  if (overflow === 'runs') {
-    sentences.push(
-      'This browser has no room left to update your saved runs. Your answers are kept. Export your progress to a file, then delete the saved runs to make room.',
-    );
-  }
+  if (overflow === 'runs')
+    sentences.push('This browser has no room left to update your saved runs. Your answers are kept.');
   if (overflow === 'all') {
     sentences.push(
-      'This browser has no room left for your progress. What you do now lasts until you close this page. Export your progress to a file, then delete the saved runs to make room.',
+      'This browser has no room left for your progress. What you do now lasts until you close this page.',
+    );
+  }
+  if (overflow !== null) {
+    sentences.push(
+      hasRuns
+        ? 'Export your progress to a file, then delete the saved runs to make room.'
+        : 'Export your progress to a file to keep it.',
     );
   }
   return sentences.length > 0 ? sentences.join(' ') : null;
