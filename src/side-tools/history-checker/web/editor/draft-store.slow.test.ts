@@ -119,9 +119,32 @@ describe('two tabs', () => {
       'there',
     ]);
   });
+
+  it('stop answering a release that rewrites every draft, and save on leaving', () => {
+    const fakeStorage = createFakeStorage();
+    const editor = openTab(fakeStorage);
+    editor.rename('mine');
+    const listDraftKeys = () => [...fakeStorage.items.keys()].filter((key) => !key.endsWith('latest'));
+    for (let round = 0; round < 5; round++)
+      for (const key of listDraftKeys()) {
+        fakeStorage.items.set(key, serializeDraft({ ...example, name: 'rewritten' }));
+        editor.handleStorageEvent(key);
+      }
+    expect(listDraftKeys()).toHaveLength(2);
+    editor.flush();
+    expect(openTab(fakeStorage).name()).toBe('mine');
+  });
 });
 
 describe('storage errors', () => {
+  it.each([true, false])('advises deleting other drawings only if there are some (%s)', (hasOthers) => {
+    const fakeStorage = createFakeStorage(0);
+    if (hasOthers) fakeStorage.items.set(STORAGE_KEY, serializeDraft({ ...example, name: 'other' }));
+    const warning = createDraftStore(() => fakeStorage).write(example, true);
+    expect(warning).toMatch(/no room left/);
+    expect(warning?.includes('delete other drawings')).toBe(hasOthers);
+  });
+
   it('warns if storage is blocked or full, and keeps the existing data', () => {
     const blockedStore = createDraftStore(() => {
       throw new Error('denied');

@@ -16,7 +16,7 @@ const LATEST_KEY = `${STORAGE_KEY}.latest`;
 export const STORAGE_WARNINGS = {
   forbidden:
     'This browser does not let Faultline keep anything. Your drawing lasts until you leave this page; download it to take it with you.',
-  full: 'This browser has no room left to keep your drawing. It lasts until you leave this page. Download it, or delete other drawings to make room.',
+  full: 'This browser has no room left to keep your drawing. It lasts until you leave this page. Download it to keep it.',
   unreadable:
     'A drawing that this browser kept could not be read whole. What could be read is here, and the rest is kept as it was: download it to be safe.',
   newer:
@@ -79,6 +79,13 @@ export function createDraftStore(getStorage: () => Storage | null): DraftStore {
     [currentKey, lastText, wasEdited] = [key, text, isEdited];
   }
 
+  const listOthers = (): SavedDraftInfo[] =>
+    listKeys().flatMap((key) => {
+      const parsed = key === currentKey ? null : parseDraft(storage.read(key) ?? '');
+      if (!parsed || parsed === 'newer') return [];
+      return [{ key, name: parsed.draft.name, operationCount: parsed.draft.operations.length }];
+    });
+
   /** Restores quarantined drafts that this version can read. */
   function recoverQuarantined(): void {
     for (const key of storage.keys(QUARANTINE_KEY)) {
@@ -129,6 +136,8 @@ export function createDraftStore(getStorage: () => Storage | null): DraftStore {
       }
       const key = currentKey ?? findFreeKey();
       const warning = storage.write(key, text);
+      if (warning === 'full' && listOthers().length > 0)
+        return `${STORAGE_WARNINGS.full} To make room, delete other drawings.`;
       if (warning !== null) return STORAGE_WARNINGS[warning];
       setCurrent(key, text, isEdited);
       if (storage.read(LATEST_KEY) !== key) storage.write(LATEST_KEY, key);
@@ -136,14 +145,7 @@ export function createDraftStore(getStorage: () => Storage | null): DraftStore {
     },
     currentKey: () => currentKey,
     detach: () => setCurrent(null, null, false),
-    listSaved() {
-      const others = listKeys().flatMap((key) => {
-        const parsed = key === currentKey ? null : parseDraft(storage.read(key) ?? '');
-        if (!parsed || parsed === 'newer') return [];
-        return [{ key, name: parsed.draft.name, operationCount: parsed.draft.operations.length }];
-      });
-      return { others, quarantined: storage.keys(QUARANTINE_KEY) };
-    },
+    listSaved: () => ({ others: listOthers(), quarantined: storage.keys(QUARANTINE_KEY) }),
     open(key) {
       const text = storage.read(key);
       const parsed = text === null ? null : parseDraft(text);

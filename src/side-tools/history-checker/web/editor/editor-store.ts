@@ -77,7 +77,10 @@ export function createEditorStore(
   let isEdited = false;
   /** The warning from loading, shown until the unreadable data is deleted. */
   let loadWarning: string | null = null;
-  let hasSaveFailed = false;
+  /** True if the last save failed, or another tab has overwritten it since. */
+  let isUnsaved = false;
+  /** Another tab's write causes at most one save per change here, or two tabs could answer each other for ever. */
+  let canSaveAgain = true;
   /** The undo steps that opened another history. */
   const openedDrafts = new WeakSet<Draft>();
   let preview: Draft | null = null;
@@ -92,7 +95,8 @@ export function createEditorStore(
     cancelSave();
     const previous = drafts.currentKey();
     const error = drafts.write(store.getState().draft, isEdited);
-    hasSaveFailed = error !== null;
+    isUnsaved = error !== null;
+    canSaveAgain = true;
     const warning = error ?? loadWarning;
     if (warning !== store.getState().warning) store.setState({ warning });
     if (drafts.currentKey() !== previous) refreshSaved();
@@ -103,8 +107,8 @@ export function createEditorStore(
     saveTimer = setTimeout(save, SAVE_DELAY_MS);
   }
   function hasUnsavedEdits(): boolean {
-    if (isEdited && (saveTimer !== undefined || hasSaveFailed)) save();
-    return isEdited && hasSaveFailed;
+    if (isEdited && (saveTimer !== undefined || isUnsaved)) save();
+    return isEdited && isUnsaved;
   }
   /** Keeps an edited history under its key when undo or redo leads to another history. */
   function detachEdited(): void {
@@ -221,12 +225,16 @@ export function createEditorStore(
       refreshSaved();
     },
     handleStorageEvent(key) {
-      if (drafts.isOverwritten(key)) save();
+      if (drafts.isOverwritten(key)) {
+        if (canSaveAgain) save();
+        else isUnsaved = true;
+        canSaveAgain = false;
+      }
       refreshSaved();
     },
     hasUnsavedEdits,
     flush() {
-      if (saveTimer !== undefined) save();
+      if (saveTimer !== undefined || isUnsaved) save();
     },
   };
 }
