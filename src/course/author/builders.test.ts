@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { command } from '#/engine/scenario/schema/command';
 import { type Scenario, scenario, variant } from '#/engine/scenario/schema/scenario';
+import { getEndCommand } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { check } from '../schema/claim';
 import {
@@ -91,6 +92,13 @@ it('undoes a timed fault after its duration', () => {
     expect.arrayContaining(['paused at 5', 'resumed at 35']),
   );
 });
+
+it.each([crash('B'), pause('B'), cut(bothWays('A', 'B'))])(
+  'ends a timed $verb as the fault table does',
+  (begin) => {
+    expect(timedFault('fault', 0, ms, begin).endCommand).toEqual(getEndCommand(command.parse(begin)));
+  },
+);
 
 it('applies an in-flight command only to the given message', () => {
   const { script = [] } = variant.parse({ script: [inFlight(drop(answerMessage), 4 * ms)] });

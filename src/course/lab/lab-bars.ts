@@ -2,14 +2,21 @@
 
 import { greatest, groups, sort } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
-import { formatCommand, formatLinks } from '#/engine/presentation/format-command';
+import { formatCommand, getCommandNames } from '#/engine/presentation/format-command';
 import { createFormatContext, type FormatContext, formatNode } from '#/engine/presentation/labels';
 import type { RunSetup } from '#/engine/runs/record-run';
-import type { Command, Entry, NodeId } from '#/engine/sim';
+import {
+  type Command,
+  type Entry,
+  formatFaultBar,
+  formatTarget,
+  getCommandRole,
+  type NodeId,
+} from '#/engine/sim';
 import { capitalize, formatList } from '#/engine/text';
 import { type FaultBar, listMoveBars, listScriptedBars } from '../puzzles/fault-bars';
 import { getSpan, isInstant } from '../puzzles/fault-spans';
-import { getEndCommand, isLasting, type LiveMove } from '../puzzles/live-moves';
+import { isLasting, type LiveMove } from '../puzzles/live-moves';
 import type { LiveSystem } from '../schema/sandbox';
 import { endsFault } from './read-moves';
 
@@ -17,17 +24,13 @@ type Cut = Extract<LiveMove, { type: 'cut' | 'lose' }>;
 
 export const isCut = (move: LiveMove): move is Cut => move.type === 'cut';
 
-/** Names a fault by the state that it causes, and any other command by what it does. */
-function formatLabel(command: Command, context: FormatContext): string {
-  const { scenario, labels } = context;
-  const node = 'node' in command ? formatNode(scenario, command.node) : '';
-  if (command.verb === 'cut') return `${formatLinks(scenario, command.links)} cut`;
-  if (command.verb === 'pause') return `${node} paused`;
-  if (command.verb === 'slow' && command.factor > 1) return `${node} ${command.factor}× slower`;
-  if (command.verb === 'invoke') return `${node}: ${labels.formatOperation({ value: null, ...command.op })}`;
-  if (command.verb !== 'crash') return formatCommand(command, context);
-  const state = command.afterEffect === undefined ? 'down' : 'crashes between two steps';
-  return `${node} ${state}${command.disk === 'lost' ? ', disk lost' : ''}`;
+/** Names a lasting fault by the state that it causes, and any other command by what it does. */
+function formatLabel(move: Extract<LiveMove, { type: 'command' }>, context: FormatContext): string {
+  const { command } = move;
+  const target = formatTarget(command, getCommandNames(context));
+  if (!isInstant(move)) return formatFaultBar(command, target);
+  if (command.verb !== 'invoke') return formatCommand(command, context);
+  return `${target}: ${context.labels.formatOperation({ value: null, ...command.op })}`;
 }
 
 /** Returns the servers that some cuts separate from the largest group. Clients pass no messages on. */
@@ -84,8 +87,7 @@ function mergeCuts(system: LiveSystem, module: ProtocolModule, bars: readonly Fa
 
 /** Leaves out the learner's faults and what they cause. Their repairs stay, because one may end a scripted fault. */
 function omitOwnFaults(trace: readonly Entry[], { commands }: RunSetup): Entry[] {
-  const isFault = (command: Command) =>
-    getEndCommand(command) || command.verb === 'drop' || command.verb === 'rule';
+  const isFault = (command: Command) => ['instant', 'lasting'].includes(getCommandRole(command));
   const own = new Set(commands.map(({ command }) => command).filter(isFault));
   const ids = new Set(
     trace.filter((entry) => entry.type === 'command' && own.has(entry.command)).map(({ id }) => id),
@@ -116,7 +118,7 @@ export function listLabBars(
     .map((move): FaultBar => {
       // A command on a message stays with that message.
       const editing = 'message' in move.command ? 'none' : 'whole';
-      const label = capitalize(formatLabel(move.command, context));
+      const label = capitalize(formatLabel(move, context));
       return {
         label,
         span: getSpan(system, moves, move),

@@ -2,6 +2,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Variant } from '#/engine/scenario/schema/scenario';
+import { isRepairVerb } from '#/engine/sim';
 import type { BreakPuzzle, Case } from '../schema/puzzle';
 import { flattenConditions, type Judge } from './judge';
 import { ManualNetwork, type NetworkMove } from './manual-network';
@@ -63,8 +64,7 @@ export const MOVES_AFTER_LOSS = 3;
 
 /** Whether a move lets the system go on with its work, which one more fault doesn't. */
 const isProgress = (move: NetworkMove): boolean =>
-  move.type !== 'action' ||
-  move.action.commands.every(({ verb }) => verb === 'invoke' || verb === 'restart' || verb === 'resume');
+  move.type !== 'action' || move.action.commands.every(({ verb }) => verb === 'invoke' || isRepairVerb(verb));
 
 /**
  * Whether the loss of a play that can't be won any more is announced now. Drops count as moves.

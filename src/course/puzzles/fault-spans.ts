@@ -7,12 +7,12 @@ import type { Micros } from '#/engine/sim';
 import type { LiveSystem } from '../schema/sandbox';
 import {
   type Fault,
-  getEndCommand,
   getTargetKey,
   isLasting,
   type LastingFault,
   type LiveMove,
   type Span,
+  toCommands,
 } from './live-moves';
 
 const SECOND_US = 1_000_000;
@@ -33,7 +33,7 @@ export const findMoment = ({ moments }: LiveSystem, moves: readonly LiveMove[]) 
   moments?.find(({ id }) => moves.some((move) => move.type === 'moment' && move.id === id)) ?? moments?.[0];
 
 /** True for a command that nothing undoes, such as a request. */
-export const isInstant = (fault: Fault): boolean => fault.type === 'command' && !getEndCommand(fault.command);
+export const isInstant = (fault: Fault): boolean => fault.type === 'command' && !toCommands(fault)[1];
 
 /** False for an instant command, and for a puzzle's action that nothing undoes. */
 export const canEnd = ({ action }: LiveSystem, fault: Fault): boolean =>

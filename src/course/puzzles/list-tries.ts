@@ -21,6 +21,7 @@ import {
   type LiveMove,
   removeMoves,
   type Span,
+  type ToolFaultType,
 } from './live-moves';
 
 /** Multiples of the scenario's suggested delay, from a slight pull to a full one. */
@@ -78,15 +79,18 @@ function listGestures(system: LiveSystem, module: ProtocolModule, delayFactors =
   const delaysUs = delayFactors.map(
     (factor) => 1000 * Math.ceil((factor * getFaultDefaults(scenario).delayUs) / 1000),
   );
-  return [
-    ...(action ? [[{ type: 'action' } as const]] : []),
-    ...scenario.nodes.map(({ id }): Try => [{ type: 'crash', node: id }]),
-    ...linkGroups.map((group): Try => group.map((link) => ({ type: 'cut', ...link }))),
-    ...listDrops(system, module).map((drop) => [drop]),
-    ...links.map((link): Try => [{ type: 'lose', ...link }]),
-    ...delaysUs.flatMap((delayUs) =>
+  const faults: Record<ToolFaultType, Try[]> = {
+    crash: scenario.nodes.map(({ id }) => [{ type: 'crash', node: id }]),
+    cut: linkGroups.map((group) => group.map((link) => ({ type: 'cut', ...link }))),
+    drop: listDrops(system, module).map((drop) => [drop]),
+    lose: links.map((link) => [{ type: 'lose', ...link }]),
+    delay: delaysUs.flatMap((delayUs) =>
       linkGroups.map((group): Try => group.map((link) => ({ type: 'delay', ...link, delayUs }))),
     ),
+  };
+  return [
+    ...(action ? [[{ type: 'action' } as const]] : []),
+    ...Object.values(faults).flat(),
     ...listSliderMoves(system).map((move) => [move]),
   ];
 }

@@ -11,7 +11,7 @@ import { getActionCommands } from '#/engine/scenario/action-commands';
 import { assertKnown, assertKnownOperations, buildConfig } from '#/engine/scenario/build-config';
 import { type Scalar, validateKnobValue } from '#/engine/scenario/knobs';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import { type Command, type Entry, editDistance, Simulation } from '#/engine/sim';
+import { type Command, type Entry, editDistance, isRepairVerb, Simulation } from '#/engine/sim';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -189,8 +189,7 @@ function validateReferences(scenario: Scenario, module: ProtocolModule): readonl
 }
 
 /** True for commands that are rejected at the start of a run but may be valid later. */
-const mayBeValidLater = ({ verb }: Command): boolean =>
-  ['restart', 'resume', 'disarm', 'heal', 'drop', 'hold', 'release', 'duplicate', 'delay'].includes(verb);
+const mayBeValidLater = (command: Command): boolean => 'message' in command || isRepairVerb(command.verb);
 
 /** Checks that each name of a property has one definition, and that it is the spec's. */
 function validatePropertyNames(scenario: Scenario, module: ProtocolModule): readonly string[] {

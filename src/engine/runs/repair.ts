@@ -7,17 +7,15 @@ import { getRecoveryPeriod } from '#/engine/scenario/time-limit';
 import {
   type Command,
   canonicalJson,
+  getCommandRole,
   type HistoryEvent,
   type Json,
-  type LinkRules,
+  listRepairs,
   type Micros,
   type RunCheckpoint,
   Simulation,
   type View,
 } from '#/engine/sim';
-
-/** The link rules that are failures unless they are 0. */
-const LINK_FAILURES = ['loss', 'delayUs', 'duplicate', 'reorder'] as const satisfies (keyof LinkRules)[];
 
 /** Bounds the work of a repaired run that never settles. */
 const MAX_RECOVERY_EVENTS = 1_000_000;
@@ -34,9 +32,7 @@ export function getRepairCommands(
   const commands = [
     ...endScriptedFaults(scenario, view, history),
     ...resetFailureKnobs(scenario, view),
-    ...repairLinks(view),
-    // Nodes come last, so that what they send on starting finds a working network.
-    ...repairNodes(view),
+    ...listRepairs(view),
   ];
   return commands.length === 0 ? [] : [{ verb: 'repair' }, ...commands];
 }
@@ -75,47 +71,9 @@ const resetFailureKnobs = ({ knobs }: Scenario, view: View): Command[] =>
     return isHealthy ? [] : [command];
   });
 
-function repairLinks({ links, messages }: View): Command[] {
-  const select = (isFaulty: (link: View['links'][number]) => boolean) =>
-    links.filter(isFaulty).map(({ from, to }) => ({ from, to }));
-  const linkCommands = [
-    { verb: 'heal' as const, links: select(({ cut }) => cut) },
-    ...LINK_FAILURES.map((rule) => ({
-      verb: 'rule' as const,
-      links: select(({ rules }) => rules[rule] > 0),
-      rules: { [rule]: 0 },
-    })),
-  ];
-  return [
-    ...linkCommands.filter((command) => command.links.length > 0),
-    ...messages
-      .filter(({ status }) => status === 'held')
-      .map(({ from, to, kind, nth, copy }) => ({
-        verb: 'release' as const,
-        message: { from, to, kind, nth, copy },
-      })),
-  ];
-}
-
-const repairNodes = ({ nodes, at }: View): Command[] =>
-  nodes.flatMap(({ id: node, status, armed, slowdown, wall, monotonic, driftPpm }) =>
-    [
-      (wall !== at || driftPpm !== 0) &&
-        ({ verb: 'clock', node, offsetUs: at - monotonic, driftPpm: 0 } as const),
-      slowdown > 1 && ({ verb: 'slow', node, factor: 1 } as const),
-      armed !== null && ({ verb: 'disarm', node } as const),
-      status === 'paused' && ({ verb: 'resume', node } as const),
-      status === 'crashed' && ({ verb: 'restart', node } as const),
-    ].filter((command) => command !== false),
-  );
-
 /** Whether a command is of a kind that `getRepairCommands` returns after its leading `repair`. */
 function endsFault(command: Command, { script = [], knobs }: Scenario): boolean {
-  if (command.verb === 'rule') return !LINK_FAILURES.some((rule) => command.rules[rule]);
-  if (command.verb === 'slow') return command.factor === 1;
-  if (command.verb === 'clock') return command.driftPpm === 0;
-  if (command.verb !== 'set' && command.verb !== 'invoke')
-    return ['heal', 'release', 'disarm', 'resume', 'restart'].includes(command.verb);
+  if (getCommandRole(command) === 'repair') return true;
   return [
     ...script.flatMap((item) => ('endCommand' in item ? [item.endCommand] : [])),
     ...knobs.flatMap((knob) =>

@@ -12,8 +12,10 @@ export {
 export * from './config';
 export { SimulationError } from './errors';
 export * from './faults/command';
+export * from './faults/fault-table';
 export { type Latency, sampleLatency } from './faults/latency';
 export { MAX_TIME_US } from './faults/validation';
+export { type CommandNames, formatTarget } from './faults/wording';
 export {
   editDistance,
   formatSuggestion,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { describeCommand, formatCommand, getCommandNames } from '#/engine/presentation/format-command';
+import { formatCommand, getCommandNames } from '#/engine/presentation/format-command';
 import { createFormatContext } from '#/engine/presentation/labels';
-import type { Command } from '#/engine/sim';
+import { type Command, describeCommand, getCommandRole } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';
 import { loadScenario, scenarioNames } from '../scenarios.fixture';
 
@@ -16,8 +16,10 @@ const message = { ...links[0], kind: 'request', nth: 1, copy: 1 };
 const node = 'service';
 
 describe('faults and repairs', () => {
-  const describeFields = (command: object) =>
-    describeCommand(command as Parameters<typeof describeCommand>[0], getCommandNames(context));
+  const describeFields = (command: object) => ({
+    ...describeCommand(command as Command, getCommandNames(context)),
+    isRepair: getCommandRole(command as Command) === 'repair',
+  });
 
   it.each([
     [{ verb: 'delay', message, byUs: 20_000 }, 'delay connect 1, copy 2 from phones to service by 20 ms'],

@@ -85,6 +85,22 @@ describe('a scenario’s own fault', () => {
     expect(lab.player.endUs).toBeGreaterThan(endUs);
   });
 
+  it('has the same label as the learner’s', async () => {
+    const scripted = await openWith({ verb: 'pause', node: payment });
+    expect(scripted.bars[0]?.label).toBe((await openCall()).pick('Pause payment').bars[0]?.label);
+  });
+
+  it('has a bar that ends when the learner stops the loss on its link', async () => {
+    const lab = await openWith({ verb: 'rule', links: [request, reply], rules: { loss: 0.1 } });
+    lab.seek(30 * MS).pick('Lose half');
+    lab.seek(40 * MS).pick('Stop losing');
+    expect(lab.player.view().links.map(({ rules }) => rules.loss)).toEqual([0, 0]);
+    expect(listSpans(lab)).toEqual([
+      [20, 40],
+      [30, 40],
+    ]);
+  });
+
   it('has a repair that also ends the bar of an earlier crash', async () => {
     const lab = await openWith({ verb: 'crash', node: payment, disk: 'kept' });
     lab.seek(40 * MS).pick('Restart');

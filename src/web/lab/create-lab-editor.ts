@@ -14,7 +14,7 @@ import {
 import type { LiveSystem } from '#/course/schema/sandbox';
 import { formatNode } from '#/engine/presentation/labels';
 import { getFaultDefaults, listLinksToIsolate, type TimedCommand } from '#/engine/scenario/faults';
-import type { Command, MessageName, Micros, NodeId } from '#/engine/sim';
+import type { Command, FaultVerb, MessageName, Micros, NodeId } from '#/engine/sim';
 import { formatDuration, formatList } from '#/engine/text';
 import { createFaultTiming, type Edit } from '#/web/puzzle/create-fault-timing';
 import { createMoveEditor, type EditedTry, findClockStop } from '#/web/puzzle/create-move-editor';
@@ -24,6 +24,12 @@ import { formatLink, isDirectionCut, joins, type StageLink, type StageModel } fr
 import { findCrashPoints } from './find-crash-points';
 
 const SLOW_FACTOR = 4;
+
+/** A menu's actions, in order. Every fault of its target needs an entry, which is false if the menu doesn't offer it. */
+type Menu<Verb extends string> = Record<Verb, StageAction | StageAction[] | false>;
+
+const listMenu = (menu: Menu<string>): StageAction[] =>
+  Object.values(menu).flatMap((actions) => actions || []);
 
 /**
  * Adds a command at a time. One that meets another instant command follows it by a microsecond, to keep their order.
@@ -140,17 +146,22 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
   function listNodeFaults({ view }: StageModel, node: NodeId): StageAction[] {
     const name = formatNode(scenario, node);
     const { status, slowdown = 1, hasDiskData = false } = view.nodes.find(({ id }) => id === node) ?? {};
-    return [
-      status === 'running' && fault(`Pause ${name}`, { verb: 'pause', node }),
-      slowdown > 1
-        ? repair('menu', `Give ${name} its full speed`, { verb: 'slow', node, factor: 1 })
-        : fault(`Make ${name} ${SLOW_FACTOR}× slower`, { verb: 'slow', node, factor: SLOW_FACTOR }),
+    const menu: Menu<FaultVerb<'node'>> = {
+      pause: status === 'running' && fault(`Pause ${name}`, { verb: 'pause', node }),
+      slow:
+        slowdown > 1
+          ? repair('menu', `Give ${name} its full speed`, { verb: 'slow', node, factor: 1 })
+          : fault(`Make ${name} ${SLOW_FACTOR}× slower`, { verb: 'slow', node, factor: SLOW_FACTOR }),
       // At the start, there would be nothing on the disk yet.
-      hasDiskData &&
+      crash:
+        hasDiskData &&
         fault(`Crash ${name} and wipe its disk`, { verb: 'crash', node, disk: 'lost' }, timing.getNow),
-      fault(`Set its clock ${formatDuration(delayUs)} forward`, { verb: 'clock', node, stepUs: delayUs }),
-      fault(`Set its clock ${formatDuration(delayUs)} back`, { verb: 'clock', node, stepUs: -delayUs }),
-    ].filter((action) => action !== false);
+      clock: [
+        fault(`Set its clock ${formatDuration(delayUs)} forward`, { verb: 'clock', node, stepUs: delayUs }),
+        fault(`Set its clock ${formatDuration(delayUs)} back`, { verb: 'clock', node, stepUs: -delayUs }),
+      ],
+    };
+    return listMenu(menu);
   }
 
   function listMessageFaults(model: StageModel, { from, to, kind, nth, copy }: MessageName): StageAction[] {
@@ -159,13 +170,16 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
     const isHeld = model.view.messages.some(
       (other) => isSameMessage(other, message) && other.status === 'held',
     );
+    const menu: Menu<FaultVerb<'message'>> = {
+      // The puzzles' editor offers it.
+      drop: false,
+      delay: fault(`Delay only ${name}`, { verb: 'delay', message, byUs: delayUs }, timing.getNow),
+      duplicate: fault(`Duplicate ${name}`, { verb: 'duplicate', message }, timing.getNow),
+      hold: fault(`Hold ${name}`, { verb: 'hold', message }, timing.getNow),
+    };
     const actions = isHeld
       ? [repair('menu', `Release ${name}`, { verb: 'release', message })]
-      : [
-          fault(`Delay only ${name}`, { verb: 'delay', message, byUs: delayUs }, timing.getNow),
-          fault(`Duplicate ${name}`, { verb: 'duplicate', message }, timing.getNow),
-          fault(`Hold ${name}`, { verb: 'hold', message }, timing.getNow),
-        ];
+      : listMenu(menu);
     return actions.map((action) => ({ ...action, id: `${action.label} ${kind} ${nth} ${copy}` }));
   }
 
@@ -176,11 +190,13 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
         const way = `from ${formatNode(scenario, direction.from)} to ${formatNode(scenario, direction.to)}`;
         return fault(link.isCut ? `Also cut ${way}` : `Cut only ${way}`, { verb: 'cut', links: [direction] });
       });
+    // The puzzles' editor offers loss and delay.
+    const menu: Menu<FaultVerb<'links'>> = { cut: cuts, rule: false };
     // The keyboard reaches a message through its link.
     const messages = model.scene.sampleEvery
       ? []
       : model.view.messages.filter((message) => joins(link, message));
-    return [...cuts, ...messages.flatMap((message) => listMessageFaults(model, message))];
+    return [...listMenu(menu), ...messages.flatMap((message) => listMessageFaults(model, message))];
   }
 
   function listFurtherFaults(model: StageModel, target: Target): StageAction[] {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { formatCommand, formatLinks } from '#/engine/presentation/format-command';
+import { formatCommand, getCommandNames } from '#/engine/presentation/format-command';
 import { createFormatContext } from '#/engine/presentation/labels';
 import { buildConfig } from '#/engine/scenario/build-config';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import type { Entry } from '#/engine/sim';
-import { type Command, Recording } from '#/engine/sim';
+import { type Command, formatTarget, Recording } from '#/engine/sim';
 import { formatOrdinal, formatTime } from '#/engine/text';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { sampleScenario } from '#/web/stage/sample-scenario.fixture';
@@ -191,11 +191,13 @@ describe('commands', () => {
       { from, to },
       { from: to, to: from },
     ];
-    expect(formatLinks(threeNodes, [...linkPair('A', 'B'), ...linkPair('A', 'C')])).toBe('A from B and C');
-    expect(
-      formatLinks(threeNodes, [...linkPair('A', 'B'), ...linkPair('B', 'C'), ...linkPair('A', 'C')]),
-    ).toBe('A–B, B–C and A–C');
-    expect(formatLinks(threeNodes, [{ from: 'A', to: 'B' }])).toBe('A→B');
+    const names = getCommandNames({ ...context, scenario: threeNodes });
+    const formatLinks = (links: object[]) => formatTarget(asCommand({ verb: 'cut', links }), names);
+    expect(formatLinks([...linkPair('A', 'B'), ...linkPair('A', 'C')])).toBe('A from B and C');
+    expect(formatLinks([...linkPair('A', 'B'), ...linkPair('B', 'C'), ...linkPair('A', 'C')])).toBe(
+      'A–B, B–C and A–C',
+    );
+    expect(formatLinks([{ from: 'A', to: 'B' }])).toBe('A→B');
   });
 });
 

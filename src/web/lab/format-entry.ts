@@ -3,11 +3,18 @@
  * only its own entry, never its consequences.
  */
 
-import { describeCommand, formatCommand, getCommandNames } from '#/engine/presentation/format-command';
+import { formatCommand, getCommandNames } from '#/engine/presentation/format-command';
 import type { FormatContext } from '#/engine/presentation/labels';
 import { formatNode } from '#/engine/presentation/labels';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import type { Command, Entry, EntryOf, Observation, Outcome } from '#/engine/sim';
+import {
+  type Command,
+  describeCommand,
+  type Entry,
+  type EntryOf,
+  type Observation,
+  type Outcome,
+} from '#/engine/sim';
 import { capitalize, formatOrdinal, formatTime } from '#/engine/text';
 import {
   formatCall,
@@ -91,9 +98,7 @@ function formatCommandEntry({ command, rejection }: EntryOf<'command'>, context:
   if (rejection !== null) {
     return `the command to ${formatCommand(command, context)} has no effect: ${rejection.replace(/\.$/, '')}`;
   }
-  return command.verb === 'set' || command.verb === 'invoke'
-    ? formatCommand(command, context)
-    : describeCommand(command, getCommandNames(context)).effect;
+  return describeCommand(command, getCommandNames(context)).effect;
 }
 
 /** Returns the sentence without its capital and full stop, so that it can follow "At 84 ms". */

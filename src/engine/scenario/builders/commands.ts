@@ -82,6 +82,7 @@ export const lose = (target: Message, afterUs = 0) => inFlight(drop(target), aft
 
 type ReversibleCommand = ReturnType<typeof crash | typeof pause | typeof cut>;
 
+/** Repeats three entries of the fault table, because importing it would load the simulator with every article. */
 function getEndCommand(command: ReversibleCommand) {
   switch (command.verb) {
     case 'crash':

@@ -90,27 +90,4 @@ export type Command =
 
 export type Verb = Command['verb'];
 
-/** What each verb acts on. The key order defines `VERBS`, on which seeded fuzzing depends. */
-const VERB_TARGETS: Readonly<Record<Verb, 'message' | 'link' | 'node' | 'param' | 'script'>> = {
-  drop: 'message',
-  hold: 'message',
-  release: 'message',
-  duplicate: 'message',
-  delay: 'message',
-  cut: 'link',
-  heal: 'link',
-  rule: 'link',
-  crash: 'node',
-  disarm: 'node',
-  restart: 'node',
-  pause: 'node',
-  resume: 'node',
-  slow: 'node',
-  clock: 'node',
-  set: 'param',
-  invoke: 'node',
-  repair: 'script',
-};
-
-/** All command verbs. A protocol's `assumes` and a scenario's `faults` are subsets. */
-export const VERBS = Object.keys(VERB_TARGETS) as readonly Verb[];
+export type CommandOf<V extends Verb> = Command & { readonly verb: V };

@@ -3,7 +3,8 @@
  * deterministically to a command that targets the current state of a run.
  */
 
-import { type Command, VERBS, type Verb } from '../faults/command';
+import type { Command, Verb } from '../faults/command';
+import { VERBS } from '../faults/fault-table';
 import type { Protocol } from '../protocol';
 import type { RunInput } from '../replay/recording';
 import type { Simulation } from '../runtime/simulation';

@@ -1,5 +1,6 @@
 /** When each node and link was faulty. Unlike a view, this also shows the faults that have been repaired. */
 
+import type { Command } from '../faults/command';
 import type { Micros, NodeId } from '../values';
 import type { Entry } from './entry';
 
@@ -35,6 +36,43 @@ export function extractFaultPeriods(entries: readonly Entry[]): FaultPeriod[] {
     periods.push(period);
     openPeriods.set(key, period);
   }
+  function readCommand(command: Command, at: Micros): void {
+    switch (command.verb) {
+      case 'cut':
+      case 'heal':
+        for (const { from, to } of command.links) setFault('cut', [from, to], at, command.verb === 'cut');
+        break;
+      case 'rule': {
+        const { loss, delayUs } = command.rules;
+        for (const { from, to } of command.links) {
+          if (loss !== undefined) setFault('loss', [from, to], at, loss > 0);
+          if (delayUs !== undefined) setFault('delay', [from, to], at, delayUs > 0, delayUs);
+        }
+        break;
+      }
+      // The node's own entries say when these take effect.
+      case 'crash':
+      case 'restart':
+      case 'pause':
+      case 'resume':
+        break;
+      // These have no period: no spec blames them, and a script's have no bar.
+      case 'drop':
+      case 'hold':
+      case 'release':
+      case 'duplicate':
+      case 'delay':
+      case 'disarm':
+      case 'slow':
+      case 'clock':
+      case 'set':
+      case 'invoke':
+      case 'repair':
+        break;
+      default:
+        command satisfies never;
+    }
+  }
   for (const entry of entries) {
     const { type, at, node } = entry;
     if (node !== null) {
@@ -42,16 +80,7 @@ export function extractFaultPeriods(entries: readonly Entry[]): FaultPeriod[] {
       if (type === 'paused' || type === 'resumed' || type === 'crashed')
         setFault('pause', [node], at, type === 'paused');
     }
-    if (type !== 'command' || entry.rejection !== null) continue;
-    const { command } = entry;
-    if (command.verb === 'cut' || command.verb === 'heal')
-      for (const { from, to } of command.links) setFault('cut', [from, to], at, command.verb === 'cut');
-    if (command.verb !== 'rule') continue;
-    const { loss, delayUs } = command.rules;
-    for (const { from, to } of command.links) {
-      if (loss !== undefined) setFault('loss', [from, to], at, loss > 0);
-      if (delayUs !== undefined) setFault('delay', [from, to], at, delayUs > 0, delayUs);
-    }
+    if (type === 'command' && entry.rejection === null) readCommand(entry.command, at);
   }
   return periods;
 }
