@@ -7,10 +7,15 @@ import type { Card, Design, DesignPromise } from './schema';
 
 const CASES = new URL('./cases/', import.meta.url);
 
-export const CASE_NAMES = readdirSync(CASES)
-  .filter((file) => file.endsWith('.json'))
-  .map((file) => file.slice(0, -'.json'.length))
-  .sort();
+/** Lists the names for `readCase` in a folder, such as `reported/`. */
+export const listCases = (folder: string): string[] =>
+  readdirSync(new URL(folder, CASES))
+    .filter((file) => file.endsWith('.json'))
+    .map((file) => folder + file.slice(0, -'.json'.length))
+    .sort();
+
+/** The cases that record their `expected` verdict. */
+export const CASE_NAMES = listCases('');
 
 export const readCase = (name: string): Design =>
   parseDesign(readFileSync(new URL(`${name}.json`, CASES), 'utf8'));

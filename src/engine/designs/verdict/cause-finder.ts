@@ -32,20 +32,22 @@ export class CauseFinder {
   /**
    * Returns paths to the `harmful` states: one for each pair of flows whose race causes the harm, one for each site at
    * which a single failure does, and some with two failures elsewhere.
+   * @param ends The harmful states in which a path may end. They don't change what counts as a cause.
    */
-  findPaths(harmful: readonly number[]): number[][] {
+  findPaths(harmful: readonly number[], ends: readonly number[]): number[][] {
     const { graph, sites } = this.space;
-    const after = this.findPathsTo(harmful, () => true);
-    const isRace = has(after, INITIAL_STATE);
+    const possible = this.findPathsTo(harmful, () => true);
+    const after = ends.length === harmful.length ? possible : this.findPathsTo(ends, () => true);
+    const isRace = has(possible, INITIAL_STATE);
     const avoidable = isRace ? this.findEscapes(harmful) : undefined;
     const singles = new Map<number, number[]>();
     const criteria = avoidable
-      ? this.listRaceCriteria(harmful, after, avoidable)
-      : this.listCriteria(harmful, after);
+      ? this.listRaceCriteria(harmful, ends, { possible, avoidable, after })
+      : this.listCriteria(ends, after);
     for (const criterion of criteria)
       for (const [site, path] of this.selectPaths(this.firstFailures, this.fromStart, criterion))
         if (!singles.has(site)) singles.set(site, path);
-    const paths = [...(isRace ? this.findRaces(harmful) : []), ...singles.values()];
+    const paths = [...(isRace ? this.findRaces(ends) : []), ...singles.values()];
     if (isRace && this.space.searchedFailures < 2) return paths;
 
     const avoiding = new Set([...singles.keys(), ...this.space.listServiceCrashes()]);
@@ -59,7 +61,7 @@ export class CauseFinder {
     const edges = this.listFailureEdges(before, 1).filter((edge) => isNews[graph.labels.get(edge)]);
     // Almost any two failures give a race another chance.
     const isCause = (source: number, target: number) =>
-      !has(after, source) && !(avoidable && has(avoidable, target));
+      !has(possible, source) && !(avoidable && has(avoidable, target));
     return [...paths, ...this.selectPaths(edges, before, { after, isCause }).values()];
   }
 
@@ -97,8 +99,8 @@ export class CauseFinder {
   /** Those that give the clearest stories come first. */
   private listRaceCriteria(
     harmful: readonly number[],
-    possible: ShortestPaths,
-    avoidable: ShortestPaths,
+    ends: readonly number[],
+    { possible, avoidable, after }: Record<'possible' | 'avoidable' | 'after', ShortestPaths>,
   ): Criterion[] {
     const { graph, states, searchedFailures } = this.space;
     const { fromStart } = this;
@@ -117,11 +119,11 @@ export class CauseFinder {
         .every((edge) => graph.labels.get(edge) !== FREE || has(avoidable, graph.getTarget(edge)));
     return [
       {
-        after: this.findPathsTo(harmful, (id) => has(serial, id) && isAffected(id)),
+        after: this.findPathsTo(ends, (id) => has(serial, id) && isAffected(id)),
         isCause: (source) => !has(serial, source) && isSerial(source),
       },
-      { after: this.findPathsTo(harmful, isAffected), isCause: (source) => !has(possible, source) },
-      { after: possible, isCause: (source, target) => !has(avoidable, target) && staysAvoidable(source) },
+      { after: this.findPathsTo(ends, isAffected), isCause: (source) => !has(possible, source) },
+      { after, isCause: (source, target) => !has(avoidable, target) && staysAvoidable(source) },
     ];
   }
 

@@ -1,12 +1,12 @@
 /** The wording of the failures that lead to a problem. */
 
 import { formatList } from '#/engine/text';
-import { describeRun } from '../describe-run';
-import { isFailure, type Move } from '../moves';
+import { describeRun, formatOwner, getActor, listAffected, type RunEvent } from '../describe-run';
+import { type FailureMove, isFailure, type Move } from '../moves';
 import type { Program, Step } from '../program';
 import type { FailureKind, User } from '../schema';
 import { type FailureSite, getFailureSite } from '../search/state-space';
-import type { Message } from '../state';
+import { getFlow, getStep, type Message } from '../state';
 
 const PREDICATES: Readonly<Record<FailureKind, string>> = {
   crash: 'crashes',
@@ -77,20 +77,50 @@ export function formatCauses(causes: readonly Cause[]): string {
   return [...subjectsByText].map(([text, subjects]) => `${formatList(subjects, 'or')} ${text}`).join('; ');
 }
 
+/** Names the flow too, if another has a step like this. */
+function formatStepAction({ steps }: Program, step: Step): string {
+  const isAmbiguous = steps.some(
+    (other) => other.flow !== step.flow && formatAction(other) === formatAction(step),
+  );
+  return formatAction(step) + (isAmbiguous ? ` in “${step.flow}”` : '');
+}
+
+const leavesTrace = ({ before, state, step }: RunEvent): boolean =>
+  step?.kind === 'reply' ||
+  state.rows !== before.rows ||
+  state.effects !== before.effects ||
+  state.messages !== before.messages;
+
+/** A crash of several executions does its harm where it leaves work half done, so it is told at those steps. */
+function formatServiceCrash(program: Program, events: readonly RunEvent[], crash: RunEvent): string {
+  const stopped = listAffected(program, crash);
+  const earlier = events.slice(0, events.indexOf(crash)).filter(leavesTrace);
+  const started = stopped.filter(({ serial }) => earlier.some((event) => getActor(event)?.serial === serial));
+  const named = started.length > 0 ? started : stopped;
+  const moments = named.map((execution) => {
+    const owner = named.length > 1 ? formatOwner(program, execution.user) : '';
+    return `before ${formatStepAction(program, getStep(program, execution))}${owner}`;
+  });
+  const others = stopped
+    .filter((execution) => !named.includes(execution))
+    .map((execution) => `“${getFlow(program, execution).name}”${formatOwner(program, execution.user)}`);
+  const rest = others.length > 0 ? ` (which also stops ${formatList([...new Set(others)])})` : '';
+  return `crashes ${formatList([...new Set(moments)])}${rest}`;
+}
+
 /** Formats a failure with its moment: "Shop crashes before saving order". */
-function formatFailure(program: Program, site: FailureSite): string {
+function formatFailure(program: Program, events: readonly RunEvent[], event: RunEvent): string {
+  const site = getFailureSite(program, event.before, event.move as FailureMove);
   const { place, kind } = site;
   const { subject, predicate } = getCause(program, site);
-  if (typeof place === 'string') return `${subject} crashes with several flows under way`;
+  if (typeof place === 'string') return `${subject} ${formatServiceCrash(program, events, event)}`;
   if ('store' in place) return `${subject} ${predicate}`;
-  const isAmbiguous = program.steps.some(
-    (step) => step.flow !== place.flow && formatAction(step) === formatAction(place),
-  );
-  const action = formatAction(place) + (isAmbiguous ? ` in “${place.flow}”` : '');
+  const action = formatStepAction(program, place);
   if (kind === 'crash') return `${subject} crashes before ${action}`;
   if (kind === 'slow') return `${subject} stalls before ${action}`;
   if (place.kind === 'reply') return 'the reply to the user is lost';
-  if (kind === 'lost reply') return `${action} works, but the reply from ${subject} is lost`;
+  if (kind === 'lost reply')
+    return `${action} ${event.outcome === 'refused' ? 'is refused, and' : 'works, but'} the reply from ${subject} is lost`;
   if (kind === 'late') return `${action} times out, but ${subject} does it later`;
   return `${subject} is unreachable when ${action}`;
 }
@@ -98,9 +128,7 @@ function formatFailure(program: Program, site: FailureSite): string {
 /** Formats each failure of a run with what follows it: "Shop crashes before replying, and Ann retries". */
 export function formatFailures(program: Program, moves: readonly Move[]): string[] {
   const { events } = describeRun(program, moves);
-  const failed = events
-    .filter(({ failure }) => failure)
-    .flatMap(({ move, before }) => ('execution' in move ? (before.executions[move.execution] ?? []) : []));
+  const failed = events.filter(({ failure }) => failure).flatMap((event) => listAffected(program, event));
   const reactions = events.map(({ move, before }) => {
     if (move.kind === 'deliver') {
       const { id, queue } = before.messages[move.message] as Message;
@@ -112,9 +140,9 @@ export function formatFailures(program: Program, moves: readonly Move[]): string
     return `${name} retries${retries === 'new key' ? ' with a new key' : ''}`;
   });
   const starts = events.flatMap(({ move }, index) => (isFailure(move) ? index : []));
-  return listFailureSites(program, moves).map((site, i) => {
-    const reaction = [...new Set(reactions.slice(starts[i], starts[i + 1]).flat())].join(', and later ');
-    return formatFailure(program, site) + (reaction && `, and ${reaction}`);
+  return starts.map((start, i) => {
+    const reaction = [...new Set(reactions.slice(start, starts[i + 1]).flat())].join(', and later ');
+    return formatFailure(program, events, events[start] as RunEvent) + (reaction && `, and ${reaction}`);
   });
 }
 

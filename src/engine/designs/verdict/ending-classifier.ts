@@ -66,7 +66,8 @@ function listSubjects(fact: Fact): string[] {
   return 'effect' in fact ? [`call ${fact.effect}`] : listFactItems(fact).map((item) => `item ${item}`);
 }
 
-function omitSubjects(facts: readonly Fact[], named: readonly Fact[]): Fact[] {
+/** Leaves out the facts that are about the same item, call or answers as one of `named`. */
+export function omitSubjects(facts: readonly Fact[], named: readonly Fact[]): Fact[] {
   const subjects = named.flatMap(listSubjects);
   return facts.filter((fact) => !listSubjects(fact).some((subject) => subjects.includes(subject)));
 }
@@ -104,11 +105,13 @@ export class EndingClassifier {
     const { state, broken, isExample } = ending;
     const violations = broken.map((property) => this.classifyViolation(ending, property));
     if (isExample || (!isFinished(state) && !alwaysBroken.includes('completion'))) return violations;
-    const named = [...broken, ...listBrokenInvariants(reader.program, state)].flatMap((property) =>
+    const invariants = listBrokenInvariants(reader.program, state);
+    const named = [...broken, ...invariants].flatMap((property) =>
       typeof property === 'string' || alwaysBroken.includes(property) ? [] : listFacts(property),
     );
     return [
       ...violations,
+      ...invariants.map((property) => this.classifyViolation(ending, property)),
       ...reader.listViews(state).flatMap((view) => this.classifyRest(view, ending, named)),
     ];
   }
@@ -132,10 +135,8 @@ export class EndingClassifier {
   /** Finds what is unlikely to be meant even on a good day: a stale copy, or a repeated call. */
   classifyGoodDay(ending: Ending): Finding[] {
     const { reader } = this;
-    const { promises } = reader.program.design;
     const findOddity = (clue: Fact): Fact[] | undefined => {
-      if ('effect' in clue && clue.times === 'more than once')
-        return promises.some((each) => 'atMost' in each && each.effect === clue.effect) ? undefined : [clue];
+      if ('effect' in clue && clue.times === 'more than once') return [clue];
       if (!('item' in clue) || listFactItems(clue).length < 2) return undefined;
       const { isNot: original, ...row } = clue;
       const present = { ...row, is: 'present' };
@@ -188,16 +189,16 @@ export class EndingClassifier {
     // A refusal, token or lease is the title only if nothing worse has happened.
     const lenient = [...comparable, ...comparable.map(refuseUnserved)];
     const essentials = facts.filter((fact) => !listFactItems(fact).some((item) => reader.isGuard(item)));
+    const expiring = reader.listStored({ state: view.state, user: NO_USER }, true);
     if (isAmong(lenient, [...order, ...essentials])) {
       const isRefusal = isAmong(lenient, [...order, ...facts]);
       const pattern = this.findPattern(view, facts, isRefusal ? comparable : lenient);
-      const guard = pattern.flatMap(listFactItems).some((item) => reader.isLease(item)) ? 'lease' : 'token';
+      const guard = expiring.some((item) => reader.isLease(item)) ? 'lease' : 'token';
       const difference = isRefusal ? 'refusal' : guard;
       return { ...this.createFinding('minor', ending, view, pattern), key: difference, difference };
     }
 
     const pattern = this.findPattern(view, essentials, lenient);
-    const expiring = reader.listStored({ state: view.state, user: NO_USER }, true);
     const isWaitingForLease = ending.isBeforeExpiry && expiring.every((item) => reader.isLease(item));
     // What follows the expiry is an ending of its own.
     if (isWaitingForLease)

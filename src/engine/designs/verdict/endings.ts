@@ -35,6 +35,12 @@ const isAboutFinalState = (property: Property): boolean =>
 export const getViolationKey = (property: Property, { messages }: State): string =>
   JSON.stringify(property === 'completion' ? [property, messages[0]?.queue] : property);
 
+/** Is the same for final states that the users and the operator can't tell apart. */
+export function getResultKey(state: State): string {
+  const users = state.users.map(({ told, askedAfter }) => [told, askedAfter]);
+  return JSON.stringify([users, state.effects, state.rows, state.expiredSlots, isFinished(state)]);
+}
+
 function groupStates({ states, violations, endings, idleStates }: StateSpace): Map<string, Group> {
   const groups = new Map<string, Group>();
   const listed = new Set<Property>();
@@ -51,12 +57,8 @@ function groupStates({ states, violations, endings, idleStates }: StateSpace): M
       else add(id, getViolationKey(property, states.get(id)), [property], true);
   const waiting = [...idleStates].filter((id) => isFinished(states.get(id)));
   // States are numbered layer by layer, so the limit drops those that need the most failures.
-  for (const id of [...new Set([...brokenById.keys(), ...endings, ...waiting])].sort((a, b) => a - b)) {
-    const state = states.get(id);
-    const users = state.users.map(({ told, askedAfter }) => [told, askedAfter]);
-    const key = JSON.stringify([users, state.effects, state.rows, state.expiredSlots, isFinished(state)]);
-    add(id, key, brokenById.get(id) ?? [], false);
-  }
+  for (const id of [...new Set([...brokenById.keys(), ...endings, ...waiting])].sort((a, b) => a - b))
+    add(id, getResultKey(states.get(id)), brokenById.get(id) ?? [], false);
   return groups;
 }
 
@@ -77,11 +79,12 @@ export class EndingReader {
     return [...this.groups.values()].map((group) => this.createEnding(group, findPath(group.ids).edges));
   }
 
-  /** Takes some endings for one harm, and lists them again with a run for each of its causes. */
-  listCauses(keys: readonly string[], finder: CauseFinder): Ending[] {
-    const groups = keys.flatMap((key) => this.groups.get(key) ?? []);
+  /** Takes the endings of `keys` for one harm, and lists a run for each of its causes that can lead to one of `endKeys`. */
+  listCauses(keys: readonly string[], endKeys: readonly string[], finder: CauseFinder): Ending[] {
+    const listIds = (some: readonly string[]) => some.flatMap((key) => this.groups.get(key)?.ids ?? []);
+    const groups = endKeys.flatMap((key) => this.groups.get(key) ?? []);
     return finder
-      .findPaths(groups.flatMap(({ ids }) => ids))
+      .findPaths(listIds(keys), listIds(endKeys))
       .map((edges) =>
         this.createEnding(groups.find(({ ids }) => ids.includes(this.getEnd(edges))) as Group, edges),
       );

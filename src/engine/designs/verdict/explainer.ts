@@ -2,9 +2,17 @@
 
 import { formatList, formatTimes } from '#/engine/text';
 import type { ValueFormat } from '../describe-step';
-import { ANSWER_TEXTS, formatFact } from '../format-design';
+import { ANSWER_TEXTS, formatFact, formatProperty } from '../format-design';
 import { NO_USER, type Program } from '../program';
-import { getTimes, listFactItems, listFacts, lookUp, type Property } from '../promises';
+import {
+  getTimes,
+  listBrokenInvariants,
+  listFactItems,
+  listFacts,
+  lookUp,
+  matchesFacts,
+  type Property,
+} from '../promises';
 import type { Answer, Fact } from '../schema';
 import { countEffects, type State } from '../state';
 import type { FactReader, View } from './fact-reader';
@@ -17,6 +25,11 @@ export interface Wording {
   readonly title: string;
   /** Only the part of the title that is wrong. */
   readonly summary: string;
+}
+
+/** Words for one final state, with the test of whether they also fit another. */
+export interface Claim extends Wording {
+  readonly isTrue: (state: State) => boolean;
 }
 
 const CALL_TEXTS = {
@@ -59,7 +72,14 @@ const isMirror = (a: Fact, b: Fact): boolean =>
   !('item' in a && (a.is === undefined || typeof a.is === 'object')) &&
   formatFact({ ...a, user: undefined }) === formatFact({ ...b, user: undefined });
 
-const say = (title: string): Wording => ({ title, summary: title });
+const say = (title: string, isTrue: Claim['isTrue']): Claim => ({ title, summary: title, isTrue });
+
+const formatExcess = ({ effect, atMost }: { effect: string; atMost: number }): string =>
+  `“${effect}” happened${atMost > 0 ? ` more than ${formatTimes(atMost)}` : ''}`;
+
+const hasMessage = ({ messages }: State, queue: string): boolean =>
+  messages.some((message) => message.queue === queue);
+
 const isComparison = (fact: Fact) => listFactItems(fact).length > 1;
 
 export class Explainer {
@@ -102,31 +122,42 @@ export class Explainer {
   }
 
   /** Words the facts that set a view apart: first those that a good day has too, and then those that it doesn't. */
-  describePattern(view: View, pattern: readonly Fact[], good: View): Wording {
+  describePattern(view: View, pattern: readonly Fact[], good: View): Claim {
     const differing = pattern.filter((fact) => isComparison(fact) || !this.reader.isTrue(good, fact));
     // A promise may forbid the good day itself.
     const wrong = differing.length > 0 ? differing : pattern.filter((fact) => !('told' in fact));
-    if (wrong.length === 0) return say(this.formatAll(pattern, view));
+    if (wrong.length === 0) return say(this.formatAll(pattern, view), this.createTest(pattern, view));
     const context = pattern.filter((fact) => !wrong.includes(fact));
     return this.contrast(view, context, wrong, good);
   }
 
   /** Says what is wrong in a state that breaks a property. */
-  describeViolation(state: State, property: Property, goodDay: State): Wording {
-    const { users } = this.program;
-    if (property === 'success') return say('No user is told ok');
+  describeViolation(state: State, property: Property, goodDay: State): Claim {
+    const { program } = this;
+    const { users } = program;
+    if (property === 'success')
+      return say('No user is told ok', (other) => other.users.every(({ told }) => told !== 'ok'));
     if (property === 'completion') {
       const queues = [...new Set(state.messages.map(({ queue }) => queue))];
-      if (queues.length > 0) return say(`A message stays in ${formatList(queues)} for ever`);
-      return say(`${users[state.users.findIndex(({ phase }) => phase !== 'done')]?.name} retries for ever`);
+      if (queues.length > 0)
+        return say(`A message stays in ${formatList(queues)} for ever`, (other) =>
+          queues.every((queue) => hasMessage(other, queue)),
+        );
+      const user = state.users.findIndex(({ phase }) => phase !== 'done');
+      return say(`${users[user]?.name} retries for ever`, (other) => other.users[user]?.phase !== 'done');
     }
     if ('possible' in property)
-      return say(`No run ends so that ${formatList(property.possible.map(formatFact))}`);
+      return say(
+        `Without failures, no run ends so that ${formatList(property.possible.map(formatFact))}`,
+        (other) => !matchesFacts(program, other, property.possible),
+      );
     if ('atMost' in property) {
-      const { effect, atMost } = property;
-      const owner = users.find((_, user) => countEffects(state, effect, user) > atMost);
-      const text = `“${effect}” happened${atMost > 0 ? ` more than ${formatTimes(atMost)}` : ''}`;
-      return say(users.length > 1 && owner ? `${text} for ${owner.name}` : text);
+      const exceeds = (other: State, user?: number) =>
+        countEffects(other, property.effect, user) > property.atMost;
+      const owner = users.length > 1 ? users.findIndex((_, user) => exceeds(state, user)) : NO_USER;
+      return say(formatExcess(property) + this.formatOwner(owner), (other) =>
+        exceeds(other, owner === NO_USER ? undefined : owner),
+      );
     }
     const all = 'then' in property ? (property.if ?? []) : listFacts(property);
     const none = 'then' in property ? property.then : [];
@@ -141,6 +172,26 @@ export class Explainer {
     return none.length > 0 ? this.contrast(view, all, none, good) : this.describePattern(view, all, good);
   }
 
+  /** Says that a property is broken, but not for which user or with which values. Undefined if `describeViolation` names none. */
+  describeAnyViolation(state: State, property: Property): Claim | undefined {
+    if (property === 'completion') {
+      const queue = state.messages[0]?.queue;
+      if (queue) return say(`A message stays in ${queue} for ever`, (other) => hasMessage(other, queue));
+      return say('A user retries for ever', ({ users }) => users.some(({ phase }) => phase !== 'done'));
+    }
+    if (property === 'success' || 'possible' in property) return undefined;
+    if ('atMost' in property)
+      return say(formatExcess(property), (other) =>
+        listBrokenInvariants(this.program, other).includes(property),
+      );
+    const [all, none] = 'then' in property ? [property.if ?? [], property.then] : [listFacts(property), []];
+    return {
+      title: `This promise breaks: ${formatProperty(property).slice(0, -1)}`,
+      summary: 'a broken promise',
+      isTrue: (other) => matchesFacts(this.program, other, all, none),
+    };
+  }
+
   private listNotableFacts(view: View): Fact[] {
     return this.reader
       .listFacts(view)
@@ -148,7 +199,7 @@ export class Explainer {
       .filter((fact) => view.state.users[this.getUser(fact, view)]?.phase !== 'new');
   }
 
-  private contrast(view: View, context: readonly Fact[], wrong: readonly Fact[], good: View): Wording {
+  private contrast(view: View, context: readonly Fact[], wrong: readonly Fact[], good: View): Claim {
     // A comparison states both of its items, and a wrong item needn't be stated twice.
     const isCovered = (fact: Fact, others: readonly Fact[]) =>
       'item' in fact && others.some((other) => other !== fact && this.mentions(other, fact, view));
@@ -183,7 +234,11 @@ export class Explainer {
     const given = [...stated, ...this.listCountedUsers(stated, harms, view, good)]
       .filter((fact) => !isCovered(fact, wrong) && !isBystander(fact))
       .filter((fact) => !hasOrder || 'askedAfter' in fact);
-    return { title: given.length > 0 ? `${this.formatAll(given, view)}, but ${summary}` : summary, summary };
+    return {
+      title: given.length > 0 ? `${this.formatAll(given, view)}, but ${summary}` : summary,
+      summary,
+      isTrue: this.createTest([...given, ...mirrors, ...harms], view),
+    };
   }
 
   /** A shared count is compared with that of a good day, so a title that names some of its users must name all. */
@@ -208,16 +263,18 @@ export class Explainer {
     context: readonly Fact[],
     wrong: readonly Fact[],
     good: View,
-  ): Wording {
+  ): Claim {
     const user = this.getUser(wrong[0] as Fact, view);
     const [told, expected] = [view, good].map(({ state }) => state.users[user]?.told) as [Answer, Answer];
     const mirrors = context.filter((fact) => isMirror(fact, wrong[0] as Fact));
     const rest = context.filter((fact) => !mirrors.includes(fact));
     const summary = this.formatAll([...mirrors, ...wrong], view);
-    if (rest.length > 0) return { title: `${summary}, although ${this.formatAll(rest, view)}`, summary };
-    if (told === expected) return say(summary);
+    const isTrue = this.createTest([...context, ...wrong], view);
+    if (rest.length > 0)
+      return { title: `${summary}, although ${this.formatAll(rest, view)}`, summary, isTrue };
+    if (told === expected) return say(summary, isTrue);
     const who = mirrors.length > 0 ? 'one of them' : this.program.users[user]?.name;
-    return { title: `${summary}, but ${who} should ${EXPECTED_ANSWERS[expected]}`, summary };
+    return { title: `${summary}, but ${who} should ${EXPECTED_ANSWERS[expected]}`, summary, isTrue };
   }
 
   /** Lists the same fact for the flow's other users, if a good day has it for them too. */
@@ -260,6 +317,22 @@ export class Explainer {
     return this.reader.roles.get(item)?.isFlag ? 'saved' : this.formatValue(item, value);
   }
 
+  /** Returns, as JSON, what `format` puts into words. */
+  private observe(fact: Fact, view: View): string {
+    const { state } = view;
+    const user = this.getUser(fact, view);
+    if ('told' in fact) return JSON.stringify(state.users[user]?.told);
+    if ('effect' in fact) return JSON.stringify(getTimes(state, fact.effect, user));
+    if ('askedAfter' in fact || 'duplicated' in fact) return JSON.stringify(this.reader.isTrue(view, fact));
+    return JSON.stringify(listFactItems(fact).map((item) => lookUp(this.program, state, item, user)));
+  }
+
+  /** Returns the test of whether a state has the same as a view, for the subjects of some facts. */
+  private createTest(facts: readonly Fact[], view: View): Claim['isTrue'] {
+    return (state) =>
+      facts.every((fact) => this.observe(fact, view) === this.observe(fact, { ...view, state }));
+  }
+
   /** Says what a view has for the subject of a fact, whether or not the fact is true there. */
   private format(fact: Fact, view: View, namesOwner = true): string {
     const { state } = view;
@@ -280,7 +353,8 @@ export class Explainer {
       const times = this.reader.isTrue(view, fact) ? 'more than once, under different keys' : 'at most once';
       return `${this.formatItem(fact.duplicated, owner)} is saved ${times}`;
     }
-    if ('item' in fact && fact.is === 'present' && !namesOwner) return `${fact.item} is saved`;
+    if ('item' in fact && fact.is === 'present' && !namesOwner && this.reader.isTrue(view, fact))
+      return `${fact.item} is saved`;
     return listFactItems(fact)
       .map((item) => `${this.formatItem(item, owner)} is ${this.formatContent(item, state, user)}`)
       .join(' while ');
@@ -307,17 +381,23 @@ export class Explainer {
     return `${text} instead of ${this.formatContent(item.name, good.state, user)}`;
   }
 
-  /** Formats facts that are true. Those that differ only in their user share a phrase. */
+  /** Says what a view has for the subjects of some facts. Those that have the same for several users share a phrase. */
   private formatAll(facts: readonly Fact[], view: View): string {
+    const isSaved = (fact: Fact) => 'item' in fact && fact.is === 'present' && this.reader.isTrue(view, fact);
+    const isAlike = (a: Fact, b: Fact) =>
+      isMirror(a, b) && (this.observe(a, view) === this.observe(b, view) || (isSaved(a) && isSaved(b)));
     const texts = facts.map((fact) => {
       const names = this.program.users
         .map(({ name }) => name)
         .filter((name) =>
-          facts.some((other) => other.user === name && (other === fact || isMirror(fact, other))),
+          facts.some((other) => other.user === name && (other === fact || isAlike(fact, other))),
         );
       if (names.length < 2) return this.format(fact, view);
       const [who, all] = [formatList(names), names.length > 2 ? 'all' : 'both'];
-      if ('told' in fact) return `${who} ${SHARED_ANSWERS[fact.told](all)}`;
+      const user = this.getUser(fact, view);
+      if ('told' in fact) return `${who} ${SHARED_ANSWERS[view.state.users[user]?.told as Answer](all)}`;
+      if ('effect' in fact && getTimes(view.state, fact.effect, user) === 'never')
+        return `${this.format(fact, view, false)} for ${formatList(names, 'or')}`;
       return `${this.format(fact, view, false)} for ${names.length > 2 ? who : `both ${who}`}`;
     });
     return formatList([...new Set(texts)]);

@@ -29,7 +29,7 @@ describe('green', () => {
 
   it('is withheld while there are other problems', () => {
     expect(judge(createDesign([KEYED_CHARGE, { write: 'x' }, OK], ONE_CHARGE))).toMatchObject({
-      status: 'holds',
+      status: 'has problems',
       isGreen: false,
       headline: 'The promise holds, but 1 other problem was found.',
     });
@@ -74,8 +74,8 @@ describe('green', () => {
     ['depends on the order of calls', readCase('reported/call-order'), 'The order of the calls'],
   ])('is withheld from a design that %s', (_, design, gap) => {
     const promises: Design['promises'] = [...design.promises, { possible: [{ told: 'ok' }] }];
-    const { status, isGreen, caveats, keptPromises } = judge({ ...design, promises }, { maxFailures: 0 });
-    expect([status, isGreen, keptPromises]).toEqual(['holds', false, []]);
+    const { report, isGreen, caveats, keptPromises } = judge({ ...design, promises }, { maxFailures: 0 });
+    expect([report.verdict, isGreen, keptPromises]).toEqual(['holds', false, []]);
     expect(caveats.join()).toContain(gap);
   });
 
@@ -100,6 +100,35 @@ describe('the headline', () => {
     const { headline, goodDays } = judge(design);
     expect(headline).toBe('No problem found, but the order of the requests decides the value of x.');
     expect(goodDays.flatMap(({ left }) => left)).toEqual(['x is 2 (Bob’s)', 'x is 1 (Ann’s)']);
+  });
+
+  it.each([
+    ['reported/presence', 'the value of presence'],
+    ['everyday/expiring-presence', 'the value of online'],
+    ['everyday/unsubscribe', 'whether “email” happens'],
+  ])('says what the order decides in %s', (name, subject) => {
+    expect(judge(readCase(name)).headline).toBe(
+      `No problem found, but the order of the requests decides ${subject}.`,
+    );
+  });
+
+  it('says so beside gaps, and beside a promise that is about something else', () => {
+    const judgePresence = (changes: Partial<Design>) => judgeReported('presence', changes).headline;
+    expect(judgePresence({ without: ['crash'] })).toMatch(
+      /order of the requests decides.*, and the check has gaps/,
+    );
+    expect(judgePresence({ promises: [{ possible: [{ told: 'ok' }] }] })).toContain(
+      'order of the requests decides',
+    );
+    expect(judgePresence({ promises: [{ never: [{ item: 'presence', is: 3 }] }] })).not.toContain('order');
+  });
+
+  it('doesn’t blame the order for who gets which ticket', () => {
+    const design = createDesign([{ change: 'y', by: 1 }, { write: 'x', value: { read: 'y', plus: 100 } }, OK], {
+      items: { x: { in: 'db', per: 'user' }, y: { in: 'db', start: 0 } },
+      users: [ANN, BOB],
+    });
+    expect(judge(design, { maxFailures: 0 }).headline).toMatch(/^No problem found so far/);
   });
 
   it('names the parts that don’t fail', () => {
@@ -267,6 +296,63 @@ describe('the list', () => {
   });
 });
 
+describe('a title', () => {
+  const judgeEveryday = (name: string) => judge(readCase(`everyday/${name}`), { maxFailures: 1 });
+
+  it('is true at the end of each cause’s run', () => {
+    const { first } = judgeReported('seat-sweeper');
+    expect(first.title).toContain('Ann was told ok, but seat is 0');
+    expect(first.otherStories).not.toEqual([]);
+    for (const { seen, left } of [...first.otherStories, ...first.siteStories])
+      expect([seen, left]).toEqual([expect.stringContaining('Ann was told ok'), ['seat is 0']]);
+  });
+
+  it('leaves out the answers, or names only the promise, if the causes end differently', () => {
+    expect(judgeEveryday('fee-and-deposit').first.title).toBe('Lost update: balance is 97 instead of 107');
+    expect(judgeEveryday('one-winner').titles).toEqual([
+      'This promise breaks: In the end, Ann was told ok or Bob was told ok',
+    ]);
+  });
+
+  it('says “until” only of a harm that an expiry ends', () => {
+    const { title, siteStories } = judgeEveryday('session-audit').first;
+    for (const story of siteStories) expect(story.title).toBe('Ann was told ok, but audit is missing');
+    expect(title).toBe('Ann was told ok, but audit is missing');
+  });
+
+  it('calls a cache stale only if it differs from its original', () => {
+    expect(judgeEveryday('cached-role').titles.filter((title) => title.startsWith('Stale'))).toEqual([
+      'Stale cache: cached is “admin” while role is “member”, until cached expires',
+    ]);
+  });
+});
+
+describe('one run', () => {
+  it('is one problem, and “Must not happen” forbids all that is wrong with it', () => {
+    const { headline, first } = judgeReported('last-admin');
+    expect(headline).toBe('1 problem found.');
+    expect(JSON.stringify(first.prohibitions)).toMatch(/"told":"ok".*"item":"Ann is admin"/);
+  });
+
+  it('is one problem if it breaks two promises, and names both', () => {
+    const design = readCase('everyday/on-call');
+    const { headline, problems } = judge(design, { maxFailures: 1 });
+    expect(headline).toBe('2 promises break.');
+    expect(problems.map(({ brokenPromises }) => new Set(brokenPromises))).toEqual([new Set(design.promises)]);
+  });
+});
+
+it('tells a crash of several flows at the step where it leaves work half done', () => {
+  expect(judgeReported('password-reset').problems.map(({ reason }) => reason)).toContain(
+    'If auth crashes before saving token (which also stops “reset” for Eve).',
+  );
+});
+
+it('doesn’t let a limit excuse a call that a good day repeats', () => {
+  const design = createDesign([CHARGE, CHARGE, OK], { promises: [{ effect: 'charge', atMost: 2 }] });
+  expect(judge(design, { maxFailures: 0 }).status).toBe('has problems');
+});
+
 describe('a background job', () => {
   const sweeper = readCase('reported/sweeper.fix');
   const withSteps = (steps: Card[]) => ({
@@ -276,8 +362,8 @@ describe('a background job', () => {
   });
 
   it('may come first, and have the user refused', () => {
-    const { status, report, problems, goodDays } = judge(sweeper);
-    expect([status, report.searchedFailures]).toEqual(['holds', 2]);
+    const { report, problems, goodDays } = judge(sweeper);
+    expect([report.verdict, report.searchedFailures]).toEqual(['holds', 2]);
     expect(problems.filter(({ failures }) => failures === 0)).toEqual([]);
     expect(goodDays.map(({ title }) => title)).toEqual(['Good day', 'Good day (“sweep”, then Ann)']);
   });
@@ -375,8 +461,8 @@ describe('one problem hides no other', () => {
         }),
         { maxFailures: 1 },
       ).first;
-    expect(JSON.stringify(judgeLimit(2))).not.toMatch(/several flows|service crash/);
-    expect(judgeLimit(3).reason).toContain('with several flows under way');
+    expect(JSON.stringify(judgeLimit(2))).not.toContain('service crash');
+    expect(judgeLimit(3).reason).toMatch(/crashes before .* for Ann and before .* for Bob/);
   });
 });
 

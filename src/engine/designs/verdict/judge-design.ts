@@ -2,7 +2,8 @@
 
 import { formatCount, formatList } from '#/engine/text';
 import type { Program } from '../program';
-import type { DesignPromise } from '../schema';
+import { listFactItems, listFacts } from '../promises';
+import type { DesignPromise, Fact } from '../schema';
 import { type CheckOptions, type DesignReport, searchDesign } from '../search/check-design';
 import {
   changesSharedItem,
@@ -16,6 +17,7 @@ import {
   listUntried,
   type Untried,
 } from './coverage';
+import { omitSubjects } from './ending-classifier';
 import { MAX_ENDINGS } from './endings';
 import { createFailureTable, type FailureRow } from './failure-table';
 import { explainAttack, type Problem, ProblemFinder, type Story } from './problems';
@@ -28,9 +30,8 @@ const METHOD =
   'A problem is an ending that serving the users one by one couldn’t leave. A stale read that leaves no trace isn’t one, and only a “never” promise catches what is wrong for a moment.';
 
 /**
- * `breaks`: a run breaks a promise. `holds`: there are stated promises, and no run breaks one. Without stated
- * promises, it `has problems`, or else `no problem found`; minor ones don't count. `too large`: the search didn't
- * finish, and neither `breaks` nor `has problems` applies.
+ * The first that applies. `breaks`: a run breaks a promise. `has problems`: a problem isn't minor. `too large`: the
+ * search didn't finish. `no problem found`: no promise is stated. Otherwise, it `holds`.
  * @sideTools
  */
 export const DESIGN_STATUSES = ['breaks', 'has problems', 'too large', 'no problem found', 'holds'] as const;
@@ -38,7 +39,7 @@ export const DESIGN_STATUSES = ['breaks', 'has problems', 'too large', 'no probl
 /** Plain data, so that a worker can send it. */
 export interface DesignVerdict {
   readonly status: (typeof DESIGN_STATUSES)[number];
-  /** Whether it holds, and there is no other problem, no gap and nothing untried. */
+  /** Whether it holds, and there is no gap, nothing untried, and no result that only the order decides. */
   readonly isGreen: boolean;
   readonly headline: string;
   /** The sentences that must be read with the headline, because they narrow it. */
@@ -70,49 +71,58 @@ function getStatus(
   { report, endings }: Survey,
   problems: readonly Problem[],
 ): DesignVerdict['status'] {
-  if (design.promises.length > 0) return report.verdict;
-  if (problems.length > count(problems, 'minor')) return report.attack ? 'breaks' : 'has problems';
-  return report.verdict === 'holds' && endings.length < MAX_ENDINGS ? 'no problem found' : 'too large';
+  if (report.attack) return 'breaks';
+  if (count(problems, 'unexpected') > 0) return 'has problems';
+  if (report.verdict !== 'holds' || endings.length >= MAX_ENDINGS) return 'too large';
+  return design.promises.length > 0 ? 'holds' : 'no problem found';
+}
+
+/** Words what some facts are about: "the value of x, and whether “email” happens". */
+function formatSubjects(facts: readonly Fact[]): string {
+  const items = [...new Set(facts.flatMap(listFactItems))];
+  const calls = [...new Set(facts.flatMap((fact) => ('effect' in fact ? `“${fact.effect}”` : [])))];
+  const phrases = [
+    items.length > 0 && `the value of ${formatList(items)}`,
+    calls.length > 0 && `whether ${formatList(calls, 'or')} happens`,
+  ];
+  return phrases.filter(Boolean).join(', and ');
 }
 
 /** Returns the clause that keeps a headline from reading as a pass. */
-function formatLimit(
-  gaps: readonly string[],
-  untried: readonly Untried[],
-  orderedItems: readonly string[],
-): string {
-  if (gaps.length > 0) return ' so far, but the check has gaps';
-  if (orderedItems.length > 0)
-    return `, but the order of the requests decides the value of ${formatList(orderedItems)}`;
+function formatLimit(gaps: readonly string[], untried: readonly Untried[], ordered: readonly Fact[]): string {
+  const order = ordered.length > 0 && `the order of the requests decides ${formatSubjects(ordered)}`;
+  if (gaps.length > 0) return ` so far, but ${order ? `${order}, and ` : ''}the check has gaps`;
+  if (order) return `, but ${order}`;
   return untried.length > 0 ? ` so far, but you haven’t tried ${formatList(untried, 'or')}` : '';
 }
 
 function formatHeadline(
   { design }: Program,
+  report: DesignReport,
   status: DesignVerdict['status'],
   problems: readonly Problem[],
   limit: string,
 ): string {
-  const broken = new Set(
-    problems.filter(({ severity }) => severity === 'broken').map(({ property }) => property),
-  ).size;
+  const broken = new Set(problems.flatMap(({ brokenPromises }) => brokenPromises)).size;
+  const holds = design.promises.length > 1 ? 'The promises hold' : 'The promise holds';
   const isOnlyMinor = count(problems, 'unexpected') === 0;
   const rest = problems.length - count(problems, 'broken');
   const others = formatCount(rest, isOnlyMinor ? 'minor problem' : 'other problem');
+  const unfinished = `The search didn’t finish.${rest > 0 ? ` ${formatCount(rest, 'problem')} found so far.` : ''}`;
   switch (status) {
     case 'breaks':
       return `${formatCount(broken, 'promise breaks', 'promises break')}.${rest > 0 ? ` ${others} found.` : ''}`;
     case 'has problems':
-      return `${formatCount(rest, 'problem')} found.`;
+      if (design.promises.length === 0) return `${formatCount(rest, 'problem')} found.`;
+      return report.verdict === 'holds'
+        ? `${holds}, but ${others} ${rest > 1 ? 'were' : 'was'} found.`
+        : unfinished;
     case 'too large':
-      return `The search didn’t finish.${rest > 0 ? ` ${formatCount(rest, 'problem')} found so far.` : ''}`;
+      return unfinished;
     case 'no problem found':
       return `${rest > 0 ? others : 'No problem'} found${limit}.`;
-    case 'holds': {
-      const holds = design.promises.length > 1 ? 'The promises hold' : 'The promise holds';
-      if (!isOnlyMinor) return `${holds}, but ${others} ${rest > 1 ? 'were' : 'was'} found.`;
+    case 'holds':
       return `${holds}${limit}.${rest > 0 ? ` ${others} found.` : ''}`;
-    }
   }
 }
 
@@ -130,7 +140,7 @@ function formatScope({ users }: Program, report: DesignReport, unchecked: readon
 
 function createVerdict(program: Program, survey: Survey): DesignVerdict {
   const { report, endings } = survey;
-  const { reliable = [] } = program.design;
+  const { reliable = [], promises } = program.design;
   const finder = new ProblemFinder(program, endings, survey.listCauses);
   const problems = finder.listProblems();
   const status = getStatus(program, survey, problems);
@@ -150,33 +160,35 @@ function createVerdict(program: Program, survey: Survey): DesignVerdict {
     ...listGaps(program, report),
   ];
   const untried = listUntried(program);
-  const orderedItems = finder.listOrderedItems();
-  const limit = formatLimit(gaps, untried, status === 'no problem found' ? orderedItems : []);
   const isPass = status === 'holds' || status === 'no problem found';
+  const ordered = finder.listOrderedFacts();
+  // Where a promise says what the result must be, any order that keeps it is fine.
+  const unpromised = isPass ? omitSubjects(ordered, promises.flatMap(listFacts)) : [];
+  const limit = formatLimit(gaps, untried, unpromised);
   return {
     status,
-    isGreen: status === 'holds' && limit === '' && count(problems, 'unexpected') === 0,
-    headline: formatHeadline(program, status, problems, limit),
+    isGreen: status === 'holds' && limit === '',
+    headline: formatHeadline(program, report, status, problems, limit),
     caveats: [
       ...(status === 'no problem found'
         ? [
             'Without promises, only final states are compared with the good day. Check that it is what you want.',
           ]
         : []),
-      ...(isPass ? [formatScope(program, report, listUnchecked(program))] : []),
+      ...(isPass || (promises.length > 0 && report.verdict === 'holds')
+        ? [formatScope(program, report, listUnchecked(program))]
+        : []),
       ...(reliable.length > 0
         ? [`This assumes that ${formatList(reliable)} never ${reliable.length > 1 ? 'fail' : 'fails'}.`]
         : []),
-      ...(orderedItems.length > 0 && status !== 'no problem found'
-        ? [
-            `The order of the requests decides the value of ${formatList(orderedItems)}, so check each good day.`,
-          ]
+      ...(ordered.length > unpromised.length
+        ? [`The order of the requests decides ${formatSubjects(ordered)}, so check each good day.`]
         : []),
       ...gaps,
       ...listNotes(program, report),
     ],
     untried,
-    keptPromises: limit ? [] : listKeptPromises(program, survey),
+    keptPromises: gaps.length + untried.length > 0 ? [] : listKeptPromises(program, survey),
     goodDays: finder.listGoodDays(),
     problems,
     table: report.searchedFailures >= 1 ? createFailureTable(program, survey.firstSites, problems) : [],
@@ -211,7 +223,7 @@ export function* judgePromises(program: Program): Generator<number, DesignVerdic
   return {
     status,
     isGreen: status === 'holds',
-    headline: formatHeadline(program, status, problems, ''),
+    headline: formatHeadline(program, report, status, problems, ''),
     caveats: [status === 'holds' ? formatScope(program, report, []) : formatReach(report)],
     untried: [],
     keptPromises: status === 'holds' ? program.design.promises : [],

@@ -1,37 +1,25 @@
 /** Groups a survey's endings into one list of problems. */
 
-import { formatList } from '#/engine/text';
 import { describeRun } from '../describe-run';
-import { formatFact } from '../format-design';
 import { isFailure, type Move } from '../moves';
 import { NO_USER, type Program } from '../program';
-import { isFinished, listFactItems, listFacts, matchesFacts, type Property } from '../promises';
+import { listFactItems, listFacts, type Property } from '../promises';
 import type { DesignPromise, Fact } from '../schema';
 import type { Attack } from '../search/attacks';
 import type { FailureSite } from '../search/state-space';
 import { createInitialState, getFlow, type State } from '../state';
-import {
-  type Cause,
-  formatCauses,
-  formatFailures,
-  getCause,
-  getPart,
-  getScope,
-  listFailureSites,
-} from './causes';
-import {
-  breaksPromise,
-  EndingClassifier,
-  type Finding,
-  SEVERITIES,
-  type Severity,
-} from './ending-classifier';
+import { type Cause, formatCauses, formatFailures, getCause, getScope } from './causes';
+import { breaksPromise, EndingClassifier, type Finding, type Severity } from './ending-classifier';
 import type { Ending } from './endings';
 import { Explainer, type Wording } from './explainer';
-import { FactReader, isUnsure, type View } from './fact-reader';
-import { describeOverlap, describeOverwrite, findStaleRead, type StaleRead } from './races';
+import { FactReader } from './fact-reader';
+import { dedupe, groupBy } from './group-by';
+import { getRunKey, groupFindings } from './group-findings';
+import { describeOverlap, describeOverwrite, findStaleRead } from './races';
+import { type CauseFinding, type CauseRun, type Row, RowBuilder } from './row-builder';
 import { listSerialRuns, MAX_SERIAL_RUNS, type Run } from './serial-runs';
 import type { Survey } from './survey-design';
+import { TitleWriter } from './title-writer';
 
 /** A run to show, with words for its own final state. */
 export interface Story {
@@ -55,12 +43,14 @@ interface CauseStory extends Story {
   readonly reason: string;
 }
 
-/** Final states that are wrong in the same way. Its story has the fewest failures. */
+/** Final states that are wrong in the same way. Its story has the fewest failures, and all its stories make its title true. */
 export interface Problem extends CauseStory, Wording {
   /** Stays the same after an edit, if the same thing is still wrong. */
   readonly key: string;
   readonly severity: Severity;
   readonly property: Property;
+  /** All that its story breaks. Empty unless its severity is `broken`. */
+  readonly brokenPromises: readonly Property[];
   readonly failures: number;
   /** What the nearest good day has instead. */
   readonly expected: readonly string[];
@@ -74,50 +64,7 @@ export interface Problem extends CauseStory, Wording {
   readonly items: readonly string[];
 }
 
-const MINOR_SUMMARIES = {
-  refusal: 'an unnecessary refusal',
-  lease: 'work waits for an expiry',
-  token: 'a token differs',
-};
-
-const compareSeverity = (a: { severity: Severity }, b: { severity: Severity }): number =>
-  SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity);
-
-/** A lost reply or a late step is two things in one move, so a crash is easier to follow. */
-const EXTRA_MOVES: Partial<Record<Move['kind'], number>> = {
-  'lost reply': 2,
-  late: 3,
-  slow: 2,
-};
-
-const hasServiceCrash = ({ moves }: Run): boolean => moves.some(({ kind }) => kind === 'service crash');
-
 const hasGivenUp = ({ moves }: Run): boolean => moves.some(({ kind }) => kind === 'give up');
-
-/** Harm after an ok is worse than after an error, so that is the story to tell. Of those, it is the simplest. */
-function compareStories(a: Run, b: Run): number {
-  const isServed = ({ state }: Run) => Number(state.users.every(({ told }) => told === 'ok'));
-  const measure = ({ moves }: Run) => moves.reduce((sum, { kind }) => sum + 1 + (EXTRA_MOVES[kind] ?? 0), 0);
-  return (
-    Number(hasServiceCrash(a)) - Number(hasServiceCrash(b)) ||
-    isServed(b) - isServed(a) ||
-    measure(a) - measure(b)
-  );
-}
-
-/** Groups entries by a key's JSON, in the order of each group's first entry. */
-function groupBy<T>(list: readonly T[], getKey: (entry: T) => unknown): T[][] {
-  const groups = new Map<string, T[]>();
-  for (const entry of list) {
-    const key = JSON.stringify(getKey(entry));
-    if (!groups.has(key)) groups.set(key, []);
-    groups.get(key)?.push(entry);
-  }
-  return [...groups.values()];
-}
-
-const dedupe = <T>(list: readonly T[], getKey: (entry: T) => unknown = (entry) => entry): T[] =>
-  groupBy(list, getKey).map(([first]) => first as T);
 
 /** Names the users in their order, after any timer that comes first. */
 function formatOrder(program: Program, moves: readonly Move[]): string {
@@ -136,35 +83,22 @@ const describeRefusal = (program: Program, moves: readonly Move[]): string | und
     ({ step, outcome }) => step?.kind === 'statement' && outcome === 'refused',
   )?.text;
 
-/** Maps each finding to one that it repeats, except that a further failure has cost a user the answer. */
-function findEchoes(findings: readonly Finding[]): Map<Finding, Finding> {
-  const repeats = (echo: Finding, original: Finding) =>
-    echo.severity !== 'broken' &&
-    compareSeverity(original, echo) <= 0 &&
-    original.ending.failures < echo.ending.failures &&
-    echo.ending.state.users.every(
-      ({ told }, user) => isUnsure(told) || told === original.ending.state.users[user]?.told,
-    );
-  const originals = new Map<Finding, Finding>();
-  for (const group of groupBy(findings, ({ ending: { state } }) => [state.rows, state.effects]))
-    for (const finding of group) {
-      const repeated = group.filter((other) => repeats(finding, other));
-      const original = repeated.find(({ key }) => key === finding.key) ?? repeated[0];
-      if (original && (original.key !== finding.key || originals.has(original)))
-        originals.set(finding, original);
-    }
-  return originals;
-}
+const getMovesKey = ({ ending }: Finding): string => JSON.stringify(ending.moves);
 
-/** Its run has a single failure. */
-interface SiteFinding extends Finding {
-  readonly site: FailureSite;
-}
-
-/** A run to show, and the single failures that it stands for. */
-interface CauseGroup {
-  readonly example: Finding;
-  readonly causes: readonly SiteFinding[];
+/** Groups the ways to a problem that probably share a fix. The first group has the row's own story. */
+function groupCauses({ story, causes }: Row): [CauseFinding[], ...CauseFinding[][]] {
+  if (story.severity === 'minor') return [[story, ...causes]];
+  const byFailures = causes.toSorted((a, b) => a.ending.failures - b.ending.failures);
+  const isOneRace =
+    dedupe(
+      causes.filter(({ ending }) => ending.failures === 0),
+      ({ ending }) => ending.cause,
+    ).length < 2;
+  const listed = byFailures.filter(({ ending }) => ending.failures > 0 || !isOneRace);
+  const groups = groupBy([story, ...listed], ({ ending: { site, cause } }) =>
+    site ? ['scope', getScope(site)] : cause,
+  );
+  return groups as [CauseFinding[], ...CauseFinding[][]];
 }
 
 /** Compares the endings of a design with its good days. */
@@ -174,6 +108,7 @@ export class ProblemFinder {
   private readonly reader: FactReader;
   private readonly classifier: EndingClassifier;
   private readonly explainer: Explainer;
+  private readonly titles: TitleWriter;
   private readonly goodDays: readonly Ending[];
 
   /** @param endings By failures, and then by moves. */
@@ -192,6 +127,7 @@ export class ProblemFinder {
     );
     this.classifier = new EndingClassifier(this.reader, serialStates);
     this.explainer = new Explainer(this.reader);
+    this.titles = new TitleWriter(this.reader, this.classifier, this.explainer);
     this.goodDays = serialRuns
       .filter(({ state }) => state.users.every(({ phase }) => phase !== 'new'))
       .map((run) => ({
@@ -217,13 +153,19 @@ export class ProblemFinder {
     }));
   }
 
-  /** Lists the shared items that end with another value if the users come in another order, all with success. */
-  listOrderedItems(): string[] {
+  /** Lists the facts about items and calls that change if the users come in another order, and get the same answers. */
+  listOrderedFacts(): Fact[] {
     const { reader } = this;
-    const days = this.goodDays.filter(({ state }) => state.users.every(({ told }) => told === 'ok'));
-    const facts = dedupe(days.flatMap(({ state }) => this.listSharedFacts(state)));
-    const items = facts.filter(({ is }) => is !== 'missing').map(({ item }) => item);
-    return dedupe(items.filter((item, i) => items.indexOf(item) < i && !reader.isCachedCopy(item)));
+    const days = groupBy(this.goodDays, ({ state }) => state.users.map(({ told }) => told));
+    const facts = days.flatMap((alike) => {
+      const views = alike.map(({ state }) => ({ state, user: NO_USER }));
+      // Users who only swap their own rows, such as ticket numbers, have the same day.
+      const isOneDay = dedupe(alike, ({ key }) => key).length === 1;
+      return views
+        .flatMap((view) => reader.listFacts(view))
+        .filter((fact) => !(isOneDay && fact.user) && !views.every((view) => reader.isTrue(view, fact)));
+    });
+    return facts.filter((fact) => !listFactItems(fact).some((item) => reader.isCachedCopy(item)));
   }
 
   private listSharedFacts(state: State) {
@@ -233,72 +175,20 @@ export class ProblemFinder {
 
   /** Lists the problems by severity, then by failures, and then by the length of their shortest run. */
   listProblems(): Problem[] {
-    const { classifier, program } = this;
-    const all = this.endings.flatMap((ending) => classifier.classify(ending));
-    const originals = findEchoes(all);
-    const found = all.filter((finding) => !originals.has(finding));
-    const shows = (other: Finding, { ending, pattern }: Finding) =>
-      other.ending.failures <= ending.failures && matchesFacts(program, other.ending.state, pattern);
-    const oddities = this.goodDays
-      .flatMap((day) => classifier.classifyGoodDay(day))
-      .filter((oddity) => !found.some((other) => other.severity === 'broken' && shows(other, oddity)));
-    // A state before an expiry is a problem of its own only if it shows something that doesn't last.
-    const lasting = found.filter(({ ending }) => !ending.isBeforeExpiry);
-    for (const finding of [...oddities, ...found]) {
-      if (!finding.ending.isBeforeExpiry || finding.severity === 'broken') continue;
-      const original = lasting.find((other) => compareSeverity(other, finding) <= 0 && shows(other, finding));
-      if (original) originals.set(finding, original);
-    }
-    // Two bugs in one run can give a new title to facts that one of them causes alone.
-    const simple = all.filter(({ ending, severity }) => ending.failures < 2 && severity !== 'minor');
-    const listedKeys = new Set(simple.filter((each) => !originals.has(each)).map(({ key }) => key));
-    for (const finding of found) {
-      const { ending, severity, key, pattern } = finding;
-      if (ending.failures < 2 || severity !== 'unexpected' || listedKeys.has(key)) continue;
-      const showing = simple
-        .filter((other) => isFinished(other.ending.state) && shows(other, finding))
-        .filter((other) => ending.isBeforeExpiry || !other.ending.isBeforeExpiry);
-      const isShared = (fact: Fact) => pattern.map(formatFact).includes(formatFact(fact));
-      const original = showing.find((other) => other.pattern.some(isShared)) ?? showing[0];
-      if (original) originals.set(finding, original);
-    }
-    const getOriginal = (finding: Finding): Finding => {
-      const original = originals.get(finding);
-      return original ? getOriginal(original) : finding;
-    };
-    const findings = [...oddities, ...found]
-      .filter((finding) => !originals.has(finding))
-      .sort(compareSeverity);
-    // Patterns that differ only in a bystander get one title, and so share a row.
-    const rows = groupBy(
-      groupBy(findings, ({ key }) => key),
-      (group) => {
-        const { key, title, property } = this.createProblem(group, []);
-        return typeof property === 'object' && 'forbid' in property ? title : key;
-      },
+    const { classifier, program, titles } = this;
+    const groups = groupFindings(
+      program,
+      this.endings.flatMap((ending) => classifier.classify(ending)),
+      this.goodDays.flatMap((day) => classifier.classifyGoodDay(day)),
+      (finding) => titles.describe(finding).title,
     );
-    return rows.map((groups) => {
-      const row = new Set(groups.flat());
-      // A finding that gets no row of its own can still have a cause of its own.
-      return this.createProblem(
-        [...row],
-        this.findCauses(all.filter((finding) => row.has(getOriginal(finding)))),
-      );
+    const rows = new RowBuilder(program, titles, this.listCauses).createRows(groups);
+    const shown = new Set(rows.map(({ story }) => getMovesKey(story)));
+    return rows.map((row) => {
+      const { key } = row.story;
+      const isFirst = rows.find(({ story }) => story.key === key) === row;
+      return { ...this.createProblem(row, shown), key: isFirst ? key : `${key} ${row.claim.title}` };
     });
-  }
-
-  /** Returns a problem's findings again, with a run for each cause. The best story comes first. */
-  private findCauses(findings: readonly Finding[]): Finding[] {
-    if (findings.some(({ property }) => typeof property === 'object' && 'possible' in property)) return [];
-    const searched = this.listCauses(dedupe(findings.map(({ ending }) => ending.key))).map((ending) => ({
-      ...(findings.find((finding) => finding.ending.key === ending.key) as Finding),
-      ending,
-    }));
-    // These may come from random runs, which the search doesn't know.
-    const own =
-      findings[0]?.ending.failures === 1 ? findings.filter(({ ending }) => ending.failures === 1) : [];
-    const rank = ({ ending }: Finding) => Number(ending.isBeforeExpiry);
-    return [...own, ...searched].sort((a, b) => rank(a) - rank(b) || compareStories(a.ending, b.ending));
   }
 
   private describeEnd(run: Run): Omit<Story, 'title'> {
@@ -310,148 +200,72 @@ export class ProblemFinder {
     };
   }
 
-  private describeFinding(finding: Finding, view: View, good: View, items: readonly string[]): Wording {
-    const { severity, difference, pattern, property, ending } = finding;
-    const { explainer, reader, program } = this;
-    if (difference) {
-      const user = view.state.users.findIndex(
-        ({ told }, i) => told === 'refused' && good.state.users[i]?.told !== told,
-      );
-      const title = {
-        refusal: `${program.users[user]?.name ?? 'A user'} was refused unnecessarily, and that request changed nothing`,
-        lease: `${formatList(items.filter((item) => reader.isLease(item)))} stays taken, and work waits until it expires`,
-        token: `Only ${formatList(items)} ${items.length > 1 ? 'differ' : 'differs'} from a good day`,
-      }[difference];
-      return { title, summary: MINOR_SUMMARIES[difference] };
-    }
-    const { title, summary } =
-      severity === 'broken'
-        ? explainer.describeViolation(view.state, property, good.state)
-        : explainer.describePattern(view, pattern, good);
-    const expiring = ending.isBeforeExpiry ? reader.listStored({ ...view, user: NO_USER }, true) : [];
-    const until = `, until ${formatList(expiring)} ${expiring.length > 1 ? 'expire' : 'expires'}`;
-    return { title: expiring.length > 0 ? title + until : title, summary };
-  }
-
-  private createProblem(findings: readonly Finding[], caused: readonly Finding[]): Problem {
-    const { program, reader } = this;
-    const {
-      key,
-      severity,
-      difference,
-      ending: { failures },
-    } = findings[0] as Finding;
-    const nearest = findings.filter(
-      (each) => each.severity === severity && each.ending.failures === failures,
-    );
+  /** @param shown The runs that have a place in the list. It adds its other stories. */
+  private createProblem(row: Row, shown: Set<string>): Omit<Problem, 'key'> {
+    const { program, reader, titles } = this;
+    const { claim, story, findings } = row;
+    const { severity, difference, ending } = story;
     const items = dedupe(
       findings.flatMap(({ property, view }) => [
         ...listItems(property),
         ...(difference === 'lease' ? reader.listStored({ ...view, user: NO_USER }, true) : []),
       ]),
     ).filter((item) => !difference || (difference === 'lease' ? reader.isLease(item) : reader.isGuard(item)));
-    const tell = (finding: Finding) => {
-      const run = finding.ending;
-      const view = { state: run.state, user: finding.view.user };
-      const good = this.classifier.findNearestGoodDay(view, finding.pattern);
-      return {
-        ...this.describeEnd(run),
-        ...this.describeFinding(finding, view, good, items),
-        property: finding.property,
-        expected: this.explainer.describeDifference(run.state, good.state),
-      };
-    };
-    const singles = this.listSingleFailures(caused);
-    const [{ example, causes }, ...others] = this.groupCauses(nearest, caused, singles);
-    const story = tell(example);
-    const staleRead = difference ? undefined : findStaleRead(program, story.moves);
-    const refusal = describeRefusal(program, story.moves);
-    const conflict = failures === 0 ? (describeOverwrite(program, story.moves, items) ?? refusal) : undefined;
+    const singles = dedupe([story, ...row.causes], ({ ending: { cause } }) => cause).filter(
+      (each) => each.ending.site,
+    );
+    const [main, ...alternatives] = groupCauses(row);
+    const others = alternatives.flatMap((group) => {
+      const example = group.find((each) => !shown.has(getMovesKey(each)));
+      if (!example) return [];
+      shown.add(getMovesKey(example));
+      return { example, group };
+    });
+    const runs = [story, ...singles, ...others.map(({ example }) => example)].map((each) => each.ending);
+    const title = titles.getLabel(row.subject, runs) + claim.title;
+    const tell = ({ ending: run, property }: Finding) => ({ ...this.describeEnd(run), title, property });
+    const staleRead = difference ? undefined : findStaleRead(program, ending.moves);
+    const refusal = describeRefusal(program, ending.moves);
+    const conflict =
+      ending.failures === 0 ? (describeOverwrite(program, ending.moves, items) ?? refusal) : undefined;
     const detail = difference === 'refusal' ? refusal : (staleRead?.text ?? conflict);
+    const violations = findings.filter(
+      (each) => each.severity === 'broken' && getRunKey(each.ending) === getRunKey(ending),
+    );
     return {
-      ...story,
-      title: this.getLabel(example, staleRead) + story.title,
-      key,
+      ...tell(story),
+      summary: claim.summary,
       severity,
-      failures,
-      reason: this.explainCauses(example.ending, causes, detail),
-      otherStories: others.map((other) => {
-        const { ending } = other.example;
-        const overlap = ending.failures === 0 ? describeOverlap(program, ending.moves) : undefined;
-        return { ...tell(other.example), reason: this.explainCauses(ending, other.causes, overlap) };
+      failures: ending.failures,
+      brokenPromises:
+        severity === 'broken' ? dedupe([story, ...violations].map(({ property }) => property)) : [],
+      expected: this.explainer.describeDifference(ending.state, titles.findGoodDay(story).state),
+      reason: this.explainCauses(ending, main, detail),
+      otherStories: others.map(({ example, group }) => {
+        const { failures, moves } = example.ending;
+        const race = failures === 0 ? describeOverlap(program, moves) : findStaleRead(program, moves)?.text;
+        return { ...tell(example), reason: this.explainCauses(example.ending, group, race) };
       }),
-      causes: dedupe(singles.map(({ site }) => getCause(program, site))),
-      siteStories: singles.map((each) => ({ ...tell(each), site: each.site })),
+      causes: dedupe(singles.map((each) => getCause(program, each.ending.site as FailureSite))),
+      siteStories: singles.map((each) => ({ ...tell(each), site: each.ending.site as FailureSite })),
       prohibitions:
         severity === 'broken' ? [] : dedupe(findings.map(({ property }) => property as DesignPromise)),
       items: severity === 'broken' ? [] : items,
     };
   }
 
-  /** Groups the ways to a problem that probably share a fix. The first is the best story among the `nearest`. */
-  private groupCauses(
-    nearest: readonly Finding[],
-    caused: readonly Finding[],
-    singles: readonly SiteFinding[],
-  ): [CauseGroup, ...CauseGroup[]] {
-    const best = nearest.toSorted((a, b) => compareStories(a.ending, b.ending))[0] as Finding;
-    const isMinor = best.severity === 'minor';
-    const listRuns = (failures: number): CauseGroup[] =>
-      caused.flatMap((example) =>
-        !isMinor && example.ending.failures === failures ? { example, causes: [] } : [],
-      );
-    const scopes = groupBy(singles, ({ site }) => isMinor || getScope(site)).map((group) => ({
-      example: group[0] as Finding,
-      causes: group,
-    }));
-    const races = listRuns(0);
-    const pairs = best.ending.failures < 2 ? listRuns(2).slice(0, 1) : [];
-    const groups = [...(races.length > 1 ? races : []), ...scopes, ...pairs];
-    const main = groups.find(({ example: { ending } }) =>
-      nearest.some((each) => each.ending.key === ending.key && each.ending.failures === ending.failures),
-    );
-    return [main ?? { example: best, causes: [] }, ...groups.filter((group) => group !== main)];
-  }
-
-  /** Keeps one run with a single failure for each site, and no crash of several flows where that of one is enough. */
-  private listSingleFailures(caused: readonly Finding[]): SiteFinding[] {
+  private explainCauses(run: CauseRun, group: readonly CauseFinding[], detail?: string): string {
     const { program } = this;
-    const singles = caused
-      .filter(({ ending }) => ending.failures === 1)
-      .map((finding) => ({
-        ...finding,
-        site: listFailureSites(program, finding.ending.moves)[0] as FailureSite,
-      }));
-    const crashing = singles
-      .filter(({ site, ending }) => site.kind === 'crash' && !hasServiceCrash(ending))
-      .map(({ site }) => getPart(program, site));
-    return dedupe(singles, ({ site }) => site).filter(
-      ({ site }) => !crashing.some((part) => part === site.place),
-    );
-  }
-
-  /** Returns the field's name for a problem, where its run shows that the name fits. */
-  private getLabel({ property, severity }: Finding, staleRead: StaleRead | undefined): string {
-    const items = severity === 'minor' ? [] : listItems(property);
-    const copy = items.find((item) => this.reader.isCachedCopy(item));
-    if (copy)
-      return this.reader.roles.get(copy)?.originals.some((item) => items.includes(item))
-        ? 'Stale cache: '
-        : '';
-    if (staleRead?.isLostUpdate && items.includes(staleRead.item)) return 'Lost update: ';
-    const facts = severity === 'minor' || typeof property === 'string' ? [] : listFacts(property);
-    return facts.some((fact) => 'askedAfter' in fact) ? 'Out of order: ' : '';
-  }
-
-  private explainCauses(run: Run, causes: readonly SiteFinding[], detail?: string): string {
-    const { program } = this;
-    if (this.goodDays.some((day) => day === run))
+    if (this.goodDays.some(({ moves }) => moves === run.moves))
       return 'Nothing has to fail or overlap: a good day ends like this.';
     const failures = formatFailures(program, run.moves);
-    const others = dedupe(causes, ({ site }) => getCause(program, site)).slice(1);
+    const singles = [run, ...group.map(({ ending }) => ending)].flatMap((each) =>
+      each.site && run.site ? { cause: getCause(program, each.site), givesUp: hasGivenUp(each) } : [],
+    );
+    const others = dedupe(singles, ({ cause }) => cause).slice(1);
     const formatOthers = (lead: string, givesUp: boolean) => {
-      const group = others.filter(({ ending }) => hasGivenUp(ending) === givesUp);
-      return group.length > 0 && `${lead} ${formatCauses(group.map(({ site }) => getCause(program, site)))}.`;
+      const causes = others.filter((other) => other.givesUp === givesUp).map(({ cause }) => cause);
+      return causes.length > 0 && `${lead} ${formatCauses(causes)}.`;
     };
     const start = failures.length > 1 ? `With ${failures.length} failures, for example if` : 'If';
     const sentences = [

@@ -1,6 +1,6 @@
 /** Finds in a run how two executions got in each other's way. */
 
-import { describeRun, type RunDescription, type RunEvent } from '../describe-run';
+import { describeRun, type RunDescription } from '../describe-run';
 import type { Move } from '../moves';
 import { getSlot, type Program } from '../program';
 import { type Execution, getFlow, type Value } from '../state';
@@ -22,12 +22,15 @@ function formatExecution(
   return `${getFlow(program, execution).service}${qualifier ? ` (${qualifier})` : ''}`;
 }
 
+/** Lists the two flows that first overlap in a run, by name. Empty if none do. */
+export function listOverlap(program: Program, moves: readonly Move[]): string[] {
+  const event = describeRun(program, moves).events.find(({ state }) => state.executions.length > 1);
+  return (event?.state.executions ?? []).map((execution) => getFlow(program, execution).name).sort();
+}
+
 /** Says which two flows first overlap in a run that has an overlap. */
 export function describeOverlap(program: Program, moves: readonly Move[]): string {
-  const { state } = describeRun(program, moves).events.find(
-    (event) => event.state.executions.length > 1,
-  ) as RunEvent;
-  const [a, b] = state.executions.map((execution) => `“${getFlow(program, execution).name}”`).sort();
+  const [a, b] = listOverlap(program, moves).map((flow) => `“${flow}”`);
   return `It is enough that ${a === b ? `two runs of ${a}` : `${a} and ${b}`} overlap.`;
 }
 
@@ -66,7 +69,10 @@ export function findStaleRead(program: Program, moves: readonly Move[]): StaleRe
     const actor = before.executions[move.execution] as Execution;
     const slot = step.kind === 'statement' ? getSlot(step.item, actor) : undefined;
     const isRead = 'read' in step.card;
-    const isChange = outcome === 'ok' && !isRead && ['statement', 'call', 'publish'].includes(step.kind);
+    const isChange =
+      step.kind === 'commit'
+        ? state.rows !== before.rows
+        : outcome === 'ok' && !isRead && ['statement', 'call', 'publish'].includes(step.kind);
     for (const { serial, item, writer, slot: readSlot } of reads)
       if (isChange && writer && serial === actor.serial)
         found.push({

@@ -28,8 +28,8 @@ export interface Survey {
   readonly endings: readonly Ending[];
   /** Where the first failure of a run can strike. */
   readonly firstSites: readonly FailureSite[];
-  /** Takes the endings with these keys for one harm, and lists a run for each of its causes. */
-  readonly listCauses: (keys: readonly string[]) => Ending[];
+  /** Takes the endings with these keys for one harm, and lists a run for each cause that can lead to one of `endKeys`. */
+  readonly listCauses: (keys: readonly string[], endKeys: readonly string[]) => Ending[];
 }
 
 interface SurveyOptions extends CheckOptions {
@@ -75,7 +75,8 @@ function readSurvey(spaces: readonly StateSpace[], options: CheckOptions): Surve
     report: spaces.map((space) => createReport(space, { ...options, needsMap: false })).reduce(mergeReports),
     endings: sortRuns([...endings.values()]),
     firstSites: sources.flatMap(({ finder }) => finder.firstSites),
-    listCauses: (keys) => sources.flatMap(({ reader, finder }) => reader.listCauses(keys, finder)),
+    listCauses: (keys, endKeys) =>
+      sources.flatMap(({ reader, finder }) => reader.listCauses(keys, endKeys, finder)),
   };
 }
 

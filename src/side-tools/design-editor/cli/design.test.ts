@@ -46,11 +46,10 @@ it.each([
   expect(stdout).not.toContain('holds');
 });
 
-it('exits with 0 if the promises hold, and counts the other problems beside them', async () => {
-  const design = { ...readCase('reported/ack-first'), promises: [{ possible: [{ told: 'ok' }] }] };
-  expect(await run(JSON.stringify(design))).toMatchObject({
-    exitCode: 0,
-    stdout: expect.stringMatching(/^The promise holds, but 1 other problem was found\./),
+it('exits with 1 if the promises hold, but there are other problems', async () => {
+  expect(await run(JSON.stringify(readCase('reported/wallet')), '--faults', '1')).toMatchObject({
+    exitCode: 1,
+    stdout: expect.stringMatching(/^The promise holds, but 2 other problems were found\./),
   });
 });
 

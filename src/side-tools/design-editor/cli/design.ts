@@ -1,6 +1,6 @@
 /**
- * `lab design`: lists the problems of a design made of cards, in the editor's words. Exits with 1 if a promise breaks,
- * or if there is no promise and a problem that isn't minor, and with 3 if the design is too large.
+ * `lab design`: lists the problems of a design made of cards, in the editor's words. Exits with 1 if a problem isn't
+ * minor, and with 3 if the design is too large.
  */
 
 import {

@@ -39,14 +39,16 @@ function compareCauses(before: Problem, after: Problem, isCertain: boolean): str
 /** Making a promise of a problem, or removing that promise, leaves it the same problem. */
 const isSameProblem = (a: Problem, b: Problem): boolean =>
   a.key === b.key ||
-  [a.property, ...a.prohibitions].some((promise) =>
-    [b.property, ...b.prohibitions].some((other) => canonicalJson(other) === canonicalJson(promise)),
+  [...a.brokenPromises, ...a.prohibitions].some((promise) =>
+    [...b.brokenPromises, ...b.prohibitions].some((other) => canonicalJson(other) === canonicalJson(promise)),
   );
 
 /** Compares the final verdicts before and after an edit. */
 export function compareVerdicts(before: DesignVerdict, after: DesignVerdict): VerdictChanges {
   const changed = after.problems.flatMap((problem) => {
-    const earlier = before.problems.find((other) => isSameProblem(other, problem));
+    const earlier =
+      before.problems.find(({ key }) => key === problem.key) ??
+      before.problems.find((other) => isSameProblem(other, problem));
     const isCertain =
       after.report.searchedFailures >= 1 &&
       after.problems.every((other) => other === problem || other.severity !== 'broken');
@@ -54,9 +56,11 @@ export function compareVerdicts(before: DesignVerdict, after: DesignVerdict): Ve
     if (earlier && !detail) return [];
     return [[problem.key, { label: earlier ? 'Causes changed' : 'New', detail }] as const];
   });
-  const isCured = ({ severity, property }: Problem) =>
-    severity === 'broken' &&
-    after.keptPromises.some((promise) => canonicalJson(promise) === canonicalJson(property));
+  const isCured = ({ brokenPromises }: Problem) =>
+    brokenPromises.length > 0 &&
+    brokenPromises.every((broken) =>
+      after.keptPromises.some((kept) => canonicalJson(kept) === canonicalJson(broken)),
+    );
   const listGoodFacts = ({ goodDays }: DesignVerdict) =>
     goodDays.map((day) => formatEnding({ ...day, left: day.left.toSorted() })).join();
   return {

@@ -15,9 +15,9 @@ export const formatCauseLabel = (index: number): string => `Cause ${index + 2}`;
 
 /** Lists the lines below a problem's title. */
 export function listDetails(problem: Problem): [label: string, text: string][] {
-  const { severity, property, reason, expected } = problem;
+  const { brokenPromises, reason, expected } = problem;
   const lines: [string, string][] = [
-    ['Promise', severity === 'broken' ? formatProperty(property) : ''],
+    [brokenPromises.length > 1 ? 'Promises' : 'Promise', brokenPromises.map(formatProperty).join(' ')],
     ['When', reason],
     ['Result', formatEnding(problem)],
     ['Good day', formatFacts(expected)],
