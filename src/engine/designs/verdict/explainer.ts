@@ -30,6 +30,8 @@ export interface Wording {
 /** Words for one final state, with the test of whether they also fit another. */
 export interface Claim extends Wording {
   readonly isTrue: (state: State) => boolean;
+  /** Tests only the summary, if the rest of the title is mere context. */
+  readonly hasHarm?: (state: State) => boolean;
 }
 
 const CALL_TEXTS = {
@@ -149,7 +151,7 @@ export class Explainer {
     if ('possible' in property)
       return say(
         `Without failures, no run ends so that ${formatList(property.possible.map(formatFact))}`,
-        (other) => !matchesFacts(program, other, property.possible),
+        () => true,
       );
     if ('atMost' in property) {
       const exceeds = (other: State, user?: number) =>
@@ -238,6 +240,7 @@ export class Explainer {
       title: given.length > 0 ? `${this.formatAll(given, view)}, but ${summary}` : summary,
       summary,
       isTrue: this.createTest([...given, ...mirrors, ...harms], view),
+      hasHarm: this.createTest(harms, view),
     };
   }
 

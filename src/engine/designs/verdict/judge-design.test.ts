@@ -124,10 +124,13 @@ describe('the headline', () => {
   });
 
   it('doesn’t blame the order for who gets which ticket', () => {
-    const design = createDesign([{ change: 'y', by: 1 }, { write: 'x', value: { read: 'y', plus: 100 } }, OK], {
-      items: { x: { in: 'db', per: 'user' }, y: { in: 'db', start: 0 } },
-      users: [ANN, BOB],
-    });
+    const design = createDesign(
+      [{ change: 'y', by: 1 }, { write: 'x', value: { read: 'y', plus: 100 } }, OK],
+      {
+        items: { x: { in: 'db', per: 'user' }, y: { in: 'db', start: 0 } },
+        users: [ANN, BOB],
+      },
+    );
     expect(judge(design, { maxFailures: 0 }).headline).toMatch(/^No problem found so far/);
   });
 
@@ -315,9 +318,10 @@ describe('a title', () => {
   });
 
   it('says “until” only of a harm that an expiry ends', () => {
-    const { title, siteStories } = judgeEveryday('session-audit').first;
-    for (const story of siteStories) expect(story.title).toBe('Ann was told ok, but audit is missing');
-    expect(title).toBe('Ann was told ok, but audit is missing');
+    const stories = judgeEveryday('session-audit').problems.flatMap((each) => [each, ...each.siteStories]);
+    expect(new Set(stories.map(({ title }) => title))).toEqual(
+      new Set(['Ann was told ok, but audit is missing', 'session is saved, but audit is missing']),
+    );
   });
 
   it('calls a cache stale only if it differs from its original', () => {

@@ -222,13 +222,17 @@ export class RowBuilder {
   }
 
   /** Puts the first of some runs, and all that end like it, into a row that they fit, or else a new one. Returns them. */
-  private addRuns(rows: Row[], members: readonly Finding[], runs: readonly CauseRun[]): CauseFinding[] {
+  private addRuns(
+    rows: Row[],
+    members: readonly Finding[],
+    runs: readonly CauseRun[],
+  ): readonly CauseFinding[] {
     const ending = runs[0] as CauseRun;
     const finding = { ...(members.find((each) => each.ending.key === ending.key) as Finding), ending };
     const findings = [finding, ...members.filter(({ key }) => key === finding.key)];
     const created = this.createRow({ findings, examples: [finding], members }, runs);
     for (const [index, row] of rows.entries()) {
-      const hasSameTitle = row.claim.title === created.claim.title;
+      const hasSameTitle = row.claim.title === created.claim.title && isCompatible(finding, row.story);
       if (!hasSameTitle && row.story.key !== finding.key && !isSameHarm(row, created)) continue;
       const added = hasSameTitle ? created.causes : this.fitRuns(row.claim, row.story, members, runs);
       const [first] = added;
@@ -241,6 +245,7 @@ export class RowBuilder {
       rows[index] = {
         ...row,
         story: isSimpler ? first : row.story,
+        findings: [...row.findings, ...added],
         causes: causes.filter((each) => kept.includes(each.ending)),
       };
       return added;

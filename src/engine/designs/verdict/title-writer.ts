@@ -126,13 +126,14 @@ export class TitleWriter {
   /** Says that an expiry ends a harm, if it does. */
   private addExpiry(claim: Claim, example: State): Claim {
     const expiring = this.listExpiring(example);
+    const { hasHarm = claim.isTrue } = claim;
     const endsWithExpiry = (state: State) => {
       const start: Run = { moves: [], state };
       const later = listExpiries(state).reduce(
         (run, expiry) => settle(this.reader.program, run, expiry),
         start,
       );
-      return this.listExpiring(state).join() === expiring.join() && !claim.isTrue(later.state);
+      return this.listExpiring(state).join() === expiring.join() && !hasHarm(later.state);
     };
     if (!endsWithExpiry(example)) return claim;
     return {
