@@ -163,13 +163,14 @@ async function reportTry(
   list: string,
   getResult: (judge: Judge) => LiveResult,
 ): Promise<Report> {
-  const { moves, invalidIds } = readTry(system, splitMoves(list));
+  const module = await loadProtocol(system.scenario.protocol);
+  const { moves, invalidIds } = readTry(system, module, splitMoves(list));
   if (invalidIds.length > 0)
     return {
       lines: [],
       problems: [`“${invalidIds[0]}” isn’t on offer. Spell moves as the audit prints them.`],
     };
-  const judge = judgeTry(system, await loadProtocol(system.scenario.protocol), moves);
+  const judge = judgeTry(system, module, moves);
   const { isWon, outcome, reason } = getResult(judge);
   const numbers = JSON.stringify(judge.getResult().numbers);
   return {

@@ -253,14 +253,15 @@ describe('invalid links are rejected with a reason', () => {
       'does not replay',
       /from 0 to 3/,
     ],
+    ['a time limit of 0', toLink({ ...payload, untilUs: 0 }), 'does not replay', /ends before it begins/],
     [
-      'a zero-delay loop',
+      'a parameter out of range',
       toLink({ ...payload, variant: { params: { timeoutUs: 0, retries: 1e9 } } }),
       'does not replay',
-      /./,
+      /retries must be a whole number from 0 to 100/,
     ],
     [
-      'a step that makes the simulator throw later',
+      'a step that sets a parameter outside its range',
       toLink({
         ...payload,
         steps: [
@@ -269,7 +270,7 @@ describe('invalid links are rejected with a reason', () => {
         ],
       }),
       'does not replay',
-      /must be whole microseconds/,
+      /workUs must be a whole number from 0 to/,
     ],
   ];
   it.each(cases)('%s', async (_, text, code, reason) => {
@@ -332,8 +333,11 @@ describe('fallbacks', () => {
     expect(fallback.description).toContain('1 change from the link no longer applies.');
   });
   it('show the scenario from its start if the steps make the simulator throw', async () => {
-    const steps = [{ index: 0, at: 0, command: { verb: 'set', param: 'workUs', value: -1 } }];
-    expect(await open(toLink({ ...sample.payload, steps }))).toMatchObject({
+    const steps = [{ index: 0, at: 0, command: { verb: 'set', param: 'workUs', value: 1 } }];
+    const onMessage = () => expect.fail('The handler is broken.');
+    const roles = { ...rpc.protocol.roles, server: { ...rpc.protocol.roles.server, onMessage } };
+    const load = async () => ({ ...rpc, protocol: { ...rpc.protocol, roles } }) as typeof rpc;
+    expect(await openLink(toLink({ ...sample.payload, steps }), content, load)).toMatchObject({
       fallback: { scenario, payload: null },
     });
   });

@@ -1,22 +1,23 @@
 import { expect, it } from 'vitest';
-import { recordRun } from '#/engine/runs/record-run';
 import { loadCoursePuzzle } from '../puzzles/course-puzzles.fixture';
-import { readTry, setUpTry } from '../puzzles/live';
+import { readTry } from '../puzzles/live';
 import { isSolvedBy } from '../puzzles/solution';
 import type { LivePuzzle } from '../schema/puzzle';
-import { listLabBars } from './lab-bars';
 import { createLabSystem } from './lab-system';
 
 const loaded = await loadCoursePuzzle<LivePuzzle>('neither', 'pay-in-silence');
 const { puzzle, module } = loaded;
 const system = createLabSystem(puzzle.scenario, module);
 const PAUSE = 'command {"verb":"pause","node":"payment"}';
+const LINKS = '"links":[{"from":"browser","to":"payment"}]';
+const charge = (json: string) =>
+  `command {"verb":"invoke","node":"browser","op":{"f":"charge","value":${json}}}`;
 
-it.each([`${PAUSE} from 1ms to 2ms`, 'setting timeout 300', 'setting Seed 7'])(
+it.each([`${PAUSE} from 1ms to 2ms`, charge('10'), 'setting timeout 300', 'setting Seed 7'])(
   'takes %s in the Lab, but not in a puzzle or a hand-in',
   (id) => {
-    expect(readTry(system, [id]).invalidIds).toEqual([]);
-    expect(readTry(puzzle, [id]).invalidIds).toEqual([id]);
+    expect(readTry(system, module, [id]).invalidIds).toEqual([]);
+    expect(readTry(puzzle, module, [id]).invalidIds).toEqual([id]);
     expect([isSolvedBy(loaded, puzzle.solution), isSolvedBy(loaded, [...puzzle.solution, id])]).toEqual([
       true,
       false,
@@ -44,20 +45,28 @@ it.each([
   'setting timeout {}',
   'setting __proto__ 1',
   'setting Seed 0.5',
+  'setting retries 1.5',
+  'drop unknown 1 browser>payment',
+  'drop charge 1000001 browser>payment',
+  'command {"verb":"crash","node":"ZZ","disk":"lost"} from 1ms',
+  'command {"verb":"crash","node":"payment","disk":"kept","afterEffect":1,"on":"unknown"}',
+  'command {"verb":"cut","links":[{"from":"payment","to":"unknown"}]}',
+  'command {"verb":"cut","links":[{"from":"payment","to":"payment"}]}',
+  'command {"verb":"set","param":"unknown","value":1}',
+  'command {"verb":"set","param":"constructor","value":1}',
+  'command {"verb":"hold","message":{"from":"browser","to":"payment","kind":"unknown","nth":1}}',
+  'command {"verb":"clock","node":"payment","driftPpm":1000000}',
+  `command {"verb":"rule",${LINKS},"rules":{"latency":{"profile":"uniform","minUs":2,"maxUs":1}}}`,
+  'command {"verb":"invoke","node":"payment","op":{"f":"charge"}}',
+  ...['-1', '0.5', '1e+308', '"constructor"', '{"__proto__":1}', '"\u202e"', `"${'W'.repeat(41)}"`].map(
+    charge,
+  ),
 ])('rejects %s everywhere', (id) => {
   for (const target of [system, puzzle])
-    expect(readTry(target, [id])).toEqual({ moves: [], invalidIds: [id] });
+    expect(readTry(target, module, [id])).toEqual({ moves: [], invalidIds: [id] });
 });
 
-it.each([
-  'command {"verb":"pause","node":"unknown"}',
-  'command {"verb":"cut","links":[{"from":"payment","to":"unknown"}]}',
-  'command {"verb":"set","param":"unknown","value":1}',
-  'command {"verb":"hold","message":{"from":"browser","to":"payment","kind":"unknown","nth":1}}',
-])('runs in spite of the unknown name in %s', (id) => {
-  const { moves } = readTry(system, [id]);
-  const setup = setUpTry(system, module, moves);
-  const { recording, error } = recordRun(setup, module);
-  expect(error).toBeNull();
-  expect(listLabBars(system, module, moves, setup, recording.trace)).toHaveLength(moves.length);
+it('rejects a command that is nested too deep to read', () => {
+  const id = charge(`${'['.repeat(20_000)}${']'.repeat(20_000)}`);
+  expect(readTry(system, module, [id]).moves).toEqual([]);
 });

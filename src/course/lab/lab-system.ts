@@ -72,12 +72,7 @@ export function createLabSystem(scenario: Scenario, module: ProtocolModule, link
     latestEdgeUs:
       Math.max(scenario.stop.atUs, lastStepUs) + settleUs * MAX_EXTENSIONS[isStream ? 'stream' : 'usual'],
     isContinuous: cluster !== null,
-    isValidCommand(command) {
-      const { data } = commandSchema.safeParse(command);
-      return (
-        data !== undefined && (data.verb !== 'invoke' || module.labels.operationNames.includes(data.op.f))
-      );
-    },
+    isCommand: (value) => commandSchema.safeParse(value).success,
     isValidSetting(id, value) {
       if (id === SEED_SETTING) return seedSchema.safeParse(value).success;
       return [...knobs, ...extra.knobs].some(
@@ -103,6 +98,8 @@ export function createLabSystem(scenario: Scenario, module: ProtocolModule, link
   if (!link) return system;
   const untilUs = link.untilUs ?? (cluster ? Math.max(link.cursor.at, lastStepUs + settleUs) : undefined);
   const setup = { scenario: getLinkedScenario(scenario, { ...link, untilUs }), variant, commands: steps };
-  const moveIds = readTry(system, readMoves(scenario, steps).map(getLiveMoveId)).moves.map(getLiveMoveId);
+  const moveIds = readTry(system, module, readMoves(scenario, steps).map(getLiveMoveId)).moves.map(
+    getLiveMoveId,
+  );
   return { ...system, lab: { ...lab, linked: { moveIds, setup } } };
 }

@@ -1,6 +1,7 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import { createExtraKnobs } from '#/engine/scenario/extra-knobs';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
+import { assertValidCommand, assertValidVariant } from '#/engine/scenario/validate-input';
 import { decodeLink, encodeLink } from '#/engine/share-links/codec';
 import { LINK_VERSION } from '#/engine/share-links/constants';
 import { type RunInput, SimulationError } from '#/engine/sim';
@@ -18,6 +19,8 @@ export function linkSavedRun(
   let variant: Variant = { knobs };
   try {
     variant = createExtraKnobs(scenario, module).toBaseVariant(variant);
+    assertValidVariant(scenario, module, variant);
+    for (const { command } of steps) assertValidCommand(scenario, module, command);
     const exact = createLabLink(scenario, module, { scenario, variant, commands: steps }, 0);
     // A link leaves out the steps that are rejected.
     if (exact !== null && decodeLink(exact).payload?.steps.length === steps.length) return exact;

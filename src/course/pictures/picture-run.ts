@@ -12,6 +12,7 @@ import type { TimedCommand } from '#/engine/scenario/faults';
 import { formatIssues } from '#/engine/scenario/schema/format-issues';
 import { type Variant, variant as variantSchema } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig } from '#/engine/scenario/time-limit';
+import { assertValidCommand, assertValidVariant } from '#/engine/scenario/validate-input';
 import { encodeLink } from '#/engine/share-links/codec';
 import { createPayload, runPayload } from '#/engine/share-links/payload';
 import {
@@ -141,6 +142,9 @@ export class PictureRun {
   createLink(): string {
     const { scenario, module } = this.runner;
     const { variant } = this;
+    // The Lab would leave out what is out of range, and show another run.
+    assertValidVariant(scenario, module, variant);
+    for (const { command } of this.commands) assertValidCommand(scenario, module, command);
     const recording = new Recording(buildInteractiveConfig(scenario, module, variant), module.protocol);
     const payload = createPayload({ scenario, module, variant, recording, index: 0, at: 0 });
     const hash = encodeLink(runPayload.parse({ ...payload, steps: this.applyCommands().steps }));

@@ -61,7 +61,7 @@ export function describeSolution({ puzzle, solution, module }: LoadedPuzzle): {
   }
   switch (puzzle.kind) {
     case 'live': {
-      const moves = parseTry(puzzle, solution.moves) ?? [];
+      const moves = parseTry(puzzle, module, solution.moves) ?? [];
       const { reason } = getLiveResult(puzzle, judgeTry(puzzle, module, moves));
       return { answer: describeTry(puzzle, module, moves), reason };
     }

@@ -15,14 +15,15 @@ const livePuzzles = (await loadCoursePuzzles()).filter(
   ({ puzzle }) => puzzle.kind === 'live',
 ) as LoadedPuzzle<LivePuzzle>[];
 
-const parse = ({ puzzle }: typeof bank, ids: string) => parseTry(puzzle, ids.split(', ')) as LiveMove[];
+const parse = ({ puzzle, module }: typeof bank, ids: string) =>
+  parseTry(puzzle, module, ids.split(', ')) as LiveMove[];
 const judge = (loaded: typeof bank, ids: string) =>
   judgeTry(loaded.puzzle, loaded.module, parse(loaded, ids));
 
 test.each(livePuzzles)(
   'the solution of $puzzle.id wins in a run of the scenario’s own length',
   ({ puzzle, module, solution }) => {
-    const moves = parseTry(puzzle, solution.moves) as LiveMove[];
+    const moves = parseTry(puzzle, module, solution.moves) as LiveMove[];
     expect(judgeTry(puzzle, module, moves).meets(puzzle.goal)).toBe(true);
     if (!solution.moves.join().includes(' from '))
       expect(setUpTry(puzzle, module, moves).scenario.stop).toEqual(puzzle.scenario.stop);
@@ -42,7 +43,11 @@ describe('a span', () => {
   });
 
   test('that is malformed costs only its own move', () => {
-    const { moves, invalidIds } = readTry(bank.puzzle, ['crash C', 'cut A B from 9ms to 1ms', 'slider 80']);
+    const { moves, invalidIds } = readTry(bank.puzzle, bank.module, [
+      'crash C',
+      'cut A B from 9ms to 1ms',
+      'slider 80',
+    ]);
     expect([moves.map(getLiveMoveId), invalidIds]).toEqual([
       ['crash C', 'slider 80'],
       ['cut A B from 9ms to 1ms'],

@@ -10,7 +10,7 @@ const bank = await loadCoursePuzzle<LivePuzzle>('cap', 'rob-the-bank');
 const election = await loadCoursePuzzle<LivePuzzle>('raft', 'leave-no-leader');
 
 const read = ({ puzzle, module }: typeof bank, ...ids: string[]) =>
-  readTryDiagram(puzzle, module, parseTry(puzzle, ids) ?? []) as LaneDiagram;
+  readTryDiagram(puzzle, module, parseTry(puzzle, module, ids) ?? []) as LaneDiagram;
 
 test('splits the lanes only where no message can pass', () => {
   const diagram = read(bank, 'cut A B from 0ms to 100ms', 'cut C B from 20ms');

@@ -206,7 +206,7 @@ export function listAuditedTries(
   module: ProtocolModule,
   sweep: Sweep = 'sample',
 ): SweptTries {
-  const solution = parseTry(puzzle, puzzle.solution) ?? [];
+  const solution = parseTry(puzzle, module, puzzle.solution) ?? [];
   return combine([
     listDefaultTries(puzzle, module, solution, PAIRS),
     listSpanTries(puzzle, module, solution, sweep),
@@ -219,11 +219,11 @@ export function listSandboxTries(
   module: ProtocolModule,
   sweep: Sweep = 'sample',
 ): SweptTries {
-  const attack = parseTry(sandbox, sandbox.attack) ?? [];
+  const attack = parseTry(sandbox, module, sandbox.attack) ?? [];
   const settings = range(1 << sandbox.switches.length).map(
     (bits): Try => sandbox.switches.flatMap(({ id }, i) => (bits & (1 << i) ? { type: 'off', id } : [])),
   );
-  const solutions = sandbox.goals.map(({ solution }) => parseTry(sandbox, solution) ?? []);
+  const solutions = sandbox.goals.map(({ solution }) => parseTry(sandbox, module, solution) ?? []);
   const pairCount = (module.meter ? SPAN_SAMPLE.load : SPAN_SAMPLE.plain) / 2;
   const { all, basic } = combine([
     listDefaultTries(sandbox, module, attack, pairCount),

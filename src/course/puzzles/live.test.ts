@@ -15,7 +15,7 @@ const { puzzle: defend } = await loadCoursePuzzle<DefendPuzzle>('neither', 'get-
 const { puzzle, module } = loaded;
 
 const judge = (system: LivePuzzle, ...ids: string[]) =>
-  judgeTry(system, module, parseTry(system, ids) as LiveMove[]);
+  judgeTry(system, module, parseTry(system, module, ids) as LiveMove[]);
 const verify = (input: object) =>
   verifyPuzzle(input, module, computeSolution(input as SimulatedPuzzle, module)).detail;
 
@@ -46,18 +46,26 @@ describe('a try', () => {
     'slider 100 from 40ms',
     'drop receipt 1 payment>browser from 40ms',
   ])('rejects “%s”', (ids) => {
-    expect(parseTry(puzzle, ids.split(', '))).toBeNull();
+    expect(parseTry(puzzle, module, ids.split(', '))).toBeNull();
   });
 
   test('is the same run in any order of its moves', () => {
-    const moves = parseTry(puzzle, ['crash payment', 'slider 90', 'cut browser payment']) as LiveMove[];
+    const moves = parseTry(puzzle, module, [
+      'crash payment',
+      'slider 90',
+      'cut browser payment',
+    ]) as LiveMove[];
     expect(setUpTry(puzzle, module, moves.toReversed())).toEqual(setUpTry(puzzle, module, moves));
   });
 
   test('never lowers the loss that a link starts with', () => {
     const rules = [{ from: nodeId('payment'), to: nodeId('browser'), rules: { loss: 0.8 } }];
     const lossy = { ...puzzle, variant: { ...puzzle.variant, rules }, faultDurationUs: 10 * ms };
-    const { commands } = setUpTry(lossy, module, parseTry(lossy, ['lose browser payment']) as LiveMove[]);
+    const { commands } = setUpTry(
+      lossy,
+      module,
+      parseTry(lossy, module, ['lose browser payment']) as LiveMove[],
+    );
     const losses = commands.map(({ command }) => command.verb === 'rule' && command.rules.loss);
     expect(losses).toEqual([0.5, 0.8, 0, 0.8]);
   });

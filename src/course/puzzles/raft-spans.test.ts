@@ -11,7 +11,7 @@ import { isSoundDefence } from './solution';
 const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('raft', 'leave-no-leader');
 
 function play(...ids: string[]) {
-  const moves = parseTry(puzzle, ids) as LiveMove[];
+  const moves = parseTry(puzzle, module, ids) as LiveMove[];
   const { bars, marks } = readTryDiagram(puzzle, module, moves) as LaneDiagram;
   return {
     ...getLiveResult(puzzle, judgeTry(puzzle, module, moves)),

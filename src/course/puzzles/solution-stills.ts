@@ -105,7 +105,7 @@ export function listSolutionStills(
 ): readonly SolutionStill[] {
   switch (puzzle.kind) {
     case 'live': {
-      const moves = parseTry(puzzle, puzzle.solution);
+      const moves = parseTry(puzzle, module, puzzle.solution);
       if (!moves) throw new Error(`The solution of ${puzzle.id} has a move that the puzzle doesn’t offer.`);
       return [getLiveStill(puzzle, module, moves)];
     }

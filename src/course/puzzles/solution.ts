@@ -136,7 +136,7 @@ export function cacheGrade(puzzle: LivePuzzle, moves: readonly string[], isWon: 
 }
 
 function isWinningTry(puzzle: LivePuzzle, module: ProtocolModule, moves: readonly string[]): boolean {
-  const parsed = parseTry(puzzle, moves);
+  const parsed = parseTry(puzzle, module, moves);
   if (!parsed) return false;
   const cached = gradedTries.get(puzzle)?.get(JSON.stringify(moves));
   const isWon = cached ?? judgeTry(puzzle, module, parsed).meets(puzzle.goal);

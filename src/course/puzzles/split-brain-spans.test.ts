@@ -9,7 +9,7 @@ import { getSandboxResult, type LoadedSandbox } from './sandbox';
 const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('split-brain', 'outlast-the-lease');
 
 const judge = (system: LiveSystem, ...ids: string[]) =>
-  judgeTry(system, module, parseTry(system, ids) as LiveMove[]);
+  judgeTry(system, module, parseTry(system, module, ids) as LiveMove[]);
 const play = (...ids: string[]) => getLiveResult(puzzle, judge(puzzle, ...ids));
 const freezeAt = (atMs: number) => play(`action from ${atMs}ms to ${atMs + 4000}ms`);
 

@@ -79,7 +79,7 @@ const toRuns = (id: string, system: LiveSystem, module: ProtocolModule, tries: r
 /** Lists up to `count` runs of a Live puzzle with moved and repaired faults. Other kinds have none. */
 export function listSpanRuns({ puzzle, module }: LoadedPuzzle<SimulatedPuzzle>, count: number): NamedRun[] {
   if (puzzle.kind !== 'live') return [];
-  const { all } = listSpanTries(puzzle, module, parseTry(puzzle, puzzle.solution) ?? [], 'all');
+  const { all } = listSpanTries(puzzle, module, parseTry(puzzle, module, puzzle.solution) ?? [], 'all');
   return toRuns(puzzle.id, puzzle, module, pickEvenly(all, count));
 }
 

@@ -86,7 +86,7 @@ const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
   [
     'a knob default out of range',
     (l) => (l.scenario.knobs[0].default = 9),
-    /retries is a number from 0 to 3/,
+    /retries is a whole number from 0 to 3/,
   ],
   [
     'a knob for an unknown parameter',
@@ -180,7 +180,7 @@ const contentCases: [string, (lesson: Untyped) => void, ItemResult['kind'], stri
     (l) => (l.claims[3].variant.knobs.retries = 12),
     'claim',
     'retried',
-    /retries is a number from 0 to 3/,
+    /retries is a whole number from 0 to 3/,
   ],
   // Claims.
   [

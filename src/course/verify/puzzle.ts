@@ -169,7 +169,7 @@ function validateLive(
   const errors = validateLiveSystem(puzzle, module, [...goal, ...conditions]);
   if (judgeTry(puzzle, module, []).meets(goal))
     errors.push('The untouched run meets the goal. Change the goal.');
-  const solution = parseTry(puzzle, puzzle.solution);
+  const solution = parseTry(puzzle, module, puzzle.solution);
   if (!solution)
     return [
       ...errors,

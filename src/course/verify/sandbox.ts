@@ -11,11 +11,11 @@ import { failed, failIfAny, failOnThrow, type VerificationResult } from './verif
 
 function validateGoals({ sandbox, module }: LoadedSandbox): readonly string[] {
   return sandbox.goals.flatMap(({ text, when, solution }) => {
-    const moves = parseTry(sandbox, solution);
+    const moves = parseTry(sandbox, module, solution);
     if (!moves) return `The solution of “${text}” has a move that isn’t on offer.`;
     if (!judgeTry(sandbox, module, moves).meets(when)) return `The solution of “${text}” misses it.`;
     const switchedOff = moves.filter(({ type }) => type === 'off');
-    const isFree = [switchedOff, [...switchedOff, ...(parseTry(sandbox, sandbox.attack) ?? [])]].some(
+    const isFree = [switchedOff, [...switchedOff, ...(parseTry(sandbox, module, sandbox.attack) ?? [])]].some(
       (easy) => judgeTry(sandbox, module, easy).meets(when),
     );
     return isFree ? `“${text}” takes nothing but a switch. Choose a goal that needs a new attack.` : [];

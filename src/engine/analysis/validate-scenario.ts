@@ -8,9 +8,10 @@ import { assertLabelled } from '#/engine/presentation/labels';
 import { getPropertyNames } from '#/engine/results/judge-run';
 import { getSpec } from '#/engine/results/snapshot';
 import { getActionCommands } from '#/engine/scenario/action-commands';
-import { assertKnown, assertKnownOperations, buildConfig } from '#/engine/scenario/build-config';
+import { assertKnown, buildConfig } from '#/engine/scenario/build-config';
 import { type Scalar, validateKnobValue } from '#/engine/scenario/knobs';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { assertValidCommand, assertValidVariant } from '#/engine/scenario/validate-input';
 import { type Command, type Entry, editDistance, isRepairVerb, Simulation } from '#/engine/sim';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -122,7 +123,10 @@ function validateBySimulation(scenario: Scenario, module: ProtocolModule): reado
     if (bounds) buildConfig(scenario, module, { params: bounds.params ?? {} });
     const config = buildConfig(scenario, module);
     const { labels } = module;
-    assertKnownOperations(config, module, scenario.actions);
+    // The Lab and its links repeat a scenario's own calls and commands, so these must be in range too.
+    assertValidVariant(scenario, module, { workload: scenario.workload });
+    for (const { command } of [...(config.script ?? []), ...scenario.actions.flatMap(getActionCommands)])
+      assertValidCommand(scenario, module, command);
     for (const kind of Object.keys(scenario.kinds ?? {})) assertKnown('message', kind, labels.messageKinds);
     const sink = (entry: Entry): void => assertLabelled(entry, labels);
     const simulation = new Simulation(config, module.protocol, { trace: null, sink });

@@ -95,6 +95,8 @@ export interface ProtocolModule {
   readonly choices: Readonly<Record<string, readonly string[]>>;
   /** Lower bounds of numeric parameters for which 0 makes no sense, such as a polling interval. */
   readonly minimums?: Readonly<Record<string, number>>;
+  /** Upper bounds of numeric parameters, where `getParamRange`'s default is too low for a lesson. */
+  readonly maximums?: Readonly<Record<string, number>>;
   /**
    * Describes the shared object, such as a register, for the consistency checkers. Each operation's `value`
    * must be its argument, or `{key, value}`, and the client's observation is taken as its result.

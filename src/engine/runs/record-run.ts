@@ -4,10 +4,13 @@ import type { ProtocolModule } from '#/engine/contracts';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig, getTimeLimit } from '#/engine/scenario/time-limit';
+import { MAX_CALLS } from '#/engine/scenario/validate-input';
 import { Recording, type RunInput } from '#/engine/sim';
 
 /** Bounds the time and memory of a run whose settings or link make it far busier than any lesson's. */
 export const MAX_RECORDED_EVENTS = 200_000;
+/** See `SimulationConfig.maxSize`. Scenes under load draw only a sample of their messages. */
+const MAX_SIZE = { usual: 5_000, underLoad: 30_000 };
 
 /** All that a run is made of. */
 export interface RunSetup {
@@ -35,10 +38,17 @@ export function recordRun(
 ): RecordedRun {
   const config = buildInteractiveConfig(scenario, module, variant);
   const limit = eventCount === undefined && { atUs: getTimeLimit(scenario, commands) };
-  const recording = new Recording({ ...config, stop: { ...config.stop, ...limit } }, module.protocol);
+  const maxSize = module.meter ? MAX_SIZE.underLoad : MAX_SIZE.usual;
+  const recording = new Recording(
+    { ...config, stop: { ...config.stop, ...limit }, maxSize },
+    module.protocol,
+  );
   const maxEvents = eventCount ?? MAX_RECORDED_EVENTS;
+  let callCount = 0;
   try {
     for (const input of commands) {
+      if (input.command.verb === 'invoke' && ++callCount > MAX_CALLS)
+        return { recording, error: `It has more than ${MAX_CALLS} requests.` };
       const index =
         'index' in input ? input.index : recording.advance(input.at, maxEvents - recording.frontier());
       if (index >= maxEvents) break;

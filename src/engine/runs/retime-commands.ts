@@ -1,9 +1,19 @@
 import type { TimedCommand } from '#/engine/scenario/faults';
-import { type Micros, type Protocol, Simulation, type SimulationConfig } from '#/engine/sim';
+import {
+  type Entry,
+  type MessageRef,
+  type Micros,
+  type Protocol,
+  Simulation,
+  type SimulationConfig,
+} from '#/engine/sim';
 
 /** How far a message has come when a retimed command reaches it. A lossy link takes it at one half. */
 const PROGRESS = 0.4;
 const MAX_EVENTS = 20_000;
+
+/** Equal for all copies of a message. */
+const getKey = ({ from, to, kind, nth }: MessageRef): string => `${from} ${to} ${kind} ${nth}`;
 
 /**
  * Keeps each command on a message with that message, when other changes have moved it in time. A command whose
@@ -24,9 +34,17 @@ export function retimeCommands(
 
   const due = commands.filter((timed) => !getMessage(timed)).sort(byTime);
   const applied: TimedCommand[] = [];
-  const simulation = new Simulation(config, protocol, { trace: null });
-  for (let count = 0; unsent.length > 0 && count < MAX_EVENTS; count++) {
-    const { messages, graceEndsAt } = simulation.view();
+  const wanted = new Set(unsent.flatMap((timed) => getMessage(timed) ?? []).map(getKey));
+  // A view copies every message in flight, so taking one after each event would be quadratic.
+  let hasSentWanted = false;
+  const sink = (entry: Entry): void => {
+    if (entry.type === 'sent' || entry.type === 'duplicated') hasSentWanted ||= wanted.has(getKey(entry));
+  };
+  const simulation = new Simulation(config, protocol, { trace: null, sink });
+
+  function scheduleSent(): void {
+    const { messages } = simulation.view();
+    hasSentWanted = false;
     unsent = unsent.filter((timed) => {
       const { from, to, kind, nth, copy = 0 } = getMessage(timed) ?? {};
       const flight = messages.find(
@@ -39,6 +57,12 @@ export function retimeCommands(
       due.sort(byTime);
       return false;
     });
+  }
+
+  for (let count = 0; count < MAX_EVENTS; count++) {
+    if (hasSentWanted) scheduleSent();
+    if (unsent.length === 0) break;
+    const { graceEndsAt } = simulation.core.state;
     const [next] = due;
     const limitUs = Math.max(config.stop?.atUs ?? Number.POSITIVE_INFINITY, graceEndsAt);
     if (next && next.at <= limitUs && next.at < (simulation.nextAt() ?? Number.POSITIVE_INFINITY)) {

@@ -73,19 +73,8 @@ export function assertKnown(noun: string, name: string, known: readonly string[]
     throw new SimulationError(`There is no ${noun} called ${name}.${formatSuggestion(name, known)}`);
 }
 
-/** Throws if the workload, the script or one of the `steps` invokes an operation that has no label. */
-export function assertKnownOperations(
-  { workload = [], script = [] }: SimulationConfig,
-  { labels }: ProtocolModule,
-  steps: readonly { readonly command?: Command | undefined }[],
-): void {
-  const commands = [...script, ...steps].map(({ command }) => command);
-  const invocations = commands.filter((command) => command?.verb === 'invoke');
-  for (const { op } of [...workload, ...invocations]) assertKnown('operation', op.f, labels.operationNames);
-}
-
 /** Throws on the first unknown name in a script, where a typo would otherwise silently disable a fault. */
-function assertKnownNames(
+export function assertKnownNames(
   script: readonly ScriptItem[],
   scenario: Scenario,
   { protocol, labels }: ProtocolModule,
@@ -220,9 +209,10 @@ export function buildConfig(
   };
 }
 
-function assertValidParam(module: ProtocolModule, param: string, value: Scalar): void {
+/** Throws unless the protocol has the parameter, and the value is of its type and among its choices. */
+export function assertValidParam(module: ProtocolModule, param: string, value: Scalar): void {
   const defaultValue = module.protocol.params[param];
-  if (defaultValue === undefined)
+  if (!Object.hasOwn(module.protocol.params, param))
     throw new SimulationError(
       `Protocol ${module.protocol.name} has no parameter ${param}.${formatSuggestion(param, Object.keys(module.protocol.params))}`,
     );

@@ -1,10 +1,11 @@
 /** The Lab's knobs for every parameter and link rule that a scenario has none for. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import { type LinkRules, Simulation, type View } from '#/engine/sim';
+import { type LinkRules, Simulation, SimulationError, type View } from '#/engine/sim';
 import { capitalize } from '#/engine/text';
 import { buildConfig } from './build-config';
-import { createKnobCommand, readKnobValue } from './knobs';
+import { createKnobCommand, readKnobValue, validateKnobValue } from './knobs';
+import { getParamRange, isDurationParam } from './param-range';
 import type { Knob, Scenario, Variant } from './schema/scenario';
 
 const LATENCY_PROFILES = [
@@ -96,9 +97,9 @@ function createParamKnobs(scenario: Scenario, module: ProtocolModule): readonly 
     if (typeof value === 'boolean') return { ...common, label, bind: { param }, kind: 'switch' };
     // Free-form strings, such as node ids, have no suitable control.
     if (typeof value === 'string') return [];
-    const isMicros = param.endsWith('Us');
+    const isMicros = isDurationParam(param);
     const scale = isMicros ? 1000 : 1;
-    const min = Math.min(Number(value), module.minimums?.[param] ?? 0) / scale;
+    const { min, max } = getParamRange(scenario, module, param);
     return {
       ...common,
       label,
@@ -106,8 +107,9 @@ function createParamKnobs(scenario: Scenario, module: ProtocolModule): readonly 
       bind: { param, ...(isMicros ? { scale: 1000 } : {}) },
       kind: {
         unit: isMicros ? 'ms' : '',
-        min,
-        max: Math.max(isMicros ? 2000 : 100, Math.ceil((2 * Number(value)) / scale)),
+        min: min / scale,
+        // A slider of two hours couldn't be set to a millisecond.
+        max: isMicros ? Math.max(2000, Math.ceil((2 * Number(value)) / scale)) : max,
         step: 1,
       },
     };
@@ -117,7 +119,10 @@ function createParamKnobs(scenario: Scenario, module: ProtocolModule): readonly 
 export interface ExtraKnobs {
   /** Saved runs have their ids, which therefore can't change. Each knob of a link is for one direction. */
   readonly knobs: readonly Knob[];
-  /** Translates values of the added knobs into parameters and rules, giving a variant of the original scenario. */
+  /**
+   * Translates values of the added knobs into parameters and rules, giving a variant of the original scenario.
+   * @throws {SimulationError} If a knob is unknown, or can't take its value.
+   */
   readonly toBaseVariant: (variant: Variant) => Variant;
 }
 
@@ -144,7 +149,10 @@ export function createExtraKnobs(
     const rules = new Map<string, { from: string; to: string; rules: Partial<LinkRules> }>();
     let view = getInitialView({ ...others, knobs: baseKnobs });
     for (const knob of changedKnobs) {
-      const command = createKnobCommand(knob, knobs[knob.id] ?? knob.default, view);
+      const value = knobs[knob.id] ?? knob.default;
+      const error = validateKnobValue(knob, value);
+      if (error !== null) throw new SimulationError(error);
+      const command = createKnobCommand(knob, value, view);
       if (command.verb === 'set') params[command.param] = command.value;
       if (command.verb !== 'rule') continue;
       for (const { from, to } of command.links) {

@@ -51,8 +51,10 @@ export function validateKnobValue(knob: Knob, value: Scalar): string | null {
     if (kind.some((k) => k.value === value)) return null;
     return `${knob.id} is one of ${kind.map((k) => k.value).join(', ')}.`;
   }
-  if (typeof value === 'number' && value >= kind.min && value <= kind.max) return null;
-  return `${knob.id} is a number from ${kind.min} to ${kind.max}${kind.unit ? ` ${kind.unit}` : ''}.`;
+  const isCount = kind.unit === '' && Number.isInteger(kind.step);
+  const isInRange = typeof value === 'number' && value >= kind.min && value <= kind.max;
+  if (isInRange && (!isCount || Number.isInteger(value))) return null;
+  return `${knob.id} is a ${isCount ? 'whole ' : ''}number from ${kind.min} to ${kind.max}${kind.unit ? ` ${kind.unit}` : ''}.`;
 }
 
 const scaleValue = (value: Scalar, scale: number): number => Math.round(Number(value) * scale);

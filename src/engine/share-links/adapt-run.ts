@@ -2,10 +2,10 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import { retimeCommands } from '#/engine/runs/retime-commands';
-import { assertKnownOperations } from '#/engine/scenario/build-config';
 import { step as stepSchema } from '#/engine/scenario/schema/command';
 import { type Scenario, type Variant, variant as variantSchema } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig, getTimeLimit, withTimeLimit } from '#/engine/scenario/time-limit';
+import { assertValidVariant, isValidCommand, isValidTimeLimit } from '#/engine/scenario/validate-input';
 import { MAX_TIME_US, Recording, Simulation } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { MAX_INPUTS } from './constants';
@@ -41,6 +41,7 @@ export function createFallback(scenario: Scenario, payload: RunPayload, leftOutC
     `Here is its scenario as it is now${kept.length > 0 ? `, with ${kept.join(' and ')} from the link` : ''}.`,
     leftOutCount > 0 &&
       `${formatCount(leftOutCount, 'change')} from the link no longer ${leftOutCount === 1 ? 'applies' : 'apply'}.`,
+    leftOutCount > 0 && `Make ${leftOutCount === 1 ? 'it' : 'them'} again if you need to.`,
     'The result may be different.',
   ];
   return { scenario, payload, description: sentences.filter(Boolean).join(' ') };
@@ -54,9 +55,9 @@ export function adaptRun(run: UncheckedRun, scenario: Scenario, module: Protocol
   const parts = splitVariant(run.variant ?? {});
   const keptParts = parts.filter((part) =>
     succeeds(() => {
-      const config = buildInteractiveConfig(scenario, module, variantSchema.parse(part));
-      assertKnownOperations(config, module, []);
-      new Simulation(config, module.protocol, { trace: null });
+      const variant = variantSchema.parse(part);
+      assertValidVariant(scenario, module, variant);
+      new Simulation(buildInteractiveConfig(scenario, module, variant), module.protocol, { trace: null });
     }),
   );
   const steps = run.steps.slice(0, MAX_INPUTS).flatMap((step) => stepSchema.safeParse(step).data ?? []);
@@ -65,13 +66,15 @@ export function adaptRun(run: UncheckedRun, scenario: Scenario, module: Protocol
   const isBeyondLimit = reached.some(({ at }, i) => at > getTimeLimit(scenario, reached.slice(0, i)));
   try {
     const variant = joinVariant(keptParts);
-    const untilUs = run.untilUs ?? (isBeyondLimit ? getTimeLimit(scenario, reached) : undefined);
+    assertValidVariant(scenario, module, variant);
+    const ownLimitUs = isValidTimeLimit(scenario, run.untilUs) ? run.untilUs : undefined;
+    const untilUs = ownLimitUs ?? (isBeyondLimit ? getTimeLimit(scenario, reached) : undefined);
     const linked = withTimeLimit(scenario, untilUs);
     const config = buildInteractiveConfig(linked, module, variant);
     const recording = new Recording(config, module.protocol);
     const advance = (until: number) =>
       recording.advance(until, Math.max(0, MAX_EVENTS - recording.frontier()));
-    const commands = steps.filter((step) => succeeds(() => assertKnownOperations(config, module, [step])));
+    const commands = steps.filter(({ command }) => isValidCommand(scenario, module, command));
     let lastStepAt = 0;
     for (const { at, command } of retimeCommands(config, module.protocol, commands)) {
       if (at > getTimeLimit(linked, recording.steps)) break;

@@ -6,6 +6,7 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { formatIssues } from '#/engine/scenario/schema/format-issues';
 import { escapeInvisible } from '#/engine/text-input/escape-invisible';
+import { isNestedTooDeep } from '#/engine/text-input/is-nested-too-deep';
 import { fromBase64, toBase64 } from './base64';
 import { LINK_VERSION } from './constants';
 import { type RunPayload, runPayload, type UncheckedRun, uncheckedRun } from './payload';
@@ -13,7 +14,6 @@ import { type RunPayload, runPayload, type UncheckedRun, uncheckedRun } from './
 /** Longer URLs tend to get truncated in transit. */
 const MAX_LINK_LENGTH = 8_000;
 const MAX_INFLATED_BYTES = 64 << 10;
-const MAX_DEPTH = 40;
 
 export type LinkErrorCode =
   | 'not a link'
@@ -91,7 +91,7 @@ function unpack(text: string, version: number): DecodeResult {
   if (bytes.length > MAX_INFLATED_BYTES)
     return createLinkError('damaged', 'This link unpacks to far more than a run holds.');
   const json = strFromU8(bytes);
-  if (getNestingDepth(json) > MAX_DEPTH)
+  if (isNestedTooDeep(json))
     return createLinkError('not a run', 'This link holds something that is nested too deep.');
   const data: unknown = JSON.parse(json, (key, value: unknown) => {
     if (key === '__proto__') throw new SyntaxError('A run has no such member.');
@@ -105,19 +105,4 @@ function unpack(text: string, version: number): DecodeResult {
       ? `This link holds something that is not a run: ${formatIssues(parsed.error, 2).join('; ')}.`
       : 'This link has a format that Faultline can’t read.';
   return { ...createLinkError('not a run', reason), payload: uncheckedRun.safeParse(data).data };
-}
-
-/** Returns the maximum nesting depth of a JSON text. */
-function getNestingDepth(json: string): number {
-  let depth = 0;
-  let maxDepth = 0;
-  let isInString = false;
-  for (let i = 0; i < json.length; i++) {
-    const char = json[i];
-    if (char === '"') isInString = !isInString;
-    else if (isInString && char === '\\') i++;
-    else if (!isInString && (char === '[' || char === '{')) maxDepth = Math.max(maxDepth, ++depth);
-    else if (!isInString && (char === ']' || char === '}')) depth--;
-  }
-  return maxDepth;
 }

@@ -5,9 +5,9 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import { MAX_RECORDED_EVENTS } from '#/engine/runs/record-run';
-import { assertKnownOperations } from '#/engine/scenario/build-config';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig, getTimeLimit, withTimeLimit } from '#/engine/scenario/time-limit';
+import { assertValidCommand, assertValidVariant, isValidTimeLimit } from '#/engine/scenario/validate-input';
 import { formatDigest, MAX_TIME_US, Recording } from '#/engine/sim';
 import { adaptRun, createFallback, type LinkFallback } from './adapt-run';
 import { createLinkError, decodeLink, type LinkError } from './codec';
@@ -103,10 +103,12 @@ type ReplayResult =
 
 function replay(payload: RunPayload, scenario: Scenario, module: ProtocolModule): ReplayResult {
   const fail = (reason: string): ReplayResult => ({ status: 'failed', reason });
+  if (!isValidTimeLimit(scenario, payload.untilUs)) return fail('It ends before it begins.');
   try {
+    assertValidVariant(scenario, module, payload.variant);
+    for (const { command } of payload.steps) assertValidCommand(scenario, module, command);
     const linked = getLinkedScenario(scenario, payload);
     const config = buildInteractiveConfig(linked, module, payload.variant);
-    assertKnownOperations(config, module, payload.steps);
     const stop = { ...config.stop, atUs: getTimeLimit(linked, payload.steps) };
     const recording = new Recording({ ...config, stop }, module.protocol);
     for (const [i, input] of payload.steps.entries()) {

@@ -60,6 +60,11 @@ export interface SimulationConfig {
     /** If above 0, the run goes on for at least this long after each user's command, even past `atUs`. */
     readonly graceUs?: Micros;
   };
+  /**
+   * A run that keeps a history fails once its history and its pending messages and timers are more than this together.
+   * Judging or drawing them can take quadratic time.
+   */
+  readonly maxSize?: number;
 }
 
 export const DEFAULT_RULES: LinkRules = {

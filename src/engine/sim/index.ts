@@ -14,7 +14,7 @@ export { SimulationError } from './errors';
 export * from './faults/command';
 export * from './faults/fault-table';
 export { type Latency, sampleLatency } from './faults/latency';
-export { MAX_TIME_US } from './faults/validation';
+export { MAX_TIME_US, validateClock, validateLinkRules } from './faults/validation';
 export { type CommandNames, formatTarget } from './faults/wording';
 export {
   editDistance,

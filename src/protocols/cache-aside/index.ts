@@ -38,4 +38,5 @@ export const cacheAside: ProtocolModule = {
   ],
   choices: { design: INVALIDATIONS },
   minimums: { connections: 1, crowdSize: 1, crowdGapUs: 1, resendUs: 1000 },
+  maximums: { connections: 200, crowdSize: 300 },
 };

@@ -51,6 +51,8 @@ export const cascade: ProtocolModule = {
     'Work that has begun goes on when its caller has given up: nothing cancels it.',
     'The workers of a tier share no processor and no memory: each is as quick alone as beside others.',
   ],
+  minimums: { databaseWorkUs: 1_000 },
+  maximums: { callsPerSecond: 400 },
   choices: {
     arrivals: ARRIVAL_MODES,
     backoff: BACKOFF_KINDS,

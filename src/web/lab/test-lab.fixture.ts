@@ -36,7 +36,10 @@ export class TestLab {
     link?: LinkedRun,
   ) {
     this.system = createLabSystem(scenario, module, link);
-    this.change(readTry(this.system, this.system.lab.linked?.moveIds ?? []).moves, link?.cursor.at);
+    this.change(
+      readTry(this.system, this.module, this.system.lab.linked?.moveIds ?? []).moves,
+      link?.cursor.at,
+    );
   }
 
   get moveIds() {
@@ -62,7 +65,7 @@ export class TestLab {
   }
 
   change(changed: readonly LiveMove[], atUs?: Micros): this {
-    const { moves, invalidIds } = readTry(this.system, changed.map(getLiveMoveId));
+    const { moves, invalidIds } = readTry(this.system, this.module, changed.map(getLiveMoveId));
     expect(invalidIds).toEqual([]);
     this.moves = moves;
     this.setup = setUpTry(this.system, this.module, moves);

@@ -22,3 +22,9 @@ it.each([
   if (result.ok) expect(result.invalidPaths.length).toBeLessThan(110_000);
   if (result.ok) expect(result.invalidPaths.length).toBeGreaterThan(0);
 });
+
+it('refuses a saved request that is nested deep enough to overflow the stack', () => {
+  const value = `${'['.repeat(20_000)}${']'.repeat(20_000)}`;
+  const step = `{"index":0,"at":0,"command":{"verb":"invoke","node":"A","op":{"f":"read","value":${value}}}}`;
+  expect(parseProgress(`{"version":5,"runs":{"cap":[{"steps":[${step}],"savedAtMs":1}]}}`).ok).toBe(false);
+});

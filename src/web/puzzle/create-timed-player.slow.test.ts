@@ -20,7 +20,7 @@ const summarize = ({ view, history, metrics, trace, checkpoint }: FinishedRun) =
 it.each(puzzles)('$id: the stage judges the same run as a grader', ({ puzzle, module }) => {
   const [a, b] = puzzle.scenario.links[0]?.between ?? [];
   const neverSent = { from: a, to: b, kind: 'unknown', nth: 1 };
-  const solution = parseTry(puzzle, puzzle.solution) ?? expect.fail('The solution is invalid.');
+  const solution = parseTry(puzzle, module, puzzle.solution) ?? expect.fail('The solution is invalid.');
   for (const moves of [solution, [{ type: 'drop', message: neverSent }] as typeof solution]) {
     const setup = setUpTry(puzzle, module, moves);
     const expected = summarize(runToEnd(setup.scenario, module, setup.variant, setup.commands));

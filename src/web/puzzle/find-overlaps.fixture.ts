@@ -117,7 +117,7 @@ function* listPuzzleFrames(loaded: LoadedPuzzle<SimulatedPuzzle>): Generator<Fra
   const { puzzle, module, solution } = loaded;
   switch (puzzle.kind) {
     case 'live': {
-      const moves = parseTry(puzzle, puzzle.solution) ?? [];
+      const moves = parseTry(puzzle, module, puzzle.solution) ?? [];
       const { outcome } = getLiveResult(puzzle, judgeTry(puzzle, module, moves));
       yield* listRunFrames(`${puzzle.id}: solution`, setUpTry(puzzle, module, moves), module, outcome);
       for (const run of [

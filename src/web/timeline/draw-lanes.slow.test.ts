@@ -33,7 +33,7 @@ const systems = [
 describe.each(cross(systems, SIZES, (system, size) => ({ ...system, size })))(
   'the lanes of $name on $size.name',
   ({ system, module, solution, size }) => {
-    const winning = parseTry(system, solution) ?? [];
+    const winning = parseTry(system, module, solution) ?? [];
     const axis = {
       from: system.scenario.tryStartUs ?? 0,
       to: system.timeline?.untilUs ?? 0,

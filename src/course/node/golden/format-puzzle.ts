@@ -135,7 +135,7 @@ function formatTries(
 ): string[] {
   const keepNew = createNewItemFilter();
   function drawTry(ids: readonly string[]) {
-    const moves = parseTry(system, ids);
+    const moves = parseTry(system, module, ids);
     if (!moves) throw new SimulationError(`“${ids.join(', ')}” is no longer on offer.`);
     const { scenario, ...run } = setUpTry(system, module, moves);
     const { runHash, end } = drawRun(scenario, module, run, DAY_FRAME_GROWTH);

@@ -1,7 +1,7 @@
 /** Schemas that validate untrusted commands and patterns before they reach the simulator. */
 
 import { type Command, type EntryType, type NodeId, type Pattern, VERBS, type Verb } from '#/engine/sim';
-import { micros, name, operand, probability, scalar, z } from './zod';
+import { MAX_MESSAGE_NUMBER, micros, name, operand, probability, scalar, z } from './zod';
 
 export const node = name as z.ZodMiniType<string> as z.ZodMiniType<NodeId>;
 
@@ -31,7 +31,7 @@ const message = z.strictObject({
   from: node,
   to: node,
   kind: name,
-  nth: intRange(1, 1e6),
+  nth: intRange(1, MAX_MESSAGE_NUMBER),
   copy: z.optional(intRange(0, 1e6)),
 });
 

@@ -10,13 +10,16 @@ z.config({ jitless: true });
 export { z };
 
 const MAX_OPERAND_LENGTH = 400;
+/** Two hours. */
+export const MAX_MICROS = 7_200_000_000;
+export const MAX_MESSAGE_NUMBER = 1_000_000;
 
 /** A short display text. */
 export const shortText = z.string().check(z.minLength(1), z.maxLength(400));
 /** An identifier. */
 export const name = z.string().check(z.minLength(1), z.maxLength(80));
 /** Whole microseconds of virtual time, up to two hours. */
-export const micros = z.int().check(z.minimum(0), z.maximum(7_200_000_000));
+export const micros = z.int().check(z.minimum(0), z.maximum(MAX_MICROS));
 export const probability = z.number().check(z.minimum(0), z.maximum(1));
 export const seed = z.int().check(z.minimum(0), z.maximum(4_294_967_295));
 export const scalar = z.union([z.number(), z.string().check(z.maxLength(200)), z.boolean()]);

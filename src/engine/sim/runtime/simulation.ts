@@ -136,7 +136,7 @@ export class Simulation {
 
   /** Runs the event at the top of the queue, which is due at `at`. */
   private processEvent(at: Micros): void {
-    const { state } = this.core;
+    const { state, history, config } = this.core;
     if (at > state.now) {
       state.now = at;
       state.eventsAtNow = 0;
@@ -151,6 +151,8 @@ export class Simulation {
         `More than ${MAX_QUEUE_LENGTH} messages and timers are under way at ${state.now / 1000} ms: they are sent faster than they arrive.`,
       );
     }
+    if (history && history.length + state.queue.length > (config.maxSize ?? Number.POSITIVE_INFINITY))
+      throw new SimulationError('There are too many requests and messages to show.');
     state.index++;
     this.dispatch(pop(state.queue) as QueueItem);
   }

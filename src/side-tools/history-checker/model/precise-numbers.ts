@@ -11,6 +11,9 @@ const ISO_DATE =
 /** Times with a larger decimal exponent are rejected. */
 const MAX_EXPONENT = 30;
 
+/** False for a number so large that a difference or a position on the timeline could overflow. */
+export const isInTimeRange = (time: number): boolean => Math.abs(time) <= Number(`1e${MAX_EXPONENT}`);
+
 /** The number sign × digits × 10^power, where `digits` has no leading or trailing zeros. */
 interface Decimal {
   readonly sign: string;
@@ -71,9 +74,9 @@ interface NormalizedTimes {
   readonly baseTime: string | null;
 }
 
-/** Converts times to numbers, preserving their order. If none is a string, they are returned unchanged. */
+/** Converts times to numbers, preserving their order. Numbers in range are unchanged, unless some time is not one. */
 export function normalizeTimes(values: readonly Json[]): NormalizedTimes {
-  if (values.every((time) => typeof time !== 'string')) {
+  if (values.every((time) => (typeof time === 'number' ? isInTimeRange(time) : typeof time !== 'string'))) {
     return { times: values.map((time) => (typeof time === 'number' ? time : null)), baseTime: null };
   }
   const decimals = values.map(parseTime);

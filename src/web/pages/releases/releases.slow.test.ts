@@ -54,7 +54,7 @@ async function expectScenarioToOpen(hash: string): Promise<void> {
   const scenario = await loadScenario(name);
   assert(scenario);
   const system = createLabSystem(scenario, await loadProtocol(scenario.protocol));
-  expect(readTry(system, fields.getAll('move')).invalidIds).toEqual([]);
+  expect(readTry(system, module, fields.getAll('move')).invalidIds).toEqual([]);
 }
 
 async function expectPictureToOpen(hash: string): Promise<void> {

@@ -4,6 +4,7 @@
  */
 
 import { type HistoryOperation, objectNames } from '#/engine/checkers';
+import { isInTimeRange } from '../../model/precise-numbers';
 import type { Draft, DraftOperation } from './draft';
 import { MAX_OPERATIONS, MAX_PROCESSES } from './edits';
 
@@ -14,7 +15,7 @@ const MAX_WARNINGS = 10;
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
-const isTime = (value: unknown): value is number => typeof value === 'number' && Number.isFinite(value);
+const isTime = (value: unknown): value is number => typeof value === 'number' && isInTimeRange(value);
 const isString = (value: unknown): value is string => typeof value === 'string';
 const outcomes: readonly unknown[] = ['ok', 'failed', 'unknown'];
 
@@ -22,7 +23,7 @@ function isOperation(value: unknown, processes: ReadonlySet<string>): value is D
   if (!isRecord(value)) return false;
   const { id, process, type, key, start, end, outcome } = value;
   return (
-    Number.isInteger(id) &&
+    Number.isSafeInteger(id) &&
     isString(process) &&
     processes.has(process) &&
     isString(type) &&

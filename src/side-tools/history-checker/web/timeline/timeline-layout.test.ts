@@ -1,7 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { History } from '#/engine/checkers';
+import { parseInput } from '../../model/parse-input';
 import { createDraft } from '../editor/draft';
+import { parseDraftStrict, serializeDraft } from '../editor/draft-serialization';
 import { findLinearizationPoints } from '../verdicts/annotations';
 import {
   BAR_HEIGHT,
@@ -37,6 +39,24 @@ describe('the timeline layout', () => {
     const view = fitView(draft, 800);
     expect(xToTime(view, timeToX(view, 3.25))).toBeCloseTo(3.25);
     expect(timeToX(view, 5)).toBeGreaterThan(timeToX(view, 4));
+  });
+  it('keeps short operations that are far apart within a width that a browser can scroll', () => {
+    const sparse = createDraft(createHistory(['C1', 0, 1e-300], ['C2', 1e30, null]), 'register');
+    expect(layoutTimeline(sparse, fitView(sparse, 800)).width).toBeLessThan(2 ** 24);
+  });
+  it('gets no times from a link or a file whose difference overflows', () => {
+    const open = (end: number) => {
+      const history = createHistory(['C1', -end, end]);
+      const file = JSON.stringify({ ops: history.operations });
+      return [
+        parseDraftStrict(serializeDraft(createDraft(history, 'register'))) !== null,
+        parseInput(file).ok,
+      ];
+    };
+    expect([open(1e18), open(1e308)]).toEqual([
+      [true, true],
+      [false, false],
+    ]);
   });
   it('has one lane per process and one bar per operation, with pending bars reaching the right edge', () => {
     const { lanes, bars, width, height } = layoutTimeline(draft, fitView(draft, 800));

@@ -53,6 +53,8 @@ const SPACE_BELOW = 20;
 const LANE_PADDING = 4;
 export const AXIS_HEIGHT = 26;
 const RIGHT_MARGIN = 110;
+/** Keeps a history of short operations that are far apart within what a browser can scroll. */
+const MAX_PLOT_WIDTH = 10_000_000;
 const PLOT_PADDING = 10;
 /** Padding between a label and the ends of its bar. */
 const LABEL_PADDING = 6;
@@ -80,7 +82,8 @@ export function fitView(draft: Draft, width: number): AxisScale {
   const readableScale =
     medianLength > 0 ? Math.min(90, Math.max(44, median(labelWidths))) / medianLength : fitScale;
   // An empty draft gets a fixed scale, and a small one is not stretched too far.
-  const scale = draft.operations.length === 0 ? 32 : Math.max(fitScale, readableScale);
+  const maxScale = (fitScale * MAX_PLOT_WIDTH) / plotWidth;
+  const scale = draft.operations.length === 0 ? 32 : Math.max(fitScale, Math.min(readableScale, maxScale));
   return { labelWidth, from, scale: Math.min(scale, medianLength > 0 ? 260 / medianLength : scale), width };
 }
 
