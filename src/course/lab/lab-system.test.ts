@@ -58,9 +58,7 @@ it.each([
   'command {"verb":"clock","node":"payment","driftPpm":1000000}',
   `command {"verb":"rule",${LINKS},"rules":{"latency":{"profile":"uniform","minUs":2,"maxUs":1}}}`,
   'command {"verb":"invoke","node":"payment","op":{"f":"charge"}}',
-  ...['-1', '0.5', '1e+308', '"constructor"', '{"__proto__":1}', '"\u202e"', `"${'W'.repeat(41)}"`].map(
-    charge,
-  ),
+  ...['-1', '0.5', '1e+308', '"ten"', '{"__proto__":1}', '[[1]]'].map(charge),
 ])('rejects %s everywhere', (id) => {
   for (const target of [system, puzzle])
     expect(readTry(target, module, [id])).toEqual({ moves: [], invalidIds: [id] });

@@ -123,10 +123,6 @@ function validateBySimulation(scenario: Scenario, module: ProtocolModule): reado
     if (bounds) buildConfig(scenario, module, { params: bounds.params ?? {} });
     const config = buildConfig(scenario, module);
     const { labels } = module;
-    // The Lab and its links repeat a scenario's own calls and commands, so these must be in range too.
-    assertValidVariant(scenario, module, { workload: scenario.workload });
-    for (const { command } of [...(config.script ?? []), ...scenario.actions.flatMap(getActionCommands)])
-      assertValidCommand(scenario, module, command);
     for (const kind of Object.keys(scenario.kinds ?? {})) assertKnown('message', kind, labels.messageKinds);
     const sink = (entry: Entry): void => assertLabelled(entry, labels);
     const simulation = new Simulation(config, module.protocol, { trace: null, sink });
@@ -136,6 +132,11 @@ function validateBySimulation(scenario: Scenario, module: ProtocolModule): reado
         ? [`The action ${id} is rejected. ${rejection}`]
         : [];
     });
+    if (actionErrors.length > 0) return actionErrors;
+    // The Lab and its links repeat a scenario's own calls and commands, so these must be in range too.
+    assertValidVariant(scenario, module, { workload: scenario.workload });
+    for (const { command } of [...(config.script ?? []), ...scenario.actions.flatMap(getActionCommands)])
+      assertValidCommand(scenario, module, command);
     const limitErrors = scenario.knobs.flatMap((knob) => {
       const limits =
         typeof knob.kind === 'object' && 'min' in knob.kind ? [knob.kind.min, knob.kind.max] : [];
@@ -145,7 +146,7 @@ function validateBySimulation(scenario: Scenario, module: ProtocolModule): reado
       });
     });
     simulation.run();
-    return [...actionErrors, ...limitErrors];
+    return limitErrors;
   } catch (error) {
     return [error instanceof Error ? error.message : String(error)];
   }

@@ -7,15 +7,16 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import {
   type Command,
-  type Json,
   type LinkRef,
   type LinkRules,
   type Micros,
+  type OperationCall,
   SimulationError,
   validateClock,
   validateLinkRules,
 } from '#/engine/sim';
 import { escapeInvisible } from '#/engine/text-input/escape-invisible';
+import { getActionCommands } from './action-commands';
 import { assertKnown, assertKnownNames, assertValidParam } from './build-config';
 import type { Scalar } from './knobs';
 import { getParamRange } from './param-range';
@@ -51,18 +52,29 @@ function assertLinked({ links }: Scenario, { from, to }: LinkRef): void {
     throw new SimulationError(`No link goes from ${from} to ${to}.`);
 }
 
-/** Protocols use an argument as an amount, a duration, a label, or a key of a plain object. */
-function assertValidOperand(value: Json): void {
-  if (typeof value === 'number') assertInRange('A number in a request', value, { min: 0, max: MAX_MICROS });
-  else if (typeof value === 'string') {
-    if (value.length > MAX_TEXT_LENGTH || escapeInvisible(value) !== value)
-      throw new SimulationError(
-        `A text in a request must have at most ${MAX_TEXT_LENGTH} visible characters.`,
-      );
-    if (value in Object.prototype) throw new SimulationError(`A request can’t contain the text “${value}”.`);
-  } else if (typeof value === 'object' && value !== null)
-    for (const part of Object.entries(value).flat()) assertValidOperand(part);
+/** True if the scenario itself passes a text to an operation. Any other operation may compute with its argument. */
+function takesText({ workload = [], script = [], actions }: Scenario, f: string): boolean {
+  const commands = [...script, ...actions.flatMap(getActionCommands)].map(({ command }) => command);
+  const calls = [...workload, ...commands.filter((command) => command.verb === 'invoke')];
+  return calls.some(({ op }) => op.f === f && typeof op.value === 'string');
 }
+
+/** An argument is nothing, a number, a text, or a list of these. A protocol may use a text as an object's key. */
+function assertValidArgument(scenario: Scenario, { f, value = null }: OperationCall): void {
+  const parts = [value].flat();
+  if (f === 'cas' && parts.length !== 2) throw new SimulationError('cas takes an old and a new value.');
+  for (const part of parts) {
+    if (typeof part === 'number') assertInRange(`The argument of ${f}`, part, { min: 0, max: MAX_MICROS });
+    else if (part !== null && !(isPlainText(part) && takesText(scenario, f)))
+      throw new SimulationError(`${f} can’t take this argument.`);
+  }
+}
+
+const isPlainText = (value: unknown): boolean =>
+  typeof value === 'string' &&
+  value.length <= MAX_TEXT_LENGTH &&
+  escapeInvisible(value) === value &&
+  !(value in Object.prototype);
 
 /**
  * Checks all that doesn't depend on the moment. The simulator still rejects, say, the restart of a running node.
@@ -103,7 +115,7 @@ export function assertValidCommand(scenario: Scenario, module: ProtocolModule, c
       assertKnown('operation', command.op.f, labels.operationNames);
       if (!scenario.nodes.some(({ id, role }) => id === command.node && protocol.roles[role]?.onInvoke))
         throw new SimulationError(`${command.node} takes no requests.`);
-      assertValidOperand(command.op.value ?? null);
+      assertValidArgument(scenario, command.op);
       break;
     case 'disarm':
     case 'restart':

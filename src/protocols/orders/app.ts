@@ -257,11 +257,13 @@ export const app: OrdersRole<AppState> = {
     return state;
   },
   /**
-   * `deploy` switches to the new address field name, and `resend` resends a timed-out order. Any other
-   * operation places an order.
+   * `deploy` switches to the new address field name, and `resend` resends a timed-out order. Only a server
+   * moves. Any other operation places an order.
    */
   onInvoke(ctx, state, op) {
     if (op.f === 'resend') return resendOrder(ctx, state, op.id);
+    if (op.f === 'move' || op.f === 'move out')
+      return ctx.complete(op.id, 'failed', { as: 'error', value: `there is no ${op.f} here` });
     if (op.f !== 'deploy') return placeOrder(ctx, state, typeof op.value === 'number' ? op.value : 1, op.id);
     state.field = 'deliverTo';
     ctx.persist('field', state.field);

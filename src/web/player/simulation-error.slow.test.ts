@@ -24,7 +24,7 @@ it('reports a simulation error, and plays the run up to it', () => {
     commands: [{ at: 0, command: zeroInterval }],
     ticker,
   });
-  expect(player.error).toMatch(/^More than 10000 events happened at the same moment, \d+ ms: .*\.$/);
+  expect(player.error).toBe('There are too many requests and messages to show.');
   player.play();
   while (ticker.isPending) ticker.next(50);
   expect(player.store.getState()).toMatchObject({ mode: 'paused', hasEnded: true });

@@ -23,8 +23,11 @@ it.each([
   if (result.ok) expect(result.invalidPaths.length).toBeGreaterThan(0);
 });
 
-it('refuses a saved request that is nested deep enough to overflow the stack', () => {
+it('leaves out a saved request that is nested deep enough to overflow the stack', () => {
   const value = `${'['.repeat(20_000)}${']'.repeat(20_000)}`;
   const step = `{"index":0,"at":0,"command":{"verb":"invoke","node":"A","op":{"f":"read","value":${value}}}}`;
-  expect(parseProgress(`{"version":5,"runs":{"cap":[{"steps":[${step}],"savedAtMs":1}]}}`).ok).toBe(false);
+  expect(parseProgress(`{"version":5,"runs":{"cap":[{"steps":[${step}],"savedAtMs":1}]}}`)).toMatchObject({
+    ok: true,
+    invalidPaths: [expect.stringContaining('runs.cap')],
+  });
 });

@@ -4,7 +4,6 @@
  */
 
 import type * as z from 'zod/mini';
-import { isNestedTooDeep } from '#/engine/text-input/is-nested-too-deep';
 import { type Checklist, MAX_CALLS } from './checklist';
 import { type ExerciseProgress, emptyExerciseProgress, mergeExercises } from './exercise-progress';
 import { isRunTooLong, MAX_CHARACTERS, MAX_KEYS, trimRun } from './limits';
@@ -345,7 +344,7 @@ export function parseProgress(text: string, maxKeys = MAX_KEYS): ParseResult {
   } catch {
     return reject('It is not JSON, so it is not progress from Faultline.');
   }
-  if (!isJsonObject(value) || typeof value.version !== 'number' || isNestedTooDeep(text))
+  if (!isJsonObject(value) || typeof value.version !== 'number')
     return reject('It is JSON, but not progress from Faultline.');
   const { version } = value;
   if (version > VERSION) {

@@ -20,8 +20,13 @@ export const timestampSchema = z.number().check(z.minimum(0));
 const stringList = z.array(stringSchema);
 const scalar = z.union([stringSchema, z.number(), z.boolean()]);
 
-/** `limits.ts` bounds the number of steps. */
-const steps = z.array(step);
+const MAX_STEP_DEPTH = 40;
+const isShallow = (value: unknown, depth = MAX_STEP_DEPTH): boolean =>
+  typeof value !== 'object' ||
+  (depth > 0 && Object.values(value ?? {}).every((part) => isShallow(part, depth - 1)));
+
+/** `limits.ts` bounds the number of steps. The schema of a request's argument recurses, and could overflow the stack. */
+const steps = z.array(z.pipe(z.unknown().check(z.refine((value) => isShallow(value))), step));
 const knobs = z.optional(z.record(stringSchema, scalar));
 
 export const attemptSchema: z.ZodMiniType<Attempt> = z.strictObject({

@@ -20,7 +20,7 @@ import { encodeLink } from '#/engine/share-links/codec';
 import { ENGINE_VERSION, LINK_VERSION } from '#/engine/share-links/constants';
 import { openLink } from '#/engine/share-links/open';
 import type { RunPayload } from '#/engine/share-links/payload';
-import type { Command } from '#/engine/sim';
+import { type Command, nodeId } from '#/engine/sim';
 import { getCaseCount, testSeed } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { Player } from '#/web/player';
@@ -54,6 +54,7 @@ const targets = await Promise.all(
   }),
 );
 
+const getTarget = (name: string) => targets.find(({ scenario }) => scenario.name === name) as Target;
 const set = (param: string, value: Scalar): Command => ({ verb: 'set', param, value });
 const toMoveId = (command: Command, atUs = 0) =>
   getLiveMoveId({ type: 'command', command, span: { fromUs: atUs, toUs: atUs } });
@@ -174,7 +175,7 @@ describe.each(Object.entries(ROUTES))('%s', (name, route) => {
 });
 
 it('stops a run that values within their ranges make huge, and says why', () => {
-  const target = targets.find(({ scenario }) => scenario.name === 'network-is-reliable') as Target;
+  const target = getTarget('network-is-reliable');
   const ids = [set('orders', 100), set('intervalUs', 1000), set('retries', 100), set('timeoutUs', 1000)];
   const setup = openMoves(target, [
     ...ids.map((command) => toMoveId(command)),
@@ -185,10 +186,28 @@ it('stops a run that values within their ranges make huge, and says why', () => 
 });
 
 it('stops a run after 100 of the learner’s requests', () => {
-  const target = targets.find(({ scenario }) => scenario.name === 'spectrum') as Target;
+  const target = getTarget('spectrum');
   const { node, op } = target.scenario.workload?.[0] ?? expect.fail('No call.');
   const ids = Array.from({ length: 101 }, (_, i) => toMoveId({ verb: 'invoke', node, op } as Command, i));
   expect(show(target, openMoves(target, ids) as RunSetup)).toBe('It has more than 100 requests.');
+});
+
+it.each([
+  ['write', 'blue', true],
+  ['write', 'constructor', false],
+  ['write', '\u202e', false],
+  ['write', 'W'.repeat(41), false],
+  ['cas', [1, 2], true],
+  ['cas', 1, false],
+])('says whether a cluster takes a %s of %j: %s', (f, value, isTaken) => {
+  const command: Command = { verb: 'invoke', node: nodeId('bob'), op: { f, value } };
+  expect(openMoves(getTarget('raft-3'), [toMoveId(command)]) !== null).toBe(isTaken);
+});
+
+it('judges a run in which an app gets a request that is meant for a server', () => {
+  const target = getTarget('network-is-reliable');
+  const command: Command = { verb: 'invoke', node: nodeId('app'), op: { f: 'move' } };
+  expect(show(target, openMoves(target, [toMoveId(command, 1_000)]) as RunSetup)).toBeNull();
 });
 
 it('takes the settings of every try that a puzzle can open in the Lab', () => {

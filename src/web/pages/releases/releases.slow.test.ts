@@ -53,7 +53,8 @@ async function expectScenarioToOpen(hash: string): Promise<void> {
   if (!name) return expect(await openInLab(hash)).toBeDefined();
   const scenario = await loadScenario(name);
   assert(scenario);
-  const system = createLabSystem(scenario, await loadProtocol(scenario.protocol));
+  const module = await loadProtocol(scenario.protocol);
+  const system = createLabSystem(scenario, module);
   expect(readTry(system, module, fields.getAll('move')).invalidIds).toEqual([]);
 }
 
