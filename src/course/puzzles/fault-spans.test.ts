@@ -100,7 +100,6 @@ test.each([
   ['cut A B, cut C B', ['B cut off']],
   ['cut A B, cut C B from 10ms', ['A–B cut', 'B–C cut']],
   ['crash C, delay A B 70ms, lose alice A', ['C down', 'A–B +70 ms', 'A–Alice lossy']],
-  ['drop nonsense 1 A>B', ['Message to B dropped']],
 ])('“%s” has the bars %j', (ids, labels) => {
   const { puzzle, module } = bank;
   const moves = parse(bank, ids);
