@@ -1,6 +1,6 @@
 /**
  * Records the README's animation and the home page's link preview:
- * `npm run build`, then `npx tsx e2e/record-readme.ts`.
+ * `npm run build`, then `node --import @oxc-node/core/register e2e/record-readme.ts`.
  * It needs ffmpeg on the PATH. The page's clock moves only between frames, so a slow machine drops none.
  */
 import { execFileSync, spawnSync } from 'node:child_process';

@@ -299,7 +299,7 @@ it('warns about an invalid scenario on stderr, and continues', async () => {
 
 it('runs as a process', () => {
   const spawnCli = (...line: string[]) =>
-    spawnSync(process.execPath, ['--import', 'tsx', 'src/cli/main.ts', ...line], {
+    spawnSync(process.execPath, ['--import', '@oxc-node/core/register', 'src/cli/main.ts', ...line], {
       cwd: projectRoot,
       encoding: 'utf8',
     });

@@ -24,9 +24,13 @@ function measure(objectName: ObjectName, seed: number): Measurement {
 
 function measureInSubprocess(objectName: ObjectName, seed: number): Measurement {
   const script = fileURLToPath(import.meta.url);
-  const { stdout, stderr } = spawnSync(process.execPath, ['--import', 'tsx', script, objectName, `${seed}`], {
-    encoding: 'utf8',
-  });
+  const { stdout, stderr } = spawnSync(
+    process.execPath,
+    ['--import', '@oxc-node/core/register', script, objectName, `${seed}`],
+    {
+      encoding: 'utf8',
+    },
+  );
   if (stdout === '') throw new Error(`The subprocess for ${objectName} printed no result: ${stderr}`);
   return JSON.parse(stdout) as Measurement;
 }

@@ -100,10 +100,14 @@ export class Testbed extends Scope {
         await (await import(url))[name](...args);
         process.exit();
       });`;
-    const forked = this.spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', script], {
-      cwd: fileURLToPath(new URL('../../..', import.meta.url)),
-      stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-    });
+    const forked = this.spawn(
+      process.execPath,
+      ['--import', '@oxc-node/core/register', '--input-type=module', '-e', script],
+      {
+        cwd: fileURLToPath(new URL('../../..', import.meta.url)),
+        stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+      },
+    );
     const messages: unknown[] = [];
     let hasEnded = false;
     void forked.exited.then(() => {

@@ -63,7 +63,7 @@ async function runTool(path: string, ...args: string[]): Promise<readonly string
 async function verifyLesson(slug: string, shouldUpdate: boolean): Promise<Verification> {
   const { stdout, output } = await runNode(
     '--import',
-    'tsx',
+    '@oxc-node/core/register',
     'src/cli/main.ts',
     'verify',
     slug,
@@ -85,7 +85,7 @@ async function verifyLesson(slug: string, shouldUpdate: boolean): Promise<Verifi
 async function recordPuzzles(slug: string): Promise<readonly string[]> {
   const { stdout, output } = await runNode(
     '--import',
-    'tsx',
+    '@oxc-node/core/register',
     'src/cli/main.ts',
     'puzzles',
     slug,

@@ -24,7 +24,7 @@ export function install() {
       ? 'The lock file, the platform or the Node version changed: installing again.'
       : 'Installing dependencies. This takes about a minute.',
   );
-  // No dependency needs its install script. That of esbuild only replaces a wrapper with the binary.
+  // No dependency needs its install script.
   const args = ['ci', '--include=dev', '--ignore-scripts', '--no-progress'];
   const result = runNpm(args);
   if (result.error || result.status !== 0) {

@@ -11,10 +11,11 @@ const root = fileURLToPath(new URL('../../../', import.meta.url));
 // Only on a fresh clone, because hashing the lock file would slow down every call.
 if (!existsSync(join(root, 'node_modules'))) (await import('./install.mjs')).install();
 
-// A side tool can start a command faster than tsx does.
+// A side tool can start a command faster than the TypeScript loader does.
 const toolsPath = join(root, 'src/side-tools');
 const launcher = (existsSync(toolsPath) ? readdirSync(toolsPath) : [])
   .map((tool) => join(toolsPath, tool, `cli/launch-${process.argv[2]}.mjs`))
   .find(existsSync);
-if (!launcher) (await import('tsx/esm/api')).register({ tsconfig: join(root, 'tsconfig.json') });
+// @ts-expect-error The module has no exports, and so no types.
+if (!launcher) await import('@oxc-node/core/register');
 await import(pathToFileURL(launcher ?? join(root, 'src/cli/main.ts')).href);

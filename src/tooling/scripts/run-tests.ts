@@ -101,7 +101,10 @@ async function runCli<Entry>(
   const shards = target ? [[target]] : Array.from({ length }, (_, i) => ['--shard', `${i + 1}/${length}`]);
   const runs = await Promise.all(
     shards.map((args) =>
-      runNode(['--import', 'tsx', 'src/cli/main.ts', command, ...args, ...options, '--json'], 'pipe'),
+      runNode(
+        ['--import', '@oxc-node/core/register', 'src/cli/main.ts', command, ...args, ...options, '--json'],
+        'pipe',
+      ),
     ),
   );
   const entries = runs.flatMap(({ stdout }): Entry[] => JSON.parse(stdout || '[]'));

@@ -6,7 +6,7 @@ import { computeSolution } from '#/course/puzzles/compute-solution';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
 import { isSolvedBy, type LoadedPuzzle, type SavedPlay } from '#/course/puzzles/solution';
 import type { DefendPuzzle, SimulatedPuzzle } from '#/course/schema/puzzle';
-import * as finishedRun from '#/engine/runs/finished-run';
+import { IncrementalRun } from '#/engine/runs/full-run';
 import { click, type Rendered, render } from '#/web/ui/render.fixture';
 import { ActiveRegion } from './ActiveRegion';
 import { PuzzlePanel } from './PuzzlePanel';
@@ -291,12 +291,12 @@ describe('a Live puzzle', () => {
     open(ungraded);
     slide(60, 'input');
     slide(150, 'input');
-    const runToEnd = vi.spyOn(finishedRun, 'runToEnd');
+    const finishRun = vi.spyOn(IncrementalRun.prototype, 'result');
     expect(isSolvedBy(ungraded, ['slider 60'])).toBe(false);
     expect(isSolvedBy(ungraded, ['slider 150'])).toBe(true);
-    expect(runToEnd).not.toHaveBeenCalled();
+    expect(finishRun).not.toHaveBeenCalled();
     expect(isSolvedBy(ungraded, [])).toBe(false);
-    expect(runToEnd).toHaveBeenCalledOnce();
+    expect(finishRun).toHaveBeenCalledOnce();
   });
 
   test('gives no verdict before the run has reached its end', () => {

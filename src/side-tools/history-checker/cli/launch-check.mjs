@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Launches `lab check`. It is often called once per file, and starting tsx takes longer than checking a typical
+ * Launches `lab check`. It is often called once per file, and loading TypeScript takes longer than checking a typical
  * history, so it runs from a cached bundle that is rebuilt when one of its sources changes.
  */
 
