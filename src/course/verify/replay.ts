@@ -8,15 +8,7 @@ import { getScenarioChecks } from '#/engine/results/properties';
 import { buildConfig } from '#/engine/scenario/build-config';
 import { getFaultDefaults } from '#/engine/scenario/faults';
 import type { Variant } from '#/engine/scenario/schema/scenario';
-import {
-  canonicalJson,
-  type Entry,
-  type Json,
-  Recording,
-  type RunInput,
-  Simulation,
-  type View,
-} from '#/engine/sim';
+import { canonicalJson, type Entry, type Json, Recording, type RunInput, Simulation } from '#/engine/sim';
 import { type LabeledVariant, validateEach } from './labeled-variants';
 import type { ScenarioRunner } from './scenario-runner';
 import { failIfAny, failOnThrow, passed, type VerificationResult } from './verification-result';
@@ -79,11 +71,11 @@ export const verifySeeking = (
         const expected = new Map<number, string>();
         const simulation = createSimulation(runner, variant);
         for (let index = 0; index <= lastIndex; index++) {
-          if (positions.includes(index)) expected.set(index, canonicalJson(simulation.view()));
+          if (positions.includes(index)) expected.set(index, JSON.stringify(simulation.view()));
           simulation.next();
         }
         const mismatch = positions.find(
-          (index) => canonicalJson(recording.viewAt(index) as View) !== expected.get(index),
+          (index) => JSON.stringify(recording.viewAt(index)) !== expected.get(index),
         );
         if (mismatch !== undefined) return `after seeking, the view at position ${mismatch} differs.`;
         if (!isComplete) return null;

@@ -43,18 +43,18 @@ export function drawMoment(scenario: Scenario, module: ProtocolModule, { run, en
   const getRecent = (durationUs: Micros) => entries.filter(({ at }) => at >= view.at - durationUs);
   const inLayout = (layout: Layout) => createSceneRun(scenario, scene, layout, displayRun, getRecent);
   const wide = inLayout('wide');
-  const layouts = [wide, inLayout('narrow')].map((sceneRun) => [
-    ...scene.draw(sceneRun),
-    ...(scene.drawQueues?.(sceneRun) ?? []),
-  ]);
+  const narrow = inLayout('narrow');
+  const marks = scene.draw(wide);
+  const wideMarks = [...marks, ...(scene.drawQueues?.(wide) ?? [])];
+  const narrowMarks = [...scene.draw(narrow), ...(scene.drawQueues?.(narrow) ?? [])];
   const frame = {
     atUs: view.at,
-    marks: (layouts[0] ?? []).map(formatMark),
+    marks: wideMarks.map(formatMark),
     headline: hasEnded ? `${getDisplayStatus(result)} “${result.text}”` : '',
     why: formatReason(result) || null,
-    hash: hash(layouts),
+    hash: hash([wideMarks, narrowMarks]),
   };
-  const shown = { history: run.history, view, result, marks: scene.draw(wide) };
+  const shown = { history: run.history, view, result, marks };
   return { frame, wide, shown };
 }
 
@@ -85,8 +85,8 @@ export function drawRun(
     const checkpoint = hasEnded ? { config, state: simulation.checkpoint() } : null;
     const run = { view, history, metrics: null, checkpoint };
     const moment = drawMoment(scenario, module, { run, entries, hasEnded });
-    for (const entry of entries) {
-      if (entry.type !== 'sent' || entry.id <= lastDrawnId) continue;
+    for (const entry of entries.slice(entries.findLastIndex(({ id }) => id <= lastDrawnId) + 1)) {
+      if (entry.type !== 'sent') continue;
       lastDrawnId = entry.id;
       const token = scene.drawMessage(entry, moment.wide);
       const tokens = tokensByKind.get(entry.kind) ?? new Map<string, Token | null>();

@@ -1,17 +1,29 @@
 /** The notation of the golden files. */
 
-import { createHash } from 'node:crypto';
 import type { Mark, Token } from '#/engine/contracts/scene';
+import type { Json } from '#/engine/sim';
+import { DIGEST_START, formatDigest, hashInt, hashString, hashValue } from '#/engine/sim/trace/digest';
+
+/** Spreads each bit over the word, as MurmurHash3 does, so that a sum of hashes doesn't cancel out. */
+function avalanche(word: number): number {
+  const mixed = Math.imul(word ^ (word >>> 16), 0x85ebca6b);
+  return mixed ^ (mixed >>> 13);
+}
+
+function hashData(digest: number, value: unknown): number {
+  if (typeof value === 'number') return avalanche(hashValue(digest, Math.round(value * 1_000)));
+  if (typeof value !== 'object' || value === null) return hashValue(digest, value as Json);
+  if (Array.isArray(value)) return value.reduce(hashData, hashInt(digest, value.length));
+  let sum = 0;
+  for (const key of Object.keys(value)) {
+    const field = (value as Record<string, unknown>)[key];
+    if (field !== undefined) sum += avalanche(hashData(hashString(DIGEST_START, key), field));
+  }
+  return avalanche(hashInt(digest, sum));
+}
 
 /** Hashes data, whatever the order of its keys and the last digits of its fractions. */
-export function hash(data: unknown): string {
-  const json = JSON.stringify(data, (_key, value) => {
-    if (typeof value === 'number') return Math.round(value * 1_000);
-    if (value?.constructor !== Object) return value;
-    return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
-  });
-  return createHash('sha256').update(json).digest('hex').slice(0, 8);
-}
+export const hash = (data: unknown): string => formatDigest(hashData(DIGEST_START, data));
 
 /** Lists equal items once: "a ×2, b". */
 export function formatList(items: readonly string[]): string {
