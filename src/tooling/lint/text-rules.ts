@@ -71,4 +71,30 @@ const mdxInlineStyles: Rule = {
   valid: [example('an SVG attribute', 'lessons/a/lesson.mdx', '<g opacity={0.5} />')],
 };
 
-export const textRules: readonly Rule[] = [machinePaths, todoComments, typeSuppressions, mdxInlineStyles];
+/**
+ * Chromium treats all that follows a `:has()`, in any rule, as one set. If that set can match any element, a change
+ * to the DOM restyles the whole page, which takes 20 times as long in a lesson.
+ */
+const universalAfterHas: Rule = {
+  name: 'no universal selector after :has()',
+  fix: 'name a class in each part of the selector that follows it',
+  check: forbid(/:has\((?:[^()]|\([^()]*\))*\)[^,{(\n]* (?:\*|:(?!is|where|global)[\w-]+)/g, (path) =>
+    path.endsWith('.css'),
+  ),
+  invalid: [
+    example('any first child', 'src/web/a.css', '.bar:has(li:nth-child(7)) .start > :first-child {}'),
+    example('any element', 'src/web/a.css', '.bar:has(li) * {}'),
+  ],
+  valid: [
+    example('a class', 'src/web/a.css', '.bar:has(li) .start > .logo:first-child {}'),
+    example('inside :has()', 'src/web/a.css', '.tracks:has(> :nth-child(3)) > .row {}'),
+  ],
+};
+
+export const textRules: readonly Rule[] = [
+  machinePaths,
+  todoComments,
+  typeSuppressions,
+  mdxInlineStyles,
+  universalAfterHas,
+];

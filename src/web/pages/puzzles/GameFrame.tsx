@@ -59,7 +59,7 @@ export function GameFrame({
     <div className={styles.frame}>
       <nav aria-label="Game" className={styles.bar}>
         <div className={styles.start}>
-          <Link to="/" aria-label="Faultline: home">
+          <Link to="/" className={styles.home} aria-label="Faultline: home">
             <Logo />
           </Link>
           {chapter ? (
