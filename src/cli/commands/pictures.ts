@@ -10,7 +10,7 @@ import { verifyRawLesson } from '../verify-lesson';
 
 export const configure: ConfigureCommand = (command, context) => {
   command.argument('<lesson>', 'a lesson’s slug').action(async (slug: string) => {
-    const { lessons } = await context.loadContent();
+    const { lessons } = await context.loadContent(slug);
     const lesson = lessons.find((other) => other.slug === slug);
     const slugs = lessons.map((other) => other.slug);
     if (!lesson) throw createNotFoundError('lesson', slug, slugs);

@@ -1,7 +1,4 @@
-/**
- * Prints what pages show of protocols, scenarios and puzzles before they have loaded them, as JSON. The build runs this
- * in a process of its own, because Vite's configuration can't import the project's modules.
- */
+/** Prints what pages show of protocols, scenarios and puzzles before they have loaded them, as JSON. */
 
 import { basename, dirname } from 'node:path';
 import { loadRawContent } from '#/cli/load-content';

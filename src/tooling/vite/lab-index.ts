@@ -1,9 +1,10 @@
 /** Generates `virtual:lesson-lab-index`: what the Lab shows of protocols and scenarios before it has loaded them. */
 
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { ListedPuzzle } from '../../course/puzzles/solution';
 import type { LessonFolder } from './read-lessons';
+import { BACKGROUND_DELAY_MS, runScript } from './run-script.ts';
 
 /** The output of `scripts/print-lab-index.ts`. */
 export interface LabIndex {
@@ -45,10 +46,61 @@ export function listSystems(
   });
 }
 
-export async function computeLabIndex(root: string): Promise<LabIndex> {
-  const args = ['--import', 'tsx', 'src/tooling/scripts/print-lab-index.ts'];
-  const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: root });
-  return JSON.parse(stdout);
+/**
+ * Keeps the index, which takes seconds to compute and seldom changes. After a save, the page is updated with the
+ * old index while the new one is computed.
+ */
+export class LabIndexCache {
+  /** Is written whenever the index changes. A module that watches it is then generated again. */
+  readonly file: string;
+  readonly #root: string;
+  #json: Promise<string> | undefined;
+  #refreshTimer: NodeJS.Timeout | undefined;
+  #refreshController: AbortController | undefined;
+
+  constructor(root: string) {
+    this.#root = root;
+    this.file = join(root, '.cache/lab-index.json');
+  }
+
+  /**
+   * Returns the last index, or waits for a new one if that lacks one of these lessons.
+   * @throws If a lesson or protocol can't be loaded.
+   */
+  async load(slugs: readonly string[]): Promise<LabIndex> {
+    const pending = this.#json;
+    const index: LabIndex | undefined = await pending?.then(JSON.parse, () => undefined);
+    if (index && slugs.every((slug) => slug in index.practiceMinutes)) return index;
+    // Several modules ask at once, and share one process.
+    if (this.#json === pending) this.#json = this.#compute().then((json) => this.#store(json));
+    return JSON.parse(await (this.#json as Promise<string>));
+  }
+
+  refreshInBackground(): void {
+    clearTimeout(this.#refreshTimer);
+    this.#refreshController?.abort();
+    this.#refreshController = new AbortController();
+    const { signal } = this.#refreshController;
+    // The bundler or the lesson's verification reports a file that can't be loaded.
+    this.#refreshTimer = setTimeout(() => this.#refresh(signal).catch(() => {}), BACKGROUND_DELAY_MS).unref();
+  }
+
+  async #refresh(signal: AbortSignal): Promise<void> {
+    const json = await this.#compute(signal);
+    if (json === (await this.#json?.catch(() => undefined))) return;
+    this.#json = Promise.resolve(json);
+    this.#store(json);
+  }
+
+  #compute(signal?: AbortSignal): Promise<string> {
+    return runScript(this.#root, ['src/tooling/scripts/print-lab-index.ts'], signal);
+  }
+
+  #store(json: string): string {
+    mkdirSync(dirname(this.file), { recursive: true });
+    if (!existsSync(this.file) || readFileSync(this.file, 'utf8') !== json) writeFileSync(this.file, json);
+    return json;
+  }
 }
 
 export function generateLabIndexModule(index: LabIndex, lessons: readonly LessonFolder[]): string {

@@ -1,10 +1,10 @@
 /** Runs `lab verify` for the build and for the development server. A failed check stops the build. */
 
-import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { relative, sep } from 'node:path';
 import type { Plugin } from 'vite';
+import { BACKGROUND_DELAY_MS, runScript } from './run-script.ts';
 
 interface ItemResult {
   verdict: string;
@@ -71,22 +71,10 @@ async function verifyInParallel(root: string): Promise<ItemResult[]> {
   return (await Promise.all(shards)).flat();
 }
 
-/** Runs a `lab` command in a child process. Rejects with its stderr if it printed no results. */
-function runLab(root: string, args: readonly string[], signal?: AbortSignal): Promise<ItemResult[]> {
-  const commandArgs = ['--import', 'tsx', 'src/cli/main.ts', ...args, '--json'];
-  return new Promise<string>((resolve, reject) => {
-    // A failed check also gives a non-zero exit code, but then stdout has the results.
-    execFile(
-      process.execPath,
-      commandArgs,
-      { cwd: root, maxBuffer: 2 ** 26, signal },
-      (error, stdout, stderr) =>
-        stdout === '' ? reject(new Error(stderr || error?.message)) : resolve(stdout),
-    );
-  }).then((output) => JSON.parse(output));
-}
+/** Runs a `lab` command. Rejects with its stderr if it printed no results. */
+const runLab = async (root: string, args: readonly string[], signal?: AbortSignal): Promise<ItemResult[]> =>
+  JSON.parse(await runScript(root, ['src/cli/main.ts', ...args, '--json'], signal));
 
-const SAVE_DEBOUNCE_MS = 300;
 const SLUG = /^[a-z0-9][a-z0-9-]*$/;
 /** The development server answers `<path>/<slug>` with the lesson's computed pictures. */
 export const DEV_PICTURES_PATH = '/@pictures';
@@ -103,15 +91,21 @@ export function liveVerification(): Plugin {
     watchChange: (file) => (/(?:\.ts|\.mdx|solutions\.json)$/.test(file) ? notifySaved(file) : undefined),
     configureServer({ ws, config, middlewares }) {
       const pictures = new Map<string, Promise<Record<string, unknown>>>();
+      const running = new Map<string, AbortController>();
       let saveTimer: NodeJS.Timeout | undefined;
+      let savedSlug: string | undefined;
       notifySaved = (file) => {
-        pictures.clear();
-        ws.send('faultline:saved');
+        if (!file.endsWith('.mdx')) pictures.clear();
         const [folder, slug = ''] = relative(config.root, file).split(sep);
-        if (folder !== 'lessons') return;
         // A checkout changes many lessons at once, and must not start a process for each.
+        if (folder === 'lessons') savedSlug = slug;
+        for (const controller of running.values()) controller.abort();
         clearTimeout(saveTimer);
-        saveTimer = setTimeout(() => verify(slug), SAVE_DEBOUNCE_MS).unref();
+        saveTimer = setTimeout(() => {
+          ws.send('faultline:saved');
+          void verify(savedSlug);
+          savedSlug = undefined;
+        }, BACKGROUND_DELAY_MS).unref();
       };
       middlewares.use(DEV_PICTURES_PATH, async ({ url = '' }, response, next) => {
         const slug = url.slice(1);
@@ -126,11 +120,10 @@ export function liveVerification(): Plugin {
           .setHeader('Content-Type', 'application/json')
           .end(JSON.stringify((await pictures.get(slug)) ?? {}));
       });
-      const running = new Map<string, AbortController>();
       async function verify(lesson: unknown): Promise<void> {
         if (typeof lesson !== 'string' || !SLUG.test(lesson)) return;
-        // Abort an outdated run, which would waste CPU and might finish last.
-        running.get(lesson)?.abort();
+        // Its results go to every page. A save aborts it, because it would waste CPU and might finish last.
+        if (running.get(lesson)?.signal.aborted === false) return;
         const controller = new AbortController();
         running.set(lesson, controller);
         const results = await runLab(config.root, ['verify', lesson], controller.signal).catch(
@@ -139,6 +132,7 @@ export function liveVerification(): Plugin {
           ],
         );
         if (controller.signal.aborted) return;
+        running.delete(lesson);
         ws.send('faultline:verified', results);
         const failures = formatFailures(results);
         if (failures) config.logger.error(failures, { timestamp: true });

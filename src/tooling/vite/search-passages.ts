@@ -1,18 +1,11 @@
-/**
- * Generates `virtual:search-passages`, the text for the search. A script prints it as JSON, because Vite's
- * configuration can't import the course.
- */
+/** Generates `virtual:search-passages`, the text for the search. */
 
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
 import type { Plugin } from 'vite';
+import { runScript } from './run-script.ts';
 
 const DEV_PATH = '/__search-passages';
 
-async function printPassages(root: string): Promise<string> {
-  const args = ['--import', 'tsx', 'src/tooling/scripts/print-passages.ts'];
-  return (await promisify(execFile)(process.execPath, args, { cwd: root, maxBuffer: 64 << 20 })).stdout;
-}
+const printPassages = (root: string) => runScript(root, ['src/tooling/scripts/print-passages.ts']);
 
 export function searchPassages(): Plugin {
   let root = '.';
