@@ -141,7 +141,7 @@ function lintProject(): readonly string[] {
 
 /** Returns one message per type error. The compiler indents an error's further lines. */
 async function checkTypes(): Promise<readonly string[]> {
-  const options = ['--pretty', 'false', '--incremental', '--tsBuildInfoFile', '.cache/lesson.tsbuildinfo'];
+  const options = ['--pretty', 'false', '--incremental', '--tsBuildInfoFile', '.cache/types.tsbuildinfo'];
   const lines = await runTool('typescript/bin/tsc', ...options);
   return lines.length === 0 ? [] : lines.join('\n').split(/\n(?=\S)/);
 }

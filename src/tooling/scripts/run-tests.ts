@@ -1,6 +1,6 @@
 /**
- * `npm test` and `npm run test:full`. Stages run in sequence and continue after a failure. Only the build and the
- * smoke test, which mostly use one core, run beside another stage. The last line is always `N passed, N failed`.
+ * `npm test` and `npm run test:full`. Stages run in sequence and continue after a failure. Only those that mostly
+ * use one core run beside another stage. The last line is always `N passed, N failed`.
  */
 
 import { spawn } from 'node:child_process';
@@ -121,8 +121,8 @@ const auditSources = () =>
     'node_modules/knip/bin/knip.js --config=.config/knip.ts --no-progress',
     // Without tests as entry points, this finds the files that only tests import.
     'node_modules/knip/bin/knip.js --config=.config/knip.ts --no-progress --production --include=files',
-    'node_modules/typescript/bin/tsc -p .config/tsconfig.headless.json',
-    'node_modules/typescript/bin/tsc -p .config/tsconfig.cli.json',
+    'node_modules/typescript/bin/tsc -p .config/tsconfig.headless.json --checkers 1',
+    'node_modules/typescript/bin/tsc -p .config/tsconfig.cli.json --checkers 1',
   );
 
 const sumCounts = (counts: readonly Counts[]): Counts => ({
@@ -136,7 +136,11 @@ const stages = {
       'src/tooling/scripts/check-lockfile.mjs',
       'node_modules/@biomejs/biome/bin/biome ci --colors=off .',
     ),
-  types: () => runChecks('node_modules/typescript/bin/tsc -p tsconfig.json'),
+  // Each further checker would repeat much of the first one's work, on a core that another stage needs.
+  types: () =>
+    runChecks(
+      'node_modules/typescript/bin/tsc --checkers 1 --incremental --tsBuildInfoFile .cache/types.tsbuildinfo',
+    ),
   async verify() {
     const { entries, counts } = await runCli<LessonVerdict>(
       'verify',
@@ -181,6 +185,7 @@ type Stage = keyof typeof stages;
 const ALL_STAGES = Object.keys(stages) as Stage[];
 const QUICK_STAGES: Stage[] = ['lint', 'types', 'verify', 'smoke', 'unit'];
 const LESSON_STAGES: Stage[] = ['verify', 'fuzz', 'smoke', 'size', 'chromium'];
+const BACKGROUND_STAGES: Stage[] = ['types', 'build', 'smoke'];
 /** The smoke test uses the development server instead. */
 const STAGES_NEEDING_BUILD: Stage[] = ['slow', 'size', 'chromium', 'firefox', 'webkit'];
 
@@ -230,7 +235,7 @@ async function runStage(stage: Stage): Promise<void> {
 let backgroundStages = Promise.resolve();
 for (const stage of ALL_STAGES.filter((name) => selected.has(name))) {
   if (STAGES_NEEDING_BUILD.includes(stage)) await backgroundStages;
-  if (stage === 'build' || stage === 'smoke') backgroundStages = backgroundStages.then(() => runStage(stage));
+  if (BACKGROUND_STAGES.includes(stage)) backgroundStages = backgroundStages.then(() => runStage(stage));
   else await runStage(stage);
 }
 await backgroundStages;

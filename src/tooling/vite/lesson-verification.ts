@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { relative, sep } from 'node:path';
 import type { Plugin } from 'vite';
+import { PUZZLE_FILE } from './puzzle-modules.ts';
 import { BACKGROUND_DELAY_MS, runScript } from './run-script.ts';
 
 interface ItemResult {
@@ -95,8 +96,9 @@ export function liveVerification(): Plugin {
       let saveTimer: NodeJS.Timeout | undefined;
       let savedSlug: string | undefined;
       notifySaved = (file) => {
-        if (!file.endsWith('.mdx')) pictures.clear();
-        const [folder, slug = ''] = relative(config.root, file).split(sep);
+        const [folder, slug = '', name = ''] = relative(config.root, file).split(sep);
+        // A page waits for its pictures, which depend on neither the article nor the puzzles.
+        if (folder !== 'lessons' || !(name === 'lesson.mdx' || PUZZLE_FILE.test(name))) pictures.clear();
         // A checkout changes many lessons at once, and must not start a process for each.
         if (folder === 'lessons') savedSlug = slug;
         for (const controller of running.values()) controller.abort();

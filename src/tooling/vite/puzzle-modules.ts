@@ -7,10 +7,13 @@ import { type Chapter, COURSE_FILE } from '../../course/node/read-course.ts';
 import type { ListedPuzzle } from '../../course/puzzles/solution';
 import type { TermDefinitions } from '../../course/term-markup.ts';
 
-/** Returns the absolute paths of a lesson's `solutions.json`, its `sandbox.ts`, and its files that end in `puzzles.ts` or `brief.ts`. */
+/** Matches the name of a lesson's `solutions.json`, its `sandbox.ts`, and its files that end in `puzzles.ts` or `brief.ts`. */
+export const PUZZLE_FILE = /(puzzles\.ts|brief\.ts|^sandbox\.ts|^solutions\.json)$/;
+
+/** Returns absolute paths. */
 export const listPuzzleFiles = (root: string, slug: string): string[] =>
   readdirSync(join(root, 'lessons', slug))
-    .filter((name) => /(puzzles\.ts|brief\.ts|^sandbox\.ts|^solutions\.json)$/.test(name))
+    .filter((name) => PUZZLE_FILE.test(name))
     .sort()
     .map((name) => join(root, 'lessons', slug, name));
 
@@ -67,3 +70,15 @@ export const generatePuzzlesModule = (root: string, slug: string, definitions: T
       ? `export { default as solutions } from '/lessons/${slug}/solutions.json';`
       : 'export const solutions = {};',
   ].join('\n');
+
+/**
+ * Returns the code with which the development server swaps a lesson's puzzles, without bundling and reloading the
+ * page. `web/app/entry.tsx` then renders the page again.
+ */
+export const generatePuzzlesHotUpdate = (slug: string): string => `
+import { puzzleLoaders } from 'virtual:lesson-puzzle-loaders';
+import.meta.hot.accept((saved) => {
+  if (!saved) return;
+  puzzleLoaders[${JSON.stringify(slug)}] = async () => saved;
+  dispatchEvent(new Event('faultline:puzzles-saved'));
+});`;

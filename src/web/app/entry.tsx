@@ -65,6 +65,15 @@ async function start(): Promise<void> {
     isPrerendered && page.route.page !== 'notFound',
     <App page={page} navigate={navigate} onRendered={onFirstRender} />,
   );
+  if (import.meta.hot)
+    addEventListener('faultline:puzzles-saved', async ({ timeStamp }) => {
+      const saved = await loadPage(location.pathname.slice(base.length));
+      const top = scrollY;
+      // A new key, because a page keeps the puzzles with which it was mounted.
+      root.render(
+        <App key={timeStamp} page={saved} navigate={navigate} onRendered={() => scrollTo({ top })} />,
+      );
+    });
 }
 
 /** Hydrates a prerendered page, or renders from scratch on a 404 page and the development server. */
