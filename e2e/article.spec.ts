@@ -63,11 +63,12 @@ for (const slug of lessonSlugs.filter((other) => listIds(other).length > 0))
       // On a phone, the toolbar may be below the first screen.
       const firstScreen =
         viewport.width > PHONE.width ? frame(page, ids[0]) : opening.getByRole('group', { name: 'Faults' });
+      await firstScreen.waitFor();
       await expect(firstScreen).toBeInViewport({ ratio: 1 });
       await expect(frame(page, ids.at(-1))).toHaveCount(0);
       for (const id of ids) {
         await box(page, id).scrollIntoViewIfNeeded();
-        await expect(frame(page, id)).toBeVisible();
+        await frame(page, id).waitFor();
       }
       await expect(page.getByText('Loading the cards…')).toHaveCount(0);
       expect(await measureBoxes(page)).toEqual(before);

@@ -1,7 +1,7 @@
 // Layout, puzzle and accessibility checks for every lesson.
 
 import { readFileSync } from 'node:fs';
-import type { Locator } from '@playwright/test';
+import type { Locator, ViewportSize } from '@playwright/test';
 import { button, getByPart, openEmbed, openLesson } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
@@ -114,6 +114,28 @@ async function solveArticle(
   await visit(sandbox, 'the sandbox, at its first goal');
 }
 
+/** Checks the opening before a fault and after one, on a phone and on a laptop. Returns its frame. */
+async function expectReadableOpening(page: Page, slug: string): Promise<Locator> {
+  await page.setViewportSize(LOW_PHONE);
+  const frame = await openArticle(page, slug);
+  async function checkAt(sizes: readonly ViewportSize[], state: string): Promise<void> {
+    for (const size of sizes) {
+      await page.setViewportSize(size);
+      // A stage is drawn again in the frame after the one in which its size changed.
+      await page.evaluate(
+        () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
+      );
+      await expectReadableText(frame, `${state} at ${size.width} px`);
+    }
+  }
+  await button(frame, 'Pause').click();
+  await checkAt([LOW_PHONE, LAPTOP], 'while healthy');
+  await frame.locator('[data-target][aria-label^="Crash "]').first().press('Enter');
+  await skipToResult(frame);
+  await checkAt([LAPTOP, LOW_PHONE], 'with a fault');
+  return frame;
+}
+
 for (const slug of lessonSlugs) {
   for (const size of [LOW_PHONE, LAPTOP, { width: 844, height: 390 }]) {
     test(`lesson ${slug}: its puzzles fit the window and are readable (${size.width} px)`, async ({
@@ -140,34 +162,16 @@ for (const slug of lessonSlugs) {
     });
   }
 
-  for (const size of [LOW_PHONE, LAPTOP]) {
-    /** Checks the opening before a fault and after one. */
-    const expectReadableOpening = async (page: Page) => {
-      await page.setViewportSize(size);
-      const frame = await openArticle(page, slug);
-      await button(frame, 'Pause').click();
-      await expectReadableText(frame, 'while healthy');
-      await frame.locator('[data-target][aria-label^="Crash "]').first().press('Enter');
-      await skipToResult(frame);
-      await expectReadableText(frame, 'with a fault');
-      return frame;
-    };
+  test(`lesson ${slug}: its opening is readable with a 24 px default font`, async ({ page }) => {
+    const cdp = await page.context().newCDPSession(page);
+    await cdp.send('Page.setFontSizes', { fontSizes: { standard: 24 } });
+    await expectReadableOpening(page, slug);
+    await expect(page.locator('html')).toHaveCSS('font-size', '24px');
+  });
 
-    test(`lesson ${slug}: its opening is readable with a 24 px default font (${size.width} px)`, async ({
-      page,
-    }) => {
-      const cdp = await page.context().newCDPSession(page);
-      await cdp.send('Page.setFontSizes', { fontSizes: { standard: 24 } });
-      await expectReadableOpening(page);
-      await expect(page.locator('html')).toHaveCSS('font-size', '24px');
-    });
-
-    const tag = FIREFOX_LESSONS.includes(slug) ? '@firefox' : [];
-    test(`lesson ${slug}: its opening is readable from right to left (${size.width} px)`, { tag }, async ({
-      page,
-    }) => {
-      await page.addInitScript(() => addEventListener('DOMContentLoaded', () => (document.dir = 'rtl')));
-      await expect(feedback(await expectReadableOpening(page))).toHaveCSS('direction', 'rtl');
-    });
-  }
+  const tag = FIREFOX_LESSONS.includes(slug) ? '@firefox' : [];
+  test(`lesson ${slug}: its opening is readable from right to left`, { tag }, async ({ page }) => {
+    await page.addInitScript(() => addEventListener('DOMContentLoaded', () => (document.dir = 'rtl')));
+    await expect(feedback(await expectReadableOpening(page, slug))).toHaveCSS('direction', 'rtl');
+  });
 }

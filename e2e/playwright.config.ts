@@ -3,13 +3,13 @@
 // theme switch.
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
-import { DISABLE_ADDRESS_BAR_FLAG, findBrowser } from '../src/tooling/scripts/browsers.mjs';
+import { DISABLE_FEATURES_FLAG, findBrowser } from '../src/tooling/scripts/browsers.mjs';
 
 const [chromium, firefox] = await Promise.all([findBrowser('chromium'), findBrowser('firefox')]);
 
 /** Flags for running in a container, with no network traffic except to the test server. */
 const chromiumArgs = [
-  DISABLE_ADDRESS_BAR_FLAG,
+  DISABLE_FEATURES_FLAG,
   '--disable-gpu',
   '--disable-quic',
   '--disable-background-networking',

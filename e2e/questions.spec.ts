@@ -41,7 +41,7 @@ async function finishQuestion(page: Page, question: Question): Promise<void> {
   const goOn = panel.locator('[data-part=go-on]');
   for (const { response, isCorrect } of getQuestionState(question, findResponses(question)).attempts) {
     const option = panel.locator(`[data-option="${response}"]`);
-    await expect(option).toBeVisible();
+    await option.waitFor();
     await expectToFit(page, `${question.id} before ${response}`);
     await option.click();
     await expect(button(panel, 'Skip to the result')).toHaveCount(0);

@@ -1,4 +1,5 @@
-// Locators and actions shared by the browser tests.
+// Locators and actions shared by the browser tests. Frequent waits use `waitFor`, because `expect` takes a snapshot
+// of the page's accessibility tree after each attempt that fails.
 import { expect, type FrameLocator, type Locator, type Page, type Route } from '@playwright/test';
 import { type InputDriver, pointerDriver } from './input-driver';
 
@@ -7,13 +8,13 @@ const STARTUP_TIMEOUT = { timeout: 60_000 };
 
 /** Waits until the app shell has hydrated. Frames may still be loading. */
 export async function waitForShell(page: Page): Promise<void> {
-  await expect(page.locator('html')).toHaveAttribute('data-ready', '', STARTUP_TIMEOUT);
+  await page.locator('html[data-ready]').waitFor({ state: 'attached', ...STARTUP_TIMEOUT });
 }
 
 /** Waits until the frames have hydrated too. */
 export async function waitForPage(page: Page): Promise<void> {
   await waitForShell(page);
-  await expect(page.locator('html')).toHaveAttribute('data-hydrated', '', STARTUP_TIMEOUT);
+  await page.locator('html[data-hydrated]').waitFor({ state: 'attached', ...STARTUP_TIMEOUT });
 }
 
 /** Intercepts every script other than those that the page at `path` loads first, for its shell. */
@@ -47,8 +48,7 @@ export const selectInMenu = (frame: Locator, label: string, input = pointerDrive
   input.selectMenuItem(button(frame, 'More'), label);
 
 /** Waits until a run stands at its end. */
-export const expectEnded = (frame: Locator): Promise<void> =>
-  expect(button(frame, 'Play again')).toBeVisible();
+export const expectEnded = (frame: Locator): Promise<void> => button(frame, 'Play again').waitFor();
 
 export async function openTab(lab: Locator, name: string): Promise<Locator> {
   await lab.getByRole('tab', { name }).click();

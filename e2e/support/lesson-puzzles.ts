@@ -11,14 +11,14 @@ export const openingFrame = (page: Page): Locator => getByPart(getByPart(page, '
 /** Opens a lesson, and returns its first puzzle. */
 export async function openArticle(page: Page, slug: string): Promise<Locator> {
   await openLesson(page, slug);
-  await expect(openingFrame(page)).toBeVisible();
+  await openingFrame(page).waitFor();
   return openingFrame(page);
 }
 
 async function revealPanel(box: Locator): Promise<Locator> {
   await box.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
   const panel = getByPart(box, 'panel');
-  await expect(panel).toBeVisible();
+  await panel.waitFor();
   return panel;
 }
 

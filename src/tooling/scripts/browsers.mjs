@@ -136,12 +136,13 @@ export async function ensureBrowser(name) {
 
 /**
  * Stops Chromium from loading two internal pages for the address bar of each window, since every test opens
- * one. This flag replaces Playwright's list of disabled features, so it repeats those that could affect a
- * test.
+ * one, and from starting a spare renderer. This flag replaces Playwright's list of disabled features, so it
+ * repeats those that could affect a test.
  */
-export const DISABLE_ADDRESS_BAR_FLAG = `--disable-features=${[
+export const DISABLE_FEATURES_FLAG = `--disable-features=${[
   'WebUIOmniboxPopup',
   'WebUIOmniboxAimPopup',
+  'SpareRendererForSitePerProcess',
   'AimEnabled',
   'LensOverlay',
   'MediaRouter',
