@@ -1,4 +1,4 @@
-import { cross, range } from 'd3-array';
+import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { loadCoursePuzzles, loadSandboxes } from '#/course/puzzles/course-puzzles.fixture';
 import type { LaneDiagram } from '#/course/puzzles/lane-diagram';
@@ -30,63 +30,70 @@ const systems = [
   })),
 ].filter(({ system }) => system.timeline);
 
-describe.each(cross(systems, SIZES, (system, size) => ({ ...system, size })))(
-  'the lanes of $name on $size.name',
-  ({ system, module, solution, size }) => {
-    const winning = parseTry(system, module, solution) ?? [];
-    const axis = {
-      from: system.scenario.tryStartUs ?? 0,
-      to: system.timeline?.untilUs ?? 0,
-      unit: 'time',
-    } as const;
-    function layOut(moves: readonly LiveMove[]) {
-      const diagram = readTryDiagram(system, module, moves) as LaneDiagram;
+describe.each(systems)('the lanes of $name', ({ system, module, solution }) => {
+  const winning = parseTry(system, module, solution) ?? [];
+  const axis = {
+    from: system.scenario.tryStartUs ?? 0,
+    to: system.timeline?.untilUs ?? 0,
+    unit: 'time',
+  } as const;
+  /** Returns one layout for each size. */
+  function layOut(moves: readonly LiveMove[]) {
+    const diagram = readTryDiagram(system, module, moves) as LaneDiagram;
+    return SIZES.map((size) => {
       const height = size.getHeight(diagram.lanes.length);
       const { labels, arrows } = layOutLanes(
         diagram,
         { axis, left: 72, right: size.width - 18, height },
         axis.to,
       );
-      return { diagram, labels, arrows, bounds: toBox([0, 0], [size.width, height]) };
+      return { device: size.name, diagram, labels, arrows, bounds: toBox([0, 0], [size.width, height]) };
+    });
+  }
+
+  test('have room for every mark of the healthy run and of the solution', () => {
+    for (const { device, diagram, labels } of [[], winning].flatMap(layOut)) {
+      const missing = labels.filter(
+        ({ text, box }) => !box && diagram.marks.some(({ label }) => label === text),
+      );
+      expect(
+        missing.map(({ text }) => text),
+        device,
+      ).toEqual([]);
     }
+  });
 
-    test('have room for every mark of the healthy run and of the solution', () => {
-      for (const { diagram, labels } of [layOut([]), layOut(winning)]) {
-        const missing = labels.filter(
-          ({ text, box }) => !box && diagram.marks.some(({ label }) => label === text),
-        );
-        expect(missing.map(({ text }) => text)).toEqual([]);
-      }
-    });
+  test('keep the bold arrows of the healthy run and of the solution off the labels of bars', () => {
+    for (const { device, diagram, labels, arrows } of [[], winning].flatMap(layOut)) {
+      const bold = arrows.filter(({ arrow }) => arrow.weight === 'deciding');
+      const crossed = labels.filter(
+        ({ text, box }) =>
+          box &&
+          diagram.bars.some(({ label }) => label === text) &&
+          bold.some(({ segment }) => crosses(segment, box)),
+      );
+      expect(
+        crossed.map(({ text }) => text),
+        device,
+      ).toEqual([]);
+    }
+  });
 
-    test('keep the bold arrows of the healthy run and of the solution off the labels of bars', () => {
-      for (const { diagram, labels, arrows } of [layOut([]), layOut(winning)]) {
-        const bold = arrows.filter(({ arrow }) => arrow.weight === 'deciding');
-        const crossed = labels.filter(
-          ({ text, box }) =>
-            box &&
-            diagram.bars.some(({ label }) => label === text) &&
-            bold.some(({ segment }) => crosses(segment, box)),
-        );
-        expect(crossed.map(({ text }) => text)).toEqual([]);
-      }
-    });
-
-    test('have at most a dozen bold arrows at any stop of the slider', () => {
-      const slider = findSlider(system);
-      for (const value of slider ? [...range(slider.min, slider.max, slider.step), slider.max] : []) {
-        const { arrows } = layOut([{ type: 'slider', value }]);
+  test('have at most a dozen bold arrows at any stop of the slider', () => {
+    const slider = findSlider(system);
+    for (const value of slider ? [...range(slider.min, slider.max, slider.step), slider.max] : []) {
+      for (const { device, arrows } of layOut([{ type: 'slider', value }]))
         expect(
           arrows.filter(({ arrow }) => arrow.weight === 'deciding').length,
-          `at ${value}`,
+          `at ${value} on ${device}`,
         ).toBeLessThanOrEqual(12);
-      }
-    });
+    }
+  });
 
-    test('keep their labels whole, inside and apart, with moved faults too', () => {
-      const tries = listSpanTries(system, module, winning, 'sample').all.filter((_, i) => i % 10 === 0);
-      for (const moves of [winning, ...tries]) {
-        const { labels, bounds } = layOut(moves);
+  test('keep their labels whole, inside and apart, with moved faults too', () => {
+    const tries = listSpanTries(system, module, winning, 'sample').all.filter((_, i) => i % 10 === 0);
+    for (const moves of [winning, ...tries])
+      for (const { device, labels, bounds } of layOut(moves)) {
         const placed = labels.flatMap(({ text, box }) => (box ? { text, box } : []));
         const problems = placed.flatMap(({ text, box }, i) => [
           ...(/undefined|\[object|\{/.test(text) ? [`“${text}” lacks a value`] : []),
@@ -95,8 +102,7 @@ describe.each(cross(systems, SIZES, (system, size) => ({ ...system, size })))(
             .slice(i + 1)
             .flatMap((other) => (getOverlap(box, other.box) > 0.1 ? `“${text}” covers “${other.text}”` : [])),
         ]);
-        expect(problems, moves.map(getLiveMoveId).join(', ')).toEqual([]);
+        expect(problems, `${moves.map(getLiveMoveId).join(', ')} on ${device}`).toEqual([]);
       }
-    });
-  },
-);
+  });
+});
