@@ -62,8 +62,12 @@ export function createSnapshot(
     shortfall,
     abandoned,
     unstarted: spec.requests.countUnstarted?.({ ...history, requests }, view, limitUs ?? view.at) ?? 0,
-    ...history,
+    operations: history.operations,
     requests,
+    effects: history.effects,
+    outages: history.outages,
+    faults: history.faults,
+    commands: history.commands,
     repairedAt:
       events.findLast((item) => item.type === 'command' && item.command.verb === 'repair')?.at ?? null,
     view,

@@ -40,7 +40,6 @@ function createNodeView(core: Core, i: number): NodeView {
     armed: node.armed && { disk: node.armed.disk, afterEffect: node.armed.afterEffect, on: node.armed.on },
     label: node.status === 'crashed' ? 'down' : (description?.label ?? config.role),
     facts: description?.facts ?? [],
-    ...(description?.log && { log: description.log }),
     state: clonePlain(node.state as Json),
     // Durable values are immutable, so a shallow copy is enough.
     durable: { ...node.durable },
@@ -54,7 +53,6 @@ function createNodeView(core: Core, i: number): NodeView {
     monotonic: monotonicAt(node.clock, now),
     offsetUs: offsetAt(node.clock, now),
     driftPpm: node.clock.driftPpm,
-    ...createSlewView(node, now),
     slowdown: node.clock.factor,
     open: node.open && {
       id: node.open.id,
@@ -63,6 +61,9 @@ function createNodeView(core: Core, i: number): NodeView {
       invokedAt: node.open.invokedAt,
     },
     queuedCalls: node.queuedCalls.length,
+    // Last, because V8 adds each property that follows a spread on a slow path.
+    ...(description?.log && { log: description.log }),
+    ...createSlewView(node, now),
   };
 }
 
