@@ -9,10 +9,11 @@ import { createSubjectMatcher, type Finding, findViolations } from './findings';
 import { createSnapshot, getSpec, type RunState } from './snapshot';
 
 /** Claims and scenes judge the same run many times. */
-const repairedCopies = new WeakMap<RunCheckpoint, RunSnapshot>();
+const repairedCopies = new WeakMap<RunCheckpoint, RunSnapshot | null>();
 
 /**
- * Returns the end of a copy of a finished run that goes on after a repair, or null if the run has no checkpoint.
+ * Returns the end of a copy of a finished run that goes on after a repair, or null if the run has no checkpoint or
+ * the copy can't be simulated. No harm is then known to last.
  * @param isIncluded Selects some of the commands that end the faults. By default, all are applied.
  */
 export function lookAhead(
@@ -22,17 +23,12 @@ export function lookAhead(
   isIncluded?: (repair: Command) => boolean,
 ): RunSnapshot | null {
   if (!checkpoint) return null;
-  const cached = !isIncluded && repairedCopies.get(checkpoint);
-  if (cached) return cached;
+  const cached = isIncluded ? undefined : repairedCopies.get(checkpoint);
+  if (cached !== undefined) return cached;
   const repairs = getRepairCommands(scenario, view, history).filter((repair) => isIncluded?.(repair) ?? true);
   const copy = continueAfterRepair(scenario, module, checkpoint, history, repairs);
-  const snapshot = createSnapshot(
-    scenario,
-    module,
-    getSpec(scenario, module),
-    { ...copy, metrics: null },
-    true,
-  );
+  const snapshot =
+    copy && createSnapshot(scenario, module, getSpec(scenario, module), { ...copy, metrics: null }, true);
   if (!isIncluded) repairedCopies.set(checkpoint, snapshot);
   return snapshot;
 }

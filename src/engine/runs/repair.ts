@@ -14,6 +14,7 @@ import {
   type Micros,
   type RunCheckpoint,
   Simulation,
+  SimulationError,
   type View,
 } from '#/engine/sim';
 
@@ -110,6 +111,7 @@ export interface RepairedRun {
 /**
  * Applies `commands` to a copy of a finished run, right after its last event, and simulates until no event is
  * left or its grace period is over. The original run is unchanged.
+ * @returns Null if the copy can't be simulated, as when the repair releases more work than the size limit allows.
  */
 export function continueAfterRepair(
   scenario: Scenario,
@@ -117,7 +119,7 @@ export function continueAfterRepair(
   { config, state }: RunCheckpoint,
   earlierHistory: readonly HistoryEvent[],
   commands: readonly Command[],
-): RepairedRun {
+): RepairedRun | null {
   const stop = {
     ...config.stop,
     graceUs: getRecoveryPeriod(scenario),
@@ -127,8 +129,13 @@ export function continueAfterRepair(
   const simulation = new Simulation({ ...config, stop }, protocol, { trace: null, history }).restore(state);
   // Starting the nodes may have recorded something, which the earlier history has already.
   history.length = 0;
-  for (const command of commands.length > 0 ? commands : [{ verb: 'repair' } as const])
-    simulation.apply(command);
-  const view = simulation.run().view();
-  return { view, history: earlierHistory.concat(history) };
+  try {
+    for (const command of commands.length > 0 ? commands : [{ verb: 'repair' } as const])
+      simulation.apply(command);
+    simulation.run();
+  } catch (error) {
+    if (error instanceof SimulationError) return null;
+    throw error;
+  }
+  return { view: simulation.view(), history: earlierHistory.concat(history) };
 }

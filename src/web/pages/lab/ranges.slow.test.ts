@@ -185,6 +185,14 @@ it('stops a run that values within their ranges make huge, and says why', () => 
   expect(show(target, setup)).toBe('There are too many requests and messages to show.');
 });
 
+it('judges and draws a run that only a repair would make too large', () => {
+  const target = getTarget('caches');
+  const crowd: Command = { verb: 'invoke', node: nodeId('web'), op: { f: 'crowd' } };
+  const crowds = Array.from({ length: 90 }, (_, i) => toMoveId(crowd, i + 1));
+  const setup = openMoves(target, [toMoveId(set('crowdSize', 300)), ...crowds, 'crash web']);
+  expect(show(target, setup as RunSetup)).toBeNull();
+});
+
 it('stops a run after 100 of the learner’s requests', () => {
   const target = getTarget('spectrum');
   const { node, op } = target.scenario.workload?.[0] ?? expect.fail('No call.');
