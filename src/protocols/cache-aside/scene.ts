@@ -13,13 +13,12 @@ import type { WriterState } from './writer';
 const getState = <State>({ view }: SceneRun, role: string) =>
   getNodeState<State>(getRoleNodes(view, role)[0]);
 
-function drawAnswer({ mark, hasEnded, history, view }: SceneRun, read: RequestRecord): Token {
+function drawAnswer({ mark, hasEnded, view }: SceneRun, read: RequestRecord, isOld: boolean): Token {
   const { outcome, observation } = read;
   if (outcome === 'open' && !hasEnded) return { text: 'waiting' };
   if (outcome !== 'ok')
     return { text: outcome === 'failed' ? 'got an error' : 'got no price', tone: 'waiting', look: 'ghost' };
   const text = `saw ${formatPrice(Number(observation?.value))}`;
-  const isOld = findOutdatedReads(history).includes(read);
   const tone = mark(read, isOld ? 'waiting' : 'stored');
   if (tone === 'wrong') return { text, tone, look: 'solid' };
   if (isOld) return { text, tone, look: 'tint' };
@@ -36,17 +35,22 @@ function drawVisitors(run: SceneRun): Mark[] {
       ? Array.from({ length: Number(run.params.crowdSize) }, () => read)
       : read,
   );
-  const answers = reads.map((read) => drawAnswer(run, read));
-  const listEqual = ({ text, look }: Token) =>
-    answers.filter((other) => other.text === text && other.look === look);
-  const distinctAnswers = answers.filter((answer) => listEqual(answer)[0] === answer);
+  const outdated = new Set(findOutdatedReads(history));
+  const tallies = new Map<string, { answer: Token; count: number }>();
+  for (const read of reads) {
+    const answer = drawAnswer(run, read, outdated.has(read));
+    const key = `${answer.look} ${answer.text}`;
+    const tally = tallies.get(key) ?? { answer, count: 0 };
+    tally.count++;
+    tallies.set(key, tally);
+  }
   return [
     { type: 'text', text: 'Visitors', at: [196, 90], size: 15, isLight: true },
-    ...distinctAnswers.map(
-      (answer, i): Mark => ({
+    ...[...tallies.values()].map(
+      ({ answer, count }, i): Mark => ({
         ...answer,
         type: 'token',
-        text: `${listEqual(answer).length} ${answer.text}`,
+        text: `${count} ${answer.text}`,
         at: [196, 113 + 25 * i],
         size: 15,
         height: 24,
