@@ -126,10 +126,9 @@ export function listLabBars(
         moves: [move],
       };
     });
-  const own = [
-    ...mergeCuts(system, module, listMoveBars(system, module, moves, setup.commands)),
-    ...commandBars,
-  ].map((bar) => endAtRepair(bar, setup));
+  const own = [...mergeCuts(system, module, listMoveBars(system, module, moves, trace)), ...commandBars].map(
+    (bar) => endAtRepair(bar, setup),
+  );
   return [
     ...listScriptedBars(system.scenario, module, omitOwnFaults(trace, setup)),
     ...sort(own, (bar) => moves.indexOf(bar.moves[0] as LiveMove)),

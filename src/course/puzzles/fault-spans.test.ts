@@ -103,7 +103,5 @@ test.each([
 ])('“%s” has the bars %j', (ids, labels) => {
   const { puzzle, module } = bank;
   const moves = parse(bank, ids);
-  expect(
-    listMoveBars(puzzle, module, moves, setUpTry(puzzle, module, moves).commands).map(({ label }) => label),
-  ).toEqual(labels);
+  expect(listMoveBars(puzzle, module, moves, []).map(({ label }) => label)).toEqual(labels);
 });

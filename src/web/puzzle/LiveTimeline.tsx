@@ -73,7 +73,7 @@ export function LiveTimeline({
     const switchedOff = committedMoves.filter(({ type }) => type === 'off');
     return spec && isTilted ? readTryDiagram(system, module, switchedOff) : undefined;
   }, [spec, isTilted, system, module, committedMoves]);
-  const faults = props.faults ?? listMoveBars(system, module, committedMoves, setup.commands);
+  const faults = props.faults ?? listMoveBars(system, module, committedMoves, player.recording.trace);
   const own = usePlayhead(player, run.stopUs);
   const playhead = useMemo(
     (): Playhead => ({

@@ -327,6 +327,16 @@ describe('a Live puzzle', () => {
     expect(saved).toMatchObject({ moves: ['crash C', 'crash A'], best });
   });
 
+  test('counts the saved faults that it leaves out', async () => {
+    open(bank, { moves: ['crash X', 'crash Y', 'crash Z'] });
+    expect(await readFeedback()).toContain('“crash X” and 2 more don’t fit');
+  });
+
+  test('says that a message was dropped only if it was', () => {
+    open(live, { moves: ['drop receipt 1 payment>browser', 'drop receipt 99 payment>browser'] });
+    expect(readAll('fault-bar')).toEqual(['Receipt to browser dropped', 'No receipt to browser to drop']);
+  });
+
   test('undoes the last fault after a reload', () => {
     open(bank, { moves: ['crash C', 'cut A B'] });
     press('Undo');
@@ -335,6 +345,12 @@ describe('a Live puzzle', () => {
 });
 
 describe('the timeline', () => {
+  test('gives a label no negative width while it is narrower than its margins', () => {
+    vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(10);
+    open(bank, { moves: ['crash C from 40ms to 90ms'] });
+    expect(page.get<HTMLElement>('[data-part=fault-bar] [class*=label]').style.width).toBe('0em');
+  });
+
   test('continues the run after a repair, so that an old leader steps down', () => {
     open(election);
     press('Partition', 'Cut off S1');
