@@ -13,7 +13,7 @@ const repairedCopies = new WeakMap<RunCheckpoint, RunSnapshot | null>();
 
 /**
  * Returns the end of a copy of a finished run that goes on after a repair, or null if the run has no checkpoint or
- * the copy can't be simulated. No harm is then known to last.
+ * the copy is too large to simulate. No harm is then known to last.
  * @param isIncluded Selects some of the commands that end the faults. By default, all are applied.
  */
 export function lookAhead(

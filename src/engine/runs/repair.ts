@@ -14,7 +14,7 @@ import {
   type Micros,
   type RunCheckpoint,
   Simulation,
-  SimulationError,
+  SizeLimitError,
   type View,
 } from '#/engine/sim';
 
@@ -111,7 +111,7 @@ export interface RepairedRun {
 /**
  * Applies `commands` to a copy of a finished run, right after its last event, and simulates until no event is
  * left or its grace period is over. The original run is unchanged.
- * @returns Null if the copy can't be simulated, as when the repair releases more work than the size limit allows.
+ * @returns Null if the repair releases more work than the size limit allows.
  */
 export function continueAfterRepair(
   scenario: Scenario,
@@ -134,7 +134,7 @@ export function continueAfterRepair(
       simulation.apply(command);
     simulation.run();
   } catch (error) {
-    if (error instanceof SimulationError) return null;
+    if (error instanceof SizeLimitError) return null;
     throw error;
   }
   return { view: simulation.view(), history: earlierHistory.concat(history) };

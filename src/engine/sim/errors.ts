@@ -2,3 +2,6 @@
 export class SimulationError extends Error {
   override name = 'SimulationError';
 }
+
+/** A run has more requests and messages than its config's `maxSize` allows. */
+export class SizeLimitError extends SimulationError {}

@@ -10,7 +10,7 @@ export {
   vectorClock,
 } from './clocks/logical-clocks';
 export * from './config';
-export { SimulationError } from './errors';
+export { SimulationError, SizeLimitError } from './errors';
 export * from './faults/command';
 export * from './faults/fault-table';
 export { type Latency, sampleLatency } from './faults/latency';

@@ -4,7 +4,7 @@
  */
 
 import type { SimulationConfig } from '../config';
-import { SimulationError } from '../errors';
+import { SimulationError, SizeLimitError } from '../errors';
 import type { Command } from '../faults/command';
 import { DEFAULT_TIME_LIMIT_US, MAX_TIME_US } from '../faults/validation';
 import { formatSuggestion } from '../name-suggestion';
@@ -152,7 +152,7 @@ export class Simulation {
       );
     }
     if (history && history.length + state.queue.length > (config.maxSize ?? Number.POSITIVE_INFINITY))
-      throw new SimulationError('There are too many requests and messages to show.');
+      throw new SizeLimitError('There are too many requests and messages to show.');
     state.index++;
     this.dispatch(pop(state.queue) as QueueItem);
   }
