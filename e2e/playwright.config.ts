@@ -46,7 +46,8 @@ export default defineConfig({
   },
   globalSetup: './global-setup.ts',
   projects: [
-    { name: 'smoke', grep: /@smoke/, use: useChromium },
+    // Loading the other files would take as long as this test.
+    { name: 'smoke', testMatch: '**/e2e/smoke.spec.ts', grep: /@smoke/, use: useChromium },
     { name: 'slow-chromium', grep: /@slow/, use: useChromium },
     { name: 'size', grep: /@size/, use: useChromium },
     { name: 'chromium', grepInvert: /@smoke|@slow|@size|@webkit/, use: useChromium },
