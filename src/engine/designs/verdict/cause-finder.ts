@@ -14,6 +14,13 @@ interface Criterion {
   readonly after: ShortestPaths;
 }
 
+/** The failures that can follow a first one at any site but some. `key` lists those sites. */
+interface SecondFailures {
+  readonly key: string;
+  readonly before: ShortestPaths;
+  readonly failureEdges: readonly number[];
+}
+
 const has = (paths: ShortestPaths, state: number): boolean => paths.countFailures(state) < Infinity;
 
 export class CauseFinder {
@@ -21,6 +28,7 @@ export class CauseFinder {
   readonly firstSites: readonly FailureSite[];
   private readonly fromStart: ShortestPaths;
   private readonly firstFailures: readonly number[];
+  private lastSecondFailures: SecondFailures | undefined;
 
   constructor(private readonly space: StateSpace) {
     this.fromStart = this.findPathsFromStart(new Set());
@@ -51,18 +59,28 @@ export class CauseFinder {
     if (isRace && this.space.searchedFailures < 2) return paths;
 
     const avoiding = new Set([...singles.keys(), ...this.space.listServiceCrashes()]);
-    const before = this.findPathsFromStart(avoiding);
+    const { before, failureEdges } = this.findSecondFailures(avoiding);
     // In a flow that one failure breaks, a second is news only in the cards that handle the first.
     const scopes = sites.filter((_, label) => singles.has(label)).map(getScope);
     const isNews = sites.map(
       (site, label) =>
         !avoiding.has(label) && !(scopes.includes(getScope(site)) && this.firstSites.includes(site)),
     );
-    const edges = this.listFailureEdges(before, 1).filter((edge) => isNews[graph.labels.get(edge)]);
+    const edges = failureEdges.filter((edge) => isNews[graph.labels.get(edge)]);
     // Almost any two failures give a race another chance.
     const isCause = (source: number, target: number) =>
       !has(possible, source) && !(avoidable && has(avoidable, target));
     return [...paths, ...this.selectPaths(edges, before, { after, isCause }).values()];
+  }
+
+  /** Keeps its last answer, which takes a pass over the whole graph, because each title of a harm asks the same. */
+  private findSecondFailures(avoiding: ReadonlySet<number>): SecondFailures {
+    const key = [...avoiding].sort((a, b) => a - b).join();
+    if (this.lastSecondFailures?.key !== key) {
+      const before = this.findPathsFromStart(avoiding);
+      this.lastSecondFailures = { key, before, failureEdges: this.listFailureEdges(before, 1) };
+    }
+    return this.lastSecondFailures;
   }
 
   /** Returns a path for each pair of flows whose overlap is enough. There are none if the harm needs no overlap. */
