@@ -4,7 +4,13 @@ import { getFaultDefaults, LINK_LOSS, MAX_DELAY_FACTOR, type TimedCommand } from
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { type Command, canonicalJson, type LinkRef } from '#/engine/sim';
 import { isInstant } from '../puzzles/fault-spans';
-import { type Fault, getTargetKey, type LastingFault, type Span, toCommands } from '../puzzles/live-moves';
+import {
+  type Fault,
+  type FaultSpan,
+  getTargetKey,
+  type LastingFault,
+  toCommands,
+} from '../puzzles/live-moves';
 
 type CommandFault = Exclude<LastingFault, { type: 'action' }>;
 
@@ -55,7 +61,7 @@ export function endsFault(command: Command, fault: LastingFault): boolean {
  */
 export function readMoves(scenario: Scenario, commands: readonly TimedCommand[]): Fault[] {
   const drops: Fault[] = [];
-  const faults: (CommandFault & { span: Span })[] = [];
+  const faults: (CommandFault & { span: FaultSpan })[] = [];
   for (const { at, command: whole } of commands) {
     if (whole.verb === 'drop' && !whole.message.copy) {
       drops.push({ type: 'drop', message: whole.message });

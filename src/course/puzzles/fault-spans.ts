@@ -7,11 +7,11 @@ import type { Micros } from '#/engine/sim';
 import type { LiveSystem } from '../schema/sandbox';
 import {
   type Fault,
+  type FaultSpan,
   getTargetKey,
   isLasting,
   type LastingFault,
   type LiveMove,
-  type Span,
   toCommands,
 } from './live-moves';
 
@@ -43,7 +43,7 @@ export const hasFixedDuration = ({ faultDurationUs, canResizeFaults }: LiveSyste
   faultDurationUs !== undefined && !canResizeFaults;
 
 /** Returns the span of a new fault that begins at `fromUs`. */
-export function getSpanFrom(system: LiveSystem, fault: Fault, fromUs: Micros): Span {
+export function getSpanFrom(system: LiveSystem, fault: Fault, fromUs: Micros): FaultSpan {
   if (isInstant(fault)) return { fromUs, toUs: fromUs };
   return {
     fromUs,
@@ -55,7 +55,7 @@ const getDefaultStartUs = (system: LiveSystem, moves: readonly LiveMove[]): Micr
   findMoment(system, moves)?.atUs ?? getStartUs(system.scenario);
 
 /** Returns a fault's own span, or else the default. A drop follows its message, so its span is only a first guess. */
-export const getSpan = (system: LiveSystem, moves: readonly LiveMove[], fault: Fault): Span =>
+export const getSpan = (system: LiveSystem, moves: readonly LiveMove[], fault: Fault): FaultSpan =>
   (isLasting(fault) && fault.span) || getSpanFrom(system, fault, getDefaultStartUs(system, moves));
 
 const getSettleUs = (system: LiveSystem): Micros =>
@@ -115,7 +115,7 @@ export function placeFaults(
   system: LiveSystem,
   moves: readonly LiveMove[],
   faults: readonly LastingFault[],
-  span: Span,
+  span: FaultSpan,
 ): readonly LiveMove[] {
   return faults.reduce((placed, fault) => {
     const met = placed

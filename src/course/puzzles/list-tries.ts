@@ -15,12 +15,12 @@ import { findSlider, parseTry, readTryDiagram, setUpTry } from './live';
 import {
   addMoves,
   type Fault,
+  type FaultSpan,
   getLiveMoveId,
   isLasting,
   type LastingFault,
   type LiveMove,
   removeMoves,
-  type Span,
   type ToolFaultType,
 } from './live-moves';
 
@@ -119,7 +119,7 @@ function listEdgeTimes(system: LiveSystem, module: ProtocolModule, solution: Try
     .sort((a, b) => a - b);
 }
 
-function listSpans(system: LiveSystem, fault: LastingFault, times: readonly Micros[]): Span[] {
+function listSpans(system: LiveSystem, fault: LastingFault, times: readonly Micros[]): FaultSpan[] {
   if (hasFixedDuration(system) || !canEnd(system, fault))
     return times.map((fromUs) => getSpanFrom(system, fault, fromUs));
   return times.flatMap((fromUs, i) => [null, ...times.slice(i + 1)].map((toUs) => ({ fromUs, toUs })));

@@ -9,7 +9,7 @@ import type { Brief } from '#/course/schema/puzzle';
 import { drawOverview } from '#/web/cards/draw-overview';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import type { Player } from '#/web/player';
-import { createStartPlayer } from '#/web/puzzle/create-start-player';
+import { createStartPlayer } from '#/web/puzzle/playback/create-start-player';
 import type { Route } from '#/web/router';
 import { RunProvider } from '#/web/stage/run';
 import { StillStage } from '#/web/stage/Stage';

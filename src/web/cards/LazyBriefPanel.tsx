@@ -1,5 +1,5 @@
 import { lazy, Suspense, useSyncExternalStore } from 'react';
-import { PuzzleFrame } from '#/web/puzzle/PuzzleFrame';
+import { PuzzleFrame } from '#/web/puzzle/frame/PuzzleFrame';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 
 const BriefPanel = lazy(() => import('./BriefPanel'));

@@ -13,7 +13,7 @@ import {
 } from '#/course/briefs/saved-designs';
 import { isSolvedBy } from '#/course/puzzles/solution';
 import { describeRun } from '#/engine/designs/describe-run';
-import { recordShownSolution } from '#/web/puzzle/help';
+import { recordShownSolution } from '#/web/puzzle/frame/help';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { briefMachine } from './brief-machine';
 import { createQuotedFormat } from './stage-words';

@@ -2,9 +2,9 @@
 
 import { createLabLink } from '#/course/lab/create-lab-link';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import { useShare } from '#/web/puzzle/ShareButton';
-import { useCopyEmbedCode } from '#/web/puzzle/use-copy-embed-code';
-import type { LiveRun } from '#/web/puzzle/use-live-run';
+import { useShare } from '#/web/puzzle/frame/ShareButton';
+import { useCopyEmbedCode } from '#/web/puzzle/frame/use-copy-embed-code';
+import type { LiveRun } from '#/web/puzzle/live/use-live-run';
 import {
   Button,
   describeDownload,

@@ -8,18 +8,18 @@ import { readDefaultDiagram } from '#/course/puzzles/default-diagram';
 import type { ProtocolModule } from '#/engine/contracts';
 import { type DisplayStatus, formatReason, getDisplayStatus } from '#/engine/results/result';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import { LiveTimeline } from '#/web/puzzle/LiveTimeline';
-import type { Opening } from '#/web/puzzle/live-machine';
+import { PuzzleFrame, type ResultLine, StageBox } from '#/web/puzzle/frame/PuzzleFrame';
+import { LiveTimeline } from '#/web/puzzle/live/LiveTimeline';
+import type { Opening } from '#/web/puzzle/live/live-machine';
 import {
   describeActivity,
   handleLiveKey,
   LiveControls,
   LiveStage,
   UndoButtons,
-} from '#/web/puzzle/live-parts';
-import { PuzzleFrame, type ResultLine, StageBox } from '#/web/puzzle/PuzzleFrame';
-import { PlayButton, SkipButton, StepButton } from '#/web/puzzle/playback';
-import { type LiveRun, useLiveRun } from '#/web/puzzle/use-live-run';
+} from '#/web/puzzle/live/live-parts';
+import { type LiveRun, useLiveRun } from '#/web/puzzle/live/use-live-run';
+import { PlayButton, SkipButton, StepButton } from '#/web/puzzle/playback/playback';
 import { RunProvider } from '#/web/stage/run';
 import { Stage } from '#/web/stage/Stage';
 import { BackIcon, cx, getPanelProps, IconButton, Tabs } from '#/web/ui';

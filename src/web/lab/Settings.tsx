@@ -7,8 +7,8 @@ import { addMoves, removeMoves } from '#/course/puzzles/live-moves';
 import { formatNode } from '#/engine/presentation/labels';
 import { formatWithUnit, type Scalar } from '#/engine/scenario/knobs';
 import type { Knob } from '#/engine/scenario/schema/scenario';
-import { CompactSlider } from '#/web/puzzle/CompactSlider';
-import type { LiveRun } from '#/web/puzzle/use-live-run';
+import { CompactSlider } from '#/web/puzzle/controls/CompactSlider';
+import type { LiveRun } from '#/web/puzzle/live/use-live-run';
 import { Disclosure, NumberField, Select, Slider, Switch } from '#/web/ui';
 import styles from './LabPanel.module.css';
 

@@ -8,7 +8,7 @@ import { isSolvedBy, type LoadedPuzzle, type SavedPlay } from '#/course/puzzles/
 import type { DefendPuzzle, SimulatedPuzzle } from '#/course/schema/puzzle';
 import { IncrementalRun } from '#/engine/runs/full-run';
 import { click, type Rendered, render } from '#/web/ui/render.fixture';
-import { ActiveRegion } from './ActiveRegion';
+import { ActiveRegion } from './frame/ActiveRegion';
 import { PuzzlePanel } from './PuzzlePanel';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 

@@ -1,7 +1,7 @@
-import { ActiveRegion } from './ActiveRegion';
-import { BreakPanel } from './BreakPanel';
-import { DefendPanel } from './DefendPanel';
-import { LivePanel } from './LivePanel';
+import { BreakPanel } from './break/BreakPanel';
+import { DefendPanel } from './defend/DefendPanel';
+import { ActiveRegion } from './frame/ActiveRegion';
+import { LivePanel } from './live/LivePanel';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 
 function renderPanel(props: PuzzlePanelProps) {

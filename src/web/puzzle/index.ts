@@ -1,5 +1,5 @@
 /** The panel on which puzzles are played. It stores nothing: pages pass the saved play in. */
 
-export { Panel } from './Panel';
-export { PlayStage } from './PlayStage';
+export { Panel } from './frame/Panel';
 export { PuzzlePanel } from './PuzzlePanel';
+export { PlayStage } from './stages/PlayStage';

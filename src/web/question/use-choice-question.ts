@@ -7,7 +7,7 @@ import { getQuestionEnding } from '#/course/puzzles/timed-ending';
 import type { QuestionOf } from '#/course/schema/quiz';
 import type { Check } from '#/engine/scenario/schema/check';
 import { animationTicker } from '#/web/player';
-import { useTimedPlayback } from '#/web/puzzle/playback';
+import { useTimedPlayback } from '#/web/puzzle/playback/playback';
 import { createQuestionPlayer } from './create-question-player';
 import type { QuestionPanelProps } from './question-panel-props';
 

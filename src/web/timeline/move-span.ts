@@ -1,7 +1,7 @@
 /** What dragging a fault's bar, or one of its ends, does to its span. */
 
 import { least, rollups } from 'd3-array';
-import type { Span } from '#/course/puzzles/live-moves';
+import type { FaultSpan } from '#/course/puzzles/live-moves';
 import { clamp } from '#/web/drawing/geometry';
 import { type Axis, getGridStep, listStops } from './axis';
 
@@ -26,11 +26,11 @@ export function snap(axis: Axis, marked: readonly number[], value: number, reach
  */
 export function moveSpan(
   axis: Axis,
-  { fromUs, toUs }: Span,
+  { fromUs, toUs }: FaultSpan,
   part: SpanPart,
   at: number,
   latestUs: number,
-): Span {
+): FaultSpan {
   const step = getGridStep(axis);
   const lastStartUs = Math.floor(Math.min(axis.to, latestUs) - step);
   switch (part) {
@@ -53,21 +53,21 @@ export function moveSpan(
 }
 
 /** Returns the time by which a part is held. Null is an end that never comes. */
-export const getEdge = ({ fromUs, toUs }: Span, part: SpanPart): number | null =>
+export const getEdge = ({ fromUs, toUs }: FaultSpan, part: SpanPart): number | null =>
   part === 'to' ? toUs : fromUs;
 
 /** Lists the spans through which the arrow keys move a part, in order. They all differ, and `span` is among them. */
 export function listSpanStops(
   axis: Axis,
-  span: Span,
+  span: FaultSpan,
   part: SpanPart,
   marked: readonly number[],
   latestUs: number,
-): Span[] {
+): FaultSpan[] {
   const moved = listStops(axis, marked).map((at) => moveSpan(axis, span, part, at, latestUs));
   return rollups(
     [span, ...moved],
-    ([first]) => first as Span,
+    ([first]) => first as FaultSpan,
     (one) => getEdge(one, part) ?? Number.MAX_VALUE,
   )
     .sort(([a], [b]) => a - b)

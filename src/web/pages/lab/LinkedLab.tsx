@@ -7,7 +7,7 @@ import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { LabPanel } from '#/web/lab/LabPanel';
 import type { LabPart } from '#/web/lab/lab-parts';
 import { useSiteUrl } from '#/web/pages/puzzles/use-site-url';
-import { ActiveRegion } from '#/web/puzzle/ActiveRegion';
+import { ActiveRegion } from '#/web/puzzle/frame/ActiveRegion';
 import { Button, ErrorBoundary, Notice } from '#/web/ui';
 import { useAddressMoves } from './use-address-moves';
 

@@ -8,7 +8,7 @@ import {
   getPuzzleProgress,
   useAllProgress,
 } from '#/web/progress';
-import { ShareButton } from '#/web/puzzle/ShareButton';
+import { ShareButton } from '#/web/puzzle/frame/ShareButton';
 import { hrefTo, Link, useRouteContext } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { ArrowRightIcon, ButtonLink } from '#/web/ui';

@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react';
 import { getLabScenario } from '#/course/lab/puzzle-scenario';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { RunSetup } from '#/engine/runs/record-run';
-import { useCopyEmbedCode } from '#/web/puzzle/use-copy-embed-code';
+import { useCopyEmbedCode } from '#/web/puzzle/frame/use-copy-embed-code';
 import { useRouteContext } from '#/web/router';
 import { type MenuAction, useToast } from '#/web/ui';
 import { useSiteUrl } from './use-site-url';

@@ -5,7 +5,7 @@ import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
 import type { Chart, DefendPuzzle } from '#/course/schema/puzzle';
 import { RunProvider } from '#/web/stage/run';
 import { type Rendered, render } from '#/web/ui/render.fixture';
-import { createTimedPlayer } from '../create-timed-player';
+import { createTimedPlayer } from '../playback/create-timed-player';
 import { LimitMeters } from './LimitMeters';
 import { RunChart } from './RunChart';
 

@@ -2,8 +2,8 @@ import { Play } from '#/course/puzzles/play';
 import type { SolutionStill } from '#/course/puzzles/solution-stills';
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Player } from '#/web/player';
-import { createPlayPlayer } from '#/web/puzzle/create-play-player';
-import { createTimedPlayer } from '#/web/puzzle/create-timed-player';
+import { createPlayPlayer } from '#/web/puzzle/playback/create-play-player';
+import { createTimedPlayer } from '#/web/puzzle/playback/create-timed-player';
 
 /** Returns a player that stands at a still's frame. */
 export const createStillPlayer = ({ frame }: SolutionStill, module: ProtocolModule): Player =>

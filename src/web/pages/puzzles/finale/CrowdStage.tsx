@@ -7,7 +7,7 @@ import { drawPerson } from '#/web/drawing/people';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { boxPath, type Shape } from '#/web/drawing/shapes';
 import { toneClass } from '#/web/drawing/tones';
-import { Headline, type HeadlineProps } from '#/web/puzzle/Headline';
+import { Headline, type HeadlineProps } from '#/web/puzzle/frame/Headline';
 import { cx } from '#/web/ui';
 import { useElementSize } from '#/web/ui/use-element-size';
 import styles from './CrowdStage.module.css';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { Panel, type PanelProps } from '#/web/puzzle/Panel';
+import { Panel, type PanelProps } from '#/web/puzzle/frame/Panel';
 import { Link } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { GameFrame } from '../GameFrame';

@@ -4,7 +4,7 @@ import { useMemo, useState } from 'react';
 import type { LoadedBrief } from '#/course/puzzles/solution';
 import { getDarePath } from '#/web/cards/dare-link';
 import { usePuzzleProgress } from '#/web/progress/use-progress';
-import { ShareButton } from '#/web/puzzle/ShareButton';
+import { ShareButton } from '#/web/puzzle/frame/ShareButton';
 import { hrefTo, useRouteContext } from '#/web/router';
 import { Button, ButtonLink } from '#/web/ui';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';

@@ -7,7 +7,7 @@ import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
 import { usePuzzleProgress } from '#/web/progress/use-progress';
 import { PlayStage } from '#/web/puzzle';
-import { PlaybackButtons, useMovePlayback } from '#/web/puzzle/playback';
+import { PlaybackButtons, useMovePlayback } from '#/web/puzzle/playback/playback';
 import { Button } from '#/web/ui';
 import { FinaleFrame } from './FinaleFrame';
 import { replayRobbery } from './replay-robbery';

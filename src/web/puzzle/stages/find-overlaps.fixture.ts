@@ -28,7 +28,7 @@ import { getGap } from '#/web/stage/find-cracks';
 import { getMarkBox, hasTimer, listBodyBoxes, TIMER_REACH } from '#/web/stage/mark-boxes';
 import { placeTags } from '#/web/stage/place-tags';
 import { createStageModel, type StageModel } from '#/web/stage/stage-model';
-import { createPlayPlayer } from './create-play-player';
+import { createPlayPlayer } from '../playback/create-play-player';
 import { drawResult, withReaction } from './draw-result';
 import { placeNodeActions } from './node-actions';
 import { type Pile, placePiles, RING_SIZE } from './place-piles';

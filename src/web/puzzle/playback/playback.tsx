@@ -9,8 +9,8 @@ import { useRun } from '#/web/stage/run';
 import { usePainter } from '#/web/stage/use-painter';
 import { BackIcon, IconButton, PauseIcon, PlayIcon, ResetIcon, SkipIcon, StepIcon } from '#/web/ui';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
-import { useIsActive } from './ActiveRegion';
-import styles from './Puzzle.module.css';
+import { useIsActive } from '../frame/ActiveRegion';
+import styles from './playback.module.css';
 
 /** A move stays for this long, plus the time to read its sentence. */
 const MOVE_MS = 1100;

@@ -8,9 +8,9 @@ import { getTrialResults, type LoadedPuzzle } from '#/course/puzzles/solution';
 import { getDayEnding } from '#/course/puzzles/timed-ending';
 import type { DefendPuzzle, Trial } from '#/course/schema/puzzle';
 import type { RunSetup } from '#/engine/runs/record-run';
-import { createTimedPlayer } from './create-timed-player';
+import { createTimedPlayer } from '../playback/create-timed-player';
+import { type Playback, useMovePlayback, useTimedPlayback } from '../playback/playback';
 import type { Showing } from './defend-machine';
-import { type Playback, useMovePlayback, useTimedPlayback } from './playback';
 
 function prepareTrial(loaded: LoadedPuzzle<DefendPuzzle>, { defence, part }: Showing, index: number) {
   const { puzzle, module } = loaded;

@@ -7,11 +7,11 @@ import type { NetworkMove } from '#/course/puzzles/manual-network';
 import { getBreakOutcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
+import { recordShownSolution } from '../frame/help';
+import { useMovePlayback } from '../playback/playback';
+import type { PuzzlePanelProps } from '../puzzle-panel-props';
 import { formatInstruction, formatNextMove } from './break-feedback';
 import { breakMachine } from './break-machine';
-import { recordShownSolution } from './help';
-import { useMovePlayback } from './playback';
-import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { useOutlook } from './use-outlook';
 
 const isWin = (puzzle: BreakPuzzle, play: Play) => meetsGoals(puzzle, play.createJudge());

@@ -2,7 +2,7 @@ import { countMoves } from '#/course/puzzles/count-moves';
 import { describeMoves } from '#/course/puzzles/describe-play';
 import type { Play } from '#/course/puzzles/play';
 import { cx, Dialog } from '#/web/ui';
-import styles from './Puzzle.module.css';
+import styles from './Break.module.css';
 
 /** Lists a play's moves in a dialog. Drops are listed, but not counted. */
 export function MoveList({ play, isOpen, onClose }: { play: Play; isOpen: boolean; onClose: () => void }) {

@@ -8,14 +8,14 @@ import type { Play } from '#/course/puzzles/play';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
 import { formatCount } from '#/engine/text';
 import { attachUnits, Button, cx, IconButton, UndoIcon } from '#/web/ui';
+import { PuzzleFrame, type ResultLine, StageBox } from '../frame/PuzzleFrame';
+import { PlayButton, StepButton } from '../playback/playback';
+import type { PuzzlePanelProps } from '../puzzle-panel-props';
+import { PlayStage } from '../stages/PlayStage';
+import styles from './Break.module.css';
 import { DeadEnd, Goals } from './break-feedback';
 import { MoveButtons } from './MoveButtons';
 import { MoveList } from './MoveList';
-import { PlayStage } from './PlayStage';
-import styles from './Puzzle.module.css';
-import { PuzzleFrame, type ResultLine, StageBox } from './PuzzleFrame';
-import { PlayButton, StepButton } from './playback';
-import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { type BreakState, useBreak } from './use-break';
 
 /** The room for the opening's last move and the instruction together. */

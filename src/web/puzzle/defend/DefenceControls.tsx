@@ -8,10 +8,10 @@ import { getTrialResults } from '#/course/puzzles/solution';
 import type { Choice, Trial } from '#/course/schema/puzzle';
 import { getScene } from '#/engine/presentation/scenes';
 import { attachUnits, cx, useMediaQuery, VisuallyHidden } from '#/web/ui';
-import { CompactSlider } from './CompactSlider';
-import styles from './Controls.module.css';
-import { formatLimit } from './chart/LimitMeters';
-import { OptionButton, OptionRow } from './OptionButton';
+import { formatLimit } from '../chart/LimitMeters';
+import { CompactSlider } from '../controls/CompactSlider';
+import styles from '../controls/Controls.module.css';
+import { OptionButton, OptionRow } from '../controls/OptionButton';
 import { TrialMark } from './TrialView';
 import type { DefendState } from './use-defend';
 

@@ -12,15 +12,15 @@ import { RunProvider } from '#/web/stage/run';
 import type { StageModel } from '#/web/stage/stage-model';
 import { getToolHint, MAIN_TOOLS, TOOL_ICONS, TOOL_LABELS } from '#/web/stage/stage-tools';
 import { Button, cx, getShortcutKey, IconButton, type MenuAction, UndoIcon, WarningIcon } from '#/web/ui';
-import { CompactSlider } from './CompactSlider';
-import styles from './Controls.module.css';
+import { CompactSlider } from '../controls/CompactSlider';
+import styles from '../controls/Controls.module.css';
+import { OptionButton } from '../controls/OptionButton';
+import { type ResultLine, StageBox } from '../frame/PuzzleFrame';
+import { PlayButton, SkipButton } from '../playback/playback';
+import { withReaction } from '../stages/draw-result';
+import { ResultLayer } from '../stages/ResultLayer';
 import { createFaultTiming } from './create-fault-timing';
 import { createMoveEditor } from './create-move-editor';
-import { withReaction } from './draw-result';
-import { OptionButton } from './OptionButton';
-import { type ResultLine, StageBox } from './PuzzleFrame';
-import { PlayButton, SkipButton } from './playback';
-import { ResultLayer } from './ResultLayer';
 import type { LiveRun } from './use-live-run';
 
 interface LiveStageProps {

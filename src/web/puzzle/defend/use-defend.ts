@@ -8,12 +8,12 @@ import { getTrialResults, isSolvedBy, isSoundDefence } from '#/course/puzzles/so
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import type { ProtocolModule } from '#/engine/contracts';
 import { useDragThrottle } from '#/web/stage/drag-throttle';
-import { useOnLeave } from './ActiveRegion';
+import { useOnLeave } from '../frame/ActiveRegion';
+import { recordShownSolution } from '../frame/help';
+import { usePendingResult } from '../frame/use-pending-result';
+import { combinePlaybacks } from '../playback/playback';
+import type { PuzzlePanelProps } from '../puzzle-panel-props';
 import { type DefendInput, defendMachine, type Showing } from './defend-machine';
-import { recordShownSolution } from './help';
-import { combinePlaybacks } from './playback';
-import type { PuzzlePanelProps } from './puzzle-panel-props';
-import { usePendingResult } from './use-pending-result';
 import { type TrialRun, useTrial } from './use-trial';
 
 /** The trials after a defence's first repeat much of it, so they play faster. */

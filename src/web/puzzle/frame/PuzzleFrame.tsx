@@ -18,11 +18,11 @@ import {
   type MenuAction,
   MoreIcon,
 } from '#/web/ui';
+import type { HistorySource } from '../history/HistoryView';
+import { LazyHistory } from '../history/LazyHistory';
+import type { PuzzlePanelProps } from '../puzzle-panel-props';
 import { VerdictLabel, type VerdictTone } from './Headline';
-import type { HistorySource } from './history/HistoryView';
-import { LazyHistory } from './history/LazyHistory';
 import styles from './PuzzleFrame.module.css';
-import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { Rules } from './Rules';
 import { useShare } from './ShareButton';
 import { useVerdictInSight } from './use-verdict-in-sight';

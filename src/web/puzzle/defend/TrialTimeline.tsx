@@ -11,10 +11,10 @@ import type { Entry } from '#/engine/sim';
 import type { Player } from '#/web/player';
 import { RunProvider } from '#/web/stage/run';
 import { type Playhead, Timeline, type TimelineProps } from '#/web/timeline/Timeline';
-import { RunChart } from './chart/RunChart';
-import type { MovePlayback } from './playback';
+import { RunChart } from '../chart/RunChart';
+import type { MovePlayback } from '../playback/playback';
+import { useAxisEnd, usePlayhead } from '../playback/use-playhead';
 import type { DefendState } from './use-defend';
-import { useAxisEnd, usePlayhead } from './use-playhead';
 
 interface CommonProps extends Pick<TimelineProps, 'extent'> {
   spec: TimelineSpec | undefined;

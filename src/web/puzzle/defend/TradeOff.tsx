@@ -7,8 +7,8 @@ import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { drawPerson } from '#/web/drawing/people';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { attachUnits } from '#/web/ui';
-import controlStyles from './Controls.module.css';
-import styles from './Puzzle.module.css';
+import controlStyles from '../controls/Controls.module.css';
+import styles from './TradeOff.module.css';
 import { TrialMark } from './TrialView';
 
 function Cell({ outcome: { text, reaction }, holds }: { outcome: PuzzleOutcome; holds: boolean }) {

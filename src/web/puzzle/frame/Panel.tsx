@@ -2,9 +2,9 @@
 
 import { type ReactNode, useRef, useState } from 'react';
 import { Button, cx } from '#/web/ui';
+import type { HistorySource } from '../history/HistoryView';
+import { LazyHistory } from '../history/LazyHistory';
 import { Headline, type HeadlineProps, type VerdictTone } from './Headline';
-import type { HistorySource } from './history/HistoryView';
-import { LazyHistory } from './history/LazyHistory';
 import styles from './Panel.module.css';
 import { useVerdictInSight } from './use-verdict-in-sight';
 

@@ -6,8 +6,8 @@ import type { NetworkMove } from '#/course/puzzles/manual-network';
 import type { Play } from '#/course/puzzles/play';
 import { formatDuration } from '#/engine/text';
 import { attachUnits, Button, cx, Menu } from '#/web/ui';
-import { listNodeActions } from './node-actions';
-import styles from './Puzzle.module.css';
+import { listNodeActions } from '../stages/node-actions';
+import styles from './Break.module.css';
 
 /** A puzzle that has no more time than this is only about order, and gets no Wait button. */
 const MIN_TIME_US = 1_000;

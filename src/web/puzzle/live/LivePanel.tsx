@@ -5,8 +5,11 @@ import { getLiveResult } from '#/course/puzzles/live';
 import { getLiveMoveId, isLasting } from '#/course/puzzles/live-moves';
 import { cacheGrade, isSolvedBy } from '#/course/puzzles/solution';
 import type { LivePuzzle } from '#/course/schema/puzzle';
-import { useOnLeave } from './ActiveRegion';
-import { recordShownSolution, useHint } from './help';
+import { useOnLeave } from '../frame/ActiveRegion';
+import { recordShownSolution, useHint } from '../frame/help';
+import { PuzzleFrame, type ResultLine } from '../frame/PuzzleFrame';
+import { usePendingResult } from '../frame/use-pending-result';
+import type { PuzzlePanelProps } from '../puzzle-panel-props';
 import { LiveTimeline } from './LiveTimeline';
 import {
   describeActivity,
@@ -16,10 +19,7 @@ import {
   LiveTools,
   listLiveMenuItems,
 } from './live-parts';
-import { PuzzleFrame, type ResultLine } from './PuzzleFrame';
-import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { useLiveRun } from './use-live-run';
-import { usePendingResult } from './use-pending-result';
 
 export function LivePanel(props: PuzzlePanelProps<LivePuzzle>) {
   const { loaded, saved, onChange, isInArticle, next, onOpenInLab } = props;

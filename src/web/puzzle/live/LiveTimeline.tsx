@@ -6,13 +6,13 @@ import { type FaultBar, listMoveBars } from '#/course/puzzles/fault-bars';
 import { getLatestEdgeUs, getStartUs, placeFaults } from '#/course/puzzles/fault-spans';
 import type { LaneDiagram } from '#/course/puzzles/lane-diagram';
 import { readTryDiagram } from '#/course/puzzles/live';
-import { isLasting, type LiveMove, type Span } from '#/course/puzzles/live-moves';
+import { type FaultSpan, isLasting, type LiveMove } from '#/course/puzzles/live-moves';
 import { RunProvider } from '#/web/stage/run';
 import type { SpanEditor } from '#/web/timeline/FaultTracks';
 import { type Playhead, Timeline } from '#/web/timeline/Timeline';
-import { RunChart } from './chart/RunChart';
+import { RunChart } from '../chart/RunChart';
+import { useAxisEnd, usePlayhead } from '../playback/use-playhead';
 import type { LiveRun } from './use-live-run';
-import { useAxisEnd, usePlayhead } from './use-playhead';
 
 /** The share of the axis that stays free after the last end of a fault, so that it can be dragged later, and for the last labels. */
 const ROOM_AFTER_FAULTS = 0.12;
@@ -35,7 +35,7 @@ const formatSpans = (moves: readonly LiveMove[]) =>
 
 function createSpanEditor(run: LiveRun, isSuggested: boolean): SpanEditor {
   const { system, committedMoves: moves } = run;
-  const withSpan = (bar: FaultBar, span: Span) =>
+  const withSpan = (bar: FaultBar, span: FaultSpan) =>
     placeFaults(system, moves, bar.moves.filter(isLasting), span);
   return {
     latestUs: getLatestEdgeUs(system),

@@ -5,7 +5,8 @@ import { describeTry } from '#/course/puzzles/describe-try';
 import { addMoves, type LiveMove, removeMoves } from '#/course/puzzles/live-moves';
 import { getSandboxResult, type LoadedSandbox, SANDBOX_VERDICTS, withstands } from '#/course/puzzles/sandbox';
 import { Button, cx, Switch } from '#/web/ui';
-import styles from './Controls.module.css';
+import styles from '../controls/Controls.module.css';
+import { PuzzleFrame, type ResultLine } from '../frame/PuzzleFrame';
 import { LiveTimeline } from './LiveTimeline';
 import {
   describeActivity,
@@ -15,7 +16,6 @@ import {
   LiveTools,
   listLiveMenuItems,
 } from './live-parts';
-import { PuzzleFrame, type ResultLine } from './PuzzleFrame';
 import { type LiveRun, useLiveRun } from './use-live-run';
 
 const TONES = { ok: 'success', degraded: 'price', violated: 'broken' } as const;

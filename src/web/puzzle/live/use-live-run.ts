@@ -11,9 +11,9 @@ import type { Micros } from '#/engine/sim';
 import type { Player } from '#/web/player';
 import { useDragThrottle } from '#/web/stage/drag-throttle';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
-import { createTimedPlayer } from './create-timed-player';
+import { createTimedPlayer } from '../playback/create-timed-player';
+import { type Playback, useTimedPlayback } from '../playback/playback';
 import { LAST_FRAME, liveMachine, type Opening } from './live-machine';
-import { type Playback, useTimedPlayback } from './playback';
 
 /** How long the end of an untouched run stays, before it plays again. */
 const LOOP_PAUSE_MS = 2_200;

@@ -1,10 +1,10 @@
 import { RunProvider } from '#/web/stage/run';
 import { attachUnits, CheckIcon, CloseIcon, cx, VisuallyHidden } from '#/web/ui';
-import styles from './Controls.module.css';
-import { LimitMeters } from './chart/LimitMeters';
-import { PlayStage } from './PlayStage';
-import { StageBox } from './PuzzleFrame';
-import { RunStage } from './RunStage';
+import { LimitMeters } from '../chart/LimitMeters';
+import styles from '../controls/Controls.module.css';
+import { StageBox } from '../frame/PuzzleFrame';
+import { PlayStage } from '../stages/PlayStage';
+import { RunStage } from '../stages/RunStage';
 import type { TrialRun } from './use-trial';
 
 export function TrialMark({ holds }: { holds: boolean }) {

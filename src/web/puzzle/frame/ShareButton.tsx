@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { Button, CheckIcon, LinkIcon, useToast } from '#/web/ui';
-import styles from './Puzzle.module.css';
+import styles from './ShareButton.module.css';
 
 interface ShareButtonProps {
   /** The learner's result, without its solution. */

@@ -7,7 +7,7 @@ import type { Play } from '#/course/puzzles/play';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
 import type { EntryOf } from '#/engine/sim';
 import { attachUnits, CheckIcon, cx, VisuallyHidden } from '#/web/ui';
-import styles from './Puzzle.module.css';
+import styles from './Break.module.css';
 
 const DEFAULT_DROP_REASON =
   'You dropped a message that has to arrive. Let it wait instead, and deliver it later.';
