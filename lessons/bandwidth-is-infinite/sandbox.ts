@@ -68,12 +68,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'With both fixes on, burn the pizza without any fault.',
       when: [isBurnt, hasNoFault, hasBothFixes],
       hint: 'Sam has 10 s. At which size do six pictures need that long, at 160 kB per second?',
       solution: ['slider 300'],
     },
     {
+      id: 'sandbox-2',
       text: 'Burn the pizza, although Sam sees it in time. Lose no message.',
       when: [isBurnt, isSeenInTime, not(hasLoss), not(hasCrash)],
       hint: 'Sam’s answer uses the link too. With small pictures, which delay fits into his 10 s once, but not twice?',

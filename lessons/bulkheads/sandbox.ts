@@ -96,12 +96,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Keep the orders going, but make reviews stay broken after you repair your fault.',
       when: [...areReviewsStuck, isRepaired],
       hint: 'The shop calls Reviews without a timeout. Crash Reviews, and then restart it.',
       solution: ['crash reviews from 3000ms to 4000ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Let workers wait for lost reviews. Then make the reviews work again.',
       when: freesWorkers,
       hint: 'Only a restart of the shop ends that wait. Crash it after Reviews is back, and keep the slider at 1×.',

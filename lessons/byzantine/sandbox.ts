@@ -69,12 +69,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Split the four servers with one lie, and exactly one lost message.',
       when: [isSplit, hasFour, hasLied, run.has({ type: 'dropped' }, 1)],
       hint: 'After the hack, each server has only two versions that say “pay”. Drop a report that carries one of them.',
       solution: ['action', 'drop report 1 D>B'],
     },
     {
+      id: 'sandbox-2',
       text: 'Split the four servers without any lie.',
       when: [isSplit, hasFour, not(hasLied)],
       hint: 'Silence counts as “don’t”. How many of its three versions must a server miss?',

@@ -106,12 +106,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'With leases on, show the crowd $10 after the price has changed.',
       when: [hasLeases, showsOldPrice, ...hitsBeforeDelete],
       hint: 'Only a delete cancels a lease or removes an entry early. What if it doesn’t arrive?',
       solution: ['cut admin cache'],
     },
     {
+      id: 'sandbox-2',
       text: 'With leases on, overload the database.',
       when: [hasLeases, isOverloaded],
       hint: 'Switch coalescing off. Which server tells the other readers to wait?',

@@ -111,6 +111,7 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Without the budget, overflow the database’s queue. Then get the shop back.',
       when: [not(hasBudget), hasOverflowed, isBack],
       hint: 'Start a storm, and close the shop. Then drag the end of that bar, until the queues have time to empty.',

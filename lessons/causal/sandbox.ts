@@ -75,12 +75,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Make Bob’s phone hold Ann’s question back.',
       when: bobHeldQuestion,
       hint: 'What had Ann seen when she asked? Delay that message on its way to Bob.',
       solution: ['delay Bob Cem 3000ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Keep causal order, but give Ann and Cem complete chats in different orders.',
       when: [...hasTwoOrders, not(isIncomplete)],
       hint: 'Make the two questions concurrent: let Ann ask before “Delete it?” reaches her.',

@@ -67,6 +67,7 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'With both fixes on, get the pizza baked with a bad clock and one lost message.',
       when: [
         ...isBaked,
@@ -79,6 +80,7 @@ export default defineSandbox({
       solution: ['action', 'drop gossip 1 A>B'],
     },
     {
+      id: 'sandbox-2',
       text: 'With both fixes off, make “cancelled” win.',
       when: [...isCancelled, not(waits), not(isHybrid)],
       hint: 'Let the network do the waiting. The two writes must reach their servers 40 ms apart, so delay two links.',

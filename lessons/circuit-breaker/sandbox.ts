@@ -117,12 +117,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Make 50 customers wait for an error, while the breaker stays closed.',
       when: [hasBreaker, manyWait, stopsNoCall],
       hint: 'The breaker opens only if 9 of the last 10 calls fail. Let fewer fail, but for the whole run.',
       solution: ['slider 35'],
     },
     {
+      id: 'sandbox-2',
       text: 'Open the breaker, although Payments answers every call that is sent.',
       when: opensForLateReplies,
       hint: 'The shop waits 0.5 s. What does the breaker count if a reply comes after that?',

@@ -85,12 +85,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Make “on” overwrite “off”, although both get their versions from A.',
       when: [...isOverwritten, counts, usesOnlyA],
       hint: 'Stop rejecting old versions. Give Ann’s link to A a long delay, and end the delay before she sends “off”.',
       solution: ['off reject', 'delay ann A 120ms from 394ms to 450ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'With all three fixes on, get Ann’s “off” rejected.',
       when: [...isOffRejected, now.params({ roundRobin: false })],
       hint: 'Ann learns the new version from A’s “done”. What if she doesn’t get it?',

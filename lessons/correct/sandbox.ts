@@ -94,12 +94,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Break safety with a green dashboard.',
       when: [anyOf(paysTwice, shipsTwice), ...isGreen],
       hint: 'Switch the keys off. Undo the crash, and delay the link to the warehouse, so that the outbox repeats orders.',
       solution: ['off keys', 'delay shop warehouse 1000ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'With outbox and keys on, lose a paid order.',
       when: [isLampLost, hasOutbox, now.params({ deduplicates: true })],
       hint: 'Delay the link to Payments, and crash the shop while it waits. Customers try again after 4 s, so keep it down for 5 s.',

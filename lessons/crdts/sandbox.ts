@@ -64,6 +64,7 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Bring the cheese back, although the phones use an OR-set.',
       when: [isBack, usesOrSet],
       hint: 'Let them erase tombstones. Then add a long delay that ends, so that newer lists overtake the old ones.',

@@ -60,12 +60,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'With both fixes on and an error of −200 ms, get a pizza that needs no counter.',
       when: [isHybrid, isBaked, now.node('payment', { offsetUs: -200 * ms }), not(hasCounted('payment'))],
       hint: 'Payment’s slow clock must be past 1,100 when the order arrives. How late must the order be?',
       solution: ['slider -200', 'delay shop payment 180ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Make a timestamp more than 200 ms wrong, although no clock is.',
       when: [isInaccurate],
       hint: 'Switch off “Take the later time”, so that the servers only copy the sender’s time. Then make that time old.',

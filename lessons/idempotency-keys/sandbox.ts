@@ -116,12 +116,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Get one key charged twice.',
       when: [chargesOneKeyTwice],
       hint: 'Switch the index off. Delay the link by about 150 ms, and end that delay before the retry leaves.',
       solution: ['off index', 'delay phone till 150ms from 0ms to 150ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'With the unique index on, get Nora a free pizza.',
       when: [hasFalseReceipt, paysNothing],
       hint: 'Switch the transaction off. Crash Payments between the key and the charge, and restart it before the retry.',

@@ -72,12 +72,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Make Ben wait for Ann’s lock after she has crashed.',
       when: outlastsAnn,
       hint: 'Her write locks the row, and her commit frees it. Let her crash begin between the two.',
       solution: ['crash ann from 280ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Get both sales counted, but leave Ann unsure about hers.',
       when: [run.counts('counter', 2), run.endsWith('ann-runs', 'unknown')],
       hint: 'No isolation level helps with the very last message of a transaction.',

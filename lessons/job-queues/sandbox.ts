@@ -56,12 +56,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'With all fixes on and no freeze, make both workers do the job at once.',
       when: [hasAllFixes, not(hasNoOverlap), isRepeated, run.has({ type: 'paused' }, 0)],
       hint: 'Let A work, but keep its heartbeats from the queue.',
       solution: ['cut queue A'],
     },
     {
+      id: 'sandbox-2',
       text: 'Print two books, without losing a message or stopping a worker. Keep heartbeats.',
       when: [
         hasExtraBook,

@@ -70,12 +70,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Make a server’s counter go back.',
       when: countsBack,
       hint: 'Switch off “Never count back”. Give a link a long delay, and end it early, so that the taco overtakes the pizza.',
       solution: ['off larger', 'delay shop payment 200ms from 582ms to 650ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Sort by time, with a clock error of +200 ms, and get all six lines in order.',
       when: [isByClock, now.node('payment', { offsetUs: 200 * ms }), hasAllLines, isInOrder],
       hint: 'A slow network hides a wrong clock. Which message must take 200 ms?',

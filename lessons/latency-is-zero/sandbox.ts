@@ -72,12 +72,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'With all fixes on, make the server get 4 requests. Lose no message.',
       when: [hasAllFixes, run.counts('requests', 4), ...losesNothing],
       hint: 'The phone can’t tell an unlucky answer from a slow link. Make every round trip take over 300 ms.',
       solution: ['slider 17000', 'delay phone server 70ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'With all fixes on, leave Nora with exactly half of the menu.',
       when: [hasAllFixes, run.counts('dishes', 6)],
       hint: 'Drop one of the two answers. Then stop the phone’s second try too.',

@@ -70,12 +70,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'While B forwards reads, make Bob read 0 and Alice hear “done”.',
       when: [forwards, bobReads(0), isConfirmed],
       hint: 'Alice starts first, but must she reach A first? Slow down her link.',
       solution: ['delay alice A 100ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Make Alice give up on her write, and let Bob read her 1.',
       when: [hasEnded('alice', 'timeout'), bobReads(1)],
       hint: 'Let her write reach A. Which message can you stop after that?',

@@ -54,6 +54,7 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Get a refund paid twice, although the offset is in the database.',
       when: [isRepeated, storesOffset],
       hint: 'Let the database accept an old offset. Then slow A’s link to it, so that B reads the offset while A is still paying.',

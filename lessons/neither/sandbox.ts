@@ -118,12 +118,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Lose no message, and make Nora pay twice.',
       when: [paysTwice, losesNothing],
       hint: 'Switch off “Ask only once”. Then slow the network down, until the receipt comes after the timeout.',
       solution: ['off once', 'slider 300'],
     },
     {
+      id: 'sandbox-2',
       text: 'Make the browser give up first, and Nora pay afterwards.',
       when: paysAfterGivingUp,
       hint: 'The request alone must take longer than the browser waits. That is easier without “Longer timeout”.',

@@ -92,12 +92,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'With both fixes on, cause a false alarm. Crash nothing, and lose nothing.',
       when: [hasAlarm, measures, hasMargin, not(hasCrash), not(hasLoss)],
       hint: 'Let the apps measure first, and then delay a link. Which app has the shorter timeout?',
       solution: ['delay office kitchen 300ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Let the office report a real crash within 50 ms, with no false alarm.',
       when: [...officeNoticesCrash, run.counts('detectionMs', { atMost: 50 })],
       hint: 'Crash Sam after the first order. Which fix makes the office wait so long?',

@@ -101,12 +101,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Get 8 pizzas, and lose no message.',
       when: [run.counts('pizzas', { atLeast: 8 }), run.has({ type: 'dropped' }, 0)],
       hint: 'Switch off “Sam checks IDs”, and undo your drops. Then slow the link, until each “OK” takes over 150 ms.',
       solution: ['off ids', 'slider 100'],
     },
     {
+      id: 'sandbox-2',
       text: 'With both fixes on, lose an order for ever.',
       when: [isAnyLost, not(sendsOnce), skipsRepeats],
       hint: 'Only the app’s memory holds an unconfirmed order. Drop one, and crash the app before it repeats.',

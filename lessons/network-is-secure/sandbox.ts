@@ -82,12 +82,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Get nine pizzas while the MAC is on.',
       when: [isForged, usesMac],
       hint: 'You need the secret key. Which check keeps Nora from sharing one with you?',
       solution: ['off certificate', 'action'],
     },
     {
+      id: 'sandbox-2',
       text: 'With both fixes on, make Nora give up on a pizza that Sam bakes.',
       when: [
         bakesOne,

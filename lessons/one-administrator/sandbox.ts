@@ -72,6 +72,7 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Make Sam remove “address” too soon, although he counts old orders.',
       when: foolsTheCount,
       hint: 'Sam needs 2.5 s without an old order. Let a long delay begin just before the phone’s last “address” leaves.',

@@ -96,12 +96,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Keep the label at “sending” to the end, while friends read the comment once.',
       when: [isStillSending, run.counts('shown', 1), not(hasForgotten)],
       hint: 'Let the comment arrive. Then stop every answer, with a cut that begins at the right moment.',
       solution: ['cut phone server from 300ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Get a false “refused” from a server that detects repeats.',
       when: [hasLied, saysRefused, detectsRepeats],
       hint: 'Switch off “Check the key first”, and lose the first answer. Let Nora close the comments between the two tries.',

@@ -116,12 +116,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Ship twice, and lose no message.',
       when: [hasExtra, run.has({ type: 'dropped' }, 0)],
       hint: 'Switch off “Ignore repeats”, and undo the crash. Delay the link to the warehouse, so that the confirmation is late.',
       solution: ['off ignore', 'delay shop warehouse 400ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'With the outbox on, lose Ann’s lamp for ever.',
       when: isSkipped(ANN),
       hint: 'Switch off “Keep every number”. Keep the warehouse down for Ann’s messages, and restart it in time for Ben’s.',

@@ -112,12 +112,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Make Leo’s write succeed, but take over 500 ms again.',
       when: [isLeoKeptWaiting, areBothServed, not(isBackwards)],
       hint: 'Singapore needs only one other city now. How many links must be slow?',
       solution: ['slider 250', 'delay dublin singapore 200ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'With quorums of 2, show Bob $12, and then Ann $10.',
       when: [isBackwards, overlaps],
       hint: 'Switch read repair off, and drop both of Singapore’s updates. Then make Bob’s read use Singapore.',

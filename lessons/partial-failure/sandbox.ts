@@ -82,12 +82,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'With both fixes on, get a living server restarted.',
       when: [...restartsNeedlessly, restartsLate, stopsSoon],
       hint: 'Pause B, and drag the end of that pause. How long does the monitor wait?',
       solution: ['action from 0ms to 6000ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Get an order stuck while the monitor runs, and misses no answer.',
       when: isStuckUnnoticed,
       hint: 'Orders travel between the questions. Hit only an order, with a drop or a very short crash.',

@@ -70,12 +70,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Crash Ann before she has an answer, and let Bob finish her booking.',
       when: bobFinishesForAnn,
       hint: 'Let the crash begin after her name has left, and before the replies are back.',
       solution: ['crash ann from 180ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Lose no message, and make Ann and Bob block each other until the end.',
       when: isDuel,
       hint: 'Switch the random waits off. Then slow the network, until each prepare arrives just before the other’s accept.',

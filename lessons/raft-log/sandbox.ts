@@ -108,12 +108,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Hide the saved order from Bob, while voters compare logs.',
       when: [isStale, comparesLogs],
       hint: 'Switch the check for reads off. Get S1 replaced before it saves the order, without letting it find out.',
       solution: ['off reads', 'cut S1 S2', 'cut S1 S3'],
     },
     {
+      id: 'sandbox-2',
       text: 'With both fixes on, let Bob see the pizza, although Alice never hears “saved”.',
       when: [seesPizza, not(isSaved), comparesLogs, checksReads],
       hint: 'Let her order reach S1. After that, cut her link to S1.',

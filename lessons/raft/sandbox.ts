@@ -102,12 +102,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Get two leaders in one term, while a winner needs 2 of 3.',
       when: [hasTwoLeaders, not(winsAlone)],
       hint: 'Let servers vote twice, and cut S2–S3. Crash S1 for about a second, so that both of the others ask for its vote.',
       solution: ['off once', 'cut S2 S3', 'crash S1 from 1970ms to 3000ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Do it again, with only “Votes are saved to disk” off.',
       when: [hasTwoLeaders, not(winsAlone), not(votesAgain), forgetsVote],
       hint: 'Use the same faults. Then crash S1 again just after its vote for S2, and restart it before S3’s request arrives.',

@@ -113,12 +113,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'With jitter on, keep a phone waiting long after the service is back.',
       when: [...waitsTooLong, not(isFlooded)],
       hint: 'Switch the cap off. The waits double only when calls fail, so let many calls fail.',
       solution: ['off cap', 'slider 18'],
     },
     {
+      id: 'sandbox-2',
       text: 'With jitter on, make the service run out of room.',
       when: [hasJitter, isFlooded],
       hint: 'Crash the service, and delay the link by about 1 s. End the delay just before 3 s, so that early and late calls meet.',

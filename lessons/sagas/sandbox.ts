@@ -92,12 +92,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Let Nora hear “cancelled”, and still keep a booking.',
       when: isOvertaken,
       hint: 'Switch the tombstones off. Then make “book” slower than the timeout and the “cancel” after it.',
       solution: ['off tombstones', 'slider 2'],
     },
     {
+      id: 'sandbox-2',
       text: 'Use a crash to make the site cancel a trip that is fully booked.',
       when: undoesWholeTrip,
       hint: 'Crash the site while the hotel’s answer is on its way, and restart it. What does its log say?',

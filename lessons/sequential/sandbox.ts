@@ -95,12 +95,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Get two winners while Lisbon numbers all buzzes.',
       when: [hasTwoWinners, hasSequencer],
       hint: 'Stop Oslo from waiting for missing numbers. Then make number 2 arrive first.',
       solution: ['off hold', 'drop post 1 Lisbon>Oslo'],
     },
     {
+      id: 'sandbox-2',
       text: 'Keep Oslo’s screen empty forever, although a number has arrived.',
       when: [isHolding, sendsOnce],
       hint: 'Oslo waits for a missing number. Which fix brings that number in the end?',

@@ -64,6 +64,7 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'With two IDs, make a shard reject a comment.',
       when: [isSplit, hasOverflowed],
       hint: 'A nearly full shard has no room for a burst. Delay Shard B’s link, and end that delay while comments still come.',

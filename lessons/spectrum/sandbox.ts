@@ -100,12 +100,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'With both fixes on, make Ann eat alone.',
       when: [eatsAlone('Ann'), hasSequencer, holdsBack],
       hint: 'Sequential consistency allows a stale read. Let “1. Pizza?” reach Ann, but not “2. Sushi?”.',
       solution: ['drop post 2 Bob>Ann'],
     },
     {
+      id: 'sandbox-2',
       text: 'Make Cem eat alone, while the sequencer is on.',
       when: [eatsAlone('Cem'), hasSequencer],
       hint: 'Numbers help only if a server waits for the missing ones. Switch that off, and keep “2. Sushi?” from Cem.',

@@ -122,6 +122,7 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Charge twice, with the retry off.',
       when: [hasPaidTwice, not(hasRetries)],
       hint: 'Keep only the timeout. Customers tap again after 4 s, so delay their link by over 2 s, and make that fault last longer.',

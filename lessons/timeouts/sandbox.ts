@@ -101,12 +101,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'With both fixes on and a healthy network, make the database waste work.',
       when: [hasDeadline, hasMargin, isConnected, not(isDelayed), wastesWork],
       hint: 'The database starts any request that has over 100 ms left. What if the work takes longer?',
       solution: ['slider 10'],
     },
     {
+      id: 'sandbox-2',
       text: 'With both fixes on, keep the database 100 % busy, and serve no user.',
       when: [hasDeadline, hasMargin, isConnected, isBusy, servesNobody],
       hint: 'A request says how much time was left when it was sent. Slow the database, and then delay a link.',

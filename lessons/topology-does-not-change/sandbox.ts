@@ -80,12 +80,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Get an order to the hairdresser although Sam drains.',
       when: [isMisdirected, drains],
       hint: 'Let the phone keep “Elm St” for its last order. Then make that order slow.',
       solution: ['slider 7', 'delay nora old 2000ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Keep the book down from before the second order, and still get 3 pizzas.',
       when: outlivesBook,
       hint: 'Let the crash begin after the first lookup. How long must that one answer last?',

@@ -86,6 +86,7 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'With push on, make Nora wait 9 s for news by losing one push.',
       when: [
         isPushing,
@@ -98,6 +99,7 @@ export default defineSandbox({
       solution: ['slider 10', 'cut phone tracker from 11000ms to 15000ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Make Nora’s phone go back to an older status.',
       when: [hasGoneBack],
       hint: 'Keep only push on. Delay Nora’s link by 6 s, and end the delay at 47 s, so that the last push overtakes an answer.',

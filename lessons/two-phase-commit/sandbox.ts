@@ -92,12 +92,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Give Nora the room, and Ben her seat.',
       when: [hasRoom, isSeatSold],
       hint: 'Let voters give up. Then crash the site after its first “commit”, and before its second.',
       solution: ['off wait', 'crash site from 500ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Without a crash, make both abort although both voted yes.',
       when: [...abortsAfterTwoYesVotes, not(isLocked), run.has({ type: 'crashed' }, 0)],
       hint: 'A vote that is sent isn’t yet a vote that is counted.',

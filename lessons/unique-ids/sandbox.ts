@@ -70,12 +70,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Make checkout A refuse an order, without crashing it.',
       when: [isRefused, run.has({ type: 'crashed', node: 'A' }, 0)],
       hint: 'Set A’s clock back. Then drag that fault to a moment just after A has made an ID.',
       solution: ['slider 40', 'action from 420ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Keep Snowflake IDs on, and let Nora’s order overwrite Ben’s.',
       when: [isSnowflake, isReplaced('Ben')],
       hint: 'With 40 orders, both order at 408 ms. Switch the other two fixes off, and make Nora’s order arrive last.',

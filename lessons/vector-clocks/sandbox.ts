@@ -64,12 +64,14 @@ export default defineSandbox({
   ],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'Leave just sushi and tacos on every phone.',
       when: [endsWith('sushi', 'tacos')],
       hint: 'Which plan must Cem not have seen when he chooses? It has to arrive later.',
       solution: ['delay B C 200ms'],
     },
     {
+      id: 'sandbox-2',
       text: 'Leave just pizza and tacos on every phone.',
       when: [endsWith('pizza', 'tacos')],
       hint: 'Cut Ann’s phone off, and end the cut after both Bob and Cem have chosen.',

@@ -248,6 +248,7 @@ export default defineSandbox({
   reasons: [say('WRITE why it broke.', chargedTwice), say('WRITE why it held.', hasReceipt)],
   goals: [
     {
+      id: 'sandbox-1',
       text: 'WRITE a goal that needs a new attack.',
       when: [chargedTwice],
       hint: 'WRITE where to look.',

@@ -2,7 +2,8 @@
 
 import type { Authored } from '#/engine/scenario/builders/authored';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
-import type { Json } from '#/engine/sim';
+import type { Json, Micros } from '#/engine/sim';
+import type { Pattern } from '#/engine/sim/trace/pattern';
 import { toCheck } from '../puzzles/limits';
 import type {
   Brief,
@@ -36,6 +37,33 @@ export const sayTiming = (text: string, ...when: AuthoredCondition[]) => ({
   when,
   isAboutTiming: true,
 });
+
+/**
+ * Like `sayTiming`, for a fault that came too early or too late for a message. `{miss}` in the text says by how much:
+ * "Your cut ended 20 ms before the update left." It fits no other run.
+ * @param message `on` matches its sending, and that of its repeats. `name` is in the singular: "the update".
+ */
+export const sayMissed = (
+  message: { on: Pattern; name: string },
+  text: string,
+  ...when: AuthoredCondition[]
+) => ({
+  ...sayTiming(text, ...when),
+  missedMessage: message,
+});
+
+/**
+ * The frame that shows a result's cause: `keyMoment({ before: readArrives }, 'B is still off.', not(isUpdated))`.
+ * @param when Must prove the text, at that frame.
+ */
+export const keyMoment = (
+  at: { before: Pattern } | { after: Pattern } | Micros,
+  text: string,
+  ...when: AuthoredCondition[]
+) => ({ at, text, when });
+
+/** Holds if such a message was lost, found its receiver down, or left while its link had a delay fault. */
+export const disturbed = (filter: MessageFilter) => ({ disturbed: filter });
 
 /** A goal of a Break. `missed` is the headline of a loss, so it must be true whenever a condition fails. */
 export const goal = (text: string, missed: string, ...when: AuthoredCondition[]) => ({ text, missed, when });

@@ -14,7 +14,7 @@ import type { RunPayload } from '#/engine/share-links/payload';
 import { readTry } from '../puzzles/live';
 import { getLiveMoveId } from '../puzzles/live-moves';
 import type { Chart } from '../schema/puzzle';
-import type { LabRules, LiveSystem } from '../schema/sandbox';
+import type { ExtraMoves, LiveSystem } from '../schema/sandbox';
 import { findCluster } from './cluster';
 import { readMoves } from './read-moves';
 
@@ -27,7 +27,7 @@ const CHART_BARS = 30;
 export type LinkedRun = Pick<RunPayload, 'variant' | 'untilUs' | 'steps' | 'cursor'>;
 
 export interface LabSystem extends LiveSystem {
-  readonly lab: LabRules;
+  readonly extraMoves: ExtraMoves;
   /** The scenario's own knobs, the primary ones first. Each `default` is the value with which the system opens. */
   readonly knobs: readonly Knob[];
   /** One for each other parameter, and for each rule of each direction of a link. */
@@ -57,7 +57,7 @@ function listKnobs({ knobs, primaryKnobs = [] }: Scenario, link: LinkedRun | und
 }
 
 /**
- * @param link A run that replays in the scenario. Its variant becomes the system's, and its steps `lab.linked.moveIds`.
+ * @param link A run that replays in the scenario. Its variant becomes the system's, and its steps `linked.moveIds`.
  * @throws {SimulationError} If the link's variant is invalid.
  */
 export function createLabSystem(scenario: Scenario, module: ProtocolModule, link?: LinkedRun): LabSystem {
@@ -68,10 +68,8 @@ export function createLabSystem(scenario: Scenario, module: ProtocolModule, link
   const lastStepUs = steps.at(-1)?.at ?? 0;
   const knobs = listKnobs(scenario, link);
   const extra = createExtraKnobs(scenario, module, variant);
-  const lab: LabRules = {
-    latestEdgeUs:
-      Math.max(scenario.stop.atUs, lastStepUs) + settleUs * MAX_EXTENSIONS[isStream ? 'stream' : 'usual'],
-    isContinuous: cluster !== null,
+  const maxExtensionUs = settleUs * MAX_EXTENSIONS[isStream ? 'stream' : 'usual'];
+  const extraMoves: ExtraMoves = {
     isCommand: (value) => commandSchema.safeParse(value).success,
     isValidSetting(id, value) {
       if (id === SEED_SETTING) return seedSchema.safeParse(value).success;
@@ -93,7 +91,12 @@ export function createLabSystem(scenario: Scenario, module: ProtocolModule, link
     chart: isStream ? createChart(scenario) : undefined,
     knobs,
     extraKnobs: extra.knobs,
-    lab,
+    // A link's faults may begin while the scenario sets itself up.
+    faultWindow: { fromUs: 0, toUs: Math.max(scenario.stop.atUs, lastStepUs) + maxExtensionUs },
+    editsAtPlayhead: true,
+    isContinuous: cluster !== null,
+    hasOwnFaults: true,
+    extraMoves,
   };
   if (!link) return system;
   const untilUs = link.untilUs ?? (cluster ? Math.max(link.cursor.at, lastStepUs + settleUs) : undefined);
@@ -101,5 +104,5 @@ export function createLabSystem(scenario: Scenario, module: ProtocolModule, link
   const moveIds = readTry(system, module, readMoves(scenario, steps).map(getLiveMoveId)).moves.map(
     getLiveMoveId,
   );
-  return { ...system, lab: { ...lab, linked: { moveIds, setup } } };
+  return { ...system, linked: { moveIds, setup } };
 }

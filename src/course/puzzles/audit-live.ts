@@ -1,15 +1,18 @@
 /** Judges the swept tries of a Live puzzle or a sandbox, and groups them by what the learner reads. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import type { Case, LivePuzzle, OutcomeCase } from '../schema/puzzle';
-import type { LiveSystem } from '../schema/sandbox';
+import type { LivePuzzle, OpeningGoal, ReasonCase } from '../schema/puzzle';
+import type { LiveSystem, SandboxOutcome } from '../schema/sandbox';
 import type { CasePlays } from './audit-break';
 import { validateCoverage } from './case-coverage';
+import { type GoalPuzzle, toGoalPuzzle } from './harder-goal';
 import type { Judge } from './judge';
-import { listAuditedTries, listSandboxTries, type Sweep, type SweptTries } from './list-tries';
-import { getLiveResult, judgeTry, type LiveResult } from './live';
+import { findKeyMoment } from './key-moment';
+import { listBlindTries, listGoalTries, listHandles } from './list-goal-tries';
+import { listAuditedTries, listSandboxTries, type Sweep, type SweptTries, type Try } from './list-tries';
+import { getLiveResult, judgeTry, type LiveResult, parseTry, setUpTry } from './live';
 import { getLiveMoveId } from './live-moves';
-import { getSandboxResult, type LoadedSandbox } from './sandbox';
+import { getSandboxResult, hasFiveVerdicts, type LoadedSandbox } from './sandbox';
 import type { LoadedPuzzle } from './solution';
 
 /** For each sentence, in the golden file. */
@@ -17,8 +20,16 @@ const MAX_LISTED_TRIES = 3;
 /** The headline and three lines on a phone. */
 const MAX_RESULT_LENGTH = 140;
 
+/** In CSS pixels: the axis on a phone that is 390 wide, and the least of it on which a handle must win. */
+const PHONE_AXIS_WIDTH = 270;
+const MIN_WINDOW_WIDTH = 24;
+/** To how many places a sample drags each handle of a harder goal. */
+const GOAL_STEPS = { plain: 40, load: 16 };
+
 /** Joins the tries that give one sentence, in `CasePlays`. */
 export const TRY_SEPARATOR = ' | ';
+/** Starts the keys of a harder goal's tries, in `CasePlays`. */
+export const HARDER_GOAL_PREFIX = 'harder goal: ';
 
 export interface LiveAudit {
   /** What to change. */
@@ -35,11 +46,11 @@ interface AuditSubject {
   readonly system: LiveSystem;
   readonly module: ProtocolModule;
   readonly tries: SweptTries;
-  readonly reasons: readonly Case[];
-  readonly outcomes: readonly OutcomeCase[];
+  readonly reasons: readonly ReasonCase[];
+  readonly outcomes: readonly SandboxOutcome[];
   getResult(judge: Judge): LiveResult;
   /** Returns what to change, if anything. */
-  validate(result: LiveResult): string | false;
+  validate(result: LiveResult, judge: Judge): string | false;
 }
 
 function audit(subject: AuditSubject, sweep: Sweep): LiveAudit {
@@ -60,7 +71,12 @@ function audit(subject: AuditSubject, sweep: Sweep): LiveAudit {
     if (isWon) wins++;
     if (!reason) unexplained++;
     const found = [
-      subject.validate(result),
+      subject.validate(result, judge),
+      // The first try with a sentence is the one that the golden file shows.
+      source?.keyMoment &&
+        (groups.get(wording)?.length === 1 || (isWon && tries.basic.has(moves))) &&
+        !findKeyMoment(source.keyMoment, setUpTry(system, module, moves), judge) &&
+        `The key moment “${source.keyMoment.text}” is missing from a run, or its conditions fail there.`,
       !reason && tries.basic.has(moves) && `Add a reason for “${outcome.text}”.`,
       sentence.length > MAX_RESULT_LENGTH && `Shorten “${wording}” to ${MAX_RESULT_LENGTH} characters.`,
       outcome.status === 'ok' &&
@@ -86,7 +102,7 @@ function audit(subject: AuditSubject, sweep: Sweep): LiveAudit {
   };
 }
 
-export const auditLive = ({ puzzle, module }: LoadedPuzzle<LivePuzzle>, sweep: Sweep = 'sample'): LiveAudit =>
+const auditFirstGoal = ({ puzzle, module }: LoadedPuzzle<LivePuzzle>, sweep: Sweep): LiveAudit =>
   audit(
     {
       system: puzzle,
@@ -100,6 +116,88 @@ export const auditLive = ({ puzzle, module }: LoadedPuzzle<LivePuzzle>, sweep: S
     sweep,
   );
 
+/** Returns how far the solution's most delicate handle can move and still win, in pixels on a phone. */
+function measureWindow(puzzle: GoalPuzzle, solution: Try, wins: (moves: Try) => boolean): number {
+  const usPerPixel = (puzzle.faultWindow.toUs - puzzle.faultWindow.fromUs) / PHONE_AXIS_WIDTH;
+  const widths = listHandles(puzzle, solution).map(({ atUs, moveTo }) => {
+    function measure(direction: number, maxPixels: number): number {
+      for (let pixels = 1; pixels <= maxPixels; pixels++) {
+        const moves = moveTo(Math.round(atUs + direction * pixels * usPerPixel));
+        if (!moves || !wins(moves)) return pixels - 1;
+      }
+      return maxPixels;
+    }
+    const left = measure(-1, MIN_WINDOW_WIDTH);
+    return left + measure(1, MIN_WINDOW_WIDTH - left);
+  });
+  return Math.min(...widths);
+}
+
+/** Also proves that no blind move wins an opening's harder goal, and that a finger can. */
+export function auditHarderGoal(
+  opening: LivePuzzle,
+  goal: OpeningGoal,
+  module: ProtocolModule,
+  sweep: Sweep = 'sample',
+): LiveAudit {
+  const puzzle = toGoalPuzzle(opening, goal);
+  const [start = [], solution = []] = [goal.start, goal.solution].map(
+    (ids) => parseTry(puzzle, module, ids) ?? [],
+  );
+  const steps = GOAL_STEPS[module.meter ? 'load' : 'plain'] * (sweep === 'all' ? 5 : 1);
+  const all = listGoalTries(puzzle, [solution, start], steps);
+  const result = audit(
+    {
+      system: puzzle,
+      module,
+      tries: { all, basic: new Set(all) },
+      reasons: [...goal.explanations, ...goal.misses],
+      outcomes: goal.outcomes ?? [],
+      getResult: (judge) => getLiveResult(puzzle, judge),
+      validate: ({ isWon, source }) => !source && `Add a case: none fits some ${isWon ? 'wins' : 'misses'}.`,
+    },
+    sweep,
+  );
+  const wins = (moves: Try) => judgeTry(puzzle, module, moves).meets(goal.when);
+  const problems = [...result.problems];
+  const blindWin = listBlindTries(puzzle, start).find(wins);
+  if (blindWin) problems.push(`A blind move wins: ${blindWin.map(getLiveMoveId).join(', ')}.`);
+  const width = measureWindow(puzzle, solution, wins);
+  if (width < MIN_WINDOW_WIDTH)
+    problems.push(
+      `The winning window is ${width} px wide on a phone. Widen it to ${MIN_WINDOW_WIDTH} px, or shorten the axis.`,
+    );
+  return { ...result, problems };
+}
+
+/** Audits both goals of a puzzle. The counts are those of the first. */
+export function auditLive(loaded: LoadedPuzzle<LivePuzzle>, sweep: Sweep = 'sample'): LiveAudit {
+  const { puzzle, module } = loaded;
+  const first = auditFirstGoal(loaded, sweep);
+  if (!puzzle.harderGoal) return first;
+  const { problems, plays } = auditHarderGoal(puzzle, puzzle.harderGoal, module, sweep);
+  const entries = Object.entries(plays).map(([wording, tries]) => [HARDER_GOAL_PREFIX + wording, tries]);
+  return {
+    ...first,
+    problems: [...first.problems, ...problems.map((problem) => HARDER_GOAL_PREFIX + problem)],
+    plays: { ...first.plays, ...Object.fromEntries(entries) },
+  };
+}
+
+function validateVerdict({ status, text, limit }: SandboxOutcome, judge: Judge): string | false {
+  if (status === 'violated')
+    return (
+      !limit &&
+      !judge.meets([{ move: 'off' }]) &&
+      `“${text}” breaks the system with every fix on. Quote the article’s \`limit\`, or call it uncovered.`
+    );
+  return (
+    status !== 'uncovered' &&
+    judge.getResult().status === 'violated' &&
+    `“${text}” is ${status}, although there is lasting harm.`
+  );
+}
+
 export const auditSandbox = ({ sandbox, module }: LoadedSandbox, sweep: Sweep = 'sample'): LiveAudit =>
   audit(
     {
@@ -109,9 +207,11 @@ export const auditSandbox = ({ sandbox, module }: LoadedSandbox, sweep: Sweep = 
       reasons: sandbox.reasons,
       outcomes: sandbox.outcomes,
       getResult: (judge) => getSandboxResult(sandbox, judge),
-      validate({ isWon, outcome, source }) {
-        if (!outcome.when?.length) return 'Add an outcome: none fits some runs.';
-        return isWon && !source && 'Add a reason: none fits some runs that reach a goal.';
+      validate({ isWon, source }, judge) {
+        const outcome = judge.findCase(sandbox.outcomes);
+        if (!outcome) return 'Add an outcome: none fits some runs.';
+        if (isWon && !source) return 'Add a reason: none fits some runs that reach a goal.';
+        return hasFiveVerdicts(sandbox) && validateVerdict(outcome, judge);
       },
     },
     sweep,

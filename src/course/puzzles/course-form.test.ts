@@ -1,5 +1,6 @@
 /** Rules for the course's puzzles that no single puzzle can check. */
 
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readCourse } from '../node/read-course';
 import { loadCoursePuzzles, loadSandboxes } from './course-puzzles.fixture';
@@ -24,4 +25,14 @@ test.each(slugs)('%s draws each Live puzzle and its sandbox as lanes or a chart'
     ...(await loadSandboxes([slug])).map(({ sandbox }) => sandbox),
   ];
   expect(systems.filter(({ timeline, chart }) => !timeline && !chart).map(({ rules }) => rules)).toEqual([]);
+});
+
+test('each limit at which a sandbox breaks with every fix on is named in its article', async () => {
+  const unnamed = (await loadSandboxes()).flatMap(({ lesson, sandbox }) => {
+    const article = readFileSync(`lessons/${lesson}/lesson.mdx`, 'utf8');
+    return sandbox.outcomes.flatMap(({ limit }) =>
+      limit && !article.includes(limit) ? `${lesson}: ${limit}` : [],
+    );
+  });
+  expect(unnamed).toEqual([]);
 });

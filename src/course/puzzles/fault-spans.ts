@@ -28,6 +28,10 @@ export const getStartUs = ({ tryStartUs = 0 }: Scenario): Micros => tryStartUs;
 export const formatAxisTime = (us: Micros, longestUs: Micros = us): string =>
   longestUs < SECOND_US ? `${Number((us / 1000).toFixed(1))} ms` : `${Number((us / SECOND_US).toFixed(2))} s`;
 
+/** Formats the time between two events, for use before "before" or "after": "470 ms", or "just". */
+export const formatGap = (us: Micros): string =>
+  us < 1000 ? 'just' : formatAxisTime(1000 * Math.round(us / 1000));
+
 /** Returns the moment at which a try's faults begin by default. Undefined if they hold from the start. */
 export const findMoment = ({ moments }: LiveSystem, moves: readonly LiveMove[]) =>
   moments?.find(({ id }) => moves.some((move) => move.type === 'moment' && move.id === id)) ?? moments?.[0];
@@ -64,13 +68,12 @@ const getSettleUs = (system: LiveSystem): Micros =>
 
 /** Returns the latest time at which a fault may begin or end. */
 export const getLatestEdgeUs = (system: LiveSystem): Micros =>
-  system.lab?.latestEdgeUs ?? system.scenario.stop.atUs + MAX_EXTENSIONS * getSettleUs(system);
+  system.faultWindow?.toUs ?? system.scenario.stop.atUs + MAX_EXTENSIONS * getSettleUs(system);
 
 export function isValidSpan(system: LiveSystem, fault: LastingFault): boolean {
   if (!fault.span) return true;
   const { fromUs, toUs } = fault.span;
-  // A link's faults may begin while the scenario sets itself up.
-  const earliestUs = system.lab ? 0 : getStartUs(system.scenario);
+  const earliestUs = system.faultWindow?.fromUs ?? getStartUs(system.scenario);
   const isInRun = fromUs >= earliestUs && (toUs ?? fromUs) <= getLatestEdgeUs(system);
   if (hasFixedDuration(system) || !canEnd(system, fault))
     return isInRun && toUs === getSpanFrom(system, fault, fromUs).toUs;

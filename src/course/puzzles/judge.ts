@@ -8,9 +8,18 @@ import type { FinishedRun } from '#/engine/runs/finished-run';
 import { assertKnown } from '#/engine/scenario/build-config';
 import type { Check } from '#/engine/scenario/schema/check';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import { canonicalJson, type Json, type Micros, type NodeView, SimulationError } from '#/engine/sim';
-import { containsValue } from '#/engine/sim/trace/pattern';
+import {
+  canonicalJson,
+  type EntryOf,
+  type Json,
+  type Micros,
+  type NodeView,
+  SimulationError,
+} from '#/engine/sim';
+import { extractFaultPeriods } from '#/engine/sim/trace/fault-periods';
+import { containsValue, findMatch, type Pattern } from '#/engine/sim/trace/pattern';
 import type { Case, Condition, MessageFilter } from '../schema/puzzle';
+import { formatGap } from './fault-spans';
 import { type LiveMove, matchesMove } from './live-moves';
 
 export function matchesFilter(
@@ -50,9 +59,9 @@ export class Judge {
   private cachedJudgement: Judgement | undefined;
 
   constructor(
-    private readonly scenario: Scenario,
-    private readonly module: ProtocolModule,
-    private readonly run: FinishedRun,
+    readonly scenario: Scenario,
+    readonly module: ProtocolModule,
+    readonly run: FinishedRun,
     private readonly hasEnded: boolean,
     readonly context: TryContext = { moves: [], extensionUs: 0 },
   ) {}
@@ -71,11 +80,17 @@ export class Judge {
     return found ? this.format(found.text, found.when) : null;
   }
 
-  /** Replaces `{name}` by that fact of the spec, and `{measure}` by the first load measure in `conditions`. */
+  /**
+   * Replaces `{name}` by that fact of the spec, `{measure}` by the first load measure in `conditions`, and `{gap}` by the
+   * time between the events of their first `run.inOrder`.
+   */
   format(text: string, conditions: readonly Condition[]): string {
     return text.replace(/\{([^}]+)\}/g, (_, name: string) => {
       const check = flattenConditions(conditions).find((condition) => 'measure' in condition);
       if (name === 'measure' && check) return this.evaluateCheck(check).actual;
+      const order = conditions.find((condition) => 'earlier' in condition);
+      if (name === 'gap' && order)
+        return formatGap(this.getTime(order.later as Pattern) - this.getTime(order.earlier as Pattern));
       const fact = this.getFact(name);
       if (typeof fact === 'object') throw new SimulationError(`{${name}} is no number or text in “${text}”.`);
       return String(fact);
@@ -112,6 +127,27 @@ export class Judge {
     return this.judgement.getFacts([name])[name] ?? null;
   }
 
+  private getTime(pattern: Pattern): Micros {
+    const entry = findMatch(pattern, this.run.trace);
+    if (!entry) throw new SimulationError(`No event matches ${JSON.stringify(pattern)}.`);
+    return entry.at;
+  }
+
+  private isDisturbed(filter: MessageFilter): boolean {
+    const { trace } = this.run;
+    const delays = extractFaultPeriods(trace).filter(({ kind }) => kind === 'delay');
+    const isDelayed = (sent: EntryOf<'sent'>) =>
+      delays.some(
+        ({ nodes, from, to }) =>
+          nodes[0] === sent.from && nodes[1] === sent.to && from <= sent.at && sent.at < (to ?? Infinity),
+      );
+    return trace.some(
+      (entry) =>
+        (entry.type === 'dropped' || (entry.type === 'sent' && isDelayed(entry))) &&
+        matchesFilter(filter, entry),
+    );
+  }
+
   private getNode(id: string): NodeView {
     const { nodes } = this.run.view;
     const ids: readonly string[] = nodes.map((node) => node.id);
@@ -130,6 +166,7 @@ export class Judge {
       );
     if ('waiting' in condition)
       return this.run.view.messages.some((message) => matchesFilter(condition.waiting, message));
+    if ('disturbed' in condition) return this.isDisturbed(condition.disturbed);
     if ('move' in condition) return this.context.moves.some((move) => matchesMove(condition.move, move));
     if ('params' in condition) return matchesPartly(this.run.view.params, condition.params);
     // `evaluateCheck` would measure the run anew for each of these, and as if it had ended.

@@ -41,7 +41,7 @@ export type Sweep = 'sample' | 'all';
 const pick = (tries: readonly Try[], seed: number, turn: number) =>
   tries[scaleToRange(draw(seed, Purpose.choose, 0, turn), tries.length)] as Try;
 
-function removeRepeats(tries: readonly Try[]): readonly Try[] {
+export function removeRepeats(tries: readonly Try[]): readonly Try[] {
   const withFaults = tries.filter((moves) => moves.some(({ type }) => type !== 'moment'));
   return [...new Map(withFaults.map((moves) => [moves.map(getLiveMoveId).sort().join(), moves])).values()];
 }
@@ -57,7 +57,7 @@ function listDrops({ scenario, variant }: LiveSystem, module: ProtocolModule): F
     .map(({ from, to, kind, nth }) => ({ type: 'drop', message: { from, to, kind, nth } }));
 }
 
-function listSliderMoves(system: LiveSystem): LiveMove[] {
+export function listSliderMoves(system: LiveSystem): LiveMove[] {
   const slider = findSlider(system);
   if (!slider) return [];
   const { min, max, step, start } = slider;
@@ -223,7 +223,10 @@ export function listSandboxTries(
   const settings = range(1 << sandbox.switches.length).map(
     (bits): Try => sandbox.switches.flatMap(({ id }, i) => (bits & (1 << i) ? { type: 'off', id } : [])),
   );
-  const solutions = sandbox.goals.map(({ solution }) => parseTry(sandbox, module, solution) ?? []);
+  const solutions = [
+    ...sandbox.goals.map(({ solution }) => solution),
+    ...sandbox.switches.map((fix) => fix.attack ?? []),
+  ].map((ids) => parseTry(sandbox, module, ids) ?? []);
   const pairCount = (module.meter ? SPAN_SAMPLE.load : SPAN_SAMPLE.plain) / 2;
   const { all, basic } = combine([
     listDefaultTries(sandbox, module, attack, pairCount),

@@ -1,15 +1,16 @@
-/** Computes the last frame of a puzzle's solution, which the page draws and verification checks. */
+/** Computes the last frame or the key moment of a puzzle's solution, which the page draws and verification checks. */
 
 import type { ProtocolModule } from '#/engine/contracts';
 import { runToEnd } from '#/engine/runs/finished-run';
 import type { RunSetup } from '#/engine/runs/record-run';
 import { withTimeLimit } from '#/engine/scenario/time-limit';
-import type { Micros } from '#/engine/sim';
+import { type Micros, SimulationError } from '#/engine/sim';
 import type { BreakPuzzle, DefendPuzzle, LivePuzzle, SimulatedPuzzle, Trial } from '../schema/puzzle';
 import { startBreak } from './break';
 import { type Defence, formatDefence, getInitialDefence, listDefences } from './defend';
 import { findAttack } from './find-attack';
 import { Judge } from './judge';
+import { findFirstKeyMoment, findKeyMoment, type KeyMoment } from './key-moment';
 import { getLiveResult, judgeTry, parseTry, setUpTry } from './live';
 import type { LiveMove } from './live-moves';
 import { getBreakOutcome, getTrialOutcome, type PuzzleOutcome } from './outcome';
@@ -29,14 +30,33 @@ export interface SolutionStill {
   readonly outcome: PuzzleOutcome;
 }
 
+export interface StillSelection {
+  /** Shows only the trial of a Defend with this title. */
+  readonly trial?: string | undefined;
+  /** Shows the key moment of a timed run instead of its last frame. */
+  readonly isAtKeyMoment?: boolean;
+}
+
+function toKeyMomentStill(moment: KeyMoment | null, setup: RunSetup, outcome: PuzzleOutcome): SolutionStill {
+  if (!moment) throw new SimulationError('A still asks for a key moment, but the solution’s run has none.');
+  // The outcome's words and its reaction are about the end.
+  return {
+    frame: { setup, atUs: moment.atUs },
+    judge: moment.judge,
+    outcome: { status: outcome.status, text: moment.text },
+  };
+}
+
 export function getLiveStill(
   puzzle: LivePuzzle,
   module: ProtocolModule,
   moves: readonly LiveMove[],
+  isAtKeyMoment = false,
 ): SolutionStill {
   const setup = setUpTry(puzzle, module, moves);
   const judge = judgeTry(puzzle, module, moves);
-  const { outcome } = getLiveResult(puzzle, judge);
+  const { outcome, source } = getLiveResult(puzzle, judge);
+  if (isAtKeyMoment) return toKeyMomentStill(findKeyMoment(source?.keyMoment, setup, judge), setup, outcome);
   return { frame: { setup, atUs: setup.scenario.stop.atUs }, judge, outcome };
 }
 
@@ -46,7 +66,12 @@ export const getBreakStill = (puzzle: BreakPuzzle, win: Play): SolutionStill => 
   outcome: getBreakOutcome(puzzle, win),
 });
 
-function getTrialStill(loaded: LoadedPuzzle<DefendPuzzle>, defence: Defence, trial: Trial): SolutionStill {
+function getTrialStill(
+  loaded: LoadedPuzzle<DefendPuzzle>,
+  defence: Defence,
+  trial: Trial,
+  isAtKeyMoment?: boolean,
+): SolutionStill {
   const { puzzle, module } = loaded;
   const label = puzzle.isDilemma ? `${trial.title} · ${formatDefence(puzzle, defence)}` : trial.title;
   const attack = findAttack(loaded, defence, puzzle.trials.indexOf(trial));
@@ -63,6 +88,11 @@ function getTrialStill(loaded: LoadedPuzzle<DefendPuzzle>, defence: Defence, tri
   const { setup, end, stopUs, outcome } = getDayEnding(puzzle, module, defence, trial);
   const { variant } = setup;
   const scenario = { ...setup.scenario, runLength: 'fixed' } as const;
+  if (isAtKeyMoment) {
+    const day = { scenario, variant, commands: [] };
+    const moment = findFirstKeyMoment(trial.keyMoments, day, new Judge(scenario, module, end, true));
+    return { ...toKeyMomentStill(moment, day, outcome), label, trial: trial.title };
+  }
   const run = stopUs === null ? end : runToEnd(withTimeLimit(scenario, stopUs), module, variant);
   return {
     label,
@@ -73,7 +103,10 @@ function getTrialStill(loaded: LoadedPuzzle<DefendPuzzle>, defence: Defence, tri
   };
 }
 
-function listDefendStills(loaded: LoadedPuzzle<DefendPuzzle>, title?: string): readonly SolutionStill[] {
+function listDefendStills(
+  loaded: LoadedPuzzle<DefendPuzzle>,
+  { trial: title, isAtKeyMoment }: StillSelection,
+): readonly SolutionStill[] {
   const { puzzle, solution } = loaded;
   const defences = listDefences(puzzle);
   const fails = ({ id }: Defence, trial: Trial) =>
@@ -82,7 +115,7 @@ function listDefendStills(loaded: LoadedPuzzle<DefendPuzzle>, title?: string): r
   if (puzzle.isDilemma)
     return trials.flatMap((trial) => {
       const loser = defences.find((defence) => fails(defence, trial));
-      return loser ? getTrialStill(loaded, loser, trial) : [];
+      return loser ? getTrialStill(loaded, loser, trial, isAtKeyMoment) : [];
     });
   const winner = defences.find(({ id }) => id === solution.moves.at(-1));
   if (!winner) throw new Error(`The recorded solution of ${puzzle.id} is out of date.`);
@@ -90,28 +123,27 @@ function listDefendStills(loaded: LoadedPuzzle<DefendPuzzle>, title?: string): r
     trials.filter((trial) => fails(defence, trial)),
   );
   const shown = puzzle.viewpoint || title ? trials : fixed.slice(0, 1);
-  return shown.map((trial) => getTrialStill(loaded, winner, trial));
+  return shown.map((trial) => getTrialStill(loaded, winner, trial, isAtKeyMoment));
 }
 
 /**
  * Returns how a solution ends. A Defend shows its winning defence in the first trial that needed a fix, or in both of
  * two worlds. A dilemma shows each trial with the first defence that fails it.
- * @param trialTitle Shows only this trial of a Defend.
  * @throws If the recorded solution doesn't fit the puzzle.
  */
 export function listSolutionStills(
   { puzzle, module, solution }: LoadedPuzzle<SimulatedPuzzle>,
-  trialTitle?: string,
+  selection: StillSelection = {},
 ): readonly SolutionStill[] {
   switch (puzzle.kind) {
     case 'live': {
       const moves = parseTry(puzzle, module, puzzle.solution);
       if (!moves) throw new Error(`The solution of ${puzzle.id} has a move that the puzzle doesn’t offer.`);
-      return [getLiveStill(puzzle, module, moves)];
+      return [getLiveStill(puzzle, module, moves, selection.isAtKeyMoment)];
     }
     case 'break':
       return [getBreakStill(puzzle, startBreak(puzzle, module).replay(solution.moves))];
     case 'defend':
-      return listDefendStills({ puzzle, module, solution }, trialTitle);
+      return listDefendStills({ puzzle, module, solution }, selection);
   }
 }

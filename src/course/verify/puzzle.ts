@@ -18,6 +18,7 @@ import {
   startAttack,
 } from '../puzzles/defend';
 import { describeMoves } from '../puzzles/describe-play';
+import { isWithinBudget, toGoalPuzzle } from '../puzzles/harder-goal';
 import { flattenConditions } from '../puzzles/judge';
 import { findSlider, judgeTry, parseTry } from '../puzzles/live';
 import type { Play } from '../puzzles/play';
@@ -57,7 +58,7 @@ export function validateRulesLength({
 const isSearchable = (condition: Condition): boolean =>
   'count' in condition
     ? isHistoryEntry(condition.count as Entry)
-    : !['earlier', 'measure', 'status'].some((key) => key in condition);
+    : !['earlier', 'measure', 'status', 'disturbed'].some((key) => key in condition);
 
 /**
  * Checks the rules of a search.
@@ -159,6 +160,21 @@ export function validateLiveSystem(
   return errors;
 }
 
+function validateHarderGoal(opening: LivePuzzle, module: ProtocolModule): readonly string[] {
+  if (!opening.harderGoal) return [];
+  const puzzle = toGoalPuzzle(opening, opening.harderGoal);
+  validateTimeline(puzzle, module);
+  if (!isWithinBudget(puzzle, module, puzzle.solution))
+    return [
+      'The start and the solution of the harder goal must have the same faults, with valid spans on its axis.',
+    ];
+  const wins = (ids: readonly string[]) =>
+    judgeTry(puzzle, module, parseTry(puzzle, module, ids) ?? []).meets(puzzle.goal);
+  return wins(puzzle.solution) && !wins(puzzle.start)
+    ? []
+    : ['The solution of the harder goal must win, and its start must miss.'];
+}
+
 function validateLive(
   puzzle: LivePuzzle,
   module: ProtocolModule,
@@ -177,7 +193,13 @@ function validateLive(
     ];
   const end = getLiveStill(puzzle, module, solution);
   if (!end.judge.meets(goal)) errors.push('The solution misses the goal.');
-  return [...errors, ...stills.flatMap((still) => verifyStill(still, [end]))];
+  const getFrame = ({ isAtKeyMoment }: PlacedStill) =>
+    isAtKeyMoment ? getLiveStill(puzzle, module, solution, true) : end;
+  return [
+    ...errors,
+    ...validateHarderGoal(puzzle, module),
+    ...stills.flatMap((still) => verifyStill(still, [getFrame(still)])),
+  ];
 }
 
 function validateChoices(puzzle: DefendPuzzle, solution: Solution): readonly string[] {
@@ -256,7 +278,7 @@ function validateDefend(
   // Without a winning defence or a valid attack, there is no frame to check.
   if (errors.length > 0) return errors;
   return stills.flatMap((still) =>
-    verifyStill(still, listSolutionStills({ puzzle, module, solution }, still.trial)),
+    verifyStill(still, listSolutionStills({ puzzle, module, solution }, still)),
   );
 }
 

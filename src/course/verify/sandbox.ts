@@ -1,13 +1,48 @@
-/** Verifies a sandbox without a sweep: its schema, its names, its attack and the solutions of its goals. */
+/** Verifies a sandbox without a sweep: its schema, its names, its attacks and the solutions of its goals. */
 
+import { findDuplicates } from '#/engine/analysis/validate-scenario';
 import { flattenIssues, formatIssues } from '#/engine/scenario/schema/format-issues';
 import { judgeTry, parseTry } from '../puzzles/live';
+import { type LiveMove, removeMoves } from '../puzzles/live-moves';
 import { loadSandboxModule } from '../puzzles/load-module';
-import { type LoadedSandbox, withstands } from '../puzzles/sandbox';
+import { getSandboxResult, hasFiveVerdicts, type LoadedSandbox, withstands } from '../puzzles/sandbox';
 import type { Puzzle } from '../schema/puzzle';
-import { sandboxSchema } from '../schema/sandbox';
+import { type FixSwitch, SANDBOX_STATUSES, sandboxSchema } from '../schema/sandbox';
 import { validateLiveSystem } from './puzzle';
 import { failed, failIfAny, failOnThrow, type VerificationResult } from './verification-result';
+
+/** Switches aside. */
+const MAX_GOAL_MOVES = 3;
+
+function validateSwitch(
+  { sandbox, module }: LoadedSandbox,
+  { id, label, attack = [], isAboutPrice }: FixSwitch,
+): readonly string[] {
+  const moves = parseTry(sandbox, module, attack) ?? [];
+  const withFix = removeMoves(moves, [{ type: 'off', id }]);
+  if (withFix.length === moves.length) return [`Give “${label}” an attack of valid moves, with “off ${id}”.`];
+  const getOutcome = (tried: readonly LiveMove[]) =>
+    getSandboxResult(sandbox, judgeTry(sandbox, module, tried)).outcome;
+  const [off, on] = [getOutcome(moves), getOutcome(withFix)];
+  const holdsWithFix = on.status === 'ok' || on.status === 'degraded';
+  const failsWithoutFix = isAboutPrice
+    ? off.status === 'degraded' && off.text !== on.text
+    : off.status === 'violated';
+  if (holdsWithFix && failsWithoutFix) return [];
+  return [
+    `The attack on “${label}” must get through only without it. Off: ${off.status}, “${off.text}”. On: ${on.status}, “${on.text}”.`,
+  ];
+}
+
+function validateVerdicts(loaded: LoadedSandbox): readonly string[] {
+  const { outcomes, switches } = loaded.sandbox;
+  const ranks = outcomes.map(({ status }) => SANDBOX_STATUSES.indexOf(status));
+  const isSorted = ranks.every((rank, i) => rank >= (ranks[i - 1] ?? 0));
+  return [
+    ...(isSorted ? [] : [`List the outcomes in this order: ${SANDBOX_STATUSES.join(', ')}.`]),
+    ...switches.flatMap((fix) => validateSwitch(loaded, fix)),
+  ];
+}
 
 function validateGoals({ sandbox, module }: LoadedSandbox): readonly string[] {
   return sandbox.goals.flatMap(({ text, when, solution }) => {
@@ -15,6 +50,8 @@ function validateGoals({ sandbox, module }: LoadedSandbox): readonly string[] {
     if (!moves) return `The solution of “${text}” has a move that isn’t on offer.`;
     if (!judgeTry(sandbox, module, moves).meets(when)) return `The solution of “${text}” misses it.`;
     const switchedOff = moves.filter(({ type }) => type === 'off');
+    if (hasFiveVerdicts(sandbox) && moves.length - switchedOff.length > MAX_GOAL_MOVES)
+      return `“${text}” takes more than ${MAX_GOAL_MOVES} moves. Choose a simpler goal.`;
     const isFree = [switchedOff, [...switchedOff, ...(parseTry(sandbox, module, sandbox.attack) ?? [])]].some(
       (easy) => judgeTry(sandbox, module, easy).meets(when),
     );
@@ -34,6 +71,14 @@ export async function verifySandbox(input: unknown, puzzles: readonly Puzzle[]):
     const { outcomes, reasons, goals, replays, attack } = sandbox;
     const conditions = [...outcomes, ...reasons, ...goals].flatMap(({ when }) => when);
     const errors = [...validateLiveSystem(sandbox, loaded.module, conditions), ...validateGoals(loaded)];
+    const openingGoals = puzzles.flatMap((puzzle) => (puzzle.kind === 'live' && puzzle.harderGoal) || []);
+    errors.push(
+      ...findDuplicates(
+        'goals',
+        [...openingGoals, ...goals].map(({ id }) => id),
+      ),
+    );
+    if (hasFiveVerdicts(sandbox)) errors.push(...validateVerdicts(loaded));
     if (!puzzles.some(({ id, kind }) => id === replays && kind === 'live'))
       errors.push(`The lesson has no Live puzzle called ${replays}.`);
     if (!withstands(loaded, attack))

@@ -3,19 +3,18 @@
 import { formatCheck } from '#/engine/results/format-check';
 import { isStillDefinition, type StillDefinition } from '../pictures/still';
 import type { Judge } from '../puzzles/judge';
-import type { SolutionStill } from '../puzzles/solution-stills';
+import type { SolutionStill, StillSelection } from '../puzzles/solution-stills';
 import { check } from '../schema/claim';
 import { type Condition, condition } from '../schema/puzzle';
 import type { ComponentUsage } from './component-usage';
 import type { PictureExports } from './pictures';
 
 /** A `<Still>` on a page, with its checks. */
-export interface PlacedStill extends Pick<StillDefinition, 'checks'> {
+export interface PlacedStill extends Pick<StillDefinition, 'checks'>, StillSelection {
   readonly line: number;
   readonly caption: string;
   /** The id of the puzzle in whose explanation it stands, if it is inside one. */
   readonly puzzleId: string | undefined;
-  readonly trial: string | undefined;
 }
 
 /** Lists a page's stills. One whose name isn't that of a still in `pictures` has no checks. */
@@ -23,13 +22,22 @@ export function listPlacedStills(
   usages: readonly ComponentUsage[],
   pictures: PictureExports = {},
 ): readonly PlacedStill[] {
-  return usages.flatMap(({ component, parent, line, attributes: { name = '', caption = '', trial } }, i) => {
-    if (component !== 'Still') return [];
-    const explanation = usages.slice(0, i).findLast((usage) => usage.component === 'Explanation');
-    const puzzleId = parent === 'Explanation' ? explanation?.attributes.of : undefined;
-    const definition = pictures[name];
-    return { line, caption, puzzleId, trial, checks: isStillDefinition(definition) ? definition.checks : [] };
-  });
+  return usages.flatMap(
+    ({ component, parent, line, attributes: { name = '', caption = '', trial, at } }, i) => {
+      if (component !== 'Still') return [];
+      const explanation = usages.slice(0, i).findLast((usage) => usage.component === 'Explanation');
+      const puzzleId = parent === 'Explanation' ? explanation?.attributes.of : undefined;
+      const definition = pictures[name];
+      return {
+        line,
+        caption,
+        puzzleId,
+        trial,
+        isAtKeyMoment: at === 'key moment',
+        checks: isStillDefinition(definition) ? definition.checks : [],
+      };
+    },
+  );
 }
 
 /** Returns what to change if a part of the caption has no check. No program can tell whether a check fits its quote. */

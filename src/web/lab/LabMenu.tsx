@@ -29,7 +29,10 @@ interface LabMenuProps {
 }
 
 export function LabMenu({
-  run: { player, setup, heldUs },
+  run: {
+    prepared: { player, setup },
+    playback: { pausedUs },
+  },
   scenario,
   getUrl,
   speed,
@@ -41,7 +44,7 @@ export function LabMenu({
 
   /** The link opens where the learner has paused, and otherwise plays from the start. */
   function sendLink(path: string, send: (url: string) => Promise<void>): void {
-    const hash = createLabLink(scenario, player.module, setup, heldUs ?? 0);
+    const hash = createLabLink(scenario, player.module, setup, pausedUs ?? 0);
     if (hash === null) toast({ text: 'This run is too long for a link. Remove some faults, and try again.' });
     else void send(getUrl(`${path}${hash}`));
   }

@@ -10,7 +10,7 @@ import { type DisplayStatus, formatReason, getDisplayStatus } from '#/engine/res
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { PuzzleFrame, type ResultLine, StageBox } from '#/web/puzzle/frame/PuzzleFrame';
 import { LiveTimeline } from '#/web/puzzle/live/LiveTimeline';
-import type { Opening } from '#/web/puzzle/live/live-machine';
+import type { Cue } from '#/web/puzzle/live/live-machine';
 import {
   describeActivity,
   handleLiveKey,
@@ -51,34 +51,35 @@ export interface LabPanelProps {
   system: LabSystem;
   moveIds: readonly string[];
   onChange: (moveIds: readonly string[]) => void;
-  opening: Opening;
+  cue: Cue;
   /** Turns a path such as `/lab/` into a full address. */
   getUrl: (path: string) => string;
   hidden?: readonly LabPart[] | undefined;
 }
 
 /** A suggested repair is for the end of the run. At the start of its fault, it would only remove that. */
-function describeMoment({ player, moves, tool, hasEnded, heldUs }: LiveRun, canBreak: boolean): string {
+function describeMoment(run: LiveRun, canBreak: boolean): string {
+  const { player } = run.prepared;
+  const { moves, tool } = run.edits;
+  const { hasEnded, pausedUs } = run.playback;
   if (hasEnded) return formatReason(player.finalResult());
   if (canBreak && moves.length === 0 && tool === null) return INVITATION;
-  if (heldUs !== null) return 'Paused. Press Play to see what happens next.';
-  const { why } = player.finalResult();
-  return why ? `At the end: ${why}` : '';
+  if (pausedUs !== null) return 'Paused. Press Play to see what happens next.';
+  return player.finalResult().why ?? '';
 }
 
 function describeResult(run: LiveRun, canBreak: boolean): ResultLine {
-  const { error } = run.player;
+  const { error } = run.prepared.player;
   if (error !== null)
     return {
       verdict: '',
       headline: 'This run stops early',
       text: `${error} Undo your last change, or press Reset.`,
     };
-  const result = run.player.finalResult();
+  const result = run.prepared.player.finalResult();
   return {
     ...VERDICTS[getDisplayStatus(result)],
     headline: result.text,
-    isAway: !run.hasEnded,
     text: describeActivity(run)?.text ?? describeMoment(run, canBreak),
   };
 }
@@ -90,17 +91,18 @@ interface PartProps {
 }
 
 function LabTimeline({ run, system, shows }: PartProps) {
-  const { player, ending, setup, committedMoves } = run;
+  const { player, judge, setup } = run.prepared;
+  const { committedMoves } = run.edits;
   const hasLanes = !system.chart && shows('timeline');
   const diagram = useMemo(() => {
-    if (!hasLanes || !ending) return undefined;
+    if (!hasLanes) return undefined;
     return readDefaultDiagram({
-      ...ending.finished,
+      ...judge.run,
       scenario: player.scenario,
       module: player.module,
-      judge: ending.judge,
+      judge,
     });
-  }, [hasLanes, ending, player]);
+  }, [hasLanes, judge, player]);
   const faults = useMemo(
     () => listLabBars(system, player.module, committedMoves, setup, player.recording.trace),
     [system, player, committedMoves, setup],
@@ -110,7 +112,7 @@ function LabTimeline({ run, system, shows }: PartProps) {
       run={run}
       diagram={diagram}
       faults={faults}
-      isSlim={!shows('charts')}
+      hidesChart={!shows('charts')}
       isReadOnly={!shows('faults')}
     />
   );
@@ -122,7 +124,7 @@ function LabTabs({ run, system, shows }: PartProps) {
   const [choice, setChoice] = useState('faults');
   const faults = (
     <>
-      {shows('faults') && <LiveControls run={run} />}
+      {shows('faults') && <LiveControls run={run} hasMenuTool />}
       {shows('controls') && <Requests run={run} />}
       {shows('controls') && <FailureSlider run={run} system={system} />}
     </>
@@ -134,7 +136,7 @@ function LabTabs({ run, system, shows }: PartProps) {
       label: 'Settings',
       content: <Settings run={run} system={system} />,
     },
-    shows('log') && { value: 'events', label: 'Events', content: <EventList onSeek={run.seek} /> },
+    shows('log') && { value: 'events', label: 'Events', content: <EventList onSeek={run.playback.seek} /> },
     shows('inspector') && { value: 'state', label: 'State', content: <NodeState /> },
   ].filter((tab) => tab !== false);
   const tab = tabs.find(({ value }) => value === choice) ?? tabs[0];
@@ -169,9 +171,10 @@ function LabTabs({ run, system, shows }: PartProps) {
 }
 
 export function LabPanel(props: LabPanelProps) {
-  const { scenario, module, system, moveIds, onChange, opening, getUrl, hidden = [] } = props;
-  const run = useLiveRun({ system, module, moveIds, onChange, initialOpening: opening });
-  const { player, playback } = run;
+  const { scenario, module, system, moveIds, onChange, cue, getUrl, hidden = [] } = props;
+  const run = useLiveRun({ system, module, moveIds, onChange, initialCue: { ...cue, showsResult: true } });
+  const { playback } = run;
+  const { player } = run.prepared;
   const [speed, setSpeed] = useState(1);
   useEffect(() => player.setSpeed(speed), [player, speed]);
   const shows = (part: LabPart) => !hidden.includes(part);

@@ -6,6 +6,7 @@ import { type DelayedCommand, getActionCommands } from '#/engine/scenario/action
 import { nodeId } from '#/engine/sim';
 import { capitalize } from '#/engine/text';
 import { createFaultTiming } from '#/web/puzzle/live/create-fault-timing';
+import { toPlayedTry } from '#/web/puzzle/live/live-parts';
 import type { LiveRun } from '#/web/puzzle/live/use-live-run';
 import { Button, Select, TextField } from '#/web/ui';
 import { addCommand } from './create-lab-editor';
@@ -15,15 +16,15 @@ import styles from './LabPanel.module.css';
 const MAX_VALUE_LENGTH = 8;
 
 function send(run: LiveRun, commands: readonly DelayedCommand[]): void {
-  const atUs = createFaultTiming(run).getNow();
-  let moves = run.committedMoves;
+  const atUs = createFaultTiming(toPlayedTry(run)).getNow();
+  let moves = run.edits.committedMoves;
   let resumeUs = atUs;
   for (const { afterUs, command } of commands) {
     const [added, addedUs] = addCommand(run.system, moves, { at: atUs + afterUs, command });
     moves = added;
     if (afterUs === 0) resumeUs = addedUs;
   }
-  run.change(moves, run.resumeAt(resumeUs));
+  run.actions.change(moves, resumeUs);
 }
 
 function RequestForm({ run, cluster: { clientRole, update, canRead } }: { run: LiveRun; cluster: Cluster }) {

@@ -21,12 +21,13 @@ interface SettingsProps {
 
 function bindSetting(run: LiveRun, { id, default: initial }: Pick<Knob, 'id' | 'default'>) {
   const withValue = (value: Scalar) =>
-    (value === initial ? removeMoves : addMoves)(run.committedMoves, [{ type: 'setting', id, value }]);
+    (value === initial ? removeMoves : addMoves)(run.edits.committedMoves, [{ type: 'setting', id, value }]);
   return {
     value:
-      run.moves.filter((move) => move.type === 'setting').find((move) => move.id === id)?.value ?? initial,
-    preview: (value: Scalar) => run.preview(withValue(value)),
-    commit: (value: Scalar) => run.release(withValue(value)),
+      run.edits.moves.filter((move) => move.type === 'setting').find((move) => move.id === id)?.value ??
+      initial,
+    preview: (value: Scalar) => run.actions.preview(withValue(value)),
+    commit: (value: Scalar) => run.actions.release(withValue(value)),
   };
 }
 

@@ -129,7 +129,7 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
     const [first] = cuts;
     const separated = findSeparated(system, module, cuts);
     const isClient = scenario.nodes.some(({ id, role }) => id === node && role === module.clientRole);
-    if (!system.lab?.isContinuous || !first || isClient || separated.length === 0 || separated.includes(node))
+    if (!system.isContinuous || !first || isClient || separated.length === 0 || separated.includes(node))
       return [];
     const side = [...separated, node];
     const isInside = ({ a, b }: Pick<StageLink, 'a' | 'b'>) => side.includes(a) && side.includes(b);

@@ -36,10 +36,7 @@ export class TestLab {
     link?: LinkedRun,
   ) {
     this.system = createLabSystem(scenario, module, link);
-    this.change(
-      readTry(this.system, this.module, this.system.lab.linked?.moveIds ?? []).moves,
-      link?.cursor.at,
-    );
+    this.change(readTry(this.system, this.module, this.system.linked?.moveIds ?? []).moves, link?.cursor.at);
   }
 
   get moveIds() {
@@ -56,7 +53,7 @@ export class TestLab {
       system: this.system,
       player: this.player,
       moves: this.moves,
-      heldUs: null,
+      pausedUs: null,
       play: (moves, atUs) => this.change(moves, atUs),
       preview: (moves) => {
         this.previewed = moves;

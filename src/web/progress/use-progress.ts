@@ -4,6 +4,7 @@
  */
 
 import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { createSafeStorage } from '#/web/ui/safe-storage';
 import {
   getLessonProgress,
@@ -50,6 +51,10 @@ export function useLessonStatus(slug: string): LessonStatus {
 
 export function usePuzzleProgress(id: string): PuzzleProgress {
   return useProgress((state) => getPuzzleProgress(state.progress, id));
+}
+
+export function usePuzzlesProgress(ids: readonly string[]): readonly PuzzleProgress[] {
+  return useProgress(useShallow((state) => ids.map((id) => getPuzzleProgress(state.progress, id))));
 }
 
 /** Returns a storage problem to show to the learner, or null. */

@@ -10,14 +10,16 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { SimulationError } from '#/engine/sim';
 import { SANDBOX_ID } from '../../heading-id';
 import { type CasePlays, getCaseKey } from '../../puzzles/audit-break';
-import { TRY_SEPARATOR } from '../../puzzles/audit-live';
+import { HARDER_GOAL_PREFIX, TRY_SEPARATOR } from '../../puzzles/audit-live';
 import { listDeadEndCases, startBreak } from '../../puzzles/break';
 import { findDecidingEvent } from '../../puzzles/deciding-event';
 import { type Defence, formatDefence, getTrialVariant, hasSlider, listDefences } from '../../puzzles/defend';
 import { describeMoves, formatMove, getToken } from '../../puzzles/describe-play';
 import { CASE_FIELDS } from '../../puzzles/explore-plays';
 import { findAttack } from '../../puzzles/find-attack';
+import { toGoalPuzzle } from '../../puzzles/harder-goal';
 import type { Judge } from '../../puzzles/judge';
+import { findFirstKeyMoment, findKeyMoment, type KeyMoment } from '../../puzzles/key-moment';
 import { getLiveResult, judgeTry, type LiveResult, parseTry, setUpTry } from '../../puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '../../puzzles/outcome';
 import type { Play } from '../../puzzles/play';
@@ -126,27 +128,47 @@ function formatBreak({ puzzle, module, solution }: LoadedPuzzle<BreakPuzzle>, pl
   return lines;
 }
 
+/** Prints a key moment's text above all that the stage shows then, so that a reviewer sees whether they agree. */
+function formatKeyMoment(moment: KeyMoment | null): string[] {
+  if (!moment) return [];
+  const { scenario, module, run } = moment.judge;
+  const { frame } = drawMoment(scenario, module, { run, entries: run.trace, hasEnded: false });
+  const messages = new Set(run.view.messages.map(({ kind, from, to }) => `${kind} ${from}>${to}`));
+  return [
+    `  key moment at ${moment.atUs / 1000} ms: ${moment.text}`,
+    ...formatChanges([], frame.marks).map((line) => `  ${line}`),
+    `    in flight: ${[...messages].join(', ') || 'nothing'}`,
+  ];
+}
+
 /** Prints each sentence with the tries that give it. Its numbers and its marks are those of the first. */
 function formatTries(
-  system: LiveSystem & { readonly healthy: string },
+  system: LiveSystem,
   module: ProtocolModule,
-  plays: CasePlays,
+  start: { readonly label: string; readonly moves: readonly string[]; readonly text: string },
+  plays: readonly string[],
   getResult: (judge: Judge) => LiveResult & { readonly verdict: string },
 ): string[] {
   const keepNew = createNewItemFilter();
   function drawTry(ids: readonly string[]) {
     const moves = parseTry(system, module, ids);
     if (!moves) throw new SimulationError(`“${ids.join(', ')}” is no longer on offer.`);
-    const { scenario, ...run } = setUpTry(system, module, moves);
-    const { runHash, end } = drawRun(scenario, module, run, DAY_FRAME_GROWTH);
-    const result = getResult(judgeTry(system, module, moves));
-    return { ...result, runHash, marks: formatChanges([], keepNew(end.marks)) };
+    const setup = setUpTry(system, module, moves);
+    const { runHash, end } = drawRun(setup.scenario, module, setup, DAY_FRAME_GROWTH);
+    const judge = judgeTry(system, module, moves);
+    const result = getResult(judge);
+    const moment = findKeyMoment(result.source?.keyMoment, setup, judge);
+    return {
+      ...result,
+      runHash,
+      marks: [...formatChanges([], keepNew(end.marks)), ...formatKeyMoment(moment)],
+    };
   }
-  const healthy = drawTry([]);
+  const initial = drawTry(start.moves);
   return [
-    `healthy: #${healthy.runHash} ${system.healthy}`,
-    ...healthy.marks,
-    ...Object.values(plays).flatMap((tries) => {
+    `${start.label}: #${initial.runHash} ${start.text}`,
+    ...initial.marks,
+    ...plays.flatMap((tries) => {
       const [first = ''] = tries.split(TRY_SEPARATOR);
       const { verdict, outcome, reason, runHash, marks } = drawTry(first.split(', '));
       return [`${verdict}: ${formatOutcome(outcome, null)} > ${reason}`, `  #${runHash} ${tries}`, ...marks];
@@ -154,17 +176,47 @@ function formatTries(
   ];
 }
 
-export const formatLive = ({ puzzle, module }: LoadedPuzzle<LivePuzzle>, plays: CasePlays): string[] =>
-  formatTries(puzzle, module, plays, (judge) => {
-    const result = getLiveResult(puzzle, judge);
-    return { ...result, verdict: result.isWon ? 'win' : 'miss' };
-  });
+const toHealthyStart = (text: string) => ({ label: 'healthy', moves: [], text });
+
+const withVerdict = (puzzle: LivePuzzle) => (judge: Judge) => {
+  const result = getLiveResult(puzzle, judge);
+  return { ...result, verdict: result.isWon ? 'win' : 'miss' };
+};
+
+export function formatLive({ puzzle, module }: LoadedPuzzle<LivePuzzle>, plays: CasePlays): string[] {
+  const listPlays = (isHarder: boolean) =>
+    Object.entries(plays).flatMap(([key, tries]) =>
+      key.startsWith(HARDER_GOAL_PREFIX) === isHarder ? tries : [],
+    );
+  const lines = formatTries(
+    puzzle,
+    module,
+    toHealthyStart(puzzle.healthy),
+    listPlays(false),
+    withVerdict(puzzle),
+  );
+  if (!puzzle.harderGoal) return lines;
+  const { text, hint, start, prompt } = puzzle.harderGoal;
+  const harder = toGoalPuzzle(puzzle, puzzle.harderGoal);
+  return [
+    ...lines,
+    `## ${HARDER_GOAL_PREFIX}${text}`,
+    `hint: ${hint}`,
+    ...formatTries(
+      harder,
+      module,
+      { label: 'start', moves: start, text: prompt },
+      listPlays(true),
+      withVerdict(harder),
+    ),
+  ];
+}
 
 /** @throws {SimulationError} If a recorded move is no longer possible. */
 export const formatSandbox = ({ sandbox, module }: LoadedSandbox, plays: CasePlays): string[] => [
   `# ${SANDBOX_ID}: ${sandbox.rules}`,
   ...sandbox.goals.flatMap(({ text, hint }) => [`goal: ${text}`, `hint: ${hint}`]),
-  ...formatTries(sandbox, module, plays, (judge) => {
+  ...formatTries(sandbox, module, toHealthyStart(sandbox.healthy), Object.values(plays), (judge) => {
     const result = getSandboxResult(sandbox, judge);
     return { ...result, verdict: result.isWon ? 'goal' : 'try' };
   }),
@@ -188,11 +240,13 @@ function drawTrial(
   const scenario = { ...puzzle.scenario, runLength: 'fixed' } as const;
   const variant = getTrialVariant(puzzle, defence, trial);
   const { runHash, end } = drawRun(scenario, module, { variant, commands: [] }, DAY_FRAME_GROWTH);
+  const judge = judgeDay(puzzle, module, defence, trial);
+  const moment = findFirstKeyMoment(trial.keyMoments, { scenario, variant, commands: [] }, judge);
   return {
     attack,
     runHash,
-    judge: judgeDay(puzzle, module, defence, trial),
-    lines: formatChanges([], keepNew(end.marks)),
+    judge,
+    lines: [...formatChanges([], keepNew(end.marks)), ...formatKeyMoment(moment)],
   };
 }
 

@@ -37,7 +37,7 @@ export function LinkedLab({
 }: LinkedLabProps) {
   const system = useMemo(() => createLabSystem(scenario, module, link), [scenario, module, link]);
   const [changedIds, onChange] = useAddressMoves(hash);
-  const moveIds = changedIds ?? system.lab.linked?.moveIds ?? [];
+  const moveIds = changedIds ?? system.linked?.moveIds ?? [];
   const getUrl = useSiteUrl();
   const startUs = scenario.tryStartUs ?? 0;
   const atUs = Math.max(startUs, link?.cursor.at ?? 0);
@@ -77,7 +77,7 @@ export function LinkedLab({
             system={system}
             moveIds={moveIds}
             onChange={onChange}
-            opening={{ atUs, isPaused: isPaused || atUs > startUs }}
+            cue={{ atUs, isPaused: isPaused || atUs > startUs }}
             getUrl={getUrl}
             hidden={hidden}
           />

@@ -82,7 +82,7 @@ async function openHash({ scenario, module }: Target, hash: string | null): Prom
   // If the simulation fails, the page shows the scenario from its start.
   if (!payload) return { scenario, variant: {}, commands: [] };
   if (!opened.ok && opened.fallback?.description.includes('no longer applies')) return null;
-  return createLabSystem(scenario, module, payload).lab.linked?.setup ?? expect.fail('The link has no run.');
+  return createLabSystem(scenario, module, payload).linked?.setup ?? expect.fail('The link has no run.');
 }
 
 /** A wrong hash and digest don't stop a link, so an attacker needn't compute them. */

@@ -25,13 +25,7 @@ afterEach(() => {
 function Page(props: Pick<LabPanelProps, 'scenario' | 'module' | 'system' | 'hidden' | 'moveIds'>) {
   const [moveIds, setMoveIds] = useState(props.moveIds);
   return (
-    <LabPanel
-      {...props}
-      moveIds={moveIds}
-      onChange={setMoveIds}
-      opening={{ isPaused: true }}
-      getUrl={String}
-    />
+    <LabPanel {...props} moveIds={moveIds} onChange={setMoveIds} cue={{ isPaused: true }} getUrl={String} />
   );
 }
 

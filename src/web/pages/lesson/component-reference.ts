@@ -81,6 +81,7 @@ const docs: ComponentDocs = {
       name: 'The `still({ checks })` in the lesson’s `pictures.ts` that [verifies the caption](../src/course/pictures/README.md#stills).',
       caption: 'One sentence that says what to see in it. Each of its claims needs a check.',
       trial: 'Optional. The title of the only trial of a Defend to show.',
+      at: 'Optional. `key moment` shows that frame of a timed run, where the last one lacks the cause. The checks are judged there.',
     },
     example: '<Still name="retried" caption="The retry replaces the lost request." trial="Request lost" />',
   },

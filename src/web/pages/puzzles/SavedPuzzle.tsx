@@ -3,6 +3,7 @@ import { isSolvedBy, isUnaided, type SavedPlay } from '#/course/puzzles/solution
 import type { PlayGrader } from '#/web/progress/puzzle-progress';
 import { getProgressStore, usePuzzleProgress } from '#/web/progress/use-progress';
 import { AnyPuzzlePanel } from './AnyPuzzlePanel';
+import { useGoalPlays } from './use-goal-plays';
 import { usePuzzleTools } from './use-puzzle-tools';
 
 type Props = Omit<ComponentProps<typeof AnyPuzzlePanel>, 'saved' | 'onChange'>;
@@ -10,7 +11,9 @@ type Props = Omit<ComponentProps<typeof AnyPuzzlePanel>, 'saved' | 'onChange'>;
 /** A puzzle whose play is kept in the learner's progress, and so is the same on every page that shows it. */
 export function SavedPuzzle(props: Props) {
   const { loaded } = props;
-  const { id } = loaded.puzzle;
+  const { puzzle } = loaded;
+  const { id } = puzzle;
+  const goalPlays = useGoalPlays(id, puzzle.kind === 'live' && puzzle.harderGoal ? [puzzle.harderGoal] : []);
   const { presentation, ...tools } = usePuzzleTools(loaded);
   const saved = usePuzzleProgress(id);
   const grader: PlayGrader = {
@@ -20,7 +23,13 @@ export function SavedPuzzle(props: Props) {
   const save = (play: SavedPlay) => getProgressStore().savePlay(id, play, grader);
   return (
     <>
-      <AnyPuzzlePanel {...props} {...(!props.isExam && tools)} saved={saved} onChange={save} />
+      <AnyPuzzlePanel
+        {...props}
+        {...(!props.isExam && tools)}
+        saved={saved}
+        onChange={save}
+        goalPlays={goalPlays}
+      />
       {presentation}
     </>
   );

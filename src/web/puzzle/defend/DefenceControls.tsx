@@ -41,7 +41,7 @@ const isPicked = ({ showing, flow }: DefendState, { id }: Defence) =>
 
 /** Plays one trial of a defence, and shows its result once that is known. */
 function TestButton({ state, defence, index, children }: TestProps & { children: ReactNode }) {
-  const result = state.isKnown(defence, index)
+  const result = state.isTested(defence, index)
     ? getTrialResults(state.loaded.solution, defence.id)[index]
     : undefined;
   return (
@@ -106,7 +106,7 @@ function TestGrid({ state }: ControlProps) {
             {puzzle.trials.map(({ title }, index) => (
               <td key={title}>
                 <TestButton state={state} defence={defence} index={index}>
-                  {state.isKnown(defence, index) ? (
+                  {state.isTested(defence, index) ? (
                     <CellText state={state} defence={defence} index={index} />
                   ) : (
                     '?'
@@ -159,10 +159,19 @@ function ChoiceControl({ state, choice, index }: ControlProps & { choice: Choice
   );
 }
 
-export function DefenceControls({ state }: ControlProps) {
+/** Whether the tests are shown as a grid, whose cells have their outcomes. */
+export function useHasGrid({ puzzle, defences, loaded }: DefendState): boolean {
+  const isTooTall =
+    useMediaQuery(PHONE_QUERY) && defences.length + (puzzle.isDilemma ? 1 : 0) > MAX_PHONE_ROWS;
+  const isSceneCompact = getScene(puzzle.scenario, loaded.module).size !== undefined;
+  return (
+    hasSingleChoice(puzzle) && puzzle.trials.length > 1 && !puzzle.viewpoint && isSceneCompact && !isTooTall
+  );
+}
+
+export function DefenceControls({ state, hasGrid }: ControlProps & { hasGrid: boolean }) {
   const { puzzle, defences, flow, showing } = state;
   const { choices, trials, viewpoint, isDilemma } = puzzle;
-  const isPhone = useMediaQuery(PHONE_QUERY);
   const listsTrials = trials.length > 1 && !viewpoint;
   const impossible = isDilemma && (
     <OptionButton
@@ -173,19 +182,18 @@ export function DefenceControls({ state }: ControlProps) {
       It can’t be done
     </OptionButton>
   );
-  // The trial's meters then count up, and its final numbers would contradict them.
-  const isReplaying = (index: number) =>
-    index === showing.trialIndex && state.isKnown(showing.defence, index) && !state.runs[0].hasEnded;
+  // The meters below the stage have the numbers of that trial.
+  const isOnStage = (index: number) => index === showing.trialIndex;
   const tests = listsTrials && (
     <fieldset className={styles.group} aria-label="Tests">
       {trials.map(({ title, limits }, index) => (
         <TestButton key={title} state={state} defence={showing.defence} index={index}>
           {attachUnits(title)}{' '}
           {limits?.map((limit, i) => (
-            <span key={limit.label} className={styles.limit} aria-hidden={isReplaying(index)}>
+            <span key={limit.label} className={styles.limit} aria-hidden={isOnStage(index)}>
               {formatLimit(
                 limit,
-                state.isKnown(showing.defence, index) ? state.results[index]?.values?.[i] : null,
+                state.isTested(showing.defence, index) ? state.results[index]?.values?.[i] : null,
               )}
             </span>
           ))}
@@ -204,9 +212,7 @@ export function DefenceControls({ state }: ControlProps) {
       </>
     );
   }
-  const isSceneCompact = getScene(puzzle.scenario, state.loaded.module).size !== undefined;
-  const isGridTooTall = isPhone && defences.length + (isDilemma ? 1 : 0) > MAX_PHONE_ROWS;
-  if (listsTrials && isSceneCompact && !isGridTooTall) {
+  if (hasGrid) {
     return (
       <>
         <TestGrid state={state} />

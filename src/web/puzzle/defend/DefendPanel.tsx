@@ -9,7 +9,7 @@ import { useHint } from '../frame/help';
 import { PuzzleFrame, type ResultLine, StageBox } from '../frame/PuzzleFrame';
 import { PlayButton, SkipButton, StepButton } from '../playback/playback';
 import type { PuzzlePanelProps } from '../puzzle-panel-props';
-import { DefenceControls } from './DefenceControls';
+import { DefenceControls, useHasGrid } from './DefenceControls';
 import { TradeOff } from './TradeOff';
 import { TrialTimeline } from './TrialTimeline';
 import { TrialView } from './TrialView';
@@ -31,14 +31,15 @@ function describeProgress({ puzzle, showing, runs }: DefendState): ResultLine {
   };
 }
 
-function describeFailure({ puzzle, results, runs, isSolved }: DefendState): ResultLine {
-  const line = { verdict: isSolved ? 'Solved before, but this fails' : 'Not yet', tone: 'failure' } as const;
+function describeFailure({ puzzle, results, runs }: DefendState, hasGrid: boolean): ResultLine {
+  const line = { verdict: 'Not yet', tone: 'failure' } as const;
   const failed = runs.find(({ index }) => !results[index]?.holds);
   if (!failed) {
     const other = puzzle.trials.find((_, index) => !results[index]?.holds);
     return { ...line, text: `It passes this test, but fails “${other?.title}”.` };
   }
-  const headline = puzzle.viewpoint ? undefined : `It fails “${failed.trial.title}”`;
+  // Two worlds and a grid show their outcomes themselves.
+  const headline = puzzle.viewpoint || hasGrid ? undefined : failed.outcome?.text;
   return { ...line, headline, text: results[failed.index]?.text };
 }
 
@@ -51,8 +52,8 @@ function formatPass({ trials }: DefendPuzzle): string {
 
 function describeResult(
   state: DefendState,
-  isInArticle: boolean | undefined,
-  action: ResultLine['action'],
+  { isInArticle, next: action }: PuzzlePanelProps<DefendPuzzle>,
+  hasGrid: boolean,
 ): ResultLine {
   const { puzzle, flow, showing, results, playback } = state;
   const { explanation } = puzzle;
@@ -76,7 +77,7 @@ function describeResult(
   const text = (isInArticle || puzzle.trials.every(isAttack)) && results[showing.trialIndex]?.text;
   const line = state.isSound
     ? { ...win, headline: formatPass(puzzle), text, explanation, action }
-    : describeFailure(state);
+    : describeFailure(state, hasGrid);
   if (playback.state === 'ended') return line;
   return { ...line, isAway: true, ...(state.runs[0].play && describeProgress(state)) };
 }
@@ -95,6 +96,7 @@ function DefendStage({ state: { loaded, puzzle, flow, runs, results } }: { state
       key={puzzle.viewpoint ? run.index : 0}
       run={run}
       label={puzzle.trials.length > 1 ? `${noun} ${run.index + 1}` : noun}
+      showsOutcome={puzzle.viewpoint !== undefined || flow.matches('choosing')}
       holds={flow.matches('choosing') ? undefined : results[run.index]?.holds}
     />
   ));
@@ -108,9 +110,10 @@ function formatDare({ puzzle, tried, isSolved }: DefendState): string | undefine
 }
 
 export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
-  const { saved, next, isInArticle, onOpenInLab, onOpenSandbox } = props;
+  const { saved, onOpenInLab, onOpenSandbox } = props;
   const state = useDefend(props);
   const { puzzle, flow, showing, runs, playback } = state;
+  const hasGrid = useHasGrid(state);
   const hint = useHint(props, showing);
   // Of two worlds, the Lab gets the one that fails. It can't replay an attack, whose messages wait.
   const labRun = runs.find(({ index }) => !state.results[index]?.holds) ?? runs[0];
@@ -122,8 +125,8 @@ export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
       isStacked={puzzle.viewpoint !== undefined}
       stage={<DefendStage state={state} />}
       timeline={!flow.matches('concluded') && <TrialTimeline state={state} isSlim={props.hasSlimTimeline} />}
-      result={hint.line ?? describeResult(state, isInArticle, next)}
-      controls={<DefenceControls state={state} />}
+      result={hint.line ?? { ...describeResult(state, props, hasGrid), keyMoment: state.keyMoment }}
+      controls={<DefenceControls state={state} hasGrid={hasGrid} />}
       tools={
         <>
           <PlayButton playback={flow.matches('concluded') ? null : playback} />

@@ -108,6 +108,8 @@ function DayTimeline({ state, player, spec, extent }: CommonProps & { state: Def
         extent={extent}
         diagram={diagram}
         chart={chart}
+        keyMomentAt={state.keyMoment?.atUs}
+        reservesFaultRows={puzzle.trials.length > 1 && !puzzle.viewpoint && !puzzle.chart}
         faults={faults}
       />
     </RunProvider>

@@ -23,16 +23,18 @@ interface TrialViewProps {
   label: string;
   /** Undefined before the learner has chosen. */
   holds: boolean | undefined;
+  /** False if the verdict line or the grid has the outcome. */
+  showsOutcome: boolean;
 }
 
 /** A trial's stage, under its title and, at its end, its outcome. */
-export function TrialView({ run, label, holds }: TrialViewProps) {
+export function TrialView({ run, label, holds, showsOutcome }: TrialViewProps) {
   const { trial, play, player, outcome, hasEnded } = run;
   return (
     <div className={styles.trial} data-part="trial">
       <div className={styles.caption}>
         <span>{attachUnits(`${label}: ${trial.title}`)}</span>{' '}
-        {outcome && (
+        {outcome && showsOutcome && (
           <span
             className={cx(styles.outcome, holds && styles.passed, holds === false && styles.failed)}
             data-part="outcome"

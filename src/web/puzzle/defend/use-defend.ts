@@ -3,6 +3,8 @@
 import { useMachine } from '@xstate/react';
 import { useEffect, useMemo } from 'react';
 import { type Defence, getInitialDefence, getTryMove, isAttack, listDefences } from '#/course/puzzles/defend';
+import { Judge } from '#/course/puzzles/judge';
+import { findFirstKeyMoment } from '#/course/puzzles/key-moment';
 import { failsTrial, judgeDay } from '#/course/puzzles/outcome';
 import { getTrialResults, isSolvedBy, isSoundDefence } from '#/course/puzzles/solution';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
@@ -12,6 +14,7 @@ import { useOnLeave } from '../frame/ActiveRegion';
 import { recordShownSolution } from '../frame/help';
 import { usePendingResult } from '../frame/use-pending-result';
 import { combinePlaybacks } from '../playback/playback';
+import { useKeyMoment } from '../playback/use-key-moment';
 import type { PuzzlePanelProps } from '../puzzle-panel-props';
 import { type DefendInput, defendMachine, type Showing } from './defend-machine';
 import { type TrialRun, useTrial } from './use-trial';
@@ -107,13 +110,24 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
   // A learner who has seen enough and reads on must still get their win.
   useOnLeave(() => isTesting && playback.state !== 'paused' && skipTest());
   const throttle = useDragThrottle();
+  const isJudged = flow.matches('judged');
+  const { trial, setup, player } = first;
+  const moment = useMemo(() => {
+    if (!isJudged || !player || !trial.keyMoments || puzzle.viewpoint) return null;
+    return findFirstKeyMoment(
+      trial.keyMoments,
+      setup,
+      new Judge(setup.scenario, module, player.finishedRun(), true),
+    );
+  }, [isJudged, puzzle, module, trial, setup, player]);
+  const keyMoment = useKeyMoment(player, moment, playback.skip);
   const isLaterTrial = isTesting && seenTrials.length > 0;
   useEffect(() => {
     if (isLaterTrial) first.player?.limitDuration(MAX_LATER_TRIAL_MS);
   }, [isLaterTrial, first.player]);
 
   /** Whether the learner knows how a defence does in a trial. Moving on before a test has ended reveals its rest. */
-  function isKnown({ id }: Defence, trialIndex: number): boolean {
+  function isTested({ id }: Defence, trialIndex: number): boolean {
     if (id === defence.id && isTesting) return seenTrials.includes(trialIndex);
     if (id === defence.id && !flow.matches('choosing')) return true;
     return tried.some((other) => other.id === id) || (saved.hasGivenUp === true && id === solutionDefence.id);
@@ -135,8 +149,9 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
     showing,
     runs,
     tried,
+    keyMoment,
     isSolved,
-    isKnown,
+    isTested,
     results: getTrialResults(solution, defence.id),
     isSound: isSoundDefence(solution, defence.id),
     isDamaged: tried.length < saved.moves.length,
@@ -151,8 +166,8 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
     /** @param trialIndex The trial to play first. */
     test(chosen: Defence, trialIndex?: number): void {
       const plan = planTest(chosen, trialIndex);
-      const isJudged = puzzle.trials.every((_, index) => isKnown(chosen, index));
-      send(isJudged ? { type: 'showResult', showing: plan.showing } : { type: 'test', ...plan });
+      const isFullyTested = puzzle.trials.every((_, index) => isTested(chosen, index));
+      send(isFullyTested ? { type: 'showResult', showing: plan.showing } : { type: 'test', ...plan });
       saveTry(chosen);
     },
     slide: (chosen: Defence) => throttle.request(() => send({ type: 'slide', showing: showEnd(chosen) })),

@@ -1,12 +1,12 @@
 /**
- * The layout of every puzzle, and of the Lab: goal band, result, stage, timeline, controls and a toolbar. The controls keep their
- * places, because only the stage gives way to a long text. A page sets its height with the CSS variable `--frame-height`.
+ * The layout of every puzzle, and of the Lab: goal band, result, stage, timeline, controls and a toolbar. The words have
+ * their room from the start, so that the stage keeps its size. A page sets its height with the CSS variable `--frame-height`.
  */
 
 import { type KeyboardEventHandler, type ReactNode, useRef, useState } from 'react';
 import type { SavedPlay } from '#/course/puzzles/solution';
 import type { Puzzle } from '#/course/schema/puzzle';
-import type { TermDefinitions } from '#/course/term-markup';
+import { stripTerms, type TermDefinitions } from '#/course/term-markup';
 import {
   attachUnits,
   Button,
@@ -20,6 +20,7 @@ import {
 } from '#/web/ui';
 import type { HistorySource } from '../history/HistoryView';
 import { LazyHistory } from '../history/LazyHistory';
+import type { KeyMomentControl } from '../playback/use-key-moment';
 import type { PuzzlePanelProps } from '../puzzle-panel-props';
 import { VerdictLabel, type VerdictTone } from './Headline';
 import styles from './PuzzleFrame.module.css';
@@ -35,9 +36,13 @@ export interface ResultLine {
   readonly tone?: VerdictTone | undefined;
   /** What became of the system. */
   readonly headline?: string | undefined;
-  /** Set while the stage shows an earlier moment than the end, which the verdict is about. */
+  /** Set while the stage shows an earlier moment than the end. The headline isn't true of that, and is left out. */
   readonly isAway?: boolean | undefined;
   readonly text?: ReactNode;
+  /** The text leads there, and gives way to the moment's own while the stage shows it. */
+  readonly keyMoment?: KeyMomentControl | undefined;
+  /** One more line, which ends in a link. */
+  readonly suggestion?: { readonly text: string; readonly label: string; onSelect(): void } | undefined;
   /** Why a solution works. In an article, the text below the frame says that instead. */
   readonly explanation?: string | undefined;
   /** One button that leads on from here. */
@@ -50,12 +55,12 @@ interface PuzzleFrameProps {
     readonly saved: Pick<SavedPlay, 'best'>;
     readonly loaded: {
       readonly puzzle: Pick<Puzzle, 'title' | 'situation' | 'rules' | 'concept'> & {
-        readonly kind: Puzzle['kind'] | 'lab';
+        readonly kind: Puzzle['kind'] | 'sandbox' | 'lab';
       };
       readonly definitions?: TermDefinitions | undefined;
     };
   };
-  /** Stands before the rules in an article. Defaults to "Goal", or "Done". */
+  /** Stands before the rules in an article. Defaults to "Goal". */
   goalLabel?: string | undefined;
   /** Follows the rules. */
   goals?: ReactNode;
@@ -73,6 +78,8 @@ interface PuzzleFrameProps {
   tools: ReactNode;
   /** Take the place of Hint, Show me and the menu. */
   actions?: ReactNode;
+  /** An `OfferButton`. Like a win, it moves Hint and Show me into the menu. */
+  offer?: ReactNode;
   /** Without a handler, its button stays, but is unavailable. */
   onHint?: (() => void) | undefined;
   onShowSolution?: (() => void) | undefined;
@@ -103,30 +110,29 @@ function GoalBand({ panel, goalLabel, goals, result, showsVerdict }: GoalBandPro
   const [showsRules, setShowsRules] = useState(false);
   const { situation } = puzzle;
   const rules = <Rules puzzle={puzzle} definitions={definitions} />;
-  // An earlier win would contradict the miss beside it.
-  const isDone = saved.best !== null && result.tone !== 'failure';
   const className = cx(styles.goal, showsVerdict && styles.judged, result.isAway && styles.away);
   // The status below announces it.
   const verdict = showsVerdict && (
     <div className={styles.verdict} aria-hidden="true" data-part="headline">
-      {result.isAway && <span className={styles.atEnd}>At the end: </span>}
-      <Verdict {...result} />
+      <Verdict {...result} headline={result.isAway ? undefined : result.headline} />
     </div>
   );
+  // The goal stays after a miss, and wherever it says what the system is.
+  const hidesGoal =
+    showsVerdict && result.tone !== 'failure' && puzzle.kind !== 'lab' && puzzle.kind !== 'brief';
   if (isInArticle) {
     return (
-      <div className={cx(className, isDone && styles.solved)}>
+      <div className={cx(className, saved.best && styles.solved)} data-part="goal" tabIndex={-1}>
         {verdict}
-        <p data-part="rules">
-          <span className={styles.label}>{goalLabel ?? (isDone ? 'Done' : 'Goal')}</span>{' '}
-          <strong>{rules}</strong>
+        <p data-part="rules" hidden={hidesGoal}>
+          <span className={styles.label}>{goalLabel ?? 'Goal'}</span> <strong>{rules}</strong>
         </p>
-        {goals}
+        {goals && <div hidden={hidesGoal}>{goals}</div>}
       </div>
     );
   }
   return (
-    <div className={className}>
+    <div className={className} data-part="goal" tabIndex={-1}>
       {renderTitle(puzzle.title)}
       {verdict}
       <IconButton
@@ -136,13 +142,13 @@ function GoalBand({ panel, goalLabel, goals, result, showsVerdict }: GoalBandPro
         aria-expanded={showsRules}
         onClick={() => setShowsRules(!showsRules)}
       />
-      <p data-part="rules">
+      <p data-part="rules" hidden={hidesGoal && !showsRules}>
         <span className={cx(!showsRules && styles.situation)}>
           {situation ? <Rules puzzle={{ rules: situation }} definitions={definitions} /> : rules}
         </span>{' '}
         {situation && <strong>{rules}</strong>}
       </p>
-      {goals}
+      {goals && <div hidden={hidesGoal}>{goals}</div>}
     </div>
   );
 }
@@ -177,20 +183,85 @@ function FrameMenu({ panel, history, onOpenInLab, dare, menuItems = [] }: Puzzle
   );
 }
 
+/** Leads to another goal on the same stage. */
+export const OfferButton = (props: { onClick: () => void; children: ReactNode }) => (
+  <button type="button" className={styles.offer} onClick={props.onClick}>
+    <span>{props.children}</span>
+  </button>
+);
+
 function HelpButtons(props: PuzzleFrameProps) {
-  const { panel, onHint, onShowSolution } = props;
+  const { panel, result, offer, onHint, onShowSolution, menuItems = [] } = props;
+  const help = [
+    ...(panel.isExam ? [] : [{ label: 'Hint', onSelect: onHint }]),
+    { label: panel.isExam ? 'Give up' : 'Show me', onSelect: onShowSolution },
+  ];
+  const isInMenu = Boolean(offer) || result.tone === 'success';
+  const helpItems = help.flatMap(({ label, onSelect }) =>
+    isInMenu && onSelect ? { id: label, label, onSelect } : [],
+  );
   return (
     <>
-      {!panel.isExam && (
-        <Button variant="quiet" unavailable={!onHint} onClick={onHint}>
-          Hint
-        </Button>
-      )}
-      <Button variant="quiet" unavailable={!onShowSolution} onClick={onShowSolution}>
-        {panel.isExam ? 'Give up' : 'Show me'}
-      </Button>
-      <FrameMenu {...props} />
+      {isInMenu
+        ? offer
+        : help.map(({ label, onSelect }) => (
+            <Button key={label} variant="quiet" unavailable={!onSelect} onClick={onSelect}>
+              {label}
+            </Button>
+          ))}
+      <FrameMenu {...props} menuItems={[...helpItems, ...menuItems]} />
     </>
+  );
+}
+
+/** The sentence of a result. Its key moment's button covers it, so that a tap anywhere on it leads there. */
+function Sentence({
+  result,
+  panel,
+  isVerdictInBand,
+}: Pick<PuzzleFrameProps, 'result' | 'panel'> & { isVerdictInBand: boolean }) {
+  const { verdict, headline, keyMoment } = result;
+  const { text, explanation, suggestion }: ResultLine = keyMoment?.isShown
+    ? { text: keyMoment.text }
+    : result;
+  return (
+    <div
+      role="status"
+      data-part="feedback"
+      className={cx(keyMoment && styles.withMoment, keyMoment?.isShown && styles.atMoment)}
+    >
+      {keyMoment && (
+        <button
+          type="button"
+          className={styles.moment}
+          aria-label="Show the key moment"
+          aria-pressed={keyMoment.isShown}
+          onClick={keyMoment.toggle}
+        />
+      )}
+      {(verdict || headline) && (
+        <span
+          className={isVerdictInBand ? 'visually-hidden' : styles.headline}
+          data-part={isVerdictInBand ? undefined : 'headline'}
+        >
+          <Verdict {...result} />
+        </span>
+      )}{' '}
+      {typeof text === 'string' ? attachUnits(text) : text}{' '}
+      {explanation && !panel.isInArticle && (
+        <p className={styles.explanation}>
+          <strong>{panel.loaded.puzzle.concept}.</strong> {attachUnits(explanation)}
+        </p>
+      )}
+      {suggestion && (
+        <span className={styles.suggestion}>
+          {suggestion.text}{' '}
+          <button type="button" onClick={suggestion.onSelect}>
+            {suggestion.label}
+          </button>
+        </span>
+      )}
+    </div>
   );
 }
 
@@ -209,7 +280,8 @@ export function PuzzleFrame(props: PuzzleFrameProps) {
     tools,
   } = props;
   const { loaded, isInArticle } = panel;
-  const { verdict, tone, headline, text, action } = result;
+  const { verdict, tone, headline, action } = result;
+  const { situation = '', rules } = loaded.puzzle;
   const isVerdictInBand = verdict !== undefined && (tone ?? headline) !== undefined;
   const explanation = isInArticle ? undefined : result.explanation;
   const ref = useRef<HTMLDivElement>(null);
@@ -232,13 +304,24 @@ export function PuzzleFrame(props: PuzzleFrameProps) {
           (hasStarted || explanation) && styles.started,
         )}
       >
-        <GoalBand
-          panel={panel}
-          goalLabel={goalLabel}
-          goals={goals}
-          result={result}
-          showsVerdict={isVerdictInBand}
-        />
+        <div
+          className={styles.head}
+          data-situation={stripTerms(situation)}
+          data-rules={stripTerms(rules)}
+          data-label={goalLabel ?? 'Goal'}
+        >
+          <GoalBand
+            panel={panel}
+            goalLabel={goalLabel}
+            goals={goals}
+            result={result}
+            showsVerdict={isVerdictInBand && !(result.isAway && !verdict)}
+          />
+          <div className={cx('supplemental', styles.result)} tabIndex={-1}>
+            {action && <div className={styles.action}>{action}</div>}
+            <Sentence result={result} panel={panel} isVerdictInBand={isVerdictInBand} />
+          </div>
+        </div>
         <div className={cx('supplemental', styles.views)}>
           <div className={styles.stage} tabIndex={-1}>
             {stage}
@@ -251,25 +334,6 @@ export function PuzzleFrame(props: PuzzleFrameProps) {
               {timeline}
             </div>
           )}
-        </div>
-        <div className={cx('supplemental', styles.result)} tabIndex={-1}>
-          {action && <div className={styles.action}>{action}</div>}
-          <div role="status" data-part="feedback">
-            {(verdict || headline) && (
-              <span
-                className={isVerdictInBand ? 'visually-hidden' : styles.headline}
-                data-part={isVerdictInBand ? undefined : 'headline'}
-              >
-                <Verdict {...result} />
-              </span>
-            )}{' '}
-            {typeof text === 'string' ? attachUnits(text) : text}{' '}
-            {explanation && (
-              <p className={styles.explanation}>
-                <strong>{loaded.puzzle.concept}.</strong> {attachUnits(explanation)}
-              </p>
-            )}
-          </div>
         </div>
         <div className={cx('supplemental', styles.controls)} data-part="controls" tabIndex={-1}>
           {controls}

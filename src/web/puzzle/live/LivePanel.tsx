@@ -1,10 +1,12 @@
 /** A Live puzzle: the learner breaks a running system. */
 
-import { useEffect, useLayoutEffect, useMemo } from 'react';
+import { useCallback, useEffect, useLayoutEffect, useMemo } from 'react';
+import { isWithinBudget, toGoalPuzzle } from '#/course/puzzles/harder-goal';
+import type { Judge } from '#/course/puzzles/judge';
 import { getLiveResult } from '#/course/puzzles/live';
 import { getLiveMoveId, isLasting } from '#/course/puzzles/live-moves';
 import { cacheGrade, isSolvedBy } from '#/course/puzzles/solution';
-import type { LivePuzzle } from '#/course/schema/puzzle';
+import type { LivePuzzle, OpeningGoal } from '#/course/schema/puzzle';
 import { useOnLeave } from '../frame/ActiveRegion';
 import { recordShownSolution, useHint } from '../frame/help';
 import { PuzzleFrame, type ResultLine } from '../frame/PuzzleFrame';
@@ -19,76 +21,138 @@ import {
   LiveTools,
   listLiveMenuItems,
 } from './live-parts';
-import { useLiveRun } from './use-live-run';
+import { type GoalNavigation, useHarderGoals } from './use-harder-goals';
+import { type LiveRun, useLiveRun } from './use-live-run';
 
-export function LivePanel(props: PuzzlePanelProps<LivePuzzle>) {
-  const { loaded, saved, onChange, isInArticle, next, onOpenInLab } = props;
+interface GoalPanelProps extends PuzzlePanelProps<LivePuzzle> {
+  navigation: GoalNavigation;
+  /** Set if the puzzle is made from this goal. */
+  harderGoal?: OpeningGoal;
+}
+
+function describeResult(
+  { edits, prepared, playback, shownResult }: LiveRun,
+  props: GoalPanelProps,
+): ResultLine {
+  const { loaded, saved, harderGoal, isInArticle, next } = props;
+  const { healthy, slider } = loaded.puzzle;
+  const { keyMoment } = playback;
+  if (harderGoal && edits.isAtStart && !edits.isPreview) return { text: harderGoal.prompt };
+  if (prepared.isUntouched)
+    return { text: harderGoal ? healthy : `${healthy} Try a fault${slider ? ' or the slider' : ''}.` };
+  if (!shownResult) return { keyMoment, text: edits.isPreview && 'Let go to play this run.' };
+  const { outcome, reason, isWon } = shownResult;
+  const line = { headline: outcome.text, isAway: !playback.hasEnded, text: reason, keyMoment };
+  if (!isWon) {
+    // A learner who has won, and then watches the recovery, hasn't failed.
+    const isRepairedWin =
+      saved.best && !harderGoal && edits.moves.some((move) => isLasting(move) && move.span?.toUs);
+    return isRepairedWin
+      ? { ...line, verdict: '', action: next }
+      : { ...line, verdict: 'Not yet', tone: 'failure' };
+  }
+  // A presentation gives the reason in its next step.
+  const showsReason = isInArticle && !(props.startsWithSolution && edits.isSolution);
+  const win = { ...line, text: showsReason && reason, explanation: reason, action: next };
+  return edits.isSolution
+    ? { ...win, verdict: 'A solution:' }
+    : { ...win, verdict: 'You win', tone: 'success' };
+}
+
+function GoalPanel(props: GoalPanelProps) {
+  const { loaded, saved, onChange, harderGoal, navigation, onOpenInLab } = props;
   const { puzzle, module, solution } = loaded;
+  const getResult = useCallback(
+    (judge: Judge) => {
+      const result = getLiveResult(puzzle, judge);
+      return { ...result, holdsAtKeyMoment: result.isWon };
+    },
+    [puzzle],
+  );
   const run = useLiveRun({
     system: puzzle,
     module,
     moveIds: saved.moves,
+    startIds: harderGoal?.start,
     onChange: (moves) => onChange({ ...saved, moves }),
     initialSolution: props.startsWithSolution ? solution.moves : undefined,
+    getResult,
+    delaysVerdict: saved.best === null,
   });
-  const { judge, isSolution } = run;
-  const hint = useHint(props, run.isAiming ? run.tool : run.player);
-  const result = useMemo(() => judge && getLiveResult(puzzle, judge), [puzzle, judge]);
+  const { edits, playback, shownResult } = run;
+  const { player, result, isUntouched, setup } = run.prepared;
+  const hint = useHint(props, edits.isAiming ? edits.tool : player);
   // Saving grades the moves, and a slider may be let go before other effects have run.
   useLayoutEffect(() => {
-    if (result) cacheGrade(puzzle, run.moves.map(getLiveMoveId), result.isWon);
-  }, [puzzle, run.moves, result]);
+    if (result) cacheGrade(puzzle, edits.moves.map(getLiveMoveId), result.isWon);
+  }, [puzzle, edits.moves, result]);
 
   // A win is saved once it has been seen, because the page then marks the puzzle and shows its explanation.
-  const isWon = Boolean(result?.isWon) && !isSolution && !run.isPreview && run.invalidIds.length === 0;
+  const isWon =
+    Boolean(shownResult?.isWon) && !edits.isSolution && !edits.isPreview && edits.invalidIds.length === 0;
   useEffect(() => {
     if (isWon && !(saved.best && isSolvedBy(loaded, saved.best))) onChange({ ...saved, best: saved.moves });
   }, [isWon, loaded, saved, onChange]);
-  usePendingResult(!run.isUntouched && !judge, props.onPendingChange);
+  usePendingResult(!isUntouched && !playback.isEndKnown, props.onPendingChange);
   // A learner who has seen enough and reads on must still get their win.
-  useOnLeave(() => !run.isUntouched && run.playback.state === 'playing' && run.playback.skip());
-
-  function describeResult(): ResultLine {
-    if (!result) return { text: `${puzzle.healthy} Try a fault${puzzle.slider ? ' or the slider' : ''}.` };
-    const { outcome, reason } = result;
-    const ending = { headline: outcome.text, isAway: !run.hasEnded };
-    // A learner who has won, and then watches the recovery, hasn't failed.
-    const isRepairedWin = saved.best !== null && run.moves.some((move) => isLasting(move) && move.span?.toUs);
-    if (!result.isWon && isRepairedWin)
-      return { ...ending, verdict: 'This time:', text: reason, action: next };
-    if (!result.isWon) return { ...ending, verdict: 'Not yet', tone: 'failure', text: reason };
-    // A presentation gives the reason in its next step.
-    const showsReason = isInArticle && !(props.startsWithSolution && isSolution);
-    const line = { ...ending, text: showsReason && reason, explanation: reason, action: next };
-    return isSolution
-      ? { ...line, verdict: 'A solution:' }
-      : { ...line, verdict: 'You win', tone: 'success' };
-  }
+  useOnLeave(() => !isUntouched && playback.state === 'playing' && playback.skip());
 
   function showSolution(): void {
-    run.send({ type: 'show solution', moves: solution.moves });
+    edits.send({ type: 'show solution', moves: solution.moves });
     recordShownSolution(props, isWon);
   }
 
+  // A hint gives way to a win that arrives after it.
+  const hintLine = shownResult?.isWon ? undefined : hint.line;
+  const isAboutTiming = harderGoal ? !shownResult?.isWon : shownResult?.source?.isAboutTiming;
   return (
     <PuzzleFrame
       panel={props}
-      stage={<LiveStage run={run} outcome={result?.outcome} />}
-      timeline={
-        <LiveTimeline
-          run={run}
-          isSlim={props.hasSlimTimeline}
-          isAboutTiming={result?.source?.isAboutTiming}
-        />
-      }
-      result={hint.line ?? describeActivity(run) ?? describeResult()}
+      goalLabel={harderGoal && 'Harder goal'}
+      stage={<LiveStage run={run} />}
+      timeline={<LiveTimeline run={run} isSlim={props.hasSlimTimeline} isAboutTiming={isAboutTiming} />}
+      result={hintLine ?? describeActivity(run) ?? describeResult(run, props)}
       controls={<LiveControls run={run} />}
       tools={<LiveTools run={run} />}
-      onHint={hint.show}
+      offer={(saved.best || shownResult?.isWon) && navigation.offer}
+      onHint={shownResult?.isWon ? undefined : hint.show}
       onShowSolution={showSolution}
-      onOpenInLab={onOpenInLab && (() => onOpenInLab(run.setup))}
-      menuItems={listLiveMenuItems(run)}
+      onOpenInLab={onOpenInLab && (() => onOpenInLab(setup))}
+      menuItems={[...navigation.menuItems, ...listLiveMenuItems(run)]}
       onKeyDown={(event) => handleLiveKey(event, run)}
     />
+  );
+}
+
+function HarderGoalPanel({ loaded, saved, ...props }: GoalPanelProps & { harderGoal: OpeningGoal }) {
+  const { harderGoal } = props;
+  const puzzle = useMemo(() => toGoalPuzzle(loaded.puzzle, harderGoal), [loaded.puzzle, harderGoal]);
+  const isPlayed = saved.moves.length > 0 && isWithinBudget(puzzle, loaded.module, saved.moves);
+  return (
+    <GoalPanel
+      {...props}
+      loaded={{ ...loaded, puzzle, solution: { ...loaded.solution, moves: puzzle.solution } }}
+      saved={isPlayed ? saved : { ...saved, moves: puzzle.start }}
+      startsWithSolution={false}
+      onPendingChange={undefined}
+      // The Lab knows only the opening's scenario.
+      onOpenInLab={harderGoal.system?.scenario ? undefined : props.onOpenInLab}
+    />
+  );
+}
+
+export function LivePanel(props: PuzzlePanelProps<LivePuzzle>) {
+  const { harderGoal } = props.loaded.puzzle;
+  // Aiming needs the lanes.
+  const goals = harderGoal && !props.hasSlimTimeline ? [harderGoal] : [];
+  const { ref, goal, play, save, navigation } = useHarderGoals(goals, props.goalPlays);
+  return (
+    <div ref={ref}>
+      {goal ? (
+        <HarderGoalPanel {...props} harderGoal={goal} saved={play} onChange={save} navigation={navigation} />
+      ) : (
+        <GoalPanel {...props} navigation={navigation} />
+      )}
+    </div>
   );
 }

@@ -3,13 +3,13 @@
 import { max } from 'd3-array';
 import { useMemo } from 'react';
 import { type FaultBar, listMoveBars } from '#/course/puzzles/fault-bars';
-import { getLatestEdgeUs, getStartUs, placeFaults } from '#/course/puzzles/fault-spans';
+import { getLatestEdgeUs, getSpan, getStartUs, placeFaults } from '#/course/puzzles/fault-spans';
 import type { LaneDiagram } from '#/course/puzzles/lane-diagram';
-import { readTryDiagram } from '#/course/puzzles/live';
-import { type FaultSpan, isLasting, type LiveMove } from '#/course/puzzles/live-moves';
+import { readRunDiagram, readTryDiagram } from '#/course/puzzles/live';
+import { type FaultSpan, isLasting } from '#/course/puzzles/live-moves';
 import { RunProvider } from '#/web/stage/run';
 import type { SpanEditor } from '#/web/timeline/FaultTracks';
-import { type Playhead, Timeline } from '#/web/timeline/Timeline';
+import { type Playhead, Timeline, type TimelineProps } from '#/web/timeline/Timeline';
 import { RunChart } from '../chart/RunChart';
 import { useAxisEnd, usePlayhead } from '../playback/use-playhead';
 import type { LiveRun } from './use-live-run';
@@ -19,6 +19,8 @@ const ROOM_AFTER_FAULTS = 0.12;
 
 interface LiveTimelineProps {
   run: LiveRun;
+  /** Leaves out the chart. */
+  hidesChart?: boolean;
   /** Leaves out the lanes. */
   isSlim?: boolean | undefined;
   /** Draws attention to the ends of the faults. */
@@ -30,28 +32,23 @@ interface LiveTimelineProps {
   faults?: readonly FaultBar[] | undefined;
 }
 
-const formatSpans = (moves: readonly LiveMove[]) =>
-  JSON.stringify(moves.filter(isLasting).flatMap(({ span }) => span ?? []));
-
-function createSpanEditor(run: LiveRun, isSuggested: boolean): SpanEditor {
-  const { system, committedMoves: moves } = run;
+function createSpanEditor({ system, edits, actions }: LiveRun, isSuggested: boolean): SpanEditor {
+  const moves = edits.committedMoves;
   const withSpan = (bar: FaultBar, span: FaultSpan) =>
     placeFaults(system, moves, bar.moves.filter(isLasting), span);
   return {
     latestUs: getLatestEdgeUs(system),
     isSuggested,
-    isDragging: run.isPreview && formatSpans(run.moves) !== formatSpans(moves),
-    preview: (bar, span) => run.preview(span && withSpan(bar, span)),
-    change(bar, span) {
-      const movedUs = span.fromUs === bar.span.fromUs ? (span.toUs ?? span.fromUs) : span.fromUs;
-      run.change(withSpan(bar, span), { ...run.resumeAt(movedUs), isKnown: true });
-    },
-    remove: (bars) =>
-      run.change(
-        moves.filter((move) => !bars.some((bar) => bar.moves.some((own) => own === move))),
-        run.resumeAt(Math.round(run.player.now())),
-      ),
+    preview: (bar, span) => actions.preview(span && withSpan(bar, span)),
+    change: (bar, span) => actions.release(withSpan(bar, span)),
+    remove: system.hasFixedFaults ? undefined : (bars) => actions.remove(bars.flatMap((bar) => bar.moves)),
   };
+}
+
+function getExtent({ edits, prepared, playback }: LiveRun): TimelineProps['extent'] {
+  if (prepared.isUntouched) return 'faint';
+  if (playback.isEndKnown) return 'whole';
+  return edits.cue.previousTrace ? 'replayed' : 'played';
 }
 
 export function LiveTimeline({
@@ -61,26 +58,25 @@ export function LiveTimeline({
   isReadOnly,
   ...props
 }: LiveTimelineProps) {
-  const { system, player, setup, moves, committedMoves, ending, judge, isPreview, send } = run;
+  const { system, playback } = run;
+  const { moves, committedMoves, isPreview, isAiming, send } = run.edits;
+  const { player, setup, judge, stopUs } = run.prepared;
   const { module } = player;
   const spec = isSlim ? undefined : system.timeline;
-  const diagram = useMemo(
-    () => (spec && ending ? readTryDiagram(system, module, moves, ending.finished) : undefined),
-    [spec, system, module, moves, ending],
-  );
+  const diagram = useMemo(() => spec && readRunDiagram(system, judge), [spec, system, judge]);
   const isTilted = isPreview && moves.some(({ type }) => type === 'slider' || type === 'delay');
   const baseline = useMemo(() => {
     const switchedOff = committedMoves.filter(({ type }) => type === 'off');
     return spec && isTilted ? readTryDiagram(system, module, switchedOff) : undefined;
   }, [spec, isTilted, system, module, committedMoves]);
   const faults = props.faults ?? listMoveBars(system, module, committedMoves, player.recording.trace);
-  const own = usePlayhead(player, run.stopUs);
+  const own = usePlayhead(player, stopUs);
   const playhead = useMemo(
     (): Playhead => ({
       ...own,
       seek(atUs, isDragging) {
         own.seek(atUs, isDragging);
-        if (!isDragging) send({ type: 'hold', atUs: atUs < own.end ? Math.round(atUs) : null });
+        if (!isDragging) send({ type: 'pause', atUs: atUs < own.end ? Math.round(atUs) : null });
       },
     }),
     [own, send],
@@ -94,31 +90,39 @@ export function LiveTimeline({
     spec?.untilUs ?? (props.diagram ? addRoom(playhead.end) : 0),
     addRoom(lastEdgeUs),
   );
-  const to = useAxisEnd(wantedUs, isPreview);
-  const extent = judge ? 'whole' : 'played';
+  const to = useAxisEnd(system.hasFixedFaults ? getLatestEdgeUs(system) : wantedUs, isPreview);
+  const extent = getExtent(run);
   return (
     <RunProvider value={player}>
       <Timeline
         axis={{ from, to, unit: 'time' }}
         playhead={playhead}
-        extent={run.isUntouched ? 'faint' : extent}
+        extent={extent}
         diagram={props.diagram ?? diagram}
         baseline={baseline}
         chart={
           system.chart &&
-          !(isSlim && system.lab) && (
+          !props.hidesChart && (
             <RunChart
               chart={system.chart}
               untilUs={to}
-              history={judge ? ending?.finished.history : undefined}
+              history={extent === 'whole' || extent === 'replayed' ? judge.run.history : undefined}
               isPreview={isPreview}
             />
           )
         }
         faults={faults}
-        editor={isReadOnly ? undefined : createSpanEditor(run, isAboutTiming && run.hasEnded && !isPreview)}
+        editor={
+          isReadOnly ? undefined : createSpanEditor(run, isAboutTiming && playback.hasEnded && !isPreview)
+        }
         moments={system.moments?.map(({ atUs }) => atUs)}
-        needsStage={run.isAiming}
+        keyMomentAt={playback.keyMoment?.atUs}
+        shadedSpans={
+          system.hasFixedFaults
+            ? moves.filter(isLasting).map((fault) => getSpan(system, moves, fault))
+            : undefined
+        }
+        needsStage={isAiming}
       />
     </RunProvider>
   );

@@ -1,12 +1,16 @@
-/** A lesson's sandbox: the learner attacks the system with its fixes installed. Nothing is graded or saved. */
+/** A lesson's sandbox: the learner attacks the system with its fixes installed. Nothing is graded. */
 
-import { useMemo, useState } from 'react';
-import { describeTry } from '#/course/puzzles/describe-try';
-import { addMoves, type LiveMove, removeMoves } from '#/course/puzzles/live-moves';
+import { useCallback, useEffect, useMemo, useState } from 'react';
+import type { Judge } from '#/course/puzzles/judge';
+import { addMoves, getLiveMoveId, type LiveMove, removeMoves } from '#/course/puzzles/live-moves';
 import { getSandboxResult, type LoadedSandbox, SANDBOX_VERDICTS, withstands } from '#/course/puzzles/sandbox';
-import { Button, cx, Switch } from '#/web/ui';
+import type { SavedPlay } from '#/course/puzzles/solution';
+import type { HarderGoal } from '#/course/schema/puzzle';
+import type { FixSwitch } from '#/course/schema/sandbox';
+import { cx, Switch } from '#/web/ui';
 import styles from '../controls/Controls.module.css';
 import { PuzzleFrame, type ResultLine } from '../frame/PuzzleFrame';
+import type { GoalPlays } from '../puzzle-panel-props';
 import { LiveTimeline } from './LiveTimeline';
 import {
   describeActivity,
@@ -16,19 +20,27 @@ import {
   LiveTools,
   listLiveMenuItems,
 } from './live-parts';
+import { type GoalNavigation, useHarderGoals } from './use-harder-goals';
 import { type LiveRun, useLiveRun } from './use-live-run';
 
-const TONES = { ok: 'success', degraded: 'price', violated: 'broken' } as const;
+const TONES = {
+  ok: 'success',
+  degraded: 'price',
+  untested: 'neutral',
+  uncovered: 'neutral',
+  violated: 'broken',
+} as const;
 
 interface SandboxPanelProps {
   loaded: LoadedSandbox;
   /** The moves with which the learner has won the puzzle that the sandbox replays, or null. A new win starts it again, unless it has been changed. */
   winningMoves: readonly string[] | null;
+  goalPlays?: GoalPlays;
   getShareUrl: () => string;
 }
 
-function Switches({ run }: { run: LiveRun }) {
-  const { system, committedMoves: moves } = run;
+function Switches({ run: { system, edits, actions } }: { run: LiveRun }) {
+  const moves = edits.committedMoves;
   return (
     <fieldset className={cx(styles.group, styles.switches)} aria-label="Fixes">
       {system.switches?.map(({ id, label }) => {
@@ -38,7 +50,7 @@ function Switches({ run }: { run: LiveRun }) {
             key={id}
             label={label}
             checked={!moves.some((move) => move.type === 'off' && move.id === id)}
-            onChange={(isOn) => run.release((isOn ? removeMoves : addMoves)(moves, off))}
+            onChange={(isOn) => actions.change((isOn ? removeMoves : addMoves)(moves, off))}
           />
         );
       })}
@@ -49,66 +61,98 @@ function Switches({ run }: { run: LiveRun }) {
 /** Chooses the first attack, and says whose it is. */
 function chooseAttack(loaded: LoadedSandbox, winningMoves: readonly string[] | null) {
   if (winningMoves && withstands(loaded, winningMoves))
-    return { moveIds: winningMoves, intro: 'This is the attack that you won with.', name: 'Your attack' };
+    return { moveIds: winningMoves, intro: 'This is the attack that you won with.' };
   const intro = winningMoves
     ? 'Your attack doesn’t fit this system, so this is ours.'
     : 'This is our attack from above.';
-  return { moveIds: loaded.sandbox.attack, intro, name: 'Our attack' };
+  return { moveIds: loaded.sandbox.attack, intro };
 }
 
-export function SandboxPanel(props: SandboxPanelProps) {
-  const { sandbox, module } = props.loaded;
-  const { loaded, winningMoves } = props;
-  const attack = useMemo(() => chooseAttack(loaded, winningMoves), [loaded, winningMoves]);
-  const [ownMoveIds, setMoveIds] = useState<readonly string[] | null>(null);
-  const moveIds = ownMoveIds ?? attack.moveIds;
-  const [goalIndex, setGoalIndex] = useState(0);
-  const [hinted, setHinted] = useState<readonly LiveMove[] | null>(null);
-  const run = useLiveRun({ system: sandbox, module, moveIds, onChange: setMoveIds, playsFirstMoves: true });
-  const { judge, isSolution } = run;
-  const isFirstAttack = ownMoveIds === null && !isSolution && !run.isPreview;
-  const goal = isFirstAttack && !judge ? undefined : sandbox.goals[goalIndex];
-  const result = useMemo(
-    () => judge && getSandboxResult(sandbox, judge, goal ? [goal] : []),
-    [sandbox, judge, goal],
-  );
+function describeAttack({ attack = [], isAboutPrice }: FixSwitch, moveIds: readonly string[]): string {
+  if (isAboutPrice) return 'Another attack shows what this fix saves.';
+  const needsOtherSwitch = attack.some((id) => id.startsWith('off ') && !moveIds.includes(id));
+  return needsOtherSwitch
+    ? 'With another fix off too, an attack gets through.'
+    : 'This attack fails, but another gets through.';
+}
 
-  function describeResult(): ResultLine {
-    if (hinted === run.moves && !run.isAiming) return { verdict: 'Hint:', text: goal?.hint };
-    if (isFirstAttack && !result && !run.isAiming)
-      return { text: `${attack.intro} ${describeTry(sandbox, module, run.moves)}` };
-    const activity = describeActivity(run);
-    if (activity || !result) return activity ?? { text: sandbox.healthy };
-    const { outcome, reason, isWon } = result;
-    // At a price, the attack may still do what it did in the opening.
-    const fate = outcome.status === 'ok' ? ' has failed' : ', replayed';
-    const text = isFirstAttack ? `${attack.name}${fate}. ${reason}` : reason;
-    const line = { headline: outcome.text, text, isAway: !run.hasEnded };
-    if (!isWon) return { ...line, verdict: SANDBOX_VERDICTS[outcome.status], tone: TONES[outcome.status] };
-    return isSolution
+/** Offers the attack of the fix that was last turned off, if the run doesn't show what that fix is for. */
+function offerAttack({ system, edits, shownResult }: LiveRun): ResultLine['suggestion'] {
+  const off = edits.moves.findLast((move) => move.type === 'off');
+  const fix = system.switches?.find(({ id }) => id === off?.id);
+  const attack = fix?.attack;
+  const moveIds = edits.moves.map(getLiveMoveId);
+  if (!attack || shownResult?.outcome.status === 'violated' || attack.every((id) => moveIds.includes(id)))
+    return undefined;
+  return { text: describeAttack(fix, moveIds), label: 'Watch it', onSelect: () => edits.commit(attack, {}) };
+}
+
+interface PlayPanelProps extends SandboxPanelProps {
+  /** Undefined in free play. */
+  goal?: HarderGoal;
+  saved: SavedPlay;
+  onChange: (saved: SavedPlay) => void;
+  /** Set until the learner has changed the first attack. */
+  intro?: string | undefined;
+  navigation: GoalNavigation;
+}
+
+function describeResult(run: LiveRun, { loaded, goal, intro }: PlayPanelProps): ResultLine {
+  const { edits, prepared, playback, shownResult } = run;
+  const { keyMoment } = playback;
+  if (prepared.isUntouched) return { text: loaded.sandbox.healthy };
+  if (!shownResult) return { text: intro, keyMoment };
+  const { outcome, reason, isWon } = shownResult;
+  const line = { headline: outcome.text, text: reason, isAway: !playback.hasEnded, keyMoment };
+  if (isWon)
+    return edits.isSolution
       ? { ...line, verdict: 'A solution:' }
       : { ...line, verdict: 'Goal reached', tone: 'success' };
-  }
+  const verdict = SANDBOX_VERDICTS[outcome.status];
+  // Beside a goal, a tick would look like a win, and an attack could give the solution away.
+  if (goal) return { ...line, verdict: 'Not yet', tone: 'failure' };
+  return { ...line, verdict, tone: TONES[outcome.status], suggestion: offerAttack(run) };
+}
 
-  function goToNextGoal(): void {
-    setGoalIndex(goalIndex + 1);
-    run.change([]);
-  }
+function PlayPanel(props: PlayPanelProps) {
+  const { goal, saved, onChange, intro, navigation, getShareUrl } = props;
+  const { sandbox, module } = props.loaded;
+  const getResult = useCallback(
+    (judge: Judge) => {
+      const result = getSandboxResult(sandbox, judge, goal ? [goal] : []);
+      return { ...result, holdsAtKeyMoment: result.isWon || result.outcome.status === 'violated' };
+    },
+    [sandbox, goal],
+  );
+  const run = useLiveRun({
+    system: sandbox,
+    module,
+    moveIds: saved.moves,
+    onChange: (moves) => onChange({ ...saved, moves }),
+    initialCue: intro ? {} : undefined,
+    getResult,
+  });
+  const { edits, shownResult } = run;
+  const isWon = shownResult?.isWon && !edits.isSolution && !edits.isPreview;
+  useEffect(() => {
+    if (isWon && !saved.best) onChange({ ...saved, best: saved.moves });
+  }, [isWon, saved, onChange]);
+  const [hintedMoves, setHintedMoves] = useState<readonly LiveMove[] | null>(null);
+  const hint = hintedMoves === edits.moves ? { verdict: 'Hint:', text: goal?.hint } : undefined;
 
-  const nextLabel = goalIndex + 1 < sandbox.goals.length ? 'Next goal' : 'Play freely';
   const puzzle = {
-    kind: 'live',
+    kind: 'sandbox',
     title: sandbox.rules,
     rules: goal?.text ?? sandbox.rules,
     concept: '',
   } as const;
   return (
     <PuzzleFrame
-      panel={{ loaded: { puzzle }, saved: { best: null }, isInArticle: true, getShareUrl: props.getShareUrl }}
-      goalLabel={goal ? 'Optional goal' : 'Sandbox'}
-      stage={<LiveStage run={run} outcome={result?.outcome} />}
-      timeline={<LiveTimeline run={run} />}
-      result={describeResult()}
+      panel={{ loaded: { puzzle }, saved, isInArticle: true, getShareUrl }}
+      goalLabel={goal ? 'Harder goal' : 'Sandbox'}
+      stage={<LiveStage run={run} />}
+      timeline={<LiveTimeline run={run} isAboutTiming={shownResult?.source?.isAboutTiming} />}
+      result={describeActivity(run) ?? hint ?? describeResult(run, props)}
       controls={
         <>
           <Switches run={run} />
@@ -116,14 +160,40 @@ export function SandboxPanel(props: SandboxPanelProps) {
         </>
       }
       tools={<LiveTools run={run} />}
-      // Beside several switches, a low window has no room for this button below the result.
-      actions={
-        result?.isWon && !run.isPreview ? <Button onClick={goToNextGoal}>{nextLabel}</Button> : undefined
-      }
-      onHint={goal && (() => setHinted(run.moves))}
-      onShowSolution={goal && (() => run.send({ type: 'show solution', moves: goal.solution }))}
-      menuItems={listLiveMenuItems(run)}
+      offer={(!goal || saved.best || shownResult?.isWon) && navigation.offer}
+      onHint={goal && (() => setHintedMoves(edits.moves))}
+      onShowSolution={goal && (() => edits.send({ type: 'show solution', moves: goal.solution }))}
+      menuItems={[...navigation.menuItems, ...listLiveMenuItems(run)]}
       onKeyDown={(event) => handleLiveKey(event, run)}
     />
+  );
+}
+
+export function SandboxPanel(props: SandboxPanelProps) {
+  const { loaded, winningMoves } = props;
+  const attack = useMemo(() => chooseAttack(loaded, winningMoves), [loaded, winningMoves]);
+  const [freePlay, setFreePlay] = useState<SavedPlay | null>(null);
+  const { ref, goal, play, save, navigation } = useHarderGoals(loaded.sandbox.goals, props.goalPlays);
+  return (
+    <div ref={ref}>
+      {goal ? (
+        <PlayPanel
+          key={goal.id}
+          {...props}
+          goal={goal}
+          saved={play}
+          onChange={save}
+          navigation={navigation}
+        />
+      ) : (
+        <PlayPanel
+          {...props}
+          saved={freePlay ?? { moves: attack.moveIds, hints: 0, best: null }}
+          onChange={setFreePlay}
+          intro={freePlay ? undefined : attack.intro}
+          navigation={navigation}
+        />
+      )}
+    </div>
   );
 }

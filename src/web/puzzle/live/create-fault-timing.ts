@@ -23,19 +23,19 @@ export interface PlayedTry {
   readonly player: Pick<Player, 'now' | 'store'>;
   readonly moves: readonly LiveMove[];
   /** Where the learner has paused the run, or null. */
-  readonly heldUs: Micros | null;
+  readonly pausedUs: Micros | null;
 }
 
 /** The moves after a change, and where playback goes on. */
 export type Edit = readonly [moves: readonly LiveMove[], fromUs?: Micros | undefined];
 
 /** Decides when new faults begin, and what repairing does. */
-export function createFaultTiming({ system, player, moves, heldUs }: PlayedTry) {
-  const getNow = () => Math.min(heldUs ?? Math.round(player.now()), getLatestEdgeUs(system));
+export function createFaultTiming({ system, player, moves, pausedUs }: PlayedTry) {
+  const getNow = () => Math.min(pausedUs ?? Math.round(player.now()), getLatestEdgeUs(system));
   /** In a puzzle, nobody needs a quick finger. In the Lab, a learner reacts to what they see, such as a new leader. */
   const beginsNow = () =>
-    heldUs !== null ||
-    (system.lab !== undefined && (system.lab.isContinuous || !player.store.getState().hasEnded));
+    pausedUs !== null ||
+    (system.editsAtPlayhead === true && (system.isContinuous || !player.store.getState().hasEnded));
   const listOwn = (fault: Fault) =>
     moves.filter(isLasting).filter((move) => getTargetKey(move) === getTargetKey(fault));
   const canRepair = (fault: Fault) => !hasFixedDuration(system) && canEnd(system, fault);
@@ -46,7 +46,7 @@ export function createFaultTiming({ system, player, moves, heldUs }: PlayedTry) 
       const { fromUs, toUs } = getSpan(system, moves, move);
       return fromUs <= getNow() && getNow() < (toUs ?? Infinity);
     });
-    return holding ?? (canRepair(fault) || heldUs !== null ? undefined : listOwn(fault).at(-1));
+    return holding ?? (canRepair(fault) || pausedUs !== null ? undefined : listOwn(fault).at(-1));
   }
 
   function begin(faults: readonly LastingFault[]): Edit {
@@ -76,7 +76,7 @@ export function createFaultTiming({ system, player, moves, heldUs }: PlayedTry) 
     const changed = findCurrent(delay) ?? (beginsNow() ? undefined : listOwn(delay).at(-1));
     if (!changed && delay.delayUs > 0) return begin([delay]);
     const replacement = delay.delayUs > 0 ? [{ ...delay, span: changed?.span }] : [];
-    const resumeUs = system.lab && beginsNow() ? getNow() : undefined;
+    const resumeUs = system.editsAtPlayhead && beginsNow() ? getNow() : undefined;
     return [[...moves.filter((move) => move !== changed), ...replacement], resumeUs];
   }
 

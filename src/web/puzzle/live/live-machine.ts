@@ -1,56 +1,58 @@
 /** The flow of a system that takes faults. The learner's own moves are the page's. */
 
 import { assign, setup } from 'xstate';
-import type { Micros } from '#/engine/sim';
+import type { Entry, Micros } from '#/engine/sim';
 import type { StageTool } from '#/web/stage/fault-editor';
 
 /** Where a try's player starts. Each new object starts it again. */
-export interface Opening {
+export interface Cue {
   /** Defaults to the start. */
   readonly atUs?: Micros | undefined;
-  /** Set if the learner knows how the run ends, so that its timeline and verdict show at once. */
-  readonly isKnown?: boolean;
+  /** Shows the verdict and the whole timeline at once. Otherwise they wait for the end of playback. */
+  readonly showsResult?: boolean;
+  /** After a drag: the trace from before it. Playback starts shortly before the two runs differ. */
+  readonly previousTrace?: readonly Entry[];
   /** Leaves the run paused at `atUs`. */
   readonly isPaused?: boolean;
 }
 
-export const LAST_FRAME: Opening = { atUs: Number.POSITIVE_INFINITY, isKnown: true };
+export const LAST_FRAME: Cue = { atUs: Number.POSITIVE_INFINITY, showsResult: true };
 
-type MoveIds = readonly string[];
+export type MoveIds = readonly string[];
 
 interface LiveContext {
-  readonly opening: Opening;
+  readonly cue: Cue;
   /** Shown in place of the learner's moves, until their next one. */
   readonly solution: MoveIds | null;
   /** What a held slider, link or span would give. */
   readonly preview: MoveIds | null;
   /** Where the learner has paused the run, or has left the playhead. A new fault begins there. */
-  readonly heldUs: Micros | null;
+  readonly pausedUs: Micros | null;
   readonly undoStack: readonly MoveIds[];
   readonly tool: StageTool | null;
 }
 
 type LiveEvent =
-  | { readonly type: 'change'; readonly opening: Opening; readonly undoStack: readonly MoveIds[] }
+  | { readonly type: 'change'; readonly cue: Cue; readonly undoStack: readonly MoveIds[] }
   | { readonly type: 'preview'; readonly moves: MoveIds | null }
-  | { readonly type: 'hold'; readonly atUs: Micros | null }
+  | { readonly type: 'pause'; readonly atUs: Micros | null }
   | { readonly type: 'show solution'; readonly moves: MoveIds }
   | { readonly type: 'pick tool'; readonly tool: StageTool }
   | { readonly type: 'drop tool' };
 
-const getHeldUs = ({ atUs, isPaused }: Opening) => (isPaused ? (atUs ?? null) : null);
+const getPausedUs = ({ atUs, isPaused }: Cue) => (isPaused ? (atUs ?? null) : null);
 
 export const liveMachine = setup({
   types: {
     context: {} as LiveContext,
     events: {} as LiveEvent,
-    input: {} as Pick<LiveContext, 'opening' | 'solution'>,
+    input: {} as Pick<LiveContext, 'cue' | 'solution'>,
   },
 }).createMachine({
   context: ({ input }) => ({
     ...input,
     preview: null,
-    heldUs: getHeldUs(input.opening),
+    pausedUs: getPausedUs(input.cue),
     undoStack: [],
     tool: null,
   }),
@@ -58,26 +60,26 @@ export const liveMachine = setup({
   on: {
     change: {
       target: '.watching',
-      actions: assign(({ event: { opening, undoStack } }) => ({
-        opening,
+      actions: assign(({ event: { cue, undoStack } }) => ({
+        cue,
         undoStack,
         solution: null,
         preview: null,
-        heldUs: getHeldUs(opening),
+        pausedUs: getPausedUs(cue),
       })),
     },
     preview: {
       target: '.watching',
-      actions: assign(({ event: { moves }, context: { heldUs } }) => ({
+      actions: assign(({ event: { moves }, context: { pausedUs } }) => ({
         preview: moves,
-        opening: LAST_FRAME,
-        heldUs: moves && heldUs,
+        cue: LAST_FRAME,
+        pausedUs: moves && pausedUs,
       })),
     },
-    hold: { actions: assign({ heldUs: ({ event }) => event.atUs }) },
+    pause: { actions: assign({ pausedUs: ({ event }) => event.atUs }) },
     'show solution': {
       target: '.watching',
-      actions: assign(({ event }) => ({ solution: event.moves, opening: {}, heldUs: null, tool: null })),
+      actions: assign(({ event }) => ({ solution: event.moves, cue: {}, pausedUs: null, tool: null })),
     },
     'pick tool': { target: '.aiming', actions: assign({ tool: ({ event }) => event.tool }) },
     'drop tool': { target: '.watching', actions: assign({ tool: null }) },

@@ -1,10 +1,8 @@
-/** The parts of the frame for a system that takes faults: a Live puzzle, a sandbox, a won Defend, or the Lab. */
+/** The parts of the frame for a system that takes faults: a Live puzzle, a sandbox or the Lab. */
 
 import { type KeyboardEvent, useCallback } from 'react';
-import { describeTry } from '#/course/puzzles/describe-try';
 import { findSlider, withSliderValue } from '#/course/puzzles/live';
 import type { LastingFault } from '#/course/puzzles/live-moves';
-import type { PuzzleOutcome } from '#/course/puzzles/outcome';
 import { formatWithUnit } from '#/engine/scenario/knobs';
 import { escapeInvisible } from '#/engine/text-input/escape-invisible';
 import { FaultStage } from '#/web/stage/FaultStage';
@@ -19,45 +17,55 @@ import { type ResultLine, StageBox } from '../frame/PuzzleFrame';
 import { PlayButton, SkipButton } from '../playback/playback';
 import { withReaction } from '../stages/draw-result';
 import { ResultLayer } from '../stages/ResultLayer';
-import { createFaultTiming } from './create-fault-timing';
+import { RunStage } from '../stages/RunStage';
+import { createFaultTiming, type PlayedTry } from './create-fault-timing';
 import { createMoveEditor } from './create-move-editor';
 import type { LiveRun } from './use-live-run';
 
+export const toPlayedTry = ({ system, edits, prepared, playback }: LiveRun): PlayedTry => ({
+  system,
+  player: prepared.player,
+  moves: edits.committedMoves,
+  pausedUs: playback.pausedUs,
+});
+
 interface LiveStageProps {
   run: LiveRun;
-  /** Its person reacts on the last frame, unless the learner is picking a target. */
-  outcome?: PuzzleOutcome | undefined;
   /** Lets the Lab add its faults. */
   createEditor?: typeof createMoveEditor;
 }
 
-export function LiveStage({ run, outcome, createEditor = createMoveEditor }: LiveStageProps) {
-  const { player, system, tool, send } = run;
+export function LiveStage({ run, createEditor = createMoveEditor }: LiveStageProps) {
+  const { system, prepared, playback, actions } = run;
+  const { tool, isAiming, isPreview, send } = run.edits;
+  const { player } = prepared;
   const editor = createEditor({
-    system,
+    ...toPlayedTry(run),
     player,
-    moves: run.committedMoves,
-    heldUs: run.heldUs,
-    play: (moves, atUs) => run.change(moves, { ...run.resumeAt(atUs), atUs, isKnown: run.isPreview }),
-    preview: run.preview,
+    play: isPreview ? actions.release : actions.change,
+    preview: actions.preview,
   });
-  const reaction = run.hasEnded && !run.isAiming ? outcome?.reaction : undefined;
+  const reaction = playback.hasEnded && !isAiming ? prepared.result?.outcome.reaction : undefined;
   const adjustModel = useCallback((model: StageModel) => withReaction(model, reaction), [reaction]);
   return (
     <RunProvider value={player}>
       <StageBox>
-        <FaultStage
-          tool={tool}
-          isToolNew={run.isAiming}
-          editor={editor}
-          onAct={() => tool === 'menu' && send({ type: 'drop tool' })}
-          adjustModel={reaction && adjustModel}
-          // Finding room for the speech would slow a drag.
-          renderOverlay={(model, fit, motion) =>
-            reaction &&
-            !run.isPreview && <ResultLayer model={model} fit={fit} motion={motion} reaction={reaction} />
-          }
-        />
+        {system.hasFixedFaults ? (
+          <RunStage hasEnded={playback.hasEnded} reaction={isPreview ? undefined : reaction} />
+        ) : (
+          <FaultStage
+            tool={tool}
+            isToolNew={isAiming}
+            editor={editor}
+            onAct={() => tool === 'menu' && send({ type: 'drop tool' })}
+            adjustModel={reaction && adjustModel}
+            // Finding room for the speech would slow a drag.
+            renderOverlay={(model, fit, motion) =>
+              reaction &&
+              !isPreview && <ResultLayer model={model} fit={fit} motion={motion} reaction={reaction} />
+            }
+          />
+        )}
       </StageBox>
     </RunProvider>
   );
@@ -67,7 +75,7 @@ function LiveSlider({ run }: { run: LiveRun }) {
   const slider = findSlider(run.system);
   if (!slider) return null;
   const { knob, min, max, step, unit, start } = slider;
-  const withValue = (value: number) => withSliderValue(run.system, run.committedMoves, value);
+  const withValue = (value: number) => withSliderValue(run.system, run.edits.committedMoves, value);
   return (
     <div className={styles.slider}>
       <CompactSlider
@@ -75,11 +83,11 @@ function LiveSlider({ run }: { run: LiveRun }) {
         min={min}
         max={max}
         step={step}
-        value={run.moves.find((move) => move.type === 'slider')?.value ?? start}
+        value={run.edits.moves.find((move) => move.type === 'slider')?.value ?? start}
         defaultValue={start}
         format={(value) => formatWithUnit(value, unit)}
-        onDrag={(value) => run.preview(withValue(value))}
-        onRelease={(value) => run.release(withValue(value))}
+        onDrag={(value) => run.actions.preview(withValue(value))}
+        onRelease={(value) => run.actions.release(withValue(value))}
       />
     </div>
   );
@@ -89,15 +97,18 @@ const MAX_QUOTED_LENGTH = 40;
 
 const ACTION: readonly LastingFault[] = [{ type: 'action' }];
 
-export function LiveControls({ run }: { run: LiveRun }) {
-  const { system, moves, tool, send } = run;
+/** @param hasMenuTool Adds the tool that lists every fault of a target. */
+export function LiveControls({ run, hasMenuTool }: { run: LiveRun; hasMenuTool?: boolean }) {
+  const { system } = run;
+  const { moves, tool, isAiming, send } = run.edits;
+  if (system.hasFixedFaults) return <LiveSlider run={run} />;
   const { action } = system;
   const hasAction = moves.some(({ type }) => type === 'action');
 
   function toggleAction(): void {
-    const timing = createFaultTiming({ ...run, moves: run.committedMoves });
+    const timing = createFaultTiming(toPlayedTry(run));
     const [changed, atUs] = timing.hasAll(ACTION) ? timing.end(ACTION) : timing.begin(ACTION);
-    run.change(changed, { atUs });
+    run.actions.change(changed, atUs);
   }
 
   return (
@@ -109,13 +120,13 @@ export function LiveControls({ run }: { run: LiveRun }) {
             {action.label}
           </OptionButton>
         )}
-        {[...MAIN_TOOLS, ...(system.lab ? (['menu'] as const) : [])].map((name) => (
+        {[...MAIN_TOOLS, ...(hasMenuTool ? (['menu'] as const) : [])].map((name) => (
           <OptionButton
             key={name}
             isPicked={tool === name}
             data-control={TOOL_LABELS[name]}
             onClick={() =>
-              send(tool === name && run.isAiming ? { type: 'drop tool' } : { type: 'pick tool', tool: name })
+              send(tool === name && isAiming ? { type: 'drop tool' } : { type: 'pick tool', tool: name })
             }
           >
             {TOOL_ICONS[name]}
@@ -136,15 +147,11 @@ export const LiveTools = ({ run }: { run: LiveRun }) => (
   </>
 );
 
-export function UndoButtons({ run }: { run: LiveRun }) {
-  function reset(): void {
-    if (!run.system.lab) run.send({ type: 'drop tool' });
-    run.change([]);
-  }
+export function UndoButtons({ run: { edits, actions } }: { run: LiveRun }) {
   return (
     <>
-      <IconButton label="Undo" icon={<UndoIcon />} unavailable={!run.canUndo} onClick={run.undo} />
-      <Button variant="quiet" onClick={reset}>
+      <IconButton label="Undo" icon={<UndoIcon />} unavailable={!edits.undoIds} onClick={actions.undo} />
+      <Button variant="quiet" onClick={actions.reset}>
         Reset
       </Button>
     </>
@@ -152,49 +159,50 @@ export function UndoButtons({ run }: { run: LiveRun }) {
 }
 
 /** Escape puts the picked tool away, and Ctrl+Z undoes. An open menu and a text field keep their keys. */
-export function handleLiveKey(event: KeyboardEvent, run: LiveRun): void {
+export function handleLiveKey(event: KeyboardEvent, { edits, actions }: LiveRun): void {
   if ((event.target as Element).closest('[popover], input:read-write')) return;
   const isUndo = (event.ctrlKey || event.metaKey) && !event.shiftKey && getShortcutKey(event) === 'z';
-  if (event.key === 'Escape' && run.tool) run.send({ type: 'drop tool' });
-  else if (isUndo && run.canUndo) run.undo();
+  if (event.key === 'Escape' && edits.tool) edits.send({ type: 'drop tool' });
+  else if (isUndo && edits.undoIds) actions.undo();
   else return;
   event.preventDefault();
 }
 
 /** Lets the keyboard reach each delay that a pull can. */
-export const listLiveMenuItems = ({ send }: LiveRun): readonly MenuAction[] => [
-  {
-    id: 'faults',
-    label: 'Pick a fault from a list',
-    onSelect: () => send({ type: 'pick tool', tool: 'menu' }),
-  },
-];
+export const listLiveMenuItems = ({ system, edits: { send } }: LiveRun): readonly MenuAction[] =>
+  system.hasFixedFaults
+    ? []
+    : [
+        {
+          id: 'faults',
+          label: 'Pick a fault from a list',
+          onSelect: () => send({ type: 'pick tool', tool: 'menu' }),
+        },
+      ];
 
-/**
- * Says how to use a tool that was just picked, that a saved fault was left out, or which faults are playing. Undefined
- * if none of these applies.
- */
-export function describeActivity(run: LiveRun): ResultLine | undefined {
-  const { tool, player, heldUs, invalidIds } = run;
-  if (run.isAiming && tool) {
+/** Says how to use a tool that was just picked, or that a saved fault was left out. Undefined if neither applies. */
+export function describeActivity({
+  edits,
+  prepared: { player },
+  playback: { pausedUs },
+}: LiveRun): ResultLine | undefined {
+  const { tool, isAiming, invalidIds } = edits;
+  if (isAiming && tool) {
     const text = (
       <>
         <strong>{getToolHint(tool, player.scene)}</strong>{' '}
-        {heldUs !== null && tool !== 'drop' && 'The fault begins at the playhead.'}
+        {pausedUs !== null && tool !== 'drop' && 'The fault begins at the playhead.'}
       </>
     );
     return { text };
   }
   if (invalidIds.length > 0) {
     const name = escapeInvisible(invalidIds[0]?.slice(0, MAX_QUOTED_LENGTH) ?? '');
-    const place = run.system.lab ? 'system' : 'puzzle';
     const text =
       invalidIds.length === 1
-        ? `The saved fault “${name}” doesn’t fit this ${place}, so it is left out. Add it again if you need it.`
-        : `The saved fault “${name}” and ${invalidIds.length - 1} more don’t fit this ${place}, so they are left out. Add them again if you need them.`;
+        ? `The saved fault “${name}” doesn’t fit this system, so it is left out. Add it again if you need it.`
+        : `The saved fault “${name}” and ${invalidIds.length - 1} more don’t fit this system, so they are left out. Add them again if you need them.`;
     return { text };
   }
-  if (run.isUntouched || run.judge) return undefined;
-  const faults = describeTry(run.system, player.module, run.moves);
-  return { text: run.isSolution ? `A solution. ${faults}` : faults };
+  return undefined;
 }

@@ -88,9 +88,9 @@ export function useTimedPlayback(
   const isActive = useIsActive();
   useEffect(() => player?.setVisible(isActive), [player, isActive]);
   function getState(): Playback['state'] {
-    const { hasEnded, mode, at = 0 } = player?.store.getState() ?? {};
+    const { hasEnded, at = 0 } = player?.store.getState() ?? {};
     if (hasEnded || (stopUs !== null && at >= stopUs)) return 'ended';
-    return mode === 'playing' ? 'playing' : 'paused';
+    return player?.isPlaying ? 'playing' : 'paused';
   }
   const state = useSyncExternalStore(player?.store.subscribe ?? subscribeToNothing, getState, getState);
   useEffect(() => {

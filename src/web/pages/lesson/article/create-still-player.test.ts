@@ -15,7 +15,7 @@ it.each([
 ])('shows %s', async (_, id, trial, amounts) => {
   const loaded = await loadPuzzle({ lesson: 'neither', id });
   if (!loaded?.module) throw new Error(`There is no simulated puzzle called ${id}.`);
-  const texts = listSolutionStills(loaded, trial).map((still) => {
+  const texts = listSolutionStills(loaded, { trial }).map((still) => {
     const run = createStillPlayer(still, loaded.module);
     return describeStage(run, createStageModel(run, 'narrow'), false);
   });

@@ -1,0 +1,81 @@
+/** Lists what a learner can do with the ready-made moves of an opening's harder goal. */
+
+import { groups, range } from 'd3-array';
+import type { Micros } from '#/engine/sim';
+import { getSpan, isValidSpan } from './fault-spans';
+import type { GoalPuzzle } from './harder-goal';
+import { listSliderMoves, removeRepeats, type Try } from './list-tries';
+import { findSlider, withSliderValue } from './live';
+import { addMoves, type FaultSpan, isLasting } from './live-moves';
+
+/** Moves one handle to a time. Returns null if it can't go there. */
+type Handle = { readonly atUs: Micros; moveTo(atUs: Micros): Try | null };
+
+/** Lists the middle of each bar of a try, and the ends that can be dragged. */
+export function listHandles(puzzle: GoalPuzzle, moves: Try): Handle[] {
+  const bars = groups(moves.filter(isLasting), (fault) =>
+    JSON.stringify([fault.type, getSpan(puzzle, moves, fault)]),
+  );
+  return bars.flatMap(([, faults]) => {
+    const { fromUs, toUs } = getSpan(puzzle, moves, faults[0] as (typeof faults)[number]);
+    function place(span: FaultSpan): Try | null {
+      if (!faults.every((fault) => isValidSpan(puzzle, { ...fault, span }))) return null;
+      return moves.map((move) => (isLasting(move) && faults.includes(move) ? { ...move, span } : move));
+    }
+    const window = puzzle.faultWindow;
+    const lengthUs = (toUs ?? fromUs) - fromUs;
+    const whole: Handle = {
+      atUs: fromUs + lengthUs / 2,
+      moveTo(atUs) {
+        const startUs = Math.max(
+          window.fromUs,
+          Math.min(Math.round(atUs - lengthUs / 2), window.toUs - lengthUs),
+        );
+        return place({ fromUs: startUs, toUs: toUs === null ? null : startUs + lengthUs });
+      },
+    };
+    const ends: Handle[] = [
+      { atUs: fromUs, moveTo: (atUs) => place({ fromUs: atUs, toUs }) },
+      {
+        atUs: toUs ?? window.toUs,
+        moveTo: (atUs) => place({ fromUs, toUs: atUs < window.toUs ? atUs : null }),
+      },
+    ];
+    return place({ fromUs, toUs: fromUs + 1 }) ? [whole, ...ends] : [whole];
+  });
+}
+
+/** Lists a try, and what dragging one handle to each of `steps + 1` evenly spaced times makes of it. */
+function listDrags(puzzle: GoalPuzzle, moves: Try, steps: number): Try[] {
+  const { fromUs, toUs } = puzzle.faultWindow;
+  const times = range(steps + 1).map((step) => fromUs + Math.round((step * (toUs - fromUs)) / steps));
+  const dragged = listHandles(puzzle, moves).flatMap(({ moveTo }) => times.map(moveTo));
+  return [moves, ...dragged.filter((one) => one !== null)];
+}
+
+/** Lists the tries that take no aim: the slider and a handle at their ends or middles, and the default spans. */
+export function listBlindTries(puzzle: GoalPuzzle, start: Try): readonly Try[] {
+  const unplaced = start.map((move) => (isLasting(move) ? { ...move, span: undefined } : move));
+  const tries = [unplaced, ...listDrags(puzzle, start, 2)];
+  const slider = findSlider(puzzle);
+  if (!slider) return tries;
+  const { min, max, step } = slider;
+  const middles = [Math.floor, Math.ceil].map((round) => min + step * round((max - min) / step / 2));
+  return tries.flatMap((moves) => [
+    moves,
+    ...[min, ...middles, max].map((value) => withSliderValue(puzzle, moves, value)),
+  ]);
+}
+
+/** Lists the drags from some tries, each with every swept value of the slider. */
+export function listGoalTries(puzzle: GoalPuzzle, origins: readonly Try[], steps: number): readonly Try[] {
+  const sliderMoves = listSliderMoves(puzzle);
+  const drags = origins.flatMap((moves) => listDrags(puzzle, moves, steps));
+  return removeRepeats(
+    drags.flatMap((moves) => [
+      moves,
+      moves.filter(({ type }) => type !== 'slider'),
+      ...sliderMoves.map((move) => addMoves(moves, [move])),
+    ]),
+  );
+}
