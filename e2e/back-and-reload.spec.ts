@@ -68,6 +68,6 @@ for (const [name, restorePage] of RESTORES) {
 
     await restorePage(page);
     await expect(feedback(frame)).toContainText('You win');
-    await expect(getByPart(frame, 'rules')).toContainText('Done');
+    await expect(frame).toHaveAttribute('data-tone', 'success');
   });
 }

@@ -109,6 +109,7 @@ async function solveArticle(
   await skipToResult(sandbox);
   await expect(sandbox).not.toHaveAttribute('data-tone', 'broken');
   await visit(sandbox, 'the sandbox, after the first attack');
+  await button(sandbox, 'Harder goal').click();
   await button(sandbox, 'Show me').click();
   await expect(feedback(sandbox)).toContainText('A solution');
   await visit(sandbox, 'the sandbox, at its first goal');
@@ -143,7 +144,13 @@ for (const slug of lessonSlugs) {
       axe,
     }) => {
       await page.setViewportSize(size);
+      let startHeight = 0;
       await solveArticle(page, slug, async (frame, state) => {
+        const { height } = await getBox(getByPart(frame, 'stage-area'));
+        if (/at its start|after the first attack/.test(state)) startHeight = height;
+        // A dilemma ends with a table, in place of its stage and timeline.
+        if (size.height > 500 && (await getByPart(frame, 'timeline').count()) > 0)
+          softExpect(Math.abs(height - startHeight), `resizing of the stage of ${state}`).toBeLessThan(2);
         softExpect((await getBox(frame)).height, `height of ${state}`).toBeLessThanOrEqual(size.height);
         softExpect(
           await page.evaluate(() => document.documentElement.scrollWidth),

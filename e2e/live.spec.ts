@@ -24,6 +24,7 @@ const PHONE = { width: 390, height: 664 };
 const LAPTOP = { width: 1366, height: 650 };
 
 const HEALTHY = 'All is well';
+const HELD = 'Let go to play this run.';
 const CRASHED = /Not yet.*The service was down/;
 const CUT = /Not yet.*stopped the request/;
 const LATE = /You win.*after the browser had given up/;
@@ -85,11 +86,10 @@ test('a mouse crashes a node, draws a cut, and pulls a link until it sags', {
 
   const held = move(link, 0, 70);
   await dragAndHold(page, link, held);
-  await expect(feedback(frame)).toHaveText(LATE);
-  await expect(getByPart(frame, 'rules')).not.toContainText('Done');
+  await expect(feedback(frame)).toHaveText(HELD);
   await page.mouse.up();
   await expect(button(frame, 'Pause')).toBeVisible();
-  await expect(getByPart(frame, 'rules')).toContainText('Done');
+  await expect(feedback(frame)).toHaveText(LATE);
   await button(frame, 'Delay').click();
   const sagging = await getBox(linkTarget(frame, 'browser', 'payment'));
   expect(sagging.y + sagging.height / 2 - link.y, 'sag').toBeGreaterThan(30);
@@ -98,35 +98,32 @@ test('a mouse crashes a node, draws a cut, and pulls a link until it sags', {
 test('a click drops a message in flight', ({ page }) =>
   dropFlyingReceipt(page, (x, y) => page.mouse.click(x, y)));
 
-test('the result follows a held slider, and stays when it is let go', { tag: '@firefox' }, async ({
-  page,
-}) => {
+test('the picture follows a held slider, and the verdict waits until it is let go', {
+  tag: '@firefox',
+}, async ({ page }) => {
   const frame = await openArticle(page, 'neither');
   const box = await getBox(puzzleSlider(frame));
   const min = { x: box.x + 2, y: box.y + box.height / 2 };
   await dragAndHold(page, min, move(min, box.width - 4, 0));
-  await expect(feedback(frame)).toHaveText(LATE);
+  await expect(feedback(frame)).toHaveText(HELD);
+  await expect(stageText(frame)).toContainText('no answer');
   const lateStage = await stageText(frame).innerText();
   await page.mouse.move(min.x, min.y, { steps: 4 });
-  await expect(feedback(frame)).toContainText('Nora has her receipt');
   await expect(stageText(frame)).not.toHaveText(lateStage);
   await page.mouse.up();
   await expectEnded(frame);
   await expect(feedback(frame)).toContainText('Nora has her receipt');
-  await expect(getByPart(frame, 'rules')).not.toContainText('Done');
+  await expect(getByPart(frame, 'rules')).toBeVisible();
 });
 
-test('under heavy traffic, the result catches up with a held slider, and wins when it is let go', async ({
-  page,
-}) => {
+test('under heavy traffic, a held slider wins only when it is let go', async ({ page }) => {
   const frame = await openArticle(page, 'cascading');
   const box = await getBox(puzzleSlider(frame));
   const min = { x: box.x + 2, y: box.y + box.height / 2 };
   await dragAndHold(page, min, move(min, box.width - 4, 0));
-  await expect(feedback(frame)).toContainText('every call fails');
-  await expect(getByPart(frame, 'rules')).not.toContainText('Done');
+  await expect(feedback(frame)).toHaveText(HELD);
   await page.mouse.up();
-  await expect(getByPart(frame, 'rules')).toContainText('Done');
+  await expect(frame).toHaveAttribute('data-tone', 'success');
   await expectEnded(frame);
 });
 
@@ -145,7 +142,7 @@ test('the keyboard alone crashes, partitions, delays, drops and undoes', { tag: 
     await input.press(button(frame, tool));
     await apply();
     await expect(frame.locator(':focus'), tool).toHaveCount(1);
-    await input.press(button(frame, 'Skip to the result'));
+    await skipToResult(frame);
     await expect(feedback(frame)).toHaveText(result);
     await input.press(button(frame, 'Undo'));
     await expect(feedback(frame)).toContainText(HEALTHY);
@@ -214,7 +211,7 @@ async function playMiss(frame: Locator): Promise<void> {
 
 for (const slug of lessonSlugs)
   for (const size of [PHONE, LAPTOP])
-    test(`lesson ${slug}: no control of a Live puzzle moves between start, miss and win (${size.width} px)`, async ({
+    test(`lesson ${slug}: neither the stage nor a control of a Live puzzle moves between start, miss and win (${size.width} px)`, async ({
       page,
     }) => {
       await page.setViewportSize(size);
@@ -223,7 +220,7 @@ for (const slug of lessonSlugs)
         if (solved.puzzle.kind !== 'live') continue;
         const frame = await revealPuzzle(page, solved.puzzle.id);
         const controls = frame.locator(
-          ':is([data-part=controls], [data-part=toolbar]) :is(button, input):visible',
+          '[data-part=stage], :is([data-part=controls], [data-part=toolbar] > :first-child) :is(button, input):visible',
         );
         const watchers = await Promise.all((await controls.all()).map(watchPosition));
         expect(watchers.length).toBeGreaterThan(4);

@@ -109,7 +109,6 @@ async function recordLesson(page: Page): Promise<Buffer[]> {
   await wait(800);
   await page.mouse.up();
   await wait(160);
-  while ((await getByPart(panel, 'headline').innerText()).includes('At the end')) await captureFrame();
 
   await moveTo(await getCentre(button(panel, /^Repair/).first()), 640);
   await page.mouse.down();

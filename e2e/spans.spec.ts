@@ -2,7 +2,7 @@
 import type { Locator } from '@playwright/test';
 import { button, getByPart } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { feedback, skipToResult } from './support/frame';
+import { feedback, puzzleSlider, skipToResult } from './support/frame';
 import { openArticle } from './support/lesson-puzzles';
 import { dragAndHold, getBox, getCentre, move, nodeTarget, stageText } from './support/stage';
 import { SWIPE_UP, touch } from './support/touch';
@@ -28,7 +28,7 @@ test('the result follows a dragged fault, whose span outlasts a reload @slow @fi
   await expect(feedback(frame)).toContainText('Only $60 paid');
   expect(await getBox(timeline(frame)), 'the timeline holds still').toEqual(before);
   await page.mouse.up();
-  await expect(getByPart(frame, 'headline')).toContainText('At the end');
+  await expect(button(frame, 'Play again'), 'no replay after a win').toBeVisible();
   const time = await frame.getByRole('slider', { name: 'B cut off: start' }).getAttribute('aria-valuetext');
   expect(time).toMatch(/^1\d\d ms$/);
   await page.reload();
@@ -49,7 +49,33 @@ test('the stage follows the playhead, by pointer and by keyboard', async ({ page
   await playhead.press('End');
   await expect(stageText(frame)).toContainText('$40');
   await playhead.press('ArrowLeft');
-  await expect(getByPart(frame, 'headline')).toContainText('At the end');
+  await expect(getByPart(frame, 'headline')).toHaveText('You win');
+});
+
+test('a first win holds at its key moment, and a harder goal follows and outlasts a reload @slow', async ({
+  page,
+}) => {
+  await page.clock.install({ time: 0 });
+  const frame = await openArticle(page, 'cap');
+  await page.clock.pauseAt(3_600_000);
+  await puzzleSlider(frame).fill('150');
+  const moment = button(frame, 'Show the key moment');
+  await expect(async () => {
+    await page.clock.runFor(500);
+    expect(await moment.count()).toBe(1);
+  }).toPass({ intervals: [0], timeout: 60_000 });
+  await expect(frame, 'the verdict waits').not.toHaveAttribute('data-tone');
+  await expect(stageText(frame)).toContainText('waiting');
+  await page.clock.resume();
+  await button(frame, 'Harder goal').press('Enter');
+  await expect(getByPart(frame, 'goal')).toBeFocused();
+  await expect(button(frame, 'Crash')).toHaveCount(0);
+  await frame.getByRole('slider', { name: /: start$/ }).press('End');
+  await expect(feedback(frame)).toHaveText(/Not yet.*Your cut began/);
+  await page.reload();
+  await expect(feedback(frame)).toContainText('You win');
+  await button(frame, 'Harder goal').click();
+  await expect(feedback(frame)).toHaveText(/Not yet.*Your cut began/);
 });
 
 test('the sandbox replays the learner’s own attack, and a switch breaks it again', async ({ page }) => {

@@ -1,4 +1,16 @@
-import { definePuzzles, goal, ms, not, now, run, say, sayTiming, sliderChoice, used } from '#/course/author';
+import {
+  definePuzzles,
+  goal,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  sayMissed,
+  sayTiming,
+  sliderChoice,
+  used,
+} from '#/course/author';
 import {
   addressLost,
   hasAllPizzas,
@@ -64,6 +76,14 @@ export default definePuzzles(
       say(
         'A crashed app sends nothing. You need an order that is on its way while the code changes.',
         hasStoppedApp,
+      ),
+      ...['phone', 'web'].map((from) =>
+        sayMissed(
+          { on: { type: 'sent', kind: 'order', from, message: 3 }, name: 'that app’s last old order' },
+          '{miss}',
+          hasAllPizzas,
+          used(`delay ${from}`),
+        ),
       ),
       sayTiming(
         'Each order with the old name still arrived before the change. Hold the last one back for longer.',

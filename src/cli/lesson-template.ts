@@ -151,12 +151,19 @@ export const quiz = [
 
 const renderPuzzles = ({
   slug,
-}: LessonTemplateOptions) => `import { definePuzzles, goal, ms, run, say } from '#/course/author';
+}: LessonTemplateOptions) => `import { definePuzzles, goal, keyMoment, ms, run, say, sayMissed } from '#/course/author';
 import scenario, { calm, retried } from './scenario';
 import timeline from './timeline';
 
 const chargedInSilence = run.hasFacts({ response: 'timeout', charges: 1 });
 const chargedTwice = run.hasFacts({ charges: 2 });
+const receipt = { on: { type: 'sent', kind: 'receipt' }, name: 'the receipt' } as const;
+// A win holds at this frame. Its conditions are judged there, and must prove its text.
+const isCharged = keyMoment(
+  { after: { type: 'persisted', key: 'ledger' } },
+  'WRITE what this frame shows, in the present tense.',
+  run.counts('charges', 1),
+);
 
 // See src/course/puzzles/README.md. After a change, run: npm run -s lab -- puzzles ${slug} --record
 // An id is part of an address and of saved work, so choose it before you publish.
@@ -178,11 +185,24 @@ export default definePuzzles(
     goal: [chargedInSilence],
     solution: ['drop receipt 1 payment>browser'],
     outcomes: [{ when: [chargedInSilence], text: 'WRITE what happened', status: 'degraded' }],
-    explanations: [say('WRITE why the reader’s fault worked.')],
+    explanations: [{ ...say('WRITE why the reader’s fault worked.'), keyMoment: isCharged }],
     misses: [
       say('WRITE what this run showed, and a nudge.', run.hasFacts({ charges: 0 })),
       say('WRITE what this other run showed.', run.hasFacts({ response: 'receipt' })),
     ],
+    // Remove it if the lesson has no real race.
+    harderGoal: {
+      id: 'short-cut',
+      text: 'WRITE a goal with a budget, or with two sides.',
+      when: [chargedInSilence],
+      system: { faultDurationUs: 20 * ms },
+      start: ['cut browser payment'],
+      prompt: 'WRITE what this fault does, and what to drag.',
+      hint: 'WRITE where to look.',
+      solution: ['cut browser payment from 80ms to 100ms'],
+      explanations: [{ ...say('WRITE the second fact that this goal teaches.'), keyMoment: isCharged }],
+      misses: [sayMissed(receipt, '{miss}'), say('WRITE what it hit instead.', run.counts('charges', 0))],
+    },
   },
   {
     kind: 'break',
@@ -222,7 +242,7 @@ export default defineTimeline({
 
 const renderSandbox = ({
   slug,
-}: LessonTemplateOptions) => `import { defineSandbox, run, say } from '#/course/author';
+}: LessonTemplateOptions) => `import { defineSandbox, disturbed, not, run, say, used } from '#/course/author';
 import scenario, { calm, retried } from './scenario';
 import timeline from './timeline';
 
@@ -239,11 +259,26 @@ export default defineSandbox({
   variant: { ...calm, ...retried },
   slider: 'replies-lost',
   timeline,
-  switches: [{ id: 'retry', label: 'WRITE a fix', off: { params: { retries: 0 } } }],
+  switches: [
+    {
+      id: 'retry',
+      label: 'WRITE a fix',
+      off: { params: { retries: 0 } },
+      attack: ['off retry', 'drop charge 1 browser>payment'],
+    },
+  ],
+  // The puzzle guide defines the five verdicts. The first outcome that fits counts.
   outcomes: [
-    { when: [chargedTwice], text: 'WRITE what broke', status: 'violated' },
+    { when: [not(hasReceipt), used('off retry')], text: 'WRITE what broke', status: 'violated' },
+    { when: [chargedTwice], text: 'WRITE another harm', status: 'uncovered' },
+    { when: [not(hasReceipt)], text: 'WRITE what the fix can’t do', status: 'uncovered' },
+    {
+      when: [not(disturbed('charge')), not(disturbed('receipt'))],
+      text: 'WRITE what wasn’t touched',
+      status: 'untested',
+    },
+    { when: [run.has({ type: 'sent', kind: 'charge' }, 2)], text: 'WRITE the price', status: 'degraded' },
     { when: [hasReceipt], text: 'WRITE what held', status: 'ok' },
-    { when: [run.counts('charges', { atMost: 1 })], text: 'WRITE the price', status: 'degraded' },
   ],
   reasons: [say('WRITE why it broke.', chargedTwice), say('WRITE why it held.', hasReceipt)],
   goals: [

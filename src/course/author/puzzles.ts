@@ -62,7 +62,7 @@ export const keyMoment = (
   ...when: AuthoredCondition[]
 ) => ({ at, text, when });
 
-/** Holds if such a message was lost, found its receiver down, or left while its link had a delay fault. */
+/** Holds if such a message was lost, found its receiver down, or was delayed by a fault. */
 export const disturbed = (filter: MessageFilter) => ({ disturbed: filter });
 
 /** A goal of a Break. `missed` is the headline of a loss, so it must be true whenever a condition fails. */

@@ -44,9 +44,9 @@ export function describeMiss(
   }
   const departure = { at: sent.at, verb: 'left' };
   const arrival = { at: end.at, verb: 'arrived' };
-  // A cut stops a message anywhere on its way. The other faults must meet it at one end.
+  // A cut or a delay meets a message anywhere on its way, and a crash only at one end.
   const earliest = crashesReceiver ? arrival : departure;
-  const latest = crashesReceiver || type === 'cut' ? arrival : departure;
+  const latest = crashesReceiver || type !== 'crash' ? arrival : departure;
   if (toUs !== null && toUs <= earliest.at)
     return `Your ${type} ended ${formatGap(earliest.at - toUs)} before ${name} ${earliest.verb}.`;
   return fromUs >= latest.at

@@ -143,7 +143,9 @@ export class Judge {
       );
     return trace.some(
       (entry) =>
-        (entry.type === 'dropped' || (entry.type === 'sent' && isDelayed(entry))) &&
+        (entry.type === 'dropped' ||
+          entry.type === 'delayed' ||
+          (entry.type === 'sent' && isDelayed(entry))) &&
         matchesFilter(filter, entry),
     );
   }

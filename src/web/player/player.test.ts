@@ -45,6 +45,23 @@ const getOutcome = (player: Player) =>
   ]);
 
 describe('playback', () => {
+  it('holds at a time on the first play only, and goes on by itself', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker);
+    player.holdOnceAt(55_000, 1_500);
+    function listHeldTimes(): number[] {
+      const times: number[] = [];
+      for (player.play(); player.isPlaying; ticker.next(50))
+        if (player.store.getState().mode === 'holding') times.push(player.now());
+      return times;
+    }
+    const held = listHeldTimes();
+    expect(new Set(held)).toEqual(new Set([55_000]));
+    expect((50 * held.length) / 1_000, 'seconds').toBeCloseTo(1.5, 0);
+    expect(player.store.getState().hasEnded).toBe(true);
+    expect(listHeldTimes()).toEqual([]);
+  });
+
   it('moves the cursor along the time scale, passes events and pauses at the end', () => {
     const ticker = new ManualTicker();
     const player = createPlayer(ticker);

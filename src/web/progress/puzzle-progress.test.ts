@@ -171,3 +171,10 @@ it.each<[string, string, Partial<SavedPlay>, Partial<SavedPlay>[]]>([
   for (const change of changes) stored = recordPlay(stored, { ...stored, ...change }, grader, '2026-03-10');
   expect(stored.credit.mark).toBe(mark);
 });
+
+it('keeps a harder goal’s play apart from that of its opening', async () => {
+  const { browser, a, expectEverywhere } = await openTabs({ moves: ['y'] });
+  save(a, { moves: ['x'], best: ['x'] }, 'pay/short-cut');
+  await expectEverywhere({ moves: ['y'], best: null });
+  expect(read(await browser.open(), 'pay/short-cut').best).toEqual(['x']);
+});

@@ -272,18 +272,43 @@ describe('a Live puzzle', () => {
     expect(saved.best).toEqual(['delay payment browser 100ms']);
   });
 
-  test('follows a held slider with picture and sentence, and saves when it is let go', () => {
+  test('follows a held slider with the picture, and with the verdict only after a win', () => {
     open(live);
     slide(150, 'input');
-    expect(readHeadline()).toContain('You win');
+    expect(readHeadline()).toBeUndefined();
     expect(readStage()).toContain('no answer');
     slide(60, 'input');
-    expect(readHeadline()).toContain('Nora has her receipt');
     expect(readStage()).not.toContain('no answer');
     expect(saved).toMatchObject({ moves: [], best: null });
     slide(150, 'input', 'change');
     expect(readHeadline()).toContain('You win');
     expect(saved.best).toEqual(['slider 150']);
+    slide(60, 'input');
+    expect(readHeadline()).toContain('Nora has her receipt');
+  });
+
+  test('leads from a win’s sentence to its key moment, and back', async () => {
+    open(bank, { moves: bank.solution.moves });
+    const [sentence, stage] = [await readFeedback(), readStage()];
+    press('Show the key moment');
+    expect(await readFeedback()).toContain('still says $100');
+    expect([readHeadline(), readStage()]).toEqual(['You win', expect.stringContaining('waiting')]);
+    press('Show the key moment');
+    expect([await readFeedback(), readStage()]).toEqual([sentence, stage]);
+  });
+
+  test('offers a harder goal after the win, whose play leaves the puzzle’s own alone', () => {
+    open(bank);
+    expect(page.container.textContent).not.toContain('Harder goal');
+    slide(150, 'input', 'change');
+    const won = saved;
+    press('Harder goal');
+    expect([readHeadline(), readAll('fault-bar').length]).toEqual([undefined, 1]);
+    press('Hint', 'Show me');
+    expect(readHeadline()).toContain('A solution');
+    press('Play freely');
+    expect(readHeadline()).toContain('You win');
+    expect(saved).toBe(won);
   });
 
   test('grades the stops that a slider has shown without running them again', () => {
@@ -369,7 +394,7 @@ describe('the timeline', () => {
     press('Partition', 'Cut S2–S3');
     const best = saved.moves;
     press('Repair the partition');
-    expect(readHeadline()).toContain('This time');
+    expect(readHeadline()).toBe('S2 leads term 4.');
     expect(saved.best).toEqual(best);
   });
 
@@ -401,10 +426,10 @@ describe('the timeline', () => {
     expect(saved.moves).toEqual(['cut A B', 'cut C B']);
   });
 
-  test('says that the verdict is about the end while the playhead is elsewhere', () => {
+  test('leaves out the headline, which is about the end, while the playhead is elsewhere', () => {
     open(bank, { moves: ['cut A B'] });
     stepTo('Playhead', '20 ms', -1);
-    expect(readHeadline()).toMatch(/^At the end: You win/);
+    expect(readHeadline()).toBe('You win');
     expect(readStage()).not.toContain('$40');
   });
 
@@ -502,14 +527,14 @@ describe('a Defend', () => {
     expect(saved.best).toEqual(['1']);
   });
 
-  test('shows a test’s final number only while the playhead is at its end', async () => {
+  test('shows the numbers of the test on the stage only in its meter', async () => {
     open(await loadCoursePuzzle('cascading', 'recover-without-help'));
     press('Once');
-    const readTest = () =>
-      page.get('[data-part=test][aria-current=true]').querySelector('[aria-hidden=false]')?.textContent;
-    expect(readTest()).toMatch(/% \(max/);
-    stepTo('Playhead', '0 s', -5);
-    expect(readTest()).toBeUndefined();
+    const readTest = (isCurrent: boolean) =>
+      page.get(`[data-part=test][aria-current=${isCurrent}]`).querySelector('[aria-hidden=false]')
+        ?.textContent;
+    expect([readTest(true), readTest(false)]).toEqual([undefined, expect.stringMatching(/% \(max/)]);
+    expect(readAll('meter').join()).toContain('%');
   });
 
   test('draws the limit that a defence has missed', () => {

@@ -1,6 +1,7 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { loadCoursePuzzles, loadSandboxes } from '#/course/puzzles/course-puzzles.fixture';
+import { toGoalPuzzle } from '#/course/puzzles/harder-goal';
 import type { LaneDiagram } from '#/course/puzzles/lane-diagram';
 import { listSpanTries } from '#/course/puzzles/list-tries';
 import { findSlider, parseTry, readTryDiagram } from '#/course/puzzles/live';
@@ -19,7 +20,12 @@ const slugs = lessons.map(([slug]) => slug);
 const systems = [
   ...(await loadCoursePuzzles(slugs)).flatMap(({ puzzle, module }) =>
     module && puzzle.kind === 'live'
-      ? { name: puzzle.id, system: puzzle, module, solution: puzzle.solution }
+      ? [puzzle, ...(puzzle.harderGoal ? [toGoalPuzzle(puzzle, puzzle.harderGoal)] : [])].map((system) => ({
+          name: system.id,
+          system,
+          module,
+          solution: system.solution,
+        }))
       : [],
   ),
   ...(await loadSandboxes(slugs)).map(({ lesson, sandbox, module }) => ({

@@ -323,7 +323,7 @@ export function PuzzleFrame(props: PuzzleFrameProps) {
           </div>
         </div>
         <div className={cx('supplemental', styles.views)}>
-          <div className={styles.stage} tabIndex={-1}>
+          <div className={styles.stage} data-part="stage-area" tabIndex={-1}>
             {stage}
             {history && !isInArticle && !isStacked && (
               <LazyHistory source={history} className={styles.history} />

@@ -1,12 +1,14 @@
 /** A Live puzzle: the learner breaks a running system. */
 
 import { useCallback, useEffect, useLayoutEffect, useMemo } from 'react';
+import { describeTry } from '#/course/puzzles/describe-try';
 import { isWithinBudget, toGoalPuzzle } from '#/course/puzzles/harder-goal';
 import type { Judge } from '#/course/puzzles/judge';
 import { getLiveResult } from '#/course/puzzles/live';
 import { getLiveMoveId, isLasting } from '#/course/puzzles/live-moves';
 import { cacheGrade, isSolvedBy } from '#/course/puzzles/solution';
 import type { LivePuzzle, OpeningGoal } from '#/course/schema/puzzle';
+import { VisuallyHidden } from '#/web/ui';
 import { useOnLeave } from '../frame/ActiveRegion';
 import { recordShownSolution, useHint } from '../frame/help';
 import { PuzzleFrame, type ResultLine } from '../frame/PuzzleFrame';
@@ -40,7 +42,14 @@ function describeResult(
   if (harderGoal && edits.isAtStart && !edits.isPreview) return { text: harderGoal.prompt };
   if (prepared.isUntouched)
     return { text: harderGoal ? healthy : `${healthy} Try a fault${slider ? ' or the slider' : ''}.` };
-  if (!shownResult) return { keyMoment, text: edits.isPreview && 'Let go to play this run.' };
+  if (!shownResult) {
+    if (edits.isPreview) return { text: 'Let go to play this run.' };
+    // Others see the faults on the timeline.
+    return {
+      keyMoment,
+      text: <VisuallyHidden>{describeTry(loaded.puzzle, loaded.module, edits.moves)}</VisuallyHidden>,
+    };
+  }
   const { outcome, reason, isWon } = shownResult;
   const line = { headline: outcome.text, isAway: !playback.hasEnded, text: reason, keyMoment };
   if (!isWon) {

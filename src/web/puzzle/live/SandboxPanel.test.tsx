@@ -57,13 +57,35 @@ test('tells apart a system that holds, one that holds at a price, and one that i
 });
 
 test('offers its goals in turn, and shows a reached one as a success, although the system is broken', () => {
-  open(['delay alice A 210ms']);
+  const [first] = bank.sandbox.goals;
+  const play = { moves: first?.solution ?? [], hints: 0, best: null };
+  const save = vi.fn();
+  page = render(
+    <SandboxPanel
+      loaded={bank}
+      winningMoves={null}
+      goalPlays={{ plays: [play], save }}
+      getShareUrl={() => 'URL'}
+    />,
+  );
   expect(read('rules')).toContain(bank.sandbox.rules);
-  press('Skip');
-  expect(read('rules')).toContain(bank.sandbox.goals[0]?.text);
-  click(page.container.querySelectorAll('[role=switch]')[1] as HTMLElement);
+  press('Harder goal');
+  expect(read('rules')).toContain(first?.text);
   expect([read('headline'), readTone()]).toEqual([expect.stringContaining('Goal reached'), 'success']);
+  expect(save).toHaveBeenCalledWith(0, { ...play, best: play.moves });
   press('Next goal');
   expect(read('rules')).toContain(bank.sandbox.goals[1]?.text);
   expect(page.container.querySelector('[data-part=fault-bar]')).toBeNull();
+});
+
+test('offers the attack of a fix that is off while the run holds, and judges it once it has played', () => {
+  open(null);
+  press('Skip');
+  expect(read('feedback')).not.toContain('Watch it');
+  click(page.container.querySelectorAll('[role=switch]')[1] as HTMLElement);
+  press('Watch it');
+  expect(readTone()).toBeNull();
+  press('Skip');
+  expect(readTone()).toBe('broken');
+  expect(read('feedback')).not.toContain('Watch it');
 });

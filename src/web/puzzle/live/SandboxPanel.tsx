@@ -108,10 +108,14 @@ function describeResult(run: LiveRun, { loaded, goal, intro }: PlayPanelProps): 
     return edits.isSolution
       ? { ...line, verdict: 'A solution:' }
       : { ...line, verdict: 'Goal reached', tone: 'success' };
-  const verdict = SANDBOX_VERDICTS[outcome.status];
   // Beside a goal, a tick would look like a win, and an attack could give the solution away.
   if (goal) return { ...line, verdict: 'Not yet', tone: 'failure' };
-  return { ...line, verdict, tone: TONES[outcome.status], suggestion: offerAttack(run) };
+  return {
+    ...line,
+    verdict: SANDBOX_VERDICTS[outcome.status],
+    tone: TONES[outcome.status],
+    suggestion: offerAttack(run),
+  };
 }
 
 function PlayPanel(props: PlayPanelProps) {
