@@ -45,14 +45,14 @@ function markAnswer(
   };
 }
 
-/** Among many arrows, the retries that a fault keeps losing would bury the rest. Those that arrive are the traffic. */
-const omitLostRetries = (arrows: readonly LaneArrow[]): LaneArrow[] =>
-  arrows
-    .filter(({ weight, fate }) => weight !== 'repeat' || fate === 'delivered')
-    .map((arrow) => (arrow.weight === 'repeat' ? { ...arrow, weight: 'plain' } : arrow));
+const isLostRetry = ({ weight, fate }: LaneArrow) =>
+  weight === 'repeat' && (fate === 'lost' || fate === 'receiver down');
 
-/** Gives each machine a lane, with every message that isn't routine, each answer to a call, and who leads. */
-export function readDefaultDiagram(source: DiagramSource): LaneDiagram {
+/**
+ * Gives each machine a lane, with every message that isn't routine, each answer to a call, and who leads.
+ * @param isRoutine Defaults to the protocol's rule.
+ */
+export function readDefaultDiagram(source: DiagramSource, isRoutine = source.module.isRoutine): LaneDiagram {
   const { scenario, module } = source;
   const labels = getLabels(scenario, module);
   const machines = scenario.nodes.filter(({ host }) => !host).map(({ id }) => id);
@@ -60,7 +60,7 @@ export function readDefaultDiagram(source: DiagramSource): LaneDiagram {
     const { id, host = id } = scenario.nodes.find((other) => other.id === node) ?? {};
     return host === undefined ? -1 : machines.indexOf(host);
   };
-  const notable = source.trace.filter((entry) => entry.type !== 'sent' || !module.isRoutine?.(entry));
+  const notable = source.trace.filter((entry) => entry.type !== 'sent' || !isRoutine?.(entry));
   // A failure detector sends nothing but heartbeats.
   const hasMessages = notable.some(({ type, at }) => type === 'sent' && at >= (scenario.tryStartUs ?? 0));
   const trace = hasMessages ? notable : source.trace;
@@ -74,9 +74,21 @@ export function readDefaultDiagram(source: DiagramSource): LaneDiagram {
   const spec = { lanes, untilUs: 0, arrows: count > MAX_ARROWS ? [] : [arrow], bars: [], marks: [] };
   const answers = trace.filter((entry): entry is EntryOf<'completed'> => entry.type === 'completed');
   const diagram = readLaneDiagram(spec, { ...source, trace });
+  // Among many arrows, the retries that a fault keeps losing would bury the rest.
+  const arrows = diagram.arrows.filter((each) => count <= MAX_LABELLED_ARROWS || !isLostRetry(each));
+  const weight = arrow.isDeciding ? 'deciding' : 'plain';
+  function describeOmission(): string | undefined {
+    if (count > MAX_ARROWS) return 'Too many messages to draw';
+    if (trace.length < source.trace.length) return 'Routine messages aren’t drawn';
+    return arrows.length < diagram.arrows.length ? 'Lost retries aren’t drawn' : undefined;
+  }
   return {
     ...diagram,
-    arrows: count > MAX_LABELLED_ARROWS ? omitLostRetries(diagram.arrows) : diagram.arrows,
+    note: describeOmission(),
+    // No author has marked what a repeat causes, and it may be the second charge.
+    arrows: arrows.map((each) =>
+      each.weight === 'repeat' && !isLostRetry(each) ? { ...each, weight } : each,
+    ),
     bars: readSpans(labels, trace)
       .filter(({ kind }) => kind === 'leader')
       .map(({ start, endAt, text, tone }) => ({

@@ -1,9 +1,7 @@
 /** Groups a run's messages into rounds: a request that a node sends to several others at once, and their replies. */
 
 import { group } from 'd3-array';
-import type { readMessages } from '#/engine/presentation/read-trace';
-
-type Message = ReturnType<typeof readMessages>[number];
+import type { TracedMessage } from '#/engine/presentation/read-trace';
 
 export interface Exchange<Item> {
   readonly request: Item;
@@ -12,12 +10,12 @@ export interface Exchange<Item> {
 }
 
 /** Returns the rounds in the order of their starts. */
-export function findRounds<Item extends { readonly message: Message }>(
+export function findRounds<Item extends { readonly message: TracedMessage }>(
   items: readonly Item[],
 ): Exchange<Item>[][] {
   const originals = items.filter(({ message }) => message.start === message.sent);
   const byEvent = group(originals, ({ message }) => message.sent.event);
-  const findReply = ({ sent, end }: Message) =>
+  const findReply = ({ sent, end }: TracedMessage) =>
     end?.type === 'delivered'
       ? byEvent.get(end.event)?.find(({ message }) => message.isReply && message.sent.to === sent.from)
       : undefined;

@@ -116,3 +116,12 @@ test('draws a repeated request in full if its answer matters', async () => {
   const lookups = arrows.filter(({ receiver }) => lanes[receiver] === 'Book');
   expect(lookups.map(({ weight }) => weight)).toEqual(['plain', 'plain', 'plain']);
 });
+
+test('loses a slow message during the cut that it was sent into, and not after the repair', async () => {
+  const list = await loadCoursePuzzle<LivePuzzle>('eventual', 'erase-the-cheese');
+  const { arrows } = read(list, 'slider 3.1', 'cut K S from 0ms to 1900ms');
+  const [lost, ...others] = arrows.filter(({ fate }) => fate === 'lost');
+  expect(others).toEqual([]);
+  expect(lost?.to).toBeGreaterThan(1000 * ms);
+  expect(lost?.to).toBeLessThan(1900 * ms);
+});

@@ -1,9 +1,15 @@
 /** Reduces a trace to what lanes show, for the timeline and for pictures. Knows no sizes. */
 
 import type { Labels, Tone } from '#/engine/contracts';
-import type { Entry, EntryOf, LinkRef, MessageName, MessageView, Micros, NodeId } from '#/engine/sim';
+import type { Entry, EntryOf, LinkRef, MessageName, MessageView, Micros, NodeId, View } from '#/engine/sim';
 
-interface TracedMessage {
+/** A message is lost within this share of the time from its sending to its link's repair. */
+const LATEST_LOSS_SHARE = 0.9;
+
+/** `lost` is lost on its link. Only a message that may still arrive is `held` or `in flight`. */
+export type MessageFate = 'delivered' | 'lost' | 'receiver down' | 'held' | 'in flight';
+
+export interface TracedMessage {
   /** The entry that put the message on its link. */
   readonly start: EntryOf<'sent' | 'duplicated'>;
   /** The same as `start`, except for a copy. */
@@ -11,11 +17,14 @@ interface TracedMessage {
   readonly isReply: boolean;
   readonly tone: Tone;
   /** Null if the message is still on its link when the trace ends. */
-  end: EntryOf<'delivered' | 'dropped' | 'queued'> | null;
-  endAt: Micros;
-  /** How far the message gets, from 0 at the sender to 1 at the receiver. */
-  progress: number;
+  readonly end: EntryOf<'delivered' | 'dropped' | 'queued'> | null;
+  readonly fate: MessageFate;
+  /** When it arrives or is lost, which may be after the trace's end. A held message ends with the trace. */
+  readonly endAt: Micros;
 }
+
+type MessageEnd = NonNullable<TracedMessage['end']>;
+type Ending = Pick<TracedMessage, 'fate' | 'endAt'>;
 
 interface Period {
   readonly start: Entry;
@@ -40,57 +49,90 @@ export interface PartitionSpan extends Period {
 const getMessageKey = ({ from, to, kind, nth }: MessageName, copy: number): string =>
   `${from} ${to} ${kind} ${nth} ${copy}`;
 
+/** Returns whether an entry begins or ends such losses on a link, or null if it does neither. */
+function readLossChange(entry: Entry, link: LinkRef, reason: 'cut' | 'lost'): 'begins' | 'ends' | null {
+  if (entry.type !== 'command' || entry.rejection !== null || !('links' in entry.command)) return null;
+  const { command } = entry;
+  if (!command.links.some(({ from, to }) => from === link.from && to === link.to)) return null;
+  if (reason === 'cut' && command.verb !== 'rule') return command.verb === 'cut' ? 'begins' : 'ends';
+  if (reason === 'lost' && command.verb === 'rule' && command.rules.loss !== undefined)
+    return command.rules.loss > 0 ? 'begins' : 'ends';
+  return null;
+}
+
+/**
+ * Returns when a message that was sent into a cut or a lossy link is shown as lost. The simulator decides the loss at
+ * the sending, but records it halfway, when the link may be healthy again. Every drawing shows it during the fault.
+ * @param commands Entries that include all commands of the run.
+ * @param droppedAt When the simulator records the loss.
+ * @returns Null if the link didn't have that fault at `start`.
+ */
+export function findLossTime(
+  commands: readonly Entry[],
+  start: LinkRef & Pick<Entry, 'id' | 'at'>,
+  reason: 'cut' | 'lost',
+  droppedAt: Micros,
+): Micros | null {
+  const last = commands.findLast((entry) => entry.id < start.id && readLossChange(entry, start, reason));
+  if (!last || readLossChange(last, start, reason) === 'ends') return null;
+  const repair = commands.find(
+    (entry) => entry.id > start.id && readLossChange(entry, start, reason) === 'ends',
+  );
+  return repair ? Math.min(droppedAt, start.at + LATEST_LOSS_SHARE * (repair.at - start.at)) : droppedAt;
+}
+
+/** Returns when a cut loses a message that is in flight, or null if it wasn't sent into one. */
+export function findPendingLossTime(commands: readonly Entry[], message: MessageView): Micros | null {
+  const { from, to, entry, sentAt, leftAt, arrivesAt, status } = message;
+  if (status !== 'in flight') return null;
+  return findLossTime(commands, { from, to, id: entry, at: sentAt }, 'cut', (leftAt + arrivesAt) / 2);
+}
+
+function readEnding(commands: readonly Entry[], start: TracedMessage['start'], end: MessageEnd): Ending {
+  if (end.type !== 'dropped') return { fate: 'delivered', endAt: end.at };
+  const { reason, at } = end;
+  if (reason === 'receiver down') return { fate: reason, endAt: at };
+  const lostAt = reason === 'cut' || reason === 'lost' ? findLossTime(commands, start, reason, at) : null;
+  return { fate: 'lost', endAt: lostAt ?? at };
+}
+
+function predictEnding(commands: readonly Entry[], start: TracedMessage['start'], view: View): Ending {
+  const message = view.messages.find(({ entry }) => entry === start.id);
+  if (!message || message.status === 'held') return { fate: 'held', endAt: view.at };
+  const lostAt = findPendingLossTime(commands, message);
+  if (lostAt !== null) return { fate: 'lost', endAt: lostAt };
+  const isDown = view.nodes.some(({ id, status }) => id === message.to && status === 'crashed');
+  return { fate: isDown ? 'receiver down' : 'in flight', endAt: message.arrivesAt };
+}
+
 /**
  * Returns every message and copy, in the order of sending.
- * @param pending The messages that are still on a link at the end of the trace.
+ * @param view At the end of the trace.
  */
-export function readMessages(
-  labels: Labels,
-  trace: readonly Entry[],
-  pending: readonly MessageView[],
-): TracedMessage[] {
-  const byKey = new Map<string, TracedMessage>();
-  const byEntry = new Map<number, TracedMessage>();
-  const finish = (
-    flight: TracedMessage | undefined,
-    end: NonNullable<TracedMessage['end']>,
-    progress: number,
-  ) => {
-    if (flight && !flight.end) Object.assign(flight, { end, endAt: end.at, progress });
-  };
+export function readMessages(labels: Labels, trace: readonly Entry[], view: View): TracedMessage[] {
+  const byKey = new Map<string, Pick<TracedMessage, 'start' | 'sent'>>();
+  const endsByStart = new Map<number | undefined, MessageEnd>();
   for (const entry of trace) {
     if (entry.type === 'sent' || entry.type === 'duplicated') {
       const sent = entry.type === 'sent' ? entry : byKey.get(getMessageKey(entry, entry.sourceCopy))?.sent;
-      if (!sent) continue;
-      const { isReply = false, isRefusal } = labels.getMessage(sent.kind);
-      const usualTone = isReply ? 'plain' : 'ok';
-      const tone = isRefusal?.(sent.body) ? 'waiting' : usualTone;
-      const flight: TracedMessage = {
-        start: entry,
-        sent,
-        isReply,
-        tone,
-        end: null,
-        endAt: entry.at,
-        progress: 0,
-      };
-      byKey.set(getMessageKey(entry, entry.copy), flight);
-      byEntry.set(entry.id, flight);
+      if (sent) byKey.set(getMessageKey(entry, entry.copy), { start: entry, sent });
     } else if (entry.type === 'delivered' || entry.type === 'dropped') {
-      finish(byKey.get(getMessageKey(entry, entry.copy)), entry, 'progress' in entry ? entry.progress : 1);
-    } else if (entry.type === 'queued' && entry.itemType === 'message') {
+      const id = byKey.get(getMessageKey(entry, entry.copy))?.start.id;
+      if (!endsByStart.has(id)) endsByStart.set(id, entry);
+    } else if (entry.type === 'queued' && entry.itemType === 'message' && !endsByStart.has(entry.cause)) {
       // The message has arrived, although the paused node handles it later.
-      finish(byEntry.get(entry.cause), entry, 1);
+      endsByStart.set(entry.cause, entry);
     }
   }
-  for (const { entry, status, arrivesAt, progress } of pending) {
-    const flight = byEntry.get(entry);
-    if (!flight || flight.end) continue;
-    const isHeld = status === 'held';
-    flight.endAt = isHeld ? (trace.at(-1)?.at ?? arrivesAt) : arrivesAt;
-    flight.progress = isHeld ? progress : 1;
-  }
-  return [...byEntry.values()];
+  const commands = trace.filter(({ type }) => type === 'command');
+  return Array.from(byKey.values(), ({ start, sent }) => {
+    const { isReply = false, isRefusal } = labels.getMessage(sent.kind);
+    const usualTone = isReply ? 'plain' : 'ok';
+    const tone = isRefusal?.(sent.body) ? 'waiting' : usualTone;
+    const end = endsByStart.get(start.id) ?? null;
+    const { fate, endAt } = end ? readEnding(commands, start, end) : predictEnding(commands, start, view);
+    return { start, sent, isReply, tone, end, fate, endAt };
+  });
 }
 
 const openPeriod = (start: Entry): Period => ({ start, end: null, endAt: Number.POSITIVE_INFINITY });

@@ -129,6 +129,18 @@ it('draws no delivery across a cut that lasts, whenever the run ends', async () 
   }
 });
 
+it('says why the lanes of a long Raft run have no arrows once it only sends heartbeats', async () => {
+  const lab = await openLab('raft-3');
+  const { player, scenario, module } = lab.skip().pick('Crash S1').skip().request('bob', { f: 'read' });
+  const { note } = readDefaultDiagram({
+    ...player.finishedRun(),
+    scenario,
+    module,
+    judge: { meets: () => true },
+  });
+  expect(note).toBe('Routine messages aren’t drawn');
+});
+
 it('gives two servers that are cut off separately one crack each', async () => {
   const lab = (await openLab('raft-5')).seek(300_000).pick('Cut off S1').pick('Cut off S2');
   expect(lab.model.cracks).toHaveLength(2);

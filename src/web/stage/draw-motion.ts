@@ -3,9 +3,11 @@
 import { groups, sort } from 'd3-array';
 import type { Point, Token } from '#/engine/contracts';
 import type { QueueMark } from '#/engine/contracts/scene';
+import { findLossTime, findPendingLossTime } from '#/engine/presentation/read-trace';
 import type { Layout } from '#/engine/presentation/scenes';
 import {
   type Entry,
+  type EntryOf,
   getClockReadings,
   type MessageName,
   type MessageView,
@@ -59,6 +61,7 @@ export interface PlacedMessage {
   readonly at: Point;
 }
 
+type Loss = MessageName & Pick<EntryOf<'dropped'>, 'at' | 'reason' | 'progress'>;
 type PlacedFlight = ReturnType<typeof placeFlights>[number];
 
 export interface Motion {
@@ -340,10 +343,12 @@ export function createMotion(
     return tracks.get(key) as Track;
   }
 
+  const commands = run.recording.pinnedTrace;
   const shown = sort(isStream ? [] : view.messages, ({ arrivesAt }) => arrivesAt).flatMap((message) => {
     const [token, route] = [scene.drawMessage(message, sceneRun), getRoute(message)];
     if (!token || !route || (hasEnded && message.status === 'in flight')) return [];
-    return { message, token, track: getTrack(message, route, token, drawMessage) };
+    const lostAt = findPendingLossTime(commands, message);
+    return { message, token, lostAt, track: getTrack(message, route, token, drawMessage) };
   });
   const isCrowded = shown.length > CROWD_SIZE;
   const flights = shown.map((flight, i) => {
@@ -357,11 +362,11 @@ export function createMotion(
     const isStopping = flight.message.status !== 'in flight' || flight.track.route.crackAt !== null;
     return { ...flight, isRepeat, isStopping, side: earlier.filter(isCompanion).length };
   });
-  function getDistanceFlown({ message, track }: (typeof shown)[number], now: Micros): number {
+  function getDistanceFlown({ message, track, lostAt }: (typeof shown)[number], now: Micros): number {
     const { status, leftAt, arrivesAt } = message;
     const { route, start, end, length, body } = track;
     if (status !== 'in flight') return start + Math.min(0.85, message.progress) * (end - start);
-    const flightUs = Math.max(1, arrivesAt - leftAt);
+    const flightUs = Math.max(1, lostAt === null ? arrivesAt - leftAt : 2 * (lostAt - leftAt));
     const waitUs = Math.min(DEPARTURE_MS * usPerMs, MAX_DEPARTURE_SHARE * flightUs);
     // It makes up for the wait in the first half, because the simulator loses a message halfway.
     const elapsedUs = Math.min(now - leftAt, ((now - leftAt - waitUs) * flightUs) / (flightUs - 2 * waitUs));
@@ -374,13 +379,30 @@ export function createMotion(
   const recent: readonly Entry[] = isStream
     ? run.pinnedEntries().filter(({ at }) => at >= since)
     : sceneRun.getRecentEntries(EFFECT_MS * usPerMs);
-  const findToken = (entry: MessageName) => {
-    const key = getMessageKey(entry);
-    const sent = run.trace().findLast((other) => other.type === 'sent' && getMessageKey(other) === key);
-    return sent?.type === 'sent' ? scene.drawMessage(sent, sceneRun) : null;
+  const findSent = (name: MessageName) => {
+    const key = getMessageKey(name);
+    return run
+      .trace()
+      .findLast((other): other is EntryOf<'sent'> => other.type === 'sent' && getMessageKey(other) === key);
   };
-  const placeLoss = (entry: Entry) => {
-    if (entry.type !== 'dropped') return [];
+  const findToken = (name: MessageName) => {
+    const sent = findSent(name);
+    return sent ? scene.drawMessage(sent, sceneRun) : null;
+  };
+  /** Lists the recent losses, and those that a cut is about to cause, at the times at which the timeline has them. */
+  function listLosses(): Loss[] {
+    const recorded = recent
+      .filter((entry) => entry.type === 'dropped')
+      .map((entry) => {
+        const sent = entry.reason === 'cut' ? findSent(entry) : undefined;
+        return { ...entry, at: (sent && findLossTime(commands, sent, 'cut', entry.at)) ?? entry.at };
+      });
+    const pending = shown.flatMap(({ message, lostAt }): Loss[] =>
+      lostAt === null ? [] : [{ ...message, at: lostAt, reason: 'cut', progress: 0.5 }],
+    );
+    return [...recorded, ...pending];
+  }
+  const placeLoss = (entry: Loss) => {
     const [token, route] = [findToken(entry), getRoute(entry)];
     if (!token || !route) return [];
     const isAtCrack = entry.reason === 'cut' && Math.abs(entry.progress - 0.5) < 0.01;
@@ -404,7 +426,7 @@ export function createMotion(
       },
     ];
   };
-  const falls = keepsLosses ? [] : recent.flatMap(placeLoss);
+  const falls = keepsLosses ? [] : listLosses().flatMap(placeLoss);
   function listLastingLosses() {
     if (isStream || !(keepsLosses || hasEnded) || hasLongSetup(run)) return [];
     const losses = run.trace().filter((entry) => entry.type === 'dropped');
@@ -435,14 +457,18 @@ export function createMotion(
     };
   });
 
+  const listFlights = (now: Micros) => flights.filter(({ lostAt }) => lostAt === null || now <= lostAt);
   const placeAll = (now: Micros) =>
     placeFlights([
       ...drops,
-      ...(isCrowded ? [] : flights).map((flight) => ({ ...flight, distance: getDistanceFlown(flight, now) })),
+      ...(isCrowded ? [] : listFlights(now)).map((flight) => ({
+        ...flight,
+        distance: getDistanceFlown(flight, now),
+      })),
     ]);
   /** A crowd keeps right, and doesn't queue. */
   const placeCrowd = (now: Micros) =>
-    (isCrowded ? flights : []).map((flight) => {
+    (isCrowded ? listFlights(now) : []).map((flight) => {
       const { route, length, halfWidth } = flight.track;
       return { ...flight, at: route.getPoint(getDistanceFlown(flight, now) / length, halfWidth) };
     });
@@ -515,7 +541,7 @@ export function createMotion(
         ...(drawStream?.(now, thinning) ?? []),
         ...falls.flatMap(({ startsAt, shapes, from, ahead, side, constrain, reason }) => {
           const age = clamp(getAge(startsAt, EFFECT_MS));
-          if (age === 1) return [];
+          if (age === 1 || now < startsAt) return [];
           const hasCross = reason === 'lost' || reason === 'dropped manually';
           return [
             ...(hasCross ? [group(ahead, CROSS, { opacity: clamp(3 * (1 - age)) })] : []),

@@ -171,3 +171,19 @@ it('tells a screen reader about the people, and the messages of a paused run', a
   );
   expect(describeStage(run, model, true)).not.toContain('On the way');
 });
+
+it('takes a slow message off the stage during the cut that loses it', async () => {
+  const links = [{ from: nodeId('K'), to: nodeId('S') }];
+  const commands: TimedCommand[] = [
+    { at: 0, command: { verb: 'rule', links, rules: { delayUs: 6_000_000 } } },
+    { at: 0, command: { verb: 'cut', links } },
+    { at: 1_900_000, command: { verb: 'heal', links } },
+  ];
+  async function countMessages(atUs: number) {
+    const run = await createRun('eventual', atUs, {}, commands);
+    const placed = createMotion(run, createStageModel(run)).placeMessages(atUs);
+    return placed.filter(({ message }) => message.from === 'K' && message.sentAt < 1_900_000).length;
+  }
+  expect(await countMessages(1_500_000)).toBeGreaterThan(0);
+  expect([await countMessages(1_899_000), await countMessages(2_200_000)]).toEqual([0, 0]);
+});

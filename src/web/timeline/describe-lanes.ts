@@ -7,6 +7,7 @@ const FATES: Readonly<Record<LaneArrow['fate'], string>> = {
   lost: 'is lost',
   'receiver down': 'finds its receiver down',
   held: 'is still on its way',
+  'in flight': 'is still on its way',
 };
 
 /**
@@ -14,15 +15,15 @@ const FATES: Readonly<Record<LaneArrow['fate'], string>> = {
  * @param end Where playback ends.
  */
 export function describeLanes(
-  { lanes, arrows, bars, marks }: LaneDiagram,
+  { lanes, arrows, bars, marks, note }: LaneDiagram,
   axis: Axis,
   end: number,
 ): string[] {
   const events = [
     ...arrows
-      .filter(({ weight, to }) => weight !== 'repeat' && to > axis.from)
+      .filter(({ weight, from, to }) => weight !== 'repeat' && from <= end && to > axis.from)
       .map(({ to, noun, token, sender, receiver, fate }) => ({
-        at: to,
+        at: fate === 'held' ? Math.min(to, end) : to,
         text: `the ${noun}${token.text ? ` “${token.text}”` : ''} from ${lanes[sender]} to ${lanes[receiver]} ${FATES[fate]}`,
       })),
     ...bars
@@ -35,5 +36,6 @@ export function describeLanes(
   ];
   return sort(events, ({ at }) => at)
     .filter(({ at }) => axis.from <= at && at <= end)
-    .map(({ at, text }) => `At ${formatValue(axis, at)}, ${text}.`);
+    .map(({ at, text }) => `At ${formatValue(axis, at)}, ${text}.`)
+    .concat(note ? `${note}.` : []);
 }

@@ -3,7 +3,7 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import { getMessageText } from '#/engine/contracts/labels';
 import { getLabels } from '#/engine/presentation/labels';
-import { readMessages, readPartitions, readSpans } from '#/engine/presentation/read-trace';
+import { type MessageFate, readMessages, readPartitions, readSpans } from '#/engine/presentation/read-trace';
 import type { FinishedRun } from '#/engine/runs/finished-run';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { type Entry, type EntryOf, formatSuggestion, type LinkRef } from '#/engine/sim';
@@ -49,9 +49,20 @@ export function describeLanes(lanes: readonly LaneOptions[], run: LaneSource): r
 
 export interface TimedMessage extends Omit<TimelineMessage, 'from' | 'until' | 'isFuture'> {
   readonly start: Entry;
-  /** Null while it is in flight. */
+  /** Null if it is still on its link at the end. */
   readonly end: Entry | null;
+  /** When it arrives or is lost. Null if that is after the run. */
+  readonly endAt: number | null;
 }
+
+/** Even a message that is lost at once needs room for its label. */
+const LOOKS: Readonly<Record<MessageFate, Pick<TimedMessage, 'fate' | 'reach'>>> = {
+  delivered: { fate: 'delivered', reach: 1 },
+  lost: { fate: 'lost', reach: 0.7 },
+  'receiver down': { fate: 'lost', reach: 0.86 },
+  held: { fate: 'in flight', reach: 0.7 },
+  'in flight': { fate: 'in flight', reach: 0.7 },
+};
 
 /** Returns the messages between the lanes' nodes, in the order of sending. */
 export function findMessages(
@@ -62,20 +73,16 @@ export function findMessages(
   const { scenario, module } = run.runner;
   const labels = getLabels(scenario, module);
   const context = getLabelContext(run);
-  return readMessages(labels, run.finished.trace, []).flatMap(({ start, sent, end, tone }) => {
+  const { trace, view } = run.finished;
+  return readMessages(labels, trace, view).flatMap(({ start, sent, end, endAt, fate, tone }) => {
     const [sender, receiver] = [nodes.indexOf(sent.from), nodes.indexOf(sent.to)];
     const wording = options ? options[sent.kind] : true;
     if (sender < 0 || receiver < 0 || sender === receiver || wording === undefined) return [];
     const text = wording === true ? getMessageText(labels, sent, context) : resolve(wording, sent);
-    return text === null ? [] : [{ text, tone, sender, receiver, start, end, ...getFate(end) }];
+    if (text === null) return [];
+    const hasEnded = end !== null || endAt < view.at;
+    return { text, tone, sender, receiver, start, end, endAt: hasEnded ? endAt : null, ...LOOKS[fate] };
   });
-}
-
-function getFate(end: Entry | null): Pick<TimedMessage, 'fate' | 'reach'> {
-  if (!end) return { fate: 'in flight', reach: 0.7 };
-  if (end.type !== 'dropped') return { fate: 'delivered', reach: 1 };
-  // Even a message that is lost at once needs room for its label.
-  return { fate: 'lost', reach: end.reason === 'receiver down' ? 0.86 : 0.7 };
 }
 
 /** Returns the periods in which a lane's node is crashed or paused. `end` is null if it stays so. */

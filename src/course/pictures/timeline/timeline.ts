@@ -352,9 +352,12 @@ function readRun(options: AnyOptions, run: PictureRun, values: Values<Controls>,
 }
 
 /** Returns an item's period within the drawing. A message that is lost at once lasts a microsecond. */
-function getPeriod({ start, end }: { start: Moment; end: Moment | null }, timed: TimedRun) {
+function getPeriod(
+  { start, end, endAt }: { start: Moment; end: Moment | null; endAt?: number | null },
+  timed: TimedRun,
+) {
   const fromUs = Math.max(start.at, timed.fromUs);
-  return { fromUs, untilUs: Math.max(fromUs + 1, end?.at ?? timed.untilUs) };
+  return { fromUs, untilUs: Math.max(fromUs + 1, endAt ?? end?.at ?? timed.untilUs) };
 }
 
 const createAxis = (...runs: readonly TimedRun[]): TimeAxis => createEventAxis(runs.flatMap(getSpans));
@@ -379,7 +382,7 @@ function placeRun(timed: TimedRun, { getPosition }: TimeAxis, rowCount: number, 
   const isFuture = (moment: Moment): boolean =>
     step !== undefined &&
     ('event' in moment && 'event' in step ? moment.event > step.event : moment.at > step.at);
-  const placePeriod = (item: { start: Moment; end: Moment | null }) => {
+  const placePeriod = (item: Parameters<typeof getPeriod>[0]) => {
     const { fromUs, untilUs } = getPeriod(item, timed);
     return { from: getPosition(fromUs), until: getPosition(untilUs) };
   };
@@ -396,9 +399,9 @@ function placeRun(timed: TimedRun, { getPosition }: TimeAxis, rowCount: number, 
   return {
     label: timed.run.label,
     status: timed.run.status,
-    messages: timed.messages.map(({ start, end, ...message }) => ({
+    messages: timed.messages.map(({ start, end, endAt, ...message }) => ({
       ...message,
-      ...placePeriod({ start, end }),
+      ...placePeriod({ start, end, endAt }),
       // A step on a delivery doesn't show the reply yet.
       isFuture: start !== step && isFuture(end ?? start),
     })),

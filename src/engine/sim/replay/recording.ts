@@ -75,6 +75,11 @@ export class Recording {
     return this.entries;
   }
 
+  /** The commands, and the changes to a node's status or clock, up to the frontier. */
+  get pinnedTrace(): readonly Entry[] {
+    return this.pinnedEntries;
+  }
+
   /** The number of entries up to each position. */
   get entryCounts(): readonly number[] {
     return this.counts;
