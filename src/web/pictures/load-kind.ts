@@ -18,7 +18,7 @@ const loaders: { readonly [P in AnyPicture as P['kind']]: () => Promise<Componen
   logs: async () => (await import('./logs/Logs')).Logs,
   grid: async () => (await import('./grid/Grid')).Grid,
   quorums: async () => (await import('./quorums/Quorums')).Quorums,
-  timeline: async () => (await import('./timeline/Timeline')).Timeline,
+  timeline: async () => (await import('./timeline/TimelineFigure')).TimelineFigure,
   'two-worlds': async () => (await import('./two-worlds/TwoWorlds')).TwoWorlds,
 };
 

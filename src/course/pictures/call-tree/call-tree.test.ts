@@ -6,7 +6,7 @@ import { cut, set, type Variant } from '../../author';
 import { ScenarioRunner } from '../../verify/scenario-runner';
 import { computePicture } from '../compute-picture';
 import { PictureRun } from '../picture-run';
-import { type CallTreePicture, callTree, type TimelineDrawing, type TreeDrawing } from './call-tree';
+import { type CallTreePicture, callTree, type TreeDrawing, type WaterfallDrawing } from './call-tree';
 import { findCalls } from './calls';
 
 const runner = new ScenarioRunner(scenario.parse(scenarioData), await loadProtocol('cascade'));
@@ -64,7 +64,7 @@ describe('callTree', () => {
           rows: () => [{ label: 'Pool', lanes, spans }],
         },
       }),
-    ) as TimelineDrawing;
+    ) as WaterfallDrawing;
     expect(rows[0]?.spans.map(({ lane }) => lane)).toEqual(expected);
     expect(rows[0]?.spans.at(-1)?.parts).toEqual([{ part: 'work', from: 40, until: 100 }]);
   });

@@ -41,6 +41,7 @@ interface PartStyle {
   readonly look?: 'solid' | 'tint' | 'hole';
 }
 
+/** A bar in a row of a waterfall, as in distributed tracing. */
 export interface Span<Part extends string = string> {
   readonly fromUs: number;
   /** Each part starts where the previous one ends. Empty parts are left out. */
@@ -163,7 +164,7 @@ function drawRow(
   };
 }
 
-function drawTimelines<V>(
+function drawWaterfalls<V>(
   options: TimelineOptions<V, string>,
   frames: readonly { readonly run: PictureRun; readonly runs: readonly PictureRun[]; readonly values: V }[],
 ) {
@@ -193,7 +194,7 @@ function drawTimelines<V>(
 }
 
 export type TreeDrawing = ReturnType<typeof drawTree>;
-export type TimelineDrawing = ReturnType<typeof drawTimelines>[number];
+export type WaterfallDrawing = ReturnType<typeof drawWaterfalls>[number];
 
 export function callTree<C extends Controls = NoControls, Part extends string = never>(
   options: CallTreeOptions<C, Part>,
@@ -211,8 +212,8 @@ export function callTree<C extends Controls = NoControls, Part extends string = 
         const runs = Object.entries(variants).map(([label, variant]) => simulate(variant, label));
         return { values, runs, run: runs.at(-1) as PictureRun };
       });
-      const drawings: readonly (TreeDrawing | TimelineDrawing)[] = timeline
-        ? drawTimelines(timeline, frames)
+      const drawings: readonly (TreeDrawing | WaterfallDrawing)[] = timeline
+        ? drawWaterfalls(timeline, frames)
         : frames.map(({ run }) => drawTree(tree as TreeOptions, run));
       return {
         shared: { parts: (timeline?.parts ?? {}) as Readonly<Record<string, PartStyle>> },

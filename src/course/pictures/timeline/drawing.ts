@@ -7,7 +7,7 @@ import type { Tone } from '../computed-picture';
 /** The least width of the time axis when it is horizontal, in pixels. Narrower timelines run downwards. */
 export const MIN_AXIS_WIDTH = 636;
 
-/** The column of names left of a horizontal axis, in pixels. `Timeline.module.css` leaves room for it. */
+/** The column of names left of a horizontal axis, in pixels. `TimelineFigure.module.css` leaves room for it. */
 export const NAME_WIDTH = 124;
 
 /** Estimates a label's width in pixels, at 14 px in bold. */

@@ -10,7 +10,7 @@ export interface TimeAxis {
 }
 
 /** A period, and the pixels that its label needs. An instant has `fromUs` equal to `untilUs`. */
-export interface Span {
+export interface LabelledPeriod {
   readonly fromUs: number;
   readonly untilUs: number;
   readonly width: number;
@@ -23,14 +23,16 @@ const GAP = 36;
 
 const round = (position: number): number => Math.round(position * 100) / 100;
 
-/** Creates an axis that keeps the order of events, shortens waits, and stretches each span to fit its label. */
-export function createEventAxis(spans: readonly Span[]): TimeAxis {
-  const times = [...new Set(spans.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]))].sort((a, b) => a - b);
+/** Creates an axis that keeps the order of events, shortens waits, and stretches each period to fit its label. */
+export function createEventAxis(periods: readonly LabelledPeriod[]): TimeAxis {
+  const times = [...new Set(periods.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]))].sort(
+    (a, b) => a - b,
+  );
   const durations = times.slice(1).map((us, i) => us - (times[i] as number));
   const median = durations.toSorted((a, b) => a - b)[(durations.length - 1) >> 1] ?? 1;
   const gaps = durations.map((us) => GAP * Math.min(2.2, Math.max(0.5, Math.sqrt(us / median))));
   const sum = (from: number, until: number) => gaps.slice(from, until).reduce((a, b) => a + b, 0);
-  for (const span of spans.toSorted((a, b) => a.untilUs - a.fromUs - (b.untilUs - b.fromUs))) {
+  for (const span of periods.toSorted((a, b) => a.untilUs - a.fromUs - (b.untilUs - b.fromUs))) {
     const [from, until] = [times.indexOf(span.fromUs), times.indexOf(span.untilUs)];
     const factor = Math.max(1, span.width / sum(from, until));
     for (let i = from; i < until; i++) gaps[i] = (gaps[i] as number) * factor;

@@ -28,7 +28,14 @@ import {
   type MessageOptions,
 } from './lanes';
 import { placeNotes } from './place-notes';
-import { createEventAxis, createLinearAxis, getTicks, roundUp, type Span, type TimeAxis } from './time-axis';
+import {
+  createEventAxis,
+  createLinearAxis,
+  getTicks,
+  type LabelledPeriod,
+  roundUp,
+  type TimeAxis,
+} from './time-axis';
 
 const MAX_NOTES = 3;
 const MAX_MESSAGES = 30;
@@ -360,9 +367,10 @@ function getPeriod(
   return { fromUs, untilUs: Math.max(fromUs + 1, endAt ?? end?.at ?? timed.untilUs) };
 }
 
-const createAxis = (...runs: readonly TimedRun[]): TimeAxis => createEventAxis(runs.flatMap(getSpans));
+const createAxis = (...runs: readonly TimedRun[]): TimeAxis =>
+  createEventAxis(runs.flatMap(listLabelledPeriods));
 
-function getSpans(timed: TimedRun): readonly Span[] {
+function listLabelledPeriods(timed: TimedRun): readonly LabelledPeriod[] {
   return [
     ...timed.messages.map((message) => ({
       ...getPeriod(message, timed),

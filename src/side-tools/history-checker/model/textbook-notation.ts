@@ -47,7 +47,7 @@ function parseValue(text: string): string | number | null {
 }
 
 /** Indices of a line's characters, both inclusive. */
-interface Span {
+interface ColumnRange {
   readonly start: number;
   readonly end: number;
 }
@@ -69,7 +69,7 @@ function listColumns(text: string): number[] {
 }
 
 /** Widens an operation's text to its bar, given the gaps on both sides. Returns null if an end is missing. */
-function findBar({ start, end }: Span, before = '', after = ''): Span | null {
+function findBar({ start, end }: ColumnRange, before = '', after = ''): ColumnRange | null {
   const opening = BAR_START.exec(before);
   if (!opening) return null;
   const closing = (ARROW_START.test(opening[0]) ? ARROW_END : BAR_END).exec(after);

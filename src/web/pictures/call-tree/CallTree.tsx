@@ -1,8 +1,8 @@
 import type { CallTreePicture } from '#/course/pictures/call-tree/call-tree';
 import { PictureFrame } from '../PictureFrame';
 import { usePicture } from '../use-picture';
-import { Timeline } from './Timeline';
 import { Tree } from './Tree';
+import { Waterfall } from './Waterfall';
 
 export function CallTree({ picture }: { readonly picture: CallTreePicture }) {
   const state = usePicture(picture);
@@ -15,7 +15,7 @@ export function CallTree({ picture }: { readonly picture: CallTreePicture }) {
       {drawing.type === 'tree' ? (
         <Tree {...drawing} />
       ) : (
-        <Timeline drawing={drawing} all={timelines} parts={picture.shared.parts} />
+        <Waterfall drawing={drawing} all={timelines} parts={picture.shared.parts} />
       )}
     </PictureFrame>
   );

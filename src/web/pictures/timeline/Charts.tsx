@@ -6,7 +6,7 @@ import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { NoteNumber } from '../primitives/Note';
 import { Box, describeNotes, Notes, TICK_HEIGHT, TIER_HEIGHT, Ticks, type ViewProps } from './annotations';
-import styles from './Timeline.module.css';
+import styles from './TimelineFigure.module.css';
 
 /** In pixels: the strip with the labels of shaded periods, and the line above each chart. */
 const BAND_HEIGHT = 24;

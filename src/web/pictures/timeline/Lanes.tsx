@@ -24,7 +24,7 @@ import {
   type Point,
   toSegment,
 } from './lane-geometry';
-import styles from './Timeline.module.css';
+import styles from './TimelineFigure.module.css';
 
 const toLine = (a: Point, b: Point) => ({ x1: `${a.x}%`, y1: a.y, x2: `${b.x}%`, y2: b.y });
 const isPast = ({ isFuture }: { readonly isFuture: boolean }) => !isFuture;

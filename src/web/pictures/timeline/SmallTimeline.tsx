@@ -6,7 +6,7 @@ import { cx } from '#/web/ui';
 import { Icon } from '../primitives/Card';
 import { describeRun, LaneEvents } from './Lanes';
 import { type LaneGeometry, NARROW_WIDTH } from './lane-geometry';
-import styles from './Timeline.module.css';
+import styles from './TimelineFigure.module.css';
 
 const NAME_HEIGHT = 22;
 const BAND_THICKNESS = 28;

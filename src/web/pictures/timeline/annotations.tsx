@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { LaneRun, TimelineLayout, TimelineNote } from '#/course/pictures/timeline/drawing';
 import { XTicks } from '#/web/drawing/charts';
 import { NOTE_HEIGHT, Note } from '../primitives/Note';
-import styles from './Timeline.module.css';
+import styles from './TimelineFigure.module.css';
 
 export interface ViewProps {
   readonly layout: TimelineLayout;

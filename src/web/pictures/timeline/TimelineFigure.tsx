@@ -9,9 +9,9 @@ import { StatusMark } from '../primitives/StatusMark';
 import { usePicture } from '../use-picture';
 import { Charts } from './Charts';
 import { Lanes } from './Lanes';
-import styles from './Timeline.module.css';
+import styles from './TimelineFigure.module.css';
 
-export function Timeline({ picture }: { readonly picture: TimelinePicture }) {
+export function TimelineFigure({ picture }: { readonly picture: TimelinePicture }) {
   const state = usePicture(picture);
   const runs = state.frame.drawing;
   const layout: TimelineLayout = picture.shared;

@@ -1,13 +1,13 @@
 /** Spans over time, in rows of lanes. */
 
-import type { CallTreePicture, TimelineDrawing } from '#/course/pictures/call-tree/call-tree';
+import type { CallTreePicture, WaterfallDrawing } from '#/course/pictures/call-tree/call-tree';
 import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { Reserve } from '../primitives/Reserve';
 import styles from './CallTree.module.css';
 
 type Parts = CallTreePicture['shared']['parts'];
-type Row = TimelineDrawing['rows'][number];
+type Row = WaterfallDrawing['rows'][number];
 
 /** In pixels. Lanes shrink to fit the height, and lose their text below `text`. */
 const HEIGHT = 240;
@@ -17,17 +17,17 @@ const CHARACTER_WIDTH = 7;
 /** The narrowest axis of each layout, in pixels. */
 const WIDTHS = { narrow: 300, wide: 510 };
 
-const countLanes = ({ rows }: TimelineDrawing): number => rows.reduce((sum, { lanes }) => sum + lanes, 0);
+const countLanes = ({ rows }: WaterfallDrawing): number => rows.reduce((sum, { lanes }) => sum + lanes, 0);
 
 /** Returns the height of each lane that isn't thin. */
-function getPitch(drawing: TimelineDrawing): number {
+function getPitch(drawing: WaterfallDrawing): number {
   const thinLanes = countLanes({ ...drawing, rows: drawing.rows.filter(({ isThin }) => isThin) });
   const pitch = Math.floor((HEIGHT - thinLanes * PITCHES.min) / (countLanes(drawing) - thinLanes));
   return Math.max(PITCHES.min, Math.min(PITCHES.max, pitch));
 }
 
 /** Labels stand in one line where there is room. Otherwise they form stairs, so that no leader crosses one. */
-function placeMoment(moments: TimelineDrawing['moments'], index: number) {
+function placeMoment(moments: WaterfallDrawing['moments'], index: number) {
   const getEnd = ({ at, text }: (typeof moments)[number]) => at + getTextWidth(text, WIDTHS.narrow);
   if (moments.every((moment, i) => getEnd(moment) <= (moments[i + 1]?.at ?? 100)))
     return { tier: 0, isLeft: false };
@@ -42,9 +42,9 @@ const getTextWidth = (text: string, axisWidth: number): number =>
   (100 * (CHARACTER_WIDTH * text.length + 10)) / axisWidth;
 
 interface Props {
-  readonly drawing: TimelineDrawing;
+  readonly drawing: WaterfallDrawing;
   /** The drawings of all frames, which share one size. */
-  readonly all: readonly TimelineDrawing[];
+  readonly all: readonly WaterfallDrawing[];
   readonly parts: Parts;
 }
 
@@ -54,14 +54,14 @@ function getTickAnchor(at: number) {
   return 'middle';
 }
 
-export function Timeline({ drawing, all, parts }: Props) {
+export function Waterfall({ drawing, all, parts }: Props) {
   const tallest = all.reduce((a, b) => (countLanes(b) > countLanes(a) ? b : a));
   const tiers = Math.max(
     0,
     ...all.flatMap(({ moments }) => moments.map((_, i) => placeMoment(moments, i).tier + 1)),
   );
   const isLabelledAbove = all.every(({ rows }) => rows.length === 1);
-  const getRows = ({ rows, ticks, moments }: TimelineDrawing, hasSpans: boolean) =>
+  const getRows = ({ rows, ticks, moments }: WaterfallDrawing, hasSpans: boolean) =>
     rows.map((row, index) => {
       const pitch = row.isThin ? PITCHES.min : getPitch(tallest);
       const top = index === 0 ? tiers * MOMENT_HEIGHT : 0;
@@ -100,7 +100,7 @@ export function Timeline({ drawing, all, parts }: Props) {
         </div>
       );
     });
-  const getAxis = ({ ticks }: TimelineDrawing) => (
+  const getAxis = ({ ticks }: WaterfallDrawing) => (
     <div className={cx(styles.row, isLabelledAbove && styles.stacked)}>
       <svg className={styles.axis} width="100%" height="22" aria-hidden="true">
         <line x2="100%" />
