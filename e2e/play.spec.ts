@@ -204,17 +204,16 @@ test('marks a puzzle to revisit after Show me', async ({ page }) => {
   await expect(link(page, /free pizza, to revisit$/)).toBeVisible();
 });
 
-test('shows the moves as a diagram: beside the stage on a laptop, and from the menu on a phone', async ({
+test('shows the moves as a diagram: below the stage on a laptop, and in its place on a phone', async ({
   page,
 }) => {
   await page.setViewportSize(LAPTOP);
-  await open(page, 'play/pay-twice/');
-  await solve(page, 'pay-twice');
-  for (const part of ['diagram', 'deciding-event']) await expect(getByPart(page, part)).toBeVisible();
+  await open(page, 'play/extra-pizza/');
+  await solve(page, 'extra-pizza');
+  for (const part of ['timeline', 'deciding-event']) await expect(getByPart(page, part)).toBeVisible();
   await page.setViewportSize(PHONE);
-  await expect(getByPart(page, 'diagram')).toBeHidden();
-  await selectInMenu(getByPart(page, 'panel'), 'Show the diagram');
-  await expect(getByPart(page.getByRole('dialog'), 'diagram')).toBeVisible();
+  await button(page, 'Diagram').click();
+  await expect(getByPart(page, 'timeline')).toHaveAttribute('data-expanded');
   await expectNoScrolling(page, 'the diagram');
 });
 

@@ -95,7 +95,7 @@ export function describeOutcome(play: Play): string {
   return loss?.reason === 'receiver down' ? `${lost}, because ${createNamer(play)(loss.to)} is down.` : '';
 }
 
-/** Lists a play's moves with what each has caused, for the list of moves and the printed key. */
+/** Lists a play's moves with what each has caused. */
 export const describeMoves = (play: Play): readonly { readonly move: string; readonly outcome: string }[] =>
   play.path.slice(1).map((step) => ({
     move: formatMove(step.previous as Play, step.moves.at(-1) as NetworkMove),

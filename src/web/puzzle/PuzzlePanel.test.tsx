@@ -171,6 +171,19 @@ describe('a Break', () => {
     expect(onLinks.map(({ dataset }) => dataset.move)).toEqual(['deliver receipt 2 payment>browser']);
   });
 
+  test('reviews the moves on the timeline without losing them, and plays on from the last', async () => {
+    open(payTwice);
+    press('Deliver “charge', 'Drop', 'Drop the receipt', 'Wait');
+    expect(readAll('timeline-text').join()).toMatch(/At step 2, the receipt[^.]* is lost/);
+    stepTo('Playhead', 'step 1', -1);
+    expect(await readFeedback()).toContain('Replay:');
+    press('Wait');
+    expect(saved.moves).toHaveLength(3);
+    stepTo('Playhead', 'step 3', 1);
+    press('Deliver “charge');
+    expect(readHeadline()).toContain('You win in 3 moves');
+  });
+
   test('undoes Reset', () => {
     open(payTwice);
     press('Wait', 'Wait', 'Reset', 'Undo');

@@ -6,7 +6,7 @@ import { getQuestionState } from '#/course/grading/question-state';
 import { getQuestionEnding } from '#/course/puzzles/timed-ending';
 import type { QuestionOf } from '#/course/schema/quiz';
 import type { Check } from '#/engine/scenario/schema/check';
-import { animationTicker } from '#/web/player';
+import { animationTicker, type Player } from '#/web/player';
 import { useTimedPlayback } from '#/web/puzzle/playback/playback';
 import { createQuestionPlayer } from './create-question-player';
 import type { QuestionPanelProps } from './question-panel-props';
@@ -49,8 +49,12 @@ function useQuestionRun(
     if (isAtEnd) created.seek(ending?.stopUs ?? created.endUs);
     return created;
   }, [scenario, module, variant, pauseBefore, isAtEnd, prompt.id]);
-  const playback = useTimedPlayback(played && !isAtEnd ? player : null, ending?.stopUs);
-  return { player, playback, ending: isAtEnd || playback?.state === 'ended' ? ending : undefined };
+  const playback = useTimedPlayback(played ? player : null, ending?.stopUs, isAtEnd);
+  // The verdict stays while the learner goes back through the run.
+  const [endedPlayer, setEndedPlayer] = useState<Player | null>(null);
+  if (playback?.state === 'ended' && endedPlayer !== player) setEndedPlayer(player);
+  const isResultPending = playback !== null && endedPlayer !== player;
+  return { player, playback, stopUs: ending?.stopUs ?? null, isResultPending };
 }
 
 export function useChoiceQuestion({ question, lesson, saved, onChange }: ChoicePanelProps) {

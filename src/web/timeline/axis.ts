@@ -1,6 +1,6 @@
 /** The timeline's linear axis. Its values are microseconds of virtual time, or for a play the number of moves. */
 
-import { tickStep, ticks } from 'd3-array';
+import { range, tickStep, ticks } from 'd3-array';
 import { formatAxisTime } from '#/course/puzzles/fault-spans';
 
 export interface Axis {
@@ -26,8 +26,10 @@ export const listTicks = ({ from, to, unit }: Axis, count: number): number[] =>
 export const getGridStep = ({ from, to, unit }: Axis, points = GRID_POINTS): number =>
   unit === 'time' ? Math.max(1, tickStep(0, to - from, points)) : 1;
 
-/** Lists the values at which the arrow keys stop, in order: the marked ones, and about 20 round ones. */
+/** Lists the values at which the arrow keys stop, in order: every step, or the marked times and about 20 round ones. */
 export function listStops(axis: Axis, marked: readonly number[], until = axis.to): number[] {
-  const values = [...listTicks(axis, 20), ...marked, until];
+  // A playhead can't stand between two steps.
+  const values =
+    axis.unit === 'steps' ? range(axis.from, until + 1) : [...listTicks(axis, 20), ...marked, until];
   return [...new Set(values)].filter((value) => axis.from <= value && value <= until).sort((a, b) => a - b);
 }

@@ -1,21 +1,13 @@
 /** Reads the lanes of a timeline from a run: their names, their messages, and their crashes and pauses. */
 
-import type { ProtocolModule } from '#/engine/contracts';
 import { getMessageText } from '#/engine/contracts/labels';
 import { getLabels } from '#/engine/presentation/labels';
 import { type MessageFate, readMessages, readPartitions, readSpans } from '#/engine/presentation/read-trace';
-import type { FinishedRun } from '#/engine/runs/finished-run';
-import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { type Entry, type EntryOf, formatSuggestion, type LinkRef } from '#/engine/sim';
 import type { PictureIcon } from '../cards';
 import { type Dynamic, resolve } from '../definition';
+import type { PictureRun } from '../picture-run';
 import type { TimelineLane, TimelineMessage } from './drawing';
-
-/** The run of a picture or of a puzzle. */
-export interface LaneSource {
-  readonly runner: { readonly scenario: Scenario; readonly module: ProtocolModule };
-  readonly finished: Pick<FinishedRun, 'nodes' | 'view' | 'trace'>;
-}
 
 /** A node's id. The label defaults to its name, and the icon to that in the protocol's labels. */
 export type LaneOptions =
@@ -27,12 +19,12 @@ export type MessageOptions = Readonly<Record<string, true | Dynamic<string | nul
 
 export const getLaneNode = (lane: LaneOptions): string => (typeof lane === 'string' ? lane : lane.node);
 
-function getLabelContext({ finished }: LaneSource) {
+function getLabelContext({ finished }: PictureRun) {
   const getName = (id: string) => finished.nodes.find((node) => node.id === id)?.label ?? id;
   return { params: finished.view.params, getName };
 }
 
-export function describeLanes(lanes: readonly LaneOptions[], run: LaneSource): readonly TimelineLane[] {
+export function describeLanes(lanes: readonly LaneOptions[], run: PictureRun): readonly TimelineLane[] {
   const { view } = run.finished;
   const { getName } = getLabelContext(run);
   const { icons } = run.runner.module.labels;
@@ -47,7 +39,7 @@ export function describeLanes(lanes: readonly LaneOptions[], run: LaneSource): r
   });
 }
 
-export interface TimedMessage extends Omit<TimelineMessage, 'from' | 'until' | 'isFuture'> {
+interface TimedMessage extends Omit<TimelineMessage, 'from' | 'until' | 'isFuture'> {
   readonly start: Entry;
   /** Null if it is still on its link at the end. */
   readonly end: Entry | null;
@@ -66,7 +58,7 @@ const LOOKS: Readonly<Record<MessageFate, Pick<TimedMessage, 'fate' | 'reach'>>>
 
 /** Returns the messages between the lanes' nodes, in the order of sending. */
 export function findMessages(
-  run: LaneSource,
+  run: PictureRun,
   nodes: readonly string[],
   options: MessageOptions | undefined,
 ): readonly TimedMessage[] {
@@ -86,7 +78,7 @@ export function findMessages(
 }
 
 /** Returns the periods in which a lane's node is crashed or paused. `end` is null if it stays so. */
-export function findOutages({ finished, runner }: LaneSource, nodes: readonly string[]) {
+export function findOutages({ finished, runner }: PictureRun, nodes: readonly string[]) {
   return readSpans(runner.module.labels, finished.trace)
     .filter(({ kind, node }) => kind !== 'leader' && nodes.includes(node))
     .map(({ text, tone, node, start, end }) => ({ text, tone, row: nodes.indexOf(node), start, end }));
@@ -96,7 +88,7 @@ export function findOutages({ finished, runner }: LaneSource, nodes: readonly st
  * Returns the periods in which the network is split between the lane `row` and the next lane. `end` is null if it
  * stays so. Lanes without a cut link, such as clients, may be on either side. A one-way cut is no partition.
  */
-export function findPartitions({ finished }: LaneSource, nodes: readonly string[]) {
+export function findPartitions({ finished }: PictureRun, nodes: readonly string[]) {
   const partitions: { row: number; start: Entry; end: Entry | null }[] = [];
   for (const { links, start, end } of readPartitions(finished.trace)) {
     const row = findSplitRow(links, nodes);

@@ -12,13 +12,11 @@ import styles from './TimelineFigure.module.css';
 const BAND_HEIGHT = 24;
 const HEADING_HEIGHT = 24;
 
-export function Charts({ layout, run, isNarrow, height }: ViewProps) {
+export function Charts({ layout, run, isNarrow }: ViewProps) {
   const { charts, tiers, ticks } = layout;
   const hasLegend = run.series.some((series) => series.some(({ label }) => label));
   const headingHeight = isNarrow && hasLegend ? 2 * HEADING_HEIGHT - 4 : HEADING_HEIGHT;
-  const chartHeight = height
-    ? (height - TICK_HEIGHT - BAND_HEIGHT + 8) / charts.length - headingHeight - 8
-    : ([150, 88][charts.length - 1] ?? 60) * (isNarrow ? 0.9 : 1);
+  const chartHeight = ([150, 88][charts.length - 1] ?? 60) * (isNarrow ? 0.9 : 1);
   const top = isNarrow ? 0 : tiers.above * TIER_HEIGHT;
   const getTop = (row: number) => top + row * (chartHeight + headingHeight + 8) + headingHeight;
   const baseline = getTop(charts.length - 1) + chartHeight;

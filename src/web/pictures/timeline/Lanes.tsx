@@ -29,8 +29,8 @@ import styles from './TimelineFigure.module.css';
 const toLine = (a: Point, b: Point) => ({ x1: `${a.x}%`, y1: a.y, x2: `${b.x}%`, y2: b.y });
 const isPast = ({ isFuture }: { readonly isFuture: boolean }) => !isFuture;
 
-export function Lanes({ layout, run, isNarrow, height }: ViewProps) {
-  const geometry = getLaneGeometry(layout, isNarrow, height);
+export function Lanes({ layout, run, isNarrow }: ViewProps) {
+  const geometry = getLaneGeometry(layout, isNarrow);
   const { getPoint, top, bottom } = geometry;
   const last = layout.lanes.length - 1;
   return (

@@ -10,8 +10,6 @@ export interface ViewProps {
   readonly layout: TimelineLayout;
   readonly run: LaneRun;
   readonly isNarrow: boolean;
-  /** The pixels that a narrow drawing fills. By default, its content decides. */
-  readonly height?: number;
 }
 
 /** More than any note needs, since each has found room on one line. */

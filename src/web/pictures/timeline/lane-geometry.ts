@@ -49,7 +49,6 @@ export interface LaneGeometry {
 export function getLaneGeometry(
   { lanes, length, tiers, ticks }: TimelineLayout,
   isNarrow: boolean,
-  height?: number,
 ): LaneGeometry {
   const last = lanes.length - 1;
   if (isNarrow) {
@@ -57,9 +56,7 @@ export function getLaneGeometry(
     const tightInset = last === 2 ? 12 : 9;
     const inset = isRoomy ? 14 : tightInset;
     const left = inset + (ticks.length > 0 ? 14 : 0);
-    const axis = height
-      ? height - HEADER_HEIGHT - 8
-      : Math.round(Math.max(200, Math.min(400, length * (isRoomy ? 0.7 : 0.9))));
+    const axis = Math.round(Math.max(200, Math.min(400, length * (isRoomy ? 0.7 : 0.9))));
     return {
       height: HEADER_HEIGHT + axis + 8,
       top: HEADER_HEIGHT,

@@ -1,25 +1,28 @@
 /** A Break: the learner delivers the messages and lets time pass. */
 
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { findMissedGoal } from '#/course/puzzles/break';
-import { describeEvents, describeOutcome } from '#/course/puzzles/describe-play';
+import { describeEvents, describeMoves, describeOutcome } from '#/course/puzzles/describe-play';
 import type { PuzzleOutcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
+import { readPlayDiagram } from '#/course/puzzles/play-diagram';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
 import { formatCount } from '#/engine/text';
 import { attachUnits, Button, cx, IconButton, UndoIcon } from '#/web/ui';
 import { PuzzleFrame, type ResultLine, StageBox } from '../frame/PuzzleFrame';
 import { PlayButton, StepButton } from '../playback/playback';
+import { StepTimeline } from '../playback/StepTimeline';
 import type { PuzzlePanelProps } from '../puzzle-panel-props';
 import { PlayStage } from '../stages/PlayStage';
 import styles from './Break.module.css';
 import { DeadEnd, Goals } from './break-feedback';
 import { MoveButtons } from './MoveButtons';
-import { MoveList } from './MoveList';
 import { type BreakState, useBreak } from './use-break';
 
 /** The room for the opening's last move and the instruction together. */
 const MAX_OPENING_LENGTH = 135;
+/** The same for every Break, so that the axis doesn't tell the length of the solution. */
+const MIN_AXIS_STEPS = 6;
 
 type Props = PuzzlePanelProps<BreakPuzzle>;
 
@@ -88,29 +91,28 @@ function describeWin(state: BreakState, outcome: PuzzleOutcome, { saved, loaded,
   };
 }
 
-function describePlayback(state: BreakState, watched: Play, { next, isExam, saved }: Props): ResultLine {
-  const { puzzle, flow, send, result } = state;
+function describeStep(play: Play): string {
+  const last = describeMoves(play).at(-1);
+  if (last) return last.outcome || `${last.move}.`;
+  return describeEvents(play).join(' ') || 'This is the start. Play it, or step through its moves.';
+}
+
+function describePlayback(state: BreakState, { next, isExam, saved }: Props): ResultLine {
+  const { puzzle, flow, send, playback, result } = state;
+  const text = describeStep(playback.play);
+  if (flow.matches('playing'))
+    return { verdict: 'Replay:', text, action: <Button onClick={playback.skip}>Skip to the end</Button> };
   const yourTurn = <Button onClick={() => send({ type: 'stop watching' })}>Your turn</Button>;
-  const getVerdict = () => {
-    if (flow.matches({ watching: 'oldTrick' })) return 'A failed try:';
-    return flow.matches({ watching: 'solution' }) ? 'A solution:' : 'Replay:';
-  };
-  const verdict = getVerdict();
-  if (!result) {
-    const text =
-      describeOutcome(watched) ||
-      describeEvents(watched).join(' ') ||
-      'This is the start. Play it, or step through its moves.';
-    return { verdict, text, action: isExam && saved.hasGivenUp ? next : undefined };
-  }
+  const verdict = flow.matches({ watching: 'oldTrick' }) ? 'A failed try:' : 'A solution:';
+  if (!result) return { verdict, text, action: isExam && saved.hasGivenUp ? next : undefined };
   if (flow.matches({ watching: 'oldTrick' }))
     return { verdict, text: puzzle.oldTrick?.text, action: yourTurn };
   return { verdict, headline: result.text, explanation: explainWin(state), action: next ?? yourTurn };
 }
 
 function describeResult(state: BreakState, props: Props): ResultLine {
-  const { flow, playback, result, isWon, lastChance } = state;
-  if (playback) return describePlayback(state, playback.play, props);
+  const { flow, isWatching, result, isWon, lastChance } = state;
+  if (isWatching) return describePlayback(state, props);
   if (flow.matches({ playing: 'givingUp' })) {
     return {
       text: 'If you give up, you can try this puzzle again on another day. To keep trying, make a move.',
@@ -122,92 +124,94 @@ function describeResult(state: BreakState, props: Props): ResultLine {
 }
 
 export function BreakPanel(props: Props) {
-  const { saved, isExam, onOpenInLab } = props;
+  const { saved, isExam, hasSlimTimeline, onOpenInLab } = props;
   const state = useBreak(props);
-  const { puzzle, play, flow, send, playback, result, isWon, isLost, lastChance } = state;
-  const [isListOpen, setIsListOpen] = useState(false);
-  const onStage = playback?.play ?? play;
-  const onMove = playback || isWon || isLost || lastChance ? undefined : state.makeMove;
+  const { puzzle, play, flow, send, watched, playback, isWatching, result, isWon, isLost, lastChance } =
+    state;
+  const diagram = useMemo(
+    () => (hasSlimTimeline ? undefined : readPlayDiagram(watched)),
+    [hasSlimTimeline, watched],
+  );
+  const onStage = playback.play;
+  const onMove = isWatching || isWon || isLost || lastChance ? undefined : state.makeMove;
   const isDropping = flow.matches({ playing: 'dropping' });
   const isExamOver = isExam && (isWon || saved.hasGivenUp);
-  const replay = play.previous && ({ state: 'ended', toggle: () => send({ type: 'replay' }) } as const);
   const giveUp = isExam ? state.askToGiveUp : state.showSolution;
   return (
-    <>
-      <PuzzleFrame
-        panel={props}
-        goals={<Goals puzzle={puzzle} play={onStage} />}
-        // Rules that include their situation are long, and the list of goals can stand for them.
-        hasStarted={!puzzle.situation && puzzle.goals.length > 1 && saved.moves.length > 0}
-        stage={
-          <StageBox>
-            <PlayStage
-              play={onStage}
-              onMove={onMove}
-              onDropRefused={() => send({ type: 'refuse drop' })}
-              gesture={isDropping ? 'drop' : 'deliver'}
-              suggestedMove={state.suggestedMove}
-              outcome={result}
-              isLastMove={!playback && (isWon || isLost)}
-              onShown={state.onShown}
-            />
-          </StageBox>
-        }
-        history={result && { kind: 'diagram', play: state.shown }}
-        result={describeResult(state, props)}
-        controls={
-          <>
-            <MoveButtons play={onStage} onMove={onMove} suggestedMove={state.suggestedMove} />
-            <Button
-              className={cx(!isDropping && styles.move, styles.drop)}
-              pressed={isDropping}
-              unavailable={!onMove || !play.listMoves().some(({ type }) => type === 'deliver')}
-              onClick={() => send({ type: 'toggle drop' })}
-            >
-              Drop
-            </Button>
-          </>
-        }
-        tools={
-          <>
-            <PlayButton playback={playback ?? replay} />
-            <StepButton playback={playback} />
-            <IconButton
-              label="Undo"
-              icon={<UndoIcon />}
-              unavailable={!state.canUndo || isExamOver}
-              onClick={state.undo}
-            />
-            <Button
-              variant="quiet"
-              unavailable={isExamOver || !(play.previous || playback)}
-              onClick={state.startOver}
-            >
-              Reset
-            </Button>
-          </>
-        }
-        onHint={isWon || playback ? undefined : state.showHint}
-        onShowSolution={isExamOver ? undefined : giveUp}
-        onOpenInLab={
-          onOpenInLab &&
-          (() => onOpenInLab({ scenario: puzzle.scenario, variant: puzzle.variant ?? {}, commands: [] }))
-        }
-        dare={
-          isWon && !saved.hasGivenUp
-            ? `“${puzzle.title}”: I did it in ${formatCount(play.score, 'move')}. Can you?`
-            : undefined
-        }
-        menuItems={[
-          {
-            id: 'moves',
-            label: 'List the moves',
-            unavailable: !onStage.previous,
-            onSelect: () => setIsListOpen(true),
-          },
-        ]}
-      />
-      <MoveList play={onStage} isOpen={isListOpen} onClose={() => setIsListOpen(false)} />
-    </>
+    <PuzzleFrame
+      panel={props}
+      goals={<Goals puzzle={puzzle} play={onStage} />}
+      // Rules that include their situation are long, and the list of goals can stand for them.
+      hasStarted={!puzzle.situation && puzzle.goals.length > 1 && saved.moves.length > 0}
+      stage={
+        <StageBox>
+          <PlayStage
+            play={onStage}
+            onMove={onMove}
+            onDropRefused={() => send({ type: 'refuse drop' })}
+            gesture={isDropping ? 'drop' : 'deliver'}
+            suggestedMove={state.suggestedMove}
+            outcome={result}
+            isLastMove={!isWatching && (isWon || isLost)}
+            onShown={state.onShown}
+          />
+        </StageBox>
+      }
+      timeline={
+        <StepTimeline
+          play={watched}
+          playback={playback}
+          minSteps={MIN_AXIS_STEPS}
+          extent={flow.matches('watching') && !result ? 'played' : 'whole'}
+          diagram={diagram}
+          // The lanes show crashes and drops. Rows for them would take room from the stage, move by move.
+          faults={[]}
+        />
+      }
+      result={describeResult(state, props)}
+      controls={
+        <>
+          <MoveButtons play={onStage} onMove={onMove} suggestedMove={state.suggestedMove} />
+          <Button
+            className={cx(!isDropping && styles.move, styles.drop)}
+            pressed={isDropping}
+            unavailable={!onMove || !play.listMoves().some(({ type }) => type === 'deliver')}
+            onClick={() => send({ type: 'toggle drop' })}
+          >
+            Drop
+          </Button>
+        </>
+      }
+      tools={
+        <>
+          <PlayButton playback={watched.previous && playback} />
+          <StepButton playback={playback} />
+          <IconButton
+            label="Undo"
+            icon={<UndoIcon />}
+            unavailable={!state.canUndo || isExamOver}
+            onClick={state.undo}
+          />
+          <Button
+            variant="quiet"
+            unavailable={isExamOver || !(play.previous || isWatching)}
+            onClick={state.startOver}
+          >
+            Reset
+          </Button>
+        </>
+      }
+      onHint={isWon || isWatching ? undefined : state.showHint}
+      onShowSolution={isExamOver ? undefined : giveUp}
+      onOpenInLab={
+        onOpenInLab &&
+        (() => onOpenInLab({ scenario: puzzle.scenario, variant: puzzle.variant ?? {}, commands: [] }))
+      }
+      dare={
+        isWon && !saved.hasGivenUp
+          ? `“${puzzle.title}”: I did it in ${formatCount(play.score, 'move')}. Can you?`
+          : undefined
+      }
+    />
   );
 }

@@ -16,7 +16,7 @@ interface BreakContext {
 type BreakEvent =
   | { readonly type: 'shown' | 'start over'; readonly play: Play }
   | { readonly type: 'move' | 'go back' | 'toggle drop' | 'refuse drop' | 'ask for hint' }
-  | { readonly type: 'replay' | 'show solution' | 'try old trick' | 'stop watching' | 'ask to give up' };
+  | { readonly type: 'show solution' | 'try old trick' | 'stop watching' | 'ask to give up' };
 
 export const breakMachine = setup({
   types: {
@@ -51,7 +51,6 @@ export const breakMachine = setup({
         'toggle drop': '.dropping',
         'ask for hint': '.hint',
         'ask to give up': '.givingUp',
-        replay: 'watching.replay',
         'try old trick': 'watching.oldTrick',
       },
       states: {
@@ -69,9 +68,9 @@ export const breakMachine = setup({
       },
     },
     watching: {
-      initial: 'replay',
+      initial: 'solution',
       on: { 'stop watching': 'playing' },
-      states: { replay: {}, oldTrick: {}, solution: {} },
+      states: { oldTrick: {}, solution: {} },
     },
   },
 });

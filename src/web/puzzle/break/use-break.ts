@@ -1,14 +1,14 @@
 /** Derives all that a Break shows from the saved play, the solver's outlook and the state of its flow. */
 
 import { useMachine } from '@xstate/react';
-import { useCallback, useEffect, useMemo } from 'react';
+import { useCallback, useMemo } from 'react';
 import { isLossDue, meetsGoals, startBreak } from '#/course/puzzles/break';
 import type { NetworkMove } from '#/course/puzzles/manual-network';
 import { getBreakOutcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
 import { recordShownSolution } from '../frame/help';
-import { useMovePlayback } from '../playback/playback';
+import { type MovePlayback, useMovePlayback } from '../playback/playback';
 import type { PuzzlePanelProps } from '../puzzle-panel-props';
 import { formatInstruction, formatNextMove } from './break-feedback';
 import { breakMachine } from './break-machine';
@@ -37,17 +37,16 @@ export function useBreak(props: PuzzlePanelProps<BreakPuzzle>) {
     return flow.matches({ watching: 'oldTrick' }) ? start.replay(puzzle.oldTrick?.moves ?? []) : play;
   }
   const watched = getWatched();
-  const playback = useMovePlayback(flow.matches('watching') ? watched : null);
-  const hasReplayEnded = flow.matches({ watching: 'replay' }) && playback?.state === 'ended';
-  useEffect(() => {
-    if (hasReplayEnded) send({ type: 'stop watching' });
-  }, [hasReplayEnded, send]);
+  const demo = useMovePlayback(flow.matches('watching') ? watched : null);
+  const review = useMovePlayback(demo ? null : play, 'ended');
+  const playback = (demo ?? review) as MovePlayback;
+  const isWatching = demo !== null || playback.state !== 'ended';
 
   const isWon = isWin(puzzle, play);
   const deadEnd = outlook?.type === 'dead end' ? outlook : null;
   const isLost =
     !isWon && (deadEnd ? isLossDue(puzzle, play, deadEnd.keptMoves) : play.listMoves().length === 0);
-  const hasEnded = (playback ? playback.state === 'ended' : isWon || isLost) && shown === watched;
+  const hasEnded = (isWatching ? playback.state === 'ended' : isWon || isLost) && shown === watched;
   const result = useMemo(
     () => (hasEnded ? getBreakOutcome(puzzle, watched) : undefined),
     [hasEnded, puzzle, watched],
@@ -70,7 +69,11 @@ export function useBreak(props: PuzzlePanelProps<BreakPuzzle>) {
     shown,
     flow,
     send,
+    /** The play on the timeline: the learner's own, a solution or a failed try. */
+    watched,
     playback,
+    /** True unless the stage shows the learner's latest position. */
+    isWatching,
     instruction,
     isWon,
     isLost,
@@ -81,7 +84,7 @@ export function useBreak(props: PuzzlePanelProps<BreakPuzzle>) {
     lastChance: deadEnd && (wantsHint || (result && !isExam)) ? play.path[deadEnd.keptMoves] : undefined,
     hint: wantsHint ? (idea ?? formatNextMove(play, outlook)) : null,
     suggestedMove: wantsHint && !idea && outlook?.type === 'winnable' ? outlook.moves[0] : undefined,
-    canUndo: playback !== null || (undoTarget !== null && !(isLost && isExam)),
+    canUndo: isWatching || (undoTarget !== null && !(isLost && isExam)),
     onShown: useCallback((next: Play) => send({ type: 'shown', play: next }), [send]),
     makeMove(move: NetworkMove): void {
       if (isWon || isLost) return;
@@ -89,7 +92,8 @@ export function useBreak(props: PuzzlePanelProps<BreakPuzzle>) {
       save(play.after(move));
     },
     undo(): void {
-      if (playback) return send({ type: 'stop watching' });
+      if (demo) return send({ type: 'stop watching' });
+      if (isWatching) return playback.skip();
       send({ type: 'move' });
       save(undoTarget ?? play);
     },
@@ -105,9 +109,12 @@ export function useBreak(props: PuzzlePanelProps<BreakPuzzle>) {
       send({ type: 'ask for hint' });
       onChange({ ...saved, hints: saved.hints + 1 });
     },
-    askToGiveUp: () => send({ type: 'ask to give up' }),
+    askToGiveUp(): void {
+      review?.skip();
+      send({ type: 'ask to give up' });
+    },
     showSolution(): void {
-      if (flow.matches({ watching: 'solution' }) && playback?.state === 'ended') playback.toggle();
+      if (flow.matches({ watching: 'solution' }) && playback.state === 'ended') playback.toggle();
       send({ type: 'show solution' });
       recordShownSolution(props, isWon);
     },

@@ -1,33 +1,24 @@
-/** The timeline of the trial on a Defend's stage. An attack has no durations, so its axis counts moves. */
+/** The timeline of the trial on a Defend's stage. */
 
-import { useMemo, useRef } from 'react';
+import { useMemo } from 'react';
 import { listScriptedBars } from '#/course/puzzles/fault-bars';
 import { getStartUs } from '#/course/puzzles/fault-spans';
 import { Judge } from '#/course/puzzles/judge';
 import { readLaneDiagram } from '#/course/puzzles/lane-diagram';
 import type { Play } from '#/course/puzzles/play';
+import { getStepTrace, readPlayDiagram } from '#/course/puzzles/play-diagram';
 import type { TimelineSpec } from '#/course/schema/puzzle';
-import type { Entry } from '#/engine/sim';
 import type { Player } from '#/web/player';
 import { RunProvider } from '#/web/stage/run';
-import { type Playhead, Timeline, type TimelineProps } from '#/web/timeline/Timeline';
+import { Timeline, type TimelineProps } from '#/web/timeline/Timeline';
 import { RunChart } from '../chart/RunChart';
 import type { MovePlayback } from '../playback/playback';
+import { StepTimeline } from '../playback/StepTimeline';
 import { useAxisEnd, usePlayhead } from '../playback/use-playhead';
 import type { DefendState } from './use-defend';
 
 interface CommonProps extends Pick<TimelineProps, 'extent'> {
   spec: TimelineSpec | undefined;
-}
-
-/** Returns a play's trace with move numbers for times. The events of a move share the step that leads to its number. */
-function countSteps({ trace, path }: Play): readonly Entry[] {
-  const ends = path.map(({ view }) => view.index);
-  return trace.map((entry) => {
-    const move = ends.findIndex((end) => entry.event <= end);
-    const [before = 0, last = 0] = [ends[move - 1], ends[move]];
-    return { ...entry, at: move === 0 ? 0 : move - (last - entry.event) / (last - before) };
-  });
 }
 
 function AttackTimeline({
@@ -37,33 +28,17 @@ function AttackTimeline({
   extent,
 }: CommonProps & { attack: Play; playback: MovePlayback }) {
   const { diagram, faults } = useMemo(() => {
-    const { module } = attack.network;
-    const scenario = { ...attack.network.scenario, tryStartUs: 0 };
-    const trace = countSteps(attack);
-    const source = { scenario, module, trace, view: attack.view, judge: attack.createJudge() };
+    const { scenario, module } = attack.network;
     return {
-      diagram: spec && readLaneDiagram(spec, source),
-      faults: listScriptedBars(scenario, module, trace),
+      diagram: spec && readPlayDiagram(attack, spec),
+      faults: listScriptedBars(scenario, module, getStepTrace(attack)),
     };
   }, [attack, spec]);
-  const latest = useRef(playback);
-  // Each move renders the timeline again, so there are no frames to subscribe to.
-  latest.current = playback;
-  const playhead = useMemo(
-    (): Playhead => ({
-      end: attack.moves.length,
-      get: () => latest.current.play.moves.length,
-      subscribe: () => () => {},
-      seek: (value) => latest.current.seek(Math.round(value)),
-    }),
-    [attack],
-  );
-  const axis = { from: 0, to: Math.max(1, attack.moves.length), unit: 'steps' } as const;
   // Before the learner has chosen, the attack would give the answer away.
   return (
-    <Timeline
-      axis={axis}
-      playhead={playhead}
+    <StepTimeline
+      play={attack}
+      playback={playback}
       extent={extent === 'faint' ? 'played' : extent}
       diagram={diagram}
       faults={faults}
