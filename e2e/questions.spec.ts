@@ -54,6 +54,15 @@ async function finishQuestion(page: Page, question: Question): Promise<void> {
   await expect(panel).toHaveAttribute('data-tone', endsWithMiss ? 'failure' : 'success');
 }
 
+test('shows a question and its first option together on a phone, with room to spare', async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await openLesson(page, 'vector-clocks');
+  await button(page, /^Step 1: /).click();
+  await page.evaluate(() => scrollBy(0, -150));
+  await expect(getByPart(quizPanel(page), 'rules')).toBeInViewport({ ratio: 1 });
+  await expect(quizPanel(page).locator('[data-option]').first()).toBeInViewport({ ratio: 1 });
+});
+
 for (const slug of lessonSlugs) {
   test(`lesson ${slug}: its questions can be finished on a phone, after a miss`, async ({ page }) => {
     const { quiz }: { quiz: readonly Question[] } = await import(

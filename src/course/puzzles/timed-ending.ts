@@ -23,7 +23,7 @@ const TAIL_SECONDS = 0.25;
 /** The same after a chart's last change, so that the last dots of a stream have arrived. */
 const CHART_TAIL_SECONDS = 0.7;
 
-export interface TimedEnding {
+interface TimedEnding {
   readonly setup: Setup;
   /** What the run is judged by. */
   readonly conditions: readonly Condition[];
@@ -33,7 +33,7 @@ export interface TimedEnding {
   readonly stopUs: Micros | null;
 }
 
-export interface Setup {
+interface Setup {
   readonly scenario: Scenario;
   readonly module: ProtocolModule;
   readonly variant: Variant;

@@ -1,5 +1,4 @@
 /** The panel on which puzzles are played. It stores nothing: pages pass the saved play in. */
 
-export { Panel } from './frame/Panel';
 export { PuzzlePanel } from './PuzzlePanel';
 export { PlayStage } from './stages/PlayStage';

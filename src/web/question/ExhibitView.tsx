@@ -1,8 +1,8 @@
 /** Shows the code, configuration, log or proposal that a question is about. */
 
 import type { Exhibit } from '#/course/schema/quiz';
+import { InlineCode } from '#/web/ui/InlineCode';
 import styles from './ExhibitView.module.css';
-import { InlineCode } from './InlineCode';
 
 const MAX_DEPTH = 3;
 /** A listing with a longer line gets a smaller font on a phone. */

@@ -1,6 +1,6 @@
 import type { Prompt } from '#/course/grading/question-grader';
 import { Button, VisuallyHidden } from '#/web/ui';
-import { InlineCode } from './InlineCode';
+import { InlineCode } from '#/web/ui/InlineCode';
 import styles from './Question.module.css';
 import { shuffle, useShuffleSeed } from './shuffle';
 

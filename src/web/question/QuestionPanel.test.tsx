@@ -41,7 +41,7 @@ function open(id: string, initial: SavedResponses = { responses: [], hints: 0 })
 }
 
 const getPart = (name: string) => page.get(`[data-part=${name}]`);
-const getText = (name: string) => getPart(name).textContent;
+const getText = (name: string) => getPart(name).textContent.trim();
 const getTone = () => getPart('panel').dataset.tone;
 const choose = (id: string) => click(page.get(`[data-option=${id}]`));
 const listOptions = (filter = '') =>
@@ -61,7 +61,7 @@ describe('a prediction', () => {
     click(getPart('go-on'));
     expect(getText('stage')).toContain('$10 charged');
     expect(getTone()).toBe('success');
-    expect(getText('headline')).toBe('Right Answer: Once');
+    expect(getText('headline')).toBe('Right Answer: Once.');
     expect(getText('panel')).toContain('The end');
   });
 
@@ -69,7 +69,7 @@ describe('a prediction', () => {
     open('slow-request');
     choose('zero');
     expect(getTone()).toBe('failure');
-    expect(getText('headline')).toBe('Not quite Answer: Once');
+    expect(getText('headline')).toBe('Not quite Answer: Once.');
     expect(getText('panel')).not.toContain('The end');
     click(getPart('right-if'));
     expect(getText('feedback')).toContain('right if the network loses the request.');
@@ -78,6 +78,19 @@ describe('a prediction', () => {
     expect(getText('feedback')).toContain('This time: the browser retries twice.');
     choose('three');
     expect(getText('stage')).toContain('$30 charged');
+    expect(getTone()).toBe('success');
+  });
+
+  it('has a timeline only once it is answered, and keeps its verdict during a replay', () => {
+    setReducedMotion(false);
+    open('slow-request');
+    expect(page.container.querySelector('[data-part=timeline]')).toBeNull();
+    choose('one');
+    expect(getText('timeline')).not.toContain('arrives');
+    click(getPart('go-on'));
+    expect(getText('timeline')).toContain('arrives');
+    click(page.get('[aria-label="Play again"]'));
+    expect(getText('stage')).toContain('$0 charged');
     expect(getTone()).toBe('success');
   });
 
@@ -112,7 +125,7 @@ it('asks one possibility at a time, and plays its run', () => {
 
 it('counts each hint once, and shows the last one after a reload', () => {
   open('slow-request');
-  for (let i = 0; i < 3; i++) click(page.get('h3 + div > button'));
+  for (let i = 0; i < 3; i++) click(page.get('[data-part=toolbar] button'));
   expect(saved.hints).toBe(2);
   open('slow-request', saved);
   expect(getText('feedback')).toMatch(/^Hint: Does the service learn/);

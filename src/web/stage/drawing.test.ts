@@ -181,7 +181,7 @@ it('takes a slow message off the stage during the cut that loses it', async () =
   ];
   async function countMessages(atUs: number) {
     const run = await createRun('eventual', atUs, {}, commands);
-    const placed = createMotion(run, createStageModel(run)).placeMessages(atUs);
+    const placed = createMotion(run, createStageModel(run, 'wide')).placeMessages(atUs);
     return placed.filter(({ message }) => message.from === 'K' && message.sentAt < 1_900_000).length;
   }
   expect(await countMessages(1_500_000)).toBeGreaterThan(0);

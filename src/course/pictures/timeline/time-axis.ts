@@ -32,9 +32,9 @@ export function createEventAxis(periods: readonly LabelledPeriod[]): TimeAxis {
   const median = durations.toSorted((a, b) => a - b)[(durations.length - 1) >> 1] ?? 1;
   const gaps = durations.map((us) => GAP * Math.min(2.2, Math.max(0.5, Math.sqrt(us / median))));
   const sum = (from: number, until: number) => gaps.slice(from, until).reduce((a, b) => a + b, 0);
-  for (const span of periods.toSorted((a, b) => a.untilUs - a.fromUs - (b.untilUs - b.fromUs))) {
-    const [from, until] = [times.indexOf(span.fromUs), times.indexOf(span.untilUs)];
-    const factor = Math.max(1, span.width / sum(from, until));
+  for (const period of periods.toSorted((a, b) => a.untilUs - a.fromUs - (b.untilUs - b.fromUs))) {
+    const [from, until] = [times.indexOf(period.fromUs), times.indexOf(period.untilUs)];
+    const factor = Math.max(1, period.width / sum(from, until));
     for (let i = from; i < until; i++) gaps[i] = (gaps[i] as number) * factor;
   }
   const length = sum(0, gaps.length) || 1;

@@ -236,7 +236,7 @@ describe('Quiz', () => {
     choose('one');
     press('Recap');
     press('Restart the questions');
-    expect(getPart('question').textContent).toContain('retries twice');
+    expect(getPart('quiz').querySelector('[data-part=rules]')?.textContent).toContain('retries twice');
     choose('three');
     expect(getPart('panel').dataset.tone).toBe('success');
     press('Recap');

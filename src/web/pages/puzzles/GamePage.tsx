@@ -4,9 +4,8 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { listIds } from '#/course/grading/successors';
 import type { Play } from '#/course/puzzles/play';
 import { emptyProgress, getPuzzleMark, getPuzzleProgress, useAllProgress } from '#/web/progress';
-import { Panel, PlayStage } from '#/web/puzzle';
+import { PlayStage } from '#/web/puzzle';
 import { Link } from '#/web/router';
-import { PageTitle } from '#/web/router/PageTitle';
 import { Button, VisuallyHidden } from '#/web/ui';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 import { GameFrame } from './GameFrame';
@@ -14,6 +13,7 @@ import styles from './GamePage.module.css';
 import { NextButton } from './NextButton';
 import { describeOpening, getOpeningOutcome, listOpeningMoves, type StuckMessage } from './opening';
 import { findResumeIndex, getLevelDestination } from './puzzle-order';
+import { StoryPanel } from './StoryPanel';
 
 const MOVE_MS = 750;
 
@@ -143,13 +143,8 @@ export function GamePage({ start }: { start: Play }) {
   );
   return (
     <GameFrame chapterIndex={0} links={<Link to={firstLevelPath}>Skip</Link>}>
-      <Panel
-        title={title}
-        renderTitle={() => (
-          <PageTitle>
-            <span className={styles.title}>{title}</span>
-          </PageTitle>
-        )}
+      <StoryPanel
+        title={<span className={styles.title}>{title}</span>}
         stage={stage}
         headline={outcome && { text: outcome.text }}
         feedback={

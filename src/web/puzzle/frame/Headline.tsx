@@ -8,12 +8,7 @@ import styles from './Headline.module.css';
 export type VerdictTone = 'success' | 'failure' | 'price' | 'broken' | 'neutral';
 
 export interface HeadlineProps {
-  /** The answer to what was asked. */
-  text: ReactNode;
-  /** How the learner has done: "You win". */
-  verdict?: string | undefined;
-  /** Colours the verdict. Leave it out if the run isn't the learner's own result. */
-  tone?: VerdictTone | undefined;
+  text: string;
   /** A smaller line below the text. */
   detail?: string | undefined;
 }
@@ -38,15 +33,10 @@ const renderClauses = (text: string) =>
     </Fragment>
   ));
 
-export function Headline({ text, verdict, tone, detail }: HeadlineProps) {
+export function Headline({ text, detail }: HeadlineProps) {
   return (
     <div className={styles.headline} data-part="headline">
-      {verdict && (
-        <>
-          <VerdictLabel tone={tone}>{verdict}</VerdictLabel>{' '}
-        </>
-      )}
-      <strong className={styles.text}>{typeof text === 'string' ? renderClauses(text) : text}</strong>
+      <strong className={styles.text}>{renderClauses(text)}</strong>
       {detail && <span className={styles.detail}> {attachUnits(detail)}</span>}
     </div>
   );

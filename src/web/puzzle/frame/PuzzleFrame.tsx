@@ -1,5 +1,5 @@
 /**
- * The layout of every puzzle, and of the Lab: goal band, result, stage, timeline, controls and a toolbar. The words have
+ * The layout of puzzles, questions and the Lab: goal band, result, stage, timeline, controls and a toolbar. The words have
  * their room from the start, so that the stage keeps its size. A page sets its height with the CSS variable `--frame-height`.
  */
 
@@ -7,19 +7,8 @@ import { type KeyboardEventHandler, type ReactNode, useRef, useState } from 'rea
 import type { SavedPlay } from '#/course/puzzles/solution';
 import type { Puzzle } from '#/course/schema/puzzle';
 import { stripTerms, type TermDefinitions } from '#/course/term-markup';
-import {
-  attachUnits,
-  Button,
-  cx,
-  Dialog,
-  IconButton,
-  InfoIcon,
-  Menu,
-  type MenuAction,
-  MoreIcon,
-} from '#/web/ui';
-import type { HistorySource } from '../history/HistoryView';
-import { LazyHistory } from '../history/LazyHistory';
+import { attachUnits, Button, cx, IconButton, InfoIcon, Menu, type MenuAction, MoreIcon } from '#/web/ui';
+import { InlineCode } from '#/web/ui/InlineCode';
 import type { KeyMomentControl } from '../playback/use-key-moment';
 import type { PuzzlePanelProps } from '../puzzle-panel-props';
 import { VerdictLabel, type VerdictTone } from './Headline';
@@ -51,11 +40,13 @@ export interface ResultLine {
 
 interface PuzzleFrameProps {
   /** What the page has passed to the panel. */
-  panel: Pick<PuzzlePanelProps, 'isInArticle' | 'isExam' | 'renderTitle' | 'menuItems' | 'getShareUrl'> & {
+  panel: Pick<PuzzlePanelProps, 'isInArticle' | 'isExam' | 'renderTitle' | 'menuItems'> & {
+    /** Without it, there is nothing to share. */
+    readonly getShareUrl?: PuzzlePanelProps['getShareUrl'];
     readonly saved: Pick<SavedPlay, 'best'>;
     readonly loaded: {
       readonly puzzle: Pick<Puzzle, 'title' | 'situation' | 'rules' | 'concept'> & {
-        readonly kind: Puzzle['kind'] | 'sandbox' | 'lab';
+        readonly kind: Puzzle['kind'] | 'sandbox' | 'lab' | 'question';
       };
       readonly definitions?: TermDefinitions | undefined;
     };
@@ -70,8 +61,6 @@ interface PuzzleFrameProps {
   isStacked?: boolean;
   stage: ReactNode;
   timeline?: ReactNode;
-  /** How a Break's result came about. */
-  history?: HistorySource | undefined;
   result: ResultLine;
   controls: ReactNode;
   /** Small buttons for playback, Undo and Reset. */
@@ -96,7 +85,11 @@ const Verdict = ({ verdict, tone, headline }: ResultLine) => (
   <>
     {verdict && <VerdictLabel tone={tone}>{verdict}</VerdictLabel>}
     {verdict && headline && ' '}
-    {headline && <strong>{attachUnits(toSentence(headline))}</strong>}
+    {headline && (
+      <strong>
+        <InlineCode text={toSentence(headline)} />
+      </strong>
+    )}
   </>
 );
 
@@ -117,9 +110,9 @@ function GoalBand({ panel, goalLabel, goals, result, showsVerdict }: GoalBandPro
       <Verdict {...result} headline={result.isAway ? undefined : result.headline} />
     </div>
   );
-  // The goal stays after a miss, and wherever it says what the system is.
+  // The goal stays after a miss, and wherever it says what the system is or what was asked.
   const hidesGoal =
-    showsVerdict && result.tone !== 'failure' && puzzle.kind !== 'lab' && puzzle.kind !== 'brief';
+    showsVerdict && result.tone !== 'failure' && !['lab', 'brief', 'question'].includes(puzzle.kind);
   if (isInArticle) {
     return (
       <div className={cx(className, saved.best && styles.solved)} data-part="goal" tabIndex={-1}>
@@ -153,33 +146,28 @@ function GoalBand({ panel, goalLabel, goals, result, showsVerdict }: GoalBandPro
   );
 }
 
-function FrameMenu({ panel, history, onOpenInLab, dare, menuItems = [] }: PuzzleFrameProps) {
-  const [isHistoryOpen, setIsHistoryOpen] = useState(false);
+function FrameMenu({ panel, onOpenInLab, dare, menuItems = [] }: PuzzleFrameProps) {
+  const { getShareUrl } = panel;
   const share = useShare();
   const text = dare ?? `“${panel.loaded.puzzle.title}”: can you do it?`;
   const items: (MenuAction | false | undefined)[] = [
     ...menuItems,
-    history && { id: 'history', label: `Show the ${history.kind}`, onSelect: () => setIsHistoryOpen(true) },
     onOpenInLab && { id: 'lab', label: 'Open in the Lab', onSelect: onOpenInLab },
-    !panel.isExam && {
-      id: 'share',
-      label: 'Share',
-      onSelect: () => void share(`${text} ${panel.getShareUrl()}`),
-    },
+    !panel.isExam &&
+      getShareUrl && {
+        id: 'share',
+        label: 'Share',
+        onSelect: () => void share(`${text} ${getShareUrl()}`),
+      },
     ...(panel.menuItems ?? []),
   ];
   return (
-    <>
-      <Menu
-        label="More"
-        align="end"
-        items={items.flatMap((item) => item || [])}
-        renderTrigger={(trigger) => <IconButton {...trigger} label="More" icon={<MoreIcon size={20} />} />}
-      />
-      <Dialog open={isHistoryOpen} onClose={() => setIsHistoryOpen(false)} title="The run over time">
-        {isHistoryOpen && history && <LazyHistory source={history} className={styles.historyDialog} />}
-      </Dialog>
-    </>
+    <Menu
+      label="More"
+      align="end"
+      items={items.flatMap((item) => item || [])}
+      renderTrigger={(trigger) => <IconButton {...trigger} label="More" icon={<MoreIcon size={20} />} />}
+    />
   );
 }
 
@@ -266,19 +254,7 @@ function Sentence({
 }
 
 export function PuzzleFrame(props: PuzzleFrameProps) {
-  const {
-    panel,
-    goalLabel,
-    goals,
-    timeline,
-    hasStarted,
-    isStacked,
-    stage,
-    history,
-    result,
-    controls,
-    tools,
-  } = props;
+  const { panel, goalLabel, goals, timeline, hasStarted, isStacked, stage, result, controls, tools } = props;
   const { loaded, isInArticle } = panel;
   const { verdict, tone, headline, action } = result;
   const { situation = '', rules } = loaded.puzzle;
@@ -325,9 +301,6 @@ export function PuzzleFrame(props: PuzzleFrameProps) {
         <div className={cx('supplemental', styles.views)}>
           <div className={styles.stage} data-part="stage-area" tabIndex={-1}>
             {stage}
-            {history && !isInArticle && !isStacked && (
-              <LazyHistory source={history} className={styles.history} />
-            )}
           </div>
           {timeline && (
             <div className={styles.timeline} tabIndex={-1}>

@@ -1,12 +1,10 @@
 /** Plays what the learner only watches: a replay, an attack or a bad day. */
 
-import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { describeOutcome } from '#/course/puzzles/describe-play';
 import type { Play } from '#/course/puzzles/play';
 import type { Micros } from '#/engine/sim';
 import type { Player } from '#/web/player';
-import { useRun } from '#/web/stage/run';
-import { usePainter } from '#/web/stage/use-painter';
 import { BackIcon, IconButton, PauseIcon, PlayIcon, ResetIcon, SkipIcon, StepIcon } from '#/web/ui';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 import { useIsActive } from '../frame/ActiveRegion';
@@ -133,30 +131,6 @@ export function combinePlaybacks(all: readonly Playback[]): Playback {
     stepBack: forEach('stepBack'),
     skip: forEach('skip'),
   };
-}
-
-const PROGRESS_STEPS = 100;
-/** The track shines through, so it suits both themes. */
-const PROGRESS_COLOUR = 'rgb(128 128 128 / 80%)';
-
-/** A question's progress. A canvas, because even a changed transform makes frames late. */
-export function RunProgress({ stopUs = null }: { stopUs?: Micros | null }) {
-  const run = useRun();
-  const ref = useRef<HTMLCanvasElement>(null);
-  const paintedSteps = useRef(0);
-  usePainter((atUs) => {
-    const scale = run.timeScale();
-    const startMs = scale.msAt(run.scenario.tryStartUs ?? 0);
-    const endMs = stopUs === null ? scale.lengthMs : scale.msAt(stopUs);
-    const steps = Math.round((PROGRESS_STEPS * (scale.msAt(atUs) - startMs)) / (endMs - startMs));
-    const context = steps !== paintedSteps.current && ref.current?.getContext('2d');
-    if (!context) return;
-    paintedSteps.current = steps;
-    context.clearRect(0, 0, PROGRESS_STEPS, 1);
-    context.fillStyle = PROGRESS_COLOUR;
-    context.fillRect(0, 0, steps, 1);
-  });
-  return <canvas ref={ref} className={styles.progress} width={PROGRESS_STEPS} height={1} />;
 }
 
 const TOGGLES = {

@@ -4,9 +4,9 @@ import type { ComponentType } from 'react';
 import { getChoices } from '#/course/grading/choices';
 import type { Question } from '#/course/schema/quiz';
 import { ExhibitView } from '#/web/question/ExhibitView';
-import { InlineCode } from '#/web/question/InlineCode';
 import { shuffle } from '#/web/question/shuffle';
 import { cx } from '#/web/ui';
+import { InlineCode } from '#/web/ui/InlineCode';
 import styles from './Quiz.module.css';
 
 /** Every copy of a handout has the same order, but not the author's, who tends to write the key first. */

@@ -1,4 +1,4 @@
-import { attachUnits } from '#/web/ui';
+import { attachUnits } from './attach-units';
 
 /** Renders a text in which backticks mark inline code. */
 export function InlineCode({ text }: { text: string }) {

@@ -1,0 +1,51 @@
+/**
+ * The layout of the game's opening and its chapters' endings, which tell a story and have no goal. It is as high as the
+ * viewport, less the CSS variable `--panel-offset`.
+ */
+
+import { type ReactNode, useRef } from 'react';
+import { Headline, type HeadlineProps } from '#/web/puzzle/frame/Headline';
+import { useVerdictInSight } from '#/web/puzzle/frame/use-verdict-in-sight';
+import { PageTitle } from '#/web/router/PageTitle';
+import styles from './StoryPanel.module.css';
+
+export interface StoryPanelProps {
+  title: ReactNode;
+  /** Gets all the room that is left. */
+  stage: ReactNode;
+  /** The outcome, above the stage. */
+  headline?: HeadlineProps | undefined;
+  /** Announced when it changes. Three lines are reserved for it. */
+  feedback: ReactNode;
+  /** The main buttons. */
+  controls: ReactNode;
+  /** A row of quiet buttons. */
+  tools?: ReactNode;
+}
+
+export function StoryPanel({ title, stage, headline, feedback, controls, tools }: StoryPanelProps) {
+  const ref = useRef<HTMLDivElement>(null);
+  useVerdictInSight(ref, headline?.text);
+  return (
+    <div ref={ref} className={styles.container} data-part="panel">
+      <div className={styles.panel}>
+        <div className={styles.intro}>
+          <PageTitle>{title}</PageTitle>
+        </div>
+        <div className={styles.stage} tabIndex={-1}>
+          <div className={styles.band} aria-live="polite">
+            {headline && <Headline {...headline} />}
+          </div>
+          <div className={styles.drawing}>{stage}</div>
+        </div>
+        <div className={styles.response} tabIndex={-1}>
+          <div className={styles.feedback} role="status" data-part="feedback">
+            {feedback}
+          </div>
+          <div className={styles.controls}>{controls}</div>
+          {tools && <div className={styles.tools}>{tools}</div>}
+        </div>
+      </div>
+    </div>
+  );
+}
