@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { readCourse } from '../src/course/node/read-course';
 import { getFullRules } from '../src/course/puzzles/full-rules';
 import { stripTerms } from '../src/course/term-markup';
-import { button, getByPart, selectInMenu, waitForPage, watchClipboard } from './support/actions';
+import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { readSolvedPuzzles, solvePuzzle } from './support/frame';
 import { keyboardDriver, pointerDriver } from './support/input-driver';

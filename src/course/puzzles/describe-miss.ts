@@ -18,7 +18,7 @@ export function describeMiss(
   { scenario, module, run, context: { moves } }: Judge,
   { on, name }: NonNullable<ReasonCase['missedMessage']>,
 ): string | null {
-  const [first, ...repeats] = readMessages(getLabels(scenario, module), run.trace, run.view.messages).filter(
+  const [first, ...repeats] = readMessages(getLabels(scenario, module), run.trace, run.view).filter(
     ({ sent }) => sent.at >= getStartUs(scenario) && matchesPattern(on as Pattern, sent),
   );
   if (!first?.end) return null;

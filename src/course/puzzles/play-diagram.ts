@@ -43,5 +43,12 @@ export function readPlayDiagram(play: Play, spec?: TimelineSpec): LaneDiagram {
     view: { ...play.view, at, messages },
     judge: play.createJudge(),
   };
-  return spec ? readLaneDiagram(spec, source) : readDefaultDiagram(source, () => false);
+  const diagram = spec ? readLaneDiagram(spec, source) : readDefaultDiagram(source, () => false);
+  // The axis has room for further moves, about which nothing is known.
+  const clip = <Period extends { to: number }>(period: Period) => ({
+    ...period,
+    to: Math.min(period.to, at),
+  });
+  const { bars, outages, splits } = diagram;
+  return { ...diagram, bars: bars.map(clip), outages: outages.map(clip), splits: splits.map(clip) };
 }

@@ -25,8 +25,6 @@ const CHART_TAIL_SECONDS = 0.7;
 
 interface TimedEnding {
   readonly setup: Setup;
-  /** What the run is judged by. */
-  readonly conditions: readonly Condition[];
   /** The whole run, also after `stopUs`. */
   readonly end: FinishedRun;
   /** The time of the deciding frame, or null if that is the last. */
@@ -108,8 +106,7 @@ export function getDayEnding(
   const outcome = getTrialOutcome(puzzle, trial, judge);
   const failure = trial.failures.find(({ when }) => judge.meets(when));
   const setup = { scenario, module, variant };
-  const judged = outcome.when?.length ? outcome.when : trial.failures.flatMap(({ when }) => when);
-  const ending = { setup, outcome, end, conditions: judged };
+  const ending = { setup, outcome, end };
   // Tries that are compared, along a slider or side by side, must all play to their end.
   const isCompared = puzzle.viewpoint || hasSlider(puzzle);
   if (puzzle.chart || trial.limits) return { ...ending, stopUs: findChartEnd(end, scenario) };
@@ -128,7 +125,7 @@ export function getQuestionEnding(setup: Setup, checks: readonly Check[]): Timed
   const { scenario, module, variant } = setup;
   const end = runToEnd(scenario, module, variant);
   const { status, isNeutral, involved } = new Judge(scenario, module, end, true).getResult();
-  const ending = { setup, end, conditions: checks };
+  const ending = { setup, end };
   if (status === 'violated' || (status === 'ok' && !isNeutral)) return { ...ending, stopUs: null };
   const stopUs = findLastChange(setup, checks, end);
   // The frame must show the answer, so the requests that are in trouble must have ended.
