@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { chromium, expect, type Locator, type Page } from '@playwright/test';
 import { ensureBrowser } from '../src/tooling/scripts/browsers.mjs';
 import { serve } from '../src/tooling/scripts/serve.mjs';
-import { button, getByPart, waitForPage } from './support/actions';
+import { button, waitForPage } from './support/actions';
 import { feedback } from './support/frame';
 import { openArticle } from './support/lesson-puzzles';
 import { getBox, getCentre, getLinkCentre, move, type Point } from './support/stage';
