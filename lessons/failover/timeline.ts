@@ -1,7 +1,6 @@
-import { defineTimeline, run } from '#/course/author';
-import { isLost } from './conditions';
+import { defineTimeline, ms, not, run } from '#/course/author';
+import { copyForB, hasOrder, isLost, ORDER_IDS, receiptFromA } from './conditions';
 
-const ORDER_IDS = { Ada: 1, Raj: 2, Mia: 3, Eli: 4, Ida: 5 };
 /** An order that is sent again is saved by a later primary, and maybe under another number. */
 const EPOCHS = [1, 2, 3];
 const NUMBERS = [1, 2, 3, 4, 5];
@@ -11,7 +10,7 @@ const answers = ['B', 'C'].map((from) => ({ on: { type: 'sent', kind: 'status', 
 const otherReceipts = Object.entries(ORDER_IDS).map(
   ([name, id]) =>
     ({
-      on: { type: 'persisted', key: 'receipts', contains: { id, number: id, epoch: 1 } },
+      on: receiptFromA(id),
       label: `${name}: “saved”`,
       tone: 'ok',
       when: [run.counts('lost', { atLeast: 2 })],
@@ -81,3 +80,34 @@ export function followOrder(name: keyof typeof ORDER_IDS, untilUs: number, { sho
     ],
   });
 }
+
+const orders = Object.entries(ORDER_IDS);
+
+/** Shows whose orders A has confirmed, and whose copies have left for B. */
+export const allOrders = defineTimeline({
+  lanes: { shop: 'Shop', A: 'A', B: 'B' },
+  untilUs: 1400 * ms,
+  arrows: orders.flatMap(([label, id]) => [
+    {
+      on: { type: 'sent', kind: 'order', to: 'A', contains: [id] },
+      label: id === ORDER_IDS.Mia ? label : '',
+    },
+    {
+      on: { type: 'sent', kind: 'saved', contains: receiptFromA(id).contains },
+      label: id === ORDER_IDS.Ada ? 'saved' : '',
+      isDeciding: true,
+    },
+    { on: copyForB(id), label, isDeciding: true },
+  ]),
+  bars: [],
+  marks: [
+    ...orders.flatMap(
+      ([label, id]) =>
+        [
+          { on: receiptFromA(id), label, tone: 'harm', when: [isLost, not(hasOrder('B', id))] },
+          { on: receiptFromA(id), label, tone: 'ok' },
+        ] as const,
+    ),
+    { on: takeover, label: 'takes over' },
+  ],
+});

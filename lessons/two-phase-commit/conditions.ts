@@ -1,6 +1,6 @@
 /** What the puzzles, the timeline and the sandbox ask about a run. */
 
-import { now, run } from '#/course/author';
+import { keyMoment, now, run } from '#/course/author';
 
 export const hasStatus = (node: string, status: string) => now.node(node, { durable: { status } });
 export const hasRoom = hasStatus('hotel', 'committed');
@@ -13,3 +13,11 @@ export const hasSeat = hasStatus('airline', 'committed');
 export const isHalfBooked = run.violates('atomic');
 export const isSeatSold = now.stores('airline', 'buyer', 'ben');
 export const abortsAtRestart = run.hasFacts({ isAbortedAtRestart: true });
+
+export const airlineAsks = { type: 'sent', kind: 'inquiry', from: 'airline' } as const;
+export const asksCrashedSite = keyMoment(
+  { after: airlineAsks },
+  'The airline asks for the decision, but the site is down.',
+  isSeatLocked,
+  isSiteDown,
+);

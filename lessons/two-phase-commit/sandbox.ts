@@ -1,5 +1,20 @@
-import { adapt, anyOf, defineSandbox, ms, not, now, run, say, second } from '#/course/author';
 import {
+  adapt,
+  allOf,
+  anyOf,
+  defineSandbox,
+  disturbed,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  second,
+} from '#/course/author';
+import {
+  airlineAsks,
+  asksCrashedSite,
   hasLogged,
   hasRoom,
   hasSeat,
@@ -19,6 +34,42 @@ const abortsAfterTwoYesVotes = [
   run.hasFacts({ hasVoteTimedOut: true }),
   run.has({ type: 'persisted', contains: 'gave up' }, 0),
 ];
+const VOTERS = ['hotel', 'airline'];
+const DECISIONS = ['commit', 'abort'];
+const givesUp = (node: string) => ({ type: 'persisted', node, contains: 'gave up' }) as const;
+const hasMissedDecision = (to: string) =>
+  allOf(
+    hasStatus(to, 'prepared'),
+    not(now.node(to, { status: 'crashed' })),
+    anyOf(...DECISIONS.map((kind) => run.has({ type: 'dropped', kind, to }))),
+    ...DECISIONS.map((kind) => not(now.waiting({ kind, to }))),
+  );
+const hasLastingCut = allOf(
+  run.has({ type: 'dropped', reason: 'cut' }),
+  run.has({ type: 'command', verb: 'heal' }, 0),
+);
+/** A question would have ended the lock. */
+const isForgotten = [
+  now.params({ givesUp: false }),
+  not(anyOf(asksAgain, isSiteDown, hasLastingCut)),
+  anyOf(...VOTERS.map(hasMissedDecision)),
+];
+const isPurchaseLost = run.hasFacts({ isPurchaseLost: true });
+const hasNoYesVote = run.has({ type: 'sent', kind: 'vote', contains: 'yes' }, 0);
+const crashesBeforeCommit = (node: string) =>
+  run.inOrder(
+    { type: 'crashed', node },
+    node === 'site'
+      ? { type: 'sent', kind: 'commit', to: 'airline' }
+      : { type: 'delivered', kind: 'commit', to: node },
+  );
+const isUndisturbed = [
+  hasRoom,
+  hasSeat,
+  not(
+    anyOf(...['prepare', 'vote', 'commit'].map(disturbed), ...['site', ...VOTERS].map(crashesBeforeCommit)),
+  ),
+];
 
 export default defineSandbox({
   replays: 'lock-the-last-seat',
@@ -30,9 +81,19 @@ export default defineSandbox({
   timeline,
   settleUs: 2600 * ms,
   switches: [
-    { id: 'wait', label: 'Yes voters never give up', off: { params: { givesUp: true } } },
+    {
+      id: 'wait',
+      label: 'Yes voters never give up',
+      off: { params: { givesUp: true } },
+      attack: ['off wait', 'crash site from 500ms to 2500ms'],
+    },
     // No run lasts this long.
-    { id: 'ask', label: 'Yes voters keep asking', off: { params: { inquiryIntervalUs: 60 * second } } },
+    {
+      id: 'ask',
+      label: 'Yes voters keep asking',
+      off: { params: { inquiryIntervalUs: 60 * second } },
+      attack: ['off ask', 'drop commit 1 site>airline'],
+    },
   ],
   outcomes: [
     { when: [isHalfBooked, anyOf(hasRoom, hasSeat)], text: 'Half a trip', status: 'violated' },
@@ -42,53 +103,107 @@ export default defineSandbox({
       status: 'violated',
       reaction: { person: 'Nora', mood: 'upset' },
     },
-    { when: [isSeatLocked], text: 'The seat is still locked', status: 'degraded' },
-    { when: [isLocked], text: 'The room is still locked', status: 'degraded' },
-    {
-      when: [hasRoom, hasSeat, run.hasFacts({ isPurchaseLost: true })],
-      text: 'Booked, but Ben has no answer',
-      status: 'degraded',
-    },
+    { when: isForgotten, text: 'Locked for ever', status: 'violated' },
+    { when: [isSeatLocked], text: 'The seat is still locked', status: 'uncovered' },
+    { when: [isLocked], text: 'The room is still locked', status: 'uncovered' },
+    { when: [hasRoom, hasSeat, isPurchaseLost], text: 'Ben has no answer', status: 'uncovered' },
+    { when: [hasNoYesVote], text: 'Neither room nor seat', status: 'untested' },
+    { when: isUndisturbed, text: 'A room and a seat', status: 'untested' },
+    { when: [not(hasLogged('commit'))], text: 'Neither room nor seat', status: 'degraded' },
     {
       when: [hasRoom, hasSeat, run.violates('locks are short')],
       text: 'Booked, after a long lock',
       status: 'degraded',
     },
     { when: [hasRoom, hasSeat], text: 'A room and a seat', status: 'ok' },
-    { when: [not(hasLogged('commit'))], text: 'Neither room nor seat', status: 'degraded' },
   ],
   reasons: [
+    ...VOTERS.map((node) => ({
+      ...say(
+        `The site logged “commit”. The ${node} didn’t hear that within 2 s, and guessed “abort”.`,
+        isHalfBooked,
+        run.has(givesUp(node)),
+      ),
+      keyMoment: keyMoment(
+        { after: givesUp(node) },
+        `The ${node} gives up, although the site’s log says “commit”.`,
+        hasLogged('commit'),
+      ),
+    })),
+    ...VOTERS.map((node) => ({
+      ...say(
+        `The decision for the ${node} was lost. The site still knows it, but the ${node} never asks.`,
+        ...isForgotten,
+        hasMissedDecision(node),
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'dropped', from: 'site', to: node } },
+        `The decision is lost, so the ${node} keeps its lock.`,
+        hasStatus(node, 'prepared'),
+      ),
+    })),
+    {
+      ...say(
+        'Nothing unsafe happened, but only the crashed site can end this lock. Restart it to see how.',
+        isSeatLocked,
+        isSiteDown,
+        run.has({ type: 'dropped', kind: 'inquiry', from: 'airline', reason: 'receiver down' }),
+      ),
+      keyMoment: asksCrashedSite,
+    },
     say(
-      'Ben asks only once, and his request or its answer never arrived.',
+      'Nothing unsafe happened. But no fix can release a yes voter’s lock until the decision reaches it.',
+      isLocked,
+    ),
+    say(
+      'Nora’s trip is safe. But Ben asks only once, and his request or its answer never arrived.',
       hasRoom,
       hasSeat,
-      run.hasFacts({ isPurchaseLost: true }),
+      isPurchaseLost,
     ),
-    say(
-      'The site had logged “commit”. A yes voter didn’t hear that within 2 s, and guessed “abort”.',
-      isHalfBooked,
-    ),
-    say(
-      'A yes voter may not guess, so it waits for the site. Restart the site to see what its log says.',
-      isLocked,
-      isSiteDown,
-    ),
-    say(
-      'Both voted yes, but a vote didn’t arrive within 1 s. Until it has decided, the site may abort.',
-      ...abortsAfterTwoYesVotes,
-      not(isLocked),
-    ),
-    say(
-      'The decision hasn’t reached a yes voter, and that voter never asks for it.',
-      isLocked,
-      not(asksAgain),
-    ),
+    say('Neither the hotel nor the airline voted yes, so neither had to wait for a decision.', hasNoYesVote),
+    say('No fault hit the votes or the decision.', ...isUndisturbed),
+    {
+      ...say(
+        'Both voted yes, but a vote didn’t arrive within 1 s. Until it has decided, the site may abort.',
+        ...abortsAfterTwoYesVotes,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'timer fired', node: 'site', name: 'timeout' } },
+        'After 1 s, the site still lacks a vote, so it logs “abort”.',
+        hasLogged('abort'),
+      ),
+    },
     say(
       'Ben bought the seat before “prepare” came, so the airline voted no.',
       hasStatus('airline', 'voted no'),
-      not(isLocked),
       run.has({ type: 'completed', node: 'site', contains: 'sold out' }),
     ),
+    say(
+      'That was luck: “commit” reached both voters before they gave up.',
+      hasRoom,
+      hasSeat,
+      now.params({ givesUp: true }),
+    ),
+    say(
+      'That was luck: “commit” reached both voters, although neither asked for it.',
+      hasRoom,
+      hasSeat,
+      not(asksAgain),
+    ),
+    {
+      ...say(
+        'The airline kept the seat locked, and asked for the decision until “commit” arrived.',
+        hasRoom,
+        hasSeat,
+        run.has(airlineAsks),
+      ),
+      keyMoment: keyMoment(
+        { after: airlineAsks },
+        'The airline doesn’t guess: it keeps the lock, and asks.',
+        isSeatLocked,
+      ),
+    },
   ],
   goals: [
     {

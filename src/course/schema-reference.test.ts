@@ -74,7 +74,7 @@ Import these builders from [\`#/course/author\`](../src/course/author/index.ts).
 | \`sayTiming('The cut came too late.', …)\` | Like \`say\`, for a miss that draws attention to the ends of the learner’s faults |
 | \`defineTimeline({ lanes, … })\`, \`defineSandbox({ switches, … })\` | The [lanes](#timeline) that several puzzles share, and the default export of \`sandbox.ts\` |
 | \`goal('$20 is charged', 'She didn’t pay twice', run.counts('charges', 2))\` | One of a Break’s \`goals\`, with the headline of a play that misses it |
-| \`not(a, b)\`, \`anyOf(a, b)\` | Not all of these conditions hold, or at least one does |
+| \`not(a, b)\`, \`anyOf(a, b)\`, \`allOf(a, b)\` | Not all of these conditions hold, at least one does, or all do |
 | \`now.node('S3', { state: { role: 'leader' } })\`, \`now.stores('A', 'log', 7)\` | At present, the node has these fields, or its disk has this value under the key |
 | \`now.waiting('receipt')\`, \`now.params({ retries: 1 })\` | Such a message is on its link, or the parameters have these values |
 | \`used('cut A')\` | In a Live puzzle: one of the learner’s moves has all these words |

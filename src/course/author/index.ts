@@ -4,6 +4,7 @@ export * from '#/engine/scenario/builders';
 export { numbers, run } from './checks';
 export { claim, registerHistory, row } from './claims';
 export {
+  allOf,
   anyOf,
   breaks,
   definePuzzles,

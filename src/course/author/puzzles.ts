@@ -109,6 +109,8 @@ export const not = (...conditions: AuthoredCondition[]) => ({ not: conditions })
 /** Holds if a run is outside one of its trial's `limits`. */
 export const breaks = (limit: Authored<Limit>) => not(toCheck(limit as Limit));
 export const anyOf = (...conditions: AuthoredCondition[]) => ({ any: conditions });
+/** Joins conditions into one, such as an alternative of `anyOf`. */
+export const allOf = (...conditions: AuthoredCondition[]) => not(not(...conditions));
 
 /** Removes nodes that play no part, with their links, disks, calls and knobs. */
 export function withoutNodes(scenario: Authored<Scenario>, ...ids: readonly string[]): Authored<Scenario> {

@@ -19,7 +19,7 @@ import type { FailoverDisk, FailoverMessages, FailoverParams } from './types';
 const MAX_FULL_NAMES = 5;
 /** With more orders than this, cells and messages have no text. */
 const MAX_NAMED_ORDERS = 10;
-const [WIDTH, HEIGHT] = [448, 260];
+const [WIDTH, HEIGHT] = [416, 260];
 const ROW_WIDTH = 190;
 
 const PROGRESS_KEYS = ['orders placed', 'receipts', 'membership'];
@@ -133,7 +133,7 @@ function drawCustomer(run: SceneRun, shop: NodeView): Mark[] {
     { type: 'text', at: run.at(shop.id, -100, 0), text: name, size: 15, alt: '' },
   ];
   if (!lost) return marks;
-  return [...marks, { type: 'token', at: run.at(shop.id, -84, 46), text: 'It’s gone?!', size: 15, tail: at }];
+  return [...marks, { type: 'token', at: run.at(shop.id, -76, 46), text: 'It’s gone?!', size: 15, tail: at }];
 }
 
 function drawShop(run: SceneRun, shop: NodeView): Mark[] {
@@ -215,10 +215,10 @@ export const failoverScene: Scene = {
   place() {
     const database = (at: Point): NodePlace => ({ at, shape: 'database', size: [50, 42] });
     return {
-      shop: { at: [142, 77], shape: 'box', size: [56, 40] },
-      A: database([306, 77]),
-      B: database([306, 200]),
-      C: database([142, 200]),
+      shop: { at: [126, 77], shape: 'box', size: [56, 40] },
+      A: database([290, 77]),
+      B: database([290, 200]),
+      C: database([126, 200]),
     };
   },
 

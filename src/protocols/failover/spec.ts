@@ -4,8 +4,9 @@ import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, hasLostDisk } from '#/engine/contracts/spec';
 import { formatShortfall } from '#/engine/results/format-result';
-import { formatCount } from '#/engine/text';
+import { formatCount, formatList } from '#/engine/text';
 import { getFailovers, getPrimaryNode, getReceipts, hasOrder } from './failovers';
+import { getCustomer } from './labels';
 import { getOrderCount } from './shop';
 import type { FailoverParams, Receipt } from './types';
 
@@ -48,6 +49,7 @@ export const failoverSpec = defineSpec({
       unanswered: run.counts.unanswered,
       unplaced: getOrderCount(params) - run.counts.total,
       lost: latest?.missing.length ?? 0,
+      lostCustomers: formatList(latest?.missing.map(({ id }) => getCustomer(id)) ?? []),
       reused: new Set(
         receipts.map(({ number }) => number).filter((number, i, all) => all.indexOf(number) < i),
       ).size,

@@ -49,7 +49,7 @@ function drawSite(run: SceneRun): Mark[] {
   return [
     { type: 'text', node, at: at(node, 0, -24), text: 'Site', size: 17 },
     ...pips,
-    { type: 'text', node, at: at(node, 0, 24), text: 'votes', size: 14, isLight: true, alt: '' },
+    { type: 'text', node, at: at(node, 0, 24), text: 'votes', size: 15, isLight: true, alt: '' },
     ...drawTimer(run, node, 'timeout'),
     // The log is on disk, so it doesn't fade with a crashed site.
     { type: 'text', at: at(node, 96, -38), text: 'log', isLight: true, alt: '' },
@@ -236,13 +236,13 @@ function describeEvent(event: SceneEvent): string | null {
 }
 
 export const bookingScene: Scene = {
-  size: [480, 276],
+  size: [448, 260],
   maxBend: 12,
   place: () => ({
-    site: { at: [240, 52], shape: 'circle', size: [84, 84] },
-    hotel: { at: [66, 198], shape: 'circle', size: [76, 76] },
-    airline: { at: [414, 198], shape: 'circle', size: [76, 76] },
-    ben: { at: [226, 230], shape: 'none', size: [48, 48] },
+    site: { at: [232, 52], shape: 'circle', size: [84, 84] },
+    hotel: { at: [60, 184], shape: 'circle', size: [76, 76] },
+    airline: { at: [388, 184], shape: 'circle', size: [76, 76] },
+    ben: { at: [206, 216], shape: 'none', size: [48, 48] },
   }),
 
   draw: (run) => [
