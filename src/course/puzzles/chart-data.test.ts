@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { runToEnd } from '#/engine/runs/finished-run';
+import type { NodeId } from '#/engine/sim';
 import type { Chart, DefendPuzzle } from '../schema/puzzle';
 import { auditDefend } from './audit-defend';
 import { getChartData } from './chart-data';
@@ -30,6 +31,18 @@ test('leaves the band and the requests open in the middle of a run', () => {
     backlog: [[0, 100]],
     bands: [{ toUs: null }],
   });
+});
+
+test('keeps a band’s label and ends when a fault overlaps it', () => {
+  const crash = {
+    at: 1_000_000,
+    command: { verb: 'crash', node: 'service' as NodeId, disk: 'kept' },
+  } as const;
+  const run = runToEnd(puzzle.scenario, module, {}, [crash]);
+  expect(getChartData(chart, run.history, 0).bands).toEqual([
+    { label: '', fromUs: 2_000_000, toUs: null },
+    { label: 'down', fromUs: 0, toUs: 2_000_000 },
+  ]);
 });
 
 test('the audit rejects a limit that the failures don’t enforce', () => {

@@ -77,8 +77,19 @@ function listSettingPeriods({ band }: Chart, events: readonly HistoryEvent[]) {
   );
 }
 
-/** Periods that overlap become one band, so that their labels don't collide. */
-function listBands(periods: ReturnType<typeof listSettingPeriods>, startUs: Micros): Band[] {
+type Periods = ReturnType<typeof listSettingPeriods>;
+
+/** A fault that begins during a setting's period is shaded only from the end of that period. */
+function listFaultPeriods({ faults }: RunHistory, settings: Periods): Periods {
+  return faults.flatMap((fault) => {
+    const setting = settings.find(({ from, to }) => from <= fault.from && fault.from < (to ?? Infinity));
+    const from = setting ? (setting.to ?? Infinity) : fault.from;
+    return from < (fault.to ?? Infinity) ? { kind: '', from, to: fault.to } : [];
+  });
+}
+
+/** Periods of one kind that overlap become one band. */
+function listBands(periods: Periods, startUs: Micros): Band[] {
   const bands: Band[] = [];
   for (const { kind, from, to } of periods.toSorted((a, b) => a.from - b.from)) {
     const band = { label: kind, fromUs: from - startUs, toUs: to === null ? null : to - startUs };
@@ -86,8 +97,7 @@ function listBands(periods: ReturnType<typeof listSettingPeriods>, startUs: Micr
     if (!last || (last.toUs !== null && last.toUs < band.fromUs)) bands.push(band);
     else
       bands[bands.length - 1] = {
-        label: last.label === kind ? kind : '',
-        fromUs: last.fromUs,
+        ...last,
         toUs: last.toUs === null || band.toUs === null ? null : Math.max(last.toUs, band.toUs),
       };
   }
@@ -100,12 +110,10 @@ function listBands(periods: ReturnType<typeof listSettingPeriods>, startUs: Micr
  */
 export function getChartData(chart: Chart, events: readonly HistoryEvent[], startUs: Micros): ChartData {
   const history = extractHistory(events);
+  const settings = listSettingPeriods(chart, events);
   return {
     bars: listBars(chart, history, startUs),
     backlog: chart.backlog ? listBacklog(history, startUs) : [],
-    bands: listBands(
-      [...history.faults.map((fault) => ({ ...fault, kind: '' })), ...listSettingPeriods(chart, events)],
-      startUs,
-    ),
+    bands: [listFaultPeriods(history, settings), settings].flatMap((periods) => listBands(periods, startUs)),
   };
 }
