@@ -7,7 +7,7 @@ const delaySlider = slider('latency', 'Message delay', latency(phoneLinks), rang
   default: 0.5,
 });
 /** The lesson's phones, on a link whose delay can be set. */
-export const phones = { ...scenario, knobs: [...scenario.knobs, delaySlider], playbackUsPerSecond: 620 * ms };
+export const phones = { ...scenario, knobs: [...scenario.knobs, delaySlider], playbackUsPerSecond: 780 * ms };
 
 export const PEOPLE = [
   { name: 'Kim', phone: 'K', item: 'cheese' },

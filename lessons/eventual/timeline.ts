@@ -35,8 +35,8 @@ export default defineTimeline({
     { on: samAdds, label: 'adds ham' },
     { on: { type: 'delivered', kind: 'forward' }, label: 'adds ham' },
     { on: { type: 'sent', kind: 'rejection' }, label: 'error', tone: 'waiting' },
-    { on: kimStoresOnlyHam, label: 'cheese overwritten', tone: 'harm', when: losesCheese },
-    { on: samStoresOnlyCheese, label: 'ham overwritten', tone: 'harm', when: losesHam },
+    { on: kimStoresOnlyHam, label: 'cheese lost', tone: 'harm', when: losesCheese },
+    { on: samStoresOnlyCheese, label: 'ham lost', tone: 'harm', when: losesHam },
     {
       on: { type: 'delivered', kind: 'replicate', to: 'S', contains: ONLY_CHEESE, nth: 1 },
       label: 'too late',
