@@ -50,7 +50,7 @@ const isUp = (period: readonly [number, number]) => run.measures('goodput', peri
 export const storm = picture.timeline({
   ...overload,
   controls: {
-    slowdown: control.slider('Database slower', [1.5, 2, 2.5, 3], { start: 3, format: (n) => `${n}×` }),
+    slowdown: control.slider('Slow database', [1.5, 2, 2.5, 3], { start: 3, format: (n) => `${n}×` }),
   },
   variant: ({ slowdown }) => ({ knobs: { slowdown } }),
   bands: [SLOWDOWN],

@@ -28,7 +28,7 @@ export default defineScenario({
   knobs: [
     slider(
       'slowdown',
-      'Database slower',
+      'Slow database',
       { scripted: 'slow-database', adjusts: 'value' },
       range(1, 4, 0.5, '×'),
       {
