@@ -1,6 +1,7 @@
 import { defineTimeline, ms } from '#/course/author';
 import { aliceHearsDone, bobAsks, isBroken } from './conditions';
 
+const turnsOn = { type: 'persisted', contains: { value: 1, versionNumber: 1, writer: 'A' } } as const;
 const bobGets = (contains: number) => ({ type: 'completed', node: 'bob', contains }) as const;
 
 /** Shows whether Bob's read starts after Alice's write has ended, and still finds a lamp that is off. */
@@ -23,11 +24,12 @@ export default defineTimeline({
       label: 'write 1',
       tone: 'stored',
     },
+    { from: { type: 'started', node: 'B' }, until: [turnsOn], label: 'off', tone: 'plain' },
     { from: bobAsks, until: [{ type: 'completed' }], label: 'read', tone: 'stored' },
   ],
   marks: [
     { on: aliceHearsDone, label: '“done”', tone: 'ok' },
-    { on: { type: 'persisted', contains: { value: 1, versionNumber: 1, writer: 'A' } }, label: 'turns on' },
+    { on: turnsOn, label: 'turns on' },
     { on: bobGets(0), label: 'gets 0: stale', tone: 'harm', when: [isBroken] },
     { on: bobGets(0), label: 'gets 0: allowed', tone: 'ok' },
     { on: bobGets(1), label: 'gets 1', tone: 'ok' },
