@@ -1,5 +1,6 @@
 /** Judges the swept tries of a Live puzzle or a sandbox, and groups them by what the learner reads. */
 
+import { range } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
 import type { LivePuzzle, OpeningGoal, ReasonCase } from '../schema/puzzle';
 import type { LiveSystem, SandboxOutcome } from '../schema/sandbox';
@@ -10,7 +11,15 @@ import type { Judge } from './judge';
 import { findKeyMoment } from './key-moment';
 import { listBlindTries, listGoalTries, listHandles } from './list-goal-tries';
 import { listAuditedTries, listSandboxTries, type Sweep, type SweptTries, type Try } from './list-tries';
-import { getLiveResult, judgeTry, type LiveResult, parseTry, setUpTry } from './live';
+import {
+  findSlider,
+  getLiveResult,
+  judgeTry,
+  type LiveResult,
+  parseTry,
+  setUpTry,
+  withSliderValue,
+} from './live';
 import { getLiveMoveId } from './live-moves';
 import { getSandboxResult, hasFiveVerdicts, type LoadedSandbox } from './sandbox';
 import type { LoadedPuzzle } from './solution';
@@ -130,7 +139,12 @@ function measureWindow(puzzle: GoalPuzzle, solution: Try, wins: (moves: Try) => 
     const left = measure(-1, MIN_WINDOW_WIDTH);
     return left + measure(1, MIN_WINDOW_WIDTH - left);
   });
-  return Math.min(...widths);
+  const slider = findSlider(puzzle);
+  if (!slider) return Math.min(...widths);
+  // Without the tools beside it, the slider is at least as wide as the axis.
+  const stops = range(slider.min, slider.max + slider.step / 2, slider.step);
+  const winning = stops.filter((value) => wins(withSliderValue(puzzle, solution, value)));
+  return Math.min(...widths, Math.floor((PHONE_AXIS_WIDTH * winning.length) / (stops.length - 1)));
 }
 
 /** Also proves that no blind move wins an opening's harder goal, and that a finger can. */

@@ -122,6 +122,7 @@ export function LiveTimeline({
             ? moves.filter(isLasting).map((fault) => getSpan(system, moves, fault))
             : undefined
         }
+        needsLanes={system.hasFixedFaults && isPreview}
         needsStage={isAiming}
       />
     </RunProvider>

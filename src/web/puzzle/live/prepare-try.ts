@@ -19,6 +19,8 @@ const MIN_HOLD_MS = 1_500;
 const READING_MS_PER_CHARACTER = 40;
 /** In playback time: how long before the first change a replay starts. */
 const LEAD_IN_MS = 1_000;
+/** In playback time: how long a run keeps its speed after its last effect. */
+const TAIL_SECONDS = 1.5;
 
 export interface TryResult extends LiveResult {
   readonly holdsAtKeyMoment: boolean;
@@ -75,6 +77,11 @@ export function prepareTry({ system, module, moves, cue, isPreview, getResult }:
       keyMoment.atUs,
       Math.max(MIN_HOLD_MS, READING_MS_PER_CHARACTER * keyMoment.text.length),
     );
+  if (result && !cue.showsResult) {
+    // The verdict shouldn't wait long for messages that change nothing any more.
+    const decidedUs = Math.max(run.history.at(-1)?.at ?? endUs, keyMoment?.atUs ?? 0);
+    player.fastForwardFrom(decidedUs + TAIL_SECONDS * setup.scenario.playbackUsPerSecond);
+  }
   if (cue.previousTrace && !isUntouched) {
     const { msAt, timeAt } = player.timeScale();
     const changeUs = Math.min(findFirstChangeUs(run.trace, cue.previousTrace), keyMoment?.atUs ?? endUs);
