@@ -28,12 +28,13 @@ function bindSetting(run: LiveRun, { id, default: initial }: Pick<Knob, 'id' | '
       initial,
     preview: (value: Scalar) => run.actions.preview(withValue(value)),
     commit: (value: Scalar) => run.actions.release(withValue(value)),
+    cancel: () => run.actions.preview(null),
   };
 }
 
 function KnobField({ run, system, knob }: SettingsProps & { knob: Knob }) {
   const { kind, label, help, only } = knob;
-  const { value, preview, commit } = bindSetting(run, knob);
+  const { value, preview, commit, cancel } = bindSetting(run, knob);
   const condition = system.knobs.find(({ id }) => id === only?.knob);
   const common = {
     label,
@@ -53,6 +54,7 @@ function KnobField({ run, system, knob }: SettingsProps & { knob: Knob }) {
       defaultValue={Number(knob.default)}
       onChange={preview}
       onCommit={commit}
+      onCancel={cancel}
     />
   );
 }
@@ -92,7 +94,7 @@ export function FailureSlider({ run, system }: SettingsProps) {
   const [knob] = system.knobs;
   if (!knob || typeof knob.kind !== 'object' || !('step' in knob.kind)) return null;
   const { unit, ...range } = knob.kind;
-  const { value, preview, commit } = bindSetting(run, knob);
+  const { value, preview, commit, cancel } = bindSetting(run, knob);
   return (
     <CompactSlider
       {...range}
@@ -102,6 +104,7 @@ export function FailureSlider({ run, system }: SettingsProps) {
       format={(shown) => formatWithUnit(shown, unit)}
       onDrag={preview}
       onRelease={commit}
+      onCancel={cancel}
     />
   );
 }

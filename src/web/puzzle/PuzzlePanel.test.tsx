@@ -108,7 +108,7 @@ function stepTo(name: string, text: string, stops: number): void {
     if (input.getAttribute('aria-valuetext') === text) return;
     act(() => {
       Reflect.set(HTMLInputElement.prototype, 'value', String(Number(input.value) + stops), input);
-      input.dispatchEvent(new Event('input', { bubbles: true }));
+      for (const type of ['input', 'change']) input.dispatchEvent(new Event(type, { bubbles: true }));
     });
   }
   throw new Error(`${name} never reaches ${text}.`);

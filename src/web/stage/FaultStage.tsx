@@ -224,7 +224,7 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
     actions.act(target, anchor, withTool);
   }
 
-  const { handlers, hoverPoint } = useStagePointer(model, fit.scale, {
+  const { handlers, hoverPoint } = useStagePointer(model, {
     canTouchDrag: isDrawing,
     findTarget: getTarget,
     onClick: actAt,

@@ -89,7 +89,10 @@ function StageText({ text }: { text: string }) {
 export const toPixels = ([x, y]: Point, scale: number) => ({ left: x * scale, top: y * scale });
 
 /** Returns the pointer's place in stage units. Only for the events of `StageView`'s `handlers`. */
-export function toStagePoint({ currentTarget, clientX, clientY }: MouseEvent, { size }: StageModel): Point {
+export function toStagePoint(
+  { currentTarget, clientX, clientY }: Pick<MouseEvent, 'currentTarget' | 'clientX' | 'clientY'>,
+  { size }: StageModel,
+): Point {
   const frame = currentTarget.firstElementChild as Element;
   const { left, top, width } = frame.getBoundingClientRect();
   const unit = width / size[0] || 1;

@@ -1,6 +1,5 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import type { MessageView, Micros } from '#/engine/sim';
-import { DragThrottle } from './drag-throttle';
 import { getThinning } from './frame-monitor';
 import { type Run, useRun } from './run';
 
@@ -12,8 +11,6 @@ const FULL_STREAM_PERIOD_MS = 300;
 const MIN_REPORT_INTERVAL_MS = 60;
 /** Times the thinning, while frames are late. Messages don't wait for a render: see `useMotion`. */
 const THINNED_REPORT_INTERVAL_MS = 125;
-/** A dragged playhead needs no new run, so its render should fit into about one frame. */
-const MAX_SEEK_RENDER_MS = 20;
 /** With more messages in flight, nobody follows a single one. */
 const MAX_FOLLOWED_MESSAGES = 8;
 
@@ -52,7 +49,6 @@ function subscribeBetweenFrames(run: Run, listener: () => void): () => void {
   let lastReport = { ms: -Infinity, at: 0 };
   let periodStartMs = performance.now();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const throttle = new DragThrottle(MAX_SEEK_RENDER_MS);
   const unsubscribeFromStore = run.store.subscribe((state, previous) => {
     eventKey = getEventKey(run);
     const isPlaying = state.mode === 'playing' && previous.mode === 'playing';
@@ -60,9 +56,9 @@ function subscribeBetweenFrames(run: Run, listener: () => void): () => void {
     reportedKey = eventKey;
     lastReport = { ...lastReport, at: state.at };
     periodStartMs = performance.now();
-    if (state.mode !== 'seeking') listener();
-    else if (isStream(run) || state.index !== previous.index || state.hasEnded !== previous.hasEnded)
-      throttle.request(listener);
+    const hasChanged =
+      isStream(run) || state.index !== previous.index || state.hasEnded !== previous.hasEnded;
+    if (state.mode !== 'seeking' || hasChanged) listener();
   });
   const unsubscribeFromFrames = run.onPaint(() => {
     const nowMs = performance.now();
@@ -79,7 +75,6 @@ function subscribeBetweenFrames(run: Run, listener: () => void): () => void {
   });
   return () => {
     clearTimeout(timer);
-    throttle.cancel();
     unsubscribeFromStore();
     unsubscribeFromFrames();
   };

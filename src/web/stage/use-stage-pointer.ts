@@ -2,7 +2,8 @@
 
 import { type MouseEvent, type PointerEvent, useRef, useState } from 'react';
 import type { Point } from '#/engine/contracts';
-import { getDistance, type Segment, subtract } from '#/web/drawing/geometry';
+import type { Segment } from '#/web/drawing/geometry';
+import { useDrag } from '#/web/ui';
 import { toStagePoint } from './StageView';
 import type { StageModel } from './stage-model';
 
@@ -28,46 +29,37 @@ interface Press<Target> {
   readonly target: Target | null;
   /** False for a finger that has to start sideways. */
   readonly isFree: boolean;
-  canDrag: boolean;
   hasDragged: boolean;
 }
 
-/**
- * @param scale CSS pixels per stage unit.
- * @returns The `handlers` for a `StageView`, and the point that a mouse hovers over, or null.
- */
-export function useStagePointer<Target>(model: StageModel, scale: number, gestures: Gestures<Target>) {
+/** Returns the `handlers` for a `StageView`, and the point that a mouse hovers over, or null. */
+export function useStagePointer<Target>(model: StageModel, gestures: Gestures<Target>) {
   const [hoverPoint, setHoverPoint] = useState<Point | null>(null);
   const press = useRef<Press<Target> | null>(null);
+  const startDrag = useDrag<Press<Target>>({
+    isDrag: ({ dx, dy }, { isFree }) =>
+      Math.hypot(dx, dy) >= DRAG_THRESHOLD && (isFree || Math.abs(dx) > 2 * Math.abs(dy)),
+    onMove(pointer, current) {
+      current.hasDragged = true;
+      setHoverPoint(null);
+      gestures.onDrag([current.from, toStagePoint(pointer, model)]);
+    },
+    onRelease: (pointer, { from }) => gestures.onDragEnd([from, toStagePoint(pointer, model)]),
+    onCancel: () => gestures.onDragEnd(null),
+  });
   const handlers = {
     onPointerDown(event: PointerEvent): void {
-      if (event.button !== 0 || !event.isPrimary) return;
       const from = toStagePoint(event, model);
       const isFree =
         event.pointerType === 'mouse' ||
         gestures.canTouchDrag ||
         (event.target as Element).matches('[data-grip]');
-      press.current = { from, target: gestures.findTarget(from), isFree, canDrag: true, hasDragged: false };
+      press.current = { from, target: gestures.findTarget(from), isFree, hasDragged: false };
+      startDrag(event, press.current);
     },
     onPointerMove(event: PointerEvent): void {
-      const point = toStagePoint(event, model);
-      const { current } = press;
-      if (!current?.canDrag || event.buttons === 0)
-        return setHoverPoint(event.pointerType === 'mouse' ? point : null);
-      if (!current.hasDragged && getDistance(point, current.from) * scale < DRAG_THRESHOLD) return;
-      const [dx, dy] = subtract(point, current.from);
-      current.canDrag = current.hasDragged || current.isFree || Math.abs(dx) > 2 * Math.abs(dy);
-      if (!current.canDrag) return;
-      if (!current.hasDragged) event.currentTarget.setPointerCapture(event.pointerId);
-      current.hasDragged = true;
-      setHoverPoint(null);
-      gestures.onDrag([current.from, point]);
-    },
-    onPointerUp(event: PointerEvent): void {
-      const { current } = press;
-      if (!current?.hasDragged || !current.canDrag) return;
-      current.canDrag = false;
-      gestures.onDragEnd([current.from, toStagePoint(event, model)]);
+      if (event.pointerType !== 'mouse') setHoverPoint(null);
+      else if (event.buttons === 0) setHoverPoint(toStagePoint(event, model));
     },
     onClick(event: MouseEvent): void {
       const { current } = press;
@@ -86,10 +78,6 @@ export function useStagePointer<Target>(model: StageModel, scale: number, gestur
       setHoverPoint(null);
     },
     onPointerLeave: () => setHoverPoint(null),
-    onPointerCancel(): void {
-      press.current = null;
-      gestures.onDragEnd(null);
-    },
   };
   return { handlers, hoverPoint };
 }

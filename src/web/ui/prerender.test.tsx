@@ -97,10 +97,7 @@ test('covers every exported component', () => {
     typeof value === 'function' ? value.name : value,
   );
   const components = Object.entries(ui)
-    .filter(
-      ([name, value]) =>
-        /^[A-Z]/.test(name) && typeof value === 'function' && !/DragDetector|Icon$/.test(name),
-    )
+    .filter(([name, value]) => /^[A-Z]/.test(name) && typeof value === 'function' && !name.endsWith('Icon'))
     .map(([name]) => name);
   expect(components.filter((name) => !rendered.includes(`"${name}"`))).toEqual([]);
 });

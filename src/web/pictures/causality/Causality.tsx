@@ -5,8 +5,8 @@ import type { Diagram } from '#/course/pictures/causality/diagram';
 import { toneClass } from '#/web/drawing/tones';
 import { PictureFrame } from '../PictureFrame';
 import { Handle } from '../primitives/Handle';
-import { findNearest, getHandleProps } from '../primitives/handle-props';
 import primitives from '../primitives/primitives.module.css';
+import { findNearest, useHandleProps } from '../primitives/use-handle-props';
 import { type ControlState, usePicture } from '../use-picture';
 import styles from './Causality.module.css';
 import { type Geometry, SpaceTime } from './SpaceTime';
@@ -86,7 +86,7 @@ function Picker({
     return geometry.getPoint(lane, at);
   });
   const { x = 0, y = 0 } = points[control.index] ?? {};
-  const props = getHandleProps(control, ({ currentTarget, clientX, clientY }) => {
+  const props = useHandleProps(control, ({ currentTarget, clientX, clientY }) => {
     const box = currentTarget.closest('svg')?.getBoundingClientRect();
     if (!box) return control.index;
     const getDistance = (point: (typeof points)[number]) =>

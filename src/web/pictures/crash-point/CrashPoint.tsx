@@ -5,9 +5,9 @@ import type { PictureCard } from '#/course/pictures/cards';
 import type { CrashPointPicture } from '#/course/pictures/crash-point';
 import { PictureFrame } from '../PictureFrame';
 import { Card } from '../primitives/Card';
-import { findNearest, getHandleProps } from '../primitives/handle-props';
 import { Reserve } from '../primitives/Reserve';
 import { StatusMark } from '../primitives/StatusMark';
+import { findNearest, useHandleProps } from '../primitives/use-handle-props';
 import { usePicture } from '../use-picture';
 import styles from './CrashPoint.module.css';
 
@@ -30,6 +30,7 @@ export function CrashPoint({ picture }: { readonly picture: CrashPointPicture })
     .map((drawing) => drawing.cards)
     .reduce((a, b) => (measure(b) > measure(a) ? b : a));
   const getStatements = (i: number) => [...new Set(drawings.map((drawing) => drawing.code[i]))];
+  const handleProps = useHandleProps(control, findGap, 'vertical');
   return (
     <PictureFrame state={state}>
       <div className={styles.layout}>
@@ -52,7 +53,7 @@ export function CrashPoint({ picture }: { readonly picture: CrashPointPicture })
               )}
             </Fragment>
           ))}
-          <div {...getHandleProps(control, findGap, 'vertical')} className={styles.handle}>
+          <div {...handleProps} className={styles.handle}>
             <span>
               <svg width="16" height="16" viewBox="0 0 24 24" aria-hidden="true">
                 <path d="M8 9l4-4 4 4M8 15l4 4 4-4" />

@@ -13,8 +13,8 @@ import {
 } from '#/course/pictures/history/placement';
 import { PictureFrame } from '../PictureFrame';
 import { Handle } from '../primitives/Handle';
-import { findNearest, getHandleProps } from '../primitives/handle-props';
 import { StatusMark } from '../primitives/StatusMark';
+import { findNearest, useHandleProps } from '../primitives/use-handle-props';
 import { type ControlState, usePicture } from '../use-picture';
 import styles from './History.module.css';
 import { BAR_HEIGHT, type Bar, getBarCenter, HistoryBars, LABEL_HEIGHT, LANE_HEIGHT } from './HistoryBars';
@@ -161,10 +161,13 @@ function BarHandle({ control, lane, spans }: BarHandleProps) {
   const { from = 0, to = 0 } = spans[control.index] ?? {};
   /** From the bar's middle to where it was grabbed, so that it doesn't jump. */
   const offset = useRef(0);
-  function toPercent({ currentTarget, clientX }: PointerEvent<HTMLElement>): number {
+  function toPercent({ currentTarget, clientX }: Pick<PointerEvent, 'currentTarget' | 'clientX'>): number {
     const box = currentTarget.closest('svg')?.getBoundingClientRect();
     return box ? (100 * (clientX - box.left)) / box.width : 0;
   }
+  const handleProps = useHandleProps(control, (pointer) =>
+    findNearest(middles, toPercent(pointer) - offset.current),
+  );
   return (
     <foreignObject
       x={`${from}%`}
@@ -173,7 +176,7 @@ function BarHandle({ control, lane, spans }: BarHandleProps) {
       height={LABEL_HEIGHT + BAR_HEIGHT}
     >
       <div
-        {...getHandleProps(control, (event) => findNearest(middles, toPercent(event) - offset.current))}
+        {...handleProps}
         className={styles.barHandle}
         onPointerDownCapture={(event) => {
           offset.current = toPercent(event) - (from + to) / 2;

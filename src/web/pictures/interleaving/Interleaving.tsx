@@ -1,13 +1,13 @@
 /** The steps of two actors as cards that can be reordered, the state after each step, and the outcome of every order. */
 
-import { useRef } from 'react';
+import { type ComponentProps, useRef } from 'react';
 import type { InterleavingPicture } from '#/course/pictures/interleaving';
 import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { PictureFrame } from '../PictureFrame';
 import { Icon, Token } from '../primitives/Card';
-import { getHandleProps } from '../primitives/handle-props';
 import { StatusMark } from '../primitives/StatusMark';
+import { type HandleControl, useHandleProps } from '../primitives/use-handle-props';
 import { type PictureState, usePicture } from '../use-picture';
 import styles from './Interleaving.module.css';
 import { moveStep } from './move-step';
@@ -16,6 +16,15 @@ import { moveStep } from './move-step';
 const MAX_SPELLED_ORDERS = 10;
 
 type Layout = InterleavingPicture['shared'];
+
+interface StepCardProps extends ComponentProps<'div'> {
+  readonly control: HandleControl;
+  readonly findRow: (pointer: { clientY: number }) => number;
+}
+
+function StepCard({ control, findRow, ...props }: StepCardProps) {
+  return <div {...useHandleProps(control, findRow, 'vertical')} {...props} />;
+}
 
 export function Interleaving({ picture }: { readonly picture: InterleavingPicture }) {
   const state = usePicture(picture);
@@ -52,9 +61,10 @@ export function Interleaving({ picture }: { readonly picture: InterleavingPictur
                 select: (row: number) => control.select(moveStep(rows, control.index, i, row)),
               };
               return (
-                <div
+                <StepCard
                   key={tag}
-                  {...getHandleProps(handle, findRow, 'vertical')}
+                  control={handle}
+                  findRow={findRow}
                   className={cx(styles.step, toneClass(tone))}
                   data-actor={actor}
                   data-tone={tone}
@@ -67,7 +77,7 @@ export function Interleaving({ picture }: { readonly picture: InterleavingPictur
                   <b>{label}</b>
                   <Tag tag={tag} word={word} actor={actor} />
                   <span className={styles.result}>{text}</span>
-                </div>
+                </StepCard>
               );
             })}
           </div>

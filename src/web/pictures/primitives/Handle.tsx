@@ -1,5 +1,5 @@
-import { findNearest, getHandleProps, type HandleControl } from './handle-props';
 import styles from './primitives.module.css';
+import { findNearest, type HandleControl, useHandleProps } from './use-handle-props';
 
 interface Props {
   readonly control: HandleControl;
@@ -17,7 +17,7 @@ interface Props {
 export function Handle({ control, stops, across, orientation = 'horizontal' }: Props) {
   const isVertical = orientation === 'vertical';
   const along = `${stops[control.index]}%`;
-  const props = getHandleProps(
+  const props = useHandleProps(
     control,
     ({ currentTarget, clientX, clientY }) => {
       const box = currentTarget.closest('svg')?.getBoundingClientRect();

@@ -1,5 +1,5 @@
-import { useId, useRef, useState } from 'react';
-import { Range, useNativeChange } from '#/web/ui';
+import { useId } from 'react';
+import { Range, useRangeDrag } from '#/web/ui';
 import styles from './CompactSlider.module.css';
 
 interface CompactSliderProps {
@@ -13,19 +13,16 @@ interface CompactSliderProps {
   format: (value: number) => string;
   onDrag: (value: number) => void;
   onRelease: (value: number) => void;
+  /** Called if Escape ends a drag. */
+  onCancel: () => void;
 }
 
 /** A slider beside a stage: its label and value, above a track. */
 export function CompactSlider(props: CompactSliderProps) {
-  const { label, min, max, step, defaultValue, format } = props;
+  const { label, min, max, step, defaultValue, format, onDrag, onRelease, onCancel } = props;
   const inputId = useId();
-  const inputRef = useRef<HTMLInputElement>(null);
-  const [dragValue, setDragValue] = useState<number | null>(null);
+  const { dragValue, inputProps } = useRangeDrag({ toValue: Number, onMove: onDrag, onRelease, onCancel });
   const value = dragValue ?? props.value;
-  useNativeChange(inputRef, (text) => {
-    setDragValue(null);
-    props.onRelease(Number(text));
-  });
   const toPercent = (sliderValue: number) => `${(((sliderValue - min) / (max - min)) * 100).toFixed(1)}%`;
   // The stop before a round maximum may be longer, as 3.5 is before 4.
   const [last, beforeLast] = [format(max), format(Math.max(min, Number((max - step).toFixed(6))))];
@@ -53,7 +50,7 @@ export function CompactSlider(props: CompactSliderProps) {
           )}
         </svg>
         <Range
-          ref={inputRef}
+          {...inputProps}
           id={inputId}
           className={styles.range}
           min={min}
@@ -61,11 +58,6 @@ export function CompactSlider(props: CompactSliderProps) {
           step={step}
           value={value}
           aria-valuetext={format(value)}
-          onChange={(event) => {
-            const next = Number(event.target.value);
-            setDragValue(next);
-            props.onDrag(next);
-          }}
         />
       </span>
     </div>

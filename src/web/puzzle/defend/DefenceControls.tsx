@@ -139,6 +139,7 @@ function ChoiceControl({ state, choice, index }: ControlProps & { choice: Choice
           format={(stop) => attachUnits(getOption(stop).label)}
           onDrag={(stop) => state.slide(withOption(stop))}
           onRelease={(stop) => state.releaseSlider(withOption(stop))}
+          onCancel={state.cancelSlide}
         />
       </div>
     );

@@ -9,7 +9,6 @@ import { failsTrial, judgeDay } from '#/course/puzzles/outcome';
 import { getTrialResults, isSolvedBy, isSoundDefence } from '#/course/puzzles/solution';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import type { ProtocolModule } from '#/engine/contracts';
-import { useDragThrottle } from '#/web/stage/drag-throttle';
 import { useOnLeave } from '../frame/ActiveRegion';
 import { recordShownSolution } from '../frame/help';
 import { usePendingResult } from '../frame/use-pending-result';
@@ -109,7 +108,6 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
   const skipTest = () => send({ type: 'showResult', showing: { ...showing, ...showEnd(defence) } });
   // A learner who has seen enough and reads on must still get their win.
   useOnLeave(() => isTesting && playback.state !== 'paused' && skipTest());
-  const throttle = useDragThrottle();
   const isJudged = flow.matches('judged');
   const { trial, setup, player } = first;
   const moment = useMemo(() => {
@@ -170,12 +168,16 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
       send(isFullyTested ? { type: 'showResult', showing: plan.showing } : { type: 'test', ...plan });
       saveTry(chosen);
     },
-    slide: (chosen: Defence) => throttle.request(() => send({ type: 'slide', showing: showEnd(chosen) })),
+    slide: (chosen: Defence) => send({ type: 'slide', showing: showEnd(chosen) }),
     /** Plays the run that the held slider has shown. */
     releaseSlider(chosen: Defence): void {
-      throttle.cancel();
       send({ type: 'showResult', showing: { ...showEnd(chosen), part: 'run' } });
       saveTry(chosen);
+    },
+    /** Returns to the learner's last try. */
+    cancelSlide(): void {
+      const last = tried.at(-1);
+      send(last ? { type: 'showResult', showing: showEnd(last) } : { type: 'reset', showing: showProblem() });
     },
     declareImpossible(): void {
       send({ type: 'conclude', showing: showEnd(solutionDefence) });

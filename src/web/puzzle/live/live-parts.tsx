@@ -88,6 +88,7 @@ function LiveSlider({ run }: { run: LiveRun }) {
         format={(value) => formatWithUnit(value, unit)}
         onDrag={(value) => run.actions.preview(withValue(value))}
         onRelease={(value) => run.actions.release(withValue(value))}
+        onCancel={() => run.actions.preview(null)}
       />
     </div>
   );

@@ -1,6 +1,6 @@
 import { type ComponentProps, useEffect, useImperativeHandle, useRef } from 'react';
 import { cx } from '../cx';
-import { DragDetector } from './DragDetector';
+import { isSideways } from '../use-drag';
 import styles from './Range.module.css';
 
 interface RangeProps extends Omit<ComponentProps<'input'>, 'type'> {
@@ -28,7 +28,7 @@ export function Range({ className, hasNativeLook = false, ref, ...rest }: RangeP
 function ignoreScrollTouches(input: HTMLInputElement): () => void {
   const controller = new AbortController();
   const options = { capture: true, passive: true, signal: controller.signal };
-  const drag = new DragDetector();
+  let origin = { x: 0, y: 0 };
   let touch: { startValue: string; heldValue?: string } | null = null;
 
   function holdBack(event: Event): void {
@@ -40,12 +40,12 @@ function ignoreScrollTouches(input: HTMLInputElement): () => void {
   }
 
   function start(event: PointerEvent): void {
-    drag.start(event);
+    origin = { x: event.clientX, y: event.clientY };
     touch = event.pointerType === 'mouse' ? null : { startValue: input.value };
   }
 
   function move(event: PointerEvent): void {
-    if (drag.move(event)) touch = null;
+    if (isSideways({ dx: event.clientX - origin.x, dy: event.clientY - origin.y })) touch = null;
   }
 
   /** A scroll ends in `pointercancel` instead. */

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
-import { useState } from 'react';
+import { act, useState } from 'react';
 import { renderToString } from 'react-dom/server';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { click, type Rendered, render, setInputValue } from '../render.fixture';
+import { click, press, type Rendered, render, setInputValue } from '../render.fixture';
 import { Slider } from './Slider';
 
 let page: Rendered | undefined;
@@ -48,6 +48,28 @@ describe('Slider', () => {
     expect(onCommit).not.toHaveBeenCalled();
     setInputValue(range, '60', 'change');
     expect(onCommit.mock.calls).toEqual([[60]]);
+  });
+
+  test.each(['keyup', 'blur'])('commits a held key once, on %s', (type) => {
+    const { onCommit, range } = renderSlider();
+    range.focus();
+    for (const value of ['45', '50']) {
+      press('ArrowRight');
+      setInputValue(range, value, 'input', 'change');
+    }
+    expect(onCommit).not.toHaveBeenCalled();
+    act(() => void range.dispatchEvent(new Event(type)));
+    expect(onCommit.mock.calls).toEqual([[50]]);
+  });
+
+  test('ignores the rest of a drag after Escape, but not the next change', () => {
+    const { onCommit, range } = renderSlider();
+    setInputValue(range, '55', 'input');
+    press('Escape');
+    setInputValue(range, '60', 'input', 'change');
+    expect(range.value).toBe('40');
+    setInputValue(range, '45', 'input', 'change');
+    expect(onCommit.mock.calls).toEqual([[45]]);
   });
 
   test('steps with minus and plus, and keeps focus at the limits', () => {

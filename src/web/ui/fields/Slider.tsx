@@ -2,7 +2,7 @@
  * A slider with step buttons, a number input and a reset button. `onChange` fires while dragging, and
  * `onCommit` once on release. The step buttons are not tab stops, because the arrow keys do the same.
  */
-import { type ReactNode, useId, useRef, useState } from 'react';
+import { type ReactNode, useId } from 'react';
 import { IconButton } from '../buttons/Button';
 import { cx } from '../cx';
 import { MinusIcon, PlusIcon, ResetIcon } from '../icons';
@@ -10,7 +10,7 @@ import { NumberInput } from './NumberField';
 import { type NumberRange, snap, toPercent } from './number-range';
 import { Range } from './Range';
 import styles from './Slider.module.css';
-import { useNativeChange } from './use-native-change';
+import { useRangeDrag } from './use-range-drag';
 
 export interface SliderProps {
   label: string;
@@ -29,6 +29,8 @@ export interface SliderProps {
   disabled?: boolean | undefined;
   onChange?: ((value: number) => void) | undefined;
   onCommit?: ((value: number) => void) | undefined;
+  /** Called if Escape ends a drag. */
+  onCancel?: (() => void) | undefined;
   className?: string | undefined;
 }
 
@@ -45,26 +47,24 @@ export function Slider({
   disabled = false,
   onChange,
   onCommit,
+  onCancel,
   className,
 }: SliderProps) {
   const id = useId();
-  const range = useRef<HTMLInputElement>(null);
-  const [dragValue, setDragValue] = useState<number | null>(null);
   const bounds: NumberRange = { min, max, step };
+  const { dragValue, inputProps } = useRangeDrag({
+    toValue: (position) => snap(position, bounds),
+    onMove: (next) => onChange?.(next),
+    onRelease: (next) => onCommit?.(next),
+    onCancel: () => onCancel?.(),
+  });
   const displayValue = dragValue ?? value;
   const formatValueText = valueText ?? ((number: number) => (unit ? `${number} ${unit}` : String(number)));
 
   function commit(next: number): void {
-    setDragValue(null);
     if (next !== displayValue) onChange?.(next);
     if (next !== value || next !== displayValue) onCommit?.(next);
   }
-
-  useNativeChange(range, (text) => {
-    const next = snap(Number(text), bounds);
-    setDragValue(null);
-    onCommit?.(next);
-  });
 
   const stepBy = (delta: number) => commit(snap(displayValue + delta, bounds));
 
@@ -112,7 +112,7 @@ export function Slider({
             {defaultValue !== undefined && <DefaultTick percent={toPercent(defaultValue, bounds)} />}
           </svg>
           <Range
-            ref={range}
+            {...inputProps}
             id={id}
             min={min}
             max={max}
@@ -121,11 +121,6 @@ export function Slider({
             disabled={disabled}
             aria-valuetext={formatValueText(displayValue)}
             aria-describedby={hint ? `${id}-hint` : undefined}
-            onChange={(event) => {
-              const next = snap(Number(event.target.value), bounds);
-              setDragValue(next);
-              onChange?.(next);
-            }}
           />
         </span>
         <IconButton

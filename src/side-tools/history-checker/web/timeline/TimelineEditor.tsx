@@ -43,15 +43,9 @@ export function TimelineEditor({ editor, annotations, isStale, onStep }: Timelin
   const bars = layout.bars.filter((bar) => isVisible(bar, viewport) || bar.op.id === selected);
   const tabStopId = bars.some((bar) => bar.op.id === selected) ? selected : (bars[0]?.op.id ?? null);
   const dragHandlers = useBarDrag(editor, layout, view, step, canvas);
-  const keyHandlers = useBarKeys(
-    editor,
-    layout,
-    step,
-    (id) => {
-      pendingFocusId.current = id;
-    },
-    dragHandlers.cancel,
-  );
+  const keyHandlers = useBarKeys(editor, layout, step, (id) => {
+    pendingFocusId.current = id;
+  });
 
   useEffect(() => onStep(step), [step, onStep]);
 
@@ -86,9 +80,6 @@ export function TimelineEditor({ editor, annotations, isStale, onStep }: Timelin
           onPointerDown={(event) => {
             if (!(event.target as Element).closest('button')) dragHandlers.onCanvasPointerDown(event);
           }}
-          onPointerMove={dragHandlers.onMove}
-          onPointerUp={dragHandlers.onUp}
-          onPointerCancel={dragHandlers.onCancel}
         >
           <OperationBars
             layout={layout}

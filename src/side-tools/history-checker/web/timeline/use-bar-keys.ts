@@ -50,7 +50,6 @@ export function useBarKeys(
   layout: TimelineLayout,
   step: number,
   focus: (id: number) => void,
-  cancelDrag: () => boolean,
 ): BarKeyHandlers {
   const [grabbedId, setGrabbedId] = useState<number | null>(null);
 
@@ -89,7 +88,7 @@ export function useBarKeys(
     if (key === 'Escape') {
       const wasGrabbed = grabbedId !== null;
       release(false);
-      return cancelDrag() || wasGrabbed;
+      return wasGrabbed;
     }
     if (key === 'Enter' || key === ' ') {
       if (grabbedId !== null) release(true);

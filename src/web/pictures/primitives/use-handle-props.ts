@@ -1,5 +1,5 @@
-import type { HTMLAttributes, KeyboardEvent, PointerEvent } from 'react';
-import { DragDetector } from '#/web/ui';
+import type { HTMLAttributes, KeyboardEvent } from 'react';
+import { type DragPointer, isSideways, useDrag } from '#/web/ui';
 import type { ControlState } from '../use-picture';
 
 /** What a handle moves: a picture's control, or any state with the same shape. */
@@ -12,20 +12,25 @@ export const findNearest = (values: readonly number[], target: number): number =
     0,
   );
 
-/** Shared by all handles, because their props are recreated during a drag. */
-const drag = new DragDetector();
-
 /**
  * Returns the props that make an element a slider for pointer, touch and keys. Give it `touch-action: pan-y`, so
  * that a vertical swipe scrolls the page, or `none` if it is vertical.
  * @param getIndex Returns the option under the pointer.
  * @param orientation The indices of a vertical handle grow downwards.
  */
-export function getHandleProps(
+export function useHandleProps(
   { label, options, index, select }: HandleControl,
-  getIndex: (event: PointerEvent<HTMLElement>) => number,
+  getIndex: (pointer: DragPointer) => number,
   orientation: 'horizontal' | 'vertical' = 'horizontal',
 ): HTMLAttributes<HTMLElement> {
+  const startDrag = useDrag<() => void>({
+    isDrag: (pointer) =>
+      pointer.isMouse || orientation === 'vertical'
+        ? Math.hypot(pointer.dx, pointer.dy) > 0
+        : isSideways(pointer),
+    onMove: (pointer) => select(getIndex(pointer)),
+    onCancel: (restore) => restore(),
+  });
   const up = orientation === 'vertical' ? -1 : 1;
   const targets: Readonly<Record<KeyboardEvent['key'], number>> = {
     ArrowLeft: index - 1,
@@ -44,14 +49,7 @@ export function getHandleProps(
     'aria-valuemax': options.length - 1,
     'aria-valuenow': index,
     'aria-valuetext': options[index],
-    onPointerDown(event) {
-      drag.start(event);
-      event.currentTarget.setPointerCapture(event.pointerId);
-    },
-    onPointerMove(event) {
-      if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
-      if (orientation === 'vertical' || drag.move(event)) select(getIndex(event));
-    },
+    onPointerDown: (event) => startDrag(event, () => select(index)),
     onKeyDown(event) {
       const target = targets[event.key];
       if (target === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
