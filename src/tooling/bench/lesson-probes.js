@@ -4,8 +4,6 @@
   const nextFrame = () => new Promise(requestAnimationFrame);
   /** Resolves in the first task after the next frame has been laid out and painted. */
   const afterPaint = () => nextFrame().then(() => new Promise((resolve) => setTimeout(resolve)));
-  const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
-  const REDRAW_TIMEOUT_MS = 2000;
 
   window.lessonProbes = {
     /** Returns frame intervals for `ms`, or until the Pause button has turned into something else. */
@@ -46,61 +44,30 @@
     },
 
     /**
-     * Times each pointer move that the timeline follows, from the event to the end of the frame that shows it. A
-     * fault's bar moves by itself, so this waits for the canvas, which is painted with each new run and playhead.
+     * Times each event of a drag, to the end of the frame that shows it. A bar or a thumb moves by itself, so this
+     * waits for a canvas, which is painted with each new run and playhead.
      */
-    watchDrag(timeline) {
+    watchDrag(panel, eventType) {
       const redrawsMs = [];
-      const context = timeline.querySelector('canvas').getContext('2d');
-      const clearRect = context.clearRect.bind(context);
-      let paints = 0;
-      context.clearRect = (...box) => {
-        paints++;
-        clearRect(...box);
+      const tasksMs = [];
+      /** The time of the first event that isn't shown yet. */
+      let pendingMs = null;
+      // On the window, to come before the drag's own listener.
+addEventListener(eventType, ({ timeStamp }) => (pendingMs ??= timeStamp), { capture: true });
+      const { prototype } = CanvasRenderingContext2D;
+      const { clearRect } = prototype;
+      prototype.clearRect = function (...box) {
+        clearRect.apply(this, box);
+        if (pendingMs === null || !panel.contains(this.canvas)) return;
+        const startMs = pendingMs;
+        pendingMs = null;
+        void afterPaint().then(() => redrawsMs.push(performance.now() - startMs));
       };
-      timeline.addEventListener(
-        'pointermove',
-        async ({ timeStamp, buttons }) => {
-          const before = paints;
-          for (let frame = 0; buttons > 0 && frame < 60; frame++) {
-            // The event comes just before a frame's callbacks, so that frame is the next one.
-            await afterPaint();
-            if (paints !== before) return redrawsMs.push(performance.now() - timeStamp);
-          }
-        },
-        { capture: true },
-      );
-      window.lessonProbes.getRedraws = () => redrawsMs;
-    },
-
-    /** Drags a slider to a share of its range, and times the change of the stage or result before it is released. */
-    async moveSlider(slider, share) {
-      const panel = slider.closest('[data-part=panel]');
-      const views = '[data-part=stage], [data-part=feedback]';
-      const readViews = () => [...panel.querySelectorAll(views)].map((view) => view.textContent).join();
-      // The last release plays its run.
-      for (let last = null; last !== readViews(); await sleep(300)) last = readViews();
-      const before = readViews();
-      const tasks = [];
-      const observer = new PerformanceObserver((list) => tasks.push(...list.getEntries()));
-      observer.observe({ type: 'longtask' });
-      await sleep(0);
-
-      const [min, max] = [Number(slider.min), Number(slider.max)];
-      const value = String(min + share * (max - min));
-      const startMs = performance.now();
-      // The prototype's setter bypasses React's value tracking, as a real drag does.
-      Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value').set.call(slider, value);
-      slider.dispatchEvent(new Event('input', { bubbles: true }));
-      const isRedrawn = () => afterPaint().then(() => readViews() !== before);
-      let redrawMs = (await isRedrawn()) ? performance.now() - startMs : null;
-      while (redrawMs === null && performance.now() - startMs < REDRAW_TIMEOUT_MS)
-        if (await isRedrawn()) redrawMs = performance.now() - startMs;
-      slider.dispatchEvent(new Event('change', { bubbles: true }));
-      await sleep(300);
-      tasks.push(...observer.takeRecords());
-      observer.disconnect();
-      return { redrawMs, longestTaskMs: Math.max(0, ...tasks.map(({ duration }) => duration)) };
+      new PerformanceObserver((list) => tasksMs.push(...list.getEntries().map(({ duration }) => duration))).observe({ type: 'longtask' });
+      window.lessonProbes.takeRedraws = async () => {
+        await afterPaint();
+        return { redrawsMs: redrawsMs.splice(0), tasksMs: tasksMs.splice(0) };
+      };
     },
   };
 })();

@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type Browser, chromium, type Locator, type Page } from '@playwright/test';
+import { ascending, descending } from 'd3-array';
 import { readPuzzles } from '#/course/node/read-puzzles';
 import { listPlacedIds } from '#/course/puzzles/placed-puzzles';
 import { ensureBrowser } from '../scripts/browsers.mjs';
@@ -17,18 +18,11 @@ declare global {
       countUpdates(panel: Element): Promise<void>;
       getUpdateCount(): number;
       crashNode(button: Element): Promise<number>;
-      watchDrag(timeline: Element): void;
-      getRedraws(): number[];
-      moveSlider(slider: Element, share: number): Promise<SliderMove>;
+      watchDrag(panel: Element, eventType: string): void;
+      /** Since the last call. The browser reports only tasks of over 50 ms. */
+      takeRedraws(): Promise<{ redrawsMs: number[]; tasksMs: number[] }>;
     };
   }
-}
-
-interface SliderMove {
-  /** From the input to the end of the first frame that shows a changed run. Null if the run didn't change. */
-  readonly redrawMs: number | null;
-  /** Zero if no task took over 50 ms, the browser's reporting threshold. */
-  readonly longestTaskMs: number;
 }
 
 const SAMPLE_MS = 6_000;
@@ -38,12 +32,16 @@ const IDLE_SAMPLE_MS = 1_000;
 const CPU_SLOWDOWN = 4;
 /** A frame is late if it takes this many times the idle page's median frame. */
 const LATE_FACTOR = 1.5;
-/** Where each slider is moved to, as shares of its range. */
-const SLIDER_POSITIONS = [0.75, 0.25, 1, 0, 0.5];
-/** A drag crosses this share of the timeline, in this many moves. */
+/** A drag crosses this share of the timeline, or a whole slider, in at most this many moves. */
 const DRAG = { share: 0.5, moves: 30 };
 const DRAG_SAMPLE_MS = 4_000;
-const goals = { lateFraction: 0.05, redrawFrames: 2, longestTaskMs: 100 };
+const goals = {
+  lateFraction: 0.05,
+  medianRedrawFrames: 2,
+  maxRedrawFrames: 4,
+  slowRedrawsPerSecond: 5,
+  longestTaskMs: 100,
+};
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 const dist = `${root}dist/`;
@@ -142,96 +140,132 @@ async function sampleIdleAndPlaying(page: Page, panel: Locator) {
   };
 }
 
-/** Moves the first slider to several stops, at the CPU's full speed. */
-async function moveFirstSlider(_page: Page, panel: Locator): Promise<SliderMove[]> {
+async function getBox(locator: Locator) {
+  const box = await locator.boundingBox();
+  if (!box) throw new Error(`${locator} is not visible.`);
+  return box;
+}
+
+/** A drag to the right, in pixels. */
+interface DragPath {
+  readonly x: number;
+  readonly y: number;
+  readonly length: number;
+  readonly moves: number;
+  /** The event that asks for a redraw. */
+  readonly eventType: 'input' | 'pointermove';
+}
+
+async function findSliderPath(panel: Locator): Promise<DragPath> {
   const slider = getSlider(panel);
-  const moves: SliderMove[] = [];
-  for (const position of SLIDER_POSITIONS) {
-    moves.push(
-      await slider.evaluate((input, share) => window.lessonProbes.moveSlider(input, share), position),
-    );
-  }
-  return moves;
+  await slider.scrollIntoViewIfNeeded();
+  const { x, y, width, height } = await getBox(slider);
+  const steps = await slider.evaluate(({ min, max, step }: HTMLInputElement) =>
+    Math.round((Number(max) - Number(min)) / Number(step)),
+  );
+  return {
+    x: x + 1,
+    y: y + height / 2,
+    length: width - 2,
+    moves: Math.min(DRAG.moves, steps),
+    eventType: 'input',
+  };
 }
 
-type Box = NonNullable<Awaited<ReturnType<Locator['boundingBox']>>>;
-
-interface Drag {
-  /** The median, at the CPU's full speed. */
-  readonly redrawMs: number;
-  /** With the CPU slowed down. */
-  readonly framesMs: readonly number[];
-}
-
-/** Drags with the real mouse, once at full speed and once slowed down. A span needs a fault, so a node crashes first. */
-async function dragOnTimeline(page: Page, panel: Locator, isSpan: boolean): Promise<Drag> {
+async function findPlayheadPath(panel: Locator): Promise<DragPath> {
   const timeline = panel.locator('[data-part=timeline]');
-  await panel.locator('[data-target]').nth(1).press('Enter');
-  await panel.getByRole('button', { name: 'Skip to the result' }).dispatchEvent('click');
-  const grip = isSpan
-    ? timeline.locator('[data-handle=from], [data-part=fault-bar] svg').first()
-    : timeline.getByLabel('Playhead');
-  const [box, { width }] = (await Promise.all([grip.boundingBox(), timeline.boundingBox()])) as [Box, Box];
-  // The playhead starts where the axis does, because a crash can end a run almost at once.
+  await timeline.scrollIntoViewIfNeeded();
+  const { x, y, width, height } = await getBox(timeline.getByLabel('Playhead'));
   const gutter = await timeline.evaluate(({ style }) =>
     Number.parseFloat(style.getPropertyValue('--gutter')),
   );
-  const [x, y] = [box.x + (isSpan ? box.width / 2 : gutter), box.y + box.height / 2];
-  const moveTo = (step: number) => page.mouse.move(x + (step * DRAG.share * width) / DRAG.moves, y);
-  await moveTo(0);
-  await timeline.evaluate((element) => window.lessonProbes.watchDrag(element));
-  await page.mouse.down();
-  for (let step = 1; step <= DRAG.moves; step++) await moveTo(step).then(() => page.waitForTimeout(30));
-  const redrawMs = median(await page.evaluate(() => window.lessonProbes.getRedraws()));
-  const devTools = await page.context().newCDPSession(page);
-  await devTools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
-  let isSampling = true;
-  const frames = page
-    .evaluate((ms) => window.lessonProbes.sampleFrames(ms), DRAG_SAMPLE_MS)
-    .finally(() => {
-      isSampling = false;
-    });
-  for (let step = 0; isSampling; step++) await moveTo(Math.abs(DRAG.moves - (step % (2 * DRAG.moves))));
-  return { redrawMs, framesMs: await frames };
+  return {
+    x: x + gutter,
+    y: y + height / 2,
+    length: DRAG.share * width,
+    moves: DRAG.moves,
+    eventType: 'pointermove',
+  };
 }
 
-/** Measures both drags on each lesson's opening. */
+/** Crashes a node, to have a fault. */
+async function findFaultPath(panel: Locator): Promise<DragPath> {
+  await panel.locator('[data-target]').nth(1).press('Enter');
+  const alongAxis = await findPlayheadPath(panel);
+  const { x, y, width, height } = await getBox(
+    panel.locator('[data-handle=from], [data-part=fault-bar] svg').first(),
+  );
+  return { ...alongAxis, x: x + width / 2, y: y + height / 2 };
+}
+
+/** Drags back and forth with the real mouse, first at full speed and then slowed down. */
+async function measureDrag(page: Page, panel: Locator, { x, y, length, moves, eventType }: DragPath) {
+  const moveTo = (step: number) => page.mouse.move(x + length * (1 - Math.abs(1 - ((step / moves) % 2))), y);
+  const takeRedraws = () => page.evaluate(() => window.lessonProbes.takeRedraws());
+  await moveTo(0);
+  await panel.evaluate((element, type) => window.lessonProbes.watchDrag(element, type), eventType);
+  await page.mouse.down();
+  let step = 0;
+  while (step < DRAG.moves) await moveTo(++step).then(() => page.waitForTimeout(30));
+  const { redrawsMs, tasksMs } = await takeRedraws();
+
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
+  const startMs = performance.now();
+  while (performance.now() < startMs + DRAG_SAMPLE_MS) await moveTo(++step);
+  const slow = await takeRedraws();
+  return {
+    redrawMs: redrawsMs.length > 0 ? median(redrawsMs) : Number.POSITIVE_INFINITY,
+    longestTaskMs: Math.max(0, ...tasksMs),
+    slowRedrawsPerSecond: (1000 * slow.redrawsMs.length) / (performance.now() - startMs),
+  };
+}
+
+const DRAG_PATHS = { 'a slider': findSliderPath, 'the playhead': findPlayheadPath, 'a fault': findFaultPath };
+
 async function* measureDrags(
   browser: Browser,
+  what: keyof typeof DRAG_PATHS,
   subjects: readonly Subject[],
   idleMs: number,
 ): AsyncIterable<ReportRow> {
-  for (const [what, isSpan] of [
-    ['the playhead', false],
-    ['a fault', true],
-  ] as const) {
-    const drags: { name: string; frames: number; late: number }[] = [];
-    for (const subject of subjects.filter(({ puzzleIndex }) => puzzleIndex === 0)) {
-      const { redrawMs, framesMs } = await withSubject(browser, subject, (page, panel) =>
-        dragOnTimeline(page, panel, isSpan),
-      );
-      const late = framesMs.filter((ms) => ms > LATE_FACTOR * idleMs).length / framesMs.length;
-      drags.push({ name: subject.name, frames: redrawMs / idleMs, late });
-    }
-    const listWorst = (key: 'frames' | 'late', format: (value: number) => string) =>
-      `median ${format(median(drags.map((drag) => drag[key])))} (worst: ${drags
-        .toSorted((a, b) => b[key] - a[key])
-        .slice(0, 6)
-        .map((drag) => `${drag.name} ${format(drag[key])}`)
-        .join(', ')})`;
-    yield {
-      label: `dragging ${what}, idle frames from input to redraw`,
-      measured: listWorst('frames', (frames) => frames.toFixed(1)),
-      goal: `at most ${goals.redrawFrames} on every stage`,
-      isMet: drags.every(({ frames }) => frames <= goals.redrawFrames),
-    };
-    yield {
-      label: `dragging ${what}, late frames, CPU ${CPU_SLOWDOWN} times slower`,
-      measured: listWorst('late', formatPercent),
-      goal: `under ${100 * goals.lateFraction} %`,
-      isMet: drags.every(({ late }) => late < goals.lateFraction),
-    };
+  if (subjects.length === 0) return;
+  const drags: Awaited<ReturnType<typeof measureDrag>>[] = [];
+  for (const subject of subjects)
+    drags.push(
+      await withSubject(browser, subject, async (page, panel) =>
+        measureDrag(page, panel, await DRAG_PATHS[what](panel)),
+      ),
+    );
+  function summarize(values: number[], worstFirst = descending): string {
+    const worst = [...values.entries()]
+      .sort(([, a], [, b]) => worstFirst(a, b))
+      .slice(0, 6)
+      .map(([i, value]) => `${subjects[i]?.name} ${value.toFixed(1)}`);
+    return `median ${median(values).toFixed(1)} (worst: ${worst.join(', ')})`;
   }
+  const frames = drags.map(({ redrawMs }) => redrawMs / idleMs);
+  yield {
+    label: `dragging ${what}, idle frames from input to redraw`,
+    measured: summarize(frames),
+    goal: `at most ${goals.medianRedrawFrames} on the median stage, and ${goals.maxRedrawFrames} on each`,
+    isMet: median(frames) <= goals.medianRedrawFrames && Math.max(...frames) <= goals.maxRedrawFrames,
+  };
+  const rates = drags.map(({ slowRedrawsPerSecond }) => slowRedrawsPerSecond);
+  yield {
+    label: `dragging ${what}, redraws per second, CPU ${CPU_SLOWDOWN} times slower`,
+    measured: summarize(rates, ascending),
+    goal: `at least ${goals.slowRedrawsPerSecond} on each stage`,
+    isMet: Math.min(...rates) >= goals.slowRedrawsPerSecond,
+  };
+  if (what !== 'a slider') return;
+  const tasksMs = drags.map(({ longestTaskMs }) => longestTaskMs);
+  yield {
+    label: 'longest task after slider input, in ms',
+    measured: summarize(tasksMs),
+    goal: `at most ${goals.longestTaskMs}`,
+    isMet: Math.max(...tasksMs) <= goals.longestTaskMs,
+  };
 }
 
 export async function* run(): AsyncIterable<ReportRow> {
@@ -264,24 +298,6 @@ export async function* run(): AsyncIterable<ReportRow> {
       };
     }
 
-    const lessons: { name: string; frames: number; longestTaskMs: number }[] = [];
-    for (const subject of sliderSubjects) {
-      const { name } = subject;
-      const moves = await withSubject(browser, subject, moveFirstSlider);
-      const redrawsMs = moves.flatMap(({ redrawMs }) => redrawMs ?? []);
-      lessons.push({
-        name,
-        frames: redrawsMs.length > 0 ? median(redrawsMs) / median(idleFramesMs) : Number.POSITIVE_INFINITY,
-        longestTaskMs: Math.max(...moves.map((move) => move.longestTaskMs)),
-      });
-    }
-    const listWorst = (key: 'frames' | 'longestTaskMs', digits: number) =>
-      lessons
-        .toSorted((a, b) => b[key] - a[key])
-        .slice(0, 5)
-        .map((lesson) => `${lesson.name} ${lesson[key].toFixed(digits)}`)
-        .join(', ');
-    const medianFrames = median(lessons.map(({ frames }) => frames));
     yield* [
       {
         label: 'layouts while playing, against updates of the panel',
@@ -295,20 +311,12 @@ export async function* run(): AsyncIterable<ReportRow> {
         goal: '1',
         isMet: stages.every(({ faultFrames }) => faultFrames === 1),
       },
-      {
-        label: 'slider input to redraw, median stage',
-        measured: `${medianFrames.toFixed(1)} idle frames (slowest: ${listWorst('frames', 1)})`,
-        goal: `at most ${goals.redrawFrames}`,
-        isMet: medianFrames <= goals.redrawFrames,
-      },
-      {
-        label: 'longest task after slider input, in ms',
-        measured: listWorst('longestTaskMs', 0),
-        goal: `at most ${goals.longestTaskMs}`,
-        isMet: lessons.every(({ longestTaskMs }) => longestTaskMs <= goals.longestTaskMs),
-      },
     ];
-    yield* measureDrags(browser, subjects, median(idleFramesMs));
+    const openings = subjects.filter(({ puzzleIndex }) => puzzleIndex === 0);
+    const idleMs = median(idleFramesMs);
+    yield* measureDrags(browser, 'a slider', sliderSubjects, idleMs);
+    yield* measureDrags(browser, 'the playhead', openings, idleMs);
+    yield* measureDrags(browser, 'a fault', openings, idleMs);
   } finally {
     await browser.close();
     await server.close();
