@@ -4,7 +4,7 @@ import type { Reasons } from './check-reason.fixture';
 import { isTrueFault } from './common-reasons.fixture';
 import type { ShownRun } from './scene-oracle.fixture';
 
-type Entry = { readonly f: string; readonly term: number };
+type Entry = { readonly f: string; readonly term: number; readonly index: number; readonly call: string };
 
 const NUMBER_WORDS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 
@@ -35,11 +35,27 @@ export function getWriteReasons(run: ShownRun): Reasons {
   );
   const wasImpaired = (id: string) =>
     hasCrashed(id) || run.hasCommand('cut', id) || run.hasCommand('pause', id);
-  const committed = getEffects<{ entry: Entry & { call: string; value: unknown } }>('applied')
+  const committed = getEffects<{ entry: Entry & { value: unknown } }>('applied')
     .map(({ value }) => value.entry)
     .filter(({ f, call }, i, all) => f === 'write' && all.findIndex((other) => other.call === call) === i)
     .map(({ value }) => `“${value}”`);
+  /** Lists a client's entries that a server stored as leader, and whose place in its log another term has taken. */
+  function listOverwritten(server: string, client: string) {
+    const entries = getEffects<Entry | Entry[]>('log', server).flatMap(({ value }) => value);
+    return entries.filter(
+      ({ call, index, term }) =>
+        call.startsWith(`${run.getId(client)}/`) &&
+        hasWon(server, String(term)) &&
+        entries.some((other) => other.index === index && other.term > term),
+    );
+  }
   return {
+    '* stepped down, and *’s entry on it was overwritten.': (server, client) =>
+      listOverwritten(server, client).length > 0,
+    '* stepped down, and *’s entry on it was overwritten. A retry committed.': (server, client) =>
+      listOverwritten(server, client).some(({ call }) =>
+        getEffects<{ entry: Entry }>('applied').some(({ value }) => value.entry.call === call),
+      ),
     '* still thinks that it leads: it hasn’t heard that * won term *.': (stale, name, term) => {
       const state = view.nodes.find(({ id }) => id === stale)?.state as {
         role: string;

@@ -87,6 +87,29 @@ function formatClientFault(run: RunSnapshot, leaders: readonly Leader[], request
   return fault ? `: ${formatFault(run, fault)}` : '';
 }
 
+/** Names the last deposed leader that has lost a client's write from its log. */
+function explainOverwrite(
+  run: RunSnapshot,
+  leaders: readonly Leader[],
+  commits: readonly Commit[],
+): string | null {
+  for (const { node, value } of getEffects<LogEntry | readonly LogEntry[]>(run, LOG).toReversed()) {
+    if (!('index' in value) || value.f !== 'write') continue;
+    const { index, term, call } = value;
+    const wasLeader = leaders.some((leader) => leader.node === node && leader.value.term === term);
+    const isOverwritten = commits.some(
+      (commit) =>
+        commit.node === node && commit.value.entry.index === index && commit.value.entry.term > term,
+    );
+    const request = run.requests.find(({ id }) => id === call);
+    if (!wasLeader || !isOverwritten || !request) continue;
+    const text = `${run.getName(node)} stepped down, and ${run.getName(request.node)}’s entry on it was overwritten.`;
+    const isRetried = commits.some(({ value: { entry } }) => entry.call === call && entry.term > term);
+    return isRetried ? `${text} A retry committed.` : text;
+  }
+  return null;
+}
+
 const MAX_LISTED_WRITES = 3;
 
 /** A write that a client has retried may be in the log twice, and takes effect at its first entry. */
@@ -124,7 +147,7 @@ export function explain(
     return `${getName(stale.id)} still thinks that it leads: it hasn’t heard that ${getName(current.id)} won term ${current.currentTerm}.`;
 
   const [write, ...others] = run.requests.filter(({ f }) => f === 'write');
-  if (others.length > 0) return listCommittedWrites(commits);
+  if (others.length > 0) return explainOverwrite(run, leaders, commits) ?? listCommittedWrites(commits);
   if (!write?.id) return null;
   const name = formatRequest(write);
   const copies = getEffects<LogEntry | readonly LogEntry[]>(run, LOG).filter(({ value }) =>

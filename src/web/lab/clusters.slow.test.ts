@@ -155,6 +155,29 @@ it('joins a second server to a partition, and says why there are two leaders', a
   );
 });
 
+it('says after a repair who stepped down, and whose entry was overwritten', async () => {
+  const lab = (await openLab('raft-3')).skip().pick('Cut off S1');
+  lab.request('alice', { f: 'write', value: 'blue' });
+  expect(lab.player.finalResult().why).not.toContain('overwritten');
+  expect(lab.skip().pick('Repair the partition').player.finalResult().why).toBe(
+    'S1 stepped down, and Alice’s entry on it was overwritten. A retry committed.',
+  );
+});
+
+it('cuts only the drawn links that a line crosses', async () => {
+  const lab = await openLab('raft-3');
+  lab.editor.cut(lab.model.links.filter(({ a, b, isQuiet }) => isQuiet || (a === 'S1' && b === 'S3')));
+  expect(lab.moves).toMatchObject([{ type: 'cut', a: 'S1', b: 'S3' }]);
+});
+
+it('keeps the cracks while only the time of a cut changes', async () => {
+  const findCracks = async (atUs: number, server: string) =>
+    (await openLab('raft-3')).seek(atUs).pick(`Cut off ${server}`).skip().model.cracks;
+  const cracks = await findCracks(300_000, 'S1');
+  expect(await findCracks(310_000, 'S1')).toBe(cracks);
+  expect(await findCracks(310_000, 'S2')).not.toEqual(cracks);
+});
+
 it('cuts a client off only when it is picked, and gives that a bar of its own', async () => {
   const lab = (await openLab('raft-5')).seek(300_000).pick('Cut off S1');
   expect(lab.model.links.filter(({ isQuiet, isCut }) => isQuiet && isCut)).toEqual([]);

@@ -17,7 +17,12 @@ import { getFaultDefaults, listLinksToIsolate, type TimedCommand } from '#/engin
 import type { Command, FaultVerb, MessageName, Micros, NodeId } from '#/engine/sim';
 import { formatDuration, formatList } from '#/engine/text';
 import { createFaultTiming, type Edit } from '#/web/puzzle/live/create-fault-timing';
-import { createMoveEditor, type EditedTry, findClockStop } from '#/web/puzzle/live/create-move-editor';
+import {
+  createMoveEditor,
+  type EditedTry,
+  findClockStop,
+  omitHidden,
+} from '#/web/puzzle/live/create-move-editor';
 import { formatSent, isSameMessage } from '#/web/puzzle/live/link-messages';
 import type { FaultEditor, StageAction, StageTool, Target } from '#/web/stage/fault-editor';
 import { formatLink, isDirectionCut, joins, type StageLink, type StageModel } from '#/web/stage/stage-model';
@@ -51,12 +56,6 @@ export function addCommand(
 function listCutDirections(move: LiveMove) {
   if (move.type === 'cut') return getDirections(move);
   return move.type === 'command' && move.command.verb === 'cut' ? move.command.links : [];
-}
-
-/** A cluster doesn't draw its clients' links, so a partition of its servers leaves them alone. */
-function omitHidden(links: readonly StageLink[]): readonly StageLink[] {
-  const visible = links.filter(({ isQuiet }) => !isQuiet);
-  return visible.length > 0 ? visible : links;
 }
 
 export function createLabEditor(edited: EditedTry): FaultEditor {
@@ -221,7 +220,6 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
   return {
     ...base,
     turnableClocks: true,
-    cut: (links) => base.cut(omitHidden(links)),
     listActions(model, target) {
       const overrides = listOverrides(model, target);
       const usual = base
@@ -230,7 +228,7 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
         .map((action) => {
           if (target.type !== 'node' || action.tool !== 'partition') return action;
           const links = listLinksToIsolate(scenario, module.clientRole, target.node.id, model.links);
-          return { ...action, apply: () => base.cut(omitHidden(links)) };
+          return { ...action, apply: () => base.cut(links) };
         });
       return [...overrides, ...usual, ...listFurtherFaults(model, target)];
     },

@@ -229,8 +229,12 @@ const listPlannedCommands = ({ scenario, commands }: Run) =>
 const MAX_FAINT_CRACKS = 2;
 const MAX_SHORT_CRACKS = 3;
 
-/** The cracks of each run's latest partitions, because finding them takes longer than a frame may. */
-const crackCache = new WeakMap<Run, { readonly key: string; readonly cracks: readonly Crack[] }>();
+/**
+ * The cracks of each scene's latest partitions, because finding them takes longer than a frame may. Their times are no
+ * part of the key, so the runs of a drag share them.
+ */
+const crackCache = new WeakMap<Scene, { readonly key: string; readonly cracks: readonly Crack[] }>();
+const NO_CRACKS: readonly Crack[] = [];
 
 /** Nodes that are cut off one by one get a crack each, where otherwise many links would. */
 function findWalls(
@@ -276,10 +280,10 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
     const key = `${cut?.at} ${phase}`;
     if (link.isCut || cut) groups.set(key, [...(groups.get(key) ?? []), link]);
   }
-  const key = [size, ...[...groups].map(([name, group]) => [name, group.map(({ a, b }) => [a, b])])].join(
-    ' ',
-  );
-  if (crackCache.get(run)?.key !== key) {
+  if (groups.size === 0) return NO_CRACKS;
+  const wires = links.map(({ segment }) => segment);
+  const key = JSON.stringify([size, places, wires, hasEnded, [...groups.values()]]);
+  if (crackCache.get(run.scene)?.key !== key) {
     const shown = [...groups.values()].flat();
     const surroundings = {
       intactLinks: links.filter((link) => !shown.includes(link)),
@@ -297,12 +301,12 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
       findWalls(group, surroundings).map((crack) => ({ ...crack, phase: getPhase(group[0] as StageLink) })),
     );
     const present = cracks.filter(({ phase }) => phase === 'present');
-    crackCache.set(run, {
+    crackCache.set(run.scene, {
       key,
       cracks: cracks.length - present.length > MAX_FAINT_CRACKS ? present : cracks,
     });
   }
-  return crackCache.get(run)?.cracks ?? [];
+  return crackCache.get(run.scene)?.cracks ?? [];
 }
 
 export const formatOffset = (offsetUs: Micros): string =>

@@ -38,6 +38,12 @@ const toMenu = (actions: Record<ToolFaultType, StageAction | StageAction[]>) => 
 
 const toCut = ({ a, b }: StageLink): LastingFault => ({ type: 'cut', a, b });
 
+/** A cluster doesn't draw its clients' links, so a partition of its servers leaves them alone. */
+export function omitHidden(links: readonly StageLink[]): readonly StageLink[] {
+  const visible = links.filter(({ isQuiet }) => !isQuiet);
+  return visible.length > 0 ? visible : links;
+}
+
 /** Returns the nearest stop of the slider that sets a node's clock offset, or null if it has no such slider. */
 export function findClockStop({ knobs }: Scenario, node: NodeId, offsetUs: Micros) {
   for (const { id, bind, kind } of knobs) {
@@ -168,7 +174,7 @@ export function createMoveEditor(edited: EditedTry): FaultEditor {
       }
     },
     cut(links) {
-      if (links.length > 0) play(...timing.begin(links.map(toCut)));
+      if (links.length > 0) play(...timing.begin(omitHidden(links).map(toCut)));
     },
     dragDelay: (link, delayUs, side) => drag(timing.setDelay(toDelay(link, delayUs, side))),
     dragClock(node, wantedUs) {
