@@ -19,7 +19,6 @@ import {
   countMatches,
   type Effect,
   type Entry,
-  extractHistory,
   findMatch,
   formatSuggestion,
   type Json,
@@ -40,7 +39,6 @@ export class PictureRun {
   readonly result: Result;
   /** The result's status, or the status of the picture's `properties` if it names any. */
   readonly status: Status;
-  private cachedHistory: RunHistory | undefined;
 
   /**
    * @param label Names the run if its frame has several.
@@ -68,8 +66,7 @@ export class PictureRun {
   }
 
   get history(): RunHistory {
-    this.cachedHistory ??= extractHistory(this.finished.history);
-    return this.cachedHistory;
+    return this.finished.records;
   }
 
   /** Returns a number that the scenario's spec reports, such as `parcels`. Throws if there is none. */

@@ -107,9 +107,14 @@ function listBands(periods: Periods, startUs: Micros): Band[] {
 /**
  * @param events The history up to the moment that is shown.
  * @param startUs The virtual time at the chart's left edge.
+ * @param history What the events contain, if the caller has it already.
  */
-export function getChartData(chart: Chart, events: readonly HistoryEvent[], startUs: Micros): ChartData {
-  const history = extractHistory(events);
+export function getChartData(
+  chart: Chart,
+  events: readonly HistoryEvent[],
+  startUs: Micros,
+  history = extractHistory(events),
+): ChartData {
   const settings = listSettingPeriods(chart, events);
   return {
     bars: listBars(chart, history, startUs),

@@ -13,6 +13,7 @@ import {
   createLiveView,
   type Entry,
   type EntryOf,
+  extractHistory,
   extractOperations,
   type HistoryEvent,
   type MessageRef,
@@ -181,6 +182,9 @@ export class ManualNetwork {
       },
       get trace() {
         return getTrace();
+      },
+      get records() {
+        return extractHistory(history);
       },
       get operations() {
         return extractOperations(getTrace());

@@ -10,7 +10,7 @@ import { type FinishedRun, runToEnd, toFinishedRun } from '#/engine/runs/finishe
 import { IncrementalRun } from '#/engine/runs/full-run';
 import type { Check } from '#/engine/scenario/schema/check';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
-import { extractHistory, type Micros } from '#/engine/sim';
+import type { Micros } from '#/engine/sim';
 import type { Condition, DefendPuzzle, Trial } from '../schema/puzzle';
 import { type Defence, getTrialVariant, hasSlider } from './defend';
 import { flattenConditions, Judge } from './judge';
@@ -84,11 +84,11 @@ function findLastChange(
  * playback needn't stop any earlier. Null if that is the run's end.
  */
 export function findChartEnd(
-  { history }: FinishedRun,
+  { history, records }: FinishedRun,
   { playbackUsPerSecond, stop }: Scenario,
 ): Micros | null {
   const endUs = (history.at(-1)?.at ?? stop.atUs) + Math.round(CHART_TAIL_SECONDS * playbackUsPerSecond);
-  const isWaiting = extractHistory(history).requests.some(({ outcome }) => outcome === 'open');
+  const isWaiting = records.requests.some(({ outcome }) => outcome === 'open');
   return isWaiting || endUs >= stop.atUs ? null : endUs;
 }
 
@@ -131,8 +131,8 @@ export function getQuestionEnding(setup: Setup, checks: readonly Check[]): Timed
   // The frame must show the answer, so the requests that are in trouble must have ended.
   const isTrueYet =
     stopUs !== null &&
-    extractHistory(end.history)
-      .requests.filter(createSubjectMatcher(involved))
+    end.records.requests
+      .filter(createSubjectMatcher(involved))
       .every(({ endedAt }) => endedAt !== null && endedAt <= stopUs);
   return { ...ending, stopUs: isTrueYet ? stopUs : null };
 }

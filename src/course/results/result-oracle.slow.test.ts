@@ -7,7 +7,7 @@ import { getResult, type Result } from '#/engine/results/result';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { getFaultCommands } from '#/engine/scenario/faults';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
-import { nodeId } from '#/engine/sim';
+import { extractHistory, nodeId } from '#/engine/sim';
 import outboxData from '#/protocols/checkout/scenarios/outbox';
 import { loadProtocol } from '#/protocols/load-protocol';
 import callData from '#/protocols/rpc/scenarios/call';
@@ -66,7 +66,8 @@ describe('the result oracle', () => {
       (run, hasEnded) => {
         const isUp = (node: string | null) =>
           run.view.nodes.some((n) => n.id === node && n.status !== 'crashed');
-        return correct({ ...run, history: run.history.filter(({ node }) => isUp(node)) }, hasEnded);
+        const history = run.history.filter(({ node }) => isUp(node));
+        return correct({ ...run, history, records: extractHistory(history) }, hasEnded);
       },
       /requests: 0, but the trace has 1/,
     ],

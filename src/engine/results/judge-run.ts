@@ -45,11 +45,17 @@ export function getSpecProperty(spec: Spec, name: string): { property: SpecPrope
 export function judgeRun(
   scenario: Scenario,
   module: ProtocolModule,
-  { view, history }: Pick<RunState, 'view' | 'history'>,
+  { view, history, records }: Pick<RunState, 'view' | 'history' | 'records'>,
   hasEnded = true,
 ): Judgement {
   const spec = getSpec(scenario, module);
-  const snapshot = createSnapshot(scenario, module, spec, { view, history, metrics: null }, hasEnded);
+  const snapshot = createSnapshot(
+    scenario,
+    module,
+    spec,
+    { view, history, records, metrics: null },
+    hasEnded,
+  );
   const facts = spec.measure({
     ...snapshot,
     // A search must not count an undecided run as a pass.

@@ -12,6 +12,7 @@ import {
   type HistoryEvent,
   type RequestRecord,
   type RunCheckpoint,
+  type RunHistory,
   SimulationError,
   type View,
 } from '#/engine/sim';
@@ -20,6 +21,8 @@ import {
 export interface RunState {
   readonly view: View;
   readonly history: readonly HistoryEvent[];
+  /** What `extractHistory` makes of `history`, if the caller has it already. */
+  readonly records?: RunHistory | undefined;
   readonly metrics: Metrics | null;
   /** The end of the run. Without it, no repair is tried, and no unmet obligation counts as harm. */
   readonly checkpoint: RunCheckpoint | null;
@@ -41,10 +44,10 @@ export function createSnapshot(
   scenario: Scenario,
   module: ProtocolModule,
   spec: Spec,
-  { view, history: events, metrics }: Omit<RunState, 'checkpoint'>,
+  { view, history: events, records, metrics }: Omit<RunState, 'checkpoint'>,
   hasEnded: boolean,
 ): RunSnapshot {
-  const history = extractHistory(events);
+  const history = records ?? extractHistory(events);
   const requests = history.requests.filter(({ f }) => !spec.requests.ignoredOps?.includes(f));
   function isSettled(): boolean {
     if (view.hasScriptedCall) return false;

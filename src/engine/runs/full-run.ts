@@ -17,6 +17,7 @@ import {
   type Micros,
   type OperationRecord,
   type RunCheckpoint,
+  type RunHistory,
   type RunInput,
   Simulation,
   SimulationError,
@@ -31,6 +32,8 @@ export interface FullRun {
   readonly view: View;
   readonly operations: readonly OperationRecord[];
   readonly history: readonly HistoryEvent[];
+  /** What `extractHistory` makes of `history`. The result, the stage and the chart all read it. */
+  readonly records: RunHistory;
   /** The end of the run, from which a repaired copy can go on. */
   readonly checkpoint: RunCheckpoint | null;
   /** The scripted and manual commands. Undefined for runs taken from the player. */
@@ -119,11 +122,13 @@ export class IncrementalRun {
   }
 
   result(): FullRun {
+    const records = extractHistory(this.history);
     return {
       nodes: this.scenario.nodes,
       metrics: this.metrics(),
       view: this.simulation.view(),
-      operations: extractHistory(this.history).operations,
+      operations: records.operations,
+      records,
       history: this.history,
       checkpoint: { config: this.simulation.core.config, state: this.simulation.checkpoint() },
       commands: this.history.filter((item) => item.type === 'command'),

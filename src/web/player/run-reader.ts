@@ -9,7 +9,7 @@ import { type FinishedRun, toFinishedRun } from '#/engine/runs/finished-run';
 import type { RecordedRun, RunSetup } from '#/engine/runs/record-run';
 import { findPlaybackEnd } from '#/engine/runs/run-end';
 import { getTimeLimit } from '#/engine/scenario/time-limit';
-import { extractHistory, extractOperations, MAX_TIME_US, type Micros } from '#/engine/sim';
+import { extractHistory, MAX_TIME_US, type Micros } from '#/engine/sim';
 import { createTimeScale, EFFECT_MS, findActivityTimes } from './time-scale';
 
 /** Caches the value for the last arguments. */
@@ -51,11 +51,13 @@ export function createRunReader(
 
   const getFinishedRun = memoize((): FinishedRun => {
     const history = recording.historyAt(lastIndex);
+    const records = extractHistory(history);
     return toFinishedRun({
       nodes: scenario.nodes,
       metrics: getMetrics(limitUs),
       view: recording.viewAt(lastIndex),
-      operations: extractHistory(history).operations,
+      operations: records.operations,
+      records,
       history,
       checkpoint: error === null ? recording.checkpointAtFrontier() : null,
       trace: recording.trace,
@@ -78,9 +80,8 @@ export function createRunReader(
 
   const getActivityTimes = memoize((): readonly Micros[] => {
     if (module.meter || scenario.runLength === 'unlimited') return [];
-    const { trace, view } = getFinishedRun();
-    const history = { operations: extractOperations(trace) };
-    const context = { params: view.params, getName: (id: string) => id, history };
+    const { trace, view, records } = getFinishedRun();
+    const context = { params: view.params, getName: (id: string) => id, history: records };
     return findActivityTimes(
       scene.omitRepetition?.(trace) ?? trace,
       (message) => scene.drawMessage(message, context) !== null && !module.isRoutine?.(message),

@@ -61,7 +61,10 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
   const { tryStartUs = 0 } = run.scenario;
   const source = history ?? position;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the history so far changes with the position.
-  const data = useMemo(() => getChartData(chart, history ?? run.history(), tryStartUs), [chart, run, source]);
+  const data = useMemo(
+    () => getChartData(chart, history ?? run.history(), tryStartUs, history && run.finishedRun().records),
+    [chart, run, source],
+  );
   const previous = usePreviousBars(data.bars, props);
   return (
     <div className={styles.chart} data-part="run-chart">
