@@ -8,7 +8,13 @@ import { SvgShapes } from '#/web/drawing/SvgShapes';
 import type { Shape } from '#/web/drawing/shapes';
 import { cx } from '#/web/ui';
 import { describeStage } from './describe-stage';
-import { createMotion, createQueueDrawer, type Motion, type MotionOptions } from './draw-motion';
+import {
+  createMotion,
+  createQueueDrawer,
+  createTrackFinder,
+  type Motion,
+  type MotionOptions,
+} from './draw-motion';
 import { getThinning, useFrameMonitor } from './frame-monitor';
 import { createGlideDrawer, useGlides } from './glides';
 import { MotionCanvas } from './MotionCanvas';
@@ -45,7 +51,8 @@ export function useMotion(
   const run = useRun();
   return useMemo(() => {
     let { index } = model.view;
-    let motion = createMotion(run, model, { turnableClocks, keepsLosses });
+    const trackFinder = createTrackFinder(model);
+    let motion = createMotion(run, model, { turnableClocks, keepsLosses }, trackFinder);
     // Drawing the scene is most of a model's cost, and only a timer's ring needs new marks.
     const hasTimers = model.marks.some(({ type }) => type === 'timer');
     function getCurrent(): Motion {
@@ -56,7 +63,7 @@ export function useMotion(
       const current = hasTimers
         ? createStageModel(run, layout)
         : { ...model, view: run.view(), sceneRun: run.sceneRun(layout) };
-      motion = createMotion(run, current, { turnableClocks, keepsLosses });
+      motion = createMotion(run, current, { turnableClocks, keepsLosses }, trackFinder);
       return motion;
     }
     return {

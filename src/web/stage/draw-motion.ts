@@ -311,24 +311,14 @@ export interface MotionOptions {
   readonly keepsLosses?: boolean;
 }
 
-/** Prepares the motion between the model's event and the next. */
-export function createMotion(
-  run: Run,
-  model: StageModel,
-  { turnableClocks = false, keepsLosses = false }: MotionOptions = {},
-): Motion {
-  const { scene, sceneRun, view, nodes } = model;
-  const usPerMs = run.scenario.playbackUsPerSecond / 1000;
-  const { hasEnded } = sceneRun;
+/** Finds the ways of messages and their labels through one drawing of the scene, each when it is first needed. */
+export function createTrackFinder(model: StageModel) {
   const routes = new Map<string, Route | null>();
   const getRoute = (ref: MessageName) => {
     const key = `${ref.from} ${ref.to}`;
     if (!routes.has(key)) routes.set(key, findRoute(model, ref));
     return routes.get(key) ?? null;
   };
-  const isStream = scene.sampleEvery !== undefined;
-  const drawStream = isStream && !hasEnded ? createStream(run, model, getRoute) : null;
-
   const tracks = new Map<string, Track>();
   let surroundings: Surroundings | undefined;
   function getTrack(name: MessageName, route: Route, token: Token, draw: (token: Token) => MessageDrawing) {
@@ -342,6 +332,25 @@ export function createMotion(
       );
     return tracks.get(key) as Track;
   }
+
+  return { getRoute, getTrack };
+}
+
+/**
+ * Prepares the motion between the model's event and the next. Most of that is finding tracks, so events that share a
+ * drawing should share its track finder.
+ */
+export function createMotion(
+  run: Run,
+  model: StageModel,
+  { turnableClocks = false, keepsLosses = false }: MotionOptions = {},
+  { getRoute, getTrack } = createTrackFinder(model),
+): Motion {
+  const { scene, sceneRun, view, nodes } = model;
+  const usPerMs = run.scenario.playbackUsPerSecond / 1000;
+  const { hasEnded } = sceneRun;
+  const isStream = scene.sampleEvery !== undefined;
+  const drawStream = isStream && !hasEnded ? createStream(run, model, getRoute) : null;
 
   const commands = run.recording.pinnedTrace;
   const shown = sort(isStream ? [] : view.messages, ({ arrivesAt }) => arrivesAt).flatMap((message) => {
