@@ -188,8 +188,9 @@ async function findPlayheadPath(panel: Locator): Promise<DragPath> {
   };
 }
 
-/** Crashes a node, to have a fault. */
+/** Crashes a node at the start, so that its fault has room to move. */
 async function findFaultPath(panel: Locator): Promise<DragPath> {
+  await panel.getByLabel('Playhead').press('Home');
   await panel.locator('[data-target]').nth(1).press('Enter');
   const alongAxis = await findPlayheadPath(panel);
   const { x, y, width, height } = await getBox(
