@@ -53,7 +53,7 @@
       /** The time of the first event that isn't shown yet. */
       let pendingMs = null;
       // On the window, to come before the drag's own listener.
-addEventListener(eventType, ({ timeStamp }) => (pendingMs ??= timeStamp), { capture: true });
+      addEventListener(eventType, ({ timeStamp }) => (pendingMs ??= timeStamp), { capture: true });
       const { prototype } = CanvasRenderingContext2D;
       const { clearRect } = prototype;
       prototype.clearRect = function (...box) {
@@ -63,7 +63,9 @@ addEventListener(eventType, ({ timeStamp }) => (pendingMs ??= timeStamp), { capt
         pendingMs = null;
         void afterPaint().then(() => redrawsMs.push(performance.now() - startMs));
       };
-      new PerformanceObserver((list) => tasksMs.push(...list.getEntries().map(({ duration }) => duration))).observe({ type: 'longtask' });
+      new PerformanceObserver((list) =>
+        tasksMs.push(...list.getEntries().map(({ duration }) => duration)),
+      ).observe({ type: 'longtask' });
       window.lessonProbes.takeRedraws = async () => {
         await afterPaint();
         return { redrawsMs: redrawsMs.splice(0), tasksMs: tasksMs.splice(0) };
