@@ -148,8 +148,11 @@ for (const slug of lessonSlugs) {
       await solveArticle(page, slug, async (frame, state) => {
         const { height } = await getBox(getByPart(frame, 'stage-area'));
         if (/at its start|after the first attack/.test(state)) startHeight = height;
-        // A dilemma ends with a table, in place of its stage and timeline.
-        if (size.height > 500 && (await getByPart(frame, 'timeline').count()) > 0)
+        // A dilemma ends with a table, in place of its stage and timeline. The lanes may also have replaced the stage.
+        if (
+          size.height > 500 &&
+          (await frame.locator('[data-part=timeline]:not([data-expanded])').count()) > 0
+        )
           softExpect(Math.abs(height - startHeight), `resizing of the stage of ${state}`).toBeLessThan(2);
         softExpect((await getBox(frame)).height, `height of ${state}`).toBeLessThanOrEqual(size.height);
         softExpect(

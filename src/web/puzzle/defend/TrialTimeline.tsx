@@ -1,13 +1,18 @@
 /** The timeline of the trial on a Defend's stage. */
 
+import { cross } from 'd3-array';
 import { useMemo } from 'react';
+import { getInitialDefence, listDefences } from '#/course/puzzles/defend';
 import { listScriptedBars } from '#/course/puzzles/fault-bars';
 import { getStartUs } from '#/course/puzzles/fault-spans';
+import { findAttack } from '#/course/puzzles/find-attack';
 import { Judge } from '#/course/puzzles/judge';
 import { readLaneDiagram } from '#/course/puzzles/lane-diagram';
+import { judgeDay } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import { getStepTrace, readPlayDiagram } from '#/course/puzzles/play-diagram';
-import type { TimelineSpec } from '#/course/schema/puzzle';
+import type { LoadedPuzzle } from '#/course/puzzles/solution';
+import type { DefendPuzzle, TimelineSpec } from '#/course/schema/puzzle';
 import type { Player } from '#/web/player';
 import { RunProvider } from '#/web/stage/run';
 import { Timeline, type TimelineProps } from '#/web/timeline/Timeline';
@@ -17,7 +22,7 @@ import { StepTimeline } from '../playback/StepTimeline';
 import { useAxisEnd, usePlayhead } from '../playback/use-playhead';
 import type { DefendState } from './use-defend';
 
-interface CommonProps extends Pick<TimelineProps, 'extent'> {
+interface CommonProps extends Pick<TimelineProps, 'extent' | 'reservedRows'> {
   spec: TimelineSpec | undefined;
 }
 
@@ -26,6 +31,7 @@ function AttackTimeline({
   playback,
   spec,
   extent,
+  reservedRows,
 }: CommonProps & { attack: Play; playback: MovePlayback }) {
   const { diagram, faults } = useMemo(() => {
     const { scenario, module } = attack.network;
@@ -42,11 +48,18 @@ function AttackTimeline({
       extent={extent === 'faint' ? 'played' : extent}
       diagram={diagram}
       faults={faults}
+      reservedRows={reservedRows}
     />
   );
 }
 
-function DayTimeline({ state, player, spec, extent }: CommonProps & { state: DefendState; player: Player }) {
+function DayTimeline({
+  state,
+  player,
+  spec,
+  extent,
+  reservedRows,
+}: CommonProps & { state: DefendState; player: Player }) {
   const { puzzle, flow, runs } = state;
   const [{ setup, stopUs, trial, index }, other] = runs;
   const isSliding = flow.matches('sliding');
@@ -84,11 +97,28 @@ function DayTimeline({ state, player, spec, extent }: CommonProps & { state: Def
         diagram={diagram}
         chart={chart}
         keyMomentAt={state.keyMoment?.atUs}
-        reservesFaultRows={puzzle.trials.length > 1 && !puzzle.viewpoint && !puzzle.chart}
+        reservedRows={reservedRows}
         faults={faults}
       />
     </RunProvider>
   );
+}
+
+/** Returns the most rows of faults that a trial has, before the fix or with it. Runs under load are too slow for that. */
+function countFaultRows(loaded: LoadedPuzzle<DefendPuzzle>): number {
+  const { puzzle, module, solution } = loaded;
+  if (puzzle.viewpoint || puzzle.chart || module.meter) return 0;
+  const defences = [
+    getInitialDefence(puzzle),
+    ...listDefences(puzzle).filter(({ id }) => id === solution.moves[0]),
+  ];
+  const counts = cross(defences, puzzle.trials, (defence, trial) => {
+    const { trace } =
+      findAttack(loaded, defence, puzzle.trials.indexOf(trial)) ??
+      judgeDay(puzzle, module, defence, trial).run;
+    return new Set(listScriptedBars(puzzle.scenario, module, trace).map(({ label }) => label)).size;
+  });
+  return Math.max(...counts);
 }
 
 /** @param isSlim Leaves out the lanes. Two worlds never have any. */
@@ -98,7 +128,12 @@ export function TrialTimeline({ state, isSlim }: { state: DefendState; isSlim: b
   const spec = isSlim || puzzle.viewpoint ? undefined : puzzle.timeline;
   const ownExtent = flow.matches('testing') ? 'played' : 'whole';
   const extent = flow.matches('choosing') ? 'faint' : ownExtent;
-  if (attack && movePlayback)
-    return <AttackTimeline attack={attack} playback={movePlayback} spec={spec} extent={extent} />;
-  return player && <DayTimeline state={state} player={player} spec={spec} extent={extent} />;
+  const { module, solution } = state.loaded;
+  const reservedRows = useMemo(
+    () => countFaultRows({ puzzle, module, solution }),
+    [puzzle, module, solution],
+  );
+  const common: CommonProps = { spec, extent, reservedRows };
+  if (attack && movePlayback) return <AttackTimeline attack={attack} playback={movePlayback} {...common} />;
+  return player && <DayTimeline state={state} player={player} {...common} />;
 }

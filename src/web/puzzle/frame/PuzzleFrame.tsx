@@ -67,7 +67,7 @@ interface PuzzleFrameProps {
   tools: ReactNode;
   /** Take the place of Hint, Show me and the menu. */
   actions?: ReactNode;
-  /** An `OfferButton`. Like a win, it moves Hint and Show me into the menu. */
+  /** An `OfferButton`, which follows the sentence. Like a win, it moves Hint and Show me into the menu. */
   offer?: ReactNode;
   /** Without a handler, its button stays, but is unavailable. */
   onHint?: (() => void) | undefined;
@@ -190,13 +190,12 @@ function HelpButtons(props: PuzzleFrameProps) {
   );
   return (
     <>
-      {isInMenu
-        ? offer
-        : help.map(({ label, onSelect }) => (
-            <Button key={label} variant="quiet" unavailable={!onSelect} onClick={onSelect}>
-              {label}
-            </Button>
-          ))}
+      {!isInMenu &&
+        help.map(({ label, onSelect }) => (
+          <Button key={label} variant="quiet" unavailable={!onSelect} onClick={onSelect}>
+            {label}
+          </Button>
+        ))}
       <FrameMenu {...props} menuItems={[...helpItems, ...menuItems]} />
     </>
   );
@@ -206,8 +205,9 @@ function HelpButtons(props: PuzzleFrameProps) {
 function Sentence({
   result,
   panel,
+  offer,
   isVerdictInBand,
-}: Pick<PuzzleFrameProps, 'result' | 'panel'> & { isVerdictInBand: boolean }) {
+}: Pick<PuzzleFrameProps, 'result' | 'panel' | 'offer'> & { isVerdictInBand: boolean }) {
   const { verdict, headline, keyMoment } = result;
   const { text, explanation, suggestion }: ResultLine = keyMoment?.isShown
     ? { text: keyMoment.text }
@@ -249,6 +249,7 @@ function Sentence({
           </button>
         </span>
       )}
+      {!suggestion && !keyMoment?.isShown && offer}
     </div>
   );
 }
@@ -280,12 +281,16 @@ export function PuzzleFrame(props: PuzzleFrameProps) {
           (hasStarted || explanation) && styles.started,
         )}
       >
-        <div
-          className={styles.head}
-          data-situation={stripTerms(situation)}
-          data-rules={stripTerms(rules)}
-          data-label={goalLabel ?? 'Goal'}
-        >
+        <div className={styles.head}>
+          <div
+            className={styles.sizer}
+            aria-hidden="true"
+            data-situation={stripTerms(situation)}
+            data-rules={stripTerms(rules)}
+            data-label={goalLabel ?? 'Goal'}
+          >
+            {goals}
+          </div>
           <GoalBand
             panel={panel}
             goalLabel={goalLabel}
@@ -295,7 +300,7 @@ export function PuzzleFrame(props: PuzzleFrameProps) {
           />
           <div className={cx('supplemental', styles.result)} tabIndex={-1}>
             {action && <div className={styles.action}>{action}</div>}
-            <Sentence result={result} panel={panel} isVerdictInBand={isVerdictInBand} />
+            <Sentence offer={props.offer} result={result} panel={panel} isVerdictInBand={isVerdictInBand} />
           </div>
         </div>
         <div className={cx('supplemental', styles.views)}>

@@ -127,7 +127,10 @@ function GoalPanel(props: GoalPanelProps) {
       onHint={shownResult?.isWon ? undefined : hint.show}
       onShowSolution={showSolution}
       onOpenInLab={onOpenInLab && (() => onOpenInLab(setup))}
-      menuItems={[...navigation.menuItems, ...listLiveMenuItems(run)]}
+      menuItems={[
+        ...(harderGoal || saved.best || saved.hasGivenUp ? navigation.menuItems : []),
+        ...listLiveMenuItems(run),
+      ]}
       onKeyDown={(event) => handleLiveKey(event, run)}
     />
   );

@@ -72,8 +72,8 @@ function describeAttack({ attack = [], isAboutPrice }: FixSwitch, moveIds: reado
   if (isAboutPrice) return 'Another attack shows what this fix saves.';
   const needsOtherSwitch = attack.some((id) => id.startsWith('off ') && !moveIds.includes(id));
   return needsOtherSwitch
-    ? 'With another fix off too, an attack breaks it.'
-    : 'Without that fix, another attack breaks it.';
+    ? 'With another fix off too, an attack gets through.'
+    : 'But another attack gets through.';
 }
 
 /** Offers the attack of the fix that was last turned off, if the run doesn't show what that fix is for. */

@@ -44,15 +44,21 @@ export function useHarderGoals<Goal extends HarderGoal>(
     ...(goal ? [toItem('Play freely', -1)] : []),
   ];
   const [next] = items;
+  const plays = store?.plays ?? ownPlays;
   const navigation: GoalNavigation = {
-    offer: next && <OfferButton onClick={next.onSelect}>{next.label}</OfferButton>,
-    menuItems: goal ? items : [],
+    offer: next && (
+      <OfferButton onClick={next.onSelect}>
+        {plays[index + 1]?.best && '✓ '}
+        {next.label}
+      </OfferButton>
+    ),
+    menuItems: items,
   };
   return {
     ref,
     goal,
     navigation,
-    play: (store?.plays ?? ownPlays)[index] ?? EMPTY_PLAY,
+    play: plays[index] ?? EMPTY_PLAY,
     save: (play: SavedPlay) =>
       store ? store.save(index, play) : setOwnPlays({ ...ownPlays, [index]: play }),
   };
