@@ -108,6 +108,7 @@ test('steps move the playhead, and Events and State follow it, but the verdict d
   const eventCount = await events.count();
   await playhead(lab).press('Home');
   await expect.poll(() => events.count()).toBeLessThan(eventCount);
+  await expect(getByPart(lab, 'headline')).toContainText(/^End/);
   await expect(resultLine(lab)).toHaveText(result);
 
   const step = async (name: string) => {

@@ -32,14 +32,17 @@ import { NodeState } from './NodeState';
 import { Requests } from './Requests';
 import { FailureSlider, Settings } from './Settings';
 
-const VERDICTS: Readonly<Record<DisplayStatus, Pick<ResultLine, 'verdict' | 'tone'>>> = {
-  ok: { verdict: 'OK', tone: 'success' },
-  degraded: { verdict: 'Degraded', tone: 'failure' },
-  violated: { verdict: 'Broken', tone: 'broken' },
-  neutral: { verdict: '' },
-  untested: { verdict: '' },
-  running: { verdict: '' },
-};
+const NO_VERDICT = { verdict: '', forecast: 'Ending:' };
+/** The `forecast` stands above an earlier moment, of which the headline isn't true yet. */
+const VERDICTS: Readonly<Record<DisplayStatus, Pick<ResultLine, 'verdict' | 'tone'> & { forecast: string }>> =
+  {
+    ok: { verdict: 'OK', forecast: 'Ends OK', tone: 'success' },
+    degraded: { verdict: 'Degraded', forecast: 'Ends degraded', tone: 'failure' },
+    violated: { verdict: 'Broken', forecast: 'Ends broken', tone: 'broken' },
+    neutral: NO_VERDICT,
+    untested: NO_VERDICT,
+    running: NO_VERDICT,
+  };
 
 const INVITATION = 'Pick a node to crash it, or use a tool. The fault begins at the playhead.';
 
@@ -64,8 +67,7 @@ function describeMoment(run: LiveRun, canBreak: boolean): string {
   const { hasEnded, pausedUs } = run.playback;
   if (hasEnded) return formatReason(player.finalResult());
   if (canBreak && moves.length === 0 && tool === null) return INVITATION;
-  if (pausedUs !== null) return 'Paused. Press Play to see what happens next.';
-  return player.finalResult().why ?? '';
+  return pausedUs === null ? '' : 'Paused. Press Play to see what happens next.';
 }
 
 function describeResult(run: LiveRun, canBreak: boolean): ResultLine {
@@ -77,8 +79,10 @@ function describeResult(run: LiveRun, canBreak: boolean): ResultLine {
       text: `${error} Undo your last change, or press Reset.`,
     };
   const result = run.prepared.player.finalResult();
+  const { verdict, forecast, tone } = VERDICTS[getDisplayStatus(result)];
   return {
-    ...VERDICTS[getDisplayStatus(result)],
+    verdict: run.playback.hasEnded ? verdict : forecast,
+    tone,
     headline: result.text,
     text: describeActivity(run)?.text ?? describeMoment(run, canBreak),
   };

@@ -543,11 +543,8 @@ describe('a Defend', () => {
   test('shows the numbers of the test on the stage only in its meter', async () => {
     open(await loadCoursePuzzle('cascading', 'recover-without-help'));
     press('Once');
-    const readTest = (isCurrent: boolean) =>
-      page.get(`[data-part=test][aria-current=${isCurrent}]`).querySelector('[aria-hidden=false]')
-        ?.textContent;
-    expect([readTest(true), readTest(false)]).toEqual([undefined, expect.stringMatching(/% \(max/)]);
-    expect(readAll('meter').join()).toContain('%');
+    expect(readAll('meter').join()).toMatch(/100\s%/);
+    expect([...readAll('test'), ...readAll('outcome')].join()).not.toContain('100');
   });
 
   test('draws the limit that a defence has missed', () => {

@@ -23,11 +23,7 @@ const formatValue = (limit: Limit, value: number) =>
 const formatBound = (limit: Limit) =>
   `${'atMost' in limit ? 'max' : 'min'} ${formatValue(limit, getBound(limit))}`;
 
-/** Returns a text such as "Time: 7.4 s (max 10 s)", or only the bound if the value is unknown. */
-export const formatLimit = (limit: Limit, value: number | null | undefined): string =>
-  typeof value === 'number'
-    ? `${limit.label}: ${formatValue(limit, value)} (${formatBound(limit)})`
-    : `${limit.label}: ${formatBound(limit)}`;
+export const formatLimit = (limit: Limit): string => `${limit.label}: ${formatBound(limit)}`;
 
 interface LimitMeterProps {
   limit: Limit;

@@ -183,19 +183,14 @@ export function DefenceControls({ state, hasGrid }: ControlProps & { hasGrid: bo
       It can’t be done
     </OptionButton>
   );
-  // The meters below the stage have the numbers of that trial.
-  const isOnStage = (index: number) => index === showing.trialIndex;
   const tests = listsTrials && (
     <fieldset className={styles.group} aria-label="Tests">
       {trials.map(({ title, limits }, index) => (
         <TestButton key={title} state={state} defence={showing.defence} index={index}>
           {attachUnits(title)}{' '}
-          {limits?.map((limit, i) => (
-            <span key={limit.label} className={styles.limit} aria-hidden={isOnStage(index)}>
-              {formatLimit(
-                limit,
-                state.isTested(showing.defence, index) ? state.results[index]?.values?.[i] : null,
-              )}
+          {limits?.map((limit) => (
+            <span key={limit.label} className={styles.limit}>
+              {formatLimit(limit)}
             </span>
           ))}
         </TestButton>
