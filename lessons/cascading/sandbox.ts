@@ -53,7 +53,7 @@ export default defineSandbox({
       status: 'uncovered',
       unreached: 'Every swept try ends in a storm or recovers, but a mix of many faults might not.',
     },
-    { when: [hasNoRetry], text: 'No service had to retry', status: 'untested' },
+    { when: [hasNoRetry], text: 'No retries to limit', status: 'untested' },
     { when: [not(hasNoFailure)], text: 'The shop is back', status: 'degraded' },
     { when: [hasNoFailure], text: 'No call failed', status: 'ok' },
   ],
@@ -66,24 +66,34 @@ export default defineSandbox({
       ),
       keyMoment: stormGoesOn,
     },
-    say('Web rejects every new call until you open the shop again.', isStillClosed),
     say(
-      'A budget can’t repair a fault. End yours, and see whether the shop comes back by itself.',
+      'A budget only limits retries, and can’t open a closed shop. To open it, drag its bar’s end left.',
+      isStillClosed,
+    ),
+    say(
+      'A budget only limits retries, and can’t repair a fault. To end yours, drag its bar’s end left.',
       hasActiveFault,
       not(isBack),
     ),
-    say('Web rejected new calls while the shop was closed, so they added no load.', hasNoRetry, hasClosed),
     say(
-      'The users sent nothing while they were down, so the database had less work, not more.',
+      'Calls to a closed shop fail, but users don’t retry them. Try slowing the database while the shop is open.',
+      hasNoRetry,
+      hasClosed,
+    ),
+    say(
+      'The users sent nothing while they were down. Try slowing the database while they are calling.',
       hasNoRetry,
       haveUsersCrashed,
     ),
     say(
-      'Some calls never reached Web. Users don’t retry, so those calls added no load.',
+      'Some calls never reached Web, but users don’t retry. Let the calls in, and try slowing the database.',
       hasNoRetry,
       hasCallMissedWeb,
     ),
-    say('Every service got its answers within 400 ms, and a budget only limits retries.', hasNoRetry),
+    say(
+      'Every service got its answers within 400 ms. Try slowing the database until they come too late.',
+      hasNoRetry,
+    ),
     {
       ...say(
         'Calls failed while the queue was full. But the budget allowed few retries, so it emptied again.',

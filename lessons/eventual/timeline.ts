@@ -17,7 +17,7 @@ const losesHam = [run.has(samAdds), run.hasFacts({ items: ['cheese', 'flour'] })
 /** Shows whether the cheese reaches Sam's phone before he adds the ham, and what becomes of it if not. */
 export default defineTimeline({
   lanes: { K: 'Kim', S: 'Sam' },
-  untilUs: 6 * second,
+  untilUs: 7 * second,
   arrows: [
     ...COMPLETE_LISTS.map((contains) => ({ on: { ...list, contains }, label: 'cheese, ham' })),
     { on: { ...list, contains: ONLY_CHEESE }, label: 'cheese', isDeciding: true },

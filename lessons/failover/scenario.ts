@@ -85,7 +85,7 @@ export const fiveOrders = {
   ...base,
   script: [],
   params: { ordersPerSecond: 5 },
-  knobs: adapt(base, { name: base.name, knobs: { lag: { label: 'Copy delay' } } }).knobs.filter(
+  knobs: adapt(base, { name: base.name, knobs: { lag: { label: 'Copy delay to B' } } }).knobs.filter(
     ({ id }) => id !== 'rate' && id !== 'downtime',
   ),
 };

@@ -92,15 +92,28 @@ export default defineSandbox({
       ),
     },
     say(
-      'B was down when Bob’s read arrived, and he can ask no other server.',
+      'B was down when Bob’s read arrived. The fix prevents stale answers, but not silence.',
       run.has({ type: 'dropped', from: 'bob', reason: 'receiver down' }),
     ),
     say(
-      'Bob gave up waiting. Linearizability forbids wrong answers, but it allows silence.',
+      'Bob gave up waiting. The fix prevents stale answers, but not silence, which linearizability allows.',
       hasEnded('bob', 'timeout'),
     ),
-    say('Bob crashed before he had an answer.', not(isBobDone), run.has({ type: 'crashed', node: 'bob' })),
-    say('Alice’s write never reached A, so Bob’s 0 is right.', bobReads(0), not(isAOn)),
+    say(
+      'Bob crashed before he had an answer. The fix prevents stale answers, but not crashes.',
+      not(isBobDone),
+      run.has({ type: 'crashed', node: 'bob' }),
+    ),
+    say(
+      'Alice’s write never reached A, so Bob’s 0 is right. The fix covers reads, but not lost writes.',
+      bobReads(0),
+      not(isAOn),
+    ),
+    say(
+      'The fix doesn’t get Alice her answer. Until she has it, even a single lamp could give Bob 0.',
+      bobReads(0),
+      not(isConfirmed),
+    ),
     {
       ...say(
         'Alice’s write hadn’t ended when Bob asked, so his read may come first, even on a single lamp.',
@@ -116,7 +129,7 @@ export default defineSandbox({
     say('B’s copy said 0. Luckily, Alice’s write hadn’t ended when Bob asked.', bobReads(0)),
     {
       ...say(
-        'Bob still read Alice’s 1. A write without an answer may take effect, even on a single lamp.',
+        'The fix doesn’t get Alice her answer. Bob still read her 1, which can happen on a single lamp too.',
         not(isConfirmed),
       ),
       keyMoment: keyMoment(
@@ -126,7 +139,10 @@ export default defineSandbox({
         not(isConfirmed),
       ),
     },
-    say('No message between A and B was hit. What if the update is late or lost?', ...isUntested),
+    say(
+      'No fault hit a message between A and B. Try delaying or dropping Alice’s write, its update or its “done”.',
+      ...isUntested,
+    ),
     {
       ...say('B asked A, which had the write, so B’s own copy didn’t matter.', forwards),
       keyMoment: answersFromA,

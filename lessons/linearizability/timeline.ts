@@ -7,7 +7,7 @@ const bobGets = (contains: number) => ({ type: 'completed', node: 'bob', contain
 /** Shows whether Bob's read starts after Alice's write has ended, and still finds a lamp that is off. */
 export default defineTimeline({
   lanes: { alice: 'Alice', A: 'A', B: 'B', bob: 'Bob' },
-  untilUs: 160 * ms,
+  untilUs: 220 * ms,
   arrows: [
     { on: { type: 'sent', kind: 'replicate' }, label: 'update', isDeciding: true },
     { on: { type: 'sent', kind: 'read' }, label: '', isDeciding: true },
@@ -21,7 +21,7 @@ export default defineTimeline({
     {
       from: { type: 'invoked', node: 'alice' },
       until: [aliceHearsDone, { type: 'completed', outcome: 'failed' }],
-      label: 'write 1',
+      label: 'write',
       tone: 'stored',
     },
     { from: { type: 'started', node: 'B' }, until: [turnsOn], label: 'off', tone: 'plain' },

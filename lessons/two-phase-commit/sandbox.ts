@@ -104,18 +104,18 @@ export default defineSandbox({
       reaction: { person: 'Nora', mood: 'upset' },
     },
     { when: isForgotten, text: 'Locked for ever', status: 'violated' },
-    { when: [isSeatLocked], text: 'The seat is still locked', status: 'uncovered' },
-    { when: [isLocked], text: 'The room is still locked', status: 'uncovered' },
     { when: [hasRoom, hasSeat, isPurchaseLost], text: 'Ben has no answer', status: 'uncovered' },
-    { when: [hasNoYesVote], text: 'Neither room nor seat', status: 'untested' },
-    { when: isUndisturbed, text: 'A room and a seat', status: 'untested' },
-    { when: [not(hasLogged('commit'))], text: 'Neither room nor seat', status: 'degraded' },
+    { when: [hasNoYesVote], text: 'Nora has no trip', status: 'untested' },
+    { when: isUndisturbed, text: 'Nora has her trip', status: 'untested' },
+    { when: [isSeatLocked], text: 'The seat is still locked', status: 'degraded' },
+    { when: [isLocked], text: 'The room is still locked', status: 'degraded' },
+    { when: [not(hasLogged('commit'))], text: 'Nora has no trip', status: 'degraded' },
     {
       when: [hasRoom, hasSeat, run.violates('locks are short')],
       text: 'Booked, after a long lock',
       status: 'degraded',
     },
-    { when: [hasRoom, hasSeat], text: 'A room and a seat', status: 'ok' },
+    { when: [hasRoom, hasSeat], text: 'Nora has her trip', status: 'ok' },
   ],
   reasons: [
     ...VOTERS.map((node) => ({
@@ -144,7 +144,7 @@ export default defineSandbox({
     })),
     {
       ...say(
-        'Nothing unsafe happened, but only the crashed site can end this lock. Restart it to see how.',
+        'The airline waits for the crashed site, and doesn’t guess. To restart the site, drag its bar’s end left.',
         isSeatLocked,
         isSiteDown,
         run.has({ type: 'dropped', kind: 'inquiry', from: 'airline', reason: 'receiver down' }),
@@ -152,17 +152,20 @@ export default defineSandbox({
       keyMoment: asksCrashedSite,
     },
     say(
-      'Nothing unsafe happened. But no fix can release a yes voter’s lock until the decision reaches it.',
+      'A yes voter keeps its lock while it waits for the decision. That is the price of not guessing.',
       isLocked,
     ),
     say(
-      'Nora’s trip is safe. But Ben asks only once, and his request or its answer never arrived.',
+      'The fixes protect Nora’s trip, but not Ben’s request. It or its answer never arrived.',
       hasRoom,
       hasSeat,
       isPurchaseLost,
     ),
-    say('Neither the hotel nor the airline voted yes, so neither had to wait for a decision.', hasNoYesVote),
-    say('No fault hit the votes or the decision.', ...isUndisturbed),
+    say(
+      'Neither hotel nor airline voted yes, so neither had to wait. Let “prepare” arrive before your fault.',
+      hasNoYesVote,
+    ),
+    say('No fault hit the votes or the decision. Try stopping one of those messages.', ...isUndisturbed),
     {
       ...say(
         'Both voted yes, but a vote didn’t arrive within 1 s. Until it has decided, the site may abort.',
@@ -210,7 +213,7 @@ export default defineSandbox({
       id: 'sandbox-1',
       text: 'Give Nora the room, and Ben her seat.',
       when: [hasRoom, isSeatSold],
-      hint: 'Let voters give up. Then crash the site after its first “commit”, and before its second.',
+      hint: 'This needs voters that give up. Crash the site after its first “commit”, and before its second.',
       solution: ['off wait', 'crash site from 500ms'],
     },
     {

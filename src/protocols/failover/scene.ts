@@ -73,17 +73,16 @@ function drawRow(
   ];
 }
 
-const hasOnlyCopy = (run: SceneRun, database: NodeView) =>
-  getLog(database).some(({ id }) => hasOneCopy(run, id));
-
 /** Titles A's log with what is special about it. */
 function drawLogTitle(run: SceneRun): Mark {
   const label = { type: 'text', at: run.at('A', 0, -68), size: 15 } as const;
   const lost = run.history.requests.filter((order) => order.outcome === 'ok' && run.mark(order, false));
   if (lost.length > 0)
     return { ...label, text: `${lost.length} saved, then lost`, tone: run.mark(lost, undefined) };
-  return run.view.nodes.some((node) => node.id === 'A' && hasOnlyCopy(run, node))
-    ? { ...label, text: 'Only on A', tone: 'waiting', alt: '' }
+  const log = run.view.nodes.filter(({ id }) => id === 'A').flatMap(getLog);
+  const uncopied = log.filter(({ id }) => hasOneCopy(run, id));
+  return uncopied.length > 0
+    ? { ...label, text: `${uncopied.length} of ${log.length} only on A`, tone: 'waiting', alt: '' }
     : { ...label, text: 'Orders on disk', isLight: true, alt: '' };
 }
 

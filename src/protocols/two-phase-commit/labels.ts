@@ -11,7 +11,7 @@ export const bookingLabels = defineLabels<BookingMessages, BookingDisk>({
     vote: { noun: 'vote', text: (vote) => `vote ${vote}`, isReply: true, isRefusal: (vote) => vote === 'no' },
     commit: { noun: 'commit message', text: 'commit' },
     abort: { noun: 'abort message', text: 'abort' },
-    inquiry: { noun: 'request for the decision', text: 'decision?' },
+    inquiry: { noun: 'request for the decision', text: 'any news?' },
     purchase: { noun: 'seat request', text: 'buy seat' },
     result: {
       noun: 'answer',

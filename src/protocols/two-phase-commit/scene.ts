@@ -263,7 +263,7 @@ export const bookingScene: Scene = {
       case 'abort':
         return { text: kind, tone: 'stored', look: 'solid', size: 17 };
       case 'inquiry':
-        return { text: 'decision?', tone: 'waiting' };
+        return { text: 'any news?', tone: 'waiting' };
       case 'purchase':
         return { text: 'buy seat' };
       case 'result':
