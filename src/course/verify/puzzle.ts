@@ -235,6 +235,8 @@ function validateViewpoint(puzzle: DefendPuzzle, module: ProtocolModule): readon
   if (!viewpoint) return [];
   if (trials.length !== 2 || trials.some(isAttack))
     return ['A viewpoint needs two trials without `network`.'];
+  if (trials.some(({ keyMoments }) => keyMoments))
+    return ['Two worlds pause at the choice, and show no `keyMoments`.'];
   const [first, second] = trials.map((trial) => {
     const variant = getTrialVariant(puzzle, getInitialDefence(puzzle), trial);
     const { view } = runToEnd({ ...scenario, stop: { atUs: viewpoint.atUs } }, module, variant);

@@ -58,7 +58,7 @@ function describeResult(
   const { puzzle, flow, showing, results, playback } = state;
   const { explanation } = puzzle;
   const win = showing.isSolution
-    ? { verdict: 'A solution:' }
+    ? { verdict: playback.state === 'ended' ? 'A solution:' : 'A solution' }
     : ({ verdict: 'You win', tone: 'success' } as const);
   if (flow.matches('choosing')) return describeProblem(state);
   if (flow.matches('concluded')) {

@@ -111,13 +111,13 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
   const isJudged = flow.matches('judged');
   const { trial, setup, player } = first;
   const moment = useMemo(() => {
-    if (!isJudged || !player || !trial.keyMoments || puzzle.viewpoint) return null;
+    if (!isJudged || !player || !trial.keyMoments) return null;
     return findFirstKeyMoment(
       trial.keyMoments,
       setup,
       new Judge(setup.scenario, module, player.finishedRun(), true),
     );
-  }, [isJudged, puzzle, module, trial, setup, player]);
+  }, [isJudged, module, trial, setup, player]);
   const keyMoment = useKeyMoment(player, moment, playback.skip);
   const isLaterTrial = isTesting && seenTrials.length > 0;
   useEffect(() => {

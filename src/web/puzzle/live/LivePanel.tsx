@@ -64,7 +64,7 @@ function describeResult(
   const showsReason = isInArticle && !(props.startsWithSolution && edits.isSolution);
   const win = { ...line, text: showsReason && reason, explanation: reason, action: next };
   return edits.isSolution
-    ? { ...win, verdict: 'A solution:' }
+    ? { ...win, verdict: playback.hasEnded ? 'A solution:' : 'A solution' }
     : { ...win, verdict: 'You win', tone: 'success' };
 }
 

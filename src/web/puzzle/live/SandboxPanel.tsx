@@ -106,7 +106,7 @@ function describeResult(run: LiveRun, { loaded, goal, intro }: PlayPanelProps): 
   const line = { headline: outcome.text, text: reason, isAway: !playback.hasEnded, keyMoment };
   if (isWon)
     return edits.isSolution
-      ? { ...line, verdict: 'A solution:' }
+      ? { ...line, verdict: playback.hasEnded ? 'A solution:' : 'A solution' }
       : { ...line, verdict: 'Goal reached', tone: 'success' };
   // Beside a goal, a tick would look like a win, and an attack could give the solution away.
   if (goal) return { ...line, verdict: 'Not yet', tone: 'failure' };
