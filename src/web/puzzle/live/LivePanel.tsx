@@ -157,7 +157,7 @@ export function LivePanel(props: PuzzlePanelProps<LivePuzzle>) {
   const { harderGoal } = props.loaded.puzzle;
   // Aiming needs the lanes.
   const goals = harderGoal && !props.hasSlimTimeline ? [harderGoal] : [];
-  const { ref, goal, play, save, navigation } = useHarderGoals(goals, props.goalPlays);
+  const { ref, goal, play, save, navigation } = useHarderGoals(goals, props.goalPlays, 'First goal');
   return (
     <div ref={ref}>
       {goal ? (

@@ -177,7 +177,11 @@ export function SandboxPanel(props: SandboxPanelProps) {
   const { loaded, winningMoves } = props;
   const attack = useMemo(() => chooseAttack(loaded, winningMoves), [loaded, winningMoves]);
   const [freePlay, setFreePlay] = useState<SavedPlay | null>(null);
-  const { ref, goal, play, save, navigation } = useHarderGoals(loaded.sandbox.goals, props.goalPlays);
+  const { ref, goal, play, save, navigation } = useHarderGoals(
+    loaded.sandbox.goals,
+    props.goalPlays,
+    'Play freely',
+  );
   return (
     <div ref={ref}>
       {goal ? (

@@ -22,7 +22,7 @@ const LEAD_IN_MS = 1_000;
 /** In playback time: how long a run keeps its speed after its last effect. */
 const TAIL_SECONDS = 1.5;
 
-export interface TryResult extends LiveResult {
+interface TryResult extends LiveResult {
   readonly holdsAtKeyMoment: boolean;
 }
 

@@ -10,18 +10,20 @@ import type { GoalPlays } from '../puzzle-panel-props';
 const EMPTY_PLAY: SavedPlay = { moves: [], hints: 0, best: null };
 
 export interface GoalNavigation {
-  /** Leads to the next goal, or after the last back to free play. Undefined without goals. */
+  /** Leads to the next goal, or after the last back. Undefined without goals. */
   readonly offer: ReactNode;
   readonly menuItems: readonly MenuAction[];
 }
 
 /**
  * @param store Without it, the plays last as long as the panel.
- * @returns `goal` is undefined in free play. Put `ref` around the frame, which each goal mounts anew.
+ * @param backLabel Names the way out of these goals.
+ * @returns `goal` is undefined until one is chosen. Put `ref` around the frame, which each goal mounts anew.
  */
 export function useHarderGoals<Goal extends HarderGoal>(
   goals: readonly Goal[],
   store: GoalPlays | undefined,
+  backLabel: string,
 ) {
   const [selection, setSelection] = useState<{ readonly index: number } | null>(null);
   const [ownPlays, setOwnPlays] = useState<Readonly<Record<number, SavedPlay>>>({});
@@ -41,7 +43,7 @@ export function useHarderGoals<Goal extends HarderGoal>(
   });
   const items = [
     ...(index + 1 < goals.length ? [toItem(goal ? 'Next goal' : 'Harder goal', index + 1)] : []),
-    ...(goal ? [toItem('Play freely', -1)] : []),
+    ...(goal ? [toItem(backLabel, -1)] : []),
   ];
   const [next] = items;
   const plays = store?.plays ?? ownPlays;
