@@ -1,10 +1,8 @@
 // The second half of a double tap must not press what the first half has put under the finger.
 
 import type { Locator } from '@playwright/test';
-import { button, openLesson, waitForPage } from './support/actions';
+import { button, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { pointerDriver } from './support/input-driver';
-import { answerIncorrectly, quizPanel } from './support/quiz';
 
 test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
@@ -53,17 +51,14 @@ async function addButtons(page: Page, ...buttons: string[][]) {
   return () => presses.jsonValue();
 }
 
-test('a double tap in a quiz doesn’t answer the next question, but a later tap does', async ({ page }) => {
-  await openLesson(page, 'neither');
-  await answerIncorrectly(page, pointerDriver(page));
-  const tap = await aimAt(button(page, 'Try a similar case'));
+test('a double tap doesn’t press the button that has appeared, but a later tap does', async ({ page }) => {
+  const readPresses = await addButtons(page, ['Next question', 'An answer']);
+  const tap = await aimAt(button(page, 'Next question'));
   await tap(0);
-  await expect(quizPanel(page).locator('[data-option=three]')).toBeVisible();
-  const unanswered = await quizPanel(page).innerText();
   await tap(200);
-  expect(await quizPanel(page).innerText()).toBe(unanswered);
+  expect(await readPresses()).toEqual(['Next question']);
   await tap(700);
-  await expect(quizPanel(page)).toHaveAttribute('data-tone', /success|failure/);
+  await expect.poll(readPresses).toEqual(['Next question', 'An answer']);
 });
 
 test('quick taps on one button and on its neighbour all count', async ({ page }) => {

@@ -224,8 +224,9 @@ for (const slug of lessonSlugs)
         );
         const watchers = await Promise.all((await controls.all()).map(watchPosition));
         expect(watchers.length).toBeGreaterThan(4);
+        await button(frame, 'Hint').click();
         await playMiss(frame);
-        for (const name of ['Hint', 'Reset']) await button(frame, name).click();
+        await button(frame, 'Reset').click();
         await solvePuzzle(frame, solved);
         for (const [i, getMaxMove] of watchers.entries())
           expect.soft(await getMaxMove(), `${solved.puzzle.id}, control ${i + 1}`).toBeLessThan(1);

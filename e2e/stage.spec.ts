@@ -132,16 +132,16 @@ test('keeps the focus in the Lab when a key removes the focused button', async (
   await expect(lab.locator(':focus')).toHaveCount(1);
 });
 
-test('shows the result while a slider or a link is held, and plays on release', {
+test('shows the result while a slider or a link is held, and keeps it on release', {
   tag: '@firefox',
 }, async ({ page }) => {
   const lab = await openLabScenario(page, 'neither');
   const box = await getBox(slider(lab, 'Replies lost'));
   const min = { x: box.x + 2, y: box.y + box.height / 2 };
   const max = move(min, box.width - 12, 0);
-  const releaseAndPlay = async () => {
+  const release = async () => {
     await page.mouse.up();
-    await expect(button(lab, 'Pause')).toBeVisible();
+    expect(await button(lab, 'Pause').count()).toBe(0);
     await expectEnded(lab);
   };
   await dragAndHold(page, max, min);
@@ -149,14 +149,14 @@ test('shows the result while a slider or a link is held, and plays on release', 
   // A slider that is let go where it was picked up fires no `change` event.
   await page.mouse.move(max.x, max.y, { steps: 4 });
   await expect(resultLine(lab)).toContainText(CHARGED);
-  await releaseAndPlay();
+  await release();
 
   await dragAndHold(page, max, min);
-  await releaseAndPlay();
+  await release();
   const link = await getLinkCentre(lab);
   await dragAndHold(page, link, move(link, 0, 90));
   await expect(feedback(lab)).toContainText(TOO_LATE);
-  await releaseAndPlay();
+  await release();
 });
 
 test('a fault and its repair act at the playhead', { tag: '@firefox' }, async ({ page }) => {

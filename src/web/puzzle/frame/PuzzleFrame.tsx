@@ -289,7 +289,7 @@ export function PuzzleFrame(props: PuzzleFrameProps) {
             data-rules={stripTerms(rules)}
             data-label={goalLabel ?? 'Goal'}
           >
-            {goals}
+            {loaded.puzzle.kind === 'break' && goals}
           </div>
           <GoalBand
             panel={panel}
