@@ -3,9 +3,7 @@ import type { Outlook } from '#/course/puzzles/break';
 import type { Play } from '#/course/puzzles/play';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
-import { createSimulationClient } from '#/web/workers/clients';
 
-const client = createSimulationClient();
 /** The searches in order. Cancelling one would restart the worker, which takes longer than most searches do. */
 let queue: Promise<unknown> = Promise.resolve();
 
@@ -34,9 +32,8 @@ export function useOutlook({ puzzle, solution }: LoadedPuzzle<BreakPuzzle>, play
     let isWanted = true;
     queue = queue.then(async () => {
       if (!isWanted) return;
-      const fallback = async () => (await import('#/web/workers/simulation-jobs')).findPuzzleOutlook;
-      const result = await client
-        .run('findPuzzleOutlook', { puzzle, moves: play.moveIds }, { fallback })
+      const result = await import('./search-outlook')
+        .then(({ searchOutlook }) => searchOutlook(puzzle, play.moveIds))
         .catch((): Outlook => ({ type: 'unknown' }));
       setFound((earlier) => new Map(earlier).set(play, result));
     });

@@ -8,11 +8,13 @@ import { getStartUs } from '#/course/puzzles/fault-spans';
 import { findAttack } from '#/course/puzzles/find-attack';
 import { Judge } from '#/course/puzzles/judge';
 import { readLaneDiagram } from '#/course/puzzles/lane-diagram';
+import { mergeVariants } from '#/course/puzzles/merge-variants';
 import { judgeDay } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import { getStepTrace, readPlayDiagram } from '#/course/puzzles/play-diagram';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { DefendPuzzle, TimelineSpec } from '#/course/schema/puzzle';
+import { buildConfig } from '#/engine/scenario/build-config';
 import type { Player } from '#/web/player';
 import { RunProvider } from '#/web/stage/run';
 import { Timeline, type TimelineProps } from '#/web/timeline/Timeline';
@@ -104,10 +106,18 @@ function DayTimeline({
   );
 }
 
-/** Returns the most rows of faults that a trial has, before the fix or with it. Runs under load are too slow for that. */
+/** Returns the most rows of faults that a trial has, before the fix or with it. */
 function countFaultRows(loaded: LoadedPuzzle<DefendPuzzle>): number {
   const { puzzle, module, solution } = loaded;
-  if (puzzle.viewpoint || puzzle.chart || module.meter) return 0;
+  if (puzzle.viewpoint) return 0;
+  // Runs under load are too slow to simulate for this. They have at most one fault, and a setting gets no row.
+  if (puzzle.chart || module.meter) {
+    const scripts = puzzle.trials.flatMap(
+      ({ variant }) =>
+        buildConfig(puzzle.scenario, module, mergeVariants(puzzle.variant, variant)).script ?? [],
+    );
+    return scripts.some(({ command: { verb } }) => verb !== 'set' && verb !== 'invoke') ? 1 : 0;
+  }
   const defences = [
     getInitialDefence(puzzle),
     ...listDefences(puzzle).filter(({ id }) => id === solution.moves[0]),
