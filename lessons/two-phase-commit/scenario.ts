@@ -31,7 +31,7 @@ export const healthyTrip = adapt(scenario, {
   ],
   primaryKnobs: ['downtime'],
   stop: { atUs: 2750 * ms },
-  playbackUsPerSecond: 320 * ms,
+  playbackUsPerSecond: 300 * ms,
 });
 
 /** The site crashes between its two commit messages, and is down for 4 s. */
