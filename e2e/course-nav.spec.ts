@@ -36,14 +36,14 @@ test('the topic is the heading, and Previous and Next lead to the adjacent lesso
   await expect(navLink(page, 'Previous')).toHaveCount(0);
 });
 
-test('Next leads to the next lesson, and a second link skips to the core', async ({ page }) => {
-  const skip = navLink(page, 'Skip to the next core lesson');
+test('offers the next lesson of the full course and of the core', async ({ page }) => {
+  const nextInCore = navLink(page, 'Next in the core');
   await openLesson(page, 'latency-is-zero');
-  await navLink(page, 'Next').click();
+  await navLink(page, 'Next in the full course').click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText(/bandwidth/i);
-  await skip.click();
+  await nextInCore.click();
   await expect(page).toHaveURL(/learn\/failover\/$/);
-  await expect(skip).toHaveCount(0);
+  await expect(nextInCore).toHaveCount(0);
 });
 
 test('the core course ends with what the learner has done, and what to do next', async ({ page, axe }) => {
@@ -61,7 +61,7 @@ test('the core course ends with what the learner has done, and what to do next',
     .click();
   const getLinks = (name: string) => page.getByRole('region', { name }).getByRole('link');
   await expect(getLinks('Not finished yet')).toHaveCount(coreSlugs.length - 1);
-  await expect(getLinks('What to do next')).toHaveText(['Review', 'Puzzles', 'Tools']);
+  await expect(getLinks('What to do next')).toHaveText(['Review', 'Puzzles', 'Lab']);
   await axe('the summary');
 });
 

@@ -22,7 +22,7 @@ test('opens only the list that the hash names', async ({ page }) => {
   await expect(page.getByText('Start week 1')).toBeHidden();
 });
 
-test('lists the lessons in order, and marks the core and the five main topics', async ({ page, axe }) => {
+test('lists the lessons in order, and marks the core', async ({ page, axe }) => {
   await page.goto('course/');
   await waitForPage(page);
   await axe('the course page');
@@ -31,7 +31,6 @@ test('lists the lessons in order, and marks the core and the five main topics', 
   expect(await tiles.getByRole('link').evaluateAll(readSlugs)).toEqual(lessonSlugs);
   const coreTiles = tiles.filter({ has: page.getByText('Core', { exact: true }) });
   expect(await coreTiles.getByRole('link').evaluateAll(readSlugs)).toEqual(coreSlugs);
-  await expect(page.getByText(/^Main topic \d of 5$/)).toHaveCount(5);
 });
 
 test('keeps the anchors of earlier releases', async ({ page }) => {

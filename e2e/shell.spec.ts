@@ -18,6 +18,7 @@ const routes = [
   'learn/neither/',
   'lab/',
   'glossary/',
+  'theory/',
   'puzzles/',
   'tools/',
   ...SIDE_TOOLS.map(({ address }) => address.slice(1)),
@@ -191,8 +192,8 @@ test.describe('navigation', () => {
     const mainNav = page.getByRole('navigation', { name: 'Main' });
     await expect(mainNav).toBeHidden();
     await page.getByRole('button', { name: 'Menu', exact: true }).click();
-    await mainNav.getByRole('link', { name: 'Tools' }).click();
-    await expect(page).toHaveURL(/\/tools\/$/);
+    await mainNav.getByRole('link', { name: 'Lab' }).click();
+    await expect(page).toHaveURL(/\/lab\/$/);
     await expect(page.locator('#menu:popover-open')).toHaveCount(0);
     // Without a lesson's outline button, the links fit.
     await expect(mainNav).toBeVisible();
@@ -295,7 +296,6 @@ test.describe('offline', () => {
   test('client-side navigation works after the first visit', async ({ browser }) => {
     const { server, page, cleanUp } = await startIsolatedSite(browser);
     await server.close();
-    await page.getByRole('link', { name: 'Tools', exact: true }).click();
     await page.getByRole('link', { name: 'Lab', exact: true }).click();
     await expect(page).toHaveTitle('Lab · Faultline');
     await cleanUp();

@@ -100,6 +100,12 @@ it.each<[string, Changes]>([
   ]);
 });
 
+it('allows an extra statement after the quiz, but not in place of the main one', async () => {
+  const extra = STATEMENT.replace('<Statement', '<Statement isExtra');
+  expect(await verify(edit('<Quiz />', `<Quiz />\n\n${extra}`))).toMatchObject([{ verdict: 'passed' }]);
+  expect(await verify(edit(STATEMENT, extra))).toMatchObject([{ verdict: 'failed' }]);
+});
+
 it.each([
   ['only one <Statement>', STATEMENT, `${STATEMENT}\n\n${STATEMENT}`],
   ['<Statement> before the quiz', '<Quiz />', `<Quiz />\n\n${STATEMENT}`],

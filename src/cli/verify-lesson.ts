@@ -72,7 +72,8 @@ interface MdxNode {
 }
 
 /**
- * Lists an MDX page's sections, and its components with their string attributes and line numbers.
+ * Lists an MDX page's sections, and its components with their string attributes and line numbers. An
+ * attribute without a value is an empty string.
  * @throws {Error} On a syntax error, with its position in the message.
  */
 export async function parseOutline(mdx: string, file = 'lesson.mdx'): Promise<PageOutline> {
@@ -113,7 +114,7 @@ function collectComponents(node: MdxNode, parent?: string): readonly ComponentUs
   const nested = children.flatMap((child) => collectComponents(child, component ?? parent));
   if (!component) return nested;
   const attributes = (node.attributes ?? []).flatMap(({ name, value }) =>
-    name !== undefined && typeof value === 'string' ? [[name, value] as const] : [],
+    name !== undefined && (typeof value === 'string' || value === null) ? [[name, value ?? ''] as const] : [],
   );
   const line = node.position?.start.line ?? 1;
   const text = children.map(getText).join(' ');

@@ -17,8 +17,11 @@ export const getPuzzleAnchor = (id: string): string => `puzzle-${id}`;
 /** Returns the HTML id of a puzzle's explanation. */
 export const getExplanationAnchor = (id: string): string => `explanation-${id}`;
 
-/** The HTML id of a lesson's boxed statement. */
+/** The HTML id of a lesson's main statement. */
 export const STATEMENT_ANCHOR = 'the-statement';
+
+/** Returns the HTML id of a statement on the theory page, and of an extra one in its lesson. */
+export const getStatementAnchor = (name: string): string => `the-${getHeadingId(name)}`;
 
 /** The heading of the code that ends a lesson's recap. */
 export const BUG_AND_FIX_HEADING = 'The bug and its fix';

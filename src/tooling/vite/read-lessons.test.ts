@@ -2,7 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { dataFiles, parseFrontMatter, parseStatementTitle, readLessons } from './read-lessons';
+import { parseStatements } from '#/course/statement';
+import { dataFiles, findMainStatement, parseFrontMatter, readLessons } from './read-lessons';
 
 const validLines = [
   'title: T',
@@ -14,7 +15,7 @@ const validLines = [
   'terms: [{ term: timeout, means: It ends a wait. }]',
 ];
 const createMdx = (lines: string[]) =>
-  `---\n${lines.join('\n')}\n---\n\n<Statement kind="Rule" name="Timeout">\n`;
+  `---\n${lines.join('\n')}\n---\n\n<Statement kind="Rule" name="Timeout">\n</Statement>\n`;
 
 const createMdxReplacing = (from: string | RegExp, to: string) =>
   createMdx(validLines.map((line) => line.replace(from, to)));
@@ -109,12 +110,20 @@ describe('readLessons', () => {
   });
 });
 
-describe('parseStatementTitle', () => {
+describe('findMainStatement', () => {
   const parse = (source: string) =>
-    parseStatementTitle(source, 'f', [{ term: 'timeout', means: '', also: [] }]);
+    findMainStatement(parseStatements(`${source}</Statement>`, 'f'), 'f', [
+      { term: 'timeout', means: '', also: [] },
+    ]);
 
-  it('returns the kind and the name', () => {
-    expect(parse('A\n\n<Statement kind="Rule" name="Timeout">')).toEqual({ kind: 'Rule', name: 'Timeout' });
+  it('skips an extra statement', () => {
+    const extra = '<Statement kind="Theorem" name="FLP" isExtra>A</Statement>';
+    expect(parse(`${extra}\n<Statement kind="Rule" name="Timeout">B`)).toEqual({
+      kind: 'Rule',
+      name: 'Timeout',
+      anchor: 'the-statement',
+      body: 'B',
+    });
   });
 
   it.each([

@@ -65,7 +65,7 @@ async function generateWorker(dist: string) {
       'embed/**',
       'exercises/*/index.html',
       // Long pages, whose text is in the scripts too. The shells render them.
-      '{glossary,puzzles,teach,course/summary}/index.html',
+      '{glossary,theory,puzzles,teach,course/summary}/index.html',
       'assets/lesson.*',
     ],
     swDest: join(dist, 'sw.js'),
@@ -91,7 +91,7 @@ async function generateWorker(dist: string) {
       },
       {
         urlPattern: ({ request, url }) =>
-          request.mode === 'navigate' && /\/(glossary|puzzles|teach)\/$/.test(url.pathname),
+          request.mode === 'navigate' && /\/(glossary|theory|puzzles|teach)\/$/.test(url.pathname),
         handler: 'NetworkOnly',
         options: { precacheFallback: { fallbackURL: 'top-shell.html' } },
       },

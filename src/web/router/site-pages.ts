@@ -30,6 +30,10 @@ export const sitePages = {
     title: 'Glossary',
     description: 'The terms of distributed systems in plain words, each with the lesson that teaches it.',
   },
+  theory: {
+    title: 'Theory',
+    description: 'The course’s definitions, theorems, algorithms and rules, as one printable cheat sheet.',
+  },
   review: {
     title: 'Review',
     description: 'Review the lessons that you have finished, or practise any topic now.',

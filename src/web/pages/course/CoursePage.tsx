@@ -41,8 +41,9 @@ export function CoursePage() {
   return (
     <>
       <PageHeader title="Course" status={formatDone(lessons, progress)}>
-        Take the lessons in order. Later, <Link to="/practice/">review</Link> what you have learned, or look
-        up a term in the <Link to="/glossary/">glossary</Link>.
+        Take the lessons in order. Later, <Link to="/practice/">review</Link> what you have learned, read{' '}
+        <Link to="/theory/">all the theory</Link> on one page, or look up a term in the{' '}
+        <Link to="/glossary/">glossary</Link>.
       </PageHeader>
       <NextSteps />
       <p id="core" tabIndex={-1} className={styles.core}>
@@ -69,10 +70,7 @@ function TopicLessons({ topic, progress }: { topic: Topic; progress: Progress })
     <TileGroup
       id={topic.anchor}
       title={topic.title}
-      {...(main && {
-        kicker: `Main topic ${mainTopics.indexOf(main) + 1} of ${mainTopics.length}`,
-        description: main.question,
-      })}
+      {...(main && { description: main.question })}
       statuses={topic.lessons.map(getStatus)}
     >
       {topic.lessons.map((lesson) => (

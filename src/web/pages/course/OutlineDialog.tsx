@@ -138,6 +138,9 @@ export function OutlineDialog({ initialFocus, initialQuery = '', onClose }: Prop
             <Link to="/course/" onClick={handleLinkClick}>
               Course page
             </Link>
+            <Link to="/theory/" onClick={handleLinkClick}>
+              Theory
+            </Link>
             <Link to="/glossary/" onClick={handleLinkClick}>
               Glossary
             </Link>

@@ -33,7 +33,7 @@ const MAX_DEEPER_LESSONS = 3;
 const NEXT_STEPS = [
   ['/practice/', 'correct', 'Review', 'Questions from your lessons, at growing intervals.'],
   ['/puzzles/', 'idempotency-keys', 'Puzzles', 'Build a design from cards, or break another system.'],
-  ['/tools/', 'starting-small', 'Tools', 'Run experiments of your own.'],
+  ['/lab/', 'raft', 'Lab', 'Run experiments of your own.'],
 ] as const;
 
 /** The whole core at a glance. The lists below it say the same in words. */
@@ -211,6 +211,7 @@ export function SummaryPage() {
                 {isStarting ? 'Loading the questions…' : action}
               </Button>
             )}
+            <Link to="/theory/">Read the theory on one page</Link>
           </div>
           <MissingLessons count={missingCount} />
         </div>

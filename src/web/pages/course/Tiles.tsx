@@ -12,7 +12,6 @@ interface TileGroupProps {
   /** The id of the heading. */
   id: string;
   title: string;
-  kicker?: string;
   /** Before the title. */
   icon?: ReactNode;
   /** A line under the title. */
@@ -24,20 +23,10 @@ interface TileGroupProps {
   children: ReactNode;
 }
 
-export function TileGroup({
-  id,
-  title,
-  kicker,
-  icon,
-  description,
-  statuses = [],
-  action,
-  children,
-}: TileGroupProps) {
+export function TileGroup({ id, title, icon, description, statuses = [], action, children }: TileGroupProps) {
   return (
     <section className={styles.group} aria-labelledby={id}>
       <div>
-        {kicker && <p className={styles.note}>{kicker}</p>}
         <h2 id={id} tabIndex={-1}>
           {icon}
           {title}

@@ -136,6 +136,10 @@ it.each([
 it.each([
   ['review', '/practice/'],
   ['tools', '/tools/'],
+  ['theory', '/theory/'],
+  ['cheat sheet', '/theory/'],
+  ['odd number of nodes', '/learn/raft/#run-three-or-five-servers'],
+  ['why 3 or 5 servers', '/learn/raft/#run-three-or-five-servers'],
   ...SIDE_TOOLS.map(({ name, address }) => [name, address]),
 ])('ranks the right page first for "%s"', (query, path) => {
   expect(search(query).matches[0]?.path).toBe(path);

@@ -14,6 +14,7 @@ it('has an entry for every term, with the lesson that defines it', () => {
 
 it('leads to a lesson’s statement only from the term that it states', () => {
   const getPath = (id: string) => glossaryEntries.find((entry) => entry.id === id)?.path;
+  expect(getPath('flp-result')).toBe('/learn/paxos/#the-flp-result');
   expect(getPath('fencing-token')).toBe('/learn/split-brain/#the-statement');
   expect(getPath('lease')).toBe('/learn/split-brain/');
 });

@@ -1,6 +1,6 @@
 /** The glossary: the terms of all lessons in alphabetical order. */
 import { lessons } from 'virtual:lesson-search';
-import { getHeadingId, STATEMENT_ANCHOR } from '#/course/heading-id';
+import { getHeadingId } from '#/course/heading-id';
 import type { StatementTitle } from '#/course/statement';
 
 export interface GlossaryEntry {
@@ -19,12 +19,12 @@ export interface GlossaryEntry {
 }
 
 export const glossaryEntries: readonly GlossaryEntry[] = lessons
-  .flatMap(({ slug, term: topic, terms, statement }) =>
+  .flatMap(({ slug, term: topic, terms, statements }) =>
     terms.map((entry) => {
       const id = getHeadingId(entry.term);
-      const statementKind = getHeadingId(statement.name) === id ? statement.kind : undefined;
-      const path = `/learn/${slug}/${statementKind ? `#${STATEMENT_ANCHOR}` : ''}`;
-      return { ...entry, id, lesson: { slug, topic }, statementKind, path };
+      const statement = statements.find(({ name }) => getHeadingId(name) === id);
+      const path = `/learn/${slug}/${statement ? `#${statement.anchor}` : ''}`;
+      return { ...entry, id, lesson: { slug, topic }, statementKind: statement?.kind, path };
     }),
   )
   // Not `localeCompare`, whose order may differ between the build and the browser.

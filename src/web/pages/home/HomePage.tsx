@@ -47,8 +47,9 @@ export function HomePage({ demo }: { demo: ReactNode }) {
       </ul>
       <p className={styles.more}>
         The course goes on to retries, transactions and Raft. See{' '}
-        <Link to="/course/">{`all ${lessons.length} lessons`}</Link>, or{' '}
-        <Link to="/play/">play a short game</Link> first.
+        <Link to="/course/">{`all ${lessons.length} lessons`}</Link>,{' '}
+        <Link to="/play/">play a short game</Link>, or break a whole cluster in{' '}
+        <Link to="/lab/">the Lab</Link>.
       </p>
     </>
   );

@@ -8,10 +8,12 @@ it('lists every lesson under its term, and no name twice', () => {
   expect(new Set(listed).size).toBe(listed.length);
 });
 
-it('groups the systems as the course groups its lessons', () => {
+it('groups the systems as the course groups its lessons, with the five main topics first', () => {
   const findTitle = (name: string) =>
     labTopics.find(({ systems }) => systems.some(({ scenario }) => scenario === name))?.title;
-  expect(labTopics.map(({ title }) => title)).toEqual(parts.map(({ title }) => title));
+  const titles = labTopics.map(({ title }) => title);
+  expect(titles.toSorted()).toEqual(parts.map(({ title }) => title).toSorted());
+  expect(titles.slice(3, 6)).toEqual(['Clocks', 'Failure modes', 'Timeouts and retries']);
   expect(['byzantine', 'ntp', 'raft-5'].map(findTitle)).toEqual(['Failure modes', 'Clocks', 'Consensus']);
 });
 

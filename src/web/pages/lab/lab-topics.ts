@@ -2,6 +2,7 @@
 
 import { systems } from 'virtual:lesson-lab-index';
 import { parts } from 'virtual:lessons';
+import { mainTopics } from '#/web/pages/course/course-outline';
 
 const findLessonPart = (name: string) =>
   parts.find(({ lessons }) => lessons.some(({ slug }) => slug === name));
@@ -15,8 +16,11 @@ function findPart({ scenario, protocol, folder }: (typeof systems)[number]) {
   return findLessonPart(scenario) ?? candidates.toSorted((a, b) => count(b) - count(a))[0];
 }
 
+const isMain = ({ title }: (typeof parts)[number]) => mainTopics.some(({ topic }) => topic.title === title);
+
+/** The home page's five topics come first. */
 export const labTopics = [
-  ...parts.map((part) => ({
+  ...[...parts.filter(isMain), ...parts.filter((part) => !isMain(part))].map((part) => ({
     title: part.title,
     systems: systems.filter((system) => findPart(system) === part),
   })),

@@ -48,7 +48,7 @@ function EndOfCore() {
         {`You have finished ${share} its ${coreLessons.length} lessons.`}
       </p>
       <LessonsBar among={coreLessons} />
-      <Link to={FINAL_TEST_URL} className={styles.skip}>
+      <Link to={FINAL_TEST_URL} className={styles.test}>
         <b>Take the final test</b>
         <ChevronRightIcon size={20} />
       </Link>
@@ -56,28 +56,31 @@ function EndOfCore() {
   );
 }
 
-/** The next lesson and, if that isn't in the core, the next one that is. */
+function NextLink({ label, lesson, rel }: { label: string; lesson: ListedLesson | undefined; rel?: 'next' }) {
+  return (
+    <Link to={lesson ? `/learn/${lesson.slug}/` : FINAL_TEST_URL} rel={rel} className={styles.next}>
+      <span>
+        <small>{label}</small> <b>{lesson?.term ?? 'Take the final test'}</b>{' '}
+        {lesson && <span className={styles.teaser}>{lesson.teaser}</span>}
+      </span>
+      <ChevronRightIcon size={26} />
+    </Link>
+  );
+}
+
+/** The next lesson and, as its equal if they differ, the next one in the core. */
 function NextLinks({ frontMatter }: Props) {
   const { next, nextCore } = findNeighbours(frontMatter);
+  if (!next) return <NextLink label="The end of the course" lesson={undefined} />;
+  const position = `${next.number} of ${lessons.length}`;
+  if (!nextCore || nextCore === next)
+    return <NextLink label={`Next: lesson ${position}`} lesson={next} rel="next" />;
+  const corePosition = `${coreLessons.indexOf(nextCore) + 1} of ${coreLessons.length}`;
   return (
-    <>
-      <Link to={next ? `/learn/${next.slug}/` : FINAL_TEST_URL} rel={next && 'next'} className={styles.next}>
-        <span>
-          <small>{next ? `Next: lesson ${next.number} of ${lessons.length}` : 'The end of the course'}</small>{' '}
-          <b>{next?.term ?? 'Take the final test'}</b>{' '}
-          {next && <span className={styles.teaser}>{next.teaser}</span>}
-        </span>
-        <ChevronRightIcon size={26} />
-      </Link>
-      {nextCore && nextCore !== next && (
-        <Link to={`/learn/${nextCore.slug}/`} className={styles.skip}>
-          <span>
-            Skip to the next core lesson: <b>{nextCore.term}</b>
-          </span>
-          <ChevronRightIcon size={20} />
-        </Link>
-      )}
-    </>
+    <div className={styles.ways}>
+      <NextLink label={`Next in the full course: ${position}`} lesson={next} rel="next" />
+      <NextLink label={`Next in the core: ${corePosition}`} lesson={nextCore} />
+    </div>
   );
 }
 

@@ -3,7 +3,13 @@ import { componentReference, formatComponentReference } from './component-refere
 import { mdxComponents } from './mdx-components';
 
 /** Props that the examples may omit. */
-const optionalProps = ['Still.at', 'Snippet.children', 'Snippet.evidence', 'Snippet.hasNotes'];
+const optionalProps = [
+  'Statement.isExtra',
+  'Still.at',
+  'Snippet.children',
+  'Snippet.evidence',
+  'Snippet.hasNotes',
+];
 
 describe('component reference', () => {
   it('covers every component and matches lessons/COMPONENTS.md', async () => {

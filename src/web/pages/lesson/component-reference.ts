@@ -87,21 +87,25 @@ const docs: ComponentDocs = {
   },
   Statement: {
     description:
-      'The lesson’s one box: its definition, theorem, algorithm or rule, without the story’s people. Place it before the quiz, usually in the explanation that arrives at it, and check all your advice against it. The header, the search and the glossary link to it as `#the-statement`. Write the tag on one line, with `kind` first. A lesson that has none yet keeps `##` headings in place of `<SetUp>`, and its explanations have no heading or question.',
+      'A box with a definition, theorem, algorithm or rule, without the story’s people or operating advice. Aim at 80 words; a test allows 120. Link to the usual model, and name only what differs or what else is needed. Place the main one before the quiz, and check all your advice against it. The header links to it as `#the-statement`, and `/theory/` collects them all. Write the tag on one line, with its props in this order.',
     reads: [],
     props: {
       kind: '`Definition`, `Theorem`, `Algorithm` or `Rule`.',
-      name: 'Its textbook name, which must be one of the lesson’s `terms`. Case is ignored.',
+      name: 'Its textbook name. That of the main box must be one of the lesson’s `terms`. Case is ignored.',
+      isExtra: 'Marks a further box, which may stand in an optional section.',
       children: 'The statement, and then its `<Conditions>`.',
     },
     example:
-      '<Statement kind="Rule" name="Fencing token">\n\nThe storage refuses a token below its highest.\n\n<Conditions title="This works only if">\n\n- tokens never go back.\n\n</Conditions>\n\n</Statement>',
+      '<Statement kind="Rule" name="Fencing token">\n\nThe storage refuses a token below its highest.\n\n<Conditions title="It assumes">\n\n- tokens never go back.\n\n</Conditions>\n\n</Statement>',
   },
   Conditions: {
     description: 'Ends the `<Statement>`: when it holds, and what its words mean.',
     reads: [],
-    props: { title: 'What the list is.', children: 'A list.' },
-    example: '<Conditions title="This works only if">\n\n- tokens never go back.\n\n</Conditions>',
+    props: {
+      title: 'What the list is. Don’t write “only if” above conditions that are sufficient.',
+      children: 'A list.',
+    },
+    example: '<Conditions title="It assumes">\n\n- tokens never go back.\n\n</Conditions>',
   },
   Term: {
     description:

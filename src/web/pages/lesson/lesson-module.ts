@@ -56,5 +56,5 @@ export interface SearchableLesson extends Pick<ListedLesson, 'slug' | 'number' |
   symptoms: string[];
   /** The glossary entries: a term, its definition and its synonyms. */
   terms: { term: string; means: string; also: string[] }[];
-  statement: StatementTitle;
+  statements: StatementTitle[];
 }

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { getStatementAnchor } from '#/course/heading-id';
+import { parseStatements } from '#/course/statement';
+import { readLessons } from './read-lessons';
+import { generateTheory } from './theory-module';
+
+const MAX_WORDS = 120;
+const statements = readLessons('.').flatMap((lesson) => lesson.statements);
+const page = generateTheory('.');
+
+it('has the usual model, and then every other statement once, in course order', () => {
+  const names = parseStatements(page, 'theory').map(({ name }) => name);
+  expect(names).toEqual([...new Set(['Usual model', ...statements.map(({ name }) => name)])]);
+  expect(new Set(names.map(getStatementAnchor)).size).toBe(statements.length);
+});
+
+it('leads from a statement, and from its links, to its lesson', () => {
+  expect(page).toContain('](/learn/cap/#the-statement)');
+  expect(page).toContain('](/learn/paxos/#the-flp-result)');
+  expect(page).not.toContain('](#');
+});
+
+it(`has no statement of more than ${MAX_WORDS} words`, () => {
+  const countWords = (body: string) =>
+    body
+      .replace(/<[^>]*>|^(?:-|\d\.) /gm, '')
+      .trim()
+      .split(/\s+/).length;
+  expect(statements.filter(({ body }) => countWords(body) > MAX_WORDS).map(({ name }) => name)).toEqual([]);
+});
