@@ -15,16 +15,16 @@ const FADED_OPACITY = 0.42;
 
 function drawLink({ segment, bend, isCut, isLossy, delayUs }: StageLink, isIdle: boolean): Shape {
   const curve = curvePath(segment, bend);
-  if (isCut) return path(curve, { stroke: '--ink', width: 3, dash: [1, 8], opacity: 0.9 });
+  if (isCut) return path(curve, { stroke: '--plum', width: 3, dash: [1, 8], opacity: 0.9 });
   const dash = isLossy ? ([9, 8] as const) : undefined;
-  if (delayUs > 0) return path(curve, { stroke: '--amber', width: 2.5, dash, opacity: 0.9 });
+  if (delayUs > 0) return path(curve, { stroke: '--plum', width: 2.5, dash, opacity: 0.9 });
   return path(curve, { stroke: '--edge', width: 2.5, dash, opacity: isIdle && !isLossy ? 0.14 : 0.55 });
 }
 
 function drawCrack({ line, phase }: Crack): readonly Shape[] {
   const d = zigzagPath(line);
   if (phase !== 'present') return [path(d, { stroke: '--ink-3', width: 2, dash: [3, 6] })];
-  return [path(d, { stroke: '--well', width: 14 }), path(d, { stroke: '--ink', width: 3.5 })];
+  return [path(d, { stroke: '--well', width: 14 }), path(d, { stroke: '--plum', width: 3.5 })];
 }
 
 const isSameJson = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b);

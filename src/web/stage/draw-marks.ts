@@ -137,18 +137,19 @@ export function drawTag(text: string, at: Point, look: 'solid' | 'plum'): Shape 
   return group(at, [outline, drawText(text, ORIGIN, 14, ink)]);
 }
 
-/** The fill, the text and the outline of each look. Amber matches a delayed link, and plum is a planned fault. */
+/** The fill, the text and the outline of each look. Faults are plum, as on the timeline, and hollow while planned. */
 const FLAG_COLOURS = {
   solid: ['--slate', '--on-slate', '--slate'],
   plain: ['--well', '--ink-2', '--edge'],
   plum: ['--surface', '--plum-text', '--plum'],
-  amber: ['--amber-fill', '--on-amber', '--amber-fill'],
+  fault: ['--plum-text', '--on-plum', '--plum-text'],
+  delay: ['--plum-text', '--on-plum', '--plum-text'],
 } as const;
 
 export type FlagLook = keyof typeof FLAG_COLOURS;
 
 /** The other flags have no bolt, because they must fit between wires. */
-const getBoltWidth = (look: FlagLook) => (look === 'solid' || look === 'plum' ? 11 : 0);
+const getBoltWidth = (look: FlagLook) => (look === 'fault' || look === 'plum' ? 11 : 0);
 
 export const measureFlag = (text: string, look: FlagLook): Point => [
   textWidth(text, 14, true) + 13 + getBoltWidth(look),

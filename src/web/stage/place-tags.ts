@@ -197,9 +197,9 @@ function createTags(model: StageModel): readonly Tag[] {
     tags.push({ text, look, crack, ...box, anchor: isFar ? end : undefined });
   }
   for (const link of links.filter((link) => link.tag && isShown(link))) {
-    const look = link.delayUs > 0 ? 'amber' : 'plain';
+    const look = link.delayUs > 0 ? 'delay' : 'plain';
     // One fault needs one tag. Their colour shows which links share it.
-    if (look === 'amber' && tags.some(({ text }) => text === link.tag)) continue;
+    if (look === 'delay' && tags.some(({ text }) => text === link.tag)) continue;
     const size = measureFlag(link.tag, look);
     const onLink = [0.5, 0.3, 0.7].map((share) => getCurvePoint(link.segment, link.bend, share));
     const { at } = findPlace(model, tags, size, listLinkPlaces(link, size, model), onLink[0] as Point);

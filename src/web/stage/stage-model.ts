@@ -42,7 +42,7 @@ export interface StageNode {
   readonly place: NodePlace;
   readonly status: NodeView['status'];
   /** Says what is, was or will be wrong with it. */
-  readonly tag: { readonly text: string; readonly look: 'solid' | 'plain' | 'plum' } | null;
+  readonly tag: { readonly text: string; readonly look: 'fault' | 'plain' | 'plum' } | null;
 }
 
 export interface StageLink {
@@ -337,10 +337,10 @@ function createNode(run: Run, node: NodeView, place: NodePlace, hasDial: boolean
   );
   const tag = ((): StageNode['tag'] => {
     if (status === 'crashed')
-      return { text: lastCrash?.disk === 'lost' ? 'disk lost' : 'crashed', look: 'solid' };
-    if (status === 'paused') return { text: 'paused', look: 'solid' };
+      return { text: lastCrash?.disk === 'lost' ? 'disk lost' : 'crashed', look: 'fault' };
+    if (status === 'paused') return { text: 'paused', look: 'fault' };
     if (plannedCrash && !hasEnded) return { text: 'will crash', look: 'plum' };
-    if (slowdown > 1) return { text: `${slowdown}× slower`, look: 'solid' };
+    if (slowdown > 1) return { text: `${slowdown}× slower`, look: 'fault' };
     // A dial shows its offset anyway, so a past crash matters more.
     if (offsetUs !== 0 && !(hasDial && wasDown))
       return { text: `${hasDial ? '' : 'clock '}${formatOffset(offsetUs)}`, look: 'plain' };

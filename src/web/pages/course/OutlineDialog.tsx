@@ -136,7 +136,7 @@ export function OutlineDialog({ initialFocus, initialQuery = '', onClose }: Prop
           <div className={styles.overview}>
             <CourseProgress />
             <Link to="/course/" onClick={handleLinkClick}>
-              Course page
+              Course
             </Link>
             <Link to="/theory/" onClick={handleLinkClick}>
               Theory
