@@ -93,7 +93,7 @@ test('sends a design without its verdict, and an attack back', async ({ page }) 
   await followLink('/dare/#design=');
   await expect(button(page, 'Safe')).toBeVisible();
   await expect(getByPart(page, 'mark').or(headline(page))).toHaveCount(0);
-  await press(page, 'Safe', /^Ann: send/, /^Ben: send/, /^Shop \(Ben\): read/, 'Let the rest run', SKIP);
+  await press(page, 'Safe', /^Ann: ask/, /^Ben: ask/, /^Shop \(Ben\): read/, 'Let the rest run', SKIP);
   await expect(headline(page)).toHaveText('You broke it The pizza is sold twice.');
   await press(page, 'Send your attack');
   await followLink('&attack=');

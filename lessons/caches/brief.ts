@@ -5,6 +5,15 @@ const ENTRY = 'the cache entry';
 const prices = { 10: '$10', 12: '$12' };
 const fill = { write: ENTRY, value: { read: PRICE } } as const;
 const replace = { ...fill, only: 'unchanged' } as const;
+const checkWords = {
+  action: 'check the cache entry for {user}',
+  otherwise: 'it is empty',
+  found: 'it says “{value}”',
+};
+const replaceWords = {
+  action: 'cache the {value} that it read for {user}',
+  otherwise: 'the entry has just changed',
+};
 
 export default defineBrief({
   id: 'two-readers',
@@ -40,6 +49,7 @@ export default defineBrief({
       service: 'Shop',
       on: 'request',
       trigger: 'When a reader misses the cache',
+      words: { actor: 'the shop', start: 'ask for the price' },
       slots: 3,
       start: ['read', 'fill'],
       cards: [
@@ -49,43 +59,64 @@ export default defineBrief({
           text: 'Read the price, and show it',
           code: 'price = db.readPrice(item)\nreply(price)',
           steps: [{ read: PRICE }, { reply: 'ok' }],
+          words: [
+            { action: 'read the price for {user}', found: 'it is {value}' },
+            { action: 'show {user} that price' },
+          ],
         },
-        { id: 'fill', text: 'Cache the price', code: 'cache.set(item, price)', steps: [fill] },
+        {
+          id: 'fill',
+          text: 'Cache the price',
+          code: 'cache.set(item, price)',
+          steps: [fill],
+          words: [{ action: 'cache the {value} that it read for {user}' }],
+        },
         {
           id: 'fill-empty',
           text: 'Cache the price, if the entry is still empty',
           code: 'cache.setIfAbsent(item, price)',
           steps: [{ ...fill, only: 'absent' }],
+          words: [
+            {
+              action: 'cache the {value} that it read for {user}',
+              otherwise: 'the entry already says “{value}”',
+            },
+          ],
         },
         {
           id: 'mark',
           text: 'Set the entry to “loading”',
           code: 'cache.set(item, "loading")',
           steps: [{ write: ENTRY, value: 'loading' }],
+          words: [{ action: 'set the cache entry to “loading” for {user}' }],
         },
         {
           id: 'fill-marked',
           text: 'Cache the price, if the entry still says “loading”',
           code: 'cache.compareAndSet(item, "loading", price)',
           steps: [{ read: ENTRY }, when(ENTRY, 'loading', replace)],
+          words: [checkWords, replaceWords],
         },
         {
           id: 'sign',
           text: 'Set the entry to my request’s ID',
           code: 'cache.set(item, requestId)',
           steps: [{ write: ENTRY, value: { request: true } }],
+          words: [{ action: 'put {user}’s ID in the cache entry' }],
         },
         {
           id: 'fill-signed',
           text: 'Cache the price, if the entry has my ID',
           code: 'cache.compareAndSet(item, requestId, price)',
           steps: [{ read: ENTRY }, when(ENTRY, { request: true }, replace)],
+          words: [checkWords, replaceWords],
         },
         {
           id: 'fill-expiring',
           text: 'Cache the price for one hour',
           code: 'cache.set(item, price, { ttl: HOUR })',
           steps: [{ ...fill, expires: true }],
+          words: [{ action: 'cache the {value} that it read for {user}, for one hour' }],
         },
       ],
     },
@@ -94,12 +125,18 @@ export default defineBrief({
       service: 'Shop',
       on: 'request',
       trigger: 'When Sam changes the price',
+      words: { actor: 'the shop', start: 'raise the price to $12' },
       cards: [
         {
           id: 'raise',
           text: 'Save $12, delete the cache entry, and tell Sam',
           code: 'db.savePrice(item, 12)\ncache.delete(item)\nreply("saved")',
           steps: [{ write: PRICE, value: 12 }, { delete: ENTRY }, { reply: 'ok' }],
+          words: [
+            { action: 'save Sam’s new price of $12' },
+            { action: 'delete the cache entry for Sam', otherwise: 'it is already empty' },
+            { action: 'tell Sam “saved”' },
+          ],
         },
       ],
     },

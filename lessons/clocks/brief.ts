@@ -6,6 +6,8 @@ const STAMP = 'the timestamp';
 const save = { write: LAMP, value: { read: LAMP, plus: 1 } } as const;
 const READ = 'SELECT level, version FROM lamps\nWHERE id = :id;';
 const SAVE = 'UPDATE lamps\nSET level = :level + 1, version = :version + 1';
+const readWords = { action: 'read the lamp for {user}', found: 'it is “{value}”' };
+const saveWords = { action: 'save {user}’s press as “{value}”' };
 
 export default defineBrief({
   id: 'count-every-press',
@@ -37,6 +39,7 @@ export default defineBrief({
       service: 'Server',
       on: 'request',
       trigger: 'For each press of “brighter”',
+      words: { actor: 'the server', start: 'press “brighter”' },
       slots: 4,
       start: ['read', 'later', 'confirm'],
       cards: [
@@ -46,12 +49,17 @@ export default defineBrief({
           text: 'Read the lamp’s level and version',
           code: READ,
           steps: [{ read: LAMP }],
+          words: [readWords],
         },
         {
           id: 'later',
           text: 'Save the next level, if this press has the latest timestamp',
           code: `${SAVE},\n  changed_ms = :ms\nWHERE id = :id AND changed_ms < :ms;`,
           steps: [{ write: STAMP, value: { request: true }, only: 'higher' }, when('last', 'ok', save)],
+          words: [
+            { action: 'accept {user}’s press ({value})', otherwise: 'it already has a press with {value}' },
+            saveWords,
+          ],
         },
         {
           id: 'confirm',
@@ -59,12 +67,14 @@ export default defineBrief({
           text: 'Confirm the press',
           code: '-- Reply "ok".',
           steps: [{ reply: 'ok' }],
+          words: [{ action: 'confirm {user}’s press' }],
         },
         {
           id: 'number',
           text: 'Save the next level, with the next version number',
           code: `${SAVE}\nWHERE id = :id;`,
           steps: [save],
+          words: [saveWords],
         },
         {
           id: 'refuse',
@@ -72,18 +82,26 @@ export default defineBrief({
           code: '-- If no row changed:\n-- reply "try again", and stop.',
           // The outer test makes the card need a read, so that there is a step before it.
           steps: [when(LAMP, 'present', when('last', 'refused', { reply: 'refused', stop: true }))],
+          words: [{ action: 'refuse {user}’s press' }],
         },
         {
           id: 'unchanged',
           text: 'Save the next level, if the version is unchanged',
           code: `${SAVE}\nWHERE id = :id AND version = :version;`,
           steps: [{ ...save, only: 'unchanged' }],
+          words: [
+            {
+              action: 'save {user}’s press as “{value}”',
+              otherwise: 'the version has changed since it read the lamp',
+            },
+          ],
         },
         {
           id: 'reread',
           text: 'Read the lamp again, to get its newest version',
           code: READ,
           steps: [{ read: LAMP }],
+          words: [readWords],
         },
       ],
     },

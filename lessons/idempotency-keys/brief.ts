@@ -4,6 +4,7 @@ const TOTAL = 'Nora’s total';
 const KEY = 'the key';
 const CACHED_KEY = 'the cached key';
 const sendReceipt = { reply: 'ok', stop: true } as const;
+const receiptWords = { action: 'send Nora the receipt' };
 
 export default defineBrief({
   id: 'charge-once',
@@ -37,6 +38,7 @@ export default defineBrief({
       service: 'Payments',
       on: 'request',
       trigger: 'When Nora presses Pay',
+      words: { actor: 'Payments', start: 'press Pay', retry: 'retry with the same key' },
       slots: 6,
       offersTransaction: true,
       start: ['look-up', 'charge', 'save', 'receipt'],
@@ -46,12 +48,17 @@ export default defineBrief({
           text: 'Look up the key. If it is there, send the receipt and stop',
           code: 'SELECT 1 FROM keys WHERE key = :key;\n-- If found: send the receipt, and stop\n-- without a commit.',
           steps: [{ read: KEY }, when(KEY, 'present', sendReceipt)],
+          words: [
+            { action: 'look up Nora’s key', otherwise: 'it isn’t there', found: 'it is there' },
+            receiptWords,
+          ],
         },
         {
           id: 'save',
           text: 'Save the key',
           code: 'INSERT INTO keys VALUES (:key)\nON CONFLICT (key) DO UPDATE SET key = :key;',
           steps: [{ write: KEY }],
+          words: [{ action: 'save Nora’s key' }],
         },
         {
           id: 'receipt',
@@ -59,24 +66,38 @@ export default defineBrief({
           text: 'Send the receipt',
           code: '-- Send the receipt.',
           steps: [{ reply: 'ok' }],
+          words: [receiptWords],
         },
         {
           id: 'cache',
           text: 'Add the key to a fast cache. If it is a duplicate, send the receipt and stop',
           code: '-- In the cache: SET :key 1 NX\n-- If refused: send the receipt, and stop.',
           steps: [{ write: CACHED_KEY, only: 'absent' }, when('last', 'refused', sendReceipt)],
+          words: [
+            { action: 'add Nora’s key to the cache', otherwise: 'the key is already there' },
+            receiptWords,
+          ],
         },
         {
           id: 'insert',
           text: 'Insert the key. If it is a duplicate, send the receipt and stop',
           code: 'INSERT INTO keys VALUES (:key)\nON CONFLICT (key) DO NOTHING;\n-- If no row was added: send the receipt,\n-- and stop without a commit.',
           steps: [{ write: KEY, only: 'absent' }, when('last', 'refused', sendReceipt)],
+          words: [{ action: 'insert Nora’s key', otherwise: 'the key is already there' }, receiptWords],
         },
         {
           id: 'lock',
           text: 'Look up and lock the key. If it is there, send the receipt and stop',
           code: 'SELECT 1 FROM keys WHERE key = :key\nFOR UPDATE;\n-- If found: send the receipt, and stop\n-- without a commit.',
           steps: [{ read: KEY, lock: true }, when(KEY, 'present', sendReceipt)],
+          words: [
+            {
+              action: 'look for Nora’s key to lock',
+              otherwise: 'it isn’t there, so nothing is locked',
+              found: 'it is there',
+            },
+            receiptWords,
+          ],
         },
         // Last, so that the recorded solution inserts the key first, as the article's SQL does.
         {
@@ -85,6 +106,7 @@ export default defineBrief({
           text: 'Charge Nora $10',
           code: 'UPDATE accounts SET paid = paid + 10\nWHERE id = :user; -- locks the row',
           steps: [{ change: TOTAL, by: 1 }],
+          words: [{ action: 'charge Nora $10' }],
         },
       ],
     },

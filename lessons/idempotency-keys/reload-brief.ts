@@ -5,6 +5,7 @@ const STARTED = 'the “started” flag';
 const charge = { call: 'charge', at: 'Provider' };
 const sendReceipt = { reply: 'ok', stop: true } as const;
 const isPaid = { item: PAID, is: 'present' };
+const receiptWords = { action: 'send Nora the receipt' };
 
 export default defineBrief({
   id: 'pay-after-a-reload',
@@ -35,6 +36,7 @@ export default defineBrief({
       service: 'Payments',
       on: 'request',
       trigger: 'When Nora presses Pay',
+      words: { actor: 'Payments', start: 'press Pay', retry: 'press Pay again, after reloading the page' },
       slots: 4,
       start: ['page-key', 'receipt', 'mark'],
       cards: [
@@ -43,6 +45,12 @@ export default defineBrief({
           text: 'Charge $10, with the key that the page made',
           code: 'provider.charge(10, { key: request.key })',
           steps: [{ ...charge, key: 'request' }],
+          words: [
+            {
+              action: 'charge Nora $10 with the page’s key',
+              otherwise: 'the provider has already charged that key',
+            },
+          ],
         },
         {
           id: 'receipt',
@@ -50,6 +58,7 @@ export default defineBrief({
           text: 'Send the receipt',
           code: 'reply(receipt)',
           steps: [{ reply: 'ok' }],
+          words: [receiptWords],
         },
         {
           id: 'mark',
@@ -57,30 +66,50 @@ export default defineBrief({
           text: 'Mark the order as paid',
           code: 'db.markPaid(order.id)',
           steps: [{ write: PAID }],
+          words: [{ action: 'mark the order as paid' }],
         },
         {
           id: 'check',
           text: 'If the order is marked as paid, send the receipt and stop',
           code: 'if (db.isPaid(order.id))\n  return reply(receipt)',
           steps: [{ read: PAID }, when(PAID, 'present', sendReceipt)],
+          words: [
+            {
+              action: 'check the order',
+              otherwise: 'it isn’t marked as paid',
+              found: 'it is marked as paid',
+            },
+            receiptWords,
+          ],
         },
         {
           id: 'order-key',
           text: 'Charge $10, with the order’s ID as key',
           code: 'provider.charge(10, { key: order.id })',
           steps: [{ ...charge, key: 'user' }],
+          words: [
+            {
+              action: 'charge Nora $10 with the order’s ID',
+              otherwise: 'the provider has already charged that ID',
+            },
+          ],
         },
         {
           id: 'random-key',
           text: 'Charge $10, with a random key from the server',
           code: 'provider.charge(10, { key: randomId() })',
           steps: [charge],
+          words: [{ action: 'charge Nora $10 with a new random key' }],
         },
         {
           id: 'claim',
           text: 'Mark the payment as started. If it already was, send the receipt and stop',
           code: 'if (!db.insertStarted(order.id))\n  return reply(receipt)',
           steps: [{ write: STARTED, only: 'absent' }, when('last', 'refused', sendReceipt)],
+          words: [
+            { action: 'mark the payment as started', otherwise: 'the mark is already there' },
+            receiptWords,
+          ],
         },
       ],
     },

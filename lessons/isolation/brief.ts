@@ -4,6 +4,8 @@ const STOCK = 'the stock';
 const ORDER = 'the order';
 const refuse = { reply: 'refused', stop: true } as const;
 const bothOrders = ['Ann', 'Ben'].map((user) => ({ item: ORDER, is: 'present', user }));
+const readWords = { action: 'read the stock for {user}', found: '{value}' };
+const refuseWords = { action: 'tell {user} “sold out”' };
 
 export default defineBrief({
   id: 'last-pizza',
@@ -39,6 +41,7 @@ export default defineBrief({
       service: 'Shop',
       on: 'request',
       trigger: 'For each sale',
+      words: { actor: 'the shop', start: 'ask for the last pizza' },
       slots: 6,
       offersTransaction: true,
       start: ['check', 'begin', 'set', 'ticket', 'commit', 'thank'],
@@ -48,12 +51,14 @@ export default defineBrief({
           text: 'Read the stock. If it is 0, refuse',
           code: 'SELECT stock FROM pizzas WHERE id = :pizza;\n-- If 0: reply "sold out", and stop.',
           steps: [{ read: STOCK }, when(STOCK, 0, refuse)],
+          words: [readWords, refuseWords],
         },
         {
           id: 'take',
           text: 'Take 1 from the stock',
           code: 'UPDATE pizzas SET stock = stock - 1\nWHERE id = :pizza;',
           steps: [{ change: STOCK, by: -1 }],
+          words: [{ action: 'take a pizza from the stock for {user}' }],
         },
         {
           id: 'ticket',
@@ -61,6 +66,7 @@ export default defineBrief({
           text: 'Save an order for the kitchen',
           code: 'INSERT INTO orders VALUES (:pizza, :buyer);',
           steps: [{ write: ORDER }],
+          words: [{ action: 'save {user}’s order' }],
         },
         {
           id: 'thank',
@@ -68,30 +74,41 @@ export default defineBrief({
           text: 'Confirm the sale',
           code: '-- Reply "ok".',
           steps: [{ reply: 'ok' }],
+          words: [{ action: 'confirm the sale to {user}' }],
         },
         {
           id: 'recheck',
           text: 'Read the stock once more, to be sure. If it is 0, refuse',
           code: 'SELECT stock FROM pizzas WHERE id = :pizza;\n-- If 0: reply "sold out", and stop.',
           steps: [{ read: STOCK }, when(STOCK, 0, refuse)],
+          words: [readWords, refuseWords],
         },
         {
           id: 'lock',
           text: 'Read and lock the stock. If it is 0, refuse',
           code: 'SELECT stock FROM pizzas\nWHERE id = :pizza FOR UPDATE;\n-- If 0: reply "sold out", and stop.',
           steps: [{ read: STOCK, lock: true }, when(STOCK, 0, refuse)],
+          words: [{ action: 'read the stock for {user}, asking for a lock', found: '{value}' }, refuseWords],
         },
         {
           id: 'set',
           text: 'Save the stock that you read, minus 1',
           code: 'UPDATE pizzas SET stock = :read - 1\nWHERE id = :pizza;',
           steps: [{ write: STOCK, value: { read: STOCK, plus: -1 } }],
+          words: [{ action: 'save “{value}” for {user}’s sale' }],
         },
         {
           id: 'swap',
           text: 'Take 1 if the stock is unchanged. Otherwise refuse',
           code: 'UPDATE pizzas SET stock = stock - 1\nWHERE id = :pizza AND stock = :read;\n-- If no row changed: refuse, and stop.',
           steps: [{ change: STOCK, by: -1, only: 'unchanged' }, when('last', 'refused', refuse)],
+          words: [
+            {
+              action: 'take a pizza from the stock for {user}',
+              otherwise: 'the stock has changed to “{value}”',
+            },
+            refuseWords,
+          ],
         },
       ],
     },

@@ -4,6 +4,7 @@ const DONE = 'the “done” flag';
 const CLAIM = 'the claim';
 const print = { call: 'print', at: 'Printer' };
 const skip = { ack: true, stop: true } as const;
+const deleteWords = { action: 'delete the job' };
 
 export default defineBrief({
   id: 'print-one-book',
@@ -34,6 +35,7 @@ export default defineBrief({
       service: 'Worker',
       on: 'Queue',
       trigger: 'For each job',
+      words: { actor: 'the worker', start: 'pick up the job' },
       slots: 4,
       start: ['ack', 'refund'],
       cards: [
@@ -43,32 +45,57 @@ export default defineBrief({
           text: 'Delete the job',
           code: 'queue.delete(job)',
           steps: [{ ack: true }],
+          words: [deleteWords],
         },
-        { id: 'refund', text: 'Print the book', code: 'printer.print(book)', steps: [print] },
+        {
+          id: 'refund',
+          text: 'Print the book',
+          code: 'printer.print(book)',
+          steps: [print],
+          words: [{ action: 'print Ann’s book' }],
+        },
         {
           id: 'check',
           text: 'If the job is marked as done, delete it and stop',
           code: 'if (db.isDone(job.id)) return queue.delete(job)',
           steps: [{ read: DONE }, when(DONE, 'present', skip)],
+          words: [
+            { action: 'check the job', otherwise: 'it isn’t marked as done', found: 'it is marked as done' },
+            deleteWords,
+          ],
         },
-        { id: 'done', text: 'Mark the job as done', code: 'db.markDone(job.id)', steps: [{ write: DONE }] },
+        {
+          id: 'done',
+          text: 'Mark the job as done',
+          code: 'db.markDone(job.id)',
+          steps: [{ write: DONE }],
+          words: [{ action: 'mark the job as done' }],
+        },
         {
           id: 'refund-job',
           text: 'Print the book, with the job’s ID',
           code: 'printer.print(book, { key: job.id })',
           steps: [{ ...print, key: 'request' }],
+          words: [
+            {
+              action: 'print Ann’s book with the job’s ID',
+              otherwise: 'the printer has seen that ID, and ignores it',
+            },
+          ],
         },
         {
           id: 'refund-random',
           text: 'Print the book, with a unique random ID',
           code: 'printer.print(book, { key: randomId() })',
           steps: [print],
+          words: [{ action: 'print Ann’s book with a new random ID' }],
         },
         {
           id: 'claim',
           text: 'Claim the job. If it is already claimed, delete it and stop',
           code: 'if (!db.insertClaim(job.id))\n  return queue.delete(job)',
           steps: [{ write: CLAIM, only: 'absent' }, when('last', 'refused', skip)],
+          words: [{ action: 'claim the job', otherwise: 'the job is already claimed' }, deleteWords],
         },
       ],
     },
@@ -77,12 +104,14 @@ export default defineBrief({
       service: 'Shop',
       on: 'request',
       trigger: 'When Ann orders a book',
+      words: { actor: 'the shop', start: 'order a book' },
       cards: [
         {
           id: 'enqueue',
           text: 'Add the job, and tell Ann',
           code: 'queue.add({ book })\nreply("ok")',
           steps: [{ publish: 'Queue' }, { reply: 'ok' }],
+          words: [{ action: 'add the job to the queue' }, { action: 'confirm Ann’s order' }],
         },
       ],
     },

@@ -4,6 +4,7 @@ const PAYMENT = 'the payment';
 const STARTED = 'the “started” flag';
 const LOCK = 'the lock';
 const skip = { ack: true, stop: true } as const;
+const doneWords = { action: 'report “done”' };
 
 export default defineBrief({
   id: 'stop-the-zombie',
@@ -37,6 +38,7 @@ export default defineBrief({
       service: 'Worker',
       on: 'Log',
       trigger: 'For each refund in the log',
+      words: { actor: 'the worker', start: 'get Nora’s refund from the log' },
       slots: 4,
       start: ['check', 'pay', 'ack'],
       cards: [
@@ -45,12 +47,17 @@ export default defineBrief({
           text: 'Look for a payment. If there is one, report “done” and stop',
           code: 'SELECT 1 FROM payments WHERE refund = :id;\n-- If found: acknowledge, and stop.',
           steps: [{ read: PAYMENT }, when(PAYMENT, 'present', skip)],
+          words: [
+            { action: 'look for a payment to Nora', otherwise: 'there is none', found: 'she has been paid' },
+            doneWords,
+          ],
         },
         {
           id: 'pay',
           text: 'Pay $10',
           code: 'INSERT INTO payments VALUES (:id, 10);',
           steps: [{ change: PAYMENT, by: 1 }],
+          words: [{ action: 'pay Nora $10' }],
         },
         {
           id: 'ack',
@@ -58,24 +65,31 @@ export default defineBrief({
           text: 'Report “done” (acknowledge)',
           code: '-- Commit the offset to the broker.',
           steps: [{ ack: true }],
+          words: [doneWords],
         },
         {
           id: 'lock',
           text: 'Lock the refund for 30 s. If it is already locked, stop',
           code: '-- In the cache: SET :id 1 NX EX 30\n-- If refused: stop.',
           steps: [{ write: LOCK, only: 'absent', expires: true }, when('last', 'refused', { stop: true })],
+          words: [{ action: 'lock the refund for 30 s', otherwise: 'the refund is already locked' }],
         },
         {
           id: 'pay-if',
           text: 'Pay $10, unless the payment already exists',
           code: '-- With a unique index on refund:\nINSERT INTO payments VALUES (:id, 10)\nON CONFLICT (refund) DO NOTHING;',
           steps: [{ write: PAYMENT, only: 'absent' }],
+          words: [{ action: 'pay Nora $10', otherwise: 'the payment already exists' }],
         },
         {
           id: 'claim',
           text: 'Mark the refund as started. If it already was, report “done” and stop',
           code: 'INSERT INTO started VALUES (:id)\nON CONFLICT DO NOTHING;\n-- If no row was added: acknowledge, and stop.',
           steps: [{ write: STARTED, only: 'absent' }, when('last', 'refused', skip)],
+          words: [
+            { action: 'mark the refund as started', otherwise: 'the mark is already there' },
+            doneWords,
+          ],
         },
       ],
     },
@@ -84,12 +98,14 @@ export default defineBrief({
       service: 'Shop',
       on: 'request',
       trigger: 'When Nora asks for a refund',
+      words: { actor: 'the shop', start: 'ask for a refund' },
       cards: [
         {
           id: 'append',
           text: 'Append the refund, and tell Nora',
           code: 'log.append(refund)\nreply("ok")',
           steps: [{ publish: 'Log' }, { reply: 'ok' }],
+          words: [{ action: 'add the refund to the log' }, { action: 'promise Nora her refund' }],
         },
       ],
     },

@@ -4,6 +4,10 @@ const ORDER = 'the order';
 const NOTE = 'the note';
 const publish = { publish: 'Queue' };
 const isSaved = { item: ORDER, is: 'present' };
+const sendWords = { action: 'send “ship it”' };
+const noteWords = { action: 'save a note to ship Ben’s lamp' };
+const findWords = { action: 'look for notes', otherwise: 'there are none', found: 'a note says “ship it”' };
+const deleteWords = { action: 'delete the note', otherwise: 'the note is already gone' };
 
 export default defineBrief({
   id: 'ship-every-order',
@@ -40,6 +44,7 @@ export default defineBrief({
       service: 'Shop',
       on: 'request',
       trigger: 'When Ben orders',
+      words: { actor: 'the shop', start: 'order a lamp' },
       slots: 5,
       offersTransaction: true,
       start: ['begin', 'save', 'commit', 'send', 'thank'],
@@ -50,38 +55,54 @@ export default defineBrief({
           text: 'Save the order',
           code: 'INSERT INTO orders VALUES (:id, :items);',
           steps: [{ write: ORDER }],
+          words: [{ action: 'save Ben’s order' }],
         },
-        { id: 'send', text: 'Send “ship it”', code: 'queue.publish({ ship: id })', steps: [publish] },
+        {
+          id: 'send',
+          text: 'Send “ship it”',
+          code: 'queue.publish({ ship: id })',
+          steps: [publish],
+          words: [sendWords],
+        },
         {
           id: 'thank',
           isRequired: true,
           text: 'Thank Ben',
           code: '-- Reply "ok".',
           steps: [{ reply: 'ok' }],
+          words: [{ action: 'thank Ben' }],
         },
         {
           id: 'retry',
           text: 'Send “ship it”. After a timeout, send it again',
           code: 'try { queue.publish({ ship: id }) }\ncatch { queue.publish({ ship: id }) }',
           steps: [publish, when('last', 'unknown', publish)],
+          words: [sendWords, { action: 'send “ship it” again' }],
         },
         {
           id: 'note',
           text: 'Save a note: “ship it”',
           code: "INSERT INTO notes VALUES (:id, 'ship it');",
           steps: [{ write: NOTE }],
+          words: [noteWords],
         },
         {
           id: 'undo',
           text: 'Send “ship it”. After a timeout, delete the order and stop',
           code: 'try { queue.publish({ ship: id }) }\ncatch { db.deleteOrder(id); return error }',
           steps: [publish, when('last', 'unknown', { delete: ORDER }, { reply: 'error', stop: true })],
+          words: [
+            sendWords,
+            { action: 'delete Ben’s order', otherwise: 'no order is saved' },
+            { action: 'tell Ben that his order has failed' },
+          ],
         },
         {
           id: 'fallback',
           text: 'Send “ship it”. After a timeout, save it as a note',
           code: 'try { queue.publish({ ship: id }) }\ncatch { db.saveNote({ ship: id }) }',
           steps: [publish, when('last', 'unknown', { write: NOTE })],
+          words: [sendWords, noteWords],
         },
       ],
     },
@@ -90,6 +111,7 @@ export default defineBrief({
       service: 'Relay',
       on: 'timer',
       trigger: 'Every second',
+      words: { actor: 'the relay', start: 'wake up' },
       slots: 1,
       start: [],
       cards: [
@@ -98,12 +120,14 @@ export default defineBrief({
           text: 'Delete each note, and then send its text',
           code: 'for (note of db.readNotes()) {\n  db.deleteNote(note)\n  queue.publish(note)\n}',
           steps: [{ read: NOTE }, when(NOTE, 'present', { delete: NOTE }, publish)],
+          words: [findWords, deleteWords, sendWords],
         },
         {
           id: 'relay',
           text: 'Send each note, and then delete it',
           code: 'for (note of db.readNotes()) {\n  queue.publish(note)\n  db.deleteNote(note)\n}',
           steps: [{ read: NOTE }, when(NOTE, 'present', publish, { delete: NOTE })],
+          words: [findWords, sendWords, deleteWords],
         },
       ],
     },
@@ -112,12 +136,17 @@ export default defineBrief({
       service: 'Warehouse',
       on: 'Queue',
       trigger: 'For each message',
+      words: { actor: 'the warehouse', start: 'receive “ship it”' },
       cards: [
         {
           id: 'ship',
           text: 'Ship the order only once, with its ID as key',
           code: 'courier.ship(order, { key: id })\nqueue.ack(message)',
           steps: [{ call: 'ship', at: 'Courier', key: 'user' }, { ack: true }],
+          words: [
+            { action: 'ship Ben’s lamp', otherwise: 'the courier has already shipped that order' },
+            { action: 'remove “ship it” from the queue' },
+          ],
         },
       ],
     },

@@ -4,6 +4,11 @@ const TRIP = 'the trip';
 const book = { write: TRIP, value: 'booked' };
 const cancel = { write: TRIP, value: 'cancelled' };
 const refuse = { reply: 'refused', stop: true } as const;
+const bookWords = { action: 'book Nora’s trip' };
+const readWords = { action: 'look up Nora’s trip', otherwise: 'there is none', found: 'it is {value}' };
+const confirmWords = { action: 'confirm Nora’s booking' };
+const refuseWords = { action: 'refuse Nora’s booking' };
+const deleteWords = { action: 'delete Nora’s trip', otherwise: 'there is no such trip' };
 
 export default defineBrief({
   id: 'undo-half-a-trip',
@@ -34,6 +39,7 @@ export default defineBrief({
       service: 'Airline',
       on: 'request',
       trigger: 'When a booking arrives',
+      words: { actor: 'the airline', start: 'ask to book her trip', retry: 'send her booking again' },
       slots: 1,
       start: ['book'],
       cards: [
@@ -42,12 +48,14 @@ export default defineBrief({
           text: 'Save the trip as booked, and reply',
           code: "INSERT INTO trips VALUES (:id, 'booked')\nON CONFLICT (id)\nDO UPDATE SET state = 'booked';",
           steps: [book, { reply: 'ok' }],
+          words: [bookWords, confirmWords],
         },
         {
           id: 'check',
           text: 'Read the trip. If it isn’t cancelled, save it as booked. Then reply',
           code: "SELECT state FROM trips WHERE id = :id;\n-- If 'cancelled': refuse, and stop.\nINSERT INTO trips VALUES (:id, 'booked')\nON CONFLICT (id)\nDO UPDATE SET state = 'booked';",
           steps: [{ read: TRIP }, when(TRIP, 'cancelled', refuse), book, { reply: 'ok' }],
+          words: [readWords, refuseWords, bookWords, confirmWords],
         },
         {
           id: 'insert',
@@ -64,6 +72,13 @@ export default defineBrief({
             ),
             { reply: 'ok' },
           ],
+          words: [
+            { action: 'book Nora’s trip', otherwise: 'the trip is already {value}' },
+            readWords,
+            confirmWords,
+            refuseWords,
+            confirmWords,
+          ],
         },
       ],
     },
@@ -72,6 +87,11 @@ export default defineBrief({
       service: 'Airline',
       on: 'request',
       trigger: 'When a cancellation arrives',
+      words: {
+        actor: 'the airline',
+        start: 'ask to cancel Nora’s trip',
+        retry: 'send the cancellation again',
+      },
       slots: 2,
       start: ['delete', 'confirm'],
       cards: [
@@ -80,6 +100,7 @@ export default defineBrief({
           text: 'Delete the trip',
           code: 'DELETE FROM trips WHERE id = :id;',
           steps: [{ delete: TRIP }],
+          words: [deleteWords],
         },
         {
           id: 'confirm',
@@ -87,24 +108,28 @@ export default defineBrief({
           text: 'Confirm to the site',
           code: '-- Reply "ok".',
           steps: [{ reply: 'ok' }],
+          words: [{ action: 'confirm the cancellation' }],
         },
         {
           id: 'update',
           text: 'If the trip exists, mark it as cancelled',
           code: "UPDATE trips SET state = 'cancelled'\nWHERE id = :id;",
           steps: [{ ...cancel, only: 'present' }],
+          words: [{ action: 'mark Nora’s trip as cancelled', otherwise: 'there is no such trip' }],
         },
         {
           id: 'mark',
           text: 'Save the trip as cancelled',
           code: "INSERT INTO trips VALUES (:id, 'cancelled')\nON CONFLICT (id)\nDO UPDATE SET state = 'cancelled';",
           steps: [cancel],
+          words: [{ action: 'save Nora’s trip as cancelled' }],
         },
         {
           id: 'insist',
           text: 'Delete the trip. If there is none, make the site retry',
           code: 'DELETE FROM trips WHERE id = :id;\n-- If no row changed: reply with an error.',
           steps: [{ delete: TRIP }, when('last', 'refused', { reply: 'error', stop: true })],
+          words: [deleteWords, { action: 'tell the site to try again' }],
         },
       ],
     },

@@ -11,6 +11,8 @@ const raise = { write: HIGHEST, value: own, only: 'higher' } as const;
 const book = { write: BOOKING, value: own };
 const READ_CODE = 'SELECT guest FROM tables WHERE id = 1;\n-- If there is a guest: say no, and stop.';
 const BOOK_CODE = 'UPDATE tables SET guest = :guest\nWHERE id = 1;';
+const tableWords = { action: 'check the table', otherwise: 'it is free', found: 'it is booked for {value}' };
+const refuseWords = { action: 'tell {user} no' };
 
 export default defineBrief({
   id: 'build-the-fence',
@@ -42,6 +44,7 @@ export default defineBrief({
       service: 'Leader',
       on: 'request',
       trigger: 'Each leader runs this',
+      words: { actor: '{user}’s leader', start: 'ask for the last table' },
       slots: 4,
       start: ['read', 'fenced', 'yes'],
       cards: [
@@ -51,6 +54,7 @@ export default defineBrief({
           text: 'Read the table. Say no if it is taken',
           code: READ_CODE,
           steps: readTable,
+          words: [tableWords, refuseWords],
         },
         {
           id: 'fenced',
@@ -66,6 +70,13 @@ export default defineBrief({
               ],
             },
           ],
+          words: [
+            { action: 'show its token to the storage', found: 'the highest so far is {value}' },
+            refuseWords,
+            { action: 'start to save token {value}' },
+            { action: 'start to book the table' },
+            { action: 'finish saving its token and the booking' },
+          ],
         },
         {
           id: 'yes',
@@ -73,26 +84,36 @@ export default defineBrief({
           text: 'Tell the guest yes',
           code: '-- Reply "yes".',
           steps: [{ reply: 'ok' }],
+          words: [{ action: 'tell {user} yes' }],
         },
         {
           id: 'check',
           text: 'Read the highest token. Say no if mine is lower',
           code: 'SELECT token FROM fence;\n-- If token > :mine: say no, and stop.',
           steps: [{ read: HIGHEST }, refuseOldToken],
+          words: [{ action: 'read the highest token', found: 'it is {value}' }, refuseWords],
         },
         {
           id: 'raise',
           text: 'Save my token, if it is higher',
           code: 'UPDATE fence SET token = :mine\nWHERE token < :mine;',
           steps: [raise],
+          words: [{ action: 'save token {value}', otherwise: 'the storage already has {value}' }],
         },
         {
           id: 'again',
           text: 'Read the table again. Say no if it is taken',
           code: READ_CODE,
           steps: readTable,
+          words: [tableWords, refuseWords],
         },
-        { id: 'book', text: 'Book the table', code: BOOK_CODE, steps: [book] },
+        {
+          id: 'book',
+          text: 'Book the table',
+          code: BOOK_CODE,
+          steps: [book],
+          words: [{ action: 'book the table' }],
+        },
       ],
     },
   ],

@@ -11,7 +11,13 @@ export type Arrangement = readonly (readonly string[])[];
 
 const TRANSACTION_CARDS: readonly BriefCard[] = [
   { id: BEGIN, text: 'Begin a transaction', code: 'BEGIN;', steps: [] },
-  { id: COMMIT, text: 'Commit', code: 'COMMIT;', steps: [] },
+  {
+    id: COMMIT,
+    text: 'Commit',
+    code: 'COMMIT;',
+    steps: [],
+    words: [{ action: 'commit the transaction for {user}' }],
+  },
 ];
 
 export const listCards = ({ cards, offersTransaction }: BriefFlow): readonly BriefCard[] =>

@@ -14,6 +14,7 @@ import {
 } from './arrangement';
 import { compileBrief, findCardId } from './compile-brief';
 import { explainHarm } from './explain-harm';
+import { Narrator } from './narrator';
 import { withDraft, withTriedDesign } from './saved-designs';
 
 const loaded = (await loadCoursePuzzle<LoadedBrief['puzzle']>('isolation', 'last-pizza')) as LoadedBrief;
@@ -82,6 +83,15 @@ it('calls a card needless if the design holds without it', () => {
     { id: 'begin' },
   ]);
   expect(listNeedlessCards(brief, parse(WINNER), solution.holding ?? [])).toEqual([]);
+});
+
+it('rejects a card without words, and keeps the recording valid', () => {
+  const flows = brief.flows.map((flow) => ({ ...flow, cards: flow.cards.map(({ words, ...card }) => card) }));
+  expect(verifyBrief({ ...brief, flows }, solution).detail).toContain(
+    '“lock” these `words`: { action, found }, { action }.',
+  );
+  const program = compileBrief(brief, parse(WINNER)) as Program;
+  expect(() => new Narrator({ ...brief, flows }, parse(WINNER), program)).toThrow('has no words');
 });
 
 it('asks for a new recording after a promise has changed', () => {

@@ -9,6 +9,12 @@ import { compileBrief } from './compile-brief';
 
 type BrokenRun = Omit<Attack, 'failures'>;
 
+/** For the two promises that every deck makes. */
+const UNSTATED_REASONS = {
+  completion: 'Each new try ends without the confirmation that would stop the repeats.',
+  success: 'Refusing everyone is no solution. When nothing fails, someone must succeed.',
+};
+
 export interface Harm {
   /** What it means for people, as a headline. */
   readonly harm: string;
@@ -34,7 +40,11 @@ export const explainOwnHarm = (program: Program, run: BrokenRun): Harm => ({
 /** Returns the author's words for a broken promise, with the first reason that fits the design. */
 export function explainHarm(deck: Deck, arrangement: Arrangement, run: BrokenRun): Harm {
   const { property } = run;
-  if (typeof property === 'string') return explainOwnHarm(compileBrief(deck, arrangement) as Program, run);
+  if (typeof property === 'string')
+    return {
+      harm: explainAttack(compileBrief(deck, arrangement) as Program, run).title,
+      reason: UNSTATED_REASONS[property],
+    };
   // A report from a worker has copies of the promises.
   const promise = deck.promises.find((other) => canonicalJson(other.promise) === canonicalJson(property));
   if (!promise) throw new Error(`${deck.id} doesn't promise this: ${formatProperty(property)}`);

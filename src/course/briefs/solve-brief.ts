@@ -48,9 +48,9 @@ function isHolding(brief: Brief, arrangement: Arrangement): boolean {
 
 /** Digests the parts of a brief on which its solution depends. */
 export function getBriefDigest({ system, flows, promises }: Brief): string {
-  const trays = flows.map(({ cards, trigger, ...flow }) => [
+  const trays = flows.map(({ cards, trigger, words, ...flow }) => [
     flow,
-    cards.map(({ text, code, ...card }) => card),
+    cards.map(({ text, code, words, ...card }) => card),
   ]);
   return formatDigest(
     hashValue(DIGEST_START, canonicalJson([system, trays, promises.map(({ promise }) => promise)])),

@@ -42,6 +42,7 @@ export function loadSharedDare(
     ...brief,
     id: `${brief.id}/${id}`,
     briefId: brief.id,
+    brief,
     title,
     situation: stripTerms(getFullRules(brief)),
     arrangement,

@@ -1,7 +1,7 @@
 /** "Safe, or broken?": a finished design, which the learner judges and then attacks. This module needs no interpreter. */
 
 import type { Arrangement } from '../briefs/arrangement';
-import type { Deck, Reason } from '../schema/puzzle';
+import type { Brief, Deck, Reason } from '../schema/puzzle';
 
 export const DARES_TITLE = 'Safe, or broken?';
 
@@ -25,6 +25,8 @@ export interface Dare extends BaseDare, Deck {
   readonly id: string;
   /** The brief that prepares for it. A prepared dare is offered once that is won, or its solution is shown. */
   readonly briefId: string;
+  /** Set if it is a learner's design for that brief, whose words then tell its runs. */
+  readonly brief?: Brief;
   readonly arrangement: Arrangement;
   /** The search's verdict, recorded so that marks needn't wait for it. The tests compute it again. */
   readonly isSafe: boolean;

@@ -72,11 +72,12 @@ function numberMessages(played: readonly PlayedMove[]): Map<Message, number> {
 }
 
 /** Only the same request or message again is another try. A timer has runs. */
-function qualifyExecutions(
+export function qualifyExecutions(
   program: Program,
   played: readonly PlayedMove[],
-  numbers: ReadonlyMap<Message, number>,
+  { namesUser = program.users.length > 1 } = {},
 ): Map<number, string> {
+  const numbers = numberMessages(played);
   const messageNumbers = new Map(
     played.flatMap(({ move, before, bound }) =>
       move.kind === 'deliver' && !bound
@@ -98,7 +99,7 @@ function qualifyExecutions(
       const message = messageNumbers.get(execution.serial);
       const tries = runs.filter(({ serial }) => messageNumbers.get(serial) === message);
       const words = [
-        program.users.length > 1 && program.users[execution.user]?.name,
+        namesUser && program.users[execution.user]?.name,
         runs.length < peers.length && flow.name,
         tries.length < runs.length && `message ${message}`,
         tries.length > 1 && `${flow.on === 'timer' ? 'run' : 'try'} ${tries.indexOf(execution) + 1}`,
@@ -213,7 +214,7 @@ export function describeRun(
     return { ...transition, move, before };
   });
   const numbers = numberMessages(played);
-  const qualifiers = qualifyExecutions(program, played, numbers);
+  const qualifiers = qualifyExecutions(program, played);
   return {
     messageNumbers: state.messages.map((message) => numbers.get(message) as number),
     qualifiers,

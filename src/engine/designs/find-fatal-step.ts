@@ -5,6 +5,7 @@
 
 import { applyMove } from './apply-move';
 import { getMoveId } from './by-hand/referee';
+import { getOperand } from './compile-flow';
 import { getActor, listAffected, type RunEvent } from './describe-run';
 import { listExpiries, listFailureMoves, listFreeMoves, type Move } from './moves';
 import { getSlot, type Program } from './program';
@@ -125,6 +126,13 @@ function getTouchedSlot(event: RunEvent): number | undefined {
   return actor && event.step?.kind === 'statement' ? getSlot(event.step.item, actor) : undefined;
 }
 
+/** Whether a step passes on the value that an earlier step has read. */
+function copiesValue({ step }: RunEvent, read: RunEvent): boolean {
+  const operand = step ? getOperand(step.card) : undefined;
+  const item = read.step?.kind === 'statement' && read.step.item.name;
+  return typeof operand === 'object' && 'read' in operand && operand.read === item;
+}
+
 /** Lists the steps that an execution takes after a row that it has read has changed, the earliest first. */
 function listStaleUses(events: readonly RunEvent[]): Suspect[] {
   const suspects = events.flatMap((read, readIndex): Suspect[] => {
@@ -147,6 +155,7 @@ function listStaleUses(events: readonly RunEvent[]): Suspect[] {
     const use =
       uses.find(({ step }) => step && ('call' in step.card || 'change' in step.card)) ??
       uses.find((event) => event === touch) ??
+      uses.find((event) => copiesValue(event, read)) ??
       uses.find(({ step }) => step?.kind !== 'reply') ??
       uses[0];
     return use ? [{ index: events.indexOf(use), serial, staleRead: { index: readIndex, slot } }] : [];

@@ -14,7 +14,7 @@ import styles from './FlowTable.module.css';
 import { KEY_STEP_LABELS } from './key-step';
 import { assignLanes, type Cell, describeLane, type Lifetime, listCells } from './stage-lanes';
 import type { StageSource } from './stage-source';
-import { FAILURE_LABELS, getOwn } from './stage-words';
+import { BRIEF_FAILURE_LABELS, FAILURE_LABELS, getOwn } from './stage-words';
 import type { Replay } from './use-replay';
 
 /** Deeper blocks would leave no room for their cards. */
@@ -53,7 +53,13 @@ function renderFace({ program, looks }: StageSource, execution: Execution) {
   );
 }
 
-function renderNotes({ value, incident, failure, hasLock }: Cell, isStale = false) {
+function renderNotes(
+  { brief }: StageSource,
+  { indexes, value, incident, failure, hasLock }: Cell,
+  staleIndex: number | undefined,
+) {
+  const isStale = indexes.some((index) => index === staleIndex);
+  const labels = brief ? BRIEF_FAILURE_LABELS : FAILURE_LABELS;
   return (
     <span className={styles.notes}>
       {value && (
@@ -62,11 +68,22 @@ function renderNotes({ value, incident, failure, hasLock }: Cell, isStale = fals
           <span className={styles.verb}>saw</span> {value}
         </span>
       )}{' '}
+      {brief && isStale && <span className={styles.incident}>outdated</span>}{' '}
       {incident && <span className={styles.incident}>{incident}</span>}{' '}
-      {failure && <span className={styles.flag}>{FAILURE_LABELS[failure]}</span>}
+      {failure && <span className={styles.flag}>{labels[failure]}</span>}
     </span>
   );
 }
+
+/** Says when a card ran. Steps that follow each other directly share the number of the first. */
+const renderNumbers = (indexes: readonly number[], staleIndex: number | undefined) =>
+  indexes
+    .filter((index) => index === staleIndex || !indexes.includes(index - 1))
+    .map((index) => (
+      <span key={index} className={styles.number} data-stale={index === staleIndex} aria-hidden="true">
+        {index + 1}
+      </span>
+    ));
 
 /** Returns the contents of a lane's heading, and of its cell in each row. */
 function renderLane(
@@ -82,6 +99,8 @@ function renderLane(
   const [reached, final] = [getCells(position), getCells(Infinity)];
   const staleIndex = keyStep && keyStep.index < finished ? keyStep.staleRead?.index : undefined;
   const markerRow = reached.findLastIndex(({ indexes }) => indexes.length > 0);
+  const isRace = keyStep?.overtakenBy || run.events.some(({ state }) => state.executions.length > 1);
+  const isNumbered = source.brief && isRace;
   const marker = (
     <span className={styles.marker} data-part="marker">
       {renderFace(source, execution)}
@@ -92,7 +111,7 @@ function renderLane(
   const heading = (
     <div className={cx(styles.cell, start > position && styles.reserved)}>
       <span className={styles.stop} data-current={start === position || undefined}>
-        {markerRow < 0 ? marker : <span className={styles.dot} />}
+        {markerRow < 0 || isNumbered ? marker : <span className={styles.dot} />}
       </span>
       <span className={styles.notes}>
         {name}{' '}
@@ -104,22 +123,27 @@ function renderLane(
   );
   const cells = getCells(finished).map((cell, row) => {
     const { indexes } = reached[row] as Cell;
+    const stop = row === markerRow ? marker : indexes.length > 0 && <span className={styles.dot} />;
     return (
       // biome-ignore lint/correctness/useJsxKeyInIterable: each goes into a cell of its own.
       <div className={cx(styles.cell, row <= markerRow && styles.passed, row === markerRow && styles.last)}>
         <span className={styles.stop} data-current={indexes.includes(position - 1) || undefined}>
-          {row === markerRow ? marker : indexes.length > 0 && <span className={styles.dot} />}
+          {isNumbered ? renderNumbers(indexes, staleIndex) : stop}
           {indexes.length > 0 && (
             <VisuallyHidden>{`Event ${indexes.map((index) => index + 1).join(', ')}`}</VisuallyHidden>
           )}
         </span>
         {/* The last notes keep their room from the start, so that no row moves. */}
-        <span className={styles.reserved}>{renderNotes(final[row] as Cell)}</span>
+        {isNumbered && (
+          <span className={cx(styles.stop, styles.reserved)}>
+            {renderNumbers((final[row] as Cell).indexes, keyStep?.staleRead?.index)}
+          </span>
+        )}
+        <span className={styles.reserved}>
+          {renderNotes(source, final[row] as Cell, keyStep?.staleRead?.index)}
+        </span>
         <span className={styles.contents}>
-          {renderNotes(
-            cell,
-            cell.indexes.some((index) => index === staleIndex),
-          )}
+          {renderNotes(source, cell, staleIndex)}
           {renderTarget && cell.pending.map(renderTarget)}
         </span>
       </div>

@@ -12,7 +12,7 @@ import { getFailureSite } from '#/engine/designs/search/state-space';
 import { getStep } from '#/engine/designs/state';
 import { capitalize, formatList } from '#/engine/text';
 import { KEY_STEP_LABELS } from './key-step';
-import { FAILURE_LABELS } from './stage-words';
+import { BRIEF_FAILURE_LABELS } from './stage-words';
 
 export interface CardMark {
   /** Undefined for a failure that belongs to no card, such as an eviction. */
@@ -34,7 +34,13 @@ function toCardMark(
   const consequence = harm
     ? `${harm}${attack.failures > 1 ? ', with a second failure' : ''}`
     : 'no harm alone';
-  const mark = { cardId: undefined, isBefore: false, failures: FAILURE_LABELS[kind], consequence, attack };
+  const mark = {
+    cardId: undefined,
+    isBefore: false,
+    failures: BRIEF_FAILURE_LABELS[kind],
+    consequence,
+    attack,
+  };
   if (typeof place === 'string') return { ...mark, failures: `${place} crashes with all its work` };
   if ('store' in place) return { ...mark, failures: `${mark.failures} of ${place.name}` };
   const cardId = findCardId(brief, arrangement, place);

@@ -40,8 +40,7 @@ export function getContents(source: StageSource, name: string, eventCount: numbe
 function fitContents({ tokens, traces }: ReturnType<typeof getContents>, partWidth: number): Block {
   const width = partWidth - 2 * PADDING;
   const kept = tokens.map((token) => fitToken({ ...token, size: TEXT_SIZE }, width));
-  const others = traces.map(({ label, texts }) => {
-    const isPending = label === 'not committed';
+  const others = traces.map(({ label, texts, isPending }) => {
     const tone = isPending ? 'waiting' : 'plain';
     const blocks = limitTokens(texts.map((text) => ({ text }))).map(({ text }) =>
       fitToken({ text, tone, look: 'ghost', size: TEXT_SIZE, height: TRACE_HEIGHT }, width),

@@ -132,6 +132,18 @@ it('stops on the step that follows a stale read, and not on a crash that didn’
     ).toMatch(/\(Bob\) saves x. It read “no x” earlier/);
 });
 
+it('stops on the write that copies a stale value, and not on an earlier write', () => {
+  const cards: Card[] = [
+    { write: 'y', value: { request: true } },
+    { read: 'y' },
+    { write: 'x', value: 9 },
+    { write: 'x', value: { read: 'y' } },
+  ];
+  const promises = [{ forbid: [{ item: 'x', isNot: { item: 'y' } }] }];
+  const ids = 'request.0 step.0 step.0 request.1 step.1 step.1 step.1 step.1 rest';
+  expect(play(cards, { ...TWO_USERS, promises }, ids).keyStep).toContain('(Ann) sets x to 1. It read');
+});
+
 it('doesn’t blame a timeout that a card handles', () => {
   const log: Card[] = [{ call: 'log', at: 'bank' }, when('last', 'unknown')];
   const cards = [...log, ...REFUSE_IF_TAKEN, { write: 'x' }, CHARGE];

@@ -22,6 +22,7 @@ function describeRace(
 ): string {
   if (overtakenBy) return `${capitalize(describeLane(source, run, overtakenBy).name)} got there first.`;
   if (!staleRead) return '';
+  if (source.brief) return `What it saw in step ${staleRead.index + 1} is no longer true.`;
   const { item } = source.program.slots[staleRead.slot] as Slot;
   const { value } = run.events[staleRead.index] as RunEvent;
   return `It read “${formatRow(source, item.name, value)}” earlier, but that is no longer true.`;

@@ -29,8 +29,15 @@ export interface Band {
   readonly draw: (eventCount: number) => Shape[];
 }
 
-export function getMoment({ program, looks, run, broken }: StageSource, eventCount: number): Moment {
+export function getMoment({ program, looks, brief, run, broken }: StageSource, eventCount: number): Moment {
   const events = run?.events.slice(0, eventCount) ?? [];
   const state = events.at(-1)?.state ?? createInitialState(program);
-  return { program, looks, events, state, broken: eventCount === run?.events.length ? broken : undefined };
+  return {
+    program,
+    looks,
+    brief,
+    events,
+    state,
+    broken: eventCount === run?.events.length ? broken : undefined,
+  };
 }

@@ -8,7 +8,9 @@ import { formatRow, getStepKey, shorten } from './stage-words';
 export interface Trace {
   readonly label:
     | 'not committed'
+    | 'unfinished'
     | 'rolled back'
+    | 'undone'
     | 'refused'
     | 'same key'
     | 'duplicate'
@@ -18,6 +20,8 @@ export interface Trace {
     | 'evicted'
     | 'removed';
   readonly texts: readonly string[];
+  /** It may still take effect. */
+  readonly isPending?: boolean;
 }
 
 const listChanges = (moment: Moment, part: string, locks: Execution['locks']): string[] =>
@@ -61,7 +65,7 @@ function findLoss(moment: Moment, part: string, event: RunEvent): Trace | undefi
   const { before, state, isRolledBack } = event;
   const released = isRolledBack ? listLocks(before).filter((lock) => !listLocks(state).includes(lock)) : [];
   const rolledBack = listChanges(moment, part, released);
-  if (rolledBack.length > 0) return { label: 'rolled back', texts: rolledBack };
+  if (rolledBack.length > 0) return { label: moment.brief ? 'undone' : 'rolled back', texts: rolledBack };
   if (before.messages.some((message) => message.queue === part && !state.messages.includes(message)))
     return { label: 'removed', texts: ['message'] };
   return findRefusal(moment, part, event) ?? findLostRow(moment, part, event);
@@ -70,7 +74,9 @@ function findLoss(moment: Moment, part: string, event: RunEvent): Trace | undefi
 /** Lists a part's uncommitted changes, and the last thing that it has lost or refused, until it changes again. */
 export function listTraces(moment: Moment, part: string): Trace[] {
   const pending = listChanges(moment, part, listLocks(moment.state));
-  const traces: Trace[] = pending.length > 0 ? [{ label: 'not committed', texts: pending }] : [];
+  const hidesCommit = moment.brief?.flows.every(({ offersTransaction }) => !offersTransaction);
+  const label = hidesCommit ? 'unfinished' : 'not committed';
+  const traces: Trace[] = pending.length > 0 ? [{ label, texts: pending, isPending: true }] : [];
   for (const event of moment.events.toReversed()) {
     const loss = findLoss(moment, part, event);
     if (loss) return [...traces, loss];

@@ -1,6 +1,6 @@
 /** Short names for the values and keys on a design's stage. */
 
-import type { Looks } from '#/course/schema/puzzle';
+import type { Brief, Looks } from '#/course/schema/puzzle';
 import type { ValueFormat } from '#/engine/designs/describe-step';
 import type { Program, Step } from '#/engine/designs/program';
 import type { FailureKind } from '#/engine/designs/schema';
@@ -19,8 +19,16 @@ export const FAILURE_LABELS: Readonly<Record<FailureKind, string>> = {
   eviction: 'eviction',
 };
 
+export const BRIEF_FAILURE_LABELS = {
+  ...FAILURE_LABELS,
+  'lost request': 'message lost',
+  late: 'message late',
+};
+
 export interface Wording {
   readonly program: Program;
+  /** Set in a design for a brief, whose labels avoid the terms that it doesn't teach. */
+  readonly brief?: Brief | undefined;
   /** Drawings and wordings for items and calls. Any that has none is shown by its name. */
   readonly looks?: Looks | undefined;
 }

@@ -5,6 +5,7 @@ import { useMemo } from 'react';
 import { formatArrangement, getStartArrangement, parseArrangement } from '#/course/briefs/arrangement';
 import { compileBrief } from '#/course/briefs/compile-brief';
 import { explainHarm } from '#/course/briefs/explain-harm';
+import { Narrator } from '#/course/briefs/narrator';
 import {
   getCurrentDesign,
   listTriedDesigns,
@@ -12,11 +13,9 @@ import {
   withTriedDesign,
 } from '#/course/briefs/saved-designs';
 import { isSolvedBy } from '#/course/puzzles/solution';
-import { describeRun } from '#/engine/designs/describe-run';
 import { recordShownSolution } from '#/web/puzzle/frame/help';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { briefMachine } from './brief-machine';
-import { createQuotedFormat } from './stage-words';
 import { useCardEditor } from './use-card-editor';
 import { useDesignJob } from './use-design-job';
 import { useReplay } from './use-replay';
@@ -53,7 +52,8 @@ export function useBrief({ loaded, saved, onChange, startsWithSolution = false }
     return {
       program,
       looks: brief.looks,
-      run: describeRun(program, played.moves, createQuotedFormat(brief.looks)),
+      brief,
+      run: new Narrator(brief, arrangement, program).describeRun(played.moves),
       ...('property' in played
         ? { broken: played.property, reaction: explainHarm(brief, arrangement, played).reaction }
         : { safeguard: { index: played.safeguardIndex, text: brief.rematch.caption } }),

@@ -3,6 +3,7 @@
 import { useMachine } from '@xstate/react';
 import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { explainHarm } from '#/course/briefs/explain-harm';
+import { Narrator } from '#/course/briefs/narrator';
 import { hasDeck } from '#/course/dares/dare';
 import { isDareSolved, REVEAL, splitMoves } from '#/course/dares/dare-play';
 import type { SavedPlay } from '#/course/puzzles/solution';
@@ -39,17 +40,22 @@ export function useDare(session: DareSession) {
   const shownAttack = phase.matches('revealed') ? attack : null;
   const moves = (shownAttack ?? position)?.moves;
   const formatValue = useMemo(() => createQuotedFormat(deck?.looks), [deck]);
+  const narrator = useMemo(
+    () => deck?.brief && new Narrator(deck.brief, deck.arrangement, program),
+    [deck, program],
+  );
   const broken = shownAttack?.property ?? position?.broken[0];
   const source = useMemo(
     () => ({
       program,
       looks: deck?.looks,
-      run: moves ? describeRun(program, moves, formatValue) : null,
+      brief: deck?.brief,
+      run: moves ? (narrator?.describeRun(moves) ?? describeRun(program, moves, formatValue)) : null,
       broken,
       reaction:
         deck && moves && broken && explainHarm(deck, deck.arrangement, { property: broken, moves }).reaction,
     }),
-    [program, deck, moves, broken, formatValue],
+    [program, deck, moves, broken, formatValue, narrator],
   );
   const replay = useReplay(source, firstNewEvent === null, firstNewEvent ?? 1);
   const hasReplayEnded = phase.hasTag('replaying') && replay.isFinished;
@@ -87,7 +93,7 @@ export function useDare(session: DareSession) {
     deck,
     program,
     position,
-    choices: position ? listChoices(program, position, formatValue) : [],
+    choices: position ? listChoices(program, position, formatValue, narrator) : [],
     moves,
     broken,
     verdict,

@@ -1,4 +1,3 @@
-import { describeRun } from '#/engine/designs/describe-run';
 import { findFatalStep } from '#/engine/designs/find-fatal-step';
 import { finishSearch } from '#/engine/designs/search/check-design';
 import {
@@ -11,6 +10,7 @@ import {
 import { attackBrief } from '../../briefs/attack-brief';
 import { compileBrief } from '../../briefs/compile-brief';
 import { explainHarm } from '../../briefs/explain-harm';
+import { Narrator } from '../../briefs/narrator';
 import type { Solution } from '../../puzzles/solution';
 import type { Brief } from '../../schema/puzzle';
 
@@ -21,7 +21,7 @@ function formatReplay(brief: Brief, arrangement: Arrangement | null): string[] {
   if (typeof program === 'string') return [program];
   const { attack, rematch } = finishSearch(attackBrief({ brief, arrangement }));
   const loss = attack && explainHarm(brief, arrangement, attack);
-  const { events } = describeRun(program, (attack ?? rematch)?.moves ?? []);
+  const { events } = new Narrator(brief, arrangement, program).describeRun((attack ?? rematch)?.moves ?? []);
   const [keyIndex, mark] = attack
     ? [findFatalStep(program, events, attack.property)?.index, '✗']
     : [rematch?.safeguardIndex, '✓'];

@@ -21,13 +21,21 @@ export interface Choice {
   readonly rank: number;
 }
 
+/** An author's words, in place of those that are generated from the cards. */
+export interface ChoiceWords {
+  /** Returns what an execution does next: "save Ann’s order". */
+  getAction(execution: Execution): string;
+  /** Returns how a user starts or retries: "order a pizza". */
+  getUserAction(state: State, user: number): string;
+}
+
 function describeSlowness(program: Program, execution: Execution): string {
   const { on } = getFlow(program, execution);
   if (on === 'request') return `${program.users[execution.user]?.name} stops waiting`;
   return on === 'timer' ? 'the timer is due again' : 'the message is offered again';
 }
 
-function describeFailure(program: Program, { executions }: State, move: FailureMove): string {
+function describeFailure(program: Program, { executions }: State, move: FailureMove, noun: string): string {
   if ('service' in move) return `Crash everything on ${move.service}`;
   if ('slot' in move) return move.kind === 'eviction' ? 'Evict it from the cache' : 'Let it expire too early';
   const execution = executions[move.execution] as Execution;
@@ -36,13 +44,13 @@ function describeFailure(program: Program, { executions }: State, move: FailureM
     case 'crash':
       return 'Crash before this step';
     case 'lost request':
-      return `Lose the request to ${part}`;
+      return `Lose the ${noun} to ${part}`;
     case 'lost reply':
       return part ? 'Do it, but lose the reply' : 'Lose the reply';
     case 'late':
       return 'Time out now, and arrive later';
     case 'outage':
-      return `Lose this and later requests to ${part}`;
+      return `Lose this and later ${noun}s to ${part}`;
     case 'slow':
       return `Stall until ${describeSlowness(program, execution)}`;
   }
@@ -67,6 +75,7 @@ function listTriggerChoices(
   state: State,
   move: Move,
   messageNumbers: readonly number[],
+  words: ChoiceWords | undefined,
 ): Choice[] {
   const offer = (actor: string, action: string, rank: number) => [
     { actor, action, move, failures: [], rank },
@@ -74,6 +83,7 @@ function listTriggerChoices(
   if ('user' in move) {
     const { name, asks, retries } = program.users[move.user] as User;
     if (move.kind === 'give up') return offer(name, 'stop trying', move.user);
+    if (words) return offer(name, words.getUserAction(state, move.user), move.user);
     if (state.users[move.user]?.phase === 'new') return offer(name, `send “${asks}”`, move.user);
     return offer(name, retries === 'new key' ? 'reload and retry' : 'retry', move.user);
   }
@@ -97,21 +107,30 @@ function listTriggerChoices(
 }
 
 /** Lists choices that together reach every state that the position's legal moves reach. */
-export function listChoices(program: Program, position: Position, formatValue: ValueFormat): Choice[] {
+export function listChoices(
+  program: Program,
+  position: Position,
+  formatValue: ValueFormat,
+  words?: ChoiceWords,
+): Choice[] {
+  const [noun, waiting] = words ? ['message', 'must wait'] : ['request', 'waits for a lock'];
   const { state, moves, legalMoves } = position;
   const { qualifiers, messageNumbers } = describeRun(program, moves);
   const free: Move[] = legalMoves.filter((move) => !isFailure(move));
   const failures = legalMoves
     .filter(isFailure)
-    .map((move) => ({ move, text: describeFailure(program, state, move) }));
+    .map((move) => ({ move, text: describeFailure(program, state, move, noun) }));
 
   const executions = state.executions.map((execution, index): Choice => {
     const move = free.find((other) => 'execution' in other && other.execution === index);
-    const name = execution.status === 'late' ? 'Late request' : getFlow(program, execution).service;
+    const name = execution.status === 'late' ? `Late ${noun}` : getFlow(program, execution).service;
     const qualifier = qualifiers.get(execution.serial);
+    const action = words
+      ? words.getAction(execution)
+      : getAction({ program, execution, formatValue }).join(' ');
     return {
       actor: qualifier ? `${name} (${qualifier})` : name,
-      action: move ? getAction({ program, execution, formatValue }).join(' ') : 'waits for a lock',
+      action: move ? action : waiting,
       move,
       failures: failures.filter((failure) => isFailureOf(program, state, index, failure.move)),
       rank: getRank(program, execution.flow, execution.user),
@@ -130,7 +149,7 @@ export function listChoices(program: Program, position: Position, formatValue: V
   });
   return [
     ...executions,
-    ...free.flatMap((move) => listTriggerChoices(program, state, move, messageNumbers)),
+    ...free.flatMap((move) => listTriggerChoices(program, state, move, messageNumbers, words)),
     ...rows.filter((row) => row.move || row.failures.length > 0),
   ].sort((a, b) => a.rank - b.rank);
 }
