@@ -9,10 +9,10 @@ import { fileURLToPath } from 'node:url';
 import { chromium, expect, type Locator, type Page } from '@playwright/test';
 import { ensureBrowser } from '../src/tooling/scripts/browsers.mjs';
 import { serve } from '../src/tooling/scripts/serve.mjs';
-import { button, waitForPage } from './support/actions';
-import { feedback } from './support/frame';
+import { button, getByPart, waitForPage } from './support/actions';
+import { feedback, puzzleSlider, skipToResult } from './support/frame';
 import { openArticle } from './support/lesson-puzzles';
-import { getBox, getCentre, getLinkCentre, move, type Point } from './support/stage';
+import { getBox, getCentre, move, type Point } from './support/stage';
 
 const DIST = fileURLToPath(new URL('../dist/', import.meta.url));
 const GIF_FILE = fileURLToPath(new URL('../.github/lesson.gif', import.meta.url));
@@ -79,43 +79,33 @@ async function createRecorder(panel: Locator) {
   return { frames, captureFrame, moveTo, wait: (durationMs: number) => moveTo(position, durationMs) };
 }
 
-/** Robs the bank of the CAP lesson with a partition. Then drags the fault along the timeline, and repairs it. */
+/** Plays the harder goal of the CAP lesson: a cut that misses, its correction, and the win. */
 async function recordLesson(page: Page): Promise<Buffer[]> {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.clock.install({ time: 0 });
   const panel = await openArticle(page, 'cap');
+  await puzzleSlider(panel).press('End');
+  await skipToResult(panel);
+  await button(panel, 'Harder goal').click();
   await page.clock.pauseAt(3_600_000);
   await page.evaluate(drawPointer);
-  await button(panel, 'Reset').click();
   const { frames, captureFrame, moveTo, wait } = await createRecorder(panel);
-  const reset = await getCentre(button(panel, 'Reset'));
 
-  await moveTo(move(await getLinkCentre(panel, 'A', 'B'), 20, -60), 480);
-  await page.mouse.down();
-  await moveTo(move(await getLinkCentre(panel, 'C', 'B'), 36, 30), 800);
-  await page.mouse.up();
-  await moveTo(move(reset, 220, 0), 400);
-  while (!(await panel.getAttribute('data-tone'))) await captureFrame();
-  await expect(feedback(panel)).toContainText('You win');
-  await wait(2400);
+  async function dragFault(distancePx: number, verdict: string): Promise<void> {
+    const start = await getCentre(getByPart(panel, 'fault-bar'));
+    await moveTo(start, 640);
+    await page.mouse.down();
+    await moveTo(move(start, distancePx, 0), 960);
+    await page.mouse.up();
+    await moveTo(move(start, distancePx + 70, 30), 320);
+    while (!(await panel.getAttribute('data-tone'))) await captureFrame();
+    await expect(feedback(panel)).toContainText(verdict);
+    await wait(3200);
+  }
 
-  const start = await getCentre(panel.locator('[data-handle=from]'));
-  await moveTo(start, 640);
-  await page.mouse.down();
-  await moveTo(move(start, 420, 0), 1440);
   await wait(1200);
-  await expect(feedback(panel)).toContainText('Only $60 paid');
-  await moveTo(start, 1120);
-  await wait(800);
-  await page.mouse.up();
-  await wait(160);
-
-  await moveTo(await getCentre(button(panel, /^Repair/).first()), 640);
-  await page.mouse.down();
-  await wait(160);
-  await page.mouse.up();
-  await moveTo(move(reset, 220, 0), 480);
-  await wait(4800);
+  await dragFault(-210, 'Not yet');
+  await dragFault(-310, 'You win');
   return frames;
 }
 

@@ -164,6 +164,11 @@ export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
     /** @param trialIndex The trial to play first. */
     test(chosen: Defence, trialIndex?: number): void {
       const plan = planTest(chosen, trialIndex);
+      // Looking at another test of the shown solution isn't a try.
+      if (showing.isSolution && chosen.id === defence.id && trialIndex !== undefined) {
+        send({ type: 'showResult', showing: { ...plan.showing, isSolution: true } });
+        return;
+      }
       const isFullyTested = puzzle.trials.every((_, index) => isTested(chosen, index));
       send(isFullyTested ? { type: 'showResult', showing: plan.showing } : { type: 'test', ...plan });
       saveTry(chosen);
