@@ -1,13 +1,32 @@
-import { breaks, definePuzzles, not, run, say, second, sliderChoice, used } from '#/course/author';
 import {
+  breaks,
+  definePuzzles,
+  disturbed,
+  keyMoment,
+  not,
+  run,
+  say,
+  sayTiming,
+  second,
+  set,
+  sliderChoice,
+  used,
+} from '#/course/author';
+import {
+  burnsUnseen,
+  burnt,
   burntOutcomes,
+  doneIsSent,
+  dropsPicture,
   hasCrash,
   hasLoss,
   isBurnt,
   isSeen,
   isTakenOut,
+  losesTakeOut,
   saved,
   takenOutBurnt,
+  willBurn,
 } from './conditions';
 import scenario, { withBuffer, withBurst, withPictures } from './scenario';
 import timeline from './timeline';
@@ -15,7 +34,9 @@ import timeline from './timeline';
 const isOverloaded = run.counts('picture', { atLeast: 126 });
 const isSaved = [isTakenOut, not(isBurnt)];
 
-const isBurst = run.has({ type: 'command', verb: 'set' });
+const burstBegins = { type: 'command', verb: 'set' } as const;
+const burstEnds = { ...burstBegins, nth: 2 };
+const isBurst = run.has(burstBegins);
 const picture = { type: 'sent', kind: 'picture' } as const;
 /** The four large pictures, and those that queue directly after them. */
 const BURST_PICTURES = [21, 22, 23, 24, 25, 26, 27, 28];
@@ -45,54 +66,113 @@ export default definePuzzles(
     settleUs: 17 * second,
     goal: [isBurnt, isOverloaded, not(hasLoss), not(hasCrash)],
     solution: ['slider 150'],
-    outcomes: [...burntOutcomes, saved],
+    outcomes: [...burntOutcomes, burnt, willBurn, saved],
     explanations: [
-      say(
-        'Nothing was lost, but each picture had to wait for the older ones. Does the pizza burn without your delay too?',
-        used('delay'),
-      ),
-      say(
-        'Nothing was lost. Each picture had to wait for the older ones, so Sam saw the finished pizza {late} s late.',
-        isSeen,
-      ),
-      say(
-        'Nothing was lost. Each picture had to wait for the older ones, and Sam is still watching a raw pizza.',
-      ),
+      {
+        ...say(
+          'Nothing was lost, but each picture had to wait for the older ones. Your delay came on top of that.',
+          disturbed('picture'),
+        ),
+        keyMoment: keyMoment(
+          { after: doneIsSent },
+          'The pizza is done, but older pictures are ahead in the queue.',
+          isOverloaded,
+          not(run.has({ ...picture, type: 'delivered', message: 78 })),
+        ),
+      },
+      ...[
+        say(
+          'Nothing was lost. Each picture had to wait for the older ones, so Sam saw the finished pizza {late} s late.',
+          isSeen,
+        ),
+        say(
+          'Nothing was lost. Each picture had to wait for the older ones, and Sam is still watching a raw pizza.',
+        ),
+      ].map((reason) => ({ ...reason, keyMoment: burnsUnseen })),
     ],
     misses: [
       say(
-        'A picture of the finished pizza still came in time. Undo the crash, and slow the video down instead.',
+        'A “done” picture got through in time. A crash only interrupts the video: it doesn’t make it fall behind.',
         hasCrash,
         ...isSaved,
       ),
       say(
-        'But a crash stops the video, and your goal is a video that falls behind. Undo the crash.',
+        'But your crash stopped the video, and the goal is a video that keeps running, and falls behind.',
         hasCrash,
       ),
       say(
-        'A lost picture hardly matters if a newer one arrives in time. Let them all arrive, but late.',
+        'Sam doesn’t need every picture: one that showed “done” was enough. Can they all arrive, but late?',
         hasLoss,
         ...isSaved,
       ),
       say(
-        'But no picture gets through a cut. Undo it: can you burn the pizza while every picture arrives?',
+        'But your cut lost pictures. Can the pizza burn while every picture arrives?',
         run.has({ type: 'dropped', kind: 'picture', reason: 'cut' }),
       ),
-      say('But not every message arrived. Can you do it without any loss?', hasLoss),
+      say('But Sam’s “take it out” was lost. Can the pizza burn while every message arrives?', losesTakeOut),
+      say('But you lost {missing} of the pictures. Can the pizza burn while they all arrive?', hasLoss),
       {
         ...say(
-          'The pictures did fall behind, but only by {late} s, and Sam has 10 s. Send a little more.',
+          'The video fell behind, but not far enough: the pizza was out at {takenOutSecond} s, and it burns at 90 s.',
           isOverloaded,
         ),
         unreached: 'The sweep skips 130 kB and 135 kB.',
       },
-      say('But your delay adds a fixed time, which doesn’t grow. What would make pictures queue?', isBurnt),
+      say(
+        'But your delay adds a fixed time, so the video doesn’t fall further behind. What would make pictures queue?',
+        isBurnt,
+      ),
       say(
         'A delay adds a fixed time, which doesn’t grow. What would make a picture wait for the one before?',
         used('delay'),
       ),
-      say('The camera sends {picture} kB per second, and the link can carry 125 kB. No picture had to wait.'),
+      say(
+        'The camera sends {picture} kB per second, and the link can carry 125 kB, so no picture had to wait.',
+      ),
     ],
+    harderGoal: {
+      id: 'brief-zoom',
+      text: 'Burn the pizza with one zoom.',
+      when: [isBurnt],
+      system: {
+        action: {
+          label: 'Zoom',
+          command: set('pictureBytes', 250_000),
+          endCommand: set('pictureBytes', 100_000),
+        },
+        faultDurationUs: 12 * second,
+        settleUs: second,
+      },
+      start: ['action from 9000ms to 21000ms'],
+      prompt:
+        'Sam zooms in for 12 s, and the larger pictures overload the link. Drag the zoom along the timeline.',
+      hint: 'The more an arrow leans, the longer that picture waited. When is the queue longest, and which picture must meet it?',
+      solution: ['action from 62000ms to 74000ms'],
+      outcomes: [{ ...saved, when: isSaved, text: 'Sam saved the pizza at {takenOutSecond} s' }],
+      explanations: [
+        {
+          ...say(
+            'A picture waits for the data ahead of it. So the wait is longest when an overload ends, and shrinks only slowly.',
+          ),
+          keyMoment: burnsUnseen,
+        },
+      ],
+      misses: [
+        sayTiming(
+          'Your zoom began {gap} after the first “done” picture left, and a picture waits only for older ones.',
+          run.inOrder(doneIsSent, burstBegins),
+        ),
+        sayTiming(
+          'Your zoom began {gap} before the first “done” picture, so too few large pictures were ahead of it.',
+          run.inOrder(burstBegins, doneIsSent),
+          run.inOrder(doneIsSent, burstEnds),
+        ),
+        sayTiming(
+          'Your zoom ended {gap} before the pizza was done, and the queue shrank again in that time.',
+          run.inOrder(burstEnds, doneIsSent),
+        ),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -148,6 +228,7 @@ export default definePuzzles(
         ],
         success:
           'The buffer dropped {missing} pictures, so the others stayed fresh. Sam saw the pizza only {late} s late.',
+        keyMoments: [burnsUnseen, dropsPicture],
       },
       {
         title: 'Burst',
@@ -161,6 +242,16 @@ export default definePuzzles(
           ),
         ],
         success: 'No picture was dropped. The buffer held them until the link caught up.',
+        keyMoments: [
+          dropsPicture,
+          keyMoment(
+            26.1 * second,
+            'The burst is over, and the buffer holds all that must wait.',
+            run.has(burstBegins, 2),
+            not(hasLoss),
+            not(run.has({ ...picture, type: 'delivered', message: 24 })),
+          ),
+        ],
       },
     ],
     outcomes: [takenOutBurnt, saved],

@@ -1,16 +1,41 @@
-import { anyOf, defineSandbox, not, run, say, second, used } from '#/course/author';
-import { burntOutcomes, hasCrash, hasLoss, isBurnt, isSeen, saved } from './conditions';
+import { allOf, anyOf, defineSandbox, keyMoment, not, now, run, say, second, used } from '#/course/author';
+import {
+  burning,
+  burnsUnseen,
+  burnt,
+  burntOutcomes,
+  doneIsSent,
+  dropsPicture,
+  hasCrash,
+  hasLoss,
+  hasOverflowed,
+  isBurnt,
+  isSeenInTime,
+  isTakenOut,
+  losesTakeOut,
+  saved,
+  willBurn,
+} from './conditions';
 import scenario from './scenario';
 import timeline from './timeline';
 
-const isOverloaded = anyOf(
-  run.counts('picture', { atLeast: 161 }),
-  not(anyOf(run.counts('bandwidth', 160), run.counts('picture', { atMost: 125 }))),
+const sendsAtLeast = (kB: number) => run.counts('picture', { atLeast: kB });
+const exceedsOldLink = sendsAtLeast(126);
+const isOverloaded = anyOf(sendsAtLeast(161), allOf(used('off link'), exceedsOldLink));
+/** From these sizes on, the queue alone takes Sam's 10 s. */
+const isQueueTooLong = anyOf(
+  sendsAtLeast(270),
+  allOf(used('off link'), sendsAtLeast(210)),
+  allOf(used('off buffer'), sendsAtLeast(180)),
+  allOf(used('off buffer'), used('off link'), sendsAtLeast(140)),
 );
-const hasOverflowed = run.has({ type: 'dropped', reason: 'queue full' });
 const hasNoFault = run.has({ type: 'command' }, 0);
 const hasBothFixes = not(used('off'));
-const isSeenInTime = run.hasFacts({ isSeenInTime: true });
+const hasOutage = anyOf(hasCrash, used('cut'));
+const isBurntByQueue = allOf(isBurnt, not(hasOutage), anyOf(hasNoFault, isQueueTooLong));
+const isRuined = anyOf(isBurnt, not(isTakenOut));
+const hasGaps = anyOf(hasLoss, hasCrash);
+const isLate = run.counts('late', { atLeast: 3 });
 
 export default defineSandbox({
   replays: 'burn-the-pizza',
@@ -23,48 +48,120 @@ export default defineSandbox({
   timeline,
   settleUs: 20 * second,
   switches: [
-    { id: 'buffer', label: 'Short buffer', off: { knobs: { buffer: 100 } } },
-    { id: 'link', label: 'Faster link', off: { knobs: { link: 125 } } },
+    {
+      id: 'buffer',
+      label: 'Short buffer',
+      off: { knobs: { buffer: 100 } },
+      attack: ['off buffer', 'slider 200'],
+    },
+    { id: 'link', label: 'Faster link', off: { knobs: { link: 125 } }, attack: ['off link', 'slider 220'] },
   ],
   outcomes: [
-    ...burntOutcomes,
-    { when: [anyOf(hasLoss, hasCrash)], text: 'Saved, but the video has gaps', status: 'degraded' },
-    { when: [run.counts('late', { atLeast: 3 })], text: 'Saved, but seen {late} s late', status: 'degraded' },
+    ...burntOutcomes.map((outcome) => ({
+      ...outcome,
+      when: [...outcome.when, isBurntByQueue],
+      limit: 'A lasting overload fills any buffer in the end, and then you pay with both.',
+    })),
+    { ...burnt, status: 'uncovered' },
+    { ...willBurn, status: 'uncovered' },
+    { ...saved, when: [isTakenOut, not(exceedsOldLink)], status: 'untested' },
+    { when: [hasGaps], text: 'Saved, but the video has gaps', status: 'degraded' },
+    { when: [isLate], text: 'Saved, but seen {late} s late', status: 'degraded' },
     saved,
   ],
   reasons: [
+    ...[
+      say(
+        'The camera sends more than the link carries, and the long buffer let the wait grow beyond Sam’s 10 s.',
+        isBurntByQueue,
+        used('off buffer'),
+      ),
+      say(
+        'The buffer limits pictures, not seconds. At {bandwidth} kB per second, six pictures of {picture} kB take too long.',
+        isBurntByQueue,
+      ),
+    ].map((reason) => ({ ...reason, keyMoment: burnsUnseen })),
     say(
-      'The buffer limits pictures, not seconds. Six pictures of {picture} kB take so long that Sam was {late} s late.',
-      isBurnt,
-      isSeen,
-      hasOverflowed,
-      hasNoFault,
-    ),
-    say(
-      'The link is still overloaded, but the full buffer dropped pictures, so the wait stopped growing.',
-      not(isBurnt),
-      hasOverflowed,
-    ),
-    say(
-      'The camera sends more than the link carries, and the buffer wasn’t full yet. So the wait kept growing.',
-      isOverloaded,
-      hasNoFault,
-    ),
-    say(
-      'The link carries {bandwidth} kB per second, and the camera sends {picture} kB. No picture had to wait.',
-      hasNoFault,
-    ),
-    say(
-      'Sam saw the pizza in time, but his “take it out” didn’t reach the oven in time. No buffer helps with that.',
-      isBurnt,
+      'Sam saw it in time, but his “take it out” never reached the oven. The fixes only help against an overload.',
+      isRuined,
       isSeenInTime,
+      losesTakeOut,
+    ),
+    {
+      ...say(
+        'Sam saw it in time, but your delay also held up his “take it out”. The fixes only help against an overload.',
+        isRuined,
+        isSeenInTime,
+      ),
+      keyMoment: keyMoment(
+        { after: burning },
+        'The pizza burns while Sam’s “take it out” is still on the way.',
+        isBurnt,
+        now.waiting('take out'),
+      ),
+    },
+    say(
+      'The fixes don’t cover a crash or a cut. But even without your fault, this overload would burn the pizza.',
+      isRuined,
+      isQueueTooLong,
     ),
     say(
-      'Sam doesn’t need every picture. One that showed the finished pizza arrived in time.',
-      ...saved.when,
-      not(isBurnt),
-      anyOf(hasLoss, hasCrash),
+      'The link was overloaded, and your fault came on top of that. The fixes limit only the wait in the queue.',
+      isRuined,
+      isOverloaded,
+      not(hasOutage),
     ),
+    say(
+      'Your delay held up the “done” picture for too long. The fixes shorten the queue, but not the journey.',
+      isRuined,
+      not(hasGaps),
+    ),
+    say(
+      'The video was interrupted, and no “done” picture reached Sam in time. The fixes only help against an overload.',
+      isRuined,
+      hasOutage,
+    ),
+    say('Each “done” picture was lost or came too late. The fixes only help against an overload.', isRuined),
+    say(
+      'Sam needed only one “done” picture, and got it in time. The fixes are for an overload: try larger pictures.',
+      not(exceedsOldLink),
+      hasGaps,
+    ),
+    say(
+      'A delay doesn’t overload the link, so the fixes had nothing to do. Try larger pictures.',
+      not(exceedsOldLink),
+      used('delay'),
+    ),
+    say(
+      'Even the old link can carry {picture} kB per second, so no picture had to wait. Try larger pictures.',
+      not(exceedsOldLink),
+    ),
+    {
+      ...say(
+        'The link is still overloaded, but the full buffer dropped pictures, so the wait stopped growing.',
+        hasOverflowed,
+      ),
+      keyMoment: dropsPicture,
+    },
+    say(
+      'The link is overloaded, so the wait kept growing. Luckily, the pizza was done before it reached 10 s.',
+      isOverloaded,
+    ),
+    say(
+      'The faster link kept up with the camera. Despite your fault, a “done” picture reached Sam in time.',
+      anyOf(hasGaps, isLate),
+    ),
+    {
+      ...say(
+        'The faster link carries {bandwidth} kB per second, and the camera sends {picture} kB, so no queue built up.',
+      ),
+      keyMoment: keyMoment(
+        { after: { ...doneIsSent, type: 'delivered' } },
+        'The link keeps up, so the “done” picture arrives in time.',
+        not(isOverloaded),
+        not(isBurnt),
+      ),
+    },
   ],
   goals: [
     {

@@ -1,18 +1,32 @@
 import {
   adapt,
+  anyOf,
   breaks,
   crash,
   definePuzzles,
   ms,
   not,
-  now,
   run,
   say,
+  sayTiming,
   second,
   sliderChoice,
+  used,
   withoutNodes,
 } from '#/course/author';
-import { falseAlarm, hasAlarm, hasCrash, hasLoss } from './conditions';
+import {
+  answersInTime,
+  falseAlarm,
+  givesUp,
+  hasAlarm,
+  hasCrash,
+  hasLoss,
+  isAnswerLate,
+  isAnyDisturbed,
+  noticesCrash,
+  runsOutOfTime,
+  timeoutAt,
+} from './conditions';
 import scenario, {
   adaptiveTimeout,
   FAULT_AT_US,
@@ -21,11 +35,10 @@ import scenario, {
   SETTLED_ORDERS,
   TIMEOUT_CHANGES,
 } from './scenario';
-import { ALL_LANES, createTimeline, timeoutOf } from './timeline';
+import { ALL_LANES, createTimeline } from './timeline';
 
-const hasTimedOut = (node: string) => run.has({ ...timeoutOf(1), node });
-const isLastAnswerLate = (app: string) =>
-  now.node(app, { state: { orders: { [SETTLED_ORDERS]: { status: 'confirmed-late' } } } });
+const hasTimedOut = (app: string) => run.has(timeoutAt(app, 1));
+const isLastAnswerLate = (app: string) => isAnswerLate(app, SETTLED_ORDERS);
 
 const alarms = { number: 'alarms', label: 'False alarms', atMost: 0 };
 const officeWait = { number: 'detectionMs', label: 'Office waits', unit: 'ms', atMost: 50 };
@@ -54,28 +67,49 @@ export default definePuzzles(
     goal: [hasAlarm, not(hasCrash), not(hasLoss)],
     solution: ['slider 300'],
     outcomes: [
-      { when: [hasCrash], text: 'A real crash', status: 'degraded' },
+      { when: [hasCrash], text: 'That was a real crash', status: 'degraded' },
       { when: [hasLoss], text: 'A message was lost', status: 'degraded' },
       { ...falseAlarm, status: 'degraded' },
       { when: [not(hasAlarm)], text: 'No order failed', status: 'ok' },
     ],
     explanations: [
-      say(
-        'Both apps gave up after 500 ms, and Sam’s answers came after that. They were only slow.',
-        hasTimedOut('ferry'),
-        hasTimedOut('train'),
-      ),
-      ...['ferry', 'train'].map((app) =>
-        say(
-          `The ${app}’s app gave up after 500 ms, and Sam’s “OK” came after that. It was only slow.`,
-          hasTimedOut(app),
+      {
+        ...say(
+          'Both apps gave up after 500 ms, and Sam’s answers came after that. They were only slow.',
+          hasTimedOut('ferry'),
+          hasTimedOut('train'),
         ),
-      ),
+        keyMoment: runsOutOfTime('ferry', 1),
+      },
+      ...['ferry', 'train'].map((app) => ({
+        ...say(
+          `Sam’s “OK” reached the ${app} {gap} after its app had given up. The link was only slow.`,
+          isAnswerLate(app, 1),
+        ),
+        keyMoment: runsOutOfTime(app, 1),
+      })),
     ],
     misses: [
       say('The goal allows no crash. Can an order fail while Sam and both apps keep running?', hasCrash),
-      say('The goal allows no loss. Can an order fail although every message arrives?', hasLoss),
-      say('The slowest answer took {slowestMs} ms, and the apps wait 500 ms. Can you make it slower?'),
+      say(
+        'An order never reached Sam, so it really failed. Can an app give up although every message arrives?',
+        run.has({ type: 'dropped', kind: 'order' }),
+      ),
+      say(
+        'Sam’s “OK” never arrived, but the goal allows no loss. Can an app give up although its “OK” arrives?',
+        hasLoss,
+      ),
+      sayTiming(
+        'Your delay slowed nothing: no message was on that link at the time.',
+        used('delay'),
+        not(isAnyDisturbed),
+      ),
+      say(
+        'The ferry’s “OK” was back even before the train’s, which took {slowestMs} ms. The apps wait 500 ms.',
+        run.inOrder({ type: 'delivered', to: 'ferry' }, { type: 'delivered', to: 'train' }),
+        anyOf(used('slider'), used('delay ferry')),
+      ),
+      say('The slowest “OK” was back after {slowestMs} ms, and the apps wait 500 ms.'),
     ],
   },
   {
@@ -110,6 +144,7 @@ export default definePuzzles(
           { when: [not(hasAlarm)], text: 'Long enough', status: 'ok' },
         ],
         success: 'Every answer came in time.',
+        keyMoments: [givesUp('ferry', 1), answersInTime('ferry', 1)],
       },
       {
         title: 'Sam is down',
@@ -126,6 +161,7 @@ export default definePuzzles(
           { when: [not(breaks(officeWait))], text: 'Short enough', status: 'ok' },
         ],
         success: 'The office reported the real failure after {detectionMs} ms.',
+        keyMoments: [noticesCrash(1)],
       },
     ],
     explanation:
@@ -187,6 +223,11 @@ export default definePuzzles(
           { when: [not(hasAlarm)], text: 'No alarm', status: 'ok' },
         ],
         success: 'All three apps had enough spare time for the pause.',
+        keyMoments: [
+          givesUp('office', SETTLED_ORDERS),
+          givesUp('ferry', SETTLED_ORDERS),
+          answersInTime('ferry', SETTLED_ORDERS),
+        ],
       },
       {
         title: 'Sam crashes',
@@ -198,10 +239,11 @@ export default definePuzzles(
           ),
         ],
         outcomes: [
-          { when: [isCrashNoticedLate], text: 'Office: {detectionMs} ms', status: 'degraded' },
-          { when: [not(isCrashNoticedLate)], text: 'Office: {detectionMs} ms', status: 'ok' },
+          { when: [isCrashNoticedLate], text: 'Noticed in {detectionMs} ms', status: 'degraded' },
+          { when: [not(isCrashNoticedLate)], text: 'Noticed in {detectionMs} ms', status: 'ok' },
         ],
         success: 'The office reported the real failure after {detectionMs} ms.',
+        keyMoments: [noticesCrash(SETTLED_ORDERS)],
       },
     ],
     explanation:

@@ -1,5 +1,29 @@
-import { anyOf, defineSandbox, ms, not, now, run, say, second, set, withoutNodes } from '#/course/author';
-import { falseAlarm, hasAlarm, hasCrash, hasLoss } from './conditions';
+import {
+  anyOf,
+  defineSandbox,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  second,
+  set,
+  used,
+  withoutNodes,
+} from '#/course/author';
+import {
+  answersInTime,
+  falseAlarm,
+  givesUp,
+  hasAlarm,
+  hasCrash,
+  hasLoss,
+  isAnswerLate,
+  isAnyDisturbed,
+  noticesCrash,
+  runsOutOfTime,
+  timeoutAt,
+} from './conditions';
 import scenario, { TIMEOUT_CHANGES } from './scenario';
 import { createTimeline, timeoutOf } from './timeline';
 
@@ -7,14 +31,20 @@ const APPS = ['office', 'ferry'];
 const measures = now.params({ timeoutMode: 'adaptive' });
 const hasMargin = now.params(TIMEOUT_CHANGES.margin);
 const hasTimeout = anyOf(run.has(timeoutOf(1)), run.has(timeoutOf(2)));
-const isLate = (order: number) =>
-  anyOf(
-    ...APPS.map((node) =>
-      run.inOrder({ ...timeoutOf(order), node }, { type: 'delivered', to: node, contains: order }),
-    ),
-  );
+const hasLateAnswer = anyOf(...APPS.flatMap((app) => [isAnswerLate(app, 1), isAnswerLate(app, 2)]));
+const losesOrderOnLink = anyOf(
+  ...['cut', 'lost', 'dropped manually'].map((reason) => run.has({ type: 'dropped', kind: 'order', reason })),
+);
+const isSamSlow = run.has({ type: 'timer set', node: 'kitchen' });
+const isUntested = not(anyOf(used('slider'), isAnyDisturbed, isSamSlow));
 const hasAppCrashed = anyOf(...APPS.map((node) => run.has({ type: 'crashed', node })));
 const officeNoticesCrash = [not(hasAlarm), run.counts('detectionMs', { atLeast: 1 })];
+
+/** Explains a false alarm, and leads to its timeout. */
+const sayLate = (app: string, order: number, { text, when }: ReturnType<typeof say>) => ({
+  ...say(text, isAnswerLate(app, order), ...when),
+  keyMoment: (app === 'office' ? givesUp : runsOutOfTime)(app, order),
+});
 
 /** The fastest and the slowest link. Each app measures its first order, and new faults meet its second. */
 export default defineSandbox({
@@ -33,62 +63,110 @@ export default defineSandbox({
   timeline: createTimeline({ office: 'Office', kitchen: 'Sam', ferry: 'Ferry' }, [1, 2], 2200 * ms),
   settleUs: 9 * second,
   switches: [
-    { id: 'measure', label: 'Measure each link', off: { knobs: { 'timeout-mode': 'fixed' } } },
-    { id: 'margin', label: 'Add 400 ms to that', off: { params: { timeoutMarginUs: 0 } } },
+    {
+      id: 'measure',
+      label: 'Measure each link',
+      off: { knobs: { 'timeout-mode': 'fixed' } },
+      attack: ['off measure', 'slider 300'],
+    },
+    {
+      id: 'margin',
+      label: 'Add 400 ms to that',
+      off: { params: { timeoutMarginUs: 0 } },
+      attack: ['off margin', 'action'],
+    },
   ],
   outcomes: [
-    { ...falseAlarm, status: 'violated' },
-    { when: [hasTimeout], text: '“Order failed” is true', status: 'degraded' },
-    { when: [hasAppCrashed], text: 'No alarm, but an app crashed', status: 'degraded' },
+    {
+      ...falseAlarm,
+      when: [hasAlarm, hasLateAnswer],
+      status: 'violated',
+      limit: 'An app knows only the past.',
+    },
+    { ...falseAlarm, status: 'uncovered' },
+    { when: [hasTimeout, losesOrderOnLink], text: 'An order really failed', status: 'uncovered' },
+    { when: [hasAppCrashed], text: 'An app crashed', status: 'uncovered' },
+    { when: [not(hasTimeout), isUntested], text: 'Every answer came in time', status: 'untested' },
+    { when: [hasTimeout], text: 'An order failed, but no alarm was false', status: 'degraded' },
     { when: [not(hasTimeout)], text: 'Every answer came in time', status: 'ok' },
   ],
   reasons: [
-    say(
-      'Both apps wait a fixed 500 ms, whatever their link, and an answer took longer.',
-      anyOf(isLate(1), isLate(2)),
-      not(measures),
+    sayLate(
+      'ferry',
+      1,
+      say(
+        'The ferry had measured nothing yet, so it waited 1 s. Sam’s “OK” came {gap} after that.',
+        measures,
+      ),
     ),
-    say('An app that has measured nothing yet waits 1 s, and its first answer took longer.', isLate(1)),
+    ...APPS.flatMap((app) => [
+      ...[1, 2].map((order) =>
+        sayLate(
+          app,
+          order,
+          say(
+            `The ${app} waits a fixed 500 ms, whatever its link. Sam’s “OK” came {gap} after that.`,
+            not(measures),
+          ),
+        ),
+      ),
+      {
+        ...sayLate(
+          app,
+          2,
+          say(
+            `The ${app}’s answer was suddenly slower than measured. Even the extra 400 ms didn’t cover that.`,
+            hasMargin,
+          ),
+        ),
+        ...(app === 'ferry' && { unreached: 'The sample lacks it: slider 5, delay ferry kitchen 300ms.' }),
+      },
+      sayLate(
+        app,
+        2,
+        say(`The ${app}’s answer was suddenly slower than measured, and its timeout had no extra margin.`),
+      ),
+    ]),
     say(
-      'An answer was suddenly much slower, and even 400 ms extra didn’t cover that. An app knows only the past.',
-      isLate(2),
-      hasMargin,
-      not(hasAppCrashed),
-    ),
-    say(
-      'An answer was suddenly slower, and the measured timeout left too little room for that.',
-      isLate(2),
-      not(hasAppCrashed),
-    ),
-    say(
-      'Sam’s answer was lost. No timeout can tell that from a crash.',
+      'Sam’s “OK” was lost. The fixes allow for slow answers, but no timeout can tell a lost one from a crash.',
       hasAlarm,
-      run.has({ type: 'dropped', kind: 'confirmation' }),
     ),
     say(
-      'Sam was down, and the office reported that after {detectionMs} ms. Its answers normally take about 10 ms.',
-      ...officeNoticesCrash,
-    ),
-    say(
-      'An order never reached Sam. A timeout can report that, but it can’t prevent it.',
-      not(hasAlarm),
+      'The order never reached Sam, so the alarm was true. A timeout can report a loss, but can’t prevent it.',
       hasTimeout,
-      run.has({ type: 'dropped', kind: 'order' }),
+      losesOrderOnLink,
     ),
     say(
-      'An app that crashes forgets its open orders, and all that it has measured.',
-      not(hasTimeout),
+      'There was no false alarm. But no timeout helps a crashed app, which forgets its orders and measurements.',
       hasAppCrashed,
     ),
+    {
+      ...say(
+        'Sam was down, and the office reported that after {detectionMs} ms. Its answers normally take about 10 ms.',
+        ...officeNoticesCrash,
+        not(run.has(timeoutAt('office', 1))),
+      ),
+      keyMoment: noticesCrash(2),
+    },
+    say('Sam’s crash lost an order, and its app reported that when its timeout ended.', hasTimeout),
     say(
-      'The slowest answer took {slowestMs} ms. Each app sets its timeout from its own link.',
-      not(hasTimeout),
-      measures,
+      'No order or answer was slower than usual. Try “Slow Sam”, or delay a link while a message is on it.',
+      isUntested,
     ),
     say(
-      'The slowest answer took {slowestMs} ms, so the fixed 500 ms were enough this time.',
-      not(hasTimeout),
+      'The slowest answer took {slowestMs} ms, so the fixed 500 ms were enough. That was luck.',
+      not(measures),
     ),
+    say(
+      'The measured timeouts were enough, but only because no answer was suddenly much slower.',
+      not(hasMargin),
+    ),
+    {
+      ...say(
+        'The slowest answer took {slowestMs} ms. Each app sets its timeout from its own link, and adds 400 ms.',
+      ),
+      keyMoment: answersInTime('ferry', 2),
+    },
   ],
   goals: [
     {

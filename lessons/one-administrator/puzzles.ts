@@ -1,6 +1,8 @@
 import {
+  anyOf,
   definePuzzles,
   goal,
+  keyMoment,
   ms,
   not,
   now,
@@ -10,19 +12,27 @@ import {
   sayTiming,
   sliderChoice,
   used,
+  withoutNodes,
 } from '#/course/author';
 import {
-  addressLost,
+  addressesLost,
   hasAllPizzas,
   hasLostAddress,
   hasStoppedApp,
   hasTimeout,
   isNewNameEarly,
   isOldNameLate,
+  lastOldOrder,
   liveRename,
   losesOrder,
+  lostAddress,
+  newNameArrives,
   noneLost,
+  oldNameArrives,
+  oldNameRemoved,
   pizzasMissing,
+  readsBothNames,
+  samReads,
   withPhoneLink,
 } from './rename';
 import scenario, { fiveOrders, withDeployTimes } from './scenario';
@@ -37,6 +47,16 @@ const withoutWebShop = {
   primaryKnobs: ['dual-read'],
 };
 const together = { ...withDeployTimes(3, 3, 3), params: fiveOrders };
+
+const phoneOnly = {
+  ...withoutNodes(withPhoneLink, 'web'),
+  knobs: withPhoneLink.knobs.filter(({ id }) => id !== 'web-deploys'),
+};
+const sendsOrder = (message: number) => ({ type: 'sent', kind: 'order', message }) as const;
+const lastOld = lastOldOrder('phone');
+const firstNew = { ...lastOld, message: 4 };
+const isOvertaken = run.inOrder(firstNew, lastOld);
+const keyMoments = [newNameArrives, oldNameArrives, readsBothNames];
 
 const addedTooLate = say(
   'An order with “deliverTo” arrived before Sam could read that name. Who must go first?',
@@ -61,40 +81,109 @@ export default definePuzzles(
     healthy: 'All is well: all three change the name together, and every pizza has an address.',
     goal: [hasLostAddress],
     solution: ['slider 1.7'],
-    outcomes: [addressLost, pizzasMissing, noneLost],
+    outcomes: [...addressesLost, pizzasMissing, noneLost],
     explanations: [
-      say(
-        'An order left with the old name, and arrived when Sam read only the new one. He still confirmed it.',
-        isOldNameLate,
-      ),
+      {
+        ...say(
+          'An order left with the old name, and arrived {gap} after Sam’s code changed. He still confirmed it.',
+          isOldNameLate,
+          run.inOrder(lostAddress, sendsOrder(4)),
+        ),
+        keyMoment: keyMoment(
+          { before: oldNameRemoved },
+          'The code is about to change, and an “address” is on its way.',
+          samReads(true, false),
+          now.waiting('order'),
+        ),
+      },
+      {
+        ...say(
+          'An order left with the old name, and arrived when Sam read only the new one. He still confirmed it.',
+          isOldNameLate,
+        ),
+        keyMoment: keyMoment(
+          { after: oldNameRemoved },
+          'Sam now reads only “deliverTo”, but an “address” is on its way.',
+          samReads(false, true),
+          now.waiting('order'),
+        ),
+      },
     ],
     misses: [
       say(
         'An order that never reaches Sam can’t be misread. Can one arrive at a bad moment instead?',
         losesOrder,
       ),
-      say(
-        'A crashed app sends nothing. You need an order that is on its way while the code changes.',
-        hasStoppedApp,
-      ),
+      say('A crashed app sends nothing, and Sam can only misread an order that reaches him.', hasStoppedApp),
       ...['phone', 'web'].map((from) =>
         sayMissed(
-          { on: { type: 'sent', kind: 'order', from, message: 3 }, name: 'that app’s last old order' },
+          { on: { ...lastOldOrder(from), type: 'sent' }, name: 'that app’s last old order' },
           '{miss}',
           hasAllPizzas,
           used(`delay ${from}`),
         ),
       ),
-      sayTiming(
-        'Each order with the old name still arrived before the change. Hold the last one back for longer.',
-        hasAllPizzas,
-        used('delay'),
+      say(
+        'The web shop’s last “address” still reached Sam {gap} before his code changed.',
+        run.inOrder(lastOldOrder('web'), oldNameRemoved),
+        used('delay web'),
       ),
       say(
-        'Each order with the old name reached Sam before the change. Can one arrive after it?',
+        'The phone’s last “address” still reached Sam {gap} before his code changed.',
+        run.inOrder(lastOld, oldNameRemoved),
+        anyOf(used('delay'), used('slider')),
+        not(used('crash')),
+      ),
+      say(
+        'Each order with the old name reached Sam before his code changed. Can one arrive after that?',
         hasAllPizzas,
       ),
     ],
+    harderGoal: {
+      id: 'old-after-new',
+      text: 'Make an old order reach Sam after a new one.',
+      when: [isOvertaken],
+      system: {
+        scenario: phoneOnly,
+        variant: { knobs: { 'phone-deploys': 3 }, params: fiveOrders },
+        timeline: {
+          ...timeline,
+          lanes: { phone: 'Phone', kitchen: 'Sam' },
+          marks: [
+            ...[1, 2, 3].map((order) => ({ on: sendsOrder(order), label: 'old' })),
+            ...[4, 5].map((order) => ({ on: sendsOrder(order), label: 'new', tone: 'stored' }) as const),
+          ],
+        },
+      },
+      start: ['delay phone kitchen 1500ms from 1000ms to 5000ms'],
+      prompt: 'With this delay, all old orders still come first. Drag its ends along the timeline.',
+      hint: 'Two arrows must cross. Which order must be slow for that, and which must be fast?',
+      solution: ['delay phone kitchen 1500ms from 1000ms to 2600ms'],
+      outcomes: [
+        { when: [isOvertaken], text: 'A new order overtook an old one', status: 'violated' },
+        { when: [not(isOvertaken)], text: 'All old orders came first', status: 'degraded' },
+      ],
+      explanations: [
+        {
+          ...say(
+            'So the first “deliverTo” doesn’t tell Sam that the last “address” has come, even from the same app.',
+          ),
+          keyMoment: keyMoment(
+            { after: firstNew },
+            'A new order has arrived, and an old one is still on its way.',
+            run.has(firstNew),
+            not(run.has(lastOld)),
+          ),
+        },
+      ],
+      misses: [
+        sayMissed({ on: sendsOrder(3), name: 'the last old order' }, '{miss}'),
+        sayTiming(
+          'Your delay slowed the first new order as much as the last old one, so it stayed {gap} behind.',
+          run.inOrder(lastOld, firstNew),
+        ),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -133,6 +222,7 @@ export default definePuzzles(
           ),
         ],
         success: 'Sam read both names while old and new orders arrived mixed.',
+        keyMoments,
       },
       {
         title: 'Phone is late',
@@ -145,9 +235,10 @@ export default definePuzzles(
           ),
         ],
         success: 'Sam read both names until the last old order had arrived.',
+        keyMoments,
       },
     ],
-    outcomes: [addressLost, noneLost],
+    outcomes: [...addressesLost, noneLost],
     explanation:
       'Old and new orders arrive mixed, so no single moment is safe. The receiver must learn the new name before any sender uses it, and keep the old one until the last old order has arrived.',
   },

@@ -1,6 +1,6 @@
 /** The system and the conditions that the puzzles and the sandbox share. */
 
-import { bothWays, latency, ms, not, range, run, second, slider } from '#/course/author';
+import { bothWays, keyMoment, latency, ms, not, now, range, run, second, slider } from '#/course/author';
 import scenario from './scenario';
 import timeline from './timeline';
 
@@ -18,21 +18,46 @@ export const withPhoneLink = {
 
 export const liveRename = { scenario: withPhoneLink, slider: 'phone-link', timeline, settleUs: 16 * second };
 
-const lostAddress = { type: 'persisted', key: 'ledger', contains: null } as const;
+export const lostAddress = { type: 'persisted', key: 'ledger', contains: null } as const;
 export const hasLostAddress = run.counts('lost', { atLeast: 1 });
 export const hasTimeout = run.counts('timeouts', { atLeast: 1 });
 export const hasAllPizzas = run.counts('pizzas', 10);
 export const losesOrder = run.has({ type: 'dropped', kind: 'order' });
 export const hasStoppedApp = run.counts('orders', { atMost: 9 });
-export const isOldNameLate = run.inOrder({ type: 'persisted', key: 'reads', contains: false }, lostAddress);
+export const oldNameRemoved = { type: 'persisted', key: 'reads', contains: false } as const;
+export const isOldNameLate = run.inOrder(oldNameRemoved, lostAddress);
 export const isNewNameEarly = [hasLostAddress, not(isOldNameLate)];
 
-export const addressLost = {
-  when: [hasLostAddress],
-  text: 'No address on {lost} of the pizzas',
+/** Each app sends three orders before its usual deployment. */
+export const lastOldOrder = (from: string) =>
+  ({ type: 'delivered', kind: 'order', from, message: 3 }) as const;
+
+export const samReads = (address: boolean, deliverTo: boolean) =>
+  now.node('kitchen', { state: { readableFields: { address, deliverTo } } });
+export const oldNameArrives = keyMoment(
+  { before: lostAddress },
+  'An “address” is arriving, but Sam reads only “deliverTo”.',
+  samReads(false, true),
+);
+export const newNameArrives = keyMoment(
+  { before: lostAddress },
+  'A “deliverTo” is arriving, but Sam reads only “address”.',
+  samReads(true, false),
+);
+export const readsBothNames = keyMoment(
+  { after: { type: 'persisted', key: 'field', node: 'phone' } },
+  'The phone switches names, and Sam can read either one.',
+  samReads(true, true),
+);
+
+const harm = {
   status: 'violated',
   reaction: { person: 'Sam', mood: 'annoyed', says: 'Where does this go?' },
 } as const;
+export const addressesLost = [
+  { ...harm, when: [run.counts('lost', 1)], text: 'A pizza has no address' },
+  { ...harm, when: [hasLostAddress], text: '{lost} pizzas have no address' },
+] as const;
 export const pizzasMissing = {
   when: [not(hasAllPizzas)],
   text: 'Sam baked {pizzas} of 10 pizzas',

@@ -1,21 +1,24 @@
-import { defineSandbox, not, now, say } from '#/course/author';
+import { anyOf, defineSandbox, disturbed, not, now, say, used } from '#/course/author';
 import {
-  addressLost,
-  hasAllPizzas,
+  addressesLost,
   hasStoppedApp,
   hasTimeout,
   isNewNameEarly,
   isOldNameLate,
   liveRename,
   losesOrder,
+  newNameArrives,
   noneLost,
+  oldNameArrives,
   pizzasMissing,
+  readsBothNames,
 } from './rename';
 import { fiveOrders, withDeployTimes } from './scenario';
 
 const readsBoth = not(now.params({ dualReadUs: 0 }));
 const waitsForSilence = now.params({ extendsDualRead: true });
 const foolsTheCount = [isOldNameLate, readsBoth, waitsForSilence];
+const isUntested = not(anyOf(used('slider'), disturbed('order')));
 
 export default defineSandbox({
   ...liveRename,
@@ -25,50 +28,76 @@ export default defineSandbox({
   healthy: 'All is well: Sam reads both names while the apps switch, and then removes the old one.',
   variant: { ...withDeployTimes(2, 3, 3, 2.5), params: { ...fiveOrders, extendsDualRead: true } },
   switches: [
-    { id: 'first', label: 'Sam goes first', off: { knobs: { 'kitchen-deploys': 4 } } },
-    { id: 'both', label: 'Read both names', off: { knobs: { 'dual-read': 0 } } },
-    { id: 'count', label: 'Count old orders', off: { params: { extendsDualRead: false } } },
+    {
+      id: 'first',
+      label: 'Sam goes first',
+      off: { knobs: { 'kitchen-deploys': 4 } },
+      attack: ['off first', 'slider 0.5'],
+    },
+    {
+      id: 'both',
+      label: 'Read both names',
+      off: { knobs: { 'dual-read': 0 } },
+      attack: ['off both', 'slider 1.3'],
+    },
+    {
+      id: 'count',
+      label: 'Count old orders',
+      off: { params: { extendsDualRead: false } },
+      attack: ['off count', 'delay phone kitchen 1780ms'],
+    },
   ],
   outcomes: [
-    addressLost,
-    pizzasMissing,
-    { when: [hasTimeout], text: 'No address lost, but a timeout', status: 'degraded' },
+    ...addressesLost.map((outcome) => ({ ...outcome, limit: 'a count of zero shows only what has arrived' })),
+    { ...pizzasMissing, status: 'uncovered' },
+    { when: [hasTimeout], text: 'An app gave up waiting', status: 'uncovered' },
+    { ...noneLost, when: [...noneLost.when, isUntested], status: 'untested' },
     noneLost,
   ],
   reasons: [
+    {
+      ...say(
+        'An order with “deliverTo” arrived before Sam could read that name. The receiver must go first.',
+        ...isNewNameEarly,
+      ),
+      keyMoment: newNameArrives,
+    },
+    ...[
+      say(
+        'No old order came for 2.5 s, so Sam removed “address”. But he can’t count an order that is on its way.',
+        ...foolsTheCount,
+      ),
+      say(
+        'Sam removed “address” after a fixed 2.5 s, while an old order was still on its way.',
+        isOldNameLate,
+        readsBoth,
+      ),
+      say(
+        'Sam removed “address” as soon as he learned “deliverTo”, and an old order arrived after that.',
+        isOldNameLate,
+      ),
+    ].map((reason) => ({ ...reason, keyMoment: oldNameArrives })),
     say(
-      'An order with “deliverTo” arrived before Sam could read that name. The receiver must go first.',
-      ...isNewNameEarly,
-    ),
-    say('No old order came for 2.5 s, but one was still on its way.', ...foolsTheCount),
-    say(
-      'Sam removed “address” after a fixed 2.5 s, while an old order was still on its way.',
-      isOldNameLate,
-      readsBoth,
-    ),
-    say(
-      'Sam removed “address” as soon as he learned “deliverTo”, and an old order arrived after that.',
-      isOldNameLate,
-    ),
-    say(
-      'Sam could read every order that reached him. A safe rename doesn’t bring back a lost order.',
+      'No order was misread, but not all reached Sam. A safe rename doesn’t bring back a lost order.',
       losesOrder,
     ),
-    say('An app was down, so it didn’t send all its orders. Sam could read the others.', hasStoppedApp),
     say(
-      'Sam could read every order, but an app didn’t get his confirmation within 5 s.',
-      hasAllPizzas,
+      'No order was misread, but a crashed app didn’t send all its orders. A safe rename can’t help with that.',
+      hasStoppedApp,
+    ),
+    say(
+      'Sam read every address, but a confirmation wasn’t back within 5 s. A safe rename can’t help with that.',
       hasTimeout,
     ),
+    say('No order was held up on its way. Try delaying one that still says “address”.', isUntested),
     say(
-      'Sam learned the new name before it first arrived, and kept the old one until it last arrived.',
-      hasAllPizzas,
-      readsBoth,
+      'Each order happened to arrive while Sam could read its name. With a fix off, that was luck.',
+      used('off'),
     ),
-    say(
-      'Every old order came before Sam’s switch, and every new order after it. That was luck.',
-      hasAllPizzas,
-    ),
+    {
+      ...say('Sam learned the new name before it first arrived, and kept the old one until it last arrived.'),
+      keyMoment: readsBothNames,
+    },
   ],
   goals: [
     {

@@ -6,6 +6,7 @@ import {
   definePuzzles,
   goal,
   heal,
+  keyMoment,
   not,
   now,
   run,
@@ -13,16 +14,26 @@ import {
   sayTiming,
   second,
   sliderChoice,
+  used,
 } from '#/course/author';
 import { createReport } from '#/protocols/live-updates/scenarios/transport-is-free';
-import scenario, { shop } from './scenario';
-import timeline from './timeline';
+import {
+  answer,
+  hasNoNews,
+  isExpensive,
+  missesPush,
+  phoneGets,
+  pushesAtOnce,
+  shows,
+  trackerKnows,
+  trackerLearns,
+  waitsForPoll,
+} from './conditions';
+import scenario, { shop, withPollInterval } from './scenario';
+import timeline, { everyPoll } from './timeline';
 
-const shows = (text: string) => now.node('phone', { state: { current: { text } } });
-const trackerKnows = (text: string) => now.stores('tracker', 'latest', text);
-
-const isExpensive = run.counts('dollars', { atLeast: 50 });
-const hasNoNews = run.counts('news', 0);
+const getsNearby = run.has(phoneGets('nearby'));
+const getsNearbyAfterCut = run.inOrder({ type: 'command', verb: 'heal' }, phoneGets('nearby'));
 
 /** Longer than the run. */
 const NEVER_SECONDS = 600;
@@ -60,37 +71,110 @@ export default definePuzzles(
         status: 'degraded',
         reaction: { person: 'Nora', mood: 'annoyed', says: 'Where’s my pizza?' },
       },
-      { when: [not(run.hasStatus('ok'))], text: 'Nora still got news', status: 'degraded' },
-      { when: [not(hasNoNews)], text: 'Nora still got news', status: 'ok' },
+      { when: [not(run.hasStatus('ok'))], text: '{price}, and Nora got news', status: 'degraded' },
+      { when: [not(hasNoNews)], text: '{price}, and Nora got news', status: 'ok' },
     ],
     explanations: [
-      say('The tracker sent {messages} answers. Nora learned nothing from them, but each was on the bill.'),
+      {
+        ...say(
+          'The tracker sent {messages} answers. Nora learned nothing from them, but each was on the bill.',
+        ),
+        keyMoment: keyMoment(
+          { after: answer(28) },
+          'One more answer takes the bill above $50. Still no news.',
+          isExpensive,
+          hasNoNews,
+        ),
+      },
     ],
     misses: [
       say(
-        'A crashed tracker sends nothing, so it costs nothing. Undo the crash, and let it answer.',
+        'The crashed tracker sent no answers, and the shop pays only for what it sends.',
         run.counts('messages', 0),
         run.has({ type: 'dropped', kind: 'question', reason: 'receiver down' }),
       ),
       say(
-        'No question reached the tracker, so it sent nothing. Let the phone’s questions through.',
+        'No question reached the tracker, so it sent nothing that the shop must pay for.',
         run.counts('messages', 0),
       ),
       say(
-        'The shop still pays for each answer. Keep the news away, and make the tracker answer more often.',
+        '$50 takes 28 answers, and the tracker sent only {messages}. A question that you stop costs nothing.',
+        hasNoNews,
+        anyOf(run.has({ type: 'dropped', kind: 'question' }), used('crash phone')),
+      ),
+      say(
+        'Nora got no news, but $50 takes 28 answers, and the tracker sent {messages}. What would make it send more?',
         hasNoNews,
       ),
       sayTiming(
-        'The bill is high enough, but a report came while the courier was running. Can the crash cover all three?',
+        'The bill is high enough, but the courier reported before or after your crash.',
         isExpensive,
-        run.has({ type: 'crashed', node: 'courier' }),
+        used('crash courier'),
+      ),
+      say('The bill is high enough, but {news} of the courier’s reports still reached Nora.', isExpensive),
+      say(
+        'Your delay stopped no report, and a slow answer costs the same $1.80. What decides how many there are?',
+        used('delay'),
+        run.counts('news', 3),
+        not(used('slider')),
       ),
       say(
-        'The bill is high enough. Now keep the courier’s reports away, but let the answers flow.',
-        isExpensive,
+        'The phone simply asked again after the loss, and got all 3 reports. Where do they come from?',
+        run.counts('news', 3),
+        run.has({ type: 'dropped' }),
+        not(anyOf(used('slider'), used('crash'))),
       ),
-      say('Each answer costs $1.80, and the tracker sent {messages}. What would make it send more?'),
+      say(
+        'Nora must get no report, but she got {news}. And $50 takes 28 answers, but the tracker sent only {messages}.',
+      ),
     ],
+    harderGoal: {
+      id: 'skip-nearby',
+      text: 'Make Nora miss “nearby”, but no other report.',
+      when: [not(getsNearby), run.counts('news', 2)],
+      system: { variant: withPollInterval(9), faultDurationUs: 15 * second, timeline: everyPoll },
+      start: ['cut phone tracker from 1000ms to 16000ms'],
+      prompt: 'To save money, the phone now asks only every 9 s. Drag the cut along the timeline.',
+      hint: 'The tracker sends nothing by itself. Which questions reach it while it knows “nearby”?',
+      solution: ['cut phone tracker from 33000ms to 48000ms'],
+      outcomes: [
+        { when: [not(getsNearby)], text: 'Nora never saw “nearby”', status: 'degraded' },
+        {
+          when: [not(run.has(phoneGets('on its way')))],
+          text: 'Nora missed “on its way” instead',
+          status: 'degraded',
+        },
+        { when: [getsNearby], text: 'Nora saw “nearby”', status: 'ok' },
+      ],
+      explanations: [
+        {
+          ...say(
+            'An answer has only the latest status. Asking rarely is cheap, but a status can come and go unseen.',
+          ),
+          keyMoment: keyMoment(
+            { after: trackerLearns('at the door') },
+            '“At the door” replaces “nearby”, which Nora never fetched.',
+            trackerKnows('at the door'),
+            shows('on its way'),
+          ),
+        },
+      ],
+      misses: [
+        sayTiming(
+          'The phone fetched “nearby” {gap} before your cut began.',
+          run.inOrder(phoneGets('nearby'), { type: 'command', verb: 'cut' }),
+        ),
+        sayTiming(
+          'The phone asked again, and got “nearby” {gap} after your cut ended. The tracker still had it.',
+          getsNearbyAfterCut,
+          run.has({ type: 'dropped', kind: 'question', message: 4 }),
+        ),
+        sayTiming(
+          '“Nearby” waited at the tracker until the phone fetched it, {gap} after your cut ended.',
+          getsNearbyAfterCut,
+        ),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -142,6 +226,15 @@ export default definePuzzles(
           ),
         ],
         success: 'The tracker sent each change at once, so no news had to wait for a question.',
+        keyMoments: [
+          keyMoment(
+            { after: answer(11) },
+            'Yet another answer leaves, and the shop pays for each one.',
+            now.waiting('answer'),
+          ),
+          waitsForPoll('on its way'),
+          pushesAtOnce,
+        ],
       },
       {
         title: 'Briefly offline',
@@ -172,6 +265,7 @@ export default definePuzzles(
           ),
         ],
         success: 'When the phone was back online, its next question fetched “at the door”.',
+        keyMoments: [missesPush, waitsForPoll('at the door')],
       },
     ],
     outcomes: [

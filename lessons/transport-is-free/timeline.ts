@@ -1,9 +1,10 @@
 import { defineTimeline, second } from '#/course/author';
+import { phoneGets, trackerLearns } from './conditions';
 
 const STATUSES = ['on its way', 'nearby', 'at the door'];
 
 /** Shows that the tracker sends all the time, although what it knows changes three times at most. */
-export default defineTimeline({
+const timeline = defineTimeline({
   lanes: { courier: 'Courier', tracker: 'Tracker', phone: 'Nora' },
   untilUs: 61 * second,
   arrows: [
@@ -19,8 +20,29 @@ export default defineTimeline({
     { from: { type: 'persisted', key: 'latest' }, until: [], label: '{text}', tone: 'stored' },
   ],
   marks: STATUSES.map((status) => ({
-    on: { type: 'delivered', to: 'phone', contains: status, nth: 1 },
+    on: { ...phoneGets(status), nth: 1 },
     label: `“${status}”`,
     tone: 'ok',
   })),
+});
+
+export default timeline;
+
+const poll = { type: 'sent', kind: 'question' } as const;
+
+/** Shows each of a few polls, and whether one reaches the tracker while it knows “nearby”. */
+export const everyPoll = defineTimeline({
+  ...timeline,
+  arrows: [
+    { on: { type: 'sent', kind: 'answer', contains: 'nearby' }, label: '', isDeciding: true },
+    { on: { type: 'sent' }, label: '' },
+  ],
+  bars: [
+    { from: trackerLearns('nearby'), until: [trackerLearns('at the door')], label: 'nearby', tone: 'ok' },
+    { from: phoneGets('nearby'), until: [phoneGets('at the door')], label: 'nearby', tone: 'ok' },
+  ],
+  marks: [
+    { on: poll, label: 'asks' },
+    { on: { type: 'sent', kind: 'report' }, label: '{text}' },
+  ],
 });

@@ -29,10 +29,10 @@ function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten, news, late
   const marks: Mark[] = [
     {
       type: 'person',
-      at: at('phone', 16, -68),
+      at: at('phone', 16, -69),
       name: 'Nora',
       mood: text === 'at the door' ? 'pleased' : 'waiting',
-      size: 52,
+      size: 56,
     },
     { type: 'text', at: at('phone', 0, -25), text: 'Nora' },
     { type: 'glyph', at: at('phone'), glyph: 'phone', size: 26, tone: tone ?? 'stored' },
@@ -106,9 +106,9 @@ function drawCourier({ at }: SceneRun, { reports }: BillFacts): Mark[] {
 /** Draws a dot for each message to Nora that has arrived or is missing, and their counts. */
 function drawReceipts(_run: SceneRun, { receipts }: BillFacts): Mark[] {
   // A longer run has smaller dots, in the same area.
-  const rowCount = Math.max(3, Math.ceil(Math.sqrt(receipts.length / 10)));
-  const [length, step] = [10 * rowCount, 13 * (3 / rowCount)];
-  const [left, top] = [12, 198];
+  const rowCount = Math.max(3, Math.ceil(Math.sqrt(receipts.length / 7)));
+  const [length, step] = [7 * rowCount, 19 * (3 / rowCount)];
+  const [left, top] = [16, 204];
   const counts = Object.entries(RECEIPTS).flatMap(([kind, { label, tone }]) => {
     const count = receipts.filter((other) => other === kind).length;
     return count > 0 ? { text: `${count} ${label}`, tone } : [];
@@ -116,7 +116,7 @@ function drawReceipts(_run: SceneRun, { receipts }: BillFacts): Mark[] {
   return [
     ...(counts.length > 0 ? counts : [{ text: '0 messages to Nora', isLight: true }]).map(
       (count, i): Mark => {
-        const at = [left - step / 2 + 140 * i, top - 19] as const;
+        const at = [left - step / 2 + 140 * i, top - 23] as const;
         return { type: 'text', at, align: 'start', size: 15, ...count };
       },
     ),
@@ -124,7 +124,7 @@ function drawReceipts(_run: SceneRun, { receipts }: BillFacts): Mark[] {
       type: 'dots',
       at: [left, top],
       items: receipts.map((kind) => RECEIPTS[kind]),
-      size: 0.85 * step,
+      size: 0.8 * step,
       step: [step, 0],
       rows: { length, step: [0, step] },
     },
@@ -163,11 +163,11 @@ function describeEvent({ trigger, after }: SceneEvent): string | null {
 }
 
 export const billScene: Scene = {
-  size: [440, 232],
+  size: [420, 254],
   maxBend: 14,
   place: () => ({
-    phone: { at: [392, 100], shape: 'box', size: [92, 78] },
-    tracker: { at: [196, 100], shape: 'box', size: [92, 78] },
+    phone: { at: [372, 100], shape: 'box', size: [92, 78] },
+    tracker: { at: [180, 100], shape: 'box', size: [92, 78] },
     courier: { at: [28, 100], shape: 'none', size: [50, 40] },
   }),
 

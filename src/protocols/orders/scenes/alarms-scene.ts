@@ -43,11 +43,11 @@ function drawApp(run: SceneRun, node: (typeof APPS)[number], falseAlarms: readon
     text([0, 13], run.getName(node), { size: 15 }),
   ];
   const look = words === 'Order failed' ? 'solid' : 'outline';
-  if (words) marks.push(token([-40, -21], words, { ...beside, tone, look, height: 24 }));
+  if (words) marks.push(token([-43, -21], words, { ...beside, tone, look, height: 24 }));
   if (timeoutUs)
-    marks.push(text([-40, 3], `timeout ${formatDuration(timeoutUs)}`, { ...beside, isLight: true }));
+    marks.push(text([-43, 3], `timeout ${formatDuration(timeoutUs)}`, { ...beside, isLight: true }));
   if (alarmCount > 0)
-    marks.push(text([-40, 22], formatCount(alarmCount, 'false alarm'), { ...beside, tone: 'waiting' }));
+    marks.push(text([-43, 22], formatCount(alarmCount, 'false alarm'), { ...beside, tone: 'waiting' }));
   return marks;
 }
 
@@ -70,10 +70,13 @@ export const alarmsScene: Scene = {
     const { text, glyph, person } = createMarks(run, 'kitchen');
     const pizzas = getEffects(history, 'ledger');
     const { falseAlarms } = measureAlarms(history);
+    const pauseUs = Number(run.view.params.workUs);
+    const pause = pauseUs > 0 && isRunning(run, 'kitchen') ? `Sam pauses ${formatDuration(pauseUs)}` : '';
     return [
       ...APPS.filter((app) => findNode(run, app)).flatMap((app) => drawApp(run, app, falseAlarms)),
       person([0, -9], 'Sam', 'calm', 36),
       text([0, 17], run.getName('kitchen'), { size: 15 }),
+      text([30, -106], pause, { align: 'end', size: 15, tone: 'waiting' }),
       glyph([-6, 70], 'pizza', 34, { count: Math.min(1, pizzas.length), alt: '' }),
       text([-6, 102], formatCount(pizzas.length, 'pizza'), { tone: mark(pizzas, 'stored'), size: 15 }),
     ];
