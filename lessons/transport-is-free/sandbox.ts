@@ -69,7 +69,12 @@ export default defineSandbox({
       id: 'numbers',
       label: 'Ignore older updates',
       off: { params: { ignoresOlderUpdates: false } },
-      attack: ['off numbers', 'slider 1', 'delay phone tracker 6000ms from 10000ms to 27000ms'],
+      attack: [
+        'off numbers',
+        'slider 9',
+        'cut phone tracker from 8000ms to 13000ms',
+        'delay phone tracker 6000ms from 17000ms to 26000ms',
+      ],
     },
   ],
   outcomes: [

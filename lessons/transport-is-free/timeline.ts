@@ -43,6 +43,6 @@ export const everyPoll = defineTimeline({
   ],
   marks: [
     { on: poll, label: 'asks' },
-    { on: { type: 'sent', kind: 'report' }, label: '{text}' },
+    { on: { type: 'sent', kind: 'report' }, label: '“{text}”' },
   ],
 });
