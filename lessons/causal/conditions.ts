@@ -1,6 +1,6 @@
 /** What the puzzles, the timeline and the sandbox ask about a run. */
 
-import { not, now, run } from '#/course/author';
+import { keyMoment, not, now, run } from '#/course/author';
 import { ANSWER, PROPOSAL, postDelivery, QUESTION, screenUpdate } from './scenario';
 
 export const sees = (node: string, text: string) => now.stores(node, 'screen', text);
@@ -27,3 +27,16 @@ export const deleted = {
   status: 'violated',
   reaction: { person: 'Bob', mood: 'upset', says: 'We need that table!' },
 } as const;
+
+export const readsAnswerAlone = keyMoment(
+  { after: screenUpdate(ANSWER) },
+  'Cem reads “Delete it? Yes.” Ann’s question isn’t there.',
+  sees('Cem', PROPOSAL),
+  not(sees('Cem', QUESTION)),
+);
+export const waitsForQuestion = keyMoment(
+  { after: postDelivery(ANSWER) },
+  'A message from Ann is missing, so Cem’s phone holds “Yes.”',
+  not(sees('Cem', ANSWER)),
+  not(sees('Cem', QUESTION)),
+);

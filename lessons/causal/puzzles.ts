@@ -1,5 +1,25 @@
-import { definePuzzles, goal, ms, not, now, run, say, second } from '#/course/author';
-import { deleted, isDeleted, isDown, isMixedUp, sees } from './conditions';
+import {
+  definePuzzles,
+  goal,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  sayMissed,
+  sayTiming,
+  second,
+} from '#/course/author';
+import {
+  deleted,
+  isDeleted,
+  isDown,
+  isMixedUp,
+  readsAnswerAlone,
+  sees,
+  waitsForQuestion,
+} from './conditions';
 import scenario, {
   ANSWER,
   answerFirst,
@@ -16,6 +36,16 @@ const holdsAnswer = (node: string) => now.node(node, { state: { holdback: [{ tex
 
 const chat = { ...scenario, playbackUsPerSecond: 1100 * ms };
 const equalLinks = { knobs: { 'ann-to-cem': 1 } };
+const annGoesOffline = (atMs: number) => ['Bob', 'Cem'].map((node) => `cut Ann ${node} from ${atMs}ms`);
+const keyMoments = [
+  readsAnswerAlone,
+  waitsForQuestion,
+  keyMoment(
+    { after: screenUpdate(QUESTION) },
+    'This time, the question reaches Cem before the answer.',
+    not(sees('Cem', ANSWER)),
+  ),
+];
 
 export default definePuzzles(
   {
@@ -39,30 +69,30 @@ export default definePuzzles(
       deleted,
       {
         when: [isMixedUp, sees('Cem', ANSWER), not(questionFirst)],
-        text: 'Mixed up, but no deletion',
+        text: 'Wrong order, but the table is safe',
         status: 'violated',
       },
-      { when: [isMixedUp], text: 'Mixed up, but not for Cem', status: 'violated' },
+      { when: [isMixedUp], text: 'Wrong order, but not for Cem', status: 'violated' },
       { when: [sees('Cem', ANSWER)], text: 'The table is safe', status: 'ok' },
       { when: [not(isDeleted)], text: 'The table is safe', status: 'degraded' },
     ],
     explanations: [
       say(
-        'Without Ann’s question, Cem read: “Delete it? Yes.” Ann’s chat is wrong too: “Yes.” came without Cem’s question.',
-        run.inOrder(screenUpdate(PROPOSAL, 'Bob'), screenUpdate(ANSWER, 'Bob')),
-        sees('Ann', ANSWER),
-        not(run.inOrder(screenUpdate(PROPOSAL, 'Ann'), screenUpdate(ANSWER, 'Ann'))),
+        'Ann’s question to Cem was lost, but Bob’s answer took another path. So Cem read: “Delete it? Yes.”',
+        run.has({ type: 'dropped', kind: 'post', from: 'Ann', to: 'Cem', message: 1 }),
       ),
-      say('Ann’s question hadn’t reached Cem, so he read: “Delete it? Yes.”'),
-    ],
+      say('Bob’s answer took a faster path than Ann’s question. So Cem read: “Delete it? Yes.”'),
+    ].map((reason) => ({ ...reason, keyMoment: readsAnswerAlone })),
     misses: [
       say(
-        'Almost: “Yes.” came first, but the question arrived before Cem could act. Make it later.',
+        'The question reached Cem {gap} after “Yes.”, in time to stop him. He waits 1 s before he deletes.',
         answerFirst,
       ),
+      say('“Still used?” reached Cem {gap} before “Yes.”, so he knew what Bob meant.', questionFirst),
       say(
-        'Cem read “Still used?” before “Yes.”, so he knew what Bob meant. What if he hadn’t?',
-        questionFirst,
+        'Cem got “Still used?”, but no “Yes.” He deletes only if he gets the answer without the question.',
+        sees('Cem', QUESTION),
+        not(isDown('Cem')),
       ),
       say('Cem’s phone is down, so he can’t act on an answer. Restart it.', isDown('Cem')),
       say(
@@ -82,8 +112,53 @@ export default definePuzzles(
         '“Yes.” came alone, but the run ended before Cem could act. Let it reach him sooner.',
         sees('Cem', ANSWER),
       ),
-      say('Cem acts only on a “Yes.”, and none came in time. Clear the way from Ann through Bob to Cem.'),
+      say('You kept Bob’s answer from Cem too, and Cem acts only on a “Yes.”'),
     ],
+    harderGoal: {
+      id: 'ann-goes-offline',
+      text: 'Do it again by taking Ann offline.',
+      when: [isDeleted],
+      system: {
+        variant: { knobs: { 'ann-to-cem': 2.5 } },
+        // Cem has decided before any message is sent again.
+        settleUs: 0,
+        timeline: {
+          ...timeline,
+          arrows: [
+            { on: { type: 'sent', contains: QUESTION }, isDeciding: true },
+            { on: { type: 'sent', contains: ANSWER, to: 'Cem' }, isDeciding: true },
+          ],
+        },
+      },
+      start: annGoesOffline(7000),
+      prompt: 'Ann loses both links at once, but too late to matter. Drag the start of the cut.',
+      hint: 'Her phone sends one copy of the question to each person. Who must get it, and who must not?',
+      solution: annGoesOffline(3200),
+      outcomes: [{ when: [not(isDeleted)], text: 'The table is safe', status: 'degraded' }],
+      explanations: [
+        {
+          ...say(
+            'Ann’s question reached Bob, but not Cem. A message to a group is several messages, and each can fail alone.',
+          ),
+          keyMoment: keyMoment(
+            { after: screenUpdate(ANSWER) },
+            'Bob has answered a question that Cem never got.',
+            sees('Bob', QUESTION),
+            not(sees('Cem', QUESTION)),
+          ),
+        },
+      ],
+      misses: [
+        sayTiming(
+          'Your cut stopped the question to Bob too, so he had nothing to answer.',
+          not(sees('Bob', QUESTION)),
+        ),
+        sayMissed(
+          { on: { type: 'sent', contains: QUESTION, to: 'Cem' }, name: 'the question to Cem' },
+          '{miss}',
+        ),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -126,6 +201,7 @@ export default definePuzzles(
           ),
         ],
         success: 'The question took 5 s, and Cem saw “Yes.” only after it.',
+        keyMoments,
       },
       {
         title: 'Question gets lost',
@@ -139,6 +215,7 @@ export default definePuzzles(
           say('None of Bob’s messages is missing, so Cem’s phone sees no reason to wait.', isDeleted),
         ],
         success: 'The question was sent again, and Cem saw “Yes.” only after it.',
+        keyMoments,
       },
     ],
     explanation:

@@ -190,13 +190,11 @@ export const undoneDeletion = still({
       ],
     },
     {
-      quote: 'but his list also undid Kim’s deletion.',
+      quote: 'but his list is about to undo Kim’s deletion.',
       expect: [
-        run.inOrder(
-          { type: 'completed', node: 'kim', contains: 'cheese 0' },
-          { type: 'delivered', kind: 'list', from: 'sam', contains: ['cheese 0', 'ham sam1'] },
-        ),
-        run.hasFacts({ resurrections: [['cheese', 'Kim']], items: ['cheese', 'ham', 'tea'] }),
+        now.node('kim', { durable: { list: { tags: [] } } }),
+        run.has({ type: 'sent', kind: 'list', from: 'sam', contains: ['cheese 0', 'ham sam1'] }),
+        now.waiting({ kind: 'list', from: 'sam' }),
       ],
     },
   ],

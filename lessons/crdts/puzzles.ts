@@ -1,13 +1,34 @@
-import { definePuzzles, goal, invoke, ms, now, run, say, sayTiming } from '#/course/author';
-import { areDifferent, endsWith, isBack, isLost, kimProtests, lostOutcomes, warnsSam } from './conditions';
-import scenario, { cheeseAgain, editsInTurn, observedRemove, phones } from './scenario';
+import { definePuzzles, goal, invoke, keyMoment, ms, now, run, say, sayTiming } from '#/course/author';
+import {
+  areDifferent,
+  endsWith,
+  hasTags,
+  isBack,
+  isLost,
+  kimAdds,
+  kimDeletes,
+  kimGetsHam,
+  kimProtests,
+  lostOutcomes,
+  oldCheeseArrives,
+  samAdds,
+  samSaves,
+  tombstoneArrives,
+  warnsSam,
+} from './conditions';
+import scenario, { cheeseAgain, editsInTurn, observedRemove, phones, spacedEdits } from './scenario';
 import timeline from './timeline';
 
 const hasEverything = endsWith('cheese', 'ham', 'tea');
+const samsListArrives = { type: 'delivered', kind: 'list', to: 'kim' } as const;
 const unionFails = say(
   'Kim’s list has no cheese and no ham. So both look new to her phone, and it adds both.',
   isBack,
   now.params({ merge: 'grow-only set' }),
+);
+const deletionIsInTime = say(
+  'Kim’s deletion reached Sam {gap} before he added ham, so his list had no cheese to bring back.',
+  warnsSam,
 );
 
 export default definePuzzles(
@@ -37,28 +58,38 @@ export default definePuzzles(
       { when: [endsWith('ham', 'tea')], text: 'The cheese stays deleted', status: 'ok' },
       ...lostOutcomes,
       { when: [areDifferent], text: 'The lists still differ', status: 'degraded' },
+      { when: [run.has({ type: 'crashed' })], text: 'Not every edit was made', status: 'degraded' },
     ],
     explanations: [
-      say(
-        'Sam added ham to a list that still had the cheese. Kim’s phone took that list, and she added tea to it.',
-      ),
+      {
+        ...say(
+          'Sam added ham to a list that still had the cheese. His list was the later one, so it replaced Kim’s.',
+        ),
+        keyMoment: oldCheeseArrives,
+      },
     ],
     misses: [
+      sayTiming(
+        'Kim’s phone was down, so she deleted the cheese {gap} after Sam’s edit, and her later list won.',
+        isLost('ham'),
+        run.inOrder(samAdds, kimDeletes),
+      ),
+      say(
+        'Your fault let Kim’s deletion through, and hit Sam’s ham instead. Kim then added tea, and her list won.',
+        isLost('ham'),
+        warnsSam,
+      ),
       sayTiming(
         'Kim added tea before Sam’s ham reached her, and her list won. His list must get through sooner.',
         isLost('ham'),
       ),
       sayTiming(
-        'Sam edited last, without having the tea, and his list won. He must add his ham before Kim adds tea.',
+        'Sam’s phone was down, so he added ham {gap} after Kim added tea, and his later list won.',
         isLost('tea'),
-      ),
-      say(
-        'Kim’s deletion reached Sam before he added ham. What if he hadn’t got it?',
-        endsWith('ham', 'tea'),
-        warnsSam,
+        run.inOrder(kimAdds, samAdds),
       ),
       sayTiming(
-        'The latest list hasn’t reached the other phone. Let the phones sync again in the end.',
+        'The latest list hasn’t got past your fault. Let the phones sync again in the end.',
         areDifferent,
       ),
       sayTiming(
@@ -66,7 +97,55 @@ export default definePuzzles(
         run.has({ type: 'crashed' }),
         run.has({ type: 'invoked' }, { atMost: 2 }),
       ),
+      deletionIsInTime,
     ],
+    harderGoal: {
+      id: 'timed-ham',
+      text: 'Do it again, with both phones online.',
+      when: [hasEverything],
+      system: {
+        variant: spacedEdits,
+        slider: 'sam',
+        timeline: {
+          ...timeline,
+          untilUs: 6000 * ms,
+          arrows: [{ on: { type: 'sent', kind: 'list' }, label: '', isDeciding: true }],
+        },
+      },
+      start: ['slider 5'],
+      prompt: 'No message is lost. Choose when Sam adds ham, so that the cheese comes back.',
+      hint: 'Sam’s list must still have the cheese, and it must also be later than Kim’s.',
+      solution: ['slider 1.8'],
+      explanations: [
+        {
+          ...say(
+            'Sam edited after Kim’s deletion, but before it reached him. Whenever two lists cross, the earlier edit is undone.',
+          ),
+          keyMoment: keyMoment(
+            { after: samAdds },
+            'The deletion is on its way, but Sam’s list is now the later one.',
+            now.waiting({ kind: 'list', from: 'kim' }),
+            hasTags('sam', 'cheese 0', 'ham sam1'),
+          ),
+        },
+      ],
+      misses: [
+        say(
+          'The ham reached Kim {gap} before she deleted the cheese, so her list had both edits.',
+          run.inOrder(kimGetsHam, kimDeletes),
+        ),
+        say(
+          'Sam’s list had the cheese, but Kim deleted it {gap} after his edit, so her empty list won.',
+          run.inOrder(samAdds, kimDeletes),
+        ),
+        say(
+          'The ham crossed the tea, and the later list won. But Sam’s cheese was gone {gap} before his edit.',
+          run.counts('items lost', 1),
+          warnsSam,
+        ),
+        deletionIsInTime,
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -97,10 +176,10 @@ export default definePuzzles(
       },
     ],
     outcomes: [
-      { when: [isBack], text: 'Not deleted', status: 'violated', reaction: kimProtests },
+      { when: [isBack], text: 'The cheese is back', status: 'violated', reaction: kimProtests },
       {
         when: [run.counts('items lost', 1)],
-        text: 'Lost: {missing}',
+        text: 'The {missing} is lost',
         status: 'violated',
         reaction: { person: 'Sam', mood: 'upset', says: 'My {missing}!' },
       },
@@ -112,6 +191,7 @@ export default definePuzzles(
         variant: { knobs: { offline: 1.5, sam: 1.4 } },
         failures: [unionFails, say('Sam’s list is later, and it still has the cheese.', isBack)],
         success: 'Kim’s phone remembers the deletion, so it rejects the old cheese and takes the ham.',
+        keyMoments: [oldCheeseArrives, tombstoneArrives],
       },
       {
         title: 'Sam first',
@@ -121,6 +201,15 @@ export default definePuzzles(
           say('Kim’s empty list is later, so it erases ham that she never saw.', endsWith()),
         ],
         success: 'Kim deleted only the cheese, so the ham stays.',
+        keyMoments: [
+          oldCheeseArrives,
+          tombstoneArrives,
+          keyMoment(
+            { before: { ...samSaves, nth: 2 } },
+            'Kim’s later list is arriving, and it has never had the ham.',
+            hasTags('kim'),
+          ),
+        ],
       },
       {
         title: 'Cheese again',
@@ -130,6 +219,23 @@ export default definePuzzles(
           say('The name “cheese” is blocked forever, so nobody can put it on the list again.', endsWith()),
         ],
         success: 'Kim’s deletion applies only to the old cheese, so Sam’s new cheese stays on both lists.',
+        keyMoments: [
+          keyMoment(
+            { before: { type: 'delivered', to: 'kim' } },
+            'Sam’s phone has kept the cheese, and sends it back to Kim.',
+            hasTags('sam', 'cheese 0'),
+          ),
+          keyMoment(
+            { after: samsListArrives },
+            'Kim’s tombstone says only “cheese”, so it blocks the new one.',
+            hasTags('kim'),
+          ),
+          keyMoment(
+            { after: samsListArrives },
+            'Nothing blocks Sam’s new cheese, so Kim’s phone takes it.',
+            hasTags('kim', 'cheese sam1'),
+          ),
+        ],
       },
     ],
     explanation:
@@ -186,7 +292,7 @@ export default definePuzzles(
     deadEnds: [
       say(
         'Sam’s list came too early. It must reach Kim after her phone has erased the tombstone.',
-        run.has({ type: 'delivered', kind: 'list', to: 'kim' }),
+        run.has(samsListArrives),
       ),
       say('The cheese is gone from both phones, and no message carries an old copy of it.'),
     ],

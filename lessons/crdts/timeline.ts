@@ -1,5 +1,5 @@
-import { defineTimeline, ms } from '#/course/author';
-import { isBack, isLost } from './conditions';
+import { defineTimeline, ms, run } from '#/course/author';
+import { isBack, isLost, kimDeletes, kimGetsHam, samAdds, samSaves } from './conditions';
 
 const CHEESE = 'cheese 0';
 /** The tag alone would match its tombstone too, so these are whole lists: Sam's, and what a union makes of a deletion. */
@@ -24,9 +24,9 @@ export default defineTimeline({
   bars: [
     { type: 'started' } as const,
     ...[...RETURNING_LISTS, ...FULL_LISTS, 'cheese sam1'].map((contains) => ({ ...stores, contains })),
-  ].map((from) => ({ from, until: [stores], label: 'has cheese', tone: 'stored' })),
+  ].map((from) => ({ from, until: [stores], label: 'cheese', tone: 'plain' })),
   marks: [
-    { on: { type: 'invoked', node: 'kim', contains: 'cheese' }, label: 'deletes it' },
+    { on: kimDeletes, label: 'deletes it' },
     { on: { type: 'invoked' }, label: 'adds {item}' },
     ...RETURNING_LISTS.map(
       (contains) =>
@@ -41,7 +41,14 @@ export default defineTimeline({
       on: { ...stores, node: 'sam', contains: ['tea kim1'], nth: 1 },
       label: 'ham lost',
       tone: 'harm',
-      when: [isLost('ham')],
+      when: [isLost('ham'), run.inOrder(kimDeletes, samAdds)],
     },
+    {
+      on: { ...samSaves, nth: 2 },
+      label: 'ham lost',
+      tone: 'harm',
+      when: [isLost('ham'), run.inOrder(samAdds, kimDeletes)],
+    },
+    { on: { ...kimGetsHam, nth: 1 }, label: 'tea lost', tone: 'harm', when: [isLost('tea')] },
   ],
 });

@@ -1,10 +1,28 @@
-import { anyOf, definePuzzles, goal, ms, not, now, run, say, sayTiming, set } from '#/course/author';
+import {
+  anyOf,
+  definePuzzles,
+  goal,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  sayTiming,
+  set,
+} from '#/course/author';
 import {
   agreeOn,
+  annPressesFirst,
+  arrivalIn,
+  getsNumberOne,
   hasTwoWinners,
+  holdsNumberTwo,
   isDown,
   isEmpty,
   listsBoth,
+  pressIn,
+  screensDisagree,
   showsFirst,
   twoWinners,
   unfair,
@@ -25,6 +43,15 @@ const bothNumberOne = say(
   hasTwoWinners,
   now.params({ order: 'causal' }),
 );
+const keyMoments = [
+  screensDisagree,
+  getsNumberOne('Ben'),
+  keyMoment(
+    { after: arrivalIn('Lisbon') },
+    'Ann’s buzz is in Lisbon, and Ben hasn’t pressed yet.',
+    run.has(pressIn('Lisbon'), 0),
+  ),
+];
 
 export default definePuzzles(
   {
@@ -45,28 +72,39 @@ export default definePuzzles(
     goal: [hasTwoWinners, ...listsBoth],
     solution: ['slider 40'],
     outcomes: [
-      { when: [hasTwoWinners, not(...listsBoth)], text: 'A buzz is missing', status: 'violated' },
+      {
+        when: [hasTwoWinners, not(...listsBoth)],
+        text: 'Two winners, but a buzz is missing',
+        status: 'violated',
+      },
       twoWinners,
-      { when: agreeOn('Ann'), text: 'Ann wins on both', status: 'ok' },
+      { when: agreeOn('Ann'), text: 'Ann wins on both screens', status: 'ok' },
       { when: [isAnyDown], text: 'A screen is down', status: 'degraded' },
     ],
     explanations: [
       say(
-        'Each city got its own buzz first. No single order explains both screens, so they aren’t sequentially consistent.',
+        'Ann’s buzz reached Lisbon {gap} after Ben’s, but was first in Oslo. No single order explains both screens.',
+        run.inOrder(pressIn('Lisbon'), arrivalIn('Lisbon')),
+        annPressesFirst,
       ),
-    ],
-    misses: [
       say(
-        'The winners differ, but a crashed screen receives nothing. What if it restarts?',
+        'After its restart, Oslo took Ann’s buzz before it heard of Ben’s. No single order explains both screens.',
+        not(annPressesFirst),
+      ),
+    ].map((reason) => ({ ...reason, keyMoment: screensDisagree })),
+    misses: [
+      sayTiming(
+        'A crashed screen can’t receive the other city’s buzz. What if it restarts?',
         hasTwoWinners,
         isAnyDown,
       ),
+      say('Each screen must list both players. Can the buzz be late instead of lost?', hasTwoWinners),
       say(
-        'The winners differ, but each screen must list both players. Can the buzz be late instead of lost?',
-        hasTwoWinners,
+        'Ann’s buzz reached Lisbon {gap} before Ben’s, so she was first there too.',
+        run.inOrder(arrivalIn('Lisbon'), pressIn('Lisbon')),
+        ...agreeOn('Ann'),
       ),
-      say('Lisbon got Ann’s buzz before Ben’s. What if hers came later?', ...agreeOn('Ann')),
-      say('A crashed screen shows no winner. Keep both running, and work on the link.', isAnyDown),
+      say('A crashed screen takes no more buzzes, and each screen must list both players.', isAnyDown),
     ],
   },
   {
@@ -107,6 +145,7 @@ export default definePuzzles(
         title: 'Ben 30 ms later',
         failures: [bothNumberOne],
         success: 'Both screens show the buzzes in the same order.',
+        keyMoments,
       },
       {
         title: 'Both at once',
@@ -116,6 +155,7 @@ export default definePuzzles(
           say('However fast the link is, each screen gets its own player’s buzz sooner.', hasTwoWinners),
         ],
         success: 'Lisbon gave Ben number 1, and Oslo followed.',
+        keyMoments,
       },
     ],
     explanation:
@@ -144,14 +184,14 @@ export default definePuzzles(
         status: 'degraded',
         reaction: { person: 'Ann', mood: 'waiting', says: 'Who won?' },
       },
-      { when: agreeOn('Ben'), text: 'Ben still wins on both', status: 'ok' },
+      { when: agreeOn('Ben'), text: 'Ben still wins on both screens', status: 'ok' },
     ],
     explanations: [
       say('Oslo holds “2. Ann” back, and is still waiting for number 1.', isEmpty('Oslo')),
       say(
         'Oslo held number 2 back until number 1 came. Late, but in the same order: that is sequentially consistent.',
       ),
-    ],
+    ].map((reason) => ({ ...reason, keyMoment: holdsNumberTwo })),
     misses: [
       say(
         'Without the sequencer, no buzz gets a number. Restart Lisbon.',
@@ -172,7 +212,11 @@ export default definePuzzles(
         run.has({ type: 'dropped', kind: 'post', message: 1 }),
         isInOrder,
       ),
-      say('Number 1 reached Oslo first. Can you stop only that message?', isInOrder),
+      say(
+        'Number 1 reached Oslo {gap} before number 2. Can you stop only number 1?',
+        run.inOrder(arrivalOf('Ben'), arrivalOf('Ann')),
+      ),
+      say('Number 1 reached Oslo, and number 2 didn’t. Try it the other way round.', isInOrder),
       say(
         'Number 2 came first, but Oslo lost it in a crash. Keep Oslo running, and see what it does.',
         run.has({ type: 'crashed', node: 'Oslo' }),

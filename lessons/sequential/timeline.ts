@@ -9,7 +9,15 @@ export default defineTimeline({
     { on: { type: 'sent', kind: 'post' }, isDeciding: true },
     { on: { type: 'sent', kind: 'request' }, label: '{text}' },
   ],
-  bars: [{ from: { type: 'persisted', key: 'screen' }, until: [], label: '{text} wins', tone: 'stored' }],
+  bars: [
+    {
+      from: { type: 'persisted', key: 'screen', contains: 'Ben' },
+      until: [],
+      label: '{text} wins',
+      tone: 'ok',
+    },
+    { from: { type: 'persisted', key: 'screen' }, until: [], label: '{text} wins', tone: 'stored' },
+  ],
   marks: [
     { on: { type: 'invoked' }, label: '{value}’s buzz' },
     {

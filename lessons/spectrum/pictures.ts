@@ -1,7 +1,7 @@
 import { ms, numbers, run, type Variant } from '#/course/author';
-import { type PictureRun, picture, still } from '#/course/author/pictures';
+import { control, type PictureRun, picture, still } from '#/course/author/pictures';
 import { getReads } from '#/protocols/ordered-broadcast/anomalies';
-import * as variants from './scenario';
+import scenario, * as variants from './scenario';
 
 const MODELS = {
   'one copy': 'Linearizable',
@@ -22,11 +22,39 @@ const quoteRead = (facts: PictureRun, name: string): string =>
 const writes = {
   'Pizza?': { at: { type: 'invoked', op: 'ann-writes' } },
   'Sushi?': { at: { type: 'invoked', op: 'bob-writes' } },
-  'OK.': { at: { type: 'invoked', node: 'Ann', nth: 3 } },
+  'OK.': { at: { type: 'invoked', contains: 'OK.' } },
+} as const;
+
+const pickCalls = (...ids: string[]) => scenario.workload?.filter(({ id = '' }) => ids.includes(id));
+
+/** The shortest chat for each anomaly. */
+const EXAMPLES = {
+  cause: {
+    variant: { workload: pickCalls('bob-writes', 'ann-looks', 'cem-looks') },
+    verdict: ['Cem reads “OK.” without its question.', 'Causal consistency rules that out.'],
+  },
+  order: {
+    variant: {
+      workload: pickCalls('ann-writes', 'bob-writes', 'ann-looks', 'bob-looks'),
+      knobs: variants.fastLink,
+    },
+    verdict: ['Ann and Bob each read their own suggestion first.', 'Sequential consistency rules that out.'],
+  },
+  fresh: {
+    variant: { workload: pickCalls('bob-writes', 'cem-looks') },
+    verdict: ['Cem misses “Sushi?”, although it was already saved.', 'Linearizability rules that out.'],
+  },
 } as const;
 
 export const anomalies = picture.causality({
-  variant: variants.noModel,
+  controls: {
+    anomaly: control.choice(
+      'Anomaly',
+      { cause: 'Reply first', order: 'Different orders', fresh: 'Stale read' },
+      'cause',
+    ),
+  },
+  variant: ({ anomaly }) => EXAMPLES[anomaly].variant,
   lanes: ['Bob', 'Ann', 'Cem'],
   events: {
     ...writes,
@@ -37,22 +65,28 @@ export const anomalies = picture.causality({
   messages: { post: '' },
   outcomes: {
     label: 'What they read',
-    get: (name, facts) => ({ text: getRead(facts, name).join(' '), tone: 'waiting' }),
+    get: (name, facts) =>
+      facts.find(reads(`${name.toLowerCase()}-looks`))
+        ? { text: getRead(facts, name).join(' ') || 'nothing', tone: 'waiting' }
+        : null,
   },
-  verdict: () => [
-    'No promise is broken, because none was made.',
-    'Without a consistency model, three people may read three different chats.',
-  ],
-  caption: 'Every message arrives, but “Sushi?” reaches Cem only after he has read the chat.',
+  verdict: (_, { anomaly }) => EXAMPLES[anomaly].verdict,
+  caption: 'Pick an anomaly. No message is lost, and each server shows messages as they arrive.',
   checks: [
+    { expect: [run.has({ type: 'dropped' }, 0)] },
+    { at: { anomaly: 'cause' }, expect: [run.returns('cem-looks', 'OK.'), run.violates('causal')] },
     {
+      at: { anomaly: 'order' },
       expect: [
-        ...numbers({ anomalies: 3 }),
         run.returns('ann-looks', 'Pizza?Sushi?'),
-        run.returns('cem-looks', 'Pizza?OK.'),
         run.returns('bob-looks', 'Sushi?Pizza?OK.'),
-        run.has({ type: 'dropped' }, 0),
+        run.satisfies('causal'),
+        run.violates('sequential'),
       ],
+    },
+    {
+      at: { anomaly: 'fresh' },
+      expect: [run.returns('cem-looks', null), run.satisfies('sequential'), run.violates('linearizable')],
     },
   ],
 });
@@ -173,7 +207,7 @@ export const twoRestaurants = still({
         ...['Ann', 'Cem'].map((node) => run.has({ type: 'persisted', node, key: 'screen' }, 0)),
       ],
     },
-    { quote: 'and no anomaly,', expect: [run.hasFacts({ anomalies: 0 }), run.satisfies('linearizable')] },
+    { quote: 'and no anomaly,', expect: [run.hasFacts({ anomaly: null }), run.satisfies('linearizable')] },
     {
       quote: 'and still they go to two restaurants.',
       expect: [run.hasFacts({ plans: { Ann: 'Sushi?', Bob: 'Pizza?' } })],

@@ -1,6 +1,34 @@
-import { anyOf, bothWays, cut, definePuzzles, goal, invoke, ms, not, now, run, say } from '#/course/author';
-import { chooses, FRIENDS, type Friend, isReplyFirst, READS } from './conditions';
-import { causal, chat, dinner, fastLink, question, withModel } from './scenario';
+import {
+  anyOf,
+  bothWays,
+  cut,
+  definePuzzles,
+  goal,
+  invoke,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+} from '#/course/author';
+import {
+  aloneOutcome,
+  chooses,
+  differentOrders,
+  earlyAnswer,
+  eatsAlone,
+  FRIENDS,
+  hasInOrder,
+  isReplyFirst,
+  isSplit,
+  READS,
+  replyFirst,
+  shows,
+  splitOutcome,
+  staleRead,
+} from './conditions';
+import { causal, chat, dinner, fastLink, question, timedDinner, withModel } from './scenario';
 import timeline, { designTimeline } from './timeline';
 
 const annReplies = {
@@ -10,24 +38,19 @@ const annReplies = {
 };
 const cemReads = { id: 'cem-reads', label: 'Let Cem read', commands: [invoke('Cem', 'get')] };
 
-const hadRead = (node: Friend, text: string) =>
-  run.inOrder({ type: 'persisted', node, key: 'screen', contains: text }, READS[node]);
 const hasUnreadChat = not(...FRIENDS.map((node) => run.inOrder({ type: 'started', node }, READS[node])));
-const annEatsAlone = chooses({ Ann: 'Sushi?', Bob: 'Pizza?', Cem: 'Pizza?' });
 
 export default definePuzzles(
   {
     kind: 'live',
-    id: 'eat-alone',
-    title: 'Make Ann eat alone',
+    id: 'two-restaurants',
+    replaces: ['eat-alone'],
+    title: 'Split three friends for dinner',
     situation:
-      'Three friends chat, each through their own server. Ann suggests pizza, Bob suggests sushi, and Ann writes “OK.” Each reads the chat once, and eats the food just above “OK.”',
-    rules: 'Make Ann eat sushi, while Bob and Cem eat pizza. Try two faults together.',
+      'Ann suggests pizza, Bob sushi, and Ann writes “OK.” Each friend reads their own copy of the chat, and picks the food just above “OK.”',
+    rules: 'Send the friends to different restaurants.',
     concept: 'Anomalies',
-    hints: [
-      'Cem mustn’t see “Sushi?”. Bob wrote it, so in his chat “Pizza?” must come after it.',
-      'Cut Bob’s link to Cem, and delay his link to Ann a little.',
-    ],
+    hints: ['What does “OK.” mean to a friend who doesn’t have “Sushi?” yet?'],
     scenario: dinner,
     variant: { knobs: fastLink },
     healthy: 'On a normal day, all three eat sushi.',
@@ -35,77 +58,96 @@ export default definePuzzles(
     timeline,
     // Each friend reads only once, so a later resend changes no choice.
     settleUs: 280 * ms,
-    goal: [annEatsAlone],
-    solution: ['delay Ann Bob 50ms', 'slider 150'],
+    goal: isSplit,
+    solution: ['slider 180'],
     outcomes: [
-      {
-        when: [annEatsAlone],
-        text: 'Ann eats alone',
-        status: 'degraded',
-        reaction: { person: 'Ann', mood: 'annoyed', says: 'Where are you?' },
-      },
+      ...FRIENDS.map(aloneOutcome),
+      splitOutcome,
       {
         when: [chooses({ Ann: 'Sushi?', Bob: 'Sushi?', Cem: 'Sushi?' })],
         text: 'All three eat sushi',
         status: 'ok',
       },
       { when: [hasUnreadChat], text: 'A server is down', status: 'degraded' },
-      { when: [chooses({ Ann: 'Pizza?' })], text: 'Ann eats pizza', status: 'degraded' },
       ...['Cem', 'Bob'].map(
         (name) =>
           ({ when: [chooses({ [name]: null })], text: `${name} stays home`, status: 'degraded' }) as const,
       ),
-      ...['Cem', 'Bob'].map(
-        (name) =>
-          ({
-            when: [chooses({ [name]: 'Pizza?' })],
-            text: `Only ${name} eats pizza`,
-            status: 'degraded',
-          }) as const,
-      ),
     ],
     explanations: [
-      say(
-        'Ann and Bob read the suggestions in different orders, and Cem got “OK.” before “Sushi?”.',
-        isReplyFirst,
-      ),
-      say(
-        'Ann read “Pizza? Sushi?”, but the others read “Sushi? Pizza?”. One copy could never show both orders.',
-      ),
+      {
+        ...staleRead,
+        text: 'Ann read an old chat without “Sushi?”, so her “OK.” meant pizza. A single copy never gives such a stale read.',
+      },
+      {
+        ...replyFirst,
+        text: 'Cem got “OK.” before “Sushi?”, the question that it answers. A single copy never shows a reply first.',
+      },
+      ...(['Cem', 'Bob'] as const).map((name) => ({
+        ...differentOrders(name),
+        text: `Ann and ${name} got the two suggestions in different orders. A single copy has only one order.`,
+      })),
+      earlyAnswer,
     ],
     misses: [
       say(
-        'All three must read the chat, and a crashed server shows none. Delay a message instead.',
+        'A friend who can’t read the chat goes nowhere. You need two friends who read different chats.',
         hasUnreadChat,
       ),
       say(
-        '“Sushi?” hadn’t reached her when she read. Let it arrive before that.',
-        chooses({ Ann: 'Pizza?' }),
-        not(hadRead('Ann', 'Sushi?')),
+        'He got “OK.” with no suggestion above it, so he picked no restaurant.',
+        chooses({ Cem: null }),
+        run.inOrder(shows('Cem', 'OK.'), READS.Cem),
       ),
-      say(
-        'He saw no suggestion with an “OK.” below it. Let Ann’s messages reach him before he reads.',
-        anyOf(chooses({ Cem: null }), chooses({ Bob: null })),
-      ),
-      ...(['Bob', 'Cem'] as const).map((name) =>
+      ...(['Cem', 'Bob'] as const).map((name) =>
         say(
-          `${name} can’t choose pizza, because “Pizza?” hadn’t reached him when he read.`,
-          not(hadRead(name, 'Pizza?')),
+          `“OK.” hadn’t reached ${name} when he read, so he picked no restaurant.`,
+          not(run.inOrder(shows(name, 'OK.'), READS[name])),
         ),
       ),
       say(
-        'Cem has “Pizza?” just above “OK.” Add a fault: what if it reached Bob just after his own suggestion?',
-        chooses({ Ann: 'Sushi?', Cem: 'Pizza?' }),
-      ),
-      say(
-        '“Pizza?” reached him after he wrote “Sushi?”. Add a fault: what if “Sushi?” reached Cem too late?',
-        chooses({ Ann: 'Sushi?', Bob: 'Pizza?' }),
-      ),
-      say(
-        'Each chat had “Sushi?” just above “OK.” What if it hadn’t reached Cem yet?',
+        '“Pizza?” was lost, but every chat still had “Sushi?” just above “OK.”',
         chooses({ Ann: 'Sushi?' }),
+        run.has({ type: 'dropped', kind: 'post', from: 'Ann', message: 1 }),
+      ),
+      say(
+        '“Sushi?” reached Cem {gap} before “OK.”, and every chat had it just above that reply.',
+        chooses({ Ann: 'Sushi?' }),
+        hasInOrder('Cem', 'Sushi?', 'OK.'),
       ),
     ],
+    harderGoal: {
+      id: 'only-bob',
+      text: 'Make Bob eat alone, with no fault.',
+      when: [eatsAlone('Bob')],
+      system: { scenario: timedDinner, slider: 'bob-writes', timeline: { ...timeline, untilUs: 200 * ms } },
+      start: ['slider 80'],
+      prompt: 'Every message takes 30 ms. Choose when Bob writes “Sushi?”, and watch each friend’s order.',
+      hint: 'Bob sees his own message at once. Cem gets both suggestions in the order in which they were written.',
+      solution: ['slider 35'],
+      explanations: [
+        {
+          ...say(
+            'Bob wrote second, but saw his own message first. Different orders need no fault, only two messages that cross.',
+          ),
+          keyMoment: keyMoment(
+            { after: shows('Bob', 'Sushi?') },
+            'Bob writes “Sushi?” while “Pizza?” is still on its way to him.',
+            now.waiting({ kind: 'post', from: 'Ann', to: 'Bob' }),
+          ),
+        },
+      ],
+      misses: [
+        say(
+          '“Pizza?” reached Bob {gap} before he wrote, so all three had the same order.',
+          hasInOrder('Bob', 'Pizza?', 'Sushi?'),
+        ),
+        say(
+          '“Sushi?” reached Cem {gap} before “Pizza?”, so he had Bob’s order, and joined him.',
+          hasInOrder('Cem', 'Sushi?', 'Pizza?'),
+        ),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -193,6 +235,18 @@ export default definePuzzles(
         ],
         success:
           'Cem’s server decides by itself when to show a message, so Ann’s “Pizza?” doesn’t need Bob’s server.',
+        keyMoments: [
+          keyMoment(
+            { after: { type: 'dropped', kind: 'request' } },
+            '“Pizza?” must go through Bob’s server, and the cut stops it.',
+            run.has(shows('Cem', 'Pizza?'), 0),
+          ),
+          keyMoment(
+            { before: shows('Cem', 'Pizza?') },
+            '“Pizza?” goes straight from Ann’s server to Cem’s.',
+            now.waiting({ kind: 'post', from: 'Ann', to: 'Cem' }),
+          ),
+        ],
       },
     ],
     explanation:

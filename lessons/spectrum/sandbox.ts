@@ -1,23 +1,48 @@
-import { anyOf, defineSandbox, invoke, ms, not, now, run, say } from '#/course/author';
-import { chooses, FOODS, FRIENDS, isReplyFirst } from './conditions';
+import {
+  anyOf,
+  defineSandbox,
+  disturbed,
+  invoke,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  used,
+} from '#/course/author';
+import {
+  aloneOutcome,
+  chooses,
+  differentOrders,
+  earlyAnswer,
+  eatsAlone,
+  FOODS,
+  FRIENDS,
+  isReplyFirst,
+  READS,
+  replyFirst,
+  shows,
+  splitOutcome,
+  staleRead,
+} from './conditions';
 import { dinner, sequentialFast } from './scenario';
 import timeline from './timeline';
 
 const hasSequencer = now.params({ order: 'first is sequencer' });
 const holdsBack = now.params({ holdsBack: true });
-const isSplit = FOODS.map(({ idea }) => anyOf(...FRIENDS.map((name) => chooses({ [name]: idea }))));
 const isUndecided = anyOf(...FRIENDS.map((name) => chooses({ [name]: null })));
-const eatsAlone = (name: string) =>
-  anyOf(
-    chooses({ Ann: 'Sushi?', Bob: 'Sushi?', Cem: 'Sushi?', [name]: 'Pizza?' }),
-    chooses({ Ann: 'Pizza?', Bob: 'Pizza?', Cem: 'Pizza?', [name]: 'Sushi?' }),
-  );
+const isUntested = [not(isUndecided), not(anyOf(used('slider'), disturbed('post'), disturbed('request')))];
+const haveTwoOrders = run.violates('sequential');
+const wasHeldBack = run.counts('released', { atLeast: 1 });
+const losesPost = run.has({ type: 'dropped', kind: 'post' });
+const limit = 'Ann can still answer an old chat';
 /** On a normal day, Ann's round trip to the sequencer takes 60 ms. */
 const hasWaited = run.counts('wrote', { atLeast: 61 });
 
 export default defineSandbox({
-  replays: 'eat-alone',
-  attack: ['delay Ann Bob 50ms', 'slider 150'],
+  replays: 'two-restaurants',
+  attack: ['slider 180'],
   rules: 'Try to make one of them eat alone now.',
   healthy: 'Bob’s server numbers the messages, and all three eat sushi.',
   scenario: {
@@ -39,64 +64,106 @@ export default defineSandbox({
   settleUs: 1200 * ms,
   timeline: { ...timeline, untilUs: 440 * ms },
   switches: [
-    { id: 'sequencer', label: 'One sequencer', off: { knobs: { consistency: 'causal' } } },
-    { id: 'hold', label: 'Hold early messages back', off: { params: { holdsBack: false } } },
+    {
+      id: 'sequencer',
+      label: 'One sequencer',
+      off: { knobs: { consistency: 'causal' } },
+      attack: ['off sequencer', 'delay Ann Bob 50ms'],
+    },
+    {
+      id: 'hold',
+      label: 'Hold early messages back',
+      off: { params: { holdsBack: false } },
+      attack: ['off hold', 'off sequencer', 'slider 180'],
+    },
   ],
   outcomes: [
-    ...FRIENDS.map(
-      (person) =>
-        ({
-          when: [eatsAlone(person)],
-          text: `${person} eats alone`,
-          status: 'violated',
-          reaction: { person, mood: 'annoyed', says: 'Where are you?' },
-        }) as const,
-    ),
-    { when: isSplit, text: 'They go to two restaurants', status: 'violated' },
+    { ...aloneOutcome('Ann'), limit },
+    aloneOutcome('Bob'),
+    aloneOutcome('Cem'),
+    { ...splitOutcome, limit },
     { when: [isReplyFirst], text: 'A reply came first', status: 'violated' },
-    { when: [isUndecided], text: 'Not all three have a plan', status: 'degraded' },
-    { when: [run.violates('sequential')], text: 'Together, but the chats differ', status: 'degraded' },
-    { when: [hasWaited], text: 'Together, but a write took {wrote} ms', status: 'degraded' },
+    { when: [haveTwoOrders], text: 'Their chats disagree', status: 'violated' },
+    { when: [isUndecided], text: 'No split, but not all have a plan', status: 'uncovered' },
+    { when: isUntested, text: 'All three eat together', status: 'untested' },
+    { when: [anyOf(hasWaited, wasHeldBack, losesPost)], text: 'They meet, after a wait', status: 'degraded' },
     { when: [not(isUndecided)], text: 'All three eat together', status: 'ok' },
   ],
   reasons: [
+    {
+      ...staleRead,
+      text: 'Ann read an old chat without “Sushi?”, so her “OK.” meant pizza. Only linearizability forbids a stale read.',
+    },
+    {
+      ...replyFirst,
+      text: 'Cem’s server showed “OK.” without waiting for “Sushi?”. Even causal consistency forbids that.',
+    },
+    ...(['Cem', 'Bob'] as const).map((name) => ({
+      ...differentOrders(name),
+      text: `Ann and ${name} got the suggestions in different orders. It takes both fixes to give everybody one order.`,
+    })),
+    ...(['Cem', 'Bob'] as const).map((reader) => ({
+      ...say(
+        `${reader}’s server showed “OK.” before a message that Ann had seen. Even causal consistency forbids that.`,
+        run.hasFacts({ missingCause: { reader } }),
+      ),
+      keyMoment: keyMoment(
+        { after: READS[reader] },
+        `${reader} reads “OK.”, but a suggestion is missing above it.`,
+        isReplyFirst,
+      ),
+    })),
     say(
-      'A server showed “OK.” before a message that Ann had seen. Even causal consistency forbids that.',
-      isReplyFirst,
+      'No single order explains what they read. It takes both fixes to give everybody one order.',
+      haveTwoOrders,
+    ),
+    earlyAnswer,
+    ...FRIENDS.map((name) =>
+      say(
+        `${name}’s server is down. The fixes keep messages in order, but can’t replace a server.`,
+        isUndecided,
+        now.node(name, { status: 'crashed' }),
+      ),
     ),
     say(
-      'Ann answered before she had seen both suggestions. Sequential consistency allows that.',
-      ...isSplit,
+      '“Pizza?” hasn’t reached the sequencer, so no server may show it. One order needs that connection.',
+      isUndecided,
       hasSequencer,
-      holdsBack,
-    ),
-    say(
-      'Ann answered before “Sushi?” had reached her, so her “OK.” meant pizza.',
-      ...isSplit,
-      run.returns('ann-looks', 'Pizza?'),
-    ),
-    say(
-      'The chats have the suggestions in different orders. Causal consistency allows that for concurrent messages.',
-      ...isSplit,
-      holdsBack,
-    ),
-    say('The servers showed messages as they arrived, and so in different orders.', ...isSplit),
-    say(
-      '“Pizza?” hasn’t reached the sequencer. Without a number, no server may show it, not even Ann’s.',
-      hasSequencer,
-      run.has({ type: 'sent', kind: 'request' }),
       not(now.stores('Bob', 'screen', 'Pizza?')),
     ),
     say(
-      'All three read the sequencer’s order. For that, every message must go through Bob’s server.',
-      not(isUndecided),
-      hasSequencer,
-      holdsBack,
+      'Not every chat shows Ann’s “OK.” yet. The fixes promise an order, but not when a message arrives.',
+      isUndecided,
+      not(...FRIENDS.map((name) => now.stores(name, 'screen', 'OK.'))),
     ),
     say(
-      'All three found the same food above “OK.” That was luck: this chat doesn’t promise one order.',
-      not(isUndecided),
+      'No chat message was lost or delayed. Try dropping a suggestion, or slowing one of Bob’s links.',
+      ...isUntested,
     ),
+    say('A message arrived early, and its server held it back until the missing one was there.', wasHeldBack),
+    say(
+      'They all picked the same food. That was luck: with a fix off, this chat doesn’t promise one order.',
+      used('off'),
+    ),
+    say(
+      'All three read the sequencer’s order. For that, Ann waited {wrote} ms for one of her own messages.',
+      hasWaited,
+    ),
+    say(
+      'A message was lost, so the sequencer had to send it again. All three read the same order.',
+      losesPost,
+    ),
+    {
+      ...say(
+        'Every message went through Bob’s server and got a number, so “OK.” couldn’t overtake a suggestion.',
+        not(isUndecided),
+      ),
+      keyMoment: keyMoment(
+        { before: shows('Cem', 'OK.') },
+        '“OK.” is number 3, so Cem gets it after both suggestions.',
+        ...FOODS.map(({ idea }) => now.stores('Cem', 'screen', idea)),
+      ),
+    },
   ],
   goals: [
     {

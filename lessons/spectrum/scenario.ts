@@ -1,4 +1,4 @@
-import { bothWays, cut, ms, type Variant } from '#/course/author';
+import { bothWays, cut, ms, range, slider, startOf, type Variant } from '#/course/author';
 import scenario from '#/protocols/ordered-broadcast/scenarios/spectrum';
 
 export default scenario;
@@ -33,9 +33,24 @@ export const dinner = {
   playbackUsPerSecond: 36 * ms,
 };
 
+/** The same chat, with a slider for Bob's suggestion. None of its stops ties with “Pizza?” leaving or arriving. */
+export const timedDinner = {
+  ...dinner,
+  workload: [
+    { at: 17 * ms, node: 'Ann', op: { f: 'append', value: 'Pizza?' } },
+    question,
+    { id: 'ann-looks', at: 135 * ms, node: 'Ann', op: { f: 'get' } },
+    ...['Cem', 'Bob'].map((node) => ({ at: 180 * ms, node, op: { f: 'get' } })),
+  ],
+  stop: { atUs: 200 * ms },
+  knobs: [
+    ...dinner.knobs,
+    slider('bob-writes', 'Bob writes at', startOf('bob-writes'), range(0, 100, 5, 'ms'), { default: 80 }),
+  ],
+};
+
 export const withModel = (consistency: string): Variant => ({ knobs: { consistency } });
 
-export const noModel: Variant = {};
 export const causal = withModel('causal');
 
 /** Speeds up the slow link, so that all messages are fast. */

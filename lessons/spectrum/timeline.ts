@@ -8,11 +8,15 @@ const timeline = defineTimeline({
   lanes: { Ann: 'Ann', Bob: 'Bob', Cem: 'Cem' },
   untilUs: 280 * ms,
   arrows: [
-    { on: { type: 'sent', to: 'Bob', contains: 'Pizza?' }, isDeciding: true },
-    { on: { ...post, to: 'Cem', contains: 'Sushi?' }, isDeciding: true },
+    ...FOODS.map(({ idea }) => ({ on: { type: 'sent', contains: idea } as const, isDeciding: true })),
     { on: { type: 'sent' } },
   ],
-  bars: [{ from: { type: 'persisted', key: 'screen' }, until: [], label: '{text} first', tone: 'plain' }],
+  bars: FOODS.map(({ idea, tone }) => ({
+    from: { type: 'persisted', key: 'screen', contains: idea },
+    until: [],
+    label: '{text} first',
+    tone,
+  })),
   marks: FRIENDS.flatMap((name) => [
     ...FOODS.map(({ idea, food }) => ({
       on: READS[name],

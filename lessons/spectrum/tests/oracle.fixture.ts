@@ -43,8 +43,8 @@ const oracle: SceneOracle = (run) => {
           `${id} has no reason to choose ${goal}`,
       ];
     }),
-    run.checkNumbers({ anomalies: litCount }),
-    isLit('different orders') !== hasTwoOrders && 'is wrong about different orders',
+    litCount > 1 && 'names more than one anomaly',
+    isLit('different orders') && !hasTwoOrders && 'is wrong about different orders',
     haveDiverged && litCount === 0 && 'shows no anomaly although the chats have diverged',
     isLit('stale read') &&
       result.properties.some(({ property, verdict }) => property === 'linearizable' && verdict === 'ok') &&

@@ -137,8 +137,7 @@ function describeEvent({ trigger, before, after, getName }: SceneEvent): string 
 
 /** Expects the phones kim and sam. */
 export const listScene: Scene = {
-  // The strip under the phones has room for a wide flag or a reaction.
-  size: [LIST_SCENE_SIZE[0], LIST_SCENE_SIZE[1] + 32],
+  size: LIST_SCENE_SIZE,
   maxBend: 14,
 
   place: () => placePhones('kim', 'sam'),
@@ -155,9 +154,10 @@ export const listScene: Scene = {
     const summary = usesTombstones(params.merge)
       ? formatCount(body.tags.length + body.removed.length, 'change')
       : formatCount(getItems(body).length, 'item');
+    const lastWriterTone = body.last.replica === 'sam' ? 'ok' : 'stored';
     return {
       text: text.length > MAX_MESSAGE_LENGTH ? summary : text,
-      tone: hasTombstone ? 'plain' : 'stored',
+      tone: hasTombstone ? 'plain' : lastWriterTone,
       look: hasTombstone ? 'outline' : 'solid',
       size: 14,
     };

@@ -124,15 +124,25 @@ export function findMissingCause(
   return null;
 }
 
-/** Lists the anomalies that have occurred, with the first reader who saw them. */
-export function listAnomalies(operations: Operations, getName: (node: string) => string): string[] {
-  const missingCause = findMissingCause(operations);
-  const staleRead = findStaleRead(operations);
-  const texts = [
-    missingCause && `${getName(missingCause.reader)}: reply first`,
-    hasSwappedPosts(operations) && 'different orders',
-    staleRead && `${getName(staleRead.reader)}: stale read`,
-  ].flatMap((text) => text || []);
+/** Names the anomaly that the weakest model forbids. A reply that comes first is often a stale read too. */
+function nameAnomaly(operations: Operations) {
+  if (findMissingCause(operations)) return 'reply first';
+  if (hasSwappedPosts(operations)) return 'different orders';
+  if (findStaleRead(operations)) return 'stale read';
   // A new post above ones that others have already read is none of the three, but one copy would never show it.
-  return texts.length === 0 && findOrderConflict(operations) ? ['chats differ'] : texts;
+  return findOrderConflict(operations) ? 'chats differ' : null;
+}
+
+/** Finds the earliest read that a single copy could not have answered. */
+export function findFirstAnomaly(
+  operations: Operations,
+): { readonly reader: string; readonly name: string } | null {
+  const reads = getReads(operations)
+    .map(({ operation }) => operation)
+    .sort((a, b) => Number(a.completedEntry) - Number(b.completedEntry));
+  for (const [i, { node }] of reads.entries()) {
+    const name = nameAnomaly([...getWrites(operations), ...reads.slice(0, i + 1)]);
+    if (name) return { reader: node, name };
+  }
+  return null;
 }

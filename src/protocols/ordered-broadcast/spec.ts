@@ -10,7 +10,7 @@ import {
 } from '#/engine/contracts/spec';
 import type { Effect, FaultPeriod, NodeView, OperationRecord, RequestRecord } from '#/engine/sim';
 import { formatList } from '#/engine/text';
-import { findMissingCause, findOrderConflict, findStaleRead, listAnomalies } from './anomalies';
+import { findFirstAnomaly, findMissingCause, findOrderConflict, findStaleRead } from './anomalies';
 import { getPlan } from './dinner-plans';
 import { getCoordinator, getHeldPosts, getNodePosts } from './posts';
 import type { BroadcastDisk, BroadcastParams, Post, WrittenPost } from './types';
@@ -440,7 +440,9 @@ export const chatSpec = defineSpec({
     return {
       missingCause,
       orderConflict,
-      anomalies: listAnomalies(operations, run.getName).length,
+      anomaly: findFirstAnomaly(operations),
+      /** How many posts were held back, and then shown. */
+      released: findReleases(run).length,
       /** By person: the idea that they take as agreed, or null. */
       plans: Object.fromEntries(view.nodes.map(({ id }) => [id, getPlan(operations, id)])),
       staleReadText:

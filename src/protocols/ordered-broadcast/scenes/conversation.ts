@@ -7,18 +7,44 @@ import { findMissingAuthor, getHeldPosts, getNodePosts, isTypingReply } from '..
 import { findDeletions, findMissingPosts, getScreenHistory } from '../spec';
 import type { BroadcastMessages, Post } from '../types';
 import { describeScreenEvent } from './describe-event';
-import { CHAT_MAX_BEND, CHAT_ROWS, CHAT_SCENE_SIZE, layOutChat, placePhones } from './phone';
+import { CHAT_ROWS, CHAT_SCENE_SIZE, CHAT_WIDTH, layOutChat, placePhones } from './phone';
+
+const INITIAL_SIZE = 18;
 
 /** Where a post waits: outside the phone, clear of its chat. */
-const WAITING_PLACES: Readonly<Record<string, Point>> = { Ann: [50, 194], Bob: [70, 250], Cem: [410, 194] };
+const WAITING_PLACES: Readonly<Record<string, Point>> = { Ann: [46, 166], Bob: [60, 214], Cem: [382, 166] };
 
 /** Lets a post glide from where it waits into the chat. */
 const getPostKey = (node: string, { author, sequenceNumber }: Post) => `${node} ${author} ${sequenceNumber}`;
 
 function drawChat(run: SceneRun, phone: NodeView): Mark[] {
-  const { mark, history } = run;
+  const { mark, history, getName } = run;
   const node = phone.id;
-  const { drawPost, drawOwner } = layOutChat(run, node);
+  const { bubble, getRowPoint, drawOwner } = layOutChat(run, node);
+
+  /** Draws the phone's own post on the right, and any other on the left, after its author's initial. */
+  function drawPost(
+    row: number,
+    { author, text }: Pick<Post, 'author' | 'text'>,
+    style: Partial<Extract<Mark, { type: 'token' }>>,
+  ): Mark[] {
+    const token = { ...bubble, text, ...style };
+    if (author === node) return [{ ...token, at: getRowPoint(row, CHAT_WIDTH / 2), align: 'end' }];
+    return [
+      {
+        type: 'token',
+        node,
+        at: getRowPoint(row, INITIAL_SIZE / 2 - CHAT_WIDTH / 2),
+        text: getName(author)[0],
+        alt: `${getName(author)}:`,
+        size: 14,
+        width: INITIAL_SIZE,
+        height: INITIAL_SIZE,
+      },
+      { ...token, at: getRowPoint(row, INITIAL_SIZE + 3 - CHAT_WIDTH / 2), align: 'start' },
+    ];
+  }
+
   const missingAuthor = findMissingAuthor(phone);
   const isTyping = isTypingReply(phone);
   const posts = getNodePosts(phone).slice(missingAuthor || isTyping ? 1 - CHAT_ROWS : -CHAT_ROWS);
@@ -68,7 +94,7 @@ function drawUnshownPosts(run: SceneRun, phone: NodeView): Mark[] {
     {
       type: 'text',
       node,
-      at: [x, y + 22],
+      at: [x, y + 21],
       text: texts.length > 1 ? `${texts.length} ${several}` : one,
       size: 14,
       tone,
@@ -80,17 +106,18 @@ function drawTable({ history, mark }: SceneRun): Mark[] {
   const deletions = findDeletions(history);
   const isDeleted = deletions.length > 0;
   const tone = mark(deletions, undefined);
-  const [x, y] = [344, 238];
+  const [x, y] = [322, 203];
   const text = isDeleted ? 'Table deleted' : 'Table in use';
   return [
-    { type: 'glyph', at: [x, y], glyph: 'table', size: 52, count: isDeleted ? 0 : 1, tone },
-    { type: 'text', at: [x, y + 37], text, size: 15, tone },
+    { type: 'glyph', at: [x, y], glyph: 'table', size: 44, count: isDeleted ? 0 : 1, tone },
+    { type: 'text', at: [x + 4, y + 31], text, size: 15, tone },
   ];
 }
 
 export const conversationScene: Scene = {
   size: CHAT_SCENE_SIZE,
-  maxBend: CHAT_MAX_BEND,
+  // With more, two messages that pass each other on a slow link would touch Bob's phone.
+  maxBend: 2,
 
   place: () => placePhones('Ann', 'Bob', 'Cem'),
 

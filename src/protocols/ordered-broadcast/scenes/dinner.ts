@@ -1,68 +1,67 @@
-/** The scene of the dinner plans: three chats, the restaurant that each reader goes to, and the anomalies so far. */
+/** The scene of the dinner plans: three chats, the restaurant that each reader goes to, and the first anomaly. */
 
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
-import { listAnomalies } from '../anomalies';
+import { findFirstAnomaly } from '../anomalies';
 import { getLastRead, getPlan } from '../dinner-plans';
 import { formatPost, getCoordinator, getHeldPosts, getNodePosts } from '../posts';
 import { findMissingPosts } from '../spec';
 import type { BroadcastMessages } from '../types';
 import { describeScreenEvent } from './describe-event';
-import { CHAT_MAX_BEND, CHAT_ROWS, CHAT_SCENE_SIZE, layOutChat, placePhones } from './phone';
+import { CHAT_ROWS, CHAT_SCENE_SIZE, CHAT_WIDTH, layOutChat, placePhones } from './phone';
 
 const RESTAURANTS = [
-  { idea: 'Pizza?', glyph: 'pizza' },
-  { idea: 'Sushi?', glyph: 'sushi' },
+  { idea: 'Pizza?', glyph: 'pizza', tone: 'stored' },
+  { idea: 'Sushi?', glyph: 'sushi', tone: 'ok' },
 ] as const;
+/** Two suggestions and a reply. */
+const USUAL_ROWS = 3;
 
+const findRestaurant = (text: string | null) => RESTAURANTS.find(({ idea }) => idea === text);
+
+interface Row extends Token {
+  /** Stands beside the post. */
+  readonly note?: string;
+}
+
+/** Draws a chat. The suggestion that its reader has chosen is solid. */
 function drawChat(run: SceneRun, phone: NodeView): Mark[] {
-  const { history, view, mark, getName } = run;
+  const { history, view, mark } = run;
   const node = phone.id;
-  const { bubble, getRowPoint, drawPost } = layOutChat(run, node);
+  const calls = history.operations.filter((call) => call.node === node);
   const hasCopy = view.params.order !== 'one copy' || getCoordinator(view) === phone;
   const read = getLastRead(history.operations, node);
+  const plan = getPlan(history.operations, node);
   const texts = hasCopy ? getNodePosts(phone).map(({ text }) => text) : (read ?? []);
-  const rows = texts.map((text) => (row: number) => {
-    const author = history.operations.find(({ value }) => value === text)?.node ?? node;
-    const style =
-      author === node ? ({ tone: 'stored', look: 'solid' } as const) : ({ look: 'tint' } as const);
-    return drawPost(row, { author, text }, style);
+  const rows = texts.map((text): Row => {
+    const tone = findRestaurant(text)?.tone;
+    const isUnread = read && !read.includes(text) && !calls.some(({ value }) => value === text);
+    if (isUnread) return { text, tone, look: 'ghost', note: 'late' };
+    return { text, tone, look: text === plan ? 'solid' : 'tint' };
   });
-  const createNote =
-    (text: string, style: object) =>
-    (row: number): Mark[] => [{ ...bubble, at: getRowPoint(row), text, ...style }];
-
-  // A chat only grows, so a read is its first rows, unless a disk was lost.
-  if (read?.every((text, i) => text === texts[i]))
-    rows.splice(read.length, 0, (row) => [
-      {
-        type: 'text',
-        node,
-        at: getRowPoint(row),
-        size: bubble.size,
-        isLight: true,
-        text: read.length > 0 ? `${getName(node)} read to here` : `${getName(node)} read nothing`,
-      },
-    ]);
   const held = getHeldPosts(phone).map(({ text }) => text);
   const lost = findMissingPosts(history, phone).filter((post) => mark(post, false));
-  for (const text of held) rows.push(createNote(`${text} held`, { tone: 'waiting' }));
+  for (const text of held) rows.push({ text: `${text} held`, tone: 'waiting' });
   for (const text of new Set(lost.map(({ value }) => value.text)))
-    if (!held.includes(text))
-      rows.push(createNote(`${text} lost`, { tone: mark(lost, undefined), look: 'ghost' }));
+    if (!held.includes(text)) rows.push({ text: `${text} lost`, tone: mark(lost, undefined), look: 'ghost' });
   const request = history.requests.find((other) => other.node === node && other.outcome !== 'ok');
   if (request) {
     const text = request.outcome === 'open' && !run.hasEnded ? 'waiting' : 'no answer';
-    rows.push(createNote(text, { tone: 'waiting', look: 'ghost' }));
-  } else if (!hasCopy && !read) rows.push(createNote('no copy', { look: 'ghost' }));
+    rows.push({ text, tone: 'waiting', look: 'ghost' });
+  } else if (!hasCopy && !read) rows.push({ text: 'no copy', look: 'ghost' });
+  else if (read && rows.length === 0) rows.push({ text: 'read nothing', look: 'ghost' });
 
-  const tone = mark([...history.operations.filter((call) => call.node === node), ...lost], undefined);
-  return [
-    ...(tone ? [{ type: 'body', node, tone } as const] : []),
-    ...rows.slice(0, CHAT_ROWS).flatMap((draw, row) => draw(row)),
-  ];
+  const { bubble, getRowPoint } = layOutChat(run, node, rows.length > USUAL_ROWS ? CHAT_ROWS : USUAL_ROWS);
+  const tone = mark([...calls, ...lost], undefined);
+  const marks: Mark[] = tone ? [{ type: 'body', node, tone }] : [];
+  for (const [row, { note, ...token }] of rows.slice(0, CHAT_ROWS).entries()) {
+    marks.push({ ...bubble, ...token, at: getRowPoint(row, -CHAT_WIDTH / 2), align: 'start' });
+    if (note)
+      marks.push({ type: 'text', node, at: getRowPoint(row, 37), text: note, size: 14, isLight: true });
+  }
+  return marks;
 }
 
 /** Draws a person, with the food that they choose once they have read the chat. */
@@ -70,40 +69,30 @@ function drawPerson(run: SceneRun, { id: node }: NodeView): Mark[] {
   const { operations, requests } = run.history;
   const { drawOwner, besideOwner } = layOutChat(run, node);
   const owner = drawOwner(getMood(requests.find((call) => call.node === node && call.outcome !== 'ok')));
-  const glyph = RESTAURANTS.find(({ idea }) => idea === getPlan(operations, node))?.glyph;
-  if (!glyph) return owner;
+  const restaurant = findRestaurant(getPlan(operations, node));
+  if (!restaurant) return owner;
+  const { glyph, tone } = restaurant;
   return [
     ...owner,
-    { type: 'glyph', node, at: besideOwner(44), glyph, size: 42, alt: `chooses ${glyph}` },
-    { type: 'text', node, at: besideOwner(44, 30), text: glyph, size: 15, isLight: true, alt: '' },
+    { type: 'glyph', node, at: besideOwner(44), glyph, size: 40, alt: `chooses ${glyph}` },
+    { type: 'text', node, at: besideOwner(44, 30), text: glyph, size: 15, tone, alt: '' },
   ];
 }
 
-function drawAnomalies({ history: { operations }, getName }: SceneRun): Mark[] {
-  const texts = listAnomalies(operations, getName);
-  if (texts.length === 0) return [];
-  const getRowPoint = (row: number): Point => [400, 271 - 26 * (texts.length - row)];
+function drawAnomaly({ history, getName }: SceneRun): Mark[] {
+  const anomaly = findFirstAnomaly(history.operations);
+  if (!anomaly) return [];
+  const { reader, name } = anomaly;
+  const title = `Anomaly at ${getName(reader)}`;
   return [
-    { type: 'text', at: getRowPoint(0), text: 'Anomalies', size: 15, isLight: true, alt: '' },
-    ...texts.map(
-      (text, i): Mark => ({
-        type: 'token',
-        at: getRowPoint(i + 1),
-        text,
-        alt: `Anomaly: ${text}`,
-        size: 14,
-        width: 114,
-        height: 23,
-        tone: 'waiting',
-        look: 'solid',
-      }),
-    ),
+    { type: 'text', at: [356, 204], text: title, size: 15, isLight: true, alt: '' },
+    { type: 'token', at: [356, 228], text: name, alt: `${title}: ${name}`, size: 15, tone: 'waiting' },
   ];
 }
 
 export const dinnerScene: Scene = {
   size: CHAT_SCENE_SIZE,
-  maxBend: CHAT_MAX_BEND,
+  maxBend: 10,
 
   place: () => placePhones('Bob', 'Ann', 'Cem'),
 
@@ -111,14 +100,14 @@ export const dinnerScene: Scene = {
     const { view, at } = run;
     const marks = [
       ...view.nodes.flatMap((phone) => [...drawPerson(run, phone), ...drawChat(run, phone)]),
-      ...drawAnomalies(run),
+      ...drawAnomaly(run),
     ];
     const node = getCoordinator(view)?.id;
     if (!node) return marks;
     const text = view.params.order === 'one copy' ? 'only copy' : 'sequencer';
     return [
       ...marks,
-      { type: 'text', node, at: at(node, -59, 122), align: 'start', text, size: 15, tone: 'stored' },
+      { type: 'text', node, at: at(node, -58, 114), align: 'start', text, size: 15, isLight: true },
     ];
   },
 
@@ -126,15 +115,17 @@ export const dinnerScene: Scene = {
     const { kind, body } = asMessage<BroadcastMessages>(message);
     switch (kind) {
       case 'post':
-        return { text: formatPost(body), tone: 'stored', size: 15 };
-      case 'request':
-        return { text: 'post' in body ? body.post.text : body.text };
+        return { text: formatPost(body), tone: findRestaurant(body.text)?.tone, look: 'solid', size: 15 };
+      case 'request': {
+        const { text } = 'post' in body ? body.post : body;
+        return { text, tone: findRestaurant(text)?.tone };
+      }
       case 'read':
         return { text: 'read' };
       case 'readReply':
-        return { glyph: 'chat', text: 'chat', tone: 'stored' };
+        return { glyph: 'chat', text: 'chat' };
       case 'saved':
-        return { text: 'saved', tone: 'ok' };
+        return { text: 'saved' };
       case 'received':
         return null;
     }

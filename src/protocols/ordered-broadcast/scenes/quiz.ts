@@ -12,6 +12,8 @@ import { describeScreenEvent } from './describe-event';
 
 const PLAYERS: Readonly<Record<string, string>> = { Oslo: 'Ann', Lisbon: 'Ben' };
 
+const getPlayerTone = (player: string) => (player === 'Ben' ? 'ok' : 'stored');
+
 function drawScreen(run: SceneRun, screen: NodeView): Mark[] {
   const { at, mark, history, view, getName } = run;
   const node = screen.id;
@@ -41,11 +43,11 @@ function drawScreen(run: SceneRun, screen: NodeView): Mark[] {
     if (held) return [number, { ...slot, text: `${held.text} held`, tone: 'waiting' }];
     if (!name) return [number, { ...slot, look: 'ghost', alt: 'empty' }];
     return position === 0
-      ? [number, { ...slot, text: `${name} wins`, tone: harm ?? 'stored', look: 'solid' }]
-      : [number, { ...slot, text: name, look: 'tint' }];
+      ? [number, { ...slot, text: `${name} wins`, tone: harm ?? getPlayerTone(name), look: 'solid' }]
+      : [number, { ...slot, text: name, tone: getPlayerTone(name), look: 'tint' }];
   });
   const note = [
-    getCoordinator(view) === screen && ({ tone: 'stored', text: 'sequencer' } as const),
+    getCoordinator(view) === screen && ({ tone: 'plain', text: 'sequencer' } as const),
     findReleases(history).some((release) => release.node === node) &&
       ({ tone: 'waiting', text: '2 came first' } as const),
   ].find(Boolean);
@@ -107,10 +109,11 @@ export const quizScene: Scene = {
 
   drawMessage(message, { params }) {
     const { kind, body } = asMessage<BroadcastMessages>(message);
-    if (kind === 'request' && 'text' in body) return { text: `${body.text}: number?`, size: 15 };
+    if (kind === 'request' && 'text' in body)
+      return { text: `${body.text}: number?`, tone: getPlayerTone(body.text), size: 15 };
     if (kind !== 'post') return null;
     const text = params.order === 'causal' ? `${body.sequenceNumber}. ${body.text}` : formatPost(body);
-    return { text, tone: 'stored', look: 'solid', size: 18 };
+    return { text, tone: getPlayerTone(body.text), look: 'solid', size: 18 };
   },
 
   describeEvent: (event) => describeScreenEvent(event, (name) => name),

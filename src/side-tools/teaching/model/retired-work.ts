@@ -45,6 +45,7 @@ export const RETIRED_PUZZLES: Readonly<Record<string, RetiredPuzzle>> = {
   'count-each-sale': { kind: 'design', wins: ['serializable aborted'] },
   'distrust-the-lock': { kind: 'design', wins: ['compare'] },
   'divide-the-workers': { kind: 'design', wins: ['three-six'] },
+  'eat-alone': { kind: 'live', nodes: ['Bob', 'Ann', 'Cem'], slider: [10, 300] },
   elect: { kind: 'break', par: 3, nodes: ['S1', 'S2', 'S3'] },
   'end-the-storm': {
     kind: 'design',
