@@ -1,6 +1,6 @@
 /** What the puzzles, the timeline and the sandbox share. */
 
-import { adapt, ms, not, range, run, second, withoutNodes } from '#/course/author';
+import { adapt, keyMoment, ms, not, range, run, second, withoutNodes } from '#/course/author';
 import scenario from './scenario';
 
 export const withoutTimestampServer = adapt(withoutNodes(scenario, 'time'), {
@@ -15,21 +15,50 @@ export const healthy = { timestamps: 'hybrid', error: 20, 'replication-delay': 4
 
 export const bothHave = (value: string) => run.hasFacts({ storedValues: [value, value] });
 export const isCancelDone = run.has({ type: 'completed', node: 'bank', outcome: 'ok' });
-export const isUpdateFirst = run.inOrder(
-  { type: 'delivered', kind: 'gossip', to: 'B' },
-  { type: 'delivered', kind: 'write', to: 'B' },
-);
+export const updateArrives = { type: 'delivered', kind: 'gossip', to: 'B' } as const;
+export const cancelArrives = { type: 'delivered', kind: 'write', to: 'B' } as const;
+export const isUpdateFirst = run.inOrder(updateArrives, cancelArrives);
+export const looksOlder = run.counts('stampLeadMs', { atMost: -1 });
+export const isLost = run.counts('discarded', 1);
 export const isOrderDone = run.has({ type: 'completed', node: 'shop', outcome: 'ok' });
 export const isBaked = [isCancelDone, bothHave('ordered')];
 
-export const outcomes = [
-  {
-    when: isBaked,
-    text: 'A cancelled pizza gets baked',
-    status: 'violated',
-    reaction: { person: 'Cook', mood: 'upset', says: 'Who pays?' },
-  },
-  { when: [not(isCancelDone)], text: 'No “done” for Billing', status: 'degraded' },
-  { when: [bothHave('cancelled')], text: 'The order is cancelled', status: 'ok' },
-  { when: [isCancelDone], text: 'The servers disagree', status: 'degraded' },
-] as const;
+export const stampsUnaware = keyMoment(
+  { after: cancelArrives },
+  'B hasn’t heard of the order, so it uses its own slow clock.',
+  not(run.has(updateArrives)),
+  looksOlder,
+);
+export const stampsTooEarly = keyMoment(
+  { after: cancelArrives },
+  'A has said “done”, but B’s clock gives an earlier timestamp.',
+  isOrderDone,
+  looksOlder,
+);
+export const hasCaughtUp = keyMoment(
+  { after: cancelArrives },
+  'By now, even B’s slow clock has passed the order’s timestamp.',
+  run.counts('stampLeadMs', { atLeast: 1 }),
+);
+
+export const baked = {
+  when: isBaked,
+  text: 'A cancelled pizza gets baked',
+  status: 'violated',
+  reaction: { person: 'Cook', mood: 'upset', says: 'Who pays?' },
+} as const;
+export const unconfirmed = {
+  when: [not(isCancelDone)],
+  text: 'No cancellation was confirmed',
+  status: 'degraded',
+} as const;
+export const disagreeing = {
+  when: [not(bothHave('cancelled'))],
+  text: 'The servers disagree',
+  status: 'degraded',
+} as const;
+export const cancelled = {
+  when: [bothHave('cancelled')],
+  text: 'The order is cancelled',
+  status: 'ok',
+} as const;

@@ -68,7 +68,10 @@ export const hiddenCause = picture.causality({
 
 function describeWait(facts: PictureRun, waitMs: number, skewMs: number): Wording {
   if (isLost(facts))
-    return ['“Cancelled” is lost.', `The clocks are ${skewMs} ms apart, and A waits only ${waitMs} ms.`];
+    return [
+      '“Cancelled” is lost.',
+      `The clocks are ${skewMs} ms apart, and A ${waitMs === 0 ? 'doesn’t wait' : `waits only ${waitMs} ms`}.`,
+    ];
   return waitMs >= skewMs
     ? ['“Cancelled” always wins.', 'When A says “done”, B’s clock has reached A’s timestamp.']
     : ['“Cancelled” wins, but by luck.', 'The wait is too short, but the messages took long enough.'];

@@ -1,12 +1,38 @@
-import { breaks, definePuzzles, ms, not, now, run, say, sayTiming, sliderChoice } from '#/course/author';
 import {
+  adapt,
+  breaks,
+  constantLatency,
+  definePuzzles,
+  defineTimeline,
+  keyMoment,
+  link,
+  ms,
+  not,
+  now,
+  range,
+  run,
+  say,
+  sayTiming,
+  slider,
+  sliderChoice,
+} from '#/course/author';
+import {
+  baked,
   bothHave,
+  cancelArrives,
+  cancelled,
+  disagreeing,
+  hasCaughtUp,
   healthy,
   isBaked,
   isCancelDone,
+  isLost,
   isOrderDone,
   isUpdateFirst,
-  outcomes,
+  looksOlder,
+  stampsTooEarly,
+  stampsUnaware,
+  unconfirmed,
   withoutTimestampServer,
 } from './conditions';
 import scenario from './scenario';
@@ -15,14 +41,61 @@ import timeline from './timeline';
 const lostWrites = { number: 'discarded', label: 'Lost writes', atMost: 0 };
 const saveTime = { number: 'writeMs', label: 'A save takes', unit: 'ms', atMost: 50 };
 
+const outcomes = [baked, unconfirmed, disagreeing, cancelled];
 const blockedMisses = [
   say('The shop heard no “done”, so it never asked the bank. Let both writes finish.', not(isOrderDone)),
-  say('Billing’s write didn’t finish. Can it finish, and still lose?', not(isCancelDone)),
-  sayTiming(
-    'The winning write hasn’t reached the other server. What if an update is only late?',
+  say('Your fault kept Billing’s write from finishing. Can it finish, and still lose?', not(isCancelDone)),
+  sayTiming('“Cancelled” looks older, but B never hears of “ordered”. What if your fault ends?', looksOlder),
+  say(
+    'Your fault only keeps “cancelled” from A. To lose at both servers, it needs the earlier timestamp.',
     not(bothHave('cancelled')),
   ),
 ];
+
+/** Without a commit wait, a server passes a write on as soon as it has stamped it. */
+const stamps = (contains: string) => ({ type: 'sent', kind: 'gossip', contains, nth: 1 }) as const;
+const openingTimeline = defineTimeline({
+  ...timeline,
+  untilUs: 58 * ms,
+  marks: [
+    { on: stamps('ordered'), label: 'stamped {l:ms}', tone: 'stored' },
+    { on: stamps('cancelled'), label: 'stamped {l:ms}: loses', tone: 'harm', when: [isLost] },
+    {
+      on: stamps('cancelled'),
+      label: 'stamped {l:ms} + {c}',
+      when: [isUpdateFirst, run.counts('stampLeadMs', 0)],
+    },
+    { on: stamps('cancelled'), label: 'stamped {l:ms}' },
+    ...timeline.marks.filter(({ on }) => on !== cancelArrives),
+  ],
+});
+
+const CANCEL_AT_US = 37 * ms;
+/** A's update reaches B 15 ms after B's clock has reached the order's timestamp, which is still 48. */
+const slowBank = adapt(withoutTimestampServer, {
+  links: [
+    link('shop', 'A', constantLatency(8 * ms)),
+    link('bank', 'B', constantLatency(8 * ms)),
+    link('A', 'B', constantLatency(55 * ms)),
+  ],
+  workload: [
+    { id: 'shop-orders', at: 20 * ms, node: 'shop', op: { f: 'write', value: 'ordered' } },
+    { id: 'cancel', at: CANCEL_AT_US, node: 'bank', op: { f: 'write', value: 'cancelled' } },
+  ],
+  script: [],
+  knobs: [
+    ...withoutTimestampServer.knobs.filter(({ id }) => id !== 'replication-delay'),
+    slider(
+      'bank',
+      'Bank’s delay',
+      { scripted: 'cancel', adjusts: 'start', fromUs: CANCEL_AT_US },
+      range(0, 80, 5, 'ms'),
+      { help: 'How much longer the bank takes to reject the card.', default: 0 },
+    ),
+  ],
+  tryStartUs: 16 * ms,
+  playbackUsPerSecond: 13 * ms,
+});
 
 export default definePuzzles(
   {
@@ -39,20 +112,23 @@ export default definePuzzles(
     ],
     scenario: withoutTimestampServer,
     variant: { knobs: healthy },
-    healthy: 'B hears A’s time, 48. “48 + 2” means two events after 48, so “cancelled” wins.',
+    healthy: 'B hears of A’s timestamp, 48, and stamps “cancelled” just after it: “48 + 2”.',
     slider: 'replication-delay',
-    timeline: { ...timeline, untilUs: 58 * ms },
+    timeline: openingTimeline,
     settleUs: 600 * ms,
     goal: isBaked,
     solution: ['slider 12'],
     outcomes,
     explanations: [
-      say('B didn’t know A’s timestamp yet. It used its own slow clock, so “cancelled” looked older.'),
+      {
+        ...say('B didn’t know A’s timestamp yet. It used its own slow clock, so “cancelled” looked older.'),
+        keyMoment: stampsUnaware,
+      },
     ],
     misses: [
       ...blockedMisses,
       say(
-        'A’s update reached B before Billing’s write, and B chose a later timestamp. What if the update is late?',
+        'A’s update reached B {gap} before “cancelled” did, so B knew which timestamp to beat.',
         isUpdateFirst,
       ),
       {
@@ -62,6 +138,42 @@ export default definePuzzles(
         unreached: 'It takes a late update and long delays on the links of both clients.',
       },
     ],
+    harderGoal: {
+      id: 'without-the-update',
+      text: 'Let “cancelled” win before A’s update reaches B.',
+      when: [bothHave('cancelled'), not(isUpdateFirst)],
+      system: {
+        scenario: slowBank,
+        variant: {
+          knobs: { timestamps: 'hybrid', error: 20 },
+          params: { gossipUs: 0 },
+          rules: [{ from: 'B', to: 'A', rules: constantLatency(10 * ms) }],
+        },
+        slider: 'bank',
+        timeline: { ...openingTimeline, untilUs: 140 * ms },
+      },
+      start: ['slider 5'],
+      prompt: 'A’s update is now very slow. Choose how long the bank takes to reject the card.',
+      hint: 'Without the update, B has only its own clock. That clock is slow, but it doesn’t stand still.',
+      solution: ['slider 30'],
+      outcomes: [{ ...cancelled, when: [isUpdateFirst], text: 'Cancelled, but after the update' }],
+      explanations: [
+        {
+          ...say(
+            'A slow clock shows 48 too, only later. Enough time between two writes orders them without a message.',
+          ),
+          keyMoment: hasCaughtUp,
+        },
+      ],
+      misses: [
+        say('A’s update reached B {gap} before “cancelled” did. Does B need it?', isUpdateFirst),
+        say(
+          'The writes came only {gap} apart, so B’s slow clock hadn’t reached the order’s 48 yet.',
+          run.inOrder({ ...cancelArrives, to: 'A' }, cancelArrives),
+          looksOlder,
+        ),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -105,7 +217,7 @@ export default definePuzzles(
     ],
     trials: [
       {
-        title: 'The limits',
+        title: 'A slow update',
         limits: [lostWrites, saveTime],
         failures: [
           say(
@@ -129,6 +241,15 @@ export default definePuzzles(
         ],
         success:
           'The clocks are 40 ms apart, and A waits 40 ms. By then, even B’s slow clock has reached A’s timestamp.',
+        keyMoments: [
+          keyMoment(
+            { before: { type: 'delivered', kind: 'time', to: 'A' } },
+            'The shop is still waiting, and T’s timestamp only now reaches A.',
+            not(isOrderDone),
+          ),
+          stampsTooEarly,
+          hasCaughtUp,
+        ],
       },
     ],
     explanation:
@@ -157,7 +278,12 @@ export default definePuzzles(
     solution: ['slider 30', 'delay A B 10ms'],
     outcomes,
     explanations: [
-      say('B hadn’t got A’s update yet, and the clocks were further apart than the wait. No server noticed.'),
+      {
+        ...say(
+          'B hadn’t got A’s update yet, and the clocks were further apart than the wait. No server noticed.',
+        ),
+        keyMoment: stampsTooEarly,
+      },
     ],
     misses: [
       ...blockedMisses,
@@ -166,13 +292,11 @@ export default definePuzzles(
         run.counts('clockErrorMs', { atMost: 20 }),
       ),
       say(
-        'The wait is too short now. But A’s update told B the timestamp of “ordered”. What if that update is late?',
+        'The wait is too short now. But A’s update came {gap} before “cancelled”, and told B which timestamp to beat.',
         isUpdateFirst,
         run.counts('stampLeadMs', 0),
       ),
-      say(
-        'The wait is too short, but Billing’s write came late enough. Try worse clocks, and delay only A’s update.',
-      ),
+      say('The wait is too short, but the messages added enough time for B’s clock to catch up.'),
     ],
   },
 );

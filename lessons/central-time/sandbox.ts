@@ -1,12 +1,21 @@
-import { defineSandbox, ms, not, now, run, say } from '#/course/author';
+import { anyOf, defineSandbox, disturbed, ms, not, now, run, say, used } from '#/course/author';
 import {
+  baked,
   bothHave,
+  cancelArrives,
+  cancelled,
+  disagreeing,
+  hasCaughtUp,
   healthy,
   isBaked,
   isCancelDone,
+  isLost,
   isOrderDone,
   isUpdateFirst,
-  outcomes,
+  looksOlder,
+  stampsTooEarly,
+  stampsUnaware,
+  unconfirmed,
   withoutTimestampServer,
 } from './conditions';
 import timeline from './timeline';
@@ -14,10 +23,16 @@ import timeline from './timeline';
 const waits = now.params({ commitWaitUs: 40 * ms });
 const isHybrid = now.params({ timestamps: 'hybrid' });
 const isCancelled = [isCancelDone, bothHave('cancelled')];
-const isLost = run.counts('discarded', 1);
-const isClockWorse = run.inOrder(
-  { type: 'clock changed', node: 'B' },
-  { type: 'delivered', kind: 'write', to: 'B' },
+const isClockWorse = run.inOrder({ type: 'clock changed', node: 'B' }, cancelArrives);
+const isUntouched = not(
+  anyOf(
+    used('slider'),
+    isClockWorse,
+    disturbed('write'),
+    run.inOrder({ type: 'restarted', node: 'bank' }, cancelArrives),
+    disturbed({ kind: 'gossip', from: 'A' }),
+    disturbed({ kind: 'done', from: 'A' }),
+  ),
 );
 
 export default defineSandbox({
@@ -32,38 +47,74 @@ export default defineSandbox({
   timeline,
   settleUs: 600 * ms,
   switches: [
-    { id: 'wait', label: 'Commit wait', off: { knobs: { wait: 0 } } },
-    { id: 'hybrid', label: 'Hybrid clocks', off: { knobs: { timestamps: 'wall clock' } } },
+    { id: 'wait', label: 'Commit wait', off: { knobs: { wait: 0 } }, attack: ['off wait', 'slider 12'] },
+    {
+      id: 'hybrid',
+      label: 'Hybrid clocks',
+      off: { knobs: { timestamps: 'wall clock' } },
+      attack: ['off hybrid', 'off wait', 'slider 6'],
+    },
   ],
   outcomes: [
-    { when: [...isCancelled, waits], text: 'A save took {writeMs} ms', status: 'degraded' },
-    ...outcomes,
+    { ...baked, when: [isLost, not(waits)] },
+    { ...baked, when: [isLost], status: 'uncovered' },
+    { ...unconfirmed, status: 'uncovered' },
+    { ...disagreeing, status: 'uncovered' },
+    { ...cancelled, when: [isUntouched], status: 'untested' },
+    { when: [waits], text: 'Cancelled, but a save took {writeMs} ms', status: 'degraded' },
+    cancelled,
   ],
   reasons: [
+    {
+      ...say(
+        'The wait covers clocks that are 20 ms wrong, but B’s was 40 ms slow. A confirmed write was lost.',
+        isLost,
+        waits,
+      ),
+      keyMoment: stampsTooEarly,
+    },
+    {
+      ...say('B didn’t know A’s timestamp yet, and nothing waited for B’s slow clock.', isLost, isHybrid),
+      keyMoment: stampsUnaware,
+    },
+    { ...say('B used only its slow clock, so “cancelled” looked older.', isLost), keyMoment: stampsTooEarly },
     say(
-      'B’s clock was outside its error bound, so the wait was too short. No server noticed.',
-      isLost,
-      waits,
+      'The shop’s order got no “done”. The fixes only put writes in order, and no confirmed write was lost.',
+      not(isOrderDone),
     ),
-    say('B didn’t know A’s timestamp yet, and nothing waited for B’s slow clock.', isLost, isHybrid),
-    say('B used only its slow clock, so “cancelled” looked older.', isLost),
-    say('The shop heard no “done”, so it never asked the bank.', not(isOrderDone)),
-    say('Billing’s write didn’t finish, so Billing can’t count on the cancellation.', not(isCancelDone)),
     say(
-      'The winning write hasn’t reached the other server. They compare timestamps only once they can talk.',
+      'Billing’s write didn’t finish. The fixes don’t retry it, but Billing got no false “done”.',
+      not(isCancelDone),
+    ),
+    say(
+      'An update can’t get through, which the fixes don’t cover. Once it does, “cancelled” will lose.',
+      looksOlder,
+    ),
+    say(
+      'An update can’t get through, which the fixes don’t cover. Once it does, “cancelled” will win.',
       not(bothHave('cancelled')),
     ),
     say(
-      '“Cancelled” won: after A’s wait, even B’s slow clock had reached the order’s timestamp.',
-      waits,
-      not(isClockWorse),
+      'A’s update and both writes travelled as usual. Try slowing the update, or setting B’s clock back early.',
+      isUntouched,
     ),
+    {
+      ...say(
+        'A held its “done” back for 40 ms. By then, even B’s slow clock had reached the order’s timestamp.',
+        waits,
+        not(isClockWorse),
+      ),
+      keyMoment: hasCaughtUp,
+    },
     say(
-      'By luck, A’s update told B the order’s timestamp before Billing’s write arrived.',
+      'By luck, A’s update told B the order’s timestamp {gap} before “cancelled” arrived.',
       isHybrid,
       isUpdateFirst,
     ),
-    say('By luck, Billing’s write came so late that B’s slow clock had reached the order’s timestamp.'),
+    {
+      ...say('By luck, Billing’s write came so late that B’s slow clock had reached the order’s timestamp.'),
+      keyMoment: hasCaughtUp,
+    },
   ],
   goals: [
     {

@@ -1,7 +1,5 @@
-import { defineTimeline, ms, run } from '#/course/author';
-import { bothHave } from './conditions';
-
-const cancelArrives = { type: 'delivered', kind: 'write', to: 'B' } as const;
+import { defineTimeline, ms } from '#/course/author';
+import { bothHave, cancelArrives, isLost } from './conditions';
 
 /** Shows the race to B between A's update and the cancellation, and how a commit wait holds the cancellation back. */
 export default defineTimeline({
@@ -25,14 +23,14 @@ export default defineTimeline({
     },
   ],
   marks: [
-    { on: cancelArrives, label: 'older stamp', tone: 'harm', when: [run.counts('discarded', 1)] },
-    { on: cancelArrives, label: 'later stamp', tone: 'ok', when: [bothHave('cancelled')] },
+    { on: cancelArrives, label: 'looks older', tone: 'harm', when: [isLost] },
+    { on: cancelArrives, label: 'wins', tone: 'ok', when: [bothHave('cancelled')] },
     { on: { type: 'completed', node: 'shop', outcome: 'ok' }, label: 'asks the bank' },
     {
       on: { type: 'completed', node: 'bank', outcome: 'ok' },
       label: 'false “done”',
       tone: 'harm',
-      when: [run.counts('discarded', 1)],
+      when: [isLost],
     },
     { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },
   ],

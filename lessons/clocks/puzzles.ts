@@ -1,12 +1,30 @@
-import { definePuzzles, goal, ms, not, now, run, say, sayTiming } from '#/course/author';
+import {
+  adapt,
+  anyOf,
+  definePuzzles,
+  goal,
+  keyMoment,
+  ms,
+  not,
+  now,
+  range,
+  run,
+  say,
+  sayTiming,
+  used,
+} from '#/course/author';
 import brief from './brief';
 import {
   hasLamps,
   isOffDiscarded,
   isOffDone,
   isOffUnsent,
+  isOnLate,
   liveLamp,
+  looksOlder,
   receives,
+  stampsLateOn,
+  stampsOffEarlier,
   stillOn,
   usesOnlyA,
 } from './conditions';
@@ -47,6 +65,11 @@ const lostWrite = {
   reaction: { person: 'Ann', mood: 'annoyed', says: 'Still on?' },
 } as const;
 
+const clockJumps = { type: 'clock changed', node: 'A' } as const;
+const startsWithError = (...errorsMs: number[]) => anyOf(...errorsMs.map((error) => used(`slider ${error}`)));
+const startsFast = startsWithError(50, 100, 150);
+const startsSlow = startsWithError(-50, -100, -150);
+
 export default definePuzzles(
   {
     kind: 'live',
@@ -75,12 +98,16 @@ export default definePuzzles(
       { when: [isOffDone], text: 'The replicas disagree', status: 'degraded' },
     ],
     explanations: [
-      say(
-        'B’s slow clock gave “off” the earlier timestamp, so both replicas threw it away.',
-        run.inOrder(receives('on'), receives('off')),
-      ),
+      {
+        ...say(
+          'B’s slow clock gave “off” the earlier timestamp, so both replicas threw it away.',
+          not(isOnLate),
+        ),
+        keyMoment: stampsOffEarlier,
+      },
       {
         ...say('Ann’s old “on” arrived after her “off”, and got the later timestamp.'),
+        keyMoment: stampsLateOn,
         unreached: 'It takes a short delay of “on”, and a restart of Ann before it arrives.',
       },
     ],
@@ -90,26 +117,78 @@ export default definePuzzles(
         '“Off” never reached a running replica. Can it arrive, and still lose?',
         run.has(receives('off'), 0),
       ),
+      say('“On” never reached a running replica, so the lamp was never on.', run.has(receives('on'), 0)),
+      say('“Off” arrived, but its “done” didn’t get back to Ann in time.', not(isOffDone)),
+      sayTiming('“On” has the later timestamp, but your fault keeps it from reaching B.', looksOlder),
       say(
-        '“On” never reached a running replica, so “off” was the only write. Let both arrive.',
-        run.has(receives('on'), 0),
-      ),
-      say('“Off” arrived, but Ann didn’t get the answer. She must hear “done”.', not(isOffDone)),
-      sayTiming(
-        'The winning write hasn’t reached the other replica. What happens once they can talk again?',
+        'Your fault only keeps “off” from one replica. To lose at both, it needs the earlier timestamp.',
         not(hasLamps('off', 'off')),
       ),
-      say('After her restart, Ann sent “off” to A too. So one clock stamped both writes.', usesOnlyA),
+      say('After her restart, Ann sent “off” to A too, so one clock stamped both writes.', usesOnlyA),
       say(
         'The timestamps were equal, and B’s write wins a tie. You are very close.',
         run.counts('stampLeadMs', 0),
       ),
       say(
-        'The timestamp of “off” was {stampLeadMs} ms later. Where does B get that timestamp from?',
+        'Your fault changed no clock, so “off” still got the later timestamp, by {stampLeadMs} ms.',
         isClockRight,
       ),
       say('By the two clocks, “off” came {stampLeadMs} ms after “on”. Can you make it seem to come before?'),
     ],
+    harderGoal: {
+      id: 'corrected-clock',
+      text: 'Keep the lamp on by correcting A’s clock.',
+      when: [isOffDiscarded],
+      system: {
+        scenario: adapt(liveLamp, { knobs: { 'a-clock': { kind: range(-150, 150, 50, 'ms') } } }),
+        variant: { knobs: { 'b-clock': 0, ...oneReplica.knobs } },
+        slider: 'a-clock',
+        action: { label: 'Correct A', command: { verb: 'clock', node: 'A', offsetUs: 0 } },
+        timeline: {
+          ...timeline,
+          untilUs: 580 * ms,
+          bars: [],
+          marks: [
+            { on: clockJumps, label: 'jumps back', tone: 'waiting', when: [startsFast] },
+            { on: clockJumps, label: 'jumps ahead', tone: 'waiting', when: [startsSlow] },
+            ...timeline.marks,
+          ],
+        },
+      },
+      start: ['slider -100', 'action from 510ms'],
+      prompt: 'A now stamps both writes. Set its clock wrong, and drag the moment at which it is corrected.',
+      hint: 'A’s clock must show less for “off” than it did for “on”. Which kind of wrong clock jumps back when you correct it?',
+      solution: ['slider 100', 'action from 450ms'],
+      explanations: [
+        {
+          ...say(
+            'A fast clock jumps back when you correct it. So even one clock can put two writes in the wrong order.',
+          ),
+          keyMoment: keyMoment(
+            { after: receives('off') },
+            'A’s clock has jumped back, so “off” looks older than “on”.',
+            run.has(clockJumps),
+            looksOlder,
+          ),
+        },
+      ],
+      misses: [
+        say(
+          'A’s clock was already right, so the correction changed nothing.',
+          not(anyOf(startsFast, startsSlow)),
+        ),
+        sayTiming(
+          'The correction came {gap} before “on” arrived, so both timestamps were right.',
+          run.inOrder(clockJumps, receives('on')),
+        ),
+        sayTiming(
+          'The correction came {gap} after “off” was stamped, so both timestamps were equally wrong.',
+          run.inOrder(receives('off'), clockJumps),
+        ),
+        say('The slow clock jumped ahead when you corrected it, so “off” looked even newer.', startsSlow),
+        say('The clock jumped back by 50 ms, but the writes were 60 ms apart.', startsWithError(50)),
+      ],
+    },
   },
   {
     kind: 'break',

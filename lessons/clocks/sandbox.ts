@@ -1,18 +1,32 @@
-import { anyOf, defineSandbox, ms, not, now, run, say } from '#/course/author';
+import {
+  allOf,
+  anyOf,
+  defineSandbox,
+  disturbed,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  used,
+} from '#/course/author';
 import {
   hasLamps,
   isOffDiscarded,
   isOffDone,
   isOffUnsent,
+  isOnLate,
   liveLamp,
   receives,
+  stampsLateOn,
+  stampsOffEarlier,
   stillOn,
   usesOnlyA,
 } from './conditions';
 import timeline from './timeline';
 
 const counts = now.params({ timestamps: 'counter' });
-const isOnLate = run.inOrder(receives('off'), receives('on'));
 const isOverwritten = [
   isOffDone,
   isOnLate,
@@ -27,6 +41,11 @@ const sharesVersion = [
   ...['on', 'off'].map((contains) => run.has({ type: 'persisted', contains })),
   not(givesVersion(2)),
 ];
+const isOnLost = run.has(receives('on'), 0);
+/** The replicas' updates affect a version only if both replicas take writes. */
+const isUntouched = not(
+  anyOf(used('slider'), disturbed('write'), allOf(disturbed('gossip'), not(usesOnlyA))),
+);
 
 export default defineSandbox({
   replays: 'ignore-the-off',
@@ -42,46 +61,126 @@ export default defineSandbox({
   timeline,
   settleUs: 1500 * ms,
   switches: [
-    { id: 'one', label: 'Write only to A', off: { knobs: { 'both-replicas': true } } },
-    { id: 'versions', label: 'Use versions', off: { params: { timestamps: 'wall clock' } } },
-    { id: 'reject', label: 'Reject old versions', off: { params: { checksVersions: false } } },
+    {
+      id: 'one',
+      label: 'Write only to A',
+      off: { knobs: { 'both-replicas': true } },
+      attack: ['off one', 'delay A B 60ms', 'slider -100'],
+    },
+    {
+      id: 'versions',
+      label: 'Use versions',
+      off: { params: { timestamps: 'wall clock' } },
+      attack: ['off versions', 'off one', 'slider -100'],
+    },
+    {
+      id: 'reject',
+      label: 'Reject old versions',
+      off: { params: { checksVersions: false } },
+      attack: ['off reject', 'delay ann A 150ms from 394ms to 450ms'],
+    },
   ],
   outcomes: [
     { ...stillOn, when: [isOffDiscarded] },
     { ...stillOn, when: isOverwritten },
     { when: sharesVersion, text: 'Two writes got version 1', status: 'violated' },
+    { when: [not(isOffDone), not(...isOffRejected)], text: '“Off” wasn’t confirmed', status: 'uncovered' },
+    {
+      when: [isOffDone, not(hasLamps('off', 'off'))],
+      text: 'Only one replica has “off”',
+      status: 'uncovered',
+    },
+    { when: [isOffDone, anyOf(isOnLost, isUntouched)], text: 'The lamp is off', status: 'untested' },
     { when: isOffRejected, text: '“Off” was rejected', status: 'degraded' },
-    { when: [not(isOffDone)], text: '“Off” wasn’t confirmed', status: 'degraded' },
     { when: [hasLamps('off', 'off')], text: 'The lamp is off', status: 'ok' },
-    { when: [isOffDone], text: 'Only one replica has “off”', status: 'degraded' },
   ],
   reasons: [
-    say('B’s slow clock gave “off” the earlier timestamp.', isOffDiscarded, not(counts)),
-    say('Ann’s old “on” arrived last, and got the higher stamp.', ...isOverwritten),
+    {
+      ...say('B’s slow clock gave “off” the earlier timestamp.', isOffDiscarded, not(counts)),
+      keyMoment: stampsOffEarlier,
+    },
+    {
+      ...say(
+        'Ann’s old “on” arrived after her “off”, and A didn’t check whether it was out of date.',
+        ...isOverwritten,
+      ),
+      keyMoment: stampsLateOn,
+    },
+    {
+      ...say(
+        'Neither replica had heard of the other’s write, so the versions can’t tell which is newer.',
+        ...sharesVersion,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'delivered', kind: 'write', nth: 2 } },
+        'A and B each count alone, so both writes have version 1.',
+        ...sharesVersion,
+      ),
+    },
+    {
+      ...say(
+        'Ann missed the “done” with version 1, so her “off” was out of date. She must try again.',
+        ...isOffRejected,
+      ),
+      keyMoment: keyMoment(
+        { after: receives('off') },
+        'The lamp is at v1, which Ann hasn’t seen. The answer is “no”.',
+        ...isOffRejected,
+      ),
+    },
     say(
-      'Neither replica had heard of the other’s write. The versions can’t tell which is newer.',
-      ...sharesVersion,
+      'Ann was down, so she never sent it. The fixes don’t cover that, but she got no false “done”.',
+      isOffUnsent,
     ),
-    say('Ann sent it before she knew of version 1. She must try again.', ...isOffRejected),
-    say('Ann was down, so she never sent it.', isOffUnsent),
     say(
-      'It never reached a running A, and no other replica may take writes.',
+      'It never reached a running replica. The fixes don’t resend it, but Ann got no false “done”.',
       run.has(receives('off'), 0),
-      now.params({ roundRobin: false }),
     ),
-    say('It never reached a running replica.', run.has(receives('off'), 0)),
-    say('It arrived, but Ann got no answer in time. She can’t tell whether it was saved.', not(isOffDone)),
-    say('The replicas will agree once their updates get through.', not(hasLamps('off', 'off'))),
     say(
-      'Ann’s old “on” arrived last, but its version was out of date, so A rejected it.',
-      isOnLate,
-      hasRejected,
+      'It arrived, but Ann got no answer in time. The fixes don’t cover that, but she got no false “done”.',
+      not(isOffDone),
     ),
-    say('“On” never arrived, so “off” was the only write.', run.has(receives('on'), 0)),
-    say('Both versions came from A, so the clocks didn’t matter.', counts, usesOnlyA),
+    say(
+      'The replicas’ updates don’t get through. The fixes don’t cover that, but “off” is still saved.',
+      not(hasLamps('off', 'off')),
+    ),
+    {
+      ...say(
+        'Ann’s old “on” arrived last, but its version was out of date, so A rejected it.',
+        isOnLate,
+        hasRejected,
+      ),
+      keyMoment: keyMoment(
+        { after: receives('on') },
+        'The lamp is already at v1, so A says “no” to the old “on”.',
+        isOnLate,
+        hasRejected,
+      ),
+    },
+    say('“On” never arrived, so there was nothing to put in order. Try delaying it instead.', isOnLost),
+    say(
+      'No clock was wrong, and no write was slowed. Try the slider, or delay only Ann’s “on”.',
+      isUntouched,
+    ),
+    {
+      ...say(
+        'A numbered both writes as they arrived, and read no clock. So “off” got the higher version.',
+        counts,
+        usesOnlyA,
+      ),
+      keyMoment: keyMoment(
+        { after: receives('off') },
+        'A counts instead of reading a clock: “on” is v1, “off” is v2.',
+        givesVersion(2),
+        not(isOnLate),
+      ),
+    },
     say('By luck, B had already heard of version 1, so it gave “off” version 2.', counts),
-    say('A’s clock stamped both writes. That works until this clock is set back.', usesOnlyA),
-    say('The two clocks didn’t give “off” an earlier timestamp this time.'),
+    say(
+      'A’s clock stamped both writes. By luck, they came in order, and that clock wasn’t set back.',
+      usesOnlyA,
+    ),
+    say('By luck, the two clocks didn’t give “off” an earlier timestamp this time.'),
   ],
   goals: [
     {

@@ -26,13 +26,13 @@ export default defineTimeline({
   marks: [
     {
       on: stamps('off'),
-      label: 'clock: {l:ms}, loses',
+      label: 'off {l:ms}: loses',
       tone: 'harm',
       when: [isOffDiscarded, not(counts)],
     },
     ...['on', 'off'].flatMap((value) => [
       { on: stamps(value), label: `“${value}” gets v{c}`, when: [counts] },
-      { on: stamps(value), label: 'clock: {l:ms}' },
+      { on: stamps(value), label: `${value} {l:ms}` },
     ]),
     { on: { type: 'sent', kind: 'rejected' }, label: 'rejects it', tone: 'waiting' },
     { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },

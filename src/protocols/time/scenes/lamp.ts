@@ -13,6 +13,7 @@ import {
   drawClock,
   drawStoreMessage,
   getStored,
+  getValueTone,
   markStored,
   markWrite,
   placeCircle,
@@ -73,11 +74,8 @@ function drawComparison(run: SceneRun): Mark[] {
   const second = stamps.findLast(({ value }) => value.call === secondCall);
   const differenceMs = first && second ? (second.value.timestamp.l - first.value.timestamp.l) / 1000 : 0;
   const countDifference = first && second ? second.value.timestamp.c - first.value.timestamp.c : 0;
-  // In a tie, B's write wins.
-  const side =
-    Math.sign(differenceMs || countDifference) || (first?.node === 'B' && second?.node === 'A' ? -1 : 1);
   const dx = 104;
-  const verdict = side > 0 ? 'loses to' : 'beats';
+  const verdict = ['beats', 'ties with', 'loses to'][1 + Math.sign(differenceMs || countDifference)] ?? '';
   const drawStamp = (stamp: typeof first, key: string, place: Point, replica: string): Mark =>
     stamp
       ? {
@@ -87,7 +85,7 @@ function drawComparison(run: SceneRun): Mark[] {
           size: 15,
           look: 'solid',
           text: `${key}: ${formatValue(stamp.value.value)} ${formatStamp(stamp.value.timestamp)}`,
-          tone: markWrite(run, stamp.value.call, 'stored'),
+          tone: markWrite(run, stamp.value.call, getValueTone(stamp.value.value)),
         }
       : // It waits at the replica, so that it glides from there.
         { type: 'text', key, at: at(replica), text: '' };

@@ -2,7 +2,7 @@
 
 import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk } from '#/engine/contracts/selectors';
-import type { Micros } from '#/engine/sim';
+import type { Json, Micros } from '#/engine/sim';
 import { formatValue } from '#/engine/text';
 import { getCells } from '../replica';
 import { formatStamp } from '../timestamp';
@@ -33,6 +33,9 @@ export const drawClock = (
 export const getStored = ({ view }: SceneRun, replica: string) =>
   getCells(getNodeDisk(view.nodes.find(({ id }) => id === replica)))[''];
 
+/** Tells the two rival writes of a scene apart. */
+export const getValueTone = (value: Json) => (value === 'on' || value === 'cancelled' ? 'waiting' : 'stored');
+
 /** Returns red for a write that was harmed. */
 export const markWrite = ({ history, mark }: SceneRun, call: string, otherwise: SceneTone) =>
   mark(
@@ -46,7 +49,7 @@ export function markStored(run: SceneRun, replica: string): SceneTone {
   const stored = getStored(run, replica);
   return run.mark(
     writes.slice(writes.findIndex(({ id }) => id === stored?.call) + 1),
-    stored ? 'stored' : 'plain',
+    stored ? getValueTone(stored.value) : 'plain',
   );
 }
 
@@ -66,11 +69,14 @@ export const drawStoreMessage: Scene['drawMessage'] = (message) => {
   const { kind, body } = asMessage<TimeMessages>(message);
   switch (kind) {
     case 'write':
-      return { text: formatValue(body.value), tone: 'stored', look: 'solid' };
+      return { text: formatValue(body.value), tone: getValueTone(body.value), look: 'solid' };
     case 'gossip': {
       const cell = body.cells[''];
       return cell
-        ? { text: `${formatValue(cell.value)} ${formatStamp(cell.timestamp)}`, tone: 'stored' }
+        ? {
+            text: `${formatValue(cell.value)} ${formatStamp(cell.timestamp)}`,
+            tone: getValueTone(cell.value),
+          }
         : null;
     }
     case 'done':

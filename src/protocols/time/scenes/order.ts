@@ -3,17 +3,25 @@
 import type { Mark, Scene, SceneRun } from '#/engine/contracts/scene';
 import { getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
-import type { NodeView } from '#/engine/sim';
+import { hybridClock, type NodeView } from '#/engine/sim';
 import { formatDuration, formatValue } from '#/engine/text';
 import { isCommitWaitTimer, type ReplicaState } from '../replica';
 import { formatStamp } from '../timestamp';
-import type { Discard, Stamp } from '../types';
-import { describeWrite, drawClock, drawStoreMessage, getStored, markStored, placeCircle } from './marks';
+import type { Stamp } from '../types';
+import {
+  describeWrite,
+  drawClock,
+  drawStoreMessage,
+  getStored,
+  markStored,
+  markWrite,
+  placeCircle,
+} from './marks';
 
 /** Puts the pinned timestamp at the side of the dial, clear of the tag below it. */
 const DIAL_PERIOD_US = 200_000;
 const DIAL_SIZE = 64;
-const COOK: Mark = { type: 'person', at: [194, 160], name: 'Cook', mood: 'calm', size: 42 };
+const COOK: Mark = { type: 'person', at: [212, 142], name: 'Cook', mood: 'calm', size: 42 };
 
 const getStamps = ({ history }: SceneRun) => getEffects<Stamp>(history, 'stamp');
 
@@ -23,12 +31,20 @@ function describeWait(replica: NodeView): string {
   return Object.keys(getNodeState<ReplicaState>(replica)?.awaitingTimestamp ?? {}).length > 0 ? 'asks T' : '';
 }
 
-/** Names the timestamp that lost to the stored write. Empty if none has. */
-function describeLoser(run: SceneRun, replica: string): string {
-  const discard = getEffects<Discard>(run.history, 'discard').findLast(({ node }) => node === replica)?.value;
-  if (!discard || discard.kept.call !== getStored(run, replica)?.call) return '';
-  const [winner, loser] = [discard.kept, discard.discarded].map(({ timestamp }) => formatStamp(timestamp));
-  return winner === loser ? 'wins a tie' : `beats ${loser}`;
+/** Says in a sentence how the two timestamps compare, once both writes have one. */
+function drawComparison(run: SceneRun): Mark[] {
+  const [order, cancellation] = ['A', 'B'].map(
+    (id) => getStamps(run).findLast(({ node }) => node === id)?.value,
+  );
+  if (!order || !cancellation) return [];
+  const [first, second] = [order, cancellation].map(({ timestamp }) => formatStamp(timestamp));
+  const sentences = [
+    `“Cancelled” looks older, because ${second} is before ${first}.`,
+    `Both are stamped ${first}, and B’s write wins a tie.`,
+    `“Cancelled” is newer, because ${second} is after ${first}.`,
+  ];
+  const text = sentences[1 + Number(hybridClock.compare(cancellation.timestamp, order.timestamp))] ?? '';
+  return [{ type: 'text', at: [212, 236], size: 15, text, tone: markWrite(run, cancellation.call, 'plain') }];
 }
 
 function drawReplica(run: SceneRun, replica: NodeView): Mark[] {
@@ -36,13 +52,14 @@ function drawReplica(run: SceneRun, replica: NodeView): Mark[] {
   const stored = getStored(run, node);
   const tone = markStored(run, node);
   const timer = replica.timers.find(({ name }) => isCommitWaitTimer(name));
-  const [x, y] = run.at(node, node === 'A' ? -66 : 66, 60);
-  const wait = describeWait(replica);
+  const [x, y] = run.at(node, node === 'A' ? -70 : 70, 56);
+  // A write that is still hidden is drawn as an outline.
+  const shown = stored ?? (timer && getStamps(run).findLast((stamp) => stamp.node === node)?.value);
   const line = { type: 'text', node, size: 15 } as const;
   const marks: Mark[] = [
     ...drawClock(run, node, DIAL_SIZE, DIAL_PERIOD_US, {
       name: `Server ${node}`,
-      nameAt: [x, y - 26],
+      nameAt: [x, y - 24],
       // Once both writes have their timestamps, the readings decide nothing more.
       hasDigits: !run.hasEnded && getStamps(run).length < 2,
       pin: node === 'B' ? getPin(run) : undefined,
@@ -54,10 +71,17 @@ function drawReplica(run: SceneRun, replica: NodeView): Mark[] {
       width: 84,
       size: 15,
       tone,
-      ...(stored ? { text: formatValue(stored.value), look: 'tint' } : { text: 'empty', look: 'ghost' }),
+      text: shown ? formatValue(shown.value) : 'empty',
+      look: stored ? 'tint' : 'ghost',
     },
-    { ...line, at: [x, y + 25], tone, text: stored ? `time ${formatStamp(stored.timestamp)}` : '' },
-    { ...line, at: [x, y + 44], tone: wait ? 'waiting' : tone, text: wait || describeLoser(run, node) },
+    {
+      ...line,
+      at: [x, y + 24],
+      size: 14,
+      tone,
+      text: shown ? `stamped ${formatStamp(shown.timestamp)}` : '',
+    },
+    { ...line, at: [x, y + 43], tone: 'waiting', text: describeWait(replica) },
   ];
   if (timer) marks.push({ type: 'timer', node, dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt });
   return marks;
@@ -90,7 +114,7 @@ function drawClient(run: SceneRun, node: string): Mark[] {
     {
       type: 'text',
       node,
-      at: at(node, isShop ? -24 : 24, 30),
+      at: at(node, isShop ? -36 : 36, 30),
       text,
       size: 15,
       // Never green: a write that is done may still be too slow, or lose.
@@ -124,17 +148,22 @@ function drawNode(run: SceneRun, node: NodeView): Mark[] {
 }
 
 export const orderScene: Scene = {
-  size: [436, 244],
+  size: [424, 246],
   maxBend: 8,
   place: () => ({
-    A: placeCircle([122, 59], DIAL_SIZE),
-    B: placeCircle([314, 59], DIAL_SIZE),
-    time: placeCircle([218, 19], 34),
-    shop: { at: [122, 203], shape: 'box', size: [76, 34] },
-    bank: { at: [314, 203], shape: 'box', size: [76, 34] },
+    A: placeCircle([126, 55], DIAL_SIZE),
+    B: placeCircle([298, 55], DIAL_SIZE),
+    time: placeCircle([212, 19], 34),
+    shop: { at: [126, 184], shape: 'box', size: [76, 34] },
+    bank: { at: [298, 184], shape: 'box', size: [76, 34] },
   }),
 
-  draw: (run) => [...run.view.nodes.flatMap((node) => drawNode(run, node)), ...drawBank(run), COOK],
+  draw: (run) => [
+    ...run.view.nodes.flatMap((node) => drawNode(run, node)),
+    ...drawBank(run),
+    ...drawComparison(run),
+    COOK,
+  ],
   drawMessage: drawStoreMessage,
   isQuietLink: (a, b) => a === 'time' || b === 'time',
 };
