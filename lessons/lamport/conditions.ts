@@ -1,6 +1,6 @@
 /** What the puzzles, the timeline and the sandbox share. */
 
-import { adapt, ms, now, range, run, withoutNodes } from '#/course/author';
+import { adapt, anyOf, keyMoment, ms, not, now, range, run, withoutNodes } from '#/course/author';
 import scenario from './scenario';
 
 export const withoutDoor = withoutNodes(scenario, 'door');
@@ -25,6 +25,42 @@ export const hasAllLines = run.counts('lines', 6);
 export const losesMessage = run.has({ type: 'dropped' });
 export const missesOrder = run.counts('number of shop', { atMost: 1 });
 export const isClockRight = now.node('payment', { offsetUs: 0 });
+
+export const JOBS = ['pizza', 'taco'];
+export const logs = (node: string, job: string) =>
+  ({ type: 'persisted', key: 'log', node, contains: job }) as const;
+/** Holds if this is the log's first line that stands above its cause. */
+export const isFirstMisplaced = (node: string, job: string) =>
+  run.hasFacts({ firstMisplaced: { line: { node, job } } });
+export const isMisplaced = (node: string, job: string) =>
+  anyOf(isFirstMisplaced(node, job), run.counts(`misplaced of ${node}`, 2));
+
+export const cooksTooEarly = (job: string) =>
+  keyMoment(
+    { after: logs('kitchen', job) },
+    `The ${job} is cooked now, but its “paid” has a later time.`,
+    isByClock,
+    isMisplaced('kitchen', job),
+  );
+export const countsBackAt = (node: string, name: string) =>
+  keyMoment(
+    { after: logs(node, 'pizza') },
+    `The late pizza gets a smaller number from ${name} than the taco.`,
+    run.inOrder(logs(node, 'taco'), logs(node, 'pizza')),
+    run.counts(`misplaced of ${node}`, 1),
+  );
+export const ignoresShop = keyMoment(
+  { after: { type: 'persisted', key: 'log', node: 'payment' } },
+  'Payment ignores Shop’s number, so “paid” gets only a 1.',
+  ignoresMessages,
+  run.counts('number of payment', 1),
+);
+export const countsOn = keyMoment(
+  { after: logs('kitchen', 'pizza') },
+  'The pizza’s number grows at each step, whatever the clocks say.',
+  not(isByClock),
+  run.satisfies('Lamport timestamps follow causes'),
+);
 
 export const cookedFirst = {
   when: [isByClock, isCookedFirst],

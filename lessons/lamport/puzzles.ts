@@ -3,26 +3,38 @@ import {
   constantLatency,
   definePuzzles,
   delay,
+  disturbed,
   goal,
   inFlight,
   invoke,
+  keyMoment,
+  link,
   message,
   ms,
   not,
   now,
   run,
   say,
+  sayTiming,
   second,
 } from '#/course/author';
 import {
   cookedFirst,
+  cooksTooEarly,
+  countsBackAt,
+  countsOn,
   hasAllLines,
   ignoresMessages,
+  ignoresShop,
   isByClock,
   isClockRight,
   isCookedFirst,
+  isFirstMisplaced,
   isInOrder,
+  isMisplaced,
   isPaymentEarly,
+  JOBS,
+  logs,
   losesMessage,
   missesOrder,
   paidFirst,
@@ -47,6 +59,14 @@ const countFrom = (counterRule: string, label: string) => ({
   label,
   variant: { knobs: { sort: 'number' }, params: { counterRule } },
 });
+
+const reachesKitchen = (job: string) => run.inOrder(logs('payment', job), logs('kitchen', job));
+const blamesOnly = (job: string) => [run.counts('misplaced', 1), isFirstMisplaced('kitchen', job)];
+const isPizzaDelayed = run.inOrder(logs('payment', 'taco'), logs('kitchen', 'pizza'));
+const slowClockMiss = say(
+  'Payment’s slow clock moved “paid” up, which is false too. Can you move it below “cooked”?',
+  isPaymentEarly,
+);
 
 export default definePuzzles(
   {
@@ -76,28 +96,82 @@ export default definePuzzles(
       { when: [hasAllLines], text: 'Causes still come first', status: 'ok' },
       { when: [isInOrder], text: 'Lines are missing', status: 'degraded' },
     ],
-    explanations: [say('Kitchen did nothing wrong. Payment’s fast clock moved “paid” down the log.')],
-    misses: [
-      say(
-        'Payment’s slow clock moved “paid” up, which is false too. Can you move it below “cooked”?',
-        isPaymentEarly,
+    explanations: JOBS.map((job) => ({
+      ...say(
+        `Kitchen did nothing wrong. Payment’s fast clock moved the ${job}’s “paid” down the log.`,
+        isMisplaced('kitchen', job),
       ),
+      keyMoment: cooksTooEarly(job),
+    })),
+    misses: [
+      slowClockMiss,
       say(
-        'A message that doesn’t arrive removes lines, but moves none. What decides where a line goes?',
+        'Your fault stopped an order. That removes lines, but moves none. What decides where a line goes?',
         losesMessage,
       ),
       say(
         'Shop took no orders while it was down. That removes lines, but moves none. What decides where a line goes?',
         missesOrder,
       ),
+      say('Your fault changed no clock, so each effect still got a later time than its cause.', isClockRight),
       say(
-        'While all clocks are right, an effect always gets a later time than its cause. Who writes those times?',
-        isClockRight,
-      ),
-      say(
-        'The messages took long enough to hide the error of Payment’s clock. Can the error exceed their travel time?',
+        'The pizza took {gap} to reach Kitchen, and Payment’s clock wasn’t ahead by more than that.',
+        reachesKitchen('pizza'),
       ),
     ],
+    harderGoal: {
+      id: 'only-the-taco',
+      text: 'Make only the taco look cooked before it was paid.',
+      when: blamesOnly('taco'),
+      system: { faultDurationUs: 30 * ms, timeline: { ...timeline, untilUs: 870 * ms } },
+      start: ['slider 200', 'delay payment kitchen 70ms from 800ms to 830ms'],
+      prompt: 'Now both orders look wrong. Drag the delay along the timeline, and set Payment’s clock.',
+      hint: 'A late order gets a later “cooked”. Which order needs that? And how large a clock error can it then hide?',
+      solution: ['slider 80', 'delay payment kitchen 70ms from 630ms to 660ms'],
+      outcomes: [
+        ...JOBS.map((job) => ({
+          ...cookedFirst,
+          when: blamesOnly(job),
+          text: `Only the ${job} looks wrong`,
+        })),
+        { ...cookedFirst, text: 'Both orders look wrong' },
+      ],
+      explanations: [
+        {
+          ...say(
+            'The pizza’s slow trip hid the clock’s error. The faster a message is, the smaller the error that shows.',
+          ),
+          keyMoment: cooksTooEarly('taco'),
+        },
+      ],
+      misses: [
+        slowClockMiss,
+        sayTiming(
+          'Your delay gave the taco a later “cooked”, which hid the clock’s error for the wrong order.',
+          ...blamesOnly('pizza'),
+        ),
+        say(
+          'The delayed pizza took {gap} to reach Kitchen, but Payment’s clock was ahead by even more.',
+          reachesKitchen('pizza'),
+          isPizzaDelayed,
+          isCookedFirst,
+        ),
+        sayTiming(
+          'Your delay slowed the taco. The pizza still took only {gap}, which is less than the clock’s error.',
+          reachesKitchen('pizza'),
+          disturbed('job'),
+          isCookedFirst,
+        ),
+        sayTiming(
+          'Your delay met no order on its way to Kitchen, so the clock’s error hit both alike.',
+          isCookedFirst,
+        ),
+        say(
+          'The taco took {gap} to reach Kitchen, and Payment’s clock wasn’t ahead by more than that.',
+          reachesKitchen('taco'),
+        ),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -138,6 +212,7 @@ export default definePuzzles(
           ),
         ],
         success: 'Each line got a larger number than the message that caused it, without any wall clock.',
+        keyMoments: [cooksTooEarly('pizza'), ignoresShop, countsOn],
       },
       {
         title: 'Late pizza',
@@ -158,6 +233,16 @@ export default definePuzzles(
         ],
         success:
           'The pizza came late, but no stamp went back: each is larger than the sender’s stamp, and than its server’s last stamp.',
+        keyMoments: [
+          ignoresShop,
+          countsBackAt('payment', 'Payment'),
+          keyMoment(
+            { after: logs('payment', 'pizza') },
+            'The pizza is paid after the taco, and gets the larger stamp.',
+            run.inOrder(logs('payment', 'taco'), logs('payment', 'pizza')),
+            isInOrder,
+          ),
+        ],
       },
     ],
     outcomes: [

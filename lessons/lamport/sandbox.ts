@@ -1,13 +1,30 @@
-import { defineSandbox, ms, not, now, run, say, second } from '#/course/author';
+import {
+  anyOf,
+  defineSandbox,
+  disturbed,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  second,
+  used,
+} from '#/course/author';
 import {
   cookedFirst,
+  cooksTooEarly,
+  countsBackAt,
+  countsOn,
   hasAllLines,
   ignoresMessages,
+  ignoresShop,
   isByClock,
   isClockRight,
   isCookedFirst,
   isInOrder,
   isPaymentEarly,
+  logs,
   losesMessage,
   missesOrder,
   paidFirst,
@@ -18,6 +35,8 @@ import timeline from './timeline';
 const copiesNumbers = now.params({ counterRule: 'received' });
 const countsBack = [copiesNumbers, not(isInOrder)];
 const isNotAboveCause = run.violates('Lamport timestamps follow causes');
+const isUntouched = not(anyOf(used('slider'), disturbed('job')));
+const LATE_PIZZA = 'delay shop payment 140ms from 582ms to 650ms';
 
 export default defineSandbox({
   replays: 'cook-before-paying',
@@ -31,12 +50,23 @@ export default defineSandbox({
   settleUs: second,
   // A switch that is off also removes those above it.
   switches: [
-    { id: 'larger', label: 'Never count back', off: { params: { counterRule: 'received' } } },
-    { id: 'sender', label: 'Use received number', off: { params: { counterRule: 'own' } } },
+    {
+      id: 'larger',
+      label: 'Never count back',
+      off: { params: { counterRule: 'received' } },
+      attack: ['off larger', LATE_PIZZA],
+    },
+    {
+      id: 'sender',
+      label: 'Use received number',
+      off: { params: { counterRule: 'own' } },
+      attack: ['off sender', LATE_PIZZA],
+    },
     {
       id: 'counter',
       label: 'Sort by counter',
       off: { knobs: { sort: 'clock' }, params: { counterRule: 'larger' } },
+      attack: ['off counter', 'slider 200'],
     },
   ],
   outcomes: [
@@ -44,43 +74,92 @@ export default defineSandbox({
     paidFirst,
     { when: countsBack, text: 'A counter went back', status: 'violated' },
     { when: [isNotAboveCause], text: 'The numbers don’t put causes first', status: 'violated' },
-    { when: [hasAllLines], text: 'Causes come first', status: 'ok' },
-    { when: [isInOrder], text: 'Lines are missing', status: 'degraded' },
+    { when: [not(hasAllLines)], text: 'Lines are missing', status: 'uncovered' },
+    { when: [isUntouched], text: 'Causes come first', status: 'untested' },
+    { when: [isInOrder], text: 'Causes come first', status: 'ok' },
   ],
   reasons: [
-    say('Payment’s clock was fast by more than a message’s travel time.', isByClock, isCookedFirst),
-    say('Payment’s clock was slow by more than a message’s travel time.', isByClock, isPaymentEarly),
-    say('A late order brought a smaller number, and the server counted on from that.', ...countsBack),
+    {
+      ...say('Payment’s clock was fast by more than an order’s trip to Kitchen.', isByClock, isCookedFirst),
+      keyMoment: cooksTooEarly('pizza'),
+    },
+    {
+      ...say('Payment’s clock was slow by more than an order’s trip from Shop.', isByClock, isPaymentEarly),
+      keyMoment: keyMoment(
+        { after: { type: 'persisted', key: 'log', node: 'payment' } },
+        'Payment’s slow clock puts “paid” above its own “ordered”.',
+        isPaymentEarly,
+      ),
+    },
+    {
+      ...say(
+        'The late pizza brought a 1, and Payment counted on from that, although it was at 3.',
+        ...countsBack,
+        isPaymentEarly,
+      ),
+      keyMoment: countsBackAt('payment', 'Payment'),
+    },
+    {
+      ...say(
+        'A late order brought a small number, and Kitchen counted on from that instead of its own.',
+        ...countsBack,
+      ),
+      keyMoment: countsBackAt('kitchen', 'Kitchen'),
+    },
+    {
+      ...say(
+        'Each server counted only its own lines, so you can’t compare the numbers of two servers.',
+        ignoresMessages,
+        isNotAboveCause,
+      ),
+      keyMoment: ignoresShop,
+    },
     say(
-      'Each server counted only its own lines, so you can’t compare the numbers of two servers.',
-      ignoresMessages,
-      isNotAboveCause,
-    ),
-    say(
-      'A message didn’t arrive, and no clock can bring it back. But no line is above its cause.',
+      'An order was lost on its way, and no counter can bring it back. But no line is above its cause.',
       losesMessage,
     ),
-    say('Shop took no orders while it was down. But no line is above its cause.', missesOrder),
-    say('All wall clocks were right this time.', isByClock, isClockRight),
-    say('By luck, the messages took long enough to hide the clock’s error.', isByClock),
-    say('No order overtook the other, so no server got an old number. That was luck.', copiesNumbers),
     say(
-      'Each line got a larger number than its cause, and than its server’s last line. No wall clock took part.',
+      'Shop took no orders while it was down, which no counter can fix. But no line is above its cause.',
+      missesOrder,
     ),
+    say(
+      'No clock was wrong, and no order was late. Try the slider, or let the taco overtake the pizza.',
+      isUntouched,
+    ),
+    say(
+      'By luck, all wall clocks were right, and a delay alone can’t put an effect first.',
+      isByClock,
+      isClockRight,
+    ),
+    {
+      ...say('By luck, the messages took long enough to hide the clock’s error.', isByClock),
+      keyMoment: keyMoment(
+        { after: logs('kitchen', 'pizza') },
+        'The pizza is slow enough for its three lines to stay in order.',
+        isInOrder,
+      ),
+    },
+    say('By luck, neither order overtook the other, so no server got an old number.', copiesNumbers),
+    {
+      ...say(
+        'Each line got a larger number than its cause, and than its server’s last line. No wall clock took part.',
+      ),
+      keyMoment: countsOn,
+    },
   ],
   goals: [
     {
-      id: 'sandbox-1',
-      text: 'Make a server’s counter go back.',
-      when: countsBack,
-      hint: 'Switch off “Never count back”. Give a link a long delay, and end it early, so that the taco overtakes the pizza.',
-      solution: ['off larger', 'delay shop payment 200ms from 582ms to 650ms'],
+      id: 'kitchen-counts-back',
+      text: 'Make Kitchen’s counter go back, but not Payment’s.',
+      when: [...countsBack, not(isPaymentEarly)],
+      hint: 'Switch off “Never count back”. Let the taco overtake the pizza after Payment: use a long delay, and end it early.',
+      solution: ['off larger', 'delay payment kitchen 140ms from 582ms to 690ms'],
     },
     {
       id: 'sandbox-2',
       text: 'Sort by time, with a clock error of +200 ms, and get all six lines in order.',
       when: [isByClock, now.node('payment', { offsetUs: 200 * ms }), hasAllLines, isInOrder],
-      hint: 'A slow network hides a wrong clock. Which message must take 200 ms?',
+      hint: 'A slow network hides a wrong clock. Which messages must take 200 ms?',
       solution: ['off counter', 'slider 200', 'delay payment kitchen 200ms'],
     },
   ],

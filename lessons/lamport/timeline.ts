@@ -1,5 +1,5 @@
-import { defineTimeline, ms, run } from '#/course/author';
-import { isByClock } from './conditions';
+import { defineTimeline, ms } from '#/course/author';
+import { isByClock, isMisplaced, JOBS, logs } from './conditions';
 
 const line = { type: 'persisted', key: 'log' } as const;
 
@@ -13,12 +13,14 @@ export default defineTimeline({
   ],
   bars: [],
   marks: [
-    ...['payment', 'kitchen'].map((node) => ({
-      on: { ...line, node },
-      label: '{text} {clock:ms}',
-      tone: 'harm' as const,
-      when: [isByClock, run.counts(`misplaced of ${node}`, 2)],
-    })),
+    ...['payment', 'kitchen'].flatMap((node) =>
+      JOBS.map((job) => ({
+        on: logs(node, job),
+        label: '{text} {clock:ms}',
+        tone: 'harm' as const,
+        when: [isByClock, isMisplaced(node, job)],
+      })),
+    ),
     { on: line, label: '{text} {clock:ms}', tone: 'stored', when: [isByClock] },
     { on: line, label: '{text} #{number}', tone: 'stored' },
   ],
