@@ -6,6 +6,7 @@ import { mergeLines } from '#/protocols/logical-clocks/merged-log';
 import { ZERO_TIME } from '#/protocols/logical-clocks/timestamps';
 import type { LogLine } from '#/protocols/logical-clocks/types';
 import { formatStamp } from '#/protocols/time/timestamp';
+import { logs } from './conditions';
 import * as variants from './scenario';
 
 const lanes = ['shop', 'payment', 'kitchen'];
@@ -13,7 +14,6 @@ const lanes = ['shop', 'payment', 'kitchen'];
 const getLine = (entry: Entry) => ('value' in entry ? entry.value : null) as unknown as LogLine;
 const getStamp = (entry: Entry) => formatStamp(getLine(entry).time ?? ZERO_TIME);
 
-const logs = (node: string) => ({ type: 'persisted', node, key: 'log' }) as const;
 const getLines = (facts: PictureRun) => mergeLines(facts.finished.view);
 const findMerged = (entry: Entry, facts: PictureRun) =>
   getLines(facts).find(({ node }) => node === entry.node);
@@ -24,7 +24,9 @@ const formatOffset = (offsetMs: number) =>
 const BACKUPS = Array.from({ length: 16 }, (_, i) => 900 + 20 * i);
 
 function describeBackup(facts: PictureRun, backupMs: number): Wording {
-  const saved = getLines(facts).filter(({ isInBackup }) => isInBackup);
+  const saved = getLines(facts)
+    .filter(({ isInBackup }) => isInBackup)
+    .toSorted((a, b) => a.step - b.step);
   const orphan = saved.find(({ misplacedCause }) => misplacedCause);
   const asOf = `As of ${formatNumber(backupMs)} ms`;
   if (orphan)

@@ -1,25 +1,35 @@
 import {
+  adapt,
   definePuzzles,
   delay,
   goal,
   inFlight,
+  keyMoment,
   message,
   ms,
   not,
   now,
+  range,
   run,
   say,
   second,
   withoutNodes,
 } from '#/course/author';
 import {
+  backsUpPayment,
+  copiesOldTime,
+  hasCounted,
   isBaked,
   isBroken,
   isInaccurate,
   isPaid,
+  isSaved,
   isUnordered,
+  keepsOrderTime,
+  logs,
   openingScenario,
   paidOnly,
+  pullsKitchen,
   scenario,
 } from './conditions';
 import shop from './scenario';
@@ -35,7 +45,6 @@ const orderAt = (atMs: number) => ({
 const hasCountedToTwo = run.counts('highest count of payment', { atLeast: 2 });
 const isCounterZero = run.counts('count of payment', 0);
 const isBakedInTime = run.counts('clock of kitchen', { atMost: 1200 });
-const isBakingSaved = run.counts('saved of kitchen', 1);
 const shopIsDown = say('Shop was down, so it never took the order. Let the order through.', isUnordered);
 
 export default definePuzzles(
@@ -51,7 +60,7 @@ export default definePuzzles(
     hints: ['The backup sees only timestamps. What must Payment’s clock show when Nora pays?'],
     scenario: openingScenario,
     variant: { knobs: { 'payment-clock': 0 } },
-    healthy: 'All is well: all three steps come after 1,000 ms, so the backup has none of them.',
+    healthy: 'All three steps are stamped after 1,000 ms, so the backup has none of them.',
     slider: 'payment-clock',
     timeline,
     settleUs: second,
@@ -64,25 +73,75 @@ export default definePuzzles(
       { when: [isPaid], text: 'The backup has no payment', status: 'ok' },
     ],
     explanations: [
-      say('Payment’s slow clock stamped the payment before its order, and the backup ends between the two.'),
+      {
+        ...say(
+          'Payment’s slow clock stamped the payment before its order, and the backup ends between the two.',
+        ),
+        keyMoment: backsUpPayment,
+      },
     ],
     misses: [
       shopIsDown,
-      say('Payment never got the order. Let it through, and watch the timestamps.', not(isPaid)),
+      say('Your fault kept the order from Payment, so there is no payment to back up.', not(isPaid)),
       say(
-        'Kitchen never got the order. That doesn’t change the payment’s timestamp. What does?',
+        'Your fault kept the order from Kitchen, but “paid” already had its timestamp by then.',
         not(isBaked),
       ),
       say(
-        'Payment’s clock was right, so it showed more than 1,000 ms. What if it is wrong?',
+        'Your fault changed no clock, so “paid” was stamped {overshoot of payment} ms too late for the backup.',
         now.node('payment', { offsetUs: 0 }),
       ),
       say(
-        'The payment now looks older than its order, but it is still too late for the backup. Make it earlier.',
+        'The payment now looks older than its order, but it is still {overshoot of payment} ms too late for the backup.',
         run.counts('time of payment', { atMost: 1099 }),
       ),
-      say('Payment’s clock showed more than 1,000 ms when the order arrived. Can it show less?'),
+      say('Payment’s clock stamped “paid” {overshoot of payment} ms too late for the backup.'),
     ],
+    harderGoal: {
+      id: 'move-the-edge',
+      text: 'Break the backup with a fast clock instead.',
+      when: [isBroken],
+      system: {
+        scenario: adapt(scenario, {
+          knobs: { backup: { label: 'Back up to', kind: range(940, 1340, 20, 'ms') } },
+          stop: { atUs: timeline.untilUs },
+        }),
+        variant: { knobs: { 'payment-clock': 120 } },
+        slider: 'backup',
+        // The slider moves the backup's edge on the stage, which lanes would hide on a phone.
+        timeline: undefined,
+      },
+      start: ['slider 1020'],
+      prompt:
+        'Payment’s clock is now 120 ms fast. Move the backup’s edge until it has a step without its cause.',
+      hint: 'Each arrow leads from a cause to its effect. Which arrow points backwards now?',
+      solution: ['slider 1220'],
+      outcomes: [
+        { when: [isBroken], text: 'Baked, but never paid', status: 'violated' },
+        { when: [not(isBroken)], text: 'This backup makes sense', status: 'ok' },
+      ],
+      explanations: [
+        {
+          ...say(
+            'Payment’s fast clock made the second arrow point backwards. A backup breaks if its edge cuts such an arrow.',
+          ),
+          keyMoment: keyMoment(
+            { after: logs('kitchen') },
+            '“Baked” lands in the backup, but its payment stays outside.',
+            isSaved('kitchen'),
+            not(isSaved('payment')),
+          ),
+        },
+      ],
+      misses: [
+        say('It has all three steps, so no cause is missing.', isSaved('payment')),
+        say(
+          'It has an order without its payment. That is fine: the shop really was in that state.',
+          isSaved('shop'),
+        ),
+        say('It ends {overshoot of shop} ms before the order, so it has none of the steps.'),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -118,6 +177,7 @@ export default definePuzzles(
         ],
         success:
           'Payment’s clock showed 980, which is inside the backup. But Payment used the order’s later time, so both stay outside.',
+        keyMoments: [backsUpPayment, keepsOrderTime],
       },
       {
         title: 'Slow message',
@@ -133,6 +193,14 @@ export default definePuzzles(
         ],
         success:
           'The backup has the payment and its order. Kitchen’s own clock was later than the old message, so “baked” has the right time.',
+        keyMoments: [
+          copiesOldTime,
+          keyMoment(
+            { after: logs('kitchen') },
+            'The message is old, so Kitchen’s own clock has the better time.',
+            not(hasCounted('kitchen')),
+          ),
+        ],
       },
     ],
     outcomes: [
@@ -218,11 +286,11 @@ export default definePuzzles(
     slider: 'payment-clock',
     timeline,
     settleUs: second,
-    goal: [isBaked, isBakedInTime, not(isBakingSaved)],
+    goal: [isBaked, isBakedInTime, not(isSaved('kitchen'))],
     solution: ['slider 200'],
     outcomes: [
       { when: [not(isBaked)], text: 'The pizza wasn’t baked', status: 'degraded' },
-      { when: [isBakingSaved], text: 'The backup has “baked”', status: 'ok' },
+      { when: [isSaved('kitchen')], text: 'The backup has “baked”', status: 'ok' },
       {
         when: [isBakedInTime],
         text: 'Baked in time, but left out',
@@ -232,18 +300,23 @@ export default definePuzzles(
       { when: [isBaked], text: 'Baked after 1,200 ms', status: 'ok' },
     ],
     explanations: [
-      say('Kitchen took the time from Payment’s fast clock, so its timestamp is {ahead} ms in the future.'),
+      {
+        ...say(
+          'Kitchen took the time from Payment’s fast clock, so its timestamp is {ahead} ms in the future.',
+        ),
+        keyMoment: pullsKitchen,
+      },
     ],
     misses: [
       shopIsDown,
-      say('Kitchen never got the order. Let it through.', not(isBaked)),
+      say('Your fault kept the order from Kitchen, so there was nothing to bake.', not(isBaked)),
       say(
         'The order reached Kitchen late, so the backup is right to leave it out. Can only its timestamp be late?',
         not(isBakedInTime),
       ),
       say(
         'Kitchen took the time from Payment’s message, but that time is still inside the backup. Make it later.',
-        run.counts('count of kitchen', { atLeast: 1 }),
+        hasCounted('kitchen'),
       ),
       say(
         'Kitchen’s own clock was later than the time in the message, so Kitchen used its clock. Can you reverse that?',

@@ -1,10 +1,35 @@
-import { defineSandbox, ms, not, now, run, say, second } from '#/course/author';
-import { isBaked, isBroken, isInaccurate, isUnordered, openingScenario, paidOnly } from './conditions';
+import {
+  anyOf,
+  defineSandbox,
+  disturbed,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  second,
+  used,
+} from '#/course/author';
+import {
+  backsUpPayment,
+  copiesOldTime,
+  hasCounted,
+  isBaked,
+  isBroken,
+  isInaccurate,
+  isUnordered,
+  keepsOrderTime,
+  logs,
+  openingScenario,
+  paidOnly,
+  pullsKitchen,
+} from './conditions';
 import timeline from './timeline';
 
 const isHybrid = now.params({ timestamps: 'hybrid' });
 const isCopied = now.params({ timestamps: 'copied' });
-const hasCounted = (node: string) => run.counts(`count of ${node}`, { atLeast: 1 });
+const isUntouched = not(anyOf(used('slider'), disturbed('job')));
 const isKitchenPulled = [isHybrid, hasCounted('kitchen'), run.counts('ahead', { atLeast: 1 })];
 
 export default defineSandbox({
@@ -19,44 +44,87 @@ export default defineSandbox({
   settleUs: second,
   // With both off, a server has only its wall clock.
   switches: [
-    { id: 'own', label: 'Take the later time', off: { params: { timestamps: 'copied' } } },
-    { id: 'sender', label: 'Use sender’s time', off: { params: { timestamps: 'clock' } } },
+    {
+      id: 'own',
+      label: 'Take the later time',
+      off: { params: { timestamps: 'copied' } },
+      attack: ['off own', 'delay shop payment 180ms'],
+    },
+    {
+      id: 'sender',
+      label: 'Use sender’s time',
+      off: { params: { timestamps: 'clock' } },
+      attack: ['off sender', 'slider -200'],
+    },
   ],
   outcomes: [
     paidOnly,
-    { when: [isInaccurate], text: 'A timestamp is {errorMs} ms too early', status: 'degraded' },
-    { when: [not(isBaked)], text: 'Consistent, but no pizza', status: 'degraded' },
-    { when: isKitchenPulled, text: 'Consistent, but stamped in the future', status: 'degraded' },
+    { when: [isInaccurate], text: 'A timestamp is {errorMs} ms too early', status: 'violated' },
+    { when: [not(isBaked)], text: 'Nora gets no pizza', status: 'uncovered' },
+    { when: [isUntouched], text: 'The backup is consistent', status: 'untested' },
+    { when: isKitchenPulled, text: '“Baked” is stamped in the future', status: 'degraded' },
     { when: [isBaked], text: 'The backup is consistent', status: 'ok' },
   ],
   reasons: [
+    {
+      ...say(
+        'Payment used only its own slow clock, so the payment got an earlier timestamp than its order.',
+        isBroken,
+      ),
+      keyMoment: backsUpPayment,
+    },
+    {
+      ...say(
+        'The servers only copied Shop’s time, which doesn’t advance while a message travels.',
+        isInaccurate,
+        isCopied,
+      ),
+      keyMoment: copiesOldTime,
+    },
     say(
-      'Payment used only its own slow clock, so the payment got an earlier timestamp than its order.',
-      isBroken,
+      'Shop was down, so it never took the order. No clock can fix that, but the backup is consistent.',
+      isUnordered,
     ),
+    say('The order was lost on its way. No clock can fix that, but the backup is consistent.', not(isBaked)),
     say(
-      'The servers only copied Shop’s time, which doesn’t advance while a message travels.',
-      isInaccurate,
+      'No clock was wrong, and no message was late. Try making Payment’s clock slow, or fast.',
+      isUntouched,
+    ),
+    {
+      ...say(
+        'The backup is consistent, but Kitchen took Payment’s time, {ahead} ms ahead of its own clock.',
+        ...isKitchenPulled,
+      ),
+      keyMoment: pullsKitchen,
+    },
+    say(
+      'Each step copied Shop’s time. By luck, the order was quick, so “baked” is only {errorMs} ms too early.',
       isCopied,
     ),
-    say('Shop was down, so it never took the order.', isUnordered),
-    say('A message didn’t arrive, and isn’t sent again. Timestamps can’t repair that.', not(isBaked)),
-    say('Kitchen took the time from Payment’s fast clock, {ahead} ms ahead of its own.', ...isKitchenPulled),
-    say('Each step counted on from Shop’s time. So “baked” is stamped {errorMs} ms too early.', isCopied),
-    say(
-      'Payment’s clock wasn’t past the order’s timestamp, so Payment kept that time, and counted.',
-      hasCounted('payment'),
-    ),
+    {
+      ...say(
+        'Payment’s clock wasn’t past the order’s 1,100. So it stamped 1,100 + 1, which comes after the order.',
+        hasCounted('payment'),
+      ),
+      keyMoment: keepsOrderTime,
+    },
     say(
       'Kitchen’s clock showed exactly the payment’s time, so the counter put “baked” after it.',
       hasCounted('kitchen'),
     ),
-    say('Each clock was already past the sender’s timestamp, so no counter was needed.', isHybrid),
+    {
+      ...say('Each clock was already past the sender’s timestamp, so no counter was needed.', isHybrid),
+      keyMoment: keyMoment(
+        { after: logs('payment') },
+        'Payment’s clock is past the order’s time, so Payment uses it.',
+        not(hasCounted('payment')),
+      ),
+    },
     say(
       'That was luck: the payment is stamped before its order, and a later backup could end between the two.',
       run.counts('time of payment', { atMost: 1099 }),
     ),
-    say('This backup is empty. With wall clocks alone, another one could have an effect without its cause.'),
+    say('By luck, no wall clock was slow enough to stamp a step into this backup.'),
   ],
   goals: [
     {
@@ -67,10 +135,10 @@ export default defineSandbox({
       solution: ['slider -200', 'delay shop payment 180ms'],
     },
     {
-      id: 'sandbox-2',
-      text: 'Make a timestamp more than 200 ms wrong, although no clock is.',
-      when: [isInaccurate],
-      hint: 'Switch off “Take the later time”, so that the servers only copy the sender’s time. Then make that time old.',
+      id: 'only-baked-is-wrong',
+      text: 'With right clocks, stamp only “baked” more than 200 ms too early.',
+      when: [isInaccurate, not(used('slider')), run.counts('clock of payment', { atMost: 1300 })],
+      hint: 'Switch off “Take the later time”, so that the servers only copy the sender’s time. Let that time grow old after Payment.',
       solution: ['off own', 'delay payment kitchen 180ms'],
     },
   ],

@@ -18,8 +18,9 @@ const oracle: SceneOracle = (run) => {
   );
   const isSaved = lines.map(({ time }) => time.l <= Number(params.backupUs));
   const hasOrphan = isSaved.some((saved, i) => saved && isSaved[i - 1] === false);
-  const hasAlt = (text: string) => marks.some(({ alt }) => alt === text);
-  const cards = marks.filter((mark) => mark.type === 'token' && mark.glyph);
+  const steps = marks.filter((mark) => mark.type === 'glyph');
+  const backup = marks.find((mark) => mark.type === 'token');
+  const edgeX = Number(backup?.at[0]) + Number(backup?.width) / 2;
   const hasText = (text: string) => marks.some((mark) => mark.type === 'text' && mark.text === text);
   const stamps = lines.map(({ time: { l, c } }) => `${format(l)}${c > 0 ? ` + ${c}` : ''}`);
   const hasEarlyLine = lines.some(({ time }, i) =>
@@ -47,11 +48,14 @@ const oracle: SceneOracle = (run) => {
     reasons,
     lines.some(({ time, clock }) => time.l !== clock && !hasText(`clock ${format(clock)}`)) &&
       'the clock reading beside a timestamp is missing',
-    cards.length !== lines.length && 'a log lacks a line',
-    lines.some(({ text }, i) => hasAlt(`“${text}” is in the backup`) !== isSaved[i]) &&
+    steps.length !== lines.length && 'a log lacks a line',
+    steps.some(({ at: [x] }, i) => (isSaved[i] ? x > edgeX : x < edgeX)) &&
       'the backup shows the wrong lines',
-    hasText('missing') !== hasOrphan && 'the gap in the backup is wrong',
-    !stamps.every((stamp) => hasText(`at ${stamp}`)) && 'a timestamp is wrong',
+    marks.some((mark) => mark.type === 'arrow' && mark.to[0] < mark.at[0] && mark.tone === 'plain') &&
+      'a backward arrow isn’t marked',
+    !lines.every(
+      ({ text }, i) => hasText(`${text} ${stamps[i]}`) || (hasLostDisk() && hasText(`erased ${stamps[i]}`)),
+    ) && 'a timestamp is wrong',
     run.checkViolation('the backup has the cause of every line', hasOrphan),
     run.checkNumbers({ saved: isSaved.filter(Boolean).length }),
   ];

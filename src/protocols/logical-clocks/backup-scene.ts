@@ -1,103 +1,136 @@
-/** The scene of the backup: each server stamps one step of Nora's order, and the early ones glide into the backup. */
+/** The scene of the backup: each step of Nora's order lands on an axis of timestamps, inside the backup or outside it. */
 
-import type { GlyphName, Mark, Scene, SceneRun } from '#/engine/contracts/scene';
+import { pairs, ticks } from 'd3-array';
+import type { GlyphName, Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk } from '#/engine/contracts/selectors';
-import type { Micros, NodeView } from '#/engine/sim';
+import type { Micros } from '#/engine/sim';
 import { drawClock, placeCircle } from '../time/scenes/marks';
 import { formatStamp } from '../time/timestamp';
 import type { MergedLine } from './merged-log';
 import { findMissingLines, getErasedWrites, getLineWrites, mergeWrittenLines } from './spec';
-import { ZERO_TIME } from './timestamps';
+import { isBefore, ZERO_TIME } from './timestamps';
 import type { ClockDisk, ClockMessages } from './types';
 
 const DIAL_PERIOD_US = 1_400_000;
 const DIAL_SIZE = 46;
 const STEP_GLYPHS: readonly GlyphName[] = ['receipt', 'banknote', 'pizza'];
-const BACKUP = { x: 116, y: 205, width: 228, height: 84 };
+/** These times stand at these places, which leaves room for labels. Times beyond them shrink the scale. */
+const AXIS = { fromUs: 940_000, toUs: 1_340_000, left: 100, right: 266 };
+/** The edges of the backup's box. */
+const [LEFT, TOP, BOTTOM] = [2, 98, 226];
+const LIGHT_TEXT = { type: 'text', size: 14, tone: 'plain', isLight: true } as const;
+
+type GetX = (us: Micros) => number;
 
 const formatTime = (us: Micros) => formatStamp({ l: us, c: 0 });
-const getStepName = (server: NodeView) => getNodeDisk<ClockDisk>(server).task?.text ?? '';
+const getTime = ({ time = ZERO_TIME }: MergedLine) => time;
+const getRowY = (step: number) => 132 + 39 * step;
+const placeLabel = ([x, y]: Point, dx: number) =>
+  ({ at: [x + dx, y], align: dx < 0 ? 'end' : 'start' }) as const;
 
-/** Draws a server's log line with its timestamp, and the clock's reading if that differs. */
-function drawLine(run: SceneRun, server: NodeView, line: MergedLine | undefined): Mark[] {
-  const { at, mark, history } = run;
-  const node = server.id;
-  const card = { type: 'token', node, at: at(node, 0, 44), width: 100, height: 26, size: 15 } as const;
-  if (!line) {
-    const [missing] = run.hasEnded ? findMissingLines(history) : [];
-    const text = missing && `not ${getStepName(server)}`;
-    return [{ ...card, look: 'ghost', text, tone: missing && mark(missing.request, 'waiting') }];
-  }
-  const time = line.time ?? ZERO_TIME;
+/** Draws a step at its timestamp, and its server's clock reading if that differs. */
+function drawLine({ mark, history }: SceneRun, line: MergedLine, getX: GetX): Mark[] {
+  const time = getTime(line);
+  const at: Point = [getX(time.l), getRowY(line.step)];
   const writes = getLineWrites(history, [line]);
   const isErased = getErasedWrites(history).some((write) => writes.includes(write));
-  const tone = mark(writes, line.isInBackup ? 'stored' : undefined);
-  const reading = time.l === line.clock ? '' : `clock ${formatTime(line.clock)}`;
+  // The label stays on its own side of the backup's edge, so a reading on that side stands above it.
+  const side = line.isInBackup ? -1 : 1;
+  const clockSide = Math.sign(line.clock - time.l);
+  const clockAt: Point = [getX(line.clock), at[1] - (clockSide === side ? 17 : 0)];
+  const reading: Mark[] = [
+    { type: 'token', at: clockAt, size: 8, tone: 'plain' },
+    { ...LIGHT_TEXT, ...placeLabel(clockAt, 10 * clockSide), text: `clock ${formatTime(line.clock)}` },
+  ];
+  const text = `${isErased ? 'erased' : line.text} ${formatStamp(time)}`;
   return [
-    { ...card, tone, glyph: STEP_GLYPHS[line.step], text: isErased ? 'erased' : line.text },
-    { type: 'text', node, at: at(node, 0, 68), tone, text: `at ${formatStamp(time)}` },
-    { type: 'text', node, at: at(node, 0, 86), size: 15, tone: 'plain', isLight: true, text: reading },
+    ...(time.l === line.clock ? [] : reading),
+    { type: 'glyph', at, glyph: STEP_GLYPHS[line.step] ?? 'pizza', size: 24, count: isErased ? 0 : 1 },
+    {
+      type: 'text',
+      ...placeLabel(at, 15 * side),
+      size: 15,
+      text,
+      tone: mark(writes, line.isInBackup ? 'stored' : undefined),
+      alt: `${text}, ${line.isInBackup ? 'in' : 'outside'} the backup`,
+    },
   ];
 }
 
-/** Draws a step's place in the backup: its copy, a gap if only its effect is there, or nothing. */
-function drawCopy(run: SceneRun, server: NodeView, step: number, lines: readonly MergedLine[]): Mark[] {
-  const key = `copy ${server.id}`;
-  const x = BACKUP.x + 72 * (step - 1);
-  const glyph = {
-    type: 'glyph',
-    at: [x, BACKUP.y + 2],
-    glyph: STEP_GLYPHS[step] ?? 'pizza',
-    size: 34,
-  } as const;
-  const label = { type: 'text', at: [x, BACKUP.y + 29], size: 15 } as const;
-  const name = getStepName(server);
-  if (lines.some((line) => line.step === step && line.isInBackup))
-    return [
-      { ...glyph, key },
-      { ...label, text: name, alt: `“${name}” is in the backup` },
-    ];
-  // The copy waits at its line, so that it glides from there.
-  const waiting: Mark = { type: 'text', key, at: run.at(server.id, 0, 44), text: '' };
-  const effects = lines.filter((line) => line.step === step + 1 && line.isInBackup);
-  if (effects.length === 0) return [waiting];
-  const tone = run.mark(getLineWrites(run.history, effects), 'waiting');
-  return [
-    waiting,
-    { ...glyph, count: 0, tone },
-    { ...label, text: 'missing', tone, alt: `“${name}” is missing` },
-  ];
+/** Joins a step to its cause. The arrow points backwards if the step has the earlier timestamp. */
+function drawArrow({ mark, history }: SceneRun, cause: MergedLine, line: MergedLine, getX: GetX): Mark {
+  return {
+    type: 'arrow',
+    at: [getX(getTime(cause).l), getRowY(cause.step) + 12],
+    to: [getX(getTime(line).l), getRowY(line.step) - 13],
+    tone: isBefore(line, cause) ? mark(getLineWrites(history, [line]), 'waiting') : 'plain',
+  };
+}
+
+/** Names the steps that never happened, in their rows. */
+function drawMissing({ hasEnded, history, view, mark }: SceneRun, lineCount: number): Mark[] {
+  const [missing] = hasEnded ? findMissingLines(history) : [];
+  if (!missing) return [];
+  return view.nodes.slice(lineCount).map((server, i) => ({
+    type: 'text',
+    at: [AXIS.right, getRowY(lineCount + i)],
+    size: 15,
+    text: `not ${getNodeDisk<ClockDisk>(server).task?.text}`,
+    tone: mark(missing.request, 'waiting'),
+  }));
 }
 
 export const backupScene: Scene = {
-  size: [390, 248],
+  size: [400, 248],
   maxBend: 10,
   place: () => ({
     shop: placeCircle([52, 66], DIAL_SIZE),
-    payment: placeCircle([195, 66], DIAL_SIZE),
-    kitchen: placeCircle([338, 66], DIAL_SIZE),
+    payment: placeCircle([200, 66], DIAL_SIZE),
+    kitchen: placeCircle([348, 66], DIAL_SIZE),
   }),
 
   draw(run) {
-    const lines = mergeWrittenLines(run.history);
-    const { x, y, width, height } = BACKUP;
-    const title = `Backup: stamps up to ${formatTime(Number(run.params.backupUs))}`;
-    const note = lines.some(({ isInBackup }) => isInBackup) ? '' : 'nothing of Nora’s order';
+    const lines = mergeWrittenLines(run.history).toSorted((a, b) => a.step - b.step);
+    const backupUs = Number(run.params.backupUs);
+    const times = [
+      AXIS.fromUs,
+      AXIS.toUs,
+      backupUs,
+      ...lines.flatMap((line) => [line.clock, getTime(line).l]),
+    ];
+    const [fromUs, toUs] = [Math.min(...times), Math.max(...times)];
+    const getX: GetX = (us) =>
+      Math.round(AXIS.left + ((AXIS.right - AXIS.left) * (us - fromUs)) / (toUs - fromUs));
+    const [width, height] = [getX(backupUs) - LEFT, BOTTOM - TOP];
     return [
-      { type: 'token', at: [x, y], width, height, tone: 'stored', look: 'tint' },
-      { type: 'text', at: [x, y - 28], size: 15, tone: 'stored', text: title },
-      { type: 'text', at: [x, y + 10], size: 15, tone: 'plain', isLight: true, text: note },
-      ...run.view.nodes.flatMap((server, step) => [
-        ...drawClock(run, server.id, DIAL_SIZE, DIAL_PERIOD_US, { nameAt: run.at(server.id, 0, -57) }),
-        ...drawLine(
-          run,
-          server,
-          lines.findLast(({ node }) => node === server.id),
-        ),
-        ...drawCopy(run, server, step, lines),
-      ]),
-      { type: 'person', at: [364, y - 2], name: 'Nora', mood: 'calm', size: 48 },
-      { type: 'text', at: [364, y + 33], size: 15, text: 'Nora', alt: '' },
+      {
+        type: 'token',
+        at: [LEFT + width / 2, TOP + height / 2],
+        width,
+        height,
+        tone: 'stored',
+        look: 'tint',
+      },
+      {
+        type: 'text',
+        at: [LEFT + 6, TOP + 12],
+        align: 'start',
+        size: 14,
+        tone: 'stored',
+        text: `Backup to ${formatTime(backupUs)}`,
+      },
+      { type: 'arrow', at: [LEFT, BOTTOM], to: [396, BOTTOM] },
+      { ...LIGHT_TEXT, at: [396, BOTTOM + 13], align: 'end', text: 'timestamp', alt: '' },
+      ...ticks(fromUs, toUs, 2).map(
+        (us): Mark => ({ ...LIGHT_TEXT, at: [getX(us), BOTTOM + 13], text: formatTime(us), alt: '' }),
+      ),
+      ...run.view.nodes.flatMap(({ id }) =>
+        drawClock(run, id, DIAL_SIZE, DIAL_PERIOD_US, { nameAt: run.at(id, 0, -57) }),
+      ),
+      ...pairs(lines, (cause, line) => drawArrow(run, cause, line, getX)),
+      ...lines.flatMap((line) => drawLine(run, line, getX)),
+      ...drawMissing(run, lines.length),
+      { type: 'person', at: [379, 136], name: 'Nora', mood: 'calm', size: 40 },
     ];
   },
 

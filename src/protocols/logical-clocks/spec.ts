@@ -289,6 +289,8 @@ function measureBackup(run: RunSnapshot) {
     return [
       [`saved of ${id}`, saved.filter(({ node }) => node === id).length],
       [`time of ${id}`, l / 1000],
+      // How far that time is after the backup's end.
+      [`overshoot of ${id}`, (l - backupUs) / 1000],
       [`count of ${id}`, c],
       [`highest count of ${id}`, Math.max(0, ...log.map(({ time }) => time?.c ?? 0))],
       [`clock of ${id}`, (log.at(-1)?.clock ?? 0) / 1000],
