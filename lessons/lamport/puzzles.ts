@@ -8,7 +8,6 @@ import {
   inFlight,
   invoke,
   keyMoment,
-  link,
   message,
   ms,
   not,
