@@ -1,6 +1,6 @@
 /** What the puzzles, the timeline and the sandbox ask about a run. */
 
-import { now, run } from '#/course/author';
+import { allOf, anyOf, not, now, run } from '#/course/author';
 
 const CUSTOMER_NAMES = ['Ann', 'Ben', 'Cleo', 'Dan'];
 export const ORDER_NUMBERS = CUSTOMER_NAMES.map((_, i) => i + 1);
@@ -8,6 +8,9 @@ export const ORDER_NUMBERS = CUSTOMER_NAMES.map((_, i) => i + 1);
 export const getOrder = (orderNumber: number) => ({ from: 'app', orderNumber, amount: 1 });
 export const baking = (orderNumber: number) =>
   ({ type: 'persisted', key: 'ledger', contains: getOrder(orderNumber) }) as const;
+export const timeout = (orderNumber: number) =>
+  ({ type: 'timer fired', name: `wait for order ${orderNumber}` }) as const;
+export const appCrash = { type: 'crashed', node: 'app' } as const;
 
 export const hasPizzas = (orderNumber: number, count: number) => run.has(baking(orderNumber), count);
 export const hasOrder = (orderNumber: number, fields: { attempts?: number; status?: string }) =>
@@ -17,8 +20,16 @@ export const sendsOnce = now.params({ sends: 'once' });
 export const skipsRepeats = now.params({ deduplication: 'with the work' });
 export const hasExtraPizza = run.counts('extra', { atLeast: 1 });
 export const hasGivenUp = run.counts('givenUp', { atLeast: 1 });
-export const hasAppCrashed = run.has({ type: 'crashed', node: 'app' });
-export const losesConfirmation = run.has({ type: 'dropped', kind: 'confirmation' });
+/** The app crashed while it was waiting for an “OK”. */
+export const forgetsOrder = anyOf(
+  ...ORDER_NUMBERS.map((orderNumber) =>
+    allOf(
+      run.inOrder({ type: 'sent', contains: getOrder(orderNumber) }, appCrash),
+      not(run.inOrder({ type: 'delivered', to: 'app', contains: orderNumber }, appCrash)),
+      not(sendsOnce, run.has(timeout(orderNumber))),
+    ),
+  ),
+);
 
 /** For each customer: the condition that Sam never baked their pizza, and their complaint. */
 export const hungryCustomers = CUSTOMER_NAMES.map((person, i) => ({

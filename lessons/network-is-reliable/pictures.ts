@@ -7,6 +7,7 @@ import {
   still,
   type Wording,
 } from '#/course/author/pictures';
+import { hasOrder, hasPizzas } from './conditions';
 import * as variants from './scenario';
 
 const DESIGNS = {
@@ -178,6 +179,16 @@ export const sameSilence = still({
           0,
         ),
       ],
+    },
+  ],
+});
+
+export const silentDuplicate = still({
+  checks: [
+    { quote: 'Sam baked #1 twice,', expect: [hasPizzas(1, 2)] },
+    {
+      quote: 'and the app shows “done” for both orders.',
+      expect: [1, 2].map((number) => hasOrder(number, { status: 'confirmed' })),
     },
   ],
 });

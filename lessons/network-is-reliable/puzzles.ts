@@ -1,19 +1,49 @@
-import { definePuzzles, goal, ms, not, now, run, say, sayTiming, used } from '#/course/author';
+import {
+  adapt,
+  allOf,
+  anyOf,
+  definePuzzles,
+  disturbed,
+  goal,
+  keyMoment,
+  ms,
+  not,
+  now,
+  range,
+  run,
+  say,
+  sayMissed,
+  sayTiming,
+  used,
+} from '#/course/author';
 import brief from './brief';
 import {
-  hasAppCrashed,
+  baking,
+  forgetsOrder,
   hasExtraPizza,
   hasGivenUp,
   hasOrder,
   hasPizzas,
   hungryCustomers,
-  losesConfirmation,
+  ORDER_NUMBERS,
+  timeout,
 } from './conditions';
 import { liveScenario, puzzleScenario } from './scenario';
 import timeline from './timeline';
 
 const isOneHungry = run.counts('pizzas', 3);
 const losesOrdersTo = (reason: string) => run.has({ type: 'dropped', kind: 'order', reason }, { atLeast: 2 });
+const losesConfirmation = run.has({ type: 'dropped', kind: 'confirmation' });
+const losesFirst = (kind: string) => run.has({ type: 'dropped', kind, message: 1 });
+
+/** By this order's timeout, the app has given up on a lost order and on a baked one. */
+const givesUpOnBoth = (last: number) => {
+  const numbers = ORDER_NUMBERS.slice(0, last);
+  return [
+    anyOf(...numbers.map((n) => allOf(run.has(timeout(n)), hasPizzas(n, 0)))),
+    anyOf(...numbers.map((n) => allOf(run.has(timeout(n)), run.inOrder(baking(n), timeout(last))))),
+  ];
+};
 
 export default definePuzzles(
   {
@@ -42,7 +72,7 @@ export default definePuzzles(
         ({ isHungry, reaction }) =>
           ({
             when: [isOneHungry, isHungry],
-            text: '{givenUp} given up, 1 hungry',
+            text: `Only ${reaction.person} stays hungry`,
             status: 'degraded',
             reaction,
           }) as const,
@@ -52,16 +82,22 @@ export default definePuzzles(
         text: 'Sam baked {pizzas} of the 4 pizzas',
         status: 'degraded',
       },
-      { when: [hasGivenUp], text: '{givenUp} given up, but all 4 eat', status: 'degraded' },
-      { when: [run.counts('pizzas', 4)], text: '4 orders, 4 pizzas', status: 'ok' },
+      { when: [hasGivenUp], text: 'All 4 customers eat', status: 'degraded' },
+      { when: [run.counts('pizzas', 4)], text: 'All 4 customers eat', status: 'ok' },
     ],
     explanations: [
-      say(
-        'One order never reached Sam. Another was baked, but its “OK” was lost. To the app, both look the same.',
-        losesConfirmation,
-        not(hasAppCrashed),
-      ),
-      say('One order never reached Sam. Another was baked, but got no “OK” in time. The app gave up anyway.'),
+      ...ORDER_NUMBERS.slice(1).map((last) => ({
+        ...say(
+          'The app gave up on an order that Sam never saw, and on one that he baked. To the app, both look the same.',
+          ...givesUpOnBoth(last),
+        ),
+        keyMoment: keyMoment(
+          { after: timeout(last) },
+          'The app has given up on a baked order, and on a lost one.',
+          ...givesUpOnBoth(last),
+        ),
+      })),
+      say('One order never reached Sam. But the app also gave up on an order that he baked.'),
     ],
     misses: [
       say(
@@ -80,28 +116,95 @@ export default definePuzzles(
         'Each lost order leaves a customer hungry. Can you lose only one?',
         run.counts('pizzas', { atMost: 2 }),
       ),
-      say(
-        'The app crashed, and forgot what it was waiting for. It must keep running to give up on an order.',
-        run.has({ type: 'dropped', kind: 'confirmation', reason: 'receiver down' }),
-      ),
+      say('The crash made the app forget an order, instead of giving up on it.', forgetsOrder),
       say(
         'Right idea, but your drop waits for a fourth “OK”, and Sam now sends only three. Drop one of those.',
         isOneHungry,
         used('drop confirmation 4'),
       ),
       say(
-        'You are halfway: one order was lost. Now make the app give up on an order that Sam does bake.',
+        'But the app gave up on only that order. Can it also give up on one that Sam does bake?',
         isOneHungry,
       ),
-      say('Sam bakes a pizza even if its “OK” gets lost. Now lose one order, too.', losesConfirmation),
-      say('Sam bakes a pizza even if its “OK” comes too late. Now lose one order, too.', hasGivenUp),
-      say('Every message arrived. What if you drop one?'),
+      say(
+        'A lost “OK” made the app give up, but Sam had baked that pizza. Now lose one order, too.',
+        losesConfirmation,
+        hasGivenUp,
+      ),
+      say(
+        'A late “OK” made the app give up, but Sam still baked that pizza. Now lose one order, too.',
+        hasGivenUp,
+      ),
+      say(
+        'Your delay lost no order, and each “OK” still came within 150 ms.',
+        anyOf(used('slider'), disturbed('order'), disturbed('confirmation')),
+      ),
+      sayTiming('Your fault stopped no order and no “OK”.'),
     ],
+    harderGoal: {
+      id: 'three-pizzas',
+      text: 'The app now repeats. Get 3 pizzas for one order.',
+      when: [hasPizzas(1, 3)],
+      system: {
+        scenario: adapt(liveScenario, { knobs: { 'travel-time': { kind: range(50, 120, 10, 'ms') } } }),
+        variant: { knobs: { lost: 0 }, params: { orders: 1 } },
+        faultDurationUs: 100 * ms,
+        timeline: {
+          ...timeline,
+          untilUs: 780 * ms,
+          arrows: [
+            { on: { type: 'sent', kind: 'order' }, label: '#1' },
+            { on: { type: 'sent', kind: 'confirmation' }, label: 'OK', isDeciding: true },
+          ],
+          marks: [...timeline.marks, { on: timeout(1), label: 'repeats', tone: 'waiting' }],
+        },
+      },
+      start: ['slider 60', 'cut app kitchen from 30ms to 130ms'],
+      prompt: 'The app repeats every 150 ms, until it hears “OK”. Drag the cut, and set the delay.',
+      hint: 'Two “OK”s must fail, and the cut can stop only one. How else can an “OK” fail?',
+      solution: ['slider 100', 'cut app kitchen from 140ms to 240ms'],
+      outcomes: [
+        { when: [hasExtraPizza], text: '{pizzas} pizzas for one order', status: 'violated' },
+        { when: [hasPizzas(1, 1)], text: 'Only one pizza', status: 'ok' },
+      ],
+      explanations: [
+        {
+          ...say('A lost order costs only time. But a lost “OK” costs a pizza, and so does a late one.'),
+          keyMoment: keyMoment(
+            { after: { ...baking(1), nth: 3 } },
+            'After a lost “OK” and a late one, Sam bakes a third pizza.',
+            losesFirst('confirmation'),
+            hasPizzas(1, 3),
+          ),
+        },
+      ],
+      misses: [
+        sayTiming(
+          'A late “OK” cost an extra pizza. Your cut added none: Sam never saw the order that it stopped.',
+          losesFirst('order'),
+          hasExtraPizza,
+        ),
+        sayTiming(
+          'Your cut stopped the order before Sam saw it, so the repeat only replaced it.',
+          losesFirst('order'),
+        ),
+        say(
+          'The lost “OK” cost an extra pizza. But the next “OK” came within 150 ms, and ended the repeats.',
+          losesFirst('confirmation'),
+        ),
+        sayMissed(
+          { on: { type: 'sent', kind: 'confirmation' }, name: 'the first “OK”' },
+          '{miss} That “OK” ended the repeats.',
+        ),
+      ],
+    },
   },
+  brief,
   {
     kind: 'break',
     id: 'extra-pizza',
     title: 'Get an extra pizza, lose no message',
+    isOptional: true,
     situation:
       'An app sends two orders, and repeats each until Sam confirms it. Sam bakes a pizza for every order message.',
     rules:
@@ -175,5 +278,4 @@ export default definePuzzles(
     ],
     fix: { variant: { knobs: { deduplication: 'with the work' } } },
   },
-  brief,
 );

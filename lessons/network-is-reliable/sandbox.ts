@@ -1,7 +1,8 @@
-import { anyOf, defineSandbox, ms, not, now, run, say } from '#/course/author';
+import { allOf, anyOf, defineSandbox, keyMoment, ms, not, run, say } from '#/course/author';
 import {
+  appCrash,
+  forgetsOrder,
   getOrder,
-  hasAppCrashed,
   hasExtraPizza,
   hasGivenUp,
   hasOrder,
@@ -14,12 +15,14 @@ import {
 import { liveScenario } from './scenario';
 import timeline from './timeline';
 
-const losesOrder = run.has({ type: 'dropped', kind: 'order' });
+const orderLoss = { type: 'dropped', kind: 'order' } as const;
 const isPending = (number: number) => hasOrder(number, { status: 'pending' });
 const isAllBaked = run.counts('pizzas', 4);
 const isStillRepeating = anyOf(...ORDER_NUMBERS.map(isPending));
 const hasRepeated = run.has({ type: 'sent', kind: 'order' }, { atLeast: 5 });
-const hasSkipped = run.has({ type: 'delivered', kind: 'order' }, { atLeast: 5 });
+const secondCopy = (number: number) => ({ type: 'delivered', contains: getOrder(number), nth: 2 }) as const;
+const arrivesTwice = (number: number) =>
+  run.has({ type: 'delivered', contains: getOrder(number) }, { atLeast: 2 });
 
 /** The app has sent the order and will never send it again, and Sam hasn't baked it. */
 const isLost = (number: number) => [
@@ -27,7 +30,7 @@ const isLost = (number: number) => [
   hasPizzas(number, 0),
   not(isPending(number)),
 ];
-const isAnyLost = not(...ORDER_NUMBERS.map((number) => not(...isLost(number))));
+const isAnyLost = anyOf(...ORDER_NUMBERS.map((number) => allOf(...isLost(number))));
 
 export default defineSandbox({
   replays: 'leave-one-hungry',
@@ -40,64 +43,110 @@ export default defineSandbox({
   timeline,
   settleUs: 1350 * ms,
   switches: [
-    { id: 'repeats', label: 'App repeats', off: { knobs: { sends: 'once' } } },
-    { id: 'ids', label: 'Sam checks IDs', off: { knobs: { deduplication: 'never' } } },
+    {
+      id: 'repeats',
+      label: 'App repeats',
+      off: { knobs: { sends: 'once' } },
+      attack: ['off repeats', 'drop order 2 app>kitchen'],
+    },
+    {
+      id: 'ids',
+      label: 'Sam checks IDs',
+      off: { knobs: { deduplication: 'never' } },
+      attack: ['off ids', 'drop confirmation 1 kitchen>app'],
+    },
   ],
   outcomes: [
     {
       when: [hasExtraPizza],
-      text: '{pizzas} pizzas, {extra} not ordered',
+      text: 'Sam baked an order again',
       status: 'violated',
       reaction: { person: 'Sam', mood: 'annoyed', says: 'Who pays for this?' },
     },
     ...hungryCustomers.map(
       ({ reaction }, i) =>
         ({
-          when: isLost(i + 1),
+          when: [...isLost(i + 1), sendsOnce],
           text: 'Sam baked {pizzas} of the 4 pizzas',
           status: 'violated',
           reaction,
         }) as const,
     ),
-    { when: [not(isAllBaked)], text: '{pizzas} of 4 pizzas so far', status: 'degraded' },
+    { when: [isAnyLost], text: 'An order is lost for ever', status: 'uncovered' },
+    { when: [not(isAllBaked)], text: '{pizzas} of 4 pizzas so far', status: 'uncovered' },
+    { when: [forgetsOrder], text: '4 orders, 4 pizzas', status: 'uncovered' },
+    { when: [not(hasRepeated), not(hasGivenUp)], text: '4 orders, 4 pizzas', status: 'untested' },
     { when: [isStillRepeating], text: '4 pizzas, but the app still waits', status: 'degraded' },
-    { when: [hasGivenUp], text: '4 pizzas, but the app gave up on {givenUp}', status: 'degraded' },
-    { when: [isAllBaked], text: '4 orders, 4 pizzas', status: 'ok' },
+    { when: [hasGivenUp], text: '4 pizzas, but the app gave up', status: 'degraded' },
+    { when: [hasRepeated], text: '4 pizzas, with repeats', status: 'degraded' },
   ],
   reasons: [
+    ...ORDER_NUMBERS.map((number) => ({
+      ...say(
+        `No “OK” for #${number} came in time, so the app repeated it. Without IDs, Sam baked every copy that arrived.`,
+        hasExtraPizza,
+        arrivesTwice(number),
+      ),
+      keyMoment: keyMoment(
+        { before: secondCopy(number) },
+        `Sam has baked #${number}, and the same order is coming again.`,
+        hasPizzas(number, 1),
+      ),
+    })),
+    {
+      ...say('The app sends each order only once, so a lost order stays lost.', isAnyLost, sendsOnce),
+      keyMoment: keyMoment(
+        { after: orderLoss },
+        'Sam misses this order, and the app sends no other copy.',
+        run.has(orderLoss),
+      ),
+    },
+    {
+      ...say(
+        'An order was lost, and the app’s crash ended its repeats. Neither fix keeps orders on the app’s disk.',
+        isAnyLost,
+      ),
+      keyMoment: keyMoment(
+        { after: appCrash },
+        'The app crashes, and forgets an order that has no “OK”.',
+        forgetsOrder,
+      ),
+    },
     say(
-      'No “OK” came in time, so the app repeated an order that did arrive. Sam baked every copy.',
-      hasExtraPizza,
-    ),
-    say('The app sends each order only once, so a lost order stays lost.', isAnyLost, sendsOnce),
-    say(
-      'An order was lost, and then the app’s crash ended the repeats. A sender must keep its orders on disk.',
-      isAnyLost,
-      hasAppCrashed,
-    ),
-    say(
-      'The app is down, so it takes no more orders.',
+      'No order was lost or baked twice. But neither fix helps while the app is down, and takes no orders.',
       run.counts('orders', { atMost: 3 }),
-      now.node('app', { status: 'crashed' }),
     ),
     say(
-      'No order is forgotten: the app is still repeating. But only a copy that reaches Sam can become a pizza.',
+      'Nothing is lost for ever, because the app still repeats. But the fixes need a copy to reach Sam in the end.',
       not(isAllBaked),
       isStillRepeating,
+    ),
+    say(
+      'The app crashed, and forgot an unconfirmed order. Neither fix covers that, but luckily Sam got the order.',
+      forgetsOrder,
     ),
     say(
       'Sam has baked every order, but the app can’t know that until each “OK” gets through.',
       isStillRepeating,
     ),
-    say('Sam baked every order. But an “OK” didn’t come in time, and the app never asks again.', hasGivenUp),
+    say('An “OK” didn’t come in time, but every order arrived. Without repeats, that was luck.', hasGivenUp),
+    ...ORDER_NUMBERS.map((number) => ({
+      ...say(
+        `The app repeated each unconfirmed order. When #${number} arrived again, Sam knew its ID, and didn’t bake it twice.`,
+        arrivesTwice(number),
+      ),
+      keyMoment: keyMoment(
+        { after: secondCopy(number) },
+        `Order #${number} is here again, and Sam only repeats his “OK”.`,
+        hasPizzas(number, 1),
+      ),
+    })),
+    say('The app repeated each lost order, until a copy reached Sam.', hasRepeated, skipsRepeats),
     say(
-      'The app repeated each unconfirmed order, so none stayed lost. Sam skipped the copies that he already had.',
-      losesOrder,
-      hasSkipped,
+      'The app sent repeats, but Sam got only one copy of each order. Without IDs, that was luck.',
+      hasRepeated,
     ),
-    say('The app repeated an order that did arrive. Sam knew its number, and skipped it.', hasSkipped),
-    say('The app sent repeats, and exactly one copy of each order reached Sam.', hasRepeated, isAllBaked),
-    say('Every order reached Sam on its first try.', isAllBaked),
+    say('Each “OK” came in time, so neither fix was needed. Try dropping an order, or an “OK”.'),
   ],
   goals: [
     {

@@ -1,5 +1,13 @@
 import { defineTimeline, ms } from '#/course/author';
-import { baking, getOrder, hasExtraPizza, ORDER_NUMBERS, sendsOnce, skipsRepeats } from './conditions';
+import {
+  baking,
+  getOrder,
+  hasExtraPizza,
+  ORDER_NUMBERS,
+  sendsOnce,
+  skipsRepeats,
+  timeout,
+} from './conditions';
 
 /** Shows that a lost order and a lost “OK” look the same on the app's lane, and differ only on Sam's. */
 export default defineTimeline({
@@ -10,19 +18,16 @@ export default defineTimeline({
     { on: { type: 'sent', kind: 'confirmation' }, label: '' },
   ],
   bars: [],
-  marks: ORDER_NUMBERS.flatMap((number) => {
-    const timeout = { type: 'timer fired', name: `wait for order ${number}`, nth: 1 } as const;
-    return [
-      { on: { ...baking(number), nth: 1 }, label: 'bakes', tone: 'stored' },
-      { on: baking(number), label: 'again', tone: 'harm', when: [hasExtraPizza] },
-      {
-        on: { type: 'delivered', contains: getOrder(number), nth: 2 },
-        label: 'skips',
-        tone: 'ok',
-        when: [skipsRepeats],
-      },
-      { on: timeout, label: 'gives up', tone: 'waiting', when: [sendsOnce] },
-      { on: timeout, label: 'repeats', tone: 'waiting' },
-    ];
-  }),
+  marks: ORDER_NUMBERS.flatMap((number) => [
+    { on: { ...baking(number), nth: 1 }, label: 'bakes', tone: 'stored' },
+    { on: baking(number), label: 'again', tone: 'harm', when: [hasExtraPizza] },
+    {
+      on: { type: 'delivered', contains: getOrder(number), nth: 2 },
+      label: 'skips',
+      tone: 'ok',
+      when: [skipsRepeats],
+    },
+    { on: timeout(number), label: 'gives up', tone: 'waiting', when: [sendsOnce] },
+    { on: { ...timeout(number), nth: 1 }, label: 'repeats', tone: 'waiting' },
+  ]),
 });
