@@ -1,7 +1,25 @@
-import { crash, definePuzzles, goal, ms, now, restart, run, say, sayTiming, second } from '#/course/author';
+import {
+  adapt,
+  crash,
+  definePuzzles,
+  goal,
+  keyMoment,
+  ms,
+  not,
+  now,
+  restart,
+  run,
+  say,
+  sayMissed,
+  sayTiming,
+  second,
+  used,
+} from '#/course/author';
 import brief from './brief';
 import {
   answersRepeat,
+  bringsNewKey,
+  chargeOf,
   chargesBothKeys,
   chargesOneKeyTwice,
   deliversNoTry,
@@ -11,11 +29,13 @@ import {
   paysNothing,
   paysOnce,
   paysTooMuch,
+  runsTwoCharges,
   sendsNothing,
+  tryArrives,
 } from './conditions';
 import reloadBrief from './reload-brief';
 import scenario, { liveScenario, pressAgain } from './scenario';
-import timeline from './timeline';
+import timeline, { overtaking } from './timeline';
 
 const network = { holds: ['order', 'confirmation'], untilUs: 1000 * ms, opening: ['wait'] };
 
@@ -53,7 +73,7 @@ export default definePuzzles(
     replaces: ['press-pay-again'],
     title: 'Make one pizza cost $20',
     situation:
-      'Each press of Pay gets an ID, called a key, and Payments skips keys that it has saved. Without a receipt, Nora’s phone retries once. If it gives up, Nora presses Pay once more.',
+      'Each press of Pay gets an ID, called a key, and the service, Payments, charges only for a new key. Without a receipt, Nora’s phone retries once. If it gives up, she presses again.',
     rules: 'Make Nora pay $20 for one $10 pizza.',
     concept: 'One key per purchase',
     hints: [
@@ -62,7 +82,7 @@ export default definePuzzles(
     ],
     scenario: liveScenario,
     variant: { knobs: { crashes: false, retries: 1 }, params: { timeoutUs: 200 * ms }, script: [pressAgain] },
-    healthy: 'All is well: Payments charges $10, saves key 1, and sends a receipt.',
+    healthy: 'All is well: the service, Payments, charges $10, saves key 1, and sends a receipt.',
     slider: 'travel-time',
     timeline,
     settleUs: 2 * second,
@@ -74,14 +94,20 @@ export default definePuzzles(
       { when: [paysNothing], text: 'Nothing charged', status: 'degraded' },
     ],
     explanations: [
-      say(
-        'No receipt came in time, so Nora pressed Pay again. To Payments, key 2 is a new purchase.',
-        ...chargesBothKeys,
-      ),
-      say(
-        'Two tries with one key arrived before that key was saved. You have found the next puzzle’s bug.',
-        chargesOneKeyTwice,
-      ),
+      {
+        ...say(
+          'No receipt came in time, so Nora pressed Pay again. To Payments, key 2 is a new purchase.',
+          ...chargesBothKeys,
+        ),
+        keyMoment: bringsNewKey,
+      },
+      {
+        ...say(
+          'Two tries with one key arrived before that key was saved. You have found the next puzzle’s bug.',
+          chargesOneKeyTwice,
+        ),
+        keyMoment: runsTwoCharges,
+      },
     ],
     misses: [
       say('Her phone was down, so it sent no payment. Let Nora pay, and attack the receipts.', sendsNothing),
@@ -104,22 +130,80 @@ export default definePuzzles(
         hasGivenUp,
       ),
       say(
-        'The key worked: Payments recognised the retry. Can you stop both receipts, so that the phone gives up?',
+        'The retry carried key 1 too, so it wasn’t charged. A receipt then came before the phone gave up.',
         answersRepeat,
       ),
-      say(
-        'The phone sent two tries, but Payments finished only one. Can you stop the receipts instead?',
-        run.has({ type: 'sent', kind: 'order' }, 2),
+      sayTiming(
+        'The first try never reached Payments, so the retry made the only charge. Can you stop the receipts instead?',
+        run.has({ type: 'dropped', kind: 'order', message: 1 }),
       ),
-      say('The receipt came within 200 ms, so the phone didn’t even retry. Can you stop the receipt?'),
+      say(
+        'The retry was lost, but the first receipt still came before the phone gave up.',
+        run.has({ type: 'dropped', kind: 'order' }),
+      ),
+      sayTiming(
+        'The crash interrupted a try before it was charged, so the other try made the only charge.',
+        run.has(tryArrives, 2),
+      ),
+      sayMissed(
+        { on: { type: 'sent', kind: 'confirmation' }, name: 'the receipt' },
+        '{miss}',
+        not(used('crash')),
+      ),
+      say('The receipt still came within 200 ms, so the phone didn’t even retry.'),
     ],
+    harderGoal: {
+      id: 'key-2-first',
+      text: 'Get key 2 charged first, and key 1 after it.',
+      when: [run.inOrder(chargeOf(2), chargeOf(1))],
+      system: {
+        scenario: adapt(liveScenario, {
+          workload: [{ at: 100 * ms, node: 'phone', op: { f: 'pay', value: 10 } }],
+          playbackUsPerSecond: 83 * ms,
+          faultDefaults: { atUs: 100 * ms, downtimeUs: 200 * ms, delayUs: 550 * ms },
+        }),
+        timeline: overtaking,
+      },
+      start: ['delay phone till 550ms from 200ms to 800ms'],
+      prompt: 'This delay adds 550 ms to each message that it meets. Drag its two ends.',
+      hint: 'Two tries carry key 1, and either can be charged. Key 2 must overtake both.',
+      solution: ['delay phone till 550ms from 70ms to 420ms'],
+      outcomes: [
+        { ...overcharged, when: [run.inOrder(chargeOf(1), chargeOf(2))], text: '$20, but key 1 came first' },
+        { when: [paysOnce], text: 'Only key 1 was charged', status: 'ok' },
+      ],
+      explanations: [
+        {
+          ...say(
+            'Nothing was charged yet when Nora pressed again. But giving up doesn’t cancel a try that is on its way.',
+          ),
+          keyMoment: keyMoment(
+            { before: { ...tryArrives, message: 1 } },
+            'Key 2 is charged, while key 1 is still on its way.',
+            run.has(chargeOf(2)),
+            paysOnce,
+          ),
+        },
+      ],
+      misses: [
+        sayMissed({ on: { type: 'sent', kind: 'order' }, name: 'the first try' }, '{miss}'),
+        sayTiming(
+          'Your delay ended before the retry left. The retry got a receipt, so Nora never pressed again.',
+          run.inOrder({ ...tryArrives, message: 2 }, { ...tryArrives, message: 1 }),
+        ),
+        sayTiming(
+          'Your delay held key 2 back too, so it was charged {gap} after key 1.',
+          run.inOrder(chargeOf(1), chargeOf(2)),
+        ),
+      ],
+    },
   },
   {
     kind: 'break',
     id: 'beat-the-key',
     title: 'Beat the key: charge Nora twice',
     situation:
-      'Nora’s $10 payment and its retry carry the same ID, called a key. Payments skips a request if its key is saved. If not, it charges the card, which takes 80 ms, and then saves the key.',
+      'Nora’s $10 payment and its retry carry the same ID, called a key. If that key isn’t saved yet, the payment service charges the card, which takes 80 ms, and then saves the key.',
     rules:
       'Get Nora charged twice with the same <Term name="idempotency key">key</Term>. You decide when each message arrives.',
     concept: 'Check-then-act race',

@@ -173,7 +173,8 @@ export const paymentScene: Scene = {
   drawMessage(message) {
     const { kind, body } = asMessage<OrdersMessages>(message);
     if (kind !== 'order' || !('amount' in body)) return { glyph: 'receipt', size: 28 };
-    return { text: `pay $${body.amount}, key ${body.orderNumber}`, tone: 'stored', look: 'solid', size: 15 };
+    const tone = body.orderNumber === 1 ? 'stored' : 'waiting';
+    return { text: `pay $${body.amount}, key ${body.orderNumber}`, tone, look: 'solid', size: 15 };
   },
 
   describeEvent(event) {
