@@ -2,32 +2,41 @@ import {
   breaks,
   definePuzzles,
   goal,
+  keyMoment,
   ms,
   not,
   run,
   say,
+  sayMissed,
+  sayTiming,
   second,
   sliderChoice,
   withoutNodes,
 } from '#/course/author';
 import {
   allBaked,
+  arrivesTooLate,
+  findsOldKitchen,
   hasAllPizzas,
   hasPhoneCrashed,
   hungry,
   isMisdirected,
+  keepsOldAddress,
   keepsOrderBack,
   liveMove,
   losesOrder,
   misdirected,
   moveAt,
   noraAlone,
+  samMoves,
+  secondOrder,
   usesStaleCopy,
 } from './move';
 import scenario from './scenario';
-import timeline from './timeline';
+import timeline, { oneLookup } from './timeline';
 
 const hasUsedOakStreet = run.has({ type: 'persisted', node: 'new', key: 'ledger' });
+const answerArrives = { type: 'delivered', kind: 'address' } as const;
 
 const wrongOrders = { number: 'misdirected', label: 'Wrong shop', atMost: 0 };
 const lookups = { number: 'lookups', label: 'Lookups', atMost: 2 };
@@ -52,14 +61,20 @@ export default definePuzzles(
     solution: ['slider 6'],
     outcomes: [{ ...misdirected, status: 'degraded' }, hungry, allBaked],
     explanations: [
-      say(
-        'Nora’s phone still had “Elm St”, so it didn’t ask the book, and couldn’t learn of the move.',
-        ...usesStaleCopy,
-      ),
-      say('“Elm St” was true when the book said it. But Sam moved before the order got there.'),
+      {
+        ...say(
+          'Nora’s phone still had “Elm St”, so it didn’t ask the book, and couldn’t learn of the move.',
+          ...usesStaleCopy,
+        ),
+        keyMoment: keepsOldAddress,
+      },
+      {
+        ...say('“Elm St” was true when the book said it. But Sam moved before the order got there.'),
+        keyMoment: arrivesTooLate,
+      },
     ],
     misses: [
-      say('A lost order reaches no shop at all. Can one arrive, but with an old address?', losesOrder),
+      say('Your fault stopped an order. You need one that arrives, but at the old address.', losesOrder),
       say(
         'Without an answer from the book in time, the phone can’t order. Let it use an old answer instead.',
         keepsOrderBack,
@@ -71,11 +86,59 @@ export default definePuzzles(
         hasPhoneCrashed,
       ),
       say(
+        'Her copy of “Elm St” expired {gap} before her second order, so the phone asked the book again.',
+        run.inOrder({ type: 'timer fired', name: 'address expiry' }, secondOrder),
+        run.has({ ...answerArrives, message: 1, contains: 'old' }),
+      ),
+      say(
         'After the move, the phone asked the book, and heard “Oak St”. What if it still had “Elm St”?',
         hasAllPizzas,
         hasUsedOakStreet,
       ),
     ],
+    harderGoal: {
+      id: 'without-a-cache',
+      text: 'Do it again, with a phone that keeps no address.',
+      when: [isMisdirected],
+      system: {
+        scenario: noraAlone,
+        variant: {
+          knobs: { 'address-ttl': 0 },
+          params: { orders: 1, initialDelayUs: 1200 * ms, timeoutUs: 10 * second },
+          workload: moveAt(4 * second),
+        },
+        faultDurationUs: second,
+        timeline: oneLookup,
+      },
+      start: ['delay nora book 2500ms from 700ms to 1700ms'],
+      prompt: 'This delay makes the order late, and it still finds Sam. Drag the delay along the timeline.',
+      hint: 'The book must be read before the move, and the order must arrive after it.',
+      solution: ['delay nora book 2500ms from 2400ms to 3400ms'],
+      outcomes: [{ when: [run.counts('pizzas', 1)], text: 'The order found Sam', status: 'ok' }],
+      explanations: [
+        {
+          ...say(
+            'A slow question gets a new address. But an answer is a copy too, and it grows old on its way.',
+          ),
+          keyMoment: keyMoment(
+            { before: answerArrives },
+            'Sam has moved, but the answer on its way says “Elm St”.',
+            run.has(samMoves),
+            run.has({ type: 'sent', kind: 'address', contains: 'old' }),
+          ),
+        },
+      ],
+      misses: [
+        sayTiming(
+          'You delayed the question. It reached the book {gap} after the move, so the answer was “Oak St”.',
+          run.inOrder(samMoves, { type: 'delivered', kind: 'lookup' }),
+        ),
+        sayMissed(
+          { on: { type: 'sent', kind: 'address' }, name: 'the book’s answer' },
+          '{miss} The order came before the move.',
+        ),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -89,7 +152,7 @@ export default definePuzzles(
     hints: [
       'First find a TTL that needs few lookups. How long after the move can the phone then still use Elm St?',
     ],
-    scenario: { ...noraAlone, stop: { atUs: 20 * second }, playbackUsPerSecond: 2500 * ms },
+    scenario: { ...noraAlone, stop: { atUs: 20 * second } },
     variant: { params: { orders: 5 }, workload: moveAt(second) },
     timeline: { ...timeline, untilUs: 20 * second },
     choices: [
@@ -118,6 +181,7 @@ export default definePuzzles(
           ),
         ],
         success: 'Elm St stayed open until Nora’s last order for it had arrived.',
+        keyMoments: [arrivesTooLate, ...[3, 2, 1].map(findsOldKitchen)],
       },
     ],
     outcomes: [

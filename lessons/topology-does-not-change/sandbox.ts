@@ -1,14 +1,19 @@
-import { anyOf, defineSandbox, not, now, run, say } from '#/course/author';
+import { anyOf, defineSandbox, keyMoment, not, now, run, say } from '#/course/author';
 import {
   allBaked,
+  arrivesTooLate,
+  findsOldKitchen,
   hasAllPizzas,
   hasPhoneCrashed,
   hungry,
   isMisdirected,
+  keepsOldAddress,
   keepsOrderBack,
   liveMove,
   losesOrder,
   misdirected,
+  samMoves,
+  secondOrder,
   usesStaleCopy,
 } from './move';
 
@@ -16,18 +21,13 @@ const drains = not(now.params({ gracePeriodUs: 0 }));
 const hasTimeout = anyOf(
   ...[1, 2, 3].map((order) => run.has({ type: 'timer fired', name: `wait for order ${order}` })),
 );
-const bakesWhileDraining = anyOf(
-  ...[1, 2, 3].map((nth) =>
-    run.inOrder(
-      { type: 'persisted', key: 'moved at' },
-      { type: 'persisted', node: 'old', key: 'ledger', nth },
-    ),
-  ),
-);
+const bakesAfterMove = (nth: number) =>
+  run.inOrder(samMoves, { type: 'persisted', node: 'old', key: 'ledger', nth });
+const bakesWhileDraining = anyOf(...[1, 2, 3].map(bakesAfterMove));
 const outlivesBook = [
   hasAllPizzas,
   now.node('book', { status: 'crashed' }),
-  run.inOrder({ type: 'crashed', node: 'book' }, { type: 'timer fired', name: 'next order', nth: 2 }),
+  run.inOrder({ type: 'crashed', node: 'book' }, secondOrder),
 ];
 
 export default defineSandbox({
@@ -37,46 +37,81 @@ export default defineSandbox({
   rules: 'Try to get an order to the hairdresser now.',
   healthy: 'All is well: Sam moves, and both addresses work for the next 7 s.',
   variant: { knobs: { 'grace-period': 7 } },
-  switches: [{ id: 'drain', label: 'Drain Elm St for 7 s', off: { knobs: { 'grace-period': 0 } } }],
+  switches: [
+    {
+      id: 'drain',
+      label: 'Drain Elm St for 7 s',
+      off: { knobs: { 'grace-period': 0 } },
+      attack: ['off drain', 'slider 6'],
+    },
+  ],
   outcomes: [
-    { ...misdirected, status: 'violated' },
-    hungry,
-    { when: [hasTimeout], text: '3 pizzas baked, but a timeout', status: 'degraded' },
+    { ...misdirected, status: 'violated', limit: 'So don’t rely on the clock alone.' },
+    { ...hungry, status: 'uncovered' },
+    { when: [hasTimeout], text: '3 pizzas baked, but a timeout', status: 'uncovered' },
+    { ...allBaked, when: [hasAllPizzas, not(bakesWhileDraining)], status: 'untested' },
     allBaked,
   ],
   reasons: [
+    {
+      ...say(
+        'An order arrived after the drain had ended. A drain must cover the TTL and the network’s delays.',
+        isMisdirected,
+        drains,
+      ),
+      keyMoment: arrivesTooLate,
+    },
+    {
+      ...say('Elm St closed at once, while Nora’s phone still had its address.', ...usesStaleCopy),
+      keyMoment: keepsOldAddress,
+    },
+    {
+      ...say('Elm St closed at once, while its address or an order was still on the way.', isMisdirected),
+      keyMoment: arrivesTooLate,
+    },
     say(
-      'An order arrived after the drain had ended. A drain must cover the TTL and the network’s delays.',
-      isMisdirected,
-      drains,
-    ),
-    say('Elm St closed at once, while Nora’s phone still had its address.', ...usesStaleCopy),
-    say('Elm St closed at once, while its address or an order was still on the way.', isMisdirected),
-    say(
-      'An order was lost on its way, or met a crashed kitchen. Draining doesn’t help with that.',
+      'No order went to the wrong shop. But your fault stopped an order, and draining can’t replace it.',
       losesOrder,
     ),
     say(
-      'The phone had no copy of the address, and got none from the book in time. So it couldn’t order.',
+      'No order went to the wrong shop. But a lookup got no answer in time, and draining doesn’t help with that.',
       keepsOrderBack,
       not(hasPhoneCrashed),
     ),
-    say('Nora’s phone crashed, and didn’t send every order.', keepsOrderBack, hasPhoneCrashed),
     say(
-      'Every order found a kitchen, but not every pizza reached Nora in the 3 s that her phone waits.',
+      'No order went to the wrong shop. But Nora’s phone crashed, and draining doesn’t help with that.',
+      keepsOrderBack,
+      hasPhoneCrashed,
+    ),
+    say(
+      'Every order found a kitchen. But draining can’t make a pizza reach Nora in the 3 s that she waits.',
       hasAllPizzas,
       hasTimeout,
     ),
+    {
+      ...say(
+        'The phone used its copy, so it didn’t need the book. That is the good side of a long TTL.',
+        ...outlivesBook,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'sent', kind: 'order', nth: 3 } },
+        'The book is down, but Nora orders with her own copy.',
+        now.node('book', { status: 'crashed' }),
+      ),
+    },
+    ...[1, 2].map((nth) => ({
+      ...say(
+        'An order reached Elm St after the move, and the kitchen there was still open.',
+        hasAllPizzas,
+        bakesAfterMove(nth),
+      ),
+      keyMoment: findsOldKitchen(nth),
+    })),
     say(
-      'The phone used its copy, so it didn’t need the book. That is the good side of a long TTL.',
-      ...outlivesBook,
-    ),
-    say(
-      'An order reached Elm St after the move, and the kitchen there was still open.',
+      'No order went to Elm St after the move. Try letting the phone keep the old address until it orders again.',
       hasAllPizzas,
-      bakesWhileDraining,
+      not(bakesWhileDraining),
     ),
-    say('No order reached Elm St after the move, so this run needed no draining.', hasAllPizzas),
   ],
   goals: [
     {
