@@ -1,6 +1,6 @@
 /** What the puzzles, the timeline and the sandbox ask about a run. */
 
-import { anyOf, not, now, run } from '#/course/author';
+import { anyOf, keyMoment, not, now, run } from '#/course/author';
 import { ROUTER_PUBLIC_KEY } from '#/protocols/orders/scenarios/network-is-secure';
 
 export const routerKey = {
@@ -27,6 +27,31 @@ export const flipsBit = [
   not(now.params({ flippedBit: 0 })),
   anyOf(now.params({ attack: 'flip' }), run.inOrder(forwardedOrder, { type: 'command', verb: 'set' })),
 ];
+
+const lacksNorasKey = now.node('router', { state: { appKeys: { 'phone 1': null } } });
+
+export const flipsWithoutKey = keyMoment(
+  { before: orderArrives },
+  'The router lacks secret A, but it has still flipped a bit.',
+  lacksNorasKey,
+  ...flipsBit,
+);
+export const findsWrongMac = keyMoment(
+  { after: orderArrives },
+  'The MAC no longer fits, and a new one would take secret A.',
+  isRejected,
+  now.params({ usesMac: true }),
+);
+export const encryptsForRouter = keyMoment(
+  { before: { ...orderArrives, to: 'router' } },
+  'Nora locks her order with secret B, which the router has too.',
+  not(lacksNorasKey),
+);
+export const offersFalseKey = keyMoment(
+  { before: { type: 'delivered', kind: 'certificate', to: 'phone' } },
+  'Nora expects Sam’s public key, but this one is the router’s.',
+  run.has({ ...routerKey, kind: 'certificate' }),
+);
 
 export const forged = {
   when: [isForged],

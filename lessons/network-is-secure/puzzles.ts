@@ -2,11 +2,15 @@ import { definePuzzles, goal, ms, not, now, run, say, second, set } from '#/cour
 import {
   bakesNothing,
   bakesOne,
+  encryptsForRouter,
+  findsWrongMac,
+  flipsWithoutKey,
   forged,
   hasArrived,
   hasForgottenKey,
   isForged,
   isRejected,
+  offersFalseKey,
   orderArrives,
 } from './conditions';
 import scenario, { withAttack, withBitSlider } from './scenario';
@@ -36,7 +40,7 @@ export default definePuzzles(
     scenario: withBitSlider,
     timeline,
     settleUs: 3 * second,
-    healthy: 'Nora and Sam agree on a secret key. Your router passes the order on, unread.',
+    healthy: 'Nora and Sam exchange public keys, and each works out secret A. Your router can’t.',
     slider: 'bit',
     goal: [run.counts('pizzas', 9)],
     solution: ['slider 5'],
@@ -46,11 +50,20 @@ export default definePuzzles(
       { when: [bakesNothing], text: 'Sam baked nothing', status: 'degraded' },
     ],
     explanations: [
-      say('You never read the order. The bit that you flipped stayed flipped when Sam decrypted it.'),
+      {
+        ...say('You never read the order. The bit that you flipped stayed flipped when Sam decrypted it.'),
+        keyMoment: flipsWithoutKey,
+      },
     ],
     misses: [
-      say('Your change got through the encryption. Now find the bit in which “1” and “9” differ.', isForged),
-      say('Sam got no digit from 1 to 9. Where do 00110001 (“1”) and 00111001 (“9”) differ?', isRejected),
+      say(
+        'Your flip got through, and turned “1” into “{pizzas}”. In which bit do “1” and “9” differ?',
+        isForged,
+      ),
+      say(
+        'Your flip made the amount invalid. Where do 00110001 (“1”) and 00111001 (“9”) differ?',
+        isRejected,
+      ),
       say(
         'Sam’s crash erased the secret key, so he couldn’t read the order. You need him to accept it.',
         ...hasForgottenKey,
@@ -107,6 +120,7 @@ export default definePuzzles(
           ),
         ],
         success: 'Without the key, the router couldn’t make the hash (MAC) fit.',
+        keyMoments: [findsWrongMac, flipsWithoutKey],
       },
       {
         title: 'Poses as Sam',
@@ -123,6 +137,7 @@ export default definePuzzles(
           ),
         ],
         success: 'The key wasn’t signed as Sam’s, so the phone stopped.',
+        keyMoments: [encryptsForRouter, offersFalseKey],
       },
     ],
     outcomes: [forged, { when: [not(isForged), isRejected], text: 'Attack noticed', status: 'ok' }],
@@ -173,7 +188,7 @@ export default definePuzzles(
         decidedBy: [orderArrives],
         text: 'Sam couldn’t spot the forgery: {pizzas} pizzas',
         status: 'violated',
-        reaction: { person: 'Nora', mood: 'annoyed', says: 'I ordered only ONE!' },
+        reaction: { person: 'Nora', mood: 'annoyed', says: 'Just one!' },
       },
       {
         when: [run.counts('extra', 1)],

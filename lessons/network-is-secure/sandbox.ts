@@ -1,14 +1,18 @@
-import { defineSandbox, not, now, run, say, second, set } from '#/course/author';
+import { defineSandbox, keyMoment, not, now, run, say, second, set } from '#/course/author';
 import {
   bakesNothing,
   bakesOne,
+  encryptsForRouter,
+  findsWrongMac,
   flipsBit,
+  flipsWithoutKey,
   forged,
   forwardedOrder,
   hasArrived,
   hasForgottenKey,
   isForged,
   isRejected,
+  offersFalseKey,
   routerKey,
 } from './conditions';
 import { withAttack, withBitSlider } from './scenario';
@@ -17,6 +21,7 @@ import timeline from './timeline';
 const usesMac = now.params({ usesMac: true });
 const hasCard = run.counts('cards', 1);
 const isConfirmed = run.endsWith('nora-orders', 'ok');
+const givingUp = { type: 'completed', observation: 'timeout' } as const;
 const trustsRouter = [
   run.has({ ...routerKey, kind: 'certificate' }),
   run.has({ type: 'sent', kind: 'order' }),
@@ -34,8 +39,13 @@ export default defineSandbox({
   timeline,
   settleUs: 3 * second,
   switches: [
-    { id: 'mac', label: 'MAC', off: { knobs: { mac: false } } },
-    { id: 'certificate', label: 'Certificate check', off: { knobs: { certificate: false } } },
+    { id: 'mac', label: 'MAC', off: { knobs: { mac: false } }, attack: ['off mac', 'slider 6'] },
+    {
+      id: 'certificate',
+      label: 'Certificate check',
+      off: { knobs: { certificate: false } },
+      attack: ['off certificate', 'action', 'drop order 1 router>kitchen'],
+    },
   ],
   outcomes: [
     forged,
@@ -44,41 +54,71 @@ export default defineSandbox({
       text: 'You have Nora’s card number',
       status: 'violated',
       reaction: { person: 'Nora', mood: 'upset', says: 'My card!' },
-      unreached: 'The sample lacks these three moves: off certificate, action, drop order 1 router>kitchen.',
     },
-    { when: [bakesOne, isConfirmed], text: '1 pizza, and the card is safe', status: 'ok' },
-    { when: [bakesOne], text: '1 pizza, but no receipt in time', status: 'degraded' },
-    { when: [bakesNothing], text: 'Safe, but no pizza', status: 'degraded' },
+    { when: [bakesNothing, not(isRejected)], text: 'Nothing stolen, but no pizza', status: 'uncovered' },
+    { when: [bakesOne, not(isConfirmed)], text: '1 pizza, but no receipt in time', status: 'uncovered' },
+    { when: [bakesOne], text: '1 pizza, as ordered', status: 'untested' },
+    { when: [isRejected], text: 'Safe, but no pizza', status: 'degraded' },
   ],
   reasons: [
-    say('Without a MAC, Sam couldn’t tell that you had flipped a bit.', isForged, ...flipsBit),
-    say(
-      'Nora’s phone took your key for Sam’s. Encryption and a MAC don’t stop a router that has the secret key.',
-      ...trustsRouter,
-      hasCard,
-    ),
-    say(
-      'Your key wasn’t signed as Sam’s, so Nora’s phone sent no order.',
-      run.hasFacts({ isCertificateRejected: true }),
-    ),
-    say(
-      'Without the key, you couldn’t make the MAC fit your change. Sam can reject the order, but not repair it.',
-      isRejected,
-      usesMac,
-    ),
+    {
+      ...say('Without a MAC, Sam couldn’t tell that you had flipped a bit.', isForged, ...flipsBit),
+      keyMoment: flipsWithoutKey,
+    },
+    {
+      ...say(
+        'Nora’s phone took your key for Sam’s. Encryption and a MAC don’t stop a router that has the secret key.',
+        ...trustsRouter,
+        hasCard,
+      ),
+      keyMoment: encryptsForRouter,
+    },
+    {
+      ...say(
+        'Your key wasn’t signed as Sam’s, so Nora’s phone sent no order.',
+        run.hasFacts({ isCertificateRejected: true }),
+      ),
+      keyMoment: offersFalseKey,
+    },
+    {
+      ...say(
+        'Without the key, you couldn’t make the MAC fit your change. Sam can reject the order, but not repair it.',
+        isRejected,
+        usesMac,
+      ),
+      keyMoment: findsWrongMac,
+    },
     say(
       'That bit made the amount invalid. Sam was lucky: without a MAC, another bit gets through.',
       isRejected,
     ),
-    say('Sam’s crash erased the secret key, so he couldn’t read the order.', ...hasForgottenKey),
     say(
-      'Your router had no key for this order, and threw it away. To get one, it must swap both public keys.',
+      'Sam’s crash erased the secret key, so he couldn’t read the order. Neither fix is about crashes.',
+      ...hasForgottenKey,
+    ),
+    say(
+      'Your router lacked Nora’s secret key, so it threw her order away. Cryptography can’t prevent that.',
       run.has({ type: 'delivered', kind: 'order', to: 'router' }),
       run.has(forwardedOrder, 0),
     ),
     say('No order reached Sam. Cryptography can’t make a message arrive.', not(hasArrived)),
-    say('The order arrived unchanged, and your router saw only noise.', bakesOne, isConfirmed),
-    say('The order arrived unchanged. But a secure channel doesn’t promise Nora an answer.', bakesOne),
+    say(
+      'You changed neither the order nor a key. Try flipping a bit, or posing as Sam from the start.',
+      bakesOne,
+      isConfirmed,
+    ),
+    {
+      ...say(
+        'Nothing was changed or stolen. But a secure channel doesn’t promise Nora an answer in time.',
+        bakesOne,
+        run.has(givingUp),
+      ),
+      keyMoment: keyMoment({ after: givingUp }, 'Nora gives up, although Sam has baked her pizza.', bakesOne),
+    },
+    say(
+      'Nothing was changed or stolen, but Nora’s phone crashed. Neither fix is about crashes.',
+      run.has({ type: 'crashed', node: 'phone' }),
+    ),
   ],
   goals: [
     {
@@ -91,12 +131,7 @@ export default defineSandbox({
     {
       id: 'sandbox-2',
       text: 'With both fixes on, make Nora give up on a pizza that Sam bakes.',
-      when: [
-        bakesOne,
-        usesMac,
-        now.params({ checksCertificate: true }),
-        run.has({ type: 'completed', observation: 'timeout' }),
-      ],
+      when: [bakesOne, usesMac, now.params({ checksCertificate: true }), run.has(givingUp)],
       hint: 'You can’t change a message unnoticed, but you can stop one. Let the order through first.',
       solution: ['drop confirmation 1 router>phone'],
     },

@@ -2,14 +2,14 @@ import { defineTimeline, ms, not, run } from '#/course/author';
 import { bakesNothing, flipsBit, forwardedOrder, isForged, orderArrives, routerKey } from './conditions';
 
 const baked = { type: 'persisted', key: 'ledger' } as const;
-const hasKey = { until: [{ type: 'crashed' }], label: 'secret key', tone: 'stored' } as const;
+const hasKey = { until: [{ type: 'crashed' }], label: 'has a secret', tone: 'plain' } as const;
 
 /** Shows who has a secret key, and what the router does to the order with or without one. */
 export default defineTimeline({
   lanes: { phone: 'Nora', router: 'Router', kitchen: 'Sam' },
   untilUs: 480 * ms,
   arrows: [
-    { on: { type: 'sent', kind: 'order' }, isDeciding: true },
+    { on: { type: 'sent', kind: 'order' }, label: 'order', isDeciding: true },
     { on: { ...routerKey, kind: 'certificate' }, label: 'router’s key', isDeciding: true },
     { on: { type: 'sent', kind: 'hello', from: 'phone' }, label: 'public key' },
     { on: { type: 'sent', kind: 'certificate', from: 'kitchen' }, label: 'public key' },
@@ -19,7 +19,6 @@ export default defineTimeline({
   bars: [
     { from: { type: 'sent', kind: 'order', from: 'phone' }, ...hasKey },
     { from: { type: 'delivered', kind: 'hello', to: 'kitchen' }, ...hasKey },
-    { from: { type: 'started', node: 'router' }, until: [], label: 'no key', tone: 'plain' },
     ...['hello', 'certificate'].map(
       (kind) =>
         ({ from: { ...routerKey, kind }, until: hasKey.until, label: 'impostor', tone: 'waiting' }) as const,

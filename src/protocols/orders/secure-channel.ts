@@ -28,8 +28,7 @@ import {
   type SecureOrder,
 } from './types';
 
-export const CARD_NUMBER = '4242';
-export const CARD_TEXT = `card ${CARD_NUMBER}`;
+export const CARD_TEXT = 'card 4242';
 /** Byte offsets of the amount and the order number, for single-digit order numbers. */
 export const AMOUNT_OFFSET = 9;
 export const ORDER_NUMBER_OFFSET = 6;

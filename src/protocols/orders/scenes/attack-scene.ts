@@ -1,19 +1,31 @@
-/** An attack on an order: the digit that Nora writes, what your router passes on, and what Sam reads. */
+/** An attack on an order: who holds which secret key, and a digit as Nora writes it and as Sam reads it. */
 
 import type { Mark, NodePlace, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
-import { asMessage } from '#/engine/contracts/selectors';
+import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';
+import type { AppState } from '../app';
 import { formatSecureOrder } from '../labels';
 import { getRecorded, isWaiting, measureOrders, type OrderHistory } from '../order-outcomes';
-import { CARD_NUMBER } from '../secure-channel';
-import { getPrivateKey, getPublicKey } from '../toy-cipher';
+import type { RouterState } from '../router';
+import { CARD_TEXT, readPlaintext } from '../secure-channel';
+import { getPrivateKey, getPublicKey, getSharedKey } from '../toy-cipher';
 import { isSameOrder, type LedgerEntry, type OrderStatus, type OrdersMessages } from '../types';
-import { createMarks, getCustomerMood, isRunning } from './order-marks';
+import { createMarks, findNode, getCustomerMood, isRunning } from './order-marks';
 
-const MAX_PIZZAS = 10;
+const MAX_PIZZAS = 9;
+const KEYS_Y = 129;
 const PROTECTIONS = { encrypts: 'encryption', usesMac: 'MAC', checksCertificate: 'certificate' };
 const KEY_OWNERS = { phone: 'Nora’s', router: 'router’s', kitchen: 'Sam’s' };
+
+const getSecret = (a: string, b: string) => getSharedKey(getPrivateKey(a), getPublicKey(getPrivateKey(b)));
+
+/** The secret key of each pair. An order has the colour of the key that encrypts it. */
+const SECRETS = [
+  { key: getSecret('phone', 'kitchen'), letter: 'A', tone: 'stored' },
+  { key: getSecret('phone', 'router'), letter: 'B', tone: 'waiting' },
+  { key: getSecret('router', 'kitchen'), letter: 'C', tone: 'plain' },
+] as const;
 
 type Words = readonly [text: string, tone: SceneTone];
 
@@ -43,11 +55,11 @@ function createDigit(run: SceneRun, action: string, value: number, original = va
   return { byte: toByte(value), original: toByte(original), label };
 }
 
-/** Each party's speech bubble, and its row of bits. The rows are aligned, so that a bit can be followed. */
+/** Each party's speech bubble and keys, and its row of bits. The rows are aligned, so that a bit can be followed. */
 const PARTIES = {
-  phone: { bubbleX: 2, align: 'start', rowY: 162, emptyLabel: 'Nora writes' },
-  router: { bubbleX: 186, align: 'middle', rowY: 191, emptyLabel: 'Router sends' },
-  kitchen: { bubbleX: 358, align: 'end', rowY: 220, emptyLabel: 'Sam reads' },
+  phone: { x: 2, align: 'start', rowY: 162, emptyLabel: 'Nora writes' },
+  router: { x: 190, align: 'middle', rowY: 191, emptyLabel: 'Router sends' },
+  kitchen: { x: 378, align: 'end', rowY: 220, emptyLabel: 'Sam reads' },
 } as const;
 
 function drawPortrait(run: SceneRun, node: string): Mark {
@@ -60,16 +72,36 @@ function drawPortrait(run: SceneRun, node: string): Mark {
   return person(offset, 'Nora', mood, size);
 }
 
+function drawSecrets(run: SceneRun, node: keyof typeof PARTIES): Mark[] {
+  const { x, align } = PARTIES[node];
+  const state = getNodeState<Partial<Pick<AppState, 'sessionKeys'> & RouterState>>(findNode(run, node));
+  const keys = [state?.sessionKeys, state?.appKeys, state?.serverKeys].flatMap((byOrder) =>
+    Object.values(byOrder ?? {}),
+  );
+  const secrets = SECRETS.filter(({ key }) => keys.includes(key));
+  const token = { type: 'token', node, align, size: 15, height: 24 } as const;
+  if (secrets.length === 0) return [{ ...token, at: [x, KEYS_Y], text: 'no secret', look: 'ghost' }];
+  const left = { start: 0, middle: 0.5, end: 1 }[align] * (secrets.length - 1);
+  return secrets.map(({ letter, tone }, i) => ({
+    ...token,
+    at: [x + 60 * (i - left), KEYS_Y],
+    glyph: 'key',
+    text: secrets.length > 1 ? letter : `secret ${letter}`,
+    alt: `has secret key ${letter}`,
+    tone,
+  }));
+}
+
 function drawParty(run: SceneRun, node: keyof typeof PARTIES, words?: Words, digit?: Digit): Mark[] {
-  const { bubbleX, align, rowY, emptyLabel } = PARTIES[node];
+  const { x, align, rowY, emptyLabel } = PARTIES[node];
   const bits = [7, 6, 5, 4, 3, 2, 1, 0].map((bit, i): Mark => {
-    const cell = { type: 'token', node, at: [178 + 24 * i, rowY], width: 22, height: 25, alt: '' } as const;
+    const cell = { type: 'token', node, at: [142 + 21 * i, rowY], width: 19, height: 25, alt: '' } as const;
     if (!digit) return { ...cell, look: 'ghost' };
     const text = String((digit.byte >> bit) & 1);
     const isChanged = ((digit.byte ^ digit.original) >> bit) & 1;
     return isChanged ? { ...cell, text, tone: digit.tone, look: 'solid' } : { ...cell, text };
   });
-  const bubble = { type: 'token', node, at: [bubbleX, 16], align, size: 15, tail: run.at(node) } as const;
+  const bubble = { type: 'token', node, at: [x, 16], align, size: 15, tail: run.at(node) } as const;
   return [
     drawPortrait(run, node),
     createMarks(run, node).text([0, 13], run.getName(node), { size: 14 }),
@@ -78,9 +110,9 @@ function drawParty(run: SceneRun, node: keyof typeof PARTIES, words?: Words, dig
     {
       type: 'text',
       node,
-      at: [160, rowY],
+      at: [127, rowY],
       text: digit?.label ?? emptyLabel,
-      size: 15,
+      size: 14,
       align: 'end',
       isLight: true,
     },
@@ -99,25 +131,22 @@ function drawPhone(run: SceneRun, order: OrderHistory | undefined): Mark[] {
 
 function drawRouter(run: SceneRun, order: OrderHistory | undefined): Mark[] {
   const { history, mark, params } = run;
-  const { text } = createMarks(run, 'router');
   const forwarding = getRecorded(history, 'order forwarded').at(-1)?.value;
   const cardReads = getRecorded(history, 'card read');
   const hasCard = cardReads.length > 0;
+  const isEncryptedAgain = hasCard && params.encrypts;
   const digit = forwarding && {
     byte: forwarding.forwarded,
-    original: forwarding.received,
+    original: isEncryptedAgain ? forwarding.forwarded : forwarding.received,
     label: `Router: ${params.encrypts ? 'encrypted' : 'readable'}`,
     tone: mark(order?.entries, 'waiting' as const),
   };
   const isNoise = params.encrypts && forwarding;
   const tone = mark(cardReads, 'plain');
   let words: Words | undefined;
-  if (hasCard) words = ['I can read it', tone];
+  if (hasCard) words = ['Card stolen', tone];
   else if (isNoise) words = ['Just noise', tone];
-  return [
-    ...drawParty(run, 'router', words, digit),
-    ...(hasCard ? [text([-12, 52], `card ${CARD_NUMBER} stolen`, { tone, size: 15 })] : []),
-  ];
+  return drawParty(run, 'router', words, digit);
 }
 
 function drawKitchen(run: SceneRun, order: OrderHistory | undefined, pizzas: number): Mark[] {
@@ -138,21 +167,22 @@ function drawKitchen(run: SceneRun, order: OrderHistory | undefined, pizzas: num
   return [
     ...drawParty(run, 'kitchen', words, digit),
     ...Array.from({ length: Math.min(MAX_PIZZAS, pizzas) }, (_, i) =>
-      glyph([16 - Math.min(30, 100 / pizzas) * i, 52], 'pizza', 30),
+      glyph([25 * (i % 3) - 27, 146 - 27 * Math.floor(i / 3)], 'pizza', 25),
     ),
   ];
 }
 
 function drawProtections({ params }: SceneRun): Mark {
   const names = Object.entries(PROTECTIONS).flatMap(([param, name]) => (params[param] ? name : []));
-  return { type: 'text', at: [180, 126], text: `Protection: ${names.join(', ') || 'none'}`, size: 15 };
+  return { type: 'text', at: [190, KEYS_Y], text: `Protection: ${names.join(', ') || 'none'}`, size: 15 };
 }
 
 export const attackScene: Scene = {
-  size: [360, 236],
+  size: [380, 236],
+  maxBend: 16,
   place() {
     const party = (x: number): NodePlace => ({ at: [x, 72], shape: 'circle', size: [62, 62] });
-    return { phone: party(33), router: party(180), kitchen: party(327) };
+    return { phone: party(36), router: party(190), kitchen: party(344) };
   },
 
   draw(run) {
@@ -162,7 +192,9 @@ export const attackScene: Scene = {
       ...drawPhone(run, order),
       ...drawRouter(run, order),
       ...drawKitchen(run, order, pizzas),
-      ...(order ? [] : [drawProtections(run)]),
+      ...(order
+        ? (['phone', 'router', 'kitchen'] as const).flatMap((node) => drawSecrets(run, node))
+        : [drawProtections(run)]),
     ];
   },
 
@@ -174,14 +206,15 @@ export const attackScene: Scene = {
       );
       return {
         glyph: 'key',
-        text: owner?.[1],
+        text: owner && `${owner[1]} key`,
         size: 15,
         tone: owner?.[0] === 'router' ? 'waiting' : undefined,
       };
     }
     if (kind !== 'order' || !('bytes' in body)) return { glyph: 'receipt', size: 32 };
-    const text = body.isEncrypted ? 'order' : formatSecureOrder(body);
-    return { text, glyph: body.isEncrypted ? 'lock' : undefined, tone: 'stored', look: 'solid', size: 15 };
+    if (!body.isEncrypted) return { text: formatSecureOrder(body), tone: 'stored', look: 'solid', size: 15 };
+    const secret = SECRETS.find(({ key }) => readPlaintext(body, key)?.includes(CARD_TEXT));
+    return { glyph: 'lock', tone: secret?.tone, look: 'solid', size: 15 };
   },
 
   describeEvent({ trigger, entries }) {
