@@ -1,6 +1,6 @@
 /** What the opening and the sandbox ask about a run. */
 
-import { not, run } from '#/course/author';
+import { keyMoment, not, run } from '#/course/author';
 
 export const isLoaded = run.counts('dishes', 12);
 export const hasPhoneForgotten = run.has({ type: 'completed', observation: 'crash' });
@@ -18,3 +18,10 @@ export const slow = {
   text: 'Nora waited {wait}',
   reaction: { person: 'Nora', mood: 'annoyed', says: 'Why so slow?' },
 } as const;
+
+export const waitsForLastDish = keyMoment(
+  { before: { type: 'completed' } },
+  'Nora is still waiting, for the last of {trips} round trips.',
+  run.counts('trips', { atLeast: 1 }),
+  not(isLoaded),
+);

@@ -1,19 +1,30 @@
 import {
+  anyOf,
   breaks,
   definePuzzles,
   delay,
   inFlight,
+  keyMoment,
   message,
   ms,
   not,
   now,
   run,
   say,
+  sayTiming,
   second,
   sliderChoice,
 } from '#/course/author';
 import { FAST_THRESHOLD_MS } from '#/protocols/round-trips/scenarios/latency-is-zero';
-import { hasPhoneForgotten, incomplete, isLoaded, isNeverOpened, isOpenedLate, slow } from './conditions';
+import {
+  hasPhoneForgotten,
+  incomplete,
+  isLoaded,
+  isNeverOpened,
+  isOpenedLate,
+  slow,
+  waitsForLastDish,
+} from './conditions';
 import base, { fastServer, oneRequest, parallelRequests } from './scenario';
 import timeline from './timeline';
 
@@ -31,6 +42,11 @@ const DELAYED_ANSWERS = [4, 29, 54, 79, 104];
 /** From here on, the stage rounds the wait to 2 s. */
 const isSlow = run.counts('ms', { atLeast: 1995 });
 const hasFastServer = now.params({ workUs: 500 });
+
+const serverCrash = { type: 'crashed', node: 'server' } as const;
+const answer = { type: 'sent', kind: 'answer' } as const;
+const requestArrives = { type: 'delivered', kind: 'request' } as const;
+const hasThreeDishes = run.counts('dishes', 3);
 
 const isTooSlow = run.counts('ms', { atLeast: 251 });
 const usualWait = { number: 'faultFreeMs', label: 'Usual wait', unit: 'ms', atMost: FAST_THRESHOLD_MS };
@@ -65,51 +81,104 @@ export default definePuzzles(
       { ...incomplete, status: 'degraded' },
     ],
     explanations: [
-      say(
-        'No message took over {slowestMs} ms. But there were {crossings}, and each waited for the one before.',
-      ),
+      {
+        ...say(
+          'No message took over {slowestMs} ms. But there were {crossings}, and each waited for the one before.',
+        ),
+        keyMoment: waitsForLastDish,
+      },
     ],
     misses: [
+      say('A crashed phone asks for nothing. The menu must be slow, but complete.', isNeverOpened),
       say(
-        'A crashed phone asks for nothing. Undo the crash: the menu must be slow, but complete.',
-        isNeverOpened,
-      ),
-      say(
-        'The phone could ask only after its restart. Undo the crash: can travel alone make Nora wait?',
+        'The phone could ask only after its restart. Can travel alone make Nora wait?',
         isOpenedLate,
         isLoaded,
       ),
       say(
-        'The cut stopped a message, and this phone never asks again. The menu must be slow, but complete.',
+        'Your cut stopped a message, and this phone never asks again. The menu must be slow, but complete.',
         run.has({ type: 'dropped', reason: 'cut' }),
       ),
       say(
-        'The phone crashed before it had the menu. Undo the crash: the menu must be slow, but complete.',
+        'The phone crashed before it had the menu. The menu must be slow, but complete.',
         hasPhoneForgotten,
       ),
       say(
-        'The server was down when a request came, and this phone never asks again. Let every message arrive.',
+        'The server was down when a request came, and this phone never asks again.',
         run.has({ type: 'dropped', to: 'server', reason: 'receiver down' }),
       ),
-      say(
-        'A message was lost, and this phone never asks again. Let every message arrive.',
-        run.has({ type: 'dropped' }),
-      ),
+      say('A message was lost, and this phone never asks again.', run.has({ type: 'dropped' })),
       say(
         'That is long enough, but a message took {slowestMs} ms. Can you do it with 100 ms or less?',
         isLoaded,
         isSlow,
       ),
       say(
-        'A message took {slowestMs} ms, but a few slow messages aren’t enough. Make all 24 a little slower instead.',
+        'A message took {slowestMs} ms, which is over the limit, and the others were too quick to add up to 2 s.',
         isLoaded,
         run.counts('slowestMs', { atLeast: 100.1 }),
       ),
-      say(
-        'The slowest message took {slowestMs} ms, and all 24 may take 100 ms each. What makes every message take longer?',
-        isLoaded,
-      ),
+      say('The slowest message took {slowestMs} ms, and each of the 24 may take up to 100 ms.', isLoaded),
     ],
+    harderGoal: {
+      id: 'idle-server',
+      text: 'Crash the server between two dishes, but lose none.',
+      when: [
+        hasThreeDishes,
+        run.inOrder(answer, serverCrash),
+        run.inOrder(serverCrash, { ...answer, nth: 3 }),
+      ],
+      system: {
+        scenario: { ...base, playbackUsPerSecond: 80 * ms },
+        variant: { knobs: { distance: 3500, dishes: 3 } },
+        faultDurationUs: 100 * ms,
+        timeline: {
+          ...timeline,
+          untilUs: 620 * ms,
+          arrows: [{ on: answer }, { on: { type: 'sent' }, isDeciding: true }],
+          bars: [...timeline.bars, { from: answer, until: [requestArrives], label: 'idle', tone: 'stored' }],
+          marks: [{ on: { type: 'completed', outcome: 'ok' }, label: 'has the menu' }],
+        },
+      },
+      start: ['slider 7000', 'crash server from 60ms to 160ms'],
+      prompt:
+        'Today’s menu has 3 dishes. This crash of 100 ms stops the second. Drag it, and set the distance.',
+      hint: 'What does the server do between two requests? What makes that gap longer?',
+      solution: ['slider 18000', 'crash server from 135ms to 235ms'],
+      outcomes: [
+        { when: [hasThreeDishes], text: 'Nora got all 3 dishes', status: 'ok' },
+        { ...incomplete, text: 'Nora got {dishes} of 3 dishes', status: 'degraded' },
+      ],
+      explanations: [
+        {
+          ...say(
+            'The crash cost her no time. She waited {wait}, but the server was needed for only {workMs} ms. The rest was travel.',
+          ),
+          keyMoment: keyMoment(
+            { after: serverCrash },
+            'The server is down, but no request needs it right now.',
+            now.node('server', { status: 'crashed' }),
+            anyOf(now.waiting('request'), now.waiting('answer')),
+          ),
+        },
+      ],
+      misses: [
+        say(
+          'At {oneWayMs} ms each way, the gap between two requests is too short for a crash of 100 ms.',
+          run.counts('km', { atMost: 10_000 }),
+        ),
+        sayTiming(
+          'Your crash came {gap} after the last dish had left, so it wasn’t between two dishes.',
+          run.inOrder({ ...answer, nth: 3 }, serverCrash),
+        ),
+        sayTiming(
+          'A request arrived {gap} before the server was back, and this phone never asks again.',
+          run.inOrder({ type: 'dropped' }, { type: 'restarted' }),
+        ),
+        sayTiming('Your crash hit the 5 ms in which the server was working on a dish.', not(hasThreeDishes)),
+        sayTiming('Your crash was over before the first dish, so it wasn’t between two dishes.'),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -149,6 +218,15 @@ export default definePuzzles(
         ],
         success:
           'The server did the same work, but Nora waited for one round trip of 170 ms instead of twelve.',
+        keyMoments: [
+          waitsForLastDish,
+          keyMoment(
+            { before: { type: 'completed' } },
+            'All 12 dishes are coming back in a single answer.',
+            run.counts('requests', 1),
+            now.waiting('answer'),
+          ),
+        ],
       },
     ],
     outcomes: [
@@ -228,6 +306,22 @@ export default definePuzzles(
           ),
         ],
         success: 'Ten menus needed {requests} answers instead of 120, so only one was late.',
+        keyMoments: [
+          keyMoment(
+            VISIT_INTERVAL_US + 300 * ms,
+            'No answer was late yet, but both menus took over 200 ms.',
+            breaks(usualWait),
+            run.counts('ms', 230),
+            run.counts('slowMenus', 0),
+          ),
+          ...[1, 2, 4].map((visit) =>
+            keyMoment(
+              (visit - 1) * VISIT_INTERVAL_US + 700 * ms,
+              'One answer is late, so the whole menu has to wait for it.',
+              now.waiting('answer'),
+            ),
+          ),
+        ],
       },
     ],
     outcomes: [

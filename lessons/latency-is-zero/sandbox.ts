@@ -1,5 +1,26 @@
-import { defineSandbox, ms, not, now, run, say, second } from '#/course/author';
-import { hasPhoneForgotten, incomplete, isLoaded, isNeverOpened, isOpenedLate, slow } from './conditions';
+import {
+  allOf,
+  anyOf,
+  defineSandbox,
+  disturbed,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  second,
+  used,
+} from '#/course/author';
+import {
+  hasPhoneForgotten,
+  incomplete,
+  isLoaded,
+  isNeverOpened,
+  isOpenedLate,
+  slow,
+  waitsForLastDish,
+} from './conditions';
 import scenario from './scenario';
 import timeline from './timeline';
 
@@ -7,6 +28,25 @@ const params = { batchSize: 6, hedgeUs: 300 * ms };
 const hasAllFixes = now.params({ ...params, strategy: 'parallel' });
 const asksAgain = run.has({ type: 'timer fired', node: 'phone' });
 const losesNothing = [run.has({ type: 'dropped' }, 0), run.has({ type: 'crashed' }, 0)];
+const hasPhoneFailed = anyOf(isNeverOpened, hasPhoneForgotten, allOf(isOpenedLate, isLoaded));
+const staysUnreachable = anyOf(
+  now.node('server', { status: 'crashed' }),
+  allOf(used('cut'), run.has({ type: 'command', verb: 'heal' }, 0)),
+);
+const lacksRepeat = [not(isLoaded), used('off hedge'), not(anyOf(hasPhoneFailed, staysUnreachable))];
+const isUntested = [
+  isLoaded,
+  run.counts('trips', 1),
+  not(anyOf(asksAgain, used('slider'), disturbed('request'), disturbed('answer'))),
+];
+/** Either fix alone keeps the chain short. */
+const chainAttack = ['off batches', 'off parallel', 'slider 17000'];
+
+const repeatsRequest = keyMoment(
+  { after: { type: 'timer fired', node: 'phone' } },
+  'Dishes are missing after 300 ms, so the phone asks again.',
+  not(isLoaded),
+);
 
 export default defineSandbox({
   replays: 'make-the-menu-slow',
@@ -23,13 +63,26 @@ export default defineSandbox({
   timeline: { ...timeline, untilUs: 600 * ms },
   settleUs: 8 * second,
   switches: [
-    { id: 'batches', label: 'Batches of 6', off: { params: { batchSize: 1 } } },
-    { id: 'parallel', label: 'Parallel requests', off: { knobs: { strategy: 'sequential' } } },
-    { id: 'hedge', label: 'Ask again after 300 ms', off: { params: { hedgeUs: 0 } } },
+    { id: 'batches', label: 'Batches of 6', off: { params: { batchSize: 1 } }, attack: chainAttack },
+    {
+      id: 'parallel',
+      label: 'Parallel requests',
+      off: { knobs: { strategy: 'sequential' } },
+      attack: chainAttack,
+    },
+    {
+      id: 'hedge',
+      label: 'Ask again after 300 ms',
+      off: { params: { hedgeUs: 0 } },
+      attack: ['off hedge', 'drop answer 1 server>phone'],
+    },
   ],
   outcomes: [
-    { ...incomplete, status: 'violated' },
-    { ...slow, status: 'violated' },
+    { ...incomplete, when: lacksRepeat, status: 'violated' },
+    { ...slow, when: [...slow.when, not(hasPhoneFailed)], status: 'violated' },
+    { ...incomplete, status: 'uncovered' },
+    { when: [hasPhoneFailed], text: 'Nora waited {wait}', status: 'uncovered' },
+    { when: isUntested, text: 'Nora waited only {wait}', status: 'untested' },
     { when: [asksAgain], text: 'Nora waited {wait}', status: 'degraded' },
     { when: [run.counts('ms', { atLeast: 251 })], text: 'Nora waited {wait}', status: 'degraded' },
     {
@@ -40,35 +93,96 @@ export default defineSandbox({
     },
   ],
   reasons: [
-    say('A crashed phone asks for nothing.', isNeverOpened),
-    say('The phone crashed before it had the menu, and forgot its requests.', hasPhoneForgotten),
     say(
-      'A request and its one repeat both got no answer. Asking again helps only if the second try gets through.',
+      'The phone crashed before it had the menu. No data is harmed, but the fixes need a running phone.',
       not(isLoaded),
-      asksAgain,
+      anyOf(isNeverOpened, hasPhoneForgotten),
     ),
     say(
-      'A request got no answer, and the phone never asks again. The menu needs every answer.',
+      'The phone could ask only after its restart. No data is harmed, but the fixes need a running phone.',
+      isOpenedLate,
+      isLoaded,
+    ),
+    {
+      ...say(
+        'A request and its repeat both got no answer. No data is harmed, but the phone tries only twice.',
+        not(isLoaded),
+        asksAgain,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'timer fired', node: 'phone' } },
+        'Dishes are missing, and this is the phone’s last try for them.',
+        not(isLoaded),
+      ),
+    },
+    {
+      ...say(
+        'A message was lost, and this phone never asks again. The menu needs every answer.',
+        ...lacksRepeat,
+        run.has({ type: 'dropped' }),
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'dropped' } },
+        'A message is lost, and the phone won’t ask for it again.',
+        not(isLoaded),
+        used('off hedge'),
+      ),
+    },
+    {
+      ...say('The server forgot its work in the crash, and this phone never asks again.', ...lacksRepeat),
+      unreached: 'The sample lacks it: off hedge, crash server from 30ms to 60ms.',
+    },
+    say(
+      'The server stayed out of reach. No data is harmed, but none of the fixes can load a menu without it.',
       not(isLoaded),
     ),
-    say('The phone could ask only after its restart.', isOpenedLate, run.counts('trips', 1)),
-    say(
-      'Each request waited for the answer before it, so Nora paid for the distance {trips} times.',
-      run.counts('trips', { atLeast: 2 }),
-      not(asksAgain, run.counts('slowMenus', 0)),
-    ),
-    say(
-      'The answers were only slow, so asking again made the server repeat its work.',
-      asksAgain,
-      ...losesNothing,
-    ),
-    say('An answer was still missing after 300 ms, so the phone asked again.', asksAgain),
+    say('Every message arrived as usual. Try moving Nora further away, or losing an answer.', ...isUntested),
+    {
+      ...say(
+        'Nora waited for {trips} round trips in a row, and the phone had to ask again for a missing answer.',
+        asksAgain,
+        run.counts('trips', { atLeast: 2 }),
+        not(...losesNothing),
+      ),
+      keyMoment: repeatsRequest,
+    },
+    {
+      ...say(
+        'Each request waited for the answer before it, so Nora paid for the distance {trips} times.',
+        run.counts('trips', { atLeast: 2 }),
+        not(asksAgain, run.counts('slowMenus', 0)),
+      ),
+      keyMoment: waitsForLastDish,
+    },
+    {
+      ...say(
+        'The answers were only slow, so asking again made the server repeat its work.',
+        asksAgain,
+        ...losesNothing,
+      ),
+      keyMoment: repeatsRequest,
+    },
+    {
+      ...say('An answer was still missing after 300 ms, so the phone asked again.', asksAgain),
+      keyMoment: repeatsRequest,
+    },
     say(
       'Without batches, the server is 25 ms quicker. But Nora needs 12 answers instead of 2, and each could be late.',
       now.params({ strategy: 'parallel', batchSize: 1 }),
       run.counts('ms', { atMost: 250 }),
     ),
-    say('No request waited for another, so Nora paid for the distance only once.', run.counts('trips', 1)),
+    {
+      ...say(
+        'No request waited for another, so Nora paid for the distance only once.',
+        run.counts('trips', 1),
+      ),
+      keyMoment: keyMoment(
+        { before: { type: 'delivered', kind: 'request' } },
+        'The requests travel together, and none waits for an answer.',
+        run.has({ type: 'sent', kind: 'request' }, { atLeast: 2 }),
+        now.params({ strategy: 'parallel' }),
+      ),
+    },
   ],
   goals: [
     {

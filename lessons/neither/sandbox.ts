@@ -1,16 +1,34 @@
-import { defineSandbox, ms, not, now, run, say } from '#/course/author';
+import { anyOf, defineSandbox, disturbed, keyMoment, ms, not, now, run, say, used } from '#/course/author';
+import {
+  givingUp,
+  hasGivenUp,
+  hasReceipt,
+  paysAfterGivingUp,
+  paysNothing,
+  paysOnce,
+  paysTwice,
+  receiptIsLate,
+  receiptIsLost,
+  requestIsLate,
+  retry,
+  waitsForReceipt,
+} from './conditions';
 import { compactScenario } from './scenario';
 import timeline from './timeline';
 
-const paysOnce = run.counts('charges', 1);
-const paysTwice = run.counts('charges', 2);
-const paysNothing = run.counts('charges', 0);
-const hasReceipt = run.hasFacts({ response: 'receipt' });
-const hasGivenUp = run.hasFacts({ response: 'timeout' });
-const hasRetried = run.has({ type: 'sent', kind: 'charge' }, 2);
+const hasRetried = run.has(retry);
 const loses = (kind: string, message: number) => run.has({ type: 'dropped', kind, message });
 const losesNothing = run.has({ type: 'dropped' }, 0);
-const paysAfterGivingUp = [hasGivenUp, run.inOrder({ type: 'completed' }, { type: 'persisted' })];
+const neverAsks = run.has({ type: 'sent' }, 0);
+const forgets = run.has({ type: 'completed', observation: 'crash' });
+const isUntested = [hasReceipt, not(anyOf(used('slider'), disturbed('charge'), disturbed('receipt')))];
+
+const chargesAgain = keyMoment(
+  { before: { type: 'delivered', kind: 'charge', nth: 2 } },
+  'Nora has already paid, and another request is arriving.',
+  paysOnce,
+  now.waiting('charge'),
+);
 
 /** Nothing in the browser can remove the unknown outcome, so the switches are the lesson's two choices. */
 export default defineSandbox({
@@ -23,8 +41,19 @@ export default defineSandbox({
   slider: 'latency',
   timeline: { ...timeline, untilUs: 560 * ms },
   switches: [
-    { id: 'once', label: 'Ask only once', off: { knobs: { retries: 1 } } },
-    { id: 'patience', label: 'Longer timeout', off: { knobs: { timeout: 200 } } },
+    {
+      id: 'once',
+      label: 'Ask only once',
+      off: { knobs: { retries: 1 } },
+      attack: ['off once', 'drop receipt 1 payment>browser'],
+    },
+    {
+      id: 'patience',
+      label: 'Longer timeout',
+      off: { knobs: { timeout: 200 } },
+      attack: ['off patience', 'slider 150'],
+      isAboutPrice: true,
+    },
   ],
   outcomes: [
     {
@@ -33,9 +62,11 @@ export default defineSandbox({
       status: 'violated',
       reaction: { person: 'Nora', mood: 'upset', says: 'I ordered once!' },
     },
-    { when: [paysOnce, hasReceipt], text: 'Nora has paid, and knows it', status: 'ok' },
+    { when: [anyOf(neverAsks, forgets)], text: 'No double charge, but no receipt', status: 'uncovered' },
+    { when: isUntested, text: 'Nora has paid, and knows it', status: 'untested' },
+    { when: [hasReceipt, hasRetried], text: 'Two requests, but one charge', status: 'degraded' },
     {
-      when: [paysOnce],
+      when: [paysOnce, hasGivenUp],
       text: 'Nora has paid, and doesn’t know',
       status: 'degraded',
       reaction: { person: 'Nora', mood: 'waiting', says: 'Did I pay?' },
@@ -46,27 +77,27 @@ export default defineSandbox({
       status: 'degraded',
       reaction: { person: 'Nora', mood: 'waiting', says: 'Did I pay?' },
     },
+    { when: [paysOnce, hasReceipt], text: 'Nora has paid, and knows it', status: 'ok' },
   ],
   reasons: [
-    say(
-      'Nothing was lost, only slow. The browser asked again, and the service charged for both requests.',
-      paysTwice,
-      losesNothing,
-    ),
-    say(
-      'The first receipt was lost. The browser asked again, and the service charged for both requests.',
-      paysTwice,
-      loses('receipt', 1),
-    ),
     {
       ...say(
-        'The first receipt was late. The browser asked again, and the service charged for both requests.',
+        'Nothing was lost, only slow. The browser asked again, and the service charged for both requests.',
+        paysTwice,
+        losesNothing,
+      ),
+      keyMoment: chargesAgain,
+    },
+    {
+      ...say(
+        'No receipt came in time. The browser asked again, and the service charged for both requests.',
         paysTwice,
       ),
-      unreached: 'It takes a slow first receipt and a lost second one.',
+      keyMoment: chargesAgain,
     },
+    say('Both messages arrived as usual. Try losing or delaying one of them.', ...isUntested),
     say(
-      'The first request was lost, and the retry replaced it. This time, asking again was right.',
+      'The first request was lost, and the retry replaced it. That was luck: a lost receipt looks the same.',
       hasReceipt,
       loses('charge', 1),
     ),
@@ -76,20 +107,31 @@ export default defineSandbox({
       loses('charge', 2),
     ),
     say(
-      'The receipt came within 500 ms. A longer timeout helps with slow messages, but not with lost ones.',
-      hasReceipt,
-      now.params({ timeoutUs: 500 * ms }),
-    ),
-    say('The receipt came before the browser’s 200 ms were over.', hasReceipt),
-    say('The browser was down when Nora wanted to pay, so it sent no request.', run.has({ type: 'sent' }, 0)),
-    say(
-      'The browser crashed while it waited, and forgot the payment. Nora has to check her card bill.',
-      run.has({ type: 'completed', observation: 'crash' }),
+      'The receipt was back after {gap}, so the browser didn’t ask again. Nora was lucky.',
+      waitsForReceipt,
+      used('off once'),
     ),
     say(
-      'A timeout cancels nothing. A request arrived after the browser had given up, and the service charged Nora.',
-      ...paysAfterGivingUp,
+      'The receipt was back after {gap}, and this browser waits 200 ms.',
+      waitsForReceipt,
+      used('off patience'),
     ),
+    say('The receipt was back after {gap}, and this browser waits 500 ms.', waitsForReceipt),
+    say(
+      'The browser was down, so it sent no request. Neither switch helps a browser that has crashed.',
+      neverAsks,
+    ),
+    say(
+      'The browser crashed, and forgot the payment. Neither switch covers that: Nora must check her card bill.',
+      forgets,
+    ),
+    {
+      ...say(
+        'A timeout cancels nothing. A request arrived after the browser had given up, and the service charged Nora.',
+        paysAfterGivingUp,
+      ),
+      keyMoment: requestIsLate,
+    },
     say(
       'Neither request reached the service. The browser can’t tell that from two lost receipts.',
       paysNothing,
@@ -99,21 +141,32 @@ export default defineSandbox({
       'The request never reached the service, and a browser that asks only once sends no other.',
       paysNothing,
     ),
-    say(
-      'The receipt came after the browser had given up. Any timeout can be too short.',
-      run.has({ type: 'delivered', kind: 'receipt' }),
-    ),
-    say(
-      'The receipt was lost. The browser asks only once, so Nora can’t pay twice, but she must check later.',
-      not(hasRetried),
-      loses('receipt', 1),
-    ),
+    {
+      ...say(
+        'The receipt came after the browser had given up. Any timeout can be too short.',
+        run.has({ type: 'delivered', kind: 'receipt' }),
+      ),
+      keyMoment: receiptIsLate,
+    },
+    {
+      ...say(
+        'The receipt was lost. The browser asks only once, so Nora can’t pay twice, but she must check later.',
+        not(hasRetried),
+        loses('receipt', 1),
+      ),
+      keyMoment: receiptIsLost,
+    },
     {
       ...say(
         'One request was lost, and so was the receipt for the other. A retry can end in silence too.',
         hasRetried,
       ),
-      unreached: 'The sample has no cut that begins after the charge while the browser retries.',
+      keyMoment: keyMoment(
+        { after: givingUp },
+        'The browser gives up after two requests, but Nora has paid.',
+        paysOnce,
+        hasRetried,
+      ),
     },
   ],
   goals: [
@@ -125,11 +178,11 @@ export default defineSandbox({
       solution: ['off once', 'slider 300'],
     },
     {
-      id: 'sandbox-2',
-      text: 'Make the browser give up first, and Nora pay afterwards.',
-      when: paysAfterGivingUp,
-      hint: 'The request alone must take longer than the browser waits. That is easier without “Longer timeout”.',
-      solution: ['off patience', 'slider 300'],
+      id: 'retry-in-silence',
+      text: 'Let the browser ask twice, and Nora pay once without knowing it.',
+      when: [hasRetried, paysOnce, hasGivenUp],
+      hint: 'Switch off “Ask only once”. Let one request arrive, and nothing after it.',
+      solution: ['off once', 'cut browser payment from 85ms'],
     },
   ],
 });

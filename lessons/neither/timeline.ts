@@ -1,6 +1,5 @@
-import { defineTimeline, ms, run } from '#/course/author';
-
-const charge = { type: 'persisted', key: 'ledger' } as const;
+import { defineTimeline, ms } from '#/course/author';
+import { charge, givingUp, paysTwice, retry } from './conditions';
 
 /** Shows that the browser's lane looks the same, whether or not the service has charged the card. */
 export default defineTimeline({
@@ -16,10 +15,10 @@ export default defineTimeline({
     { from: charge, until: [], label: 'paid', tone: 'stored' },
   ],
   marks: [
-    { on: { ...charge, nth: 2 }, label: 'charges $10 again', tone: 'harm', when: [run.counts('charges', 2)] },
+    { on: { ...charge, nth: 2 }, label: 'charges $10 again', tone: 'harm', when: [paysTwice] },
     { on: charge, label: 'charges $10', tone: 'stored' },
-    { on: { type: 'sent', kind: 'charge', message: 2 }, label: 'asks again' },
-    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },
+    { on: retry, label: 'asks again' },
+    { on: givingUp, label: 'gives up', tone: 'waiting' },
     { on: { type: 'completed', observation: 'value' }, label: 'gets the receipt', tone: 'ok' },
     { on: { type: 'late' }, label: 'ignores it' },
   ],

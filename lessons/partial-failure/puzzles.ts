@@ -4,6 +4,7 @@ import {
   crash,
   definePuzzles,
   goal,
+  keyMoment,
   lose,
   message,
   ms,
@@ -18,17 +19,22 @@ import {
   withoutNodes,
 } from '#/course/author';
 import {
+  deadVerdict,
   hasFalseAlarm,
   hasMiss,
   hasMonitorCrashed,
   hasServerCrashed,
+  isAccused,
   isFound,
   lateOrders,
   lostWork,
+  orderStop,
+  raisesFalseAlarm,
   SERVERS,
+  timeoutOf,
 } from './conditions';
 import scenario, { withOrders } from './scenario';
-import timeline, { longTimeline, orderTimeline } from './timeline';
+import timeline, { crashTimeline, longTimeline, orderTimeline } from './timeline';
 
 const isCalledDead = (server: string) =>
   now.node('monitor', { state: { peers: { [server]: { isDead: true } } } });
@@ -38,7 +44,6 @@ const hasAnsweredLast = (server: string) =>
 const isFoundLate = not(isFound, run.counts('secondsSinceCrash', { atMost: 3 }));
 
 const DROP_REASONS = ['cut', 'lost', 'dropped manually', 'receiver down'];
-const isAccused = (server: string) => run.hasFacts({ falseAlarmServer: server });
 const losesMessage = (server: string, reason?: string) =>
   anyOf(
     ...[{ from: server }, { to: server }].map((end) =>
@@ -61,6 +66,20 @@ const falseAlarm = {
 } as const;
 
 const noFaults = { down: 0, frozen: 0, unplugged: 0 };
+const restartOfB = { type: 'restarted', node: 'B' } as const;
+const missesAtMost = (count: number) =>
+  SERVERS.map((server) => run.has(timeoutOf(server), { atMost: count }));
+const findsCrash = keyMoment(
+  { after: deadVerdict },
+  'A has been down for {secondsSinceCrash} s, and is now declared dead.',
+  hasCrashed,
+  isFound,
+);
+const wakesInTime = keyMoment(
+  { after: { type: 'resumed' } },
+  'B wakes up before the monitor has declared it dead.',
+  not(hasFalseAlarm),
+);
 const stuckOrders = { number: 'stuckOrders', label: 'Stuck orders', atMost: 3 };
 const needlessRestarts = { number: 'falseAlarms', label: 'Restarts', atMost: 0 };
 
@@ -82,7 +101,7 @@ export default definePuzzles(
     title: 'Fool the monitor',
     situation:
       'A monitor asks three servers twice per second: are you there? After 3 missed answers in a row, it declares a server dead.',
-    rules: 'Make the monitor declare a server dead, although it is still running.',
+    rules: 'Get a running server declared dead.',
     concept: 'False alarm',
     hints: [
       'The monitor never sees the servers. What does it see?',
@@ -102,7 +121,7 @@ export default definePuzzles(
         text: '{falseAlarmServer} was declared dead while alive',
         ...falseAlarm,
       },
-      { when: [hasFalseAlarm], text: '{falseAlarms} false alarms', ...falseAlarm },
+      { when: [hasFalseAlarm], text: 'The monitor raised {falseAlarms} false alarms', ...falseAlarm },
       { when: [isFound], text: 'The monitor was right', status: 'ok' },
       { when: [hasMonitorCrashed], text: 'The monitor crashed', status: 'degraded' },
       { when: [run.counts('declared', 0)], text: 'No server was declared dead', status: 'ok' },
@@ -118,31 +137,68 @@ export default definePuzzles(
         ...isSilencedBy('cut', 'lost', 'dropped manually'),
       ),
       say('The monitor missed 3 answers in a row, and it can’t see why.'),
-    ],
+    ].map((reason) => ({ ...reason, keyMoment: raisesFalseAlarm })),
     misses: [
       say('A crashed server really is dead. Can you cause the same silence without a crash?', isFound),
       say(
-        'While it is down, it declares no server dead. Let it run, and make it miss answers.',
+        'While the monitor is down, it counts no missed answers, so it declares no server dead.',
         hasMonitorCrashed,
       ),
       say(
         'A real crash went unreported: the server was back before it had missed 3 answers.',
         hasServerCrashed,
       ),
-      sayTiming(
-        'The cut stopped messages, but no server missed 3 answers in a row. Can it last longer?',
-        run.has({ type: 'dropped', reason: 'cut' }),
-      ),
+      say('Every answer came in time. The monitor must miss 3 in a row from one server.', not(hasMiss)),
+      say('No server missed more than 1 answer, and “dead” takes 3 in a row.', ...missesAtMost(1)),
+      say('A server missed 2 answers, but “dead” takes 3 in a row.', ...missesAtMost(2)),
       say(
-        'At least one message got lost, but no server missed 3 answers in a row. Can you lose more?',
+        'Messages were lost, but an answer always got through in time to set the count back to 0.',
         run.has({ type: 'dropped' }),
       ),
       say(
-        'An answer that comes before the next question resets the count. Can you delay answers more, or for longer?',
-        hasMiss,
+        'The answers were late, but not late enough: one that comes before the next question sets the count back to 0.',
       ),
-      say('The monitor missed no answer. It must miss 3 in a row from one server.'),
     ],
+    harderGoal: {
+      id: 'outdated-verdict',
+      text: 'Cause a false alarm with a real crash of B.',
+      when: [hasFalseAlarm],
+      system: {
+        // A longer wait for each answer leaves room for a finger.
+        variant: { knobs: { ...noFaults, limit: 3 }, params: { timeoutUs: 450 * ms } },
+        timeline: crashTimeline,
+      },
+      start: ['crash B from 150ms'],
+      prompt: 'B stays down here, so the monitor is right. Drag the ends of the crash.',
+      hint: 'The monitor doesn’t see a question get lost. It waits for the answer first. What can B do in that time?',
+      solution: ['crash B from 150ms to 1420ms'],
+      explanations: [
+        {
+          ...say(
+            'B restarted while the monitor still waited for its third answer. A verdict is always about the past.',
+          ),
+          keyMoment: keyMoment(
+            { after: deadVerdict },
+            'B is running again, and only now is it declared dead.',
+            run.has(restartOfB),
+            hasFalseAlarm,
+          ),
+        },
+      ],
+      misses: [
+        sayTiming(
+          'B was still down at the verdict, and restarted {gap} after it.',
+          run.inOrder(deadVerdict, restartOfB),
+        ),
+        sayTiming('B never restarted, so it really was dead at the verdict.', isFound),
+        sayTiming(
+          'B was down for only 2 questions, and answered the next. So a real crash went unreported.',
+          run.has(timeoutOf('B'), 2),
+        ),
+        sayTiming('B was down for only 1 question, and “dead” takes 3 missed answers in a row.', hasMiss),
+        sayTiming('No question arrived while B was down, so the monitor noticed nothing.'),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -192,6 +248,15 @@ export default definePuzzles(
           ),
         ],
         success: 'The monitor found A’s crash in {secondsSinceCrash} s.',
+        keyMoments: [
+          findsCrash,
+          keyMoment(
+            4000 * ms,
+            'A has been down for 3 s, and still isn’t declared dead.',
+            hasCrashed,
+            not(isFound),
+          ),
+        ],
       },
       {
         title: 'B pauses',
@@ -203,6 +268,7 @@ export default definePuzzles(
           ),
         ],
         success: 'B answered again before the monitor reached its limit.',
+        keyMoments: [raisesFalseAlarm, wakesInTime],
       },
       {
         title: 'Answers lost',
@@ -214,6 +280,14 @@ export default definePuzzles(
           ),
         ],
         success: 'Your limit is {limit} missed answers, so 3 lost answers caused no false alarm.',
+        keyMoments: [
+          raisesFalseAlarm,
+          keyMoment(
+            { after: { ...timeoutOf('C'), nth: 3 } },
+            'The monitor has missed 3 of C’s answers, and keeps waiting.',
+            not(hasFalseAlarm),
+          ),
+        ],
       },
     ],
     outcomes: [
@@ -356,6 +430,14 @@ export default definePuzzles(
           ),
         ],
         success: 'The orders to A stopped after 1 s, and the restart brought A back.',
+        keyMoments: [
+          keyMoment(
+            { after: orderStop },
+            'A gets no more orders, but {stuckOrders} are already stuck there.',
+            hasCrashed,
+            run.counts('stuckOrders', { atLeast: 2 }),
+          ),
+        ],
       },
       {
         title: 'B pauses',
@@ -372,6 +454,7 @@ export default definePuzzles(
           ),
         ],
         success: 'B answered again before the time for a restart, so it kept its work.',
+        keyMoments: [raisesFalseAlarm, wakesInTime],
       },
     ],
     explanation:

@@ -1,15 +1,26 @@
-import { defineSandbox, ms, not, now, pause, resume, run, say, second } from '#/course/author';
-import { hasFalseAlarm, hasMiss, hasMonitorCrashed, isFound, lateOrders, lostWork } from './conditions';
+import { defineSandbox, keyMoment, ms, not, now, pause, resume, run, say, second } from '#/course/author';
+import {
+  hasFalseAlarm,
+  hasMiss,
+  hasMonitorCrashed,
+  isFound,
+  lateOrders,
+  lostWork,
+  orderStop,
+  raisesFalseAlarm,
+  stopsOrders,
+} from './conditions';
 import scenario, { withOrders } from './scenario';
 import { orderTimeline } from './timeline';
 
 const restartsLate = now.params({ limit: 10 });
 const stopsSoon = now.params({ readinessLimit: 2 });
 const hasStuckOrder = run.counts('stuckOrders', { atLeast: 1 });
-const hasStopped = run.has({ type: 'persisted', key: 'routing' });
+const hasStopped = run.has(orderStop);
 /** Only a server's first verdict restarts it, so a false alarm after a real crash may not. */
 const restartsNeedlessly = [hasFalseAlarm, not(isFound)];
 const isStuckUnnoticed = [hasStuckOrder, not(hasMiss), not(hasMonitorCrashed)];
+const limit = 'the next pause may be longer still';
 
 export default defineSandbox({
   replays: 'fool-the-monitor',
@@ -25,17 +36,37 @@ export default defineSandbox({
   settleUs: 6500 * ms,
   timeline: orderTimeline,
   switches: [
-    { id: 'readiness', label: 'Stop orders soon', off: { params: { readinessLimit: 10 } } },
-    { id: 'patience', label: 'Restart late', off: { knobs: { limit: 3 } } },
+    {
+      id: 'readiness',
+      label: 'Stop orders soon',
+      off: { params: { readinessLimit: 10 } },
+      attack: ['off readiness', 'crash A'],
+      isAboutPrice: true,
+    },
+    {
+      id: 'patience',
+      label: 'Restart late',
+      off: { knobs: { limit: 3 } },
+      attack: ['off patience', 'action'],
+    },
   ],
   outcomes: [
     {
       when: restartsNeedlessly,
       text: '{falseAlarmServer} was restarted while alive',
       status: 'violated',
+      limit,
       reaction: lostWork,
     },
-    { when: [hasFalseAlarm], text: '{falseAlarmServer} was declared dead while alive', status: 'violated' },
+    {
+      when: [hasFalseAlarm],
+      text: '{falseAlarmServer} was declared dead while alive',
+      status: 'violated',
+      limit,
+    },
+    { when: [hasMonitorCrashed], text: 'The monitor crashed', status: 'uncovered' },
+    { when: isStuckUnnoticed, text: 'No restart, but an order got stuck', status: 'uncovered' },
+    { when: [not(hasMiss)], text: 'Every answer came in time', status: 'untested' },
     { when: [run.counts('stuckOrders', 1)], text: '1 order got stuck', status: 'degraded' },
     {
       when: [run.counts('stuckOrders', { atLeast: 4 })],
@@ -44,41 +75,59 @@ export default defineSandbox({
       reaction: lateOrders,
     },
     { when: [hasStuckOrder], text: '{stuckOrders} orders got stuck', status: 'degraded' },
-    { when: [hasMonitorCrashed], text: 'The monitor crashed', status: 'degraded' },
-    { when: [hasStopped], text: 'A server was skipped', status: 'degraded' },
+    { when: [hasStopped], text: 'A server went without orders', status: 'degraded' },
     { when: [not(hasStuckOrder)], text: 'No stuck order, no false alarm', status: 'ok' },
   ],
   reasons: [
+    {
+      ...say(
+        'The monitor missed 10 answers in a row. Whatever limit you choose, a silence can last longer.',
+        hasFalseAlarm,
+        restartsLate,
+      ),
+      keyMoment: raisesFalseAlarm,
+    },
+    {
+      ...say(
+        'With a limit of 3 missed answers, a silence of 1.5 s already counts as a crash.',
+        hasFalseAlarm,
+      ),
+      keyMoment: raisesFalseAlarm,
+    },
     say(
-      'The monitor missed 10 answers in a row. Whatever limit you choose, a silence can last longer.',
-      hasFalseAlarm,
-      restartsLate,
-    ),
-    say('With a limit of 3 missed answers, even a short silence counts as a crash.', hasFalseAlarm),
-    say(
-      'While the monitor is down, it hands out no orders, and notices nothing.',
+      'No living server was restarted. But both fixes need the monitor: while it is down, no orders go out.',
       hasMonitorCrashed,
-      not(hasStuckOrder),
     ),
-    say(
-      'The monitor missed no answer. A heartbeat promises nothing about the next request.',
-      ...isStuckUnnoticed,
-    ),
+    {
+      ...say(
+        'Both fixes need a missed answer, and there was none. A heartbeat promises nothing about the next order.',
+        ...isStuckUnnoticed,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'dropped', kind: 'order' } },
+        'An order is lost, and the monitor has missed no answer.',
+        not(hasMiss),
+      ),
+    },
     say(
       'The monitor found a real crash, but only after {limit} missed answers. Then it restarted that server.',
       isFound,
     ),
+    {
+      ...say(
+        'After 2 missed answers, the monitor stopped that server’s orders. It restarted no server.',
+        hasStopped,
+      ),
+      keyMoment: stopsOrders,
+    },
     say(
-      'A server that missed 2 answers got no orders until it answered. No server was restarted.',
-      hasStopped,
-    ),
-    say(
-      'Only “dead” stops a server’s orders now, and no server was declared dead.',
+      'The monitor kept sending orders despite the missed answers, because only “dead” stops them now.',
       run.counts('stuckOrders', { atLeast: 3 }),
       not(stopsSoon),
     ),
-    say('No silence lasted long enough for the monitor to act.', hasMiss, not(hasMonitorCrashed)),
-    say('The monitor missed no answer, so it had no reason to act.', not(hasMiss), not(hasMonitorCrashed)),
+    say('No server missed enough answers in a row for the monitor to stop its orders.', hasStuckOrder),
+    say('The monitor missed an answer, but heard from that server again before it had to act.', hasMiss),
+    say('The fixes act only on missed answers. Try silencing a server for a few seconds.'),
   ],
   goals: [
     {

@@ -1,14 +1,36 @@
-import { defineTimeline, ms } from '#/course/author';
-import { SERVERS, timeoutOf } from './conditions';
+import { allOf, anyOf, defineTimeline, disturbed, ms, not, run } from '#/course/author';
+import {
+  deadVerdict,
+  hasFalseAlarm,
+  hasMiss,
+  isAccused,
+  isFound,
+  orderStop,
+  SERVERS,
+  timeoutOf,
+} from './conditions';
 
-const answer = { type: 'sent', kind: 'answer' } as const;
-const verdict = { type: 'persisted', key: 'verdicts' } as const;
+const missesAnswer = (server: string) => run.has(timeoutOf(server));
+/** The server of the first false alarm, or else any that has missed an answer. */
+const isSuspect = (server: string) =>
+  anyOf(isAccused(server), allOf(not(hasFalseAlarm), missesAnswer(server)));
+
+const drawQuestions = (to: string) =>
+  ({ on: { type: 'sent', kind: 'question', to }, repeats: 'full' }) as const;
+const drawAnswers = (from: string) =>
+  ({ on: { type: 'sent', kind: 'answer', from }, label: '♥', repeats: 'full' }) as const;
+
+const answers = SERVERS.map((server) => ({ ...drawAnswers(server), when: [isSuspect(server)] }));
+const verdicts = [
+  { on: deadVerdict, label: '“{peer} is dead”', tone: 'harm', when: [not(isFound)] },
+  { on: deadVerdict, label: '“{peer} is dead”' },
+] as const;
 
 /** Shows that the monitor's verdict follows from its missed answers alone, whether or not the server is running. */
 const timeline = defineTimeline({
   lanes: { A: 'A', monitor: 'Monitor', B: 'B', C: 'C' },
   untilUs: 2050 * ms,
-  arrows: [{ on: { type: 'sent', kind: 'question' } }, { on: answer, label: '' }],
+  arrows: [...SERVERS.map((server) => ({ ...drawQuestions(server), when: [isSuspect(server)] })), ...answers],
   bars: SERVERS.flatMap((node) =>
     (['started', 'restarted', 'resumed'] as const).map((type) => ({
       from: { type, node },
@@ -18,35 +40,52 @@ const timeline = defineTimeline({
     })),
   ),
   marks: [
-    { on: { ...verdict, contains: 'dead' }, label: '“{peer} is dead”', tone: 'stored' },
-    { on: verdict, label: '“{peer} is back”', tone: 'ok' },
+    ...verdicts,
+    { on: { type: 'persisted', key: 'verdicts' }, label: '“{peer} is back”', tone: 'ok' },
     ...SERVERS.map(
-      (server) => ({ on: timeoutOf(server), label: `misses ${server}`, tone: 'waiting' }) as const,
+      (server) =>
+        ({
+          on: timeoutOf(server),
+          label: `misses ${server}`,
+          tone: 'waiting',
+          when: [isSuspect(server)],
+        }) as const,
     ),
+    { on: { type: 'sent', kind: 'answer' }, label: '♥', tone: 'ok', when: [not(hasMiss)] },
   ],
 });
 
-/** With a mark, each heartbeat keeps its arrow. */
-export default defineTimeline({
+export default timeline;
+
+/** Shows which of the monitor's questions find B down. */
+export const crashTimeline = defineTimeline({
   ...timeline,
-  marks: [...timeline.marks, { on: answer, label: '♥', tone: 'ok' }],
+  lanes: { monitor: 'Monitor', B: 'B' },
+  untilUs: 2100 * ms,
+  arrows: [{ ...drawQuestions('B'), isDeciding: true }, drawAnswers('B')],
 });
 
-/** For a run with too many heartbeats to draw each. */
-export const longTimeline = defineTimeline({
-  ...timeline,
-  untilUs: 5050 * ms,
-  arrows: [{ on: answer, label: '' }],
-});
+/** For a run with too many questions to draw each. */
+export const longTimeline = defineTimeline({ ...timeline, untilUs: 5050 * ms, arrows: answers });
 
 /** Shows that a silent server's orders stop long before it is declared dead. */
 export const orderTimeline = defineTimeline({
   ...timeline,
   untilUs: 7050 * ms,
-  arrows: [{ on: { type: 'sent', kind: 'order' }, isDeciding: true }],
+  arrows: [
+    ...SERVERS.flatMap((to) => {
+      const on = { type: 'sent', kind: 'order', to } as const;
+      const when = [anyOf(isSuspect(to), disturbed({ kind: 'order', to }))];
+      return [
+        { on: { ...on, message: 1 }, when },
+        { on, label: '', repeats: 'full', when },
+      ] as const;
+    }),
+    { on: { type: 'sent', kind: 'order' }, when: [not(anyOf(hasMiss, disturbed('order')))] },
+  ],
   marks: [
-    { on: { ...verdict, contains: 'dead' }, label: '“{peer} is dead”', tone: 'stored' },
-    { on: { type: 'persisted', key: 'routing', contains: false }, label: 'skips {peer}', tone: 'waiting' },
+    ...verdicts,
+    { on: orderStop, label: 'skips {peer}', tone: 'waiting' },
     { on: { type: 'persisted', key: 'routing' }, label: 'uses {peer} again', tone: 'ok' },
   ],
 });

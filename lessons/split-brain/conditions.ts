@@ -1,6 +1,6 @@
 /** What the puzzles and the sandbox share. */
 
-import { anyOf, ms, not, run } from '#/course/author';
+import { anyOf, keyMoment, ms, not, now, run } from '#/course/author';
 
 /** Enough for a takeover with a vote, or for an old leader to step down. */
 export const SETTLE_US = 2500 * ms;
@@ -27,7 +27,22 @@ export const stepDownOf = (node: string) => ({ ...takeoverOf(node), contains: fa
 
 export const bothGuestsWin = {
   when: [noraWins, bobWins],
-  text: 'Booked twice',
+  text: 'Both get the table',
   status: 'violated',
   reaction: { person: 'Nora', mood: 'upset', says: 'It’s mine!' },
 } as const;
+
+export const leads = (node: string) => now.node(node, { state: { role: 'leader' } });
+
+export const saysYesAgain = keyMoment(
+  { after: { type: 'sent', kind: 'answer', contains: true, nth: 2 } },
+  'A second leader says yes, without asking another server.',
+  isBookedTwice,
+  now.params({ writeQuorum: 1 }),
+);
+export const lacksSecondCopy = (name: string, home: string) =>
+  keyMoment(
+    { after: { type: 'sent', kind: 'store', from: home, contains: name } },
+    `${home} acts as leader, but can’t say yes to ${name} on its own.`,
+    leads(home),
+  );

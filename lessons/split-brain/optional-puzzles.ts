@@ -1,5 +1,6 @@
 import { definePuzzles, goal, ms, not, now, pause, restart, resume, run, say, second } from '#/course/author';
 import scenario from '#/protocols/lease/scenarios/frozen-lease';
+import brief from './brief';
 import { isBookedTwice } from './conditions';
 
 const withBobAt = (at: number) => [
@@ -18,7 +19,7 @@ const doubleBooking = {
   status: 'violated',
 } as const;
 
-/** For experts: fencing tokens under attack, message by message. */
+/** For experts: fencing tokens under attack. */
 export const optionalPuzzles = definePuzzles(
   {
     kind: 'break',
@@ -88,6 +89,7 @@ export const optionalPuzzles = definePuzzles(
     ],
     fix: { variant: fencedReads },
   },
+  { ...brief, isOptional: true },
   {
     kind: 'break',
     id: 'repeat-a-token',

@@ -15,8 +15,8 @@ const BOOKED_ONCE = 'the table is booked at most once';
 
 const takeover = { type: 'persisted', node: 'B', key: 'leads' } as const;
 const leaderBands = [
-  { text: 'leads', tone: 'stored', row: 'A', from: 0 },
-  { text: 'leads too', tone: 'stored', row: 'B', from: takeover },
+  { text: 'leads', tone: 'ok', row: 'A', from: 0 },
+  { text: 'leads too', tone: 'ok', row: 'B', from: takeover },
 ] as const;
 
 const stepDown = { type: 'persisted', node: 'A', key: 'leads', nth: 2 } as const;
@@ -238,20 +238,8 @@ export const refusedToken = still({
       ],
     },
     {
-      quote: 'The storage has seen token 2,',
-      expect: [
-        run.inOrder(
-          { type: 'persisted', key: 'highest lock number', contains: 2 },
-          { type: 'delivered', kind: 'write', from: 'A' },
-        ),
-      ],
-    },
-    {
-      quote: 'and refuses.',
-      expect: [
-        run.has({ type: 'delivered', kind: 'rejected', to: 'A' }),
-        now.node('storage', { durable: { bookings: [{ guest: 'Bob' }] } }),
-      ],
+      quote: 'The storage has already seen token 2.',
+      expect: [now.stores('storage', 'highest lock number', 2), now.waiting({ kind: 'write', from: 'A' })],
     },
   ],
 });

@@ -1,16 +1,29 @@
 import { defineTimeline, ms, not, now, run } from '#/course/author';
+import { stepDownOf } from './conditions';
+
+const heartbeat = { type: 'sent', kind: 'heartbeat', from: 'A', to: 'B' } as const;
+const bookingArrows = [
+  { on: { type: 'sent', kind: 'answer', contains: true }, isDeciding: true },
+  { on: { type: 'sent', kind: 'answer' } },
+  { on: { type: 'sent', kind: 'book' } },
+] as const;
 
 /** Shows that two servers lead at once, and that each says yes to its own guest. */
 export const replicasTimeline = defineTimeline({
   lanes: { nora: 'Nora', A: 'A', C: 'C', B: 'B', bob: 'Bob' },
   untilUs: 5050 * ms,
   arrows: [
-    { on: { type: 'sent', kind: 'heartbeat', from: 'A', to: 'B' }, isDeciding: true },
-    { on: { type: 'sent', kind: 'heartbeat', from: 'B', to: 'A' } },
-    { on: { type: 'sent', kind: 'heartbeat', from: 'C' } },
-    { on: { type: 'sent', kind: 'answer', contains: true }, isDeciding: true },
-    { on: { type: 'sent', kind: 'answer' } },
-    { on: { type: 'sent', kind: 'book' } },
+    { on: heartbeat, isDeciding: true, repeats: 'hidden' },
+    ...['A', 'B'].map(
+      (to) =>
+        ({
+          on: { type: 'sent', kind: 'heartbeat', to },
+          label: 'I lead',
+          repeats: 'hidden',
+          when: [run.has(stepDownOf(to))],
+        }) as const,
+    ),
+    ...bookingArrows,
     { on: { type: 'sent', kind: 'store' } },
     { on: { type: 'sent', kind: 'stored' } },
     { on: { type: 'sent', kind: 'elect' } },
@@ -21,15 +34,32 @@ export const replicasTimeline = defineTimeline({
       from: { type: 'persisted', key: 'leads', contains: true },
       until: [{ type: 'persisted', key: 'leads' }, { type: 'crashed' }],
       label: 'leads',
-      tone: 'stored',
+      tone: 'ok',
       endLabel: 'steps down',
     },
   ],
   marks: [
     { on: { type: 'completed', outcome: 'ok', nth: 2 }, label: 'gets it too', tone: 'harm' },
     { on: { type: 'completed', outcome: 'ok' }, label: 'gets the table', tone: 'ok' },
-    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },
-    { on: { type: 'timer fired', name: 'takeover' }, label: 'times out', tone: 'waiting' },
+    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up' },
+    { on: { type: 'timer fired', name: 'takeover' }, label: 'times out' },
+  ],
+});
+
+/** Shows each of A's heartbeats, because the last that arrives starts B's timer. */
+export const takeoverTimeline = defineTimeline({
+  ...replicasTimeline,
+  lanes: { nora: 'Nora', A: 'A', B: 'B', bob: 'Bob' },
+  untilUs: 4200 * ms,
+  arrows: [
+    { on: heartbeat, label: '♥', repeats: 'full' },
+    {
+      on: { ...heartbeat, from: 'B', to: 'A', contains: null },
+      label: 'I lead',
+      isDeciding: true,
+      repeats: 'hidden',
+    },
+    ...bookingArrows,
   ],
 });
 
@@ -76,7 +106,7 @@ export const leaseTimeline = defineTimeline({
           from: { type: 'sent', kind: 'lock', to: server },
           until: [{ type: 'timer fired' }, { type: 'delivered', kind: 'release', from: server }],
           label: `${server}’s lease`,
-          tone: 'stored',
+          tone: server === 'A' ? 'stored' : 'waiting',
         }) as const,
     ),
     {

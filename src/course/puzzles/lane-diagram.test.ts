@@ -43,6 +43,20 @@ test('draws a message that waits for a move as held, although its link has no la
   expect(arrows.map(({ fate }) => fate)).toEqual(['held', 'held']);
 });
 
+test('draws only the heartbeats of the silent server, each in full', async () => {
+  const monitor = await loadCoursePuzzle<LivePuzzle>('partial-failure', 'fool-the-monitor');
+  const { arrows, lanes } = read(monitor, 'cut monitor B');
+  expect(arrows.map(({ receiver, weight }) => `${lanes[receiver]} ${weight}`)).toEqual(
+    Array(4).fill('B plain'),
+  );
+});
+
+test('leaves out the repeats that a timeline hides', async () => {
+  const { arrows } = read(await loadCoursePuzzle<LivePuzzle>('split-brain', 'seat-both-guests'));
+  const weights = arrows.filter(({ noun }) => noun === 'heartbeat').map(({ weight }) => weight);
+  expect(new Set(weights)).toEqual(new Set(['deciding']));
+});
+
 test('marks harm only in a run that has it', () => {
   const listHarm = ({ marks, lanes }: LaneDiagram) =>
     marks.filter(({ tone }) => tone === 'harm').map(({ lane }) => lanes[lane]);

@@ -133,7 +133,8 @@ function validateTimeline({ timeline, scenario, variant }: LiveSystem, module: P
       );
   for (const { kind } of patterns) if (kind) assertKnown('message', kind, module.labels.messageKinds);
   const judge = judgeTry({ scenario, variant }, module, []);
-  for (const condition of flattenConditions(marks.flatMap(({ when = [] }) => when))) judge.meets([condition]);
+  for (const condition of flattenConditions([...arrows, ...marks].flatMap(({ when = [] }) => when)))
+    judge.meets([condition]);
 }
 
 /**

@@ -96,6 +96,7 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
     ...(stuck > 0 ? [{ text: orders, tone: 'waiting', alt: `${orders} at ${node}` } as const] : []),
   ];
   return [
+    ...(server.status === 'running' ? [{ type: 'body', node, tone: 'ok' } as const] : []),
     { type: 'text', node, at: at(node), text: node, size: 22 },
     ...lines.map(
       (line, i): Mark => ({
@@ -109,10 +110,10 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
   ];
 }
 
-const placeServer = (y: number): NodePlace => ({ at: [300, y], shape: 'circle', size: [46, 46] });
+const placeServer = (y: number): NodePlace => ({ at: [274, y], shape: 'circle', size: [46, 46] });
 
 export const verdictScene: Scene = {
-  size: [444, 250],
+  size: [412, 250],
   maxBend: 14,
 
   place(_, nodes) {
@@ -141,8 +142,8 @@ export const verdictScene: Scene = {
         drawRecord(run, server, -72 + (168 * (row + 0.5)) / servers.length),
       ),
       ...servers.flatMap((server) => drawServer(run, server)),
-      { type: 'person', at: [412, 166], name: 'Sam', mood: 'calm', size: 40 },
-      { type: 'text', at: [412, 195], text: 'Sam', size: 15 },
+      { type: 'person', at: [384, 166], name: 'Sam', mood: 'calm', size: 40 },
+      { type: 'text', at: [384, 195], text: 'Sam', size: 15 },
     ];
   },
 

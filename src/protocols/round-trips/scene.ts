@@ -81,7 +81,10 @@ function drawServer({ view, at }: SceneRun, { requests }: MenuFacts): Mark[] {
   return marks.map((own) => ({ ...own, node: 'server' }));
 }
 
-function drawBars({ hasEnded }: SceneRun, { ms, workMs, isOnlyTravel, outcome }: MenuFacts): Mark[] {
+function drawBars(
+  { hasEnded }: SceneRun,
+  { ms, workMs, faultFreeMs, isOnlyTravel, outcome }: MenuFacts,
+): Mark[] {
   // A wait that never ends has no length to split.
   if (hasEnded && outcome !== 'ok') return [];
   const [left, fullWidth] = [104, 180];
@@ -96,7 +99,12 @@ function drawBars({ hasEnded }: SceneRun, { ms, workMs, isOnlyTravel, outcome }:
     ];
   };
   return [
-    ...drawBar(0, isOnlyTravel ? 'travel' : 'travel, faults', ms - workMs, 'waiting'),
+    ...drawBar(
+      0,
+      isOnlyTravel || (outcome === 'ok' && ms === faultFreeMs) ? 'travel' : 'travel, faults',
+      ms - workMs,
+      'waiting',
+    ),
     ...drawBar(1, 'server work', workMs, 'stored'),
   ];
 }

@@ -7,7 +7,15 @@ import type { NodeView } from '#/engine/sim';
 import type { LockState } from '../lock-service';
 import type { ServerState } from '../server';
 import type { LeaseDisk, LeaseMessages } from '../types';
-import { drawGuests, MIDDLE_X, placeServer, placeSpeech, STAGE_SIZE, TEXT_SIZE } from './restaurant';
+import {
+  drawGuests,
+  getGuestTone,
+  MIDDLE_X,
+  placeServer,
+  placeSpeech,
+  STAGE_SIZE,
+  TEXT_SIZE,
+} from './restaurant';
 
 const STEP_SPEECH = {
   acquiring: 'May I lead?',
@@ -35,14 +43,14 @@ function drawLock({ at, getName }: SceneRun, lock: NodeView): Mark[] {
   const marks: Mark[] = [
     { type: 'glyph', node, at: at(node), glyph: 'lock', size: 28 },
     { ...label, at: at(node, -5, 41), text: 'Lock service', align: 'end' },
-    { ...label, at: at(node, 5, 41), text, align: 'start', tone: timer ? 'stored' : 'plain' },
+    { ...label, at: at(node, 5, 41), text, align: 'start', tone: timer ? 'ok' : 'plain' },
   ];
   if (timer) marks.push({ type: 'timer', node, dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt });
   return marks;
 }
 
 function drawServer(run: SceneRun, server: NodeView): Mark[] {
-  const { at, mark, history, params, getName } = run;
+  const { at, history, params, getName } = run;
   const node = server.id;
   const state = getNodeState<ServerState>(server);
   const [job] = state?.jobs ?? [];
@@ -60,26 +68,26 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
     marks.push({
       type: 'text',
       node,
-      at: [x + 18 * inward, y + 64],
+      at: [x + 18 * inward, y + 76],
       text: 'was frozen',
       size: 14,
-      tone: 'waiting',
+      tone: 'plain',
     });
   const text = job ? STEP_SPEECH[job.step] : state.lastResult;
   marks.push(
-    { type: 'arrow', at: [x - 26 * inward, y + 86], to: [x - 20 * inward, y + 32], tone: 'plain', alt: '' },
+    { type: 'arrow', at: [x - 26 * inward, y + 104], to: [x - 20 * inward, y + 32], tone: 'plain', alt: '' },
     {
       ...placeSpeech(at(node)),
       // What a paused server believes is the point, so its speech doesn't fade with it.
       ...(server.status === 'paused' ? { alt: `${name}: ${text}` } : { node }),
       text,
-      tone: mark(requests, hasLease ? 'stored' : 'plain'),
+      tone: hasLease ? 'ok' : 'plain',
     },
   );
   if (!hasLease) return marks;
   const hasToken = usesTokens(params);
   marks.push(
-    { type: 'body', node, tone: 'stored' },
+    { type: 'body', node, tone: 'ok' },
     {
       type: 'glyph',
       node,
@@ -96,7 +104,7 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
       at: at(node, 14, 6),
       text: `#${job.token}`,
       alt: `token ${job.token}`,
-      tone: 'stored',
+      tone: 'ok',
     });
   return marks;
 }
@@ -104,7 +112,7 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
 function drawStorage({ at, mark, history, params }: SceneRun, storage: NodeView): Mark[] {
   const node = storage.id;
   const { bookings = [], 'highest lock number': highest } = getNodeDisk<LeaseDisk>(storage);
-  const tone = mark(getEffects(history, 'bookings'), bookings.length > 0 ? 'stored' : 'plain');
+  const tone = mark(getEffects(history, 'bookings'), bookings[0] ? getGuestTone(bookings[0].guest) : 'plain');
   const guests = bookings.slice(-2).map(({ guest }) => guest);
   const label = { type: 'text', node, size: TEXT_SIZE } as const;
   const marks: Mark[] = [
@@ -117,7 +125,7 @@ function drawStorage({ at, mark, history, params }: SceneRun, storage: NodeView)
       ...label,
       at: at(node, 0, 43),
       text: `highest: ${highest ? `#${highest}` : 'none'}`,
-      tone: highest ? 'stored' : 'plain',
+      tone: highest ? 'ok' : 'plain',
     });
   return marks;
 }
@@ -153,7 +161,7 @@ export const lockScene: Scene = {
   size: STAGE_SIZE,
   maxBend: 10,
   place: () => ({
-    lock: { at: [MIDDLE_X, 170], shape: 'circle', size: [44, 44] },
+    lock: { at: [MIDDLE_X, 192], shape: 'circle', size: [44, 44] },
     A: placeServer([44, 64]),
     B: placeServer([356, 64]),
     storage: { at: [MIDDLE_X, 64], shape: 'database', size: [78, 64] },
@@ -175,17 +183,17 @@ export const lockScene: Scene = {
       case 'acquire':
         return { text: 'lease?' };
       case 'lock':
-        return { glyph: 'crown', text: addToken('lease', body.token), tone: 'stored' };
+        return { glyph: 'crown', text: addToken('lease', body.token), tone: 'ok' };
       case 'read':
         return { text: params.checks === 'write tokens' ? 'free?' : addToken('free?', body.token) };
       case 'table':
         return { text: body.isFree ? 'free' : 'taken' };
       case 'write':
-        return { text: addToken(body.guest, body.token), tone: 'stored', look: 'solid' };
+        return { text: addToken(body.guest, body.token), tone: getGuestTone(body.guest), look: 'solid' };
       case 'done':
         return { text: 'booked', tone: 'ok' };
       case 'rejected':
-        return { text: 'refused', tone: 'waiting' };
+        return { text: 'refused' };
       case 'release':
         return { text: 'unlock' };
       default:
