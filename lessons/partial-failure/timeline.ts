@@ -63,6 +63,7 @@ export const crashTimeline = defineTimeline({
   lanes: { monitor: 'Monitor', B: 'B' },
   untilUs: 2100 * ms,
   arrows: [{ ...drawQuestions('B'), isDeciding: true }, drawAnswers('B')],
+  marks: [...verdicts, { on: timeoutOf('B'), label: 'missed', tone: 'waiting' }],
 });
 
 /** For a run with too many questions to draw each. */

@@ -13,6 +13,7 @@ export const replicasTimeline = defineTimeline({
   lanes: { nora: 'Nora', A: 'A', C: 'C', B: 'B', bob: 'Bob' },
   untilUs: 5050 * ms,
   arrows: [
+    { on: { ...heartbeat, contains: null }, label: 'heartbeats', isDeciding: true, repeats: 'hidden' },
     { on: heartbeat, isDeciding: true, repeats: 'hidden' },
     ...['A', 'B'].map(
       (to) =>

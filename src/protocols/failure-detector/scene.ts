@@ -101,8 +101,8 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
     ...lines.map(
       (line, i): Mark => ({
         type: 'text',
-        at: at(node, 29, 18 * i - 9 * (lines.length - 1)),
-        size: 15,
+        at: at(node, 27, 18 * i - 9 * (lines.length - 1)),
+        size: 14,
         align: 'start',
         ...line,
       }),
@@ -110,14 +110,14 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
   ];
 }
 
-const placeServer = (y: number): NodePlace => ({ at: [274, y], shape: 'circle', size: [46, 46] });
+const placeServer = (y: number): NodePlace => ({ at: [297, y], shape: 'circle', size: [46, 46] });
 
 export const verdictScene: Scene = {
-  size: [412, 250],
+  size: [429, 250],
   maxBend: 14,
 
   place(_, nodes) {
-    const monitor: NodePlace = { at: [77, 125], shape: 'box', size: [146, 224] };
+    const monitor: NodePlace = { at: [74, 125], shape: 'box', size: [146, 224] };
     if (!nodes.some(({ id }) => id === 'C')) return { monitor, A: placeServer(32), B: placeServer(218) };
     return { monitor, A: placeServer(24), B: placeServer(125), C: placeServer(226) };
   },
@@ -142,8 +142,8 @@ export const verdictScene: Scene = {
         drawRecord(run, server, -72 + (168 * (row + 0.5)) / servers.length),
       ),
       ...servers.flatMap((server) => drawServer(run, server)),
-      { type: 'person', at: [384, 166], name: 'Sam', mood: 'calm', size: 40 },
-      { type: 'text', at: [384, 195], text: 'Sam', size: 15 },
+      { type: 'person', at: [404, 166], name: 'Sam', mood: 'calm', size: 40 },
+      { type: 'text', at: [404, 195], text: 'Sam', size: 15 },
     ];
   },
 

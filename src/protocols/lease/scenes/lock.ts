@@ -68,14 +68,14 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
     marks.push({
       type: 'text',
       node,
-      at: [x + 18 * inward, y + 76],
+      at: [x + 18 * inward, y + 64],
       text: 'was frozen',
       size: 14,
       tone: 'plain',
     });
   const text = job ? STEP_SPEECH[job.step] : state.lastResult;
   marks.push(
-    { type: 'arrow', at: [x - 26 * inward, y + 104], to: [x - 20 * inward, y + 32], tone: 'plain', alt: '' },
+    { type: 'arrow', at: [x - 26 * inward, y + 86], to: [x - 20 * inward, y + 32], tone: 'plain', alt: '' },
     {
       ...placeSpeech(at(node)),
       // What a paused server believes is the point, so its speech doesn't fade with it.
@@ -161,7 +161,7 @@ export const lockScene: Scene = {
   size: STAGE_SIZE,
   maxBend: 10,
   place: () => ({
-    lock: { at: [MIDDLE_X, 192], shape: 'circle', size: [44, 44] },
+    lock: { at: [MIDDLE_X, 170], shape: 'circle', size: [44, 44] },
     A: placeServer([44, 64]),
     B: placeServer([356, 64]),
     storage: { at: [MIDDLE_X, 64], shape: 'database', size: [78, 64] },
