@@ -61,7 +61,7 @@ export default timeline;
 export const crashTimeline = defineTimeline({
   ...timeline,
   lanes: { monitor: 'Monitor', B: 'B' },
-  untilUs: 2100 * ms,
+  untilUs: 2090 * ms,
   arrows: [{ ...drawQuestions('B'), isDeciding: true }, drawAnswers('B')],
   marks: [...verdicts, { on: timeoutOf('B'), label: 'missed', tone: 'waiting' }],
 });
