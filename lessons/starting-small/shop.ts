@@ -21,7 +21,7 @@ export const liveShop = {
       { label: 'thanks', tone: 'ok', outcomes: ['ok'] },
       { label: 'errors', tone: 'waiting', outcomes: ['failed'] },
     ],
-    backlog: 'waiting',
+    line: { label: 'waiting' },
   },
   slider: 'lost',
   moments: [{ id: 'early', label: 'after 2 s', atUs: 2 * second }],

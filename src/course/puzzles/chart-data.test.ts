@@ -8,11 +8,11 @@ import { loadCoursePuzzle } from './course-puzzles.fixture';
 
 const loaded = await loadCoursePuzzle<DefendPuzzle>('retries', 'break-up-the-waves');
 const { puzzle, module } = loaded;
-const chart = { ...(puzzle.chart as Chart), backlog: 'offline' };
+const chart = { ...(puzzle.chart as Chart), line: { label: 'offline' } };
 const { history } = runToEnd(puzzle.scenario, module);
 
 test('counts each wave by what became of its calls', () => {
-  const { bars, backlog, bands } = getChartData(chart, history, 0);
+  const { bars, line, bands } = getChartData(chart, history, 0);
   expect(bars.map(({ counts }) => counts.join())).toEqual([
     '0,0,100',
     '25,75,0',
@@ -20,7 +20,7 @@ test('counts each wave by what became of its calls', () => {
     '25,25,0',
     '25,0,0',
   ]);
-  expect(backlog.at(-1)).toEqual([10_500_000, 0]);
+  expect(line.at(-1)).toEqual([10_500_000, 0]);
   expect(bands).toEqual([{ label: 'down', fromUs: 0, toUs: 2_000_000 }]);
 });
 
@@ -28,7 +28,7 @@ test('leaves the band and the requests open in the middle of a run', () => {
   const firstSecond = history.filter(({ at }) => at < 1_000_000);
   expect(getChartData(chart, firstSecond, 0)).toMatchObject({
     bars: [{ total: 100 }],
-    backlog: [[0, 100]],
+    line: [[0, 100]],
     bands: [{ toUs: null }],
   });
 });
@@ -62,4 +62,13 @@ test('counts requests when they end, by their outcome and their node', () => {
   ];
   const { bars } = getChartData({ ...chart, series, stepUs: 6_000_000 }, history, 0);
   expect(bars.map(({ counts }) => counts.join())).toEqual(['45,0,0', '56,0,0']);
+});
+
+test('draws the requests that reach a node as a line', async () => {
+  const storm = await loadCoursePuzzle<DefendPuzzle>('cascading', 'recover-without-help');
+  const run = runToEnd(storm.puzzle.scenario, storm.module);
+  const { line } = getChartData(storm.puzzle.chart as Chart, run.history, 0, run.records, run.metrics);
+  expect(line).toHaveLength(10);
+  expect(line[0]?.[1]).toBeLessThanOrEqual(10);
+  expect(line[9]?.[1]).toBeGreaterThan(17);
 });

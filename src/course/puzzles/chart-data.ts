@@ -1,7 +1,9 @@
 /** Reduces a run's history to what a puzzle's chart shows. */
 
-import { sum } from 'd3-array';
-import { extractHistory, type HistoryEvent, type Micros, type RunHistory } from '#/engine/sim';
+import { range, sum } from 'd3-array';
+import type { Metrics } from '#/engine/metrics/buckets';
+import { computeMeasure } from '#/engine/metrics/totals';
+import { extractHistory, type HistoryEvent, type Micros, type NodeId, type RunHistory } from '#/engine/sim';
 import type { Chart } from '../schema/puzzle';
 
 export interface Bar {
@@ -24,8 +26,8 @@ interface Band {
 export interface ChartData {
   /** In time order, without the empty ones. */
   readonly bars: readonly Bar[];
-  /** The number of open requests, from each moment at which it changes. */
-  readonly backlog: readonly (readonly [atUs: Micros, count: number])[];
+  /** The value of the chart's line, from each moment at which it changes. */
+  readonly line: readonly (readonly [atUs: Micros, count: number])[];
   readonly bands: readonly Band[];
 }
 
@@ -53,7 +55,7 @@ function listBars({ series, stepUs }: Chart, history: RunHistory, startUs: Micro
   return bars.sort((a, b) => a.index - b.index);
 }
 
-function listBacklog({ requests }: RunHistory, startUs: Micros): ChartData['backlog'] {
+function listBacklog({ requests }: RunHistory, startUs: Micros): ChartData['line'] {
   const changes = requests.flatMap(({ startedAt, endedAt }) => [
     { at: startedAt, by: 1 },
     ...(endedAt === null ? [] : [{ at: endedAt, by: -1 }]),
@@ -65,6 +67,19 @@ function listBacklog({ requests }: RunHistory, startUs: Micros): ChartData['back
     counts.set(Math.max(0, at - startUs), count);
   }
   return [...counts];
+}
+
+function listArrivals(node: string, metrics: Metrics, startUs: Micros, stepUs: Micros): ChartData['line'] {
+  return range(startUs, metrics.buckets.at(-1)?.toUs ?? 0, stepUs).map((fromUs) => {
+    const rate = computeMeasure(metrics, 'rate', fromUs, fromUs + stepUs, node as NodeId) ?? 0;
+    return [fromUs - startUs, Math.round((rate * stepUs) / 1_000_000)];
+  });
+}
+
+function listLine({ line, stepUs }: Chart, history: RunHistory, metrics: Metrics | null, startUs: Micros) {
+  if (!line) return [];
+  if (!line.node) return listBacklog(history, startUs);
+  return metrics ? listArrivals(line.node, metrics, startUs, stepUs) : [];
 }
 
 function listSettingPeriods({ band }: Chart, events: readonly HistoryEvent[]) {
@@ -108,17 +123,19 @@ function listBands(periods: Periods, startUs: Micros): Band[] {
  * @param events The history up to the moment that is shown.
  * @param startUs The virtual time at the chart's left edge.
  * @param history What the events contain, if the caller has it already.
+ * @param metrics Up to the same moment. Only the line of a node needs them.
  */
 export function getChartData(
   chart: Chart,
   events: readonly HistoryEvent[],
   startUs: Micros,
   history = extractHistory(events),
+  metrics: Metrics | null = null,
 ): ChartData {
   const settings = listSettingPeriods(chart, events);
   return {
     bars: listBars(chart, history, startUs),
-    backlog: chart.backlog ? listBacklog(history, startUs) : [],
+    line: listLine(chart, history, metrics, startUs),
     bands: [listFaultPeriods(history, settings), settings].flatMap((periods) => listBands(periods, startUs)),
   };
 }

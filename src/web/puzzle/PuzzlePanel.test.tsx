@@ -540,17 +540,17 @@ describe('a Defend', () => {
     expect(saved.best).toEqual(['1']);
   });
 
-  test('shows the numbers of the test on the stage only in its meter', async () => {
+  test('shows the numbers of the test on the stage only on its button', async () => {
     open(await loadCoursePuzzle('cascading', 'recover-without-help'));
     press('Once');
-    expect(readAll('meter').join()).toMatch(/100\s%/);
-    expect([...readAll('test'), ...readAll('outcome')].join()).not.toContain('100');
+    expect(readAll('test')[0]).toMatch(/100\s%/);
+    expect([readAll('test')[1], ...readAll('trial')].join()).not.toMatch(/100\s%/);
   });
 
   test('draws the limit that a defence has missed', () => {
     open(limited);
     press('Newest first');
     expect(readHeadline()).toContain('Not yet');
-    expect(page.get('[data-part=meter]').textContent).toMatch(/max 5, missed/);
+    expect(page.get('[data-part=meter]').textContent).toMatch(/\(max 5\), missed/);
   });
 });

@@ -21,6 +21,8 @@ const TEXT_ANCHORS = ['end', 'middle', 'start'] as const;
 // biome-ignore format: a table.
 const SIDES = [[-1, -1], [1, -1], [1, 1], [-1, 1], [0, -1], [-1, 0], [1, 0], [0, 1]] as const;
 const HANDLE_SIZE = 30;
+/** In pixels. Closer lines look like one. */
+const MIN_LINE_GAP = 8;
 
 export interface Label {
   readonly text: string;
@@ -116,7 +118,10 @@ export function Plot({ height, lines, xTicks, yTicks, mark, limit, labels = [], 
     ...drawn.map(({ name, variant, points }) => ({
       text: name,
       className: styles[variant],
-      anchors: pickAnchors(points.filter((point) => point !== null)),
+      anchors: pickAnchors(
+        points.filter((point) => point !== null),
+        drawn.flatMap((other) => (other.name === name ? [] : other.points.filter((point) => point !== null))),
+      ),
     })),
     ...labels,
   ].filter(({ text }) => text !== '');
@@ -165,8 +170,12 @@ export function Plot({ height, lines, xTicks, yTicks, mark, limit, labels = [], 
   );
 }
 
-/** Returns up to twelve points of a line, from its end, where lines usually differ most. */
-function pickAnchors(points: readonly Point[]): readonly Point[] {
-  const stride = Math.ceil(points.length / 12);
-  return points.toReversed().filter((_, i) => i % stride === 0);
+/** Returns up to twelve points of a line, from its end. A label where lines meet could name either, so it avoids those. */
+function pickAnchors(points: readonly Point[], others: readonly Point[]): readonly Point[] {
+  const own = points.filter(
+    ([x, y]) => !others.some((other) => other[0] === x && Math.abs(other[1] - y) < MIN_LINE_GAP),
+  );
+  const anchors = own.length > 0 ? own : points;
+  const stride = Math.ceil(anchors.length / 12);
+  return anchors.toReversed().filter((_, i) => i % stride === 0);
 }

@@ -45,10 +45,10 @@ test('shows nothing after the cursor, and judges no limit early', () => {
   const first = createTry(1, { atUs: 3_000_000 });
   page = render(<Host first={first} />);
   expect(readChart()).toContain('got in: 25, no room: 75, no service: 100');
-  expect(readCalls()).toBe('Calls 200 max 225');
+  expect(readCalls()).toBe('Calls: 200 (max 225)');
   act(() => first.player.seek(5_500_000));
   expect(readChart()).toContain('got in: 50');
-  expect(readCalls()).toBe('Calls 275 max 225, missed');
+  expect(readCalls()).toBe('Calls: 275 (max 225), missed');
 });
 
 test('compares with the last finished try, and not with a stop of a held slider', () => {
@@ -69,7 +69,7 @@ test('shows a load measure once its interval has begun, and doesn’t judge it e
       <LimitMeters limits={[limit]} hasEnded={false} />
     </RunProvider>,
   );
-  expect(readCalls()).toBe('Served – max 1/s');
+  expect(readCalls()).toBe('Served: – (max 1/s)');
   act(() => player.seek(7_000_000));
-  expect(readCalls()).toBe('Served 10/s max 1/s');
+  expect(readCalls()).toBe('Served: 10/s (max 1/s)');
 });

@@ -61,10 +61,11 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
   const { tryStartUs = 0 } = run.scenario;
   const source = history ?? position;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the history so far changes with the position.
-  const data = useMemo(
-    () => getChartData(chart, history ?? run.history(), tryStartUs, history && run.finishedRun().records),
-    [chart, run, source],
-  );
+  const data = useMemo(() => {
+    const end = history && run.finishedRun();
+    const metrics = chart.line?.node ? (end?.metrics ?? run.metrics()) : null;
+    return getChartData(chart, history ?? run.history(), tryStartUs, end?.records, metrics);
+  }, [chart, run, source]);
   const previous = usePreviousBars(data.bars, props);
   return (
     <div className={styles.chart} data-part="run-chart">
@@ -75,7 +76,8 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
             {label}
           </span>
         ))}
-        <span className={cx(styles.previous, previous.length === 0 && styles.unused)}>previous run</span>
+        {chart.line?.capacity && <span className={styles.capacity}>capacity</span>}
+        <span className={cx(styles.previous, previous.length === 0 && styles.unused)}>last try</span>
       </div>
       <ChartDrawing
         chart={chart}

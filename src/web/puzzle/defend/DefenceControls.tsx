@@ -5,10 +5,11 @@ import { changeDefence, type Defence, hasSingleChoice } from '#/course/puzzles/d
 import { findAttack } from '#/course/puzzles/find-attack';
 import { getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
 import { getTrialResults } from '#/course/puzzles/solution';
-import type { Choice, Trial } from '#/course/schema/puzzle';
+import type { Choice, DefendPuzzle, Trial } from '#/course/schema/puzzle';
 import { getScene } from '#/engine/presentation/scenes';
+import { RunProvider } from '#/web/stage/run';
 import { attachUnits, cx, useMediaQuery, VisuallyHidden } from '#/web/ui';
-import { formatLimit } from '../chart/LimitMeters';
+import { LimitBounds, LimitMeters } from '../chart/LimitMeters';
 import { CompactSlider } from '../controls/CompactSlider';
 import styles from '../controls/Controls.module.css';
 import { OptionButton, OptionRow } from '../controls/OptionButton';
@@ -160,20 +161,40 @@ function ChoiceControl({ state, choice, index }: ControlProps & { choice: Choice
   );
 }
 
+/** Whether each test's button has its numbers, so that the stage needs no caption. */
+export const hasLimits = ({ trials }: DefendPuzzle): boolean => trials.some(({ limits }) => limits);
+
+function TestLimits({ state: { puzzle, runs }, index }: Omit<TestProps, 'defence'>) {
+  const limits = puzzle.trials[index]?.limits;
+  const [run] = runs;
+  if (!limits) return null;
+  if (run.index !== index || !run.player) return <LimitBounds limits={limits} />;
+  return (
+    <RunProvider value={run.player}>
+      <LimitMeters limits={limits} hasEnded={run.hasEnded} />
+    </RunProvider>
+  );
+}
+
 /** Whether the tests are shown as a grid, whose cells have their outcomes. */
 export function useHasGrid({ puzzle, defences, loaded }: DefendState): boolean {
   const isTooTall =
     useMediaQuery(PHONE_QUERY) && defences.length + (puzzle.isDilemma ? 1 : 0) > MAX_PHONE_ROWS;
   const isSceneCompact = getScene(puzzle.scenario, loaded.module).size !== undefined;
   return (
-    hasSingleChoice(puzzle) && puzzle.trials.length > 1 && !puzzle.viewpoint && isSceneCompact && !isTooTall
+    hasSingleChoice(puzzle) &&
+    puzzle.trials.length > 1 &&
+    !puzzle.viewpoint &&
+    !hasLimits(puzzle) &&
+    isSceneCompact &&
+    !isTooTall
   );
 }
 
 export function DefenceControls({ state, hasGrid }: ControlProps & { hasGrid: boolean }) {
   const { puzzle, defences, flow, showing } = state;
   const { choices, trials, viewpoint, isDilemma } = puzzle;
-  const listsTrials = trials.length > 1 && !viewpoint;
+  const listsTrials = (trials.length > 1 || hasLimits(puzzle)) && !viewpoint;
   const impossible = isDilemma && (
     <OptionButton
       isPicked={flow.matches('concluded')}
@@ -185,14 +206,9 @@ export function DefenceControls({ state, hasGrid }: ControlProps & { hasGrid: bo
   );
   const tests = listsTrials && (
     <fieldset className={styles.group} aria-label="Tests">
-      {trials.map(({ title, limits }, index) => (
+      {trials.map(({ title }, index) => (
         <TestButton key={title} state={state} defence={showing.defence} index={index}>
-          {attachUnits(title)}{' '}
-          {limits?.map((limit) => (
-            <span key={limit.label} className={styles.limit}>
-              {formatLimit(limit)}
-            </span>
-          ))}
+          {attachUnits(title)} <TestLimits state={state} index={index} />
         </TestButton>
       ))}
     </fieldset>

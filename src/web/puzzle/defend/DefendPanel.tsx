@@ -9,7 +9,7 @@ import { useHint } from '../frame/help';
 import { PuzzleFrame, type ResultLine, StageBox } from '../frame/PuzzleFrame';
 import { PlayButton, SkipButton, StepButton } from '../playback/playback';
 import type { PuzzlePanelProps } from '../puzzle-panel-props';
-import { DefenceControls, useHasGrid } from './DefenceControls';
+import { DefenceControls, hasLimits, useHasGrid } from './DefenceControls';
 import { TradeOff } from './TradeOff';
 import { TrialTimeline } from './TrialTimeline';
 import { TrialView } from './TrialView';
@@ -91,11 +91,12 @@ function DefendStage({ state: { loaded, puzzle, flow, runs, results } }: { state
     );
   }
   const noun = puzzle.viewpoint ? 'World' : 'Test';
+  const getLabel = (index: number) => (puzzle.trials.length > 1 ? `${noun} ${index + 1}` : noun);
   const views = runs.map((run) => (
     <TrialView
       key={puzzle.viewpoint ? run.index : 0}
       run={run}
-      label={puzzle.trials.length > 1 ? `${noun} ${run.index + 1}` : noun}
+      label={hasLimits(puzzle) ? null : getLabel(run.index)}
       showsOutcome={puzzle.viewpoint !== undefined || flow.matches('choosing')}
       holds={flow.matches('choosing') ? undefined : results[run.index]?.holds}
     />

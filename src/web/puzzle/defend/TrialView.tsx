@@ -1,6 +1,5 @@
 import { RunProvider } from '#/web/stage/run';
 import { attachUnits, CheckIcon, CloseIcon, cx, VisuallyHidden } from '#/web/ui';
-import { LimitMeters } from '../chart/LimitMeters';
 import styles from '../controls/Controls.module.css';
 import { StageBox } from '../frame/PuzzleFrame';
 import { PlayStage } from '../stages/PlayStage';
@@ -19,8 +18,8 @@ export function TrialMark({ holds }: { holds: boolean }) {
 
 interface TrialViewProps {
   run: TrialRun;
-  /** Stands before the trial's title: "Test 2". */
-  label: string;
+  /** Stands before the trial's title: "Test 2". Null leaves out the caption. */
+  label: string | null;
   /** Undefined before the learner has chosen. */
   holds: boolean | undefined;
   /** False if the verdict line or the grid has the outcome. */
@@ -32,18 +31,20 @@ export function TrialView({ run, label, holds, showsOutcome }: TrialViewProps) {
   const { trial, play, player, outcome, hasEnded } = run;
   return (
     <div className={styles.trial} data-part="trial">
-      <div className={styles.caption}>
-        <span>{attachUnits(`${label}: ${trial.title}`)}</span>{' '}
-        {outcome && showsOutcome && (
-          <span
-            className={cx(styles.outcome, holds && styles.passed, holds === false && styles.failed)}
-            data-part="outcome"
-          >
-            {holds !== undefined && <TrialMark holds={holds} />}
-            {attachUnits(outcome.text)}
-          </span>
-        )}
-      </div>
+      {label && (
+        <div className={styles.caption}>
+          <span>{attachUnits(`${label}: ${trial.title}`)}</span>{' '}
+          {outcome && showsOutcome && (
+            <span
+              className={cx(styles.outcome, holds && styles.passed, holds === false && styles.failed)}
+              data-part="outcome"
+            >
+              {holds !== undefined && <TrialMark holds={holds} />}
+              {attachUnits(outcome.text)}
+            </span>
+          )}
+        </div>
+      )}
       <RunProvider value={player}>
         <StageBox>
           {play ? (
@@ -52,7 +53,6 @@ export function TrialView({ run, label, holds, showsOutcome }: TrialViewProps) {
             <RunStage hasEnded={hasEnded} reaction={outcome?.reaction} />
           )}
         </StageBox>
-        {trial.limits && !play && <LimitMeters limits={trial.limits} hasEnded={hasEnded} />}
       </RunProvider>
     </div>
   );
