@@ -1,14 +1,30 @@
-import { anyOf, breaks, definePuzzles, not, now, run, say, second, sliderChoice } from '#/course/author';
+import {
+  anyOf,
+  breaks,
+  definePuzzles,
+  keyMoment,
+  not,
+  now,
+  run,
+  say,
+  second,
+  sliderChoice,
+} from '#/course/author';
 import { withPhotos } from './scenario';
 import {
   areCustomersOffline,
   hasBlockedWorkers,
+  hasWall,
   liveShop,
   noOrderFails,
   noPizza,
   noReviewFails,
+  rejectsOrder,
+  rejectsReview,
+  reviewsHoldWorkers,
   scenario,
   touchesOrders,
+  wallHolds,
 } from './shop';
 import { chart, failuresChart } from './timeline';
 
@@ -46,19 +62,25 @@ export default definePuzzles(
       { when: [noOrderFails], text: 'No order failed.', status: 'degraded' },
       {
         when: [not(noOrderFails)],
-        text: '{failed orders} of {orders} orders unconfirmed.',
+        text: '{failed orders} of {orders} orders failed.',
         status: 'degraded',
         reaction: noPizza,
       },
     ],
     explanations: [
-      say(
-        'The workers wait for reviews that will never come. Orders need no reviews, but they need a worker.',
-        hasBlockedWorkers(4),
-      ),
-      say(
-        'The workers spent their time waiting for reviews. Orders need no reviews, but they need a worker.',
-      ),
+      {
+        ...say(
+          'The workers wait for reviews that will never come. Orders need no reviews, but they need a worker.',
+          hasBlockedWorkers(4),
+        ),
+        keyMoment: reviewsHoldWorkers,
+      },
+      {
+        ...say(
+          'The workers spent their time waiting for reviews. Orders need no reviews, but they need a worker.',
+        ),
+        keyMoment: reviewsHoldWorkers,
+      },
     ],
     misses: [
       say(
@@ -111,7 +133,7 @@ export default definePuzzles(
         outcomes: [
           {
             when: [breaks(orders)],
-            text: '{failed orders} orders failed',
+            text: 'Too many orders failed',
             status: 'degraded',
             reaction: noPizza,
           },
@@ -134,6 +156,7 @@ export default definePuzzles(
           ),
         ],
         success: 'Orders have their own workers and queue, which reviews can’t take.',
+        keyMoments: [reviewsHoldWorkers, wallHolds],
       },
     ],
     explanation:
@@ -167,11 +190,11 @@ export default definePuzzles(
         outcomes: [
           {
             when: [breaks(orders)],
-            text: '{failed orders} orders failed',
+            text: 'Too many orders failed',
             status: 'degraded',
             reaction: noPizza,
           },
-          { when: [breaks(reviews)], text: '{visitors without reviews} reviews failed', status: 'degraded' },
+          { when: [breaks(reviews)], text: 'Too many reviews failed', status: 'degraded' },
           { when: [not(breaks(reviews))], text: 'Enough workers for both', status: 'ok' },
         ],
         failures: [
@@ -185,6 +208,18 @@ export default definePuzzles(
           ),
         ],
         success: 'On average, orders need 1.5 workers and reviews need 4.5. Both teams have more.',
+        keyMoments: [
+          keyMoment(
+            { after: { ...rejectsOrder, nth: 6 } },
+            'The orders’ queue is full, and the other team can’t help.',
+            hasWall,
+          ),
+          keyMoment(
+            { after: { ...rejectsReview, nth: 6 } },
+            'The reviews’ queue is full, and the other team can’t help.',
+            hasWall,
+          ),
+        ],
       },
     ],
     explanation:

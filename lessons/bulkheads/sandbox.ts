@@ -1,18 +1,32 @@
-import { anyOf, defineSandbox, not, now, run, say, used } from '#/course/author';
+import { allOf, anyOf, defineSandbox, disturbed, keyMoment, not, now, run, say } from '#/course/author';
 import {
   areCustomersOffline,
   hasBlockedWorkers,
+  hasWall,
   liveShop,
   noOrderFails,
   noPizza,
   noReviewFails,
+  rejectsOrder,
+  rejectsReview,
+  reviewsHoldWorkers,
   touchesOrders,
+  wallHolds,
 } from './shop';
 
-const hasWall = now.params({ layout: 'split' });
 const isRepaired = run.hasFacts({ isBlocked: false, isLossy: false, linkDelayMs: 0 });
 const areVisitorsOffline = now.node('readers', { status: 'crashed' });
-const areReviewsSlow = anyOf(not(now.params({ heavyFactor: 1 })), used('delay reviews'));
+const areReviewsSlow = anyOf(not(now.params({ heavyFactor: 1 })), disturbed('lookup'), disturbed('found'));
+const starvesOrders = [
+  not(hasWall),
+  not(noOrderFails),
+  anyOf(not(touchesOrders), allOf(areReviewsSlow, run.has(rejectsOrder, { atLeast: 5 }))),
+];
+const losesVisitors = anyOf(
+  disturbed({ kind: 'request', from: 'readers' }),
+  run.has({ type: 'crashed', node: 'readers' }),
+);
+const fillsReviewQueue = run.has(rejectsReview);
 const areReviewsStuck = [hasWall, noOrderFails, hasBlockedWorkers(3)];
 const freesWorkers = [
   run.inOrder({ type: 'dropped', to: 'reviews' }, { type: 'crashed', node: 'shop' }),
@@ -28,71 +42,121 @@ export default defineSandbox({
   rules: 'Try to stop your pizza orders now.',
   healthy: 'Orders and reviews each have three workers, which is enough for both.',
   variant: { knobs: { slower: 1, pools: 'split' } },
-  switches: [{ id: 'bulkhead', label: 'Bulkhead', off: { knobs: { pools: 'shared' } } }],
+  switches: [
+    {
+      id: 'bulkhead',
+      label: 'Bulkhead',
+      off: { knobs: { pools: 'shared' } },
+      attack: ['off bulkhead', 'slider 40'],
+    },
+  ],
   outcomes: [
     {
-      when: [not(noOrderFails)],
-      text: '{failed orders} of {orders} orders unconfirmed',
+      when: starvesOrders,
+      text: '{failed orders} of {orders} orders failed',
       status: 'violated',
       reaction: noPizza,
     },
-    { when: [areCustomersOffline], text: 'The customers are offline', status: 'degraded' },
-    { when: [noReviewFails, areVisitorsOffline], text: 'The visitors are offline', status: 'degraded' },
+    { when: [areCustomersOffline], text: 'The customers are offline', status: 'uncovered' },
+    {
+      when: [not(noOrderFails)],
+      text: '{failed orders} of {orders} orders failed',
+      status: 'uncovered',
+      reaction: noPizza,
+    },
+    { when: [hasBlockedWorkers(1)], text: 'Orders go on, but reviews are stuck', status: 'uncovered' },
+    {
+      when: [not(noReviewFails), losesVisitors, not(fillsReviewQueue)],
+      text: 'Only reviews failed',
+      status: 'uncovered',
+    },
+    {
+      when: [anyOf(areVisitorsOffline, allOf(noReviewFails, not(areReviewsSlow))), not(fillsReviewQueue)],
+      text: 'No review held a worker for long',
+      status: 'untested',
+    },
+    { when: [not(noReviewFails)], text: 'Only reviews failed', status: 'degraded' },
     { when: [noReviewFails], text: 'No request failed', status: 'ok' },
-    { when: [noOrderFails], text: 'Only requests for reviews failed', status: 'degraded' },
   ],
   reasons: [
+    {
+      ...say(
+        'The restart freed the waiting workers, but the shop took no orders while down. A timeout would be cheaper.',
+        ...freesWorkers,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'restarted', node: 'shop' } },
+        'The shop restarts, and no worker waits for a lost review.',
+        not(hasBlockedWorkers(1)),
+      ),
+    },
+    {
+      ...say(
+        'Without the wall, workers wait for ever for lost reviews, and too few are left for orders.',
+        ...starvesOrders,
+        hasBlockedWorkers(4),
+      ),
+      keyMoment: reviewsHoldWorkers,
+    },
+    {
+      ...say(
+        'Without the wall, reviews took the workers, and orders waited in the same queue.',
+        ...starvesOrders,
+      ),
+      keyMoment: reviewsHoldWorkers,
+    },
     say(
-      'The restart freed the waiting workers, but the shop took no orders while down. A timeout would be cheaper.',
-      ...freesWorkers,
+      'They send no orders, and a wall can’t change that. Remove the crash, and try slowing the reviews.',
+      areCustomersOffline,
     ),
     say(
       'All workers are in one server. A wall inside it can’t help while the whole shop is down.',
       not(noOrderFails),
-      hasWall,
       run.has({ type: 'crashed', node: 'shop' }),
     ),
     say(
-      'A fault was on the orders’ own path. The wall protects them only from the reviews.',
+      'Your fault was on the orders’ own path. A wall protects them only from the reviews.',
       not(noOrderFails),
-      hasWall,
       touchesOrders,
     ),
+    {
+      ...say(
+        'Three workers wait for ever for lost reviews. The wall limits how many wait, but not for how long.',
+        ...areReviewsStuck,
+      ),
+      keyMoment: wallHolds,
+    },
+    {
+      ...say(
+        'The reviews filled their own three workers and their queue. They couldn’t take those of the orders.',
+        noOrderFails,
+        hasWall,
+        fillsReviewQueue,
+      ),
+      keyMoment: wallHolds,
+    },
     say(
-      'Without the wall, workers wait for ever for lost reviews, and too few are left for orders.',
-      not(noOrderFails),
-      not(hasWall),
-      hasBlockedWorkers(4),
+      'Your fault hit the visitors before they reached the shop. A wall only limits the workers that they take.',
+      not(noReviewFails),
+      losesVisitors,
+      not(hasBlockedWorkers(1)),
     ),
     say(
-      'Without the wall, reviews took the workers, and orders waited in the same queue.',
-      not(noOrderFails),
-      not(hasWall),
-      not(touchesOrders),
-    ),
-    say('They send no orders until you restart them.', noOrderFails, areCustomersOffline),
-    say('They ask for no reviews until you restart them.', noOrderFails, noReviewFails, areVisitorsOffline),
-    say(
-      'Three workers wait for ever for lost reviews. The wall limits how many wait, but not for how long.',
-      ...areReviewsStuck,
+      'The visitors are offline, so they take no workers. Remove the crash, and try slowing the reviews.',
+      areVisitorsOffline,
     ),
     say(
-      'Every request that was sent found a worker, and got its answer within 1 s.',
-      noOrderFails,
+      'Reviews answered as quickly as usual. Try slowing that service.',
       noReviewFails,
-    ),
-    say(
-      'Some visitors’ requests never reached the shop, so they took no worker.',
-      noOrderFails,
-      run.has({ type: 'dropped', from: 'readers' }),
       not(areReviewsSlow),
     ),
     say(
-      'The reviews filled their own three workers and their queue. They couldn’t take those of the orders.',
-      noOrderFails,
+      'Reviews took longer, but their three workers were still enough.',
+      noReviewFails,
       hasWall,
-      run.has({ type: 'sent', kind: 'rejection', to: 'readers' }),
+      not(hasBlockedWorkers(1)),
     ),
+    say('That was luck: without the wall, slower reviews would take the orders’ workers too.', not(hasWall)),
   ],
   goals: [
     {

@@ -1,6 +1,6 @@
 /** The running shop that the puzzles and the sandbox share, and the conditions that tell its runs apart. */
 
-import { anyOf, ms, now, run, second, used } from '#/course/author';
+import { anyOf, keyMoment, ms, now, run, second, used } from '#/course/author';
 import lessonScenario from './scenario';
 import { chart } from './timeline';
 
@@ -23,3 +23,21 @@ export const areCustomersOffline = now.node('customers', { status: 'crashed' });
 export const hasBlockedWorkers = (atLeast: number) => run.counts('blocked workers', { atLeast });
 
 export const noPizza = { person: 'Nora', mood: 'annoyed', says: 'I only want a pizza!' } as const;
+
+export const hasWall = now.params({ layout: 'split' });
+export const rejectsOrder = { type: 'sent', kind: 'rejection', to: 'customers' } as const;
+export const rejectsReview = { ...rejectsOrder, to: 'readers' } as const;
+
+export const reviewsHoldWorkers = keyMoment(
+  { after: { ...rejectsOrder, nth: 5 } },
+  'Workers wait for reviews, so new orders find no room.',
+  now.params({ layout: 'shared' }),
+  run.has(rejectsOrder, { atLeast: 5 }),
+);
+
+export const wallHolds = keyMoment(
+  { after: rejectsReview },
+  'Reviews fill their side of the wall, and no order fails.',
+  hasWall,
+  noOrderFails,
+);

@@ -3,14 +3,17 @@ import { earlyOutage } from './scenario';
 import {
   allPay,
   complaint,
+  failsFast,
   hasBreaker,
   hasLongSilence,
   hasPaymentsCrashed,
   hasShopCrashed,
+  keepsCalling,
   liveShop,
   losesNothing,
   lostSales,
   manyWait,
+  missesRecovery,
   nobodyWaits,
   scenario,
 } from './shop';
@@ -36,6 +39,7 @@ const listOutcomes = (text: string, ...limits: Parameters<typeof breaks>[0][]) =
 const outage = {
   title: 'Outage of 5 s',
   variant: earlyOutage,
+  keyMoments: [missesRecovery, failsFast, keepsCalling],
   outcomes: [
     {
       when: [breaks(paid.outage)],
@@ -76,26 +80,35 @@ export default definePuzzles(
       { when: [nobodyWaits], text: 'No customer waited for an error.', status: 'degraded' },
       {
         when: [manyWait],
-        text: '{failed after a wait} waited for an error.',
+        text: '{failed after a wait} customers waited for an error.',
         status: 'degraded',
         reaction: complaint,
       },
       { when: [not(manyWait)], text: 'Only {failed after a wait} waited for an error.', status: 'degraded' },
     ],
     explanations: [
-      say(
-        'Nothing was lost, but the replies missed the timeout. Those cards were charged, despite the error.',
-        losesNothing,
-        not(hasPaymentsCrashed),
-      ),
-      say(
-        'Call after call timed out. Yet the shop sent each new call, and waited another 0.5 s.',
-        hasLongSilence,
-      ),
-      say('The shop can’t tell why a reply is missing. It waits the full 0.5 s each time.'),
+      {
+        ...say(
+          'Nothing was lost, but the replies missed the timeout. Those cards were charged, despite the error.',
+          losesNothing,
+          not(hasPaymentsCrashed),
+        ),
+        keyMoment: keepsCalling,
+      },
+      {
+        ...say(
+          'Call after call timed out. Yet the shop sent each new call, and waited another 0.5 s.',
+          hasLongSilence,
+        ),
+        keyMoment: keepsCalling,
+      },
+      {
+        ...say('The shop can’t tell why a reply is missing. It waits the full 0.5 s each time.'),
+        keyMoment: keepsCalling,
+      },
     ],
     misses: [
-      say('A crashed shop shows nothing, not even an error. Keep it running.', hasShopCrashed),
+      say('While the shop was down, it made no calls that could time out. Keep it running.', hasShopCrashed),
       say('Every reply came within 0.5 s. Can you stop the replies, or make them later?', allPay),
       say('Too many replies still came within 0.5 s. Can you stop more of them?'),
     ],
@@ -135,8 +148,8 @@ export default definePuzzles(
         title: 'A slow day',
         variant: { knobs: { slowdown: 2 } },
         outcomes: [
-          { when: hasRetried, text: 'Some paid twice', status: 'degraded' },
-          ...listOutcomes('{share} % paid', paid.slow),
+          { when: hasRetried, text: 'Some customers paid twice', status: 'degraded' },
+          ...listOutcomes('{share} % of the customers paid', paid.slow),
         ],
         failures: [
           say(
@@ -154,6 +167,7 @@ export default definePuzzles(
           ),
         ],
         success: 'Enough customers got a reply in time.',
+        keyMoments: [failsFast],
       },
       {
         ...outage,
@@ -216,8 +230,13 @@ export default definePuzzles(
         variant: { seed: 3, knobs: { lost: 30 } },
         limits: [paid.lossy],
         outcomes: [
-          { when: [breaks(paid.lossy)], text: '{share} % paid', status: 'degraded', reaction: lostSales },
-          { when: [not(breaks(paid.lossy))], text: '{share} % paid', status: 'ok' },
+          {
+            when: [breaks(paid.lossy)],
+            text: 'Too few customers paid',
+            status: 'degraded',
+            reaction: lostSales,
+          },
+          { when: [not(breaks(paid.lossy))], text: 'Enough customers paid', status: 'ok' },
         ],
         failures: [
           say(
@@ -226,6 +245,7 @@ export default definePuzzles(
           ),
         ],
         success: 'The breaker stayed closed, so only the lost requests failed.',
+        keyMoments: [missesRecovery, failsFast],
       },
       {
         ...outage,

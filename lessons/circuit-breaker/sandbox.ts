@@ -1,15 +1,18 @@
-import { defineSandbox, not, now, run, say, second } from '#/course/author';
+import { allOf, anyOf, defineSandbox, not, now, run, say, second } from '#/course/author';
 import {
   allPay,
   complaint,
+  failsFast,
   hasBreaker,
-  hasLongSilence,
   hasPaymentsCrashed,
   hasShopCrashed,
+  isIn,
+  keepsCalling,
   liveShop,
   losesNothing,
   lostSales,
   manyWait,
+  missesRecovery,
   nobodyWaits,
 } from './shop';
 import { chart } from './timeline';
@@ -19,7 +22,14 @@ const LONG_PAUSE = { breakerOpenUs: 60 * second };
 const hasOpened = [hasBreaker, run.counts('failed at once', { atLeast: 1 })];
 const stopsNoCall = run.counts('failed at once', 0);
 const isBlocked = run.hasFacts({ isBlocked: true });
-const isIn = (mode: string) => now.node('shop', { state: { breaker: { mode } } });
+/** These failures would have opened the breaker. */
+const sendsHopelessCalls = [
+  not(hasBreaker),
+  anyOf(
+    run.counts('timeouts in a row', { atLeast: 20 }),
+    allOf(manyWait, run.counts('timeouts in a row', { atLeast: 9 })),
+  ),
+];
 const hasTimeToReply = run.counts('linkDelayMs', { atMost: 300 });
 const staysOpen = [isIn('open'), now.params(LONG_PAUSE), not(isBlocked), hasTimeToReply];
 const opensByChance = [
@@ -42,78 +52,104 @@ export default defineSandbox({
   healthy: 'Every call succeeds, so the breaker stays closed.',
   variant: { knobs: { down: 0, breaker: true }, params: { breakerFailures: 9 } },
   switches: [
-    { id: 'breaker', label: 'Breaker', off: { knobs: { breaker: false } } },
-    { id: 'probe', label: 'Open 1 s, not 60 s', off: { params: LONG_PAUSE } },
+    {
+      id: 'breaker',
+      label: 'Breaker',
+      off: { knobs: { breaker: false } },
+      attack: ['off breaker', 'crash payments'],
+    },
+    {
+      id: 'probe',
+      label: 'Open 1 s, not 60 s',
+      off: { params: LONG_PAUSE },
+      attack: ['off probe', 'crash payments'],
+    },
   ],
   outcomes: [
-    { when: [allPay], text: 'Everybody paid', status: 'ok' },
     {
-      when: [hasLongSilence],
+      when: sendsHopelessCalls,
       text: '{failed after a wait} customers waited for an error',
       status: 'violated',
       reaction: complaint,
     },
-    {
-      when: [manyWait, stopsNoCall],
-      text: 'Only {share} % of the customers paid',
-      status: 'violated',
-      reaction: complaint,
-    },
     { when: staysOpen, text: 'Payments runs, but nobody can pay', status: 'violated', reaction: lostSales },
-    {
-      when: hasOpened,
-      text: '{failed after a wait} timed out, {failed at once} failed fast',
-      status: 'degraded',
-    },
-    { when: [not(allPay)], text: '{share} % of the customers paid', status: 'degraded' },
+    { when: [not(allPay), stopsNoCall], text: '{share} % of the customers paid', status: 'uncovered' },
+    { when: [allPay], text: 'Everybody paid', status: 'untested' },
+    { when: hasOpened, text: 'The breaker opened', status: 'degraded' },
   ],
   reasons: [
-    say('Every reply came within the 0.5 s that the shop waits.', allPay),
-    say(
-      'Without a breaker, the shop sent every hopeless call, and each blocked a thread for 0.5 s.',
-      hasLongSilence,
-      not(hasBreaker),
-    ),
-    say(
-      'The breaker stays open for 60 s. It sends no probe, so it can’t notice that calls could succeed.',
-      ...staysOpen,
-    ),
+    say('Every reply came within 0.5 s, so there was no failure to count. Try stopping the replies.', allPay),
+    {
+      ...say(
+        'Call after call timed out. Without a breaker, the shop kept sending, and each blocked a thread for 0.5 s.',
+        ...sendsHopelessCalls,
+      ),
+      keyMoment: keepsCalling,
+    },
+    {
+      ...say(
+        'The breaker stays open for 60 s. It sends no probe, so it can’t notice that calls could succeed.',
+        ...staysOpen,
+      ),
+      keyMoment: missesRecovery,
+    },
     say(
       'No customer can pay while the shop itself is down. A breaker can’t change that.',
       hasShopCrashed,
       nobodyWaits,
     ),
-    say(
-      'To the breaker, a late reply is a failure too. But the calls that timed out still charged their cards.',
-      ...opensForLateReplies,
-    ),
+    {
+      ...say(
+        'To the breaker, a late reply is a failure too. But the calls that timed out still charged their cards.',
+        ...opensForLateReplies,
+      ),
+      keyMoment: failsFast,
+    },
     say(
       'Only some messages were lost, but enough to open the breaker. It stopped good calls too.',
       ...opensByChance,
     ),
-    say(
-      'The breaker opened, so few calls blocked a thread. Later, a probe got a reply, and it closed.',
-      ...hasOpened,
-      isIn('closed'),
-      not(hasShopCrashed),
-    ),
+    {
+      ...say(
+        '{failed after a wait} calls timed out, but {failed at once} failed without a wait. Later, a probe closed the breaker.',
+        ...hasOpened,
+        isIn('closed'),
+        not(hasShopCrashed),
+      ),
+      keyMoment: failsFast,
+    },
     say(
       'The breaker frees the threads, but repairs nothing. End your fault, so that customers can pay.',
       ...hasOpened,
       isBlocked,
     ),
     say(
-      'So many calls timed out that the breaker opened. While it was open, calls failed without a wait.',
+      'Nearly all recent calls had timed out. While the breaker was open, calls failed without a wait.',
       ...hasOpened,
     ),
-    say('Some customers found the shop down, and {failed after a wait} waited for an error.', hasShopCrashed),
     say(
-      '{failed after a wait} waited for an error. But too few calls failed together to open the breaker.',
+      'A breaker can’t help while the shop itself is down. Of the other customers, {failed after a wait} waited for an error.',
+      hasShopCrashed,
+    ),
+    {
+      ...say(
+        '{failed after a wait} waited for an error. The breaker is meant for an outage, and never saw 9 failures in 10 calls.',
+        hasBreaker,
+        stopsNoCall,
+        manyWait,
+      ),
+      keyMoment: keepsCalling,
+    },
+    say(
+      'Some calls timed out, but never 9 in 10. The breaker is meant for an outage, so it stayed closed.',
       hasBreaker,
       stopsNoCall,
       isIn('closed'),
     ),
-    say('Without a breaker, the shop sent every call, and {failed after a wait} timed out.', not(hasBreaker)),
+    say(
+      'The shop sent every call, and {failed after a wait} timed out. A breaker is meant for a long series of failures.',
+      not(hasBreaker),
+    ),
   ],
   goals: [
     {

@@ -1,6 +1,6 @@
 /** The running shop that the puzzles and the sandbox share, and the conditions that tell its runs apart. */
 
-import { ms, now, run, second } from '#/course/author';
+import { keyMoment, ms, not, now, run, second } from '#/course/author';
 import lessonScenario from './scenario';
 
 export const scenario = {
@@ -32,3 +32,28 @@ export const losesNothing = run.has({ type: 'dropped' }, 0);
 
 export const complaint = { person: 'Sam', mood: 'annoyed', says: 'They wait for nothing!' } as const;
 export const lostSales = { person: 'Sam', mood: 'annoyed', says: 'But Payments works!' } as const;
+
+export const isIn = (mode: string) => now.node('shop', { state: { breaker: { mode } } });
+
+/** The shop notes each call that it gives up. */
+const givesUp = (nth: number) => ({ after: { type: 'note', node: 'shop', nth } }) as const;
+
+export const keepsCalling = keyMoment(
+  givesUp(35),
+  'Calls keep timing out, yet the shop sends more and waits.',
+  run.counts('failed after a wait', { atLeast: 30 }),
+  run.counts('failed at once', 0),
+);
+
+export const failsFast = keyMoment(
+  givesUp(25),
+  'The breaker is open, so new calls fail without a wait.',
+  isIn('open'),
+);
+
+export const missesRecovery = keyMoment(
+  9 * second,
+  'Payments is running, but the open breaker sends no call.',
+  isIn('open'),
+  not(run.hasFacts({ isBlocked: true })),
+);

@@ -1,6 +1,6 @@
 /** The conditions and outcomes that the puzzles and the sandbox share. */
 
-import { not, now, run, second } from '#/course/author';
+import { keyMoment, not, now, run, second } from '#/course/author';
 
 export const NO_LIMIT_SECONDS = 600;
 
@@ -12,11 +12,30 @@ export const isFlooded = run.counts('callsWithoutRoom', { atLeast: 1 });
 export const isAllBack = run.counts('offline', 0);
 export const hasNoCall = run.counts('calls', 0);
 
+export const callArrives = { type: 'delivered', kind: 'request' } as const;
+
+export const waveIsRejected = keyMoment(
+  { after: { type: 'sent', kind: 'answer', nth: 5 } },
+  'The calls come in one wave, and only 25 of them find room.',
+  isFlooded,
+  not(hasJitter),
+);
+
+/** @param seconds A time after the outage. */
+export const phonesStillWait = (seconds: number) =>
+  keyMoment(
+    seconds * second,
+    'The service is back, but the last phones are still waiting.',
+    now.params({ rejectsAll: false }),
+    run.hasFacts({ isBlocked: false }),
+    run.counts('offline', { atLeast: 1, atMost: 50 }),
+  );
+
 export const complaint = { person: 'Nora', mood: 'annoyed', says: 'What did I miss?' } as const;
 
 export const someOffline = {
   when: [not(isAllBack)],
-  text: '{offline} of 100 still offline',
+  text: 'Only {connected} phones are back',
   status: 'degraded',
 } as const;
 export const noraOffline = {

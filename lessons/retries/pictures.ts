@@ -90,12 +90,16 @@ export const jitter = picture.callTree({
   properties: [],
   controls: { hasJitter: control.toggle('Jitter', true) },
   variant: ({ hasJitter }) => (hasJitter ? { knobs: randomWait } : {}),
-  timeline: showFivePhones('phone', 11 * second),
+  timeline: {
+    ...showFivePhones('phone', 11 * second),
+    moments: [{ atUs: 2 * second, text: 'the outage ends' }],
+  },
   verdict: (facts, { hasJitter }) => [
     hasJitter ? 'Each phone retries at its own time.' : 'The phones call in five waves.',
     `All 100 are back after ${facts.number('seconds')} s, with ${facts.number('calls')} calls.`,
   ],
-  caption: 'With a random wait of 0 to 2 s, every call after the outage finds room.',
+  caption:
+    'The service rejects the calls that reach it in the first 2 s. With a random wait of 0 to 2 s, all later calls find room.',
   checks: [
     { at: { hasJitter: true }, expect: numbers({ offline: 0, callsWithoutRoom: 0 }) },
     { at: { hasJitter: false }, expect: numbers({ offline: 0, calls: 350 }) },

@@ -1,8 +1,20 @@
-import { anyOf, breaks, definePuzzles, not, now, run, say, second, sliderChoice } from '#/course/author';
+import {
+  anyOf,
+  breaks,
+  definePuzzles,
+  keyMoment,
+  not,
+  now,
+  run,
+  say,
+  second,
+  sliderChoice,
+} from '#/course/author';
 import liveScores from '#/protocols/service/scenarios/live-scores';
 import longOutage from '#/protocols/service/scenarios/scores-long-outage';
 import shortOutage from '#/protocols/service/scenarios/scores-short-outage';
 import {
+  callArrives,
   complaint,
   hasJitter,
   hasLongestWait,
@@ -11,8 +23,11 @@ import {
   isGrowing,
   NO_LIMIT_SECONDS,
   noraOffline,
+  phonesStillWait,
   someOffline,
+  waveIsRejected,
 } from './conditions';
+import harderGoal from './harder-goal';
 import { chart, longChart } from './timeline';
 
 const maxCalls = (atMost: number) => ({ number: 'calls', label: 'Calls', atMost });
@@ -34,16 +49,41 @@ const spread = { calls: maxCalls(225), time: maxSeconds(8) };
 const spare = {
   calls: maxCalls(700),
   time: maxSeconds(10),
-  back: { number: 'connected', label: 'Phones online', atLeast: 75 },
+  back: { number: 'connected', label: 'Online', atLeast: 75 },
 };
 const finish = { calls: maxCalls(850), time: maxSeconds(45) };
 
-/** Returns the outcomes of a trial that breaks one of its limits, and of one that keeps all. */
-const listOutcomes = (text: string, ...limits: Parameters<typeof breaks>[0][]) =>
+type Limit = Parameters<typeof breaks>[0];
+
+/** The test's button has the numbers, so these say which limit was missed. */
+const listOutcomes = (calls: Limit, time: Limit) =>
   [
-    { when: [anyOf(...limits.map(breaks))], text, status: 'degraded' },
-    { when: limits.map((limit) => not(breaks(limit))), text, status: 'ok' },
+    { when: [breaks(calls)], text: 'Too many calls', status: 'degraded' },
+    { when: [breaks(time)], text: 'The last phones are too late', status: 'degraded' },
+    { when: [not(breaks(time))], text: 'In time, with few calls', status: 'ok' },
   ] as const;
+
+const allCall = keyMoment(
+  { before: callArrives },
+  'All 100 phones call at once, but only 25 fit in.',
+  run.counts('calls', { atLeast: 100 }),
+  run.counts('offline', 100),
+  now.waiting('request'),
+);
+
+const isDown = now.params({ rejectsAll: true });
+const keepCalling = keyMoment(
+  28 * second,
+  'The service is still down, and the calls keep coming.',
+  isDown,
+  run.counts('calls', { atLeast: 720 }),
+);
+const callRarely = keyMoment(
+  28 * second,
+  'The service is still down, and the calls have become rarer.',
+  isDown,
+  isGrowing,
+);
 
 export default definePuzzles(
   {
@@ -75,35 +115,48 @@ export default definePuzzles(
       { when: [hasNoCall], text: 'No phone had to call.', status: 'ok' },
     ],
     explanations: [
-      say(
-        'The phones restarted together, so they called together. Equal waits then kept them in waves.',
-        run.inOrder({ type: 'restarted', node: 'phones' }, { type: 'sent', kind: 'request' }),
-      ),
-      say(
-        'The phones failed together and waited equally long. So they still came in waves when the service was back.',
-        run.counts('callsWhileDown', { atLeast: 1 }),
-      ),
-      say(
-        'The crash closed every connection, so all phones called together. Equal waits then kept them in waves.',
-        run.inOrder({ type: 'crashed', node: 'service' }, { type: 'sent', kind: 'request', nth: 1 }),
-        run.has({ type: 'dropped', kind: 'score' }, 0),
-        run.has({ type: 'command', verb: 'rule' }, 0),
-      ),
-      say(
-        'All phones lost their scores together, so they called together. Equal waits then kept them in waves.',
-      ),
+      {
+        ...say(
+          'The phones restarted together, so they called together. Equal waits then kept them in waves.',
+          run.inOrder({ type: 'restarted', node: 'phones' }, { type: 'sent', kind: 'request' }),
+        ),
+        keyMoment: allCall,
+      },
+      {
+        ...say(
+          'The phones failed together and waited equally long. So they still came in waves when the service was back.',
+          run.counts('callsWhileDown', { atLeast: 1 }),
+        ),
+        keyMoment: waveIsRejected,
+      },
+      {
+        ...say(
+          'The crash closed every connection, so all phones called together. Equal waits then kept them in waves.',
+          run.inOrder({ type: 'crashed', node: 'service' }, { type: 'sent', kind: 'request', nth: 1 }),
+          run.has({ type: 'dropped', kind: 'score' }, 0),
+          run.has({ type: 'command', verb: 'rule' }, 0),
+        ),
+        keyMoment: allCall,
+      },
+      {
+        ...say(
+          'All phones lost their scores together, so they called together. Equal waits then kept them in waves.',
+        ),
+        keyMoment: allCall,
+      },
     ],
     misses: [
       say(
-        'Enough scores got through, so the phones stayed connected. What would close every connection?',
+        'Some scores were lost, but a phone calls only after 1.5 s without any. What would close every connection?',
         hasNoCall,
         run.has({ type: 'dropped' }),
       ),
       say(
-        'The scores kept coming, so the phones stayed connected. What would close every connection?',
+        'The scores kept coming, and a phone calls only after 1.5 s without any. What would close every connection?',
         hasNoCall,
       ),
     ],
+    harderGoal,
   },
   {
     kind: 'defend',
@@ -138,7 +191,15 @@ export default definePuzzles(
       {
         title: 'Down for 2 s',
         limits: [spread.calls, spread.time],
-        outcomes: [noraOffline, ...listOutcomes('{calls} calls in {seconds} s', spread.calls, spread.time)],
+        outcomes: [
+          noraOffline,
+          {
+            when: [breaks(spread.calls), breaks(spread.time)],
+            text: 'Too late, with too many calls',
+            status: 'degraded',
+          },
+          ...listOutcomes(spread.calls, spread.time),
+        ],
         failures: [
           say(
             'Without a wait, {callsWhileDown} calls hit a service that was still down. Then the phones came in waves anyway.',
@@ -165,6 +226,20 @@ export default definePuzzles(
           ),
         ],
         success: 'The waves are gone. Each phone picked its own wait, between 0 and your setting.',
+        keyMoments: [
+          keyMoment(
+            { before: { ...callArrives, nth: 101 } },
+            'After equal waits, all 100 phones retry at the same moment.',
+            run.counts('calls', 200),
+            anyOf(not(hasJitter), now.params({ backoffBaseUs: 0 })),
+          ),
+          phonesStillWait(8),
+          keyMoment(
+            { before: { ...callArrives, nth: 130 } },
+            'Each phone retries at its own time, so the calls spread out.',
+            hasJitter,
+          ),
+        ],
       },
     ],
     explanation:
@@ -198,7 +273,10 @@ export default definePuzzles(
         title: 'Down for 2 s',
         variant: { knobs: { down: 2 } },
         limits: [spare.time],
-        outcomes: listOutcomes('All back after {seconds} s', spare.time),
+        outcomes: [
+          { when: [breaks(spare.time)], text: 'The last phones are too late', status: 'degraded' },
+          { when: [not(breaks(spare.time))], text: 'All phones are back in time', status: 'ok' },
+        ],
         failures: [
           say(
             'The waits got long too soon. The outage lasted 2 s, but the last phone needed {seconds} s.',
@@ -212,11 +290,12 @@ export default definePuzzles(
           ),
         ],
         success: 'The first waits are short enough, so a short outage cost only {seconds} s.',
+        keyMoments: [phonesStillWait(10)],
       },
       {
         title: 'Down for 30 s',
         limits: [spare.calls, spare.back],
-        outcomes: listOutcomes('{calls} calls, {connected} phones online', spare.calls, spare.back),
+        outcomes: listOutcomes(spare.calls, spare.back),
         failures: [
           say(
             'The phones slowed down, but not enough. Most of their {calls} calls went to a service that was down.',
@@ -233,6 +312,16 @@ export default definePuzzles(
           ),
         ],
         success: 'The waits were long enough to save calls, and short enough to bring most phones back.',
+        keyMoments: [
+          keepCalling,
+          keyMoment(
+            59 * second,
+            'The service is long back, but many phones are still waiting.',
+            not(isDown),
+            breaks(spare.back),
+          ),
+          callRarely,
+        ],
       },
     ],
     explanation:
@@ -253,7 +342,7 @@ export default definePuzzles(
     ],
     scenario: longOutage,
     variant: { knobs: { wait: 'full jitter', 'first-wait': 2 } },
-    chart: { ...longChart, backlog: 'offline' },
+    chart: { ...longChart, line: { label: 'offline' } },
     choices: [
       growth(2),
       sliderChoice(
@@ -270,14 +359,10 @@ export default definePuzzles(
       {
         title: 'Down for 30 s',
         limits: [finish.calls, finish.time],
-        outcomes: [
-          noraOffline,
-          someOffline,
-          ...listOutcomes('{calls} calls in {seconds} s', finish.calls, finish.time),
-        ],
+        outcomes: [noraOffline, someOffline, ...listOutcomes(finish.calls, finish.time)],
         failures: [
           say(
-            'Quick enough, but {calls} calls. The waits stayed too short while the service was down.',
+            'The phones were back in time, but their waits stayed too short while the service was down.',
             breaks(finish.calls),
             not(breaks(finish.time)),
           ),
@@ -291,8 +376,8 @@ export default definePuzzles(
             breaks(finish.time),
           ),
         ],
-        success:
-          'The waits grew, and then stopped growing. All phones were back after {seconds} s, with {calls} calls.',
+        success: 'The waits grew, which saved calls. Then they stopped growing, so no phone was late.',
+        keyMoments: [phonesStillWait(45), keepCalling, callRarely],
       },
     ],
     explanation:

@@ -1,6 +1,7 @@
-import { adapt, defineSandbox, not, now, run, say, second } from '#/course/author';
+import { adapt, defineSandbox, keyMoment, not, now, run, say, second } from '#/course/author';
 import liveScores, { backoffKnobs, createOutageKnob } from '#/protocols/service/scenarios/live-scores';
 import {
+  callArrives,
   complaint,
   hasJitter,
   hasLongestWait,
@@ -9,8 +10,9 @@ import {
   isFlooded,
   isGrowing,
   NO_LIMIT_SECONDS,
-  noraOffline,
+  phonesStillWait,
   someOffline,
+  waveIsRejected,
 } from './conditions';
 import { longChart } from './timeline';
 
@@ -19,7 +21,7 @@ const isBlocked = run.hasFacts({ isBlocked: true });
 const isRepaired = run.hasFacts({ isBlocked: false, isLossy: false, linkDelayMs: 0 });
 const hasNoRetry = run.has({ type: 'sent', kind: 'request', contains: 2 }, 0);
 const hasManyRetries = run.has({ type: 'sent', kind: 'request', contains: 5 }, { atLeast: 50 });
-const waitsTooLong = [not(isAllBack), isRepaired, hasJitter, isGrowing, not(hasLongestWait)];
+const waitsTooLong = [not(isAllBack), isRepaired, isGrowing, not(hasLongestWait)];
 
 export default defineSandbox({
   replays: 'flood-the-service',
@@ -36,7 +38,7 @@ export default defineSandbox({
     knobs: { wait: 'full jitter', 'first-wait': 2, growth: 100, 'longest-wait': 8 },
     params: { firstCallJitterUs: 2 * second },
   },
-  chart: longChart,
+  chart: { ...longChart, stepUs: second, max: 50 },
   slider: 'down',
   faultDurationUs: second,
   canResizeFaults: true,
@@ -47,53 +49,94 @@ export default defineSandbox({
       id: 'jitter',
       label: 'Jitter',
       off: { knobs: { wait: 'exponential' }, params: { firstCallJitterUs: 0 } },
+      attack: ['off jitter', 'crash service'],
     },
-    { id: 'doubling', label: 'Doubling', off: { knobs: { growth: 0 } } },
-    { id: 'cap', label: 'Cap of 8 s', off: { knobs: { 'longest-wait': NO_LIMIT_SECONDS } } },
+    {
+      id: 'doubling',
+      label: 'Doubling',
+      off: { knobs: { growth: 0 } },
+      attack: ['off doubling', 'slider 16'],
+      isAboutPrice: true,
+    },
+    {
+      id: 'cap',
+      label: 'Cap of 8 s',
+      off: { knobs: { 'longest-wait': NO_LIMIT_SECONDS } },
+      attack: ['off cap', 'crash service from 900ms to 24000ms'],
+    },
   ],
   outcomes: [
     {
       when: [isFlooded],
       text: 'No room for {callsWithoutRoom} of {calls} calls',
       status: 'violated',
+      limit: 'Jitter makes a flood unlikely, but not impossible',
       reaction: complaint,
     },
-    { when: [arePhonesOff], text: 'The phones are switched off', status: 'degraded' },
-    { ...noraOffline, status: 'violated' },
-    { ...someOffline, status: 'violated' },
-    { when: [hasNoCall], text: 'No phone had to call', status: 'ok' },
-    { when: [hasNoRetry], text: 'All back, without a retry', status: 'ok' },
-    { when: [isAllBack], text: 'All back, after {calls} calls', status: 'degraded' },
+    { ...someOffline, when: waitsTooLong, status: 'violated' },
+    { when: [arePhonesOff], text: 'The phones are switched off', status: 'uncovered' },
+    { ...someOffline, text: 'Phones are still offline', status: 'uncovered' },
+    { when: [hasNoCall], text: 'No phone had to call', status: 'untested' },
+    { when: [not(hasNoRetry)], text: 'All are back, after {calls} calls', status: 'degraded' },
+    { when: [hasNoRetry], text: 'All are back, without a retry', status: 'ok' },
   ],
   reasons: [
+    {
+      ...say(
+        'Without jitter, the phones call at the same moment, and the service has room for only 25.',
+        isFlooded,
+        not(hasJitter),
+      ),
+      keyMoment: waveIsRejected,
+    },
+    {
+      ...say(
+        'The calls left at random times, but too many arrived together. Jitter only makes that unlikely.',
+        isFlooded,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'sent', kind: 'rejection' } },
+        'Calls come faster than the service works, and it is full.',
+        isFlooded,
+      ),
+    },
     say(
-      'Without jitter, the phones call at the same moment, and the service has room for only 25.',
-      isFlooded,
-      not(hasJitter),
+      'Nothing was flooded, but backoff can’t restart a phone. To end the crash, drag its bar’s end left.',
+      arePhonesOff,
     ),
     say(
-      'The calls left at random times, but too many arrived together. Jitter only makes that unlikely.',
-      isFlooded,
-    ),
-    say('They make no calls until you restart them.', arePhonesOff),
-    say(
-      'No way of waiting helps while no call gets through. End your fault, and watch the phones return.',
+      'Nothing was flooded, but no backoff helps while no call gets through. Drag your fault’s end left.',
       not(isAllBack),
       isBlocked,
     ),
-    say('The link is still bad. Repair it, and watch the phones return.', not(isAllBack), not(isRepaired)),
     say(
-      'The service is ready. But without a cap, the waits grew too long.',
+      'Nothing was flooded, but backoff can’t repair a bad link. Drag your fault’s end left.',
       not(isAllBack),
-      isGrowing,
-      not(hasLongestWait),
+      not(isRepaired),
     ),
-    say('Enough scores got through, so the phones kept their connections.', hasNoCall),
-    say(
-      'Each phone waited for a random time before it called, so the service had room for every call.',
-      isAllBack,
-      hasNoRetry,
-    ),
+    {
+      ...say(
+        'The service is ready. But without a cap, the waits grew too long.',
+        not(isAllBack),
+        isGrowing,
+        not(hasLongestWait),
+      ),
+      keyMoment: phonesStillWait(30),
+    },
+    say('Enough scores got through, so the phones stayed connected. Try crashing the service.', hasNoCall),
+    {
+      ...say(
+        'Each phone waited for a random time before it called, so the service had room for every call.',
+        isAllBack,
+        hasNoRetry,
+      ),
+      keyMoment: keyMoment(
+        { before: { ...callArrives, nth: 30 } },
+        'The calls come one after another, and each finds room.',
+        hasJitter,
+        not(isFlooded),
+      ),
+    },
     say(
       'The service was never full. But without doubling, the phones kept failing and never slowed down.',
       isAllBack,
@@ -115,7 +158,7 @@ export default defineSandbox({
     {
       id: 'sandbox-1',
       text: 'With jitter on, keep a phone waiting long after the service is back.',
-      when: [...waitsTooLong, not(isFlooded)],
+      when: [...waitsTooLong, hasJitter, not(isFlooded)],
       hint: 'Switch the cap off. The waits double only when calls fail, so let many calls fail.',
       solution: ['off cap', 'slider 18'],
     },

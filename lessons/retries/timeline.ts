@@ -15,4 +15,4 @@ export const chart = {
 } as const;
 
 /** For long outages, in which calls with jitter are few per second. */
-export const longChart = { ...chart, stepUs: second, max: 50 };
+export const longChart = { ...chart, stepUs: 2 * second };

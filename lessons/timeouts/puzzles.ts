@@ -2,6 +2,7 @@ import {
   anyOf,
   breaks,
   definePuzzles,
+  keyMoment,
   ms,
   not,
   now,
@@ -11,6 +12,7 @@ import {
   set,
   sliderChoice,
 } from '#/course/author';
+import harderGoal from './harder-goal';
 import { evenWork, withMargin } from './scenario';
 import {
   areUsersOffline,
@@ -27,20 +29,24 @@ import {
   scenario,
   servesAll,
   servesNobody,
+  startsTooLate,
+  worksForNobody,
+  worksForUsers,
 } from './site';
 import { chart } from './timeline';
 
 const served = { ...run.measures('goodput', END, { atLeast: 25 }), label: 'Served' };
-const failed = { ...hasNoFailure, label: 'Failed' };
+const failed = { ...hasNoFailure, label: 'Not served' };
 
 const slowDay = {
   title: 'A slow day',
   limits: [served],
   outcomes: [
     { when: [servesNobody], text: 'No user is served', status: 'degraded', reaction: givesUp },
-    { when: [breaks(served)], text: '{measure} are served', status: 'degraded' },
-    { when: [not(breaks(served))], text: '{measure} are served', status: 'ok' },
+    { when: [breaks(served)], text: 'Too few users are served', status: 'degraded' },
+    { when: [not(breaks(served))], text: 'Enough users are served', status: 'ok' },
   ],
+  keyMoments: [worksForNobody, worksForUsers, startsTooLate],
 } as const;
 
 const rush = [
@@ -84,11 +90,14 @@ export default definePuzzles(
       { when: [not(servesNobody)], text: 'Some users are still served.', status: 'degraded' },
     ],
     explanations: [
-      say(
-        'Each request waits too long in the queue. Its user leaves, and the database does the work anyway.',
-        isQueueTooLong,
-        not(isBlocked),
-      ),
+      {
+        ...say(
+          'Each request waits too long in the queue. Its user leaves, and the database does the work anyway.',
+          isQueueTooLong,
+          not(isBlocked),
+        ),
+        keyMoment: worksForNobody,
+      },
       {
         ...say(
           'No answer reaches its user in time. The database can’t know that, so it does the work anyway.',
@@ -97,11 +106,12 @@ export default definePuzzles(
       },
     ],
     misses: [
+      say('Your fault keeps new work from the database too. Remove it, and let the requests in.', isBlocked),
       say(
-        'No new work reaches the database either. Repair your crash or partition, and try the slider.',
-        isBlocked,
+        'Your link lost requests, and those make no work for the database. Let them all arrive.',
+        isLossy,
+        not(isBusy),
       ),
-      say('Lost requests make no work for the database. Let them all arrive.', isLossy, not(isBusy)),
       say(
         'The slow link makes the answers late, but the database still has idle time. Can you keep it busier?',
         not(isBusy),
@@ -124,6 +134,7 @@ export default definePuzzles(
         not(isTooSlow),
       ),
     ],
+    harderGoal,
   },
   {
     kind: 'defend',
@@ -216,6 +227,19 @@ export default definePuzzles(
           ),
         ],
         success: 'The queue held the rush until the database had time for it.',
+        keyMoments: [
+          keyMoment(
+            { after: { type: 'sent', kind: 'rejection', from: 'database' } },
+            'The rush has filled the queue, so the next user is rejected.',
+            now.node('database', { state: { pool: { rejectedFull: 1 } } }),
+          ),
+          keyMoment(
+            7400 * ms,
+            'The rush waits in the queue, which has room for all of it.',
+            now.node('database', { state: { pool: { rejectedFull: 0 } } }),
+            run.counts('backlogMs', { atLeast: 300 }),
+          ),
+        ],
       },
       {
         ...slowDay,

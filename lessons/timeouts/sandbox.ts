@@ -1,8 +1,9 @@
-import { defineSandbox, not, now, run, say } from '#/course/author';
+import { allOf, anyOf, defineSandbox, not, now, run, say } from '#/course/author';
 import {
   areUsersOffline,
   END,
   givesUp,
+  hasDeadline,
   hasNoFailure,
   isBlocked,
   isBusy,
@@ -14,15 +15,25 @@ import {
   liveSite,
   servesAll,
   servesNobody,
+  startsTooLate,
+  worksForNobody,
+  worksForUsers,
 } from './site';
 
-const hasDeadline = now.params({ propagatesDeadline: true });
 const hasMargin = not(now.params({ minRemainingUs: 0 }));
 const isConnected = run.hasFacts({ isBlocked: false, isLossy: false });
 const wastesWork = run.measures('wasted work', END, { node: 'database', atLeast: 0.01 });
 const skipsWork = run.measures('errors', END, { node: 'database', atLeast: 0.01 });
 const hasLateAnswers = not(...['users', 'web'].map((node) => now.node(node, { state: { lateReplies: 0 } })));
 const outlastsMargin = run.counts('workMs', { atLeast: 100 });
+/** The harm that a deadline is for: the network would be fast enough, but the queue makes answers late. */
+const finishesTooLate = [
+  isTooSlow,
+  not(isBlocked),
+  not(isLinkTooSlow),
+  anyOf(wastesWork, allOf(isDelayed, skipsWork, hasLateAnswers)),
+];
+const limit = 'A margin that is too small still wastes work';
 
 export default defineSandbox({
   ...liveSite,
@@ -32,70 +43,117 @@ export default defineSandbox({
   healthy: 'Every request has plenty of time left, so the database skips none.',
   variant: { ...liveSite.variant, knobs: { slowdown: 1, 'propagate-deadline': true } },
   switches: [
-    { id: 'deadline', label: 'Send the deadline', off: { knobs: { 'propagate-deadline': false } } },
-    { id: 'margin', label: 'Margin of 100 ms', off: { params: { minRemainingUs: 0 } } },
+    {
+      id: 'deadline',
+      label: 'Send the deadline',
+      off: { knobs: { 'propagate-deadline': false } },
+      attack: ['off deadline', 'slider 3'],
+    },
+    {
+      id: 'margin',
+      label: 'Margin of 100 ms',
+      off: { params: { minRemainingUs: 0 } },
+      attack: ['off margin', 'slider 3'],
+    },
   ],
   outcomes: [
-    { when: [areUsersOffline], text: 'The users are offline', status: 'degraded' },
-    { when: [isBusy, servesNobody], text: '100 % busy, 0 % served', status: 'violated', reaction: givesUp },
-    { when: [servesNobody], text: 'No user is served', status: 'violated', reaction: givesUp },
     {
-      when: [wastesWork],
-      text: 'Work is wasted, and {per cent served now} % are served',
+      when: [...finishesTooLate, isBusy, servesNobody],
+      text: '100 % busy, 0 % served',
       status: 'violated',
+      limit,
       reaction: givesUp,
     },
-    { when: [hasNoFailure], text: 'Every user is served', status: 'ok' },
-    { when: [servesAll], text: 'Every user is served again', status: 'degraded' },
-    { when: [not(servesAll)], text: '{per cent served now} % of users are served', status: 'degraded' },
+    { when: finishesTooLate, text: 'The database wastes work', status: 'violated', limit, reaction: givesUp },
+    { when: [areUsersOffline], text: 'The users are offline', status: 'uncovered' },
+    { when: [servesNobody], text: 'No user is served', status: 'uncovered', reaction: givesUp },
+    {
+      when: [not(servesAll), not(isConnected, skipsWork)],
+      text: 'Only {per cent served now} % of users are served',
+      status: 'uncovered',
+    },
+    { when: [servesAll, not(hasNoFailure)], text: 'Users got no answer for a while', status: 'uncovered' },
+    { when: [hasNoFailure], text: 'No request was late', status: 'untested' },
+    { when: [skipsWork], text: '{per cent served now} % of users are served', status: 'degraded' },
   ],
   reasons: [
-    say('They send no requests until you restart them.', areUsersOffline),
-    say('No request reaches the database, and a deadline can’t change that. Repair your fault.', isBlocked),
-    say('The network alone takes longer than a user waits, so every answer is late.', isLinkTooSlow),
     say(
-      'The queue takes over 1 s. Without a deadline, the database can’t tell which users have left.',
+      'They send nothing, and a deadline can’t change that. Remove the crash, and try slowing the database.',
+      areUsersOffline,
+    ),
+    say('No request reaches the database, and a deadline can’t change that. Repair your fault.', isBlocked),
+    say(
+      'The network alone takes longer than a user waits, so every answer is late. A deadline can’t change that.',
+      isLinkTooSlow,
+    ),
+    {
+      ...say(
+        'The queue takes over 1 s. Without a deadline, the database can’t tell which users have left.',
+        wastesWork,
+        servesNobody,
+        isQueueTooLong,
+        not(hasDeadline),
+      ),
+      keyMoment: worksForNobody,
+    },
+    say(
+      'The queue keeps growing, and answers come too late. Without a deadline, the database skips nothing.',
       wastesWork,
       isQueueTooLong,
       not(hasDeadline),
     ),
-    say(
-      'Without a margin, the database starts requests that are nearly late, and finishes them too late.',
-      wastesWork,
-      skipsWork,
-      hasDeadline,
-      not(hasMargin),
-    ),
-    say(
-      'The work now takes {workMs} ms, which is more than the margin. Users leave while the database works.',
-      wastesWork,
-      skipsWork,
-      hasDeadline,
-      outlastsMargin,
-    ),
-    say(
-      'Queue and link together take over 1 s. The margin is too small for the work plus the travel.',
-      not(servesAll),
-      isDelayed,
-      skipsWork,
-      hasDeadline,
-      hasLateAnswers,
-    ),
+    {
+      ...say(
+        'Without a margin, the database starts requests that are nearly late, and finishes them too late.',
+        wastesWork,
+        skipsWork,
+        hasDeadline,
+        not(hasMargin),
+      ),
+      keyMoment: startsTooLate,
+    },
+    {
+      ...say(
+        'The work now takes {workMs} ms, which is more than the margin. Users leave while the database works.',
+        wastesWork,
+        skipsWork,
+        hasDeadline,
+        outlastsMargin,
+      ),
+      keyMoment: startsTooLate,
+    },
+    {
+      ...say(
+        'Queue and link together take over 1 s. The margin is too small for the work plus the travel.',
+        not(servesAll),
+        isDelayed,
+        skipsWork,
+        hasDeadline,
+        hasLateAnswers,
+      ),
+      keyMoment: startsTooLate,
+    },
     say(
       'Messages get lost, and a deadline can’t replace them. Their users wait 1 s, and leave.',
       isLossy,
       not(servesAll),
     ),
+    {
+      ...say(
+        'The database is too slow to serve everybody. It skips what it can’t finish in time, and wastes no work.',
+        isTooSlow,
+        skipsWork,
+        hasDeadline,
+        not(wastesWork),
+      ),
+      keyMoment: worksForUsers,
+    },
     say(
-      'The database is too slow to serve everybody. It skips what it can’t finish in time, and wastes no work.',
-      isTooSlow,
-      skipsWork,
-      hasDeadline,
-      not(wastesWork),
+      'Every answer came within 1 s, so there was nothing to skip. Make the database too slow for its users.',
+      hasNoFailure,
     ),
-    say('Every answer came within the 1 s that a user waits.', hasNoFailure),
     say(
-      'Some users got no answer earlier. Now, every answer comes within the 1 s that a user waits.',
+      'A deadline can’t repair a crash or a bad link. Nothing lasting happened: all users are served again.',
       servesAll,
     ),
   ],

@@ -1,6 +1,6 @@
 /** The running site that the puzzles and the sandbox share, and the conditions that tell its runs apart. */
 
-import { ms, now, run, second, set } from '#/course/author';
+import { keyMoment, ms, now, run, second, set } from '#/course/author';
 import lessonScenario, { evenWork } from './scenario';
 import { chart } from './timeline';
 
@@ -8,14 +8,15 @@ export const scenario = {
   ...lessonScenario,
   script: lessonScenario.script?.map((slowdown) => ({ ...slowdown, at: second })),
   stop: { atUs: 9 * second },
+  // Each try looks this far past its end for lasting harm. A fast database empties its queue in that time.
+  gracePeriodUs: 3 * second,
 };
 
 /** Changes nothing. Without it, a crash of the users would end the run while the database still looks busy. */
 const lastEvent = { at: 8900 * ms, command: set('callsPerSecond', 50) };
 
 export const liveSite = {
-  // Each try looks this far past its end for lasting harm. A fast database empties its queue in that time.
-  scenario: { ...scenario, gracePeriodUs: 3 * second },
+  scenario,
   variant: { ...evenWork, knobs: { slowdown: 1 }, script: [lastEvent] },
   chart,
   slider: 'slowdown',
@@ -42,3 +43,30 @@ export const isQueueTooLong = run.counts('backlogMs', { atLeast: 1000 });
 export const isTooSlow = run.counts('workMs', { atLeast: 21 });
 
 export const givesUp = { person: 'Nora', mood: 'annoyed', says: 'I give up!' } as const;
+
+const databaseAt8 = (measure: 'wasted work' | 'errors', bounds: { atLeast?: number; atMost?: number }) =>
+  run.measures(measure, [7, 8], { node: 'database', ...bounds });
+export const hasDeadline = now.params({ propagatesDeadline: true });
+
+export const worksForNobody = keyMoment(
+  8 * second,
+  'The oldest request goes first, but its user has already left.',
+  now.params({ propagatesDeadline: false }),
+  run.counts('backlogMs', { atLeast: 500 }),
+  databaseAt8('wasted work', { atLeast: 0.9 }),
+);
+
+export const startsTooLate = keyMoment(
+  8 * second,
+  'Each request is nearly 1 s old when its work starts.',
+  hasDeadline,
+  isQueueTooLong,
+  databaseAt8('errors', { atLeast: 0.01 }),
+);
+
+export const worksForUsers = keyMoment(
+  8 * second,
+  'The database rejects some, and works for users who still wait.',
+  databaseAt8('errors', { atLeast: 0.01 }),
+  databaseAt8('wasted work', { atMost: 0 }),
+);

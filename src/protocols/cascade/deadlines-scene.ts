@@ -16,9 +16,9 @@ import type { CascadeParams } from './types';
 
 const ABANDONED: Token = { tone: 'waiting', look: 'outline', size: 10 };
 /** The grid of the queue's dots, whose oldest is at the top right. */
-const QUEUE = { left: 118, right: 318, y: 156, pitch: 9.7, rows: 5 };
-const WORKER = [353, 156] as const;
-const BAR = { left: 240, width: 148, height: 9 };
+const QUEUE = { left: 118, right: 318, y: 126, pitch: 9.7, rows: 5 };
+const WORKER = [353, 126] as const;
+const BARS = { users: { left: 116, width: 108 }, database: { left: 240, width: 148 } };
 const PEOPLE = ['Alice', 'Bob', 'Nora'];
 const node = 'database';
 
@@ -42,8 +42,9 @@ function getBusyPercent({ view, now, getRecentEntries }: SceneRun): number {
   return busyUs && Math.round((100 * busyUs) / windowUs);
 }
 
-function drawBar(owner: string, y: number, text: string, percent: number, tone: SceneTone): Mark[] {
-  const { left, width, height } = BAR;
+function drawBar(owner: keyof typeof BARS, text: string, percent: number, tone: SceneTone): Mark[] {
+  const { left, width } = BARS[owner];
+  const [y, height] = [9, 9];
   const bar = { type: 'token', node: owner, at: [left, y + 16], align: 'start', height } as const;
   const filled = Math.max(height, (width * percent) / 100);
   return [
@@ -75,8 +76,7 @@ function drawUsers(run: SceneRun): Mark[] {
       }),
     ),
     drawText('users', run.at('users', 0, -31), 'Users', { size: 15 }),
-    drawNote('users', [BAR.left, 9], 'Users', { align: 'start', alt: '' }),
-    ...drawBar('users', 9, calls.length > 0 ? `${percent} % served` : 'no answers', percent, tone),
+    ...drawBar('users', calls.length > 0 ? `${percent} % served` : 'no answers', percent, tone),
   ];
 }
 
@@ -114,15 +114,15 @@ function drawQueueLabels({ view }: SceneRun): Mark[] {
 }
 
 export const deadlinesScene: Scene = {
-  size: [390, 208],
+  size: [390, 178],
   sampleEvery: 6,
   streamWidth: 7,
   maxBend: 20,
 
   place: () => ({
     users: { at: [54, 40], shape: 'none', size: [104, 44] },
-    web: { at: [26, 156], shape: 'box', size: [46, 38] },
-    database: { at: [249, 156], shape: 'box', size: [278, 100] },
+    web: { at: [26, 134], shape: 'box', size: [46, 38] },
+    database: { at: [249, 126], shape: 'box', size: [278, 100] },
   }),
 
   draw(run) {
@@ -130,17 +130,18 @@ export const deadlinesScene: Scene = {
     const params = getRunParams<CascadeParams>(view);
     const capacity = getCapacity(readDatabase(view).database, params);
     const busyPercent = getBusyPercent(run);
+    const { left, width } = BARS.database;
     return [
       ...drawUsers(run),
       drawText('web', at('web'), 'Web', { size: 15 }),
-      drawText(node, [BAR.left - 10, 96], 'Database', { size: 15, align: 'start' }),
-      drawText(node, [BAR.left + BAR.width, 96], `can do ${capacity}/s`, {
+      drawText(node, [left - 10, 66], 'Database', { size: 15, align: 'start' }),
+      drawText(node, [left + width, 66], `can do ${capacity}/s`, {
         size: 14,
         align: 'end',
         tone: capacity < params.callsPerSecond ? 'waiting' : 'plain',
       }),
-      drawNote(node, [BAR.left, 45], 'Database', { align: 'start', alt: '' }),
-      ...drawBar(node, 45, `${busyPercent} % busy`, busyPercent, 'stored'),
+      drawNote(node, [left, 9], 'Database', { align: 'start', alt: '' }),
+      ...drawBar(node, `${busyPercent} % busy`, busyPercent, 'stored'),
       ...drawQueueLabels(run),
       drawNote(node, [WORKER[0], WORKER[1] - 38], 'works for', { alt: '' }),
       { type: 'token', node, at: WORKER, width: 60, height: 54 },

@@ -21,7 +21,7 @@ function layOutPools({ view, at }: SceneRun) {
   const params = getRunParams<ServiceParams>(view);
   const { queued, running } = getJobs(getNodeState<ServerState>(view.nodes.find(({ id }) => id === 'shop')));
   const compartments: Compartment[] = params.layout === 'split' ? ['quick', 'heavy'] : ['all'];
-  const [width, height] = [92, 118 / compartments.length];
+  const [width, height] = [92, 108 / compartments.length];
   return compartments.map((name, i) => {
     const y = 10 + (i - (compartments.length - 1) / 2) * (height + 6);
     const { workers } = getPoolPolicy(params, name);
@@ -45,10 +45,10 @@ function drawShop(run: SceneRun): Mark[] {
   const { at } = run;
   const node = 'shop';
   const pools = layOutPools(run);
-  const top = -62;
+  const top = -59;
   const hasQueue = getRunParams<ServiceParams>(run.view).queueCapacity !== 0;
   return [
-    drawText(node, at(node, 0, 86), 'Shop', { size: 15 }),
+    drawText(node, at(node, 68, -80), 'Shop', { size: 15 }),
     drawNote(node, at(node, -46, top), hasQueue ? 'queue' : 'no queue', { alt: '' }),
     drawNote(node, at(node, 38, top), 'workers', { alt: '' }),
     ...pools.flatMap(({ places, size, queueAt, queued, running }): Mark[] => [
@@ -57,7 +57,7 @@ function drawShop(run: SceneRun): Mark[] {
         node,
         at: queueAt,
         width: 68,
-        height: 54,
+        height: 52,
         alt: `${queued.length} queued, ${running.filter(({ heavy }) => heavy).length} of ${places.length} workers on reviews`,
       },
       ...places.map((place): Mark => ({ type: 'token', node, at: place, width: size, height: size })),
@@ -97,16 +97,16 @@ function drawCaller(run: SceneRun, node: string, name: string, glyph: 'pizza' | 
 }
 
 export const bulkheadScene: Scene = {
-  size: [400, 212],
+  size: [400, 186],
   sampleEvery: 6,
   maxBend: 16,
   streamWidth: 7,
 
   place: () => ({
     customers: { at: [40, 40], shape: 'none', size: [72, 44] },
-    readers: { at: [40, 172], shape: 'none', size: [72, 44] },
-    shop: { at: [214, 117], shape: 'box', size: [176, 150] },
-    reviews: { at: [372, 160], shape: 'circle', size: [44, 44] },
+    readers: { at: [40, 146], shape: 'none', size: [72, 44] },
+    shop: { at: [214, 114], shape: 'box', size: [176, 140] },
+    reviews: { at: [372, 134], shape: 'circle', size: [44, 44] },
   }),
 
   draw(run) {

@@ -1,6 +1,6 @@
 /** The scene of a circuit breaker: a switch in the shop, and the customers who wait beside it. */
 
-import type { Mark, QueueMark, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, Point, QueueMark, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import type { View } from '#/engine/sim';
 import { formatNumber } from '#/engine/text';
@@ -14,6 +14,13 @@ import type { ServiceMessages } from '../types';
 const MAX_CUSTOMERS = 12;
 /** Sam worries when this many customers wait at once. */
 const MANY_CUSTOMERS = 6;
+/** The right end of each total. Above the first two is room for Sam's speech. */
+const TOTAL_PLACES: readonly Point[] = [
+  [134, 168],
+  [260, 168],
+  [386, 168],
+  [386, 148],
+];
 
 /** The lever's tip, relative to its pivot, and what each state means. */
 const MODES = {
@@ -61,21 +68,17 @@ function drawTotals({ history, mark, view }: SceneRun): Mark[] {
       : []),
     ...(unserved > 0 ? [[unserved, 'no answer', 'waiting'] as const] : []),
   ] as const;
-  const xs = [90, 166, 250, 340];
-  return totals.flatMap(([count, label, tone], i) => {
-    const x = xs[i] as number;
-    return [
-      drawText(undefined, [x, 181], formatNumber(count), {
-        size: 20,
-        tone: count > 0 ? tone : 'plain',
-      }),
-      drawNote(undefined, [x, 199], label),
-    ];
-  });
+  return totals.map(([count, label, tone], i) =>
+    drawText(undefined, TOTAL_PLACES[i] as Point, `${formatNumber(count)} ${label}`, {
+      size: 16,
+      align: 'end',
+      tone: count > 0 ? tone : 'plain',
+    }),
+  );
 }
 
 export const paymentsScene: Scene = {
-  size: [390, 208],
+  size: [390, 178],
   // A probe is a single call, so none is left out.
   sampleEvery: 1,
   maxBend: 20,
@@ -97,11 +100,11 @@ export const paymentsScene: Scene = {
       {
         type: 'person',
         name: 'Sam',
-        at: [28, 156],
-        size: 52,
+        at: [26, 138],
+        size: 44,
         mood: waiting < MANY_CUSTOMERS ? 'calm' : 'waiting',
       },
-      drawText(undefined, [28, 193], 'Sam', { size: 15, alt: '' }),
+      drawText(undefined, [26, 169], 'Sam', { size: 15, alt: '' }),
       { type: 'glyph', node: 'payments', at: at('payments'), glyph: 'card', size: 34 },
       drawText('payments', at('payments', -4, -40), 'Payments', { size: 15 }),
       ...(getQueue(view).length > 0 ? [drawNote('payments', at('payments', -60, 42), 'queue')] : []),

@@ -1,0 +1,59 @@
+/** The opening's harder goal: a fault that helps, because phones that fail differently no longer retry together. */
+
+import { keyMoment, ms, not, run, say, sayTiming } from '#/course/author';
+import liveScores from '#/protocols/service/scenarios/live-scores';
+import { isAllBack } from './conditions';
+
+const lossBegins = { type: 'command', verb: 'rule' } as const;
+const lossEnds = { ...lossBegins, nth: 2 } as const;
+const callLeaves = { type: 'sent', kind: 'request' } as const;
+const isSmaller = run.counts('callsWithoutRoom', { atMost: 99 });
+
+export default {
+  id: 'split-the-herd',
+  text: 'Use a bad link so that under 100 calls are rejected.',
+  when: [isSmaller, isAllBack],
+  system: {
+    scenario: { ...liveScores, stop: { atUs: 12_900 * ms } },
+    variant: { knobs: { down: 1 } },
+    faultDurationUs: 1200 * ms,
+    // A late fault can't take back a rejection, so it needn't lengthen the run.
+    settleUs: 0,
+  },
+  start: ['lose phones service from 11000ms to 12200ms'],
+  prompt:
+    '150 calls are rejected. Can it help if the link loses half of its messages for 1.2 s? Drag the fault.',
+  hint: 'A phone whose call is lost waits 3 s for an answer. Which wave would you split, and when does it leave?',
+  solution: ['lose phones service from 1900ms to 3100ms'],
+  outcomes: [
+    { when: [isSmaller], text: 'Only {callsWithoutRoom} calls were rejected', status: 'degraded' },
+    { when: [not(isSmaller)], text: '{callsWithoutRoom} calls were rejected', status: 'degraded' },
+  ],
+  explanations: [
+    {
+      ...say(
+        'Phones whose calls were lost retried later than the rest. Chance split the crowd, and all 100 got back.',
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'sent', kind: 'answer', nth: 5 } },
+        'Only half of the wave arrives, so fewer are rejected.',
+        run.has({ type: 'dropped', kind: 'request' }, { atLeast: 45, atMost: 55 }),
+      ),
+    },
+  ],
+  misses: [
+    sayTiming(
+      'Your fault ended {gap} before the first calls left, so all 100 still arrived together.',
+      run.inOrder(lossEnds, callLeaves),
+    ),
+    sayTiming(
+      'Your fault split later waves, but it began {gap} after the first and largest had left the phones.',
+      run.inOrder(callLeaves, lossBegins),
+      run.counts('callsWithoutRoom', { atMost: 149 }),
+    ),
+    sayTiming(
+      'Your fault began {gap} after the first calls had left the phones, so all 100 still arrived together.',
+      run.inOrder(callLeaves, lossBegins),
+    ),
+  ],
+} as const;
