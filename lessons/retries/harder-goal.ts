@@ -35,8 +35,8 @@ export default {
         'Phones whose calls were lost retried later than the rest. Chance split the crowd, and all 100 got back.',
       ),
       keyMoment: keyMoment(
-        { after: { type: 'sent', kind: 'answer', nth: 5 } },
-        'Only half of the wave arrives, so fewer are rejected.',
+        { after: { type: 'sent', kind: 'answer', nth: 18 } },
+        'Only half of the wave has arrived, so fewer are rejected.',
         run.has({ type: 'dropped', kind: 'request' }, { atLeast: 45, atMost: 55 }),
       ),
     },
