@@ -1,6 +1,6 @@
 /** What the puzzles, the timeline and the sandbox ask about a run. */
 
-import { not, run, set } from '#/course/author';
+import { keyMoment, not, now, run, set } from '#/course/author';
 
 export const hack = { label: 'Hack A', command: set('commanderLies', 'C') };
 
@@ -12,3 +12,22 @@ export const isMessageMissing = run.hasFacts({ isAnyMessageMissing: true });
 export const isUndecided = not(run.hasFacts({ undecided: [] }));
 
 export const twoBalances = { person: 'Nora', mood: 'upset', says: 'Paid or not?' } as const;
+
+export const decision = (node: string) => ({ type: 'persisted', key: 'pays', node }) as const;
+export const decides = (node: string, pays: boolean) => now.node(node, { durable: { pays } });
+export const missesOrder = (node: string) => run.has({ type: 'timer fired', name: 'wait for order', node });
+
+export const tellsTwoStories = keyMoment(
+  { before: { type: 'delivered', kind: 'order' } },
+  'Server A is sending “pay” to B, but “don’t” to C.',
+  hasLied,
+  now.waiting({ kind: 'order', to: 'B' }),
+  now.waiting({ kind: 'order', to: 'C' }),
+);
+export const outvotesA = keyMoment(
+  { after: decision('C') },
+  'C has “don’t” from A, but “pay” via B and D, so it pays.',
+  now.node('C', {
+    state: { order: { pays: false }, reports: { B: { pays: true }, D: { pays: true } }, pays: true },
+  }),
+);

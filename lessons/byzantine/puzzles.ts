@@ -2,7 +2,9 @@ import {
   anyOf,
   bothWays,
   definePuzzles,
+  disturbed,
   goal,
+  keyMoment,
   loss,
   ms,
   not,
@@ -16,18 +18,22 @@ import {
   withoutNodes,
 } from '#/course/author';
 import {
+  decides,
+  decision,
   hack,
   hasLied,
   isDisobeyed,
   isMessageMissing,
   isSplit,
   isUndecided,
+  missesOrder,
+  outvotesA,
+  tellsTwoStories,
   twoBalances,
 } from './conditions';
 import scenario, { cInventsPayment, cLies, honest } from './scenario';
 import timeline, { timelineWithD } from './timeline';
 
-const decides = (node: string, pays: boolean) => now.node(node, { durable: { pays } });
 const allDecide = (pays: boolean) => ['B', 'C', 'D'].map((node) => decides(node, pays));
 
 const withoutD = withoutNodes(scenario, 'D');
@@ -52,6 +58,22 @@ const tieOutcomes = [
   { when: [run.hasFacts({ isCommanderHonest: true })], text: 'Obeys A', status: 'ok' },
   { when: [not(isSplit)], text: 'They agree', status: 'ok' },
 ] as const;
+
+const hasTie = keyMoment(
+  { after: decision('B') },
+  'B has one “pay” and one “don’t”, and can’t tell who lied.',
+  now.params({ hasFourthServer: false }),
+  anyOf(
+    ...[true, false].map((pays) =>
+      now.node('B', { state: { order: { pays }, reports: { C: { pays: !pays } } } }),
+    ),
+  ),
+);
+const outvotesC = keyMoment(
+  { after: decision('B') },
+  'B has “pay” from A and via D, which outvotes C’s “don’t”.',
+  now.node('B', { state: { order: { pays: true }, reports: { C: { pays: false }, D: { pays: true } } } }),
+);
 
 const LONG_ROUND_US = 400 * ms;
 const failuresOfThree = [
@@ -95,9 +117,14 @@ export default definePuzzles(
       { when: [isSplit], text: 'C pays, and B doesn’t', status: 'violated', reaction: twoBalances },
       { when: [run.counts('paying', 2)], text: 'Both pay', status: 'ok' },
       { when: [decides('B', false), decides('C', false)], text: 'Neither pays', status: 'degraded' },
-      { when: [isUndecided], text: 'A decision is missing', status: 'degraded' },
+      { when: [isUndecided], text: 'Not every server decides', status: 'degraded' },
     ],
-    explanations: [say('Server A told B “pay”, and told C “don’t”. Each obeyed the order that it got.')],
+    explanations: [
+      {
+        ...say('Server A told B “pay”, and told C “don’t”. Each obeyed the order that it got.'),
+        keyMoment: tellsTwoStories,
+      },
+    ],
     misses: [
       say(
         'A server crashed before it could decide, so it contradicts no other. What is worse than silence?',
@@ -108,20 +135,28 @@ export default definePuzzles(
         hasLied,
         isMessageMissing,
       ),
-      say(
-        'But an order was lost or late, which counts as “don’t”. Can you split them without touching the network?',
-        isSplit,
+      ...['B', 'C'].map((node) =>
+        say(
+          `But A’s order didn’t reach ${node} in time, and your goal needs every message on time. What is worse than silence?`,
+          isSplit,
+          missesOrder(node),
+        ),
       ),
       say(
         'No order came in time, and silence counts as “don’t”. What is worse than silence?',
         run.counts('paying', 0),
       ),
       sayTiming(
-        'Server A had already sent its orders when you hacked it. Can the hack begin earlier?',
+        'Your hack began {gap} after A had sent its orders.',
+        run.inOrder({ type: 'sent', kind: 'order' }, { type: 'command', verb: 'set' }),
         used('action'),
         not(hasLied),
       ),
-      say('Both got the same order from A in time. Can you make A give two different orders?'),
+      say(
+        'You hit a message between B and C, but each still obeyed A’s “pay”. What if A itself is faulty?',
+        disturbed('report'),
+      ),
+      say('A’s “pay” still reached both in time. What if A itself is faulty?'),
     ],
   },
   {
@@ -152,6 +187,7 @@ export default definePuzzles(
         title: 'A lies',
         failures: [say('Each obeyed the order that it got, so A can split them whenever it likes.', isSplit)],
         success: 'B and C both have a tie, so they do the same.',
+        keyMoments: [hasTie],
       },
       {
         title: 'C fakes “don’t”',
@@ -160,6 +196,7 @@ export default definePuzzles(
           say('Server A honestly said “pay”. Now one false report from C can stop any payment.', isDisobeyed),
         ],
         success: 'B pays, as A said.',
+        keyMoments: [hasTie],
       },
       {
         title: 'C fakes “pay”',
@@ -168,6 +205,7 @@ export default definePuzzles(
           say('Server A honestly said “don’t”. Now one false report from C makes the bank pay.', isDisobeyed),
         ],
         success: 'B doesn’t pay, as A said.',
+        keyMoments: [hasTie],
       },
     ],
     outcomes: tieOutcomes,
@@ -201,12 +239,14 @@ export default definePuzzles(
         title: 'A lies',
         failures: failuresOfThree,
         success: 'B, C and D count the same three versions, so even C pays.',
+        keyMoments: [hasTie, outvotesA],
       },
       {
         title: 'C lies',
         variant: cLies,
         failures: failuresOfThree,
         success: 'B pays, as A said, despite C’s false report.',
+        keyMoments: [hasTie, outvotesC],
       },
     ],
     outcomes: tieOutcomes.filter(({ when }) => when[0] !== isDisobeyed),
@@ -225,7 +265,7 @@ export default definePuzzles(
       'C needs “pay” from both B and D. Where would B and D get their second “pay”?',
       'Let B and D hear from A and report to C, but not to each other. Then wait.',
     ],
-    scenario,
+    scenario: { ...scenario, scene: 'tall-generals' },
     variant: {
       knobs: { 'fourth-server': true },
       workload: [{ id: 'order', at: 0, node: 'A', op: { f: 'order', value: 'pay' } }],

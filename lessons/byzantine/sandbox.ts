@@ -1,11 +1,28 @@
-import { defineSandbox, ms, not, now, run, say } from '#/course/author';
 import {
+  allOf,
+  anyOf,
+  defineSandbox,
+  disturbed,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  sayTiming,
+  used,
+} from '#/course/author';
+import {
+  decides,
+  decision,
   hack,
   hasLied,
   isDisobeyed,
   isMessageMissing,
   isSplit,
   isUndecided,
+  outvotesA,
+  tellsTwoStories,
   twoBalances,
 } from './conditions';
 import scenario, { honest } from './scenario';
@@ -14,6 +31,30 @@ import { timelineWithD } from './timeline';
 const hasFour = now.params({ hasFourthServer: true });
 const paysNothing = run.counts('paying', 0);
 const allPay = [not(isUndecided), run.hasFacts({ hasRefuser: false })];
+const hasCHeardLie = allOf(hasLied, run.has({ type: 'sent', kind: 'report', from: 'C' }));
+/** A server that withholds an order is one faulty server too, which four would survive. */
+const isSplitByA = [isSplit, not(hasFour), anyOf(hasCHeardLie, not(disturbed('report')))];
+const isUntested = [...allPay, not(hasLied), not(isMessageMissing)];
+const hasTooFewLeft = run.hasFacts({ isUndecidedTolerated: false });
+const refusesAtDeadline = (node: string) => [
+  decides(node, false),
+  run.has({ type: 'timer fired', name: 'wait for reports', node }),
+];
+
+/** Returns a reason for each of these servers, for the runs in which silence has made it refuse. */
+const explainRefusal = (
+  nodes: readonly string[],
+  getText: (node: string) => string,
+  ...when: Parameters<typeof allOf>
+) =>
+  nodes.map((node) => ({
+    ...say(getText(node), isSplit, ...refusesAtDeadline(node), ...when),
+    keyMoment: keyMoment(
+      { after: decision(node) },
+      `The deadline passes, and ${node} counts “none” as “don’t”.`,
+      ...refusesAtDeadline(node),
+    ),
+  }));
 
 export default defineSandbox({
   replays: 'split-the-bank',
@@ -26,46 +67,107 @@ export default defineSandbox({
   action: hack,
   settleUs: 200 * ms,
   timeline: timelineWithD,
-  switches: [{ id: 'fourth', label: 'A fourth server votes', off: { knobs: { 'fourth-server': false } } }],
+  switches: [
+    {
+      id: 'fourth',
+      label: 'A fourth server votes',
+      off: { knobs: { 'fourth-server': false } },
+      attack: ['off fourth', 'action'],
+    },
+  ],
   outcomes: [
-    { when: [isSplit], text: 'Honest servers disagree', status: 'violated', reaction: twoBalances },
-    { when: [isDisobeyed], text: 'An honest order was refused', status: 'violated' },
-    { when: [isUndecided], text: 'No conflict, but not all decided', status: 'degraded' },
-    { when: [paysNothing], text: 'All agree not to pay', status: 'degraded' },
+    { when: isSplitByA, text: 'Honest servers disagree', status: 'violated', reaction: twoBalances },
+    { when: [isSplit], text: 'Silence splits the servers', status: 'uncovered', reaction: twoBalances },
+    { when: [isDisobeyed], text: 'An honest order is refused', status: 'uncovered' },
+    { when: [hasTooFewLeft], text: 'No conflict, but too few decide', status: 'uncovered' },
+    { when: isUntested, text: 'All agree to pay', status: 'untested' },
+    { when: [paysNothing], text: 'No server pays', status: 'degraded' },
+    { when: [isUndecided], text: 'Two pay, and one never decides', status: 'degraded' },
+    { when: [isMessageMissing], text: 'All pay, after a wait', status: 'degraded' },
     { when: allPay, text: 'All agree to pay', status: 'ok' },
   ],
   reasons: [
-    say(
-      'A’s lie was one “don’t”, and a missing message counted as another. Four servers can outvote only one.',
-      isSplit,
+    {
+      ...say(
+        'With three servers, nothing outvotes the lie. B and C each obeyed the order that it got.',
+        ...isSplitByA,
+        hasCHeardLie,
+      ),
+      keyMoment: tellsTwoStories,
+    },
+    ...explainRefusal(
+      ['B', 'C'],
+      (node) =>
+        `${node} got no order in time, which counts as “don’t”. With three servers, nothing outvotes that.`,
+      ...isSplitByA,
+    ),
+    ...explainRefusal(
+      ['B', 'C', 'D'],
+      (node) =>
+        `${node} counted A’s lie as one “don’t”, and a missing version as another. Four servers cover only one fault.`,
       hasFour,
-      hasLied,
-      run.has({ type: 'sent', kind: 'report', from: 'C' }),
+      hasCHeardLie,
+      not(disturbed({ kind: 'report', from: 'C' })),
+    ),
+    ...explainRefusal(
+      ['B', 'C', 'D'],
+      (node) =>
+        `${node} counted silence as “don’t”, and refused. The vote is safe only if honest messages arrive in time.`,
     ),
     say(
-      'A server missed at least two of its three versions, and silence counts as “don’t”. Late is as bad as lying.',
-      isSplit,
+      'Too many versions were missing, and counted as “don’t”. The vote covers one faulty server, not a bad network.',
+      isDisobeyed,
+    ),
+    say(
+      'Nothing unsafe happened, but crashes left at most one copy to decide. The vote doesn’t cover that.',
+      hasTooFewLeft,
+    ),
+    sayTiming(
+      'Your hack began after A had sent its orders, so no server lied. Let it begin earlier.',
+      ...isUntested,
+      used('action'),
+    ),
+    say(
+      'Every version arrived, and said “pay”, so there was nothing to outvote. Try hacking A.',
+      ...isUntested,
+    ),
+    say(
+      'No order came from A in time, and silence counts as “don’t”. Nora isn’t paid, but the copies agree.',
+      run.hasFacts({ isOrderUnheard: true }),
+    ),
+    say(
+      'Missing versions count as “don’t”, so too few said “pay”. Nora isn’t paid, but no two decisions differ.',
+      paysNothing,
       hasFour,
     ),
     say(
-      'With three servers, nothing outvotes the lie. B and C each obeyed the order that it got.',
-      isSplit,
+      'A’s “pay” didn’t reach B in time, so B refused, like C. With three servers, that was luck.',
+      paysNothing,
       hasLied,
-      run.has({ type: 'sent', kind: 'report', from: 'C' }),
     ),
     say(
-      'B, C and D each counted “pay” twice and “don’t” once. They outvoted the lie without finding the liar.',
+      'One server crashed before it decided. The other two each still had two versions that say “pay”.',
+      isUndecided,
+      not(paysNothing),
+    ),
+    {
+      ...say(
+        'B, C and D each counted “pay” twice and “don’t” once. They outvoted the lie without finding the liar.',
+        ...allPay,
+        hasLied,
+        not(isMessageMissing),
+      ),
+      keyMoment: outvotesA,
+    },
+    say(
+      'A version missed its deadline, and counted as “don’t”. Each server still had two that say “pay”.',
       ...allPay,
-      hasLied,
-      not(isMessageMissing),
+      hasFour,
     ),
     say(
-      'A missing version counts as “don’t”, but each server still had two that say “pay”.',
+      'A report missed its deadline, so a server had a tie, and obeyed A. Luckily, A was honest.',
       ...allPay,
-      hasFour,
-      isMessageMissing,
     ),
-    say('Every version said “pay”, and arrived before its deadline.', ...allPay, not(isMessageMissing)),
   ],
   goals: [
     {

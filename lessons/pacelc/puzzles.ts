@@ -1,14 +1,36 @@
-import { adapt, definePuzzles, goal, invoke, ms, not, run, say, used } from '#/course/author';
+import {
+  adapt,
+  anyOf,
+  definePuzzles,
+  disturbed,
+  goal,
+  invoke,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  sayMissed,
+  sayTiming,
+} from '#/course/author';
 import {
   annProtests,
+  awaitsAnswer,
   hasAnsweredLeo,
+  hasNewPrice,
   hasReceivedWrite,
   isBackwards,
   isLeoKeptWaiting,
+  isLeosLinkHit,
   isSaved,
   isStale,
   keptWaiting,
+  needsOneReply,
   neverSaved,
+  OTHER_CITIES,
+  readsOldCopy,
+  replyArrives,
 } from './conditions';
 import lessonScenario, { withQuorums } from './scenario';
 import timeline from './timeline';
@@ -22,14 +44,21 @@ const annReads = { id: 'ann-reads', label: 'Let Ann read', commands: [invoke('an
 const MAX_WAIT_MS = 210;
 const isWriteSlow = not(run.counts('writeMs', { atMost: MAX_WAIT_MS }));
 const isReadSlow = not(run.counts('readMs', { atMost: MAX_WAIT_MS }));
-const answersLast = (last: string, first: string) =>
-  run.inOrder(
-    { type: 'delivered', kind: 'stored', from: first },
-    { type: 'delivered', kind: 'stored', from: last },
+const answersLast = (from: string) => run.inOrder(replyArrives, { ...replyArrives, from });
+const awaitsReply = (from: string, city: string) =>
+  keyMoment(
+    { before: { ...replyArrives, from } },
+    `Every city has $12, but Leo waits for ${city}’s reply.`,
+    hasNewPrice('york'),
+    hasNewPrice('dublin'),
+    not(hasAnsweredLeo),
   );
+const awaitsNewYork = awaitsReply('york', 'New York');
+const updateReachesNewYork = { type: 'delivered', kind: 'store', to: 'york' } as const;
+const newYorksReply = { on: { ...replyArrives, type: 'sent', from: 'york' }, name: 'the reply' } as const;
+const delayBegins = { type: 'command', verb: 'rule' } as const;
 const hasAnnRead = run.has({ type: 'completed', node: 'ann' });
 const bobGets = (price: string) => run.returns('bob-reads', price);
-const hasNewPrice = (node: string) => run.has({ type: 'persisted', node });
 
 const listSizes = (knob: string) =>
   [1, 2, 3].map((size) => ({
@@ -65,41 +94,86 @@ export default definePuzzles(
       { when: [isSaved], text: 'Leo waited only {writeMs} ms', status: 'ok' },
     ],
     explanations: [
-      say(
-        'His wait is the time on his own link, plus the round trip to the slowest copy.',
-        used('delay leo'),
-      ),
-      say(
-        'Singapore had the price at once, but it waited for the slowest copy: New York, there and back.',
-        answersLast('york', 'dublin'),
-      ),
-      say(
-        'Singapore had the price at once, but it waited for the slowest copy: Dublin, there and back.',
-        answersLast('dublin', 'york'),
-      ),
+      {
+        ...say(
+          'His wait is the time on his own link, plus the round trip to the slowest copy.',
+          isLeosLinkHit,
+        ),
+        keyMoment: awaitsAnswer,
+      },
+      ...OTHER_CITIES.map(([node, city]) => ({
+        ...say(
+          `Singapore had the price at once, but it waited for the slowest copy: ${city}, there and back.`,
+          answersLast(node),
+        ),
+        keyMoment: awaitsReply(node, city),
+      })),
     ],
     misses: [
       say(
-        'His request never reached Singapore. Let it arrive, and try the links between the cities.',
+        'His request never reached Singapore, but your goal needs a write that succeeds.',
         not(hasReceivedWrite),
       ),
+      say('Singapore confirmed the write, but Leo never got that answer.', not(isSaved), hasAnsweredLeo),
+      ...OTHER_CITIES.flatMap(([node, city]) => [
+        say(
+          `The $12 never reached ${city}, and his write needs all three cities. Can you only slow it down?`,
+          not(hasNewPrice(node)),
+        ),
+        say(
+          `${city}’s reply never reached Singapore, which needs both replies. Can you only slow it down?`,
+          run.has({ ...replyArrives, from: node }, 0),
+        ),
+      ]),
+      {
+        ...say(
+          'Singapore crashed, and forgot that Leo was waiting.',
+          not(isSaved),
+          run.has({ type: 'crashed', node: 'singapore' }),
+        ),
+        unreached: 'The sample lacks it: crash singapore from 50ms to 100ms.',
+      },
       say(
-        'Singapore confirmed the write, but Leo never got that answer. Try the links between the cities.',
-        not(isSaved),
-        hasAnsweredLeo,
-      ),
-      say(
-        'His write needs all three cities, so a failure at any one of them stops it. Can you only slow it down?',
-        not(isSaved),
-      ),
-      say(
-        'He waits for the slowest round trip from Singapore. Can you make that trip longer?',
+        'You slowed a message that he waits for, but not enough to pass 500 ms.',
         run.counts('writeMs', { atLeast: 241 }),
       ),
       say(
-        'That is his usual wait, for the round trip to New York. Slow down a message that Singapore waits for.',
+        'Dublin’s reply still came no later than New York’s, and only the slowest reply counts.',
+        anyOf(disturbed('store'), disturbed('stored')),
       ),
+      say('That is his usual wait: you slowed neither Singapore’s updates nor the replies to them.'),
     ],
+    harderGoal: {
+      id: 'slow-both-ways',
+      text: 'Make a delay of 150 ms cost Leo 300 ms.',
+      when: [isLeoKeptWaiting],
+      system: { faultDurationUs: 220 * ms, timeline: { ...timeline, untilUs: 600 * ms } },
+      start: ['delay york singapore 150ms from 370ms to 590ms'],
+      prompt: 'Here, the link to New York turns slow after Leo has his answer. Drag the delay.',
+      hint: 'Two messages cross this link. The delay also catches a message that is already on its way.',
+      solution: ['delay york singapore 150ms from 95ms to 315ms'],
+      outcomes: [
+        { ...keptWaiting, text: 'Leo waited 300 ms longer', when: [run.counts('writeMs', 540)] },
+        { when: [run.counts('writeMs', 390)], text: 'Leo waited only 150 ms longer', status: 'ok' },
+      ],
+      explanations: [
+        {
+          ...say(
+            'You slowed the $12, and then its reply. A write that waits for a copy pays for the link twice.',
+          ),
+          keyMoment: awaitsNewYork,
+        },
+      ],
+      misses: [
+        sayMissed(newYorksReply, 'You slowed the $12, so New York replied later. {miss}', disturbed('store')),
+        sayTiming(
+          'You slowed only the reply: the $12 had reached New York {gap} before your delay began.',
+          run.inOrder(updateReachesNewYork, delayBegins),
+          disturbed('stored'),
+        ),
+        sayMissed(newYorksReply, '{miss}'),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -180,6 +254,17 @@ export default definePuzzles(
           },
         ],
         success: 'The write took {writeMs} ms, and the slower read {readMs} ms.',
+        keyMoments: [
+          awaitsNewYork,
+          keyMoment(
+            { before: { type: 'delivered', kind: 'value', from: 'singapore', to: 'york' } },
+            'Ann’s read is still waiting for Singapore’s reply.',
+            now.params({ readQuorum: 3 }),
+            not(hasAnnRead),
+          ),
+          readsOldCopy('Ann', 'york', 'New York'),
+          needsOneReply,
+        ],
       },
     ],
     explanation:

@@ -1,14 +1,31 @@
-import { adapt, defineSandbox, ms, not, now, run, say, used } from '#/course/author';
+import {
+  adapt,
+  anyOf,
+  defineSandbox,
+  disturbed,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  used,
+} from '#/course/author';
 import {
   annProtests,
+  awaitsAnswer,
   hasAnsweredLeo,
+  hasNewPrice,
   hasReceivedWrite,
   isBackwards,
   isLeoKeptWaiting,
+  isLeosLinkHit,
   isSaved,
   isStale,
   keptWaiting,
+  needsOneReply,
   neverSaved,
+  readsOldCopy,
 } from './conditions';
 import scenario, { writeOneReadOne, writeTwoReadTwo } from './scenario';
 import timeline from './timeline';
@@ -20,6 +37,19 @@ const isAnnUpdatedDirectly = run.inOrder(
   { type: 'delivered', kind: 'store', from: 'singapore', to: 'york' },
   { type: 'sent', kind: 'answer', to: 'ann' },
 );
+const READERS = [
+  { name: 'Bob', node: 'bob', home: 'dublin', city: 'Dublin' },
+  { name: 'Ann', node: 'ann', home: 'york', city: 'New York' },
+];
+const gets = (node: string, price: string) => run.returns(`${node}-reads`, price);
+const isUnserved = (node: string) => not(run.endsWith(`${node}-reads`, 'ok'));
+const isReadSlow = run.counts('readMs', { atLeast: 301 });
+const areCitiesUndisturbed = not(
+  anyOf(used('slider'), ...['store', 'stored', 'query', 'value'].map(disturbed)),
+);
+/** A late write counts as a test, because it makes the reads overlap it. */
+const isUntested = [areCitiesUndisturbed, not(disturbed('write'))];
+const showsUnconfirmedPrice = [not(hasAnsweredLeo), gets('bob', '$12'), gets('ann', '$12')];
 const readAt = (node: string, at: number) => ({ id: `${node}-reads`, at, node, op: { f: 'read' } });
 
 export default defineSandbox({
@@ -48,8 +78,18 @@ export default defineSandbox({
     untilUs: 700 * ms,
   },
   switches: [
-    { id: 'quorums', label: 'Quorums of 2', off: writeOneReadOne },
-    { id: 'repair', label: 'Read repair', off: { params: { writeBack: false } } },
+    {
+      id: 'quorums',
+      label: 'Quorums of 2',
+      off: writeOneReadOne,
+      attack: ['off quorums', 'delay dublin singapore 200ms'],
+    },
+    {
+      id: 'repair',
+      label: 'Read repair',
+      off: { params: { writeBack: false } },
+      attack: ['off repair', 'slider 500', 'drop store 1 singapore>dublin', 'drop query 1 dublin>york'],
+    },
   ],
   outcomes: [
     {
@@ -65,45 +105,115 @@ export default defineSandbox({
       reaction: { ...annProtests, person: 'Bob' },
     },
     { when: [isBackwards], text: 'First $12, and then $10', status: 'violated', reaction: annProtests },
-    neverSaved,
-    { when: [not(areBothServed)], text: 'Not every customer is served', status: 'degraded' },
+    { ...neverSaved, status: 'uncovered' },
+    { when: [not(areBothServed)], text: 'Not every customer is served', status: 'uncovered' },
+    { ...keptWaiting, when: [isLeoKeptWaiting, isLeosLinkHit], status: 'uncovered' },
+    { when: isUntested, text: 'No old price after “saved”', status: 'untested' },
     keptWaiting,
-    {
-      when: [run.counts('readMs', { atLeast: 301 })],
-      text: 'A customer waited {readMs} ms',
-      status: 'degraded',
-    },
+    { when: [isReadSlow], text: 'A customer waited {readMs} ms', status: 'degraded' },
+    { when: [run.counts('writeMs', { atLeast: 201 })], text: 'Leo waited {writeMs} ms', status: 'degraded' },
     { when: [isSaved], text: 'Leo waited only {writeMs} ms', status: 'ok' },
   ],
   reasons: [
-    say('R + W is only 2, and a read used a copy that the write hadn’t reached.', isStale),
+    ...READERS.map(({ name, node, home, city }) => ({
+      ...say(
+        `R + W is only 2: the write waited only for Singapore, and ${name}’s read used only ${city}.`,
+        isStale,
+        gets(node, '$10'),
+        run.inOrder({ type: 'completed', node: 'leo' }, { type: 'invoked', node }),
+      ),
+      keyMoment: readsOldCopy(name, home, city),
+    })),
+    {
+      ...say(
+        'Leo’s write wasn’t confirmed yet. One read found the $12, and a later read used only copies without it.',
+        isBackwards,
+      ),
+      keyMoment: keyMoment(
+        { before: { type: 'delivered', kind: 'read', to: 'york' } },
+        'Bob got $12, but Ann asks New York, which still has $10.',
+        gets('bob', '$12'),
+        not(hasNewPrice('york')),
+      ),
+    },
     say(
-      'Leo’s write wasn’t confirmed. One read found the $12, and a later read used only copies without it.',
-      isBackwards,
+      'His request never reached Singapore, so $10 is still right. Quorums don’t cover the way to his own city.',
+      not(hasReceivedWrite),
     ),
-    say('His request never reached Singapore.', not(hasReceivedWrite)),
-    say('Singapore confirmed the write, but Leo never got that answer.', not(isSaved), hasAnsweredLeo),
     say(
-      'Singapore stored $12, but couldn’t confirm a second copy. The new price may still be read.',
+      'Singapore confirmed the write, but Leo never got that answer. Quorums don’t cover that. No read was stale.',
+      not(isSaved),
+      hasAnsweredLeo,
+    ),
+    {
+      ...say(
+        'Both customers got $12, which is allowed. Quorums don’t undo a write that was never confirmed.',
+        ...showsUnconfirmedPrice,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'completed', node: 'bob' } },
+        'Bob reads $12, although Leo has never heard “saved”.',
+        gets('bob', '$12'),
+        not(isSaved),
+      ),
+    },
+    say(
+      'Singapore stored $12, but couldn’t confirm a second copy. No read was stale, but a write needs two cities.',
       not(isSaved),
     ),
+    ...READERS.flatMap(({ name, node, home, city }) => [
+      say(
+        `${city} couldn’t finish ${name}’s read with a second city. No read was stale, but a quorum needs two.`,
+        run.has({ type: 'delivered', from: node }),
+        run.has({ type: 'sent', to: node }, 0),
+        run.has({ type: 'crashed', node: home }, 0),
+      ),
+      say(
+        `${name} got no answer from ${city}. No read was stale, but quorums cover only faults in other cities.`,
+        isUnserved(node),
+      ),
+    ]),
+    {
+      ...say(
+        'No read was stale, but his own link to Singapore was slow, and no choice of quorums shortens that.',
+        isLeoKeptWaiting,
+        isLeosLinkHit,
+      ),
+      keyMoment: awaitsAnswer,
+    },
     say(
-      'A read has to reach the customer’s own city, and that city has to hear from its quorum.',
-      not(areBothServed),
+      'Every message between the cities came on time. Try slowing or cutting a link from Singapore.',
+      ...isUntested,
+    ),
+    {
+      ...say(
+        'A quorum of two can leave out the slowest city, but it must wait for the faster of the other two.',
+        isLeoKeptWaiting,
+      ),
+      keyMoment: needsOneReply,
+    },
+    say(
+      'A customer’s own link was slow, and no choice of quorums shortens that.',
+      isReadSlow,
+      anyOf(disturbed('read'), ...READERS.map(({ node }) => disturbed({ kind: 'answer', to: node }))),
     ),
     say(
-      'A quorum of two can leave out the slowest city, but it must wait for the faster one.',
-      isLeoKeptWaiting,
-      overlaps,
-      not(used('delay leo')),
-    ),
-    say(
-      'His wait includes his own link to Singapore, and no choice of quorums shortens that.',
-      isLeoKeptWaiting,
-      used('delay leo'),
+      'A read needs a second city. The short trip between Dublin and New York was slow or failed, so it took longer.',
+      isReadSlow,
     ),
     say('A read began before “saved”, so its $10 is allowed.', isEarly),
-    say('Each request waited only for the first other city to answer, and both customers got $12.', overlaps),
+    say(
+      'His own link was slow, which adds to his wait. Both customers still got $12.',
+      isLeosLinkHit,
+      overlaps,
+    ),
+    {
+      ...say(
+        'Each request waited only for the first other city to answer, and both customers got $12.',
+        overlaps,
+      ),
+      keyMoment: needsOneReply,
+    },
     say(
       'R + W is only 2. By luck, Bob’s read repair took $12 to Ann’s city in time.',
       not(isAnnUpdatedDirectly),
@@ -119,16 +229,11 @@ export default defineSandbox({
       solution: ['slider 250', 'delay dublin singapore 200ms'],
     },
     {
-      id: 'sandbox-2',
-      text: 'With quorums of 2, show Bob $12, and then Ann $10.',
-      when: [isBackwards, overlaps],
-      hint: 'Switch read repair off, and drop both of Singapore’s updates. Then make Bob’s read use Singapore.',
-      solution: [
-        'off repair',
-        'drop store 1 singapore>dublin',
-        'drop store 1 singapore>york',
-        'drop query 1 dublin>york',
-      ],
+      id: 'unconfirmed-price',
+      text: 'Show both customers $12, although Singapore never confirms it.',
+      when: showsUnconfirmedPrice,
+      hint: 'Singapore’s updates must get out, but no reply may get back.',
+      solution: ['crash singapore from 150ms'],
     },
   ],
 });

@@ -293,12 +293,8 @@ export const forgottenPromise = still({
       ],
     },
     {
-      quote: 'Only the latest is drawn, but each name had a majority.',
-      expect: [
-        now.node('S1', { state: { promised: 2 } }),
-        now.node('S2', { state: { promised: 1 } }),
-        run.hasFacts({ chosen: ['Bob', 'Ann'] }),
-      ],
+      quote: 'So each name had a majority.',
+      expect: [run.hasFacts({ chosen: ['Bob', 'Ann'] })],
     },
   ],
 });

@@ -5,6 +5,7 @@ import {
   delay,
   goal,
   inFlight,
+  keyMoment,
   lose,
   message,
   ms,
@@ -14,17 +15,35 @@ import {
   run,
   say,
 } from '#/course/author';
-import { hasBobAdopted, hasCrashed, isSoldTwice, isUnsold, slowAnn, soldTwice, unsold } from './conditions';
-import scenario, { backToBack, workload } from './scenario';
+import {
+  ACCEPTORS,
+  acceptance,
+  annsRejection,
+  answersTooEarly,
+  CUSTOMERS,
+  hasBobAdopted,
+  hasCrashed,
+  hasSentNoName,
+  isAnsweredTooEarly,
+  isSoldTwice,
+  isUnsold,
+  keepsPromise,
+  proposal,
+  proposesOwnName,
+  slowAnn,
+  soldTwice,
+  unsold,
+} from './conditions';
+import scenario, { backToBack, distantAnn, workload } from './scenario';
 import timeline from './timeline';
 
-const acceptors = ['S1', 'S2', 'S3'];
+const tallScenario = { ...scenario, scene: 'tall-seat' };
 /** Each proposer has one ballot, and nothing waits for a timer. */
 const params = { diskWriteUs: 0, maxBallot: 2 };
 const network = {
   holds: ['prepare', 'accept'],
   untilUs: 0,
-  opening: [...acceptors.map((id) => `deliver prepare 1 ann>${id}`), 'deliver accept 1 ann>S1'],
+  opening: [...ACCEPTORS.map((id) => `deliver prepare 1 ann>${id}`), 'deliver accept 1 ann>S1'],
 };
 
 const hasBobSeat = run.returns('bob-books', 'Bob');
@@ -64,6 +83,15 @@ const guardedBy = (guard: string) => ({ params: { mutant: 'none', guard } });
 /** Makes Ann's accept arrive between Bob's prepare and his accept. */
 const delayAccept = (to: string) => inFlight(delay(message('ann', to, 'accept'), 150 * ms));
 const soldOnce = { when: [not(isUnsold)], text: 'Sold to {owner}', status: 'ok' } as const;
+const reportOfAnn = { type: 'sent', kind: 'promise', to: 'bob', contains: 'Ann' } as const;
+const annsNameArrives = { type: 'delivered', kind: 'accept', from: 'ann' } as const;
+const bobsNameArrives = { type: 'delivered', kind: 'accept', from: 'bob', to: 'S2' } as const;
+const ignoresBob = keyMoment(
+  { before: { ...bobsNameArrives, kind: 'prepare' } },
+  'Bob is asking, but S2 is locked until Ann’s name arrives.',
+  now.params({ guard: 'lock' }),
+  now.node('S2', { durable: { promised: 1, accepted: null } }),
+);
 
 export default definePuzzles(
   {
@@ -93,34 +121,81 @@ export default definePuzzles(
       { ...unsold, unreached: 'It takes two crashed acceptors, a pair that the sample lacks.' },
     ],
     explanations: [
-      say(
-        'Two servers told Bob “no value” before Ann’s name reached them. So he sent his own, and both names got a majority.',
-      ),
+      {
+        ...say(
+          'Bob was told “no value” {gap} before Ann’s name arrived. So he sent his own, and both names got a majority.',
+          ...isAnsweredTooEarly,
+        ),
+        keyMoment: answersTooEarly,
+      },
+      {
+        ...say(
+          'Two servers that didn’t have Ann’s name told Bob “no value”. So he sent his own, and both names got a majority.',
+        ),
+        keyMoment: proposesOwnName,
+      },
     ],
     misses: [
-      ...['Ann', 'Bob'].map((name) =>
+      ...CUSTOMERS.flatMap(([node, name]) => [
         say(
-          `${name} crashed, and never sent a name. It takes two customers to sell a seat twice.`,
-          hasCrashed(name.toLowerCase()),
-          run.has({ type: 'sent', kind: 'accept', from: name.toLowerCase() }, 0),
+          `${name} crashed before sending a name, and it takes two names to sell a seat twice.`,
+          hasCrashed(node),
+          hasSentNoName(node),
+        ),
+        say(
+          `${name} never got two answers, and so sent no name. You need late messages, not lost ones.`,
+          hasSentNoName(node),
+          run.has({ type: 'dropped' }),
+        ),
+      ]),
+      ...ACCEPTORS.map((node) =>
+        say(
+          `Ann’s name reached ${node} {gap} before Bob’s question did, so he kept her name.`,
+          run.inOrder({ ...acceptance('Ann'), node }, { ...reportOfAnn, from: node }),
+          run.inOrder({ ...reportOfAnn, type: 'delivered', from: node }, proposal('bob', 'Ann')),
         ),
       ),
       say(
-        'A server told Bob about “Ann”, so he kept her name. Can he ask while her name is still on its way to all three?',
-        hasBobAdopted,
+        'Ann was too slow: a server already had Bob’s attempt #2, so it rejected her older #1.',
+        run.has(annsRejection),
       ),
       say(
-        'Ann was too late: a server with Bob’s name rejects her older attempt. Her links must be only a little slow.',
-        run.hasFacts({ owner: 'Bob' }),
-        run.has({ type: 'sent', to: 'ann', kind: 'rejection' }),
-        run.has({ type: 'dropped' }, 0),
+        'Ann’s first attempt didn’t get through to two servers and back. A later one found “Bob”, so she kept his name.',
+        run.has(proposal('ann', 'Bob')),
       ),
-      say(
-        'A server told Ann about “Bob”, so she kept his name. Her first attempt must get through, only a little late.',
-        run.has({ type: 'sent', from: 'ann', kind: 'accept', contains: 'Bob' }),
-      ),
-      say('Ann and Bob must each get a name through to two servers. You need late messages, not lost ones.'),
     ],
+    harderGoal: {
+      id: 'time-bob',
+      text: 'Sell it twice by timing Bob’s question.',
+      when: [isSoldTwice],
+      system: {
+        scenario: distantAnn,
+        slider: 'bob-starts',
+        timeline: { ...timeline, untilUs: 620 * ms, bars: [] },
+      },
+      start: ['slider 0'],
+      prompt: 'Ann is far away now. If both ask at once, only Bob gets the seat. Drag the slider.',
+      hint: 'Bob reaches the servers twice: with his question, and with his name. When must Ann’s name arrive?',
+      solution: ['slider 260'],
+      explanations: [
+        {
+          ...say(
+            'Ann’s name arrived in the gap between Bob’s question and his name: too late to be found, too early to be rejected.',
+          ),
+          keyMoment: answersTooEarly,
+        },
+      ],
+      misses: [
+        say(
+          'Bob’s #2 arrived {gap} before Ann’s #1, and a server never goes back to a lower number.',
+          run.inOrder(acceptance('Bob'), annsNameArrives),
+        ),
+        say(
+          'Bob’s question arrived {gap} after Ann’s name, so he found her name and kept it.',
+          run.inOrder(acceptance('Ann'), reportOfAnn),
+        ),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -139,7 +214,8 @@ export default definePuzzles(
       playbackUsPerSecond: 80 * ms,
     }),
     variant: withoutPromises,
-    timeline,
+    // One bar can't show acceptors that keep different names.
+    timeline: { ...timeline, bars: [] },
     choices: [
       {
         label: 'The acceptors’ rule',
@@ -157,7 +233,7 @@ export default definePuzzles(
     trials: [
       {
         title: 'Ann is slow',
-        variant: { script: acceptors.map(delayAccept) },
+        variant: { script: ACCEPTORS.map(delayAccept) },
         failures: [
           {
             ...say('Both names got a majority.', isSoldTwice),
@@ -165,6 +241,16 @@ export default definePuzzles(
           },
         ],
         success: 'Ann’s name arrived after Bob’s prepare, but only one name got a majority.',
+        keyMoments: [
+          keepsPromise,
+          ignoresBob,
+          keyMoment(
+            { before: bobsNameArrives },
+            '“Bob” is arriving, but the acceptors already have “Ann”.',
+            run.has(acceptance('Ann'), 3),
+            run.has(proposal('bob', 'Bob')),
+          ),
+        ],
       },
       {
         title: 'Ann, S3 crash',
@@ -187,6 +273,18 @@ export default definePuzzles(
           ),
         ],
         success: 'Bob’s #2 took over without waiting for Ann, and S1 rejected her late #1.',
+        keyMoments: [
+          keepsPromise,
+          ignoresBob,
+          keyMoment(
+            { after: acceptance('Bob') },
+            'S1 keeps “Ann”, S2 keeps “Bob”, and S3 is down.',
+            now.params({ guard: 'first value' }),
+            now.stores('S1', 'accepted', 'Ann'),
+            now.stores('S2', 'accepted', 'Bob'),
+            hasCrashed('S3'),
+          ),
+        ],
       },
     ],
     outcomes: [{ ...soldTwice, unreached: 'It is the result before the fix.' }, unsold, soldOnce],
@@ -202,7 +300,7 @@ export default definePuzzles(
     rules: 'S1 has accepted “Ann”. Get the seat for Bob anyway. You deliver the requests.',
     concept: 'Accepted is not chosen',
     hints: ['Bob needs only two of the three promises. Which acceptor would tell him about Ann?'],
-    scenario,
+    scenario: tallScenario,
     variant: { workload, params },
     network,
     goals: [goal('Bob gets the seat', 'Bob didn’t get the seat', hasBobSeat)],
@@ -235,12 +333,12 @@ export default definePuzzles(
       'Let S2 and S3 promise #2. Restart S2 just before Ann’s name reaches it.',
     ],
     isOptional: true,
-    scenario,
+    scenario: tallScenario,
     variant: { workload, params: { ...params, mutant: 'forgets-its-promise' } },
     network: {
       ...network,
       opening: [...network.opening, 'drop accept 1 ann>S3'],
-      actions: acceptors.map((id) => ({
+      actions: ACCEPTORS.map((id) => ({
         id: `restart-${id.toLowerCase()}`,
         label: `Restart ${id}`,
         menu: 'Restart',

@@ -1,5 +1,36 @@
-import { adapt, defineSandbox, ms, not, now, run, say, second } from '#/course/author';
-import { hasBobAdopted, hasCrashed, isSoldTwice, isUnsold, slowAnn, soldTwice, unsold } from './conditions';
+import {
+  adapt,
+  allOf,
+  anyOf,
+  defineSandbox,
+  disturbed,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  second,
+  used,
+} from '#/course/author';
+import {
+  ACCEPTORS,
+  acceptance,
+  annsRejection,
+  answersTooEarly,
+  CUSTOMERS,
+  hasBobAdopted,
+  hasCrashed,
+  hasSentNoName,
+  isAnsweredTooEarly,
+  isSoldTwice,
+  isUnsold,
+  keepsPromise,
+  proposal,
+  proposesOwnName,
+  slowAnn,
+  soldTwice,
+} from './conditions';
 import { backToBack } from './scenario';
 import timeline from './timeline';
 
@@ -7,7 +38,7 @@ const promises = now.params({ mutant: 'none' });
 const isDuel = [
   isUnsold,
   ...['ann', 'bob'].map((to) => run.has({ type: 'delivered', kind: 'rejection', to }, { atLeast: 6 })),
-  run.has({ type: 'dropped' }, 0),
+  now.params({ backoffUs: 0 }),
 ];
 const bobFinishesForAnn = [
   hasCrashed('ann'),
@@ -15,6 +46,29 @@ const bobFinishesForAnn = [
   run.returns('bob-books', 'Ann'),
   not(run.endsWith('ann-books', 'ok')),
 ];
+const replacesAnn = [
+  promises,
+  run.hasFacts({ owner: 'Bob' }),
+  anyOf(
+    ...ACCEPTORS.map((node) => run.inOrder({ ...acceptance('Ann'), node }, { ...acceptance('Bob'), node })),
+  ),
+];
+const isUnanswered = (node: string) => not(run.endsWith(`${node}-books`, 'ok'));
+const isStuck = (node: string) => [isUnanswered(node), not(hasCrashed(node))];
+const hasWithdrawn = (node: string) => allOf(hasCrashed(node), hasSentNoName(node));
+const hasLoss = run.has({ type: 'dropped' });
+const hasRetry = run.counts('attempts', { atLeast: 3 });
+const isUndisturbed = not(
+  anyOf(used('slider'), ...['prepare', 'promise', 'accept', 'accepted'].map(disturbed)),
+);
+const adoptsAnn = keyMoment(
+  { after: proposal('bob', 'Ann') },
+  'Bob has found “Ann”, so he sends her name, not his own.',
+  hasBobAdopted,
+);
+const unreached = 'The sample lacks it: crash S1, crash S2.';
+const STALE_ANSWER =
+  'An acceptor answered a higher ballot, and then still accepted a lower one. So its answer became false.';
 
 export default defineSandbox({
   replays: 'sell-the-seat-twice',
@@ -27,46 +81,128 @@ export default defineSandbox({
   slider: 'latency',
   timeline: {
     ...timeline,
-    untilUs: 1000 * ms,
+    untilUs: 600 * ms,
     marks: [
-      { on: { type: 'persisted', key: 'promised', contains: 2 }, label: 'promises #2', when: [promises] },
-      ...timeline.marks
-        .filter(({ on }) => on.type !== 'invoked')
-        .map((mark) => (mark.on.kind === 'promise' ? { ...mark, when: [not(promises)] } : mark)),
       { on: { type: 'sent', kind: 'prepare', to: 'S1' }, label: '#{n}' },
+      ...timeline.marks.filter(({ on }) => on.type !== 'invoked'),
     ],
   },
   settleUs: 3 * second,
   switches: [
-    { id: 'promises', label: 'Answers are promises', off: { params: { mutant: 'promises-nothing' } } },
-    { id: 'waits', label: 'Random wait to retry', off: { params: { backoffUs: 0 } } },
+    {
+      id: 'promises',
+      label: 'Answers are promises',
+      off: { params: { mutant: 'promises-nothing' } },
+      attack: ['off promises', ...slowAnn],
+    },
+    {
+      id: 'waits',
+      label: 'Random wait to retry',
+      off: { params: { backoffUs: 0 } },
+      attack: ['off waits', 'slider 90'],
+    },
   ],
   outcomes: [
     soldTwice,
-    unsold,
-    { when: [run.hasFacts({ uninformed: [] })], text: 'Sold to {owner}', status: 'ok' },
-    { when: [not(isUnsold)], text: 'Sold to {owner}, but not all know', status: 'degraded' },
+    { when: isDuel, text: 'Ann and Bob block each other', status: 'violated' },
+    { when: [isUnsold], text: 'The seat isn’t sold at all', status: 'uncovered', unreached },
+    ...CUSTOMERS.map(
+      ([node, name]) =>
+        ({ when: isStuck(node), text: `Sold once, but ${name} still waits`, status: 'uncovered' }) as const,
+    ),
+    {
+      when: [anyOf(isUndisturbed, hasWithdrawn('ann'), hasWithdrawn('bob'))],
+      text: 'Sold to {owner}',
+      status: 'untested',
+    },
+    { when: [hasRetry], text: 'Sold to {owner}, but with a retry', status: 'degraded' },
+    { when: [not(isUnsold)], text: 'Sold only to {owner}', status: 'ok' },
   ],
   reasons: [
-    say(
-      'An acceptor answered a higher ballot, and then still accepted a lower one. So its answer became false.',
-      isSoldTwice,
+    { ...say(STALE_ANSWER, isSoldTwice, ...isAnsweredTooEarly), keyMoment: answersTooEarly },
+    { ...say(STALE_ANSWER, isSoldTwice), keyMoment: proposesOwnName },
+    {
+      ...say(
+        'Each retry comes at once, and gets the rival’s accept rejected. That is safe, but the seat is never sold.',
+        ...isDuel,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'sent', kind: 'rejection', to: 'bob' } },
+        'Ann is back with a higher ballot, so now Bob is rejected.',
+        run.has({ type: 'delivered', kind: 'prepare', from: 'ann', contains: 3 }),
+      ),
+    },
+    {
+      ...say(
+        'No ballot got a name to two acceptors. That is safe, but a sale needs a customer who reaches a majority.',
+        isUnsold,
+      ),
+      unreached,
+    },
+    ...CUSTOMERS.map(([node, name]) =>
+      say(
+        `${name} didn’t hear “accepted” from two acceptors. That is safe, but Paxos can’t answer without a majority.`,
+        ...isStuck(node),
+      ),
+    ),
+    {
+      ...say(
+        '“Ann” was accepted, but never chosen. Bob’s majority hadn’t seen it, so a higher ballot could replace it.',
+        ...replacesAnn,
+      ),
+      keyMoment: proposesOwnName,
+    },
+    ...CUSTOMERS.map(([node, name]) =>
+      say(
+        `${name} crashed before sending a name, so no two names competed. Try a later crash, or a delay.`,
+        hasWithdrawn(node),
+      ),
     ),
     say(
-      'After each new prepare, the acceptors reject the other customer’s accept. Paxos stays safe, but chooses nothing.',
-      ...isDuel,
+      'Every message came on time, so Ann had her majority before Bob asked. Try slowing her down.',
+      isUndisturbed,
     ),
+    {
+      ...say(
+        'Ann crashed without an answer. Bob found her name, adopted it, and finished her booking.',
+        ...bobFinishesForAnn,
+      ),
+      keyMoment: adoptsAnn,
+    },
+    {
+      ...say(
+        'An acceptor had promised Bob’s #2, so it rejected Ann’s #1. She tried again, found his name, and adopted it.',
+        promises,
+        run.returns('ann-books', 'Bob'),
+        run.has({ ...annsRejection, type: 'delivered' }),
+      ),
+      keyMoment: keepsPromise,
+    },
     say(
-      'Ann crashed without an answer. Bob found her name, adopted it, and finished her booking.',
-      ...bobFinishesForAnn,
+      'Bob found Ann’s name in time, and adopted it. Without promises, that was luck.',
+      not(promises),
+      hasBobAdopted,
     ),
+    say('Only “{owner}” reached a majority in time. Without promises, that was luck.', not(promises)),
     say(
-      'An acceptor had promised Bob’s #2, so it rejected Ann’s #1. She tried again, found his name, and adopted it.',
-      promises,
-      run.returns('ann-books', 'Bob'),
-      run.returns('bob-books', 'Bob'),
-      run.has({ type: 'sent', kind: 'rejection', contains: { n: 1, promised: 2 } }),
+      'A ballot was rejected or timed out, so its customer tried again. Only “{owner}” ever got a majority.',
+      hasRetry,
     ),
+    {
+      ...say(
+        'Two acceptors are enough, so Bob found Ann’s name despite what was lost, and adopted it.',
+        hasBobAdopted,
+        hasLoss,
+      ),
+      keyMoment: adoptsAnn,
+    },
+    {
+      ...say(
+        'Ann’s name still reached an acceptor before Bob’s prepare did, so he adopted it.',
+        hasBobAdopted,
+      ),
+      keyMoment: adoptsAnn,
+    },
   ],
   goals: [
     {
@@ -77,11 +213,11 @@ export default defineSandbox({
       solution: ['crash ann from 180ms'],
     },
     {
-      id: 'sandbox-2',
-      text: 'Lose no message, and make Ann and Bob block each other until the end.',
-      when: isDuel,
-      hint: 'Switch the random waits off. Then slow the network, until each prepare arrives just before the other’s accept.',
-      solution: ['off waits', 'slider 90'],
+      id: 'replace-ann',
+      text: 'With promises on, make an acceptor replace “Ann” with “Bob”.',
+      when: replacesAnn,
+      hint: 'Let Ann’s name reach only one acceptor. Bob must not hear from that acceptor.',
+      solution: ['drop accept 1 ann>S2', 'drop accept 1 ann>S3', 'drop promise 1 S1>bob'],
     },
   ],
 });

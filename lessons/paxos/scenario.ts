@@ -3,6 +3,7 @@
 import {
   adapt,
   bothWays,
+  constantLatency,
   crash,
   cut,
   drop,
@@ -12,6 +13,8 @@ import {
   range,
   type ScriptItem,
   second,
+  slider,
+  startOf,
   type Variant,
 } from '#/course/author';
 import paxos from '#/protocols/paxos/scenarios/paxos-crash';
@@ -38,6 +41,17 @@ export const backToBack = adapt(scenario, {
   stop: { atUs: 2 * second },
   playbackUsPerSecond: 60 * ms,
   faultDefaults: { atUs: 120 * ms, downtimeUs: 200 * ms, delayUs: 50 * ms },
+});
+
+/** Ann is far from the acceptors, and a slider says when Bob starts. */
+export const distantAnn = adapt(backToBack, {
+  links: scenario.links.map((link) =>
+    link.between.includes('ann') ? { ...link, rules: constantLatency(120 * ms) } : link,
+  ),
+  stop: { atUs: 620 * ms },
+  knobs: [slider('bob-starts', 'Bob asks at', startOf('bob-books'), range(0, 400, 20, 'ms'), { default: 0 })],
+  primaryKnobs: ['bob-starts'],
+  playbackUsPerSecond: 80 * ms,
 });
 
 /** Cuts the link in both directions from the start. */

@@ -1,48 +1,30 @@
 import { defineTimeline, ms } from '#/course/author';
-import { isSoldTwice } from './conditions';
+import { acceptance, isSoldTwice } from './conditions';
 
 const learns = { type: 'completed', outcome: 'ok' } as const;
 const getsSeat = ['Ann', 'Bob'].map((name) => ({ ...learns, node: name.toLowerCase(), contains: name }));
 
 /** Shows which reaches the acceptors first: Ann's name, or Bob's question. */
 export default defineTimeline({
-  lanes: { ann: 'Ann', S1: 'S1', S2: 'S2', S3: 'S3', bob: 'Bob' },
+  lanes: { ann: 'Ann', S1: 'Servers', S2: 'Servers', S3: 'Servers', bob: 'Bob' },
   untilUs: 450 * ms,
   arrows: [
-    { on: { type: 'sent', kind: 'accept', contains: 1 }, label: '', isDeciding: true },
-    { on: { type: 'sent', kind: 'prepare', contains: 2 }, label: '' },
+    { on: { type: 'sent', kind: 'accept', message: 1 }, isDeciding: true },
+    { on: { type: 'sent', kind: 'promise', to: 'bob', message: 1 }, isDeciding: true },
+    { on: { type: 'sent', kind: 'rejection' } },
+    { on: { type: 'sent' }, label: '' },
   ],
   bars: [
-    {
-      from: { type: 'persisted', key: 'accepted', contains: 'Ann' },
-      until: [],
-      label: '“Ann”',
-      tone: 'stored',
-    },
-    {
-      from: { type: 'persisted', key: 'accepted', contains: 'Bob' },
-      until: [],
-      label: '“Bob”',
-      tone: 'plain',
-    },
+    { from: acceptance('Ann'), until: [], label: '“Ann”', tone: 'ok' },
+    { from: acceptance('Bob'), until: [], label: '“Bob”', tone: 'waiting' },
   ],
   marks: [
     { on: { type: 'invoked' }, label: 'asks' },
-    { on: { type: 'sent', kind: 'promise', to: 'bob', contains: null }, label: '“no value”' },
-    ...['ann', 'bob'].map(
-      (from) =>
-        ({
-          on: { type: 'sent', kind: 'accept', from, nth: 1 },
-          label: 'sends “{value}”',
-          tone: 'stored',
-        }) as const,
-    ),
-    { on: { type: 'sent', kind: 'rejection', contains: 1 }, label: 'rejects #1', tone: 'waiting' },
     ...getsSeat.flatMap(
       (on) =>
         [
           { on, label: 'gets the seat', tone: 'harm', when: [isSoldTwice] },
-          { on, label: 'gets the seat', tone: 'ok' },
+          { on, label: 'gets the seat' },
         ] as const,
     ),
     { on: learns, label: '“taken”' },

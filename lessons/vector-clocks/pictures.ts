@@ -4,6 +4,7 @@ import type { Entry } from '#/engine/sim';
 import { formatCount, formatList } from '#/engine/text';
 import { type Cell, readCell } from '#/protocols/register/cell';
 import type { ReplicaRecord } from '#/protocols/register/types';
+import { toVersion } from './conditions';
 import * as variants from './scenario';
 
 const [ANN, BOB, CEM] = [
@@ -207,24 +208,17 @@ export const everyEvent = picture.causality({
   checks: [{ expect: numbers({ exceptions: 0 }) }],
 });
 
-export const silentLoss = still({
+export const equalNumbers = still({
   checks: [
     {
-      quote: 'The phones agree on sushi.',
-      expect: [
-        run.hasFacts({ agreedPlans: ['sushi'] }),
-        ...['A', 'B', 'C'].map((node) => now.stores(node, 'register', 'sushi')),
-      ],
+      quote: 'Pizza is still on its way to Bob,',
+      expect: [now.waiting({ kind: 'replicate', from: 'A', to: 'B' })],
     },
     {
-      quote: 'Nobody is told that pizza was lost.',
+      quote: 'so both plans get v1.',
       expect: [
-        run.hasFacts({ lost: ['pizza'] }),
-        run.endsWith('ann-chooses', 'ok'),
-        run.has({ type: 'delivered', to: 'ann' }, 1),
-        run.has({ type: 'delivered', to: 'bob' }, 1),
-        run.has({ type: 'delivered', to: 'bob', contains: 'pizza' }, 0),
-        run.has({ type: 'delivered', to: 'cem' }, 0),
+        now.stores('A', 'register', toVersion('pizza', 'A')),
+        now.stores('B', 'register', toVersion('sushi', 'B')),
       ],
     },
   ],

@@ -1,7 +1,21 @@
-import { adapt, definePuzzles, goal, invoke, ms, not, now, run, say, sayTiming } from '#/course/author';
+import {
+  adapt,
+  definePuzzles,
+  goal,
+  invoke,
+  keyMoment,
+  ms,
+  not,
+  now,
+  range,
+  run,
+  say,
+  sayMissed,
+  sayTiming,
+} from '#/course/author';
 import { choose } from '#/protocols/register/scenarios/vector-clocks';
-import { annProtests, areDifferent, endsWith, isPizzaLost } from './conditions';
-import scenario, { vectorClocks } from './scenario';
+import { annProtests, areDifferent, choiceAt, endsWith, isPizzaLost, toVersion } from './conditions';
+import scenario, { createWorkload, vectorClocks } from './scenario';
 import timeline from './timeline';
 
 const hasChosen = (node: string) => run.has({ type: 'completed', node, outcome: 'ok' });
@@ -12,6 +26,29 @@ const hasPizzaAndTacos = now.node('B', { durable: { register: { cells: { '': { v
 const isPizzaReplaced = run.returns('bob-chooses', 'pizza');
 const hasOnlySushi = endsWith('sushi');
 const fastLinks = { knobs: { latency: 30 }, params: { resendUs: 0 } };
+
+const updateForBob = { type: 'sent', kind: 'replicate', from: 'A', to: 'B' } as const;
+const reachesBob = (plan: string) => ({ ...updateForBob, type: 'delivered', contains: plan }) as const;
+const sushiIsSaved = { type: 'persisted', node: 'B', contains: 'sushi' } as const;
+const pizzaIsSaved = { type: 'persisted', node: 'A', contains: 'pizza' } as const;
+const isSushiLost = run.hasFacts({ lost: ['sushi'] });
+const hasSushi = (versionNumber: number) =>
+  now.stores('B', 'register', toVersion('sushi', 'B', versionNumber));
+const usesVectors = now.params({ merge: 'siblings' });
+const isPizzaUnseen = not(hasReceivedPizza('B'));
+
+const atSushi = (text: string, ...when: Parameters<typeof not>) =>
+  keyMoment({ after: sushiIsSaved }, text, ...when);
+const getsFirstNumber = atSushi(
+  'Pizza hasn’t reached Bob, so his sushi gets v1, not v2.',
+  isPizzaUnseen,
+  hasSushi(1),
+);
+const lacksAnnsCounter = atSushi(
+  'Pizza hasn’t reached Bob, so sushi’s version has no A1.',
+  isPizzaUnseen,
+  usesVectors,
+);
 
 export default definePuzzles(
   {
@@ -41,9 +78,21 @@ export default definePuzzles(
       { when: [endsWith('pizza')], text: 'The plan is pizza', status: 'ok' },
     ],
     explanations: [
-      say('Both plans got v1, and the phones break a tie by name. Ann thinks that Bob rejected her pizza.'),
+      {
+        ...say(
+          'Both plans got v1, and the phones break a tie by name. Ann thinks that Bob rejected her pizza.',
+        ),
+        keyMoment: getsFirstNumber,
+      },
     ],
     misses: [
+      ...['Ann', 'Bob'].map((name) =>
+        say(
+          `Your fault came between ${name} and the phone, but both people must save a plan.`,
+          not(hasChosen(name.toLowerCase())),
+          run.has({ type: 'crashed' }, 0),
+        ),
+      ),
       say(
         'Both must save a plan. Keep their phones running, and try the links between the phones.',
         not(hasChosen('ann'), hasChosen('bob')),
@@ -52,20 +101,78 @@ export default definePuzzles(
         'Ann was so late that she saw sushi first, and replaced it. Let her choose first.',
         run.returns('ann-chooses', 'sushi'),
       ),
-      say(
-        'Pizza reached Bob before he chose, so he replaced it on purpose. Can you make it arrive later?',
+      sayMissed(
+        { on: updateForBob, name: 'the pizza' },
+        '{miss} So Bob saw it before he chose.',
         isPizzaReplaced,
-        hasOnlySushi,
+        run.has({ type: 'crashed' }, 0),
       ),
       say(
-        'Bob saw pizza before he chose, and a phone missed his sushi. How did pizza reach him?',
-        isPizzaReplaced,
+        'Pizza still reached Bob {gap} before he chose, so he replaced it on purpose.',
+        run.inOrder(reachesBob('pizza'), choiceAt('B')),
       ),
-      sayTiming(
-        'Bob never saw pizza, but his sushi didn’t reach every phone. Can you stop only the pizza?',
-        areDifferent,
+      ...Object.entries({ A: 'Ann', C: 'Cem' }).map(([phone, name]) =>
+        sayTiming(
+          `Bob chose without seeing pizza, but you also stopped his sushi on its way to ${name}.`,
+          areDifferent,
+          run.has({ type: 'dropped', from: 'B', to: phone }),
+        ),
       ),
     ],
+    harderGoal: {
+      id: 'last-but-lost',
+      text: 'Let Bob choose last, and still lose his sushi.',
+      when: [isSushiLost, run.inOrder(pizzaIsSaved, sushiIsSaved)],
+      system: {
+        scenario: adapt(scenario, { knobs: { gap: { kind: range(10, 190, 10, 'ms') } } }),
+        slider: 'gap',
+        // Ann's times lie between the slider's stops, so that no two events tie.
+        variant: {
+          knobs: { gap: 180 },
+          params: fastLinks.params,
+          workload: createWorkload([45, 'ann', 'pizza'], [180, 'bob', 'sushi']),
+          script: [{ at: 15 * ms, command: invoke('ann', 'choose', 'soup') }],
+        },
+        timeline: {
+          lanes: { A: 'Ann', B: 'Bob' },
+          untilUs: 330 * ms,
+          arrows: [{ on: { type: 'sent', kind: 'replicate' }, isDeciding: true }],
+          bars: [],
+          marks: [{ on: { type: 'delivered', kind: 'choose' }, label: '{value}' }],
+        },
+      },
+      start: ['slider 180'],
+      prompt: 'This time, Ann picks soup (v1), and then pizza (v2). Drag the slider to move Bob’s choice.',
+      hint: 'Bob wins a tie, so sushi needs a lower number than pizza. Which number does it get after each update?',
+      solution: ['slider 70'],
+      outcomes: [{ when: [isSushiLost], text: 'Sushi is gone, unseen', status: 'violated' }],
+      explanations: [
+        {
+          ...say(
+            'Bob had seen nothing, so his v1 lost to Ann’s older v2. A higher number doesn’t mean a later change.',
+          ),
+          keyMoment: atSushi(
+            'Bob chooses last, but sushi gets v1, and pizza has v2.',
+            hasSushi(1),
+            now.stores('A', 'register', toVersion('pizza', 'A', 2)),
+          ),
+        },
+      ],
+      misses: [
+        say(
+          'But Bob wasn’t last: he chose {gap} before Ann picked pizza.',
+          run.inOrder(sushiIsSaved, pizzaIsSaved),
+        ),
+        say(
+          'Pizza (v2) reached Bob {gap} before he chose, so sushi got v3.',
+          run.inOrder(reachesBob('pizza'), sushiIsSaved),
+        ),
+        say(
+          'Soup (v1) reached Bob {gap} before he chose. So sushi got v2, like pizza, and Bob wins a tie.',
+          run.inOrder(reachesBob('soup'), sushiIsSaved),
+        ),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -102,6 +209,7 @@ export default definePuzzles(
           },
         ],
         success: 'Bob hadn’t seen pizza, and both plans stay.',
+        keyMoments: [lacksAnnsCounter, getsFirstNumber],
       },
       {
         title: 'Bob saw it',
@@ -113,6 +221,10 @@ export default definePuzzles(
         ],
         outcomes: [{ when: [not(hasOnlySushi)], text: 'False conflict', status: 'degraded' }],
         success: 'Bob had seen pizza, so sushi replaced it.',
+        keyMoments: [
+          atSushi('Bob has seen pizza, so sushi’s version includes its A1.', not(isPizzaUnseen), usesVectors),
+          atSushi('Bob has seen pizza, which is v1, so his sushi gets v2.', not(isPizzaUnseen), hasSushi(2)),
+        ],
       },
       {
         title: 'Soup first',
@@ -127,6 +239,10 @@ export default definePuzzles(
           ),
         ],
         success: 'Bob chose twice without seeing pizza, and pizza stays.',
+        keyMoments: [
+          lacksAnnsCounter,
+          atSushi('Sushi gets v2, although pizza hasn’t reached Bob.', isPizzaUnseen, hasSushi(2)),
+        ],
       },
     ],
     outcomes: [

@@ -1,5 +1,17 @@
-import { adapt, defineSandbox, ms, not, now, run, say } from '#/course/author';
-import { annProtests, areDifferent, endsWith, isPizzaLost } from './conditions';
+import {
+  adapt,
+  anyOf,
+  defineSandbox,
+  disturbed,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  used,
+} from '#/course/author';
+import { annProtests, areDifferent, choiceAt, endsWith, isPizzaLost } from './conditions';
 import scenario, { createWorkload } from './scenario';
 import timeline from './timeline';
 
@@ -8,6 +20,34 @@ const isAnyLost = run.counts('lostCount', { atLeast: 1 });
 const hasConflict = run.counts('plans', { atLeast: 2 });
 const haveAllChosen = run.has({ type: 'completed', outcome: 'ok' }, 3);
 const isResolvedByCem = run.returns('cem-chooses', ['pizza', 'sushi']);
+const isUntested = not(
+  anyOf(
+    used('slider'),
+    ...['ann', 'bob', 'cem'].map((node) => used(`crash ${node}`)),
+    disturbed('replicate'),
+    disturbed('choose'),
+  ),
+);
+
+/** Returns a reason for the runs in which a person chose while an earlier plan wasn't on their phone. */
+function explainUnseen(name: 'Bob' | 'Cem', plan: string, result: string, ...when: Parameters<typeof not>) {
+  const choice = choiceAt(name.charAt(0));
+  const isUnseen = [
+    run.inOrder({ type: 'persisted', contains: plan }, choice),
+    run.has({ type: 'sent', to: name.toLowerCase(), contains: plan }, 0),
+  ];
+  return {
+    ...say(`${name} chose without seeing ${plan}. ${result}`, ...isUnseen, ...when),
+    keyMoment: keyMoment(
+      { after: choice },
+      `${name} chooses now, and ${plan} hasn’t reached his phone.`,
+      ...isUnseen,
+    ),
+  };
+}
+
+const HIDDEN_CONFLICT = 'One number always picks a winner, so it hid the conflict.';
+const OPEN_CONFLICT = 'Neither version dominates, so both stay until somebody chooses.';
 
 export default defineSandbox({
   replays: 'overwrite-unseen',
@@ -22,45 +62,64 @@ export default defineSandbox({
   },
   slider: 'latency',
   timeline: { ...timeline, untilUs: 560 * ms },
-  switches: [{ id: 'vectors', label: 'Version vectors', off: { knobs: { version: 'last writer wins' } } }],
+  switches: [
+    {
+      id: 'vectors',
+      label: 'Version vectors',
+      off: { knobs: { version: 'last writer wins' } },
+      attack: ['off vectors', 'slider 100'],
+    },
+  ],
   outcomes: [
     { when: [isPizzaLost], text: 'Pizza is lost', status: 'violated', reaction: annProtests },
-    { when: [isAnyLost], text: 'A choice is lost', status: 'violated' },
-    { when: [areDifferent], text: 'The phones disagree', status: 'degraded' },
+    { when: [isAnyLost], text: 'A plan is erased unseen', status: 'violated' },
+    { when: [areDifferent], text: 'The phones disagree', status: 'uncovered' },
+    { when: [not(haveAllChosen)], text: 'A choice isn’t confirmed', status: 'uncovered' },
+    { when: [isUntested], text: 'No plan was erased unseen', status: 'untested' },
     {
       when: [hasConflict],
       text: '{plans} plans, and no decision',
       status: 'degraded',
       reaction: { person: 'Bob', mood: 'waiting', says: 'Which one?' },
     },
-    { when: [not(haveAllChosen)], text: 'A choice isn’t confirmed', status: 'degraded' },
     { when: [isResolvedByCem], text: 'Cem resolved a conflict', status: 'ok' },
     { when: [run.counts('plans', 1)], text: 'No plan was erased unseen', status: 'ok' },
   ],
   reasons: [
-    say('Nobody chose to replace it. One number always picks a winner, so it hid the conflict.', isPizzaLost),
+    explainUnseen('Bob', 'pizza', HIDDEN_CONFLICT, isPizzaLost),
+    explainUnseen('Cem', 'sushi', HIDDEN_CONFLICT, isAnyLost, not(isPizzaLost)),
+    say(`Nobody chose to replace it. ${HIDDEN_CONFLICT}`, isAnyLost),
     say(
-      'A plan is gone that nobody chose to replace. One number always picks a winner, so it hid the conflict.',
-      isAnyLost,
-    ),
-    say(
-      'An update hasn’t reached every phone. A phone can only compare the versions that it gets.',
+      'No plan was erased unseen, but an update hasn’t reached every phone. Versions can’t deliver it.',
       areDifferent,
     ),
+    say(
+      'No saved plan was erased unseen. Versions don’t help when a person can’t reach their own phone.',
+      not(haveAllChosen),
+    ),
+    say(
+      'Every plan reached the other phones on time, so there was no conflict. Try delaying a plan.',
+      isUntested,
+    ),
+    ...['sushi', 'pizza'].map((plan) => explainUnseen('Cem', plan, OPEN_CONFLICT, endsWith(plan, 'tacos'))),
     say(
       'These plans are concurrent: no version dominates another, so all stay. Somebody still has to choose.',
       hasConflict,
     ),
-    say(
-      'A choice or its confirmation didn’t get through between a person and their phone.',
-      not(haveAllChosen),
-    ),
-    say(
-      'Neither A1 nor B1 dominates, so Cem’s phone kept pizza and sushi. He saw both, and replaced them.',
-      isResolvedByCem,
-    ),
-    say('Each plan that is gone was replaced by a person who had seen it.', usesVectors),
-    say('Each plan had arrived before the next choice. This time, one number was enough.'),
+    {
+      ...say(
+        'Neither A1 nor B1 dominates, so Cem’s phone kept pizza and sushi. He saw both, and replaced them.',
+        isResolvedByCem,
+      ),
+      keyMoment: keyMoment(
+        { before: choiceAt('C') },
+        'Cem’s phone keeps both plans, so he sees the conflict.',
+        now.stores('C', 'register', 'pizza'),
+        now.stores('C', 'register', 'sushi'),
+      ),
+    },
+    say('Each plan that is gone had reached a person in time, who then replaced it on purpose.', usesVectors),
+    say('Each plan had arrived before the next choice. With only one number, that was luck.'),
   ],
   goals: [
     {

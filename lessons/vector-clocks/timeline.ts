@@ -1,10 +1,8 @@
 import { defineTimeline, ms, run } from '#/course/author';
-import { isPizzaLost } from './conditions';
+import { isPizzaLost, toVersion } from './conditions';
 
 const update = { type: 'sent', kind: 'replicate' } as const;
 const stores = { type: 'persisted' } as const;
-/** A phone also records which plan a choice has replaced, so the word alone doesn't prove that it has the plan. */
-const toVersion = (value: string, writer: string, versionNumber = 1) => ({ value, versionNumber, writer });
 
 /** Shows whether pizza has reached Bob when he chooses, and which version his sushi gets as a result. */
 export default defineTimeline({
@@ -19,7 +17,7 @@ export default defineTimeline({
     from: { ...stores, contains: toVersion('pizza', 'A', number) },
     until: [stores],
     label: 'has pizza',
-    tone: 'stored',
+    tone: 'ok',
   })),
   marks: [
     { on: { type: 'delivered', kind: 'choose' }, label: 'picks {value}' },

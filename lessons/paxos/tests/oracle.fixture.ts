@@ -45,6 +45,11 @@ const oracle: SceneOracle = (run) => {
       );
       return !getTexts(node).includes(last ? `#${last.n} “${last.value}”` : 'no value') && `${node} is wrong`;
     }),
+    ...acceptors.map((node) => {
+      const had = getTexts(node).find((text) => text.startsWith('had'));
+      const isTrue = accepted.some((item) => item.node === node && had === `had #${item.n} “${item.value}”`);
+      return had !== undefined && !isTrue && `${node} never ${had}`;
+    }),
     ...(['Ann', 'Bob'] as const).flatMap((name) => {
       const node = name.toLowerCase();
       return [

@@ -18,6 +18,13 @@ test('splits the lanes only where no message can pass', () => {
   expect(read(bank, 'cut A B').splits).toEqual([]);
 });
 
+test('gives nodes of one name one lane, which isn’t down when one of them is', async () => {
+  const seat = await loadCoursePuzzle<LivePuzzle>('paxos', 'sell-the-seat-twice');
+  const { lanes, outages } = read(seat, 'crash S1', 'crash bob');
+  expect(lanes).toEqual(['Ann', 'Servers', 'Bob']);
+  expect(outages.map(({ lane }) => lanes[lane])).toEqual(['Bob']);
+});
+
 test('ends a bar when its state ends, in the learner’s own run', () => {
   const findEnd = ({ bars, lanes }: LaneDiagram) => bars.find(({ lane }) => lanes[lane] === 'B')?.to;
   expect([findEnd(read(bank)), findEnd(read(bank, 'slider 70')), findEnd(read(bank, 'crash B'))]).toEqual([

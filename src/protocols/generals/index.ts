@@ -16,7 +16,7 @@ import {
   lieutenant,
   TIE_BREAKS,
 } from './roles';
-import { generalsScene, threeGeneralsScene } from './scene';
+import { createGeneralsScene, threeGeneralsScene } from './scene';
 import { paymentSpec } from './spec';
 
 export const generals: ProtocolModule = {
@@ -35,7 +35,11 @@ export const generals: ProtocolModule = {
     },
   }),
   labels: generalsLabels,
-  scenes: { generals: generalsScene, 'three-generals': threeGeneralsScene },
+  scenes: {
+    generals: createGeneralsScene(270),
+    'tall-generals': createGeneralsScene(370),
+    'three-generals': threeGeneralsScene,
+  },
   specs: { payments: paymentSpec },
   limitations: [
     'Messages must arrive in time. A missing one counts as “don’t pay”.',

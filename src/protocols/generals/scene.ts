@@ -145,15 +145,16 @@ function describeEvent({ trigger, entries, before }: SceneEvent): string | null 
 
 const placeBox = (at: Point): NodePlace => ({ at, shape: 'box', size: BOX_SIZE });
 
-export const generalsScene: Scene = {
-  size: [456, 280],
+/** @param height In stage units. Messages that wait for a tap need about 370. */
+export const createGeneralsScene = (height: number): Scene => ({
+  size: [426, height],
   maxBend: 14,
 
   place: () => ({
     A: { at: [76, 61], shape: 'circle', size: [56, 56] },
-    B: placeBox([76, 219]),
-    C: placeBox([380, 219]),
-    D: placeBox([380, 61]),
+    B: placeBox([76, height - 61]),
+    C: placeBox([350, height - 61]),
+    D: placeBox([350, 61]),
   }),
 
   isIdleLink: (a, b, { view }) => [a, b].includes('D') && !view.params.hasFourthServer,
@@ -161,6 +162,7 @@ export const generalsScene: Scene = {
   draw(run) {
     const { at, view } = run;
     const liar = drawLiar(run, 'A');
+    const hasD = view.nodes.some(({ id }) => id === 'D');
     return [
       { type: 'text', node: 'A', at: at('A'), text: 'A', size: 26 },
       ...(liar
@@ -168,7 +170,7 @@ export const generalsScene: Scene = {
             {
               type: 'token',
               node: 'A',
-              at: at('A', 0, -45),
+              at: hasD ? at('A', 0, -45) : at('A', -74, -14),
               size: 15,
               ...liar,
             } as const,
@@ -184,15 +186,15 @@ export const generalsScene: Scene = {
   },
 
   describeEvent,
-};
+});
 
 /** A lower layout, for a scenario without D. */
 export const threeGeneralsScene: Scene = {
-  ...generalsScene,
-  size: [430, 250],
+  ...createGeneralsScene(224),
+  size: [410, 224],
   place: () => ({
-    A: { at: [215, 61], shape: 'circle', size: [56, 56] },
-    B: placeBox([76, 189]),
-    C: placeBox([354, 189]),
+    A: { at: [205, 31], shape: 'circle', size: [56, 56] },
+    B: placeBox([76, 163]),
+    C: placeBox([334, 163]),
   }),
 };

@@ -9,7 +9,7 @@ import { paxosLabels } from './labels';
 import { mutants } from './mutants';
 import { proposer } from './proposer';
 import { createPaxosScene } from './scene';
-import { seatScene } from './seat-scene';
+import { createSeatScene } from './seat-scene';
 import { seatSpec } from './spec';
 import type { PaxosDisk, PaxosMessages, PaxosParams } from './types';
 import { valueSpec } from './value-spec';
@@ -48,7 +48,8 @@ export const paxos: ProtocolModule = {
   }),
   labels: paxosLabels,
   scenes: {
-    seat: seatScene,
+    seat: createSeatScene(258),
+    'tall-seat': createSeatScene(380),
     ...Object.fromEntries(
       CLUSTER_SIZES.map((size) => [`cluster-${size}`, createPaxosScene(size, ['alice', 'bob'])]),
     ),

@@ -1,7 +1,7 @@
 /** The lesson's scene: Ann and Bob on either side of three acceptors, and the name that is really chosen. */
 
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { getAcceptedProposals } from './acceptor';
@@ -12,6 +12,9 @@ import type { PaxosDisk, PaxosMessages, Proposal } from './types';
 
 const makesPromises = ({ mutant, guard }: SceneRun['params']) =>
   guard === 'promise' && mutant !== 'promises-nothing' && mutant !== 'skips-prepare';
+
+/** A name has the colour of its owner's shirt, whoever sends or stores it. */
+const getNameTone = (name: string): SceneTone => (name === 'Ann' ? 'ok' : 'waiting');
 
 /** The quotes keep the value from being read as the ballot's sender. */
 const formatProposal = ({ n, value }: Proposal) => `#${n} “${value}”`;
@@ -36,32 +39,35 @@ function describeGuard({ params }: SceneRun, promised: number, acceptedBallot: n
   return 'acceptor';
 }
 
-function drawAcceptor(run: SceneRun, acceptor: NodeView, { chosen, acceptances }: ConsensusFacts): Mark[] {
+function drawAcceptor(run: SceneRun, acceptor: NodeView, { acceptances }: ConsensusFacts): Mark[] {
   const { at, mark } = run;
   const node = acceptor.id;
   const disk = getNodeDisk<PaxosDisk>(acceptor);
   const promised = getNodeState<Pick<PaxosDisk, 'promised'>>(acceptor)?.promised ?? disk.promised ?? 0;
   const accepted = getAcceptedProposals(disk).at(-1);
-  const write = acceptances.findLast((effect) => effect.node === node);
+  const replaced = getAcceptedProposals(disk).findLast(({ value }) => value !== accepted?.value);
   const forgotten = findForgottenPromise(run, node);
   const value: Token = accepted
-    ? {
-        text: formatProposal(accepted),
-        tone: mark(write, chosen.includes(accepted.value) ? 'ok' : 'stored'),
-        look: 'solid',
-      }
+    ? { text: formatProposal(accepted), tone: getNameTone(accepted.value), look: 'solid' }
     : { text: 'no value', look: 'ghost' };
+  const notes = [
+    ...(replaced ? [{ text: `had ${formatProposal(replaced)}`, tone: getNameTone(replaced.value) }] : []),
+    forgotten
+      ? { text: `forgot #${forgotten}`, tone: mark(acceptances, 'plain' as const) }
+      : { text: describeGuard(run, promised, accepted?.n ?? 0), isLight: true },
+  ];
   return [
-    { type: 'text', node, at: at(node, -43, -10), text: run.getName(node) },
-    { type: 'token', node, at: at(node, 13, -10), ...value, size: 15, width: 82, height: 28 },
-    {
-      type: 'text',
-      node,
-      at: at(node, 0, 19),
-      ...(forgotten
-        ? { text: `forgot #${forgotten}`, tone: mark(acceptances, 'waiting') }
-        : { text: describeGuard(run, promised, accepted?.n ?? 0), isLight: true }),
-    },
+    { type: 'text', node, at: at(node, -42, -18), text: run.getName(node) },
+    { type: 'token', node, at: at(node, 12, -18), ...value, size: 15, width: 80, height: 22 },
+    ...notes.map(
+      (note, i): Mark => ({
+        type: 'text',
+        node,
+        at: at(node, 0, replaced ? 3 + 17 * i : 13),
+        size: 15,
+        ...note,
+      }),
+    ),
   ];
 }
 
@@ -73,10 +79,10 @@ function drawProposer(run: SceneRun, proposer: NodeView): Mark[] {
   const request = history.requests.findLast((other) => other.node === node);
   const owner = request?.outcome === 'ok' ? String(request.observation?.value) : null;
   const isOwner = owner === request?.value;
-  const [text, tone] =
-    owner === null
-      ? (describeBallot(run, state) ?? [])
-      : ([`The seat is ${isOwner ? 'mine' : `${owner}’s`}`, mark(request, 'ok')] as const);
+  const answer = `The seat is ${isOwner ? 'mine' : `${owner}’s`}`;
+  const text = owner === null ? describeBallot(run, state)?.[0] : answer;
+  const proposed = state?.phase === 'accept' && state.proposal ? getNameTone(state.proposal.value) : 'plain';
+  const tone = owner === null ? proposed : mark(request, getNameTone(owner));
   const isLeft = node === 'ann';
   const marks: (Mark | false)[] = [
     {
@@ -85,22 +91,22 @@ function drawProposer(run: SceneRun, proposer: NodeView): Mark[] {
       at: at(node),
       name,
       mood: tone === 'wrong' ? 'upset' : getMood(owner === null || isOwner ? request : undefined),
-      size: 60,
+      size: 54,
     },
-    { type: 'text', node, at: at(node, 0, -46), text: name },
+    { type: 'text', node, at: at(node, 0, -40), text: name, tone: getNameTone(name) },
     (state?.phase === 'prepare' || state?.phase === 'accept') && {
       type: 'dots',
       node,
       size: 15,
       step: [18, 0],
-      at: at(node, -18, 46),
+      at: at(node, -18, 42),
       items: getRoleNodes(view, 'acceptor').map(({ id }) =>
-        state.responders.includes(id) ? { tone: 'stored' } : { look: 'outline' },
+        state.responders.includes(id) ? { tone: proposed } : { look: 'outline' },
       ),
       alt: `ballot ${state.ballot}: ${state.responders.length} of 3 replies`,
     },
     // The customer keeps the seat if the server crashes, so it doesn't fade.
-    isOwner && { type: 'glyph', at: at(node, 0, 54), glyph: 'seat', size: 44 },
+    isOwner && { type: 'glyph', at: at(node, 0, 50), glyph: 'seat', size: 44 },
     text !== undefined && {
       type: 'token',
       node,
@@ -108,7 +114,7 @@ function drawProposer(run: SceneRun, proposer: NodeView): Mark[] {
       tone,
       size: 15,
       tail: at(node),
-      at: at(node, isLeft ? -30 : 30, -122),
+      at: [at(node, isLeft ? -32 : 32)[0], Math.max(17, at(node)[1] - 135)],
       align: isLeft ? 'start' : 'end',
     },
   ];
@@ -116,32 +122,33 @@ function drawProposer(run: SceneRun, proposer: NodeView): Mark[] {
 }
 
 /** Draws what a majority has accepted, which no node may know yet. */
-function drawChosen({ mark }: SceneRun, { chosen, acceptances }: ConsensusFacts): Mark {
+function drawChosen({ at, mark }: SceneRun, { chosen, acceptances }: ConsensusFacts): Mark {
   const names = chosen.join(', ') || 'nothing';
   return {
     type: 'text',
-    at: [6, 280],
+    at: [4, at('S3')[1] + 22],
     align: 'start',
     text: `Chosen: ${names}`,
     alt: `chosen so far: ${names}`,
-    ...(chosen.length > 0 ? { tone: mark(acceptances, 'ok') } : { isLight: true }),
+    ...(chosen[0] ? { tone: mark(acceptances, getNameTone(chosen[0])) } : { isLight: true }),
   };
 }
 
-const PERSON_BODY = { shape: 'none', size: [52, 52] } as const;
-const ACCEPTOR_BODY = { shape: 'box', size: [120, 66] } as const;
+const PERSON_BODY = { shape: 'none', size: [66, 66] } as const;
+const ACCEPTOR_BODY = { shape: 'box', size: [116, 66] } as const;
 const clusterScene = createPaxosScene(3, ['ann', 'bob']);
 
-export const seatScene: Scene = {
+/** @param height In stage units. Messages that wait for a tap need about 380. */
+export const createSeatScene = (height: number): Scene => ({
   ...clusterScene,
-  size: [490, 300],
-  maxBend: 10,
+  size: [428, height],
+  maxBend: 4,
   place: () => ({
-    ann: { at: [34, 150], ...PERSON_BODY },
-    S1: { at: [245, 36], ...ACCEPTOR_BODY },
-    S2: { at: [245, 150], ...ACCEPTOR_BODY },
-    S3: { at: [245, 264], ...ACCEPTOR_BODY },
-    bob: { at: [456, 150], ...PERSON_BODY },
+    ann: { at: [34, height / 2], ...PERSON_BODY },
+    S1: { at: [214, 34], ...ACCEPTOR_BODY },
+    S2: { at: [214, height / 2], ...ACCEPTOR_BODY },
+    S3: { at: [214, height - 34], ...ACCEPTOR_BODY },
+    bob: { at: [394, height / 2], ...PERSON_BODY },
   }),
 
   draw(run) {
@@ -153,11 +160,21 @@ export const seatScene: Scene = {
     ];
   },
 
-  drawMessage(message, run) {
-    const token = clusterScene.drawMessage(message, run);
+  drawMessage(message): Token {
     const { kind, body } = asMessage<PaxosMessages>(message);
-    if (kind === 'prepare') return { ...token, text: kind };
-    if (kind === 'accept') return { ...token, text: formatProposal(body) };
-    return kind === 'promise' ? { ...token, text: body.last ? `has ${body.last.value}` : 'no value' } : token;
+    const size = 15;
+    switch (kind) {
+      case 'prepare':
+      case 'accepted':
+        return { text: kind, size };
+      case 'promise':
+        return body.last
+          ? { text: `has ${body.last.value}`, size, tone: getNameTone(body.last.value) }
+          : { text: 'no value', size };
+      case 'accept':
+        return { text: formatProposal(body), size, tone: getNameTone(body.value), look: 'solid' };
+      case 'rejection':
+        return { text: 'rejected', size, tone: 'plain', look: 'solid' };
+    }
   },
-};
+});

@@ -1,6 +1,14 @@
 /** The scene of a dinner plan on three phones: each phone's dishes with their versions, and how it compared them. */
 
-import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
+import type {
+  Mark,
+  NodePlace,
+  Point,
+  Scene,
+  SceneEvent,
+  SceneRun,
+  SceneTone,
+} from '#/engine/contracts/scene';
 import { asMessage, getRoleNodes } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { formatCount, formatList } from '#/engine/text';
@@ -15,6 +23,8 @@ import { findLastMerge } from './find-last-merge';
 import { drawOwner, getFood, type Row } from './phones';
 
 const MAX_DISHES = 3;
+/** A plan's version has its author's colour, on every phone and message. */
+const WRITER_TONES: Readonly<Record<string, SceneTone>> = { A: 'ok', B: 'waiting', C: 'stored' };
 
 const dominates = ({ vector: a = {} }: Cell, { vector: b = {} }: Cell) =>
   Object.entries(b).every(([writer, count]) => (a[writer] ?? 0) >= count);
@@ -56,7 +66,11 @@ function getDishes(run: SceneRun, phone: NodeView, initial: string): readonly Ro
   const plans = (getCells(phone)['']?.versions ?? []).map((version): Row => {
     // A merged cell has one vector for all its siblings, so a version's own vector is in its first write.
     const first = getCellWrites(history).find(({ value }) => isEqual(value.versions, [version]));
-    return { text: String(version.value), note: formatStamp(first?.value ?? { versions: [version] }) };
+    return {
+      text: String(version.value),
+      note: formatStamp(first?.value ?? { versions: [version] }),
+      tone: WRITER_TONES[version.writer],
+    };
   });
   const missing = getEdits(history, [...lostPlans, ...unshared]).flatMap((edit): Row[] => {
     const text = String(edit.value);
@@ -69,7 +83,7 @@ function getDishes(run: SceneRun, phone: NodeView, initial: string): readonly Ro
           {
             text,
             note: isLost ? 'lost' : 'missed',
-            tone: mark(edit, 'waiting'),
+            tone: mark(edit, 'plain'),
             isMissing: true,
             isUndone: isLost,
           },
@@ -98,10 +112,10 @@ function drawPhone(run: SceneRun, phone: NodeView, initial: string): Mark[] {
           glyph: getFood(text),
           size: pitch - 1,
           count: isMissing ? 0 : 1,
-          tone,
+          tone: isMissing ? tone : undefined,
         },
         { ...label, at: at(node, -41, dy), align: 'start', text, tone, isLight: true },
-        { ...label, at: at(node, 65, dy), align: 'end', text: note, tone: tone ?? 'stored' },
+        { ...label, at: at(node, 65, dy), align: 'end', text: note, tone },
       ];
     }),
   ];
@@ -162,11 +176,11 @@ export const createPlanScene = (initial: string, [width, height]: Point): Scene 
     if (kind !== 'replicate') return null;
     const { versions } = body.cell;
     return versions.length > 1
-      ? { text: formatCount(versions.length, 'plan'), tone: 'stored' }
+      ? { text: formatCount(versions.length, 'plan') }
       : {
           glyph: getFood(String(versions[0]?.value)),
           text: formatStamp(body.cell),
-          tone: 'stored',
+          tone: WRITER_TONES[getLatestVersion(body.cell).writer],
           size: 17,
         };
   },
