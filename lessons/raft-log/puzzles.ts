@@ -1,6 +1,7 @@
 import { anyOf, definePuzzles, goal, invoke, ms, not, now, run, say, withoutNodes } from '#/course/author';
 import { accountScenario, withdrawal } from '#/protocols/raft/scenarios/puzzles/account';
-import { aliceIsUpset, hasPizza, isSaved, leaderLacksPizza } from './conditions';
+import { shopWithRivals } from '#/protocols/raft/scenarios/puzzles/shop';
+import { aliceIsUpset, hasPizza, hasWon, isSaved, isSushiSaved, leads } from './conditions';
 import lessonScenario from './scenario';
 import { timedPuzzles } from './timed-puzzles';
 
@@ -31,37 +32,8 @@ const strandPizza = [...electS1, 'wait', 'drop AppendEntries 2 S1>S2', 'drop App
 const electS3 = ['wait', 'deliver RequestVote 1 S3>S1', 'deliver RequestVote 1 S3>S2'];
 
 const isErased = not(anyOf(...['S1', 'S2', 'S3'].map(hasPizza)));
-const goals = [
-  goal('Alice is told “saved”', 'Alice wasn’t told “saved”', isSaved),
-  goal('A new leader lacks the pizza', 'No leader lacks the saved pizza', leaderLacksPizza),
-];
-const replacedTooSoon = say(
-  'S1 stopped leading before it had counted two copies, so it won’t tell Alice “saved”.',
-  not(isSaved),
-  now.node('S1', { state: { role: 'follower' } }),
-);
-const outcomes = [
-  {
-    when: [isSaved, leaderLacksPizza],
-    decidedBy: [{ type: 'delivered', kind: 'Vote', contains: true }],
-    text: 'S3 leads, and will erase the pizza',
-    status: 'violated',
-    reaction: aliceIsUpset,
-  },
-  {
-    when: [isSaved],
-    text: 'Every leader kept the “saved” order',
-    status: 'ok',
-    reaction: { person: 'Alice', mood: 'pleased', says: 'Pizza is coming!' },
-  },
-  {
-    when: [not(isSaved)],
-    text: 'Never “saved”, so no promise was broken',
-    status: 'degraded',
-    reaction: { person: 'Alice', mood: 'waiting', says: 'Is it saved?' },
-  },
-] as const;
-
+const hasSushi = (node: string) => now.stores(node, 'log', 'sushi');
+const erasesSavedPizza = [isSaved, anyOf(hasSushi('S1'), hasSushi('S2'))];
 const isCommitted = now.node('S1', { state: { machine: { value: 'pizza' } } });
 
 const isAlicePaid = run.returns('alice-withdraws', true);
@@ -72,11 +44,79 @@ export default definePuzzles(
   ...timedPuzzles,
   {
     kind: 'break',
+    id: 'pizza-or-sushi',
+    replaces: ['lose-two-copies', 'figure-8'],
+    title: 'Lose an order that has two copies',
+    situation:
+      'These leaders say “saved” once two logs have an order. Voters refuse a log that ends in a lower term.',
+    rules: 'Get an order saved, and then overwritten. That works for only one: pizza or sushi?',
+    concept: 'Raft’s Figure 8',
+    hints: [
+      'Suppose S2 has the pizza: would it vote for S3? Suppose it has the sushi: would it vote for S1?',
+      'Elect S1, and let it copy the pizza to S2 only. Then wait for S3’s next election.',
+    ],
+    scenario: shopWithRivals,
+    variant: { params: { mutant: 'counts-old-terms' } },
+    network: {
+      holds: ['RequestVote', 'AppendEntries'],
+      keepsLatest: ['RequestVote'],
+      untilUs: 565 * ms,
+      opening: ['wait', 'wait', 'drop RequestVote 1 S3>S1', 'drop RequestVote 1 S1>S3'],
+    },
+    goals: [
+      goal('Saved', 'No order was saved', anyOf(isSaved, isSushiSaved)),
+      goal('Then overwritten', 'No saved order was overwritten', ...erasesSavedPizza),
+    ],
+    outcomes: [
+      {
+        when: erasesSavedPizza,
+        decidedBy: [{ type: 'delivered', kind: 'AppendEntries', contains: 'sushi' }],
+        text: 'The sushi overwrote the saved pizza',
+        status: 'violated',
+        reaction: aliceIsUpset,
+      },
+      { when: [isSushiSaved], text: 'The sushi is saved, and stays', status: 'ok' },
+      {
+        when: [isSaved, run.violates('leader completeness')],
+        text: 'S3 leads, but hasn’t overwritten the pizza',
+        status: 'violated',
+      },
+      { when: [isSaved], text: 'The saved pizza is still there', status: 'ok' },
+      { when: [not(isSaved)], text: 'Never “saved”, so no promise was broken', status: 'degraded' },
+    ],
+    explanations: [
+      say(
+        'Two logs had the pizza, but both ended in term 1. S3’s ended in term 2, so it still won. Copies alone don’t protect an entry of an earlier term.',
+      ),
+    ],
+    deadEnds: [
+      say(
+        'The pizza has replaced the only sushi, so nothing can overwrite it. Which other server could take the copy?',
+        not(hasSushi('S3')),
+      ),
+      say(
+        'S3 can save only the sushi, of term 2. A server that has it refuses S1, whose log ends in term 1.',
+        leads('S3'),
+        not(hasWon('S1')),
+      ),
+      say(
+        'S1 was replaced before it had a second copy of the pizza, so Alice wasn’t told “saved”.',
+        leads('S3'),
+      ),
+      say(
+        'You need two leaders in turn: one saves an order, and the next overwrites it. Too few elections are left.',
+      ),
+    ],
+    fix: { variant: { params: { mutant: 'none', writesNoOp: true } } },
+  },
+  {
+    kind: 'break',
     id: 'revive-the-pizza',
+    isOptional: true,
     title: 'Commit an order that timed out',
     situation:
       'Only S1 stored Alice’s pizza order, and she gave up waiting. S3 now leads this <Term>Raft</Term> cluster. Each box is a log entry, with its term. A leader’s entries replace any that differ.',
-    rules: 'Get Alice’s pizza committed (green), although she gave up. You deliver the requests.',
+    rules: 'Get Alice’s pizza committed (✓), although she gave up. You deliver the requests.',
     concept: 'Uncommitted entry',
     hints: [
       'Entries travel only from a leader to its followers. Which server must lead?',
@@ -113,55 +153,6 @@ export default definePuzzles(
       ),
       say('S2’s log now ends in term 2, and S1’s in term 1. So S2 won’t vote for S1, and neither will S3.'),
     ],
-  },
-  {
-    kind: 'break',
-    id: 'lose-two-copies',
-    replaces: ['figure-8'],
-    title: 'Lose an order that has two copies',
-    situation:
-      '<Term>Raft</Term> leader S1 has Alice’s order from term 1. Each box is a log entry, with its term. Voters refuse a log that ends in a lower term. A leader’s entries replace any that differ.',
-    rules:
-      'Here, two copies commit even an entry of an earlier term. Let Alice hear “saved”, and get a leader elected that lacks her pizza. You deliver the requests.',
-    concept: 'Raft’s Figure 8',
-    hints: [
-      'S3’s log ends in term 2. What may S2 store, and still vote for S3?',
-      'Give S2 the pizza, but not the no-op after it. Then wait for S3’s election.',
-    ],
-    scenario,
-    // With this seed, S1 and S3 time out in turn, and S2 never does.
-    variant: { seed: 280, params: { mutant: 'counts-old-terms' } },
-    network: {
-      holds: ['RequestVote', 'AppendEntries'],
-      untilUs: 1000 * ms,
-      opening: [
-        ...strandPizza,
-        ...electS3,
-        'drop AppendEntries 1 S3>S1',
-        'drop AppendEntries 1 S3>S2',
-        // S1 wins term 3.
-        'wait',
-        'deliver RequestVote 2 S1>S2',
-        'drop AppendEntries 3 S1>S3',
-        'deliver RequestVote 2 S1>S3',
-      ],
-    },
-    goals,
-    outcomes,
-    explanations: [
-      say(
-        'The pizza was on a majority, but S2’s log ended in term 1 and S3’s in term 2, so S2 voted for S3. That’s why a Raft leader counts copies only for entries of its own term. With S1’s no-op of term 3, S2 would have refused S3.',
-      ),
-    ],
-    deadEnds: [
-      say(
-        'Two logs now end in term 3, so S3 can’t be elected. The pizza is really safe.',
-        now.node('S2', { durable: { log: [{}, {}, { term: 3 }] } }),
-      ),
-      replacedTooSoon,
-      say('S2 and S3 are in term 4 and refuse S1’s entries, so Alice won’t be told “saved”.'),
-    ],
-    fix: { variant: { params: { mutant: 'none' } } },
   },
   {
     kind: 'break',

@@ -1,8 +1,11 @@
-import { anyOf, defineSandbox, ms, not, now, run, say } from '#/course/author';
+import { anyOf, defineSandbox, disturbed, keyMoment, ms, not, now, run, say } from '#/course/author';
 import { shopWithRetries } from '#/protocols/raft/scenarios/puzzles/shop';
 import {
   aliceIsUpset,
+  answersFromOldLog,
   bobIsMisled,
+  describeVote,
+  FOLLOWER_PAIRS,
   hasCrashed,
   hasNewLeader,
   hasPizza,
@@ -13,18 +16,31 @@ import {
   losesPizza,
   seesNoOrder,
   seesPizza,
-  storesPizza,
 } from './conditions';
 import { pizzaTimeline, readMarks } from './timeline';
 
 const comparesLogs = now.params({ logOrder: 'term, length' });
 const checksReads = now.params({ mutant: 'none' });
-/** An order that Alice had to send again may have come after that election. */
-const isLost = [...losesPizza, run.has({ type: 'sent', from: 'alice' }, 1)];
-const isBack = [...isLost, seesPizza, anyOf(...['S1', 'S2', 'S3'].map(hasPizza))];
-const isAnswered = (to: string) => run.has({ type: 'sent', kind: 'answer', to });
-const refuses = (from: string, to: string) =>
-  ({ type: 'sent', kind: 'Vote', from, to, contains: false }) as const;
+const isBack = [...losesPizza, seesPizza, anyOf(...['S1', 'S2', 'S3'].map(hasPizza))];
+const answer = (to: string) => ({ type: 'sent', kind: 'answer', to }) as const;
+const hasElection = run.has({ type: 'timer fired', name: 'election' }, { atLeast: 2 });
+const isUntested = [
+  isSaved,
+  seesPizza,
+  not(anyOf(hasElection, disturbed('AppendEntries'), disturbed('Appended'))),
+];
+const hasAskedAgain = run.has({ type: 'sent', kind: 'request' }, { atLeast: 3 });
+
+/** One reason for each follower that may have answered the other's request for a vote. */
+const explainVotes = (
+  isGranted: boolean,
+  describe: (voter: string, candidate: string) => ReturnType<typeof say>,
+) =>
+  FOLLOWER_PAIRS.map(([voter, candidate]) => {
+    const vote = describeVote(voter, candidate, isGranted);
+    const { text, when } = describe(voter, candidate);
+    return { ...vote, text, when: [...when, ...vote.when] };
+  });
 
 const CLIENTS = [
   { name: 'Alice', node: 'alice', waits: not(isSaved) },
@@ -40,15 +56,25 @@ export default defineSandbox({
   slider: 'cut',
   timeline: {
     ...pizzaTimeline,
-    lanes: { ...pizzaTimeline.lanes, bob: 'Bob' },
+    lanes: { alice: 'Alice', S1: 'S1', S2: 'S2', S3: 'S3', bob: 'Bob' },
     untilUs: 1100 * ms,
     arrows: pizzaTimeline.arrows.filter(({ on }) => on.kind === 'Vote' || on.contains === 'pizza'),
     marks: [...pizzaTimeline.marks, ...readMarks],
   },
   settleUs: 1000 * ms,
   switches: [
-    { id: 'logs', label: 'Voters compare logs', off: { params: { logOrder: 'nothing' } } },
-    { id: 'reads', label: 'Reads ask a majority', off: { params: { mutant: 'reads-without-quorum' } } },
+    {
+      id: 'logs',
+      label: 'Voters compare logs',
+      off: { params: { logOrder: 'nothing' } },
+      attack: ['off logs', 'cut S1 S3 from 310ms to 600ms'],
+    },
+    {
+      id: 'reads',
+      label: 'Reads ask a majority',
+      off: { params: { mutant: 'reads-without-quorum' } },
+      attack: ['off reads', 'delay S1 S2 450ms', 'delay S1 S3 450ms'],
+    },
   ],
   outcomes: [
     {
@@ -57,54 +83,93 @@ export default defineSandbox({
       status: 'violated',
       reaction: { person: 'Alice', mood: 'annoyed', says: 'You almost lost it!' },
     },
-    { when: isLost, text: 'A leader lacked the pizza', status: 'violated', reaction: aliceIsUpset },
-    { when: [leaderLacksPizza], text: 'A leader lacked an entry', status: 'violated' },
+    { when: losesPizza, text: 'A leader lacked the pizza', status: 'violated', reaction: aliceIsUpset },
+    { when: [leaderLacksPizza], text: 'A leader lacked a no-op', status: 'violated' },
     { when: [isStale], text: 'A stale read', status: 'violated', reaction: bobIsMisled },
-    { when: [isSaved, seesPizza], text: 'Bob sees the saved order', status: 'ok' },
-    { when: [isSaved, seesNoOrder], text: 'Saved, but late', status: 'degraded' },
-    { when: [isSaved], text: 'Bob has no answer', status: 'degraded' },
-    { when: [seesPizza], text: 'Committed, but Alice doesn’t know', status: 'degraded' },
-    { when: [not(isSaved)], text: 'Alice has no answer', status: 'degraded' },
+    { when: [not(isSaved), seesPizza], text: 'Saved, but Alice doesn’t know', status: 'uncovered' },
+    ...CLIENTS.map(
+      ({ name, waits }) =>
+        ({ when: [waits], text: `Safe, but ${name} has no answer`, status: 'uncovered' }) as const,
+    ),
+    { when: isUntested, text: 'S1 saved the order', status: 'untested' },
+    { when: [seesNoOrder], text: 'Saved, but late', status: 'degraded' },
+    { when: [hasAskedAgain], text: 'Safe, but it took a retry', status: 'degraded' },
+    { when: [seesPizza], text: 'Bob sees the saved pizza', status: 'ok' },
   ],
   reasons: [
-    say(
-      'A server won without the saved pizza. Bob saw it only because a leader that still had a copy answered him.',
-      ...isBack,
+    ...explainVotes(true, (_, candidate) =>
+      say(
+        `${candidate} won without the saved pizza. Bob saw it only because a leader that still had it answered him.`,
+        ...isBack,
+      ),
+    ),
+    ...explainVotes(true, (voter, candidate) =>
+      say(
+        `${voter} had the pizza, but didn’t compare logs. So it voted for ${candidate}, which had missed the pizza.`,
+        ...losesPizza,
+      ),
     ),
     say('No voter compared logs, so a server won although it lacked a committed entry.', leaderLacksPizza),
-    say(
-      'A leader answered from its own copy, which didn’t show the order that another leader had saved.',
-      isStale,
-      not(checksReads),
-    ),
-    ...CLIENTS.flatMap(({ name, node, waits }) => [
-      say(`${name} crashed before an answer came.`, waits, hasCrashed(node)),
-      say(
-        `A leader answered ${name}, but no answer has arrived. Silence doesn’t mean failure.`,
-        waits,
-        isAnswered(node),
+    {
+      ...say(
+        'S1 asked no other server, so it didn’t know that a newer leader had saved the order.',
+        isStale,
+        ...answersFromOldLog.when,
+        run.has(answer('bob'), 1),
+        not(run.inOrder({ type: 'persisted', node: 'S1', key: 'term and vote', nth: 2 }, answer('bob'))),
       ),
+      keyMoment: answersFromOldLog,
+    },
+    {
+      ...say('A leader answered Bob at once, before it had learned that the pizza was committed.', isStale),
+      unreached: 'Bob must reach a new leader before its no-op is committed.',
+    },
+    ...CLIENTS.flatMap(({ name, node, waits }) => [
+      say(
+        `${name} crashed before an answer came. Raft protects the log, not its clients.`,
+        waits,
+        hasCrashed(node),
+      ),
+      {
+        ...say(
+          `A leader answered ${name}, but that answer hasn’t arrived. Raft protects the log, not the reply.`,
+          waits,
+          run.has(answer(node)),
+        ),
+        keyMoment: keyMoment(
+          { after: answer(node) },
+          `The leader answers, but ${name} is still waiting.`,
+          waits,
+        ),
+      },
       say(
         `${name} reached no leader with a majority in time. Raft gives no answer rather than a wrong one.`,
         waits,
       ),
     ]),
+    say('S1 and its followers always heard each other. Try to get S1 replaced.', ...isUntested),
     say('Bob asked before Alice had heard “saved”, so “no order” was an allowed answer.', seesNoOrder),
-    ...(
-      [
-        ['S2', 'S3'],
-        ['S3', 'S2'],
-      ] as const
-    ).map(([voter, candidate]) =>
+    ...explainVotes(false, (voter, candidate) =>
       say(
         `${candidate} asked for votes without the pizza. ${voter} had the pizza, and refused.`,
         comparesLogs,
-        run.inOrder(storesPizza(voter), refuses(voter, candidate)),
-        not(run.inOrder(storesPizza(candidate), refuses(voter, candidate))),
       ),
     ),
-    say('The leader changed, but each winner had every committed entry.', hasNewLeader),
-    say('No other server won an election, and S1 had a majority for the order.'),
+    say(
+      'The new leader had every committed entry. No voter checked, so that was luck.',
+      hasNewLeader,
+      not(comparesLogs),
+    ),
+    say(
+      'The leader changed, and Bob’s answer was up to date. No majority was asked, so that was luck.',
+      hasNewLeader,
+      not(checksReads),
+    ),
+    say(
+      'The leader changed. The winner had every committed entry, and only a leader with a majority answered.',
+      hasNewLeader,
+    ),
+    say('S1 needed only one follower to save the order, and no other server became leader.'),
   ],
   goals: [
     {

@@ -1,10 +1,25 @@
 /** The puzzles that play in time: Alice's order on three servers. */
 
-import { anyOf, crash, definePuzzles, ms, not, now, restart, run, say, sayTiming } from '#/course/author';
-import { shop, shopInSecondTerm, shopWithCook } from '#/protocols/raft/scenarios/puzzles/shop';
+import {
+  anyOf,
+  crash,
+  definePuzzles,
+  keyMoment,
+  ms,
+  not,
+  now,
+  restart,
+  run,
+  say,
+  sayTiming,
+} from '#/course/author';
+import { createShopWithRaj, shopInSecondTerm, shopWithCook } from '#/protocols/raft/scenarios/puzzles/shop';
 import {
   aliceIsUpset,
+  answersFromOldLog,
   bobIsMisled,
+  describeVote,
+  FOLLOWER_PAIRS,
   hasCrashed,
   hasNewLeader,
   hasPizza,
@@ -12,28 +27,35 @@ import {
   isBobAnswered,
   isSaved,
   isStale,
+  isSushiSaved,
   leaderLacksPizza,
+  leads,
   losesPizza,
   seesNoOrder,
   seesPizza,
   storesPizza,
-  winsWithoutPizza,
+  voteArrives,
 } from './conditions';
-import { leaderTimeline, pizzaTimeline } from './timeline';
+import { leaderTimeline, pizzaTimeline, takeoverTimeline } from './timeline';
 
 /** S3 is down until Alice has heard “saved”, and then S1 crashes. */
 const failOver = (s3CrashUs: number) => ({
   script: [
     { at: s3CrashUs, command: crash('S3') },
-    { at: 442 * ms, command: restart('S3') },
-    { at: 449 * ms, command: crash('S1') },
+    { at: 502 * ms, command: restart('S3') },
+    { at: 509 * ms, command: crash('S1') },
   ],
 });
 
 const anyLog = { params: { mutant: 'votes-for-any-log' } };
 const isDown = (node: string) => now.node(node, { status: 'crashed' });
 const isStored = run.has({ type: 'persisted', key: 'log', contains: 'pizza' });
-const losesNoOp = [leaderLacksPizza, ...['S1', 'S2', 'S3'].map(hasPizza)];
+const losesSushi = run.hasFacts({ missingWrite: 'sushi' });
+const resendsPizza = (to: string) => ({ type: 'sent', from: 'S1', to, contains: 'pizza', nth: 2 }) as const;
+const s3Wins = { type: 'persisted', node: 'S3', key: 'leaderships' } as const;
+const rajAsks = { type: 'delivered', kind: 'request', from: 'raj' } as const;
+const answersS3 = (isGranted: boolean, text: string) =>
+  keyMoment({ before: voteArrives('S2', 'S3', isGranted) }, text, hasPizza('S2'), not(hasPizza('S3')));
 const aliceCrashed = say(
   'Alice crashed before she heard “saved”. Let her run.',
   not(isSaved),
@@ -59,27 +81,33 @@ export const timedPuzzles = definePuzzles(
       'Two copies are enough for “saved”. What could the third server do meanwhile?',
       'Stop the messages between S1 and S3, but let S3 talk to S2.',
     ],
-    scenario: shop,
+    scenario: createShopWithRaj(570 * ms),
     variant: anyLog,
-    healthy:
-      'S1 adds the pizza to its log, after an empty entry (no-op). With a second copy, it turns green.',
+    healthy: 'The leader, S1, copies each order to every log. With two copies, it is saved (✓).',
     slider: 'cut',
     timeline: pizzaTimeline,
     settleUs: 500 * ms,
     goal: losesPizza,
     solution: ['cut S1 S3'],
     outcomes: [
-      { when: [not(isSaved)], text: 'No “saved” yet', status: 'degraded' },
+      { when: [not(isSaved)], text: 'Alice hasn’t heard “saved”', status: 'degraded' },
       { when: losesPizza, text: 'A leader lacks the pizza', status: 'violated', reaction: aliceIsUpset },
-      { when: [not(leaderLacksPizza)], text: 'The order is kept', status: 'ok' },
-      { when: losesNoOp, text: 'Only a no-op was lost', status: 'violated' },
+      { when: [not(leaderLacksPizza)], text: 'The pizza is kept', status: 'ok' },
+      { when: [losesSushi], text: 'A leader lacks the sushi', status: 'violated' },
     ],
-    explanations: ['S3', 'S2'].map((node) =>
-      say(
-        `${node} missed the order, and still won an election. A leader’s log overwrites those of its followers.`,
-        winsWithoutPizza(node),
-      ),
-    ),
+    explanations: [
+      ...FOLLOWER_PAIRS.map(([voter, candidate]) => ({
+        text: `${candidate} missed the pizza, and still got ${voter}’s vote. A leader’s log overwrites those of its followers.`,
+        ...describeVote(voter, candidate, true),
+      })),
+      {
+        ...say(
+          'A server missed the pizza, and still won an election. A leader’s log overwrites those of its followers.',
+        ),
+        unreached:
+          'It takes a win with the vote of S1 alone, as when S2–S3 is cut, and S1–S3 is repaired just in time.',
+      },
+    ],
     misses: [
       aliceCrashed,
       say(
@@ -101,11 +129,11 @@ export const timedPuzzles = definePuzzles(
         not(isSaved),
       ),
       sayTiming(
-        'All three have the pizza. A leader lacked only an empty entry. Start your fault before the pizza is copied.',
-        ...losesNoOp,
+        'That is Raj’s order. The new leader must miss Alice’s pizza, so your fault must stop that copy.',
+        losesSushi,
       ),
       say(
-        'A new leader won, but the order survived. The winner must be a follower that missed the saved pizza.',
+        'The leader changed, but no winner lacked a saved pizza. The winner must be a follower that missed it.',
         hasNewLeader,
         not(leaderLacksPizza),
       ),
@@ -113,16 +141,22 @@ export const timedPuzzles = definePuzzles(
         'The crashed server missed the pizza, but it can’t start an election. Can it miss the pizza while it runs?',
         anyOf(...['S2', 'S3'].map((node) => not(anyOf(not(isDown(node)), hasPizza(node))))),
       ),
-      sayTiming(
-        'The cut ended, and the pizza arrived before any follower had won an election. Make the cut last longer.',
-        not(hasNewLeader),
-        hasPizza('S2'),
-        hasPizza('S3'),
-        anyOf(
-          ...['S2', 'S3'].map((to) =>
-            run.inOrder({ type: 'dropped', kind: 'AppendEntries', to, reason: 'cut' }, storesPizza(to)),
+      ...['S2', 'S3'].map((to) =>
+        sayTiming(
+          `The cut stopped ${to}’s copy, but S1 sent it again, and it arrived before ${to} could win. Make the cut longer.`,
+          not(hasNewLeader),
+          run.inOrder(resendsPizza(to), storesPizza(to)),
+          run.inOrder(
+            { type: 'dropped', kind: 'AppendEntries', from: 'S1', to, reason: 'cut' },
+            storesPizza(to),
           ),
         ),
+      ),
+      say(
+        'S1 sends the pizza again and again, and one copy got through. Which fault stops every copy?',
+        anyOf(...['S2', 'S3'].map((to) => run.inOrder(resendsPizza(to), storesPizza(to)))),
+        hasPizza('S2'),
+        hasPizza('S3'),
       ),
       say(
         'All three logs got the pizza. Which fault stops every copy to one follower, from the first?',
@@ -135,6 +169,52 @@ export const timedPuzzles = definePuzzles(
         not(hasNewLeader),
       ),
     ],
+    harderGoal: {
+      id: 'harmless-takeover',
+      text: 'Let S3 save Raj’s sushi, without losing the pizza.',
+      when: [isSushiSaved, run.inOrder(s3Wins, rajAsks), hasPizza('S3'), not(leaderLacksPizza)],
+      system: {
+        scenario: createShopWithRaj(670 * ms),
+        timeline: takeoverTimeline,
+        faultDurationUs: 210 * ms,
+        settleUs: 30 * ms,
+      },
+      start: ['cut S1 S3 from 610ms to 820ms'],
+      prompt: 'With this cut, S1 still leads when Raj orders. Drag it along the timeline.',
+      hint: 'S3 must get the pizza first. Then it needs a whole timeout and a vote before Raj’s order arrives.',
+      solution: ['cut S1 S3 from 415ms to 625ms'],
+      outcomes: [
+        { when: [run.inOrder(s3Wins, rajAsks), hasPizza('S3')], text: 'Both orders are safe', status: 'ok' },
+        {
+          when: [not(run.inOrder(s3Wins, rajAsks)), not(leaderLacksPizza)],
+          text: 'S3 turned Raj away',
+          status: 'degraded',
+        },
+      ],
+      explanations: [
+        {
+          ...say(
+            'S3 had the pizza when it won, so it added the sushi after it. A new leader erases only what it lacks.',
+          ),
+          keyMoment: keyMoment(
+            { before: rajAsks },
+            'S3 has the pizza, and leads before Raj’s order arrives.',
+            leads('S3'),
+            hasPizza('S3'),
+          ),
+        },
+      ],
+      misses: [
+        sayTiming(
+          'Your cut began before the pizza had reached S3, so the sushi took its place in the log.',
+          ...losesPizza,
+        ),
+        sayTiming(
+          'S3 won {gap} after Raj’s order had come. Its timeout and the vote both take time.',
+          run.inOrder(rajAsks, s3Wins),
+        ),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -151,7 +231,7 @@ export const timedPuzzles = definePuzzles(
     ],
     scenario: shopInSecondTerm,
     variant: anyLog,
-    timeline: { ...pizzaTimeline, lanes: { S1: 'S1', S2: 'S2', S3: 'S3' }, untilUs: 880 * ms },
+    timeline: { ...pizzaTimeline, lanes: { S1: 'S1', S2: 'S2', S3: 'S3' }, untilUs: 980 * ms },
     choices: [
       {
         label: 'Compare logs by',
@@ -166,7 +246,7 @@ export const timedPuzzles = definePuzzles(
     trials: [
       {
         title: 'Short log',
-        variant: failOver(300 * ms),
+        variant: failOver(360 * ms),
         failures: [
           say(
             'Both logs ended in term 2, so S2 saw no difference, and voted for S3. But S3 lacked one entry: the pizza.',
@@ -174,6 +254,10 @@ export const timedPuzzles = definePuzzles(
           ),
         ],
         success: 'Both logs ended in term 2, and S3’s was shorter. S2 refused, and then won itself.',
+        keyMoments: [
+          answersS3(true, 'Both logs end in term 2, so S2 votes for the shorter one.'),
+          answersS3(false, 'Both logs end in term 2. S3’s is shorter, so S2 says no.'),
+        ],
       },
       {
         title: 'Long log',
@@ -186,10 +270,19 @@ export const timedPuzzles = definePuzzles(
         ],
         success:
           'S3’s log was longer, but its last term was lower. So S2 refused S3, and won with the pizza.',
+        keyMoments: [
+          answersS3(true, 'S2 votes for the longer log, although it ends in term 1.'),
+          answersS3(false, 'S3’s log ends in term 1, and S2’s in term 2. S2 says no.'),
+        ],
       },
     ],
     outcomes: [
-      { when: [leaderLacksPizza], text: 'Pizza erased', status: 'violated', reaction: aliceIsUpset },
+      {
+        when: [leaderLacksPizza],
+        text: 'S3 leads without the pizza',
+        status: 'violated',
+        reaction: aliceIsUpset,
+      },
       { when: [hasWon('S2'), hasPizza('S2')], text: 'Pizza kept', status: 'ok' },
     ],
     explanation:
@@ -217,11 +310,16 @@ export const timedPuzzles = definePuzzles(
     outcomes: [
       { when: [isStale], text: 'A stale read', status: 'violated', reaction: bobIsMisled },
       { when: [seesPizza], text: 'Bob sees the pizza', status: 'ok' },
-      { when: [seesNoOrder], text: '“No order” is allowed', status: 'degraded' },
+      { when: [seesNoOrder], text: 'No stale read', status: 'degraded' },
       { when: [not(isBobAnswered)], text: 'Bob has no answer', status: 'degraded' },
     ],
     explanations: [
-      say('A new leader saved the order. S1 still thought that it led, and answered Bob from its old log.'),
+      {
+        ...say(
+          'A new leader saved the order. S1 still thought that it led, and answered Bob from its old log.',
+        ),
+        keyMoment: answersFromOldLog,
+      },
     ],
     misses: [
       say('S1 led, and had committed the order itself. Can you make another server save it?', seesPizza),

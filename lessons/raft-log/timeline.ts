@@ -1,15 +1,23 @@
 import { defineTimeline, ms } from '#/course/author';
-import { isStale } from './conditions';
+import { isStale, storesPizza } from './conditions';
 
 const wins = { type: 'persisted', key: 'leaderships' } as const;
 const hearsSaved = {
-  on: { type: 'completed', node: 'alice', outcome: 'ok' },
+  on: { type: 'completed', op: 'alice-writes', outcome: 'ok' },
   label: 'hears “saved”',
   tone: 'ok',
 } as const;
 const bobHears = (contains: string | number) =>
   ({ type: 'completed', node: 'bob', outcome: 'ok', contains }) as const;
 const copiesPizza = { type: 'sent', kind: 'AppendEntries', contains: 'pizza' } as const;
+
+const leadsBar = {
+  from: wins,
+  until: [{ type: 'persisted', key: 'term and vote' }, { type: 'crashed' }],
+  label: 'leads term {term}',
+  tone: 'stored',
+  endLabel: 'steps down',
+} as const;
 
 export const readMarks = [
   { on: bobHears(0), label: '“no order”', tone: 'harm', when: [isStale] },
@@ -19,12 +27,14 @@ export const readMarks = [
 
 /** Shows which servers have the pizza when an election is won, and whose vote decided it. */
 export const pizzaTimeline = defineTimeline({
-  lanes: { alice: 'Alice', S1: 'S1', S2: 'S2', S3: 'S3' },
-  untilUs: 700 * ms,
+  lanes: { alice: 'Alice', S1: 'S1', S2: 'S2', S3: 'S3', raj: 'Raj' },
+  untilUs: 760 * ms,
   arrows: [
     { on: { type: 'sent', kind: 'request' } },
     { on: { type: 'sent', kind: 'answer' }, label: '' },
     { on: copiesPizza },
+    { on: { ...copiesPizza, contains: 'sushi' } },
+    { on: { type: 'sent', kind: 'redirect' } },
     { on: { type: 'sent', kind: 'RequestVote' } },
     { on: { type: 'sent', kind: 'Vote' }, isDeciding: true },
   ],
@@ -40,6 +50,25 @@ export const pizzaTimeline = defineTimeline({
   marks: [hearsSaved, { on: wins, label: 'wins term {term}' }],
 });
 
+/** Shows whether the pizza reaches S3, and whether S3 leads by the time that Raj asks it. */
+export const takeoverTimeline = defineTimeline({
+  lanes: { S1: 'S1', S2: 'S2', S3: 'S3', raj: 'Raj' },
+  untilUs: 920 * ms,
+  arrows: [
+    { on: { ...copiesPizza, to: 'S3' }, isDeciding: true },
+    { on: { type: 'sent', kind: 'request', to: 'S3' }, isDeciding: true },
+    { on: { type: 'sent', kind: 'redirect' } },
+    { on: { type: 'sent', kind: 'answer', from: 'S3' } },
+    { on: { type: 'sent', kind: 'RequestVote', to: 'S2' } },
+    { on: { type: 'sent', kind: 'Vote', from: 'S2' }, label: '' },
+  ],
+  bars: [leadsBar],
+  marks: [
+    { on: storesPizza('S3'), label: 'has pizza' },
+    { on: { type: 'timer fired', name: 'election' }, label: 'times out', tone: 'waiting' },
+  ],
+});
+
 /** Shows whether S1 still believes that it leads when Bob asks, and which leader has saved the order. */
 export const leaderTimeline = defineTimeline({
   lanes: { bob: 'Bob', S1: 'S1', S3: 'S3', S2: 'S2', alice: 'Alice' },
@@ -53,14 +82,6 @@ export const leaderTimeline = defineTimeline({
     { on: { type: 'sent', kind: 'RequestVote' } },
     { on: { type: 'sent', kind: 'Vote' }, label: '' },
   ],
-  bars: [
-    {
-      from: wins,
-      until: [{ type: 'persisted', key: 'term and vote' }, { type: 'crashed' }],
-      label: 'leads term {term}',
-      tone: 'stored',
-      endLabel: 'steps down',
-    },
-  ],
+  bars: [leadsBar],
   marks: [hearsSaved, ...readMarks],
 });

@@ -21,7 +21,7 @@ const AFTER_THREE_TIMEOUTS_US = 2500 * ms;
 
 /** Leaves only payouts in the logs. Raft's writes are safe without a new leader's no-op. */
 const withWithdrawals = (...clients: string[]) => ({
-  params: { mutant: 'skips-the-no-op' },
+  params: { writesNoOp: false },
   workload: clients.map((node) => ({ id: `${node}-withdraws`, at: 0, node, op: withdrawal })),
 });
 const electS3 = ['deliver RequestVote 1 S3>S1', 'deliver Vote 1 S1>S3'];
@@ -143,8 +143,7 @@ export default definePuzzles(
     title: 'Crown a second leader, in secret',
     situation:
       'S3 leads a bank until it hears of a later <Term name="election term">term</Term>. A leader pays once a second server has the payout. That server then votes only for servers that have it.',
-    rules:
-      'Get S2 elected and Alice paid, while S3 keeps its crown. Make S1 refuse Bob’s payout. You deliver the messages.',
+    rules: 'Get S2 elected and Alice paid, while S3 keeps its crown. Make S1 refuse Bob’s payout.',
     concept: 'Stale leader',
     hints: [
       'A server that hears nothing from S3 starts term 2. What must S3 never find out?',

@@ -1,5 +1,6 @@
-import { defineSandbox, ms, not, now, run, say } from '#/course/author';
+import { allOf, anyOf, defineSandbox, keyMoment, ms, not, now, run, say, used } from '#/course/author';
 import {
+  bothAskAlone,
   crowns,
   electionsFail,
   hasHappened,
@@ -17,6 +18,19 @@ const winsAlone = now.params({ winsAlone: true });
 const votesAgain = now.params({ votesAgain: true });
 const forgetsVote = now.params({ mutant: 'forgets-vote' });
 const isFirstTerm = run.counts('highest term', 1);
+const isDown = (node: string) => now.node(node, { status: 'crashed' });
+const isMajorityDown = anyOf(
+  allOf(isDown('S1'), anyOf(isDown('S2'), isDown('S3'))),
+  allOf(isDown('S2'), isDown('S3')),
+);
+const secondWin = { type: 'persisted', key: 'leaderships', nth: 2 } as const;
+const secondYes = { type: 'delivered', kind: 'Vote', contains: true, nth: 2 } as const;
+const votesTwice = keyMoment(
+  { before: secondYes },
+  'This term has a leader, but another “yes” is on its way.',
+  run.counts('elections won', 2),
+  run.counts('highest term', 2),
+);
 
 export default defineSandbox({
   replays: 'leave-no-leader',
@@ -29,9 +43,24 @@ export default defineSandbox({
   timeline,
   settleUs: SETTLE_US,
   switches: [
-    { id: 'majority', label: 'A winner needs 2 of 3', off: { params: { winsAlone: true } } },
-    { id: 'once', label: 'One vote per term', off: { params: { votesAgain: true } } },
-    { id: 'disk', label: 'Votes are saved to disk', off: { params: { mutant: 'forgets-vote' } } },
+    {
+      id: 'majority',
+      label: 'A winner needs 2 of 3',
+      off: { params: { winsAlone: true } },
+      attack: ['off majority', 'crash S1', 'cut S2 S3 from 1970ms to 4500ms'],
+    },
+    {
+      id: 'once',
+      label: 'One vote per term',
+      off: { params: { votesAgain: true } },
+      attack: ['off once', 'crash S1', 'delay S2 S3 300ms from 1970ms to 5700ms'],
+    },
+    {
+      id: 'disk',
+      label: 'Votes are saved to disk',
+      off: { params: { mutant: 'forgets-vote' } },
+      attack: ['off disk', 'cut S2 S3', 'crash S1 from 1970ms to 3000ms', 'crash S1 from 3800ms to 4100ms'],
+    },
   ],
   outcomes: [
     {
@@ -43,43 +72,91 @@ export default defineSandbox({
     { when: [hasOutdatedLeader], text: 'A leader with old data', status: 'violated' },
     {
       when: [crowns(0)],
-      text: 'No leader',
-      status: 'degraded',
+      text: 'No leader, but nothing unsafe',
+      status: 'uncovered',
       reaction: { person: 'Bob', mood: 'annoyed', says: 'Who can pay me now?' },
     },
-    { when: [hasSeveralCrowns], text: 'Crowns of different terms', status: 'degraded' },
-    { when: [lacksMajority], text: '{leader} leads, but alone', status: 'degraded' },
+    { when: [lacksMajority], text: '{leader} leads, but alone', status: 'uncovered' },
+    { when: [isFirstTerm], text: '{leader} still leads term 1', status: 'untested' },
+    { when: [hasSeveralCrowns], text: 'One leader per term', status: 'degraded' },
+    {
+      when: [run.counts('leader’s term', { atLeast: 3 })],
+      text: '{leader} leads, after several elections',
+      status: 'degraded',
+    },
     { when: [crowns(1)], text: '{leader} leads term {leader’s term}', status: 'ok' },
   ],
   reasons: [
-    say('Each needed only its own vote, so both won the same election.', hasTwoLeaders, winsAlone),
-    say(
-      'A server voted, restarted, and forgot its vote. So it voted again in the same term.',
-      hasTwoLeaders,
-      not(votesAgain),
-    ),
-    say('A server voted for two candidates in one term, so each of them counted two votes.', hasTwoLeaders),
+    {
+      ...say('Each needed only its own vote, so both won the same election.', hasTwoLeaders, winsAlone),
+      keyMoment: keyMoment(
+        { after: secondWin },
+        'A second server crowns itself, in the same term.',
+        hasTwoLeaders,
+      ),
+    },
+    {
+      ...say(
+        'A server voted, restarted, and forgot its vote. So it voted again in the same term.',
+        hasTwoLeaders,
+        not(votesAgain),
+      ),
+      keyMoment: votesTwice,
+    },
+    {
+      ...say(
+        'A server voted for two candidates in one term, so each of them counted two votes.',
+        hasTwoLeaders,
+        run.counts('highest term', 2),
+        run.counts('elections won', 3),
+        not(used('slider')),
+      ),
+      keyMoment: votesTwice,
+    },
+    say('A server gave two votes in one term, so two candidates each had a majority.', hasTwoLeaders),
     say(
       'A server won without asking anyone, so no voter could refuse it for lacking confirmed data.',
       hasOutdatedLeader,
       winsAlone,
     ),
     say(
-      'No candidate got a second vote in time. Raft would rather have no leader than two in one term.',
+      'Raft makes progress only while a majority is running: two of these three servers.',
+      crowns(0),
+      isMajorityDown,
+    ),
+    {
+      ...bothAskAlone,
+      ...say(
+        'S2 and S3 can’t reach each other. Raft promises a leader only while a majority can talk.',
+        crowns(0),
+        ...bothAskAlone.when,
+      ),
+    },
+    say(
+      'Two servers can’t hear each other, so each deposes the other. That is safe, but stops progress.',
+      lacksMajority,
+      hasSteppedDown,
+      used('cut'),
+      not(anyOf(used('delay'), used('slider'))),
+      run.has({ type: 'command', verb: 'heal' }, 0),
+      run.hasFacts({ hasFullyConnectedServer: true }),
+    ),
+    say(
+      'No candidate got a second vote in time. Raft promises a leader only if a majority can talk quickly.',
       crowns(0),
       electionsFail,
     ),
     say('The last leader has crashed or stepped down, and no later election has a winner yet.', crowns(0)),
     say(
+      'Nothing unsafe happened, but progress needs a majority. Without a follower, it can’t confirm a write.',
+      lacksMajority,
+    ),
+    say(
       '{leader} won term {leader’s term}. An older leader hasn’t heard of that term, so it still believes that it leads.',
       hasSeveralCrowns,
     ),
     say(
-      'It keeps its crown until it hears of a higher term. But without a follower, it can’t confirm a write.',
-      lacksMajority,
-    ),
-    say(
-      '{leader} won the first election, and no ring has run out since. So nothing has tested the voting rules.',
+      'No ring ran out, so no new election tested the voting rules. Try stopping the leader’s heartbeats.',
       isFirstTerm,
     ),
     say(
@@ -91,6 +168,10 @@ export default defineSandbox({
       winsAlone,
     ),
     say(
+      'With this rule off, a server can vote twice. No term had two winners, but that was luck.',
+      anyOf(votesAgain, forgetsVote),
+    ),
+    say(
       '{first leader} heard of term {deposing term}, and stepped down. {leader} got two of the three votes.',
       hasSteppedDown,
     ),
@@ -98,7 +179,14 @@ export default defineSandbox({
       'S1 came back as a follower, without its crown. {leader} got two of the three votes in a later term.',
       hasHappened('restarted', 'S1'),
     ),
-    say('{leader} got two of the three votes, and no other candidate of that term did.'),
+    {
+      ...say('{leader} got two of the three votes, and no other candidate of that term did.'),
+      keyMoment: keyMoment(
+        { before: { ...secondYes, nth: 1 } },
+        'A “yes” is on its way: the second vote of three.',
+        now.waiting('Vote'),
+      ),
+    },
   ],
   goals: [
     {

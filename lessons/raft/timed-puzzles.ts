@@ -5,6 +5,7 @@ import {
   anyOf,
   crash,
   definePuzzles,
+  keyMoment,
   ms,
   not,
   now,
@@ -20,7 +21,7 @@ import {
   used,
 } from '#/course/author';
 import lessonScenario from './scenario';
-import timeline from './timeline';
+import timeline, { tieTimeline } from './timeline';
 
 export const slowCluster = adapt(lessonScenario, {
   summary:
@@ -86,6 +87,42 @@ const isSplit = (currentTerm: number) =>
     run.has({ type: 'persisted', node, key: 'term and vote', contains: { currentTerm, votedFor: node } }),
   );
 
+const timesOut = (node: string) => ({ type: 'timer fired', name: 'election', node }) as const;
+const asksAlone = (node: string) => now.node(node, { state: { role: 'candidate', votes: [node] } });
+const splitsVote = keyMoment(
+  { before: { type: 'delivered', kind: 'Vote', contains: false } },
+  'S2 and S3 have voted for themselves, so they say no.',
+  asksAlone('S2'),
+  asksAlone('S3'),
+);
+const asksFirst = (node: string, other: string) =>
+  keyMoment(
+    { before: { type: 'delivered', kind: 'RequestVote', from: node, to: other } },
+    `${node} asks for a vote before ${other}’s ring has run out.`,
+    now.node(other, { state: { role: 'follower' } }),
+  );
+/** S2 has the shorter timeout, so it is usually the first to give up on an election. */
+const triesAgain = keyMoment(
+  { before: { ...timesOut('S2'), nth: 2 } },
+  'S2’s ring runs out again, and it has only its own vote.',
+  asksAlone('S2'),
+);
+export const bothAskAlone = {
+  when: [
+    now.node('S1', { status: 'crashed' }),
+    isCutOff('S2', 'S3'),
+    isCutOff('S3', 'S2'),
+    run.has(repair, 0),
+    run.counts('elections won', 1),
+  ],
+  keyMoment: keyMoment(
+    { after: { type: 'dropped', kind: 'RequestVote', from: 'S3', to: 'S2' } },
+    'S2 and S3 each have one vote, and can’t ask each other.',
+    asksAlone('S2'),
+    asksAlone('S3'),
+  ),
+};
+
 export const timedPuzzles = definePuzzles(
   {
     kind: 'live',
@@ -119,25 +156,36 @@ export const timedPuzzles = definePuzzles(
       { when: [crowns(1)], text: '{leader} leads term {leader’s term}', status: 'ok' },
     ],
     explanations: [
-      say(
-        'S2 and S3 each vote for themselves, but can’t reach each other. One vote of three never wins.',
-        now.node('S1', { status: 'crashed' }),
-        isCutOff('S2', 'S3'),
-        isCutOff('S3', 'S2'),
-        run.has(repair, 0),
-      ),
-      say(
-        'Nothing crashed, and no message was lost. But no candidate got a second vote before its next timeout.',
-        crashes(0),
-        run.has({ type: 'dropped' }, 0),
-      ),
-      say(
-        'A server that didn’t hear the leader started a higher term, so the leader stepped down. The last elections failed.',
-        run.counts('interruptions', { atLeast: 1 }),
-      ),
-      say(
-        'One election followed another, but no candidate got a second vote in time. One vote of three never wins.',
-      ),
+      {
+        text: 'S2 and S3 each vote for themselves, but can’t reach each other. One vote of three never wins.',
+        ...bothAskAlone,
+      },
+      {
+        ...say(
+          'Nothing crashed, and no message was lost. But no candidate got a second vote before its next timeout.',
+          crashes(0),
+          run.has({ type: 'dropped' }, 0),
+        ),
+        keyMoment: triesAgain,
+      },
+      {
+        ...say(
+          'A server that didn’t hear the leader started a higher term, so the leader stepped down. The last elections failed.',
+          run.counts('interruptions', { atLeast: 1 }),
+        ),
+        keyMoment: keyMoment(
+          { after: { type: 'persisted', node: 'S1', key: 'term and vote' } },
+          'S1 hears of a higher term, and gives up its crown.',
+          hasSteppedDown,
+          not(leads('S1')),
+        ),
+      },
+      {
+        ...say(
+          'One election followed another, but no candidate got a second vote in time. One vote of three never wins.',
+        ),
+        keyMoment: triesAgain,
+      },
     ],
     misses: [
       say(
@@ -202,11 +250,49 @@ export const timedPuzzles = definePuzzles(
       say('Enough heartbeats arrived, so no ring ran out. What happens if they stop?', not(isSecondElection)),
       say('{leader} got a second vote in time, so it won a new election. Can you stop that vote?'),
     ],
+    harderGoal: {
+      id: 'split-the-vote',
+      text: 'S1 will crash. Make the election end in a tie.',
+      when: [...isSplit(2), run.counts('elections won', 1)],
+      system: {
+        scenario: {
+          ...slowCluster,
+          script: [{ at: 4000 * ms, command: crash('S1') }],
+          stop: { atUs: tieTimeline.untilUs },
+          playbackUsPerSecond: 500 * ms,
+        },
+        timeline: tieTimeline,
+        settleUs: 100 * ms,
+      },
+      start: ['cut S1 S3 from 5000ms'],
+      prompt: 'S2 times out first, and gets S3’s vote. Drag the start of the cut.',
+      hint: 'A timeout counts from the last heartbeat. S3’s is about 0.5 s longer than S2’s, and heartbeats come 0.5 s apart.',
+      solution: ['cut S1 S3 from 3700ms'],
+      outcomes: [{ when: [...isSplit(2), crowns(0)], text: 'A split vote', status: 'degraded' }],
+      explanations: [
+        {
+          ...say(
+            'S3 missed the last heartbeat, so both timed out together. Each gave its only vote of this term to itself.',
+          ),
+          keyMoment: splitsVote,
+        },
+      ],
+      misses: [
+        sayTiming(
+          'S3 missed too many heartbeats, so it asked for S2’s vote before S2 had timed out.',
+          run.has(timesOut('S3')),
+        ),
+        sayTiming(
+          'Your cut missed S1’s last heartbeat, which restarted S3’s timeout. So S2 still timed out first.',
+        ),
+      ],
+    },
   },
   {
     kind: 'defend',
     id: 'tune-the-election',
     replaces: ['tune-the-timeouts'],
+    isOptional: true,
     title: 'Replace only a dead leader',
     situation:
       'S1 leads three Raft servers. A follower that hears no heartbeat for its timeout starts an election. It picks that timeout at random from your range. Messages take 0.3 s.',
@@ -245,6 +331,19 @@ export const timedPuzzles = definePuzzles(
           { when: [leads('S1')], text: 'S1 still leads', status: 'ok' },
         ],
         success: 'S1 woke up, and its heartbeat arrived before even the shortest timeout ended.',
+        keyMoments: [
+          keyMoment(
+            { after: timesOut('S2') },
+            'S1 is alive, but S2’s ring has already run out.',
+            asksAlone('S2'),
+          ),
+          keyMoment(
+            3400 * ms,
+            'S1 is awake again, and no ring has run out yet.',
+            not(isSecondElection),
+            now.node('S1', { status: 'running' }),
+          ),
+        ],
       },
       {
         title: 'S1 crashes',
@@ -262,6 +361,7 @@ export const timedPuzzles = definePuzzles(
           { when: [crowns(1)], text: 'A new leader in time', status: 'ok' },
         ],
         success: 'The range is wide, so one follower timed out long before the other, and got its vote.',
+        keyMoments: [splitsVote, asksFirst('S2', 'S3'), asksFirst('S3', 'S2')],
       },
       // The last trial is the one that a win shows, so every winner sees a split vote.
       {
@@ -285,6 +385,7 @@ export const timedPuzzles = definePuzzles(
         ],
         success:
           'S2 and S3 timed out together, and split the vote. Then each picked a new timeout, and one asked first.',
+        keyMoments: [splitsVote],
       },
     ],
     explanation:

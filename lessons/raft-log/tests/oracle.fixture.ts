@@ -19,25 +19,56 @@ const oracle: SceneOracle = (run) => {
   const getLog = ({ durable }: (typeof view.nodes)[number]) => (durable.log ?? []) as readonly Entry[];
   const skipped = Math.max(0, ...view.nodes.map((node) => getLog(node).length - 3));
 
-  // The puzzles have three servers, and show the last four entries of each.
-  const isPuzzle = !view.nodes.some(({ id }) => id === 'S4');
+  const isApplied = ({ index, term, f }: Entry) =>
+    applied.some((entry) => entry.index === index && entry.term === term && entry.f === f);
 
-  const logErrors = view.nodes.map((node) => {
+  /** The five servers have one token per entry. */
+  function readGrid(node: string, log: readonly Entry[]) {
     const shown = marks.flatMap((mark) =>
-      mark.type === 'token' && mark.node === node.id && mark.width && mark.text
+      mark.type === 'token' && mark.node === node && mark.width && mark.text
         ? `${mark.text} ${mark.glyph === 'pizza'} ${mark.look === 'solid'}`
         : [],
     );
-    const expected = getLog(node)
-      .slice(isPuzzle ? -4 : skipped)
-      .map(({ index, term, f, value }) => {
-        const isCommitted = applied.some(
-          (entry) => entry.index === index && entry.term === term && entry.f === f,
-        );
-        return `${isPuzzle && f === 'no-op' ? 'no-op, ' : ''}term ${term} ${value === 'pizza'} ${isCommitted}`;
-      });
-    return shown.join() !== expected.join() && `the log of ${node.id} shows ${shown}, but is ${expected}`;
-  });
+    return {
+      shown,
+      expected: log
+        .slice(skipped)
+        .map((entry) => `term ${entry.term} ${entry.value === 'pizza'} ${isApplied(entry)}`),
+    };
+  }
+
+  /** The puzzles leave out a no-op of term 1 that all logs have, and count the entries that have no room. */
+  function readRow(node: string, log: readonly Entry[]) {
+    const words = marks.flatMap((mark) => {
+      if (mark.node !== node) return [];
+      if (mark.type === 'glyph') return mark.glyph;
+      return 'text' in mark && mark.text ? mark.text : [];
+    });
+    const shown = words.slice(words.findLastIndex((word) => word.startsWith(node)) + 1);
+    const lastColumn = run.scene === 'long logs' ? 2 : 1;
+    const firsts = view.nodes.filter(({ role }) => role === 'server').map((server) => getLog(server)[0]);
+    const entries = log.slice(firsts.every((first) => first?.f === 'no-op' && first.term === 1) ? 1 : 0);
+    const isSharedTaco = ({ value }: Entry) =>
+      value === 'taco' && firsts.every((first) => first?.value === 'taco');
+    const cells = entries.map(
+      (entry) =>
+        `term ${entry.term},${entry.value ?? 'no-op'}${isApplied(entry) || isSharedTaco(entry) ? ',✓' : ''}`,
+    );
+    return {
+      shown,
+      expected:
+        cells.length > lastColumn + 1
+          ? [...cells.slice(0, lastColumn), `${cells.length - lastColumn} more`]
+          : cells,
+    };
+  }
+
+  const logErrors = view.nodes
+    .filter(({ role }) => role === 'server')
+    .map((node) => {
+      const { shown, expected } = (run.scene === 'log' ? readGrid : readRow)(node.id, getLog(node));
+      return shown.join() !== expected.join() && `the log of ${node.id} shows ${shown}, but is ${expected}`;
+    });
   return [
     getWriteReasons(run),
     ...logErrors,

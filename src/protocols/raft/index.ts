@@ -15,7 +15,7 @@ import { mutants } from './mutants';
 import { accountScene } from './scenes/account-scene';
 import { clusterScene } from './scenes/cluster-scene';
 import { electionScene } from './scenes/election-scene';
-import { compactEntryScene, entryScene } from './scenes/entry-scene';
+import { cookScene, entryScene, longLogsScene, shopScene } from './scenes/entry-scene';
 import { logScene } from './scenes/log-scene';
 import { server } from './server';
 import { clusterSpec } from './spec';
@@ -52,6 +52,7 @@ export const raft: ProtocolModule = {
       logOrder: 'term, length',
       winsAlone: false,
       votesAgain: false,
+      writesNoOp: true,
       preVote: false,
       checkQuorum: false,
       reads: 'read index',
@@ -71,7 +72,9 @@ export const raft: ProtocolModule = {
     cluster: clusterScene,
     election: electionScene,
     entry: entryScene,
-    'compact entry': compactEntryScene,
+    shop: shopScene,
+    cook: cookScene,
+    'long logs': longLogsScene,
     log: logScene,
   },
   invariants,

@@ -37,7 +37,7 @@ export function becomeLeader(ctx: RaftContext, state: ServerState): void {
   const index = getLastIndex(ctx) + 1;
   state.noOpIndex = 0;
   forEachPeer(ctx, state, (peer) => initProgress(state, peer, index));
-  if (!hasMutation(ctx, 'skips-the-no-op')) {
+  if (ctx.params.writesNoOp && !hasMutation(ctx, 'skips-the-no-op')) {
     state.noOpIndex = index;
     appendEntry(ctx, createNoOp(index, state.currentTerm));
   }

@@ -171,6 +171,10 @@ export const clusterSpec = defineSpec({
     leaders: getLeaders(run),
     commits: getCommits(run),
     'server disks lost': countLostDisks(run),
+    /** The value of the first committed entry that a later leader lacked. */
+    get missingWrite() {
+      return findIncompleteLeader(getLeaders(run), getCommits(run))?.entry.value ?? null;
+    },
   }),
   safety: {
     'an acknowledged write is kept': {

@@ -112,6 +112,8 @@ export interface RaftParams {
   readonly winsAlone: boolean;
   /** Unsafe: a server that has voted also votes for later candidates of that term. */
   readonly votesAgain: boolean;
+  /** Whether a new leader writes a no-op. Writes are safe without it, but reads aren't. */
+  readonly writesNoOp: boolean;
   readonly preVote: boolean;
   /** Whether a leader steps down if no majority answers it for an election timeout. */
   readonly checkQuorum: boolean;

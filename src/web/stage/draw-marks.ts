@@ -182,9 +182,10 @@ export function drawBody(
 ): readonly Shape[] {
   if (place.shape === 'none') return [];
   const colour = tone ? getColours(tone).shape : '--slate';
+  const solidFill = tone === 'waiting' ? '--amber-fill' : colour;
   const paint: Paint = isDown
     ? { fill: '--rule', stroke: tone ? colour : '--edge', dash: [5, 6] }
-    : { fill: isSolid ? colour : '--surface', stroke: colour, width: tone ? 3 : 2 };
+    : { fill: isSolid ? solidFill : '--surface', stroke: colour, width: tone ? 3 : 2 };
   if (place.shape !== 'database') return [path(getBodyPath(place), paint)];
   const [width, height] = place.size;
   const [rx, ry] = [width / 2, Math.min(12, height / 8)];

@@ -30,15 +30,17 @@ const formatVote = ({ name, state }: ServerEvent) => (state.votedFor === name ? 
 
 function describeVoteRequest(event: ServerEvent, candidate: string, lastLogTerm: number): string {
   const { name, state, after } = event;
-  if (state.votedFor === candidate)
-    return `${name} gives its vote for term ${state.currentTerm} to ${candidate}.`;
-  if (state.votedFor !== '')
-    return `${name} refuses: it has voted for ${formatVote(event)} in term ${state.currentTerm}.`;
   const ownTerm =
     after.nodes
       .filter(({ id }) => id === name)
       .flatMap(getLog)
       .at(-1)?.term ?? 0;
+  if (state.votedFor === candidate && ownTerm > 0 && lastLogTerm > ownTerm)
+    return `${name} votes for ${candidate}: last term ${lastLogTerm} beats its own last term ${ownTerm}.`;
+  if (state.votedFor === candidate)
+    return `${name} gives its vote for term ${state.currentTerm} to ${candidate}.`;
+  if (state.votedFor !== '')
+    return `${name} refuses: it has voted for ${formatVote(event)} in term ${state.currentTerm}.`;
   return lastLogTerm > 0 && ownTerm > lastLogTerm
     ? `${name} refuses: its log ends in term ${ownTerm}, and ${candidate} reported only term ${lastLogTerm}.`
     : `${name} refuses: ${candidate} asked with older data than ${name} has.`;

@@ -1,10 +1,10 @@
-/** Replication in detail, for puzzles: three servers above their logs, and the entry in each message. */
+/** Replication in detail, for puzzles: three servers, each beside its log, whose entries have their term's colour. */
 
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
-import type { NodeView, View } from '#/engine/sim';
+import type { Json, NodeView, View } from '#/engine/sim';
 import { getLog } from '../cluster-state';
 import { getEntryId } from '../commit';
 import { LOG } from '../disk';
@@ -13,162 +13,240 @@ import { INITIAL_VALUE } from '../state';
 import type { LogEntry, RaftMessages } from '../types';
 import { describeElection, type ServerEvent, toServerEvent } from './describe-election';
 import { drawOutcome, logScene } from './log-scene';
-import { drawCornerServer, drawServerMessage, isQuietLink, SERVER_BODY } from './triangle';
+import { drawSmallServer, getLeaderTone, getTermTone } from './server-marks';
 
-const isPizza = ({ value }: LogEntry) => value === 'pizza';
-const formatEntry = (entry: LogEntry) => (isPizza(entry) ? 'the pizza' : `the no-op of term ${entry.term}`);
-const findSavedWrite = ({ history }: SceneRun) =>
-  history.requests.find(({ f, outcome }) => f === 'write' && outcome === 'ok');
+const WIDTH = 426;
+const COLUMN_WIDTH = 64;
+const DISHES = ['pizza', 'sushi', 'taco'] as const;
 
-const drawEntry = (entry: LogEntry): Token => ({
-  text: `${entry.f === 'no-op' ? 'no-op, ' : ''}term ${entry.term}`,
-  glyph: isPizza(entry) ? 'pizza' : undefined,
-  tone: 'stored',
-  size: 15,
-});
+const getDish = ({ value }: { readonly value: Json }) => DISHES.find((dish) => dish === value);
+const formatEntry = (entry: LogEntry) => `the ${getDish(entry) ?? 'no-op'} of term ${entry.term}`;
+const hasEntry = (log: readonly LogEntry[], { index, term }: LogEntry) => log[index - 1]?.term === term;
+const isServer = (node: string) => node.startsWith('S');
 
-/** Longer logs show their last entries. */
-const MAX_ENTRIES = 4;
-const COLUMN_WIDTH = 108;
-const ROW_HEIGHT = 26;
-
-/** Whether a server has stored the pizza, and then replaced it. */
-const hasErasedPizza = ({ history }: SceneRun, server: NodeView) =>
-  !getLog(server).some(isPizza) &&
-  getEffects<LogEntry | LogEntry[]>(history, LOG).some(
-    ({ node, value }) => node === server.id && [value].flat().some(isPizza),
-  );
-
-/** Draws a log as a row under the servers, so that the logs can be compared entry by entry. */
-function drawLog(run: SceneRun, server: NodeView, row: number): Mark[] {
-  const node = server.id;
-  const log = getLog(server).slice(-MAX_ENTRIES);
-  const left = run.at('S1')[0] - 184;
-  const y = run.at('S2')[1] + 57 + row * ROW_HEIGHT;
-  const committedIds = new Set(getCommits(run.history).map(({ value }) => getEntryId(value.entry)));
-  const entries = log.map((entry, column): Mark => {
-    const isCommitted = committedIds.has(getEntryId(entry));
-    return {
-      type: 'token',
-      node,
-      ...drawEntry(entry),
-      tone: isCommitted ? 'ok' : 'stored',
-      look: isCommitted ? 'solid' : 'tint',
-      width: COLUMN_WIDTH - 3,
-      height: ROW_HEIGHT - 3,
-      at: [left + (column + 0.5) * COLUMN_WIDTH, y],
-      alt: `stores ${formatEntry(entry)}${isCommitted ? ', committed' : ''}`,
-    };
-  });
-  const label = { type: 'text', node, size: 15 } as const;
+/** Draws a dish or a no-op above its term, with a tick if it is committed. */
+function drawEntry(node: string, entry: LogEntry, [x, y]: Point, isCommitted: boolean): Mark[] {
+  const glyph = getDish(entry);
+  const tone = getTermTone(entry.term);
+  const box = { type: 'token', node, tone, width: COLUMN_WIDTH - 4, size: 15 } as const;
+  const alt = `stores ${formatEntry(entry)}${isCommitted ? ', committed' : ''}`;
   const marks: Mark[] = [
-    { ...label, at: [left - 4, y], text: `${node}’s log`, align: 'end', alt: '' },
-    ...entries,
+    { ...box, at: [x, y], height: 62, look: 'tint' },
+    { ...box, at: [x, y + 21], height: 20, look: 'solid', text: `term ${entry.term}`, alt },
+    glyph
+      ? { type: 'glyph', node, at: [x, y - 10], glyph, size: 38 }
+      : { type: 'text', node, at: [x, y - 5], text: 'no-op', size: 14, tone, alt: '' },
   ];
-  if (!hasErasedPizza(run, server) || log.length === MAX_ENTRIES) return marks;
-  const tone = run.mark(findSavedWrite(run), 'waiting' as const);
-  const text = 'pizza erased';
-  return [...marks, { ...label, at: [left + log.length * COLUMN_WIDTH + 6, y], align: 'start', text, tone }];
+  if (isCommitted)
+    marks.push({
+      ...box,
+      at: [x + 22, y - 23],
+      width: 16,
+      height: 16,
+      size: 14,
+      look: 'solid',
+      text: '✓',
+      alt: '',
+    });
+  return marks;
 }
 
-function drawClient(run: SceneRun, node: string): Mark[] {
+/** Returns a log's name, or else the order that it has lost, or the saved order that it lacks. */
+function getLogTitle(run: SceneRun, server: NodeView) {
+  const node = server.id;
+  const stored = getEffects<LogEntry | LogEntry[]>(run.history, LOG).flatMap((write) =>
+    write.node === node ? write.value : [],
+  );
+  for (const dish of DISHES) {
+    const isDish = ({ value }: { readonly value: Json }) => value === dish;
+    const order = run.history.requests.find(isDish);
+    if (!order || getLog(server).some(isDish)) continue;
+    const tone = run.mark(order, undefined);
+    if (stored.some(isDish)) return { text: `${node}: ${dish} erased`, tone };
+    if (order.outcome === 'ok' && (tone || dish === 'pizza')) return { text: `${node}: no ${dish}`, tone };
+  }
+  return { text: `${node}’s log`, isLight: true, alt: '' };
+}
+
+/** Draws the logs in rows, so that entries with the same index stand in one column. */
+function drawLogs(run: SceneRun, servers: readonly NodeView[], columns: number): Mark[] {
+  const logs = servers.map(getLog);
+  const committedIds = new Set(getCommits(run.history).map(({ value }) => getEntryId(value.entry)));
+  // An order that every disk had from the start was committed before the run.
+  const isCommitted = (entry: LogEntry) =>
+    committedIds.has(getEntryId(entry)) ||
+    (entry.f === 'write' && !entry.call && logs.every((log) => hasEntry(log, entry)));
+  // The first leader's no-op says nothing once every log has it.
+  const skipped = logs.every(([first]) => first?.f === 'no-op' && first.term === 1) ? 1 : 0;
+  const left = WIDTH - columns * COLUMN_WIDTH;
+  return servers.flatMap((server) => {
+    const node = server.id;
+    const log = getLog(server).slice(skipped);
+    // A longer log shows its first entries, and counts the others in its last column.
+    const shown = log.length > columns ? log.slice(0, columns - 1) : log;
+    const y = run.at(node)[1] + 4;
+    const cells = Array.from({ length: columns }, (_, column): Mark[] => {
+      const entry = shown[column];
+      const at: Point = [left + (column + 0.5) * COLUMN_WIDTH, y];
+      if (entry) return drawEntry(node, entry, at, isCommitted(entry));
+      const text = log.length > columns ? `${log.length - shown.length} more` : undefined;
+      return [
+        { type: 'token', node, at, width: COLUMN_WIDTH - 4, height: 60, look: 'ghost', text, size: 14 },
+      ];
+    });
+    const title: Mark = {
+      type: 'text',
+      node,
+      at: [left + 2, y - 40],
+      size: 14,
+      align: 'start',
+      ...getLogTitle(run, server),
+    };
+    return [title, ...cells.flat()];
+  });
+}
+
+function drawClient(run: SceneRun, node: string, side: number): Mark[] {
   const { at } = run;
   const name = run.getName(node);
-  const side = node === 'alice' ? 1 : -1;
   const request = run.history.requests.findLast((other) => other.node === node);
   const mood = run.mark(request, 'ok') === 'ok' ? getMood(request) : 'upset';
   const marks: Mark[] = [
-    { type: 'text', node, at: at(node, 0, -34), text: name, size: 15 },
-    { type: 'person', node, at: at(node), name, mood, size: 50 },
+    { type: 'text', node, at: at(node, 0, 31 * side), text: name, size: 14 },
+    { type: 'person', node, at: at(node), name, mood, size: 44 },
   ];
   if (!request) return marks;
   const outcome = drawOutcome(run, request);
   const text = request.observation?.value === INITIAL_VALUE ? 'no order' : outcome.text;
-  return [...marks, { type: 'token', node, at: at(node, 74 * side, -30), size: 15, ...outcome, text }];
+  return [
+    ...marks,
+    { type: 'token', node, at: at(node, 11, 53 * side), size: 14, width: 74, height: 22, ...outcome, text },
+  ];
 }
 
 function describeReplication({ trigger, name, before, after, previous, state }: ServerEvent): string | null {
   if (trigger.type !== 'delivered') return null;
-  const { kind, body } = asMessage<RaftMessages>(trigger);
+  const { kind, body, from } = asMessage<RaftMessages>(trigger);
   if (kind === 'Appended') {
     if (state.role !== 'leader') return `${name} no longer leads, and ignores this answer.`;
-    if (!body.success) return `${name} goes back one entry.`;
+    if (!body.success) return `${name} goes back one entry, and sends that.`;
     const hasCommitted = state.commitIndex > (previous?.commitIndex ?? 0);
-    if (hasCommitted) return `${name} counts two copies, and commits it.`;
+    if (hasCommitted) return `${name} counts two copies.`;
     return body.matchIndex > state.commitIndex
-      ? `It is from an earlier term, so ${name} waits for a copy of its no-op too.`
+      ? `That is an earlier term, so ${name} waits for a copy of its no-op too.`
       : null;
   }
-  const entry = kind === 'AppendEntries' && body.entries[0];
-  if (!entry) return null;
-  const findStored = ({ nodes }: View) =>
-    nodes.filter(({ id }) => id === name).flatMap(getLog)[entry.index - 1];
-  if (findStored(after)?.term !== entry.term) return `${name} refuses: it lacks the entry before this one.`;
-  const replaced = findStored(before);
+  if (kind !== 'AppendEntries') return null;
+  const readLog = ({ nodes }: View) => nodes.filter(({ id }) => id === name).flatMap(getLog);
+  const [entry] = body.entries;
+  const isMatch = readLog(after)[body.prevLogIndex - 1]?.term === body.prevLogTerm;
+  if (!entry) return `${name} ${isMatch ? 'has' : 'lacks'} ${from}’s last entry.`;
+  if (!hasEntry(readLog(after), entry)) return `${name} refuses: it lacks the entry before this one.`;
+  const replaced = readLog(before)[entry.index - 1];
   return replaced && replaced.term !== entry.term
     ? `${name} replaces ${formatEntry(replaced)} with ${formatEntry(entry)}.`
     : `${name} stores ${formatEntry(entry)}.`;
 }
 
-const PERSON_BODY = { shape: 'none', size: [52, 52] } as const;
+interface Layout {
+  readonly height: number;
+  /** How many entries of a log have room. */
+  readonly columns: number;
+  readonly places: Readonly<Record<string, Point>>;
+  /** The server to which each client's link is always drawn. */
+  readonly homes: Readonly<Record<string, string>>;
+}
 
-const placeNodes = (width: number, baseY: number): ReturnType<Scene['place']> => ({
-  S1: { at: [width / 2, 59], ...SERVER_BODY },
-  S2: { at: [48, baseY], ...SERVER_BODY },
-  S3: { at: [width - 48, baseY], ...SERVER_BODY },
-  alice: { at: [38, 46], ...PERSON_BODY },
-  bob: { at: [width - 38, 46], ...PERSON_BODY },
+const createScene = ({ height, columns, places, homes }: Layout): Scene => ({
+  size: [WIDTH, height],
+  maxBend: 8,
+  place: () =>
+    Object.fromEntries(
+      Object.entries(places).map(([node, at]) => [
+        node,
+        isServer(node) ? { at, shape: 'circle', size: [54, 54] } : { at, shape: 'none', size: [40, 40] },
+      ]),
+    ),
+  isQuietLink: (a, b) => !(isServer(a) && isServer(b)) && homes[a] !== b && homes[b] !== a,
+
+  draw(run) {
+    const servers = getRoleNodes(run.view, 'server');
+    return [
+      ...servers.flatMap((server) =>
+        drawSmallServer(run, server, getLeaderTone(server), (_, narrow) => narrow),
+      ),
+      ...drawLogs(run, servers, columns),
+      ...getRoleNodes(run.view, 'client').flatMap(({ id }) =>
+        drawClient(run, id, Math.sign(run.at(id)[1] - height / 2)),
+      ),
+    ];
+  },
+
+  drawMessage(message, run) {
+    const { kind, body } = asMessage<RaftMessages>(message);
+    const size = 14;
+    if (kind === 'request' && body.f === 'write') return { glyph: getDish(body), size: 26 };
+    if (kind === 'answer' && body.value === INITIAL_VALUE) return { text: 'no order', size };
+    if (kind === 'RequestVote') return { text: 'vote?', size };
+    const entry = kind === 'AppendEntries' && (body.entries.find(getDish) ?? body.entries[0]);
+    if (entry)
+      return getDish(entry)
+        ? { glyph: getDish(entry), size: 26 }
+        : { text: 'no-op', tone: getTermTone(entry.term), look: 'solid', size };
+    const token = logScene.drawMessage(message, run);
+    return token?.glyph === 'pizza' ? { ...token, size: 26 } : token;
+  },
 });
 
-/** For Breaks, whose sentences need `maxEntries: 1`. */
+/** For two orders that play in time. */
+export const shopScene = createScene({
+  height: 246,
+  columns: 2,
+  places: { S1: [148, 43], S2: [258, 127], S3: [148, 211], alice: [26, 80], raj: [26, 174] },
+  homes: { alice: 'S1', raj: 'S3' },
+});
+
+/** The same, with Bob beside S1 and Alice beside S2. */
+export const cookScene = createScene({
+  height: 290,
+  columns: 2,
+  places: { S1: [150, 44], S3: [258, 148], S2: [150, 252], bob: [26, 76], alice: [26, 220] },
+  homes: { bob: 'S1', alice: 'S2' },
+});
+
+export const longLogsScene = createScene({
+  height: 270,
+  columns: 3,
+  places: { S1: [110, 44], S2: [197, 139], S3: [110, 234], alice: [26, 100], bob: [26, 196] },
+  homes: { alice: 'S1', bob: 'S1' },
+});
+
+/** For Breaks, whose messages wait on longer links. Its sentences need `maxEntries: 1`. */
 export const entryScene: Scene = {
-  size: [500, 360],
-  place: () => placeNodes(500, 236),
-  isQuietLink,
+  ...createScene({
+    height: 300,
+    columns: 2,
+    places: { S1: [114, 44], S2: [258, 153], S3: [114, 262], alice: [26, 68], raj: [26, 232] },
+    homes: {},
+  }),
 
-  draw: (run) => [
-    ...getRoleNodes(run.view, 'server').flatMap((server, row) => [
-      ...drawCornerServer(run, server),
-      ...drawLog(run, server, row),
-    ]),
-    ...getRoleNodes(run.view, 'client').flatMap(({ id }) => drawClient(run, id)),
-  ],
-
-  drawMessage(message) {
+  drawMessage(message, run) {
     const { kind, body } = asMessage<RaftMessages>(message);
-    if (kind === 'answer') return { text: 'saved', tone: 'ok', look: 'solid' };
-    const entry = kind === 'AppendEntries' && body.entries[0];
-    return entry ? drawEntry(entry) : drawServerMessage(message);
+    if (kind === 'RequestVote') return { text: `vote ${message.from}?`, size: 15 };
+    const token = shopScene.drawMessage(message, run);
+    return kind === 'AppendEntries' && body.entries.length === 0
+      ? { ...token, text: 'same log?', size: 15 }
+      : token;
   },
 
   describeEvent(event) {
     const { trigger } = event;
+    const name = event.getName(String(trigger.node));
     if (trigger.type === 'delivered' && trigger.kind === 'answer')
       return event.entries.some(({ type }) => type === 'completed')
-        ? 'Alice is told “saved”.'
-        : 'Its answer comes too late for Alice.';
+        ? `${name} is told “saved”.`
+        : `Its answer comes too late for ${name}.`;
     const serverEvent = toServerEvent(event);
     return serverEvent && describeElection(serverEvent, describeReplication);
-  },
-};
-
-/** For runs that play in time. No messages wait on the links, so these can be shorter. */
-export const compactEntryScene: Scene = {
-  size: [500, 314],
-  place: () => placeNodes(500, 192),
-  isQuietLink(a, b) {
-    const ends = [a, b];
-    return isQuietLink(a, b) && !ends.includes('S1') && !(ends.includes('alice') && ends.includes('S2'));
-  },
-  maxBend: 8,
-  draw: entryScene.draw,
-
-  drawMessage(message, run) {
-    const { kind, body } = asMessage<RaftMessages>(message);
-    if (kind === 'answer' && body.value === INITIAL_VALUE) return { text: 'no order', tone: 'stored' };
-    if (kind === 'AppendEntries' && body.entries.length > 0 && !body.entries.some(isPizza))
-      return drawEntry(body.entries.at(-1) as LogEntry);
-    const token = logScene.drawMessage(message, run);
-    return token?.glyph === 'pizza' ? { ...token, size: 26 } : token;
   },
 };

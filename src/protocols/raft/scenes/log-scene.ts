@@ -12,7 +12,7 @@ import { type Commit, getCommits } from '../safety';
 import type { ServerState } from '../state';
 import type { LogEntry, RaftDisk, RaftMessages, TermAndVote } from '../types';
 import { toServerEvent } from './describe-election';
-import { drawSmallServer, drawVote, findElectionTimer } from './server-marks';
+import { drawSmallServer, drawVote, findElectionTimer, getLeaderTone, getTermTone } from './server-marks';
 
 const CLIENTS = ['alice', 'bob'];
 /** Longer logs show their last entries. */
@@ -138,14 +138,14 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
     };
     const cells = log.slice(skipped).map((entry): Mark => {
       const applied = commits.get(getEntryId(entry));
-      const tone: SceneTone = run.mark(applied, applied ? 'ok' : 'stored');
+      const tone: SceneTone = run.mark(applied, getTermTone(entry.term));
       return {
         ...getBox(entry),
         tone,
         text: `term ${entry.term}`,
         // Only one column has room for a drawing.
         glyph: isWrite(entry) && entry.index === writeIndex ? 'pizza' : undefined,
-        look: applied ? 'solid' : 'tint',
+        look: applied ? 'solid' : 'outline',
         alt: `${isWrite(entry) ? 'pizza' : 'no-op'} of term ${entry.term}, ${applied ? '' : 'not '}committed`,
       };
     });
@@ -170,13 +170,13 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
 
   const legend = (
     [
-      ['committed', 'ok', 'solid'],
-      ['not yet', 'stored', 'tint'],
+      ['committed', 'solid'],
+      ['not yet', 'outline'],
     ] as const
-  ).flatMap(([text, tone, look], i): Mark[] => {
+  ).flatMap(([text, look], i): Mark[] => {
     const [x, y] = pick<Point>([left - 20 + 130 * i, 352], [250, top + (3 + i) * (height + rowGap)]);
     return [
-      { type: 'token', at: [x, y], width: 16, height: 16, tone, look },
+      { type: 'token', at: [x, y], width: 16, height: 16, look },
       { type: 'text', at: [x + 15, y], text, size: pick(15, 14), align: 'start', isLight: true, alt: '' },
     ];
   });
@@ -284,7 +284,7 @@ export const logScene: Scene = {
   draw(run) {
     const servers = getRoleNodes(run.view, 'server');
     return [
-      ...servers.flatMap((server) => drawSmallServer(run, server)),
+      ...servers.flatMap((server) => drawSmallServer(run, server, getLeaderTone(server))),
       ...CLIENTS.flatMap((client) => drawClient(run, client)),
       ...drawLogs(run, servers),
     ];
@@ -297,7 +297,7 @@ export const logScene: Scene = {
       case 'request':
         return body.f === 'read' ? { text: 'read?', tone: 'stored' } : pizza;
       case 'answer':
-        if (message.to === 'alice') return { text: 'saved', tone: 'ok', look: 'solid' };
+        if (message.to !== 'bob') return { text: 'saved', tone: 'ok', look: 'solid' };
         return body.value === 'pizza'
           ? pizza
           : { text: formatValue(body.value), tone: 'stored', look: 'solid' };
@@ -309,10 +309,10 @@ export const logScene: Scene = {
         return drawVote(body.voteGranted, 15);
       case 'AppendEntries': {
         const last = body.entries.at(-1);
-        if (!last) return { glyph: 'heart', tone: 'stored', size: 18 };
+        if (!last) return { glyph: 'heart', tone: getTermTone(body.term), size: 18 };
         return body.entries.some(isWrite)
           ? pizza
-          : { text: `term ${last.term}`, tone: 'stored', width: 52, height: 24, size: 14 };
+          : { text: `term ${last.term}`, tone: getTermTone(last.term), width: 52, height: 24, size: 14 };
       }
       case 'Appended':
         return body.success ? { tone: 'ok', size: 10 } : { tone: 'waiting', look: 'outline', size: 11 };

@@ -1,12 +1,17 @@
 /** The marks and messages that the Raft scenes share: a server's crown, timer and votes, and the election. */
 
-import type { Mark, Point, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Point, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { getTermAndVote } from '../disk';
 import type { ServerState } from '../state';
 import { ELECTION_TIMER } from '../term-and-timers';
 import type { RaftDisk } from '../types';
+
+const TERM_TONES = ['plain', 'stored', 'waiting', 'ok'] as const;
+
+/** Returns the colour of a term's entries. It repeats after four terms. */
+export const getTermTone = (term: number) => TERM_TONES[term % TERM_TONES.length] ?? 'plain';
 
 export const isCampaigning = (state: ServerState | null): boolean =>
   state?.role === 'candidate' || state?.role === 'pre-candidate';
@@ -19,11 +24,12 @@ export function drawRole(
   server: NodeView,
   state: ServerState | null,
   crown: { readonly dy: number; readonly size: number },
+  leaderTone: SceneTone = 'stored',
 ): Mark[] {
   const node = server.id;
   if (state?.role === 'leader')
     return [
-      { type: 'body', node, tone: 'stored', isSolid: true },
+      { type: 'body', node, tone: leaderTone, isSolid: true },
       { type: 'glyph', node, at: run.at(node, 0, crown.dy), glyph: 'crown', size: crown.size, alt: 'crown' },
     ];
   const timer = findElectionTimer(server);
@@ -53,16 +59,21 @@ export function drawVotes(node: string, { members, votes }: ServerState, [x, y]:
 export const drawVote = (isGranted: boolean, size: number): Token =>
   isGranted ? { text: 'yes', tone: 'ok', look: 'solid', size } : { text: 'no', look: 'solid', size };
 
-/** Draws a server of a ring that leaves room for the logs. */
-export function drawSmallServer(run: SceneRun, server: NodeView): Mark[] {
-  const { at, pick } = run;
+/** Draws a server that leaves room for the logs. */
+export function drawSmallServer(
+  run: SceneRun,
+  server: NodeView,
+  leaderTone: SceneTone = 'stored',
+  pick = run.pick,
+): Mark[] {
+  const { at } = run;
   const node = server.id;
   const state = getNodeState<ServerState>(server);
   const { currentTerm } = getTermAndVote(getNodeDisk<RaftDisk>(server));
-  const ink = state?.role === 'leader' ? ({ tone: 'stored', isInverse: true } as const) : {};
+  const ink = state?.role === 'leader' ? { tone: leaderTone, isInverse: true } : {};
   const secondLine = at(node, 0, pick(12, 9));
   return [
-    ...drawRole(run, server, state, pick({ dy: -46, size: 36 }, { dy: -31, size: 24 })),
+    ...drawRole(run, server, state, pick({ dy: -46, size: 36 }, { dy: -27, size: 22 }), leaderTone),
     {
       type: 'text',
       node,
@@ -76,3 +87,7 @@ export function drawSmallServer(run: SceneRun, server: NodeView): Mark[] {
       : { type: 'text', node, at: secondLine, text: `term ${currentTerm}`, size: 14, isLight: true, ...ink },
   ];
 }
+
+/** Returns the colour of the entries that a server writes while it leads. */
+export const getLeaderTone = (server: NodeView) =>
+  getTermTone(getTermAndVote(getNodeDisk<RaftDisk>(server)).currentTerm);

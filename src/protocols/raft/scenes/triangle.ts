@@ -1,4 +1,4 @@
-/** The layout of the puzzles: three servers far apart, so that several messages can wait on each link. */
+/** The layout of the bank's puzzles: three servers far apart, so that several messages can wait on each link. */
 
 import type { Mark, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
@@ -12,17 +12,17 @@ import { drawRole, drawVote, drawVotes, isCampaigning } from './server-marks';
 const CLIENTS = ['alice', 'bob'];
 
 /** One layout serves all screens: under a puzzle's rules, even a phone's stage is wider than it is high. */
-export const TRIANGLE_SIZE: Point = [486, 280];
+export const TRIANGLE_SIZE: Point = [416, 304];
 
 export const SERVER_BODY = { shape: 'circle', size: [70, 70] } as const;
 const PERSON_BODY = { shape: 'none', size: [48, 48] } as const;
 
 export const placeTriangle: Scene['place'] = () => ({
-  S1: { at: [243, 94], ...SERVER_BODY },
-  S2: { at: [48, 184], ...SERVER_BODY },
-  S3: { at: [438, 184], ...SERVER_BODY },
+  S1: { at: [208, 94], ...SERVER_BODY },
+  S2: { at: [46, 208], ...SERVER_BODY },
+  S3: { at: [370, 208], ...SERVER_BODY },
   alice: { at: [30, 44], ...PERSON_BODY },
-  bob: { at: [456, 44], ...PERSON_BODY },
+  bob: { at: [386, 44], ...PERSON_BODY },
 });
 
 export const isQuietLink = (a: string, b: string): boolean => CLIENTS.includes(a) || CLIENTS.includes(b);

@@ -113,6 +113,7 @@ export const RETIRED_PUZZLES: Readonly<Record<string, RetiredPuzzle>> = {
   'leader-without-pizza': { kind: 'live', nodes: ['S1', 'S2', 'S3', 'alice'], slider: [60, 300] },
   'lose-a-sale': { kind: 'live', nodes: ['ann', 'database', 'ben'], slider: [110, 510] },
   'lose-the-cheese': { kind: 'break', par: 6, nodes: ['kim', 'K', 'S', 'sam'] },
+  'lose-two-copies': { kind: 'break', par: 4, nodes: ['S1', 'S2', 'S3', 'alice'] },
   'make-slow-menus-rare': { kind: 'design', wins: ['same 4', 'same 6', 'faster 4', 'faster 6', 'faster 12'] },
   'missed-pizza': {
     kind: 'break',

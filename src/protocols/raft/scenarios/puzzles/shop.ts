@@ -12,7 +12,6 @@ import {
   slider,
   timedFault,
 } from '#/engine/scenario/builders';
-import { createDisk } from '../../scenario-builders';
 import fiveServers from '../raft-log';
 
 const nodes = fiveServers.nodes.filter(({ id }) => id !== 'S4' && id !== 'S5');
@@ -25,13 +24,27 @@ const orderAt = (at: number) => ({
   op: { f: 'write', value: 'pizza' },
 });
 
-export const shop = adapt(fiveServers, {
+const sushiAt = (at: number, node: string) => ({ id: 'sushi', at, node, op: { f: 'write', value: 'sushi' } });
+const createOrder = (index: number, term: number, value: string, call = '') => ({
+  index,
+  term,
+  f: 'write',
+  value,
+  call,
+});
+const createDisk = (currentTerm: number, ...log: ReturnType<typeof createOrder>[]) => ({
+  'term and vote': { currentTerm, votedFor: '' },
+  log,
+});
+const tacoAt = (index: number) => createOrder(index, 1, 'taco');
+
+const shop = adapt(fiveServers, {
   nodes: nodes.filter(({ id }) => id !== 'bob'),
   durable: { alice: { home: 'S1' } },
   title: 'Three servers, one log',
   summary:
     'Alice orders a pizza. The leader adds it to its log, and says “saved” once two of three servers have it.',
-  scene: 'compact entry',
+  scene: 'long logs',
   // S1 has the shortest timeout, and S2 the longest.
   seed: 1447,
   links: [...connect('S1', 'S2', 'S3'), ...connect('S2', 'S3'), ...connect('alice', 'S1', 'S2', 'S3')],
@@ -44,7 +57,7 @@ export const shop = adapt(fiveServers, {
   },
   workload: [orderAt(320 * ms)],
   script: [timedFault('cut', 310 * ms, 300 * ms, cut(bothWays('S1', 'S3')))],
-  knobs: [slider('cut', 'Add a short S1–S3 cut', durationOf('cut'), range(0, 300, 30, 'ms'), { default: 0 })],
+  knobs: [slider('cut', 'One link fails for', durationOf('cut'), range(0, 300, 30, 'ms'), { default: 0 })],
   primaryKnobs: ['cut'],
   tryStartUs: 310 * ms,
   stop: { atUs: 700 * ms },
@@ -52,23 +65,55 @@ export const shop = adapt(fiveServers, {
   faultDefaults: { atUs: 310 * ms, downtimeUs: 200 * ms, delayUs: 150 * ms },
 });
 
-/** S3 led term 1, and no other server got its three entries. S1 leads term 2. */
+/** Raj orders sushi after Alice, and asks S3 first. The logs hold nothing but orders. */
+export const createShopWithRaj = (sushiUs: number) =>
+  adapt(shop, {
+    scene: 'shop',
+    nodes: [...shop.nodes, { id: 'raj', role: 'client', label: 'Raj' }],
+    links: [...shop.links, ...connect('raj', 'S1', 'S2', 'S3')],
+    params: { ...shop.params, writesNoOp: false },
+    durable: { alice: { home: 'S1' }, raj: { home: 'S3' } },
+    workload: [orderAt(320 * ms), sushiAt(sushiUs, 'raj')],
+    stop: { atUs: sushiUs + 190 * ms },
+    playbackUsPerSecond: 50 * ms,
+  });
+
+/** S1 took Alice's order in term 1, and S3 took Raj's in term 2. Neither was copied, and both customers still wait. */
+export const shopWithRivals = adapt(createShopWithRaj(0), {
+  scene: 'entry',
+  // S3 and S1 each time out twice before S2 does.
+  seed: 743,
+  params: { ...shop.params, writesNoOp: false, electionMaxUs: 600 * ms, heartbeatUs: 0, maxEntries: 1 },
+  durable: {
+    S1: createDisk(2, tacoAt(1), createOrder(2, 1, 'pizza', 'alice/1')),
+    S2: createDisk(2, tacoAt(1)),
+    S3: createDisk(2, tacoAt(1), createOrder(2, 2, 'sushi', 'raj/1')),
+    raj: { home: 'S3' },
+  },
+  workload: [orderAt(0), sushiAt(0, 'raj')],
+  stop: shop.stop,
+});
+
+/** S3 led term 1, and no other server got its three entries. S1 leads term 2, and saves two orders. */
 export const shopInSecondTerm = adapt(shop, {
   // S3 is the last to time out at first, and the first after its restart.
   seed: 441,
-  params: { ...shop.params, electionMaxUs: 300 * ms },
+  params: { ...shop.params, writesNoOp: false, electionMaxUs: 300 * ms },
   durable: {
-    S1: createDisk(1, 'S3'),
-    S2: createDisk(1, 'S3'),
-    S3: createDisk(1, 'S3', 1, 1, 1),
+    S1: createDisk(1),
+    S2: createDisk(1),
+    S3: createDisk(1, ...[1, 2, 3].map(tacoAt)),
     alice: { home: 'S1' },
   },
-  tryStartUs: 443 * ms,
-  stop: { atUs: 880 * ms },
+  workload: [sushiAt(240 * ms, 'alice'), orderAt(380 * ms)],
+  tryStartUs: 503 * ms,
+  stop: { atUs: 980 * ms },
+  playbackUsPerSecond: 50 * ms,
 });
 
 /** Alice orders late enough for an election to end first. */
 export const shopWithCook = adapt(shop, {
+  scene: 'cook',
   // S2 times out before S3.
   seed: 431,
   nodes,
