@@ -239,7 +239,7 @@ export default definePuzzles(
         decidedBy: [{ type: 'crashed' }],
         text: 'Two leaders paid $120 out of $100',
         status: 'violated',
-        reaction: { person: 'Bank', mood: 'upset', says: 'Paid twice!' },
+        reaction: { person: 'Bob', mood: 'pleased', says: 'Me too!' },
       },
       {
         when: [hasTwoLeadersInOneTerm],

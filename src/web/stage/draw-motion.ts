@@ -29,7 +29,7 @@ import { EFFECT_MS } from '#/web/player';
 import { drawMark, drawTokens, getBodyPath, getColours, measureToken } from './draw-marks';
 import { drawLostMessage, drawMessage, type MessageDrawing } from './draw-message';
 import { getThinning } from './frame-monitor';
-import { hasTimer, listSceneBoxes, TIMER_REACH } from './mark-boxes';
+import { getWireMargin, hasTimer, listSceneBoxes } from './mark-boxes';
 import { createTrack, getHalfExtent, placeFlights, type Surroundings, type Track } from './place-flights';
 import { placeTags } from './place-tags';
 import type { Run } from './run';
@@ -323,12 +323,19 @@ export function createTrackFinder(model: StageModel) {
   let surroundings: Surroundings | undefined;
   function getTrack(name: MessageName, route: Route, token: Token, draw: (token: Token) => MessageDrawing) {
     const key = `${name.from} ${name.to} ${draw === drawMessage} ${JSON.stringify(token)}`;
-    const getMargin = (node: string) => (hasTimer(model.marks, node) ? TIMER_REACH : 1);
     surroundings ??= { size: model.size, obstacles: listSceneBoxes(model), tags: placeTags(model) };
     if (!tracks.has(key))
       tracks.set(
         key,
-        createTrack(route, draw(token), [getMargin(name.from), getMargin(name.to)], surroundings),
+        createTrack(
+          route,
+          draw(token),
+          [
+            getWireMargin(model.marks, name.from, route.getPoint(0, 0)),
+            getWireMargin(model.marks, name.to, route.getPoint(1, 0)),
+          ],
+          surroundings,
+        ),
       );
     return tracks.get(key) as Track;
   }

@@ -32,6 +32,14 @@ export const listMarkBoxes = (marks: readonly Mark[]): readonly Box[] =>
 export const hasTimer = (marks: readonly Mark[], node: string | undefined): boolean =>
   marks.some((mark) => mark.type === 'timer' && mark.node === node);
 
+/** Returns how much of a wire its node takes with a timer, or with a crown that stands on the wire's `end`. */
+export function getWireMargin(marks: readonly Mark[], node: string, end: Point): number {
+  const isCovered = marks.some(
+    (mark) => mark.type === 'glyph' && mark.glyph === 'crown' && getDistance(mark.at, end) < mark.size / 2,
+  );
+  return isCovered || hasTimer(marks, node) ? TIMER_REACH : 1;
+}
+
 /** Returns boxes that fill a node's body, with its timer. A round one takes three. */
 export function listBodyBoxes({ at, size, shape }: NodePlace, margin = 0): readonly Box[] {
   const [width, height] = move(size, [margin, margin], 2);

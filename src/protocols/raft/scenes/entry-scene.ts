@@ -153,11 +153,11 @@ interface Layout {
   /** How many entries of a log have room. */
   readonly columns: number;
   readonly places: Readonly<Record<string, Point>>;
-  /** The server to which each client's link is always drawn. */
-  readonly homes: Readonly<Record<string, string>>;
+  /** The servers to which each client's links are always drawn. */
+  readonly contacts: Readonly<Record<string, readonly string[]>>;
 }
 
-const createScene = ({ height, columns, places, homes }: Layout): Scene => ({
+const createScene = ({ height, columns, places, contacts }: Layout): Scene => ({
   size: [WIDTH, height],
   maxBend: 8,
   place: () =>
@@ -167,7 +167,8 @@ const createScene = ({ height, columns, places, homes }: Layout): Scene => ({
         isServer(node) ? { at, shape: 'circle', size: [54, 54] } : { at, shape: 'none', size: [40, 40] },
       ]),
     ),
-  isQuietLink: (a, b) => !(isServer(a) && isServer(b)) && homes[a] !== b && homes[b] !== a,
+  isQuietLink: (a, b) =>
+    !(isServer(a) && isServer(b)) && !contacts[a]?.includes(b) && !contacts[b]?.includes(a),
 
   draw(run) {
     const servers = getRoleNodes(run.view, 'server');
@@ -185,16 +186,16 @@ const createScene = ({ height, columns, places, homes }: Layout): Scene => ({
   drawMessage(message, run) {
     const { kind, body } = asMessage<RaftMessages>(message);
     const size = 14;
-    if (kind === 'request' && body.f === 'write') return { glyph: getDish(body), size: 26 };
+    if (kind === 'request' && body.f === 'write') return { glyph: getDish(body), size: 22 };
     if (kind === 'answer' && body.value === INITIAL_VALUE) return { text: 'no order', size };
     if (kind === 'RequestVote') return { text: 'vote?', size };
     const entry = kind === 'AppendEntries' && (body.entries.find(getDish) ?? body.entries[0]);
     if (entry)
       return getDish(entry)
-        ? { glyph: getDish(entry), size: 26 }
+        ? { glyph: getDish(entry), size: 22 }
         : { text: 'no-op', tone: getTermTone(entry.term), look: 'solid', size };
     const token = logScene.drawMessage(message, run);
-    return token?.glyph === 'pizza' ? { ...token, size: 26 } : token;
+    return token?.glyph === 'pizza' ? { ...token, size: 22 } : token;
   },
 });
 
@@ -203,7 +204,7 @@ export const shopScene = createScene({
   height: 246,
   columns: 2,
   places: { S1: [148, 43], S2: [258, 127], S3: [148, 211], alice: [26, 80], raj: [26, 174] },
-  homes: { alice: 'S1', raj: 'S3' },
+  contacts: { alice: ['S1'], raj: ['S1', 'S3'] },
 });
 
 /** The same, with Bob beside S1 and Alice beside S2. */
@@ -211,14 +212,14 @@ export const cookScene = createScene({
   height: 290,
   columns: 2,
   places: { S1: [150, 44], S3: [258, 148], S2: [150, 252], bob: [26, 76], alice: [26, 220] },
-  homes: { bob: 'S1', alice: 'S2' },
+  contacts: { bob: ['S1'], alice: ['S1', 'S2'] },
 });
 
 export const longLogsScene = createScene({
   height: 270,
   columns: 3,
-  places: { S1: [110, 44], S2: [197, 139], S3: [110, 234], alice: [26, 100], bob: [26, 196] },
-  homes: { alice: 'S1', bob: 'S1' },
+  places: { S1: [110, 44], S2: [197, 139], S3: [110, 234], alice: [26, 134], bob: [26, 196] },
+  contacts: { alice: ['S1'], bob: ['S1'] },
 });
 
 /** For Breaks, whose messages wait on longer links. Its sentences need `maxEntries: 1`. */
@@ -227,7 +228,7 @@ export const entryScene: Scene = {
     height: 300,
     columns: 2,
     places: { S1: [114, 44], S2: [258, 153], S3: [114, 262], alice: [26, 68], raj: [26, 232] },
-    homes: {},
+    contacts: {},
   }),
 
   drawMessage(message, run) {
