@@ -180,7 +180,7 @@ export const timedPuzzles = definePuzzles(
         settleUs: 30 * ms,
       },
       start: ['cut S1 S3 from 610ms to 820ms'],
-      prompt: 'With this cut, S1 still leads when Raj orders. Drag it along the timeline.',
+      prompt: 'With this cut, S3 wins too late for Raj’s order. Drag the cut along the timeline.',
       hint: 'S3 must get the pizza first. Then it needs a whole timeout and a vote before Raj’s order arrives.',
       solution: ['cut S1 S3 from 415ms to 625ms'],
       outcomes: [
