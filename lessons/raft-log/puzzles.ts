@@ -136,7 +136,7 @@ export default definePuzzles(
         decidedBy: [{ type: 'delivered', kind: 'RequestVote', from: 'S1', to: 'S2' }],
         text: 'Alice gave up, but her order is committed',
         status: 'ok',
-        reaction: { person: 'Alice', mood: 'annoyed', says: 'Too late!' },
+        reaction: { person: 'Alice', mood: 'annoyed' },
       },
       { when: [isErased], text: 'Erased, but Alice was never told “saved”', status: 'ok' },
       { when: [hasPizza('S1')], text: 'The pizza is stored, but not committed', status: 'degraded' },

@@ -8,7 +8,7 @@ import type { Json, NodeView, View } from '#/engine/sim';
 import { getLog } from '../cluster-state';
 import { getEntryId } from '../commit';
 import { LOG } from '../disk';
-import { getCommits } from '../safety';
+import { getCommits, getLeaders } from '../safety';
 import { INITIAL_VALUE } from '../state';
 import type { LogEntry, RaftMessages } from '../types';
 import { describeElection, type ServerEvent, toServerEvent } from './describe-election';
@@ -57,15 +57,19 @@ function getLogTitle(run: SceneRun, server: NodeView) {
   const stored = getEffects<LogEntry | LogEntry[]>(run.history, LOG).flatMap((write) =>
     write.node === node ? write.value : [],
   );
+  const missing = run.history.requests.filter(
+    ({ f, id }) => f === 'write' && !getLog(server).some(({ call }) => call === id),
+  );
+  const tone = run.mark(missing, undefined);
   for (const dish of DISHES) {
     const isDish = ({ value }: { readonly value: Json }) => value === dish;
-    const order = run.history.requests.find(isDish);
-    if (!order || getLog(server).some(isDish)) continue;
-    const tone = run.mark(order, undefined);
+    const order = missing.find(isDish);
+    if (!order) continue;
     if (stored.some(isDish)) return { text: `${node}: ${dish} erased`, tone };
     if (order.outcome === 'ok' && (tone || dish === 'pizza')) return { text: `${node}: no ${dish}`, tone };
   }
-  return { text: `${node}’s log`, isLight: true, alt: '' };
+  const wins = getLeaders(run.history).filter((leader) => leader.node === node);
+  return { text: `${node}’s log`, isLight: true, alt: '', tone: run.mark(wins, undefined) };
 }
 
 /** Draws the logs in rows, so that entries with the same index stand in one column. */
@@ -203,7 +207,7 @@ const createScene = ({ height, columns, places, contacts }: Layout): Scene => ({
 export const shopScene = createScene({
   height: 246,
   columns: 2,
-  places: { S1: [148, 43], S2: [258, 127], S3: [148, 211], alice: [26, 80], raj: [26, 174] },
+  places: { S1: [148, 43], S2: [258, 127], S3: [148, 211], alice: [26, 80], raj: [26, 178] },
   contacts: { alice: ['S1'], raj: ['S1', 'S3'] },
 });
 
@@ -218,7 +222,7 @@ export const cookScene = createScene({
 export const longLogsScene = createScene({
   height: 270,
   columns: 3,
-  places: { S1: [110, 44], S2: [197, 139], S3: [110, 234], alice: [26, 134], bob: [26, 196] },
+  places: { S1: [110, 44], S2: [197, 139], S3: [110, 234], alice: [26, 100], bob: [26, 172] },
   contacts: { alice: ['S1'], bob: ['S1'] },
 });
 
