@@ -207,7 +207,7 @@ const createScene = ({ height, columns, places, contacts }: Layout): Scene => ({
 export const shopScene = createScene({
   height: 246,
   columns: 2,
-  places: { S1: [148, 43], S2: [258, 127], S3: [148, 211], alice: [26, 80], raj: [26, 178] },
+  places: { S1: [148, 43], S2: [258, 127], S3: [148, 211], alice: [26, 80], raj: [25, 178] },
   contacts: { alice: ['S1'], raj: ['S1', 'S3'] },
 });
 
