@@ -1,6 +1,6 @@
 /** What the puzzles and the sandbox share. */
 
-import { adapt, anyOf, constantLatency, link, ms, run } from '#/course/author';
+import { adapt, allOf, anyOf, constantLatency, keyMoment, link, ms, not, now, run } from '#/course/author';
 import lessonScenario from './scenario';
 
 /** Plays faster than the Lab's run, on links that are slow enough to follow an order. */
@@ -33,3 +33,31 @@ export const overwrites = [
   },
   { ...overwritten, when: [isOverwritten] },
 ] as const;
+
+export const isSnowflake = now.params({ scheme: 'snowflake' });
+
+export const hasId = (customer: string, id: string) =>
+  run.has({ type: 'sent', kind: 'order', contains: { customer, id } });
+const isTravelling = (customer: string, id: string) =>
+  allOf(hasId(customer, id), not(run.has({ type: 'dropped', contains: customer })));
+
+/** Nora and Ben order at 408 ms, so their orders are about halfway to the database. */
+const HALFWAY_US = 475 * ms;
+
+export const shareAnId = keyMoment(
+  HALFWAY_US,
+  'Two orders from one millisecond travel with the same ID.',
+  anyOf(...['408', '408-1-0'].map((id) => allOf(isTravelling('Nora', id), isTravelling('Ben', id)))),
+);
+export const shareOnlyTheTime = keyMoment(
+  HALFWAY_US,
+  'Two orders share a millisecond, but their IDs still differ.',
+  isTravelling('Nora', '408-1-0'),
+  isTravelling('Ben', '408-2-0'),
+);
+/** Only for runs in which A goes on to refuse an order. */
+export const clockGoesBack = keyMoment(
+  { after: { type: 'clock changed' } },
+  'A’s clock jumps back, to a time before its last ID.',
+  isSnowflake,
+);

@@ -2,6 +2,7 @@ import {
   crash,
   definePuzzles,
   goal,
+  keyMoment,
   ms,
   not,
   now,
@@ -13,8 +14,10 @@ import {
   withoutNodes,
 } from '#/course/author';
 import {
+  clockGoesBack,
   findsDatabaseDown,
   hasCheckoutCrashed,
+  hasId,
   isAllConfirmed,
   isOverwritten,
   isRefused,
@@ -24,6 +27,8 @@ import {
   missesCustomers,
   overwrites,
   scenario,
+  shareAnId,
+  shareOnlyTheTime,
 } from './conditions';
 import lessonScenario from './scenario';
 import timeline from './timeline';
@@ -59,6 +64,13 @@ const shortIdFails = say(
   isOverwritten,
 );
 
+const drawSameId = keyMoment(
+  { before: { type: 'delivered', kind: 'order', contains: 'Liv' } },
+  'By chance, Kim and Liv have drawn the same ID.',
+  hasId('Kim', 'a4a'),
+  hasId('Liv', 'a4a'),
+);
+
 export default definePuzzles(
   {
     kind: 'live',
@@ -87,28 +99,31 @@ export default definePuzzles(
       },
     ],
     explanations: [
-      say('Orders in the same millisecond got the same ID, and the last to arrive overwrote the other.'),
+      {
+        ...say('Orders in the same millisecond got the same ID, and the last to arrive overwrote the other.'),
+        keyMoment: shareAnId,
+      },
     ],
     misses: [
       say(
-        'Almost. But some customers got no confirmation. Does the overwriting need a fault at all?',
+        'An order vanished, but your fault also cost a confirmation. Do you need that fault at all?',
         isOverwritten,
       ),
       say(
-        'While the database is down, it stores nothing and confirms nothing. When would two orders get the same ID?',
+        'An order that finds the database down gets no row, but no confirmation either. Can you win without a crash?',
         findsDatabaseDown,
       ),
       say(
-        'While a checkout is down, it takes no orders. When would two orders get the same ID?',
+        'While a checkout was down, its customers couldn’t order at all. Can you win without a crash?',
         missesCustomers,
       ),
       say(
-        'A lost order gets no row, but no confirmation either. When would two orders get the same ID?',
+        'A lost order gets no row, but no confirmation either. Can an order vanish after it has arrived?',
         losesOrder,
       ),
       say('A lost reply leaves a row without a confirmation. You need the opposite.', losesReply),
       say(
-        'A checkout forgot an order in a crash, and ignored the reply. When would two orders get the same ID?',
+        'A checkout forgot an order in a crash, and ignored the reply. Can you win without a crash?',
         hasCheckoutCrashed,
         not(isAllConfirmed),
       ),
@@ -143,6 +158,7 @@ export default definePuzzles(
       title: `${orders} orders`,
       variant: { knobs: { orders } },
       failures,
+      keyMoments: [shareAnId, shareOnlyTheTime, drawSameId],
       success:
         orders === 40
           ? 'In this run, no two orders got the same ID, so each has its own row.'
@@ -277,6 +293,7 @@ export default definePuzzles(
           shortIdFails,
         ],
         success: 'A random ID contains no machine ID, so the copy changed nothing.',
+        keyMoments: [shareAnId, drawSameId],
       },
       {
         title: 'Clock set back',
@@ -290,6 +307,7 @@ export default definePuzzles(
         ],
         success:
           'A random UUID uses no clock and no machine ID. With 122 random bits, a repeat is extremely unlikely.',
+        keyMoments: [clockGoesBack, drawSameId],
       },
     ],
     outcomes: [{ when: [isRefused], text: '{refused} refused', status: 'degraded' }, ...outcomes],

@@ -1,5 +1,6 @@
 import { defineSandbox, ms, not, now, run, say, second } from '#/course/author';
 import {
+  clockGoesBack,
   findsDatabaseDown,
   hasCheckoutCrashed,
   isAllConfirmed,
@@ -7,15 +8,20 @@ import {
   isRefused,
   isRejected,
   isReplaced,
+  isSnowflake,
   losesOrder,
   losesReply,
   missesCustomers,
   overwrites,
   scenario,
+  shareAnId,
+  shareOnlyTheTime,
 } from './conditions';
 import timeline from './timeline';
 
-const isSnowflake = now.params({ scheme: 'snowflake' });
+const isUntested = [run.counts('repeatedReadings', 0), not(isRefused)];
+/** Either good IDs or the constraint prevent an overwrite, so each attack turns off both. */
+const unguardedRush = ['off unique', 'slider 40'];
 const hasOwnRange = now.params({ scheme: 'snowflake', sharesMachineId: false });
 
 export default defineSandbox({
@@ -30,43 +36,90 @@ export default defineSandbox({
   timeline,
   settleUs: 3 * second,
   switches: [
-    { id: 'snowflake', label: 'Snowflake IDs', off: { knobs: { scheme: 'timestamp' } } },
-    { id: 'machine', label: 'Own machine IDs', off: { params: { sharesMachineId: true } } },
-    { id: 'unique', label: 'Unique constraint', off: { knobs: { unique: false } } },
+    {
+      id: 'snowflake',
+      label: 'Snowflake IDs',
+      off: { knobs: { scheme: 'timestamp' } },
+      attack: ['off snowflake', ...unguardedRush],
+    },
+    {
+      id: 'machine',
+      label: 'Own machine IDs',
+      off: { params: { sharesMachineId: true } },
+      attack: ['off machine', ...unguardedRush],
+    },
+    {
+      id: 'unique',
+      label: 'Unique constraint',
+      off: { knobs: { unique: false } },
+      attack: ['off snowflake', ...unguardedRush],
+    },
   ],
   outcomes: [
     ...overwrites,
-    { when: [isRejected], text: '{rejected} rejected, none overwritten', status: 'degraded' },
-    { when: [isRefused], text: '{refused} refused, none overwritten', status: 'degraded' },
+    { when: [not(isAllConfirmed)], text: '{confirmed} of {customers} orders confirmed', status: 'uncovered' },
+    { when: isUntested, text: '{confirmed} orders, {confirmed} rows', status: 'untested' },
+    { when: [isRejected], text: '{rejected} of {customers} orders rejected', status: 'degraded' },
+    { when: [isRefused], text: '{refused} of {customers} orders refused', status: 'degraded' },
     { when: [isAllConfirmed], text: '{confirmed} orders, {confirmed} rows', status: 'ok' },
-    { when: [not(isAllConfirmed)], text: '{confirmed} of {customers} orders confirmed', status: 'degraded' },
   ],
   reasons: [
+    ...[
+      say(
+        'Two orders got the same clock reading as their ID, and the last to arrive took the row.',
+        isOverwritten,
+        not(isSnowflake),
+      ),
+      say(
+        'Two orders got the same time, machine ID and counter, and the last to arrive took the row.',
+        isOverwritten,
+      ),
+      say(
+        'Two orders got the same ID. The constraint turned the silent loss into an error.',
+        isRejected,
+        isAllConfirmed,
+      ),
+    ].map((reason) => ({ ...reason, keyMoment: shareAnId })),
+    ...[
+      say(
+        'A’s clock showed a time before its last ID, so A refused to risk a repeated ID.',
+        isRefused,
+        isAllConfirmed,
+      ),
+      say(
+        'A refused to risk a repeated ID, and no order was overwritten. But IDs don’t help with your other fault.',
+        isRefused,
+      ),
+    ].map((reason) => ({ ...reason, keyMoment: clockGoesBack })),
     say(
-      'Two orders got the same clock reading as their ID, and the last to arrive took the row.',
-      isOverwritten,
-      not(isSnowflake),
-    ),
-    say('Two orders got the same time, machine ID and counter.', isOverwritten),
-    say('Two orders got the same ID. The constraint turned the silent loss into an error.', isRejected),
-    say('A’s clock showed a time before its last ID, so a new ID could have been a repeat.', isRefused),
-    say(
-      'The database stored nothing while it was down. But every confirmed order has its row.',
+      'No confirmed order vanished. But unique IDs don’t help while the database is down.',
       findsDatabaseDown,
     ),
     say(
-      'A checkout that is down takes no orders, and hears no replies. But every confirmed order has its row.',
+      'No confirmed order vanished. But unique IDs don’t help customers whose checkout is down.',
       missesCustomers,
     ),
-    say('A lost order isn’t sent again. But every confirmed order has its row.', losesOrder),
-    say('Every order has its row, but not every reply arrived.', losesReply),
     say(
-      'Every order has its row, but a checkout crashed while it waited for a reply.',
+      'No confirmed order vanished. But unique IDs don’t replace an order that is lost on its way.',
+      losesOrder,
+    ),
+    say('No confirmed order vanished. But unique IDs don’t replace a lost reply.', losesReply),
+    say(
+      'No confirmed order vanished. But unique IDs don’t help a checkout that forgets its open orders in a crash.',
       hasCheckoutCrashed,
       not(isAllConfirmed),
     ),
-    say('Each checkout has its own range of IDs, and used none of them twice.', hasOwnRange),
-    say('Both checkouts can make the same ID. By luck, they didn’t this time.'),
+    say(
+      'No two orders read the same millisecond, so the time alone kept their IDs apart. Try more orders.',
+      ...isUntested,
+    ),
+    {
+      ...say(
+        'Some orders read the same millisecond, but the machine ID or the counter kept their IDs apart.',
+        hasOwnRange,
+      ),
+      keyMoment: shareOnlyTheTime,
+    },
   ],
   goals: [
     {

@@ -9,7 +9,7 @@ import { drawClock, placeCircle } from '../time/scenes/marks';
 import { getRows } from './database';
 import { formatId } from './generators';
 import type { TillState } from './till';
-import type { IdDisk, IdMessages, Write } from './types';
+import type { IdDisk, IdMessages, OrderRequest, Write } from './types';
 
 const VISIBLE_ROWS = 4;
 const DIAL_PERIOD_US = 1_000_000;
@@ -124,6 +124,48 @@ function drawOverwritten({ at, mark, history }: SceneRun): Mark[] {
   ];
 }
 
+const getClockMs = ({ now }: SceneRun, till: NodeView) => Math.floor((now + till.offsetUs) / 1000);
+
+/** Names the last two orders that agree in a field, with their IDs. */
+function describeLastPair({ history }: SceneRun, field: keyof OrderRequest): string[] | undefined {
+  const seen = new Map<unknown, string>();
+  let pair: string[] | undefined;
+  for (const request of history.requests) {
+    const order = request.value as OrderRequest;
+    if (order.id === null) continue;
+    const [earlier, line] = [seen.get(order[field]), `${request.id}: ${formatId(order.id)}`];
+    if (earlier) pair = [earlier, line];
+    seen.set(order[field], line);
+  }
+  return pair;
+}
+
+/** Returns undefined unless the till's clock is before its last Snowflake ID. */
+function describeEarlyClock(run: SceneRun, till: NodeView): string[] | undefined {
+  const lastMs = getNodeState<TillState>(till)?.snowflake.lastMs ?? -Infinity;
+  const clockMs = getClockMs(run, till);
+  return clockMs < lastMs ? [`${till.id}’s clock: ${clockMs}`, `last ID at ${lastMs}`] : undefined;
+}
+
+/** Picks out what the traffic would bury: a clock that went back, or two orders with one ID or one millisecond. */
+function drawCause(run: SceneRun): Mark[] {
+  const trouble =
+    getRoleNodes(run.view, 'till')
+      .map((till) => describeEarlyClock(run, till))
+      .find(Boolean) ?? describeLastPair(run, 'id');
+  const lines = trouble ?? (run.params.scheme === 'snowflake' ? describeLastPair(run, 'clockMs') : undefined);
+  return (lines ?? []).map((text, row) => ({
+    type: 'token',
+    at: [156, 12 + 24 * row],
+    text,
+    size: 15,
+    width: 116,
+    height: 22,
+    look: 'tint',
+    tone: trouble ? 'waiting' : 'ok',
+  }));
+}
+
 function describeEvent({ trigger, entries, after }: SceneEvent): string | null {
   if (trigger.type === 'restarted') return 'It restarts, and has forgotten its last ID.';
   if (trigger.type === 'timer fired') {
@@ -152,6 +194,7 @@ export const ordersScene: Scene = {
     ...getRoleNodes(run.view, 'till').flatMap((till) => drawTill(run, till)),
     ...drawTable(run),
     ...drawOverwritten(run),
+    ...drawCause(run),
   ],
 
   drawMessage(message) {
@@ -172,7 +215,7 @@ function drawGenerator(run: SceneRun, till: NodeView): Mark[] {
   const { lastMs, sequence } = state.snowflake;
   const customers = state.upcoming.map(({ customer }) => customer).join(', ');
   const lines = [
-    `Clock: ${Math.floor((run.now + till.offsetUs) / 1000)} ms`,
+    `Clock: ${getClockMs(run, till)} ms`,
     `Last ID: ${lastMs === null ? 'none in memory' : `${lastMs}-1-${sequence}`}`,
     `Next: ${customers || 'nobody'}`,
   ];

@@ -72,10 +72,14 @@ function measure(run: RunSnapshot) {
   const replaced = new Set(overwrites.map((write) => write.replaced));
   const erasedOrders = requests.filter(({ id, outcome }) => outcome === 'ok' && erased.has(String(id)));
   const refused = getFailed(NO_ID);
+  const arrived = requests.filter((order) => written.has(String(order.id)) || rejected.includes(order));
   return {
     params,
     /** The orders that reached the database. */
-    arrived: requests.filter((order) => written.has(String(order.id)) || rejected.includes(order)),
+    arrived,
+    /** How many of them repeat the clock reading of another. */
+    repeatedReadings:
+      arrived.length - new Set(arrived.map(({ value }) => (value as OrderRequest).clockMs)).size,
     unanswered: run.counts.unanswered,
     /** The orders that were overwritten, and the writes that did it. */
     collisions: [...requests.filter(({ id }) => replaced.has(String(id))), ...getOverwrites(run)],
