@@ -132,7 +132,8 @@ export const keyChoice = picture.logs({
     describeRejections(result),
     `The viral video’s comments are on ${formatCount(result.number('viralShards'), 'shard')}.`,
   ],
-  caption: 'With time as the key, each second’s comments go to the next shard.',
+  caption:
+    'By user, the viral video’s comments spread over all three shards. Choose time, and each second’s comments go to a single shard.',
   checks: [
     { at: { key: 'user' }, expect: numbers({ busiestPercent: 33, viralShards: 3, rejected: 0 }) },
     { at: { key: 'time' }, expect: numbers({ rejectingShards: 3 }) },

@@ -3,6 +3,7 @@ import {
   definePuzzles,
   goal,
   invoke,
+  keyMoment,
   ms,
   not,
   now,
@@ -14,12 +15,16 @@ import {
 } from '#/course/author';
 import chart from './chart';
 import {
+  burstArrives,
   hasOverflowed,
   isAllAnswered,
   isKeyTooHot,
   overflowed,
   overloadsShardB,
   rejectedAnn,
+  STEADY_US,
+  shardBIsHot,
+  twoShardsShare,
   unanswered,
 } from './conditions';
 import scenario, { site } from './scenario';
@@ -57,27 +62,33 @@ export default definePuzzles(
       unanswered,
     ],
     explanations: [
-      say(
-        'All comments on the starred video go to Shard B. The other shards can’t take any of them.',
-        ...overloadsShardB,
-      ),
-      say(
-        'When the delay ended, late and new comments arrived together. That burst passes. Can you cause a lasting overload?',
-        used('delay'),
-      ),
+      {
+        ...say(
+          'All comments on video ★ go to Shard B. The other shards can’t take any of them.',
+          ...overloadsShardB,
+        ),
+        keyMoment: shardBIsHot,
+      },
+      {
+        ...say(
+          'When the delay ended, late and new comments arrived in one burst. Can you cause a lasting overload too?',
+          used('delay'),
+        ),
+        keyMoment: burstArrives,
+      },
     ],
     misses: [
       say('A crashed app sends nothing, so no queue fills. Undo the crash.', run.has({ type: 'sent' }, 0)),
-      say('The video is busy enough, but too few comments reached Shard B. Let them through.', isKeyTooHot),
+      say('Video ★ is busy enough, but your fault kept too many comments away from Shard B.', isKeyTooHot),
       say(
-        'No answer isn’t a rejection, and no queue overflowed. Can you make one shard busier?',
+        'That is no rejection: a shard rejects only if its queue is full. Can you make one shard busier?',
         not(isAllAnswered),
       ),
       say(
-        'Shard B now gets {busiestPercent} comments per second, and can write 50. Keep going.',
+        'Shard B now gets {busiestPercent} comments per second, but it can write 50.',
         not(now.params({ hotPercent: 0 })),
       ),
-      say('The app still sends each shard only 33 comments per second. Can you make one shard busier?'),
+      say('Your fault added no comments: each shard still gets 33 per second, and can write 50.'),
     ],
   },
   {
@@ -110,6 +121,15 @@ export default definePuzzles(
       {
         title: 'A video goes viral',
         limits: [rejections, readShards],
+        keyMoments: [
+          shardBIsHot,
+          twoShardsShare,
+          keyMoment(
+            STEADY_US,
+            'Video ★ is on {viralShards} shards, and its page must ask them all.',
+            breaks(readShards),
+          ),
+        ],
         failures: [
           say(
             'Shard D took only quiet videos. The viral video alone brings 60 comments per second, and all go to Shard B.',

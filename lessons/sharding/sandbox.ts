@@ -1,10 +1,21 @@
 import { defineSandbox, ms, not, now, run, say, used, withoutNodes } from '#/course/author';
 import chart from './chart';
-import { hasOverflowed, isAllAnswered, overflowed, overloadsShardB, unanswered } from './conditions';
+import {
+  burstArrives,
+  hasOverflowed,
+  isAllAnswered,
+  overflowed,
+  overloadsShardB,
+  shardBIsHot,
+  twoShardsShare,
+  unanswered,
+} from './conditions';
 import { site } from './scenario';
 
 const isSplit = now.params({ parts: 2 });
 const isOnlyUnanswered = [not(hasOverflowed), not(isAllAnswered)];
+const isAllSaved = [not(hasOverflowed), isAllAnswered];
+const hasNoHotKey = now.params({ hotPercent: 0 });
 const readsTwoShards = run.counts('viralShards', 2);
 
 export default defineSandbox({
@@ -17,49 +28,69 @@ export default defineSandbox({
   slider: 'hot',
   chart,
   settleUs: 1200 * ms,
-  switches: [{ id: 'split', label: 'Two IDs for video ★', off: { knobs: { parts: 1 } } }],
+  switches: [
+    {
+      id: 'split',
+      label: 'Two IDs for video ★',
+      off: { knobs: { parts: 1 } },
+      attack: ['off split', 'slider 60'],
+    },
+  ],
   outcomes: [
-    { ...overflowed, status: 'violated' },
-    { ...unanswered, status: 'violated' },
-    { when: [readsTwoShards], text: 'All saved, but ★ is on 2 shards', status: 'degraded' },
+    { ...overflowed, when: [not(isSplit), ...overloadsShardB], status: 'violated' },
+    { ...overflowed, status: 'uncovered' },
+    { ...unanswered, status: 'uncovered' },
+    { when: [hasNoHotKey], text: 'Every comment is saved', status: 'untested' },
+    { when: [readsTwoShards], text: 'Every comment is saved', status: 'degraded' },
     { when: [isAllAnswered], text: 'Every comment is saved', status: 'ok' },
   ],
   reasons: [
+    {
+      ...say(
+        'One ID always leads to one shard, so Shard B gets {busiestPercent} comments per second. It can write only 50.',
+        not(isSplit),
+        ...overloadsShardB,
+      ),
+      keyMoment: shardBIsHot,
+    },
+    {
+      ...say(
+        'When the delay ended, comments arrived in a burst. Two IDs don’t prevent bursts. No saved comment is lost.',
+        hasOverflowed,
+        used('delay'),
+      ),
+      keyMoment: burstArrives,
+    },
     say(
-      'One ID always leads to one shard, so Shard B gets {busiestPercent} % of the comments.',
-      not(isSplit),
-      ...overloadsShardB,
+      'Video ★ got no comments, so there was no hot key. Try raising its viral share.',
+      ...isAllSaved,
+      hasNoHotKey,
+    ),
+    {
+      ...say(
+        'The busiest shard gets {busiestPercent} comments per second, and can write 50. But ★’s page must ask two shards.',
+        ...isAllSaved,
+        readsTwoShards,
+      ),
+      keyMoment: twoShardsShare,
+    },
+    say(
+      'Luckily, video ★ still fits on one shard: Shard B gets {busiestPercent} comments per second, and can write 50.',
+      ...isAllSaved,
     ),
     say(
-      'When the delay ended, late and new comments arrived together. The shard had too little room for that burst.',
-      hasOverflowed,
-      used('delay'),
-    ),
-    say(
-      'The busiest shard gets {busiestPercent} comments per second, and can write 50. But the video’s page must ask two shards.',
-      not(hasOverflowed),
-      isAllAnswered,
-      readsTwoShards,
-    ),
-    say(
-      'The busiest shard gets {busiestPercent} comments per second, and can write 50.',
-      not(hasOverflowed),
-      isAllAnswered,
-    ),
-    say(
-      'While the app was down, it took no comments.',
+      'No shard was overloaded, and no saved comment is lost. But two IDs don’t help while the app is down.',
       ...isOnlyUnanswered,
       run.counts('unstarted', { atLeast: 1 }),
     ),
     say(
-      'The shards saved {savedUnanswered} of them, but the app got no “saved” in time.',
-      ...isOnlyUnanswered,
-      run.counts('savedUnanswered', { atLeast: 10 }),
-    ),
-    say(
-      'Each ID has one shard. If a comment doesn’t reach it, no other shard helps: shards aren’t replicas.',
+      'Shards aren’t replicas: if a comment can’t reach its shard, no other takes it. No saved comment is lost.',
       ...isOnlyUnanswered,
       run.has({ type: 'dropped', kind: 'comment' }),
+    ),
+    say(
+      'No shard was overloaded, and no saved comment is lost. But two IDs can’t fix late or missing answers.',
+      ...isOnlyUnanswered,
     ),
   ],
   goals: [

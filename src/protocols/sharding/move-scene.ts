@@ -29,7 +29,7 @@ function drawAuthor(run: SceneRun, name: string, id: number): Mark[] {
       at: [x, y + run.pick(73, 59)],
       text: isConfirmed ? 'told “saved”' : 'waiting',
       tone: isConfirmed ? 'ok' : 'waiting',
-      size: 15,
+      size: 16,
     },
   ];
 }
@@ -47,7 +47,7 @@ function drawShard(run: SceneRun, shard: NodeView): Mark[] {
       at: at(node, 0, 2 + 34 * id),
       width: 140,
       height: 28,
-      size: 15,
+      size: 16,
     } as const;
     const harm = mark(findRequest(run, id), undefined);
     const saved = comments.find((comment) => comment.id === id);
@@ -101,7 +101,7 @@ export const moveScene: Scene = {
       at: run.at('app', 0, 13),
       text: `reads ${run.getName(getOwner(run))}`,
       tone: 'stored',
-      size: 15,
+      size: 16,
     },
     ...getRoleNodes(run.view, 'shard').flatMap((shard) => drawShard(run, shard)),
   ],

@@ -266,7 +266,7 @@ function drawRow(run: SceneRun, node: string, index: number, rate: number): Mark
   if (index >= countShards(view)) return [name, drawNote(node, at(node, 0, 10), 'spare')];
   const isOverloaded = rate > WRITES_PER_SECOND;
   const rejected = getEffects(history, REJECTION_EFFECT).filter((effect) => effect.node === node).length;
-  const line = { size: 15, align: 'start' } as const;
+  const line = { size: 14, align: 'start' } as const;
   return [
     ...(isOverloaded ? [{ type: 'body', node, tone: 'waiting' } as const] : []),
     name,
@@ -280,16 +280,16 @@ function drawRow(run: SceneRun, node: string, index: number, rate: number): Mark
       ? drawVideos(run, node, index, (i) => ({
           at: at(node, 76 + 24 * i, -14),
           width: 22,
-          height: 19,
+          height: 18,
           size: 14,
         }))
       : [drawNote(node, at(node, 65, -14), 'all of them', line)]),
-    drawText(node, at(node, 65, 5), `gets ${rate}/s, max ${WRITES_PER_SECOND}`, {
+    drawText(node, at(node, 65, 3), `gets ${rate}/s, max ${WRITES_PER_SECOND}`, {
       ...line,
       tone: isOverloaded ? 'waiting' : 'plain',
     }),
     ...(rejected > 0
-      ? [drawText(node, at(node, 65, 21), `${rejected} rejected`, { ...line, tone: 'waiting' })]
+      ? [drawText(node, at(node, 65, 18), `${rejected} rejected`, { ...line, tone: 'waiting' })]
       : []),
   ];
 }
@@ -297,22 +297,22 @@ function drawRow(run: SceneRun, node: string, index: number, rate: number): Mark
 /** Low enough to stand above a chart: the app only names its rule, which must be modulo. */
 export const compactShardsScene: Scene = {
   ...shardsScene,
-  size: [450, 232],
+  size: [428, 212],
   maxBend: 14,
   place: (_, nodes) =>
     Object.fromEntries(
       nodes.map(({ id, role }, i): [string, NodePlace] => [
         id,
         role === 'app'
-          ? { at: [50, 122], shape: 'box', size: [96, 46] }
-          : { at: [242, 42 + (160 * (i - 1)) / (nodes.length - 2)], shape: 'box', size: [116, 44] },
+          ? { at: [50, 118], shape: 'box', size: [96, 46] }
+          : { at: [220, 38 + (148 * (i - 1)) / (nodes.length - 2)], shape: 'box', size: [116, 44] },
       ]),
     ),
   draw(run) {
     const getRate = readRates(run);
     return [
       { type: 'person', at: run.at('app', -18, -47), name: 'Ann', mood: 'calm', size: 48 },
-      { type: 'text', at: [307, 8], text: 'videos', size: 14, align: 'start', isLight: true, alt: '' },
+      { type: 'text', at: [285, 7], text: 'videos', size: 14, align: 'start', isLight: true, alt: '' },
       drawText('app', run.at('app', 0, -10), 'App', { size: 16 }),
       drawNote('app', run.at('app', 0, 10), `${run.params.shardKey} ID % ${countShards(run.view)}`),
       ...getRoleNodes(run.view, 'shard').flatMap((shard, i) => drawRow(run, shard.id, i, getRate(shard))),
