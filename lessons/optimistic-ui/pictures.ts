@@ -1,5 +1,6 @@
 import { delay, inFlight, invoke, message, ms, numbers, run } from '#/course/author';
 import { type PictureRun, picture } from '#/course/author/pictures';
+import { retryArrives } from './comment';
 import * as variants from './scenario';
 
 const PHONE = { node: 'phone', label: 'Your phone' };
@@ -55,8 +56,6 @@ export const label = picture.twoWorlds({
     { of: ANSWER_LOST, expect: numbers({ mislabelled: 1 }) },
   ],
 });
-
-const retryArrives = { type: 'delivered', kind: 'order', nth: 2 } as const;
 
 export const again = picture.timeline({
   variant: variants.deduplicated,

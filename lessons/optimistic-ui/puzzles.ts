@@ -1,16 +1,35 @@
-import { anyOf, definePuzzles, goal, invoke, ms, run, say, sayTiming, second, used } from '#/course/author';
 import {
+  anyOf,
+  definePuzzles,
+  goal,
+  invoke,
+  ms,
+  not,
+  run,
+  say,
+  sayMissed,
+  sayTiming,
+  second,
+  used,
+} from '#/course/author';
+import {
+  commentIsLate,
   falseLabel,
+  givesUp,
   hasForgotten,
   hasLied,
   hasSentNothing,
+  isPostedOnce,
   isPostedTwice,
   isSent,
   isStillSending,
+  isUndisturbed,
   isUnposted,
+  posted,
   saysNotSent,
   saysRefused,
   withTravelTime,
+  wrongGuesses,
 } from './comment';
 import scenario, { answerDropped, commentDropped, faultFree } from './scenario';
 import timeline from './timeline';
@@ -18,6 +37,14 @@ import timeline from './timeline';
 const bothWorldsWork =
   'A retry replaces a lost comment. If only the answer was lost, the server must recognise the key and confirm again.';
 const detectsRepeats = { knobs: { deduplication: 'with the work' } };
+
+const answer = { on: { type: 'sent', kind: 'confirmation' }, name: 'the answer' } as const;
+const answerIsInTime = say(
+  'The answer came {gap} after the comment had left, and your phone waits for 1 s.',
+  run.inOrder({ type: 'sent', kind: 'order' }, { type: 'delivered', kind: 'confirmation' }),
+  not(run.has(givesUp)),
+);
+const commentIsCut = run.has({ type: 'dropped', kind: 'order', reason: 'cut' });
 
 export default definePuzzles(
   {
@@ -32,7 +59,7 @@ export default definePuzzles(
       'What does the label say if no answer comes? When is that false?',
       'Let the comment reach the server, and then lose the answer.',
     ],
-    scenario: withTravelTime,
+    scenario: withTravelTime(150, 750),
     timeline,
     settleUs: 8 * second,
     variant: faultFree,
@@ -46,15 +73,7 @@ export default definePuzzles(
       { when: [saysNotSent], text: '“Not sent” is true', status: 'degraded' },
       { when: [anyOf(hasSentNothing, hasForgotten)], text: 'No label at all', status: 'degraded' },
     ],
-    explanations: [
-      say(
-        'Nothing was lost, only late. For a while, friends saw the comment while your phone said “not sent”.',
-        isSent,
-      ),
-      say(
-        'The server posted the comment, but no answer came within 1 s. Your phone took that silence for a failure.',
-      ),
-    ],
+    explanations: wrongGuesses,
     misses: [
       say('A crashed phone posts nothing. Let it send the comment.', hasSentNothing),
       say(
@@ -63,19 +82,49 @@ export default definePuzzles(
       ),
       sayTiming(
         'The cut stopped the comment itself, so your phone guessed right. Can the cut begin later?',
-        run.has({ type: 'dropped', kind: 'order', reason: 'cut' }),
+        commentIsCut,
       ),
       say(
         'The server never got the comment, so your phone guessed right. Let the comment arrive.',
         isUnposted,
       ),
-      sayTiming(
-        'Both messages crossed while the link wasn’t cut. Drag the cut over the answer.',
-        isSent,
-        used('cut'),
-      ),
-      say('The answer came within 1 s. What does your phone say if it doesn’t?', isSent),
+      sayMissed(answer, '{miss}', not(used('crash'))),
+      say('Your fault hit neither the comment nor its answer.', ...isUndisturbed),
+      answerIsInTime,
     ],
+    harderGoal: {
+      id: 'true-then-false',
+      text: 'Make “not sent” true at first, then false for ever.',
+      when: [run.inOrder(givesUp, posted), saysNotSent, isPostedOnce],
+      system: {
+        scenario: { ...withTravelTime(250, 1450), playbackUsPerSecond: 400 * ms },
+        timeline: { ...timeline, untilUs: 3450 * ms },
+        faultDurationUs: 400 * ms,
+      },
+      start: ['slider 350', 'cut phone server from 550ms to 950ms'],
+      prompt: 'Here, “not sent” is false as soon as it appears. Drag the cut, and set the travel time.',
+      hint: 'Where must the comment be when your phone gives up? And which message would correct the label later?',
+      solution: ['slider 1350', 'cut phone server from 1900ms to 2300ms'],
+      outcomes: [
+        { when: [run.inOrder(posted, givesUp)], text: '“Not sent” was never true', status: 'violated' },
+        { when: [hasLied, isSent], text: 'The answer corrected the label', status: 'violated' },
+        { when: [hasLied], text: '“Not sent” became false', status: 'violated' },
+      ],
+      explanations: [
+        {
+          ...say(
+            'Giving up doesn’t stop a comment that is on its way, and only an answer could have corrected the label.',
+          ),
+          keyMoment: commentIsLate,
+        },
+      ],
+      misses: [
+        sayTiming('Your cut stopped the comment itself, so the label never became false.', commentIsCut),
+        say('The server posted the comment {gap} before your phone gave up.', run.inOrder(posted, givesUp)),
+        answerIsInTime,
+        sayMissed(answer, '{miss}'),
+      ],
+    },
   },
   {
     kind: 'defend',

@@ -1,22 +1,33 @@
-import { anyOf, defineSandbox, invoke, ms, not, now, run, say, second } from '#/course/author';
+import { anyOf, defineSandbox, invoke, keyMoment, ms, not, now, run, say, second } from '#/course/author';
 import {
   falseLabel,
   hasForgotten,
   hasLied,
   hasSentNothing,
+  isPostedOnce,
   isPostedTwice,
   isSent,
   isStillSending,
+  isUndisturbed,
   isUnposted,
+  retryArrives,
   saysNotSent,
   saysRefused,
   withTravelTime,
+  wrongGuesses,
 } from './comment';
 import { deduplicated, faultFree } from './scenario';
 import timeline from './timeline';
 
 const detectsRepeats = now.params({ deduplication: 'with the work' });
 const secondConfirmation = { type: 'sent', kind: 'confirmation', message: 2 } as const;
+const retry = { type: 'sent', kind: 'order', message: 2 } as const;
+const closes = { type: 'persisted', key: 'moved at' } as const;
+const confirmsRepeat = keyMoment(
+  { after: secondConfirmation },
+  'The server confirms the repeat, and doesn’t post it again.',
+  isPostedOnce,
+);
 
 export default defineSandbox({
   replays: 'false-label',
@@ -24,7 +35,7 @@ export default defineSandbox({
   rules: 'Try to make the label lie now.',
   healthy: 'All is well: the label says “sending” until the server answers.',
   scenario: {
-    ...withTravelTime,
+    ...withTravelTime(150, 750),
     playbackUsPerSecond: 240 * ms,
     // A phone that is cut off retries until the end. Even the slowest answer arrives before then.
     stop: { atUs: 5 * second },
@@ -39,9 +50,24 @@ export default defineSandbox({
   timeline,
   settleUs: 6 * second,
   switches: [
-    { id: 'retry', label: 'Keep trying', off: { knobs: { 'after-timeout': 'once' } } },
-    { id: 'keys', label: 'Detect repeats', off: { knobs: { deduplication: 'never' } } },
-    { id: 'key-first', label: 'Check the key first', off: { params: { duplicateReply: 'confirmation' } } },
+    {
+      id: 'retry',
+      label: 'Keep trying',
+      off: { knobs: { 'after-timeout': 'once' } },
+      attack: ['off retry', 'drop confirmation 1 server>phone'],
+    },
+    {
+      id: 'keys',
+      label: 'Detect repeats',
+      off: { knobs: { deduplication: 'never' } },
+      attack: ['off keys', 'drop confirmation 1 server>phone'],
+    },
+    {
+      id: 'key-first',
+      label: 'Check the key first',
+      off: { params: { duplicateReply: 'confirmation' } },
+      attack: ['off key-first', 'cut phone server from 300ms to 800ms', 'action from 900ms'],
+    },
   ],
   outcomes: [
     {
@@ -52,53 +78,105 @@ export default defineSandbox({
     },
     { ...falseLabel, when: [hasLied, saysRefused], text: '“Refused”, but friends see it' },
     falseLabel,
+    { when: [anyOf(hasSentNothing, hasForgotten)], text: 'No lie, but no label either', status: 'uncovered' },
+    { when: [isUnposted, not(saysRefused)], text: 'No lie, but nothing is posted', status: 'uncovered' },
+    { when: isUndisturbed, text: '“Sent” at the first try', status: 'untested' },
+    { when: [isStillSending], text: 'No lie, but still “sending”', status: 'degraded' },
+    { when: [run.has(retry)], text: 'A true label, after a wait', status: 'degraded' },
     { when: [isSent], text: 'Posted once, and “sent” is true', status: 'ok' },
     { when: [saysRefused], text: '“Refused” is true', status: 'ok' },
-    { when: [saysNotSent], text: 'Never posted', status: 'degraded' },
-    { when: [anyOf(hasSentNothing, hasForgotten)], text: 'No label at all', status: 'degraded' },
-    { when: [isStillSending], text: 'Still “sending”', status: 'degraded' },
   ],
   reasons: [
-    say('Your phone tried again, and the server took the repeat for a new comment.', isPostedTwice),
-    say('The server posted one try, and refused another without checking its key.', hasLied, saysRefused),
-    say('Your phone gave up after 1 s of silence, and guessed wrong.', hasLied),
+    {
+      ...say('Your phone tried again, and the server took the repeat for a new comment.', isPostedTwice),
+      keyMoment: keyMoment(
+        { before: retryArrives },
+        'Friends already see the comment, and another copy is arriving.',
+        isPostedOnce,
+      ),
+    },
+    {
+      ...say(
+        'The server posted one try, and refused another without checking its key.',
+        hasLied,
+        saysRefused,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'sent', kind: 'wrong address' } },
+        'The closed server refuses a comment that friends already see.',
+        isPostedOnce,
+        run.has(closes),
+      ),
+    },
+    ...wrongGuesses,
+    say(
+      'Your phone was down, so you couldn’t write the comment. The fixes need a running phone.',
+      hasSentNothing,
+    ),
+    say(
+      'Your phone forgot the comment in its crash. To cover that, it must save the comment before the first try.',
+      hasForgotten,
+    ),
+    say(
+      'Your fault hit neither the comment nor its answer. Try dropping or delaying one of them.',
+      ...isUndisturbed,
+    ),
     {
       ...say(
         'Comments had closed, but the server checked the key first, and answered the repeat as before.',
         isSent,
-        run.inOrder({ type: 'persisted', key: 'moved at' }, secondConfirmation),
+        run.inOrder(closes, secondConfirmation),
       ),
       unreached: 'The sample lacks this pair: drop confirmation 1 server>phone, action from 700ms.',
+      keyMoment: confirmsRepeat,
+    },
+    {
+      ...say(
+        'Your phone said “sending”, and tried again. The server knew the key, and only confirmed the repeat.',
+        isSent,
+        run.has(secondConfirmation),
+      ),
+      keyMoment: confirmsRepeat,
     },
     say(
-      'Your phone said “sending”, and tried again. The server knew the key, and only confirmed the repeat.',
+      'Your phone tried again. By luck, the server accepted only one try: it can’t detect repeats.',
       isSent,
-      run.has(secondConfirmation),
+      run.has(retry),
+      not(detectsRepeats),
     ),
+    say('Your phone said “sending”, and kept trying until an answer came.', isSent, run.has(retry)),
     say(
-      'Your phone said “sending”, and kept trying until an answer came.',
+      'By luck, the answer came within 1 s, before your phone would have given up.',
       isSent,
-      run.has({ type: 'sent', kind: 'order', message: 2 }),
+      now.params({ sends: 'once' }),
     ),
     say('The answer came within 1 s, so your phone needed no retry.', isSent),
     say('Comments closed before yours arrived, and the server said so.', saysRefused),
-    say('Your phone gave up after one try. “Not sent” is true, but it was only a guess.', saysNotSent),
-    say('Your phone was down, so you couldn’t write the comment.', hasSentNothing),
     say(
-      'Your phone crashed, and forgot the comment. A real app must save it, with its key, before the first try.',
-      hasForgotten,
+      '“Not sent” was a lucky guess. Without “Keep trying”, your phone gives up after one try.',
+      saysNotSent,
     ),
     say(
-      'Friends see nothing, and no answer has come. The label is true, because your phone keeps trying.',
+      'Your phone keeps trying, so “sending” is true. But no fix helps until messages get through.',
       isUnposted,
     ),
-    say('Friends see it, but no answer has come. “Sending” claims nothing more.', isStillSending),
+    {
+      ...say(
+        'Friends see the comment, but no answer has come. “Sending” claims nothing more.',
+        isStillSending,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'dropped', kind: 'confirmation' } },
+        'The answer is lost, so the label stays at “sending”.',
+        isStillSending,
+      ),
+    },
   ],
   goals: [
     {
       id: 'sandbox-1',
       text: 'Keep the label at “sending” to the end, while friends read the comment once.',
-      when: [isStillSending, run.counts('shown', 1), not(hasForgotten)],
+      when: [isStillSending, isPostedOnce, not(hasForgotten)],
       hint: 'Let the comment arrive. Then stop every answer, with a cut that begins at the right moment.',
       solution: ['cut phone server from 300ms'],
     },

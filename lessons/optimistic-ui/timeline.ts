@@ -1,7 +1,7 @@
 import { defineTimeline, ms, run } from '#/course/author';
+import { posted } from './comment';
 
 const until = [{ type: 'crashed' }] as const;
-const posted = { type: 'persisted', key: 'ledger' } as const;
 const ends = (observation: 'value' | 'error' | 'timeout') =>
   ({ type: 'completed', node: 'phone', observation }) as const;
 

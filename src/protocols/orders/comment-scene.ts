@@ -14,7 +14,7 @@ const MAX_COMMENTS = 3;
 const LABEL_TONES = { sending: 'waiting', sent: 'ok', 'not sent': 'plain', refused: 'plain' } as const;
 
 /** Returns the centre of a row on a node's screen. Row 0 is the title. */
-const onScreen = (node: string, row: number): Point => [node === 'phone' ? 76 : 344, 110 + 25 * row];
+const onScreen = (node: string, row: number): Point => [node === 'phone' ? 76 : 344, 105 + 25 * row];
 
 function drawScreen(node: string, title: string, comments: readonly Token[]): Mark[] {
   const rows = comments.length > 0 ? comments.slice(0, MAX_COMMENTS) : [{ look: 'ghost' } as const];
@@ -47,13 +47,13 @@ function drawPhone(run: SceneRun, node: NodeView, comment: Comment | undefined):
       ]
     : [];
   const marks: Mark[] = [
-    { type: 'text', at: at('phone'), text: 'Phone', size: 15 },
+    { type: 'text', at: at('phone'), text: 'Phone', size: 16 },
     ...drawScreen('phone', 'you see', rows),
   ];
   const order = Object.values(getNodeState<AppState>(node)?.orders ?? {}).at(-1);
   if (order && order.attempts > 1 && !comment?.falseStatus) {
     const text = `try ${order.attempts}, same key`;
-    marks.push({ type: 'text', at: onScreen('phone', 3.1), text, size: 15, isLight: true });
+    marks.push({ type: 'text', at: onScreen('phone', 3.1), text, size: 16, isLight: true });
   }
   if (comment) {
     const { label, request, shown, falseStatus } = comment;
@@ -74,7 +74,7 @@ function drawPhone(run: SceneRun, node: NodeView, comment: Comment | undefined):
         type: 'text',
         at: onScreen('phone', 3.1),
         text,
-        size: 15,
+        size: 16,
         tone: mark(request, 'plain'),
       });
     }
@@ -100,19 +100,19 @@ function drawServer(run: SceneRun, node: NodeView, hasLabel: boolean): Mark[] {
   const repeatRule = params.deduplication === 'never' ? '' : 'detects repeats';
   const rule = isClosed ? 'closed' : repeatRule;
   const marks: Mark[] = [
-    { type: 'text', at: at('server'), text: 'Server', size: 15 },
-    { type: 'text', at: at('server', 32, -40), align: 'end', text: rule, size: 15, isLight: true },
+    { type: 'text', at: at('server'), text: 'Server', size: 16 },
+    { type: 'text', at: at('server', 32, -40), align: 'end', text: rule, size: 16, isLight: true },
     ...drawScreen('server', title, rows),
   ];
   return marks.map((own) => ({ ...own, node: 'server' }));
 }
 
 export const commentScene: Scene = {
-  size: [420, 204],
+  size: [420, 198],
   maxBend: 24,
   place: () => ({
-    phone: { at: [38, 52], shape: 'circle', size: [56, 56] },
-    server: { at: [384, 52], shape: 'circle', size: [56, 56] },
+    phone: { at: [38, 50], shape: 'circle', size: [60, 60] },
+    server: { at: [384, 50], shape: 'circle', size: [60, 60] },
   }),
 
   draw(run) {
@@ -120,8 +120,8 @@ export const commentScene: Scene = {
     const comment = measureComments(run.history).all.findLast(({ isForgotten }) => !isForgotten);
     const mood = getNodeDisk<OrdersDisk>(server).ledger?.length ? 'pleased' : 'calm';
     const nora: Mark[] = [
-      { type: 'person', at: [246, 179], name: 'Nora', mood, size: 46 },
-      { type: 'text', at: [220, 193], text: 'Nora', size: 15, align: 'end', isLight: true, alt: '' },
+      { type: 'person', at: [246, 174], name: 'Nora', mood, size: 46 },
+      { type: 'text', at: [220, 187], text: 'Nora', size: 16, align: 'end', isLight: true, alt: '' },
     ];
     return [...drawPhone(run, phone, comment), ...drawServer(run, server, comment !== undefined), ...nora];
   },
@@ -130,7 +130,7 @@ export const commentScene: Scene = {
     const replyTone = message.kind === 'confirmation' ? 'ok' : 'waiting';
     const tone = message.kind === 'order' ? 'stored' : replyTone;
     const text = message.kind === 'order' ? 'comment' : getMessageText(commentLabels, message, context);
-    return { text, tone, look: 'solid', size: 15 };
+    return { text, tone, look: 'solid', size: 16 };
   },
 
   describeEvent({ trigger, entries }) {
