@@ -104,7 +104,11 @@ export default definePuzzles(
       text: 'Do it again, with both phones online.',
       when: [hasEverything],
       system: {
-        variant: spacedEdits,
+        variant: {
+          knobs: { offline: 0, latency: 0.6, sam: 5, merge: 'last writer wins' },
+          params: { resendUs: 0 },
+          workload: spacedEdits,
+        },
         slider: 'sam',
         timeline: {
           ...timeline,

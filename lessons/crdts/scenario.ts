@@ -56,15 +56,11 @@ export const editsInTurn = [
 ];
 
 /** The same edits, with room for Sam's before, between and after Kim's. No stop of his slider ties with an event. */
-export const spacedEdits: Variant = {
-  knobs: { offline: 0, latency: 0.6, sam: 5, merge: 'last writer wins' },
-  params: { resendUs: 0 },
-  workload: [
-    createEdit(1500, 'kim', 'remove', 'cheese'),
-    createEdit(3900, 'kim', 'add', 'tea'),
-    { ...createEdit(5000, 'sam', 'add', 'ham'), id: 'sam-adds' },
-  ],
-};
+export const spacedEdits = [
+  createEdit(1500, 'kim', 'remove', 'cheese'),
+  createEdit(3900, 'kim', 'add', 'tea'),
+  { ...createEdit(5000, 'sam', 'add', 'ham'), id: 'sam-adds' },
+];
 
 /** Online, Kim deletes the cheese. After that has reached Sam, he adds cheese again. */
 export const cheeseAgain: Variant = {
