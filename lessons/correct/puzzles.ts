@@ -1,7 +1,9 @@
 import {
+  anyOf,
   crash,
   definePuzzles,
   goal,
+  keyMoment,
   ms,
   not,
   now,
@@ -10,10 +12,21 @@ import {
   say,
   sayTiming,
   second,
+  used,
   withoutNodes,
 } from '#/course/author';
 import scenario from './scenario';
-import { complaint, isEveryOrderSaved, isGreen, isLampMissing, liveShop } from './shop';
+import {
+  complaint,
+  firstNote,
+  hasAbsentCustomers,
+  isGreen,
+  isParcelLost,
+  isParcelMissing,
+  liveShop,
+  losesOrder,
+  lostShip,
+} from './shop';
 
 const [ANN, BEN] = ['customer 0', 'customer 1'];
 const isSaved = (customer: string) => now.stores('shop', 'orders', customer);
@@ -37,17 +50,17 @@ export default definePuzzles(
     ...liveShop,
     variant: { seed: 2, knobs: { incident: 'none' }, params: { metrics: false } },
     healthy: 'Each dot is a customer. All who pay get a lamp, and the dashboard is green.',
-    goal: [isLampMissing, ...isGreen],
+    goal: [isParcelMissing, ...isGreen],
     solution: ['crash warehouse'],
     outcomes: [
       {
-        when: [isLampMissing, ...isGreen],
-        text: 'No errors, but {missing} got no lamp',
+        when: [isParcelMissing, ...isGreen],
+        text: 'No errors, but {missing} paid and got no lamp',
         status: 'violated',
         reaction: complaint,
       },
       {
-        when: [isLampMissing],
+        when: [isParcelMissing],
         text: '{missing} paid and got no lamp',
         status: 'violated',
         reaction: complaint,
@@ -56,10 +69,25 @@ export default definePuzzles(
       { when: isGreen, text: 'All who paid got a lamp', status: 'ok' },
     ],
     explanations: [
-      say(
-        'Not every order reached the warehouse. The shop had the money, so it reported no error.',
-        isEveryOrderSaved,
-      ),
+      {
+        ...say(
+          'The warehouse never got those orders. But the payments had worked, so the shop reported no error.',
+          anyOf(...['cut', 'receiver down'].map((reason) => run.has({ ...lostShip, reason }))),
+        ),
+        keyMoment: keyMoment(
+          { after: firstNote('shop') },
+          'The shop gives up on a paid order, and reports no error.',
+          isParcelLost,
+          ...isGreen,
+        ),
+      },
+      {
+        ...say(
+          'Not every order reached the warehouse. The shop had the money, so it reported no error.',
+          run.has(lostShip),
+        ),
+        keyMoment: losesOrder,
+      },
       {
         ...say(
           'A card was charged, but the shop never saved that order. Its customer had left, so nobody saw an error.',
@@ -70,14 +98,26 @@ export default definePuzzles(
     misses: [
       say(
         'But the dashboard showed errors or timeouts. Can every customer get a “thanks” in time?',
-        isLampMissing,
+        isParcelMissing,
       ),
-      say('Yet all who paid got a lamp. Which part can fail after a customer has paid?', not(...isGreen)),
+      say(
+        'Customers saw errors or had to wait, but all who paid got a lamp. What can fail after the payment?',
+        not(...isGreen),
+      ),
       sayTiming(
-        'No order arrived while the warehouse was down. Can it fail while customers are buying?',
-        run.has({ type: 'crashed', node: 'warehouse' }),
+        'No order was on its way to the warehouse during your fault.',
+        anyOf(used('crash warehouse'), used('cut warehouse')),
       ),
-      say('The dashboard stayed green, but no paid order was lost. Can you lose an order after its payment?'),
+      say(
+        'Customers who are offline pay nothing, so they lose nothing. What can fail after the payment?',
+        hasAbsentCustomers,
+      ),
+      say(
+        'A delay only makes a message late, so every paid order still reached the warehouse.',
+        used('delay'),
+        run.has({ type: 'dropped' }, 0),
+      ),
+      say('Your fault stopped no paid order on its way to the warehouse.'),
     ],
   },
   {

@@ -1,14 +1,56 @@
-import { anyOf, defineSandbox, not, now, run, say } from '#/course/author';
-import { complaint, isEveryOrderSaved, isGreen, isLampMissing, liveShop } from './shop';
+import { allOf, anyOf, defineSandbox, disturbed, keyMoment, not, now, run, say } from '#/course/author';
+import {
+  complaint,
+  firstNote,
+  hasAbsentCustomers,
+  isGreen,
+  isParcelLost,
+  isParcelMissing,
+  liveShop,
+  losesOrder,
+  lostShip,
+} from './shop';
 
+const hasPaidTwice = run.counts('chargedTwice', { atLeast: 1 });
+const hasExtraParcel = run.counts('doubleParcels', { atLeast: 1 });
+const hasKeys = now.params({ deduplicates: true });
 const hasOutbox = now.params({ outbox: true });
+const isCallDisturbed = anyOf(...['charge', 'receipt', 'ship', 'shipped'].map(disturbed));
 const hasCheck = now.params({ metrics: true });
-const paysTwice = run.counts('chargedTwice', { atLeast: 1 });
-const shipsTwice = run.counts('doubleParcels', { atLeast: 1 });
-const isLampLost = run.hasFacts({ mayShip: false });
-const isHarmed = anyOf(paysTwice, shipsTwice, isLampLost);
 const hasLateParcel = run.hasFacts({ hasLateParcel: true });
-const hasAbsentCustomers = run.counts('absent', { atLeast: 1 });
+const hasOverdueParcel = run.hasFacts({ hasOverdueParcel: true });
+const isSaleLost = allOf(
+  not(run.counts('paid', 30)),
+  anyOf(hasAbsentCustomers, run.counts('unanswered', { atLeast: 1 })),
+);
+const isUntested = [...isGreen, not(isCallDisturbed)];
+
+/** Follows the cause of a harm with what the team knows of it. */
+const addDetection = <Reason extends ReturnType<typeof say>>(reason: Reason) => [
+  { ...reason, ...say(`${reason.text} The check shows it.`, ...reason.when, hasCheck) },
+  { ...reason, text: `${reason.text} No check shows it.` },
+];
+
+const chargesAgain = keyMoment(
+  { after: firstNote('payments') },
+  'A repeat has no key, so Payments charges that card again.',
+  hasPaidTwice,
+);
+const chargesSecondTap = keyMoment(
+  { after: { type: 'persisted', key: 'charges', contains: 2 } },
+  'Payments takes a second tap on “Buy” for a new order.',
+  not(hasKeys),
+);
+const shipsAgain = keyMoment(
+  { after: firstNote('warehouse') },
+  'A repeat has no key, so the warehouse ships that order again.',
+  hasExtraParcel,
+);
+const keepsOrder = keyMoment(
+  { after: lostShip },
+  'The warehouse misses an order, but the outbox still has it.',
+  hasOutbox,
+);
 
 export default defineSandbox({
   ...liveShop,
@@ -19,91 +61,151 @@ export default defineSandbox({
   healthy: 'The dashboard shows no errors, and the check finds one charge and one parcel for each order.',
   variant: { seed: 2, knobs: { incident: 'none', outbox: true } },
   switches: [
-    { id: 'outbox', label: 'Outbox', off: { knobs: { outbox: false } } },
-    { id: 'keys', label: 'Keys', off: { knobs: { retries: false } } },
-    { id: 'check', label: 'Check each order', off: { params: { metrics: false } } },
+    {
+      id: 'outbox',
+      label: 'Outbox',
+      off: { knobs: { outbox: false } },
+      attack: ['off outbox', 'crash warehouse'],
+    },
+    {
+      id: 'keys',
+      label: 'Keys',
+      off: { knobs: { retries: false } },
+      attack: ['off keys', 'delay shop payments 1000ms'],
+    },
+    {
+      id: 'check',
+      label: 'Check each order',
+      off: { params: { metrics: false } },
+      attack: ['off check', 'crash warehouse from 2000ms to 9000ms'],
+      isAboutPrice: true,
+    },
   ],
   outcomes: [
     {
-      when: [paysTwice],
-      text: 'Safety fails: {chargedTwice} paid again',
+      when: [hasPaidTwice],
+      text: 'Safety fails: {chargedTwice} paid more than once',
       status: 'violated',
       reaction: { person: 'Ann', mood: 'upset', says: 'My money!' },
     },
     {
-      when: [shipsTwice],
-      text: 'Safety fails: {doubleParcels} got extra lamps',
+      when: [hasExtraParcel],
+      text: 'Safety fails: {doubleParcels} got more than one lamp',
       status: 'violated',
       reaction: { person: 'Ann', mood: 'annoyed', says: 'Another?' },
     },
     {
-      when: [isLampLost],
-      text: 'Liveness fails: {missing} got no lamp',
+      when: [isParcelLost],
+      text: 'Liveness fails: {missing} paid and got no lamp',
+      limit:
+        'if the shop crashes between charging a card and saving the order, that order never reaches the outbox',
       status: 'violated',
       reaction: complaint,
     },
-    { when: [isLampMissing], text: 'Lamps that are paid, but late: {missing}', status: 'degraded' },
+    { when: [isParcelMissing], text: '{missing} paid, and got no lamp so far', status: 'uncovered' },
+    { when: [isSaleLost], text: 'No damage, but only {paid} of 30 bought a lamp', status: 'uncovered' },
+    { when: isUntested, text: 'All who paid got one lamp', status: 'untested' },
+    { when: [hasOverdueParcel, hasCheck], text: 'Lamps were late, and the check saw it', status: 'degraded' },
+    { when: [hasOverdueParcel], text: 'Lamps were late, and no check saw it', status: 'degraded' },
     { when: [not(...isGreen)], text: 'An alarm, but no damage', status: 'degraded' },
-    { when: [hasAbsentCustomers], text: 'No damage, but only {paid} of 30 bought', status: 'degraded' },
+    { when: [hasLateParcel], text: 'Every lamp came, but not all on time', status: 'degraded' },
     { when: isGreen, text: 'All who paid got one lamp', status: 'ok' },
   ],
   reasons: [
+    ...[
+      {
+        ...say(
+          'Without keys, Payments took a repeated charge for a new one.',
+          hasPaidTwice,
+          run.has(firstNote('payments')),
+        ),
+        keyMoment: chargesAgain,
+      },
+      {
+        ...say('Without keys, a second tap on “Buy” became a second order.', hasPaidTwice),
+        keyMoment: chargesSecondTap,
+      },
+      {
+        ...say('The outbox repeated an order, and without keys, each copy was shipped.', hasExtraParcel),
+        keyMoment: shipsAgain,
+      },
+      {
+        ...say(
+          'Without an outbox, an order that misses the warehouse is never sent again.',
+          isParcelLost,
+          not(hasOutbox),
+          run.has(lostShip),
+        ),
+        keyMoment: losesOrder,
+      },
+    ].flatMap(addDetection),
+    {
+      ...say(
+        'A card was charged, but the shop crashed before it saved that order, so no outbox could help.',
+        isParcelLost,
+        hasKeys,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'dropped', kind: 'receipt', reason: 'receiver down' } },
+        'A card is charged, but the shop is down and saves no order.',
+        isParcelMissing,
+      ),
+    },
+    {
+      ...say(
+        'The shop had no receipt in time for a card that was charged, so it never saved that order.',
+        isParcelLost,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'sent', kind: 'error' } },
+        'The shop gives up, and doesn’t know if the card was charged.',
+        not(hasKeys),
+      ),
+    },
     say(
-      'The dashboard is green, and nothing checks the orders. Your customers will know before you do.',
-      isHarmed,
-      ...isGreen,
-      not(hasCheck),
+      'Safety holds. But liveness needs the fault to end: while it lasts, “late” can become “never”.',
+      isParcelMissing,
+    ),
+    say('Not every customer got through to the shop. Neither property promises a sale.', isSaleLost),
+    say(
+      'Your fault hit no charge and no paid order. Try stopping Payments or the warehouse while people buy.',
+      ...isUntested,
     ),
     say(
-      'The dashboard shows trouble, but without the check, you don’t know which orders to repair.',
-      isHarmed,
-      not(hasCheck),
-    ),
-    say(
-      'Without keys, a repeated charge counted again. The check can’t prevent that, but it says whom to refund.',
-      paysTwice,
-    ),
-    say(
-      'Without keys, the warehouse shipped each copy of an order. That causes no error, but the check finds it.',
-      shipsTwice,
-    ),
-    say(
-      'An order never reached the warehouse, and nothing sends it again. The check finds its payment.',
-      isLampLost,
-      isEveryOrderSaved,
-    ),
-    say(
-      'A card was charged, but its order was never saved, so no outbox could help. The check finds the payment.',
-      isLampLost,
-    ),
-    say(
-      'The shop hasn’t forgotten these orders. Late isn’t never, which is why a check needs a deadline.',
-      isLampMissing,
+      'At least one lamp missed the deadline of 4 s. All came in the end, so liveness holds.',
+      hasOverdueParcel,
     ),
     say(
       'The dashboard counted errors or timeouts. Yet each customer who paid has one charge and one lamp.',
       not(...isGreen),
     ),
-    say('Customers who were offline never ordered. Neither property promises a sale.', hasAbsentCustomers),
+    {
+      ...say(
+        'The outbox sent each lost order again until the warehouse confirmed it. Liveness allows a delay.',
+        run.has(lostShip),
+        hasOutbox,
+      ),
+      keyMoment: keepsOrder,
+    },
     say(
-      'The outbox kept each order until the warehouse confirmed it. Some lamps were late, which liveness allows.',
-      hasLateParcel,
-      hasOutbox,
+      'A charge or an order arrived again, but its key made it count only once.',
+      hasKeys,
+      anyOf(run.has(firstNote('payments')), run.has(firstNote('warehouse'))),
     ),
-    say('Each payment has exactly one parcel, so both properties held in this run.'),
+    say('Your fault hit some calls, but each charge and each order still arrived exactly once.'),
   ],
   goals: [
     {
       id: 'sandbox-1',
       text: 'Break safety with a green dashboard.',
-      when: [anyOf(paysTwice, shipsTwice), ...isGreen],
-      hint: 'Switch the keys off. Undo the crash, and delay the link to the warehouse, so that the outbox repeats orders.',
+      when: [anyOf(hasPaidTwice, hasExtraParcel), ...isGreen],
+      hint: 'Switch the keys off. As your only fault, delay the link to the warehouse, so that the outbox repeats orders.',
       solution: ['off keys', 'delay shop warehouse 1000ms'],
     },
     {
       id: 'sandbox-2',
       text: 'With outbox and keys on, lose a paid order.',
-      when: [isLampLost, hasOutbox, now.params({ deduplicates: true })],
+      when: [isParcelLost, hasOutbox, hasKeys],
       hint: 'Delay the link to Payments, and crash the shop while it waits. Customers try again after 4 s, so keep it down for 5 s.',
       solution: ['delay shop payments 1000ms', 'crash shop from 3000ms to 8000ms'],
     },

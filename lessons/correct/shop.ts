@@ -1,6 +1,6 @@
 /** The shop of the opening and the sandbox, and what both ask about its runs. */
 
-import { adapt, ms, run, second, withoutNodes } from '#/course/author';
+import { adapt, keyMoment, ms, run, second, withoutNodes } from '#/course/author';
 import { lossSlider } from '#/protocols/checkout/scenarios/starting-small';
 import scenario from './scenario';
 
@@ -30,6 +30,16 @@ export const liveShop = {
 } as const;
 
 export const isGreen = [run.counts('errors', 0), run.counts('timeouts', 0)];
-export const isLampMissing = run.counts('missing', { atLeast: 1 });
-export const isEveryOrderSaved = run.counts('unsaved', 0);
 export const complaint = { person: 'Ben', mood: 'upset', says: 'My lamp?' } as const;
+
+export const isParcelMissing = run.counts('missing', { atLeast: 1 });
+export const isParcelLost = run.hasFacts({ mayShip: false });
+export const hasAbsentCustomers = run.counts('absent', { atLeast: 1 });
+export const lostShip = { type: 'dropped', kind: 'ship' } as const;
+/** A node writes a note when it first needs a safeguard: a service at a repeat, and the shop usually at a timeout. */
+export const firstNote = (node: string) => ({ type: 'note', node }) as const;
+export const losesOrder = keyMoment(
+  { after: lostShip },
+  'A customer has paid, but the order misses the warehouse.',
+  isParcelMissing,
+);

@@ -2,21 +2,26 @@ import {
   crash,
   definePuzzles,
   goal,
+  keyMoment,
   ms,
   not,
   now,
   restart,
   run,
   say,
+  sayMissed,
   sayTiming,
   second,
+  used,
 } from '#/course/author';
 import brief from './brief';
 import scenario from './scenario';
 import {
   ANN,
   BEN,
+  buyAt,
   CUSTOMERS,
+  crashesBetweenSteps,
   extraLamps,
   getLostLamp,
   hasExtra,
@@ -27,14 +32,20 @@ import {
   isUnshipped,
   liveShop,
   losesMessage,
+  losesOnlyShip,
   NOTIFY_DELAY_US,
+  repeatsShip,
+  saving,
+  shipsTwice,
   shopCrash,
+  shopRestart,
   telling,
 } from './shop';
-import createTimeline from './timeline';
+import createTimeline, { bothOrders } from './timeline';
 
 const [CLEO, DAN] = [3, 4];
 const isBenSkipped = isSkipped(BEN);
+const areBothMissing = run.counts('missing', 2);
 const isWarehouseUp = now.node('warehouse', { status: 'running' });
 const losesConfirmation = { type: 'dropped', kind: 'shipped' } as const;
 
@@ -71,14 +82,20 @@ export default definePuzzles(
       { when: [hasParcel(BEN)], text: 'Ben gets his lamp', status: 'ok' },
     ],
     explanations: [
-      say(
-        'The shop saved his order, and crashed before it told the warehouse. A restart doesn’t finish that job.',
-        run.has(telling(BEN), 0),
-      ),
-      say(
-        'The warehouse never got the message, and the shop sends it only once. Can a crash of the shop do the same?',
-        losesMessage,
-      ),
+      {
+        ...say(
+          'The shop saved his order, and crashed before it told the warehouse. A restart doesn’t finish that job.',
+          run.has(telling(BEN), 0),
+        ),
+        keyMoment: crashesBetweenSteps('Ben', BEN),
+      },
+      {
+        ...say(
+          'The shop saved his order, but its “ship” never reached the warehouse. Nothing sends it again.',
+          losesMessage,
+        ),
+        keyMoment: losesOnlyShip('Ben', BEN),
+      },
     ],
     misses: [
       say(
@@ -90,21 +107,75 @@ export default definePuzzles(
         run.has({ type: 'dropped', kind: 'order', message: 2, reason: 'dropped manually' }),
       ),
       sayTiming(
-        'His order never reached the shop, so nothing was saved. Can your fault begin after the save?',
+        'Your fault stopped his order before the shop could save it and take his money.',
         not(isSaved(BEN)),
       ),
-      sayTiming(
-        'The shop was running from his save to his “ship”. Can the crash begin between the two?',
-        run.has(shopCrash),
+      sayTiming('The shop crashed {gap} after it had sent his “ship”.', run.inOrder(telling(BEN), shopCrash)),
+      sayTiming('The shop was back {gap} before his order arrived.', run.inOrder(shopRestart, saving(BEN))),
+      say(
+        'A delay only makes a message late. His “ship” still reached the warehouse.',
+        used('delay warehouse'),
       ),
-      sayTiming(
-        'The warehouse was running when his “ship” arrived. Can it be down at that moment?',
-        run.has({ type: 'crashed', node: 'warehouse' }),
-      ),
-      sayTiming(
-        'His order was saved, and his “ship” reached the warehouse. Can you stop only the second step?',
-      ),
+      sayMissed({ on: telling(BEN), name: 'his “ship”' }, '{miss}'),
+      say('The link loses only some messages, and his “ship” got through.', used('slider')),
+      say('Nothing stopped his “ship” on its way from the shop to the warehouse.'),
     ],
+    harderGoal: {
+      id: 'both-lamps',
+      text: 'Lose both paid orders in one crash.',
+      when: [areBothMissing],
+      system: {
+        // The customers share a node, so Ben can order only once Ann has her answer or has given up.
+        variant: { knobs: { down: 0 }, params: { notifyDelayUs: 380 * ms, customerTimeoutUs: 800 * ms } },
+        scenario: { ...liveShop, workload: [500, 1300].map(buyAt) },
+        timeline: bothOrders,
+      },
+      start: ['crash shop from 850ms to 1150ms', 'delay customers shop 600ms from 1530ms to 1830ms'],
+      prompt: 'This crash loses only Ann’s lamp. Drag it, and the delay on the customers’ link.',
+      hint: 'Both orders must be saved but unsent at the same moment. Whose order has to arrive later?',
+      solution: ['crash shop from 1590ms to 1890ms', 'delay customers shop 600ms from 480ms to 780ms'],
+      outcomes: [
+        { when: [areBothMissing], text: 'Both have paid, and get no lamp', status: 'violated' },
+        ...CUSTOMERS.map(
+          ({ name, number }) =>
+            ({ when: isUnshipped(number), text: `Only ${name}’s lamp is lost`, status: 'violated' }) as const,
+        ),
+        { when: [not(isAnyMissing)], text: 'No paid lamp is lost', status: 'ok' },
+      ],
+      explanations: [
+        {
+          ...say(
+            'One crash loses every order that is between the two steps. The busier the shop, the more it loses.',
+          ),
+          keyMoment: keyMoment(
+            { after: shopCrash },
+            'Both orders are saved, and neither “ship” has left.',
+            run.counts('paid', 2),
+            run.has({ type: 'sent', kind: 'ship' }, 0),
+          ),
+        },
+      ],
+      misses: [
+        ...CUSTOMERS.map(({ name, number }) =>
+          sayTiming(
+            `${name}’s order arrived while the shop was down, so ${name} paid nothing.`,
+            not(isSaved(number)),
+          ),
+        ),
+        sayTiming(
+          'Ann’s “ship” left {gap} before Ben’s order arrived, so the two were never unsent together.',
+          run.inOrder(telling(ANN), saving(BEN)),
+        ),
+        sayTiming(
+          'Both orders were unsent together, but Ann’s “ship” left {gap} before the crash.',
+          run.inOrder(telling(ANN), shopCrash),
+        ),
+        sayTiming(
+          'The crash came {gap} before Ben’s order, which the restarted shop handled as usual.',
+          run.inOrder(shopCrash, saving(BEN)),
+        ),
+      ],
+    },
   },
   brief,
   {
@@ -130,29 +201,30 @@ export default definePuzzles(
     outcomes: [
       ...extraLamps,
       { when: [run.counts('paid', 0)], text: 'No order, so no lamp', status: 'degraded' },
-      {
-        when: [isAnyMissing],
-        text: 'Lamps that still wait in the outbox: {missing}',
-        status: 'degraded',
-      },
+      { when: [areBothMissing], text: 'Both orders still wait in the outbox', status: 'degraded' },
+      { when: [isAnyMissing], text: 'A paid order still waits in the outbox', status: 'degraded' },
       { when: [run.counts('missing', 0)], text: 'Every saved order got one lamp', status: 'ok' },
     ],
-    explanations: [
-      say(
-        'Nothing from the warehouse was lost. But the shop repeated “ship” before the confirmation had arrived.',
-        run.has(losesConfirmation, 0),
-      ),
-      say(
-        'The shop had no confirmation, so it sent “ship” again. The warehouse shipped each copy that arrived.',
-      ),
-    ],
+    explanations: CUSTOMERS.flatMap(({ name, number }) =>
+      [
+        say(
+          `The shop repeated ${name}’s “ship” before the confirmation could arrive. The warehouse shipped each copy.`,
+          shipsTwice(number),
+          run.has(losesConfirmation, 0),
+        ),
+        say(
+          `The shop had no confirmation, so it sent ${name}’s “ship” again. The warehouse shipped each copy.`,
+          shipsTwice(number),
+        ),
+      ].map((reason) => ({ ...reason, keyMoment: repeatsShip(name, number) })),
+    ),
     misses: [
       sayTiming(
         'The shop got no order, so it has nothing to repeat. Let a customer pay first.',
         run.counts('paid', 0),
       ),
       sayTiming(
-        'Nothing is forgotten now, only late. Can a “ship” arrive, and still be repeated?',
+        'Your fault keeps “ship” from the warehouse. For two lamps, it has to arrive twice.',
         isAnyMissing,
       ),
       sayTiming(

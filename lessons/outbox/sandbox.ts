@@ -1,30 +1,39 @@
-import { anyOf, defineSandbox, ms, not, run, say, second } from '#/course/author';
+import { anyOf, defineSandbox, disturbed, keyMoment, ms, not, run, say, second } from '#/course/author';
 import {
   ANN,
+  arrival,
   BEN,
   CUSTOMERS,
+  crashesBetweenSteps,
   extraLamps,
   getLostLamp,
   hasExtra,
   hasOutbox,
+  hasParcel,
   isAnyMissing,
   isSkipped,
   isUnshipped,
   liveShop,
   losesMessage,
+  losesOnlyShip,
   NOTIFY_DELAY_US,
+  repeatsShip,
   saving,
+  shipsTwice,
   shopCrash,
+  shopRestart,
   telling,
 } from './shop';
 import createTimeline from './timeline';
 
 const timeline = createTimeline(BEN, 2800);
 
-const arrival = (number: number) => ({ type: 'delivered', kind: 'ship', contains: number }) as const;
 const isAnnIgnored = [...isUnshipped(ANN), run.has(arrival(ANN))];
 const isAllSaved = run.counts('paid', 2);
 const isAllThanked = run.has({ type: 'completed', outcome: 'ok' }, 2);
+const wasInterrupted = run.hasFacts({ wasInterrupted: true });
+const hasRepeated = run.has({ type: 'sent', kind: 'ship' }, { atLeast: 3 });
+const isUntested = not(anyOf(wasInterrupted, hasRepeated, disturbed('ship'), disturbed('shipped')));
 
 export default defineSandbox({
   replays: 'keep-bens-money',
@@ -46,9 +55,24 @@ export default defineSandbox({
   // Here the bar decides, and not one message.
   timeline: { ...timeline, arrows: timeline.arrows.filter(({ isDeciding }) => !isDeciding) },
   switches: [
-    { id: 'outbox', label: 'Outbox', off: { knobs: { notification: 'after saving' } } },
-    { id: 'ignore', label: 'Ignore repeats', off: { knobs: { deduplicates: false } } },
-    { id: 'numbers', label: 'Keep every number', off: { params: { remembersOnlyHighest: true } } },
+    {
+      id: 'outbox',
+      label: 'Outbox',
+      off: { knobs: { notification: 'after saving' } },
+      attack: ['off outbox', 'crash shop'],
+    },
+    {
+      id: 'ignore',
+      label: 'Ignore repeats',
+      off: { knobs: { deduplicates: false } },
+      attack: ['off ignore', 'drop shipped 1 warehouse>shop'],
+    },
+    {
+      id: 'numbers',
+      label: 'Keep every number',
+      off: { params: { remembersOnlyHighest: true } },
+      attack: ['off numbers', 'cut shop warehouse from 900ms to 1800ms'],
+    },
   ],
   outcomes: [
     ...extraLamps,
@@ -57,53 +81,85 @@ export default defineSandbox({
       ...getLostLamp(name),
       when: [...isUnshipped(number), not(hasOutbox)],
     })),
-    { when: [isAnyMissing], text: 'Lamps that still wait in the outbox: {missing}', status: 'degraded' },
-    { when: [not(isAllSaved)], text: 'The shop sold {paid} of 2 lamps', status: 'degraded' },
-    { when: [not(isAllThanked)], text: 'Both lamps ship, but a reply is missing', status: 'degraded' },
+    { when: [isAnyMissing], text: 'Not every paid lamp has shipped yet', status: 'uncovered' },
+    { when: [not(isAllSaved)], text: 'The shop sold {paid} of 2 lamps', status: 'uncovered' },
+    {
+      when: [not(isAllThanked), not(wasInterrupted)],
+      text: 'Both lamps ship, but a “thanks” is missing',
+      status: 'uncovered',
+    },
+    { when: [isUntested], text: 'Ann and Ben get one lamp each', status: 'untested' },
+    { when: [wasInterrupted], text: 'Both lamps ship, but a “thanks” is missing', status: 'degraded' },
+    { when: [hasRepeated], text: 'One lamp each, with extra messages', status: 'degraded' },
     { when: [isAllThanked], text: 'Ann and Ben get one lamp each', status: 'ok' },
   ],
   reasons: [
+    ...CUSTOMERS.map(({ name, number }) => ({
+      ...say(
+        `The outbox had no confirmation, so it sent ${name}’s “ship” again. The warehouse shipped each copy.`,
+        shipsTwice(number),
+      ),
+      keyMoment: repeatsShip(name, number),
+    })),
+    {
+      ...say(
+        'Ann’s #1 arrived after Ben’s #2. The warehouse keeps only its highest number, so it took #1 for a repeat.',
+        ...isAnnIgnored,
+      ),
+      keyMoment: keyMoment(
+        { before: arrival(ANN) },
+        'Ann’s #1 is arriving, but the highest number is already #2.',
+        hasParcel(BEN),
+        not(hasParcel(ANN)),
+      ),
+    },
     say(
-      'The outbox had no confirmation, so it sent “ship” again. The warehouse shipped each copy.',
-      hasExtra,
-    ),
-    say(
-      'Ann’s #1 arrived after Ben’s #2. The warehouse keeps only its highest number, so it took #1 for a repeat.',
-      ...isAnnIgnored,
-    ),
-    say(
-      'A “ship” stays on the shop’s disk until it is confirmed. So it is late, but not forgotten.',
+      'No paid order is lost. But the outbox can’t finish until your fault lets “ship” through.',
       isAnyMissing,
       hasOutbox,
     ),
     ...CUSTOMERS.flatMap(({ name, number }) => [
-      say(
-        `The shop saved ${name}’s order, and crashed before it sent “ship”. Nothing remembers that step.`,
-        ...isUnshipped(number),
-        run.has(telling(number), 0),
-      ),
-      say(
-        `${name}’s “ship” never arrived, and without an outbox, the shop sends it only once.`,
-        ...isUnshipped(number),
-      ),
+      {
+        ...say(
+          `The shop saved ${name}’s order, and crashed before it sent “ship”. Nothing remembers that step.`,
+          ...isUnshipped(number),
+          run.has(telling(number), 0),
+        ),
+        keyMoment: crashesBetweenSteps(name, number),
+      },
+      {
+        ...say(
+          `${name}’s “ship” never arrived, and without an outbox, the shop sends it only once.`,
+          ...isUnshipped(number),
+        ),
+        keyMoment: losesOnlyShip(name, number),
+      },
     ]),
     say(
       'An order that never reaches the shop takes no money. An outbox protects only saved orders.',
       not(isAllSaved),
     ),
-    ...CUSTOMERS.map(({ name, number }) =>
-      say(
-        `The shop crashed after saving ${name}’s order. It restarted, found “ship” in the outbox, and sent it.`,
+    ...CUSTOMERS.map(({ name, number }) => ({
+      ...say(
+        `The shop crashed after saving ${name}’s order. It restarted, and found “ship” in the outbox.`,
         run.inOrder(saving(number), shopCrash),
         run.inOrder(shopCrash, telling(number)),
       ),
+      keyMoment: keyMoment(
+        { after: telling(number) },
+        `The shop is back, and sends ${name}’s “ship” from the outbox.`,
+        hasOutbox,
+        run.has(shopRestart),
+      ),
+    })),
+    say(
+      'A customer got no answer in time. The fixes cover only the messages to the warehouse.',
+      not(isAllThanked),
     ),
     say(
-      'A customer got no answer in time. The outbox repeats only its messages to the warehouse.',
-      not(isAllThanked),
-      hasOutbox,
+      'Every “ship” left and arrived on time. Try stopping one, or crash the shop just after a save.',
+      isUntested,
     ),
-    say('A customer got no answer in time, but each “ship” reached the warehouse.', not(isAllThanked)),
     say(
       'The outbox repeated a “ship” that had arrived. The warehouse knew its number, and only confirmed it.',
       anyOf(...CUSTOMERS.map(({ number }) => run.has(arrival(number), { atLeast: 2 }))),
@@ -112,14 +168,18 @@ export default defineSandbox({
       'A “ship” was lost. But the outbox keeps sending, and one copy for each order arrived.',
       losesMessage,
     ),
-    say('Each “ship” reached the warehouse once.'),
+    say(
+      'Each “ship” arrived at the first try. That was luck: without an outbox, there is no second try.',
+      not(hasOutbox),
+    ),
+    say('Your fault hit a “ship” or its confirmation, but each order reached the warehouse exactly once.'),
   ],
   goals: [
     {
       id: 'sandbox-1',
       text: 'Ship twice, and lose no message.',
       when: [hasExtra, run.has({ type: 'dropped' }, 0)],
-      hint: 'Switch off “Ignore repeats”, and undo the crash. Delay the link to the warehouse, so that the confirmation is late.',
+      hint: 'Switch off “Ignore repeats”. As your only fault, delay the link to the warehouse, so that the confirmation is late.',
       solution: ['off ignore', 'delay shop warehouse 400ms'],
     },
     {

@@ -1,6 +1,6 @@
 /** The shop of the Live puzzles and the sandbox, and what they ask about its runs. */
 
-import { adapt, ms, not, now, run } from '#/course/author';
+import { adapt, keyMoment, ms, not, now, run } from '#/course/author';
 import scenario from './scenario';
 
 export const [ANN, BEN] = [1, 2];
@@ -9,13 +9,15 @@ export const CUSTOMERS = [
   { name: 'Ann', number: ANN },
 ] as const;
 
+export const buyAt = (atMs: number) => ({
+  at: atMs * ms,
+  node: 'customers',
+  op: { f: 'buy', value: 'lamp' },
+});
+
 export const liveShop = adapt(scenario, {
   scene: 'two-parcels',
-  workload: [500, 1500].map((atMs) => ({
-    at: atMs * ms,
-    node: 'customers',
-    op: { f: 'buy', value: 'lamp' },
-  })),
+  workload: [500, 1500].map(buyAt),
   tryStartUs: 450 * ms,
   stop: { atUs: 3700 * ms },
   playbackUsPerSecond: 240 * ms,
@@ -28,7 +30,9 @@ export const saving = (number: number) => ({ type: 'persisted', key: 'orders', c
 export const telling = (number: number) => ({ type: 'sent', kind: 'ship', contains: number }) as const;
 export const shipping = (number: number) =>
   ({ type: 'persisted', key: 'parcels', contains: number }) as const;
+export const arrival = (number: number) => ({ type: 'delivered', kind: 'ship', contains: number }) as const;
 export const shopCrash = { type: 'crashed', node: 'shop' } as const;
+export const shopRestart = { type: 'restarted', node: 'shop' } as const;
 
 export const hasOutbox = now.params({ notification: 'outbox' });
 export const hasParcel = (number: number) => now.stores('warehouse', 'parcels', number);
@@ -36,6 +40,7 @@ export const isSaved = (number: number) => now.stores('shop', 'orders', number);
 export const isUnshipped = (number: number) => [isSaved(number), not(hasParcel(number))];
 export const isSkipped = (number: number) => [now.stores('shop', 'sent', number), not(hasParcel(number))];
 export const hasExtra = run.counts('extra', { atLeast: 1 });
+export const shipsTwice = (number: number) => run.has(shipping(number), { atLeast: 2 });
 export const isAnyMissing = run.counts('missing', { atLeast: 1 });
 export const losesMessage = run.has({ type: 'dropped', kind: 'ship' });
 
@@ -49,9 +54,32 @@ export const getLostLamp = (person: string) =>
 export const extraLamps = CUSTOMERS.map(
   ({ name, number }) =>
     ({
-      when: [run.has(shipping(number), { atLeast: 2 })],
+      when: [shipsTwice(number)],
       text: '{parcels} lamps were sent, {extra} too many',
       status: 'violated',
       reaction: { person: name, mood: 'annoyed', says: 'I ordered only one!' },
     }) as const,
 );
+
+export const crashesBetweenSteps = (name: string, number: number) =>
+  keyMoment(
+    { after: shopCrash },
+    `${name}’s order is saved, but the shop crashes before “ship”.`,
+    isSaved(number),
+    run.has(telling(number), 0),
+  );
+
+export const losesOnlyShip = (name: string, number: number) =>
+  keyMoment(
+    { after: { type: 'dropped', kind: 'ship', message: number } },
+    `${name}’s order is saved, but its only “ship” is lost.`,
+    ...isUnshipped(number),
+    not(hasOutbox),
+  );
+
+export const repeatsShip = (name: string, number: number) =>
+  keyMoment(
+    { after: { ...telling(number), nth: 2 } },
+    `${name}’s “ship” isn’t confirmed, so the shop sends it again.`,
+    not(now.stores('shop', 'sent', number)),
+  );

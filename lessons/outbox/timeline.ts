@@ -1,5 +1,7 @@
 import { defineTimeline, ms, not, now, run } from '#/course/author';
 import {
+  ANN,
+  arrival,
   CUSTOMERS,
   hasExtra,
   hasOutbox,
@@ -52,12 +54,12 @@ export default function createTimeline(orderNumber: number, untilMs: number) {
       },
       { on: shipping(number), label: 'again', tone: 'harm', when: [hasExtra] },
       {
-        on: { type: 'delivered', kind: 'ship', contains: number, nth: 2 },
+        on: { ...arrival(number), nth: 2 },
         label: 'ignores',
         when: [now.params({ deduplicates: true })],
       },
       {
-        on: { type: 'delivered', kind: 'ship', contains: number },
+        on: arrival(number),
         label: `ignores ${name}`,
         tone: 'harm',
         when: [not(hasParcel(number))],
@@ -65,3 +67,18 @@ export default function createTimeline(orderNumber: number, untilMs: number) {
     ]),
   });
 }
+
+/** Shows the time between the two steps for both orders. */
+export const bothOrders = defineTimeline({
+  ...createTimeline(ANN, 2100),
+  arrows: [
+    { on: { type: 'sent', kind: 'order' }, isDeciding: true },
+    { on: { type: 'sent', kind: 'ship' }, label: 'ship', isDeciding: true },
+  ],
+  bars: CUSTOMERS.map(({ name, number }) => ({
+    from: saving(number),
+    until: [telling(number), { type: 'crashed' }],
+    label: name,
+    tone: 'waiting',
+  })),
+});

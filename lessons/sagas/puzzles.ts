@@ -2,6 +2,7 @@ import {
   crash,
   definePuzzles,
   goal,
+  keyMoment,
   lose,
   message,
   ms,
@@ -10,17 +11,29 @@ import {
   restart,
   run,
   say,
+  sayMissed,
   sayTiming,
+  used,
 } from '#/course/author';
 import brief from './brief';
-import { hasSiteCrashed, isUndone, keeps, onlyFlight, onlyHotel } from './conditions';
-import scenario, { shortTrip } from './scenario';
+import {
+  givesUp,
+  hasSiteCrashed,
+  isDisturbed,
+  isUndone,
+  keeps,
+  onlyFlight,
+  onlyHotel,
+  siteCrash,
+  wasTold,
+} from './conditions';
+import scenario, { createLinks, shortTrip } from './scenario';
 import timeline from './timeline';
 
 const withoutUndo = { knobs: { late: 0, 'hotel-full': false, compensates: false } };
 const nothing = { when: [keeps()], text: 'Nothing is booked', status: 'ok' } as const;
 const bothUnknown = {
-  when: [keeps('flight', 'hotel'), run.hasFacts({ answer: 'failed' })],
+  when: [keeps('flight', 'hotel'), wasTold('failed')],
   text: '“Failed”, but both are booked',
   status: 'violated',
   reaction: { person: 'Nora', mood: 'annoyed', says: 'Why the bill?' },
@@ -28,6 +41,14 @@ const bothUnknown = {
 const undoesNothing = say(
   'The site told Nora “failed”, but never sent “cancel”. An error undoes no booking.',
   now.params({ compensates: false }),
+);
+const hotelRequest = { type: 'sent', kind: 'transaction', to: 'hotel' } as const;
+const lostHotelRequest = { ...hotelRequest, type: 'dropped' } as const;
+const hotelReply = { type: 'sent', kind: 'done', from: 'hotel' } as const;
+const losesHotelReply = keyMoment(
+  { after: { ...hotelReply, type: 'dropped' } },
+  'The room is booked, but the hotel’s answer is lost.',
+  keeps('flight', 'hotel'),
 );
 
 export default definePuzzles(
@@ -56,20 +77,42 @@ export default definePuzzles(
         text: 'Booked, but Nora doesn’t know',
         status: 'degraded',
       },
-      { when: [keeps('flight', 'hotel')], text: 'The whole trip', status: 'ok' },
+      { when: [keeps('flight', 'hotel')], text: 'Nora has her whole trip', status: 'ok' },
     ],
     explanations: [
-      say(
-        'The flight was already booked when the second step failed, and nothing undoes it.',
-        run.has({ type: 'sent', to: 'hotel' }),
-      ),
-      say(
-        'The site crashed before it asked the hotel. But the airline did book, and nothing undoes that.',
-        hasSiteCrashed,
-      ),
-      say(
-        'The site got no answer from the airline in time, and never asked the hotel. But the airline did book.',
-      ),
+      {
+        ...say(
+          'The flight was already booked when the second step failed, and nothing undoes it.',
+          run.has({ type: 'sent', to: 'hotel' }),
+        ),
+        keyMoment: keyMoment(
+          { after: lostHotelRequest },
+          'The flight is booked, but “book” doesn’t reach the hotel.',
+          keeps('flight'),
+        ),
+      },
+      {
+        ...say(
+          'The site crashed before it asked the hotel. But the airline did book, and nothing undoes that.',
+          hasSiteCrashed,
+        ),
+        keyMoment: keyMoment(
+          { after: siteCrash },
+          'The site crashes. It has asked the airline, but not the hotel.',
+          run.has({ type: 'sent', to: 'flight' }),
+          run.has(hotelRequest, 0),
+        ),
+      },
+      {
+        ...say(
+          'The site got no answer from the airline in time, and never asked the hotel. But the airline did book.',
+        ),
+        keyMoment: keyMoment(
+          { before: { type: 'timer fired' } },
+          'The site’s 1 s is running out, with no answer from the airline.',
+          run.has({ type: 'delivered', to: 'site' }, 0),
+        ),
+      },
     ],
     misses: [
       say(
@@ -80,9 +123,43 @@ export default definePuzzles(
         'The site gave up, but the hotel did book. That is a bug too. Can you stop the request itself?',
         ...bothUnknown.when,
       ),
-      sayTiming('The site crashed after it had asked the hotel. Can it crash earlier?', hasSiteCrashed),
-      say('Both answers came within the site’s timeout of 1 s. Can you make one step fail?'),
+      sayTiming(
+        'The site crashed {gap} after its “book” had left for the hotel.',
+        run.inOrder(hotelRequest, siteCrash),
+      ),
+      sayTiming(
+        'The trip began only after the site’s restart, so your crash hit no step.',
+        run.inOrder(siteCrash, hotelRequest),
+      ),
+      sayMissed({ on: hotelRequest, name: 'the request for the room' }, '{miss}', not(used('delay'))),
+      say('Each answer still came within the site’s 1 s. And a late “book” still books.', isDisturbed),
+      say('Your fault hit no request and no answer.'),
     ],
+    harderGoal: {
+      id: 'failed-but-booked',
+      text: 'Get both booked, but make the site say “failed”.',
+      when: bothUnknown.when,
+      system: { scenario: { ...shortTrip, links: createLinks(170 * ms), playbackUsPerSecond: 200 * ms } },
+      start: ['cut site hotel from 150ms'],
+      prompt: 'With this cut, the site says “failed”, but the hotel never books. Drag the cut.',
+      hint: 'Two messages cross this link. Which does the hotel need, and which does the site need?',
+      solution: ['cut site hotel from 600ms'],
+      explanations: [
+        {
+          ...say(
+            'To the site, a lost answer looks just like a lost request. A step that “failed” may have run.',
+          ),
+          keyMoment: losesHotelReply,
+        },
+      ],
+      misses: [
+        sayTiming(
+          'Your cut stopped the request itself, so the hotel had nothing to book.',
+          run.has(lostHotelRequest),
+        ),
+        sayMissed({ on: hotelReply, name: 'the hotel’s answer' }, '{miss}'),
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -129,6 +206,15 @@ export default definePuzzles(
           ),
         ],
         success: 'The hotel might have booked, so the site cancelled both steps.',
+        keyMoments: [
+          keyMoment(
+            { before: { type: 'delivered', kind: 'compensation', to: 'hotel' } },
+            'The silent hotel did book, and “cancel” is on its way.',
+            keeps('flight', 'hotel'),
+          ),
+          givesUp,
+          losesHotelReply,
+        ],
       },
       {
         title: 'Hotel is full',
@@ -141,6 +227,19 @@ export default definePuzzles(
           say('The only “cancel” got lost. An undo is a message like any other.', keeps('flight')),
         ],
         success: 'The first “cancel” got lost, and the second freed the seat.',
+        keyMoments: [
+          keyMoment(
+            { before: { type: 'delivered', kind: 'compensation', message: 2 } },
+            'The airline hasn’t confirmed, so here comes “cancel” again.',
+            keeps('flight'),
+          ),
+          keyMoment(
+            { after: { type: 'dropped', kind: 'compensation' } },
+            '“Cancel” is lost, and the flight is still booked.',
+            keeps('flight'),
+          ),
+          givesUp,
+        ],
       },
     ],
     outcomes: [onlyFlight, nothing, bothUnknown, onlyHotel],

@@ -1,5 +1,15 @@
-import { anyOf, defineSandbox, ms, not, now, run, say } from '#/course/author';
-import { hasSiteCrashed, isUndone, keeps, onlyFlight } from './conditions';
+import { anyOf, defineSandbox, keyMoment, ms, not, now, run, say, sayTiming } from '#/course/author';
+import {
+  givesUp,
+  hasSiteCrashed,
+  isDisturbed,
+  isUndone,
+  keeps,
+  onlyFlight,
+  onlyHotel,
+  siteCrash,
+  wasTold,
+} from './conditions';
 import { shortTrip } from './scenario';
 import timeline from './timeline';
 
@@ -9,7 +19,12 @@ const isAbandoned = [
   hasSiteCrashed,
   anyOf(now.params({ keepsLog: false }), now.params({ compensates: false })),
 ];
-const wasTold = (answer: string) => run.hasFacts({ answer });
+const COMPANIES = Object.entries({ flight: 'airline', hotel: 'hotel' });
+const arrival = (kind: string, to: string) => ({ type: 'delivered', kind, to }) as const;
+const cancelsFirst = (to: string) => run.inOrder(arrival('compensation', to), arrival('transaction', to));
+const hasTombstones = now.params({ remembersCompensations: true });
+const hasNoAnswer = run.hasFacts({ answer: null });
+const isUntested = [wasTold('booked'), not(isDisturbed)];
 const isOvertaken = [wasTold('cancelled'), run.counts('booked', { atLeast: 1 })];
 const undoesWholeTrip = [
   hasSiteCrashed,
@@ -28,67 +43,161 @@ export default defineSandbox({
   slider: 'late',
   timeline: { ...timeline, untilUs: 2400 * ms },
   switches: [
-    { id: 'cancel', label: 'Compensations', off: { knobs: { compensates: false } } },
-    { id: 'tombstones', label: 'Tombstones', off: { knobs: { remembers: false } } },
-    { id: 'log', label: 'Site’s log', off: { knobs: { log: false } } },
+    {
+      id: 'cancel',
+      label: 'Compensations',
+      off: { knobs: { compensates: false } },
+      attack: ['off cancel', 'crash hotel from 0ms to 1000ms'],
+    },
+    {
+      id: 'tombstones',
+      label: 'Tombstones',
+      off: { knobs: { remembers: false } },
+      attack: [
+        'off tombstones',
+        'delay site hotel 1000ms from 200ms to 350ms',
+        'crash site from 400ms to 600ms',
+      ],
+    },
+    {
+      id: 'log',
+      label: 'Site’s log',
+      off: { knobs: { log: false } },
+      attack: ['off log', 'crash site from 190ms to 600ms'],
+    },
   ],
   outcomes: [
     { ...onlyFlight, when: [...onlyFlight.when, isBroken] },
     { ...onlyFlight, when: [...onlyFlight.when, ...isAbandoned] },
+    { ...onlyHotel, when: [...onlyHotel.when, isBroken] },
+    { when: [isBroken, keeps()], text: 'A cancelled trip was booked for a while', status: 'violated' },
     {
       when: [isBroken],
-      text: 'A failed trip had a booking left',
+      text: 'The trip failed, but both are booked',
       status: 'violated',
       reaction: { person: 'Nora', mood: 'annoyed', says: 'Why the bill?' },
     },
-    { when: [wasTold('booked')], text: 'The whole trip', status: 'ok' },
     {
-      when: [keeps(), anyOf(wasTold('cancelled'), wasTold('failed'))],
-      text: 'Nothing stays booked',
-      status: 'ok',
+      when: [hasNoAnswer, keeps('flight', 'hotel')],
+      text: 'Both are booked, but Nora isn’t told',
+      status: 'uncovered',
     },
-    { when: [keeps()], text: 'No booking, and no answer', status: 'degraded' },
-    { when: [keeps('flight', 'hotel')], text: 'Both booked, but no answer', status: 'degraded' },
-    { when: [not(keeps())], text: 'Half a trip, for now', status: 'degraded' },
+    { when: [hasNoAnswer, not(keeps())], text: 'Half a trip, until the fault ends', status: 'uncovered' },
+    {
+      when: [hasNoAnswer, not(isUndone)],
+      text: 'Nothing is booked, and Nora has no answer',
+      status: 'uncovered',
+    },
+    { when: isUntested, text: 'Nora has her whole trip', status: 'untested' },
+    { when: [hasNoAnswer], text: 'All is undone, but Nora isn’t told', status: 'degraded' },
+    { when: [keeps()], text: 'No trip, and nothing stays booked', status: 'degraded' },
+    { when: [wasTold('booked')], text: 'Nora has her whole trip', status: 'ok' },
   ],
   reasons: [
+    ...COMPANIES.map(([to, name]) => ({
+      ...say(
+        `“Cancel” came first, and left no tombstone. So the ${name} took the late “book” for a new trip.`,
+        isBroken,
+        cancelsFirst(to),
+        not(hasTombstones),
+      ),
+      keyMoment: keyMoment(
+        { after: arrival('compensation', to) },
+        `“Cancel” is ahead of “book”, and the ${name} doesn’t save it.`,
+        not(run.inOrder(arrival('transaction', to), arrival('compensation', to))),
+        not(hasTombstones),
+      ),
+    })),
+    {
+      ...say(
+        'The restarted site found only “begun” in its log, so it cancelled both steps.',
+        hasSiteCrashed,
+        isUndone,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'restarted', node: 'site' } },
+        'The site is back, and its log says only “begun”.',
+        run.hasFacts({ loggedStatus: 'begun' }),
+      ),
+    },
+    say('Your fault hit no step of the trip. Try stopping a “book” or its answer.', ...isUntested),
+    say('Despite your delay, each answer came within 1 s, so there was nothing to undo.', wasTold('booked')),
     say(
-      '“Cancel” came first, and left no tombstone. So the late “book” looked like a new trip.',
-      ...isOvertaken,
+      'No request reached the airline. That was luck, because this site can’t undo a booking.',
+      wasTold('failed'),
+      keeps(),
     ),
+    {
+      ...say(
+        'An answer didn’t come in time. Without compensations, the site gives up and undoes nothing.',
+        wasTold('failed'),
+      ),
+      keyMoment: givesUp,
+    },
     say(
-      'The restarted site found only “begun” in its log, so it cancelled both bookings.',
-      ...undoesWholeTrip,
+      'The site was down when Nora asked. A saga covers only a trip that has begun.',
+      run.hasFacts({ isStarted: false }),
     ),
-    say('Both answers came within 1 s, so there was nothing to undo.', wasTold('booked')),
-    say('No request reached the airline, so there was nothing to undo.', wasTold('failed'), keeps()),
-    say(
-      'The restarted site found the unfinished trip, but it sends no “cancel”.',
-      hasSiteCrashed,
-      now.params({ compensates: false }),
-      run.hasFacts({ loggedStatus: 'left halfway' }),
-    ),
-    ...Object.entries({ flight: 'airline', hotel: 'hotel' }).flatMap(([to, name]) => [
-      say(
-        `The site repeats “cancel” until the ${name} confirms. Repair the fault, and the cleanup goes on.`,
-        not(isBroken),
+    {
+      ...say(
+        'The crash erased the trip from the site’s memory. Without a log, nothing finishes or undoes it.',
+        hasSiteCrashed,
+        now.params({ keepsLog: false }),
+      ),
+      keyMoment: keyMoment(
+        { after: siteCrash },
+        'The site crashes in the middle of the trip, with no log.',
+        hasSiteCrashed,
+      ),
+    },
+    {
+      ...say(
+        'The site crashed in the middle of the trip. Without compensations, a restart undoes nothing.',
+        ...isAbandoned,
+      ),
+      keyMoment: keyMoment(
+        { after: siteCrash },
+        'The site crashes after it has asked for the flight.',
+        hasSiteCrashed,
+      ),
+    },
+    {
+      ...sayTiming(
+        'A saga needs its site to come back. End the crash, and the site undoes the trip from its log.',
+        hasSiteCrashed,
+        run.hasFacts({ isSiteDown: true }),
+      ),
+      unreached: 'The sample lacks it: crash site from 190ms.',
+    },
+    ...COMPANIES.map(([, name]) =>
+      sayTiming(
+        `The saga can’t go on until the ${name} confirms “cancel”. End your fault, and it cleans up.`,
         run.hasFacts({ companies: { awaited: name } }),
       ),
-      say(
-        `“Cancel” came first, and left a tombstone. So the ${name} ignored the late “book”.`,
-        now.params({ remembersCompensations: true }),
-        keeps(),
-        run.inOrder(
-          { type: 'delivered', kind: 'compensation', to },
-          { type: 'delivered', kind: 'transaction', to },
-        ),
-      ),
-    ]),
-    say(
-      'An answer didn’t come in time, so the site cancelled every step that may have run.',
-      wasTold('cancelled'),
-      not(isBroken),
     ),
+    ...COMPANIES.map(([to, name]) => ({
+      ...say(
+        `“Cancel” came first, and left a tombstone. So the ${name} ignored the late “book”.`,
+        hasTombstones,
+        cancelsFirst(to),
+      ),
+      keyMoment: keyMoment(
+        { after: arrival('transaction', to) },
+        `The ${name} has saved “cancelled”, so it ignores “book”.`,
+        run.has({ type: 'persisted', node: to, contains: 'compensated' }),
+      ),
+    })),
+    {
+      ...say(
+        'An answer didn’t come in time, so the site cancelled every step that may have run.',
+        wasTold('cancelled'),
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'sent', kind: 'compensation' } },
+        'After 1 s without an answer, the site starts to undo.',
+        run.has({ type: 'timer fired' }),
+      ),
+    },
   ],
   goals: [
     {

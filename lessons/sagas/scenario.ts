@@ -5,10 +5,13 @@ import scenario from '#/protocols/sagas/scenarios/sagas';
 
 export default scenario;
 
+export const createLinks = (latencyUs: number) =>
+  ['flight', 'hotel'].map((service) => link('site', service, constantLatency(latencyUs)));
+
 /** Its links are slow enough for a message and the timeout to be seen on one axis. */
 export const shortTrip = adapt(scenario, {
   summary: 'A travel site books Nora a flight, and then a hotel. It waits 1 s for each answer.',
-  links: ['flight', 'hotel'].map((service) => link('site', service, constantLatency(120 * ms))),
+  links: createLinks(120 * ms),
   playbackUsPerSecond: 140 * ms,
 });
 

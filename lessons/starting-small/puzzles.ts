@@ -2,6 +2,7 @@ import {
   anyOf,
   crash,
   definePuzzles,
+  keyMoment,
   ms,
   not,
   now,
@@ -12,16 +13,25 @@ import {
   sayTiming,
   second,
   set,
+  used,
 } from '#/course/author';
 import { DAYS, SHOP_DAY_US } from '#/protocols/checkout/scenarios/starting-small';
 import {
+  areAllBusy,
+  chargesAgain,
+  firstNote,
   hasBusyWorker,
   hasExtraParcel,
+  hasKeys,
   hasPaidTwice,
   isParcelMissing,
   isStopped,
+  keepsOrder,
   liveShop,
+  losesFourthCall,
+  losesOrder,
   overcharged,
+  shipsAgain,
   shop,
   stopped,
 } from './shop';
@@ -50,7 +60,6 @@ const threeDays = [
 /** Monday's last customer got no answer. */
 const hasStoppedOnMonday = now.node('customers', { state: { answers: { 9: null } } });
 const hasRetry = now.params({ tries: 2 });
-const hasKey = now.params({ deduplicates: true });
 
 const failures = [
   say(
@@ -101,18 +110,38 @@ export default definePuzzles(
       { when: [not(isStopped)], text: 'The shop is still open', status: 'degraded' },
     ],
     explanations: [
-      say(
-        'Other messages still arrived. But each lost call or answer blocks a worker for ever, so four were enough.',
-        ...['cut', 'receiver down'].map((reason) => run.has({ type: 'dropped', reason }, 0)),
-      ),
-      say('Every service is running, but all four workers still wait for answers that will never come.'),
+      {
+        ...say(
+          'Other messages still arrived. But each lost call or answer blocks a worker for ever, so four were enough.',
+          ...['cut', 'receiver down'].map((reason) => run.has({ type: 'dropped', reason }, 0)),
+        ),
+        keyMoment: losesFourthCall,
+      },
+      ...Object.entries({ payments: 'Payments', warehouse: 'The warehouse' }).map(([node, name]) => ({
+        ...say(
+          `${name} is running again, but all four workers wait for answers that will never come.`,
+          run.has({ type: 'dropped', to: node, reason: 'receiver down' }, 4),
+        ),
+        keyMoment: keyMoment(
+          { after: { type: 'restarted', node } },
+          `${name} is back, but all four workers are still waiting.`,
+          areAllBusy,
+        ),
+      })),
+      {
+        ...say('Every service is running, but all four workers still wait for answers that will never come.'),
+        keyMoment: losesFourthCall,
+      },
     ],
     misses: [
       say(
         'They waited too long, and tapped “Buy” again. But not every worker is blocked. Can you block all four?',
         hasPaidTwice,
       ),
-      say('Blocked for ever: {busyWorkers} of 4 workers. Can you lose a call of each one?', hasBusyWorker),
+      say(
+        'You blocked only {busyWorkers} of the 4 workers. Each lost call or answer blocks one.',
+        hasBusyWorker,
+      ),
       say(
         'A restarted shop has four free workers. Leave it running, and make them wait.',
         run.has({ type: 'crashed', node: 'shop' }),
@@ -122,8 +151,8 @@ export default definePuzzles(
         anyOf(run.has({ type: 'dropped', kind: 'order' }), run.counts('absent', { atLeast: 1 })),
       ),
       sayTiming(
-        'No worker called that service while it was down. Can it fail while customers are buying?',
-        anyOf(...['payments', 'warehouse'].map((node) => run.has({ type: 'crashed', node }))),
+        'No call to that service was on its way during your fault.',
+        anyOf(...['payments', 'warehouse'].flatMap((node) => [used(`crash ${node}`), used(`cut ${node}`)])),
       ),
       say('Every worker got its answer in the end. What if an answer never comes?'),
     ],
@@ -175,6 +204,21 @@ export default definePuzzles(
           ),
         ],
         success: 'The timeout kept the shop open. The key came next, so the retry was safe.',
+        keyMoments: [
+          keyMoment(
+            2400 * ms,
+            'With no timeout, four lost messages block all four workers.',
+            areAllBusy,
+            now.params({ timeouts: false }),
+          ),
+          chargesAgain,
+          keyMoment(
+            { after: { type: 'sent', kind: 'error' } },
+            'The timeout ends a lost call, so its worker is free again.',
+            now.params({ timeouts: true }),
+            not(hasRetry),
+          ),
+        ],
       },
     ],
     outcomes: [
@@ -185,7 +229,7 @@ export default definePuzzles(
       },
       { when: [hasStoppedOnMonday], text: 'Stopped on Monday', status: 'violated' },
       { when: [hasPaidTwice], text: '{chargedTwice} customers paid twice', status: 'violated' },
-      { when: [not(hasKey)], text: 'No key, and no retry', status: 'violated' },
+      { when: [not(hasKeys)], text: 'No key, and no retry', status: 'violated' },
       { when: [not(hasRetry)], text: 'The retry is missing', status: 'degraded' },
       { when: [hasRetry], text: 'Nobody paid twice', status: 'ok' },
     ],
@@ -255,12 +299,21 @@ export default definePuzzles(
         failures,
         success:
           'The outbox sent lost orders again, and the warehouse recognised the extra copies by their keys.',
+        keyMoments: [shipsAgain, keepsOrder, losesOrder],
       },
       {
         title: 'Receipts lost',
         variant: { knobs: { incident: 'replies lost' } },
         failures,
         success: 'Keys make repeats harmless, whether a retry or an outbox sends them.',
+        keyMoments: [
+          chargesAgain,
+          keyMoment(
+            { after: firstNote('payments') },
+            'A charge arrives again, and Payments recognises its key.',
+            hasKeys,
+          ),
+        ],
       },
     ],
     explanation:

@@ -1,24 +1,43 @@
-import { defineSandbox, not, now, run, say } from '#/course/author';
+import { anyOf, defineSandbox, disturbed, keyMoment, not, now, run, say } from '#/course/author';
 import {
+  chargesAgain,
+  firstNote,
   hasBusyWorker,
   hasExtraParcel,
+  hasKeys,
+  hasOutbox,
   hasPaidTwice,
   isParcelMissing,
   isStopped,
+  keepsOrder,
   liveShop,
+  losesFourthCall,
+  losesOrder,
+  lostShip,
   overcharged,
+  shipsAgain,
   stopped,
 } from './shop';
 
+const isParcelLost = run.hasFacts({ mayShip: false });
+const hasAbsentCustomers = run.counts('absent', { atLeast: 1 });
+const isCallDisturbed = anyOf(...['charge', 'receipt', 'ship', 'shipped'].map(disturbed));
+const shopCrash = { type: 'crashed', node: 'shop' } as const;
 const hasTimeout = now.params({ timeouts: true });
-const hasRetries = now.params({ outbox: true });
-const hasKeys = now.params({ deduplicates: true });
 const hasSecondTap = run.counts('timeouts', { atLeast: 1 });
 const hasError = run.counts('errors', { atLeast: 1 });
 const isUnanswered = run.counts('unanswered', { atLeast: 1 });
-const isParcelLost = run.hasFacts({ mayShip: false });
 const hasBlockedWorker = [hasBusyWorker, not(hasTimeout), run.has({ type: 'dropped' })];
 const hasAllPaid = run.counts('paid', 30);
+const isOrderLost = [isParcelLost, not(hasOutbox), run.has(lostShip)];
+const isForgotten = [isParcelLost, run.has(shopCrash), not(...isOrderLost)];
+const isUntested = [not(isCallDisturbed), not(hasSecondTap), not(hasError)];
+
+const chargesSecondTap = keyMoment(
+  { after: { type: 'persisted', key: 'charges', contains: 2 } },
+  'Payments takes a second tap on “Buy” for a new order.',
+  not(hasKeys),
+);
 
 export default defineSandbox({
   ...liveShop,
@@ -29,76 +48,143 @@ export default defineSandbox({
   healthy: 'Each dot is a customer. All pay once, and get their lamp.',
   variant: { knobs: { incident: 'none', timeouts: true, retries: true, outbox: true } },
   switches: [
-    { id: 'timeout', label: 'Timeout', off: { knobs: { timeouts: false } } },
-    { id: 'keys', label: 'Keys', off: { knobs: { retries: false } } },
-    { id: 'retries', label: 'Retry and outbox', off: { knobs: { outbox: false }, params: { tries: 1 } } },
+    {
+      id: 'timeout',
+      label: 'Timeout',
+      off: { knobs: { timeouts: false } },
+      attack: ['off timeout', 'crash payments'],
+    },
+    {
+      id: 'keys',
+      label: 'Keys',
+      off: { knobs: { retries: false } },
+      attack: ['off keys', 'delay shop payments 600ms'],
+    },
+    {
+      id: 'retries',
+      label: 'Retry and outbox',
+      off: { knobs: { outbox: false }, params: { tries: 1 } },
+      attack: ['off retries', 'crash warehouse'],
+    },
   ],
   outcomes: [
     stopped,
-    { when: [hasPaidTwice], text: '{chargedTwice} paid again', status: 'violated', reaction: overcharged },
-    { when: [hasExtraParcel], text: '{doubleParcels} got extra parcels', status: 'violated' },
     {
-      when: [isParcelLost],
+      when: [hasPaidTwice],
+      text: '{chargedTwice} paid more than once',
+      status: 'violated',
+      reaction: overcharged,
+    },
+    { when: [hasExtraParcel], text: '{doubleParcels} got more than one parcel', status: 'violated' },
+    {
+      when: [isParcelLost, not(...isForgotten)],
       text: '{missing} paid, and got no parcel',
       status: 'violated',
       reaction: { person: 'Ben', mood: 'upset', says: 'My lamp?' },
     },
-    { when: hasBlockedWorker, text: 'Workers that still wait: {busyWorkers} of 4', status: 'violated' },
-    { when: [isParcelMissing], text: 'Parcels that are paid, but late: {missing}', status: 'degraded' },
-    { when: [hasError], text: '{errors} saw an error', status: 'degraded' },
-    { when: [isUnanswered], text: '{unanswered} got no answer', status: 'degraded' },
-    { when: [not(hasAllPaid)], text: 'Only {paid} of 30 bought a lamp', status: 'degraded' },
+    { when: hasBlockedWorker, text: 'You blocked {busyWorkers} of the 4 workers', status: 'violated' },
+    { when: [isParcelMissing], text: '{missing} paid, and got no parcel so far', status: 'uncovered' },
+    { when: [isUnanswered], text: '{unanswered} of 30 customers got no answer', status: 'uncovered' },
+    { when: [hasAbsentCustomers], text: 'Only {paid} of 30 bought a lamp', status: 'uncovered' },
+    { when: isUntested, text: 'All 30 paid once, and got a lamp', status: 'untested' },
+    { when: [hasError], text: '{errors} of 30 customers saw an error', status: 'degraded' },
     { when: [hasSecondTap], text: '{timeouts} had to tap “Buy” again', status: 'degraded' },
+    { when: [run.has(firstNote('shop'))], text: 'All 30 got a lamp, after some waiting', status: 'degraded' },
     { when: [hasAllPaid], text: 'All 30 paid once, and got a lamp', status: 'ok' },
   ],
   reasons: [
-    say('Without a timeout, all four workers wait for ever. No key or retry can free them.', isStopped),
+    {
+      ...say('Without a timeout, all four workers wait for ever. No key or retry can free them.', isStopped),
+      keyMoment: losesFourthCall,
+    },
+    {
+      ...say(
+        'A customer who waits for 4 s taps “Buy” again. Without a key, that is a second order.',
+        hasPaidTwice,
+        run.has(firstNote('payments'), 0),
+      ),
+      keyMoment: chargesSecondTap,
+    },
+    {
+      ...say('A charge was sent again, and without a key, Payments took it for a new one.', hasPaidTwice),
+      keyMoment: chargesAgain,
+    },
+    {
+      ...say(
+        'The outbox sent an order again, and without a key, the warehouse shipped each copy.',
+        hasExtraParcel,
+      ),
+      keyMoment: shipsAgain,
+    },
+    {
+      ...say('Without an outbox, an order that misses the warehouse is never sent again.', ...isOrderLost),
+      keyMoment: losesOrder,
+    },
+    {
+      ...say(
+        'The shop gave up on a charge that had worked. Without a key, it can’t safely ask again.',
+        isParcelLost,
+        not(...isForgotten),
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'sent', kind: 'error' } },
+        'The shop gives up, and doesn’t know if the card was charged.',
+        not(hasKeys),
+      ),
+    },
+    {
+      ...say(
+        'Without a timeout, only an answer frees a worker. Lose that answer, and the worker waits for ever.',
+        ...hasBlockedWorker,
+      ),
+      keyMoment: keyMoment(
+        { after: firstNote('shop') },
+        'A worker has no answer, and no timeout ends its wait.',
+        hasBusyWorker,
+        not(hasTimeout),
+      ),
+    },
+    {
+      ...say(
+        'A card was charged, but its order was never saved. These fixes don’t cover a crash of the shop itself.',
+        ...isForgotten,
+      ),
+      unreached: 'The sample lacks it: delay shop payments 1000ms, crash shop from 3000ms to 8000ms.',
+    },
     say(
-      'The shop retried no charge. But a customer who waits taps “Buy” again, and no key showed the repeat.',
-      hasPaidTwice,
-      not(hasTimeout, hasRetries),
-    ),
-    say('A charge was sent again, and without a key, Payments took it for a new one.', hasPaidTwice),
-    say(
-      'The outbox sent an order again, and without a key, the warehouse shipped each copy.',
-      hasExtraParcel,
-    ),
-    say(
-      'An order never reached the warehouse, and nothing sends it again.',
-      isParcelLost,
-      run.counts('unsaved', 0),
-    ),
-    say(
-      'A card was charged, but the shop never saved that order. You must find it in Payments’ records.',
-      isParcelLost,
-    ),
-    say(
-      'Without a timeout, only an answer frees a worker. Lose that answer, and the worker waits for ever.',
-      ...hasBlockedWorker,
-    ),
-    say(
-      'The shop hasn’t forgotten any of these orders, and is still trying to finish them.',
+      'Nobody paid twice, and no paid order is forgotten. But the shop needs your fault to end.',
       isParcelMissing,
     ),
     say(
-      'The timeout freed each waiting worker. With keys, the shop could safely send the unknown charges again.',
-      hasError,
-      hasKeys,
-    ),
-    say(
-      'The timeout freed each waiting worker. Without keys, you must look up each unknown charge by hand.',
-      hasError,
-    ),
-    say(
-      'The workers are still waiting for other services, so new orders have to wait too.',
+      'Nobody lost money. But the workers are waiting for slow calls, and no fix makes those faster.',
       isUnanswered,
       hasBusyWorker,
     ),
     say(
-      'A customer taps “Buy” twice at most, and the shop’s patterns protect only the calls that it makes itself.',
+      'Nobody lost money. The fixes protect the shop’s own calls, but not a customer’s call to the shop.',
       isUnanswered,
     ),
-    say('Customers who are offline can’t buy. But all who paid got one lamp.', not(hasAllPaid)),
+    say('No fix helps customers who are offline. But all who paid got one lamp.', hasAbsentCustomers),
+    say(
+      'Your fault hit none of the shop’s calls. Try stopping Payments or the warehouse while people buy.',
+      ...isUntested,
+    ),
+    {
+      ...say(
+        'The timeout freed each waiting worker. With keys, the shop could safely send the unknown charges again.',
+        hasError,
+        hasKeys,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'sent', kind: 'error' } },
+        'A worker stops waiting, sends an error, and is free again.',
+        hasTimeout,
+      ),
+    },
+    say(
+      'The timeout freed each waiting worker. Without keys, you must look up each unknown charge by hand.',
+      hasError,
+    ),
     say(
       'They had no answer after 4 s. The second tap carried the same key, so it was safe.',
       hasSecondTap,
@@ -113,18 +199,27 @@ export default defineSandbox({
       run.counts('calls', { atLeast: 31 }),
       hasKeys,
     ),
+    {
+      ...say(
+        'Some orders didn’t reach the warehouse, so the outbox sent them again.',
+        run.has(lostShip),
+        hasOutbox,
+      ),
+      keyMoment: keepsOrder,
+    },
     say(
-      'Some orders didn’t reach the warehouse, so the outbox sent them again.',
-      run.has({ type: 'dropped', kind: 'ship' }),
-      hasRetries,
+      'A call timed out, so its worker could go on. No charge or order counted twice.',
+      hasTimeout,
+      run.has(firstNote('shop')),
     ),
-    say('No customer saw an error, or waited long enough to tap “Buy” again.'),
+    say('Every answer came in the end. Without a timeout, that was luck.', not(hasTimeout)),
+    say('Your fault hit some calls, but no worker had to wait for the timeout of 1 s.'),
   ],
   goals: [
     {
       id: 'sandbox-1',
       text: 'Charge twice, with the retry off.',
-      when: [hasPaidTwice, not(hasRetries)],
+      when: [hasPaidTwice, not(hasOutbox)],
       hint: 'Keep only the timeout. Customers tap again after 4 s, so delay their link by over 2 s, and make that fault last longer.',
       solution: ['off keys', 'off retries', 'delay customers shop 3000ms from 2000ms to 8000ms'],
     },

@@ -1,6 +1,6 @@
 /** The shop of the puzzles and the sandbox, and what they ask about its runs. */
 
-import { adapt, run, second, withoutNodes } from '#/course/author';
+import { adapt, keyMoment, now, run, second, withoutNodes } from '#/course/author';
 import { lossSlider } from '#/protocols/checkout/scenarios/starting-small';
 import scenario from './scenario';
 
@@ -31,9 +31,14 @@ export const liveShop = {
 
 export const isStopped = run.hasFacts({ isShopStuck: true });
 export const hasBusyWorker = run.counts('busyWorkers', { atLeast: 1 });
-export const hasPaidTwice = run.counts('chargedTwice', { atLeast: 1 });
-export const hasExtraParcel = run.counts('doubleParcels', { atLeast: 1 });
-export const isParcelMissing = run.counts('missing', { atLeast: 1 });
+export const areAllBusy = run.counts('busyWorkers', 4);
+
+export const losesFourthCall = keyMoment(
+  { after: { type: 'dropped', nth: 4 } },
+  'A fourth message is lost, and it blocks the last free worker.',
+  areAllBusy,
+  now.params({ timeouts: false }),
+);
 
 export const overcharged = { person: 'Ann', mood: 'upset', says: 'My money!' } as const;
 export const stopped = {
@@ -42,3 +47,32 @@ export const stopped = {
   status: 'violated',
   reaction: { person: 'Ben', mood: 'annoyed', says: 'Hello?' },
 } as const;
+
+export const hasPaidTwice = run.counts('chargedTwice', { atLeast: 1 });
+export const hasExtraParcel = run.counts('doubleParcels', { atLeast: 1 });
+export const isParcelMissing = run.counts('missing', { atLeast: 1 });
+export const hasKeys = now.params({ deduplicates: true });
+export const hasOutbox = now.params({ outbox: true });
+export const lostShip = { type: 'dropped', kind: 'ship' } as const;
+/** A node writes a note when it first needs a safeguard: a service at a repeat, and the shop usually at a timeout. */
+export const firstNote = (node: string) => ({ type: 'note', node }) as const;
+export const chargesAgain = keyMoment(
+  { after: firstNote('payments') },
+  'A repeat has no key, so Payments charges that card again.',
+  hasPaidTwice,
+);
+export const shipsAgain = keyMoment(
+  { after: firstNote('warehouse') },
+  'A repeat has no key, so the warehouse ships that order again.',
+  hasExtraParcel,
+);
+export const losesOrder = keyMoment(
+  { after: lostShip },
+  'A customer has paid, but the order misses the warehouse.',
+  isParcelMissing,
+);
+export const keepsOrder = keyMoment(
+  { after: lostShip },
+  'The warehouse misses an order, but the outbox still has it.',
+  hasOutbox,
+);

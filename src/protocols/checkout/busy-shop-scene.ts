@@ -5,7 +5,13 @@ import { getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/sel
 import { getEffects } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';
 import { type BusyShopState, getPurchaseTimerName } from './busy-shop';
-import { createReport, getPendingCustomers, type Report } from './busy-shop-spec';
+import {
+  createReport,
+  getOutbox,
+  getPendingCustomers,
+  PARCEL_DEADLINE_US,
+  type Report,
+} from './busy-shop-spec';
 import { formatCustomer } from './crowd';
 import { type CheckoutParams, DEFAULT_PARAMS } from './params';
 import type { Order } from './types';
@@ -13,8 +19,8 @@ import type { Order } from './types';
 const MAX_QUEUE_DOTS = 30;
 const GLYPHS = { order: 'user', charge: 'card', receipt: 'receipt', ship: 'mail' } as const;
 
-/** After this time, the check of each order counts a parcel as missing, even if the shop is still trying. */
-const PARCEL_DEADLINE_US = 4_000_000;
+/** Twice a normal charge. Only a longer wait is drawn, so that a healthy shop doesn't flicker. */
+const SLOW_CALL_US = 200_000;
 
 type Line = readonly [text: string, tone?: SceneTone | undefined];
 
@@ -44,15 +50,16 @@ function drawCrowd(run: SceneRun, node: string, { involved }: Report): Mark[] {
 
 /** Draws the shop's name and its workers, of which some may be blocked. */
 export function drawWorkers(run: SceneRun, { involved }: Report): Mark[] {
-  const { at, view } = run;
+  const { at, view, now } = run;
   const node = 'shop';
   const [shop] = getRoleNodes(view, 'store');
-  const { workers } = getRunParams<CheckoutParams>(view);
+  const { workers, timeouts } = getRunParams<CheckoutParams>(view);
   const { purchases = {} } = getNodeState<BusyShopState>(shop) ?? {};
-  // A purchase without a timer has outlasted the time at which a timeout would have ended it.
-  const blocked = Object.values(purchases).filter(
-    ({ id, customer }) => customer && !shop?.timers.some(({ name }) => name === getPurchaseTimerName(id)),
-  ).length;
+  const isBlocked = (id: number) => {
+    const timer = shop?.timers.find(({ name }) => name === getPurchaseTimerName(id));
+    return !timer || (!timeouts && now - timer.setAt > SLOW_CALL_US);
+  };
+  const blocked = Object.values(purchases).filter(({ id, customer }) => customer && isBlocked(id)).length;
   const tone = blocked >= workers ? run.mark(involved.unanswered, 'waiting' as const) : 'waiting';
   const size = 25;
   return [
@@ -174,10 +181,14 @@ function drawLedgers(run: SceneRun, report: Report, isLow: boolean): Mark[] {
     tone: mark(involved.erased, 'waiting'),
   };
   const overpaid = formatOverpaid(chargedTwice, wrongAmount);
-  const parcelNote: Line =
-    missing.size > 0
-      ? [`${missing.size} paid, no parcel`, missingTone]
-      : [doubleParcels > 0 ? `${doubleParcels} got too many` : '', mark(involved.repeatedParcels, 'waiting')];
+  function describeParcels(): Line {
+    if (missing.size > 0) return [`${missing.size} paid, no parcel`, missingTone];
+    if (doubleParcels > 0)
+      return [`${doubleParcels} got too many`, mark(involved.repeatedParcels, 'waiting')];
+    const late = toCustomers(involved.unshipped.filter((charge) => run.now - charge.at > SLOW_CALL_US));
+    const count = getOutbox(view).filter(({ from }) => late.has(from)).length;
+    return [count > 0 ? `${count} in the outbox` : '', 'waiting'];
+  }
   return [
     ...drawLabels(run, 'payments', [`${report.paid} paid`, 'ok']),
     ...(lostRecords > 0 ? [erased] : []),
@@ -189,7 +200,7 @@ function drawLedgers(run: SceneRun, report: Report, isLow: boolean): Mark[] {
       `${getEffects(history, 'parcels').length} shipped`,
       mark(involved.repeatedParcels, 'ok' as const),
     ]),
-    ...drawGrid('warehouse', 'parcels', involved.repeatedParcels, parcelNote),
+    ...drawGrid('warehouse', 'parcels', involved.repeatedParcels, describeParcels()),
   ];
 }
 
@@ -212,15 +223,14 @@ function drawOrderCheck({ view, now }: SceneRun, { involved }: Report): Mark[] {
   const overdue = unshipped.filter(
     ({ value, at }) => !pending.has(value.from) || now - at > PARCEL_DEADLINE_US,
   );
-  const count = new Set([...wrongCharges, ...repeatedParcels, ...overdue].map(({ value }) => value.from))
-    .size;
-  const text = `Check: ${count} wrong`;
+  const hasFailed = wrongCharges.length + repeatedParcels.length + overdue.length > 0;
+  const text = hasFailed ? 'Check: alarm' : 'Check: OK';
   return [
     {
       type: 'token',
       at: [72, 172],
       text,
-      tone: count > 0 ? 'waiting' : 'ok',
+      tone: hasFailed ? 'waiting' : 'ok',
       look: 'solid',
       size: 15,
       height: 26,

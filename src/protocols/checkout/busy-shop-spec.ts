@@ -36,6 +36,8 @@ const getOrdersInTransit = ({ messages }: View): readonly Order[] =>
     .flatMap(({ kind, body }) => (kind === 'ship' ? [body] : []));
 
 const SECOND_US = 1_000_000;
+/** After this time, the check of each order counts a parcel as missing, even if the shop is still trying. */
+export const PARCEL_DEADLINE_US = 4 * SECOND_US;
 
 /** The safeguards that count toward `safeguards`: all except `metrics`. */
 const COUNTED_SAFEGUARDS: readonly Safeguard[] = ['timeouts', 'deduplicates', 'breaker', 'outbox', 'review'];
@@ -57,7 +59,7 @@ function countOutageSeconds(purchases: readonly RequestRecord[]): number {
 }
 
 /** Returns the orders that the shop will send to the warehouse again. */
-const getOutbox = (view: View): readonly Order[] =>
+export const getOutbox = (view: View): readonly Order[] =>
   getRunParams<CheckoutParams>(view).outbox
     ? getUnsentOrders(getNodeDisk<CheckoutDisk>(getRoleNodes(view, 'store')[0]))
     : [];
@@ -150,6 +152,9 @@ export function createReport(run: RunSnapshot) {
     unsaved: countByCustomer(unshipped.filter(({ value }) => !saved.has(value.from))).size,
     hasLateParcel: saves.some(({ value, at }) =>
       parcels.some((parcel) => parcel.value.from === value.from && parcel.at - at > params.timeoutUs),
+    ),
+    hasOverdueParcel: charges.some(({ value, at }) =>
+      parcels.some((parcel) => parcel.value.from === value.from && parcel.at - at > PARCEL_DEADLINE_US),
     ),
     /** Whether a crash of the shop has interrupted every paid order that isn't saved. */
     hasCrashedBeforeSaving: unshipped.every(

@@ -169,7 +169,7 @@ function drawHeldRequest({ view, now }: SceneRun): Mark[] {
   const isHeld = view.messages.some(
     ({ to, status, sentAt }) => to === 'flight' && status === 'held' && sentAt < now,
   );
-  return isHeld ? [{ type: 'text', at: [176, 150], text: 'stuck', tone: 'waiting' }] : [];
+  return isHeld ? [{ type: 'text', at: [176, 140], text: 'stuck', tone: 'waiting' }] : [];
 }
 
 function describeEvent({ trigger, entries, getName }: SceneEvent): string | null {
@@ -194,11 +194,11 @@ function describeEvent({ trigger, entries, getName }: SceneEvent): string | null
 }
 
 export const tripScene: Scene = {
-  size: [420, 264],
+  size: [420, 246],
   place: () => ({
     site: { at: [210, 56], shape: 'circle', size: [88, 88] },
-    flight: { at: [54, 216], shape: 'box', size: [100, 90] },
-    hotel: { at: [366, 216], shape: 'box', size: [100, 90] },
+    flight: { at: [54, 198], shape: 'box', size: [100, 90] },
+    hotel: { at: [366, 198], shape: 'box', size: [100, 90] },
   }),
 
   draw: (run) => [
