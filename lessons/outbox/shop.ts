@@ -80,6 +80,6 @@ export const losesOnlyShip = (name: string, number: number) =>
 export const repeatsShip = (name: string, number: number) =>
   keyMoment(
     { after: { ...telling(number), nth: 2 } },
-    `${name}’s “ship” isn’t confirmed, so the shop sends it again.`,
-    not(now.stores('shop', 'sent', number)),
+    `With no confirmation in time, the shop repeats ${name}’s “ship”.`,
+    not(run.inOrder({ type: 'persisted', key: 'sent', contains: number }, { ...telling(number), nth: 2 })),
   );

@@ -139,7 +139,13 @@ export default definePuzzles(
       id: 'failed-but-booked',
       text: 'Get both booked, but make the site say “failed”.',
       when: bothUnknown.when,
-      system: { scenario: { ...shortTrip, links: createLinks(170 * ms), playbackUsPerSecond: 200 * ms } },
+      system: {
+        scenario: { ...shortTrip, links: createLinks(170 * ms), playbackUsPerSecond: 200 * ms },
+        timeline: {
+          ...timeline,
+          arrows: [{ on: hotelReply, label: 'answer', isDeciding: true }, ...timeline.arrows],
+        },
+      },
       start: ['cut site hotel from 150ms'],
       prompt: 'With this cut, the site says “failed”, but the hotel never books. Drag the cut.',
       hint: 'Two messages cross this link. Which does the hotel need, and which does the site need?',
