@@ -78,7 +78,7 @@ export const bothOrders = defineTimeline({
   bars: CUSTOMERS.map(({ name, number }) => ({
     from: saving(number),
     until: [telling(number), { type: 'crashed' }],
-    label: name,
+    label: `${name}: unsent`,
     tone: 'waiting',
   })),
 });
