@@ -1,6 +1,10 @@
 /** What the puzzles and the sandbox ask about a run. */
 
-import { run } from '#/course/author';
+import { keyMoment, now, run } from '#/course/author';
+
+export const oldSet = { type: 'delivered', kind: 'set', contains: 10 } as const;
+export const deletion = { type: 'delivered', kind: 'delete' } as const;
+const rejection = { type: 'sent', kind: 'rejected' } as const;
 
 export const isCacheStale = run.hasFacts({ isCacheStale: true });
 export const hasLateSet = run.hasFacts({ latePrice: '$10' });
@@ -23,3 +27,16 @@ export const overloaded = {
   text: 'The database is overloaded',
   reaction: { person: 'Sam', mood: 'annoyed', says: 'Errors? In my shop?' },
 } as const;
+
+export const oldSetComesLast = keyMoment(
+  { before: oldSet },
+  'The delete is over, but the old “set $10” is still on its way.',
+  run.has(deletion),
+  now.waiting('set'),
+);
+
+export const crowdFillsDatabase = keyMoment(
+  { after: rejection },
+  'The database is full: it runs the same query eight times.',
+  isOverloaded,
+);

@@ -1,12 +1,32 @@
-import { definePuzzles, goal, invoke, ms, not, range, run, say, slider, startOf } from '#/course/author';
+import {
+  definePuzzles,
+  goal,
+  invoke,
+  keyMoment,
+  ms,
+  not,
+  now,
+  pause,
+  range,
+  resume,
+  run,
+  say,
+  sayTiming,
+  slider,
+  startOf,
+} from '#/course/author';
 import brief from './brief';
 import {
   bypassesCrashedCache,
+  crowdFillsDatabase,
+  deletion,
   hasLateSet,
   isCacheStale,
   isOldPriceDeleted,
   isOverloaded,
   keepsOldPrice,
+  oldSet,
+  oldSetComesLast,
   overloaded,
 } from './conditions';
 import scenario, { createPriceChange, shop, visit } from './scenario';
@@ -21,9 +41,8 @@ const isReadStale = run.counts('staleReads', 1);
 const crowdMisses = { count: { type: 'delivered', kind: 'miss' }, atLeast: 9 } as const;
 /** Nine of Web's timers bring the crowd. Each further one is a timeout. */
 const crowdTimesOut = { count: { type: 'timer fired', node: 'web' }, atLeast: 18 } as const;
-const oldSet = { type: 'delivered', kind: 'set', contains: 10 } as const;
 const hit = { type: 'sent', kind: 'hit' } as const;
-const deletion = { type: 'delivered', kind: 'delete' } as const;
+const pauseOfWeb = { type: 'paused' } as const;
 
 /** Outlasts a read that waits for the cache's and the database's timeouts. */
 const SETTLE_US = 4500 * ms;
@@ -54,7 +73,10 @@ export default definePuzzles(
       { when: [not(isCacheStale)], text: 'The cache is empty', status: 'degraded' },
     ],
     explanations: [
-      say('Web read $10 before the change, but its “set $10” reached the cache after the delete.'),
+      {
+        ...say('Web read $10 before the change, but its “set $10” reached the cache after the delete.'),
+        keyMoment: oldSetComesLast,
+      },
     ],
     misses: [
       say('That is a real risk too. But let the delete through: can $10 survive it?', isCacheStale),
@@ -72,7 +94,12 @@ export default definePuzzles(
         run.counts('price', 10),
       ),
       say(
-        '“set $10” arrived before a delete, which removed it. What if the set came last?',
+        '“set $10” arrived {gap} before the delete, which removed it. What if the set came last?',
+        run.inOrder(oldSet, deletion),
+        isOldPriceDeleted,
+      ),
+      say(
+        '“set $10” came late, but Admin sent its unconfirmed delete again, and that removed it.',
         isOldPriceDeleted,
       ),
       say(
@@ -84,16 +111,51 @@ export default definePuzzles(
         run.inOrder(oldSet, { ...oldSet, contains: 12 }),
       ),
       say(
-        'The cache was down, so Web served visitors from the database. That is slower, but not stale.',
+        'The cache was down, so Web served visitors from the database, and cached no $10.',
         ...bypassesCrashedCache,
+        run.has(oldSet, 0),
       ),
       say(
-        'Web got no answer from the cache within 500 ms, so it didn’t store $10. Try a small delay.',
+        'Web got no answer from the cache within 500 ms, so it didn’t store $10. Try a short delay instead.',
         run.has({ type: 'completed', node: 'web', contains: 10 }),
         run.has({ type: 'sent', kind: 'set', contains: 10 }, 0),
       ),
       say('The $10 never reached the cache. It must be late, not lost.', run.has(oldSet, 0)),
     ],
+    harderGoal: {
+      id: 'place-the-pause',
+      text: 'Time Web’s pause so that $10 stays cached.',
+      when: [isCacheStale, hasLateSet],
+      system: {
+        // Admin no longer waits for Web's query, so a pause can also come too early.
+        scenario: { ...shop, workload: [visit(100), { ...change, at: 330 * ms }] },
+        action: { label: 'Pause Web', command: pause('web'), endCommand: resume('web') },
+        faultDurationUs: 250 * ms,
+        timeline: { ...timeline, untilUs: 850 * ms },
+      },
+      start: ['action from 450ms to 700ms'],
+      prompt: 'Web is paused while the delete arrives, but that does no harm. Drag the pause.',
+      hint: 'Web must read before Admin’s write, and set after Admin’s delete. Which two messages must the pause separate?',
+      solution: ['action from 260ms to 510ms'],
+      explanations: [
+        {
+          ...say(
+            'Only the gap between Web’s query and its set is dangerous. The write and the delete must both fit into it.',
+          ),
+          keyMoment: oldSetComesLast,
+        },
+      ],
+      misses: [
+        sayTiming(
+          '“set $10” left {gap} before the pause, so the delete came last and removed it.',
+          run.inOrder({ ...oldSet, type: 'sent' }, pauseOfWeb),
+        ),
+        sayTiming(
+          'The pause held back Web’s query too. It arrived {gap} after the write, and read the new $12.',
+          run.inOrder({ type: 'persisted' }, { type: 'delivered', kind: 'query' }),
+        ),
+      ],
+    },
   },
   brief,
   {
@@ -132,11 +194,22 @@ export default definePuzzles(
       { when: [not(isOverloaded)], text: 'No query was rejected', status: 'degraded' },
     ],
     explanations: [
-      say(
-        'The cache answered so late that Web gave up, and asked the database. Can you do it with a fast cache?',
-        crowdTimesOut,
-      ),
-      say('The entry was missing when the crowd came, so the visitors all sent the same query.'),
+      {
+        ...say(
+          'The cache answered so late that Web gave up, and asked the database. Can you do it with a fast cache?',
+          crowdTimesOut,
+        ),
+        keyMoment: crowdFillsDatabase,
+      },
+      {
+        ...say('The entry was missing when the crowd came, so the visitors all sent the same query.'),
+        keyMoment: keyMoment(
+          { before: { type: 'delivered', kind: 'query', nth: 6 } },
+          'The cache is empty, so every visitor sends the same query.',
+          now.node('cache', { state: { price: null } }),
+          now.waiting('query'),
+        ),
+      },
     ],
     misses: [
       say(
@@ -148,7 +221,7 @@ export default definePuzzles(
         run.counts('answeredReads', 0),
       ),
       say(
-        'The delete came too late: the crowd was already reading the entry. What if it came a little sooner?',
+        'The delete arrived {gap} after the crowd had begun to read the entry. What if it came sooner?',
         run.inOrder(hit, deletion),
       ),
       say(

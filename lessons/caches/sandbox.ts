@@ -1,11 +1,27 @@
-import { defineSandbox, ms, not, now, run, say, second } from '#/course/author';
+import {
+  anyOf,
+  defineSandbox,
+  disturbed,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  second,
+  used,
+} from '#/course/author';
 import {
   bypassesCrashedCache,
+  crowdFillsDatabase,
+  deletion,
   hasLateSet,
   isCacheStale,
   isOldPriceDeleted,
   isOverloaded,
   keepsOldPrice,
+  oldSet,
+  oldSetComesLast,
   overloaded,
 } from './conditions';
 import { createPriceChange } from './scenario';
@@ -16,8 +32,24 @@ const showsOldPrice = run.counts('outdatedReads', { atLeast: 1 });
 const servesAll = run.counts('answeredReads', 11);
 const isUnchanged = run.counts('price', 10);
 const oldHit = { type: 'sent', kind: 'hit', contains: 10 } as const;
-const hitsBeforeDelete = [run.has(oldHit), not(run.inOrder({ type: 'delivered', kind: 'delete' }, oldHit))];
+const hitsBeforeDelete = [run.has(oldHit), not(run.inOrder(deletion, oldHit))];
 const isNeverFilled = run.has({ type: 'delivered', kind: 'set' }, 0);
+const waitsForLease = [
+  run.has({ type: 'delivered', kind: 'wait' }),
+  run.has({ type: 'timer fired', name: 'lease' }),
+];
+const GUARDED_KINDS = ['get', 'miss', 'query', 'row', 'set', 'write', 'written', 'delete'];
+const isUntested = [
+  servesAll,
+  not(showsOldPrice),
+  not(anyOf(used('slider'), used('off'), ...GUARDED_KINDS.map(disturbed))),
+];
+
+const servesOldPrice = keyMoment(
+  { after: oldHit },
+  'No delete has arrived, so the cache still answers $10.',
+  run.has(deletion, 0),
+);
 
 export default defineSandbox({
   replays: 'keep-the-old-price',
@@ -33,76 +65,159 @@ export default defineSandbox({
   timeline,
   settleUs: 8 * second,
   switches: [
-    { id: 'leases', label: 'Leases', off: { knobs: { design: 'write first' } } },
-    { id: 'coalescing', label: 'Coalescing', off: { knobs: { coalesces: false } } },
-    { id: 'ttl', label: 'TTL of 1 s', off: { knobs: { ttl: 0 } } },
+    {
+      id: 'leases',
+      label: 'Leases',
+      off: { knobs: { design: 'write first' } },
+      attack: ['off leases', 'slider 200'],
+    },
+    {
+      id: 'coalescing',
+      label: 'Coalescing',
+      off: { knobs: { coalesces: false } },
+      attack: ['off coalescing', 'off leases'],
+    },
+    {
+      id: 'ttl',
+      label: 'TTL of 1 s',
+      off: { knobs: { ttl: 0 } },
+      attack: ['off ttl', 'crash admin from 400ms'],
+    },
   ],
   outcomes: [
     { ...keepsOldPrice, when: [isCacheStale] },
     { ...overloaded, status: 'violated' },
+    { ...keepsOldPrice, when: [showsOldPrice, hasLateSet], text: 'The old $10 got back in' },
+    { when: [not(servesAll)], text: 'Not every visitor got a price', status: 'uncovered' },
+    { when: [isUnchanged], text: 'The price never changed', status: 'uncovered' },
+    { when: isUntested, text: 'No stale price', status: 'untested' },
     {
       when: [showsOldPrice],
       text: 'The old $10, but only for a while',
       status: 'degraded',
       reaction: { ...keepsOldPrice.reaction, mood: 'annoyed' },
     },
-    { when: [not(servesAll)], text: 'Not every visitor got a price', status: 'degraded' },
-    { when: [isUnchanged], text: 'The price never changed', status: 'degraded' },
+    { when: waitsForLease, text: 'Right prices, after a long wait', status: 'degraded' },
     { when: [isNeverFilled], text: 'Right prices, but nothing cached', status: 'degraded' },
     { when: [servesAll], text: 'No visitor got a stale price', status: 'ok' },
   ],
   reasons: [
+    {
+      ...say(
+        '“set $10” came after the delete. No lease refused it, and no TTL will remove it.',
+        isCacheStale,
+        hasLateSet,
+        now.params({ ttlUs: 0 }),
+      ),
+      keyMoment: oldSetComesLast,
+    },
+    {
+      ...say(
+        'No delete reached the cache, and without a TTL, the entry never expires.',
+        isCacheStale,
+        now.params({ ttlUs: 0 }),
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'persisted' } },
+        'The price is now $12, and only a delete can tell the cache.',
+        run.counts('price', 12),
+        run.has(deletion, 0),
+      ),
+    },
+    {
+      ...say(
+        'The cache didn’t answer in time, so no lease made the readers wait. Each sent its own query.',
+        isOverloaded,
+        hasLeases,
+      ),
+      keyMoment: crowdFillsDatabase,
+    },
+    {
+      ...say('The cache gave the crowd no price, and each visitor sent the same query.', isOverloaded),
+      keyMoment: crowdFillsDatabase,
+    },
+    {
+      ...say(
+        '“set $10” came after the delete, and no lease refused it, so the cache served it to the crowd.',
+        showsOldPrice,
+        hasLateSet,
+      ),
+      keyMoment: oldSetComesLast,
+    },
     say(
-      '“set $10” came after the delete. No lease refused it, and no TTL will remove it.',
-      isCacheStale,
-      hasLateSet,
-      now.params({ ttlUs: 0 }),
+      'Web crashed. No cache fix covers that, but nobody saw a stale price.',
+      not(servesAll),
+      not(showsOldPrice),
+      run.has({ type: 'crashed', node: 'web' }),
     ),
     say(
-      'No delete reached the cache, and without a TTL, the entry never expires.',
-      isCacheStale,
-      now.params({ ttlUs: 0 }),
+      'Web got no price from the database in time. No cache fix covers that, but nobody saw a stale price.',
+      not(servesAll),
+      not(showsOldPrice),
     ),
+    {
+      ...say(
+        'No delete had reached the cache when the crowd came. A lease can’t help with that.',
+        showsOldPrice,
+        ...hitsBeforeDelete,
+      ),
+      keyMoment: servesOldPrice,
+    },
     say(
-      'The cache didn’t answer in time, so no lease made the readers wait. Each sent its own query.',
-      isOverloaded,
-      hasLeases,
-    ),
-    say('The cache gave the crowd no price, and each visitor sent the same query.', isOverloaded),
-    say(
-      'No delete had reached the cache yet. A lease can’t help with that.',
-      showsOldPrice,
-      ...hitsBeforeDelete,
-    ),
-    say(
-      '“set $10” came after the delete, and no lease refused it. The TTL only limits how long it stays.',
-      showsOldPrice,
-      hasLateSet,
-      not(now.params({ ttlUs: 0 })),
-    ),
-    say('No “write $12” reached the database, so $10 is still the right price.', servesAll, isUnchanged),
-    say(
-      'The delete cancelled Web’s lease, so the cache refused the late “set $10”.',
+      'No “write $12” reached the database. No cache fix covers that, but $10 is still right, so nothing is stale.',
       servesAll,
-      run.hasFacts({ removed: 'lease', refusedPrice: 10 }),
+      isUnchanged,
     ),
+    say(
+      'Nothing came between Web’s query and its set, and nothing stopped the delete. Try pausing Web.',
+      ...isUntested,
+    ),
+    say(
+      'No set came for a lease that the cache had given out, so the crowd waited until that lease expired.',
+      servesAll,
+      ...waitsForLease,
+    ),
+    {
+      ...say(
+        'The delete cancelled Web’s lease, so the cache refused the late “set $10”.',
+        servesAll,
+        run.hasFacts({ removed: 'lease', refusedPrice: 10 }),
+      ),
+      keyMoment: keyMoment(
+        { after: oldSet },
+        'The late “set $10” has no valid lease, so the cache refuses it.',
+        run.hasFacts({ refusedPrice: 10 }),
+      ),
+    },
     say(
       'The cache was down, so Web waited 500 ms, and then served visitors from the database.',
       servesAll,
       ...bypassesCrashedCache,
     ),
-    say(
-      '“set $10” arrived before a delete, which removed it.',
-      servesAll,
-      not(showsOldPrice),
-      isOldPriceDeleted,
-    ),
+    say('No set reached the cache, so Web served every visitor from the database.', servesAll, isNeverFilled),
     say(
       'The write came so late that the crowd asked while $10 was still the right price.',
       servesAll,
       run.inOrder({ type: 'invoked', node: 'web', nth: 2 }, { type: 'persisted' }),
     ),
-    say('No set reached the cache, so Web served every visitor from the database.', servesAll, isNeverFilled),
+    say(
+      '“set $10” arrived before a delete, which removed it. Without leases, that order was luck.',
+      not(showsOldPrice),
+      isOldPriceDeleted,
+      not(hasLeases),
+    ),
+    say(
+      '“set $10” arrived before the delete, which removed it. Try making the set come last.',
+      not(showsOldPrice),
+      isOldPriceDeleted,
+    ),
+    say(
+      'The cache stored $10, but it happened not to reach the crowd. That was luck.',
+      not(showsOldPrice),
+      run.has(oldSet),
+      run.has({ ...oldHit, type: 'delivered' }, 0),
+      not(run.hasFacts({ refusedPrice: 10 })),
+    ),
   ],
   goals: [
     {

@@ -35,6 +35,7 @@ export default defineTimeline({
   ],
   marks: [
     { on: { type: 'sent', kind: 'row', contains: 10, nth: 1 }, label: 'reads $10' },
+    { on: { type: 'sent', kind: 'row', contains: 12, message: 1 }, label: 'reads $12' },
     { on: { type: 'sent', kind: 'write', nth: 1 }, label: 'writes $12' },
     { on: refusal, label: 'refuses', tone: 'ok' },
     { on: expiry, label: 'expires' },

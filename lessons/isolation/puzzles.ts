@@ -1,8 +1,31 @@
-import { adapt, definePuzzles, goal, ms, not, now, run, say } from '#/course/author';
+import {
+  adapt,
+  definePuzzles,
+  goal,
+  keyMoment,
+  ms,
+  not,
+  now,
+  pause,
+  resume,
+  run,
+  say,
+  sayTiming,
+} from '#/course/author';
 import brief from './brief';
-import { areBothSold, hasWaited, isKitchenEmpty, isUpdateLost, lostUpdate } from './conditions';
+import {
+  areBothSold,
+  commitOf,
+  commits,
+  commitsOldCount,
+  hasWaited,
+  isKitchenEmpty,
+  isUpdateLost,
+  lostUpdate,
+  readOf,
+} from './conditions';
 import scenario, { withAnnsDelay } from './scenario';
-import timeline, { cooksTimeline } from './timeline';
+import timeline, { cooksTimeline, lockTimeline } from './timeline';
 
 const isAborted = now.node('ben', { state: { attempt: { failure: { reason: '40001' } } } });
 
@@ -30,26 +53,92 @@ export default definePuzzles(
       { when: [not(isUpdateLost)], text: '{sold} sold, {counter} counted', status: 'degraded' },
     ],
     explanations: [
-      say(
-        'Both read 0. The second write waited for the first to commit, but it still said “set to 1”.',
-        hasWaited,
-      ),
-      say('Both read 0 before either had committed, so both wrote 1. The database saw nothing wrong.'),
+      {
+        ...say(
+          'Both read 0. The second write waited for the first to commit, but it still said “set to 1”.',
+          hasWaited,
+        ),
+        keyMoment: keyMoment(
+          { before: commits },
+          'Both have read 0, and the second write waits for the lock.',
+          hasWaited,
+          run.counts('counter', 0),
+        ),
+      },
+      {
+        ...say('Both read 0 before either had committed, so both wrote 1. The database saw nothing wrong.'),
+        keyMoment: commitsOldCount,
+      },
     ],
     misses: [
       say(
-        'A sale that doesn’t commit is no sale, so the counter is right. Can you change only the timing?',
+        'Your fault stopped both sales, so there was nothing to count. Can you change only the timing?',
+        run.counts('sold', 0),
+      ),
+      say(
+        'Ann’s sale never committed, so the counter is right. Can you change only the timing?',
+        not(run.has(commitOf('ann'))),
+      ),
+      say(
+        'Ben’s sale never committed, so the counter is right. Can you change only the timing?',
         not(areBothSold),
       ),
       say(
-        'Ben committed before Ann read, so she saw his 1. Can you make their sales overlap?',
-        run.inOrder(
-          { type: 'sent', kind: 'committed', to: 'ben' },
-          { type: 'sent', kind: 'rows', to: 'ann' },
-        ),
+        'Ann read {gap} after Ben had committed, so she saw his 1. Can you make their sales overlap?',
+        run.inOrder(commitOf('ben'), readOf('ann')),
       ),
-      say('Ben read after Ann had committed, so he saw her 1. What if her commit came later?'),
+      say(
+        'Ben read {gap} after Ann had committed, so he saw her 1. What if her commit came later?',
+        run.inOrder(commitOf('ann'), readOf('ben')),
+      ),
     ],
+    harderGoal: {
+      id: 'ann-overwrites-ben',
+      text: 'Pause Ann so that she overwrites Ben’s sale.',
+      when: [isUpdateLost, run.inOrder(commitOf('ben'), commitOf('ann'))],
+      system: {
+        scenario: adapt(withAnnsDelay, { tryStartUs: 0, knobs: { latency: { default: 60, healthy: 60 } } }),
+        variant: { knobs: { 'ben-starts': 360, retry: 'never' } },
+        action: { label: 'Pause Ann', command: pause('ann'), endCommand: resume('ann') },
+        faultDurationUs: 600 * ms,
+        timeline: lockTimeline,
+      },
+      start: ['action from 480ms to 1080ms'],
+      prompt: 'This pause begins after Ann’s sale is done. Drag it, so that she reads 0 but commits last.',
+      hint: 'Ben can’t pass Ann while she holds the lock. Which of her statements takes it?',
+      solution: ['action from 160ms to 760ms'],
+      outcomes: [
+        { ...lostUpdate, when: [isUpdateLost, hasWaited], text: 'Ben overwrote Ann’s sale instead' },
+      ],
+      explanations: [
+        {
+          ...say(
+            'A write locks the row, but a read locks nothing. So Ben’s whole sale fitted between Ann’s read and her write.',
+          ),
+          keyMoment: keyMoment(
+            { before: { type: 'delivered', kind: 'update', from: 'ann' } },
+            'Ben’s sale is counted, but Ann still sends “set to 1”.',
+            run.has(commitOf('ben')),
+            now.node('ann', { state: { attempt: { read: 0, awaited: 'update' } } }),
+          ),
+        },
+      ],
+      misses: [
+        sayTiming(
+          'Ann’s write left {gap} before the pause, and locked the row. Ben had to wait for her commit.',
+          run.inOrder({ type: 'sent', kind: 'update', from: 'ann' }, { type: 'paused' }),
+          hasWaited,
+        ),
+        sayTiming(
+          'The pause held back Ann’s read too, so she saw Ben’s 1.',
+          run.inOrder(commitOf('ben'), readOf('ann')),
+        ),
+        sayTiming(
+          'Ann’s commit left {gap} before the pause, so Ben saw her 1.',
+          run.inOrder({ type: 'sent', kind: 'commit', from: 'ann' }, { type: 'paused' }),
+        ),
+      ],
+    },
   },
   brief,
   {
@@ -132,6 +221,24 @@ export default definePuzzles(
           say('Both counted two cooks, and both signed off.', isKitchenEmpty),
         ],
         success: 'Ben’s final count came after Ann’s commit, so he saw one cook, and stayed.',
+        keyMoments: [
+          keyMoment(
+            { before: { type: 'delivered', kind: 'error' } },
+            'Ann has signed off, so the database aborts Ben’s transaction.',
+            run.has(commitOf('ann')),
+            now.waiting({ kind: 'error', to: 'ben' }),
+          ),
+          keyMoment(
+            { before: commits },
+            'Ann holds the locks, so Ben must wait before he can count.',
+            hasWaited,
+          ),
+          keyMoment(
+            { before: commits },
+            'Each locks a different row, so neither waits for the other.',
+            run.has({ type: 'sent', kind: 'updated' }, 2),
+          ),
+        ],
       },
     ],
     outcomes: [

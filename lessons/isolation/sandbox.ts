@@ -1,5 +1,14 @@
-import { defineSandbox, ms, not, now, run, say } from '#/course/author';
-import { areBothSold, hasWaited, isUpdateLost, lostUpdate } from './conditions';
+import { defineSandbox, keyMoment, ms, not, now, run, say } from '#/course/author';
+import {
+  areBothSold,
+  commitOf,
+  commits,
+  commitsOldCount,
+  hasWaited,
+  isUpdateLost,
+  lostUpdate,
+  readOf,
+} from './conditions';
 import { withAnnsDelay } from './scenario';
 import timeline from './timeline';
 
@@ -15,6 +24,14 @@ const outlastsAnn = [
   run.endsWith('ben-runs', 'ok'),
   run.counts('sold', 1),
 ];
+const abort = { type: 'delivered', kind: 'error', contains: '40001' } as const;
+const takeTurns = [
+  areBothSold,
+  not(hasRetried),
+  run.inOrder(commits, { type: 'sent', kind: 'rows', nth: 2 }),
+];
+/** Either fix is enough. */
+const attack = ['off atomic', 'off serializable', 'slider 100'];
 
 export default defineSandbox({
   replays: 'miss-a-sale',
@@ -26,48 +43,92 @@ export default defineSandbox({
   slider: 'latency',
   timeline: { ...timeline, untilUs: 1050 * ms },
   switches: [
-    { id: 'atomic', label: 'Atomic update', off: { knobs: { fix: 'none' } } },
-    { id: 'serializable', label: 'Serializable', off: { knobs: { level: 'read committed' } } },
+    { id: 'atomic', label: 'Atomic update', off: { knobs: { fix: 'none' } }, attack },
+    { id: 'serializable', label: 'Serializable', off: { knobs: { level: 'read committed' } }, attack },
   ],
   outcomes: [
     lostUpdate,
-    { when: [not(areBothSold)], text: '{sold} sold, {counter} counted', status: 'degraded' },
-    { when: [not(areBothTold)], text: '2 counted, but not confirmed', status: 'degraded' },
+    { when: [not(areBothSold)], text: '{sold} sold, {counter} counted', status: 'uncovered' },
+    { when: [not(areBothTold)], text: '2 counted, but not confirmed', status: 'uncovered' },
+    { when: takeTurns, text: 'The sales didn’t overlap', status: 'untested' },
     { when: [hasRetried], text: '2 counted, after a retry', status: 'degraded' },
     { when: [areBothSold], text: '2 sold, 2 counted', status: 'ok' },
   ],
   reasons: [
-    say(
-      'Both read 0, and both wrote “set to 1”. Read Committed allows that, so there was no error to retry.',
-      isUpdateLost,
-    ),
-    say(
-      'A lock outlives its client. Ben had to wait until the database rolled Ann’s idle transaction back.',
-      ...outlastsAnn,
-    ),
-    say(
-      'A COMMIT worked, but its sender never learned that. A retry would count that sale twice.',
-      areBothSold,
-      not(areBothTold),
-    ),
-    say(
-      'The sales overlapped, so the database aborted one. Its retry started again from the read.',
-      areBothSold,
-      run.has({ type: 'delivered', kind: 'error', contains: '40001' }),
-    ),
+    {
+      ...say(
+        'Both read 0, and both wrote “set to 1”. Read Committed allows that, so there was no error to retry.',
+        isUpdateLost,
+      ),
+      keyMoment: commitsOldCount,
+    },
+    {
+      ...say(
+        'No fix saves a crashed sale. Ann’s lock blocked Ben until the database rolled her back, but the count is right.',
+        ...outlastsAnn,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'delivered', kind: 'update', from: 'ben' } },
+        'Ann’s sale has crashed, but its lock still makes Ben wait.',
+        hasWaited,
+        run.has({ type: 'crashed', node: 'ann' }),
+      ),
+    },
+    {
+      ...say(
+        'The count is right, but a seller never heard “committed”. No isolation level covers a missing reply.',
+        areBothSold,
+        not(areBothTold),
+      ),
+      keyMoment: keyMoment(
+        { after: { ...commits, nth: 2 } },
+        'Both sales are counted, but only a reply can tell each seller.',
+        areBothSold,
+      ),
+    },
+    {
+      ...say(
+        'The sales overlapped, so the database aborted one. Its retry started again from the read.',
+        areBothSold,
+        run.has(abort),
+      ),
+      keyMoment: keyMoment(
+        { before: abort },
+        'One sale has committed, so the database aborts the other.',
+        run.counts('sold', 1),
+        now.waiting('error'),
+      ),
+    },
     say(
       'A try was interrupted before its COMMIT, so it had changed nothing, and was safe to repeat.',
       areBothSold,
       hasRetried,
     ),
     say(
-      'Each UPDATE added 1 to the newest value, so it didn’t matter what Ann and Ben had read.',
-      areBothSold,
-      now.params({ fix: 'atomic' }),
+      'Ben read {gap} after Ann’s commit, so no fix was needed. Try making her commit later.',
+      run.inOrder(commitOf('ann'), readOf('ben')),
+      ...takeTurns,
     ),
-    say('The second sale read the counter after the first had committed.', areBothSold),
     say(
-      'A transaction that doesn’t commit changes nothing. So a sale can fail, but the counter stays right.',
+      'Ann read {gap} after Ben’s commit, so no fix was needed. Try a shorter delay.',
+      run.inOrder(commitOf('ben'), readOf('ann')),
+      ...takeTurns,
+    ),
+    {
+      ...say(
+        'Both read 0, but each UPDATE added 1 to the newest value, so neither had to retry.',
+        areBothSold,
+        now.params({ fix: 'atomic' }),
+      ),
+      keyMoment: keyMoment(
+        { before: { type: 'delivered', kind: 'update', nth: 2 } },
+        'The second write says “add 1”, so its old read doesn’t matter.',
+        now.waiting('update'),
+      ),
+    },
+    say(
+      'The count is right. But no fix here can finish a sale that a crash or a bad link has stopped.',
+      not(areBothSold),
     ),
   ],
   goals: [

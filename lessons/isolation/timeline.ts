@@ -1,13 +1,16 @@
 import { defineTimeline, ms } from '#/course/author';
-import { isKitchenEmpty, isUpdateLost } from './conditions';
+import { commits, hasWaited, isKitchenEmpty, isUpdateLost, readOf } from './conditions';
 
 const rows = { type: 'delivered', kind: 'rows' } as const;
-const commits = { type: 'persisted', key: 'commits' } as const;
 const until = [
   { type: 'completed' },
   { type: 'delivered', kind: 'error' },
   { type: 'sent', kind: 'rollback' },
   { type: 'crashed' },
+] as const;
+const counts = [
+  { on: { ...commits, nth: 2 }, label: '1 again', tone: 'harm', when: [isUpdateLost] },
+  { on: commits, label: 'counts {value}', tone: 'ok' },
 ] as const;
 const failures = [
   { on: { type: 'delivered', kind: 'error' }, label: 'aborted', tone: 'waiting' },
@@ -28,15 +31,36 @@ const timeline = defineTimeline({
     ),
   ],
   bars: [{ from: rows, until, label: 'thinks it’s {value}', tone: 'stored' }],
-  marks: [
-    { on: rows, label: 'reads {value}', tone: 'stored' },
-    { on: { ...commits, nth: 2 }, label: '1 again', tone: 'harm', when: [isUpdateLost] },
-    { on: commits, label: 'counts {value}', tone: 'ok' },
-    ...failures,
-  ],
+  marks: [{ on: rows, label: 'reads {value}', tone: 'stored' }, ...counts, ...failures],
 });
 
 export default timeline;
+
+/** Adds Ann's lock, and Ben's wait for it. It fits only runs in which Ann commits. */
+export const lockTimeline = defineTimeline({
+  ...timeline,
+  untilUs: 1120 * ms,
+  bars: [
+    ...timeline.bars,
+    {
+      from: { type: 'sent', kind: 'updated', to: 'ann' },
+      until: [commits],
+      label: 'Ann’s lock',
+      tone: 'waiting',
+    },
+  ],
+  marks: [
+    {
+      on: { type: 'delivered', kind: 'update', from: 'ben' },
+      label: 'Ben waits',
+      tone: 'waiting',
+      when: [hasWaited],
+    },
+    // A paused client gets its answer late, so the read is marked where it happens.
+    { on: readOf('ann'), label: 'Ann reads {value}', tone: 'stored' },
+    ...counts,
+  ],
+});
 
 /** Shows the same for the cooks: whether one signs off while the other still relies on a count of two. */
 export const cooksTimeline = defineTimeline({

@@ -58,7 +58,8 @@ export const slowWorker = picture.timeline({
     facts.number('books') > 1
       ? [`One order, ${facts.number('books')} books.`, 'The timeout runs out while A is working.']
       : ['One order, one book.', 'Each heartbeat starts the 3 s again.'],
-  caption: 'The work takes 6 s, and the timeout is 3 s. Without heartbeats, B gets the job too.',
+  caption:
+    'The work takes 6 s, and the timeout is 3 s. Heartbeats keep the job hidden. Switch them off, and B gets it too.',
   checks: [
     { at: { heartbeats: true }, expect: numbers({ books: 1 }) },
     { at: { heartbeats: false }, expect: numbers({ books: { atLeast: 2 } }) },

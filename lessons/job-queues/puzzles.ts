@@ -3,6 +3,7 @@ import {
   crash,
   definePuzzles,
   goal,
+  keyMoment,
   ms,
   not,
   now,
@@ -18,6 +19,8 @@ import brief from './brief';
 import {
   annAfterLongWait,
   annWithTwoBooks,
+  bothHaveTheJob,
+  expiry,
   extraBooks,
   hasExtraBook,
   hasNoBook,
@@ -26,11 +29,13 @@ import {
   isVeryLate,
   noBook,
   ONE_BOOK,
+  staysHidden,
+  staysHiddenAfter,
 } from './conditions';
 import scenario, { printShop } from './scenario';
 import timeline from './timeline';
 
-const expiry = { type: 'timer fired', name: 'visibility' } as const;
+const printByA = { type: 'sent', kind: 'print', from: 'A' } as const;
 const crashOfA = { type: 'crashed', node: 'A' } as const;
 const isPrintedByA = run.has({ type: 'persisted', key: 'books', contains: { worker: 'A', delivery: 1 } });
 const hasHeartbeats = now.params({ hasHeartbeats: true });
@@ -65,24 +70,41 @@ export default definePuzzles(
       { when: [run.counts('books', 1)], text: ONE_BOOK, status: 'degraded' },
     ],
     explanations: [
-      say(
-        'Worker A froze, but the queue couldn’t know that. It kept the job hidden until the timeout.',
-        run.hasFacts({ isFirstOverdue: true }),
-        run.inOrder(expiry, { type: 'resumed' }),
-      ),
-      say(
-        'Worker A crashed, but the queue couldn’t know that. It kept the job hidden until the timeout.',
-        run.inOrder({ type: 'delivered', kind: 'job', to: 'A' }, crashOfA),
-        run.inOrder(crashOfA, expiry),
-        run.has({ type: 'sent', kind: 'print', contains: 1 }, 0),
-      ),
-      say(
-        'The first try didn’t get through to the printer, but the queue kept the job hidden until the timeout.',
-        hasTimedOut,
-        run.has({ type: 'dropped', kind: 'print', from: 'A', message: 1 }),
-      ),
-      say('{firstExpiry}', hasTimedOut),
-      say('Ann waited, but not for the queue’s timeout. Can you do it by stopping only worker A?'),
+      {
+        ...say(
+          'Worker A froze, but the queue couldn’t know that. It kept the job hidden until the timeout.',
+          run.hasFacts({ isFirstOverdue: true }),
+          run.inOrder(expiry, { type: 'resumed' }),
+        ),
+        keyMoment: staysHiddenAfter('paused'),
+      },
+      {
+        ...say(
+          'Worker A crashed, but the queue couldn’t know that. It kept the job hidden until the timeout.',
+          run.inOrder({ type: 'delivered', kind: 'job', to: 'A' }, crashOfA),
+          run.inOrder(crashOfA, expiry),
+          run.has({ type: 'sent', kind: 'print', contains: 1 }, 0),
+        ),
+        keyMoment: staysHiddenAfter('crashed'),
+      },
+      {
+        ...say(
+          'The first try didn’t get through to the printer, but the queue kept the job hidden until the timeout.',
+          hasTimedOut,
+          run.has({ type: 'dropped', kind: 'print', from: 'A', message: 1 }),
+        ),
+        keyMoment: staysHidden,
+      },
+      { ...say('{firstExpiry}', hasTimedOut), keyMoment: staysHidden },
+      {
+        ...say('Ann waited, but not for the queue’s timeout. Can you do it by stopping only worker A?'),
+        keyMoment: keyMoment(
+          { before: { type: 'persisted', key: 'books' } },
+          'The job never timed out, but it reaches the printer only now.',
+          not(hasTimedOut),
+          hasNoBook,
+        ),
+      },
     ],
     misses: [
       say('{outage} Leave a way to finish the job.', hasNoBook, not(run.hasFacts({ outage: null }))),
@@ -98,12 +120,60 @@ export default definePuzzles(
         run.has({ type: 'resumed' }),
       ),
       sayTiming(
-        'Worker A had already sent the book to the printer. What if it crashes earlier?',
+        'Worker A crashed {gap} after it had sent the book to the printer.',
         isPrintedByA,
-        run.inOrder({ type: 'sent', kind: 'print' }, crashOfA),
+        run.inOrder(printByA, crashOfA),
       ),
       say('Worker A had the job, and still reached the printer. What if A never finishes?', isPrintedByA),
     ],
+    harderGoal: {
+      id: 'crash-for-two-books',
+      text: 'Crash A so that Ann gets two books.',
+      when: [hasExtraBook],
+      system: {
+        variant: { knobs: { timeout: 4, work: 2 } },
+        timeline: {
+          ...timeline,
+          untilUs: 8200 * ms,
+          arrows: [{ on: printByA, isDeciding: true }, ...timeline.arrows],
+        },
+      },
+      start: ['crash A'],
+      prompt: 'The job and the timeout are shorter here. This crash only makes the book late. Drag it.',
+      hint: 'The printer must hear from A, but the queue must not.',
+      solution: ['crash A from 3300ms'],
+      outcomes: [
+        { ...extraBooks, text: 'One order, two books' },
+        { when: [not(hasExtraBook)], text: 'Only one book', status: 'ok' },
+      ],
+      explanations: [
+        {
+          ...say(
+            'Worker A crashed between “print” and “delete”. To the queue, that looks like a job that was never done.',
+          ),
+          keyMoment: keyMoment(
+            { before: { type: 'delivered', kind: 'job', nth: 2 } },
+            'The book is printed, but the queue hands the job out again.',
+            run.counts('books', 1),
+            now.waiting('job'),
+          ),
+        },
+      ],
+      misses: [
+        sayTiming(
+          'The job was handed out twice, but A crashed before it had sent the first “print”.',
+          hasTimedOut,
+        ),
+        sayTiming(
+          'A’s “delete” left {gap} before the crash, so the queue never handed the job out again.',
+          run.inOrder({ type: 'sent', kind: 'delete' }, crashOfA),
+        ),
+        {
+          ...sayTiming('Worker A was back before the job reached it, so the crash changed nothing.'),
+          unreached: 'It takes both handles: crash A from 300ms to 800ms.',
+        },
+      ],
+    },
   },
   {
     kind: 'defend',
@@ -151,6 +221,15 @@ export default definePuzzles(
           ),
         ],
         success: 'The job stayed hidden until A had finished.',
+        keyMoments: [
+          bothHaveTheJob,
+          keyMoment(
+            { before: { type: 'resumed' } },
+            'A is frozen and silent, but the timeout hasn’t run out.',
+            now.node('A', { status: 'paused' }),
+            not(hasTimedOut),
+          ),
+        ],
       },
       {
         title: 'A crashes',
@@ -158,6 +237,7 @@ export default definePuzzles(
         limits: [wait],
         failures: [say('Worker B was idle, but the job stayed hidden for the whole timeout.', breaks(wait))],
         success: 'The timeout ran out soon after the crash, and B took over.',
+        keyMoments: [staysHiddenAfter('crashed')],
       },
     ],
     outcomes: [

@@ -1,6 +1,19 @@
-import { defineSandbox, not, now, run, say, second } from '#/course/author';
+import {
+  anyOf,
+  defineSandbox,
+  disturbed,
+  keyMoment,
+  not,
+  now,
+  run,
+  say,
+  second,
+  used,
+} from '#/course/author';
 import {
   annAfterLongWait,
+  bothHaveTheJob,
+  expiry,
   extraBooks,
   hasExtraBook,
   hasNoBook,
@@ -9,12 +22,24 @@ import {
   isVeryLate,
   noBook,
   ONE_BOOK,
+  staysHidden,
 } from './conditions';
 import { printShop } from './scenario';
 import timeline from './timeline';
 
 const hasAllFixes = now.params({ hasHeartbeats: true, isIdempotent: true, visibilityTimeoutUs: 3 * second });
 const isRepeated = run.counts('ignored', { atLeast: 1 });
+const isQueued = run.hasFacts({ isQueued: true });
+const hasOutage = not(run.hasFacts({ outage: null }));
+const isOnTime = run.counts('waitSeconds', { atMost: 6 });
+const waitsForLongTimeout = [
+  isVeryLate,
+  used('off timeout'),
+  run.inOrder(expiry, { type: 'persisted', key: 'books' }),
+];
+const GUARDED_KINDS = ['job', 'heartbeat', 'print', 'printed', 'delete'];
+const isUntested = not(anyOf(hasTimedOut, used('slider'), ...GUARDED_KINDS.map(disturbed)));
+const secondPrint = { type: 'delivered', kind: 'print', nth: 2 } as const;
 
 export default defineSandbox({
   replays: 'make-ann-wait',
@@ -25,34 +50,99 @@ export default defineSandbox({
   variant: { knobs: { timeout: 3, heartbeats: true, key: true } },
   timeline: { ...timeline, untilUs: 13 * second },
   switches: [
-    { id: 'timeout', label: 'Short timeout', off: { knobs: { timeout: 10 } } },
-    { id: 'heartbeats', label: 'Heartbeats', off: { knobs: { heartbeats: false } } },
-    { id: 'key', label: 'Idempotency key', off: { knobs: { key: false } } },
+    {
+      id: 'timeout',
+      label: 'Short timeout',
+      off: { knobs: { timeout: 10 } },
+      attack: ['off timeout', 'crash A'],
+    },
+    {
+      id: 'heartbeats',
+      label: 'Heartbeats',
+      off: { knobs: { heartbeats: false } },
+      attack: ['off heartbeats', 'off key', 'slider 1'],
+    },
+    {
+      id: 'key',
+      label: 'Idempotency key',
+      off: { knobs: { key: false } },
+      attack: ['off key', 'drop delete 1 A>queue'],
+    },
   ],
   outcomes: [
     extraBooks,
-    { ...noBook, status: 'violated' },
-    { when: [isVeryLate], text: ONE_BOOK, status: 'violated', reaction: annAfterLongWait },
+    { when: waitsForLongTimeout, text: ONE_BOOK, status: 'violated', reaction: annAfterLongWait },
+    { ...noBook, status: 'uncovered' },
+    { when: [isVeryLate], text: ONE_BOOK, status: 'uncovered', reaction: annAfterLongWait },
+    { when: [isQueued], text: 'One book, but the job isn’t deleted', status: 'uncovered' },
+    { when: [isUntested], text: ONE_BOOK, status: 'untested' },
     { when: [isRepeated], text: 'The key stopped a second book', status: 'degraded' },
-    {
-      when: [run.hasFacts({ isQueued: true })],
-      text: 'A book, but the job isn’t deleted',
-      status: 'degraded',
-    },
-    { when: [run.hasStatus('ok'), run.counts('waitSeconds', { atMost: 6 })], text: ONE_BOOK, status: 'ok' },
-    { when: [not(hasNoBook)], text: ONE_BOOK, status: 'degraded' },
+    { when: [not(isOnTime, run.counts('attempts', 1))], text: ONE_BOOK, status: 'degraded' },
+    { when: [isOnTime], text: ONE_BOOK, status: 'ok' },
   ],
   reasons: [
-    say('{repeatReason} No key stopped the repeat.', hasExtraBook),
-    say('{firstExpiry}', isVeryLate, hasTimedOut),
+    {
+      ...say('{repeatReason} No key stopped the repeat.', hasExtraBook),
+      keyMoment: keyMoment(
+        { before: secondPrint },
+        'The book is printed, but a second “print” is on its way.',
+        run.counts('books', 1),
+        now.waiting('print'),
+      ),
+    },
+    {
+      ...say(
+        'The first try made no book in time, and the queue waited through 10 s of silence before it tried again.',
+        ...waitsForLongTimeout,
+      ),
+      keyMoment: staysHidden,
+    },
+    say('{outage} No fix covers that, but the job is still saved in the queue.', hasNoBook, hasOutage),
     say(
-      'Worker A can’t reach the printer, but each time, it asked for the job before B. A broken worker should stop asking.',
+      'Worker A can’t reach the printer, but keeps taking the job before B. No fix covers that, but the job isn’t lost.',
       hasNoBook,
-      run.hasFacts({ outage: null }),
       run.has({ type: 'dropped', kind: 'print', reason: 'cut' }, { atLeast: 2 }),
       run.has({ type: 'sent', kind: 'job', to: 'B' }, 0),
     ),
-    say('{lastExpiry}', isRepeated, hasTimedOut),
+    say(
+      'The job wasn’t lost, and made one book. But no fix gives Ann her book soon if faults keep holding it up.',
+      isVeryLate,
+    ),
+    say('{outage} No fix covers that, so the finished job may run again.', isQueued, hasOutage),
+    say(
+      'The printer’s “ok” or the “delete” keeps coming too late or not at all. No fix here limits the tries.',
+      isQueued,
+    ),
+    say(
+      'Nothing disturbed the worker that had the job. Try crashing it or cutting it off while it works.',
+      isUntested,
+    ),
+    {
+      ...say('{firstExpiry}', isRepeated, not(hasNoOverlap), run.counts('deliveries', 2)),
+      keyMoment: bothHaveTheJob,
+    },
+    {
+      ...say('{lastExpiry}', isRepeated, hasTimedOut),
+      keyMoment: keyMoment(
+        { after: secondPrint },
+        'The printer knows this key, and ignores the second “print”.',
+        isRepeated,
+      ),
+    },
+    {
+      ...say(
+        'Worker A crashed, but the short timeout ran out after 3 s of silence, and B took over.',
+        not(used('off timeout')),
+        run.inOrder({ type: 'crashed', node: 'A' }, expiry),
+        run.has({ type: 'persisted', key: 'books', contains: { worker: 'B', delivery: 2 } }),
+      ),
+      keyMoment: keyMoment(
+        { before: { type: 'delivered', kind: 'job', to: 'B' } },
+        'The 3 s are over, so the queue hands the job to B.',
+        hasTimedOut,
+        now.waiting({ kind: 'job', to: 'B' }),
+      ),
+    },
   ],
   goals: [
     {

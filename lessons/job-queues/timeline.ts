@@ -23,7 +23,7 @@ export default defineTimeline({
     {
       from: { type: 'timer set', name: 'work' },
       until: [{ type: 'timer set', name: 'poll' }, { type: 'crashed' }],
-      label: 'has the job',
+      label: 'has job',
       tone: 'stored',
     },
   ],

@@ -1,10 +1,19 @@
-import { defineSandbox, not, now, run, say } from '#/course/author';
-import { hasPaid, isAllPaid, isRepeated, overpaid } from './conditions';
+import { anyOf, defineSandbox, disturbed, keyMoment, not, now, run, say } from '#/course/author';
+import { hasPaid, isAllPaid, isRepeated, overpaid, payment, repeatReasons, secondBatch } from './conditions';
 import { shortLog, timedScenario } from './scenario';
 import timeline from './timeline';
 
 const storesOffset = not(now.params({ commit: 'after' }));
-const refusesPayment = run.has({ type: 'sent', kind: 'rejected', from: 'database' });
+const refusal = { type: 'sent', kind: 'rejected', from: 'database' } as const;
+const refusesPayment = run.has(refusal);
+const isHandedOutAgain = run.has({ type: 'delivered', kind: 'batch' }, { atLeast: 2 });
+const hasRetried = run.has({ type: 'timer fired', name: 'timeout' });
+const isUntested = not(
+  anyOf(
+    run.inOrder({ type: 'sent', kind: 'write' }, secondBatch),
+    ...['write', 'written', 'commit'].map(disturbed),
+  ),
+);
 
 export default defineSandbox({
   replays: 'pay-a-refund-twice',
@@ -17,40 +26,80 @@ export default defineSandbox({
   timeline,
   // The later switch wins, because there is nothing to check without a stored offset.
   switches: [
-    { id: 'check', label: 'Refuse an old offset', off: { knobs: { commit: 'transaction' } } },
-    { id: 'offset', label: 'Offset in the database', off: { knobs: { commit: 'after' } } },
+    {
+      id: 'check',
+      label: 'Refuse an old offset',
+      off: { knobs: { commit: 'transaction' } },
+      attack: ['off check', 'delay A database 600ms'],
+    },
+    {
+      id: 'offset',
+      label: 'Offset in the database',
+      off: { knobs: { commit: 'after' } },
+      attack: ['off offset', 'crash A from 1510ms'],
+    },
   ],
   outcomes: [
     overpaid,
-    { when: [not(isAllPaid)], text: '{paid} of 3 paid so far', status: 'degraded' },
-    {
-      when: [hasPaid('B'), run.has({ type: 'timer fired', node: 'broker' })],
-      text: 'Each paid once, but late',
-      status: 'degraded',
-    },
+    { when: [not(isAllPaid)], text: '{paid} of 3 paid, none twice', status: 'uncovered' },
+    { when: [isUntested], text: 'Each paid once', status: 'untested' },
+    { when: [hasPaid('B'), isHandedOutAgain], text: 'Each paid once, but late', status: 'degraded' },
+    { when: [anyOf(hasRetried, isHandedOutAgain)], text: 'Each paid once, with retries', status: 'degraded' },
     { when: [isAllPaid], text: 'Each paid once', status: 'ok' },
   ],
   reasons: [
-    say('{repeatReason}', isRepeated),
+    ...repeatReasons,
     say(
-      'The unpaid refunds wait in the log, until a consumer gets through to both the broker and the database.',
+      '{outage} No fix covers that, but the unpaid refunds are safe in the log.',
+      not(isAllPaid),
+      not(run.hasFacts({ outage: null })),
+    ),
+    say(
+      'Too few messages got through in time. No fix covers that, but the unpaid refunds are safe in the log.',
       not(isAllPaid),
     ),
-    say('A payment arrived after the stored offset had moved, so the database refused it.', refusesPayment),
     say(
-      'B took over, and read from the database how far A had got. It paid only the rest.',
-      storesOffset,
-      hasPaid('A'),
-      hasPaid('B'),
-    ),
-    say(
-      'A paid nothing, so B had nothing to repeat. To test the fix, stop A later, after a payment.',
+      'A paid nothing, so B had nothing to repeat. Try stopping A later, after a payment.',
       not(hasPaid('A')),
+      isUntested,
     ),
-    say('A paid all three, and each payment moved the stored offset in the same transaction.', storesOffset),
+    say('Nothing disturbed a payment or its commit. Try crashing A between two payments.', isUntested),
+    {
+      ...say(
+        'A payment arrived after the stored offset had moved, so the database refused it.',
+        refusesPayment,
+      ),
+      keyMoment: keyMoment(
+        { before: refusal },
+        'The stored offset has moved while this payment is on its way.',
+        now.waiting('write'),
+        run.has(payment),
+      ),
+    },
+    {
+      ...say(
+        'B took over, and read from the database how far A had got. It paid only the rest.',
+        storesOffset,
+        run.inOrder({ ...payment, contains: 'A' }, { type: 'sent', kind: 'offset', to: 'B' }),
+        hasPaid('B'),
+      ),
+      keyMoment: keyMoment(
+        { before: { type: 'delivered', kind: 'read', from: 'B' } },
+        'B asks the database, whose stored offset says how far A got.',
+        hasPaid('A'),
+        now.waiting({ kind: 'read', from: 'B' }),
+      ),
+    },
     say(
-      'No payment reached the database twice. But with the offset only at the broker, nothing prevents that.',
+      'Each payment moved the stored offset, so a consumer that asked again learned what was already paid.',
+      storesOffset,
+      run.has({ type: 'delivered', kind: 'offset' }, { atLeast: 2 }),
     ),
+    say(
+      'Each payment reached the database once, and moved the stored offset in the same transaction.',
+      storesOffset,
+    ),
+    say('No payment reached the database twice. With the offset only at the broker, that was luck.'),
   ],
   goals: [
     {

@@ -7,7 +7,7 @@ import type { RequestRecord } from '#/engine/sim';
 import type { CacheState } from './cache';
 import type { DatabaseState } from './database';
 import { findOutdatedReads, getCachedPrice, getReads, getStoredPrice } from './spec';
-import { type CacheMessages, EFFECTS, formatPrice } from './types';
+import { type CacheMessages, EFFECTS, formatPrice, INITIAL_PRICE } from './types';
 import type { WriterState } from './writer';
 
 const getState = <State>({ view }: SceneRun, role: string) =>
@@ -45,13 +45,13 @@ function drawVisitors(run: SceneRun): Mark[] {
     tallies.set(key, tally);
   }
   return [
-    { type: 'text', text: 'Visitors', at: [196, 90], size: 15, isLight: true },
+    { type: 'text', text: 'Visitors', at: [182, 90], size: 15, isLight: true },
     ...[...tallies.values()].map(
       ({ answer, count }, i): Mark => ({
         ...answer,
         type: 'token',
         text: `${count} ${answer.text}`,
-        at: [196, 113 + 25 * i],
+        at: [182, 113 + 25 * i],
         size: 15,
         height: 24,
       }),
@@ -67,7 +67,7 @@ function describeCache({ history }: SceneRun): string | null {
   if (last.name === EFFECTS.refused) return 'Set refused';
   if (last.name === EFFECTS.emptied) return 'Expired';
   if (last.name !== EFFECTS.deleted) return null;
-  return { entry: 'Deleted', lease: 'Lease cancelled', nothing: 'Already empty' }[String(last.value)] ?? null;
+  return { entry: 'Deleted', lease: 'Lease cancelled', nothing: 'Delete came' }[String(last.value)] ?? null;
 }
 
 function drawCache(run: SceneRun): Mark[] {
@@ -178,14 +178,14 @@ function describeEvent({ trigger, entries, before, after }: SceneEvent): string 
 }
 
 export const priceScene: Scene = {
-  size: [446, 256],
+  size: [422, 256],
   maxBend: 14,
 
   place: () => ({
-    web: { at: [76, 42], shape: 'circle', size: [68, 68] },
-    cache: { at: [316, 42], shape: 'box', size: [120, 78] },
-    database: { at: [76, 210], shape: 'database', size: [102, 88] },
-    admin: { at: [316, 210], shape: 'circle', size: [72, 72] },
+    web: { at: [54, 42], shape: 'circle', size: [68, 68] },
+    cache: { at: [294, 42], shape: 'box', size: [120, 78] },
+    database: { at: [54, 210], shape: 'database', size: [102, 88] },
+    admin: { at: [294, 210], shape: 'circle', size: [72, 72] },
   }),
 
   draw: (run) => [
@@ -194,15 +194,15 @@ export const priceScene: Scene = {
     ...drawCache(run),
     ...drawDatabase(run),
     ...drawServer(run, 'admin', 'Admin', describeAdmin(run)),
-    { type: 'person', at: [414, 206], name: 'Sam', mood: 'calm', size: 52 },
-    { type: 'text', at: [414, 244], text: 'Sam', size: 15 },
+    { type: 'person', at: [392, 206], name: 'Sam', mood: 'calm', size: 52 },
+    { type: 'text', at: [392, 244], text: 'Sam', size: 15 },
   ],
 
   drawMessage(message): Token {
     const { kind, body } = asMessage<CacheMessages>(message);
     if ('price' in body) {
       const text = `${kind === 'set' || kind === 'write' ? `${kind} ` : ''}${formatPrice(body.price)}`;
-      return { text, tone: 'stored', look: 'solid', size: 16 };
+      return { text, tone: body.price === INITIAL_PRICE ? 'waiting' : 'stored', look: 'solid', size: 16 };
     }
     // The later visitors of a crowd have their number at the end of the id.
     if (kind === 'query') return { text: ['query', ...body.id.split('.').slice(1)].join(' '), size: 14 };

@@ -17,7 +17,7 @@ const getDisk = ({ view }: SceneRun, role: string) => getNodeDisk<GroupDisk>(get
 
 /** Whether the log is so short that its slots have room for words. */
 const hasWideSlots = (run: SceneRun) => (getDisk(run, 'broker').log?.length ?? SLOTS) <= WIDE_SLOTS;
-const getSlotWidth = (run: SceneRun) => (hasWideSlots(run) ? 86 : 29);
+const getSlotWidth = (run: SceneRun) => (hasWideSlots(run) ? 108 : 29);
 
 function getSlot(run: SceneRun, node: string, offset: number): Point {
   const width = getSlotWidth(run);
@@ -188,14 +188,14 @@ function describeEvent({ trigger, entries }: SceneEvent): string | null {
 }
 
 export const refundsScene: Scene = {
-  size: [396, 272],
+  size: [396, 264],
   maxBend: 2,
 
   place: () => ({
     broker: { at: [198, 39], shape: 'box', size: [354, 30] },
-    A: { at: [52, 137], shape: 'box', size: [100, 62] },
-    B: { at: [344, 137], shape: 'box', size: [100, 62] },
-    database: { at: [198, 235], shape: 'box', size: [354, 30] },
+    A: { at: [52, 133], shape: 'box', size: [100, 62] },
+    B: { at: [344, 133], shape: 'box', size: [100, 62] },
+    database: { at: [198, 227], shape: 'box', size: [354, 30] },
   }),
 
   draw: (run) => [

@@ -58,13 +58,14 @@ function drawQueue({ at, mark, history, params }: SceneRun, queue: NodeView): Ma
 function drawWorker({ at, getName }: SceneRun, worker: NodeView): Mark[] {
   const node = worker.id;
   const phase = getNodeState<WorkerState>(worker)?.phase;
+  const activity = phase === 'printing' ? 'waiting' : (phase ?? 'down');
   const label = { type: 'text', node, size: 15 } as const;
   const marks: Mark[] = [
     { ...label, at: at(node, 0, -12), text: node, size: 18, alt: getName(node) },
     {
       ...label,
       at: at(node, 0, 8),
-      text: phase === 'printing' ? 'waiting' : (phase ?? 'down'),
+      text: worker.status === 'paused' ? 'frozen' : activity,
       isLight: true,
     },
     ...drawRing(worker, WORK_TIMER),
@@ -141,13 +142,13 @@ function describeEvent({ trigger, entries }: SceneEvent): string | null {
 }
 
 export const bookScene: Scene = {
-  size: [450, 244],
+  size: [424, 262],
   maxBend: 14,
   place: () => ({
-    queue: { at: [42, 122], shape: 'circle', size: [64, 64] },
-    A: { at: [198, 42], shape: 'circle', size: [66, 66] },
-    B: { at: [198, 202], shape: 'circle', size: [66, 66] },
-    printer: { at: [354, 122], shape: 'circle', size: [64, 64] },
+    queue: { at: [42, 131], shape: 'circle', size: [64, 64] },
+    A: { at: [192, 41], shape: 'circle', size: [66, 66] },
+    B: { at: [192, 221], shape: 'circle', size: [66, 66] },
+    printer: { at: [328, 131], shape: 'circle', size: [64, 64] },
   }),
   draw: (run) => [
     ...getRoleNodes(run.view, 'queue').flatMap((queue) => drawQueue(run, queue)),
