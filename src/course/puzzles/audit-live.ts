@@ -21,7 +21,7 @@ import {
   withSliderValue,
 } from './live';
 import { getLiveMoveId } from './live-moves';
-import { getSandboxResult, hasFiveVerdicts, type LoadedSandbox } from './sandbox';
+import { getSandboxResult, type LoadedSandbox } from './sandbox';
 import type { LoadedPuzzle } from './solution';
 
 /** For each sentence, in the golden file. */
@@ -225,7 +225,7 @@ export const auditSandbox = ({ sandbox, module }: LoadedSandbox, sweep: Sweep = 
         const outcome = judge.findCase(sandbox.outcomes);
         if (!outcome) return 'Add an outcome: none fits some runs.';
         if (isWon && !source) return 'Add a reason: none fits some runs that reach a goal.';
-        return hasFiveVerdicts(sandbox) && validateVerdict(outcome, judge);
+        return validateVerdict(outcome, judge);
       },
     },
     sweep,

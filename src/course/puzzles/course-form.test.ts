@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { readCourse } from '../node/read-course';
 import { loadCoursePuzzles, loadSandboxes } from './course-puzzles.fixture';
 import { listDefences } from './defend';
+import { listPlacedIds } from './placed-puzzles';
 
 /** A learner can tap through this many defences without thinking. */
 const MAX_MENU_DEFENCES = 5;
@@ -17,6 +18,11 @@ test.each(core)('the core lesson %s has at most one menu', async (slug) => {
       : [],
   );
   expect(menus.slice(1)).toEqual([]);
+});
+
+test.each(core)('the core lesson %s has at most four puzzles before its recap', (slug) => {
+  const [mainPath = ''] = readFileSync(`lessons/${slug}/lesson.mdx`, 'utf8').split('<Recap');
+  expect(listPlacedIds(mainPath).length).toBeLessThanOrEqual(4);
 });
 
 test.each(slugs)('%s draws each Live puzzle and its sandbox as lanes or a chart', async (slug) => {

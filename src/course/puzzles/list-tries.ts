@@ -225,7 +225,7 @@ export function listSandboxTries(
   );
   const solutions = [
     ...sandbox.goals.map(({ solution }) => solution),
-    ...sandbox.switches.map((fix) => fix.attack ?? []),
+    ...sandbox.switches.map((fix) => fix.attack),
   ].map((ids) => parseTry(sandbox, module, ids) ?? []);
   const pairCount = (module.meter ? SPAN_SAMPLE.load : SPAN_SAMPLE.plain) / 2;
   const { all, basic } = combine([

@@ -5,7 +5,7 @@ import { flattenIssues, formatIssues } from '#/engine/scenario/schema/format-iss
 import { judgeTry, parseTry } from '../puzzles/live';
 import { type LiveMove, removeMoves } from '../puzzles/live-moves';
 import { loadSandboxModule } from '../puzzles/load-module';
-import { getSandboxResult, hasFiveVerdicts, type LoadedSandbox, withstands } from '../puzzles/sandbox';
+import { getSandboxResult, type LoadedSandbox, withstands } from '../puzzles/sandbox';
 import type { Puzzle } from '../schema/puzzle';
 import { type FixSwitch, SANDBOX_STATUSES, sandboxSchema } from '../schema/sandbox';
 import { validateLiveSystem } from './puzzle';
@@ -16,7 +16,7 @@ const MAX_GOAL_MOVES = 3;
 
 function validateSwitch(
   { sandbox, module }: LoadedSandbox,
-  { id, label, attack = [], isAboutPrice }: FixSwitch,
+  { id, label, attack, isAboutPrice }: FixSwitch,
 ): readonly string[] {
   const moves = parseTry(sandbox, module, attack) ?? [];
   const withFix = removeMoves(moves, [{ type: 'off', id }]);
@@ -50,7 +50,7 @@ function validateGoals({ sandbox, module }: LoadedSandbox): readonly string[] {
     if (!moves) return `The solution of “${text}” has a move that isn’t on offer.`;
     if (!judgeTry(sandbox, module, moves).meets(when)) return `The solution of “${text}” misses it.`;
     const switchedOff = moves.filter(({ type }) => type === 'off');
-    if (hasFiveVerdicts(sandbox) && moves.length - switchedOff.length > MAX_GOAL_MOVES)
+    if (moves.length - switchedOff.length > MAX_GOAL_MOVES)
       return `“${text}” takes more than ${MAX_GOAL_MOVES} moves. Choose a simpler goal.`;
     const isFree = [switchedOff, [...switchedOff, ...(parseTry(sandbox, module, sandbox.attack) ?? [])]].some(
       (easy) => judgeTry(sandbox, module, easy).meets(when),
@@ -78,7 +78,7 @@ export async function verifySandbox(input: unknown, puzzles: readonly Puzzle[]):
         [...openingGoals, ...goals].map(({ id }) => id),
       ),
     );
-    if (hasFiveVerdicts(sandbox)) errors.push(...validateVerdicts(loaded));
+    errors.push(...validateVerdicts(loaded));
     if (!puzzles.some(({ id, kind }) => id === replays && kind === 'live'))
       errors.push(`The lesson has no Live puzzle called ${replays}.`);
     if (!withstands(loaded, attack))

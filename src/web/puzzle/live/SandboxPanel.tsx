@@ -80,9 +80,10 @@ function describeAttack({ attack = [], isAboutPrice }: FixSwitch, moveIds: reado
 function offerAttack({ system, edits, shownResult }: LiveRun): ResultLine['suggestion'] {
   const off = edits.moves.findLast((move) => move.type === 'off');
   const fix = system.switches?.find(({ id }) => id === off?.id);
-  const attack = fix?.attack;
+  if (!fix) return undefined;
+  const { attack } = fix;
   const moveIds = edits.moves.map(getLiveMoveId);
-  if (!attack || shownResult?.outcome.status === 'violated' || attack.every((id) => moveIds.includes(id)))
+  if (shownResult?.outcome.status === 'violated' || attack.every((id) => moveIds.includes(id)))
     return undefined;
   return { text: describeAttack(fix, moveIds), label: 'Watch it', onSelect: () => edits.commit(attack, {}) };
 }
