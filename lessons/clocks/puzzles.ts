@@ -77,7 +77,7 @@ export default definePuzzles(
     title: 'Keep the lamp on',
     situation:
       'Ann sends “on” to replica A, and 60 ms later “off” to B. Each stamps its write with its own clock, in ms. Both keep the write with the later timestamp.',
-    rules: 'Leave the lamp on at both replicas, although Ann hears “done” for her “off”.',
+    rules: 'Get Ann’s “off” confirmed, but leave both lamps on.',
     concept: 'Last writer wins can lose writes',
     hints: [
       '“On” gets the timestamp 420, and “off” gets 480. Where does each number come from?',
@@ -156,7 +156,7 @@ export default definePuzzles(
         },
       },
       start: ['slider -100', 'action from 510ms'],
-      prompt: 'A now stamps both writes. Set its clock wrong, and drag the moment at which it is corrected.',
+      prompt: 'Now both writes go to A. Set its clock wrong, and drag the moment at which it is corrected.',
       hint: 'A’s clock must show less for “off” than it did for “on”. Which kind of wrong clock jumps back when you correct it?',
       solution: ['slider 100', 'action from 450ms'],
       explanations: [

@@ -129,15 +129,15 @@ export default defineSandbox({
       ),
     },
     say(
-      'Ann was down, so she never sent it. The fixes don’t cover that, but she got no false “done”.',
+      'Ann was down, so she never sent “off”. The fixes don’t cover that, but she got no false “done”.',
       isOffUnsent,
     ),
     say(
-      'It never reached a running replica. The fixes don’t resend it, but Ann got no false “done”.',
+      '“Off” never reached a running replica. The fixes don’t resend it, but Ann got no false “done”.',
       run.has(receives('off'), 0),
     ),
     say(
-      'It arrived, but Ann got no answer in time. The fixes don’t cover that, but she got no false “done”.',
+      '“Off” arrived, but Ann got no answer in time. The fixes don’t cover that, but she got no false “done”.',
       not(isOffDone),
     ),
     say(
@@ -164,7 +164,7 @@ export default defineSandbox({
     ),
     {
       ...say(
-        'A numbered both writes as they arrived, and read no clock. So “off” got the higher version.',
+        'Replica A numbered both writes as they arrived, and read no clock. So “off” got the higher version.',
         counts,
         usesOnlyA,
       ),

@@ -165,7 +165,7 @@ export default definePuzzles(
         timeline: overtaking,
       },
       start: ['delay phone till 550ms from 200ms to 800ms'],
-      prompt: 'This delay adds 550 ms to each message that it meets. Drag its two ends.',
+      prompt: 'Here key 1 is charged first. The delay slows each message that it meets. Drag its two ends.',
       hint: 'Two tries carry key 1, and either can be charged. Key 2 must overtake both.',
       solution: ['delay phone till 550ms from 70ms to 420ms'],
       outcomes: [

@@ -9,7 +9,7 @@ export const withoutDoor = withoutNodes(scenario, 'door');
 export const withTacoAfter = (gapUs: number, playbackUsPerSecond: number) =>
   adapt(withoutDoor, {
     workload: (withoutDoor.workload ?? []).map((order, i) => ({ ...order, at: 600 * ms + i * gapUs })),
-    knobs: { 'payment-clock': { label: 'Clock error', kind: range(-200, 200, 20, 'ms') } },
+    knobs: { 'payment-clock': { kind: range(-200, 200, 20, 'ms') } },
     tryStartUs: 600 * ms - playbackUsPerSecond / 2,
     playbackUsPerSecond,
     faultDefaults: { atUs: 500 * ms, downtimeUs: 300 * ms, delayUs: gapUs },

@@ -74,8 +74,7 @@ export default definePuzzles(
     title: 'Make the log blame Kitchen',
     situation:
       'Orders go from Shop to Payment to Kitchen. Each server logs its step with the time on its own clock. You merge the logs, sorted by time.',
-    rules:
-      'Make the log say that Kitchen cooked an order before it was paid for. The slider sets Payment’s clock.',
+    rules: 'Make the log show an order cooked before it was paid.',
     concept: 'An effect before its cause',
     hints: [
       'You can’t change what happens first. Can you change the time that “paid” gets in the log?',
@@ -138,7 +137,7 @@ export default definePuzzles(
       explanations: [
         {
           ...say(
-            'The pizza’s slow trip hid the clock’s error. The faster a message is, the smaller the error that shows.',
+            'The pizza’s slow trip hid the clock’s error. Only a trip that is shorter than the error looks wrong.',
           ),
           keyMoment: cooksTooEarly('taco'),
         },

@@ -164,6 +164,11 @@ export default definePuzzles(
       ],
       misses: [
         say(
+          'But your crash wasn’t between two dishes. At {oneWayMs} ms each way, that gap is too short for it.',
+          run.counts('km', { atMost: 10_000 }),
+          hasThreeDishes,
+        ),
+        say(
           'At {oneWayMs} ms each way, the gap between two requests is too short for a crash of 100 ms.',
           run.counts('km', { atMost: 10_000 }),
         ),

@@ -113,7 +113,7 @@ export default defineSandbox({
       ),
     },
     say(
-      'No order was lost or baked twice. But neither fix helps while the app is down, and takes no orders.',
+      'No order was lost or baked twice. But a crashed app takes no orders, and neither fix changes that.',
       run.counts('orders', { atMost: 3 }),
     ),
     say(

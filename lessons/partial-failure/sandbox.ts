@@ -115,7 +115,7 @@ export default defineSandbox({
     ),
     {
       ...say(
-        'After 2 missed answers, the monitor stopped that server’s orders. It restarted no server.',
+        'After 2 missed answers, the monitor stopped sending orders to the silent server, but didn’t restart it.',
         hasStopped,
       ),
       keyMoment: stopsOrders,

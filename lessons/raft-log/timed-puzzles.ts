@@ -113,7 +113,7 @@ export const timedPuzzles = definePuzzles(
       say(
         'S1 was down when the order came. Let it run. What else makes a follower start an election?',
         not(isStored),
-        run.has({ type: 'dropped', kind: 'request', to: 'S1', reason: 'receiver down' }),
+        run.has({ type: 'dropped', from: 'alice', to: 'S1', reason: 'receiver down' }),
       ),
       say(
         'No server stored the order. Let Alice reach S1 while it leads, and break a link between servers.',
@@ -122,7 +122,7 @@ export const timedPuzzles = definePuzzles(
       say(
         'A leader answered, but Alice hasn’t got that answer. Keep her links healthy.',
         not(isSaved),
-        run.has({ type: 'sent', kind: 'answer' }),
+        run.has({ type: 'sent', kind: 'answer', to: 'alice' }),
       ),
       say(
         'No leader counted a second copy in time. Let Alice, S1 and one follower talk without faults.',
@@ -159,7 +159,7 @@ export const timedPuzzles = definePuzzles(
         hasPizza('S3'),
       ),
       say(
-        'All three logs got the pizza. Which fault stops every copy to one follower, from the first?',
+        'All three logs got the pizza. Can you keep it away from one follower?',
         not(leaderLacksPizza),
         hasPizza('S2'),
         hasPizza('S3'),
@@ -180,14 +180,14 @@ export const timedPuzzles = definePuzzles(
         settleUs: 30 * ms,
       },
       start: ['cut S1 S3 from 610ms to 820ms'],
-      prompt: 'With this cut, S3 wins too late for Raj’s order. Drag the cut along the timeline.',
+      prompt: 'Raj asks S3, but with this cut, S3 becomes leader too late. Drag the cut along the timeline.',
       hint: 'S3 must get the pizza first. Then it needs a whole timeout and a vote before Raj’s order arrives.',
       solution: ['cut S1 S3 from 415ms to 625ms'],
       outcomes: [
         { when: [run.inOrder(s3Wins, rajAsks), hasPizza('S3')], text: 'Both orders are safe', status: 'ok' },
         {
           when: [not(run.inOrder(s3Wins, rajAsks)), not(leaderLacksPizza)],
-          text: 'S3 turned Raj away',
+          text: 'S3 didn’t save the sushi',
           status: 'degraded',
         },
       ],

@@ -133,7 +133,7 @@ export default defineSandbox({
       ),
     },
     say(
-      'Two servers can’t hear each other, so each deposes the other. That is safe, but stops progress.',
+      'Two servers can’t hear each other, so they keep taking the crown from each other. Nothing unsafe happens.',
       lacksMajority,
       hasSteppedDown,
       used('cut'),
@@ -148,7 +148,7 @@ export default defineSandbox({
     ),
     say('The last leader has crashed or stepped down, and no later election has a winner yet.', crowns(0)),
     say(
-      'Nothing unsafe happened, but progress needs a majority. Without a follower, it can’t confirm a write.',
+      'Nothing unsafe happened. But a leader without a follower has no majority, so it can’t confirm a write.',
       lacksMajority,
     ),
     say(

@@ -131,14 +131,14 @@ export const timedPuzzles = definePuzzles(
     title: 'Leave the bank without a leader',
     situation:
       'Three servers run a bank, and S1 leads. Each ring is a timer, which the leader’s heartbeats refill. If a ring runs out, its server starts an election.',
-    rules: 'Leave the bank without a leader (the crown). Use at most one crash.',
+    rules: 'Leave the bank with no leader. Use at most one crash.',
     concept: 'Majority vote',
     hints: [
       'Crash the leader, and watch. What does the next leader need from the other server?',
       'Crash S1, and also stop the messages between S2 and S3.',
     ],
     scenario: slowCluster,
-    healthy: 'S1 won election 1, called “term 1”. Its heartbeats refill the rings before they run out.',
+    healthy: 'S1 won its crown in election 1, called “term 1”. Its heartbeats keep refilling the rings.',
     slider: 'latency',
     timeline,
     settleUs: SETTLE_US,
@@ -282,9 +282,7 @@ export const timedPuzzles = definePuzzles(
           'S3 missed too many heartbeats, so it asked for S2’s vote before S2 had timed out.',
           run.has(timesOut('S3')),
         ),
-        sayTiming(
-          'Your cut missed S1’s last heartbeat, which restarted S3’s timeout. So S2 still timed out first.',
-        ),
+        sayTiming('S1’s last heartbeat still reached S3, and restarted its timer. So S2 timed out first.'),
       ],
     },
   },
