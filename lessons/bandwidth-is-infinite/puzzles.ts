@@ -96,10 +96,7 @@ export default definePuzzles(
         hasCrash,
         ...isSaved,
       ),
-      say(
-        'But your crash stopped the video, and the goal is a video that keeps running, and falls behind.',
-        hasCrash,
-      ),
+      say('But your crash stopped the video. Can it keep running, and still fall behind?', hasCrash),
       say(
         'Sam doesn’t need every picture: one that showed “done” was enough. Can they all arrive, but late?',
         hasLoss,

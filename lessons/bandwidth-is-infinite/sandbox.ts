@@ -144,7 +144,7 @@ export default defineSandbox({
       keyMoment: dropsPicture,
     },
     say(
-      'The link is overloaded, so the wait kept growing. Luckily, the pizza was done before it reached 10 s.',
+      'The link is overloaded, so the wait kept growing. Luckily, it was under 10 s when the pizza was done.',
       isOverloaded,
     ),
     say(

@@ -128,7 +128,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'The reviews filled their own three workers and their queue. They couldn’t take those of the orders.',
+        'The reviews filled their own three workers and their queue. The orders kept the other three.',
         noOrderFails,
         hasWall,
         fillsReviewQueue,
@@ -136,7 +136,7 @@ export default defineSandbox({
       keyMoment: wallHolds,
     },
     say(
-      'Your fault hit the visitors before they reached the shop. A wall only limits the workers that they take.',
+      'Your fault was on the visitors’ link, and a wall inside the shop can’t help there. Try slowing the reviews.',
       not(noReviewFails),
       losesVisitors,
       not(hasBlockedWorkers(1)),

@@ -29,7 +29,7 @@ export const givesUp = (app: string, order: number) =>
 export const answersInTime = (app: string, order: number) =>
   keyMoment(
     { before: answerTo(app, order) },
-    `Sam’s “OK” is arriving, and the ${app} is still waiting for it.`,
+    `Sam’s “OK” is arriving, and the ${app} hasn’t given up.`,
     now.waiting({ kind: 'confirmation', to: app }),
     not(run.has(timeoutAt(app, order))),
   );

@@ -87,7 +87,7 @@ export default defineSandbox({
     { when: [hasTimeout, losesOrderOnLink], text: 'An order really failed', status: 'uncovered' },
     { when: [hasAppCrashed], text: 'An app crashed', status: 'uncovered' },
     { when: [not(hasTimeout), isUntested], text: 'Every answer came in time', status: 'untested' },
-    { when: [hasTimeout], text: 'An order failed, but no alarm was false', status: 'degraded' },
+    { when: [hasTimeout], text: 'A real crash was reported', status: 'degraded' },
     { when: [not(hasTimeout)], text: 'Every answer came in time', status: 'ok' },
   ],
   reasons: [

@@ -32,19 +32,19 @@ const lacksNorasKey = now.node('router', { state: { appKeys: { 'phone 1': null }
 
 export const flipsWithoutKey = keyMoment(
   { before: orderArrives },
-  'The router lacks secret A, but it has still flipped a bit.',
+  'The router flips a bit, and needs no secret key for that.',
   lacksNorasKey,
   ...flipsBit,
 );
 export const findsWrongMac = keyMoment(
   { after: orderArrives },
-  'The MAC no longer fits, and a new one would take secret A.',
+  'The MAC is wrong, and the router can’t fix it without secret A.',
   isRejected,
   now.params({ usesMac: true }),
 );
 export const encryptsForRouter = keyMoment(
   { before: { ...orderArrives, to: 'router' } },
-  'Nora locks her order with secret B, which the router has too.',
+  'Nora encrypts with secret B, which the router has too.',
   not(lacksNorasKey),
 );
 export const offersFalseKey = keyMoment(

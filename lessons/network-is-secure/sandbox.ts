@@ -67,7 +67,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'Nora’s phone took your key for Sam’s. Encryption and a MAC don’t stop a router that has the secret key.',
+        'Nora trusted your public key as Sam’s, so you share her secret key. Encryption and a MAC can’t stop you.',
         ...trustsRouter,
         hasCard,
       ),
@@ -75,7 +75,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'Your key wasn’t signed as Sam’s, so Nora’s phone sent no order.',
+        'Your public key wasn’t signed as Sam’s, so Nora’s phone sent no order.',
         run.hasFacts({ isCertificateRejected: true }),
       ),
       keyMoment: offersFalseKey,

@@ -166,7 +166,7 @@ export default definePuzzles(
       explanations: [
         {
           ...say(
-            'So the first “deliverTo” doesn’t tell Sam that the last “address” has come, even from the same app.',
+            'Sam can’t stop reading “address” when the first “deliverTo” arrives: an older order may still follow.',
           ),
           keyMoment: keyMoment(
             { after: firstNew },

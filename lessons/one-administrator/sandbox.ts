@@ -95,7 +95,9 @@ export default defineSandbox({
       used('off'),
     ),
     {
-      ...say('Sam learned the new name before it first arrived, and kept the old one until it last arrived.'),
+      ...say(
+        'Sam could read “deliverTo” before the first new order, and kept “address” until the last old one.',
+      ),
       keyMoment: readsBothNames,
     },
   ],

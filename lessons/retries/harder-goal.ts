@@ -11,7 +11,7 @@ const isSmaller = run.counts('callsWithoutRoom', { atMost: 99 });
 
 export default {
   id: 'split-the-herd',
-  text: 'Use a bad link so that under 100 calls are rejected.',
+  text: 'Use a bad link to get fewer than 100 rejections.',
   when: [isSmaller, isAllBack],
   system: {
     scenario: { ...liveScores, stop: { atUs: 12_900 * ms } },
@@ -22,7 +22,7 @@ export default {
   },
   start: ['lose phones service from 11000ms to 12200ms'],
   prompt:
-    '150 calls are rejected. Can it help if the link loses half of its messages for 1.2 s? Drag the fault.',
+    'After an outage, 150 calls are rejected. Your fault loses half of the messages. Drag it to where it helps.',
   hint: 'A phone whose call is lost waits 3 s for an answer. Which wave would you split, and when does it leave?',
   solution: ['lose phones service from 1900ms to 3100ms'],
   outcomes: [
@@ -47,7 +47,7 @@ export default {
       run.inOrder(lossEnds, callLeaves),
     ),
     sayTiming(
-      'Your fault split later waves, but it began {gap} after the first and largest had left the phones.',
+      'Your fault split only a later, smaller wave. It began {gap} after the first wave had left the phones.',
       run.inOrder(callLeaves, lossBegins),
       run.counts('callsWithoutRoom', { atMost: 149 }),
     ),

@@ -47,7 +47,7 @@ export default {
   ],
   misses: [
     sayTiming(
-      'After your crash, the queue had time to grow to a wait of over 1 s, so answers came too late.',
+      'Your crash came too early. The queue grew after it, until the answers took more than 1 s.',
       run.counts('backlogMs', { atLeast: 1000 }),
     ),
     sayTiming(

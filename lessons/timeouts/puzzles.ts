@@ -106,7 +106,7 @@ export default definePuzzles(
       },
     ],
     misses: [
-      say('Your fault keeps new work from the database too. Remove it, and let the requests in.', isBlocked),
+      say('No new request reaches the database, so it can’t stay busy. Remove your fault.', isBlocked),
       say(
         'Your link lost requests, and those make no work for the database. Let them all arrive.',
         isLossy,

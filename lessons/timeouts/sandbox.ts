@@ -153,7 +153,7 @@ export default defineSandbox({
       hasNoFailure,
     ),
     say(
-      'A deadline can’t repair a crash or a bad link. Nothing lasting happened: all users are served again.',
+      'A deadline can’t repair a crash or a bad link. Your fault has ended, and all users are served again.',
       servesAll,
     ),
   ],

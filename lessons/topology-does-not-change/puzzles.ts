@@ -86,7 +86,7 @@ export default definePuzzles(
         hasPhoneCrashed,
       ),
       say(
-        'Her copy of “Elm St” expired {gap} before her second order, so the phone asked the book again.',
+        'Nora’s copy of “Elm St” expired {gap} before her second order, so the phone asked the book again.',
         run.inOrder({ type: 'timer fired', name: 'address expiry' }, secondOrder),
         run.has({ ...answerArrives, message: 1, contains: 'old' }),
       ),
@@ -98,7 +98,7 @@ export default definePuzzles(
     ],
     harderGoal: {
       id: 'without-a-cache',
-      text: 'Do it again, with a phone that keeps no address.',
+      text: 'Reach the hairdresser without keeping an address.',
       when: [isMisdirected],
       system: {
         scenario: noraAlone,
@@ -111,14 +111,15 @@ export default definePuzzles(
         timeline: oneLookup,
       },
       start: ['delay nora book 2500ms from 700ms to 1700ms'],
-      prompt: 'This delay makes the order late, and it still finds Sam. Drag the delay along the timeline.',
+      prompt:
+        'The phone now uses each answer only once. Its order still finds Sam, so drag the delay along the timeline.',
       hint: 'The book must be read before the move, and the order must arrive after it.',
       solution: ['delay nora book 2500ms from 2400ms to 3400ms'],
       outcomes: [{ when: [run.counts('pizzas', 1)], text: 'The order found Sam', status: 'ok' }],
       explanations: [
         {
           ...say(
-            'A slow question gets a new address. But an answer is a copy too, and it grows old on its way.',
+            'Sam moved while the book’s answer was on its way. Even without a cache, an address can be out of date.',
           ),
           keyMoment: keyMoment(
             { before: answerArrives },

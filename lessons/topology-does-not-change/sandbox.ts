@@ -48,7 +48,7 @@ export default defineSandbox({
   outcomes: [
     { ...misdirected, status: 'violated', limit: 'So don’t rely on the clock alone.' },
     { ...hungry, status: 'uncovered' },
-    { when: [hasTimeout], text: '3 pizzas baked, but a timeout', status: 'uncovered' },
+    { when: [hasTimeout], text: 'Sam baked all 3, but Nora gave up', status: 'uncovered' },
     { ...allBaked, when: [hasAllPizzas, not(bakesWhileDraining)], status: 'untested' },
     allBaked,
   ],

@@ -51,7 +51,7 @@ export default definePuzzles(
     title: 'Make the shop pay for nothing',
     situation:
       'Nora’s phone asks a shop’s tracker where her pizza is. The shop pays for every byte that the tracker sends. The bill is for a million such customers.',
-    rules: 'Raise the bill above $50, although Nora gets no news at all.',
+    rules: 'Raise the bill above $50 while Nora gets no news.',
     concept: 'The cost of polling',
     hints: [
       'You need two changes. Where does news come from, and what makes the tracker send an answer?',
@@ -113,13 +113,13 @@ export default definePuzzles(
       ),
       say('The bill is high enough, but {news} of the courier’s reports still reached Nora.', isExpensive),
       say(
-        'Your delay stopped no report, and a slow answer costs the same $1.80. What decides how many there are?',
+        'Your delay stopped no report, and a slow answer costs the same $1.80. How can you get more answers?',
         used('delay'),
         run.counts('news', 3),
         not(used('slider')),
       ),
       say(
-        'The phone simply asked again after the loss, and got all 3 reports. Where do they come from?',
+        'The phone simply asked again after the loss, and got all 3 reports. Can you stop them earlier?',
         run.counts('news', 3),
         run.has({ type: 'dropped' }),
         not(anyOf(used('slider'), used('crash'))),

@@ -133,7 +133,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'A 304 needs a phone that has the latest page. Until that page arrived, each new poll asked for it again.',
+        'The phone gets a 304 only if it has the latest page. Until that page arrived, each poll fetched it again.',
         isExpensive,
       ),
       keyMoment: keyMoment(

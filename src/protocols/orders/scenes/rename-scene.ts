@@ -94,7 +94,7 @@ function drawDeadlines(run: SceneRun): Mark[] {
 function describeEvent({ trigger, entries }: SceneEvent): string | null {
   if (trigger.type === 'timer fired') {
     if (trigger.name === 'end dual read') return 'Sam stops reading “address”.';
-    return trigger.name === 'next order' ? 'The phone sends a new order.' : 'An order times out.';
+    return trigger.name === 'next order' ? 'The phone sends an order.' : 'An order times out.';
   }
   if (trigger.type !== 'delivered' || trigger.from !== 'phone') return null;
   const writes = entries.filter((entry) => entry.type === 'persisted');
