@@ -132,11 +132,11 @@ export default defineSandbox({
       ...isUntested,
     ),
     say(
-      'No order came from A in time, and silence counts as “don’t”. Nora isn’t paid, but the copies agree.',
+      'No order came from A in time, and silence counts as “don’t”. The payment fails, but the copies agree.',
       run.hasFacts({ isOrderUnheard: true }),
     ),
     say(
-      'Missing versions count as “don’t”, so too few said “pay”. Nora isn’t paid, but no two decisions differ.',
+      'Missing versions count as “don’t”, so too few said “pay”. The payment fails, but no two decisions differ.',
       paysNothing,
       hasFour,
     ),

@@ -54,7 +54,7 @@ export default definePuzzles(
     title: 'Make Cem delete the table',
     situation:
       'Cem finds an old database table, and asks the team chat: “Delete it?” Ann sees the table too, and asks: “Still used?” Bob answers her: “Yes.”',
-    rules: 'Nobody lies, and Cem does what the chat says. Make him delete the table.',
+    rules: 'Cem trusts his chat. Make him delete the table.',
     concept: 'An answer before its question',
     hints: ['Read Cem’s chat, and leave out one message. Which one changes the meaning?'],
     scenario: { ...chat, stop: { atUs: 9 * second } },

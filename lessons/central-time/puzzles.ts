@@ -160,13 +160,13 @@ export default definePuzzles(
       explanations: [
         {
           ...say(
-            'A slow clock shows 48 too, only later. Enough time between two writes orders them without a message.',
+            'B’s slow clock had passed 48 too. If two writes are far enough apart, the clocks alone put them in order.',
           ),
           keyMoment: hasCaughtUp,
         },
       ],
       misses: [
-        say('A’s update reached B {gap} before “cancelled” did. Does B need it?', isUpdateFirst),
+        say('A’s update reached B {gap} before “cancelled” did. Try a faster bank.', isUpdateFirst),
         say(
           'The writes came only {gap} apart, so B’s slow clock hadn’t reached the order’s 48 yet.',
           run.inOrder({ ...cancelArrives, to: 'A' }, cancelArrives),

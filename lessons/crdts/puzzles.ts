@@ -38,7 +38,7 @@ export default definePuzzles(
     title: 'Bring the deleted cheese back',
     situation:
       'Kim and Sam share a shopping list, and the list that was changed last wins. Kim deletes the cheese, Sam adds ham, and then Kim adds tea.',
-    rules: 'Bring the cheese back, without losing the ham or the tea.',
+    rules: 'Bring the cheese back, and keep the ham and tea.',
     concept: 'A list can’t say “deleted”',
     hints: [
       'Right after Kim’s deletion, where is there still a copy of the cheese?',
@@ -101,7 +101,7 @@ export default definePuzzles(
     ],
     harderGoal: {
       id: 'timed-ham',
-      text: 'Do it again, with both phones online.',
+      text: 'Bring the cheese back by timing Sam’s edit.',
       when: [hasEverything],
       system: {
         variant: {
@@ -143,7 +143,7 @@ export default definePuzzles(
           run.inOrder(samAdds, kimDeletes),
         ),
         say(
-          'The ham crossed the tea, and the later list won. But Sam’s cheese was gone {gap} before his edit.',
+          'Kim’s deletion reached Sam {gap} before his edit. So his ham competed with her tea instead.',
           run.counts('items lost', 1),
           warnsSam,
         ),

@@ -11,8 +11,6 @@ import {
   now,
   run,
   say,
-  sayMissed,
-  sayTiming,
 } from '#/course/author';
 import {
   annProtests,
@@ -53,10 +51,6 @@ const awaitsReply = (from: string, city: string) =>
     hasNewPrice('dublin'),
     not(hasAnsweredLeo),
   );
-const awaitsNewYork = awaitsReply('york', 'New York');
-const updateReachesNewYork = { type: 'delivered', kind: 'store', to: 'york' } as const;
-const newYorksReply = { on: { ...replyArrives, type: 'sent', from: 'york' }, name: 'the reply' } as const;
-const delayBegins = { type: 'command', verb: 'rule' } as const;
 const hasAnnRead = run.has({ type: 'completed', node: 'ann' });
 const bobGets = (price: string) => run.returns('bob-reads', price);
 
@@ -74,7 +68,7 @@ export default definePuzzles(
     title: 'Keep Leo waiting',
     situation:
       'Three cities keep copies of a pizza’s price. Leo raises it to $12 in Singapore. Once it is saved, Ann and Bob read the copies in their own cities.',
-    rules: 'Leo’s server is right next to him. Make his write succeed, but take over 500 ms.',
+    rules: 'Make Leo’s write succeed, but take over 500 ms.',
     concept: 'Consistency costs latency',
     hints: ['Singapore has the new price at once. What does it wait for, before it answers?'],
     scenario: adapt(scenario, {
@@ -117,11 +111,11 @@ export default definePuzzles(
       say('Singapore confirmed the write, but Leo never got that answer.', not(isSaved), hasAnsweredLeo),
       ...OTHER_CITIES.flatMap(([node, city]) => [
         say(
-          `The $12 never reached ${city}, and his write needs all three cities. Can you only slow it down?`,
+          `The $12 never reached ${city}, and his write needs all three cities. Try a delay instead.`,
           not(hasNewPrice(node)),
         ),
         say(
-          `${city}’s reply never reached Singapore, which needs both replies. Can you only slow it down?`,
+          `${city}’s reply never reached Singapore, which needs both replies. Try a delay instead.`,
           run.has({ ...replyArrives, from: node }, 0),
         ),
       ]),
@@ -143,37 +137,6 @@ export default definePuzzles(
       ),
       say('That is his usual wait: you slowed neither Singapore’s updates nor the replies to them.'),
     ],
-    harderGoal: {
-      id: 'slow-both-ways',
-      text: 'Make a delay of 150 ms cost Leo 300 ms.',
-      when: [isLeoKeptWaiting],
-      system: { faultDurationUs: 220 * ms, timeline: { ...timeline, untilUs: 600 * ms } },
-      start: ['delay york singapore 150ms from 370ms to 590ms'],
-      prompt: 'Here, the link to New York turns slow after Leo has his answer. Drag the delay.',
-      hint: 'Two messages cross this link. The delay also catches a message that is already on its way.',
-      solution: ['delay york singapore 150ms from 95ms to 315ms'],
-      outcomes: [
-        { ...keptWaiting, text: 'Leo waited 300 ms longer', when: [run.counts('writeMs', 540)] },
-        { when: [run.counts('writeMs', 390)], text: 'Leo waited only 150 ms longer', status: 'ok' },
-      ],
-      explanations: [
-        {
-          ...say(
-            'You slowed the $12, and then its reply. A write that waits for a copy pays for the link twice.',
-          ),
-          keyMoment: awaitsNewYork,
-        },
-      ],
-      misses: [
-        sayMissed(newYorksReply, 'You slowed the $12, so New York replied later. {miss}', disturbed('store')),
-        sayTiming(
-          'You slowed only the reply: the $12 had reached New York {gap} before your delay began.',
-          run.inOrder(updateReachesNewYork, delayBegins),
-          disturbed('stored'),
-        ),
-        sayMissed(newYorksReply, '{miss}'),
-      ],
-    },
   },
   {
     kind: 'defend',
@@ -255,7 +218,7 @@ export default definePuzzles(
         ],
         success: 'The write took {writeMs} ms, and the slower read {readMs} ms.',
         keyMoments: [
-          awaitsNewYork,
+          awaitsReply('york', 'New York'),
           keyMoment(
             { before: { type: 'delivered', kind: 'value', from: 'singapore', to: 'york' } },
             'Ann’s read is still waiting for Singapore’s reply.',

@@ -150,7 +150,7 @@ export default definePuzzles(
       ]),
       ...ACCEPTORS.map((node) =>
         say(
-          `Ann’s name reached ${node} {gap} before Bob’s question did, so he kept her name.`,
+          `${node} got Ann’s name {gap} before Bob’s question, so Bob found her name and kept it.`,
           run.inOrder({ ...acceptance('Ann'), node }, { ...reportOfAnn, from: node }),
           run.inOrder({ ...reportOfAnn, type: 'delivered', from: node }, proposal('bob', 'Ann')),
         ),

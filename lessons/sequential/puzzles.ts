@@ -60,7 +60,7 @@ export default definePuzzles(
     title: 'Give the quiz two winners',
     situation:
       'In a quiz, Ann presses her buzzer in Oslo, and Ben 30 ms later in Lisbon. On each city’s screen, the player at the top wins.',
-    rules: 'Make both screens list both players, but with different winners.',
+    rules: 'Get two winners, with both players on each screen.',
     concept: 'Order of arrival',
     hints: ['What does Lisbon know at the moment when Ben presses?'],
     scenario: show,

@@ -57,7 +57,7 @@ export default definePuzzles(
     title: 'Erase a plan that Bob never saw',
     situation:
       'Three phones share a dinner plan. Each change gets the next version number. The highest wins. Names break ties. Ann picks pizza, then Bob sushi.',
-    rules: 'Make Bob’s sushi erase pizza from every phone, without Bob ever seeing pizza.',
+    rules: 'Erase pizza on all phones, without Bob seeing it.',
     concept: 'A hidden conflict',
     hints: [
       'Which number does sushi get if pizza hasn’t reached Bob? His own updates must still get through.',
