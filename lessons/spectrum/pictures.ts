@@ -25,24 +25,25 @@ const writes = {
   'OK.': { at: { type: 'invoked', contains: 'OK.' } },
 } as const;
 
-const pickCalls = (...ids: string[]) => scenario.workload?.filter(({ id = '' }) => ids.includes(id));
+const pickCalls = (...ids: string[]) => scenario.workload?.filter(({ id = '' }) => ids.includes(id)) ?? [];
 
 /** The shortest chat for each anomaly. */
 const EXAMPLES = {
   cause: {
     variant: { workload: pickCalls('bob-writes', 'ann-looks', 'cem-looks') },
-    verdict: ['Cem reads “OK.” without its question.', 'Causal consistency rules that out.'],
+    reason: 'Cem reads “OK.” without its question. Causal consistency rules that out.',
   },
   order: {
     variant: {
-      workload: pickCalls('ann-writes', 'bob-writes', 'ann-looks', 'bob-looks'),
+      // Bob writes first, so that the arrow from Ann to Cem doesn't run through his write.
+      workload: [variants.question, ...pickCalls('ann-writes', 'ann-looks', 'bob-looks')],
       knobs: variants.fastLink,
     },
-    verdict: ['Ann and Bob each read their own suggestion first.', 'Sequential consistency rules that out.'],
+    reason: 'Ann and Bob each read their own suggestion first. Sequential consistency rules that out.',
   },
   fresh: {
     variant: { workload: pickCalls('bob-writes', 'cem-looks') },
-    verdict: ['Cem misses “Sushi?”, although it was already saved.', 'Linearizability rules that out.'],
+    reason: 'Cem misses “Sushi?”, although it was already saved. Linearizability rules that out.',
   },
 } as const;
 
@@ -55,7 +56,7 @@ export const anomalies = picture.causality({
     ),
   },
   variant: ({ anomaly }) => EXAMPLES[anomaly].variant,
-  lanes: ['Bob', 'Ann', 'Cem'],
+  lanes: ['Ann', 'Bob', 'Cem'],
   events: {
     ...writes,
     'Ann reads': { at: reads('ann-looks'), label: 'reads', tone: 'waiting' },
@@ -70,7 +71,7 @@ export const anomalies = picture.causality({
         ? { text: getRead(facts, name).join(' ') || 'nothing', tone: 'waiting' }
         : null,
   },
-  verdict: (_, { anomaly }) => EXAMPLES[anomaly].verdict,
+  verdict: (_, { anomaly }) => ['Allowed without a consistency model.', EXAMPLES[anomaly].reason],
   caption: 'Pick an anomaly. No message is lost, and each server shows messages as they arrive.',
   checks: [
     { expect: [run.has({ type: 'dropped' }, 0)] },
