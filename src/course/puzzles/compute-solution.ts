@@ -9,7 +9,6 @@ import type { BreakPuzzle, DefendPuzzle, SimulatedPuzzle, Trial } from '../schem
 import { createBreakSearch, MAX_BREAK_STATES, startBreak } from './break';
 import { type Defence, getInitialDefence, hasSlider, isAttack, listDefences, startAttack } from './defend';
 import type { Judge } from './judge';
-import { toCheck } from './limits';
 import { failsTrial, judgeDay } from './outcome';
 import { isSoundDefence, type Solution, type TrialResult } from './solution';
 import { type Search, solve } from './solver';
@@ -71,13 +70,12 @@ function recordEnding(puzzle: DefendPuzzle, module: ProtocolModule, defence: Def
 }
 
 function runTrial(puzzle: DefendPuzzle, module: ProtocolModule, defence: Defence, trial: Trial): TrialResult {
-  const { failures, success, limits } = trial;
+  const { failures, success } = trial;
   if (!isAttack(trial)) {
     const judge = judgeDay(puzzle, module, defence, trial);
     const failure = judge.findText(failures);
     const conditions = failures.flatMap(({ when }) => when);
-    const result = { holds: failure === null, text: failure ?? judge.format(success, conditions) };
-    return limits ? { ...result, values: limits.map((limit) => judge.getValue(toCheck(limit))) } : result;
+    return { holds: failure === null, text: failure ?? judge.format(success, conditions) };
   }
   const start = startAttack(puzzle, module, defence, trial);
   const isWon = (judge: Judge) => failsTrial(trial, judge);

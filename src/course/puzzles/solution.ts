@@ -13,8 +13,6 @@ export interface TrialResult {
   readonly holds: boolean;
   /** The trial's text for this failure or success, with its numbers filled in. */
   readonly text: string;
-  /** The final number for each of the trial's `limits`, or null if the run has none. */
-  readonly values?: readonly (number | null)[];
   /** With a slider: how playback ends, so that a held slider simulates each stop only for the picture. */
   readonly ending?: { readonly outcome: PuzzleOutcome; readonly stopUs: number | null };
   /** A shortest attack, if one succeeds. */

@@ -54,7 +54,7 @@ export function LimitBounds({ limits }: { limits: readonly Limit[] }) {
           key={limit.label}
           className={styles.meter}
           data-part="meter"
-        >{`${limit.label}: ${formatBound(limit)} `}</span>
+        >{`${limit.label} (${formatBound(limit)}) `}</span>
       ))}
     </span>
   );
