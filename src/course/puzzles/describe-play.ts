@@ -87,7 +87,7 @@ export function describeOutcome(play: Play): string {
   if (events) return events;
   if (move.type === 'wait') return 'Time passes.';
   if (move.type === 'action')
-    return `Done: ${move.action.label.replace(/^./, (letter) => letter.toLowerCase())}.`;
+    return `You ${move.action.label.replace(/^./, (letter) => letter.toLowerCase())}.`;
   const lost = `${capitalize(formatMessage(play.previous, move.message))} is lost`;
   if (move.type === 'drop') return `${lost}. Neither side gets an error.`;
   const loss = play.position.entries.find((entry) => entry.type === 'dropped');

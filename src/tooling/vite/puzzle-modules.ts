@@ -61,8 +61,14 @@ export function generatePuzzleLoadersModule(slugs: readonly string[]): string {
 }
 
 /** Tolerates a missing recording, so that the rest of the site runs while a lesson's first puzzle is being written. */
-export const generatePuzzlesModule = (root: string, slug: string, definitions: TermDefinitions): string =>
+export const generatePuzzlesModule = (
+  root: string,
+  slug: string,
+  listedIds: readonly string[],
+  definitions: TermDefinitions,
+): string =>
   [
+    `export const listedIds = ${JSON.stringify(listedIds)};`,
     `export const definitions = ${JSON.stringify(definitions)};`,
     `export { default as puzzles } from '/lessons/${slug}/puzzles.ts';`,
     `export { default as sandbox } from '/lessons/${slug}/sandbox.ts';`,

@@ -36,6 +36,8 @@ declare module 'virtual:lesson-puzzle-loaders' {
     string,
     () => Promise<{
       puzzles: readonly import('#/course/schema/puzzle').Puzzle[];
+      /** In the lesson's order, without those of the final test. It spares a lesson the whole index. */
+      listedIds: readonly string[];
       sandbox: import('#/course/schema/sandbox').Sandbox;
       solutions: Record<string, import('#/course/puzzles/solution').Solution>;
       definitions: import('#/course/term-markup').TermDefinitions;

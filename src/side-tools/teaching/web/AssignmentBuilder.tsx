@@ -3,7 +3,6 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons, parts } from 'virtual:lessons';
 import { useEffect, useState } from 'react';
-import { listLessonPuzzles } from '#/web/pages/lesson/quiz/list-lesson-puzzles';
 import { hrefTo, Link, useRouteContext } from '#/web/router';
 import { Checkbox, CopyButton, Disclosure, TextField, useEntrySnapshot } from '#/web/ui';
 import {
@@ -24,9 +23,7 @@ function choose(assignment: Assignment, kind: ItemKind, slug: string, isChosen: 
     courseItems[list].filter((item) => (changed.includes(item) ? isChosen : assignment[list].includes(item)));
   const puzzleIds =
     kind === 'lessons'
-      ? listLessonPuzzles(slug)
-          .filter(({ isOptional }) => !isOptional)
-          .map(({ id }) => id)
+      ? puzzles.filter(({ lesson, isOptional }) => lesson === slug && !isOptional).map(({ id }) => id)
       : [];
   return { ...assignment, puzzles: update('puzzles', puzzleIds), [kind]: update(kind, [slug]) };
 }

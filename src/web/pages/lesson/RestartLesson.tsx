@@ -3,12 +3,12 @@ import { flushSync } from 'react-dom';
 import { restartLesson } from '#/web/progress/progress';
 import { getProgressStore } from '#/web/progress/use-progress';
 import { Button, Dialog, ResetIcon } from '#/web/ui';
-import { listLessonPuzzles } from './quiz/list-lesson-puzzles';
+import { useLesson } from './LessonContext';
 
 /** A button that clears one lesson's progress, after asking. */
 export function RestartLesson({ slug }: { slug: string }) {
   const [isConfirming, setIsConfirming] = useState(false);
-  const puzzleIds = listLessonPuzzles(slug).map(({ id }) => id);
+  const puzzleIds = useLesson().puzzles.map(({ puzzle }) => puzzle.id);
 
   function restart(): void {
     // Closing the dialog returns the focus to the button, so it must close before the heading takes the focus.

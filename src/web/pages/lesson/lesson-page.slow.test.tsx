@@ -11,7 +11,6 @@ import { loadAnswerKey } from './AnswerKey';
 import { LessonProvider } from './LessonContext';
 import { mdxComponents } from './mdx-components';
 import { prepareLesson } from './prepare-lesson';
-import { listLessonPuzzles } from './quiz/list-lesson-puzzles';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 const prepared = await prepareLesson(neitherLesson);
@@ -106,7 +105,7 @@ describe('lesson page', () => {
 });
 
 describe('puzzles', () => {
-  const ids = listLessonPuzzles('neither').map(({ id }) => id);
+  const ids = prepared.puzzles.map(({ puzzle }) => puzzle.id);
   const solve = (id = '') =>
     act(() =>
       getProgressStore().savePlay(

@@ -1,9 +1,8 @@
-import { type ListedPuzzle, puzzles as listedPuzzles } from 'virtual:lesson-puzzle-index';
 import { puzzleLoaders } from 'virtual:lesson-puzzle-loaders';
 import { SANDBOX_ID } from '#/course/heading-id';
 import { loadModule, loadSandboxModule } from '#/course/puzzles/load-module';
 import type { LoadedSandbox } from '#/course/puzzles/sandbox';
-import type { LoadedPuzzle } from '#/course/puzzles/solution';
+import type { ListedPuzzle, LoadedPuzzle } from '#/course/puzzles/solution';
 
 function importChunk(lesson: string) {
   const load = Object.hasOwn(puzzleLoaders, lesson) && puzzleLoaders[lesson];
@@ -32,7 +31,8 @@ async function loadChunk(lesson: string): Promise<LoadedPuzzle[]> {
 /** Loads the puzzles that a lesson sets, in its order and without those of the final test. Throws like `loadChunk`. */
 export async function loadPuzzles(lesson: string): Promise<LoadedPuzzle[]> {
   const loaded = await loadChunk(lesson);
-  return listedPuzzles.flatMap(({ id }) => loaded.find(({ puzzle }) => puzzle.id === id) ?? []);
+  const { listedIds } = await importChunk(lesson);
+  return listedIds.flatMap((id) => loaded.find(({ puzzle }) => puzzle.id === id) ?? []);
 }
 
 /** Resolves to undefined if the lesson has no such puzzle. Throws like `loadChunk`. */

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
+import { loadPuzzles } from '#/web/pages/puzzles/load-puzzles';
 import {
   emptyLessonProgress,
   emptyProgress,
@@ -8,16 +9,17 @@ import {
 } from '#/web/progress/progress';
 import { listLessonSteps } from './use-lesson-steps';
 
-const listSteps = (slug: string) => listLessonSteps(slug, neitherLesson, emptyProgress);
+const loadContent = async (slug: string) => ({ data: neitherLesson, puzzles: await loadPuzzles(slug) });
+const content = await loadContent('neither');
 
-it('puts an optional puzzle last, and does not require it', () => {
-  const steps = listSteps('cap');
+it('puts an optional puzzle last, and does not require it', async () => {
+  const steps = listLessonSteps('cap', await loadContent('cap'), emptyProgress);
   expect(steps.at(-1)?.id).toBe('overdraw');
   expect(steps.filter(({ isLeftToDo }) => isLeftToDo)).toEqual(steps.slice(0, -1));
 });
 
 it('requires the puzzles, and lists them before the questions', () => {
-  const steps = listLessonSteps('neither', neitherLesson, emptyProgress);
+  const steps = listLessonSteps('neither', content, emptyProgress);
   expect(steps.filter(({ kind }) => kind === 'question').map(({ id }) => id)).toEqual(
     neitherLesson.quiz.map(({ id }) => id),
   );
@@ -29,7 +31,7 @@ it('requires new answers after a restart, although the marks stay', () => {
     neitherLesson.quiz.map(({ id }) => [id, { mark: 'unaided', aidedOn: null } as const]),
   );
   const listOpenQuestions = (neither: LessonProgress) =>
-    listLessonSteps('neither', neitherLesson, { ...emptyProgress, lessons: { neither } }).filter(
+    listLessonSteps('neither', content, { ...emptyProgress, lessons: { neither } }).filter(
       ({ kind, isLeftToDo }) => kind === 'question' && isLeftToDo,
     );
   const answered = { ...emptyLessonProgress, credits };

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { ListedPuzzle } from '#/course/puzzles/solution';
+import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { LessonData } from '#/course/schema/lesson';
 import type { Mark } from '#/web/progress/credit';
 import {
@@ -13,7 +13,6 @@ import {
 import { getQuestionProgress } from '#/web/progress/question-progress';
 import { useAllProgress } from '#/web/progress/use-progress';
 import { getAskedQuestion } from './get-asked-question';
-import { listLessonPuzzles } from './list-lesson-puzzles';
 
 /** A puzzle or a question, with the learner's progress. */
 export interface LessonStep {
@@ -29,14 +28,19 @@ export interface LessonStep {
   readonly isLeftToDo: boolean;
 }
 
+interface LessonContent {
+  readonly data: LessonData;
+  readonly puzzles: readonly LoadedPuzzle[];
+}
+
 /** Lists a lesson's puzzles, its questions, and then its optional puzzles. */
 export function listLessonSteps(
   slug: string,
-  { quiz }: LessonData,
+  { data: { quiz }, puzzles }: LessonContent,
   progress: Progress,
 ): readonly LessonStep[] {
   const lesson = getLessonProgress(progress, slug);
-  function toStep(puzzle: ListedPuzzle): LessonStep {
+  function toStep({ puzzle }: LoadedPuzzle): LessonStep {
     const { id, title, isOptional = false } = puzzle;
     const mark = getPuzzleMark(progress, puzzle);
     return {
@@ -64,17 +68,16 @@ export function listLessonSteps(
       isLeftToDo: mark === 'open' || (needsNewAnswers && !isPlayed),
     };
   });
-  const puzzles = listLessonPuzzles(slug);
-  const required = puzzles.filter(({ isOptional }) => !isOptional);
+  const puzzleSteps = puzzles.map(toStep);
   return [
-    ...required.map(toStep),
+    ...puzzleSteps.filter(({ isOptional }) => !isOptional),
     ...questions,
-    ...puzzles.filter(({ isOptional }) => isOptional).map(toStep),
+    ...puzzleSteps.filter(({ isOptional }) => isOptional),
   ];
 }
 
 /** All steps are open until the progress has loaded. */
-export function useLessonSteps(slug: string, data: LessonData): readonly LessonStep[] {
+export function useLessonSteps(slug: string, content: LessonContent): readonly LessonStep[] {
   const progress = useAllProgress() ?? emptyProgress;
-  return useMemo(() => listLessonSteps(slug, data, progress), [progress, slug, data]);
+  return useMemo(() => listLessonSteps(slug, content, progress), [progress, slug, content]);
 }
