@@ -169,7 +169,11 @@ export default defineSandbox({
       'The leader changed. The winner had every committed entry, and only a leader with a majority answered.',
       hasNewLeader,
     ),
-    say('S1 needed only one follower to save the order, and no other server became leader.'),
+    say(
+      'By luck, no other server became leader, so the missing fix wasn’t needed.',
+      anyOf(not(comparesLogs), not(checksReads)),
+    ),
+    say('S1 reached a majority despite your fault, and no other server became leader.'),
   ],
   goals: [
     {

@@ -121,7 +121,7 @@ export default definePuzzles(
       say(
         'The phone simply asked again after the loss, and got all 3 reports. Can you stop them earlier?',
         run.counts('news', 3),
-        run.has({ type: 'dropped' }),
+        run.inOrder({ type: 'dropped' }, phoneGets('at the door')),
         not(anyOf(used('slider'), used('crash'))),
       ),
       say(
