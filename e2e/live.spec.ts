@@ -24,7 +24,7 @@ const PHONE = { width: 390, height: 664 };
 const LAPTOP = { width: 1366, height: 650 };
 
 const HEALTHY = 'All is well';
-const HELD = 'Let go to play this run.';
+const HELD = 'Release to play this run.';
 const CRASHED = /Not yet.*The service was down/;
 const CUT = /Not yet.*stopped the request/;
 const LATE = /You win.*after the browser had given up/;

@@ -73,7 +73,7 @@ export default defineSandbox({
     cookedFirst,
     paidFirst,
     { when: countsBack, text: 'A counter went back', status: 'violated' },
-    { when: [isNotAboveCause], text: 'The numbers don’t put causes first', status: 'violated' },
+    { when: [isNotAboveCause], text: 'An effect’s number isn’t larger', status: 'violated' },
     { when: [not(hasAllLines)], text: 'Lines are missing', status: 'uncovered' },
     { when: [isUntouched], text: 'Causes come first', status: 'untested' },
     { when: [isInOrder], text: 'Causes come first', status: 'ok' },
@@ -108,7 +108,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'Each server counted only its own lines, so you can’t compare the numbers of two servers.',
+        'Each server counted only its own lines. An effect needs a larger number than its cause: equal isn’t enough.',
         ignoresMessages,
         isNotAboveCause,
       ),

@@ -141,8 +141,7 @@ export default definePuzzles(
         },
       },
       start: ['slider 7000', 'crash server from 60ms to 160ms'],
-      prompt:
-        'Today’s menu has 3 dishes. This crash of 100 ms stops the second. Drag it, and set the distance.',
+      prompt: 'Today’s menu has 3 dishes. This crash of 100 ms loses dish 2. Drag it, and set the distance.',
       hint: 'What does the server do between two requests? What makes that gap longer?',
       solution: ['slider 18000', 'crash server from 135ms to 235ms'],
       outcomes: [
@@ -239,7 +238,7 @@ export default definePuzzles(
         when: [isTooSlow],
         text: 'Nora waited {wait}',
         status: 'degraded',
-        reaction: { ...annoyedNora, says: 'It feels the same.' },
+        reaction: { ...annoyedNora, says: 'This is too slow.' },
       },
       { when: [not(isTooSlow)], text: 'Nora waited {wait}', status: 'ok' },
     ],

@@ -88,7 +88,7 @@ export default definePuzzles(
     explanations: [
       ...ORDER_NUMBERS.slice(1).map((last) => ({
         ...say(
-          'The app gave up on an order that Sam never saw, and on one that he baked. To the app, both look the same.',
+          'The app gave up on an order that Sam never saw, and on one that he baked. When it gave up, both looked the same.',
           ...givesUpOnBoth(last),
         ),
         keyMoment: keyMoment(

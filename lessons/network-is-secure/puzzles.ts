@@ -40,7 +40,7 @@ export default definePuzzles(
     scenario: withBitSlider,
     timeline,
     settleUs: 3 * second,
-    healthy: 'Nora and Sam send only public keys, and work out secret key A. Your router can’t.',
+    healthy: 'Nora and Sam, the cook, work out secret key A. Your router sees only public keys.',
     slider: 'bit',
     goal: [run.counts('pizzas', 9)],
     solution: ['slider 5'],

@@ -166,7 +166,7 @@ export default definePuzzles(
       explanations: [
         {
           ...say(
-            'Sam can’t stop reading “address” when the first “deliverTo” arrives: an older order may still follow.',
+            'Sam mustn’t stop reading “address” when the first “deliverTo” arrives: an older order may still follow.',
           ),
           keyMoment: keyMoment(
             { after: firstNew },

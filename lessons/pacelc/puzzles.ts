@@ -68,7 +68,7 @@ export default definePuzzles(
     title: 'Keep Leo waiting',
     situation:
       'Three cities keep copies of a pizza’s price. Leo raises it to $12 in Singapore. Once it is saved, Ann and Bob read the copies in their own cities.',
-    rules: 'Make Leo’s write succeed, but take over 500 ms.',
+    rules: 'Make Leo’s write succeed, after more than 500 ms.',
     concept: 'Consistency costs latency',
     hints: ['Singapore has the new price at once. What does it wait for, before it answers?'],
     scenario: adapt(scenario, {
@@ -216,7 +216,7 @@ export default definePuzzles(
             status: 'ok',
           },
         ],
-        success: 'The write took {writeMs} ms, and the slower read {readMs} ms.',
+        success: 'The write took {writeMs} ms, and the slowest read {readMs} ms.',
         keyMoments: [
           awaitsReply('york', 'New York'),
           keyMoment(

@@ -223,7 +223,7 @@ export default defineSandbox({
   goals: [
     {
       id: 'sandbox-1',
-      text: 'Make Leo’s write succeed, but take over 500 ms again.',
+      text: 'Make Leo’s write succeed, after more than 500 ms again.',
       when: [isLeoKeptWaiting, areBothServed, not(isBackwards)],
       hint: 'Singapore needs only one other city now. How many links must be slow?',
       solution: ['slider 250', 'delay dublin singapore 200ms'],

@@ -304,7 +304,7 @@ export default definePuzzles(
     situation:
       'A monitor asks servers A and B three times if they are there. Two missed answers in a row mean “dead”. An answer to the latest question means “alive”.',
     rules:
-      'Get A called “dead”, which lets you crash it. Then make the monitor wrong about both servers at once.',
+      'Make the monitor wrong about both servers at once. You may crash A once it has been called “dead”.',
     concept: 'Unreliable failure detector',
     hints: [
       'The monitor never sees the servers. It sees only the answers that you deliver.',

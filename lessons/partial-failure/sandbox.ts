@@ -115,7 +115,7 @@ export default defineSandbox({
     ),
     {
       ...say(
-        'After 2 missed answers, the monitor stopped sending orders to the silent server, but didn’t restart it.',
+        'After 2 missed answers, the monitor paused a server’s orders, but didn’t restart that server.',
         hasStopped,
       ),
       keyMoment: stopsOrders,

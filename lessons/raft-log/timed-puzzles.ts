@@ -111,7 +111,7 @@ export const timedPuzzles = definePuzzles(
     misses: [
       aliceCrashed,
       say(
-        'S1 was down when the order came. Let it run. What else makes a follower start an election?',
+        'S1 was down when the order came. Don’t crash it. What else makes a follower start an election?',
         not(isStored),
         run.has({ type: 'dropped', from: 'alice', to: 'S1', reason: 'receiver down' }),
       ),
@@ -194,7 +194,7 @@ export const timedPuzzles = definePuzzles(
       explanations: [
         {
           ...say(
-            'S3 had the pizza when it won, so it added the sushi after it. A new leader erases only what it lacks.',
+            'S3 had the pizza when it won, so it added the sushi after it. Entries in the new leader’s log survive.',
           ),
           keyMoment: keyMoment(
             { before: rajAsks },

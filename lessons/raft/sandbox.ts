@@ -65,7 +65,7 @@ export default defineSandbox({
   outcomes: [
     {
       when: [hasTwoLeaders],
-      text: 'Two leaders in one term',
+      text: 'Several leaders in one term',
       status: 'violated',
       reaction: { person: 'Bank', mood: 'upset', says: 'Which one is in charge?' },
     },
@@ -88,7 +88,11 @@ export default defineSandbox({
   ],
   reasons: [
     {
-      ...say('Each needed only its own vote, so both won the same election.', hasTwoLeaders, winsAlone),
+      ...say(
+        'Each candidate needed only its own vote, so more than one won the same election.',
+        hasTwoLeaders,
+        winsAlone,
+      ),
       keyMoment: keyMoment(
         { after: secondWin },
         'A second server crowns itself, in the same term.',

@@ -272,7 +272,7 @@ export const timedPuzzles = definePuzzles(
       explanations: [
         {
           ...say(
-            'S3 missed the last heartbeat, so both timed out together. Each gave its only vote of this term to itself.',
+            'S3 waits longer than S2, but missed the last heartbeat. So both timed out at once, and voted for themselves.',
           ),
           keyMoment: splitsVote,
         },

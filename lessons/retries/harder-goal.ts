@@ -22,7 +22,7 @@ export default {
   },
   start: ['lose phones service from 11000ms to 12200ms'],
   prompt:
-    'After an outage, 150 calls are rejected. Your fault loses half of the messages. Drag it to where it helps.',
+    'After an outage, 150 calls are rejected. In the purple span, half of the messages are lost. Drag it.',
   hint: 'A phone whose call is lost waits 3 s for an answer. Which wave would you split, and when does it leave?',
   solution: ['lose phones service from 1900ms to 3100ms'],
   outcomes: [

@@ -207,7 +207,7 @@ export default definePuzzles(
             now.params({ backoffBaseUs: 0 }),
           ),
           say(
-            'Doubling pushed the waves further apart, but made none smaller. All phones still retry at the same moment.',
+            'Doubling pushed the waves further apart, but didn’t spread them out. Phones still retry at the same moment.',
             breaks(spread.time),
             isGrowing,
           ),
@@ -217,7 +217,7 @@ export default definePuzzles(
             not(hasJitter),
           ),
           say(
-            'Each phone now picks a wait between 0 and your setting. Too short: {callsWhileDown} calls found no service, and {callsWithoutRoom} no room.',
+            'Each phone now picks a wait between 0 and your setting. Too short: {callsWhileDown} calls found the service down, and {callsWithoutRoom} found it full.',
             breaks(spread.calls),
           ),
           say(

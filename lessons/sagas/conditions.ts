@@ -21,11 +21,11 @@ export const onlyFlight = {
   when: [keeps('flight')],
   text: 'A flight, but no hotel',
   status: 'violated',
-  reaction: { person: 'Nora', mood: 'upset', says: 'Where will I sleep?' },
+  reaction: { person: 'Nora', mood: 'upset', says: 'Why do I have only a flight?' },
 } as const;
 export const onlyHotel = {
   when: [keeps('hotel')],
   text: 'A hotel, but no flight',
   status: 'violated',
-  reaction: { person: 'Nora', mood: 'upset', says: 'How do I get there?' },
+  reaction: { person: 'Nora', mood: 'upset', says: 'Why do I have only a room?' },
 } as const;

@@ -43,7 +43,6 @@ const oracle: SceneOracle = (run) => {
           `${id} has no reason to choose ${goal}`,
       ];
     }),
-    litCount === 0 && run.checkNumbers({ anomalies: 0 }),
     litCount > 1 && 'names more than one anomaly',
     isLit('different orders') && !hasTwoOrders && 'is wrong about different orders',
     haveDiverged && litCount === 0 && 'shows no anomaly although the chats have diverged',

@@ -51,7 +51,7 @@ function drawQueue({ at, mark, history, params }: SceneRun, queue: NodeView): Ma
     ...drawRing(queue, VISIBILITY_TIMER),
   ];
   if (delivery > 1)
-    marks.push({ ...label, at: at(node, 6, 88), text: `${delivery} deliveries`, tone: 'waiting' });
+    marks.push({ ...label, at: at(node, 6, 88), text: `sent ${delivery} times`, tone: 'waiting' });
   return marks;
 }
 

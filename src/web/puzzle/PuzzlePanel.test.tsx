@@ -319,6 +319,7 @@ describe('a Live puzzle', () => {
     expect([readHeadline(), readAll('fault-bar').length]).toEqual([undefined, 1]);
     press('Hint', 'Show me');
     expect(readHeadline()).toContain('A solution');
+    openMenu();
     press('First goal');
     expect(readHeadline()).toContain('You win');
     expect(saved).toBe(won);

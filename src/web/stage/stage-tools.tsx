@@ -25,7 +25,7 @@ const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
   crash: 'Pick a node to crash or restart.',
   partition: 'Draw a line across links, or pick a node to cut off.',
   delay: 'Drag a link aside to delay it. Pick it again to repair it.',
-  drop: 'Pick a message, or a link to choose from its messages.',
+  drop: 'Pick a message, or pick a line to list its messages.',
   menu: 'Pick a node, link or message to see all its faults.',
 };
 

@@ -103,6 +103,8 @@ export const drawRegisterMessage: Scene['drawMessage'] = (message) => {
   const { kind, body } = asMessage<RegisterMessages>(message);
   if (kind === 'replicated') return null;
   if (kind === 'stored') return { text: 'stored', tone: 'stored' };
+  // A write begins with a query too.
+  if (kind === 'query') return { text: 'query' };
   if (kind === 'rejection') return { text: 'error', tone: 'waiting' };
   if (kind === 'answer') return { text: formatShort(body.value), tone: 'ok', size: 18 };
   if ('cell' in body) {

@@ -43,7 +43,7 @@ function describeResult(
   if (prepared.isUntouched)
     return { text: harderGoal ? healthy : `${healthy} Try a fault${slider ? ' or the slider' : ''}.` };
   if (!shownResult) {
-    if (edits.isPreview) return { text: 'Let go to play this run.' };
+    if (edits.isPreview) return { text: 'Release to play this run.' };
     // Others see the faults on the timeline.
     return {
       keyMoment,
@@ -123,7 +123,8 @@ function GoalPanel(props: GoalPanelProps) {
       result={hintLine ?? describeActivity(run) ?? describeResult(run, props)}
       controls={<LiveControls run={run} />}
       tools={<LiveTools run={run} />}
-      offer={(saved.best || shownResult?.isWon) && navigation.offer}
+      // After the harder goal, the way on is the article. The menu leads back.
+      offer={!harderGoal && (saved.best || shownResult?.isWon) && navigation.offer}
       onHint={shownResult?.isWon ? undefined : hint.show}
       onShowSolution={showSolution}
       onOpenInLab={onOpenInLab && (() => onOpenInLab(setup))}

@@ -68,11 +68,11 @@ function chooseAttack(loaded: LoadedSandbox, winningMoves: readonly string[] | n
   return { moveIds: loaded.sandbox.attack, intro };
 }
 
-function describeAttack({ attack = [], isAboutPrice }: FixSwitch, moveIds: readonly string[]): string {
+function describeAttack({ attack, isAboutPrice }: FixSwitch, moveIds: readonly string[]): string {
   if (isAboutPrice) return 'Another attack shows what this fix saves.';
   const needsOtherSwitch = attack.some((id) => id.startsWith('off ') && !moveIds.includes(id));
   return needsOtherSwitch
-    ? 'With another fix off too, an attack gets through.'
+    ? 'Switch off a second fix, and an attack works.'
     : 'But another attack gets through.';
 }
 
