@@ -54,7 +54,7 @@ export default definePuzzles(
     title: 'Keep the old price in the cache',
     situation:
       'A shop’s web server loads a lamp’s price, $10, and caches it. Then the admin server saves $12, and deletes the cached price.',
-    rules: 'Make the cache end with the old $10, although the delete reaches it.',
+    rules: 'Keep $10 in the cache, although the delete arrives.',
     concept: 'Stale set',
     hints: ['Two messages change the cache: “set $10” and “delete”. What if they swap places?'],
     scenario: createPriceChange('read'),
@@ -217,7 +217,7 @@ export default definePuzzles(
         isOverloaded,
       ),
       say(
-        'Not even the first visitor got a price. Undo your faults, and aim at the cached entry.',
+        'Not even the first visitor got a price. Undo your faults, and time the new price instead.',
         run.counts('answeredReads', 0),
       ),
       say(
@@ -229,7 +229,7 @@ export default definePuzzles(
         run.inOrder(deletion, hit),
       ),
       say('The entry was in the cache when the crowd came. What if it was missing just then?', run.has(hit)),
-      say('Too few queries reached the database together. Undo your faults, and aim at the cached entry.'),
+      say('Too few queries reached the database together. Undo your faults, and time the new price instead.'),
     ],
   },
   {

@@ -212,10 +212,9 @@ export default defineSandbox({
       isOldPriceDeleted,
     ),
     say(
-      'The cache stored $10, but it happened not to reach the crowd. That was luck.',
+      'The cache stored $10. It was only luck that no visitor got a stale price from it.',
       not(showsOldPrice),
       run.has(oldSet),
-      run.has({ ...oldHit, type: 'delivered' }, 0),
       not(run.hasFacts({ refusedPrice: 10 })),
     ),
   ],

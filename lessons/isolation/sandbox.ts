@@ -49,7 +49,7 @@ export default defineSandbox({
   outcomes: [
     lostUpdate,
     { when: [not(areBothSold)], text: '{sold} sold, {counter} counted', status: 'uncovered' },
-    { when: [not(areBothTold)], text: '2 counted, but not confirmed', status: 'uncovered' },
+    { when: [not(areBothTold)], text: '2 counted, but a reply is missing', status: 'uncovered' },
     { when: takeTurns, text: 'The sales didn’t overlap', status: 'untested' },
     { when: [hasRetried], text: '2 counted, after a retry', status: 'degraded' },
     { when: [areBothSold], text: '2 sold, 2 counted', status: 'ok' },
@@ -64,7 +64,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'No fix saves a crashed sale. Ann’s lock blocked Ben until the database rolled her back, but the count is right.',
+        'Ann’s lock blocked Ben until the database undid her sale. The count is right, but no fix saves a crashed sale.',
         ...outlastsAnn,
       ),
       keyMoment: keyMoment(

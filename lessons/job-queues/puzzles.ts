@@ -49,8 +49,8 @@ export default definePuzzles(
     replaces: ['keep-ann-waiting'],
     title: 'Keep Ann waiting',
     situation:
-      'A queue holds the job for Ann’s photo book. Worker A takes it, renders the book, has it printed, and deletes the job. Worker B is idle.',
-    rules: 'Make Ann wait 15 s or more, instead of 5 s. She must still get her book.',
+      'Worker A takes a job from a queue: it renders Ann’s photo book, has it printed, and deletes the job. Worker B is idle.',
+    rules: 'Let Ann get her book, but only after 15 s or more.',
     concept: 'Visibility timeout',
     hints: [
       'Watch the ring around the queue. What happens if it runs out?',
@@ -58,7 +58,7 @@ export default definePuzzles(
     ],
     ...printShop,
     variant: { knobs: { timeout: 10 } },
-    healthy: 'All is well: A finishes and deletes the job, so B has nothing to do.',
+    healthy: 'Ann gets her book after 5 s. Worker A deletes the job, so B has nothing to do.',
     timeline,
     goal: [isVeryLate],
     solution: ['crash A'],

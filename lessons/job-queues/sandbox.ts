@@ -105,7 +105,7 @@ export default defineSandbox({
       run.has({ type: 'sent', kind: 'job', to: 'B' }, 0),
     ),
     say(
-      'The job wasn’t lost, and made one book. But no fix gives Ann her book soon if faults keep holding it up.',
+      'The job wasn’t lost, and made one book. But no fix makes it fast while your faults keep delaying it.',
       isVeryLate,
     ),
     say('{outage} No fix covers that, so the finished job may run again.', isQueued, hasOutage),

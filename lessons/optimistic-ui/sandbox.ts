@@ -103,7 +103,7 @@ export default defineSandbox({
       ),
       keyMoment: keyMoment(
         { after: { type: 'sent', kind: 'wrong address' } },
-        'The closed server refuses a comment that friends already see.',
+        'The server refuses a comment that friends already see.',
         isPostedOnce,
         run.has(closes),
       ),
@@ -139,7 +139,7 @@ export default defineSandbox({
       keyMoment: confirmsRepeat,
     },
     say(
-      'Your phone tried again. By luck, the server accepted only one try: it can’t detect repeats.',
+      'This server can’t detect repeats, so it was luck that it posted only one of your phone’s tries.',
       isSent,
       run.has(retry),
       not(detectsRepeats),

@@ -56,7 +56,7 @@ export default definePuzzles(
     title: 'Take Ben’s money, and send no lamp',
     situation:
       'Ann and Ben each buy a lamp. The shop saves each order together with its payment, and then tells the warehouse to ship.',
-    rules: 'Take Ben’s money, but send no lamp. A fault lasts 0.3 s, and you can move it.',
+    rules: 'Take Ben’s money, but send no lamp.',
     concept: 'Dual write',
     hints: [
       'The shop takes two steps for Ben. Can the first work, and the second not?',
@@ -64,7 +64,7 @@ export default definePuzzles(
     ],
     scenario: liveShop,
     variant: { seed: 5, knobs: { down: 0 }, params: { notifyDelayUs: NOTIFY_DELAY_US } },
-    healthy: 'Each order is saved, and each customer’s lamp is sent.',
+    healthy: 'Each order is saved, and its lamp is sent. A fault lasts 0.3 s, and you can move it.',
     slider: 'lost',
     moments: [
       { id: 'before', label: 'Before the save', atUs: 1600 * ms },
@@ -131,7 +131,7 @@ export default definePuzzles(
         timeline: bothOrders,
       },
       start: ['crash shop from 850ms to 1150ms', 'delay customers shop 600ms from 1530ms to 1830ms'],
-      prompt: 'This crash loses only Ann’s lamp. Drag it, and the delay on the customers’ link.',
+      prompt: 'This crash loses only Ann’s lamp. Drag both the crash and the delay.',
       hint: 'Both orders must be saved but unsent at the same moment. Whose order has to arrive later?',
       solution: ['crash shop from 1590ms to 1890ms', 'delay customers shop 600ms from 480ms to 780ms'],
       outcomes: [

@@ -132,7 +132,7 @@ export default definePuzzles(
         run.inOrder(siteCrash, hotelRequest),
       ),
       sayMissed({ on: hotelRequest, name: 'the request for the room' }, '{miss}', not(used('delay'))),
-      say('Each answer still came within the site’s 1 s. And a late “book” still books.', isDisturbed),
+      say('Despite your delay, each answer came within 1 s. What if a request never arrives?', isDisturbed),
       say('Your fault hit no request and no answer.'),
     ],
     harderGoal: {

@@ -81,7 +81,7 @@ export default definePuzzles(
       say('A crashed app sends nothing, so no queue fills. Undo the crash.', run.has({ type: 'sent' }, 0)),
       say('Video ★ is busy enough, but your fault kept too many comments away from Shard B.', isKeyTooHot),
       say(
-        'That is no rejection: a shard rejects only if its queue is full. Can you make one shard busier?',
+        'Unanswered isn’t rejected: only a full queue rejects comments. Can you make one shard busier?',
         not(isAllAnswered),
       ),
       say(

@@ -78,7 +78,7 @@ export default definePuzzles(
     title: 'Make a confirmed order vanish',
     situation:
       'Two checkouts give each order the current millisecond as its ID. A database stores the orders by ID. Both clocks are perfect.',
-    rules: 'Get every order confirmed, but leave the database with fewer rows than orders.',
+    rules: 'Get every order confirmed, but make one vanish.',
     concept: 'ID collision',
     hints: ['The database has one row per ID. When would two orders need the same row?'],
     scenario,

@@ -87,7 +87,7 @@ export default defineSandbox({
         isAllConfirmed,
       ),
       say(
-        'A refused to risk a repeated ID, and no order was overwritten. But IDs don’t help with your other fault.',
+        'Checkout A refused to risk a repeated ID, so nothing was overwritten. IDs can’t fix your other fault.',
         isRefused,
       ),
     ].map((reason) => ({ ...reason, keyMoment: clockGoesBack })),
