@@ -24,7 +24,7 @@ export const keepsOldPrice = {
 
 export const overloaded = {
   when: [isOverloaded],
-  text: 'The database is overloaded',
+  text: 'The database got overloaded',
   reaction: { person: 'Sam', mood: 'annoyed', says: 'Errors? In my shop?' },
 } as const;
 

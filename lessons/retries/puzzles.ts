@@ -217,7 +217,7 @@ export default definePuzzles(
             not(hasJitter),
           ),
           say(
-            'Each phone now picks a wait between 0 and your setting. Too short: {callsWhileDown} calls found the service down, and {callsWithoutRoom} found it full.',
+            'Each phone waits between 0 and your setting. Too short: {callsWhileDown} calls found the service down, and {callsWithoutRoom} found it full.',
             breaks(spread.calls),
           ),
           say(

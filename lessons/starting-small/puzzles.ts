@@ -88,7 +88,7 @@ export default definePuzzles(
     title: 'Stop the shop for ever',
     situation:
       'Thirty customers each buy a lamp. For each order, one of the shop’s four workers calls Payments and then the warehouse, and waits for their answers.',
-    rules: 'Stop the shop for ever, with a fault that lasts only 2 s.',
+    rules: 'Stop the shop for ever. Each tool’s fault lasts only 2 s.',
     concept: 'A call without a timeout',
     hints: [
       'What does a worker do if its answer never comes?',
@@ -143,7 +143,7 @@ export default definePuzzles(
         hasBusyWorker,
       ),
       say(
-        'A restarted shop has four free workers. Leave it running, and make them wait.',
+        'A restarted shop has four free workers. Don’t crash it: stop the answers that they wait for.',
         run.has({ type: 'crashed', node: 'shop' }),
       ),
       say(
