@@ -91,8 +91,10 @@ async function recordLesson(page: Page): Promise<Buffer[]> {
   await page.evaluate(drawPointer);
   const { frames, captureFrame, moveTo, wait } = await createRecorder(panel);
 
-  async function dragFault(distancePx: number, verdict: string): Promise<void> {
-    const start = await getCentre(getByPart(panel, 'fault-bar'));
+  async function dragFault(barWidths: number, verdict: string): Promise<void> {
+    const bar = getByPart(panel, 'fault-bar');
+    const start = await getCentre(bar);
+    const distancePx = barWidths * (await getBox(bar)).width;
     await moveTo(start, 640);
     await page.mouse.down();
     await moveTo(move(start, distancePx, 0), 960);
@@ -104,8 +106,8 @@ async function recordLesson(page: Page): Promise<Buffer[]> {
   }
 
   await wait(1200);
-  await dragFault(-210, 'Not yet');
-  await dragFault(-310, 'You win');
+  await dragFault(-2.75, 'Not yet');
+  await dragFault(-4, 'You win');
   return frames;
 }
 

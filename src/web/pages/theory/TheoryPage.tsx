@@ -15,7 +15,7 @@ export function TheoryPage() {
         The course’s definitions, theorems, algorithms and rules. Each leads to the lesson that explains it.
       </PageHeader>
       <div className={styles.page}>
-        <nav aria-label="Topics" className={cx('screen-only', styles.topics)}>
+        <nav aria-label="Topics" className={styles.topics}>
           {parts.map(({ title }) => (
             <a key={title} href={`#${getHeadingId(title)}`}>
               {title}
