@@ -54,9 +54,9 @@ export function theoryModule(): Plugin {
     configResolved(config) {
       root = config.root;
     },
-    // The MDX plugin skips the usual virtual ids, so this one looks like a file.
+    // The MDX plugin skips the usual virtual ids, so this one looks like a file. Fast Refresh imports it by that path.
     resolveId: {
-      filter: { id: /^virtual:theory$/ },
+      filter: { id: /^virtual:theory$|virtual-theory\.mdx$/ },
       handler: () => normalizePath(join(root, 'virtual-theory.mdx')),
     },
     load: {

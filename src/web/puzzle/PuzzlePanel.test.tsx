@@ -498,6 +498,14 @@ describe('a Defend', () => {
     expect(saved.best).toEqual(attacked.solution.moves);
   });
 
+  test('gives no win for looking at a test of the shown solution', () => {
+    open(attacked);
+    press('Show me', 'Skip');
+    click(page.get('[data-part=test][aria-current=true]'));
+    expect(readHeadline()).toContain('A solution');
+    expect(saved).toMatchObject({ hasGivenUp: true, best: null, moves: [] });
+  });
+
   test('keeps a row of the grid filled if the learner moves on in mid-run', () => {
     vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
     const countKnown = () => readAll('test').filter((text) => !text.startsWith('Not tested')).length;
