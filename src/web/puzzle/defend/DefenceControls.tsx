@@ -205,7 +205,8 @@ export function DefenceControls({ state, hasGrid }: ControlProps & { hasGrid: bo
     </OptionButton>
   );
   const tests = listsTrials && (
-    <fieldset className={styles.group} aria-label="Tests">
+    <fieldset className={cx(styles.group, styles.tests)}>
+      <legend className={hasLimits(puzzle) ? 'visually-hidden' : undefined}>Tests</legend>
       {trials.map(({ title }, index) => (
         <TestButton key={title} state={state} defence={showing.defence} index={index}>
           {attachUnits(title)} <TestLimits state={state} index={index} />
