@@ -15,12 +15,13 @@ export const getStatusTone = (status: Status): Tone => STATUS_TONES[status];
 /** Returns a class that sets `--tone` for shapes, `--tone-text` for text and `--tone-tint` for backgrounds. */
 export const toneClass = (tone: Tone = 'plain'): string | undefined => styles[tone];
 
-/** The design tokens of a tone: for shapes, for text, and for text on a solid shape. */
-export const TONE_COLOURS: Readonly<Record<Tone, { shape: string; text: string; onShape: string }>> = {
-  plain: { shape: '--slate', text: '--ink-2', onShape: '--on-slate' },
-  stored: { shape: '--blue', text: '--blue-text', onShape: '--on-blue' },
+/** The design tokens of a tone: for lines, for solid shapes, for text, and for text on a solid shape. */
+export const TONE_COLOURS: Readonly<Record<Tone, Record<'shape' | 'fill' | 'text' | 'onShape', string>>> = {
+  plain: { shape: '--slate', fill: '--slate', text: '--ink-2', onShape: '--on-slate' },
+  stored: { shape: '--blue', fill: '--blue', text: '--blue-text', onShape: '--on-blue' },
   // The darker teal, because dark text on the lighter one looks muddy.
-  ok: { shape: '--teal-text', text: '--teal-text', onShape: '--paper' },
-  waiting: { shape: '--amber', text: '--amber-text', onShape: '--on-amber' },
-  harm: { shape: '--vermilion', text: '--vermilion-text', onShape: '--on-vermilion' },
+  ok: { shape: '--teal-text', fill: '--teal-text', text: '--teal-text', onShape: '--paper' },
+  // Text on the darker amber of lines would look muddy.
+  waiting: { shape: '--amber', fill: '--amber-fill', text: '--amber-text', onShape: '--on-amber' },
+  harm: { shape: '--vermilion', fill: '--vermilion', text: '--vermilion-text', onShape: '--on-vermilion' },
 };

@@ -17,8 +17,8 @@ function drawLink({ segment, bend, isCut, isLossy, delayUs }: StageLink, isIdle:
   const curve = curvePath(segment, bend);
   if (isCut) return path(curve, { stroke: '--plum', width: 3, dash: [1, 8], opacity: 0.9 });
   const dash = isLossy ? ([9, 8] as const) : undefined;
-  if (delayUs > 0) return path(curve, { stroke: '--plum', width: 2.5, dash, opacity: 0.9 });
-  return path(curve, { stroke: '--edge', width: 2.5, dash, opacity: isIdle && !isLossy ? 0.14 : 0.55 });
+  if (delayUs > 0 || isLossy) return path(curve, { stroke: '--plum', width: 2.5, dash, opacity: 0.9 });
+  return path(curve, { stroke: '--edge', width: 2.5, opacity: isIdle ? 0.14 : 0.55 });
 }
 
 function drawCrack({ line, phase }: Crack): readonly Shape[] {

@@ -64,11 +64,10 @@ export function measureToken(token: Token): { width: number; height: number; con
 
 /** Returns the layers that paint an outline in a token's look. */
 function getPaints({ tone, look = 'outline' }: Pick<Token, 'tone' | 'look'>): readonly Paint[] {
-  const { shape } = getColours(tone);
+  const { shape, fill } = getColours(tone);
   switch (look) {
     case 'solid':
-      // Text on the darker amber of lines would look muddy.
-      return [tone === 'waiting' ? { fill: '--amber-fill', stroke: shape, width: 1.5 } : { fill: shape }];
+      return [fill === shape ? { fill } : { fill, stroke: shape, width: 1.5 }];
     case 'outline':
       return [{ fill: '--surface', stroke: tone ? shape : '--edge', width: tone ? 2 : 1.5 }];
     case 'tint':
@@ -143,7 +142,7 @@ const FLAG_COLOURS = {
   plain: ['--well', '--ink-2', '--edge'],
   plum: ['--surface', '--plum-text', '--plum'],
   fault: ['--plum-text', '--on-plum', '--plum-text'],
-  delay: ['--plum-text', '--on-plum', '--plum-text'],
+  'link fault': ['--plum-text', '--on-plum', '--plum-text'],
 } as const;
 
 export type FlagLook = keyof typeof FLAG_COLOURS;
@@ -181,11 +180,10 @@ export function drawBody(
   isDown: boolean,
 ): readonly Shape[] {
   if (place.shape === 'none') return [];
-  const colour = tone ? getColours(tone).shape : '--slate';
-  const solidFill = tone === 'waiting' ? '--amber-fill' : colour;
+  const { shape: colour, fill } = getColours(tone);
   const paint: Paint = isDown
     ? { fill: '--rule', stroke: tone ? colour : '--edge', dash: [5, 6] }
-    : { fill: isSolid ? solidFill : '--surface', stroke: colour, width: tone ? 3 : 2 };
+    : { fill: isSolid ? fill : '--surface', stroke: colour, width: tone ? 3 : 2 };
   if (place.shape !== 'database') return [path(getBodyPath(place), paint)];
   const [width, height] = place.size;
   const [rx, ry] = [width / 2, Math.min(12, height / 8)];

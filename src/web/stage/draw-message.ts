@@ -31,13 +31,12 @@ function drawBody(token: Token): Part {
     const { width, height } = measureToken(token);
     return { shapes: drawToken(token), size: [width, height] };
   }
-  const { shape, onShape } = getColours(tone);
+  const { shape, fill, onShape } = getColours(tone);
   if (glyph) return { shapes: [drawGlyph(glyph, [0, 0], PROP_SIZE, shape)], size: [PROP_SIZE, PROP_SIZE] };
   const isSolid = look === 'solid';
-  const solidFill = tone === 'waiting' ? '--amber-fill' : shape;
   const outline = boxPath([0, 0], ENVELOPE_SIZE[0] - 1, ENVELOPE_SIZE[1] - 1, 3);
   const shapes = [
-    path(outline, { fill: isSolid ? solidFill : '--surface', stroke: shape, width: 1.8 }),
+    path(outline, { fill: isSolid ? fill : '--surface', stroke: shape, width: 1.8 }),
     path('M-9-5L0 2L9-5', { stroke: isSolid ? onShape : shape, width: 1.8 }),
   ];
   return { shapes, size: ENVELOPE_SIZE };

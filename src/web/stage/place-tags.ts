@@ -197,9 +197,9 @@ function createTags(model: StageModel): readonly Tag[] {
     tags.push({ text, look, crack, ...box, anchor: isFar ? end : undefined });
   }
   for (const link of links.filter((link) => link.tag && isShown(link))) {
-    const look = link.delayUs > 0 ? 'delay' : 'plain';
+    const look = link.delayUs > 0 || link.isLossy ? 'link fault' : 'plain';
     // One fault needs one tag. Their colour shows which links share it.
-    if (look === 'delay' && tags.some(({ text }) => text === link.tag)) continue;
+    if (link.delayUs > 0 && tags.some(({ text }) => text === link.tag)) continue;
     const size = measureFlag(link.tag, look);
     const onLink = [0.5, 0.3, 0.7].map((share) => getCurvePoint(link.segment, link.bend, share));
     const { at } = findPlace(model, tags, size, listLinkPlaces(link, size, model), onLink[0] as Point);
@@ -210,8 +210,11 @@ function createTags(model: StageModel): readonly Tag[] {
     const text = formatLoss(sharedLoss);
     const [width, height] = model.size;
     const edges = cross([0, height], [0.5, 0, 1, 0.25, 0.75], (y, x): Point => [x * width, y]);
-    const { at, size } = findPlace(model, tags, measureFlag(text, 'plain'), edges, [width / 2, height / 2]);
-    tags.push({ text, look: 'plain', at, size });
+    const { at, size } = findPlace(model, tags, measureFlag(text, 'link fault'), edges, [
+      width / 2,
+      height / 2,
+    ]);
+    tags.push({ text, look: 'link fault', at, size });
   }
   return tags;
 }
