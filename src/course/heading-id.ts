@@ -20,8 +20,9 @@ export const getExplanationAnchor = (id: string): string => `explanation-${id}`;
 /** The HTML id of a lesson's main statement. */
 export const STATEMENT_ANCHOR = 'the-statement';
 
-/** Returns the HTML id of a statement on the theory page, and of an extra one in its lesson. */
-export const getStatementAnchor = (name: string): string => `the-${getHeadingId(name)}`;
+/** Returns the HTML id of a statement. On the theory page, every statement is an extra one. */
+export const getStatementAnchor = (name: string, isExtra = false): string =>
+  isExtra ? `the-${getHeadingId(name)}` : STATEMENT_ANCHOR;
 
 /** The heading of the code that ends a lesson's recap. */
 export const BUG_AND_FIX_HEADING = 'The bug and its fix';

@@ -1,6 +1,6 @@
 /** The boxed statements of a lesson: what a student would copy into their notes. */
 
-import { getStatementAnchor, STATEMENT_ANCHOR } from './heading-id.ts';
+import { getStatementAnchor } from './heading-id.ts';
 
 const STATEMENT_KINDS = ['Definition', 'Theorem', 'Algorithm', 'Rule'] as const;
 
@@ -30,7 +30,7 @@ export function parseStatements(source: string, file: string): ParsedStatement[]
         throw new Error(
           `${file}: write <Statement kind="…" name="…">, with one of these kinds: ${STATEMENT_KINDS.join(', ')}.`,
         );
-      return { kind, name, anchor: extra ? getStatementAnchor(name) : STATEMENT_ANCHOR, body };
+      return { kind, name, anchor: getStatementAnchor(name, Boolean(extra)), body };
     },
   );
 }

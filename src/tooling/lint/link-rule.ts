@@ -7,9 +7,9 @@ import {
   getHeadingId,
   getPuzzleAnchor,
   SANDBOX_ID,
-  STATEMENT_ANCHOR,
 } from '../../course/heading-id';
 import { listPlacedIds } from '../../course/puzzles/placed-puzzles';
+import { parseStatements } from '../../course/statement';
 import { PAGE_PATHS } from '../../web/router/route';
 import {
   blankCode,
@@ -32,7 +32,6 @@ const LINK_PATTERNS = [
 
 /** The ids that a lesson's components add to its page. */
 const COMPONENT_IDS = {
-  Statement: [STATEMENT_ANCHOR],
   Sandbox: [SANDBOX_ID],
   Recap: ['what-to-remember', getHeadingId(BUG_AND_FIX_HEADING)],
   InProduction: ['in-production'],
@@ -47,9 +46,9 @@ function slugify(heading: string): string {
     .replace(/\s/g, '-');
 }
 
-function findAnchors(markdown: string): Set<string> {
-  const prose = blankCodeFences(markdown);
-  const anchors = new Set<string>();
+function findAnchors({ path, text }: SourceFile): Set<string> {
+  const prose = blankCodeFences(text);
+  const anchors = new Set(parseStatements(prose, path).map(({ anchor }) => anchor));
   for (const [component, ids] of Object.entries(COMPONENT_IDS))
     if (prose.includes(`<${component}`)) for (const id of ids) anchors.add(id);
   for (const [, title = ''] of prose.matchAll(/<SetUp title="([^"]+)"/g)) anchors.add(getHeadingId(title));
@@ -69,7 +68,7 @@ function checkLink(file: SourceFile, target: string, files: readonly SourceFile[
   if (/^(?:https:|mailto:)/.test(target)) return null;
   if (/^[a-z][a-z+.-]*:/i.test(target)) return `${target} is not https.`;
   const [path = '', anchor = ''] = target.split('#');
-  if (path === '') return findAnchors(file.text).has(anchor) ? null : `There is no heading for #${anchor}.`;
+  if (path === '') return findAnchors(file).has(anchor) ? null : `There is no heading for #${anchor}.`;
 
   if (path.startsWith('/')) {
     if (!file.path.endsWith('.mdx')) return `${target} is absolute, which works only in lesson pages.`;
@@ -87,7 +86,7 @@ function checkLink(file: SourceFile, target: string, files: readonly SourceFile[
   const targetFile = files.find((other) => other.path === resolvedPath);
   const isFolder = files.some((other) => other.path.startsWith(`${resolvedPath}/`));
   if (!targetFile && !isFolder) return `There is no file ${resolvedPath}.`;
-  if (anchor && targetFile?.path.endsWith('.md') && !findAnchors(targetFile.text).has(anchor)) {
+  if (anchor && targetFile?.path.endsWith('.md') && !findAnchors(targetFile).has(anchor)) {
     return `${resolvedPath} has no heading for #${anchor}.`;
   }
   return null;

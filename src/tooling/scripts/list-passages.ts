@@ -7,13 +7,7 @@ import { createProcessor } from '@mdx-js/mdx';
 import { flatGroup } from 'd3-array';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkGfm from 'remark-gfm';
-import {
-  getExplanationAnchor,
-  getHeadingId,
-  getPuzzleAnchor,
-  getStatementAnchor,
-  STATEMENT_ANCHOR,
-} from '#/course/heading-id';
+import { getExplanationAnchor, getHeadingId, getPuzzleAnchor, getStatementAnchor } from '#/course/heading-id';
 import { readCourse } from '#/course/node/read-course';
 import { readPuzzles } from '#/course/node/read-puzzles';
 import type { Section } from '#/course/passage';
@@ -58,9 +52,10 @@ interface PagePassage {
 
 function findAnchor(node: Node): string | undefined {
   if (node.name === 'Statement')
-    return node.attributes?.some(({ name }) => name === 'isExtra')
-      ? getStatementAnchor(getAttribute(node, 'name'))
-      : STATEMENT_ANCHOR;
+    return getStatementAnchor(
+      getAttribute(node, 'name'),
+      node.attributes?.some(({ name }) => name === 'isExtra'),
+    );
   if (node.name === 'Explanation') return getExplanationAnchor(getAttribute(node, 'of'));
   return node.name === 'Puzzle' ? getPuzzleAnchor(getAttribute(node, 'id')) : undefined;
 }

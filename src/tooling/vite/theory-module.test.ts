@@ -11,7 +11,7 @@ const page = generateTheory('.');
 it('has the usual model, and then every other statement once, in course order', () => {
   const names = parseStatements(page, 'theory').map(({ name }) => name);
   expect(names).toEqual([...new Set(['Usual model', ...statements.map(({ name }) => name)])]);
-  expect(new Set(names.map(getStatementAnchor)).size).toBe(statements.length);
+  expect(new Set(names.map((name) => getStatementAnchor(name, true))).size).toBe(statements.length);
 });
 
 it('leads from a statement, and from its links, to its lesson', () => {
