@@ -87,9 +87,8 @@ export const earlyAnswer = {
     run.inOrder(READS.Ann, shows('Bob', 'Sushi?')),
   ),
   keyMoment: keyMoment(
-    { after: READS.Ann },
-    'Ann reads only “Pizza?”, because “Sushi?” isn’t saved yet.',
-    run.returns('ann-looks', 'Pizza?'),
+    { before: READS.Ann },
+    'Ann is about to read, and Bob’s “Sushi?” isn’t saved yet.',
     run.has(shows('Bob', 'Sushi?'), 0),
   ),
 };
