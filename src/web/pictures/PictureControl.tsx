@@ -35,7 +35,6 @@ function Input({ type, label, options, index, select }: ControlState) {
           <RadioGroup
             legend={label}
             legendHidden
-            variant="segmented"
             value={String(index)}
             options={options.map((option, i) => ({ value: String(i), label: option }))}
             onChange={(option) => select(Number(option))}

@@ -6,7 +6,7 @@ import * as ui from './index';
 
 const noop = () => {};
 const options = [
-  { value: 'a', label: 'A', hint: 'first' },
+  { value: 'a', label: 'A' },
   { value: 'b', label: 'B' },
 ];
 
@@ -29,12 +29,9 @@ const samples: Record<string, ReactNode> = {
   switch: <ui.Switch label="Retry" checked onChange={noop} hint="h" />,
   checkbox: <ui.Checkbox label="Show" checked={false} onChange={noop} />,
   radios: <ui.RadioGroup legend="Which" value="a" options={options} onChange={noop} />,
-  segments: (
-    <ui.RadioGroup legend="Which" value={null} options={options} onChange={noop} variant="segmented" />
-  ),
   theme: <ui.ThemeSwitch value="system" onChange={noop} />,
   select: <ui.Select label="Preset" value="a" options={options} onChange={noop} />,
-  number: <ui.NumberField label="Seed" value={1} min={0} max={9} unit="ms" onCommit={noop} />,
+  number: <ui.NumberField label="Seed" value={1} min={0} max={9} onCommit={noop} />,
   text: <ui.TextField label="Link" value="x" error="Damaged." mono />,
   area: <ui.TextField label="Link" value="x" rows={3} hint="h" readOnly />,
   dialog: (
@@ -53,7 +50,7 @@ const samples: Record<string, ReactNode> = {
   tabs: <ui.Tabs id="t" label="Views" tabs={options} value="a" onChange={noop} />,
   boundary: <ui.ErrorBoundary fallback={() => 'y'}>x</ui.ErrorBoundary>,
   toasts: <ui.ToastProvider>x</ui.ToastProvider>,
-  notices: (['info', 'warning', 'error', 'done'] as const).map((tone) => (
+  notices: (['info', 'warning', 'error'] as const).map((tone) => (
     <ui.Notice key={tone} tone={tone} title={tone} live="polite" actions={<ui.Button>Do</ui.Button>}>
       x
     </ui.Notice>

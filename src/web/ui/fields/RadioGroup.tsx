@@ -1,13 +1,11 @@
-/** A group of native radio buttons: a `list` for answers, or `segmented` for short settings. */
+/** A group of native radio buttons, drawn as segments, for short settings. */
 import { type ReactNode, useId } from 'react';
 import { cx } from '../cx';
 import styles from './RadioGroup.module.css';
-import toggleStyles from './Toggle.module.css';
 
 export interface RadioOption<V extends string = string> {
   value: V;
   label: ReactNode;
-  hint?: ReactNode;
   disabled?: boolean | undefined;
 }
 
@@ -19,8 +17,6 @@ export interface RadioGroupProps<V extends string> {
   value: V | null;
   options: readonly RadioOption<V>[];
   onChange: (value: V) => void;
-  variant?: 'list' | 'segmented' | undefined;
-  disabled?: boolean;
   className?: string | undefined;
 }
 
@@ -30,31 +26,25 @@ export function RadioGroup<V extends string>({
   value,
   options,
   onChange,
-  variant = 'list',
-  disabled = false,
   className,
 }: RadioGroupProps<V>) {
   const name = useId();
-  const isSegmented = variant === 'segmented';
   return (
     <fieldset className={cx(styles.group, className)}>
       <legend className={cx(legendHidden ? 'visually-hidden' : styles.legend)}>{legend}</legend>
-      <div className={isSegmented ? styles.segments : styles.list}>
+      <div className={styles.segments}>
         {options.map((option) => (
-          <label key={option.value} className={isSegmented ? styles.segment : styles.option}>
+          <label key={option.value} className={styles.segment}>
             <input
               type="radio"
               name={name}
               value={option.value}
-              className={isSegmented ? 'visually-hidden' : toggleStyles.radio}
+              className="visually-hidden"
               checked={value === option.value}
-              disabled={disabled || option.disabled}
+              disabled={option.disabled}
               onChange={() => onChange(option.value)}
             />
-            <span className={styles.label}>
-              {option.label}
-              {option.hint && <span className={styles.hint}>{option.hint}</span>}
-            </span>
+            <span className={styles.label}>{option.label}</span>
           </label>
         ))}
       </div>

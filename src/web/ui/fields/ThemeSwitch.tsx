@@ -18,16 +18,7 @@ const options = [
 ] as const;
 
 export function ThemeSwitch({ value, onChange }: ThemeSwitchProps) {
-  return (
-    <RadioGroup
-      legend="Theme"
-      legendHidden
-      variant="segmented"
-      value={value}
-      options={options}
-      onChange={onChange}
-    />
-  );
+  return <RadioGroup legend="Theme" legendHidden value={value} options={options} onChange={onChange} />;
 }
 
 function renderLabel(icon: ReactNode, text: string) {
