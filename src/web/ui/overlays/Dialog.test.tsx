@@ -1,13 +1,13 @@
 // @vitest-environment happy-dom
 import { act, useState } from 'react';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { click, press, type Rendered, render } from '../render.fixture';
+import { click, type Rendered, render } from '../render.fixture';
 import { Dialog } from './Dialog';
 
 let page: Rendered | undefined;
 afterEach(() => page?.unmount());
 
-function DialogWithTrigger({ modal, onClose }: { modal?: boolean; onClose?: () => void }) {
+function DialogWithTrigger({ onClose }: { onClose?: () => void }) {
   const [open, setOpen] = useState(false);
   return (
     <>
@@ -19,7 +19,6 @@ function DialogWithTrigger({ modal, onClose }: { modal?: boolean; onClose?: () =
       </button>
       <Dialog
         open={open}
-        modal={modal}
         title="A title"
         onClose={() => {
           onClose?.();
@@ -34,7 +33,7 @@ function DialogWithTrigger({ modal, onClose }: { modal?: boolean; onClose?: () =
   );
 }
 
-function open(props: { modal?: boolean; onClose?: () => void } = {}) {
+function open(props: { onClose?: () => void } = {}) {
   page = render(<DialogWithTrigger {...props} />);
   page.get('#open').focus();
   click(page.get('#open'));
@@ -61,7 +60,7 @@ describe('Dialog', () => {
   });
 
   test('does not restore focus that has moved outside the dialog', () => {
-    const view = open({ modal: false });
+    const view = open();
     view.get('#elsewhere').focus();
     click(view.get('[aria-label=Close]'));
     expect(document.activeElement?.id).toBe('elsewhere');
@@ -90,11 +89,5 @@ describe('Dialog', () => {
     expect(dialog.open).toBe(true);
     mouseDown(10, dialog);
     expect(dialog.open).toBe(false);
-  });
-
-  test('closes a non-modal dialog on Escape', () => {
-    const view = open({ modal: false });
-    press('Escape');
-    expect(view.get<HTMLDialogElement>('dialog').open).toBe(false);
   });
 });

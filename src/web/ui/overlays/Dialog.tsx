@@ -1,5 +1,5 @@
 /**
- * A controlled native dialog. Escape, the close button and a backdrop click call `onClose`. Focus is restored
+ * A controlled modal dialog. Escape, the close button and a backdrop click call `onClose`. Focus is restored
  * on close.
  */
 import { type MouseEvent, type ReactNode, useId, useLayoutEffect, useRef } from 'react';
@@ -16,22 +16,11 @@ export interface DialogProps {
   toolbar?: ReactNode;
   /** Footer buttons, with the primary action last. */
   actions?: ReactNode;
-  /** False keeps the page interactive and omits the backdrop. Escape still closes while focus is inside. */
-  modal?: boolean | undefined;
   className?: string | undefined;
   children: ReactNode;
 }
 
-export function Dialog({
-  open,
-  onClose,
-  title,
-  toolbar,
-  actions,
-  modal = true,
-  className,
-  children,
-}: DialogProps) {
+export function Dialog({ open, onClose, title, toolbar, actions, className, children }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const headingId = useId();
 
@@ -40,8 +29,7 @@ export function Dialog({
     const element = dialog.current;
     if (!open || !element) return;
     const previousFocus = document.activeElement;
-    if (modal) element.showModal();
-    else element.show();
+    element.showModal();
     return () => {
       const isInside = element.contains(document.activeElement) || document.activeElement === document.body;
       element.close();
@@ -49,11 +37,11 @@ export function Dialog({
       if (isInside && previousFocus instanceof HTMLElement && previousFocus.isConnected)
         previousFocus.focus();
     };
-  }, [open, modal]);
+  }, [open]);
 
   /** Handles mousedown, not click, so that a text selection that ends on the backdrop doesn't close the dialog. */
   function handleMouseDown(event: MouseEvent<HTMLDialogElement>): void {
-    if (!modal || event.target !== event.currentTarget) return;
+    if (event.target !== event.currentTarget) return;
     const box = event.currentTarget.getBoundingClientRect();
     const isInside =
       event.clientX >= box.left &&
@@ -69,7 +57,7 @@ export function Dialog({
   return (
     <dialog
       ref={dialog}
-      className={cx(styles.dialog, !modal && styles.nonModal, className)}
+      className={cx(styles.dialog, className)}
       aria-labelledby={headingId}
       onMouseDown={handleMouseDown}
       onCancel={(event) => {
@@ -79,11 +67,6 @@ export function Dialog({
       }}
       onClose={(event) => {
         if (event.target === event.currentTarget && open) onClose();
-      }}
-      onKeyDown={(event) => {
-        if (modal || event.key !== 'Escape' || event.defaultPrevented) return;
-        event.stopPropagation();
-        onClose();
       }}
     >
       {open && (
