@@ -9,15 +9,13 @@ export interface PopoverProps extends Omit<ButtonProps, 'children' | 'popoverTar
   /** The button text and the panel's accessible name. */
   label: ReactNode;
   align?: 'start' | 'end' | undefined;
-  /** Positions the panel so that it doesn't cover the button's parent element. */
-  avoidParent?: boolean | undefined;
   /** A function receives a close callback and the open state. */
   children: ReactNode | ((close: () => void, open: boolean) => ReactNode);
 }
 
-export function Popover({ label, align = 'start', avoidParent = false, children, ...button }: PopoverProps) {
+export function Popover({ label, align = 'start', children, ...button }: PopoverProps) {
   const buttonId = useId();
-  const { id, open, panel, trigger, hide } = usePopover({ align, avoidParent });
+  const { id, open, panel, trigger, hide } = usePopover({ align });
   return (
     <>
       <Button {...button} id={buttonId} ref={trigger} popoverTarget={id} aria-expanded={open}>

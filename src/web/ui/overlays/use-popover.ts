@@ -18,27 +18,6 @@ function positionAtAnchor(panel: HTMLElement, anchor: Element, align: 'start' | 
   setPosition(panel, left, top);
 }
 
-/** Positions `panel` so that it doesn't cover `element`: to the left if it fits, otherwise above or below. */
-function positionOutside(panel: HTMLElement, element: Element): void {
-  const rect = element.getBoundingClientRect();
-  const { width } = panel.getBoundingClientRect();
-  const fitsLeft = rect.left - GAP_PX - width >= MARGIN_PX;
-  const above = rect.top - GAP_PX - MARGIN_PX;
-  const below = innerHeight - rect.bottom - GAP_PX - MARGIN_PX;
-  panel.style.setProperty(
-    'max-height',
-    `${(fitsLeft ? innerHeight - 2 * MARGIN_PX : Math.max(above, below)) / getZoom(panel)}px`,
-  );
-  const { height } = panel.getBoundingClientRect();
-  if (fitsLeft) setPosition(panel, rect.left - GAP_PX - width, rect.bottom - height);
-  else
-    setPosition(
-      panel,
-      rect.left + MARGIN_PX,
-      above >= height ? rect.top - GAP_PX - height : rect.bottom + GAP_PX,
-    );
-}
-
 /** Clamps to the viewport. Uses the CSSOM, because the CSP forbids style attributes. */
 function setPosition(panel: HTMLElement, left: number, top: number): void {
   const clamp = (position: number, size: number, viewportSize: number) =>
@@ -60,13 +39,11 @@ export interface PopoverControls {
 
 export interface PopoverOptions {
   align: 'start' | 'end';
-  /** Avoids covering the trigger's parent element. */
-  avoidParent?: boolean;
   /** Called after the panel is open and positioned. */
   onOpen?: () => void;
 }
 
-export function usePopover({ align, avoidParent = false, onOpen }: PopoverOptions): PopoverControls {
+export function usePopover({ align, onOpen }: PopoverOptions): PopoverControls {
   const id = useId();
   const [open, setOpen] = useState(false);
   const panel = useRef<HTMLDivElement>(null);
@@ -90,9 +67,7 @@ export function usePopover({ align, avoidParent = false, onOpen }: PopoverOption
     const element = panel.current;
     const anchorElement = anchor.current ?? trigger.current;
     if (!open || !element || !anchorElement) return;
-    const parent = avoidParent ? anchorElement.parentElement : null;
-    const reposition = () =>
-      parent ? positionOutside(element, parent) : positionAtAnchor(element, anchorElement, align);
+    const reposition = () => positionAtAnchor(element, anchorElement, align);
     reposition();
     element.dataset.placed = '';
     // Lazy content changes the panel's size.
@@ -108,7 +83,7 @@ export function usePopover({ align, avoidParent = false, onOpen }: PopoverOption
       removeEventListener('resize', reposition);
       removeEventListener('scroll', reposition, { capture: true });
     };
-  }, [open, align, avoidParent]);
+  }, [open, align]);
 
   function show(anchorElement?: HTMLElement): void {
     anchor.current = anchorElement ?? null;
