@@ -5,49 +5,43 @@ export { getEntryKey, pushEntry, useEntrySnapshot } from './browser-history-entr
 export {
   Button,
   ButtonLink,
-  type ButtonLinkProps,
-  type ButtonProps,
   ButtonRow,
-  type ButtonRowProps,
   IconButton,
-  type IconButtonProps,
 } from './buttons/Button';
-export { CopyButton, type CopyButtonProps } from './buttons/CopyButton';
+export { CopyButton } from './buttons/CopyButton';
 export { CARD_ICONS } from './card-icons';
-export { Disclosure, type DisclosureProps } from './content/Disclosure';
-export { ErrorBoundary, type ErrorBoundaryProps, type Failure } from './content/ErrorBoundary';
+export { Disclosure } from './content/Disclosure';
+export { ErrorBoundary, type Failure } from './content/ErrorBoundary';
 export { Kbd } from './content/Kbd';
 export { Logo } from './content/Logo';
-export { Notice, type NoticeProps, type NoticeTone } from './content/Notice';
-export { type Column, Table, type TableProps } from './content/Table';
+export { Notice } from './content/Notice';
+export { type Column, Table } from './content/Table';
 export { getPanelProps, Tabs } from './content/Tabs';
 export { VisuallyHidden } from './content/VisuallyHidden';
 export { cx } from './cx';
 export { describeDownload, downloadText } from './download-text';
-export { Checkbox, type CheckboxProps } from './fields/Checkbox';
-export { NumberField, type NumberFieldProps } from './fields/NumberField';
-export { RadioGroup, type RadioGroupProps, type RadioOption } from './fields/RadioGroup';
+export { Checkbox } from './fields/Checkbox';
+export { NumberField } from './fields/NumberField';
+export { RadioGroup } from './fields/RadioGroup';
 export { Range } from './fields/Range';
-export { Select, type SelectOption, type SelectProps } from './fields/Select';
-export { Slider, type SliderProps } from './fields/Slider';
-export { Switch, type SwitchProps } from './fields/Switch';
-export { TextField, type TextFieldProps } from './fields/TextField';
-export { type ThemeChoice, ThemeSwitch, type ThemeSwitchProps } from './fields/ThemeSwitch';
+export { Select } from './fields/Select';
+export { Slider } from './fields/Slider';
+export { Switch } from './fields/Switch';
+export { TextField } from './fields/TextField';
+export { type ThemeChoice, ThemeSwitch } from './fields/ThemeSwitch';
 export { useRangeDrag } from './fields/use-range-drag';
 export * from './icons';
 export { confirmLeave, useLeaveWarning } from './leave-warning';
-export { Dialog, type DialogProps } from './overlays/Dialog';
+export { Dialog } from './overlays/Dialog';
 export {
   Menu,
   type MenuAction,
   type MenuEntry,
   type MenuHandle,
-  type MenuProps,
-  type MenuTrigger,
 } from './overlays/Menu';
-export { Popover, type PopoverProps } from './overlays/Popover';
+export { Popover } from './overlays/Popover';
 export { Term } from './overlays/Term';
-export { type Toast, ToastProvider, useToast } from './overlays/Toasts';
+export { ToastProvider, useToast } from './overlays/Toasts';
 export { preloadedFonts } from './preloaded-fonts';
 export { getShortcutKey, isSlashKey } from './shortcut-key';
 export { type DragPointer, isSideways, useDrag } from './use-drag';

@@ -1,13 +1,12 @@
 import { type RefObject, useLayoutEffect, useState } from 'react';
 
 /**
- * Tracks the width or height of an element in whole CSS pixels, but no less than `min`. Returns null before
+ * Tracks the width or height of an element in whole CSS pixels. Returns null before
  * the first measurement, as on the server, and 0 if the element has never been displayed.
  */
 export function useElementSize(
   ref: RefObject<HTMLElement | null>,
   dimension: 'clientWidth' | 'clientHeight',
-  min = 1,
 ): number | null {
   const [size, setSize] = useState<number | null>(null);
   useLayoutEffect(() => {
@@ -16,7 +15,7 @@ export function useElementSize(
     const measure = () => {
       const pixels = element[dimension];
       // A hidden element has no size, so keep the previous one.
-      setSize((previous) => (pixels > 0 ? Math.max(min, pixels) : (previous ?? 0)));
+      setSize((previous) => (pixels > 0 ? pixels : (previous ?? 0)));
     };
     // Measure before the first paint, so that nothing is drawn at the wrong size.
     measure();
@@ -24,6 +23,6 @@ export function useElementSize(
     const observer = new ResizeObserver(measure);
     observer.observe(element);
     return () => observer.disconnect();
-  }, [ref, dimension, min]);
+  }, [ref, dimension]);
   return size;
 }

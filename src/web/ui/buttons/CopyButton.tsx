@@ -3,19 +3,18 @@
  * copying.
  */
 import { type ReactNode, useState } from 'react';
-import { Button, type ButtonProps } from './Button';
+import { Button } from './Button';
 import styles from './CopyButton.module.css';
 
 export interface CopyButtonProps {
   children: ReactNode;
   icon?: ReactNode;
-  variant?: ButtonProps['variant'];
   /** Called on click. Returning null shows the failure message. */
   text: () => string | null | Promise<string | null>;
   successMessage: string;
 }
 
-export function CopyButton({ children, icon, variant, text, successMessage }: CopyButtonProps) {
+export function CopyButton({ children, icon, text, successMessage }: CopyButtonProps) {
   const [status, setStatus] = useState('');
   const [fallbackText, setFallbackText] = useState<string | null>(null);
 
@@ -39,7 +38,7 @@ export function CopyButton({ children, icon, variant, text, successMessage }: Co
 
   return (
     <div className={styles.copy}>
-      <Button icon={icon} variant={variant} onClick={() => void copy()}>
+      <Button icon={icon} onClick={() => void copy()}>
         {children}
       </Button>
       <p role="status" className={styles.status}>

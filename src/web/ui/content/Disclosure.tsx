@@ -1,6 +1,5 @@
 /** A native `<details>` element for optional content. It is expanded when printed. */
 import type { ReactNode } from 'react';
-import { cx } from '../cx';
 import { ChevronRightIcon } from '../icons';
 import styles from './Disclosure.module.css';
 
@@ -9,14 +8,13 @@ export interface DisclosureProps {
   /** The initial state. Changing it overrides the user's choice. */
   open?: boolean | undefined;
   onToggle?: ((open: boolean) => void) | undefined;
-  className?: string | undefined;
   children: ReactNode;
 }
 
-export function Disclosure({ summary, open, onToggle, className, children }: DisclosureProps) {
+export function Disclosure({ summary, open, onToggle, children }: DisclosureProps) {
   return (
     <details
-      className={cx(styles.details, className)}
+      className={styles.details}
       open={open}
       onToggle={(event) => {
         if (event.target === event.currentTarget) onToggle?.(event.currentTarget.open);

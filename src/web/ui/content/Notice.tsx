@@ -1,10 +1,10 @@
-/** A callout for information, a warning, an error or a success. */
+/** A callout for information, a warning or an error. */
 import type { ReactNode } from 'react';
 import { cx } from '../cx';
-import { CheckIcon, InfoIcon, StopIcon, WarningIcon } from '../icons';
+import { InfoIcon, StopIcon, WarningIcon } from '../icons';
 import styles from './Notice.module.css';
 
-export type NoticeTone = 'info' | 'warning' | 'error' | 'done';
+export type NoticeTone = 'info' | 'warning' | 'error';
 
 export interface NoticeProps {
   tone?: NoticeTone | undefined;
@@ -17,7 +17,7 @@ export interface NoticeProps {
   children?: ReactNode;
 }
 
-const icons = { info: InfoIcon, warning: WarningIcon, error: StopIcon, done: CheckIcon };
+const icons = { info: InfoIcon, warning: WarningIcon, error: StopIcon };
 const roles = { polite: 'status', assertive: 'alert' } as const;
 
 export function Notice({ tone = 'info', title, live, actions, className, children }: NoticeProps) {

@@ -15,7 +15,6 @@ export interface Column<T> {
 
 export interface TableProps<T> {
   caption: ReactNode;
-  captionHidden?: boolean | undefined;
   columns: readonly Column<T>[];
   rows: readonly T[];
   rowKey: (row: T, index: number) => string | number;
@@ -23,31 +22,21 @@ export interface TableProps<T> {
   isCurrent?: ((row: T, index: number) => boolean) | undefined;
   /** Shown when there are no rows. */
   empty?: ReactNode;
-  className?: string | undefined;
 }
 
-export function Table<T>({
-  caption,
-  captionHidden = false,
-  columns,
-  rows,
-  rowKey,
-  isCurrent,
-  empty,
-  className,
-}: TableProps<T>) {
+export function Table<T>({ caption, columns, rows, rowKey, isCurrent, empty }: TableProps<T>) {
   const containerRef = useRef<HTMLElement>(null);
   const captionId = useId();
   const isOverflowing = useOverflow(containerRef);
   return (
     <section
       ref={containerRef}
-      className={cx(styles.scrollContainer, className)}
+      className={styles.scrollContainer}
       // A scrollable region must be reachable by keyboard.
       {...(isOverflowing ? { tabIndex: 0, 'aria-labelledby': captionId } : {})}
     >
       <table className={styles.table}>
-        <caption id={captionId} className={captionHidden ? 'visually-hidden' : styles.caption}>
+        <caption id={captionId} className={styles.caption}>
           {caption}
         </caption>
         <thead>

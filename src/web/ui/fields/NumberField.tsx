@@ -1,4 +1,4 @@
-/** A labelled number input with a unit. */
+/** A labelled number input. */
 
 import { type ComponentProps, type KeyboardEvent, useRef, useState } from 'react';
 import { cx } from '../cx';
@@ -64,19 +64,15 @@ export interface NumberFieldProps extends FieldProps {
   min: number;
   max: number;
   step?: number | undefined;
-  /** Shown after the input, such as "ms". */
-  unit?: string | undefined;
-  disabled?: boolean | undefined;
   onCommit: (value: number) => void;
 }
 
-export function NumberField({ label, hint, error, step = 1, unit, ...input }: NumberFieldProps) {
+export function NumberField({ label, hint, error, step = 1, ...input }: NumberFieldProps) {
   return (
     <Field label={label} hint={hint} error={error}>
       {(controlProps) => (
         <span className={styles.inputRow}>
           <NumberInput {...controlProps} {...input} step={step} />
-          {unit && <span>{unit}</span>}
         </span>
       )}
     </Field>

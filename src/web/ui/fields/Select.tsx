@@ -8,8 +8,6 @@ export interface SelectOption<V extends string = string> {
   value: V;
   label: string;
   disabled?: boolean | undefined;
-  /** The label of the `<optgroup>` that holds this option. */
-  group?: string | undefined;
 }
 
 export interface SelectProps<V extends string> extends FieldProps {
@@ -18,24 +16,6 @@ export interface SelectProps<V extends string> extends FieldProps {
   disabled?: boolean;
   onChange: (value: V) => void;
 }
-
-type Group = readonly [name: string | undefined, choices: SelectOption[]];
-
-function groupOptions(options: readonly SelectOption[]): readonly Group[] {
-  const groups: Group[] = [];
-  for (const option of options) {
-    const existing = groups.find(([name]) => name === option.group);
-    if (existing) existing[1].push(option);
-    else groups.push([option.group, [option]]);
-  }
-  return groups;
-}
-
-const renderOption = ({ disabled, label, value }: SelectOption) => (
-  <option key={value} value={value} disabled={disabled}>
-    {label}
-  </option>
-);
 
 export function Select<V extends string>({
   label,
@@ -57,15 +37,11 @@ export function Select<V extends string>({
             disabled={disabled}
             onChange={(event) => onChange(event.target.value as V)}
           >
-            {groupOptions(options).map(([group, choices]) =>
-              group === undefined ? (
-                choices.map(renderOption)
-              ) : (
-                <optgroup key={group} label={group}>
-                  {choices.map(renderOption)}
-                </optgroup>
-              ),
-            )}
+            {options.map((option) => (
+              <option key={option.value} value={option.value} disabled={option.disabled}>
+                {option.label}
+              </option>
+            ))}
           </select>
           <ChevronDownIcon size={16} className={styles.arrow} />
         </span>

@@ -19,7 +19,6 @@ function LatencySlider({ onCommit }: { onCommit: (value: number) => void }) {
       step={5}
       unit="ms"
       defaultValue={20}
-      valueText={(value) => `${value} milliseconds`}
       onCommit={(next) => {
         setValue(next);
         onCommit(next);
@@ -40,10 +39,10 @@ function renderSlider() {
 describe('Slider', () => {
   test('updates the value text while dragging, and commits only on release', () => {
     const { onCommit, range, numberInput } = renderSlider();
-    expect(range.getAttribute('aria-valuetext')).toBe('40 milliseconds');
+    expect(range.getAttribute('aria-valuetext')).toBe('40 ms');
     setInputValue(range, '55', 'input');
     setInputValue(range, '60', 'input');
-    expect(range.getAttribute('aria-valuetext')).toBe('60 milliseconds');
+    expect(range.getAttribute('aria-valuetext')).toBe('60 ms');
     expect(numberInput.value).toBe('60');
     expect(onCommit).not.toHaveBeenCalled();
     setInputValue(range, '60', 'change');
@@ -89,7 +88,7 @@ describe('Slider', () => {
   test('resets to the default value and then disables the reset button', () => {
     const { onCommit, getButton } = renderSlider();
     const resetButton = getButton('Reset');
-    expect(resetButton.getAttribute('aria-label')).toBe('Reset Latency to 20 milliseconds');
+    expect(resetButton.getAttribute('aria-label')).toBe('Reset Latency to 20 ms');
     click(resetButton);
     click(resetButton);
     expect(onCommit.mock.calls).toEqual([[20]]);

@@ -4,7 +4,6 @@
  */
 import { type ReactNode, useId } from 'react';
 import { IconButton } from '../buttons/Button';
-import { cx } from '../cx';
 import { MinusIcon, PlusIcon, ResetIcon } from '../icons';
 import { NumberInput } from './NumberField';
 import { type NumberRange, snap, toPercent } from './number-range';
@@ -23,15 +22,12 @@ export interface SliderProps {
   defaultValue?: number | undefined;
   /** Shown after the number, such as "ms". */
   unit?: string | undefined;
-  /** Formats the value for screen readers: "40 milliseconds, one way". */
-  valueText?: ((value: number) => string) | undefined;
   hint?: ReactNode;
   disabled?: boolean | undefined;
   onChange?: ((value: number) => void) | undefined;
   onCommit?: ((value: number) => void) | undefined;
   /** Called if Escape ends a drag. */
   onCancel?: (() => void) | undefined;
-  className?: string | undefined;
 }
 
 export function Slider({
@@ -42,13 +38,11 @@ export function Slider({
   step = 1,
   defaultValue,
   unit,
-  valueText,
   hint,
   disabled = false,
   onChange,
   onCommit,
   onCancel,
-  className,
 }: SliderProps) {
   const id = useId();
   const bounds: NumberRange = { min, max, step };
@@ -59,7 +53,7 @@ export function Slider({
     onCancel: () => onCancel?.(),
   });
   const displayValue = dragValue ?? value;
-  const formatValueText = valueText ?? ((number: number) => (unit ? `${number} ${unit}` : String(number)));
+  const formatValueText = (number: number) => (unit ? `${number} ${unit}` : String(number));
 
   function commit(next: number): void {
     if (next !== displayValue) onChange?.(next);
@@ -69,7 +63,7 @@ export function Slider({
   const stepBy = (delta: number) => commit(snap(displayValue + delta, bounds));
 
   return (
-    <div className={cx(styles.slider, className)}>
+    <div className={styles.slider}>
       <label className={styles.label} htmlFor={id}>
         {label}
       </label>

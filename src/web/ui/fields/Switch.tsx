@@ -1,6 +1,5 @@
 /** A labelled on/off switch for settings that apply immediately. */
 import { type ReactNode, useId } from 'react';
-import { cx } from '../cx';
 import styles from './Toggle.module.css';
 
 export interface SwitchProps {
@@ -9,13 +8,12 @@ export interface SwitchProps {
   onChange: (checked: boolean) => void;
   hint?: ReactNode;
   disabled?: boolean | undefined;
-  className?: string | undefined;
 }
 
-export function Switch({ label, checked, onChange, hint, disabled, className }: SwitchProps) {
+export function Switch({ label, checked, onChange, hint, disabled }: SwitchProps) {
   const id = useId();
   return (
-    <div className={cx(styles.row, className)}>
+    <div className={styles.row}>
       <input
         type="checkbox"
         // biome-ignore lint/a11y/useAriaPropsForRole: a native checkbox exposes its checked state, also with this role.
