@@ -23,17 +23,15 @@ export const XTicks = ({ ticks, y }: { ticks: readonly XTick[]; y: number }) =>
 interface YAxisProps {
   /** From the bottom up. The first is the baseline. */
   ticks: readonly { readonly y: number; readonly label?: string }[];
-  left?: number;
-  right?: Length;
 }
 
 /** Draws a grid line for each tick, with its label left of it. */
-export const YAxis = ({ ticks, left = 0, right = '100%' }: YAxisProps) =>
+export const YAxis = ({ ticks }: YAxisProps) =>
   ticks.map(({ y, label }, i) => (
     <g key={y} transform={`translate(0 ${round(y)})`}>
-      <line className={i === 0 ? styles.baseline : styles.grid} x1={left} x2={right} />
+      <line className={i === 0 ? styles.baseline : styles.grid} x1={0} x2="100%" />
       {label && (
-        <text className={styles.tick} x={left - 9} dy="0.35em" textAnchor="end">
+        <text className={styles.tick} x={-9} dy="0.35em" textAnchor="end">
           {label}
         </text>
       )}
@@ -55,12 +53,11 @@ interface SeriesProps {
   points: readonly (Point | null)[];
   /** Fills the area down to this y. */
   fillTo?: number | null;
-  dash?: string | undefined;
   name?: string;
 }
 
 /** A line in the colour `--tone` and the width `--line-width`, also inside a stretched `viewBox`. */
-export function Series({ points, fillTo = null, dash, name }: SeriesProps) {
+export function Series({ points, fillTo = null, name }: SeriesProps) {
   const parts = splitAtGaps(points);
   const toArea = (part: readonly Point[]) => `${polylinePath(part)}V${fillTo}H${round(part[0]?.[0] ?? 0)}z`;
   return (
@@ -69,7 +66,6 @@ export function Series({ points, fillTo = null, dash, name }: SeriesProps) {
       <path
         className={styles.line}
         data-line={name}
-        strokeDasharray={dash}
         // A single point becomes a dot.
         d={parts.map((part) => `${polylinePath(part)}h0`).join('')}
       />

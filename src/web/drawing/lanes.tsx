@@ -54,23 +54,14 @@ interface HaloTextProps {
   /** In pixels. */
   dx?: number;
   align?: 'start' | 'middle' | 'end';
-  tone?: Tone | undefined;
   className?: string | undefined;
   children: string;
 }
 
 /** A line of text with a halo, in the colour `--halo`, that hides the lines behind it. */
-export const HaloText = ({
-  at,
-  unit = '',
-  dx,
-  align = 'middle',
-  tone,
-  className,
-  children,
-}: HaloTextProps) => (
+export const HaloText = ({ at, unit = '', dx, align = 'middle', className, children }: HaloTextProps) => (
   <text
-    className={cx(styles.text, tone && toneClass(tone), className)}
+    className={cx(styles.text, className)}
     x={`${round(at[0])}${unit}`}
     y={round(at[1])}
     dx={dx}

@@ -18,13 +18,11 @@ interface Props {
   readonly state: PictureState;
   /** Replaces the frame's verdict, for a kind that computes it in the browser. */
   readonly verdict?: PictureVerdict | undefined;
-  /** The kind's own controls, such as a reset button. */
-  readonly controls?: ReactNode;
   /** The drawing. It can query its own width with `@container`. */
   readonly children: ReactNode;
 }
 
-export function PictureFrame({ state, verdict = state.frame.verdict, controls, children }: Props) {
+export function PictureFrame({ state, verdict = state.frame.verdict, children }: Props) {
   const { picture, frame, getControl } = state;
   const drawnControls = picture.controls.filter(({ type }) => type !== 'handle');
   const getLength = ({ headline, reason }: PictureVerdict) => headline.length + reason.length;
@@ -36,12 +34,11 @@ export function PictureFrame({ state, verdict = state.frame.verdict, controls, c
       <div className={cx('supplemental', styles.panel)} data-part="panel">
         {children}
         <div className={styles.foot} data-controls={drawnControls.length}>
-          {(drawnControls.length > 0 || controls) && (
+          {drawnControls.length > 0 && (
             <div className={styles.controls}>
               {drawnControls.map(({ name }) => (
                 <PictureControl key={name} control={getControl(name)} />
               ))}
-              {controls}
             </div>
           )}
           <Reserve className={styles.verdictSlot} alternatives={[<VerdictLine key="longest" {...longest} />]}>

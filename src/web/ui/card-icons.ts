@@ -1,4 +1,4 @@
-/** The Lucide icons that the stage draws inside its SVG. They take `x`, `y` and `size`. */
+/** The Lucide icons of pictures. */
 
 import * as lucide from 'lucide-react';
 
@@ -37,7 +37,4 @@ export const CARD_ICONS = {
   leader: lucide.Crown,
   crashed: lucide.Power,
   paused: lucide.Pause,
-  lost: lucide.MailX,
-  delayed: lucide.Snail,
-  cut: lucide.Scissors,
 };

@@ -26,14 +26,12 @@ function renderShape(shape: Drawing[number], key: number): ReactNode {
 
 interface Props {
   drawing: Drawing;
-  /** For a drawing on another canvas than a thumbnail's. */
-  viewBox?: string;
   className?: string | undefined;
 }
 
-export function Thumbnail({ drawing, viewBox = '0 0 104 68', className }: Props) {
+export function Thumbnail({ drawing, className }: Props) {
   return (
-    <svg className={cx(styles.thumbnail, className)} viewBox={viewBox} aria-hidden="true">
+    <svg className={cx(styles.thumbnail, className)} viewBox="0 0 104 68" aria-hidden="true">
       {drawing.map(renderShape)}
     </svg>
   );

@@ -12,8 +12,6 @@ interface TileGroupProps {
   /** The id of the heading. */
   id: string;
   title: string;
-  /** Before the title. */
-  icon?: ReactNode;
   /** A line under the title. */
   description?: string;
   /** Draws a progress bar, with a segment for each status. */
@@ -23,12 +21,11 @@ interface TileGroupProps {
   children: ReactNode;
 }
 
-export function TileGroup({ id, title, icon, description, statuses = [], action, children }: TileGroupProps) {
+export function TileGroup({ id, title, description, statuses = [], action, children }: TileGroupProps) {
   return (
     <section className={styles.group} aria-labelledby={id}>
       <div>
         <h2 id={id} tabIndex={-1}>
-          {icon}
           {title}
         </h2>
         {description && <p className={styles.description}>{description}</p>}

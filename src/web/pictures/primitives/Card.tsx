@@ -8,14 +8,11 @@ import styles from './primitives.module.css';
 interface IconProps {
   readonly name: PictureIcon;
   readonly size: number;
-  /** The top left corner, inside an SVG. */
-  readonly x?: number;
-  readonly y?: number;
 }
 
-export function Icon({ name, ...rest }: IconProps) {
+export function Icon({ name, size }: IconProps) {
   const Component = CARD_ICONS[name];
-  return <Component {...rest} className={styles.icon ?? ''} aria-hidden="true" />;
+  return <Component size={size} className={styles.icon ?? ''} aria-hidden="true" />;
 }
 
 export function Token({ text, icon, tone, look }: TokenData) {
