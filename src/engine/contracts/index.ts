@@ -5,7 +5,6 @@ export type { LoadListener, Meter } from './meter';
 export type { ProtocolModule } from './module';
 export type {
   GlyphName,
-  ListLines,
   Mark,
   Mood,
   NodePlace,

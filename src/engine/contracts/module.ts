@@ -6,7 +6,7 @@
 import type { Json, OperationRecord, Params, Protocol, Verb, View } from '#/engine/sim';
 import type { Labels } from './labels';
 import type { MeterFactory } from './meter';
-import type { ListLines, Scene } from './scene';
+import type { Scene } from './scene';
 import type { Spec } from './spec';
 
 /**
@@ -70,8 +70,6 @@ export interface ProtocolModule {
   readonly specs: Readonly<Record<string, Spec>>;
   /** What the stage shows of a run, by name. A scenario without a `scene` gets the default scene. */
   readonly scenes?: Readonly<Record<string, Scene>>;
-  /** Fills the boxes of the default scene, instead of the facts that the roles describe. */
-  readonly listLines?: ListLines;
   /**
    * Returns true for background traffic, such as an empty heartbeat. Playback skips periods in which all
    * messages are background traffic.

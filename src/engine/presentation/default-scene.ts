@@ -1,7 +1,6 @@
 /** The scene of a scenario that has none of its own: boxes in a ring, each with a name and a few lines of text. */
 
 import {
-  type ListLines,
   type Mark,
   type NodePlace,
   type Point,
@@ -52,7 +51,7 @@ function placeBoxes(ids: readonly string[], pick: SceneRun['pick']): Record<stri
 }
 
 /** Draws a node's name and lines, which are cut off to fit. Its box is red if the result names it. */
-function drawBox(run: SceneRun, view: NodeView, { size }: NodePlace, listLines: ListLines): Mark[] {
+function drawBox(run: SceneRun, view: NodeView, { size }: NodePlace): Mark[] {
   const node = view.id;
   const [width, height] = size;
   const maxLines = Math.floor((height - NAME_HEIGHT - 4) / LINE_HEIGHT);
@@ -66,7 +65,7 @@ function drawBox(run: SceneRun, view: NodeView, { size }: NodePlace, listLines: 
   return [
     ...(harm ? [{ type: 'body', node, tone: harm } as const] : []),
     drawText(run.getName(node), 19, width > 130 ? 17 : TEXT_SIZE),
-    ...listLines(view, run, maxLines)
+    ...listFacts(view)
       .slice(0, maxLines)
       .map(({ text, tone }, i) => ({
         ...drawText(text, NAME_HEIGHT + (i + 0.5) * LINE_HEIGHT, TEXT_SIZE, !tone),
@@ -75,7 +74,7 @@ function drawBox(run: SceneRun, view: NodeView, { size }: NodePlace, listLines: 
   ];
 }
 
-const listFacts: ListLines = ({ label, facts }) => [
+const listFacts = ({ label, facts }: NodeView): { text: string; tone?: 'stored' }[] => [
   ...(label ? [{ text: label, tone: 'stored' } as const] : []),
   ...facts.map(({ name, value }) => ({ text: `${name}: ${value}` })),
 ];
@@ -97,7 +96,7 @@ export function createDefaultScene(scenario: Scenario, module: ProtocolModule): 
       const places = placeBoxes(ids, run.pick);
       return run.view.nodes.flatMap((node) => {
         const place = places[node.id];
-        return place ? drawBox(run, node, place, module.listLines ?? listFacts) : [];
+        return place ? drawBox(run, node, place) : [];
       });
     },
     drawMessage(message, context) {
