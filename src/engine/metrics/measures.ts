@@ -57,8 +57,6 @@ export type MeasureName = (typeof measureNames)[number];
 type MeasureUnit = 'per second' | 'share' | 'ms' | 'waiting' | 'per call';
 
 export interface Measure {
-  /** The chart title or column heading. */
-  readonly title: string;
   readonly unit: MeasureUnit;
   readonly computeForUsers: (load: Load) => number | null;
   readonly computeForNode: (load: Load) => number | null;
@@ -68,13 +66,12 @@ const ratio = (part: number, total: number): number | null => (total === 0 ? nul
 const perSecond = (count: number, { spanUs }: Load): number | null =>
   spanUs === 0 ? null : (count * 1_000_000) / spanUs;
 
-function createPercentileMeasure(title: string, perMille: number): Measure {
+function createPercentileMeasure(perMille: number): Measure {
   const compute = ({ latencyLists }: Load): number | null => {
     const us = percentile(latencyLists, perMille);
     return us === null ? null : us / 1000;
   };
   return {
-    title,
     unit: 'ms',
     computeForUsers: compute,
     computeForNode: compute,
@@ -89,7 +86,6 @@ const countEnded = ({ ok, failed, unknown }: Load): number => ok + failed + unkn
 
 export const measures: Readonly<Record<MeasureName, Measure>> = {
   rate: {
-    title: 'Rate',
     unit: 'per second',
     // Calls that users began.
     computeForUsers: (load) => perSecond(load.callsStarted, load),
@@ -97,7 +93,6 @@ export const measures: Readonly<Record<MeasureName, Measure>> = {
     computeForNode: (load) => perSecond(load.callsStarted + load.arrived, load),
   },
   errors: {
-    title: 'Errors',
     unit: 'share',
     // Of the calls that ended: those that failed, or whose outcome is unknown.
     computeForUsers: (load) => ratio(load.failed + load.unknown, countEnded(load)),
@@ -106,17 +101,15 @@ export const measures: Readonly<Record<MeasureName, Measure>> = {
       ratio(load.failed + load.unknown + load.rejected, countEnded(load) + load.arrived),
   },
   saturation: {
-    title: 'Saturation',
     unit: 'share',
     computeForUsers: () => null,
     // Of the time that the workers had: the part in which they were at work.
     computeForNode: ({ busyUs, capacityUs }) => ratio(busyUs, capacityUs),
   },
-  p50: createPercentileMeasure('Median time', 500),
-  p99: createPercentileMeasure('99th percentile', 990),
-  'p99.9': createPercentileMeasure('99.9th percentile', 999),
+  p50: createPercentileMeasure(500),
+  p99: createPercentileMeasure(990),
+  'p99.9': createPercentileMeasure(999),
   'queue depth': {
-    title: 'Queue',
     unit: 'waiting',
     // Requests that waited for a worker anywhere, on average over the time.
     computeForUsers: ({ queueMean, spanUs }) => (spanUs === 0 ? null : queueMean),
@@ -124,7 +117,6 @@ export const measures: Readonly<Record<MeasureName, Measure>> = {
     computeForNode: (load) => nullWithoutWorkers(load, load.queueMean),
   },
   goodput: {
-    title: 'Goodput',
     unit: 'per second',
     // Calls that were answered while their user waited.
     computeForUsers: (load) => perSecond(load.ok, load),
@@ -132,7 +124,6 @@ export const measures: Readonly<Record<MeasureName, Measure>> = {
     computeForNode: (load) => perSecond(load.ok + load.finished - load.wasted, load),
   },
   'wasted work': {
-    title: 'Wasted work',
     unit: 'share',
     // Of the worker time of all finished work anywhere: the part whose caller had already given up.
     computeForUsers: ({ wastedUs, workedUs }) => ratio(wastedUs, workedUs),
@@ -140,7 +131,6 @@ export const measures: Readonly<Record<MeasureName, Measure>> = {
     computeForNode: ({ wastedUs, workedUs }) => ratio(wastedUs, workedUs),
   },
   tries: {
-    title: 'Tries per call',
     unit: 'per call',
     // Requests that were sent anywhere, for each call that a user began.
     computeForUsers: ({ tries, totalCalls }) => ratio(tries, totalCalls),
