@@ -1,5 +1,5 @@
 /**
- * Simulates a run from start to end in bounded memory, computing metrics along the way. Workers advance it in
+ * Simulates a run from start to end in bounded memory, computing metrics along the way. It can advance in
  * batches.
  */
 
@@ -100,16 +100,6 @@ export class IncrementalRun {
   private isDue(input: RunInput | TimedCommand): boolean {
     if ('index' in input) return input.index === this.simulation.index;
     return (this.simulation.nextAt() ?? Number.POSITIVE_INFINITY) > input.at;
-  }
-
-  /** The number of events simulated so far. */
-  get events(): number {
-    return this.simulation.index;
-  }
-
-  /** The fraction of the scenario's duration simulated so far. */
-  get progress(): number {
-    return this.isFinished ? 1 : Math.min(1, this.simulation.now / Math.max(1, this.limitUs));
   }
 
   /** Returns the completed buckets, or null if the protocol doesn't report load metrics. */

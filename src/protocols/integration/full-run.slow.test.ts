@@ -102,15 +102,11 @@ describe('simulateFullRun', () => {
   it('gives the same result in batches, and never revises a bucket', () => {
     const run = new IncrementalRun(service, module);
     const snapshots: ReturnType<IncrementalRun['metrics']>[] = [];
-    let progress = 0;
     while (run.advance(100)) {
-      expect(run.progress).toBeGreaterThanOrEqual(progress);
-      progress = run.progress;
       snapshots.push(run.metrics());
     }
     const { metrics } = run.result();
     expect(metrics).toEqual(simulateFullRun(service, module).metrics);
-    expect(run.progress).toBe(1);
     expect(snapshots.length).toBeGreaterThan(5);
     for (const snapshot of snapshots) {
       expect(snapshot?.buckets).toEqual(metrics?.buckets.slice(0, snapshot?.buckets.length));
