@@ -22,10 +22,6 @@ export interface CheckResult {
   readonly actual: string;
   /** What a number, count or measure check found. */
   readonly value?: number;
-  /** For an operation check: `actual` without the call's id, which learners don't know. */
-  readonly reply?: string;
-  /** For a property check: the property's own sentence, if the run violates it. */
-  readonly violation?: string;
 }
 
 /**
@@ -86,7 +82,7 @@ function evaluatePropertyCheck(
   module: ProtocolModule,
 ): CheckResult {
   const violation = judgeRun(scenario, module, run).findViolation(property);
-  if (violation !== null) return { holds: !holds, actual: violation.replace(/\.$/, ''), violation };
+  if (violation !== null) return { holds: !holds, actual: violation.replace(/\.$/, '') };
   const { properties } = getResult(scenario, module, run);
   return properties.some((other) => other.property === property && other.verdict === 'ok')
     ? { holds, actual: 'it holds' }
@@ -128,7 +124,7 @@ function evaluateOperationCheck(
     (outcome === undefined || op.outcome === outcome);
   const reply = value === 'true' && returned === undefined ? 'it succeeds' : `the reply is ${value}`;
   const actual = value === null ? outcomeLabels[op.outcome] : reply;
-  return { holds, actual: `${formatCallId(operation)}: ${actual}`, reply: actual };
+  return { holds, actual: `${formatCallId(operation)}: ${actual}` };
 }
 
 function evaluateMeasureCheck(

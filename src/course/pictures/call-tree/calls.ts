@@ -12,7 +12,6 @@ export interface Call {
   readonly body: Json;
   readonly sentUs: number;
   readonly arrivedUs: number | null;
-  readonly droppedUs: number | null;
   readonly reply: {
     readonly kind: string;
     readonly sentUs: number;
@@ -33,10 +32,9 @@ export function findCalls(run: PictureRun, requests: Pattern, matchBy?: readonly
     canonicalJson([from, to, kind, nth]);
   const getKey = (caller: string, callee: string, body: Json) =>
     canonicalJson([caller, callee, ...(matchBy ?? []).map((field) => Object(body)[field] ?? null)]);
-  const times = { delivered: new Map<string, number>(), dropped: new Map<string, number>() };
+  const arrivals = new Map<string, number>();
   for (const entry of trace.toReversed())
-    if (entry.type === 'delivered' || entry.type === 'dropped')
-      times[entry.type].set(getName(entry), entry.at);
+    if (entry.type === 'delivered') arrivals.set(getName(entry), entry.at);
 
   const calls = new Map<string, { -readonly [Key in keyof Call]: Call[Key] }>();
   const callsByKey = new Map<string, NonNullable<ReturnType<typeof calls.get>>>();
@@ -51,16 +49,14 @@ export function findCalls(run: PictureRun, requests: Pattern, matchBy?: readonly
     if (entry.type !== 'sent') continue;
     const { from, to, kind, body, at: sentUs } = entry;
     const name = getName(entry);
-    const arrivedUs = times.delivered.get(name) ?? null;
+    const arrivedUs = arrivals.get(name) ?? null;
     if (matchesPattern(requests, entry)) {
-      const droppedUs = times.dropped.get(name) ?? null;
       const call = {
         from,
         to,
         body,
         sentUs,
         arrivedUs,
-        droppedUs,
         reply: null,
         parent: findHandledCall(entry),
       };
