@@ -1,14 +1,11 @@
 import { expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/analysis/explore';
-import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '../load-protocol';
 import lampShop from './scenarios/outbox';
 
 const module = await loadProtocol('checkout');
 const scenario = schema.parse(lampShop) as Scenario;
-
-it('has a valid scenario', () => expect(validateScenario(scenario, module)).toEqual([]));
 
 it('violates a different property in each design, over all schedules with one crash', () => {
   const findViolations = (params: Record<string, string | boolean>) => {

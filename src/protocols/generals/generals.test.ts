@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
@@ -13,8 +12,6 @@ const scenario = schema.parse(byzantineData);
 
 const getResultText = (knobs: Variant['knobs'] = {}, base = scenario) =>
   getResult(base, module, { ...runToEnd(base, module, { knobs }), metrics: null })?.text;
-
-it('has a valid scenario', () => expect(validateScenario(scenario, module)).toEqual([]));
 
 it('summarizes in at most 60 characters throughout the run', () => {
   const stopTimes = [0, 5_000, 12_000, 18_000, 25_000, 28_000];

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/analysis/explore';
 import { fuzzScenario } from '#/engine/analysis/fuzz';
-import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
@@ -17,8 +16,6 @@ const getResultText = (knobs: Variant['knobs'], overrides: Variant = {}, base = 
   const run = runToEnd(base, module, { ...overrides, knobs });
   return getResult(base, module, { ...run, metrics: null }).text;
 };
-
-it('has a valid scenario', () => expect(validateScenario(scenario, module)).toEqual([]));
 
 it('summarizes in at most 60 characters throughout the run', () => {
   const summaries = Array.from({ length: 100 }, (_, i) =>

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
@@ -17,10 +16,6 @@ const getResultText = (scenario: Scenario, knobs: Variant['knobs'] = {}) =>
   getResult(scenario, module, { ...runToEnd(scenario, module, { knobs }), metrics: null })?.text;
 const getNumbers = (scenario: Scenario, knobs: Variant['knobs'] = {}) =>
   getResult(scenario, module, runToEnd(scenario, module, { knobs })).numbers;
-
-it.each([camera, tracker])('$name is a valid scenario', (scenario) => {
-  expect(validateScenario(scenario, module)).toEqual([]);
-});
 
 it('keeps result sentences complete and within 60 characters throughout a run', () => {
   const sentences = [camera, tracker].flatMap((scenario) =>

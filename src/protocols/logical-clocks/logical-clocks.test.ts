@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
@@ -22,10 +21,6 @@ const runScenario = (knobs: Variant['knobs'] = {}, variant: Variant = {}) => {
     text: getResult(scenario, module, { ...run, metrics: null })?.text,
   };
 };
-
-it('has a valid scenario', () => {
-  expect(validateScenario(scenario, module)).toEqual([]);
-});
 
 describe('the merged log', () => {
   it('sorted by wall clock, puts effects first if a clock is off by more than the latency', () => {

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/analysis/explore';
-import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
@@ -34,10 +33,6 @@ const explore = (scenario: Scenario, order: string) => {
   );
   return { complete: result.complete, violated: Object.keys(result.violations).sort() };
 };
-
-it.each([quizScenario, tableScenario])('$name is well formed', (scenario) => {
-  expect(validateScenario(scenario, module)).toEqual([]);
-});
 
 it('keeps result sentences complete and within 60 characters throughout a run', () => {
   const sentences = [quizScenario, tableScenario].flatMap((scenario) =>

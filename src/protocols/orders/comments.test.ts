@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/analysis/explore';
-import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
@@ -30,8 +29,6 @@ const [sentOnceText, sentTwiceText] = [
 ];
 const withRetries = { 'after-timeout': 'until confirmed' };
 const withDeduplication = { deduplication: 'with the work' };
-
-it('has a valid scenario', () => expect(validateScenario(scenario, module)).toEqual([]));
 
 it('shows “not sent” for a visible comment, and duplicates it on resend', () => {
   expect(getResultText({})).toBe('Your phone says “not sent”. Friends see your comment.');

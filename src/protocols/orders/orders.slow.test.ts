@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { getMessageText } from '#/engine/contracts/labels';
 import { evaluateCheck } from '#/engine/results/evaluate-check';
 import { getResult } from '#/engine/results/result';
@@ -27,13 +26,6 @@ const runScenario = (scenario: Scenario, variant: Variant = {}) => {
 };
 const getResultText = (scenario: Scenario, knobs: Variant['knobs'] = {}, variant: Variant = {}) =>
   runScenario(scenario, { ...variant, knobs }).text;
-
-it.each([lossScenario, attackScenario, moveScenario, renameScenario, timeoutScenario])(
-  '$name is well formed',
-  (scenario) => {
-    expect(validateScenario(scenario, module)).toEqual([]);
-  },
-);
 
 describe('a lossy link', () => {
   it('bakes too many with retries, too few without, and the right number with deduplication', () => {

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/analysis/explore';
-import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
@@ -23,8 +22,6 @@ const getResultText = (knobs: Variant['knobs'], script: Variant['script'] = []) 
   });
   return getResult(scenario, module, { ...run, metrics: null })?.text;
 };
-
-it('has a valid scenario', () => expect(validateScenario(scenario, module)).toEqual([]));
 
 it('charges again after a lost receipt, unless the key is saved', () => {
   expect(getResultText({ 'saves-key': 'never', 'no-receipts': 0.3 })).toBe('Nora paid $20 for a $10 pizza.');

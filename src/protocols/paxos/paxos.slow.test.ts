@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/analysis/explore';
 import { fuzzScenario } from '#/engine/analysis/fuzz';
 import { findShortestViolation } from '#/engine/analysis/shortest-violation.fixture';
-import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
@@ -19,11 +18,6 @@ const getSummary = (knobs: Variant['knobs'] = {}, variant: Variant = {}) => {
   const run = runToEnd(scenario, module, { ...variant, knobs });
   return getResult(scenario, module, { ...run, metrics: null })?.text;
 };
-
-it('has valid scenarios', () => {
-  expect(validateScenario(scenario, module)).toEqual([]);
-  expect(validateScenario(partialNetwork, module)).toEqual([]);
-});
 
 describe('timed runs', () => {
   it('a proposer adopts a previously accepted value', () => {

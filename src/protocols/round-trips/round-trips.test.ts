@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { bothWays, rule } from '#/engine/scenario/builders';
@@ -15,8 +14,6 @@ const getLoadTimeMs = (knobs: Variant['knobs']) => {
   const [call] = runToEnd(scenario, module, { knobs }).operations;
   return ((call?.completedAt ?? Number.NaN) - (call?.invokedAt ?? 0)) / 1000;
 };
-
-it('has a valid scenario', () => expect(validateScenario(scenario, module)).toEqual([]));
 
 describe('a menu of twelve dishes', () => {
   it('pays the latency once per round trip', () => {

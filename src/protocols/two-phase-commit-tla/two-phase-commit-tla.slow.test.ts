@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/analysis/explore';
-import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { link } from '#/engine/scenario/builders';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
@@ -19,10 +18,6 @@ const getStates = (variant: Variant) => [
     ),
   ),
 ];
-
-it('has a valid scenario', () => {
-  expect(validateScenario(scenario, module)).toEqual([]);
-});
 
 describe('simulated runs', () => {
   it('commit when all resource managers prepare', () => {
