@@ -4,7 +4,7 @@ import { cx } from '../cx';
 import { InfoIcon, StopIcon, WarningIcon } from '../icons';
 import styles from './Notice.module.css';
 
-export type NoticeTone = 'info' | 'warning' | 'error';
+type NoticeTone = 'info' | 'warning' | 'error';
 
 export interface NoticeProps {
   tone?: NoticeTone | undefined;

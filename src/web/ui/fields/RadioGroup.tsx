@@ -3,7 +3,7 @@ import { type ReactNode, useId } from 'react';
 import { cx } from '../cx';
 import styles from './RadioGroup.module.css';
 
-export interface RadioOption<V extends string = string> {
+interface RadioOption<V extends string = string> {
   value: V;
   label: ReactNode;
   disabled?: boolean | undefined;

@@ -4,7 +4,7 @@ import { Field, type FieldProps } from './Field';
 import fieldStyles from './Field.module.css';
 import styles from './Select.module.css';
 
-export interface SelectOption<V extends string = string> {
+interface SelectOption<V extends string = string> {
   value: V;
   label: string;
   disabled?: boolean | undefined;

@@ -139,7 +139,7 @@ export interface MenuAction {
 export type MenuEntry = MenuAction | { heading: string };
 
 /** Props that a custom trigger must spread on its button. */
-export interface MenuTrigger {
+interface MenuTrigger {
   ref: RefObject<HTMLButtonElement | null>;
   popoverTarget: string;
   'aria-haspopup': 'menu';
