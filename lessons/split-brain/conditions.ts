@@ -25,6 +25,15 @@ export const takeoverOf = (node: string) =>
   ({ type: 'persisted', node, key: 'leads', contains: true }) as const;
 export const stepDownOf = (node: string) => ({ ...takeoverOf(node), contains: false }) as const;
 
+export const copyReaches = (to: string, from: string, name: string) =>
+  ({ type: 'delivered', kind: 'store', from, to, contains: name }) as const;
+/** The server's copy was still free, so only a takeover can have kept it from storing A's booking. */
+export const ignoresNora = (node: string) => [
+  run.has(copyReaches(node, 'A', 'Nora')),
+  not(run.inOrder({ type: 'persisted', node, key: 'table' }, copyReaches(node, 'A', 'Nora'))),
+  run.has({ type: 'sent', kind: 'stored', from: node, contains: 'Nora' }, 0),
+];
+
 export const bothGuestsWin = {
   when: [noraWins, bobWins],
   text: 'Both get the table',

@@ -1,34 +1,48 @@
-import { defineTimeline, ms, not, now, run } from '#/course/author';
-import { stepDownOf } from './conditions';
+import { anyOf, defineTimeline, ms, not, now, run } from '#/course/author';
+import { copyReaches, GUESTS, ignoresNora } from './conditions';
 
 const heartbeat = { type: 'sent', kind: 'heartbeat', from: 'A', to: 'B' } as const;
-const bookingArrows = [
-  { on: { type: 'sent', kind: 'answer', contains: true }, isDeciding: true },
-  { on: { type: 'sent', kind: 'answer' } },
-  { on: { type: 'sent', kind: 'book' } },
-] as const;
+const yesTo = (to: string) => ({ type: 'sent', kind: 'answer', to, contains: true }) as const;
+
+/** The guests have no lanes, so each request and answer is marked at the guest's server. */
+const guestMarks = GUESTS.flatMap(
+  ({ name, node, other }) =>
+    [
+      {
+        on: yesTo(node),
+        label: `yes to ${name} too`,
+        tone: 'harm',
+        when: [run.inOrder(yesTo(other.toLowerCase()), yesTo(node))],
+      },
+      { on: yesTo(node), label: `yes to ${name}`, tone: 'ok' },
+      { on: { ...yesTo(node), contains: false }, label: `no to ${name}` },
+      {
+        on: { type: 'delivered', kind: 'book', from: node },
+        label: `${name} asks`,
+        // An immediate answer has the same place.
+        when: [
+          anyOf(
+            not(run.has({ type: 'sent', kind: 'answer', to: node })),
+            run.has({ type: 'sent', kind: 'store', contains: name }),
+            run.has({ type: 'sent', kind: 'book', contains: name }, { atLeast: 2 }),
+          ),
+        ],
+      },
+    ] as const,
+);
+const forwardingArrows = ['book', 'answer'].map(
+  (kind) => ({ on: { type: 'sent', kind }, label: '' }) as const,
+);
 
 /** Shows that two servers lead at once, and that each says yes to its own guest. */
 export const replicasTimeline = defineTimeline({
-  lanes: { nora: 'Nora', A: 'A', C: 'C', B: 'B', bob: 'Bob' },
+  lanes: { A: 'A', C: 'C', B: 'B' },
   untilUs: 5050 * ms,
   arrows: [
+    { on: { ...heartbeat, message: 2 }, label: '', isDeciding: true },
     { on: { ...heartbeat, contains: null }, label: 'heartbeats', isDeciding: true, repeats: 'hidden' },
-    { on: heartbeat, isDeciding: true, repeats: 'hidden' },
-    ...['A', 'B'].map(
-      (to) =>
-        ({
-          on: { type: 'sent', kind: 'heartbeat', to },
-          label: 'I lead',
-          repeats: 'hidden',
-          when: [run.has(stepDownOf(to))],
-        }) as const,
-    ),
-    ...bookingArrows,
-    { on: { type: 'sent', kind: 'store' } },
-    { on: { type: 'sent', kind: 'stored' } },
-    { on: { type: 'sent', kind: 'elect' } },
-    { on: { type: 'sent', kind: 'vote' }, label: '' },
+    { on: heartbeat, label: '{guest}’s booking', isDeciding: true, repeats: 'hidden' },
+    ...forwardingArrows,
   ],
   bars: [
     {
@@ -39,28 +53,44 @@ export const replicasTimeline = defineTimeline({
       endLabel: 'steps down',
     },
   ],
+  marks: [...guestMarks, { on: { type: 'timer fired', name: 'takeover' }, label: 'times out' }],
+});
+
+/** Shows which leader gets its booking stored by another server. */
+export const quorumTimeline = defineTimeline({
+  ...replicasTimeline,
+  arrows: [
+    { on: { type: 'sent', kind: 'store' }, label: 'copy', isDeciding: true },
+    { on: { type: 'sent', kind: 'stored' }, isDeciding: true },
+    ...forwardingArrows,
+  ],
   marks: [
-    { on: { type: 'completed', outcome: 'ok', nth: 2 }, label: 'gets it too', tone: 'harm' },
-    { on: { type: 'completed', outcome: 'ok' }, label: 'gets the table', tone: 'ok' },
-    { on: { type: 'completed', observation: 'timeout' }, label: 'gives up' },
-    { on: { type: 'timer fired', name: 'takeover' }, label: 'times out' },
+    ...guestMarks,
+    ...['A', 'B', 'C'].map(
+      (to) => ({ on: { type: 'sent', kind: 'vote', to, nth: 1 }, label: `votes for ${to}` }) as const,
+    ),
+    ...['B', 'C'].map((node) => ({
+      on: copyReaches(node, 'A', 'Nora'),
+      label: 'ignores A',
+      when: ignoresNora(node),
+    })),
   ],
 });
 
 /** Shows each of A's heartbeats, because the last that arrives starts B's timer. */
 export const takeoverTimeline = defineTimeline({
   ...replicasTimeline,
-  lanes: { nora: 'Nora', A: 'A', B: 'B', bob: 'Bob' },
+  lanes: { A: 'A', B: 'B' },
   untilUs: 4200 * ms,
   arrows: [
-    { on: heartbeat, label: '♥', repeats: 'full' },
+    { on: { ...heartbeat, contains: null }, label: '♥', repeats: 'full' },
     {
       on: { ...heartbeat, from: 'B', to: 'A', contains: null },
       label: 'I lead',
       isDeciding: true,
       repeats: 'hidden',
     },
-    ...bookingArrows,
+    { on: heartbeat, label: '', repeats: 'full' },
   ],
 });
 
@@ -96,9 +126,8 @@ export const leaseTimeline = defineTimeline({
     { on: { type: 'sent', kind: 'table', to: 'B' }, isDeciding: true },
     { on: { type: 'sent', kind: 'rejected' }, isDeciding: true },
     { on: { type: 'sent', kind: 'write' } },
-    { on: { type: 'sent', kind: 'read' } },
+    { on: { type: 'sent', kind: 'read' }, label: '' },
     { on: { type: 'sent', kind: 'table' } },
-    { on: { type: 'sent', kind: 'lock' }, label: '' },
   ],
   bars: [
     ...SERVERS.map(
@@ -118,7 +147,9 @@ export const leaseTimeline = defineTimeline({
     },
   ],
   marks: [
-    ...SERVERS.flatMap(markChecks),
+    ...markChecks('A'),
+    // B's check matters only if it fails.
+    markChecks('B')[0],
     { on: { type: 'persisted', key: 'bookings', nth: 2 }, label: 'booked twice', tone: 'harm' },
     { on: { type: 'persisted', key: 'bookings' }, label: 'booked', tone: 'ok' },
   ],

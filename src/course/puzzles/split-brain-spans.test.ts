@@ -30,6 +30,13 @@ test('a saved play that names the moment after the check still wins', () => {
   expect(play('action', 'moment check').isWon).toBe(true);
 });
 
+test('a server that has voted for a new leader ignores the old leader’s booking', async () => {
+  const { sandbox } = (await loadSandboxes(['split-brain']))[0] as LoadedSandbox;
+  const { outcome, reason } = getSandboxResult(sandbox, judge(sandbox, 'cut A B'));
+  expect(outcome.text).toMatch(/^No answer for Nora/);
+  expect(reason).toMatch(/^C knew of a takeover/);
+});
+
 test('the sandbox says that a majority stored a booking that its leader never confirmed', async () => {
   const { sandbox } = (await loadSandboxes(['split-brain']))[0] as LoadedSandbox;
   const { outcome, reason } = getSandboxResult(sandbox, judge(sandbox, 'crash A from 2600ms'));
