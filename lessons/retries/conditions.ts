@@ -16,7 +16,7 @@ export const callArrives = { type: 'delivered', kind: 'request' } as const;
 
 export const waveIsRejected = keyMoment(
   { after: { type: 'sent', kind: 'answer', nth: 5 } },
-  'The calls come in one wave, and only 25 of them find room.',
+  'The calls come in one wave, and most of them are rejected.',
   isFlooded,
   not(hasJitter),
 );
@@ -31,15 +31,8 @@ export const phonesStillWait = (seconds: number) =>
     run.counts('offline', { atLeast: 1, atMost: 50 }),
   );
 
-export const complaint = { person: 'Nora', mood: 'annoyed', says: 'What did I miss?' } as const;
-
 export const someOffline = {
   when: [not(isAllBack)],
-  text: 'Only {connected} phones are back',
+  text: 'Not all phones are back',
   status: 'degraded',
-} as const;
-export const noraOffline = {
-  ...someOffline,
-  when: [run.hasFacts({ isNoraOffline: true })],
-  reaction: { person: 'Nora', mood: 'annoyed', says: 'Still no scores?' },
 } as const;

@@ -11,7 +11,7 @@ const isSmaller = run.counts('callsWithoutRoom', { atMost: 99 });
 
 export default {
   id: 'split-the-herd',
-  text: 'Use a bad link to get fewer than 100 rejections.',
+  text: 'Get fewer than 100 rejections.',
   when: [isSmaller, isAllBack],
   system: {
     scenario: { ...liveScores, stop: { atUs: 12_900 * ms } },
@@ -22,8 +22,8 @@ export default {
   },
   start: ['lose phones service from 11000ms to 12200ms'],
   prompt:
-    'After an outage, 150 calls are rejected. In the purple span, half of the messages are lost. Drag it.',
-  hint: 'A phone whose call is lost waits 3 s for an answer. Which wave would you split, and when does it leave?',
+    'These waves cause 150 rejections. Can a link that loses half of the calls help? Drag its purple bar.',
+  hint: 'A phone whose call is lost retries later than the rest. Which wave would you split, and when does it leave?',
   solution: ['lose phones service from 1900ms to 3100ms'],
   outcomes: [
     { when: [isSmaller], text: 'Only {callsWithoutRoom} calls were rejected', status: 'degraded' },
@@ -31,9 +31,7 @@ export default {
   ],
   explanations: [
     {
-      ...say(
-        'Phones whose calls were lost retried later than the rest. Chance split the crowd, and all 100 got back.',
-      ),
+      ...say('Phones whose calls were lost retried later than the rest. So chance split the crowd.'),
       keyMoment: keyMoment(
         { after: { type: 'sent', kind: 'answer', nth: 18 } },
         'Only half of the wave has arrived, so fewer are rejected.',
@@ -43,16 +41,16 @@ export default {
   ],
   misses: [
     sayTiming(
-      'Your fault ended {gap} before the first calls left, so all 100 still arrived together.',
+      'Too early: the link was good again before the first calls left the phones.',
       run.inOrder(lossEnds, callLeaves),
     ),
     sayTiming(
-      'Your fault split only a later, smaller wave. It began {gap} after the first wave had left the phones.',
+      'You split only a smaller wave. The biggest had already left the phones.',
       run.inOrder(callLeaves, lossBegins),
       run.counts('callsWithoutRoom', { atMost: 149 }),
     ),
     sayTiming(
-      'Your fault began {gap} after the first calls had left the phones, so all 100 still arrived together.',
+      'Too late: the first wave had left the phones {gap} earlier. The chart shows when calls arrive.',
       run.inOrder(callLeaves, lossBegins),
     ),
   ],

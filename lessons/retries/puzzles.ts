@@ -15,14 +15,12 @@ import longOutage from '#/protocols/service/scenarios/scores-long-outage';
 import shortOutage from '#/protocols/service/scenarios/scores-short-outage';
 import {
   callArrives,
-  complaint,
   hasJitter,
   hasLongestWait,
   hasNoCall,
   isFlooded,
   isGrowing,
   NO_LIMIT_SECONDS,
-  noraOffline,
   phonesStillWait,
   someOffline,
   waveIsRejected,
@@ -65,7 +63,7 @@ const listOutcomes = (calls: Limit, time: Limit) =>
 
 const allCall = keyMoment(
   { before: callArrives },
-  'All 100 phones call at once, but only 25 fit in.',
+  'All phones call at once, and most won’t fit in.',
   run.counts('calls', { atLeast: 100 }),
   run.counts('offline', 100),
   now.waiting('request'),
@@ -90,9 +88,8 @@ export default definePuzzles(
     kind: 'live',
     id: 'flood-the-service',
     title: 'Flood an idle service',
-    situation:
-      '100 phones get live football scores. If the scores stop, a phone calls to reconnect. If that call fails, it waits 1 s and retries. The service has room for 25 calls.',
-    rules: 'Make the service get more calls than it has room for. A crash or a bad link lasts 1 s.',
+    situation: '100 phones get live football scores from one service.',
+    rules: 'Flood the service with calls.',
     concept: 'Thundering herd',
     hints: [
       'A phone calls only when its scores stop. What would stop them for every phone?',
@@ -100,7 +97,7 @@ export default definePuzzles(
     ],
     scenario: liveScores,
     chart,
-    healthy: 'The scores flow, so no phone needs to call.',
+    healthy: 'If the scores stop, each phone calls to reconnect. If that fails, it waits 1 s and retries.',
     slider: 'down',
     faultDurationUs: second,
     goal: [isFlooded],
@@ -108,9 +105,8 @@ export default definePuzzles(
     outcomes: [
       {
         when: [isFlooded],
-        text: '{callsWithoutRoom} calls found no room.',
+        text: 'The service was flooded.',
         status: 'degraded',
-        reaction: complaint,
       },
       { when: [hasNoCall], text: 'No phone had to call.', status: 'ok' },
     ],
@@ -147,12 +143,12 @@ export default definePuzzles(
     ],
     misses: [
       say(
-        'Some scores were lost, but a phone calls only after 1.5 s without any. What would close every connection?',
+        'Some scores were lost, but the phones stayed connected. What would close every connection?',
         hasNoCall,
         run.has({ type: 'dropped' }),
       ),
       say(
-        'The scores kept coming, and a phone calls only after 1.5 s without any. What would close every connection?',
+        'The scores kept coming, so the phones stayed connected. What would close every connection?',
         hasNoCall,
       ),
     ],
@@ -164,8 +160,8 @@ export default definePuzzles(
     replaces: ['reconnect'],
     title: 'Reconnect 100 phones',
     situation:
-      'A service is down for 2 s, and 100 phones call to reconnect. It has room for 25 calls, and finishes 50 per second. You choose how a phone waits after a failed call.',
-    rules: 'Get all 100 phones back within 8 s, with at most 225 calls.',
+      'A service is down for 2 s, and 100 phones call to reconnect. You choose how a phone waits after a failed call.',
+    rules: 'Get all phones back in time, with few calls.',
     concept: 'Jitter',
     hints: [
       'Phones that wait equally long retry together, and only 25 of them get in.',
@@ -189,10 +185,10 @@ export default definePuzzles(
     ],
     trials: [
       {
-        title: 'Down for 2 s',
+        title: 'Short outage',
         limits: [spread.calls, spread.time],
         outcomes: [
-          noraOffline,
+          someOffline,
           {
             when: [breaks(spread.calls), breaks(spread.time)],
             text: 'Too late, with too many calls',
@@ -202,7 +198,7 @@ export default definePuzzles(
         ],
         failures: [
           say(
-            'Without a wait, {callsWhileDown} calls hit a service that was still down. Then the phones came in waves anyway.',
+            'Without a wait, the phones wasted calls on a service that was still down. Then they flooded it.',
             breaks(spread.calls),
             now.params({ backoffBaseUs: 0 }),
           ),
@@ -212,24 +208,24 @@ export default definePuzzles(
             isGrowing,
           ),
           say(
-            'Each wave lets only 25 phones in, however long the wait. Must all phones wait equally long?',
+            'Each wave lets only a few phones in, however long the wait. Must all phones wait equally long?',
             breaks(spread.time),
             not(hasJitter),
           ),
           say(
-            'Each phone waits between 0 and your setting. Too short: {callsWhileDown} calls found the service down, and {callsWithoutRoom} found it full.',
+            'Each phone waits a random time, up to your setting. That is so short that many retries came too soon.',
             breaks(spread.calls),
           ),
           say(
-            'No waves, and only {calls} calls. But the waits are so long that the service was mostly idle.',
+            'The waves are gone. But the waits are so long that the service was mostly idle.',
             breaks(spread.time),
           ),
         ],
-        success: 'The waves are gone. Each phone picked its own wait, between 0 and your setting.',
+        success: 'The waves are gone. Each phone picked its own wait, up to your setting.',
         keyMoments: [
           keyMoment(
             { before: { ...callArrives, nth: 101 } },
-            'After equal waits, all 100 phones retry at the same moment.',
+            'After equal waits, all phones retry at the same moment.',
             run.counts('calls', 200),
             anyOf(not(hasJitter), now.params({ backoffBaseUs: 0 })),
           ),
@@ -262,7 +258,7 @@ export default definePuzzles(
     variant: { knobs: { wait: 'full jitter' } },
     chart: longChart,
     choices: [
-      sliderChoice('Wait', [1, 2, 4, 6, 8, 12, 16], 2, (seconds) => [
+      sliderChoice('First wait', [1, 2, 4, 6, 8, 12, 16], 2, (seconds) => [
         `0–${seconds} s`,
         { knobs: { 'first-wait': seconds } },
       ]),
@@ -270,7 +266,7 @@ export default definePuzzles(
     ],
     trials: [
       {
-        title: 'Down for 2 s',
+        title: 'Short outage',
         variant: { knobs: { down: 2 } },
         limits: [spare.time],
         outcomes: [
@@ -279,35 +275,35 @@ export default definePuzzles(
         ],
         failures: [
           say(
-            'The waits got long too soon. The outage lasted 2 s, but the last phone needed {seconds} s.',
+            'The waits got long too soon. Phones kept waiting long after this short outage.',
             breaks(spare.time),
             isGrowing,
             not(anyOf(...[8, 12, 16].map((seconds) => now.params({ backoffBaseUs: seconds * second })))),
           ),
           say(
-            'With long waits, an outage of 2 s cost the last phone {seconds} s. Could the waits start short?',
+            'Phones kept waiting long after this short outage. Could the waits start short?',
             breaks(spare.time),
           ),
         ],
-        success: 'The first waits are short enough, so a short outage cost only {seconds} s.',
+        success: 'The first waits are short enough, so the phones came back quickly.',
         keyMoments: [phonesStillWait(10)],
       },
       {
-        title: 'Down for 30 s',
+        title: 'Long outage',
         limits: [spare.calls, spare.back],
         outcomes: listOutcomes(spare.calls, spare.back),
         failures: [
           say(
-            'The phones slowed down, but not enough. Most of their {calls} calls went to a service that was down.',
+            'The phones slowed down, but not enough. Most of their calls went to a service that was down.',
             breaks(spare.calls),
             isGrowing,
           ),
           say(
-            'Most of the {calls} calls went to a service that was down. The phones kept failing, but never slowed down.',
+            'Most calls went to a service that was down. The phones kept failing, but never slowed down.',
             breaks(spare.calls),
           ),
           say(
-            'Few calls, but the waits grew too long: {offline} phones were still offline after a minute.',
+            'Few calls, but the waits grew too long. Many phones were still offline after a minute.',
             breaks(spare.back),
           ),
         ],
@@ -334,7 +330,7 @@ export default definePuzzles(
     title: 'Bring back the last phone',
     situation:
       'A service is down for 30 s, and 100 phones keep calling it. A phone first waits a random 0 to 2 s, and doubles that range after each failure.',
-    rules: 'The service returns at 30 s. Get all 100 phones back by 45 s, with at most 850 calls.',
+    rules: 'Get the last phone back in time, with few calls.',
     concept: 'Capped backoff',
     hints: [
       'A waiting phone can’t know that the service is back. How long is its wait by then?',
@@ -342,7 +338,7 @@ export default definePuzzles(
     ],
     scenario: longOutage,
     variant: { knobs: { wait: 'full jitter', 'first-wait': 2 } },
-    chart: { ...longChart, line: { label: 'offline' } },
+    chart: longChart,
     choices: [
       growth(2),
       sliderChoice(
@@ -357,9 +353,9 @@ export default definePuzzles(
     ],
     trials: [
       {
-        title: 'Down for 30 s',
+        title: 'Long outage',
         limits: [finish.calls, finish.time],
-        outcomes: [noraOffline, someOffline, ...listOutcomes(finish.calls, finish.time)],
+        outcomes: [someOffline, ...listOutcomes(finish.calls, finish.time)],
         failures: [
           say(
             'The phones were back in time, but their waits stayed too short while the service was down.',

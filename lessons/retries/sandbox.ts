@@ -2,7 +2,6 @@ import { adapt, defineSandbox, keyMoment, not, now, run, say, second } from '#/c
 import liveScores, { backoffKnobs, createOutageKnob } from '#/protocols/service/scenarios/live-scores';
 import {
   callArrives,
-  complaint,
   hasJitter,
   hasLongestWait,
   hasNoCall,
@@ -60,22 +59,21 @@ export default defineSandbox({
     },
     {
       id: 'cap',
-      label: 'Cap of 8 s',
+      label: 'Cap on the wait',
       off: { knobs: { 'longest-wait': NO_LIMIT_SECONDS } },
-      attack: ['off cap', 'crash service from 900ms to 24000ms'],
+      attack: ['off cap', 'slider 18'],
     },
   ],
   outcomes: [
     {
       when: [isFlooded],
-      text: 'No room for {callsWithoutRoom} of {calls} calls',
+      text: 'The service was flooded',
       status: 'violated',
       limit: 'Jitter makes a flood unlikely, but not impossible',
-      reaction: complaint,
     },
     { ...someOffline, when: waitsTooLong, status: 'violated' },
     { when: [arePhonesOff], text: 'The phones are switched off', status: 'uncovered' },
-    { ...someOffline, text: 'Phones are still offline', status: 'uncovered' },
+    { ...someOffline, status: 'uncovered' },
     { when: [hasNoCall], text: 'No phone had to call', status: 'untested' },
     { when: [not(hasNoRetry)], text: 'All are back, after {calls} calls', status: 'degraded' },
     { when: [hasNoRetry], text: 'All are back, without a retry', status: 'ok' },
@@ -83,7 +81,7 @@ export default defineSandbox({
   reasons: [
     {
       ...say(
-        'Without jitter, the phones call at the same moment, and the service has room for only 25.',
+        'Without jitter, the phones call at the same moment, so most calls find no room.',
         isFlooded,
         not(hasJitter),
       ),
@@ -156,15 +154,8 @@ export default defineSandbox({
   ],
   goals: [
     {
-      id: 'sandbox-1',
-      text: 'With jitter on, keep a phone waiting long after the service is back.',
-      when: [...waitsTooLong, hasJitter, not(isFlooded)],
-      hint: 'Switch the cap off. The waits double only when calls fail, so let many calls fail.',
-      solution: ['off cap', 'slider 18'],
-    },
-    {
       id: 'sandbox-2',
-      text: 'With jitter on, make the service run out of room.',
+      text: 'With jitter on, flood the service anyway.',
       when: [hasJitter, isFlooded],
       hint: 'Crash the service, and delay the link by about 1 s. End the delay just before 3 s, so that early and late calls meet.',
       solution: ['crash service', 'delay phones service 1200ms from 900ms to 3600ms'],

@@ -3,12 +3,12 @@ import { ms, second } from '#/course/author';
 /** Shows whether the calls reach the service in waves, of which most find no room, or spread out over time. */
 export const chart = {
   title: 'Calls',
-  // A fifth of the time between two waves, so that their bars are evenly spaced.
-  stepUs: 440 * ms,
+  // A third of the time between two waves, so that their bars are evenly spaced.
+  stepUs: 733 * ms,
   max: 100,
   series: [
     { effect: 'accepted', label: 'got in', tone: 'ok' },
-    { effect: 'no room', label: 'no room', tone: 'waiting' },
+    { effect: 'no room', label: 'rejected', tone: 'waiting' },
     { effect: 'down', label: 'no service', tone: 'plain' },
   ],
   band: { param: 'rejectsAll', label: 'down' },

@@ -15,6 +15,9 @@ const checkLiveScores: SceneOracle = (run) => {
     if (record.kind === 'response') offline.delete(record.id);
   }
   const connected = run.isDown('phones') ? 0 : Number(params.users) - offline.size;
+  const missing = Number(params.users) - connected;
+  const noun = missing === 1 ? 'phone' : 'phones';
+  const label = missing === 0 ? 'Phones online' : `${missing} ${noun} offline`;
   const reasons: Reasons = {
     'They make no calls until they restart.': run.isDown('phones'),
     'The service had no room for *.': (calls) => Number(calls.replace(/\D/g, '')) === count('no room'),
@@ -23,10 +26,8 @@ const checkLiveScores: SceneOracle = (run) => {
   return [
     reasons,
     run.checkNumbers({ connected, calls: count('call'), callsWhileDown: count('down') }),
-    getTexts('phones').includes('gets scores') === (run.isDown('phones') || offline.has('phone 100')) &&
-      'is wrong about Nora’s phone',
     listResponses(history).length > count('accepted') && 'connects a phone without an accepted call',
-    !getTexts('phones').includes(`${connected} connected`) && `doesn’t show ${connected} connected`,
+    !getTexts('phones').includes(label) && `doesn’t show “${label}”`,
   ];
 };
 

@@ -49,7 +49,7 @@ test('the audit rejects a limit that the failures don’t enforce', () => {
   const limits = [{ number: 'calls', label: 'Calls', atMost: 10 }];
   const trials = puzzle.trials.map((trial) => ({ ...trial, limits }));
   expect(auditDefend({ ...loaded, puzzle: { ...puzzle, trials } })).toContain(
-    'The limits and the failures of “Down for 2 s” disagree on “2 jitter”.',
+    'The limits and the failures of “Short outage” disagree on “2 jitter”.',
   );
 });
 

@@ -3,7 +3,7 @@
 import { getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';
-import { CALL_EFFECTS, countConnected, NORAS_PHONE, type PhonesState } from './live-scores';
+import { CALL_EFFECTS, countConnected, type PhonesState } from './live-scores';
 import type { ServiceParams } from './params';
 import { measureActiveFaults } from './traffic-spec';
 
@@ -19,7 +19,6 @@ export const liveScoresSpec = defineSpec({
     return {
       ...measureActiveFaults(view),
       connected,
-      isNoraOffline: phones?.attempts[NORAS_PHONE] !== 0,
       offline: getRunParams<ServiceParams>(view).users - connected,
       calls: count(CALL_EFFECTS.sent),
       callsWithoutRoom: count(CALL_EFFECTS.full),

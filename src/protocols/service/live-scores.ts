@@ -21,11 +21,8 @@ export interface PhonesState {
 export const countConnected = (state: PhonesState | null): number =>
   state?.attempts.filter((count) => count === 0).length ?? 0;
 
-/** The index of the phone that the stage follows. */
-export const NORAS_PHONE = 99;
-
 /** Names a phone's request, and its one timer: a timeout during a call, and a backoff after it. */
-export const getCallId = (phone: number) => `phone ${phone + 1}`;
+const getCallId = (phone: number) => `phone ${phone + 1}`;
 const getPhone = (callId: string) => Number(callId.split(' ')[1]) - 1;
 
 function sendCall(ctx: ServiceContext, { attempts }: PhonesState, phone: number, attempt: number): void {

@@ -44,7 +44,7 @@ const readCalls = () => page.get('[data-part=meter]').textContent;
 test('shows nothing after the cursor, and judges no limit early', () => {
   const first = createTry(1, { atUs: 3_000_000 });
   page = render(<Host first={first} />);
-  expect(readChart()).toContain('got in: 25, no room: 75, no service: 100');
+  expect(readChart()).toContain('got in: 25, rejected: 75, no service: 100');
   expect(readCalls()).toBe('Calls: 200 (max 225)');
   act(() => first.player.seek(5_500_000));
   expect(readChart()).toContain('got in: 50');
