@@ -3,7 +3,6 @@
 import { memo, useEffect, useMemo, useState } from 'react';
 import { type Bar, getChartData } from '#/course/puzzles/chart-data';
 import type { Chart, Limit } from '#/course/schema/puzzle';
-import { getScene } from '#/engine/presentation/scenes';
 import type { HistoryEvent, Micros } from '#/engine/sim';
 import { toneClass } from '#/web/drawing/tones';
 import { type Run, useRun } from '#/web/stage/run';
@@ -11,9 +10,6 @@ import { usePosition } from '#/web/stage/use-position';
 import { cx } from '#/web/ui';
 import { ChartDrawing } from './ChartDrawing';
 import styles from './chart.module.css';
-
-/** A scene that is this many times as wide as high leaves room for a taller chart. */
-const FLAT_SCENE_RATIO = 2.75;
 
 interface RunChartProps {
   chart: Chart;
@@ -71,13 +67,8 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
     return getChartData(chart, history ?? run.history(), tryStartUs, end?.records, metrics);
   }, [chart, run, source]);
   const previous = usePreviousBars(data.bars, props);
-  const [width, height] = getScene(run.scenario, run.module).size ?? [0, 0];
   return (
-    <div
-      className={styles.chart}
-      data-part="run-chart"
-      data-tall={width > FLAT_SCENE_RATIO * height || undefined}
-    >
+    <div className={styles.chart} data-part="run-chart">
       <div className={styles.legend} aria-hidden="true">
         <b>{chart.title}</b>
         {chart.series.map(({ label, tone }, i) => (
