@@ -214,11 +214,11 @@ export default defineSandbox({
       ],
     },
     {
-      id: 'sandbox-2',
-      text: 'With the unique index on, get Nora a free pizza.',
-      when: [hasFalseReceipt, paysNothing],
-      hint: 'Switch the transaction off. Crash Payments between the key and the charge, and restart it before the retry.',
-      solution: ['off transaction', 'crash till from 100ms to 200ms'],
+      id: 'free-without-restart',
+      text: 'Get Nora a free pizza, without restarting Payments.',
+      when: [hasFalseReceipt, paysNothing, run.has({ type: 'restarted', node: 'till' }, 0)],
+      hint: 'Switch the transaction off. Delay the first try, so that its retry is answered during the charge. Then crash Payments.',
+      solution: ['off transaction', 'delay phone till 150ms from 0ms to 150ms', 'crash till from 280ms'],
     },
   ],
 });

@@ -57,5 +57,5 @@ export const forged = {
   when: [isForged],
   text: 'Sam baked {pizzas} pizzas',
   status: 'violated',
-  reaction: { person: 'Nora', mood: 'annoyed', says: 'Just one!' },
+  reaction: { person: 'Nora', mood: 'annoyed' },
 } as const;

@@ -40,7 +40,7 @@ export default definePuzzles(
     scenario: withBitSlider,
     timeline,
     settleUs: 3 * second,
-    healthy: 'Nora and Sam, the cook, work out secret key A. Your router sees only public keys.',
+    healthy: 'Nora and Sam, the cook, agree on a secret key. You see only their public keys.',
     slider: 'bit',
     goal: [run.counts('pizzas', 9)],
     solution: ['slider 5'],
@@ -93,25 +93,25 @@ export default definePuzzles(
     // Neither attack depends on the length of a key or on a name, so those options change nothing in the run.
     choices: [
       {
-        label: 'Order',
+        label: 'Extra protection',
         options: [
-          { id: 'same', label: 'As is', variant: {} },
+          { id: 'same', label: 'None', variant: {} },
           { id: 'mac', label: 'Keyed hash', variant: { knobs: { mac: true } } },
           { id: 'longer', label: 'Longer key', variant: {} },
         ],
       },
       {
-        label: 'Key check',
+        label: 'Check Sam’s key',
         options: [
-          { id: 'always', label: 'None', variant: {} },
-          { id: 'named', label: 'Name', variant: {} },
+          { id: 'always', label: 'No', variant: {} },
+          { id: 'named', label: 'Its name', variant: {} },
           { id: 'signed', label: 'Name + signature', variant: { knobs: { certificate: true } } },
         ],
       },
     ],
     trials: [
       {
-        title: 'Flips a bit',
+        title: 'Router flips a bit',
         variant: { knobs: { attack: 'flip' } },
         failures: [
           say(
@@ -123,11 +123,11 @@ export default definePuzzles(
         keyMoments: [findsWrongMac, flipsWithoutKey],
       },
       {
-        title: 'Poses as Sam',
+        title: 'Router fakes Sam’s key',
         variant: { knobs: { attack: 'impersonate' } },
         failures: [
           say(
-            'As “Sam”, the router shares one key with Nora and another with Sam. It encrypted a new order, with a new hash.',
+            'Nora took the router’s key for Sam’s. So the router could write a new order, with a correct hash.',
             isForged,
             now.params({ usesMac: true }),
           ),
@@ -188,7 +188,7 @@ export default definePuzzles(
         decidedBy: [orderArrives],
         text: 'Sam couldn’t spot the forgery: {pizzas} pizzas',
         status: 'violated',
-        reaction: { person: 'Nora', mood: 'annoyed', says: 'Just one!' },
+        reaction: { person: 'Nora', mood: 'annoyed' },
       },
       {
         when: [run.counts('extra', 1)],
@@ -249,7 +249,7 @@ export default definePuzzles(
         now.params({ encrypts: false }),
       ),
       say(
-        'That helps only if you pose as Sam, which this router can’t do. The MAC still shows any change.',
+        'That helps only if you fake Sam’s key, which this router can’t do. The MAC still shows any change.',
         now.params({ checksCertificate: false }),
       ),
       say(

@@ -35,7 +35,7 @@ export default defineSandbox({
   scenario: withBitSlider,
   variant: withAttack('flip', 'encrypt', 'mac', 'certificate'),
   slider: 'bit',
-  action: { label: 'Pose as Sam', command: set('attack', 'impersonate') },
+  action: { label: 'Fake key', command: set('attack', 'impersonate') },
   timeline,
   settleUs: 3 * second,
   switches: [
@@ -103,7 +103,7 @@ export default defineSandbox({
     ),
     say('No order reached Sam. Cryptography can’t make a message arrive.', not(hasArrived)),
     say(
-      'You changed neither the order nor a key. Try flipping a bit, or posing as Sam from the start.',
+      'You changed neither the order nor a key. Try flipping a bit, or faking Sam’s key from the start.',
       bakesOne,
       isConfirmed,
     ),

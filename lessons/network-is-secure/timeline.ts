@@ -21,7 +21,12 @@ export default defineTimeline({
     { from: { type: 'delivered', kind: 'hello', to: 'kitchen' }, ...hasKey },
     ...['hello', 'certificate'].map(
       (kind) =>
-        ({ from: { ...routerKey, kind }, until: hasKey.until, label: 'impostor', tone: 'waiting' }) as const,
+        ({
+          from: { ...routerKey, kind },
+          until: hasKey.until,
+          label: 'fakes a key',
+          tone: 'waiting',
+        }) as const,
     ),
   ],
   marks: [

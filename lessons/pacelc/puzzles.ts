@@ -9,8 +9,11 @@ import {
   ms,
   not,
   now,
+  range,
   run,
   say,
+  sayTiming,
+  set,
 } from '#/course/author';
 import {
   annProtests,
@@ -53,6 +56,11 @@ const awaitsReply = (from: string, city: string) =>
   );
 const hasAnnRead = run.has({ type: 'completed', node: 'ann' });
 const bobGets = (price: string) => run.returns('bob-reads', price);
+
+const annAsks = { type: 'invoked', node: 'ann' } as const;
+const leoHears = { type: 'completed', node: 'leo' } as const;
+const yorkStores = { type: 'persisted', node: 'york' } as const;
+const annGetsOldPrice = run.has({ type: 'completed', node: 'ann', contains: '$10' });
 
 const listSizes = (knob: string) =>
   [1, 2, 3].map((size) => ({
@@ -137,6 +145,67 @@ export default definePuzzles(
       ),
       say('That is his usual wait: you slowed neither Singapore’s updates nor the replies to them.'),
     ],
+    harderGoal: {
+      id: 'fast-but-stale',
+      text: 'Let Ann ask after “saved”, and still get the old $10.',
+      when: [isStale],
+      system: {
+        scenario: adapt(scenario, {
+          name: scenario.name,
+          script: [],
+          stop: { atUs: 430 * ms },
+          playbackUsPerSecond: 70 * ms,
+          knobs: { link: { kind: range(110, 350, 20, 'ms') } },
+        }),
+        variant: withQuorums(2, 1),
+        // The end changes nothing. It makes the bar as long as her read.
+        action: { label: 'Ann asks', command: invoke('ann', 'read'), endCommand: set('readQuorum', 1) },
+        faultDurationUs: 20 * ms,
+        settleUs: 30 * ms,
+        timeline: {
+          ...timeline,
+          untilUs: 400 * ms,
+          arrows: [
+            { on: { type: 'sent', kind: 'store' }, isDeciding: true },
+            { on: { type: 'sent', kind: 'stored', from: 'dublin' }, isDeciding: true },
+          ],
+          bars: [
+            ...timeline.bars.slice(0, 1),
+            { from: yorkStores, until: [], label: 'has $12', tone: 'stored' },
+          ],
+        },
+      },
+      start: ['slider 110', 'action from 60ms to 80ms'],
+      prompt: 'Leo now waits for only two copies. Drag “Ann asks” along the timeline, and set the delay.',
+      hint: 'Leo waits for Dublin, there and back. Can the $12 still be on its way to New York after that?',
+      solution: ['slider 310', 'action from 250ms to 270ms'],
+      outcomes: [
+        { when: [isStale], text: 'Leo was fast, but Ann got the old $10', status: 'violated' },
+        { when: [annGetsOldPrice], text: 'Ann got $10, but asked too early', status: 'ok' },
+        { when: [hasAnnRead], text: 'Ann got the new $12', status: 'ok' },
+      ],
+      explanations: [
+        {
+          ...say('The slow link no longer keeps Leo waiting. Now Ann pays for it, with an old price.'),
+          keyMoment: readsOldCopy('Ann', 'york', 'New York'),
+        },
+      ],
+      misses: [
+        sayTiming(
+          'She asked {gap} before Leo heard “saved”. Until then, $10 is still a correct answer.',
+          annGetsOldPrice,
+          run.inOrder(annAsks, leoHears),
+        ),
+        say(
+          'New York had it {gap} before “saved”. With a link this fast, no moment can work.',
+          run.inOrder(yorkStores, leoHears),
+        ),
+        sayTiming(
+          'It reached New York {gap} before her question did.',
+          run.inOrder(yorkStores, { type: 'delivered', from: 'ann' }),
+        ),
+      ],
+    },
   },
   {
     kind: 'defend',

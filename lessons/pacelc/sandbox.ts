@@ -76,6 +76,10 @@ export default defineSandbox({
   timeline: {
     ...timeline,
     untilUs: 700 * ms,
+    // A read's own messages only matter once a fault has hit one.
+    arrows: timeline.arrows.map((arrow) =>
+      arrow.on.kind === 'value' ? { ...arrow, when: [anyOf(disturbed('query'), disturbed('value'))] } : arrow,
+    ),
   },
   switches: [
     {

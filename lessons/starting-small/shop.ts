@@ -41,12 +41,7 @@ export const losesFourthCall = keyMoment(
 );
 
 export const overcharged = { person: 'Ann', mood: 'upset', says: 'My money!' } as const;
-export const stopped = {
-  when: [isStopped],
-  text: 'The shop has stopped',
-  status: 'violated',
-  reaction: { person: 'Ben', mood: 'annoyed', says: 'Hello?' },
-} as const;
+export const stopped = { when: [isStopped], text: 'The shop has stopped', status: 'violated' } as const;
 
 export const hasPaidTwice = run.counts('chargedTwice', { atLeast: 1 });
 export const hasExtraParcel = run.counts('doubleParcels', { atLeast: 1 });

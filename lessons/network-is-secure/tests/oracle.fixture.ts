@@ -31,7 +31,7 @@ const oracle: SceneOracle = (run) => {
     run.checkViolation('the card number stays secret', isStolen),
     getTexts('router').some((text) => text.endsWith('stolen')) !== isStolen &&
       'the router is wrong about the card',
-    getTexts('router').includes('Just noise') && !params.encrypts && 'calls plain text noise',
+    getTexts('router').includes('Encrypted') && !params.encrypts && 'calls plain text encrypted',
     getTexts('kitchen').includes('Wrong MAC') && !(isDiscarded && params.usesMac) && 'no MAC was wrong',
   ];
 };

@@ -53,11 +53,11 @@ export function drawWorkers(run: SceneRun, { involved }: Report): Mark[] {
   const { at, view, now } = run;
   const node = 'shop';
   const [shop] = getRoleNodes(view, 'store');
-  const { workers, timeouts } = getRunParams<CheckoutParams>(view);
+  const { workers, timeouts, chargeUs } = getRunParams<CheckoutParams>(view);
   const { purchases = {} } = getNodeState<BusyShopState>(shop) ?? {};
   const isBlocked = (id: number) => {
     const timer = shop?.timers.find(({ name }) => name === getPurchaseTimerName(id));
-    return !timer || (!timeouts && now - timer.setAt > SLOW_CALL_US);
+    return !timer || (!timeouts && now - timer.setAt > Math.max(SLOW_CALL_US, 3 * chargeUs));
   };
   const blocked = Object.values(purchases).filter(({ id, customer }) => customer && isBlocked(id)).length;
   const tone = blocked >= workers ? run.mark(involved.unanswered, 'waiting' as const) : 'waiting';

@@ -120,7 +120,7 @@ function drawService(run: SceneRun, node: NodeView): Mark[] {
     });
   });
   if (jobs.length === 0 && params.deduplication !== 'never') {
-    const sequence = isKeyFirst ? 'first the key, then the charge' : 'first the charge, then the key';
+    const sequence = isKeyFirst ? 'first the key, then the charge' : 'saves the key at the end';
     const text = isAtomic ? 'saved together' : sequence;
     marks.push({ type: 'text', at: [DATA_X, 226], text, size: 15, isLight: true });
   }

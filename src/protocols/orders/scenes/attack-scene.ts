@@ -14,7 +14,7 @@ import { isSameOrder, type LedgerEntry, type OrderStatus, type OrdersMessages } 
 import { createMarks, findNode, getCustomerMood, isRunning } from './order-marks';
 
 const MAX_PIZZAS = 9;
-const KEYS_Y = 129;
+const KEYS_Y = 121;
 const PROTECTIONS = { encrypts: 'encryption', usesMac: 'MAC', checksCertificate: 'certificate' };
 const KEY_OWNERS = { phone: 'Nora’s', router: 'router’s', kitchen: 'Sam’s' };
 
@@ -57,65 +57,69 @@ function createDigit(run: SceneRun, action: string, value: number, original = va
 
 /** Each party's speech bubble and keys, and its row of bits. The rows are aligned, so that a bit can be followed. */
 const PARTIES = {
-  phone: { x: 2, align: 'start', rowY: 162, emptyLabel: 'Nora writes' },
-  router: { x: 190, align: 'middle', rowY: 191, emptyLabel: 'Router sends' },
-  kitchen: { x: 378, align: 'end', rowY: 220, emptyLabel: 'Sam reads' },
+  phone: { x: 2, align: 'start', keysX: 46, rowY: 155, emptyLabel: 'Nora writes' },
+  router: { x: 190, align: 'middle', keysX: 190, rowY: 178, emptyLabel: 'Router sends' },
+  kitchen: { x: 378, align: 'end', keysX: 334, rowY: 201, emptyLabel: 'Sam reads' },
 } as const;
 
 function drawPortrait(run: SceneRun, node: string): Mark {
-  const { history } = run;
   const { glyph, person } = createMarks(run, node);
   const [offset, size] = [[0, -11], 38] as const;
   if (node === 'router') return glyph(offset, 'router', 34, { tone: 'stored' });
   if (node === 'kitchen') return person(offset, 'Sam', 'calm', size);
-  const mood = getCustomerMood(measureOrders(history).histories);
+  const mood = getCustomerMood(measureOrders(run.history).histories);
   return person(offset, 'Nora', mood, size);
 }
 
 function drawSecrets(run: SceneRun, node: keyof typeof PARTIES): Mark[] {
-  const { x, align } = PARTIES[node];
   const state = getNodeState<Partial<Pick<AppState, 'sessionKeys'> & RouterState>>(findNode(run, node));
   const keys = [state?.sessionKeys, state?.appKeys, state?.serverKeys].flatMap((byOrder) =>
     Object.values(byOrder ?? {}),
   );
   const secrets = SECRETS.filter(({ key }) => keys.includes(key));
-  const token = { type: 'token', node, align, size: 15, height: 24 } as const;
-  if (secrets.length === 0) return [{ ...token, at: [x, KEYS_Y], text: 'no secret', look: 'ghost' }];
-  const left = { start: 0, middle: 0.5, end: 1 }[align] * (secrets.length - 1);
-  return secrets.map(({ letter, tone }, i) => ({
-    ...token,
-    at: [x + 60 * (i - left), KEYS_Y],
-    glyph: 'key',
-    text: secrets.length > 1 ? letter : `secret ${letter}`,
-    alt: `has secret key ${letter}`,
-    tone,
-  }));
+  const label = { type: 'text', node, size: 14 } as const;
+  if (secrets.length === 0 && node === 'router')
+    return [{ ...label, at: [PARTIES.router.keysX, KEYS_Y], text: 'no secret key', isLight: true }];
+  return secrets.flatMap(({ letter, tone }, i): Mark[] => {
+    const x = PARTIES[node].keysX + 90 * (i - (secrets.length - 1) / 2);
+    return [
+      { type: 'glyph', node, at: [x - 31, KEYS_Y], glyph: 'key', size: 20, alt: '' },
+      { ...label, at: [x + 11, KEYS_Y], text: `secret ${letter}`, tone },
+    ];
+  });
+}
+
+const getBitX = (bitFromLeft: number) => 126 + 18 * bitFromLeft;
+
+/** Draws the bits as plain text, because boxes look like buttons. An impostor flips none, so it gets only words. */
+function drawRow({ params }: SceneRun, node: keyof typeof PARTIES, digit?: Digit): Mark[] {
+  const { rowY, emptyLabel } = PARTIES[node];
+  const style = { type: 'text', node, size: 15, isLight: true } as const;
+  if (params.attack === 'impersonate') return digit ? [{ ...style, at: [190, rowY], text: digit.label }] : [];
+  const bits = [7, 6, 5, 4, 3, 2, 1, 0].map((shift): Mark => {
+    const text = digit ? String((digit.byte >> shift) & 1) : '·';
+    const bit = { ...style, at: [getBitX(8 - shift), rowY], text, size: 17, alt: '' } as const;
+    const isChanged = digit && ((digit.byte ^ digit.original) >> shift) & 1;
+    return isChanged ? { ...bit, tone: digit.tone, size: 21, isLight: false } : bit;
+  });
+  return [...bits, { ...style, at: [127, rowY], text: digit?.label ?? emptyLabel, size: 14, align: 'end' }];
+}
+
+/** Names the column that the router attacks. Only a slider can choose none. */
+function drawChosenBit({ params }: SceneRun): Mark {
+  const bit = Number(params.flippedBit);
+  const text = bit > 0 ? `bit ${bit}` : 'Use the slider to flip a bit';
+  return { type: 'text', at: [bit > 0 ? getBitX(bit) : 200, 225], text, size: 14, tone: 'waiting' };
 }
 
 function drawParty(run: SceneRun, node: keyof typeof PARTIES, words?: Words, digit?: Digit): Mark[] {
-  const { x, align, rowY, emptyLabel } = PARTIES[node];
-  const bits = [7, 6, 5, 4, 3, 2, 1, 0].map((bit, i): Mark => {
-    const cell = { type: 'token', node, at: [142 + 21 * i, rowY], width: 19, height: 25, alt: '' } as const;
-    if (!digit) return { ...cell, look: 'ghost' };
-    const text = String((digit.byte >> bit) & 1);
-    const isChanged = ((digit.byte ^ digit.original) >> bit) & 1;
-    return isChanged ? { ...cell, text, tone: digit.tone, look: 'solid' } : { ...cell, text };
-  });
+  const { x, align } = PARTIES[node];
   const bubble = { type: 'token', node, at: [x, 16], align, size: 15, tail: run.at(node) } as const;
   return [
     drawPortrait(run, node),
     createMarks(run, node).text([0, 13], run.getName(node), { size: 14 }),
     ...(words && isRunning(run, node) ? [{ ...bubble, text: words[0], tone: words[1] }] : []),
-    ...bits,
-    {
-      type: 'text',
-      node,
-      at: [127, rowY],
-      text: digit?.label ?? emptyLabel,
-      size: 14,
-      align: 'end',
-      isLight: true,
-    },
+    ...drawRow(run, node, digit),
   ];
 }
 
@@ -135,18 +139,14 @@ function drawRouter(run: SceneRun, order: OrderHistory | undefined): Mark[] {
   const cardReads = getRecorded(history, 'card read');
   const hasCard = cardReads.length > 0;
   const isEncryptedAgain = hasCard && params.encrypts;
+  const label = params.encrypts ? 'Encrypted' : 'Not encrypted';
   const digit = forwarding && {
     byte: forwarding.forwarded,
     original: isEncryptedAgain ? forwarding.forwarded : forwarding.received,
-    label: `Router: ${params.encrypts ? 'encrypted' : 'readable'}`,
+    label: isEncryptedAgain ? 'Router rewrites it' : label,
     tone: mark(order?.entries, 'waiting' as const),
   };
-  const isNoise = params.encrypts && forwarding;
-  const tone = mark(cardReads, 'plain');
-  let words: Words | undefined;
-  if (hasCard) words = ['Card stolen', tone];
-  else if (isNoise) words = ['Just noise', tone];
-  return drawParty(run, 'router', words, digit);
+  return drawParty(run, 'router', hasCard ? ['Card stolen', mark(cardReads, 'plain')] : undefined, digit);
 }
 
 function drawKitchen(run: SceneRun, order: OrderHistory | undefined, pizzas: number): Mark[] {
@@ -167,7 +167,7 @@ function drawKitchen(run: SceneRun, order: OrderHistory | undefined, pizzas: num
   return [
     ...drawParty(run, 'kitchen', words, digit),
     ...Array.from({ length: Math.min(MAX_PIZZAS, pizzas) }, (_, i) =>
-      glyph([25 * (i % 3) - 27, 146 - 27 * Math.floor(i / 3)], 'pizza', 25),
+      glyph([25 * (i % 3) - 27, 134 - 26 * Math.floor(i / 3)], 'pizza', 25),
     ),
   ];
 }
@@ -192,6 +192,7 @@ export const attackScene: Scene = {
       ...drawPhone(run, order),
       ...drawRouter(run, order),
       ...drawKitchen(run, order, pizzas),
+      ...(run.params.attack === 'flip' ? [drawChosenBit(run)] : []),
       ...(order
         ? (['phone', 'router', 'kitchen'] as const).flatMap((node) => drawSecrets(run, node))
         : [drawProtections(run)]),

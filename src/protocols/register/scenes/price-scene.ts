@@ -14,18 +14,17 @@ const SPEECH_PLACES: Readonly<Record<string, { offset: Point; align: 'start' | '
   singapore: { offset: [-48, 11], align: 'end' },
 };
 
-/** Returns how far a replica's quorum has come, or else how many replicas its last answer rests on. */
-function getSpeech(run: SceneRun, replica: NodeView): Phrase | null {
+/** Returns how far a replica's quorum has come, or else what its last write or old answer rests on. */
+function getSpeech(run: SceneRun, replica: NodeView, initial: Json): Phrase | null {
   const wait = describeWait(run, replica);
   if (wait) return [wait, 'waiting'];
   const call = run.history.operations.findLast(({ node }) => node === getOwner(replica.id, run)?.id);
   if (call?.outcome !== 'ok' || replica.status === 'crashed') return null;
-  const isRead = call.f === 'read';
-  const quorum = Number(run.params[isRead ? 'readQuorum' : 'writeQuorum']);
-  if (isRead && quorum === 1)
-    return [`My copy said ${formatShort(call.observation?.value ?? null)}`, run.mark(call, 'plain')];
-  if (isRead) return [`Newest of ${quorum}`, 'plain'];
-  return [quorum === 1 ? 'Didn’t wait' : `${quorum} copies saved`, 'plain'];
+  const { readQuorum, writeQuorum } = run.params;
+  if (call.f !== 'read') return [writeQuorum === 1 ? 'Didn’t wait' : `${writeQuorum} copies saved`, 'plain'];
+  if (call.observation?.value !== initial) return null;
+  const copies = readQuorum === 1 ? 'My copy' : `${readQuorum} copies`;
+  return [`${copies} said ${formatShort(initial)}`, run.mark(call, 'plain')];
 }
 
 function drawReplica(run: SceneRun, replica: NodeView, initial: Json): Mark[] {
@@ -47,7 +46,7 @@ function drawReplica(run: SceneRun, replica: NodeView, initial: Json): Mark[] {
       tone,
     },
   ];
-  const speech = getSpeech(run, replica);
+  const speech = getSpeech(run, replica, initial);
   const place = SPEECH_PLACES[node];
   return speech && place
     ? [
