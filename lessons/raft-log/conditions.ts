@@ -52,5 +52,5 @@ export const answersFromOldLog = keyMoment(
   run.has({ type: 'sent', kind: 'answer', from: 'S1', to: 'bob' }),
 );
 
-export const aliceIsUpset = { person: 'Alice', mood: 'upset', says: 'My pizza!' } as const;
-export const bobIsMisled = { person: 'Bob', mood: 'annoyed', says: 'Nothing to bake?' } as const;
+export const aliceIsUpset = { person: 'Alice', mood: 'upset' } as const;
+export const bobIsMisled = { person: 'Bob', mood: 'annoyed' } as const;

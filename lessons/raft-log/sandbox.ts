@@ -29,6 +29,12 @@ const isUntested = [
   seesPizza,
   not(anyOf(hasElection, disturbed('AppendEntries'), disturbed('Appended'))),
 ];
+const firstCopy = { index: 2, term: 1, f: 'write', value: 'pizza', call: 'alice/1' };
+const erasesFirstCopy = [
+  run.has({ type: 'persisted', node: 'S1', key: 'log', contains: firstCopy }),
+  not(now.stores('S1', 'log', firstCopy)),
+  comparesLogs,
+];
 const hasAskedAgain = run.has({ type: 'sent', kind: 'request' }, { atLeast: 3 });
 
 /** One reason for each follower that may have answered the other's request for a vote. */
@@ -81,7 +87,7 @@ export default defineSandbox({
       when: isBack,
       text: 'The pizza survived only by luck',
       status: 'violated',
-      reaction: { person: 'Alice', mood: 'annoyed', says: 'You almost lost it!' },
+      reaction: { person: 'Alice', mood: 'annoyed' },
     },
     { when: losesPizza, text: 'A leader lacked the pizza', status: 'violated', reaction: aliceIsUpset },
     { when: [leaderLacksPizza], text: 'A leader lacked a no-op', status: 'violated' },
@@ -148,6 +154,18 @@ export default defineSandbox({
       ),
     ]),
     say('S1 and its followers always heard each other. Try to get S1 replaced.', ...isUntested),
+    {
+      ...say(
+        'S1’s pizza of term 1 was never committed, so a new leader could erase it. Alice’s retry was saved instead.',
+        ...erasesFirstCopy,
+      ),
+      keyMoment: keyMoment(
+        { before: { type: 'persisted', node: 'S1', key: 'log', append: false } },
+        'S1’s pizza has no ✓, so a new leader may erase it.',
+        hasPizza('S1'),
+        hasNewLeader,
+      ),
+    },
     say('Bob asked before Alice had heard “saved”, so “no order” was an allowed answer.', seesNoOrder),
     ...explainVotes(false, (voter, candidate) =>
       say(
@@ -177,11 +195,11 @@ export default defineSandbox({
   ],
   goals: [
     {
-      id: 'sandbox-1',
-      text: 'Hide the saved order from Bob, while voters compare logs.',
-      when: [isStale, comparesLogs],
-      hint: 'Switch the check for reads off. Get S1 replaced before it saves the order, without letting it find out.',
-      solution: ['off reads', 'cut S1 S2', 'cut S1 S3'],
+      id: 'erase-uncommitted',
+      text: 'With both fixes on, make S1 erase its pizza of term 1.',
+      when: [...erasesFirstCopy, checksReads],
+      hint: 'Only an uncommitted entry can be erased. Cut S1 off from both servers, and repair that once they have a new leader.',
+      solution: ['cut S1 S2 from 310ms to 700ms', 'cut S1 S3 from 310ms to 700ms'],
     },
     {
       id: 'sandbox-2',

@@ -23,7 +23,6 @@ import {
   hasCrashed,
   hasNewLeader,
   hasPizza,
-  hasWon,
   isBobAnswered,
   isSaved,
   isStale,
@@ -54,8 +53,6 @@ const losesSushi = run.hasFacts({ missingWrite: 'sushi' });
 const resendsPizza = (to: string) => ({ type: 'sent', from: 'S1', to, contains: 'pizza', nth: 2 }) as const;
 const s3Wins = { type: 'persisted', node: 'S3', key: 'leaderships' } as const;
 const rajAsks = { type: 'delivered', kind: 'request', from: 'raj' } as const;
-const answersS3 = (isGranted: boolean, text: string) =>
-  keyMoment({ before: voteArrives('S2', 'S3', isGranted) }, text, hasPizza('S2'), not(hasPizza('S3')));
 const aliceCrashed = say(
   'Alice crashed before she heard “saved”. Let her run.',
   not(isSaved),
@@ -104,8 +101,11 @@ export const timedPuzzles = definePuzzles(
         ...say(
           'A server missed the pizza, and still won an election. A leader’s log overwrites those of its followers.',
         ),
-        unreached:
-          'It takes a win with the vote of S1 alone, as when S2–S3 is cut, and S1–S3 is repaired just in time.',
+        keyMoment: keyMoment(
+          { after: { type: 'persisted', key: 'leaderships' } },
+          'A server wins the election, although it lacks the pizza.',
+          run.hasFacts({ missingWrite: 'pizza' }),
+        ),
       },
     ],
     misses: [
@@ -171,7 +171,7 @@ export const timedPuzzles = definePuzzles(
     ],
     harderGoal: {
       id: 'harmless-takeover',
-      text: 'Let S3 save Raj’s sushi, without losing the pizza.',
+      text: 'Make S3 leader before Raj asks it. Keep the pizza.',
       when: [isSushiSaved, run.inOrder(s3Wins, rajAsks), hasPizza('S3'), not(leaderLacksPizza)],
       system: {
         scenario: createShopWithRaj(670 * ms),
@@ -180,14 +180,14 @@ export const timedPuzzles = definePuzzles(
         settleUs: 30 * ms,
       },
       start: ['cut S1 S3 from 610ms to 820ms'],
-      prompt: 'Raj asks S3, but with this cut, S3 becomes leader too late. Drag the cut along the timeline.',
+      prompt: 'With this cut, S3 wins too late for Raj’s sushi. Drag the cut along the timeline.',
       hint: 'S3 must get the pizza first. Then it needs a whole timeout and a vote before Raj’s order arrives.',
       solution: ['cut S1 S3 from 415ms to 625ms'],
       outcomes: [
         { when: [run.inOrder(s3Wins, rajAsks), hasPizza('S3')], text: 'Both orders are safe', status: 'ok' },
         {
           when: [not(run.inOrder(s3Wins, rajAsks)), not(leaderLacksPizza)],
-          text: 'S3 didn’t save the sushi',
+          text: 'S3 leads too late',
           status: 'degraded',
         },
       ],
@@ -221,9 +221,8 @@ export const timedPuzzles = definePuzzles(
     id: 'compare-the-logs',
     title: 'Keep the order through an election',
     situation:
-      'S1 and S2 have Alice’s saved pizza order, and S3 missed it. Each box is a log entry, with its term. S1 crashes, and S3 asks for votes first.',
-    rules:
-      'A voter now refuses a candidate whose log is older than its own. Define “older”, so that the pizza survives both tests.',
+      'S1 and S2 have Alice’s saved pizza order, and S3 missed it. Each box is a log entry, with its term. S1 crashes, and S3 asks for votes. A voter refuses an older log.',
+    rules: 'S3 lacks the pizza. How must S2 compare their logs, to refuse S3 in both tests?',
     concept: 'Election restriction',
     hints: [
       'S2 must refuse S3 in both tests. Look at their logs before the vote: what differs in each test?',
@@ -231,7 +230,7 @@ export const timedPuzzles = definePuzzles(
     ],
     scenario: shopInSecondTerm,
     variant: anyLog,
-    timeline: { ...pizzaTimeline, lanes: { S1: 'S1', S2: 'S2', S3: 'S3' }, untilUs: 980 * ms },
+    timeline: { ...pizzaTimeline, lanes: { S1: 'S1', S2: 'S2', S3: 'S3' } },
     choices: [
       {
         label: 'Compare logs by',
@@ -245,45 +244,28 @@ export const timedPuzzles = definePuzzles(
     ],
     trials: [
       {
-        title: 'Short log',
+        title: 'If S3 has 1 entry',
         variant: failOver(360 * ms),
         failures: [
-          say(
-            'Both logs ended in term 2, so S2 saw no difference, and voted for S3. But S3 lacked one entry: the pizza.',
-            leaderLacksPizza,
-          ),
+          say('Both logs end in term 2, so S2 sees no difference, and votes yes.', leaderLacksPizza),
         ],
-        success: 'Both logs ended in term 2, and S3’s was shorter. S2 refused, and then won itself.',
-        keyMoments: [
-          answersS3(true, 'Both logs end in term 2, so S2 votes for the shorter one.'),
-          answersS3(false, 'Both logs end in term 2. S3’s is shorter, so S2 says no.'),
-        ],
+        success: 'Both logs end in term 2, and S3’s is shorter, so S2 votes no.',
       },
       {
-        title: 'Long log',
+        title: 'If S3 has 3 entries',
         variant: failOver(200 * ms),
         failures: [
           say(
-            'S3 had three entries and S2 had two, so S2 voted for S3. But S3’s were all from term 1, before the pizza.',
+            'S3’s log is longer, so S2 votes yes. But those tacos are from term 1, before the pizza.',
             leaderLacksPizza,
           ),
         ],
-        success:
-          'S3’s log was longer, but its last term was lower. So S2 refused S3, and won with the pizza.',
-        keyMoments: [
-          answersS3(true, 'S2 votes for the longer log, although it ends in term 1.'),
-          answersS3(false, 'S3’s log ends in term 1, and S2’s in term 2. S2 says no.'),
-        ],
+        success: 'S3’s log is longer, but its last term is lower, so S2 votes no.',
       },
     ],
     outcomes: [
-      {
-        when: [leaderLacksPizza],
-        text: 'S3 leads without the pizza',
-        status: 'violated',
-        reaction: aliceIsUpset,
-      },
-      { when: [hasWon('S2'), hasPizza('S2')], text: 'Pizza kept', status: 'ok' },
+      { when: [leaderLacksPizza], text: 'S3 leads without the pizza', status: 'violated' },
+      { when: [run.has(voteArrives('S2', 'S3', false))], text: 'S2 refuses S3', status: 'ok' },
     ],
     explanation:
       'A higher last term means entries from a later leader. Within one term, the longer log has more of that leader’s entries.',

@@ -27,13 +27,13 @@ export const readMarks = [
 
 /** Shows which servers have the pizza when an election is won, and whose vote decided it. */
 export const pizzaTimeline = defineTimeline({
-  lanes: { alice: 'Alice', S1: 'S1', S2: 'S2', S3: 'S3', raj: 'Raj' },
+  lanes: { alice: 'Alice', S1: 'S1', S2: 'S2', S3: 'S3' },
   untilUs: 760 * ms,
   arrows: [
     { on: { type: 'sent', kind: 'request' } },
     { on: { type: 'sent', kind: 'answer' }, label: '' },
-    { on: copiesPizza },
-    { on: { ...copiesPizza, contains: 'sushi' } },
+    { on: copiesPizza, repeats: 'hidden' },
+    { on: { ...copiesPizza, contains: 'sushi' }, repeats: 'hidden' },
     { on: { type: 'sent', kind: 'redirect' } },
     { on: { type: 'sent', kind: 'RequestVote' } },
     { on: { type: 'sent', kind: 'Vote' }, isDeciding: true },
@@ -58,7 +58,6 @@ export const takeoverTimeline = defineTimeline({
     { on: { ...copiesPizza, to: 'S3' }, isDeciding: true },
     { on: { type: 'sent', kind: 'request', to: 'S3' }, isDeciding: true },
     { on: { type: 'sent', kind: 'redirect' } },
-    { on: { type: 'sent', kind: 'answer', from: 'S3' } },
     { on: { type: 'sent', kind: 'RequestVote', to: 'S2' } },
     { on: { type: 'sent', kind: 'Vote', from: 'S2' }, label: '' },
   ],

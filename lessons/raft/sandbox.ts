@@ -33,7 +33,7 @@ const votesTwice = keyMoment(
 );
 
 export default defineSandbox({
-  replays: 'leave-no-leader',
+  replays: 'stop-every-election',
   attack: ['crash S1', 'cut S2 S3'],
   rules: 'Try to get two leaders in one term.',
   healthy: 'S1 leads term 1, and its heartbeats refill the rings before they run out.',
@@ -63,19 +63,9 @@ export default defineSandbox({
     },
   ],
   outcomes: [
-    {
-      when: [hasTwoLeaders],
-      text: 'Several leaders in one term',
-      status: 'violated',
-      reaction: { person: 'Bank', mood: 'upset', says: 'Which one is in charge?' },
-    },
+    { when: [hasTwoLeaders], text: 'Several leaders in one term', status: 'violated' },
     { when: [hasOutdatedLeader], text: 'A leader with old data', status: 'violated' },
-    {
-      when: [crowns(0)],
-      text: 'No leader, but nothing unsafe',
-      status: 'uncovered',
-      reaction: { person: 'Bob', mood: 'annoyed', says: 'Who can pay me now?' },
-    },
+    { when: [crowns(0)], text: 'No leader, but nothing unsafe', status: 'uncovered' },
     { when: [lacksMajority], text: '{leader} leads, but alone', status: 'uncovered' },
     { when: [isFirstTerm], text: '{leader} still leads term 1', status: 'untested' },
     { when: [hasSeveralCrowns], text: 'One leader per term', status: 'degraded' },
@@ -113,7 +103,6 @@ export default defineSandbox({
         hasTwoLeaders,
         run.counts('highest term', 2),
         run.counts('elections won', 3),
-        not(used('slider')),
       ),
       keyMoment: votesTwice,
     },
@@ -194,18 +183,18 @@ export default defineSandbox({
   ],
   goals: [
     {
-      id: 'sandbox-1',
-      text: 'Get two leaders in one term, while a winner needs 2 of 3.',
-      when: [hasTwoLeaders, not(winsAlone)],
-      hint: 'Let servers vote twice, and cut S2–S3. Crash S1 for about a second, so that both of the others ask for its vote.',
-      solution: ['off once', 'cut S2 S3', 'crash S1 from 1970ms to 3000ms'],
+      id: 'old-and-new-crown',
+      text: 'With every rule on, end with two crowns.',
+      when: [hasSeveralCrowns, not(anyOf(winsAlone, votesAgain, forgetsVote))],
+      hint: 'The rules allow one leader per term. Get S1 replaced, without letting it find out.',
+      solution: ['cut S1 S2', 'cut S1 S3'],
     },
     {
-      id: 'sandbox-2',
-      text: 'Do it again, with only “Votes are saved to disk” off.',
-      when: [hasTwoLeaders, not(winsAlone), not(votesAgain), forgetsVote],
-      hint: 'Use the same faults. Then crash S1 again just after its vote for S2, and restart it before S3’s request arrives.',
-      solution: ['off disk', 'cut S2 S3', 'crash S1 from 1970ms to 3000ms', 'crash S1 from 3800ms to 4100ms'],
+      id: 'two-winners-no-crash',
+      text: 'Get two leaders in one term with no crash, while a winner needs 2 of 3.',
+      when: [hasTwoLeaders, not(winsAlone), not(used('crash'))],
+      hint: 'Let servers vote twice, and cut S1 off. Then slow S2’s request, so that S3 times out before it arrives.',
+      solution: ['off once', 'cut S1 S2', 'cut S1 S3', 'slider 600'],
     },
   ],
 });

@@ -3,9 +3,13 @@
 import {
   adapt,
   anyOf,
+  bothWays,
+  constantLatency,
   crash,
   definePuzzles,
   keyMoment,
+  latency,
+  link,
   ms,
   not,
   now,
@@ -17,6 +21,7 @@ import {
   sayTiming,
   second,
   set,
+  slider,
   sliderChoice,
   used,
 } from '#/course/author';
@@ -30,9 +35,14 @@ export const slowCluster = adapt(lessonScenario, {
   seed: 431,
   script: [],
   params: { electionMinUs: second, electionMaxUs: 2 * second, heartbeatUs: 500 * ms },
-  knobs: lessonScenario.knobs
-    .filter(({ id }) => id === 'latency')
-    .map((knob) => ({ ...knob, kind: range(300, 1200, 100, 'ms'), default: 300 })),
+  links: lessonScenario.links.map(({ between: [a, b] }) => link(a, b, constantLatency(300 * ms))),
+  // A slider holds from time 0, so on S1's links it would also stop the first election.
+  knobs: [
+    slider('latency', 'S2–S3 delay', latency(bothWays('S2', 'S3')), range(300, 700, 50, 'ms'), {
+      default: 300,
+      healthy: 300,
+    }),
+  ],
   primaryKnobs: ['latency'],
   tryStartUs: 1970 * ms,
   stop: { atUs: 5700 * ms },
@@ -91,7 +101,7 @@ const timesOut = (node: string) => ({ type: 'timer fired', name: 'election', nod
 const asksAlone = (node: string) => now.node(node, { state: { role: 'candidate', votes: [node] } });
 const splitsVote = keyMoment(
   { before: { type: 'delivered', kind: 'Vote', contains: false } },
-  'S2 and S3 have voted for themselves, so they say no.',
+  'Each has voted for itself, so S2 and S3 say no.',
   asksAlone('S2'),
   asksAlone('S3'),
 );
@@ -126,8 +136,8 @@ export const bothAskAlone = {
 export const timedPuzzles = definePuzzles(
   {
     kind: 'live',
-    id: 'leave-no-leader',
-    replaces: ['no-leader'],
+    id: 'stop-every-election',
+    replaces: ['leave-no-leader', 'no-leader'],
     title: 'Leave the bank without a leader',
     situation:
       'Three servers run a bank, and S1 leads. Each ring is a timer, which the leader’s heartbeats refill. If a ring runs out, its server starts an election.',
@@ -138,19 +148,14 @@ export const timedPuzzles = definePuzzles(
       'Crash S1, and also stop the messages between S2 and S3.',
     ],
     scenario: slowCluster,
-    healthy: 'S1 won its crown in election 1, called “term 1”. Its heartbeats keep refilling the rings.',
+    healthy: 'S1 won election 1, called “term 1”. Its heartbeats (♥) keep refilling the rings.',
     slider: 'latency',
     timeline,
     settleUs: SETTLE_US,
     goal: [crowns(0), electionsFail, hindersVotes, anyOf(crashes(0), crashes(1))],
     solution: ['crash S1', 'cut S2 S3'],
     outcomes: [
-      {
-        when: [crowns(0)],
-        text: 'No leader',
-        status: 'degraded',
-        reaction: { person: 'Bob', mood: 'annoyed', says: 'Who can pay me now?' },
-      },
+      { when: [crowns(0)], text: 'No leader', status: 'degraded' },
       { when: [hasSeveralCrowns], text: 'More than one crown', status: 'degraded' },
       { when: [lacksMajority], text: '{leader} keeps its crown', status: 'degraded' },
       { when: [crowns(1)], text: '{leader} leads term {leader’s term}', status: 'ok' },
@@ -162,11 +167,14 @@ export const timedPuzzles = definePuzzles(
       },
       {
         ...say(
-          'Nothing crashed, and no message was lost. But no candidate got a second vote before its next timeout.',
-          crashes(0),
-          run.has({ type: 'dropped' }, 0),
+          'S2 and S3 each voted for themselves before the other’s request came. One vote of three never wins.',
+          ...isSplit(2),
+          run.has({ type: 'delivered', kind: 'Vote', contains: false }),
+          run.has({ type: 'sent', kind: 'Vote', contains: true }, 2),
+          run.has({ type: 'delivered', kind: 'RequestVote', to: 'S1' }, 0),
         ),
-        keyMoment: triesAgain,
+        keyMoment: splitsVote,
+        unreached: 'It takes a crash of S1 and a slow S2–S3 link, a pair that the sample lacks.',
       },
       {
         ...say(
@@ -185,6 +193,7 @@ export const timedPuzzles = definePuzzles(
           'One election followed another, but no candidate got a second vote in time. One vote of three never wins.',
         ),
         keyMoment: triesAgain,
+        unreached: 'It takes a crash of S1, and votes that are dropped or take seconds.',
       },
     ],
     misses: [
@@ -247,8 +256,12 @@ export const timedPuzzles = definePuzzles(
         not(isSecondElection),
         run.has({ type: 'dropped', kind: 'AppendEntries', reason: 'cut' }),
       ),
+      say(
+        'S2 and S3 use their link only in an election, and S1’s heartbeats prevent one. What if they stop?',
+        not(anyOf(isSecondElection, used('S1'))),
+        anyOf(used('slider'), used('cut S2 S3'), used('delay S2 S3')),
+      ),
       say('Enough heartbeats arrived, so no ring ran out. What happens if they stop?', not(isSecondElection)),
-      say('{leader} got a second vote in time, so it won a new election. Can you stop that vote?'),
     ],
     harderGoal: {
       id: 'split-the-vote',

@@ -1,15 +1,24 @@
-import { defineTimeline, ms } from '#/course/author';
+import { anyOf, defineTimeline, ms, run } from '#/course/author';
+
+const asks = (to: string) => ({ on: { type: 'sent', kind: 'RequestVote', to }, isDeciding: true }) as const;
+const canS1Vote = anyOf(
+  run.has({ type: 'crashed', node: 'S1' }, 0),
+  run.has({ type: 'delivered', kind: 'RequestVote', to: 'S1' }),
+);
 
 /** Shows who leads which term, and whether a candidate's vote request gets an answer. */
 const timeline = defineTimeline({
   lanes: { S1: 'S1', S2: 'S2', S3: 'S3' },
   untilUs: 5700 * ms,
   arrows: [
-    { on: { type: 'sent', kind: 'RequestVote' }, isDeciding: true },
+    { ...asks('S1'), when: [canS1Vote] },
+    asks('S2'),
+    asks('S3'),
     { on: { type: 'sent', kind: 'Vote', contains: true }, isDeciding: true },
     { on: { type: 'sent', kind: 'Vote' } },
-    { on: { type: 'sent', kind: 'Appended' }, isDeciding: true },
-    { on: { type: 'sent', kind: 'AppendEntries' } },
+    { on: { type: 'sent', kind: 'Appended' }, label: 'term {term}!' },
+    // Heartbeats would bury the votes.
+    { on: { type: 'sent', kind: 'AppendEntries' }, when: [run.counts('highest term', 1)] },
   ],
   bars: [
     {
@@ -30,9 +39,8 @@ export const tieTimeline = defineTimeline({
   ...timeline,
   untilUs: 6300 * ms,
   arrows: [
-    ...['S2', 'S3'].map(
-      (to) => ({ on: { type: 'sent', kind: 'RequestVote', to }, isDeciding: true }) as const,
-    ),
+    asks('S2'),
+    asks('S3'),
     { on: { type: 'sent', kind: 'Vote' }, isDeciding: true },
     { on: { type: 'sent', kind: 'AppendEntries', from: 'S1' }, label: '' },
   ],

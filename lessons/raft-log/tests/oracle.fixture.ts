@@ -40,12 +40,12 @@ const oracle: SceneOracle = (run) => {
   /** The puzzles leave out a no-op of term 1 that all logs have, and count the entries that have no room. */
   function readRow(node: string, log: readonly Entry[]) {
     const words = marks.flatMap((mark) => {
-      if (mark.node !== node) return [];
+      if (mark.node !== node || 'tail' in mark) return [];
       if (mark.type === 'glyph') return mark.glyph;
       return 'text' in mark && mark.text ? mark.text : [];
     });
     const shown = words.slice(words.findLastIndex((word) => word.startsWith(node)) + 1);
-    const lastColumn = run.scene === 'long logs' ? 2 : 1;
+    const lastColumn = run.scene === 'long logs' || run.scene === 'vote' ? 2 : 1;
     const firsts = view.nodes.filter(({ role }) => role === 'server').map((server) => getLog(server)[0]);
     const entries = log.slice(firsts.every((first) => first?.f === 'no-op' && first.term === 1) ? 1 : 0);
     const isSharedTaco = ({ value }: Entry) =>
@@ -73,7 +73,10 @@ const oracle: SceneOracle = (run) => {
     getWriteReasons(run),
     ...logErrors,
     run.result.text.includes('Bob read it') && readValue !== 'pizza' && 'Bob didn’t read the write',
-    getTexts('alice').includes('saved') !== Boolean(saved) && 'Alice is wrong about her answer',
+    // The vote's scene doesn't draw Alice.
+    run.scene !== 'vote' &&
+      getTexts('alice').includes('saved') !== Boolean(saved) &&
+      'Alice is wrong about her answer',
   ];
 };
 

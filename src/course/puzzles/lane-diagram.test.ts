@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ms } from '../author';
+import { bothWays, latency, ms, range, slider } from '../author';
 import type { BreakPuzzle, LivePuzzle } from '../schema/puzzle';
 import { startBreak } from './break';
 import { loadCoursePuzzle, loadSandboxes } from './course-puzzles.fixture';
@@ -7,7 +7,14 @@ import { type LaneDiagram, readLaneDiagram } from './lane-diagram';
 import { parseTry, readTryDiagram } from './live';
 
 const bank = await loadCoursePuzzle<LivePuzzle>('cap', 'rob-the-bank');
-const election = await loadCoursePuzzle<LivePuzzle>('raft', 'leave-no-leader');
+const raft = await loadCoursePuzzle<LivePuzzle>('raft', 'stop-every-election');
+/** With every arrow, and a slider for all links. */
+const election = { ...raft, puzzle: structuredClone(raft.puzzle) };
+for (const arrow of election.puzzle.timeline?.arrows ?? []) arrow.when = [];
+const links = [...bothWays('S1', 'S2', 'S3'), ...bothWays('S2', 'S3')];
+election.puzzle.scenario.knobs = [
+  slider('latency', 'Delay', latency(links), range(300, 1200, 100, 'ms'), { default: 300 }),
+];
 
 const read = ({ puzzle, module }: typeof bank, ...ids: string[]) =>
   readTryDiagram(puzzle, module, parseTry(puzzle, module, ids) ?? []) as LaneDiagram;

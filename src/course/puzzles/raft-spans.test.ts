@@ -8,7 +8,7 @@ import { getLiveResult, judgeTry, parseTry, readTryDiagram } from './live';
 import type { LiveMove } from './live-moves';
 import { isSoundDefence } from './solution';
 
-const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('raft', 'leave-no-leader');
+const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('raft', 'stop-every-election');
 
 function play(...ids: string[]) {
   const moves = parseTry(puzzle, module, ids) as LiveMove[];

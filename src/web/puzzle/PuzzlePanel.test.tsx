@@ -22,7 +22,7 @@ const dilemma = await loadCoursePuzzle('neither', 'exactly-once');
 const extraPizza = await loadCoursePuzzle('network-is-reliable', 'extra-pizza');
 const limited = await loadCoursePuzzle('bulkheads', 'keep-the-orders-going');
 const bank = await loadCoursePuzzle('cap', 'rob-the-bank');
-const election = await loadCoursePuzzle('raft', 'leave-no-leader');
+const election = await loadCoursePuzzle('raft', 'stop-every-election');
 
 let page: Rendered;
 let saved: SavedPlay;

@@ -12,7 +12,7 @@ import { OPENING_BALANCE, PAYOUT } from '../scenarios/puzzles/account';
 import type { ServerState } from '../state';
 import type { RaftDisk, RaftMessages, TermAndVote } from '../types';
 import { describeAccountEvent, findPayee, formatBalance } from './describe-account-event';
-import { drawCornerServer, drawServerMessage, isQuietLink, placeTriangle, TRIANGLE_SIZE } from './triangle';
+import { drawCornerServer, drawServerMessage, SERVER_BODY } from './triangle';
 
 type LinePlace = Pick<Extract<Mark, { type: 'text' }>, 'at' | 'align'>;
 
@@ -169,9 +169,15 @@ function drawCornerPerson(run: SceneRun, node: string, mood: Mood, token: Token)
 
 /** Expects the nodes of `accountScenario`, and one call per client. */
 export const accountScene: Scene = {
-  size: TRIANGLE_SIZE,
-  place: placeTriangle,
-  isQuietLink,
+  size: [416, 304],
+  place: () => ({
+    S1: { at: [208, 94], ...SERVER_BODY },
+    S2: { at: [46, 208], ...SERVER_BODY },
+    S3: { at: [370, 208], ...SERVER_BODY },
+    alice: { at: [30, 44], shape: 'none', size: [48, 48] },
+    bob: { at: [386, 44], shape: 'none', size: [48, 48] },
+  }),
+  isQuietLink: (...ends) => ends.includes('alice') || ends.includes('bob'),
 
   draw: (run) => [
     ...getRoleNodes(run.view, 'server').flatMap((server) => drawServer(run, server)),

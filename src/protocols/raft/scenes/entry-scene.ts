@@ -13,10 +13,12 @@ import { INITIAL_VALUE } from '../state';
 import type { LogEntry, RaftMessages } from '../types';
 import { describeElection, type ServerEvent, toServerEvent } from './describe-election';
 import { drawOutcome, logScene } from './log-scene';
-import { drawSmallServer, getLeaderTone, getTermTone } from './server-marks';
+import { drawSmallServer, drawVote, getLeaderTone, getTermTone } from './server-marks';
 
 const WIDTH = 426;
-const COLUMN_WIDTH = 64;
+const ENTRY_HEIGHT = 58;
+/** Between a log's entries, and around them. */
+const GAP = 3;
 const DISHES = ['pizza', 'sushi', 'taco'] as const;
 
 const getDish = ({ value }: { readonly value: Json }) => DISHES.find((dish) => dish === value);
@@ -25,29 +27,20 @@ const hasEntry = (log: readonly LogEntry[], { index, term }: LogEntry) => log[in
 const isServer = (node: string) => node.startsWith('S');
 
 /** Draws a dish or a no-op above its term, with a tick if it is committed. */
-function drawEntry(node: string, entry: LogEntry, [x, y]: Point, isCommitted: boolean): Mark[] {
+function drawEntry(node: string, entry: LogEntry, [x, y]: Point, width: number, isCommitted: boolean) {
   const glyph = getDish(entry);
   const tone = getTermTone(entry.term);
-  const box = { type: 'token', node, tone, width: COLUMN_WIDTH - 4, size: 15 } as const;
+  const box = { type: 'token', node, tone, width, size: 15 } as const;
   const alt = `stores ${formatEntry(entry)}${isCommitted ? ', committed' : ''}`;
   const marks: Mark[] = [
-    { ...box, at: [x, y], height: 62, look: 'tint' },
-    { ...box, at: [x, y + 21], height: 20, look: 'solid', text: `term ${entry.term}`, alt },
+    { ...box, at: [x, y], height: ENTRY_HEIGHT, look: 'tint' },
+    { ...box, at: [x, y + 20], height: 18, look: 'solid', text: `term ${entry.term}`, alt },
     glyph
-      ? { type: 'glyph', node, at: [x, y - 10], glyph, size: 38 }
-      : { type: 'text', node, at: [x, y - 5], text: 'no-op', size: 14, tone, alt: '' },
+      ? { type: 'glyph', node, at: [x, y - 9], glyph, size: 40 }
+      : { type: 'text', node, at: [x, y - 3], text: 'no-op', size: 15, tone, alt: '' },
   ];
   if (isCommitted)
-    marks.push({
-      ...box,
-      at: [x + 22, y - 23],
-      width: 16,
-      height: 16,
-      size: 14,
-      look: 'solid',
-      text: '✓',
-      alt: '',
-    });
+    marks.push({ type: 'text', node, at: [x + 0.37 * width, y - 20], text: '✓', tone, alt: '' });
   return marks;
 }
 
@@ -73,7 +66,8 @@ function getLogTitle(run: SceneRun, server: NodeView) {
 }
 
 /** Draws the logs in rows, so that entries with the same index stand in one column. */
-function drawLogs(run: SceneRun, servers: readonly NodeView[], columns: number): Mark[] {
+function drawLogs(run: SceneRun, servers: readonly NodeView[], layout: Layout): Mark[] {
+  const { columns = 2, left = 218, getTitle = getLogTitle } = layout;
   const logs = servers.map(getLog);
   const committedIds = new Set(getCommits(run.history).map(({ value }) => getEntryId(value.entry)));
   // An order that every disk had from the start was committed before the run.
@@ -82,31 +76,22 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[], columns: number):
     (entry.f === 'write' && !entry.call && logs.every((log) => hasEntry(log, entry)));
   // The first leader's no-op says nothing once every log has it.
   const skipped = logs.every(([first]) => first?.f === 'no-op' && first.term === 1) ? 1 : 0;
-  const left = WIDTH - columns * COLUMN_WIDTH;
+  const width = WIDTH - GAP - left;
+  const step = (width - GAP) / columns;
   return servers.flatMap((server) => {
     const node = server.id;
     const log = getLog(server).slice(skipped);
     // A longer log shows its first entries, and counts the others in its last column.
     const shown = log.length > columns ? log.slice(0, columns - 1) : log;
-    const y = run.at(node)[1] + 4;
-    const cells = Array.from({ length: columns }, (_, column): Mark[] => {
-      const entry = shown[column];
-      const at: Point = [left + (column + 0.5) * COLUMN_WIDTH, y];
-      if (entry) return drawEntry(node, entry, at, isCommitted(entry));
-      const text = log.length > columns ? `${log.length - shown.length} more` : undefined;
-      return [
-        { type: 'token', node, at, width: COLUMN_WIDTH - 4, height: 60, look: 'ghost', text, size: 14 },
-      ];
-    });
-    const title: Mark = {
-      type: 'text',
-      node,
-      at: [left + 2, y - 40],
-      size: 14,
-      align: 'start',
-      ...getLogTitle(run, server),
-    };
-    return [title, ...cells.flat()];
+    const y = run.at(node)[1] + 6;
+    const getCell = (column: number): Point => [left + GAP / 2 + (column + 0.5) * step, y];
+    const marks: Mark[] = [
+      { type: 'text', node, at: [left + 2, y - 41], size: 14, align: 'start', ...getTitle(run, server) },
+      { type: 'token', node, at: [left + width / 2, y], width, height: ENTRY_HEIGHT + 2 * GAP },
+      ...shown.flatMap((entry, i) => drawEntry(node, entry, getCell(i), step - GAP, isCommitted(entry))),
+    ];
+    const text = `${log.length - shown.length} more`;
+    return shown === log ? marks : [...marks, { type: 'text', node, at: getCell(shown.length), text }];
   });
 }
 
@@ -119,13 +104,12 @@ function drawClient(run: SceneRun, node: string, side: number): Mark[] {
     { type: 'text', node, at: at(node, 0, 31 * side), text: name, size: 14 },
     { type: 'person', node, at: at(node), name, mood, size: 44 },
   ];
-  if (!request) return marks;
+  // A face is enough for waiting, and for Raj, whose order is never the one at stake.
+  if (!request || request.outcome === 'open' || node === 'raj') return marks;
   const outcome = drawOutcome(run, request);
   const text = request.observation?.value === INITIAL_VALUE ? 'no order' : outcome.text;
-  return [
-    ...marks,
-    { type: 'token', node, at: at(node, 11, 53 * side), size: 14, width: 74, height: 22, ...outcome, text },
-  ];
+  const place: Point = at(node, -21, 48 * side);
+  return [...marks, { type: 'text', node, at: place, align: 'start', size: 15, tone: outcome.tone, text }];
 }
 
 function describeReplication({ trigger, name, before, after, previous, state }: ServerEvent): string | null {
@@ -155,24 +139,27 @@ function describeReplication({ trigger, name, before, after, previous, state }: 
 interface Layout {
   readonly height: number;
   /** How many entries of a log have room. */
-  readonly columns: number;
+  readonly columns?: number;
+  /** Where the logs begin. */
+  readonly left?: number;
+  readonly getTitle?: typeof getLogTitle;
   readonly places: Readonly<Record<string, Point>>;
   /** The servers to which each client's links are always drawn. */
-  readonly contacts: Readonly<Record<string, readonly string[]>>;
+  readonly contacts?: Readonly<Record<string, readonly string[]>>;
 }
 
-const createScene = ({ height, columns, places, contacts }: Layout): Scene => ({
-  size: [WIDTH, height],
-  maxBend: 8,
+const createScene = (layout: Layout): Scene => ({
+  size: [WIDTH, layout.height],
+  maxBend: 5,
   place: () =>
     Object.fromEntries(
-      Object.entries(places).map(([node, at]) => [
+      Object.entries(layout.places).map(([node, at]) => [
         node,
         isServer(node) ? { at, shape: 'circle', size: [54, 54] } : { at, shape: 'none', size: [40, 40] },
       ]),
     ),
   isQuietLink: (a, b) =>
-    !(isServer(a) && isServer(b)) && !contacts[a]?.includes(b) && !contacts[b]?.includes(a),
+    !(isServer(a) && isServer(b)) && !layout.contacts?.[a]?.includes(b) && !layout.contacts?.[b]?.includes(a),
 
   draw(run) {
     const servers = getRoleNodes(run.view, 'server');
@@ -180,9 +167,9 @@ const createScene = ({ height, columns, places, contacts }: Layout): Scene => ({
       ...servers.flatMap((server) =>
         drawSmallServer(run, server, getLeaderTone(server), (_, narrow) => narrow),
       ),
-      ...drawLogs(run, servers, columns),
+      ...drawLogs(run, servers, layout),
       ...getRoleNodes(run.view, 'client').flatMap(({ id }) =>
-        drawClient(run, id, Math.sign(run.at(id)[1] - height / 2)),
+        id in layout.places ? drawClient(run, id, Math.sign(run.at(id)[1] - layout.height / 2)) : [],
       ),
     ];
   },
@@ -190,6 +177,7 @@ const createScene = ({ height, columns, places, contacts }: Layout): Scene => ({
   drawMessage(message, run) {
     const { kind, body } = asMessage<RaftMessages>(message);
     const size = 14;
+    if (kind === 'Appended' || (kind === 'answer' && message.to === 'raj')) return null;
     if (kind === 'request' && body.f === 'write') return { glyph: getDish(body), size: 22 };
     if (kind === 'answer' && body.value === INITIAL_VALUE) return { text: 'no order', size };
     if (kind === 'RequestVote') return { text: 'vote?', size };
@@ -206,38 +194,60 @@ const createScene = ({ height, columns, places, contacts }: Layout): Scene => ({
 /** For two orders that play in time. */
 export const shopScene = createScene({
   height: 246,
-  columns: 2,
-  places: { S1: [148, 43], S2: [258, 127], S3: [148, 211], alice: [26, 80], raj: [25, 178] },
-  contacts: { alice: ['S1'], raj: ['S1', 'S3'] },
+  places: { S1: [181, 43], S2: [36, 125], S3: [181, 207], alice: [24, 61], raj: [46, 185] },
+  contacts: { alice: ['S1'], raj: ['S3'] },
 });
 
 /** The same, with Bob beside S1 and Alice beside S2. */
 export const cookScene = createScene({
-  height: 290,
-  columns: 2,
-  places: { S1: [150, 44], S3: [258, 148], S2: [150, 252], bob: [26, 76], alice: [26, 220] },
+  height: 310,
+  places: { S1: [181, 44], S3: [38, 156], S2: [181, 268], bob: [24, 57], alice: [50, 253] },
   contacts: { bob: ['S1'], alice: ['S1', 'S2'] },
 });
 
 export const longLogsScene = createScene({
-  height: 270,
+  height: 290,
   columns: 3,
-  places: { S1: [110, 44], S2: [197, 139], S3: [110, 234], alice: [26, 100], bob: [26, 172] },
+  places: { S1: [181, 44], S2: [38, 146], S3: [181, 248], alice: [24, 61], bob: [44, 228] },
   contacts: { alice: ['S1'], bob: ['S1'] },
 });
+
+const measuredLogsScene = createScene({
+  height: 270,
+  columns: 3,
+  left: 160,
+  places: { S1: [36, 45], S2: [119, 136], S3: [36, 227] },
+  getTitle: (run, server) => ({
+    text: `${server.id}: length ${getLog(server).length}, last term ${getLog(server).at(-1)?.term ?? 0}`,
+    tone: getLogTitle(run, server).tone,
+  }),
+});
+
+/** For a run that ends on S2's vote: the two numbers of each log, and that vote. Its client needs a `host`. */
+export const voteScene: Scene = {
+  ...measuredLogsScene,
+  draw(run) {
+    const marks = measuredLogsScene.draw(run);
+    const last = run.getRecentEntries(100_000).findLast((entry) => entry.type === 'delivered');
+    const message = last && asMessage<RaftMessages>(last);
+    if (message?.kind !== 'Vote' || message.from !== 'S2') return marks;
+    const vote = drawVote(message.body.voteGranted, 20);
+    return [...marks, { ...vote, type: 'token', node: 'S2', at: run.at('S2', 0, 58), tail: run.at('S2') }];
+  },
+};
 
 /** For Breaks, whose messages wait on longer links. Its sentences need `maxEntries: 1`. */
 export const entryScene: Scene = {
   ...createScene({
     height: 300,
-    columns: 2,
-    places: { S1: [114, 44], S2: [258, 153], S3: [114, 262], alice: [26, 68], raj: [26, 232] },
-    contacts: {},
+    left: 224,
+    places: { S1: [180, 44], S2: [38, 151], S3: [180, 258], alice: [24, 61], raj: [24, 238] },
   }),
 
   drawMessage(message, run) {
     const { kind, body } = asMessage<RaftMessages>(message);
     if (kind === 'RequestVote') return { text: `vote ${message.from}?`, size: 15 };
+    if (kind === 'Appended') return logScene.drawMessage(message, run);
     const token = shopScene.drawMessage(message, run);
     return kind === 'AppendEntries' && body.entries.length === 0
       ? { ...token, text: 'same log?', size: 15 }

@@ -1,6 +1,6 @@
-/** The layout of the bank's puzzles: three servers far apart, so that several messages can wait on each link. */
+/** The large servers at the corners of the bank's triangle, and their messages. */
 
-import type { Mark, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { getTermAndVote } from '../disk';
@@ -9,23 +9,7 @@ import type { ServerState } from '../state';
 import type { RaftDisk, RaftMessages } from '../types';
 import { drawRole, drawVote, drawVotes, isCampaigning } from './server-marks';
 
-const CLIENTS = ['alice', 'bob'];
-
-/** One layout serves all screens: under a puzzle's rules, even a phone's stage is wider than it is high. */
-export const TRIANGLE_SIZE: Point = [416, 304];
-
 export const SERVER_BODY = { shape: 'circle', size: [70, 70] } as const;
-const PERSON_BODY = { shape: 'none', size: [48, 48] } as const;
-
-export const placeTriangle: Scene['place'] = () => ({
-  S1: { at: [208, 94], ...SERVER_BODY },
-  S2: { at: [46, 208], ...SERVER_BODY },
-  S3: { at: [370, 208], ...SERVER_BODY },
-  alice: { at: [30, 44], ...PERSON_BODY },
-  bob: { at: [386, 44], ...PERSON_BODY },
-});
-
-export const isQuietLink = (a: string, b: string): boolean => CLIENTS.includes(a) || CLIENTS.includes(b);
 
 /** Draws a server with its term and a candidate's votes. A leader that has been replaced keeps only its crown. */
 export function drawCornerServer(run: SceneRun, server: NodeView): Mark[] {

@@ -111,6 +111,7 @@ export const RETIRED_PUZZLES: Readonly<Record<string, RetiredPuzzle>> = {
     ],
   },
   'leader-without-pizza': { kind: 'live', nodes: ['S1', 'S2', 'S3', 'alice'], slider: [60, 300] },
+  'leave-no-leader': { kind: 'live', nodes: ['S1', 'S2', 'S3'], slider: [300, 1200] },
   'lose-a-sale': { kind: 'live', nodes: ['ann', 'database', 'ben'], slider: [110, 510] },
   'lose-the-cheese': { kind: 'break', par: 6, nodes: ['kim', 'K', 'S', 'sam'] },
   'lose-two-copies': { kind: 'break', par: 4, nodes: ['S1', 'S2', 'S3', 'alice'] },

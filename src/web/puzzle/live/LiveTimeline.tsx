@@ -2,7 +2,7 @@
 
 import { max } from 'd3-array';
 import { useMemo } from 'react';
-import { type FaultBar, listMoveBars } from '#/course/puzzles/fault-bars';
+import { type FaultBar, listMoveBars, listSliderBars } from '#/course/puzzles/fault-bars';
 import { getLatestEdgeUs, getSpan, getStartUs, placeFaults } from '#/course/puzzles/fault-spans';
 import type { LaneDiagram } from '#/course/puzzles/lane-diagram';
 import { readRunDiagram, readTryDiagram } from '#/course/puzzles/live';
@@ -69,7 +69,11 @@ export function LiveTimeline({
     const switchedOff = committedMoves.filter(({ type }) => type === 'off');
     return spec && isTilted ? readTryDiagram(system, module, switchedOff) : undefined;
   }, [spec, isTilted, system, module, committedMoves]);
-  const faults = props.faults ?? listMoveBars(system, module, committedMoves, player.recording.trace);
+  const { trace } = player.recording;
+  const faults = props.faults ?? [
+    ...listSliderBars(system, module, trace),
+    ...listMoveBars(system, module, committedMoves, trace),
+  ];
   const own = usePlayhead(player, stopUs);
   const playhead = useMemo(
     (): Playhead => ({

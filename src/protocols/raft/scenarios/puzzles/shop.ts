@@ -96,6 +96,8 @@ export const shopWithRivals = adapt(createShopWithRaj(0), {
 
 /** S3 led term 1, and no other server got its three entries. S1 leads term 2, and saves two orders. */
 export const shopInSecondTerm = adapt(shop, {
+  scene: 'vote',
+  nodes: shop.nodes.map((node) => (node.id === 'alice' ? { ...node, host: 'S1' } : node)),
   // S3 is the last to time out at first, and the first after its restart.
   seed: 441,
   params: { ...shop.params, writesNoOp: false, electionMaxUs: 300 * ms },
@@ -106,8 +108,8 @@ export const shopInSecondTerm = adapt(shop, {
     alice: { home: 'S1' },
   },
   workload: [sushiAt(240 * ms, 'alice'), orderAt(380 * ms)],
-  tryStartUs: 503 * ms,
-  stop: { atUs: 980 * ms },
+  tryStartUs: 471 * ms,
+  stop: { atUs: 725 * ms },
   playbackUsPerSecond: 50 * ms,
 });
 
