@@ -58,10 +58,12 @@ for (const [name, restorePage] of RESTORES) {
     await expect(puzzleSlider(frame)).toHaveValue('400');
     await button(frame, 'Restart payment').click();
     await skipToResult(frame);
-    await expect(feedback(frame)).toContainText('restarted too late');
+    const faultEnd = frame.getByRole('slider', { name: /: end$/ });
+    await expect(faultEnd).not.toHaveAttribute('aria-valuetext', 'never');
 
     await restorePage(page);
-    await expect(feedback(frame)).toContainText('restarted too late');
+    await expect(faultEnd).not.toHaveAttribute('aria-valuetext', 'never');
+    await expect(feedback(frame)).toContainText('down when the request came');
     await button(frame, /^Remove: /).click();
     await skipToResult(frame);
     await expect(feedback(frame)).toContainText('You win');

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { ms } from '../author';
 import type { LivePuzzle } from '../schema/puzzle';
 import { loadCoursePuzzle, loadCoursePuzzles } from './course-puzzles.fixture';
-import { listMoveBars } from './fault-bars';
+import { listMoveBars, listSliderBars } from './fault-bars';
 import { getLatestEdgeUs, getSpan, placeFaults } from './fault-spans';
-import { judgeTry, parseTry, readTry, setUpTry } from './live';
+import { findSlider, judgeTry, parseTry, readTry, setUpTry } from './live';
 import { getLiveMoveId, isLasting, type LiveMove } from './live-moves';
 import type { LoadedPuzzle } from './solution';
 
@@ -104,4 +104,14 @@ test.each([
   const { puzzle, module } = bank;
   const moves = parse(bank, ids);
   expect(listMoveBars(puzzle, module, moves, []).map(({ label }) => label)).toEqual(labels);
+});
+
+test('gives the cut that a slider makes a bar, apart from the learner’s own faults', async () => {
+  const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('raft-log', 'elect-without-pizza');
+  const listBars = (...ids: string[]) =>
+    listSliderBars(puzzle, module, judgeTry(puzzle, module, parseTry(puzzle, module, ids) ?? []).run.trace);
+  expect(listBars('cut S2 S3')).toEqual([]);
+  expect(listBars('cut S2 S3', `slider ${findSlider(puzzle)?.max}`)).toMatchObject([
+    { label: 'S1–S3 cut', editing: 'none' },
+  ]);
 });

@@ -29,7 +29,7 @@ function describeOutcome(request: RequestRecord | undefined): string {
 }
 
 /** Draws what a client has heard so far. */
-export function drawOutcome(run: SceneRun, request: RequestRecord): Token {
+export function drawOutcome(run: SceneRun, request: RequestRecord): Token & { readonly text: string } {
   if (request.outcome === 'open') return { text: 'waiting', tone: 'waiting' };
   const text = describeOutcome(request);
   if (request.outcome !== 'ok') return { text, tone: 'waiting' };
