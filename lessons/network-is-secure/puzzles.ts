@@ -127,7 +127,7 @@ export default definePuzzles(
         variant: { knobs: { attack: 'impersonate' } },
         failures: [
           say(
-            'Nora took the router’s key for Sam’s. So the router could write a new order, with a correct hash.',
+            'Nora thought the router’s key was Sam’s. So the router could write a new order, with a correct hash.',
             isForged,
             now.params({ usesMac: true }),
           ),

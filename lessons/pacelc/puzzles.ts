@@ -186,7 +186,9 @@ export default definePuzzles(
       ],
       explanations: [
         {
-          ...say('The slow link no longer keeps Leo waiting. Now Ann pays for it, with an old price.'),
+          ...say(
+            'The slow link no longer keeps Leo waiting. But Ann read her copy before the new price reached it.',
+          ),
           keyMoment: readsOldCopy('Ann', 'york', 'New York'),
         },
       ],

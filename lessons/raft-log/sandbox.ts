@@ -105,7 +105,7 @@ export default defineSandbox({
   reasons: [
     ...explainVotes(true, (_, candidate) =>
       say(
-        `${candidate} won without the saved pizza. Bob saw it only because a leader that still had it answered him.`,
+        `${candidate} won without the saved pizza. By luck, Bob’s answer came from a leader that still had it.`,
         ...isBack,
       ),
     ),

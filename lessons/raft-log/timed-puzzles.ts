@@ -171,7 +171,7 @@ export const timedPuzzles = definePuzzles(
     ],
     harderGoal: {
       id: 'harmless-takeover',
-      text: 'Make S3 leader before Raj asks it. Keep the pizza.',
+      text: 'Elect S3 before Raj’s order arrives. Keep the pizza.',
       when: [isSushiSaved, run.inOrder(s3Wins, rajAsks), hasPizza('S3'), not(leaderLacksPizza)],
       system: {
         scenario: createShopWithRaj(670 * ms),

@@ -361,7 +361,7 @@ export const timedPuzzles = definePuzzles(
         variant: { script: [{ at: 2200 * ms, command: crash('S1') }] },
         failures: [
           say(
-            'S2 and S3 timed out too close together, so each had voted for itself before the other asked. How can one ask earlier?',
+            'S2 and S3 timed out too close together, so each voted for itself before it got the other’s request. How can one ask earlier?',
             crowns(0),
             ...isSplit(2),
           ),

@@ -22,7 +22,7 @@ export default {
   },
   start: ['lose phones service from 11000ms to 12200ms'],
   prompt:
-    'These waves cause 150 rejections. Can a link that loses half of the calls help? Drag its purple bar.',
+    'These waves cause 150 rejections. The purple bar loses half of all calls. Where could that help? Drag it.',
   hint: 'A phone whose call is lost retries later than the rest. Which wave would you split, and when does it leave?',
   solution: ['lose phones service from 1900ms to 3100ms'],
   outcomes: [
@@ -31,7 +31,9 @@ export default {
   ],
   explanations: [
     {
-      ...say('Phones whose calls were lost retried later than the rest. So chance split the crowd.'),
+      ...say(
+        'Phones whose calls were lost retried later than the rest. So one big wave became two small ones.',
+      ),
       keyMoment: keyMoment(
         { after: { type: 'sent', kind: 'answer', nth: 18 } },
         'Only half of the wave has arrived, so fewer are rejected.',
@@ -45,7 +47,7 @@ export default {
       run.inOrder(lossEnds, callLeaves),
     ),
     sayTiming(
-      'You split only a smaller wave. The biggest had already left the phones.',
+      'Too late for the biggest wave: its calls leave before the chart shows them. You split a smaller one.',
       run.inOrder(callLeaves, lossBegins),
       run.counts('callsWithoutRoom', { atMost: 149 }),
     ),

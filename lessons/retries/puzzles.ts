@@ -113,7 +113,7 @@ export default definePuzzles(
     explanations: [
       {
         ...say(
-          'The phones restarted together, so they called together. Equal waits then kept them in waves.',
+          'The phones restarted together, so they called together. They also retried together, in waves.',
           run.inOrder({ type: 'restarted', node: 'phones' }, { type: 'sent', kind: 'request' }),
         ),
         keyMoment: allCall,
@@ -127,7 +127,7 @@ export default definePuzzles(
       },
       {
         ...say(
-          'The crash closed every connection, so all phones called together. Equal waits then kept them in waves.',
+          'The crash closed every connection, so all phones called together. They also retried together, in waves.',
           run.inOrder({ type: 'crashed', node: 'service' }, { type: 'sent', kind: 'request', nth: 1 }),
           run.has({ type: 'dropped', kind: 'score' }, 0),
           run.has({ type: 'command', verb: 'rule' }, 0),
@@ -136,7 +136,7 @@ export default definePuzzles(
       },
       {
         ...say(
-          'All phones lost their scores together, so they called together. Equal waits then kept them in waves.',
+          'All phones lost their scores together, so they called together. They also retried together, in waves.',
         ),
         keyMoment: allCall,
       },
@@ -161,7 +161,7 @@ export default definePuzzles(
     title: 'Reconnect 100 phones',
     situation:
       'A service is down for 2 s, and 100 phones call to reconnect. You choose how a phone waits after a failed call.',
-    rules: 'Get all phones back in time, with few calls.',
+    rules: 'Reconnect all phones soon, with few calls.',
     concept: 'Jitter',
     hints: [
       'Phones that wait equally long retry together, and only 25 of them get in.',
@@ -203,7 +203,7 @@ export default definePuzzles(
             now.params({ backoffBaseUs: 0 }),
           ),
           say(
-            'Doubling pushed the waves further apart, but didn’t spread them out. Phones still retry at the same moment.',
+            'Doubling made the pauses longer, but the waves no smaller. Phones still retry at the same moment.',
             breaks(spread.time),
             isGrowing,
           ),
@@ -330,7 +330,7 @@ export default definePuzzles(
     title: 'Bring back the last phone',
     situation:
       'A service is down for 30 s, and 100 phones keep calling it. A phone first waits a random 0 to 2 s, and doubles that range after each failure.',
-    rules: 'Get the last phone back in time, with few calls.',
+    rules: 'Reconnect the last phone soon, with few calls.',
     concept: 'Capped backoff',
     hints: [
       'A waiting phone can’t know that the service is back. How long is its wait by then?',

@@ -110,7 +110,7 @@ export default definePuzzles(
     title: 'Stop the shop for ever',
     situation:
       'Thirty customers each buy a lamp. For each order, one of the shop’s four workers calls Payments and then the warehouse, and waits for their answers.',
-    rules: 'Stop the shop for ever. Each tool’s fault lasts only 2 s.',
+    rules: 'Stop the shop for ever. A crash or a cut lasts only 2 s.',
     concept: 'A call without a timeout',
     hints: [
       'What does a worker do if its answer never comes?',

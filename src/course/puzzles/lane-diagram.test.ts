@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { adapt, bothWays, latency, ms, range } from '../author';
+import { bothWays, latency, ms, range, slider } from '../author';
 import type { BreakPuzzle, LivePuzzle } from '../schema/puzzle';
 import { startBreak } from './break';
 import { loadCoursePuzzle, loadSandboxes } from './course-puzzles.fixture';
@@ -12,9 +12,8 @@ const raft = await loadCoursePuzzle<LivePuzzle>('raft', 'stop-every-election');
 const election = { ...raft, puzzle: structuredClone(raft.puzzle) };
 for (const arrow of election.puzzle.timeline?.arrows ?? []) arrow.when = [];
 const links = [...bothWays('S1', 'S2', 'S3'), ...bothWays('S2', 'S3')];
-election.puzzle.scenario = adapt(election.puzzle.scenario, {
-  name: 'slow-election',
-  knobs: { latency: { bind: latency(links), kind: range(300, 1200, 100, 'ms') } },
+Object.assign(election.puzzle.scenario, {
+  knobs: [slider('latency', 'Delay', latency(links), range(300, 1200, 100, 'ms'), { default: 300 })],
 });
 
 const read = ({ puzzle, module }: typeof bank, ...ids: string[]) =>

@@ -117,7 +117,7 @@ function describeReplication({ trigger, name, before, after, previous, state }: 
   const { kind, body, from } = asMessage<RaftMessages>(trigger);
   if (kind === 'Appended') {
     if (state.role !== 'leader') return `${name} no longer leads, and ignores this answer.`;
-    if (!body.success) return `${name} goes back one entry, and sends that.`;
+    if (!body.success) return `${name} sends the missing entry.`;
     const hasCommitted = state.commitIndex > (previous?.commitIndex ?? 0);
     if (hasCommitted) return `${name} counts two copies.`;
     return body.matchIndex > state.commitIndex

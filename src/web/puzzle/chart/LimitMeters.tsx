@@ -35,9 +35,9 @@ function LimitMeter({ limit, value, hasEnded }: LimitMeterProps) {
   return (
     <span className={cx(styles.meter, toneClass(isMissed ? 'waiting' : 'plain'))} data-part="meter">
       <span>
+        {isMissed && <CloseIcon size={12} />}
         {limit.label}:{/* A screen reader would announce each new value of the focused button. */}
         <b aria-hidden={!hasEnded}> {value === null ? '–' : formatValue(limit, value)}</b>
-        {isMissed && <CloseIcon size={12} />}
       </span>{' '}
       <span>({formatBound(limit)})</span>
       {isJudged && <VisuallyHidden>, {isMet ? 'met' : 'missed'}</VisuallyHidden>}
