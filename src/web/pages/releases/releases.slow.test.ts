@@ -102,6 +102,8 @@ it('replays each linked or saved run exactly, or says what is left out', async (
       "v3-0-0 lab/ puzzle-rob-the-bank, 4 of 4 steps, exact",
       "v3-0-0 lab/ raft-5, 1 of 1 steps, exact",
       "v3-0-0 embed/raft-5/ raft-5, 1 of 1 steps, exact",
+      "v3-1-0-everything lab/ puzzle-rob-the-bank, 2 of 2 steps, exact",
+      "v3-1-0-everything lab/ puzzle-stop-every-election, 2 of 2 steps, exact",
       "v1-0-0 saved cap, 2 of 2 steps, exact",
     ]
   `);
@@ -183,8 +185,10 @@ it.each([
 it.each(Object.entries(progressFiles))(
   'has every puzzle in %s, or a successor for its address',
   (_, text) => {
-    // An attack on a brief's design is saved as `dare/<brief>/<design>`.
-    const ids = Object.keys(JSON.parse(text).puzzles).map((key) => key.replace(/^dare\/([^/]+)\/.*/, '$1'));
+    // An attack on a brief's design is saved as `dare/<brief>/<design>`, and a harder goal as `<puzzle>/<goal>`.
+    const ids = Object.keys(JSON.parse(text).puzzles).map((key) =>
+      key.replace(/^(?:dare\/)?([^/]+)\/.*/, '$1'),
+    );
     expect(ids.filter((id) => !findCurrent(puzzles, id))).toEqual([]);
   },
 );
