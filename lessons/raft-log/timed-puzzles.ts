@@ -177,7 +177,8 @@ export const timedPuzzles = definePuzzles(
         scenario: createShopWithRaj(670 * ms),
         timeline: takeoverTimeline,
         faultDurationUs: 210 * ms,
-        settleUs: 30 * ms,
+        // Enough for S3 to win, wherever the cut falls between two heartbeats.
+        settleUs: 45 * ms,
       },
       start: ['cut S1 S3 from 610ms to 820ms'],
       prompt: 'With this cut, S3 wins too late for Raj’s sushi. Drag the cut along the timeline.',

@@ -78,8 +78,8 @@ function drawProposer(run: SceneRun, proposer: NodeView, index: number): Mark[] 
   const told = request?.outcome === 'ok' ? String(request.observation?.value) : null;
   const isOwn = told === request?.value;
   const answer = `“${told}” is chosen`;
-  const [text, tone] =
-    told === null ? (describeBallot(run, state) ?? []) : ([answer, mark(request, 'ok')] as const);
+  const [text, ownTone] = told === null ? (describeBallot(run, state) ?? []) : ([answer, 'ok'] as const);
+  const tone = ownTone && mark(request, ownTone);
   const isCounting = state?.phase === 'prepare' || state?.phase === 'accept';
   const countLabel = state?.phase === 'prepare' ? 'promises' : 'accepted';
   const acceptors = getRoleNodes(view, 'acceptor');

@@ -82,7 +82,7 @@ function drawProposer(run: SceneRun, proposer: NodeView): Mark[] {
   const answer = `The seat is ${isOwner ? 'mine' : `${owner}’s`}`;
   const text = owner === null ? describeBallot(run, state)?.[0] : answer;
   const proposed = state?.phase === 'accept' && state.proposal ? getNameTone(state.proposal.value) : 'plain';
-  const tone = owner === null ? proposed : mark(request, getNameTone(owner));
+  const tone = mark(request, owner === null ? proposed : getNameTone(owner));
   const isLeft = node === 'ann';
   const marks: (Mark | false)[] = [
     {
