@@ -93,6 +93,12 @@ export default defineSandbox({
     { when: [hasAllPaid], text: 'All 30 paid once, and got a lamp', status: 'ok' },
   ],
   reasons: [
+    // What a crashed shop misses blocks no worker, so the fourth loss isn't the key moment here.
+    say(
+      'The shop restarted with free workers. But without a timeout, lost messages then blocked all four.',
+      isStopped,
+      run.has({ type: 'restarted', node: 'shop' }),
+    ),
     {
       ...say('Without a timeout, all four workers wait for ever. No key or retry can free them.', isStopped),
       keyMoment: losesFourthCall,
