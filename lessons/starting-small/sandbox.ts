@@ -93,11 +93,15 @@ export default defineSandbox({
     { when: [hasAllPaid], text: 'All 30 paid once, and got a lamp', status: 'ok' },
   ],
   reasons: [
-    // What a crashed shop misses blocks no worker, so the fourth loss isn't the key moment here.
+    // A restart frees the workers, and a customer's lost message blocks none. So the fourth loss may not decide.
     say(
-      'The shop restarted with free workers. But without a timeout, lost messages then blocked all four.',
+      'Each worker lost a call to a service, or its answer. Without a timeout, all four wait for ever.',
       isStopped,
-      run.has({ type: 'restarted', node: 'shop' }),
+      anyOf(
+        run.has({ type: 'restarted', node: 'shop' }),
+        run.has({ type: 'dropped', from: 'customers' }),
+        run.has({ type: 'dropped', to: 'customers' }),
+      ),
     ),
     {
       ...say('Without a timeout, all four workers wait for ever. No key or retry can free them.', isStopped),
