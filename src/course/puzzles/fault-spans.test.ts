@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
+import { buildConfig } from '#/engine/scenario/build-config';
 import { ms } from '../author';
 import type { LivePuzzle } from '../schema/puzzle';
 import { loadCoursePuzzle, loadCoursePuzzles } from './course-puzzles.fixture';
 import { listMoveBars, listSliderBars } from './fault-bars';
 import { getLatestEdgeUs, getSpan, placeFaults } from './fault-spans';
-import { findSlider, judgeTry, parseTry, readTry, setUpTry } from './live';
+import { judgeTry, parseTry, readTry, setUpTry } from './live';
 import { getLiveMoveId, isLasting, type LiveMove } from './live-moves';
 import type { LoadedPuzzle } from './solution';
 
@@ -106,12 +107,18 @@ test.each([
   expect(listMoveBars(puzzle, module, moves, []).map(({ label }) => label)).toEqual(labels);
 });
 
-test('gives the cut that a slider makes a bar, apart from the learner’s own faults', async () => {
-  const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('raft-log', 'elect-without-pizza');
-  const listBars = (...ids: string[]) =>
-    listSliderBars(puzzle, module, judgeTry(puzzle, module, parseTry(puzzle, module, ids) ?? []).run.trace);
-  expect(listBars('cut S2 S3')).toEqual([]);
-  expect(listBars('cut S2 S3', `slider ${findSlider(puzzle)?.max}`)).toMatchObject([
-    { label: 'S1–S3 cut', editing: 'none' },
-  ]);
-});
+test.each(['crash S2', 'cut S2 S3', 'cut S1 S3'])(
+  'the bar of a slider’s cut has the slider’s length beside “%s”',
+  async (fault) => {
+    const loaded = await loadCoursePuzzle<LivePuzzle>('raft-log', 'elect-without-pizza');
+    const { puzzle, module } = loaded;
+    function listBars(ids: string) {
+      const { scenario, variant } = setUpTry(puzzle, module, parse(loaded, ids));
+      return listSliderBars(puzzle, module, buildConfig(scenario, module, variant));
+    }
+    expect(listBars(fault)).toEqual([]);
+    expect(listBars(`${fault}, slider 300`)).toEqual([
+      { label: 'S1–S3 cut', span: { fromUs: 310 * ms, toUs: 610 * ms }, editing: 'none', moves: [] },
+    ]);
+  },
+);

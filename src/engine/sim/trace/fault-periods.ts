@@ -2,7 +2,7 @@
 
 import type { Command } from '../faults/command';
 import type { Micros, NodeId } from '../values';
-import type { Entry } from './entry';
+import type { Entry, EntryOf } from './entry';
 
 export interface FaultPeriod {
   readonly kind: 'crash' | 'pause' | 'cut' | 'loss' | 'delay';
@@ -15,8 +15,11 @@ export interface FaultPeriod {
   readonly delayUs: Micros;
 }
 
+/** A script's command, which needn't have been run. */
+type PlannedEntry = Pick<EntryOf<'command'>, 'type' | 'at' | 'node' | 'command' | 'rejection'>;
+
 /** Returns the periods in the order of their starts. Rules that a link has from its configuration aren't among them. */
-export function extractFaultPeriods(entries: readonly Entry[]): FaultPeriod[] {
+export function extractFaultPeriods(entries: readonly (Entry | PlannedEntry)[]): FaultPeriod[] {
   const periods: FaultPeriod[] = [];
   const openPeriods = new Map<string, { to: Micros | null }>();
   function setFault(

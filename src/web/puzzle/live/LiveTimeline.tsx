@@ -69,9 +69,9 @@ export function LiveTimeline({
     const switchedOff = committedMoves.filter(({ type }) => type === 'off');
     return spec && isTilted ? readTryDiagram(system, module, switchedOff) : undefined;
   }, [spec, isTilted, system, module, committedMoves]);
-  const { trace } = player.recording;
+  const { config, trace } = player.recording;
   const faults = props.faults ?? [
-    ...listSliderBars(system, module, trace),
+    ...listSliderBars(system, module, config),
     ...listMoveBars(system, module, committedMoves, trace),
   ];
   const own = usePlayhead(player, stopUs);
