@@ -23,6 +23,7 @@ const isSaleLost = allOf(
   not(run.counts('paid', 30)),
   anyOf(hasAbsentCustomers, run.counts('unanswered', { atLeast: 1 })),
 );
+const missedReceipt = { type: 'dropped', kind: 'receipt', reason: 'receiver down' } as const;
 const isUntested = [...isGreen, not(isCallDisturbed)];
 
 /** Follows the cause of a harm with what the team knows of it. */
@@ -144,10 +145,23 @@ export default defineSandbox({
         'A card was charged, but the shop crashed before it saved that order, so no outbox could help.',
         isParcelLost,
         hasKeys,
+        run.has(missedReceipt),
       ),
       keyMoment: keyMoment(
-        { after: { type: 'dropped', kind: 'receipt', reason: 'receiver down' } },
+        { after: missedReceipt },
         'A card is charged, but the shop is down and saves no order.',
+        isParcelMissing,
+      ),
+    },
+    {
+      ...say(
+        'A card was charged, but the shop crashed before a receipt got through, so it never saved that order.',
+        isParcelLost,
+        hasKeys,
+      ),
+      keyMoment: keyMoment(
+        { after: { type: 'crashed', node: 'shop' } },
+        'The shop crashes, and forgets each order without a receipt.',
         isParcelMissing,
       ),
     },
