@@ -23,6 +23,10 @@ test('a new user completes the first lesson offline after one visit', { tag: '@f
     /learn\/neither\/ \(|ERR_CONNECTION_REFUSED$/,
     'lesson pages try the network before the cache',
   );
+  monitor.allow(
+    /A ServiceWorker intercepted the request and encountered an unexpected error/,
+    'Firefox says this when a navigation cancels a request. A missing file gets another error',
+  );
   const input = pointerDriver(page);
   await completeLesson(page, input);
   await expectProgressRestored(page);
