@@ -1,5 +1,7 @@
 /** Formats numbers, lists and words for sentences in British English. */
 
+import { second } from './units';
+
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Adds thousands separators: "1240.25" becomes "1,240.25". */
@@ -19,7 +21,9 @@ export const formatTimes = (count: number): string => ['once', 'twice'][count - 
 export const formatPercent = (fraction: number, decimals = 0): string =>
   `${Number((fraction * 100).toFixed(decimals))} %`;
 
-const [MINUTE_US, HOUR_US, DAY_US] = [60_000_000, 3_600_000_000, 86_400_000_000];
+const MINUTE_US = 60 * second;
+const HOUR_US = 60 * MINUTE_US;
+const DAY_US = 24 * HOUR_US;
 const YEAR_US = 365 * DAY_US;
 /** Longer times are hard to read in seconds. */
 const MAX_SECONDS_US = 5 * MINUTE_US;
@@ -28,7 +32,7 @@ const MAX_SECONDS_US = 5 * MINUTE_US;
 export function formatDuration(us: number): string {
   const round = (unitUs: number) => Math.round(us / (unitUs / 10)) / 10;
   if (us < 999_500) return `${Math.round(us / 1000)} ms`;
-  if (us < MAX_SECONDS_US) return `${round(1_000_000)} s`;
+  if (us < MAX_SECONDS_US) return `${round(second)} s`;
   if (us < 2 * HOUR_US) return `${round(MINUTE_US)} min`;
   if (us < 2 * DAY_US) return `${round(HOUR_US)} h`;
   return us < 2 * YEAR_US ? `${round(DAY_US)} days` : `${round(YEAR_US)} years`;

@@ -2,6 +2,7 @@ import type { Reasons } from '#/course/results/check-reason.fixture';
 import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import { isAbout } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+import { second } from '#/engine/units';
 
 const BURNT_AT_US = 90_000_000;
 const DONE_AT_US = 80_000_000;
@@ -55,7 +56,7 @@ const oracle: SceneOracle = (run) => {
     reasons,
     run.checkNumbers({ burnt: Number(isBurnt) }),
     run.result.status === 'ok' && takenOutAt === undefined && 'the pizza was never taken out',
-    seenAt !== undefined && run.checkNumbers({ late: Math.round((seenAt - DONE_AT_US) / 1e6) }),
+    seenAt !== undefined && run.checkNumbers({ late: Math.round((seenAt - DONE_AT_US) / second) }),
     (oven?.type === 'glyph' && oven.glyph === 'burnt-pizza') !== isBurnt && 'the oven shows another pizza',
     getTexts('tablet').includes('Take it out') !== (seenAt !== undefined && !(isBurnt && takenOutAt)) &&
       'Sam’s bubble is wrong',

@@ -11,6 +11,7 @@ import { scoreLessons } from '#/course/verify/score-lessons';
 import type { ItemResult } from '#/course/verify/verification-result';
 import { SimulationError } from '#/engine/sim';
 import { formatPercent } from '#/engine/text';
+import { second } from '#/engine/units';
 import {
   type ConfigureCommand,
   createShardOption,
@@ -116,5 +117,5 @@ async function verifyAndCache(lesson: RawLesson, cache: VerificationCache): Prom
   const results = await verifyRawLesson(lesson);
   cache.set(lesson, results);
   const { user, system } = process.cpuUsage(startUsage);
-  return results.map((result, i) => (i === 0 ? { ...result, cpuSeconds: (user + system) / 1e6 } : result));
+  return results.map((result, i) => (i === 0 ? { ...result, cpuSeconds: (user + system) / second } : result));
 }

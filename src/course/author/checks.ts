@@ -1,7 +1,7 @@
 /** Builders for checks: assertions about a finished run, used by claims, options and puzzles. */
 
 import type { Authored } from '#/engine/scenario/builders/authored';
-import { second } from '#/engine/scenario/builders/units';
+import { second } from '#/engine/units';
 import type { Check } from '../schema/claim';
 
 type CheckWith<Key extends string> = Authored<Extract<Check, Record<Key, unknown>>>;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Scenario, scenario } from '#/engine/scenario/schema/scenario';
+import { second } from '#/engine/units';
 import { loadProtocol } from '#/protocols/load-protocol';
 import registerData from '#/protocols/register/scenarios/register';
 import { ScenarioRunner } from '../verify/scenario-runner';
@@ -34,7 +35,7 @@ describe('getQuestionHistory', () => {
 
   it('rejects more than twelve operations', () => {
     const tooManyCalls = Array.from({ length: 13 }, (_, i) => ({
-      at: i * 1_000_000,
+      at: i * second,
       node: 'bob',
       op: { f: 'read' },
     }));

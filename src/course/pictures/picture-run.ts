@@ -7,7 +7,6 @@ import { createSubjectMatcher } from '#/engine/results/findings';
 import { getResult, type Result, type Status } from '#/engine/results/result';
 import { type FinishedRun, runToEnd } from '#/engine/runs/finished-run';
 import type { Variant as AuthoredVariant } from '#/engine/scenario/builders/authored';
-import { second } from '#/engine/scenario/builders/units';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import { formatIssues } from '#/engine/scenario/schema/format-issues';
 import { type Variant, variant as variantSchema } from '#/engine/scenario/schema/scenario';
@@ -30,6 +29,7 @@ import {
   type View,
 } from '#/engine/sim';
 import { isHistoryEntry } from '#/engine/sim/trace/run-history';
+import { second } from '#/engine/units';
 import type { ScenarioRunner } from '../verify/scenario-runner';
 import type { Tone } from './computed-picture';
 

@@ -4,6 +4,7 @@ import { range, sum } from 'd3-array';
 import type { Metrics } from '#/engine/metrics/buckets';
 import { computeMeasure } from '#/engine/metrics/totals';
 import { extractHistory, type HistoryEvent, type Micros, type NodeId, type RunHistory } from '#/engine/sim';
+import { second } from '#/engine/units';
 import type { Chart } from '../schema/puzzle';
 
 export interface Bar {
@@ -72,7 +73,7 @@ function listBacklog({ requests }: RunHistory, startUs: Micros): ChartData['line
 function listArrivals(node: string, metrics: Metrics, startUs: Micros, stepUs: Micros): ChartData['line'] {
   return range(startUs, metrics.buckets.at(-1)?.toUs ?? 0, stepUs).map((fromUs) => {
     const rate = computeMeasure(metrics, 'rate', fromUs, fromUs + stepUs, node as NodeId) ?? 0;
-    return [fromUs - startUs, Math.round((rate * stepUs) / 1_000_000)];
+    return [fromUs - startUs, Math.round((rate * stepUs) / second)];
   });
 }
 

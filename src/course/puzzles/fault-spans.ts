@@ -4,6 +4,7 @@ import { max } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Micros } from '#/engine/sim';
+import { second } from '#/engine/units';
 import type { LiveSystem } from '../schema/sandbox';
 import {
   type Fault,
@@ -15,7 +16,6 @@ import {
   toCommands,
 } from './live-moves';
 
-const SECOND_US = 1_000_000;
 /** Bounds the time to simulate a try: no fault begins or ends later than this many settling times after the run. */
 const MAX_EXTENSIONS = 3;
 
@@ -26,7 +26,7 @@ export const getStartUs = ({ tryStartUs = 0 }: Scenario): Micros => tryStartUs;
  * @param longestUs Chooses the unit, which is the same along an axis.
  */
 export const formatAxisTime = (us: Micros, longestUs: Micros = us): string =>
-  longestUs < SECOND_US ? `${Number((us / 1000).toFixed(1))} ms` : `${Number((us / SECOND_US).toFixed(2))} s`;
+  longestUs < second ? `${Number((us / 1000).toFixed(1))} ms` : `${Number((us / second).toFixed(2))} s`;
 
 /** Formats the time between two events, for use before "before" or "after": "470 ms", or "just". */
 export const formatGap = (us: Micros): string =>
@@ -89,8 +89,8 @@ export function areOverlapping(
 ): boolean {
   if (getTargetKey(a) !== getTargetKey(b)) return false;
   if (!isLasting(a) || !isLasting(b)) return true;
-  const [first, second] = [getSpan(system, moves, a), getSpan(system, moves, b)];
-  return first.fromUs <= (second.toUs ?? Infinity) && second.fromUs <= (first.toUs ?? Infinity);
+  const [spanA, spanB] = [getSpan(system, moves, a), getSpan(system, moves, b)];
+  return spanA.fromUs <= (spanB.toUs ?? Infinity) && spanB.fromUs <= (spanA.toUs ?? Infinity);
 }
 
 /**
@@ -106,7 +106,7 @@ export function getExtensionUs(
   if (lastEdgeUs === undefined) return 0;
   const extensionUs = Math.max(0, lastEdgeUs + getSettleUs(system) - system.scenario.stop.atUs);
   // Load is measured in whole buckets, which a second is a multiple of.
-  return module.meter ? Math.ceil(extensionUs / SECOND_US) * SECOND_US : extensionUs;
+  return module.meter ? Math.ceil(extensionUs / second) * second : extensionUs;
 }
 
 /**

@@ -1,10 +1,10 @@
 import type { Json } from '#/engine/sim';
+import { second } from '#/engine/units';
 import type { Reasons } from './check-reason.fixture';
 import { getAbsenceReasons, isTrueFault } from './common-reasons.fixture';
 import type { SceneOracle, ShownRun } from './scene-oracle.fixture';
 
 const WINDOW_US = 2_000_000;
-const SECOND_US = 1_000_000;
 
 /** Lists the outcomes of the calls that ended after a time. */
 const listOutcomes = ({ history }: ShownRun, since: number) =>
@@ -26,8 +26,8 @@ function checkUserCounts(run: ShownRun): (string | false)[] {
     if (item.record.kind === 'response') startTimes.delete(item.record.id);
   }
   const isRate = params.callsPerSecond !== 0;
-  const served = listOutcomes(run, isRate ? view.at - SECOND_US : -1).filter((outcome) => outcome === 'ok');
-  const isOverdue = [...startTimes.values()].some((at) => at <= view.at - SECOND_US / 2);
+  const served = listOutcomes(run, isRate ? view.at - second : -1).filter((outcome) => outcome === 'ok');
+  const isOverdue = [...startTimes.values()].some((at) => at <= view.at - second / 2);
   const expected = ['Users', `served ${served.length}${isRate ? '/s' : ''}`];
   if (isOverdue) expected.push(`${startTimes.size} waiting`);
   const shown = run.getTexts('users').join(', ');

@@ -4,6 +4,7 @@
  */
 
 import { formatNumber } from '#/engine/text';
+import { second } from '#/engine/units';
 import type { Load } from './buckets';
 
 /** Counts the values that are at most `value`, by binary search. */
@@ -64,7 +65,7 @@ export interface Measure {
 
 const ratio = (part: number, total: number): number | null => (total === 0 ? null : part / total);
 const perSecond = (count: number, { spanUs }: Load): number | null =>
-  spanUs === 0 ? null : (count * 1_000_000) / spanUs;
+  spanUs === 0 ? null : (count * second) / spanUs;
 
 function createPercentileMeasure(perMille: number): Measure {
   const compute = ({ latencyLists }: Load): number | null => {

@@ -4,6 +4,7 @@ import { formatMeasure } from '#/engine/metrics/measures';
 import type { Check } from '#/engine/scenario/schema/check';
 import { canonicalJson, type Json } from '#/engine/sim';
 import { capitalize, formatList, formatTimes } from '#/engine/text';
+import { second } from '#/engine/units';
 
 type CheckWith<K extends string> = Extract<Check, Record<K, unknown>>;
 type Pattern = CheckWith<'count'>['count'];
@@ -181,5 +182,5 @@ function formatMeasureCheck({ atLeast, atMost, from, measure, node, to }: CheckW
     atMost === undefined ? '' : `at most ${formatMeasure(measure, atMost)}`,
   ].filter((part) => part !== '');
   const location = node === undefined ? '' : ` at ${node}`;
-  return `${measure}${location} from ${from / 1e6} to ${to / 1e6} s: ${bounds.join(' and ')}`;
+  return `${measure}${location} from ${from / second} to ${to / second} s: ${bounds.join(' and ')}`;
 }

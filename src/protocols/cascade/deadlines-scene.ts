@@ -7,6 +7,7 @@ import type { Mark, Mood, QueueMark, Scene, SceneRun, SceneTone, Token } from '#
 import { getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import type { NodeView, View } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
+import { second } from '#/engine/units';
 import { ANSWER, drawNote, drawText, ERROR, REQUEST } from '../service/load-marks';
 import { GOODPUT_WINDOW_US, toPercent } from '../service/traffic-spec';
 import { listEndedCalls } from './draw-users';
@@ -98,7 +99,7 @@ function drawQueueLabels({ view }: SceneRun): Mark[] {
       drawLabel(
         right - 6,
         -38,
-        `oldest: ${(waitedUs / 1_000_000).toFixed(1)} s`,
+        `oldest: ${(waitedUs / second).toFixed(1)} s`,
         waitedUs > userTimeoutUs ? 'waiting' : 'plain',
       ),
     queue.length === 0 && drawNote(node, [right, y + 38], 'empty', { align: 'end' }),

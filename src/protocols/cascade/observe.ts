@@ -2,6 +2,7 @@
 
 import { getNodeState } from '#/engine/contracts/selectors';
 import type { NodeView, View } from '#/engine/sim';
+import { second } from '#/engine/units';
 import type { ClientState } from './client';
 import type { Job, TierState } from './tier';
 import type { CascadeParams } from './types';
@@ -12,7 +13,7 @@ export const getCapacity = (
   { databaseWorkers, databaseWorkUs, slowdown }: CascadeParams,
 ): number =>
   node.status === 'running'
-    ? Math.round((databaseWorkers * 1_000_000) / (databaseWorkUs * slowdown * node.slowdown))
+    ? Math.round((databaseWorkers * second) / (databaseWorkUs * slowdown * node.slowdown))
     : 0;
 
 /** Returns whether every caller of a job, up to the user, is still waiting for it. */

@@ -1,13 +1,12 @@
 /** Runs a cascade whose database is temporarily three times slower. */
 
 import { Simulation, type SimulationConfig } from '#/engine/sim';
+import { second } from '#/engine/units';
 import { requireState } from '../meter.fixture';
 import { findBrokenLaws } from './accounting.fixture';
 import { createChainConfig } from './chain.fixture';
 import type { ClientState } from './client';
 import { cascade } from './index';
-
-const SECOND_US = 1_000_000;
 
 interface SlowdownOptions {
   readonly params: NonNullable<SimulationConfig['params']>;
@@ -24,18 +23,18 @@ interface SlowdownOptions {
  */
 export function measureGoodput({ params, seed, fromS, toS, untilS }: SlowdownOptions) {
   const script = [
-    [fromS * SECOND_US, { verb: 'set', param: 'slowdown', value: 3 }],
-    [toS * SECOND_US, { verb: 'set', param: 'slowdown', value: 1 }],
+    [fromS * second, { verb: 'set', param: 'slowdown', value: 3 }],
+    [toS * second, { verb: 'set', param: 'slowdown', value: 1 }],
   ] as const;
   const simulation = new Simulation(
-    createChainConfig({ params, script, seed, untilUs: untilS * SECOND_US }),
+    createChainConfig({ params, script, seed, untilUs: untilS * second }),
     cascade.protocol,
     {
       trace: null,
     },
   );
   const countAnsweredAt = (atS: number): number => {
-    simulation.run(atS * SECOND_US);
+    simulation.run(atS * second);
     return requireState<ClientState>(simulation.view().nodes[0]).answered;
   };
   const before = countAnsweredAt(fromS) / fromS;

@@ -1,6 +1,7 @@
 /** Helpers for comparing a single tier, which is an M/M/c queue, with queueing theory. */
 
 import { nodeId, Simulation, type SimulationConfig } from '#/engine/sim';
+import { second } from '#/engine/units';
 import { CountingListener, requireState } from '../meter.fixture';
 import { cascade } from './index';
 import { createCascadeMeter } from './meter';
@@ -65,7 +66,7 @@ export function simulateQueue(
     ],
     links: [{ between: [users, tier], rules: { latency: { profile: 'constant', us: 0 } } }],
     params: {
-      callsPerSecond: 1_000_000 / interarrivalUs,
+      callsPerSecond: second / interarrivalUs,
       databaseWorkUs: workUs,
       databaseWorkers: workers,
       workDistribution,

@@ -7,18 +7,18 @@ import { getActionCommands } from '#/engine/scenario/action-commands';
 import { getFaultCommands, type NodeFault, type TimedCommand } from '#/engine/scenario/faults';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
+import { second } from '#/engine/units';
 import { cascade } from '.';
 import fourTiers from './scenarios/cascading';
 import shortSlowdown from './scenarios/short-slowdown';
 import chainOfServices from './scenarios/timeouts';
 
-const SECOND_US = 1_000_000;
 const [users, web] = [nodeId('users'), nodeId('web')];
 
 const createScenario = (fields: object) =>
   schema.parse({
     ...fields,
-    faultDefaults: { atUs: 10 * SECOND_US, downtimeUs: 2 * SECOND_US, delayUs: SECOND_US },
+    faultDefaults: { atUs: 10 * second, downtimeUs: 2 * second, delayUs: second },
   }) as Scenario;
 
 function describeRun(scenario: Scenario, variant: Variant, commands: readonly TimedCommand[] = []): string {
@@ -31,16 +31,16 @@ describe('goodput', () => {
   // The database is slow from 2 s to 5 s.
   const scenario = createScenario({
     ...fourTiers,
-    script: [{ ...fourTiers.script?.[0], at: 2 * SECOND_US, durationUs: 3 * SECOND_US }],
-    stop: { atUs: 16 * SECOND_US },
+    script: [{ ...fourTiers.script?.[0], at: 2 * second, durationUs: 3 * second }],
+    stop: { atUs: 16 * second },
     runLength: 'fixed',
   });
   const neverSlow = { knobs: { slowdown: 1 } };
   const fault = (node: string, kind: NodeFault, at?: number) =>
     getFaultCommands(scenario, nodeId(node), kind, at);
   const pause: TimedCommand[] = [
-    { at: SECOND_US, command: { verb: 'pause', node: users } },
-    { at: 4 * SECOND_US, command: { verb: 'resume', node: users } },
+    { at: second, command: { verb: 'pause', node: users } },
+    { at: 4 * second, command: { verb: 'resume', node: users } },
   ];
 
   it.each<[string, Variant, readonly TimedCommand[], RegExp]>([
@@ -68,15 +68,10 @@ describe('goodput', () => {
     [
       'a restarted tier',
       neverSlow,
-      fault('web', 'restart', 5 * SECOND_US),
+      fault('web', 'restart', 5 * second),
       /^degraded: Everybody gets an answer again\./,
     ],
-    [
-      'calls that hang',
-      neverSlow,
-      fault('web', 'crash', 15 * SECOND_US),
-      /^degraded: \d+ calls are waiting\./,
-    ],
+    ['calls that hang', neverSlow, fault('web', 'crash', 15 * second), /^degraded: \d+ calls are waiting\./],
     [
       'calls that hang within their deadline',
       { knobs: { slowdown: 1, rate: 10, 'user-retries': 4 } },
@@ -103,7 +98,7 @@ describe('goodput', () => {
     ],
     ['a crash', 14, {}, fault('stock', 'crash'), 'Stock is down, and every call needs it.'],
   ])('blames %s before the end of a run', (_, seconds, variant, commands, why) => {
-    const shortened = { ...scenario, stop: { atUs: seconds * SECOND_US }, gracePeriodUs: 0 };
+    const shortened = { ...scenario, stop: { atUs: seconds * second }, gracePeriodUs: 0 };
     const run = simulateFullRun(shortened, cascade, variant, commands);
     expect(getResult(shortened, cascade, run, false).why).toBe(why);
   });
@@ -112,7 +107,7 @@ describe('goodput', () => {
     ['database', 'crash'],
     ['orders', 'partition'],
   ] as const)('shows that an overload outlasts a fault (%s, %s) only in the repaired run', (node, kind) => {
-    const commands = fault(node, kind, 3 * SECOND_US);
+    const commands = fault(node, kind, 3 * second);
     expect(describeRun(scenario, {}, commands)).toMatch(/^degraded: Every call now fails.* and see\.$/);
     expect(judgeWithRepair({ ...scenario, runLength: undefined }, cascade, {}, commands)).toMatchObject({
       isRepaired: true,
@@ -127,9 +122,9 @@ describe('goodput', () => {
     'foretells whether a storm ends, if the database handles %i requests per second',
     (rate, early, late) => {
       const shop = { arrivals: 'open', callsPerSecond: 30, workers: 24, queueCapacity: 30 };
-      const variant = { params: { ...shop, databaseWorkUs: Math.round(SECOND_US / rate) } };
+      const variant = { params: { ...shop, databaseWorkUs: Math.round(second / rate) } };
       const stopAt = (seconds: number) =>
-        createScenario({ ...shortSlowdown, stop: { atUs: seconds * SECOND_US } });
+        createScenario({ ...shortSlowdown, stop: { atUs: seconds * second } });
       expect(describeRun(stopAt(12), variant)).toMatch(early);
       expect(describeRun(stopAt(40), variant)).toMatch(late);
     },
@@ -138,7 +133,7 @@ describe('goodput', () => {
   it('counts shed calls as failed, and keeps the rate of calls', () => {
     const commands = scenario.actions
       .flatMap((action) => getActionCommands(action))
-      .map(({ afterUs, command }) => ({ at: SECOND_US + afterUs, command }));
+      .map(({ afterUs, command }) => ({ at: second + afterUs, command }));
     const run = simulateFullRun(scenario, cascade, { knobs: { slowdown: 1, rate: 20 } }, commands);
     expect(run.view.params.callsPerSecond).toBe(20);
     expect(getResult(scenario, cascade, run).requests.failed).toBeGreaterThan(70);
@@ -147,7 +142,7 @@ describe('goodput', () => {
   it('counts a single call once, and tells its error from a timeout', () => {
     const oneCall: Variant = {
       knobs: { rate: 0, slowdown: 1 },
-      workload: [{ at: SECOND_US, node: users, op: { f: 'call' } }],
+      workload: [{ at: second, node: users, op: { f: 'call' } }],
     };
     expect(describeRun(scenario, oneCall, fault('database', 'partition', 0))).toMatch(
       /^degraded: 1 call, and 27 requests to the database\. Database is cut off/,

@@ -9,6 +9,7 @@ import { getNodeState, getRoleNodes, getRoleStates, getRunParams } from '#/engin
 import type { RunSnapshot, Spec } from '#/engine/contracts/spec';
 import type { RequestRecord, View } from '#/engine/sim';
 import { capitalize, formatCount, formatDuration } from '#/engine/text';
+import { second } from '#/engine/units';
 import {
   defineTrafficSpec,
   describeAbsence,
@@ -25,9 +26,8 @@ import { getCapacity, isAwaited } from './observe';
 import { SLOWDOWN_EFFECT, type TierState } from './tier';
 import type { CascadeParams } from './types';
 
-const SECOND_US = 1_000_000;
 /** Traffic is stalled if this many calls wait, and none has been answered for this long. */
-export const STALL = { calls: 10, durationUs: SECOND_US / 2 };
+export const STALL = { calls: 10, durationUs: second / 2 };
 
 const requests: Spec['requests'] = {
   noun: ['call', 'calls'],
@@ -192,7 +192,7 @@ function explainAllFailures(run: RunSnapshot): string | null {
   const { view, shortfall, effects } = run;
   const params = getRunParams<CascadeParams>(view);
   const isOverloaded =
-    params.callsPerSecond * params.databaseWorkUs * params.slowdown > params.databaseWorkers * SECOND_US;
+    params.callsPerSecond * params.databaseWorkUs * params.slowdown > params.databaseWorkers * second;
   const slowFrom = effects.find(({ name }) => name === SLOWDOWN_EFFECT)?.at ?? Number.POSITIVE_INFINITY;
   const fullQueueUs =
     ((params.queueCapacity + 1) * params.databaseWorkUs * params.slowdown) / params.databaseWorkers;
@@ -204,14 +204,16 @@ function explainAllFailures(run: RunSnapshot): string | null {
     return findChainFault(run, call, isDelayFatal ? 0 : params.userTimeoutUs / 2);
   });
   const backlog = params.slowdown > 1 ? 'the slow database couldn’t keep up' : null;
-  const [first, second] = rankCauses(faults.map((fault) => (fault ? describeFault(run, fault) : backlog)));
-  if (!first) return null;
-  if (second) return formatCauses(first, second);
+  const [cause, otherCause] = rankCauses(
+    faults.map((fault) => (fault ? describeFault(run, fault) : backlog)),
+  );
+  if (!cause) return null;
+  if (otherCause) return formatCauses(cause, otherCause);
   const isFlowing = view.nodes.every(({ status }) => status === 'running');
   if (2 * faults.filter(Boolean).length < faults.length)
-    return (isFlowing ? explainQueue(view) : null) ?? formatCauses(first);
-  if (backlog && isOverloaded && slowFrom < view.at) return formatCauses(first, backlog);
-  return `${capitalize(first)}, so calls ran out of time.`;
+    return (isFlowing ? explainQueue(view) : null) ?? formatCauses(cause);
+  if (backlog && isOverloaded && slowFrom < view.at) return formatCauses(cause, backlog);
+  return `${capitalize(cause)}, so calls ran out of time.`;
 }
 
 /** While there is another fault, the database's speed would be a misleading explanation. */
@@ -287,7 +289,7 @@ export const utilizationSpec = defineTrafficSpec({
   measure: (run) => ({
     ...measureActiveFaults(run.view),
     ...measureDatabase(run.view),
-    'seconds that users wait': getRunParams<CascadeParams>(run.view).userTimeoutUs / SECOND_US,
+    'seconds that users wait': getRunParams<CascadeParams>(run.view).userTimeoutUs / second,
     serviceFailure: findTierOverload(run),
     'per cent served now': getServedPercent(countRecentCalls(run)),
     why: run.hasEnded ? explainAllFailures(run) : null,

@@ -20,6 +20,7 @@ import {
 } from '#/engine/contracts/spec';
 import type { Effect, RequestRecord, View } from '#/engine/sim';
 import { capitalize, formatCount, formatDuration } from '#/engine/text';
+import { second } from '#/engine/units';
 import type { BusyShopState } from './busy-shop';
 import { findCauses } from './busy-shop-causes';
 import { formatCustomer } from './crowd';
@@ -35,9 +36,8 @@ const getOrdersInTransit = ({ messages }: View): readonly Order[] =>
     .map((message) => asMessage<CheckoutMessages>(message))
     .flatMap(({ kind, body }) => (kind === 'ship' ? [body] : []));
 
-const SECOND_US = 1_000_000;
 /** After this time, the check of each order counts a parcel as missing, even if the shop is still trying. */
-export const PARCEL_DEADLINE_US = 4 * SECOND_US;
+export const PARCEL_DEADLINE_US = 4 * second;
 
 /** The safeguards that count toward `safeguards`: all except `metrics`. */
 const COUNTED_SAFEGUARDS: readonly Safeguard[] = ['timeouts', 'deduplicates', 'breaker', 'outbox', 'review'];
@@ -52,8 +52,8 @@ function countByCustomer(orders: readonly { readonly value: Order }[]): Readonly
 function countOutageSeconds(purchases: readonly RequestRecord[]): number {
   const balances = new Map<number, number>();
   for (const { startedAt, outcome } of purchases) {
-    const second = Math.floor(startedAt / SECOND_US);
-    balances.set(second, (balances.get(second) ?? 0) + (outcome === 'ok' ? 1 : -1));
+    const bucket = Math.floor(startedAt / second);
+    balances.set(bucket, (balances.get(bucket) ?? 0) + (outcome === 'ok' ? 1 : -1));
   }
   return [...balances.values()].filter((balance) => balance < 0).length;
 }

@@ -1,6 +1,7 @@
 /** The only client, which also manages failovers. It places orders, and replaces a primary that is silent. */
 
 import type { NodeId } from '#/engine/sim';
+import { second } from '#/engine/units';
 import type {
   DatabaseStatus,
   FailoverContext,
@@ -48,7 +49,7 @@ function placeOrder(ctx: FailoverContext, state: ShopState): void {
   sendOrders(ctx, [id]);
   if (state.pending.length === 1) resetTimeout(ctx, state);
   // Rounding the times rather than the interval keeps the rate exact.
-  const getTimeUs = (count: number) => Math.round((count * 1_000_000) / ctx.params.ordersPerSecond);
+  const getTimeUs = (count: number) => Math.round((count * second) / ctx.params.ordersPerSecond);
   if (id < getOrderCount(ctx.params)) ctx.after('next order', getTimeUs(id) - getTimeUs(id - 1));
 }
 

@@ -1,6 +1,7 @@
 /** The words for the messages, operations, disk writes and timers of live updates. */
 
 import { defineLabels, formatOperand, reply, withOperand } from '#/engine/contracts/labels';
+import { second } from '#/engine/units';
 import type { UpdateDisk, UpdateMessages } from './types';
 
 function formatUpdate({ isNew, text, sequenceNumber }: UpdateMessages['change']): string | null {
@@ -15,7 +16,7 @@ export const updateLabels = defineLabels<UpdateMessages, UpdateDisk>({
   messages: {
     picture: {
       noun: 'picture',
-      text: ({ text, at }) => `${text?.split(' ').at(-1) ?? 'picture'} at ${Math.floor(at / 1_000_000)} s`,
+      text: ({ text, at }) => `${text?.split(' ').at(-1) ?? 'picture'} at ${Math.floor(at / second)} s`,
     },
     'take out': reply('take it out'),
     question: { noun: 'poll', text: 'any news?' },

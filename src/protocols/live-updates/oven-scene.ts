@@ -2,6 +2,7 @@
 
 import type { GlyphName, Mark, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
+import { second } from '#/engine/units';
 import type { ScreenState } from './roles';
 import { measureOven, type OvenFacts } from './spec';
 import type { UpdateMessages } from './types';
@@ -18,7 +19,7 @@ const PIZZAS: Readonly<Record<string, GlyphName>> = {
   'pizza burnt': 'burnt-pizza',
 };
 
-const formatSeconds = (us: number): string => `${Math.floor(us / 1_000_000)} s`;
+const formatSeconds = (us: number): string => `${Math.floor(us / second)} s`;
 
 /** The pizza is ground truth, so it doesn't fade when the camera is down. */
 function drawOven(run: SceneRun, { isBurnt, isTakenOut, isDone, pizza, takenOutSecond }: OvenFacts): Mark[] {
@@ -88,7 +89,7 @@ function drawTablet(run: SceneRun, { screen, sighting, isBurnt, isTakenOut }: Ov
 function drawLink({ view }: SceneRun, { picture, bandwidth, missing }: OvenFacts): Mark[] {
   const inFlight = view.messages.filter(({ kind }) => kind === 'picture').length;
   // A delay keeps one more picture on its way for each second, but those aren't in a queue.
-  const queued = inFlight - Math.ceil((view.links[0]?.rules.delayUs ?? 0) / 1_000_000);
+  const queued = inFlight - Math.ceil((view.links[0]?.rules.delayUs ?? 0) / second);
   const backlog = queued > 2 ? queued : 0;
   const sent = view.nodes[0]?.status === 'running' ? picture : 0;
   const carried = view.links[0]?.cut ? 0 : bandwidth;

@@ -4,6 +4,7 @@
  */
 
 import type { Message, NodeId } from '#/engine/sim';
+import { second } from '#/engine/units';
 import {
   EMPTY_CAPTION,
   type Update,
@@ -65,9 +66,9 @@ export const screen: UpdateRole<ScreenState> = {
   },
   onMessage: handleScreenMessage,
   describe({ current, messages, updateCount, maxDelayUs }: ScreenState) {
-    const second = Math.floor((current?.at ?? 0) / 1_000_000);
+    const shownSecond = Math.floor((current?.at ?? 0) / second);
     return {
-      label: current === null ? 'nothing yet' : (current.text ?? `shows second ${second}`),
+      label: current === null ? 'nothing yet' : (current.text ?? `shows second ${shownSecond}`),
       facts: [
         { name: 'messages', value: String(messages) },
         { name: 'with news', value: String(updateCount) },

@@ -10,10 +10,11 @@ import {
 } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, type RunSnapshot } from '#/engine/contracts/spec';
 import { capitalize, formatCount, formatDuration } from '#/engine/text';
+import { second } from '#/engine/units';
 import type { ScreenState } from './roles';
 import type { Update, UpdateDisk, UpdateMessages, UpdateParams } from './types';
 
-const toSeconds = (us: number): number => Math.round(us / 1_000_000);
+const toSeconds = (us: number): number => Math.round(us / second);
 
 /** Says why Sam has seen no picture of the done pizza. */
 function explainNoSighting(run: RunSnapshot, doneAtUs: number): string {
@@ -70,7 +71,7 @@ function explainOven(run: RunSnapshot, isBurnt: boolean): string | null {
     return `The picture needed ${age} to reach Sam.`;
   if (pictureBytes <= bytesPerSecond)
     return 'The link carries all that the camera sends, so no picture has to wait.';
-  const isBufferFull = ageUs > ((queueLimit - 1) * 1_000_000 * pictureBytes) / bytesPerSecond;
+  const isBufferFull = ageUs > ((queueLimit - 1) * second * pictureBytes) / bytesPerSecond;
   return isBufferFull && !isBurnt && run.view.ledger.dropped > 0
     ? 'The short buffer drops pictures, so the others don’t wait long.'
     : `The picture needed ${age}, because it queued behind older pictures.`;
@@ -89,7 +90,7 @@ export function measureOven(run: RunSnapshot) {
   return {
     late,
     burnt: Number(isBurnt),
-    takenOutSecond: takenOutAtUs === undefined ? null : Math.floor(takenOutAtUs / 1_000_000),
+    takenOutSecond: takenOutAtUs === undefined ? null : Math.floor(takenOutAtUs / second),
     cause: explainOven(run, isBurnt),
     missing: view.ledger.dropped,
     picture: pictureBytes / 1000,
@@ -104,7 +105,7 @@ export function measureOven(run: RunSnapshot) {
     isTakenOut: takenOutAtUs !== undefined,
     /** What happened to the pizza. */
     pizza: ['put in', 'seen', 'taken out'].flatMap((name) => getEffects(run, name).slice(0, 1)),
-    screen: shown && { second: Math.floor(shown.at / 1_000_000), age: toSeconds(nowUs - shown.at) },
+    screen: shown && { second: Math.floor(shown.at / second), age: toSeconds(nowUs - shown.at) },
   };
 }
 

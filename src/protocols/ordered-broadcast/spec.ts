@@ -10,6 +10,7 @@ import {
 } from '#/engine/contracts/spec';
 import type { Effect, FaultPeriod, NodeView, OperationRecord, RequestRecord } from '#/engine/sim';
 import { formatList } from '#/engine/text';
+import { second } from '#/engine/units';
 import { findFirstAnomaly, findMissingCause, findOrderConflict, findStaleRead } from './anomalies';
 import { getPlan } from './dinner-plans';
 import { getCoordinator, getHeldPosts, getNodePosts } from './posts';
@@ -315,7 +316,7 @@ export const conversationSpec = defineSpec({
       /** How many posts were held back, and then shown. */
       released: releases.length,
       /** The highest latency of any link, in seconds. */
-      slowest: Math.max(0, ...latenciesUs) / 1_000_000,
+      slowest: Math.max(0, ...latenciesUs) / second,
       actor: run.getName(action?.node ?? ''),
       trigger: action?.to,
       wasWarned: deletion && warning && warning.event < deletion.event,

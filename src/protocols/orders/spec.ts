@@ -12,6 +12,7 @@ import {
 import { formatShortfall } from '#/engine/results/format-result';
 import type { Params, RunHistory, View } from '#/engine/sim';
 import { formatCount, formatDuration, formatNumber } from '#/engine/text';
+import { second } from '#/engine/units';
 import {
   explainAlarms,
   explainAttack,
@@ -263,7 +264,7 @@ function measureMove(run: RunSnapshot) {
       : [],
     misdirected: countMisdirected(run),
     /** Whole seconds from the move to the last misdirected order. */
-    lastMisdirectedSeconds: move && lastRejection ? Math.floor((lastRejection.at - move.at) / 1_000_000) : 0,
+    lastMisdirectedSeconds: move && lastRejection ? Math.floor((lastRejection.at - move.at) / second) : 0,
     lookups: getRecorded(run, 'address looked up').length,
     hasMoved: moves.length > 0 || getEffects(run, 'address').length > 0,
   };

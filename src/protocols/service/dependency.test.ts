@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { getNodeState } from '#/engine/contracts/selectors';
 import { type Command, nodeId, Simulation } from '#/engine/sim';
+import { second } from '#/engine/units';
 import { service } from '.';
 import { findBrokenLaws } from './accounting.fixture';
 import type { ClientState } from './client';
@@ -13,7 +14,6 @@ const [customers, readers, shop, reviews] = [
   nodeId('shop'),
   nodeId('reviews'),
 ];
-const SECOND_US = 1_000_000;
 
 /** By default a lookup takes 10 s, which is longer than the run. */
 function run(params: Record<string, string | number> = {}, script: readonly [number, Command][] = []) {
@@ -30,7 +30,7 @@ function run(params: Record<string, string | number> = {}, script: readonly [num
       params: {
         callsPerSecond: 20,
         retries: 0,
-        timeoutUs: SECOND_US,
+        timeoutUs: second,
         heavyClient: 'readers',
         workers: 4,
         workUs: 10_000,
@@ -39,7 +39,7 @@ function run(params: Record<string, string | number> = {}, script: readonly [num
         ...params,
       },
       script: script.map(([at, command]) => ({ at, command })),
-      stop: { atUs: 5 * SECOND_US },
+      stop: { atUs: 5 * second },
     },
     service.protocol,
     { freeze: true },
@@ -75,7 +75,7 @@ describe('a slow dependency', () => {
   });
   it('blocks a worker forever if its reply is lost, because lookups have no timeout', () => {
     const { blockedWorkers } = run({ heavyFactor: 1 }, [
-      [SECOND_US, { verb: 'cut', links: [{ from: reviews, to: shop }] }],
+      [second, { verb: 'cut', links: [{ from: reviews, to: shop }] }],
     ]);
     expect(blockedWorkers).toEqual(['all', 'all', 'all', 'all']);
   });

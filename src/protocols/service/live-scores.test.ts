@@ -4,6 +4,7 @@ import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
+import { second } from '#/engine/units';
 import { service } from '.';
 import liveScores from './scenarios/live-scores';
 import longOutage from './scenarios/scores-long-outage';
@@ -14,7 +15,7 @@ function simulate(scenario: unknown, knobs: Variant['knobs'], commands?: Paramet
   const waves = rollups(
     calls,
     ({ length }) => length,
-    ({ at }) => at / 1e6,
+    ({ at }) => at / second,
   );
   return { waves, result: getResult(scenario as Scenario, service, run) };
 }

@@ -7,6 +7,7 @@ import { defineSpec, getEffects, type RunSnapshot, type Spec } from '#/engine/co
 import { selectCompartment } from '#/engine/policies/bulkhead';
 import type { RequestRecord, View } from '#/engine/sim';
 import { capitalize, formatCount, formatDuration, formatNumber } from '#/engine/text';
+import { second } from '#/engine/units';
 import { BURST_ATTEMPT_EFFECT, type ClientState } from './client';
 import type { ServiceParams } from './params';
 import { getJobs, getPoolPolicy, type ServerState } from './server';
@@ -330,7 +331,7 @@ function findWorkerLeak(run: RunSnapshot, blocked: number): ServiceFailure | nul
   const isSplit = params.layout === 'split';
   const { workers } = getPoolPolicy(params, selectCompartment(params, true));
   const callers = isSplit ? 1 : getRoleNodes(view, 'client').length;
-  const neededWorkers = (callers * params.callsPerSecond * params.workUs) / 1_000_000;
+  const neededWorkers = (callers * params.callsPerSecond * params.workUs) / second;
   if (blocked === 0 || workers - blocked > neededWorkers) return null;
   const runningCalls = new Set<unknown>(getRunningReviews(view).map(({ call }) => call));
   const isReview = ({ node }: RequestRecord) => node === params.heavyClient;
@@ -431,11 +432,11 @@ function explainBulkhead(
     return describeAbsence(run)
       ? describeLeak(blocked)
       : 'Orders go on, because lost reviews block only their own workers.';
-  const [first, second] = new Set([...orderCauses.slice(0, 1), ...reviewCauses, ...orderCauses]);
-  if (!first) return blocked > 0 ? describeLeak(blocked) : null;
-  if (!second && 2 * failures.filter(({ isHeldUp }) => isHeldUp).length > failures.length)
+  const [cause, otherCause] = new Set([...orderCauses.slice(0, 1), ...reviewCauses, ...orderCauses]);
+  if (!cause) return blocked > 0 ? describeLeak(blocked) : null;
+  if (!otherCause && 2 * failures.filter(({ isHeldUp }) => isHeldUp).length > failures.length)
     return explainHeldWorkers(run, blocked, failedOrders);
-  return formatCauses(first, second);
+  return formatCauses(cause, otherCause);
 }
 
 /** Reports failures separately for orders, which are quick, and for reviews, which need the slow dependency. */

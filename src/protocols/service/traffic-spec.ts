@@ -4,6 +4,7 @@ import { findFault } from '#/engine/contracts/find-fault';
 import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, type RunSnapshot, type Spec } from '#/engine/contracts/spec';
 import type { Micros, NodeView, RequestRecord, RunHistory, View } from '#/engine/sim';
+import { second } from '#/engine/units';
 import { type ArrivalParams, hasArrivalRate, isGenerating, PAUSE_EFFECT } from './workload';
 
 /** Long enough to smooth out random variation. */
@@ -42,7 +43,7 @@ export function countMissedCalls(history: RunHistory, view: View, untilUs: Micro
     ...stops.map(({ from, to }) => Math.max(0, (to ?? untilUs) - from)),
     ...getEffects<Micros>(history, PAUSE_EFFECT).map(({ value }) => value),
   ];
-  return Math.round((params.callsPerSecond * gapsUs.reduce((sum, gapUs) => sum + gapUs, 0)) / 1_000_000);
+  return Math.round((params.callsPerSecond * gapsUs.reduce((sum, gapUs) => sum + gapUs, 0)) / second);
 }
 
 /** Says that a group of users has made fewer calls than were due, or returns null. */

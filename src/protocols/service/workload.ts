@@ -6,6 +6,7 @@
  */
 
 import { type Context, type Latency, type Micros, sampleLatency } from '#/engine/sim';
+import { second } from '#/engine/units';
 
 export const DISTRIBUTIONS = ['constant', 'uniform', 'exponential', 'long-tailed'] as const;
 export type Distribution = (typeof DISTRIBUTIONS)[number];
@@ -98,7 +99,7 @@ function scheduleArrival(ctx: ArrivalContext, state: ArrivalState): void {
   const delayUs = isOpen
     ? sampleDurationUs(
         ctx,
-        createDistribution(arrivals === 'regular' ? 'constant' : 'exponential', Math.round(1_000_000 / rate)),
+        createDistribution(arrivals === 'regular' ? 'constant' : 'exponential', Math.round(second / rate)),
         state.sampleCount++,
       )
     : POLL_INTERVAL_US;

@@ -8,11 +8,12 @@ import {
   type Role,
   SimulationError,
 } from '#/engine/sim';
+import { second } from '#/engine/units';
 import { placeKey } from './placement';
 import { COMMENTS_PER_SECOND, getOtherKey, getVideoKey, listKeys, VIRAL_VIDEO } from './traffic';
 import type { Comment, KeyOwner, ShardingDisk, ShardingMessages, ShardingParams } from './types';
 
-const INTERVAL_US = 1_000_000 / COMMENTS_PER_SECOND;
+const INTERVAL_US = second / COMMENTS_PER_SECOND;
 export const TIMEOUT_US = 1_000_000;
 const RETRY_US = 100_000;
 const MOVE_RETRY_US = 600_000;

@@ -10,6 +10,7 @@ import {
 } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView, View } from '#/engine/sim';
+import { second } from '#/engine/units';
 import { drawLegend, drawNote, drawText, ERROR, REQUEST } from '../service/load-marks';
 import { createRing, hashKey, placeKey } from './placement';
 import { QUEUE_CAPACITY, REJECTION_EFFECT, WRITES_PER_SECOND } from './shard';
@@ -188,7 +189,7 @@ function drawShard(run: SceneRun, { id: node }: NodeView, index: number, rate: n
 /** Returns a function that gives the comments per second that a shard gets. */
 function readRates({ view, history, now }: SceneRun) {
   // After the last comment, the rates stay as they were.
-  const endUs = (getRunParams<ShardingParams>(view).comments * 1_000_000) / COMMENTS_PER_SECOND;
+  const endUs = (getRunParams<ShardingParams>(view).comments * second) / COMMENTS_PER_SECOND;
   const rates = getRates(history.requests, Math.min(now, endUs));
   return ({ id, status }: NodeView) =>
     status === 'crashed' || view.links.some(({ to, cut }) => cut && to === id) ? 0 : (rates.get(id) ?? 0);

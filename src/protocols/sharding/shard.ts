@@ -1,13 +1,14 @@
 /** A shard writes one comment at a time, and rejects those that don't fit in its queue. */
 
 import type { Role } from '#/engine/sim';
+import { second } from '#/engine/units';
 import type { ShardingDisk, ShardingMessages, ShardingParams, ShardState } from './types';
 
 export const WRITES_PER_SECOND = 50;
 /** Recorded for each comment that finds the queue full. */
 export const REJECTION_EFFECT = 'rejection';
 export const QUEUE_CAPACITY = 6;
-const WRITE_US = 1_000_000 / WRITES_PER_SECOND;
+const WRITE_US = second / WRITES_PER_SECOND;
 
 export const shard: Role<ShardState, ShardingMessages, ShardingParams, ShardingDisk> = {
   init: () => ({ queue: [] }),

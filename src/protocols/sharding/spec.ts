@@ -6,6 +6,7 @@ import { getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/sele
 import { defineSpec, getEffects, hasLostDisk, isErased, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Effect, Micros, NodeId, RequestRecord } from '#/engine/sim';
 import { capitalize, formatCount, formatList } from '#/engine/text';
+import { second } from '#/engine/units';
 import { TIMEOUT_US } from './app';
 import { placeKey } from './placement';
 import { REJECTION_EFFECT, WRITES_PER_SECOND } from './shard';
@@ -31,10 +32,7 @@ export function getRates(requests: readonly RequestRecord[], at: Micros): Readon
     ({ f, startedAt }) => f === 'comment' && startedAt <= at && startedAt > at - RATE_WINDOW_US,
   );
   return new Map(
-    [...countByShard(recent)].map(([shard, count]) => [
-      shard,
-      Math.round((count * 1_000_000) / RATE_WINDOW_US),
-    ]),
+    [...countByShard(recent)].map(([shard, count]) => [shard, Math.round((count * second) / RATE_WINDOW_US)]),
   );
 }
 
@@ -221,16 +219,16 @@ function explain(facts: Facts, property: string | null): string | null {
       return formatCauses(`${video} is still fenced`, cause);
     return `${video} is fenced: its old shard refuses it, and no other has it yet.`;
   }
-  const [first, second] = rejection ? [rejection, ...silence] : silence;
-  if (!first) return null;
-  if (second) return formatCauses(first, second);
+  const [cause, otherCause] = rejection ? [rejection, ...silence] : silence;
+  if (!cause) return null;
+  if (otherCause) return formatCauses(cause, otherCause);
   if (!rejection && facts.savedUnanswered > 0 && facts.unstarted === 0)
-    return `${capitalize(first)}. ${formatCount(facts.savedUnanswered, 'of them was', 'of them were')} saved anyway.`;
+    return `${capitalize(cause)}. ${formatCount(facts.savedUnanswered, 'of them was', 'of them were')} saved anyway.`;
   if (!rejection)
     return 2 * facts.unstarted > unanswered
       ? 'While the app was down, it took no comments.'
-      : `${capitalize(first)}, and comments can’t go anywhere else.`;
-  if (!isHot || rejectingShards > 1) return formatCauses(first);
+      : `${capitalize(cause)}, and comments can’t go anywhere else.`;
+  if (!isHot || rejectingShards > 1) return formatCauses(cause);
   if (parts === 1) return 'The viral video is one key, so all of its comments go to one shard.';
   return `It got ${hotKeyCount} of the viral video’s ${parts} parts, which was too much.`;
 }
@@ -243,7 +241,7 @@ export const commentsSpec = defineSpec({
     countUnstarted({ requests, outages }, view, untilUs) {
       if (!outages.some(({ node }) => node === 'app')) return 0;
       const { comments } = getRunParams<ShardingParams>(view);
-      const due = Math.min(comments, Math.floor((untilUs * COMMENTS_PER_SECOND) / 1_000_000));
+      const due = Math.min(comments, Math.floor((untilUs * COMMENTS_PER_SECOND) / second));
       return Math.max(0, due - requests.length);
     },
   },

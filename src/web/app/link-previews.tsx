@@ -11,7 +11,7 @@ import { SvgShapes } from '#/web/drawing/SvgShapes';
 import type { Player } from '#/web/player';
 import { createStartPlayer } from '#/web/puzzle/playback/create-start-player';
 import type { Route } from '#/web/router';
-import { RunProvider } from '#/web/stage/run';
+import { PlayerProvider } from '#/web/stage/player-context';
 import { StillStage } from '#/web/stage/Stage';
 import stageStyles from '#/web/stage/Stage.module.css';
 
@@ -65,9 +65,9 @@ export async function renderPreviews(slug: string): Promise<{ file: string; svg:
 }
 
 const renderStage = (player: Player) => (
-  <RunProvider value={player}>
+  <PlayerProvider value={player}>
     <StillStage layout="wide" />
-  </RunProvider>
+  </PlayerProvider>
 );
 
 function renderBriefStage(brief: Brief) {

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import type { Entry, Micros } from '#/engine/sim';
 import { formatTime } from '#/engine/text';
 import type { Player } from '#/web/player';
-import { useRun } from '#/web/stage/run';
+import { usePlayer } from '#/web/stage/player-context';
 import { usePosition } from '#/web/stage/use-position';
 import { Button, Switch } from '#/web/ui';
 import styles from './EventList.module.css';
@@ -35,7 +35,7 @@ function listLatest(player: Player, count: number, showsAll: boolean): Entry[] {
 }
 
 export function EventList({ onSeek }: { onSeek: (atUs: Micros) => void }) {
-  const player = useRun();
+  const player = usePlayer();
   usePosition();
   const [showsAll, setShowsAll] = useState(false);
   const [count, setCount] = useState(PAGE_SIZE);

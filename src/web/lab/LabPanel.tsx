@@ -20,7 +20,7 @@ import {
 } from '#/web/puzzle/live/live-parts';
 import { type LiveRun, useLiveRun } from '#/web/puzzle/live/use-live-run';
 import { PlayButton, SkipButton, StepButton } from '#/web/puzzle/playback/playback';
-import { RunProvider } from '#/web/stage/run';
+import { PlayerProvider } from '#/web/stage/player-context';
 import { Stage } from '#/web/stage/Stage';
 import { BackIcon, cx, getPanelProps, IconButton, Tabs } from '#/web/ui';
 import { createLabEditor } from './create-lab-editor';
@@ -192,7 +192,7 @@ export function LabPanel(props: LabPanelProps) {
     </StageBox>
   );
   return (
-    <RunProvider value={player}>
+    <PlayerProvider value={player}>
       <div className={cx(styles.lab, player.scene.size && styles.compact)} data-part="lab">
         <PuzzleFrame
           panel={{
@@ -225,6 +225,6 @@ export function LabPanel(props: LabPanelProps) {
           onKeyDown={(event) => canEdit && handleLiveKey(event, run)}
         />
       </div>
-    </RunProvider>
+    </PlayerProvider>
   );
 }

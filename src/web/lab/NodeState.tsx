@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { formatNode } from '#/engine/presentation/labels';
 import { getClockReadings, type NodeView, type View } from '#/engine/sim';
 import { formatTime } from '#/engine/text';
-import { useRun, useRunState } from '#/web/stage/run';
+import { usePlayer, usePlayerState } from '#/web/stage/player-context';
 import { usePosition } from '#/web/stage/use-position';
 import { type Column, Select, Table } from '#/web/ui';
 import { formatClock, isClockSkewed } from './clock-readings';
@@ -95,8 +95,8 @@ function formatArmedCrash({ afterEffect, on }: NonNullable<NodeView['armed']>): 
 }
 
 function NodeDetails({ node, view }: { node: NodeView; view: View }) {
-  const { scenario, labels } = useRun();
-  const at = useRunState((s) => Math.max(view.at, s.mode === 'playing' ? view.at : s.at));
+  const { scenario, labels } = usePlayer();
+  const at = usePlayerState((s) => Math.max(view.at, s.mode === 'playing' ? view.at : s.at));
   const formatAxisTime = (us: number) => formatTime(us - (scenario.tryStartUs ?? 0));
   const fields: Field[] = [
     { name: 'state', value: formatNodeStatus(node) },
@@ -132,14 +132,14 @@ function NodeDetails({ node, view }: { node: NodeView; view: View }) {
 
 /** Shows one node's state, disk, timers and clock at the playhead. */
 export function NodeState() {
-  const run = useRun();
+  const player = usePlayer();
   usePosition();
-  const view = run.view();
+  const view = player.view();
   const [id, setId] = useState<string>();
   const node = view.nodes.find((other) => other.id === id) ?? (view.nodes[0] as NodeView);
   const options = view.nodes.map((other) => ({
     value: other.id as string,
-    label: formatNode(run.scenario, other.id),
+    label: formatNode(player.scenario, other.id),
   }));
   return (
     <div className={styles.inspector}>

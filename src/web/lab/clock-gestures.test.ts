@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '#/engine/sim';
+import { second } from '#/engine/units';
 import { getCirclePoint } from '#/web/drawing/shapes';
 import { openLab } from './test-lab.fixture';
 
@@ -7,7 +8,7 @@ import { openLab } from './test-lab.fixture';
 async function dragHand(node: string, turns: number) {
   const lab = (await openLab('lamport')).skip();
   const centre = lab.model.sceneRun.at(node);
-  const drag = lab.drag(centre, getCirclePoint(centre, 90, lab.player.now() / 1_000_000 + turns));
+  const drag = lab.drag(centre, getCirclePoint(centre, 90, lab.player.now() / second + turns));
   drag.finish();
   return { lab, drag };
 }

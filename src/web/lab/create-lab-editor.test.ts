@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { type Command, nodeId, type View } from '#/engine/sim';
+import { ms } from '#/engine/units';
 import { sampleScenario } from '#/web/stage/sample-scenario.fixture';
 import { openLab, type TestLab } from './test-lab.fixture';
 
-const MS = 1_000;
 const [browser, payment] = [nodeId('browser'), nodeId('payment')];
 const request = { from: browser, to: payment };
 const reply = { from: payment, to: browser };
@@ -11,9 +11,9 @@ const reply = { from: payment, to: browser };
 const countCuts = ({ links }: View) => links.filter(({ cut }) => cut).length;
 const getStatus = ({ nodes }: View) => nodes[1]?.status;
 const listSpans = ({ bars }: TestLab) =>
-  bars.map(({ span }) => [span.fromUs / MS, span.toUs && span.toUs / MS]);
-/** The card has been charged, and the receipt flies from 60 to 110 ms. */
-const openCall = async () => (await openLab(sampleScenario)).seek(70 * MS);
+  bars.map(({ span }) => [span.fromUs / ms, span.toUs && span.toUs / ms]);
+/** The card has been charged, and the receipt flies from 60 to 110 atMs. */
+const openCall = async () => (await openLab(sampleScenario)).seek(70 * ms);
 
 it.each<[string, string, RegExp, (view: View) => unknown, unknown]>([
   ['Cut only from payment', 'Repair', /^Payment→browser cut$/, countCuts, 1],
@@ -31,13 +31,13 @@ it.each<[string, string, RegExp, (view: View) => unknown, unknown]>([
   expect(
     read(
       lab
-        .seek(80 * MS)
+        .seek(80 * ms)
         .pick(end)
         .player.view(),
     ),
   ).toBe(healthy);
   expect(listSpans(lab)).toEqual([[70, 80]]);
-  expect(lab.seek(70 * MS).pick(end).moves, 'ended at once').toEqual([]);
+  expect(lab.seek(70 * ms).pick(end).moves, 'ended at once').toEqual([]);
 });
 
 it.each<[string, (lab: TestLab) => unknown, unknown]>([
@@ -59,7 +59,7 @@ it('wipes a disk', async () => {
 });
 
 it('drops the copy of a message that is clicked, and not the original', async () => {
-  const lab = (await openCall()).pick('Duplicate').seek(80 * MS);
+  const lab = (await openCall()).pick('Duplicate').seek(80 * ms);
   const message = lab.player.view().messages.find(({ copy }) => copy > 0) ?? expect.fail('No copy.');
   lab.editor.listActions(lab.model, { type: 'message', message })[0]?.apply();
   expect(lab.player.view().messages).toMatchObject([{ copy: 0 }]);
@@ -71,7 +71,7 @@ it('shows a fault that begins in the moment of a request', async () => {
 });
 
 describe('a scenario’s own fault', () => {
-  const openWith = (command: Command) => openLab({ ...sampleScenario, script: [{ at: 20 * MS, command }] });
+  const openWith = (command: Command) => openLab({ ...sampleScenario, script: [{ at: 20 * ms, command }] });
 
   it.each<[string, Command, (view: View) => unknown, unknown]>([
     ['Repair the partition', { verb: 'cut', links: [request, reply] }, countCuts, 0],
@@ -81,7 +81,7 @@ describe('a scenario’s own fault', () => {
     const lab = (await openWith(command)).skip();
     const endUs = lab.player.now();
     expect(read(lab.pick(action).player.view())).toBe(healthy);
-    expect(lab.bars[0]).toMatchObject({ editing: 'none', span: { fromUs: 20 * MS, toUs: endUs } });
+    expect(lab.bars[0]).toMatchObject({ editing: 'none', span: { fromUs: 20 * ms, toUs: endUs } });
     expect(lab.player.endUs).toBeGreaterThan(endUs);
   });
 
@@ -92,8 +92,8 @@ describe('a scenario’s own fault', () => {
 
   it('has a bar that ends when the learner stops the loss on its link', async () => {
     const lab = await openWith({ verb: 'rule', links: [request, reply], rules: { loss: 0.1 } });
-    lab.seek(30 * MS).pick('Lose half');
-    lab.seek(40 * MS).pick('Stop losing');
+    lab.seek(30 * ms).pick('Lose half');
+    lab.seek(40 * ms).pick('Stop losing');
     expect(lab.player.view().links.map(({ rules }) => rules.loss)).toEqual([0, 0]);
     expect(listSpans(lab)).toEqual([
       [20, 40],
@@ -103,20 +103,23 @@ describe('a scenario’s own fault', () => {
 
   it('has a repair that also ends the bar of an earlier crash', async () => {
     const lab = await openWith({ verb: 'crash', node: payment, disk: 'kept' });
-    lab.seek(40 * MS).pick('Restart');
-    expect(listSpans(lab.seek(10 * MS).pick('Crash payment')).at(-1)).toEqual([10, 40]);
+    lab.seek(40 * ms).pick('Restart');
+    expect(listSpans(lab.seek(10 * ms).pick('Crash payment')).at(-1)).toEqual([10, 40]);
   });
 
-  it.each([30, 40])('is repaired at %d ms together with the learner’s cut on the same crack', async (ms) => {
-    const lab = (await openWith({ verb: 'cut', links: [reply] })).seek(30 * MS).pick('Also cut');
-    expect(
-      countCuts(
-        lab
-          .seek(ms * MS)
-          .pick('Repair the partition')
-          .player.view(),
-      ),
-    ).toBe(0);
-    expect(lab.bars.filter(({ span }) => span.toUs !== ms * MS)).toEqual([]);
-  });
+  it.each([30, 40])(
+    'is repaired at %d atMs together with the learner’s cut on the same crack',
+    async (atMs) => {
+      const lab = (await openWith({ verb: 'cut', links: [reply] })).seek(30 * ms).pick('Also cut');
+      expect(
+        countCuts(
+          lab
+            .seek(atMs * ms)
+            .pick('Repair the partition')
+            .player.view(),
+        ),
+      ).toBe(0);
+      expect(lab.bars.filter(({ span }) => span.toUs !== atMs * ms)).toEqual([]);
+    },
+  );
 });

@@ -13,11 +13,10 @@ import { openLink } from '#/engine/share-links/open';
 import { createPayload } from '#/engine/share-links/payload';
 import { formatDigest, nodeId } from '#/engine/sim';
 import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
+import { second } from '#/engine/units';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { sampleScenario } from '#/web/stage/sample-scenario.fixture';
 import { openLab, type TestLab } from './test-lab.fixture';
-
-const SECOND = 1_000_000;
 
 function summarize({ player }: TestLab) {
   const { status, text, why, numbers, nodesDown } = player.finalResult();
@@ -122,9 +121,9 @@ describe('a cluster’s link without a time limit, as in 2.0', () => {
   async function createLateRun() {
     const lab = await openLab('raft-3');
     const { scenario, module } = lab;
-    const at = 110 * SECOND;
+    const at = 110 * second;
     const commands = [
-      { at: 40 * SECOND, command: { verb: 'crash', node: nodeId('S1'), disk: 'kept' } },
+      { at: 40 * second, command: { verb: 'crash', node: nodeId('S1'), disk: 'kept' } },
     ] as const;
     const { recording } = recordRun({ scenario: withTimeLimit(scenario, at), variant: {}, commands }, module);
     return { lab, payload: createPayload({ scenario, module, recording, index: recording.indexAt(at), at }) };

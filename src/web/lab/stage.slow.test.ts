@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { getLessonScenario } from '#/course/results/lesson-results.fixture';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
+import { ms, second } from '#/engine/units';
 import { getCurvePoint } from '#/web/drawing/geometry';
 import type { Shape } from '#/web/drawing/shapes';
 import type { Player } from '#/web/player';
@@ -9,8 +10,6 @@ import { createMotion, createQueueDrawer } from '#/web/stage/draw-motion';
 import { createStageModel, findRoute, type StageLink } from '#/web/stage/stage-model';
 import { openLab, type TestLab } from './test-lab.fixture';
 
-const MS = 1_000;
-const SECOND = 1_000_000;
 const [BROWSER, PAYMENT, LINK] = [
   [183, 176],
   [660, 176],
@@ -22,7 +21,7 @@ const NO_LOSS = { knobs: { 'replies-lost': 0 } };
 const setUp = (slug: string, variant: Variant = {}) =>
   openLab(getLessonScenario(slug), { variant, steps: [], cursor: { index: 0, at: 0 } });
 const listCommands = ({ setup }: TestLab) =>
-  setup.commands.map(({ at, command }) => `${command.verb} ${at / MS}`);
+  setup.commands.map(({ at, command }) => `${command.verb} ${at / ms}`);
 const listTexts = ({ model }: TestLab, node: string) =>
   model.marks.flatMap((mark) => (mark.node === node && 'text' in mark ? mark.text : []));
 const clickNode = (lab: TestLab, node: string) => lab.click(lab.model.sceneRun.at(node));
@@ -60,9 +59,9 @@ describe('one-way cuts', () => {
   ])('cuts the other direction with %s, and repairs both at once', async (_, cutOther) => {
     const lab = await cutReplies();
     const countCuts = () => lab.player.view().links.filter(({ cut }) => cut).length;
-    cutOther(lab.seek(20 * MS));
+    cutOther(lab.seek(20 * ms));
     expect(countCuts()).toBe(2);
-    lab.seek(40 * MS).pick('Repair');
+    lab.seek(40 * ms).pick('Repair');
     expect(countCuts()).toBe(0);
   });
 });
@@ -70,18 +69,18 @@ describe('one-way cuts', () => {
 describe('faults', () => {
   it('begin at the playhead, and keep their moment through a setting and an earlier fault', async () => {
     const lab = (await setUp('neither'))
-      .seek(100 * MS)
+      .seek(100 * ms)
       .click(PAYMENT)
       .set({ retries: 2 });
-    lab.seek(30 * MS).click(BROWSER);
-    expect(lab.player.now()).toBe(30 * MS);
+    lab.seek(30 * ms).click(BROWSER);
+    expect(lab.player.now()).toBe(30 * ms);
     expect(lab.model.nodes.map(({ status }) => status)).toEqual(['crashed', 'running']);
     expect(listCommands(lab)).toEqual(['crash 30', 'crash 100']);
     expect(lab.player.finalResult().nodesDown).toEqual(['browser', 'payment']);
   });
 
   it('are announced before they begin', async () => {
-    const lab = (await setUp('neither')).seek(24 * MS).click(PAYMENT);
+    const lab = (await setUp('neither')).seek(24 * ms).click(PAYMENT);
     const read = ({ model }: TestLab) => [model.nodes[1]?.tag?.text, model.cracks[0]?.phase];
     cutLink(lab);
     expect(read(lab)).toEqual(['crashed', 'present']);
@@ -107,14 +106,14 @@ describe('faults', () => {
 });
 
 describe('a drop', () => {
-  const dropReceipt = async () => (await setUp('neither', NO_LOSS)).seek(85 * MS).click([415, 165]);
+  const dropReceipt = async () => (await setUp('neither', NO_LOSS)).seek(85 * ms).click([415, 165]);
 
   it('stays with its message when a delay moves that message', async () => {
     const lab = (await dropReceipt()).set({ timeout: 1000 });
     lab.drag(LINK, [300, 140]).finish();
     const drop = lab.player.recording.trace.find((entry) => entry.type === 'dropped');
     expect(drop).toMatchObject({ kind: 'receipt', reason: 'dropped manually' });
-    expect(drop?.at).toBeGreaterThan(250 * MS);
+    expect(drop?.at).toBeGreaterThan(250 * ms);
   });
 
   it('is skipped while its message is never sent', async () => {
@@ -127,7 +126,7 @@ describe('a drop', () => {
   });
 
   it('is offered for a heartbeat too if there is room, so that it needs no timing', async () => {
-    const lab = (await setUp('raft')).seek(2_250 * MS);
+    const lab = (await setUp('raft')).seek(2_250 * ms);
     const { model, editor } = lab;
     const link = model.links.find(({ a, b }) => a === 'S1' && b === 'S3') as StageLink;
     editor
@@ -140,7 +139,7 @@ describe('a drop', () => {
 
 describe('the result', () => {
   it('is neutral if the browser crashes after the card was charged', async () => {
-    const lab = (await setUp('neither', NO_LOSS)).seek(24 * MS).click(BROWSER);
+    const lab = (await setUp('neither', NO_LOSS)).seek(24 * ms).click(BROWSER);
     expect(lab.player.finalResult()).toMatchObject({
       text: 'Charged once. The browser crashed before it found out.',
       status: 'ok',
@@ -171,11 +170,11 @@ describe('the Delay tool', () => {
   }
 
   it('acts now and keeps the past', async () => {
-    const lab = (await setUp('circuit-breaker')).seek(4_900 * MS);
+    const lab = (await setUp('circuit-breaker')).seek(4_900 * ms);
     const { requests } = lab.player.result();
     pull(lab, 1).finish();
     expect([lab.player.now(), listCommands(lab), lab.player.result().requests]).toEqual([
-      4_900 * MS,
+      4_900 * ms,
       ['rule 4900'],
       requests,
     ]);
@@ -188,19 +187,19 @@ describe('the Delay tool', () => {
   });
 
   it('previews a pull, and changes nothing if that is cancelled or taken back', async () => {
-    const lab = (await setUp('neither')).seek(80 * MS);
+    const lab = (await setUp('neither')).seek(80 * ms);
     pull(lab, 1).showResult?.();
-    expect(lab.previewed).toMatchObject([{ type: 'delay', span: { fromUs: 80 * MS } }]);
+    expect(lab.previewed).toMatchObject([{ type: 'delay', span: { fromUs: 80 * ms } }]);
     lab.editor.cancelDrag();
     pull(lab, 0).finish();
-    expect([lab.previewed, lab.moves, lab.player.now()]).toEqual([null, [], 80 * MS]);
+    expect([lab.previewed, lab.moves, lab.player.now()]).toEqual([null, [], 80 * ms]);
   });
 
   it('stays at the playhead when a delay is changed', async () => {
-    const lab = (await setUp('neither')).seek(30 * MS);
+    const lab = (await setUp('neither')).seek(30 * ms);
     pull(lab, 0.5).finish();
-    pull(lab.seek(40 * MS), 1).finish();
-    expect([lab.player.now(), listCommands(lab)]).toEqual([40 * MS, ['rule 30']]);
+    pull(lab.seek(40 * ms), 1).finish();
+    expect([lab.player.now(), listCommands(lab)]).toEqual([40 * ms, ['rule 30']]);
   });
 
   it('goes to the start after the end, in place of the last delay', async () => {
@@ -220,9 +219,9 @@ describe('the Delay tool', () => {
       const getLink = () =>
         lab.model.links.find(({ a, b }) => [a, b].sort().join() === 'Ann,Cem') as StageLink;
       const { tag } = getLink();
-      pull(lab.seek(SECOND), side, getLink()).finish();
+      pull(lab.seek(second), side, getLink()).finish();
       expect([getLink().tag, Math.sign(getLink().bend)]).toEqual([`${tag}, +12 s`, side]);
-      lab.seek(2 * SECOND).pick('Remove the delay');
+      lab.seek(2 * second).pick('Remove the delay');
       expect([getLink().tag, listCommands(lab)]).toEqual([tag, ['rule 1000', 'rule 2000']]);
       expect((await lab.follow()).moveIds).toEqual(lab.moveIds);
     },
@@ -271,7 +270,7 @@ describe('a try whose scenario needs time to set itself up', () => {
 
 describe('a stream', () => {
   it('lets its rates fall to zero when the traffic stops', async () => {
-    const lab = (await setUp('cascading')).seek(3 * SECOND);
+    const lab = (await setUp('cascading')).seek(3 * second);
     const getRate = () =>
       lab.model.marks.flatMap((mark) => (mark.type === 'text' && mark.text.match(/^gets \d+\/s/)) || []);
     expect(getRate()).not.toEqual(['gets 0/s']);
@@ -280,7 +279,7 @@ describe('a stream', () => {
   });
 
   it('shows users who wait for a crashed service as not served, before their calls time out', async () => {
-    const lab = (await setUp('cascading')).seek(3 * SECOND);
+    const lab = (await setUp('cascading')).seek(3 * second);
     expect(listTexts(lab, 'users')).toEqual(['Users', expect.stringMatching(/^served [1-9]\d\/s$/)]);
     clickNode(lab, 'web').play(1_500);
     expect(listTexts(lab, 'users')).toEqual(['Users', 'served 0/s', expect.stringMatching(/^\d+ waiting$/)]);
@@ -310,8 +309,8 @@ it.each([
 ])('tags a node after %i scripted crashes as %s', async (length, tag) => {
   const node = nodeId('S5');
   const script = Array.from({ length }, (_, i) => [
-    { at: (500 + 10 * i) * MS, command: { verb: 'crash', node, disk: 'kept' } as const },
-    { at: (505 + 10 * i) * MS, command: { verb: 'restart', node } as const },
+    { at: (500 + 10 * i) * ms, command: { verb: 'crash', node, disk: 'kept' } as const },
+    { at: (505 + 10 * i) * ms, command: { verb: 'restart', node } as const },
   ]).flat();
   const { model } = (await setUp('raft-log', { script })).skip();
   expect(model.nodes.find(({ id }) => id === node)?.tag?.text).toBe(tag);
@@ -319,7 +318,7 @@ it.each([
 
 it('doesn’t bury a last frame under the messages that crashed servers have lost', async () => {
   const script = ['S2', 'S3'].map((id) => ({
-    at: 445 * MS,
+    at: 445 * ms,
     command: { verb: 'crash', node: nodeId(id), disk: 'kept' } as const,
   }));
   const { player: run, model } = (await setUp('raft-log', { script })).skip();

@@ -7,7 +7,7 @@ import { Judge } from '#/course/puzzles/judge';
 import type { Micros } from '#/engine/sim';
 import { RunChart } from '#/web/puzzle/chart/RunChart';
 import { usePlayhead } from '#/web/puzzle/playback/use-playhead';
-import { useRun } from '#/web/stage/run';
+import { usePlayer } from '#/web/stage/player-context';
 import { Timeline } from '#/web/timeline/Timeline';
 
 interface AnswerTimelineProps {
@@ -17,9 +17,9 @@ interface AnswerTimelineProps {
   isResultPending: boolean;
 }
 
-/** The timeline of an answered question's run: a chart under load, or else lanes. Needs a `RunProvider`. */
+/** The timeline of an answered question's run: a chart under load, or else lanes. Needs a `PlayerProvider`. */
 export function AnswerTimeline({ stopUs, isResultPending }: AnswerTimelineProps) {
-  const player = useRun();
+  const player = usePlayer();
   const playhead = usePlayhead(player, stopUs);
   const { history, chart, diagram, faults } = useMemo(() => {
     const { scenario, module } = player;

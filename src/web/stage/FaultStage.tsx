@@ -6,12 +6,13 @@ import type { Point } from '#/engine/contracts';
 import { formatNode } from '#/engine/presentation/labels';
 import { getCurvePoint } from '#/web/drawing/geometry';
 import { circlePath, path } from '#/web/drawing/shapes';
+import type { Player } from '#/web/player';
 import { attachUnits, cx, Menu, type MenuEntry, type MenuHandle } from '#/web/ui';
 import { canTurnClock, type Motion, placeHands } from './draw-motion';
 import type { FaultEditor, StageAction, StageTool, Target } from './fault-editor';
 import { type Drag, drawHighlight, findDial, findDrag, findTarget, previewDrag } from './gestures';
 import { getCrackHandle } from './place-tags';
-import { type Run, useRun, useRunState } from './run';
+import { usePlayer, usePlayerState } from './player-context';
 import { Stage } from './Stage';
 import styles from './Stage.module.css';
 import { type StageFit, StageView, toPixels, useMotion, useStageModel } from './StageView';
@@ -52,12 +53,12 @@ const getTargetKey = (target: FixedTarget): string => {
   return `${target.type} ${links.map(({ a, b }) => `${a} ${b}`).join()}`;
 };
 
-function getTargetName(run: Run, target: Target): string {
+function getTargetName(player: Player, target: Target): string {
   switch (target.type) {
     case 'node':
-      return formatNode(run.scenario, target.node.id);
+      return formatNode(player.scenario, target.node.id);
     case 'link':
-      return `link ${formatLink(run, target.link)}`;
+      return `link ${formatLink(player, target.link)}`;
     case 'crack':
       return 'partition';
     case 'message':
@@ -79,14 +80,14 @@ function listTargets(model: StageModel, tool: StageTool | null): readonly FixedT
 
 /** Decides what picking a target does with a tool: apply one action, or open a menu of them. */
 function useFaultActions(model: StageModel, editor: FaultEditor, { tool, onAct }: FaultStageProps) {
-  const run = useRun();
+  const player = usePlayer();
   const [menu, setMenu] = useState<{ label: string; items: readonly MenuEntry[] }>({
     label: 'Faults',
     items: [],
   });
   const menuRef = useRef<MenuHandle>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the menu's actions belong to the run for which it was opened.
-  useEffect(() => menuRef.current?.close(), [run]);
+  useEffect(() => menuRef.current?.close(), [player]);
 
   /** Returns the one action that a click does, or several to choose from. */
   function getActions(target: Target, withTool = tool): readonly StageAction[] {
@@ -115,12 +116,12 @@ function useFaultActions(model: StageModel, editor: FaultEditor, { tool, onAct }
       label: attachUnits(action.label),
       onSelect: () => apply(action),
     });
-    run.pause();
+    player.pause();
     setMenu({
-      label: `Faults of ${getTargetName(run, target)}`,
+      label: `Faults of ${getTargetName(player, target)}`,
       items: [
         ...actions.map(toItem),
-        { heading: `Crash ${getTargetName(run, target)} right after it…` },
+        { heading: `Crash ${getTargetName(player, target)} right after it…` },
         ...(target.type === 'node' && withTool === 'menu'
           ? (editor.listCrashPoints?.(target.node.id) ?? []).map(toItem)
           : []),
@@ -140,7 +141,7 @@ interface OverlayProps {
 
 /** An invisible button on a target, for keyboards and screen readers. */
 function TargetButton({ target, model, scale, actions }: OverlayProps & { target: FixedTarget }) {
-  const run = useRun();
+  const player = usePlayer();
   const [first, second] = actions.getActions(target);
   if (!first) return null;
   const hasMenu = second !== undefined || actions.opensMenu;
@@ -154,7 +155,7 @@ function TargetButton({ target, model, scale, actions }: OverlayProps & { target
         width: width * scale,
         height: height * scale,
       }}
-      aria-label={hasMenu ? `Faults of ${getTargetName(run, target)}` : first.label}
+      aria-label={hasMenu ? `Faults of ${getTargetName(player, target)}` : first.label}
       aria-haspopup={hasMenu ? 'menu' : undefined}
       data-target={getTargetKey(target)}
       onClick={(event) => event.detail === 0 && actions.act(target, event.currentTarget)}
@@ -194,7 +195,7 @@ function HoverHint({ target, point, tool, editor, model, scale, actions }: Hover
 
 function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
   const { tool, editor, isToolNew, onAct, adjustModel, renderOverlay } = props;
-  const run = useRun();
+  const player = usePlayer();
   const model = useStageModel(fit.layout);
   const [drag, setDrag] = useState<Drag | null>(null);
   const { pulled, turned } = drag ?? {};
@@ -204,16 +205,16 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
   );
   const { turnableClocks } = editor;
   const motion = useMotion(drawnModel, fit.layout, { turnableClocks });
-  const isPlaying = useRunState((s) => s.mode === 'playing');
+  const isPlaying = usePlayerState((s) => s.mode === 'playing');
   // The grips on the clocks' hands follow a seek, even one that passes no event.
-  useRunState((s) => s.mode === 'paused' && s.at);
+  usePlayerState((s) => s.mode === 'paused' && s.at);
   const dragStart = useRef<{ model: StageModel; now: number } | null>(null);
   const anchorRef = useRef<HTMLSpanElement>(null);
   const actions = useFaultActions(model, editor, props);
   const isDrawing = tool === 'partition' || tool === 'delay';
 
   function getTarget(point: Point, withTool = tool): Target | null {
-    return findTarget(model, motion.placeMessages(run.now()), point, withTool);
+    return findTarget(model, motion.placeMessages(player.now()), point, withTool);
   }
 
   function actAt(target: Target, point: Point, withTool = tool): void {
@@ -234,7 +235,7 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
       return target !== null;
     },
     onDrag(line) {
-      dragStart.current ??= { model, now: run.now() };
+      dragStart.current ??= { model, now: player.now() };
       const next = findDrag(editor, dragStart.current.model, line, tool, dragStart.current.now);
       next?.showResult?.();
       setDrag(next);
@@ -258,7 +259,7 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
       ? targets.filter(({ type }) => tool === 'menu' || type === (tool === 'crash' ? 'node' : 'link'))
       : []
     ).flatMap(drawHighlight),
-    ...(tool === 'drop' && isToolNew && !isPlaying ? motion.placeMessages(run.now()) : []).map(({ at }) =>
+    ...(tool === 'drop' && isToolNew && !isPlaying ? motion.placeMessages(player.now()) : []).map(({ at }) =>
       path(circlePath(at, 30), { fill: '--plum', opacity: 0.25 }),
     ),
     ...(canAct ? drawHighlight(hovered) : []),
@@ -282,7 +283,7 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
         {targets.map((target) => (
           <TargetButton key={getTargetKey(target)} target={target} {...overlay} />
         ))}
-        {placeHands(model, run.now())
+        {placeHands(model, player.now())
           .filter(({ node }) => canTurnClock(turnableClocks, node))
           .map(({ node, at }) => (
             <span

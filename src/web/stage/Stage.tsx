@@ -6,7 +6,7 @@ import type { Layout } from '#/engine/presentation/scenes';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { useElementSize } from '#/web/ui/use-element-size';
 import { createMotion, createQueueDrawer } from './draw-motion';
-import { useRun } from './run';
+import { usePlayer } from './player-context';
 import styles from './Stage.module.css';
 import { StageDrawing, StageTags } from './StageDrawing';
 import { type StageFit, StageView, useMotion, useStageModel } from './StageView';
@@ -17,12 +17,12 @@ const WIDE_ASPECT = 1.45;
 
 /** Draws the cursor's frame as one SVG element, for prerendering and for images. */
 export function StillStage({ layout, className }: { layout: Layout; className?: string | undefined }) {
-  const run = useRun();
-  const model = createStageModel(run, layout);
+  const player = usePlayer();
+  const model = createStageModel(player, layout);
   return (
     <StageDrawing model={model} className={className}>
       <SvgShapes
-        shapes={[...createQueueDrawer(run, layout)(), ...createMotion(run, model).draw(run.now())]}
+        shapes={[...createQueueDrawer(player, layout)(), ...createMotion(player, model).draw(player.now())]}
       />
       <StageTags model={model} />
     </StageDrawing>
@@ -46,7 +46,7 @@ export function Stage({ children = (fit) => <ReadOnlyStage fit={fit} /> }: Stage
   const width = useElementSize(ref, 'clientWidth');
   const height = useElementSize(ref, 'clientHeight');
   const layout = width && height && width / height < WIDE_ASPECT ? 'narrow' : 'wide';
-  const { scene } = useRun();
+  const { scene } = usePlayer();
   const size = scene.size ?? STAGE_SIZES[layout];
   const fit = useMemo((): StageFit => {
     if (!width || !height) return { layout, scale: 1, room: size };

@@ -18,7 +18,7 @@ import {
 import { getThinning, useFrameMonitor } from './frame-monitor';
 import { createGlideDrawer, useGlides } from './glides';
 import { MotionCanvas } from './MotionCanvas';
-import { useRun, useRunState } from './run';
+import { usePlayer, usePlayerState } from './player-context';
 import styles from './Stage.module.css';
 import { StageDrawing, StageTags, styleMarks } from './StageDrawing';
 import { createStageModel, type StageModel } from './stage-model';
@@ -36,10 +36,10 @@ export interface StageFit {
 
 /** Returns the model at the cursor, and re-renders when it changes. */
 export function useStageModel(layout: Layout): StageModel {
-  const run = useRun();
+  const player = usePlayer();
   const position = usePosition();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the model is read from the run at this position.
-  return useMemo(() => createStageModel(run, layout), [run, layout, position]);
+  return useMemo(() => createStageModel(player, layout), [player, layout, position]);
 }
 
 /** Returns the model's motion. While late frames hold renders back, it follows the cursor by itself. */
@@ -48,22 +48,23 @@ export function useMotion(
   layout: Layout,
   { turnableClocks = false, keepsLosses = false }: MotionOptions = {},
 ): Motion {
-  const run = useRun();
+  const player = usePlayer();
   return useMemo(() => {
     let { index } = model.view;
     const trackFinder = createTrackFinder(model);
-    let motion = createMotion(run, model, { turnableClocks, keepsLosses }, trackFinder);
+    let motion = createMotion(player, model, { turnableClocks, keepsLosses }, trackFinder);
     // Drawing the scene is most of a model's cost, and only a timer's ring needs new marks.
     const hasTimers = model.marks.some(({ type }) => type === 'timer');
     function getCurrent(): Motion {
-      const cursor = run.store.getState().index;
+      const cursor = player.store.getState().index;
       // A stream reads new messages from the trace anyway.
-      if (cursor === index || getThinning(run) === 1 || run.scene.sampleEvery !== undefined) return motion;
+      if (cursor === index || getThinning(player) === 1 || player.scene.sampleEvery !== undefined)
+        return motion;
       index = cursor;
       const current = hasTimers
-        ? createStageModel(run, layout)
-        : { ...model, view: run.view(), sceneRun: run.sceneRun(layout) };
-      motion = createMotion(run, current, { turnableClocks, keepsLosses }, trackFinder);
+        ? createStageModel(player, layout)
+        : { ...model, view: player.view(), sceneRun: player.sceneRun(layout) };
+      motion = createMotion(player, current, { turnableClocks, keepsLosses }, trackFinder);
       return motion;
     }
     return {
@@ -71,7 +72,7 @@ export function useMotion(
       listBoxes: (now) => getCurrent().listBoxes(now),
       draw: (now) => getCurrent().draw(now),
     };
-  }, [run, model, layout, turnableClocks, keepsLosses]);
+  }, [player, model, layout, turnableClocks, keepsLosses]);
 }
 
 /** A screen reader needs longer than this to read the text. */
@@ -82,12 +83,12 @@ const THINNED_TEXT_HOLD_MS = 2_000;
  * own changes show at once.
  */
 function StageText({ text }: { text: string }) {
-  const run = useRun();
-  const isThinned = getThinning(run) > 1;
-  const held = useHeldValue({ text, run }, text, isThinned, THINNED_TEXT_HOLD_MS);
+  const player = usePlayer();
+  const isThinned = getThinning(player) > 1;
+  const held = useHeldValue({ text, player }, text, isThinned, THINNED_TEXT_HOLD_MS);
   return (
     <p className="visually-hidden" data-part="stage-text">
-      {held.run === run ? held.text : text}
+      {held.player === player ? held.text : text}
     </p>
   );
 }
@@ -140,11 +141,11 @@ export function StageView({
   className,
   children,
 }: StageViewProps) {
-  const run = useRun();
+  const player = usePlayer();
   const { size } = model;
-  const drawQueues = useMemo(() => createQueueDrawer(run, layout), [run, layout]);
-  const isPlaying = useRunState((s) => s.mode === 'playing');
-  const text = useMemo(() => describeStage(run, model, isPlaying), [run, model, isPlaying]);
+  const drawQueues = useMemo(() => createQueueDrawer(player, layout), [player, layout]);
+  const isPlaying = usePlayerState((s) => s.mode === 'playing');
+  const text = useMemo(() => describeStage(player, model, isPlaying), [player, model, isPlaying]);
   const glides = useGlides(model);
   const drawGlides = glides.size > 0 && createGlideDrawer(glides, styleMarks(model));
   const draw: Motion['draw'] = drawGlides

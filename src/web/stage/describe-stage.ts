@@ -4,8 +4,8 @@ import { rollups } from 'd3-array';
 import { formatNode } from '#/engine/presentation/labels';
 import type { MessageView } from '#/engine/sim';
 import { formatPercent } from '#/engine/text';
+import type { Player } from '#/web/player';
 import { describeMark } from './draw-marks';
-import type { Run } from './run';
 import { findRoute, formatLink, joins, type StageLink, type StageModel } from './stage-model';
 
 const MAX_LISTED_MESSAGES = 8;
@@ -15,25 +15,25 @@ const STATUS_LABELS: Readonly<Record<MessageView['status'], string>> = {
   waiting: 'Waiting at a paused node',
 };
 
-function describeLink(run: Run, { view }: StageModel, link: StageLink): string {
+function describeLink(player: Player, { view }: StageModel, link: StageLink): string {
   const [cut, otherCut] = view.links.filter((direction) => direction.cut && joins(link, direction));
-  if (!cut) return link.tag && `${formatLink(run, link)}: ${link.tag}`;
+  if (!cut) return link.tag && `${formatLink(player, link)}: ${link.tag}`;
   // The arrow on the tag of a one-way cut means nothing without the drawing.
-  const way = otherCut ? '' : ` only towards ${formatNode(run.scenario, cut.to)}`;
-  return `${formatLink(run, link)}: cut${way}`;
+  const way = otherCut ? '' : ` only towards ${formatNode(player.scenario, cut.to)}`;
+  return `${formatLink(player, link)}: cut${way}`;
 }
 
 /** Lists the messages that the scene draws, and counts equal ones. */
-function describeMessages(run: Run, model: StageModel): readonly string[] {
+function describeMessages(player: Player, model: StageModel): readonly string[] {
   const { view, scene, sceneRun } = model;
   const visible = view.messages.flatMap((message) => {
     const { kind, status } = message;
     const token = scene.drawMessage(message, sceneRun);
     if (!token || !findRoute(model, message) || (sceneRun.hasEnded && status === 'in flight')) return [];
-    const [from, to] = [message.from, message.to].map((id) => formatNode(run.scenario, id));
+    const [from, to] = [message.from, message.to].map((id) => formatNode(player.scenario, id));
     return {
       status,
-      text: `${run.labels.getMessage(kind).noun}${token.text ? ` “${token.text}”` : ''} from ${from} to ${to}`,
+      text: `${player.labels.getMessage(kind).noun}${token.text ? ` “${token.text}”` : ''} from ${from} to ${to}`,
     };
   });
   return rollups(
@@ -54,7 +54,7 @@ function describeMessages(run: Run, model: StageModel): readonly string[] {
  * Lists the nodes, the people at them, the faults and the messages.
  * @param isPlaying Leaves out the messages, which would arrive before they are read out.
  */
-export function describeStage(run: Run, model: StageModel, isPlaying: boolean): string {
+export function describeStage(player: Player, model: StageModel, isPlaying: boolean): string {
   const { nodes, links, marks, sharedLoss, view } = model;
   const describeMarks = (node: string | undefined, name?: string) =>
     marks
@@ -65,14 +65,14 @@ export function describeStage(run: Run, model: StageModel, isPlaying: boolean): 
       // A node with a host has no body, so only its marks show it.
       const body = nodes.find((node) => node.id === id);
       if (!body && !marks.some(({ node }) => node === id)) return '';
-      const name = formatNode(run.scenario, id);
+      const name = formatNode(player.scenario, id);
       const details = [...(body?.tag ? [body.tag.text] : []), ...describeMarks(id, name)];
       return details.length > 0 ? `${name}: ${details.join(', ')}` : name;
     }),
     describeMarks(undefined).join(', '),
-    ...links.map((link) => describeLink(run, model, link)),
+    ...links.map((link) => describeLink(player, model, link)),
     sharedLoss > 0 ? `${formatPercent(sharedLoss)} of messages lost` : '',
-    ...(isPlaying ? [] : describeMessages(run, model)),
+    ...(isPlaying ? [] : describeMessages(player, model)),
   ];
   // A mark's own text may end in a full stop.
   return lines.filter(Boolean).join('. ').replaceAll('.. ', '. ');

@@ -25,6 +25,7 @@ import {
   polylinePath,
   type Shape,
 } from '#/web/drawing/shapes';
+import type { Player } from '#/web/player';
 import { EFFECT_MS } from '#/web/player';
 import { drawMark, drawTokens, getBodyPath, getColours, measureToken } from './draw-marks';
 import { drawLostMessage, drawMessage, type MessageDrawing } from './draw-message';
@@ -32,7 +33,6 @@ import { getThinning } from './frame-monitor';
 import { getWireMargin, hasTimer, listSceneBoxes } from './mark-boxes';
 import { createTrack, getHalfExtent, placeFlights, type Surroundings, type Track } from './place-flights';
 import { placeTags } from './place-tags';
-import type { Run } from './run';
 import { findRoute, hasLongSetup, type Route, STREAM_WIDTH, type StageModel } from './stage-model';
 
 /** The flight of a dot in a stream, at normal speed. */
@@ -213,9 +213,9 @@ interface StreamDot {
  * Returns a function that draws a sample of the messages that were sent lately. Their real flight is too short to
  * see. Each call reads only the entries that are new since the last.
  */
-function createStream(run: Run, model: StageModel, getRoute: (entry: MessageName) => Route | null) {
+function createStream(player: Player, model: StageModel, getRoute: (entry: MessageName) => Route | null) {
   const { scene, sceneRun, view } = model;
-  const baseFlightUs = (STREAM_FLIGHT_MS * run.scenario.playbackUsPerSecond) / 1000;
+  const baseFlightUs = (STREAM_FLIGHT_MS * player.scenario.playbackUsPerSecond) / 1000;
   const width = scene.streamWidth ?? STREAM_WIDTH;
   const hasDelay = model.links.some(({ delayUs }) => delayUs > 0);
   const batches = new Map<string, { token: Token; dots: StreamDot[] }>();
@@ -257,7 +257,7 @@ function createStream(run: Run, model: StageModel, getRoute: (entry: MessageName
   }
 
   return (now: Micros, thinning: number): readonly Shape[] => {
-    const entries = run.entriesSince(last.at);
+    const entries = player.entriesSince(last.at);
     for (const entry of entries) if (entry.id > last.id) add(entry);
     last = entries.at(-1) ?? last;
     // Sorted, so that the order doesn't depend on when reading began.
@@ -292,16 +292,16 @@ function drawQueueMarks(marks: readonly QueueMark[]): Shape[] {
 }
 
 /** Returns a function that draws the scene's queues at the cursor. Its result is the same array until they change. */
-export function createQueueDrawer(run: Run, layout: Layout): () => readonly Shape[] {
+export function createQueueDrawer(player: Player, layout: Layout): () => readonly Shape[] {
   let last: { readonly view: View; readonly shapes: readonly Shape[] } | undefined;
   return () => {
-    const view = run.view();
+    const view = player.view();
     if (last?.view === view) return last.shapes;
     const previous = last;
-    const marks = run.scene.drawQueues?.(run.sceneRun(layout)) ?? [];
+    const marks = player.scene.drawQueues?.(player.sceneRun(layout)) ?? [];
     last = { view, shapes: drawQueueMarks(marks) };
     // On a slow CPU, reading and painting don't fit into one frame.
-    return (previous && run.store.getState().mode === 'playing' ? previous : last).shapes;
+    return (previous && player.store.getState().mode === 'playing' ? previous : last).shapes;
   };
 }
 
@@ -348,18 +348,18 @@ export function createTrackFinder(model: StageModel) {
  * drawing should share its track finder.
  */
 export function createMotion(
-  run: Run,
+  player: Player,
   model: StageModel,
   { turnableClocks = false, keepsLosses = false }: MotionOptions = {},
   { getRoute, getTrack } = createTrackFinder(model),
 ): Motion {
   const { scene, sceneRun, view, nodes } = model;
-  const usPerMs = run.scenario.playbackUsPerSecond / 1000;
+  const usPerMs = player.scenario.playbackUsPerSecond / 1000;
   const { hasEnded } = sceneRun;
   const isStream = scene.sampleEvery !== undefined;
-  const drawStream = isStream && !hasEnded ? createStream(run, model, getRoute) : null;
+  const drawStream = isStream && !hasEnded ? createStream(player, model, getRoute) : null;
 
-  const commands = run.recording.pinnedTrace;
+  const commands = player.recording.pinnedTrace;
   const shown = sort(isStream ? [] : view.messages, ({ arrivesAt }) => arrivesAt).flatMap((message) => {
     const [token, route] = [scene.drawMessage(message, sceneRun), getRoute(message)];
     if (!token || !route || (hasEnded && message.status === 'in flight')) return [];
@@ -393,11 +393,11 @@ export function createMotion(
 
   const since = view.at - EFFECT_MS * usPerMs;
   const recent: readonly Entry[] = isStream
-    ? run.pinnedEntries().filter(({ at }) => at >= since)
+    ? player.pinnedEntries().filter(({ at }) => at >= since)
     : sceneRun.getRecentEntries(EFFECT_MS * usPerMs);
   const findSent = (name: MessageName) => {
     const key = getMessageKey(name);
-    return run
+    return player
       .trace()
       .findLast((other): other is EntryOf<'sent'> => other.type === 'sent' && getMessageKey(other) === key);
   };
@@ -444,8 +444,8 @@ export function createMotion(
   };
   const falls = keepsLosses ? [] : listLosses().flatMap(placeLoss);
   function listLastingLosses() {
-    if (isStream || !(keepsLosses || hasEnded) || hasLongSetup(run)) return [];
-    const losses = run.trace().filter((entry) => entry.type === 'dropped');
+    if (isStream || !(keepsLosses || hasEnded) || hasLongSetup(player)) return [];
+    const losses = player.trace().filter((entry) => entry.type === 'dropped');
     // A learner's drops explain the result, so they stay at the end of a try.
     if (!keepsLosses) return losses.filter(({ reason }) => reason === 'dropped manually');
     const latest = groups(losses, (loss) => getRoute(loss)?.link).flatMap(([, onLink]) => {
@@ -515,7 +515,7 @@ export function createMotion(
   const arrivals = recent.flatMap((entry) => {
     const place = nodes.find(({ id }) => id === entry.node)?.place;
     const token =
-      entry.type === 'delivered' && !run.isRoutine(entry) ? scene.drawMessage(entry, sceneRun) : null;
+      entry.type === 'delivered' && !player.isRoutine(entry) ? scene.drawMessage(entry, sceneRun) : null;
     if (!place || !(token || entry.type === 'crashed' || entry.type === 'restarted')) return [];
     // It would look like a part of the timer's ring.
     if (hasTimer(model.marks, String(entry.node))) return [];
@@ -539,7 +539,7 @@ export function createMotion(
           ...(labelBox ? [{ name: `label “${name}”`, ...labelBox }] : []),
         ];
       }),
-    draw(now, thinning = getThinning(run)) {
+    draw(now, thinning = getThinning(player)) {
       const getAge = (startsAt: Micros, durationMs: number) =>
         hasEnded ? 1 : (now - startsAt) / (durationMs * usPerMs);
       return [

@@ -1,7 +1,8 @@
 /** Thins out the drawing while frames are late. Nothing that decides a result reads it. */
 
 import { useEffect, useState } from 'react';
-import { type Run, useRun } from './run';
+import type { Player } from '#/web/player';
+import { usePlayer } from './player-context';
 
 /** One and a half frames at 60 Hz. */
 const LATE_MS = 25;
@@ -31,22 +32,23 @@ export class FrameMonitor {
   }
 }
 
-const monitors = new WeakMap<Run, FrameMonitor>();
+const monitors = new WeakMap<Player, FrameMonitor>();
 
 /** A run that isn't playing is always drawn in full. */
-export const getThinning = (run: Run): Thinning =>
-  run.store.getState().mode === 'playing' ? (monitors.get(run)?.thinning ?? 1) : 1;
+export const getThinning = (player: Player): Thinning =>
+  player.store.getState().mode === 'playing' ? (monitors.get(player)?.thinning ?? 1) : 1;
 
 /** Measures the frames of the run's playback, for `getThinning`. */
 export function useFrameMonitor(): void {
-  const run = useRun();
+  const player = usePlayer();
   // A puzzle makes a new run for each try, but the device stays as slow as it was.
   const [monitor] = useState(() => new FrameMonitor());
   useEffect(() => {
-    monitors.set(run, monitor);
-    return run.onPaint(() => {
+    monitors.set(player, monitor);
+    return player.onPaint(() => {
       // The start of the frame, which unlike `performance.now()` doesn't vary with the work before this call.
-      if (run.store.getState().mode === 'playing') monitor.recordFrame(Number(document.timeline.currentTime));
+      if (player.store.getState().mode === 'playing')
+        monitor.recordFrame(Number(document.timeline.currentTime));
     });
-  }, [run, monitor]);
+  }, [player, monitor]);
 }

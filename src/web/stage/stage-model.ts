@@ -27,9 +27,9 @@ import {
   type Segment,
   subtract,
 } from '#/web/drawing/geometry';
+import type { Player } from '#/web/player';
 import { findCracks } from './find-cracks';
 import { aimTails } from './mark-boxes';
-import type { Run } from './run';
 
 /** If more links lose the same share of their messages, one flag says so for all. */
 const MAX_LOSS_TAGS = 2;
@@ -94,8 +94,8 @@ export interface StageModel {
 export const joins = ({ a, b }: Pick<StageLink, 'a' | 'b'>, { from, to }: LinkRef): boolean =>
   (a === from && b === to) || (a === to && b === from);
 
-export const formatLink = (run: Run, { a, b }: StageLink): string =>
-  `${formatNode(run.scenario, a)}–${formatNode(run.scenario, b)}`;
+export const formatLink = (player: Player, { a, b }: StageLink): string =>
+  `${formatNode(player.scenario, a)}–${formatNode(player.scenario, b)}`;
 
 /** True if this direction of a link is cut. The other one may still be open. */
 export const isDirectionCut = ({ links }: View, { from, to }: LinkRef): boolean =>
@@ -130,25 +130,30 @@ function describeRule(
 export const formatLoss = (loss: number) => `${formatPercent(loss)} lost`;
 
 /** Returns the latency of a direction, and its excess over the healthy one, if a slider slows only this link. */
-function findSliderLatency(run: Run, { from, to }: LinkRef) {
-  for (const knob of run.scenario.knobs) {
+function findSliderLatency(player: Player, { from, to }: LinkRef) {
+  for (const knob of player.scenario.knobs) {
     const { bind, healthy } = knob;
     if (healthy === undefined || !('latency' in bind)) continue;
     const isOnlyLink = bind.links.every((link) => joins({ a: from, b: to }, link));
     if (!isOnlyLink || !bind.links.some((link) => link.from === from)) continue;
-    const latencyUs = Number(readKnobValue(knob, run.view())) * bind.scale;
+    const latencyUs = Number(readKnobValue(knob, player.view())) * bind.scale;
     const excessUs = latencyUs - Number(healthy) * bind.scale;
     if (excessUs > 0) return { latencyUs, excessUs };
   }
   return null;
 }
 
-function createLinks(run: Run, scene: Scene, places: ReadonlyMap<string, NodePlace>, sharedLoss: number) {
-  const { scenario } = run;
-  const view = run.view();
+function createLinks(
+  player: Player,
+  scene: Scene,
+  places: ReadonlyMap<string, NodePlace>,
+  sharedLoss: number,
+) {
+  const { scenario } = player;
+  const view = player.view();
   const centres = [...places.values()].map(({ at }) => at);
   const centroid = centres.reduce((sum, at) => move(sum, at, 1 / centres.length), [0, 0]);
-  const pulls = run.commands.flatMap(({ at, command }) =>
+  const pulls = player.commands.flatMap(({ at, command }) =>
     at <= view.at && command.verb === 'rule' && command.rules.delayUs ? [command] : [],
   );
 
@@ -164,7 +169,7 @@ function createLinks(run: Run, scene: Scene, places: ReadonlyMap<string, NodePla
     const directions = [a, b].map(
       (id) => view.links.find((link) => link.from === id && isOwn(link)) as LinkView,
     );
-    const sliders = directions.map((link) => findSliderLatency(run, link));
+    const sliders = directions.map((link) => findSliderLatency(player, link));
     const sliderDelayUs = Math.max(...sliders.map((slider) => slider?.excessUs ?? 0));
     const extraDelays = directions.map(({ rules }) => rules.delayUs);
     const extraDelayUs = Math.max(...extraDelays);
@@ -222,7 +227,7 @@ function findSharedLoss({ links }: View): number {
 }
 
 /** A Break's commands are its moves, which the stage doesn't announce. */
-const listPlannedCommands = ({ scenario, commands }: Run) =>
+const listPlannedCommands = ({ scenario, commands }: Player) =>
   scenario.runLength === 'unlimited' ? [] : commands;
 
 /** More past and future cuts than this would bury the stage, and the timeline has them anyway. */
@@ -253,17 +258,22 @@ function findWalls(
     : [...findCracks(most, surroundings), ...findWalls(others, surroundings)];
 }
 
-function createCracks(run: Run, links: readonly StageLink[], places: readonly NodePlace[], size: Point) {
-  const { hasEnded } = run.store.getState();
-  const cuts = run
+function createCracks(
+  player: Player,
+  links: readonly StageLink[],
+  places: readonly NodePlace[],
+  size: Point,
+) {
+  const { hasEnded } = player.store.getState();
+  const cuts = player
     .pinnedEntries()
     .flatMap((entry) =>
       entry.type === 'command' && entry.rejection === null && entry.command.verb === 'cut'
         ? [{ at: entry.at, links: entry.command.links }]
         : [],
     );
-  const plannedCuts = listPlannedCommands(run).flatMap(({ at, command }) =>
-    command.verb === 'cut' && at > run.view().at ? [{ at, links: command.links }] : [],
+  const plannedCuts = listPlannedCommands(player).flatMap(({ at, command }) =>
+    command.verb === 'cut' && at > player.view().at ? [{ at, links: command.links }] : [],
   );
   const getPhase = (link: StageLink): Crack['phase'] => {
     if (link.isCut) return 'present';
@@ -272,7 +282,7 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
   const groups = new Map<string, StageLink[]>();
   for (const link of links) {
     const phase = getPhase(link);
-    if (phase === 'past' && hasLongSetup(run)) continue;
+    if (phase === 'past' && hasLongSetup(player)) continue;
     const cut = (phase === 'future' ? plannedCuts : cuts).findLast((one) =>
       one.links.some((ref) => joins(link, ref)),
     );
@@ -283,13 +293,13 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
   if (groups.size === 0) return NO_CRACKS;
   const wires = links.map(({ segment }) => segment);
   const key = JSON.stringify([size, places, wires, hasEnded, [...groups.values()]]);
-  if (crackCache.get(run.scene)?.key !== key) {
+  if (crackCache.get(player.scene)?.key !== key) {
     const shown = [...groups.values()].flat();
     const surroundings = {
       intactLinks: links.filter((link) => !shown.includes(link)),
       places,
       size,
-      trafficWidth: run.scene.streamWidth ?? 0,
+      trafficWidth: player.scene.streamWidth ?? 0,
     };
     // Links that were cut one after another may still form one wall.
     const current = shown.filter(({ isCut }) => isCut);
@@ -301,12 +311,12 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
       findWalls(group, surroundings).map((crack) => ({ ...crack, phase: getPhase(group[0] as StageLink) })),
     );
     const present = cracks.filter(({ phase }) => phase === 'present');
-    crackCache.set(run.scene, {
+    crackCache.set(player.scene, {
       key,
       cracks: cracks.length - present.length > MAX_FAINT_CRACKS ? present : cracks,
     });
   }
-  return crackCache.get(run.scene)?.cracks ?? [];
+  return crackCache.get(player.scene)?.cracks ?? [];
 }
 
 export const formatOffset = (offsetUs: Micros): string =>
@@ -316,24 +326,26 @@ export const formatOffset = (offsetUs: Micros): string =>
 const MAX_SCRIPTED_CRASHES = 5;
 
 /** True if marks for a run's past faults and losses would bury its last frame, instead of explaining it. */
-export function hasLongSetup(run: Run): boolean {
-  const crashes = run.pinnedEntries().filter(({ type }) => type === 'crashed');
-  return crashes.length > MAX_SCRIPTED_CRASHES && listPlannedCommands(run).length === 0;
+export function hasLongSetup(player: Player): boolean {
+  const crashes = player.pinnedEntries().filter(({ type }) => type === 'crashed');
+  return crashes.length > MAX_SCRIPTED_CRASHES && listPlannedCommands(player).length === 0;
 }
 
-function createNode(run: Run, node: NodeView, place: NodePlace, hasDial: boolean): StageNode {
+function createNode(player: Player, node: NodeView, place: NodePlace, hasDial: boolean): StageNode {
   const { id, status, slowdown, offsetUs } = node;
-  const { hasEnded } = run.store.getState();
-  const entries = run.pinnedEntries().filter((entry) => entry.node === id);
+  const { hasEnded } = player.store.getState();
+  const entries = player.pinnedEntries().filter((entry) => entry.node === id);
   const lastCrash = entries.findLast((entry) => entry.type === 'crashed');
-  const wasDown = hasEnded && status !== 'crashed' && lastCrash !== undefined && !hasLongSetup(run);
+  const wasDown = hasEnded && status !== 'crashed' && lastCrash !== undefined && !hasLongSetup(player);
   const isApplied = (command: Command) =>
     entries.some((entry) => entry.type === 'command' && entry.command === command);
-  const plannedCrash = listPlannedCommands(run).find(
+  const plannedCrash = listPlannedCommands(player).find(
     ({ at, command }) =>
       command.verb === 'crash' &&
       command.node === id &&
-      (command.afterEffect !== undefined && node.armed ? true : at >= run.view().at && !isApplied(command)),
+      (command.afterEffect !== undefined && node.armed
+        ? true
+        : at >= player.view().at && !isApplied(command)),
   );
   const tag = ((): StageNode['tag'] => {
     if (status === 'crashed')
@@ -351,22 +363,22 @@ function createNode(run: Run, node: NodeView, place: NodePlace, hasDial: boolean
   return { id, place, status, tag };
 }
 
-export function createStageModel(run: Run, layout: Layout): StageModel {
-  const sceneRun = run.sceneRun(layout);
-  const { scene } = run;
+export function createStageModel(player: Player, layout: Layout): StageModel {
+  const sceneRun = player.sceneRun(layout);
+  const { scene } = player;
   const { view } = sceneRun;
   const size = scene.size ?? STAGE_SIZES[layout];
-  const places = getPlaces(run.scenario, scene, layout, view);
+  const places = getPlaces(player.scenario, scene, layout, view);
   const sharedLoss = findSharedLoss(view);
-  const links = createLinks(run, scene, places, sharedLoss);
+  const links = createLinks(player, scene, places, sharedLoss);
   const marks = aimTails(scene.draw(sceneRun), [...places.values()]);
   const nodes = view.nodes
-    .filter((_, i) => run.scenario.nodes[i]?.host === undefined)
+    .filter((_, i) => player.scenario.nodes[i]?.host === undefined)
     .map((node) => {
       const hasDial = marks.some((mark) => mark.type === 'dial' && mark.node === node.id);
-      return createNode(run, node, places.get(node.id) as NodePlace, hasDial);
+      return createNode(player, node, places.get(node.id) as NodePlace, hasDial);
     });
-  const cracks = createCracks(run, links, [...places.values()], size);
+  const cracks = createCracks(player, links, [...places.values()], size);
   return { scene, sceneRun, size, view, nodes, links, cracks, marks, sharedLoss };
 }
 

@@ -3,15 +3,15 @@
 import { useCallback, useLayoutEffect, useRef } from 'react';
 import type { Micros } from '#/engine/sim';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
-import { useRun } from './run';
+import { usePlayer } from './player-context';
 
 /** Returns a getter for the time to draw. If the user prefers reduced motion, it jumps from event to event. */
 function useDisplayCursor(): () => Micros {
-  const run = useRun();
+  const player = usePlayer();
   const prefersReducedMotion = useReducedMotion();
   return useCallback(
-    () => (prefersReducedMotion ? run.store.getState().at : run.now()),
-    [run, prefersReducedMotion],
+    () => (prefersReducedMotion ? player.store.getState().at : player.now()),
+    [player, prefersReducedMotion],
   );
 }
 
@@ -24,14 +24,14 @@ export function usePainter(
   paint: (at: Micros) => void,
   { isAnimating = false, waitsForFrame = false } = {},
 ): void {
-  const run = useRun();
+  const player = usePlayer();
   const getCursorTime = useDisplayCursor();
   const paintRef = useRef(paint);
   useLayoutEffect(() => {
     paintRef.current = paint;
-    if (!waitsForFrame || run.store.getState().mode !== 'playing') paint(getCursorTime());
+    if (!waitsForFrame || player.store.getState().mode !== 'playing') paint(getCursorTime());
   });
-  useLayoutEffect(() => run.onPaint(() => paintRef.current(getCursorTime())), [run, getCursorTime]);
+  useLayoutEffect(() => player.onPaint(() => paintRef.current(getCursorTime())), [player, getCursorTime]);
   useLayoutEffect(() => {
     if (!isAnimating) return;
     let handle = requestAnimationFrame(function paintFrame() {

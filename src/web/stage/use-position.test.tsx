@@ -10,7 +10,7 @@ import { Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 import { render } from '#/web/ui/render.fixture';
 import type { Motion } from './draw-motion';
-import { RunProvider } from './run';
+import { PlayerProvider } from './player-context';
 import { StageView, useMotion, useStageModel } from './StageView';
 import { sampleScenario } from './sample-scenario.fixture';
 import { usePosition } from './use-position';
@@ -48,9 +48,9 @@ function playToNextEvent(frameMs = 16, changes: Partial<Scene> = {}, atUs = 34_0
   const show = () =>
     act(() =>
       root.render(
-        <RunProvider value={run}>
+        <PlayerProvider value={run}>
           <Probe />
-        </RunProvider>,
+        </PlayerProvider>,
       ),
     );
   /** Replaces the player with one whose run has a crash at the playhead. */
@@ -174,9 +174,9 @@ test('renders a later view of a stream together with its stage, which goes on wi
   act(() => void vi.advanceTimersByTime(200));
   const Position = () => usePosition();
   const view = render(
-    <RunProvider value={run}>
+    <PlayerProvider value={run}>
       <Position />
-    </RunProvider>,
+    </PlayerProvider>,
   );
   const before = view.container.textContent;
   playFor(100);

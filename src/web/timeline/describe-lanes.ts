@@ -1,6 +1,6 @@
 import { sort } from 'd3-array';
 import type { LaneArrow, LaneDiagram } from '#/course/puzzles/lane-diagram';
-import { type Axis, formatValue } from './axis';
+import { formatValue, type TimelineRange } from './axis';
 
 const FATES: Readonly<Record<LaneArrow['fate'], string>> = {
   delivered: 'arrives',
@@ -16,7 +16,7 @@ const FATES: Readonly<Record<LaneArrow['fate'], string>> = {
  */
 export function describeLanes(
   { lanes, arrows, bars, marks, note }: LaneDiagram,
-  axis: Axis,
+  axis: TimelineRange,
   end: number,
 ): string[] {
   const events = [

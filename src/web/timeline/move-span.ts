@@ -3,7 +3,7 @@
 import { least, rollups } from 'd3-array';
 import type { FaultSpan } from '#/course/puzzles/live-moves';
 import { clamp } from '#/web/drawing/geometry';
-import { type Axis, getGridStep, listStops } from './axis';
+import { getGridStep, listStops, type TimelineRange } from './axis';
 
 /** `whole` keeps the span's length. */
 export type SpanPart = 'from' | 'to' | 'whole';
@@ -12,7 +12,7 @@ export type SpanPart = 'from' | 'to' | 'whole';
  * Returns the nearest marked moment within `reach`, or else the nearest round value.
  * @param reach In the axis's unit.
  */
-export function snap(axis: Axis, marked: readonly number[], value: number, reach: number): number {
+export function snap(axis: TimelineRange, marked: readonly number[], value: number, reach: number): number {
   const nearest = least([axis.from, ...marked], (moment) => Math.abs(moment - value)) as number;
   if (Math.abs(nearest - value) <= reach) return nearest;
   const step = getGridStep(axis);
@@ -25,7 +25,7 @@ export function snap(axis: Axis, marked: readonly number[], value: number, reach
  * @param latestUs No fault begins or ends after this.
  */
 export function moveSpan(
-  axis: Axis,
+  axis: TimelineRange,
   { fromUs, toUs }: FaultSpan,
   part: SpanPart,
   at: number,
@@ -58,7 +58,7 @@ export const getEdge = ({ fromUs, toUs }: FaultSpan, part: SpanPart): number | n
 
 /** Lists the spans through which the arrow keys move a part, in order. They all differ, and `span` is among them. */
 export function listSpanStops(
-  axis: Axis,
+  axis: TimelineRange,
   span: FaultSpan,
   part: SpanPart,
   marked: readonly number[],

@@ -151,7 +151,7 @@ export function causality<C extends Controls = NoControls>(typedOptions: Causali
       if (ofRun?.drag && !(ofRun.drag.event ? ids.includes(ofRun.drag.event) : ofRun.cut))
         throw new Error('`drag` needs one of the events, or a cut.');
       const linearAxis =
-        ofRun?.drag || ofRun?.isToScale ? createLinearAxis(sources.flatMap(listTimes)) : undefined;
+        ofRun?.drag || ofRun?.isToScale ? createLinearScale(sources.flatMap(listTimes)) : undefined;
       const firstRun = sources[0]?.run;
       return {
         shared: {
@@ -170,7 +170,7 @@ export function causality<C extends Controls = NoControls>(typedOptions: Causali
           const { run } = source;
           const origin = pick ? values.event : past?.of;
           const relations = origin === undefined ? null : relate(source, getEvent(source, origin));
-          const axis = linearAxis ?? createEvenAxis(listTimes(source));
+          const axis = linearAxis ?? createEvenScale(listTimes(source));
           const drawing = drawDiagram(source, options.lanes.length, axis, relations, pick !== undefined);
           const shown = [...drawing.events, ...(drawing.outcomes ?? [])];
           if (run?.status !== 'violated' && shown.some((item) => item?.tone === 'harm'))
@@ -307,7 +307,7 @@ function readRun(options: RunOptions<Controls>, run: PictureRun, values: AnyValu
   };
 }
 
-type Axis = (time: number) => number;
+type PositionOfTime = (time: number) => number;
 
 const listTimes = ({ events, messages, waits, cutTime }: Source): readonly number[] => [
   ...[...events, ...[...messages, ...waits].flatMap(({ start, end }) => [start, end])].map(
@@ -316,12 +316,12 @@ const listTimes = ({ events, messages, waits, cutTime }: Source): readonly numbe
   ...(cutTime === undefined ? [] : [cutTime]),
 ];
 
-function createLinearAxis(times: readonly number[]): Axis {
+function createLinearScale(times: readonly number[]): PositionOfTime {
   const [first, last] = [Math.min(...times), Math.max(...times)];
   return (time) => Math.round(70 + (880 * (time - first)) / (last - first)) / 10;
 }
 
-function createEvenAxis(times: readonly number[]): Axis {
+function createEvenScale(times: readonly number[]): PositionOfTime {
   const distinct = [...new Set(times)].sort((a, b) => a - b);
   return (time) => spaceEvenly(distinct.indexOf(time), distinct.length);
 }
@@ -359,7 +359,7 @@ const LABEL_MARGIN = 14;
 function drawDiagram(
   source: Source,
   laneCount: number,
-  axis: Axis,
+  axis: PositionOfTime,
   relations: ReturnType<typeof relate> | null,
   isPicked: boolean,
 ): Diagram {

@@ -1,5 +1,6 @@
 /** Builders for scenarios. Each returns plain data, which the scenario schema validates. */
 
+export { ms, second } from '#/engine/units';
 export { adapt, defineScenario } from './adapt-scenario';
 export type { ScriptItem, Variant } from './authored';
 export {
@@ -37,4 +38,3 @@ export {
   toChoiceOptions,
   toggle,
 } from './knobs';
-export { ms, second } from './units';

@@ -1,9 +1,9 @@
 /** Builders for knobs (sliders, toggles and choices) and their bindings. */
 
+import { ms, second } from '#/engine/units';
 import type { Knob } from '../schema/scenario';
 import type { Authored } from './authored';
 import type { Link } from './commands';
-import { ms, second } from './units';
 
 type AuthoredKnob = Authored<Knob>;
 type Range = Extract<AuthoredKnob['kind'], { unit: string }>;

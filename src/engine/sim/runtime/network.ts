@@ -4,6 +4,7 @@
  * drops the messages on it. Each random draw depends only on the link direction and its send count.
  */
 
+import { second } from '#/engine/units';
 import { SimulationError } from '../errors';
 import type { MessageRef } from '../faults/command';
 import { sampleLatency } from '../faults/latency';
@@ -83,7 +84,7 @@ function transmit(link: LinkState, now: Micros, bytes: number): Micros {
   if (bandwidth === null) return now;
   while (link.backlog.length > 0 && (link.backlog[0] as number) <= now) link.backlog.shift();
   if (link.backlog.length >= bandwidth.queueLimit) return -1;
-  const transmitUs = Math.ceil((bytes * 1_000_000) / bandwidth.bytesPerSecond);
+  const transmitUs = Math.ceil((bytes * second) / bandwidth.bytesPerSecond);
   link.busyUntil = Math.max(now, link.busyUntil) + transmitUs;
   link.backlog.push(link.busyUntil);
   return link.busyUntil;

@@ -5,7 +5,7 @@ import { knobs, threeReplicas } from '../three-replicas';
 
 /** Ten alternating writes, one per second. The other client reads immediately, and both read after replication. */
 const calls = Array.from({ length: 10 }, (_, i) => {
-  const at = 100_000 + i * 1_000_000;
+  const at = 100_000 + i * second;
   const [writer, reader] = i % 2 === 0 ? ['alice', 'bob'] : ['bob', 'alice'];
   return [
     { at, node: writer, op: { f: 'write', value: i + 1 } },

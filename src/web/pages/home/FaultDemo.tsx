@@ -1,7 +1,7 @@
 /** The home page's figure: two nodes, three faults, and what A observes under each. */
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import { RunProvider } from '#/web/stage/run';
+import { PlayerProvider } from '#/web/stage/player-context';
 import { Stage } from '#/web/stage/Stage';
 import { Button, CrashIcon, CutIcon, DelayIcon } from '#/web/ui';
 import styles from './FaultDemo.module.css';
@@ -22,7 +22,7 @@ export function FaultDemo({ scenario, module }: { scenario: Scenario; module: Pr
   };
   const showsConclusion = isComplete && !isPlaying && condition !== 'healthy';
   return (
-    <RunProvider value={player}>
+    <PlayerProvider value={player}>
       <figure className={styles.figure} aria-label={scenario.title}>
         <p className="visually-hidden">{scenario.summary}</p>
         <div className={styles.controls}>
@@ -56,6 +56,6 @@ export function FaultDemo({ scenario, module }: { scenario: Scenario; module: Pr
           <span>{showsConclusion ? 'A can’t tell: all three faults look the same.' : result.text}</span>
         </p>
       </figure>
-    </RunProvider>
+    </PlayerProvider>
   );
 }

@@ -5,7 +5,7 @@ import type { Result } from '#/engine/results/result';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Entry, Micros } from '#/engine/sim';
 import { animationTicker, Player } from '#/web/player';
-import { useStateOfRun } from '#/web/stage/run';
+import { useStateOfPlayer } from '#/web/stage/player-context';
 
 export interface DemoResult {
   /** When the reply arrived or the timeout fired. */
@@ -51,9 +51,9 @@ export function useFaultDemo(scenario: Scenario, module: ProtocolModule): FaultD
   const system = { scenario, module, ticker: animationTicker };
   const [player, setPlayer] = useState(() => new Player({ ...system, opening: { atUs: INITIAL_TIME_US } }));
   useEffect(() => player.pause, [player]);
-  const isPlaying = useStateOfRun(player, (state) => state.mode === 'playing');
+  const isPlaying = useStateOfPlayer(player, (state) => state.mode === 'playing');
   // Re-render after each event, to update the result.
-  useStateOfRun(player, (state) => state.index);
+  useStateOfPlayer(player, (state) => state.index);
   const [condition, setCondition] = useState<DemoCondition>('healthy');
   const [observations, setObservations] = useState<FaultDemoState['observations']>(() => ({
     healthy: observeRun(player),

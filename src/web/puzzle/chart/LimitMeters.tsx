@@ -7,7 +7,7 @@ import { computeMeasure } from '#/engine/metrics/totals';
 import { isInRange } from '#/engine/results/evaluate-check';
 import { formatNumber } from '#/engine/text';
 import { toneClass } from '#/web/drawing/tones';
-import { useRun } from '#/web/stage/run';
+import { usePlayer } from '#/web/stage/player-context';
 import { usePosition } from '#/web/stage/use-position';
 import { CloseIcon, cx, VisuallyHidden } from '#/web/ui';
 import styles from './chart.module.css';
@@ -60,13 +60,13 @@ export function LimitBounds({ limits }: { limits: readonly Limit[] }) {
   );
 }
 
-/** Needs a `RunProvider`. */
+/** Needs a `PlayerProvider`. */
 export function LimitMeters({ limits, hasEnded }: { limits: readonly Limit[]; hasEnded: boolean }) {
   usePosition();
-  const run = useRun();
+  const player = usePlayer();
   function getValue(limit: Limit): number | null {
-    if ('number' in limit) return run.result().numbers[limit.number] ?? 0;
-    const metrics = hasEnded ? run.finishedRun().metrics : run.metrics();
+    if ('number' in limit) return player.result().numbers[limit.number] ?? 0;
+    const metrics = hasEnded ? player.finishedRun().metrics : player.metrics();
     if (!metrics) return null;
     return computeMeasure(metrics, limit.measure, limit.from, limit.to, limit.node);
   }

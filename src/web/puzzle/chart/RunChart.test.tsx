@@ -3,7 +3,7 @@ import { act, useState } from 'react';
 import { afterEach, expect, test } from 'vitest';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
 import type { Chart, DefendPuzzle } from '#/course/schema/puzzle';
-import { RunProvider } from '#/web/stage/run';
+import { PlayerProvider } from '#/web/stage/player-context';
 import { type Rendered, render } from '#/web/ui/render.fixture';
 import { createTimedPlayer } from '../playback/create-timed-player';
 import { LimitMeters } from './LimitMeters';
@@ -26,7 +26,7 @@ function Host({ first }: { first: Try }) {
   const [{ player, hasEnded, isPreview }, setTry] = useState(first);
   show = (next) => act(() => setTry(next));
   return (
-    <RunProvider value={player}>
+    <PlayerProvider value={player}>
       <LimitMeters limits={trials[0]?.limits ?? []} hasEnded={hasEnded} />
       <RunChart
         chart={chart as Chart}
@@ -34,7 +34,7 @@ function Host({ first }: { first: Try }) {
         history={hasEnded ? player.history() : undefined}
         isPreview={isPreview}
       />
-    </RunProvider>
+    </PlayerProvider>
   );
 }
 
@@ -65,9 +65,9 @@ test('shows a load measure once its interval has begun, and doesn’t judge it e
   const { player } = createTry(1, { atUs: 1_000_000 });
   const limit = { measure: 'goodput', from: 2_000_000, to: 7_000_000, atMost: 1, label: 'Served' } as const;
   page = render(
-    <RunProvider value={player}>
+    <PlayerProvider value={player}>
       <LimitMeters limits={[limit]} hasEnded={false} />
-    </RunProvider>,
+    </PlayerProvider>,
   );
   expect(readCalls()).toBe('Served: – (max 1/s)');
   act(() => player.seek(7_000_000));

@@ -4,8 +4,10 @@ import { memo, useEffect, useMemo, useState } from 'react';
 import { type Bar, getChartData } from '#/course/puzzles/chart-data';
 import type { Chart, Limit } from '#/course/schema/puzzle';
 import type { HistoryEvent, Micros } from '#/engine/sim';
+import { second } from '#/engine/units';
 import { toneClass } from '#/web/drawing/tones';
-import { type Run, useRun } from '#/web/stage/run';
+import type { Player } from '#/web/player';
+import { usePlayer } from '#/web/stage/player-context';
 import { usePosition } from '#/web/stage/use-position';
 import { cx } from '#/web/ui';
 import { ChartDrawing } from './ChartDrawing';
@@ -25,7 +27,7 @@ interface RunChartProps {
 }
 
 interface FinishedTry {
-  readonly run: Run;
+  readonly player: Player;
   readonly bars: readonly Bar[];
   readonly previous: readonly Bar[];
 }
@@ -33,13 +35,14 @@ interface FinishedTry {
 /** Returns the bars of the last finished try before this one. */
 function usePreviousBars(bars: readonly Bar[], { history, isPreview, trialIndex = 0 }: RunChartProps) {
   const hasEnded = history !== undefined;
-  const run = useRun();
+  const player = usePlayer();
   const [lastTries] = useState(() => new Map<number, FinishedTry>());
   const last = lastTries.get(trialIndex);
-  const isRepeated = last?.run === run || (hasEnded && JSON.stringify(last?.bars) === JSON.stringify(bars));
+  const isRepeated =
+    last?.player === player || (hasEnded && JSON.stringify(last?.bars) === JSON.stringify(bars));
   const previous = (isRepeated ? last?.previous : last?.bars) ?? [];
   useEffect(() => {
-    if (hasEnded && !isPreview) lastTries.set(trialIndex, { run, bars, previous });
+    if (hasEnded && !isPreview) lastTries.set(trialIndex, { player, bars, previous });
   });
   return previous;
 }
@@ -47,25 +50,25 @@ function usePreviousBars(bars: readonly Bar[], { history, isPreview, trialIndex 
 /** Returns the time on the chart's axis by which a limit must be met, if there is one. */
 function findDeadlineSeconds(limits: readonly Limit[], startUs: number): number | undefined {
   for (const limit of limits) {
-    if ('measure' in limit && limit.from > startUs) return (limit.from - startUs) / 1_000_000;
+    if ('measure' in limit && limit.from > startUs) return (limit.from - startUs) / second;
     if ('isDeadline' in limit && limit.isDeadline) return limit.atMost;
   }
   return undefined;
 }
 
-/** Needs a `RunProvider`. */
+/** Needs a `PlayerProvider`. */
 export const RunChart = memo(function RunChart(props: RunChartProps) {
   const { chart, limits = [], untilUs, history } = props;
-  const run = useRun();
+  const player = usePlayer();
   const position = usePosition();
-  const { tryStartUs = 0 } = run.scenario;
+  const { tryStartUs = 0 } = player.scenario;
   const source = history ?? position;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the history so far changes with the position.
   const data = useMemo(() => {
-    const end = history && run.finishedRun();
-    const metrics = chart.line?.node ? (end?.metrics ?? run.metrics()) : null;
-    return getChartData(chart, history ?? run.history(), tryStartUs, end?.records, metrics);
-  }, [chart, run, source]);
+    const end = history && player.finishedRun();
+    const metrics = chart.line?.node ? (end?.metrics ?? player.metrics()) : null;
+    return getChartData(chart, history ?? player.history(), tryStartUs, end?.records, metrics);
+  }, [chart, player, source]);
   const previous = usePreviousBars(data.bars, props);
   return (
     <div className={styles.chart} data-part="run-chart">
@@ -77,14 +80,14 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
           </span>
         ))}
         {chart.line?.capacity && <span className={styles.capacity}>capacity</span>}
-        <span className={cx(styles.previous, previous.length === 0 && styles.unused)}>last run</span>
+        <span className={cx(styles.previous, previous.length === 0 && styles.unused)}>last player</span>
       </div>
       <ChartDrawing
         chart={chart}
         data={data}
         previous={previous}
         spanUs={untilUs - tryStartUs}
-        nowUs={(history ? untilUs : run.store.getState().at) - tryStartUs}
+        nowUs={(history ? untilUs : player.store.getState().at) - tryStartUs}
         deadlineSeconds={findDeadlineSeconds(limits, tryStartUs)}
       />
     </div>

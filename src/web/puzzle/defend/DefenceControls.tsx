@@ -7,7 +7,7 @@ import { getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
 import { getTrialResults } from '#/course/puzzles/solution';
 import type { Choice, DefendPuzzle, Trial } from '#/course/schema/puzzle';
 import { getScene } from '#/engine/presentation/scenes';
-import { RunProvider } from '#/web/stage/run';
+import { PlayerProvider } from '#/web/stage/player-context';
 import { attachUnits, cx, useMediaQuery, VisuallyHidden } from '#/web/ui';
 import { LimitBounds, LimitMeters } from '../chart/LimitMeters';
 import { CompactSlider } from '../controls/CompactSlider';
@@ -170,9 +170,9 @@ function TestLimits({ state: { puzzle, runs }, index }: Omit<TestProps, 'defence
   if (!limits) return null;
   if (run.index !== index || !run.player) return <LimitBounds limits={limits} />;
   return (
-    <RunProvider value={run.player}>
+    <PlayerProvider value={run.player}>
       <LimitMeters limits={limits} hasEnded={run.hasEnded} />
-    </RunProvider>
+    </PlayerProvider>
   );
 }
 

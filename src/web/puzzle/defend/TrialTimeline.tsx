@@ -16,7 +16,7 @@ import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { DefendPuzzle, TimelineSpec } from '#/course/schema/puzzle';
 import { buildConfig } from '#/engine/scenario/build-config';
 import type { Player } from '#/web/player';
-import { RunProvider } from '#/web/stage/run';
+import { PlayerProvider } from '#/web/stage/player-context';
 import { Timeline, type TimelineProps } from '#/web/timeline/Timeline';
 import { RunChart } from '../chart/RunChart';
 import type { MovePlayback } from '../playback/playback';
@@ -91,7 +91,7 @@ function DayTimeline({
     />
   );
   return (
-    <RunProvider value={player}>
+    <PlayerProvider value={player}>
       <Timeline
         axis={{ from: getStartUs(setup.scenario), to, unit: 'time' }}
         playhead={playhead}
@@ -102,7 +102,7 @@ function DayTimeline({
         reservedRows={reservedRows}
         faults={faults}
       />
-    </RunProvider>
+    </PlayerProvider>
   );
 }
 

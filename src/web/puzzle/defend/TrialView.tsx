@@ -1,4 +1,4 @@
-import { RunProvider } from '#/web/stage/run';
+import { PlayerProvider } from '#/web/stage/player-context';
 import { attachUnits, CheckIcon, CloseIcon, cx, VisuallyHidden } from '#/web/ui';
 import styles from '../controls/Controls.module.css';
 import { StageBox } from '../frame/PuzzleFrame';
@@ -45,7 +45,7 @@ export function TrialView({ run, label, holds, showsOutcome }: TrialViewProps) {
           )}
         </div>
       )}
-      <RunProvider value={player}>
+      <PlayerProvider value={player}>
         <StageBox>
           {play ? (
             <PlayStage play={play} outcome={outcome} />
@@ -53,7 +53,7 @@ export function TrialView({ run, label, holds, showsOutcome }: TrialViewProps) {
             <RunStage hasEnded={hasEnded} reaction={outcome?.reaction} />
           )}
         </StageBox>
-      </RunProvider>
+      </PlayerProvider>
     </div>
   );
 }

@@ -7,7 +7,7 @@ import { getLatestEdgeUs, getSpan, getStartUs, placeFaults } from '#/course/puzz
 import type { LaneDiagram } from '#/course/puzzles/lane-diagram';
 import { readRunDiagram, readTryDiagram } from '#/course/puzzles/live';
 import { type FaultSpan, isLasting } from '#/course/puzzles/live-moves';
-import { RunProvider } from '#/web/stage/run';
+import { PlayerProvider } from '#/web/stage/player-context';
 import type { SpanEditor } from '#/web/timeline/FaultTracks';
 import { type Playhead, Timeline, type TimelineProps } from '#/web/timeline/Timeline';
 import { RunChart } from '../chart/RunChart';
@@ -97,7 +97,7 @@ export function LiveTimeline({
   const to = useAxisEnd(system.hasFixedFaults ? getLatestEdgeUs(system) : wantedUs, isPreview);
   const extent = getExtent(run);
   return (
-    <RunProvider value={player}>
+    <PlayerProvider value={player}>
       <Timeline
         axis={{ from, to, unit: 'time' }}
         playhead={playhead}
@@ -129,6 +129,6 @@ export function LiveTimeline({
         needsLanes={system.hasFixedFaults && isPreview}
         needsStage={isAiming}
       />
-    </RunProvider>
+    </PlayerProvider>
   );
 }

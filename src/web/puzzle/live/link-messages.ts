@@ -2,14 +2,14 @@
 
 import { formatNode } from '#/engine/presentation/labels';
 import type { MessageName, Micros } from '#/engine/sim';
-import type { Run } from '#/web/stage/run';
+import type { Player } from '#/web/player';
 import { joins, type StageLink, type StageModel } from '#/web/stage/stage-model';
 
 const MAX_LISTED_MESSAGES = 8;
 
 /** Names a message by what it shows: “commit”, or else by its kind. */
 export function formatSent(
-  run: Run,
+  player: Player,
   model: StageModel,
   message: MessageName & { readonly body?: unknown },
 ): string {
@@ -17,8 +17,8 @@ export function formatSent(
   const { text, glyph } = ('body' in sent && model.scene.drawMessage(sent as never, model.sceneRun)) || {};
   // Beside a drawing, the text is only a stamp.
   const shown = glyph ? `the ${glyph}` : `“${text}”`;
-  const name = text ? shown : `the ${run.labels.getMessage(message.kind).noun}`;
-  return `${name} to ${formatNode(run.scenario, message.to)}`;
+  const name = text ? shown : `the ${player.labels.getMessage(message.kind).noun}`;
+  return `${name} to ${formatNode(player.scenario, message.to)}`;
 }
 
 export const isSameMessage = (a: MessageName, b: MessageName) =>
@@ -26,15 +26,15 @@ export const isSameMessage = (a: MessageName, b: MessageName) =>
 
 /** Returns the visible messages that are on a link, and the first ones that it carries from a time on. */
 export function listLinkMessages(
-  run: Run,
+  player: Player,
   { scene, sceneRun, view }: StageModel,
   link: StageLink,
   fromUs: Micros,
 ) {
   if (scene.sampleEvery) return [];
-  const planned = run.recording.trace.filter((entry) => entry.type === 'sent');
+  const planned = player.recording.trace.filter((entry) => entry.type === 'sent');
   const visible = planned.filter((sent) => joins(link, sent) && scene.drawMessage(sent, sceneRun));
-  const notable = visible.filter((sent) => !run.isRoutine(sent));
+  const notable = visible.filter((sent) => !player.isRoutine(sent));
   const omitsRoutine = visible.length > MAX_LISTED_MESSAGES && notable.length > 0;
   const listed = (omitsRoutine ? notable : visible)
     .filter(({ at }) => at >= fromUs)

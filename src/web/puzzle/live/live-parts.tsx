@@ -6,7 +6,7 @@ import type { LastingFault } from '#/course/puzzles/live-moves';
 import { formatWithUnit } from '#/engine/scenario/knobs';
 import { escapeInvisible } from '#/engine/text-input/escape-invisible';
 import { FaultStage } from '#/web/stage/FaultStage';
-import { RunProvider } from '#/web/stage/run';
+import { PlayerProvider } from '#/web/stage/player-context';
 import type { StageModel } from '#/web/stage/stage-model';
 import { getToolHint, MAIN_TOOLS, TOOL_ICONS, TOOL_LABELS } from '#/web/stage/stage-tools';
 import { Button, cx, getShortcutKey, IconButton, type MenuAction, UndoIcon, WarningIcon } from '#/web/ui';
@@ -48,7 +48,7 @@ export function LiveStage({ run, createEditor = createMoveEditor }: LiveStagePro
   const reaction = playback.hasEnded && !isAiming ? prepared.result?.outcome.reaction : undefined;
   const adjustModel = useCallback((model: StageModel) => withReaction(model, reaction), [reaction]);
   return (
-    <RunProvider value={player}>
+    <PlayerProvider value={player}>
       <StageBox>
         {system.hasFixedFaults ? (
           <RunStage hasEnded={playback.hasEnded} reaction={isPreview ? undefined : reaction} />
@@ -67,7 +67,7 @@ export function LiveStage({ run, createEditor = createMoveEditor }: LiveStagePro
           />
         )}
       </StageBox>
-    </RunProvider>
+    </PlayerProvider>
   );
 }
 

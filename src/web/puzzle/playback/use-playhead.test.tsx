@@ -6,13 +6,13 @@ import { loadProtocol } from '#/protocols/load-protocol';
 import { Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 import { useFrameMonitor } from '#/web/stage/frame-monitor';
-import { RunProvider, useRun } from '#/web/stage/run';
+import { PlayerProvider, usePlayer } from '#/web/stage/player-context';
 import { render } from '#/web/ui/render.fixture';
 import { usePlayhead } from './use-playhead';
 
 function Follower({ onReport }: { onReport: (atUs: number) => void }) {
   useFrameMonitor();
-  const playhead = usePlayhead(useRun(), null);
+  const playhead = usePlayhead(usePlayer(), null);
   useEffect(() => playhead.subscribe(() => onReport(playhead.get())), [playhead, onReport]);
   return null;
 }
@@ -26,9 +26,9 @@ async function startPlaying(frameMs: number) {
   const player = new Player({ scenario, module: await loadProtocol(scenario.protocol), ticker });
   const reported: number[] = [];
   const page = render(
-    <RunProvider value={player}>
+    <PlayerProvider value={player}>
       <Follower onReport={(atUs) => reported.push(atUs)} />
-    </RunProvider>,
+    </PlayerProvider>,
   );
   onTestFinished(() => {
     page.unmount();

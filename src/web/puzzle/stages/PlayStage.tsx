@@ -26,7 +26,7 @@ import { drawMessage } from '#/web/stage/draw-message';
 import { drawFall, drawTimersAndDials } from '#/web/stage/draw-motion';
 import { listMarkBoxes } from '#/web/stage/mark-boxes';
 import { placeTags } from '#/web/stage/place-tags';
-import { RunProvider, useRun } from '#/web/stage/run';
+import { PlayerProvider, usePlayer } from '#/web/stage/player-context';
 import { type StageFit, StageView, toPixels } from '#/web/stage/StageView';
 import { createStageModel, findRoute, type StageModel } from '#/web/stage/stage-model';
 import { cx } from '#/web/ui';
@@ -197,11 +197,11 @@ function FittedStage({
   finalPlayer,
 }: FittedStageProps) {
   const { layout, scale } = fit;
-  const run = useRun();
+  const player = usePlayer();
   const reaction = outcome?.reaction;
   const model = useMemo(
-    () => withReaction(withPlannedCrashes(createStageModel(run, layout)), reaction),
-    [run, layout, reaction],
+    () => withReaction(withPlannedCrashes(createStageModel(player, layout)), reaction),
+    [player, layout, reaction],
   );
   const canAct = onMove !== undefined;
   const nodeActions = useMemo(() => (canAct ? placeNodeActions(play, model) : []), [play, model, canAct]);
@@ -335,7 +335,7 @@ export function PlayStage(props: PlayStageProps) {
   }, [play, isOver, pausesFirst, onShown]);
   const event = useMemo(() => findDecidingEvent(play, outcome), [play, outcome]);
   return (
-    <RunProvider value={player}>
+    <PlayerProvider value={player}>
       <CaptionedStage caption={event?.caption}>
         {(fit) => (
           <FittedStage
@@ -347,6 +347,6 @@ export function PlayStage(props: PlayStageProps) {
           />
         )}
       </CaptionedStage>
-    </RunProvider>
+    </PlayerProvider>
   );
 }

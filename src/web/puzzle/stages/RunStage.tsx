@@ -24,7 +24,7 @@ function FittedStage({ fit, hasEnded, reaction }: RunStageProps & { fit: StageFi
   );
 }
 
-/** Needs a `RunProvider`, and fills its parent, which must have a size. */
+/** Needs a `PlayerProvider`, and fills its parent, which must have a size. */
 export const RunStage = (props: RunStageProps) => (
   <CaptionedStage>{(fit) => <FittedStage {...props} fit={fit} />}</CaptionedStage>
 );
