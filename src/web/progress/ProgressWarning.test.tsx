@@ -1,12 +1,9 @@
 // @vitest-environment happy-dom
-import { act } from 'react';
-import { createRoot } from 'react-dom/client';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
+import { render } from '#/web/ui/render.fixture';
 import { ProgressWarning } from './ProgressWarning';
 import { healthyStatus, type StorageStatus } from './storage-status';
 import { getProgressStore } from './use-progress';
-
-Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
 
 it.each<[Partial<StorageStatus>, string[]]>([
   [{ overflow: 'all', hasRuns: true }, ['Export my progress', 'Delete saved runs']],
@@ -15,10 +12,10 @@ it.each<[Partial<StorageStatus>, string[]]>([
   [{ parserFailed: true }, ['Export my progress']],
   [{ hasNewerVersion: true, hasRuns: true }, []],
 ])('offers only the actions that help with %j', (status, labels) => {
-  getProgressStore().store.setState({ warning: 'A warning', storageStatus: { ...healthyStatus, ...status } });
-  const page = document.createElement('div');
-  const root = createRoot(page);
-  act(() => root.render(<ProgressWarning />));
+  const { store } = getProgressStore();
+  const before = store.getState();
+  onTestFinished(() => store.setState(before));
+  store.setState({ warning: 'A warning', storageStatus: { ...healthyStatus, ...status } });
+  const { container: page } = render(<ProgressWarning />);
   expect(Array.from(page.querySelectorAll('button'), ({ textContent }) => textContent)).toEqual(labels);
-  act(() => root.unmount());
 });

@@ -1,16 +1,24 @@
 // @vitest-environment happy-dom
-import { act, useState } from 'react';
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { sliderChoice } from '#/course/author';
 import { computeSolution } from '#/course/puzzles/compute-solution';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
-import { isSolvedBy, type LoadedPuzzle, type SavedPlay } from '#/course/puzzles/solution';
-import type { DefendPuzzle, SimulatedPuzzle } from '#/course/schema/puzzle';
+import { isSolvedBy } from '#/course/puzzles/solution';
+import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { IncrementalRun } from '#/engine/runs/full-run';
-import { click, type Rendered, render } from '#/web/ui/render.fixture';
+import { stubBrowser } from '#/web/ui/browser.fixture';
+import { click, clickButtons as press, readParts as readAll, render } from '#/web/ui/render.fixture';
 import { ActiveRegion } from './frame/ActiveRegion';
-import { PuzzlePanel } from './PuzzlePanel';
-import type { PuzzlePanelProps } from './puzzle-panel-props';
+import {
+  open,
+  page,
+  readFeedback,
+  readHeadline,
+  readStage,
+  saved,
+  slide,
+  stepTo,
+} from './puzzle-panel.fixture';
 
 const payTwice = await loadCoursePuzzle('neither', 'pay-twice');
 const beatTheKey = await loadCoursePuzzle('idempotency-keys', 'beat-the-key');
@@ -24,100 +32,7 @@ const limited = await loadCoursePuzzle('bulkheads', 'keep-the-orders-going');
 const bank = await loadCoursePuzzle('cap', 'rob-the-bank');
 const election = await loadCoursePuzzle('raft', 'stop-every-election');
 
-let page: Rendered;
-let saved: SavedPlay;
-
-beforeEach(() => {
-  // Reduced motion, so that each move shows at once.
-  vi.stubGlobal('matchMedia', (query: string) =>
-    Object.assign(new EventTarget(), { matches: query.includes('reduced-motion') }),
-  );
-  vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(360);
-  vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(400);
-});
-afterEach(() => {
-  page.unmount();
-  vi.unstubAllGlobals();
-  vi.restoreAllMocks();
-});
-
-function open(
-  loaded: LoadedPuzzle<SimulatedPuzzle>,
-  initial: Partial<SavedPlay> = {},
-  props: Partial<PuzzlePanelProps> = {},
-): void {
-  function Host() {
-    const [state, setState] = useState<SavedPlay>({ moves: [], hints: 0, best: null, ...initial });
-    saved = state;
-    return (
-      <PuzzlePanel
-        loaded={loaded}
-        saved={state}
-        onChange={setState}
-        next={null}
-        getShareUrl={() => 'URL'}
-        {...props}
-      />
-    );
-  }
-  page = render(<Host />);
-}
-
-function press(...names: string[]): void {
-  for (const name of names) {
-    const buttons = [...page.container.querySelectorAll('button')];
-    const getName = (element: Element) => element.getAttribute('aria-label') ?? element.textContent;
-    const button =
-      buttons.find((element) => getName(element) === name) ??
-      buttons.find((element) => getName(element).startsWith(name));
-    if (!button) throw new Error(`There is no button “${name}”.`);
-    click(button);
-  }
-}
-
-/** Lets the solver answer first. */
-async function readFeedback(): Promise<string> {
-  await act(async () => {});
-  return page.get('[data-part=feedback]').textContent;
-}
-
-/** The test's DOM has no popovers. */
-function openMenu(): void {
-  const menu = page.get('[data-part=toolbar] [popover]');
-  act(() => {
-    for (const type of ['beforetoggle', 'toggle'])
-      menu.dispatchEvent(Object.assign(new Event(type), { newState: 'open' }));
-  });
-}
-
-/** `input` holds the slider, and `change` lets go. */
-function slide(value: number, ...types: ('input' | 'change')[]): void {
-  const input = page.get('[data-part=controls] input[type=range]');
-  for (const type of types)
-    act(() => {
-      Reflect.set(HTMLInputElement.prototype, 'value', String(value), input);
-      input.dispatchEvent(new Event(type, { bubbles: true }));
-    });
-}
-
-/** Moves one of the timeline's sliders by some stops at a time, as its keys do, until it says `text`. */
-function stepTo(name: string, text: string, stops: number): void {
-  for (let i = 0; i < 50; i++) {
-    const input = page.get(`input[aria-label="${name}"]`) as HTMLInputElement;
-    act(() => input.dispatchEvent(new KeyboardEvent('keydown', { bubbles: true })));
-    if (input.getAttribute('aria-valuetext') === text) return;
-    act(() => {
-      Reflect.set(HTMLInputElement.prototype, 'value', String(Number(input.value) + stops), input);
-      for (const type of ['input', 'change']) input.dispatchEvent(new Event(type, { bubbles: true }));
-    });
-  }
-  throw new Error(`${name} never reaches ${text}.`);
-}
-
-const readAll = (part: string) =>
-  [...page.container.querySelectorAll(`[data-part=${part}]`)].map(({ textContent }) => textContent);
-const readStage = () => readAll('stage-text').join();
-const readHeadline = () => page.container.querySelector('[data-part=headline]')?.textContent;
+beforeEach(() => stubBrowser());
 
 describe('a Break', () => {
   test('compares a win with par, and keeps the shortest', async () => {
@@ -199,7 +114,7 @@ describe('a Break', () => {
   test('shares a dare with the result, and no moves', async () => {
     const writeText = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
     open(payTwice, { moves: payTwice.solution.moves });
-    openMenu();
+    press('More');
     press('Share');
     await readFeedback();
     expect(writeText).toHaveBeenCalledWith(
@@ -319,7 +234,7 @@ describe('a Live puzzle', () => {
     expect([readHeadline(), readAll('fault-bar').length]).toEqual([undefined, 1]);
     press('Hint', 'Show me');
     expect(readHeadline()).toContain('A solution');
-    openMenu();
+    press('More');
     press('First goal');
     expect(readHeadline()).toContain('You win');
     expect(saved).toBe(won);
@@ -339,7 +254,7 @@ describe('a Live puzzle', () => {
   });
 
   test('gives no verdict before the run has reached its end', () => {
-    vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
+    stubBrowser({ prefersReducedMotion: false });
     open(live);
     press('Delay', 'Delay browser');
     expect([readHeadline(), saved.best]).toEqual([undefined, null]);
@@ -466,7 +381,7 @@ test.each([
   [live, ['Delay'], false],
   [receipt, ['Hint'], false],
 ])('reading on in mid-run wins only for a winning move (%#)', (loaded, buttons, isWon) => {
-  vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
+  stubBrowser({ prefersReducedMotion: false });
   open(loaded);
   press(...buttons);
   expect(saved.best).toBeNull();
@@ -507,7 +422,7 @@ describe('a Defend', () => {
   });
 
   test('keeps a row of the grid filled if the learner moves on in mid-run', () => {
-    vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
+    stubBrowser({ prefersReducedMotion: false });
     const countKnown = () => readAll('test').filter((text) => !text.startsWith('Not tested')).length;
     const [first, , last] = grid.puzzle.choices[0]?.options ?? [];
     open(grid);

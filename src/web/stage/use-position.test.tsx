@@ -1,6 +1,5 @@
 // @vitest-environment happy-dom
-import { act } from 'react';
-import { createRoot } from 'react-dom/client';
+import { act, useLayoutEffect } from 'react';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Scene } from '#/engine/contracts';
 import { getScene } from '#/engine/presentation/scenes';
@@ -14,8 +13,6 @@ import { PlayerProvider } from './player-context';
 import { StageView, useMotion, useStageModel } from './StageView';
 import { sampleScenario } from './sample-scenario.fixture';
 import { usePosition } from './use-position';
-
-(globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 
 const module = await loadProtocol('rpc');
 
@@ -37,21 +34,19 @@ function playToNextEvent(frameMs = 16, changes: Partial<Scene> = {}, atUs = 34_0
   function Probe() {
     const model = useStageModel('wide');
     const motion = useMotion(model, 'wide');
-    motions.push(motion);
-    renders.push(getIndex());
+    useLayoutEffect(() => {
+      motions.push(motion);
+      renders.push(getIndex());
+    });
     return <StageView fit={{ layout: 'wide', scale: 1, room: model.size }} model={model} motion={motion} />;
   }
-  const container = document.createElement('div');
+  const { container, rerender } = render(null);
   const getText = () => container.querySelector('[data-part=stage-text]')?.textContent;
-  const root = createRoot(container);
-  onTestFinished(() => act(() => root.unmount()));
   const show = () =>
-    act(() =>
-      root.render(
-        <PlayerProvider value={run}>
-          <Probe />
-        </PlayerProvider>,
-      ),
+    rerender(
+      <PlayerProvider value={run}>
+        <Probe />
+      </PlayerProvider>,
     );
   /** Replaces the player with one whose run has a crash at the playhead. */
   function crash(): void {

@@ -1,31 +1,27 @@
 // @vitest-environment happy-dom
 import { act } from 'react';
-import { createRoot, type Root } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { modelNames } from '#/engine/checkers';
+import { press, render } from '#/web/ui/render.fixture';
 import { STORAGE_KEY, STORAGE_WARNINGS } from './editor/draft-store';
 import { HistoryLab } from './HistoryLab';
 
-let root: Root;
 let page: HTMLElement;
 
 beforeEach(() => {
-  (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
   vi.useFakeTimers();
-  page = document.createElement('div');
-  document.body.append(page);
-  root = createRoot(page);
-});
-afterEach(() => {
-  act(() => root.unmount());
-  page.remove();
-  vi.restoreAllMocks();
-  localStorage.clear();
-  vi.useRealTimers();
+  // After the page is unmounted, which saves its draft.
+  onTestFinished(() => {
+    vi.restoreAllMocks();
+    localStorage.clear();
+    vi.useRealTimers();
+  });
 });
 
-const renderLab = () => act(() => root.render(<HistoryLab hash="" />));
+function renderLab(): void {
+  page = render(<HistoryLab hash="" />).container;
+}
 const getBars = () => [...page.querySelectorAll<HTMLElement>('[data-operation]')];
 const getBarLabels = () => getBars().map((bar) => bar.getAttribute('aria-label'));
 const findButton = (label: string): HTMLElement => {
@@ -35,11 +31,6 @@ const findButton = (label: string): HTMLElement => {
   if (!found) throw new Error(`No button is called ${label}.`);
   return found;
 };
-const press = (key: string, init: KeyboardEventInit = {}) =>
-  act(() => {
-    const event = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...init });
-    document.activeElement?.dispatchEvent(event);
-  });
 const getVerdict = (model: string) =>
   page.querySelector(`[data-model="${model}"]`)?.getAttribute('data-verdict');
 

@@ -1,26 +1,18 @@
 // @vitest-environment happy-dom
 import { systems } from 'virtual:lesson-lab-index';
 import { useState } from 'react';
-import { afterEach, assert, beforeEach, expect, test, vi } from 'vitest';
+import { assert, beforeEach, expect, test } from 'vitest';
 import { createLabSystem } from '#/course/lab/lab-system';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { LabPanel, type LabPanelProps } from '#/web/lab/LabPanel';
 import { LAB_PARTS, type LabPart } from '#/web/lab/lab-parts';
 import { loadScenario } from '#/web/pages/lab/load-content';
-import { click, type Rendered, render } from '#/web/ui/render.fixture';
+import { stubBrowser } from '#/web/ui/browser.fixture';
+import { clickButtons, findButton, type Rendered, render } from '#/web/ui/render.fixture';
 
 let page: Rendered;
 
-beforeEach(() => {
-  vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
-  vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(800);
-  vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(400);
-});
-afterEach(() => {
-  page.unmount();
-  vi.unstubAllGlobals();
-  vi.restoreAllMocks();
-});
+beforeEach(() => stubBrowser({ prefersReducedMotion: false, width: 800 }));
 
 function Page(props: Pick<LabPanelProps, 'scenario' | 'module' | 'system' | 'hidden' | 'moveIds'>) {
   const [moveIds, setMoveIds] = useState(props.moveIds);
@@ -41,15 +33,10 @@ async function open(name: string, hidden: readonly LabPart[] = [], moveIds: stri
 }
 
 const count = (selector: string) => page.container.querySelectorAll(selector).length;
-const findButton = (name: string) =>
-  [...page.container.querySelectorAll('button')].find((button) =>
-    (button.getAttribute('aria-label') ?? button.textContent).startsWith(name),
-  );
-const press = (name: string) => click(findButton(name) ?? expect.fail(`No button is called ${name}.`));
 
 test.each(systems)('opens $scenario with a result, a timeline and every tab', async ({ scenario }) => {
   const { chart } = await open(scenario);
-  press('Skip');
+  clickButtons('Skip');
   expect(page.get('[data-part=headline]').textContent).toMatch(/\w.*[.”]$/);
   if (chart)
     expect(page.get('[data-part=run-chart] svg').getAttribute('aria-label')).toMatch(
@@ -57,7 +44,7 @@ test.each(systems)('opens $scenario with a result, a timeline and every tab', as
     );
   else expect(count('[data-part=timeline-text] li')).toBeGreaterThan(0);
   for (const tab of ['Settings', 'Events', 'State', 'Faults']) {
-    press(tab);
+    clickButtons(tab);
     expect(page.container.textContent.match(/.{0,40}(undefined|NaN|\[object)/)?.[0], tab).toBeUndefined();
   }
 });
@@ -96,12 +83,12 @@ test('hides the chart of a system under load', async () => {
 
 test('stays paused after a step through a request, and undoes a reset', async () => {
   await open('quorum-3');
-  press('Skip');
-  press('Step back');
-  press('Read');
+  clickButtons('Skip');
+  clickButtons('Step back');
+  clickButtons('Read');
   expect([count(ELEMENTS.bar), findButton('Pause')]).toEqual([1, undefined]);
-  press('Reset');
+  clickButtons('Reset');
   expect(count(ELEMENTS.bar)).toBe(0);
-  press('Undo');
+  clickButtons('Undo');
   expect(count(ELEMENTS.bar)).toBe(1);
 });

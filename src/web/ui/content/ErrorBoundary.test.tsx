@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { click, render } from '../render.fixture';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { click, render, takeWarnings } from '../render.fixture';
 import { ErrorBoundary } from './ErrorBoundary';
 
 let shouldThrow = true;
@@ -26,28 +26,25 @@ const createTree = (resetKey = 'one') => (
 
 beforeEach(() => {
   shouldThrow = true;
-  // React also logs caught errors.
-  vi.spyOn(console, 'error').mockImplementation(() => {});
 });
-afterEach(() => vi.restoreAllMocks());
+// React also logs the errors that a boundary catches.
+afterEach(() => expect(takeWarnings().join()).toContain('Render failed.'));
 
 it('replaces only the failed subtree, and re-renders it on retry', () => {
-  const { container, get, unmount } = render(createTree());
+  const { container, get } = render(createTree());
   expect(container.textContent).toBe('Still hereRender failed.');
   click(get('button'));
   expect(container.textContent).toBe('Still hereRender failed.');
   shouldThrow = false;
   click(get('button'));
   expect(container.textContent).toBe('Still hererecovered');
-  unmount();
 });
 
 it('resets when resetKey changes', () => {
-  const { container, rerender, unmount } = render(createTree());
+  const { container, rerender } = render(createTree());
   shouldThrow = false;
   rerender(createTree());
   expect(container.textContent).toContain('failed');
   rerender(createTree('two'));
   expect(container.textContent).toBe('Still hererecovered');
-  unmount();
 });

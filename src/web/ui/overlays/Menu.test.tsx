@@ -1,23 +1,14 @@
 // @vitest-environment happy-dom
 import { act } from 'react';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { stubBrowser } from '../browser.fixture';
 import { click, press, type Rendered, render } from '../render.fixture';
 import { Menu, type MenuEntry } from './Menu';
 
 let page: Rendered | undefined;
 afterEach(() => page?.unmount());
 
-/** happy-dom has no Popover API, so dispatch the events that a browser would. */
-beforeEach(() => {
-  const dispatchToggle = (element: HTMLElement, newState: string) =>
-    element.dispatchEvent(Object.assign(new Event('toggle'), { newState }));
-  HTMLElement.prototype.showPopover = function show() {
-    dispatchToggle(this, 'open');
-  };
-  HTMLElement.prototype.hidePopover = function hide() {
-    dispatchToggle(this, 'closed');
-  };
-});
+beforeEach(() => stubBrowser());
 
 function openMenu(extraItems: MenuEntry[] = []) {
   const onSelect = vi.fn<(id: string) => void>();

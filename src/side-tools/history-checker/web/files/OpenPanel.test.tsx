@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act, createRef } from 'react';
-import { createRoot } from 'react-dom/client';
 import { expect, it } from 'vitest';
+import { render } from '#/web/ui/render.fixture';
 import { createDraftStore } from '../editor/draft-store';
 import { createEditorStore } from '../editor/editor-store';
 import { example } from '../initial-history';
@@ -10,15 +10,14 @@ import { type OpenHandle, OpenPanel } from './OpenPanel';
 const failToLoad = () => Promise.reject(new TypeError('error loading dynamically imported module'));
 
 it('shows an error and keeps the draft if the parser cannot be loaded', async () => {
-  (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
-  const page = document.body.appendChild(document.createElement('div'));
-  const root = createRoot(page);
   const panel = createRef<OpenHandle>();
   const editor = createEditorStore(
     example,
     createDraftStore(() => null),
   );
-  act(() => root.render(<OpenPanel editor={editor} hash="" ref={panel} loadParser={failToLoad} />));
+  const { container: page } = render(
+    <OpenPanel editor={editor} hash="" ref={panel} loadParser={failToLoad} />,
+  );
   await act(async () => {
     panel.current?.openFile(new File(['a history'], 'a.json'));
   });
@@ -26,5 +25,4 @@ it('shows an error and keeps the draft if the parser cannot be loaded', async ()
     await expect.poll(() => page.textContent).toMatch(/could not be loaded.*reload the page/);
   });
   expect(editor.store.getState().draft).toBe(example);
-  act(() => root.unmount());
 });

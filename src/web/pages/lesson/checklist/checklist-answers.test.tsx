@@ -1,40 +1,22 @@
 // @vitest-environment happy-dom
 
-import { act, type ReactNode } from 'react';
-import { createRoot, type Root } from 'react-dom/client';
-import { afterEach, expect, it } from 'vitest';
+import { act } from 'react';
+import { expect, it } from 'vitest';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
 import { getProgressStore } from '#/web/progress/use-progress';
+import { render } from '#/web/ui/render.fixture';
 import { LessonProvider } from '../LessonContext';
 import { prepareLesson } from '../prepare-lesson';
 import { Checklist } from './Checklist';
 
-(globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
-
 const prepared = await prepareLesson(neitherLesson);
 
-let root: Root;
-let page: HTMLElement;
-function render(component: ReactNode): void {
-  page = document.createElement('div');
-  document.body.append(page);
-  root = createRoot(page);
-  act(() =>
-    root.render(
-      <LessonProvider lesson={prepared} slug="starting-small">
-        {component}
-      </LessonProvider>,
-    ),
-  );
-}
-afterEach(() => {
-  act(() => root.unmount());
-  page.remove();
-  localStorage.clear();
-});
-
 it('highlights the first task and saves answers to the progress store', async () => {
-  render(<Checklist />);
+  const { container: page } = render(
+    <LessonProvider lesson={prepared} slug="starting-small">
+      <Checklist />
+    </LessonProvider>,
+  );
   await act(() => getProgressStore().ready);
   const setAnswer = (index: number, value: string) => {
     const select = page.querySelectorAll('select')[index] as HTMLSelectElement;

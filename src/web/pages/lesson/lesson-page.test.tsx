@@ -2,22 +2,21 @@
 /** Tests the page of a lesson without layout: what is rendered, stored, announced and focused. */
 
 import { act, type ReactNode } from 'react';
-import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
 import { getProgressStore } from '#/web/progress/use-progress';
+import { stubBrowser } from '#/web/ui/browser.fixture';
+import { type Rendered, render } from '#/web/ui/render.fixture';
 import { loadAnswerKey } from './AnswerKey';
 import { LessonProvider } from './LessonContext';
 import { mdxComponents } from './mdx-components';
 import { prepareLesson } from './prepare-lesson';
 
-(globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 const prepared = await prepareLesson(neitherLesson);
 const { Opening, Quiz, Recap } = mdxComponents;
 
-let root: Root;
-let page: HTMLElement;
+let view: Rendered;
 
 const Page = ({ children }: { children: ReactNode }) => (
   <LessonProvider lesson={prepared} slug="neither">
@@ -25,15 +24,13 @@ const Page = ({ children }: { children: ReactNode }) => (
   </LessonProvider>
 );
 
-async function render(...components: ReactNode[]): Promise<void> {
-  page = document.createElement('div');
-  document.body.append(page);
-  root = createRoot(page);
-  await act(async () => root.render(<Page>{components}</Page>));
+async function open(...components: ReactNode[]): Promise<void> {
+  view = render(<Page>{components}</Page>);
+  await act(() => vi.dynamicImportSettled());
 }
 
-const queryAll = (selector: string) => [...page.querySelectorAll<HTMLElement>(selector)];
-const getButton = (name: string | RegExp, within: ParentNode = page) => {
+const queryAll = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
+const getButton = (name: string | RegExp, within: ParentNode = document) => {
   const matches = [...within.querySelectorAll('button')].filter((element) => {
     const accessibleName = element.getAttribute('aria-label') ?? element.textContent ?? '';
     return typeof name === 'string' ? accessibleName === name : name.test(accessibleName);
@@ -44,34 +41,11 @@ const getButton = (name: string | RegExp, within: ParentNode = page) => {
 };
 const press = (name: string | RegExp, within?: ParentNode) => act(() => getButton(name, within).click());
 const getProgress = () => getProgressStore().getLesson('neither');
-const getPart = (name: string) => page.querySelector(`[data-part=${name}]`) as HTMLElement;
-
-/** Tells every observed element that it is in the window. */
-let scrollThroughPage: () => void;
+const getPart = (name: string) => document.querySelector(`[data-part=${name}]`) as HTMLElement;
 
 beforeEach(() => {
-  const callbacks: ((entries: object[]) => void)[] = [];
-  vi.stubGlobal(
-    'IntersectionObserver',
-    class {
-      constructor(callback: (entries: object[]) => void) {
-        callbacks.push(callback);
-      }
-      observe() {}
-      disconnect() {}
-    },
-  );
-  scrollThroughPage = () =>
-    act(() => {
-      for (const callback of [...callbacks]) callback([{ isIntersecting: true }]);
-    });
+  stubBrowser();
   getProgressStore().reset();
-  vi.stubGlobal('matchMedia', () => ({ matches: true, addEventListener() {}, removeEventListener() {} }));
-});
-afterEach(() => {
-  act(() => root.unmount());
-  page.remove();
-  vi.unstubAllGlobals();
 });
 
 describe('lesson page', () => {
@@ -92,15 +66,9 @@ describe('lesson page', () => {
     expect(html).not.toMatch(/ style=/);
     expect(html).toContain('The fix.');
     expect(html).toContain('although she has paid');
-    page = document.createElement('div');
-    page.innerHTML = html;
-    document.body.append(page);
-    const onRecoverableError = vi.fn();
-    act(() => {
-      root = hydrateRoot(page, <Page>{components}</Page>, { onRecoverableError });
-    });
+    const { container } = render(<Page>{components}</Page>, html);
     await act(() => getProgressStore().ready);
-    expect(onRecoverableError).not.toHaveBeenCalled();
+    expect(container.textContent).toContain('The fix.');
   });
 });
 
@@ -126,7 +94,7 @@ describe('puzzles', () => {
   it('finishes the lesson at the win of its last puzzle', async () => {
     finishQuiz();
     for (const id of ids.slice(1)) solve(id);
-    await render(<Quiz key="quiz" />);
+    await open(<Quiz key="quiz" />);
     expect(getProgress().isDone).toBe(false);
     solve(ids[0]);
     expect(getProgress()).toMatchObject({ isDone: true });
@@ -135,12 +103,12 @@ describe('puzzles', () => {
   it('finishes a lesson whose last puzzle was solved on another page', async () => {
     finishQuiz();
     for (const id of ids) solve(id);
-    await render();
+    await open();
     expect(getProgress().isDone).toBe(true);
   });
 
   it('prints the solutions in the answer key', async () => {
-    await render(<div key="key">{await loadAnswerKey('neither')}</div>);
+    await open(<div key="key">{await loadAnswerKey('neither')}</div>);
     expect(getPart('answer-key').textContent).toMatch(
       /Puzzle: .*Dropped: the receipt.*Puzzle: .*\(1\) Deliver .*\(2\) Wait\..*Puzzle: .*No design holds\..*Question 1: A slow requestOnce\. A timeout/,
     );
@@ -148,13 +116,11 @@ describe('puzzles', () => {
 });
 
 describe('Quiz', () => {
-  const getStepId = () => page.querySelector<HTMLElement>('[data-step]')?.dataset.step;
+  const getStepId = () => document.querySelector<HTMLElement>('[data-step]')?.dataset.step;
   const choose = (id: string) => act(() => queryAll(`[data-option=${id}]`)[0]?.click());
 
   async function openQuiz(): Promise<void> {
-    await render(<Quiz key="quiz" />, <Recap key="recap">The fix.</Recap>);
-    scrollThroughPage();
-    await act(() => vi.dynamicImportSettled());
+    await open(<Quiz key="quiz" />, <Recap key="recap">The fix.</Recap>);
   }
 
   it('skips steps, saves a question that was finished with help, and leads on', async () => {
@@ -193,10 +159,10 @@ describe('Quiz', () => {
 
   it('shows a step’s mark only once its run has ended', async () => {
     // With reduced motion, the run would end at once.
-    vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener() {}, removeEventListener() {} }));
+    stubBrowser({ prefersReducedMotion: false });
     await openQuiz();
     press(/^Step 1/);
-    const getSteps = () => page.querySelector('[aria-label="Quiz steps"]')?.innerHTML;
+    const getSteps = () => document.querySelector('[aria-label="Quiz steps"]')?.innerHTML;
     const before = getSteps();
     choose('one');
     expect(getSteps()).toBe(before);
@@ -215,7 +181,7 @@ describe('Quiz', () => {
   });
 
   it('leads from the recap to each activity that is left', async () => {
-    await render(
+    await open(
       <Opening key="opening" puzzle="pay-in-silence">
         Play.
       </Opening>,
@@ -254,14 +220,11 @@ describe('Quiz', () => {
       question.kind === 'predict' ? { ...question, twin: undefined } : question,
     );
     const edited = await prepareLesson({ ...neitherLesson, quiz });
-    await act(async () =>
-      root.render(
-        <LessonProvider lesson={edited} slug="neither">
-          <Quiz />
-        </LessonProvider>,
-      ),
+    view.rerender(
+      <LessonProvider lesson={edited} slug="neither">
+        <Quiz />
+      </LessonProvider>,
     );
-    scrollThroughPage();
     await act(() => vi.dynamicImportSettled());
     press(/^Step 1/);
     expect(getProgress().credits['slow-request']?.mark).toBe('revisit');

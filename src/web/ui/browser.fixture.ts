@@ -1,0 +1,65 @@
+/** Adds to happy-dom what components need of a browser: media queries, sizes, visibility and popovers. */
+import { onTestFinished, vi } from 'vitest';
+
+interface BrowserOptions {
+  /** With the default, each change shows its end at once. */
+  prefersReducedMotion?: boolean;
+  /** Of every element, in CSS pixels. All start at the window's corner. */
+  width?: number;
+  height?: number;
+}
+
+/** Reports every element as in sight. */
+class VisibleObserver {
+  constructor(private readonly report: (entries: Partial<IntersectionObserverEntry>[]) => void) {}
+
+  observe(target: Element): void {
+    this.report([{ target, isIntersecting: true }]);
+  }
+
+  disconnect(): void {}
+}
+
+function togglePopover(popover: HTMLElement, newState: 'open' | 'closed'): void {
+  for (const type of ['beforetoggle', 'toggle'])
+    popover.dispatchEvent(Object.assign(new Event(type), { newState }));
+}
+
+const POPOVER_METHODS = {
+  showPopover(this: HTMLElement) {
+    togglePopover(this, 'open');
+  },
+  hidePopover(this: HTMLElement) {
+    togglePopover(this, 'closed');
+  },
+};
+
+function openTargetedPopover({ target }: MouseEvent): void {
+  const id = (target as Element).closest('[popovertarget]')?.getAttribute('popovertarget');
+  if (id) document.getElementById(id)?.showPopover();
+}
+
+/** Lasts until the end of the test, which also restores all other spies and globals. A later call replaces it. */
+export function stubBrowser({
+  prefersReducedMotion = true,
+  width = 360,
+  height = 400,
+}: BrowserOptions = {}): void {
+  vi.stubGlobal('matchMedia', (query: string) =>
+    Object.assign(new EventTarget(), { matches: prefersReducedMotion && query.includes('reduced-motion') }),
+  );
+  vi.stubGlobal('IntersectionObserver', VisibleObserver);
+  vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(width);
+  vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(height);
+  vi.spyOn(Element.prototype, 'getBoundingClientRect').mockImplementation(function (this: HTMLElement) {
+    return new DOMRect(0, 0, Number(/^(.*)px$/.exec(this.style.width)?.[1] ?? width), height);
+  });
+  Object.assign(HTMLElement.prototype, POPOVER_METHODS);
+  document.addEventListener('click', openTargetedPopover);
+  onTestFinished(() => {
+    document.removeEventListener('click', openTargetedPopover);
+    for (const name of Object.keys(POPOVER_METHODS)) Reflect.deleteProperty(HTMLElement.prototype, name);
+    vi.unstubAllGlobals();
+    vi.restoreAllMocks();
+  });
+}
