@@ -1,7 +1,7 @@
 /** The browser entry point: finds the base path, hydrates the prerendered page and starts the router. */
 import { type ReactElement, startTransition } from 'react';
 import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
-import { canonicalPath, startRouter } from '#/web/router';
+import { canonicalPath, restoreScroll, startRouter } from '#/web/router';
 import { App } from './App';
 import { installCompositionGuard } from './composition-guard';
 import { installDoubleTapGuard } from './double-tap-guard';
@@ -56,8 +56,8 @@ async function start(): Promise<void> {
     },
   });
   const onFirstRender = () => {
-    // The browser looked for the anchor while the page was still empty.
-    if (!isPrerendered) document.getElementById(location.hash.slice(1))?.scrollIntoView();
+    // The browser tried to scroll while the page was still empty.
+    if (!isPrerendered) restoreScroll();
     markReady();
   };
   const root = mount(

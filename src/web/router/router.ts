@@ -2,32 +2,9 @@
  * A client-side router. It intercepts plain clicks on internal links, loads the page and passes it to `show`.
  * Modified clicks, downloads, external links and failed loads are left to the browser.
  */
-import { confirmLeave, getEntryKey, pushEntry } from '#/web/ui';
+import { confirmLeave, pushEntry } from '#/web/ui';
 import { matchRoute } from './route';
-
-const scrollPositions = new Map<string, number>();
-
-/** The history entry on screen. It lags behind the URL while the next page loads. */
-let visibleEntryKey = '';
-
-/** Records the scroll position of each history entry. The browser restores it only for full page loads. */
-function watchScroll(): void {
-  visibleEntryKey = getEntryKey();
-  history.scrollRestoration = 'manual';
-  addEventListener('scroll', () => scrollPositions.set(visibleEntryKey, scrollY), { passive: true });
-  addEventListener('pagehide', () => {
-    history.scrollRestoration = 'auto';
-  });
-  addEventListener('pageshow', () => {
-    history.scrollRestoration = 'manual';
-  });
-}
-
-/** Scrolls to the current entry's saved position, or to the top. Call it after the page has rendered. */
-function restoreScroll(): void {
-  visibleEntryKey = getEntryKey();
-  scrollTo({ top: scrollPositions.get(visibleEntryKey) ?? 0, behavior: 'instant' });
-}
+import { findAnchor, restoreScroll, watchScroll } from './scroll-restoration';
 
 interface Options<Page> {
   /** The app's path on its server, with leading and trailing slashes. */
@@ -117,8 +94,7 @@ function getClickedUrl(event: MouseEvent, base: string, renderedPath: string): U
 
 /** Focuses the hash's target, or else the page heading, so that screen readers announce the new page. */
 function moveFocus(hash: string): void {
-  const anchor = document.getElementById(hash.slice(1));
-  anchor?.scrollIntoView();
+  const anchor = findAnchor(hash);
   // The home page has two versions, of which one is visible.
   const titles = [...document.querySelectorAll<HTMLElement>('main h1')];
   const target = anchor ?? titles.find((title) => title.getClientRects().length > 0);
