@@ -1,4 +1,4 @@
-/** Shows what works offline, with a button to download the remaining lessons. */
+/** Shows what works offline, if anything does, with a button to download the remaining lessons. */
 import { downloadCourse, useDownload } from '#/web/pages/lesson/lesson-download';
 import { Button } from '#/web/ui';
 
@@ -11,10 +11,12 @@ const MESSAGES = {
 
 export function OfflineStatus() {
   const { missingBytes, state } = useDownload();
+  // Only a service worker reports this. There is none on plain HTTP, in development, or where a browser blocks it.
+  if (missingBytes === null) return null;
   return (
     <p>
       <span aria-live="polite">{MESSAGES[missingBytes === 0 ? 'done' : state]}</span>{' '}
-      {missingBytes !== null && missingBytes > 0 && (
+      {missingBytes > 0 && (
         <Button variant="quiet" unavailable={state === 'downloading'} onClick={downloadCourse}>
           Download the course ({Math.ceil(missingBytes / 100_000) / 10} MB)
         </Button>
