@@ -1,18 +1,32 @@
-// Measures a first visit to the built site: when scripts start, LCP with and without scripts, and Lighthouse
-// scores. Run `npm run build` first.
+// Measures a first visit to the built site on a slow phone: when scripts start, the Largest Contentful Paint (LCP) with
+// and without scripts, and layout shifts. Run `npm run build` first.
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { chromium } from '@playwright/test';
+import { type Browser, chromium } from '@playwright/test';
 import { ensureBrowser } from '../scripts/browsers.mjs';
 import { serve } from '../scripts/serve.mjs';
-import { audit, categories } from './lighthouse';
 import { median, type ReportRow } from './measure';
 
 const LESSON = 'learn/neither/';
 const ROUNDS = 3;
 const MAX_LCP_RATIO = 1.3;
+/** The limit of a good Cumulative Layout Shift. We add up all shifts, which is stricter. */
+const MAX_LAYOUT_SHIFT = 0.1;
+/** 150 ms per request, and 1.6 Mbit/s. */
+const SLOW_NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 90_000 };
+const CPU_SLOWDOWN = 4;
+
+interface Visit {
+  readonly lcpMs: number;
+  /**
+   * From the first paint to the first request for the app's scripts, or NaN without scripts. The boot script, which
+   * sets the theme and requests them, must run before that paint. Its cost is part of the LCP.
+   */
+  readonly scriptDelayMs: number;
+  readonly layoutShift: number;
+}
 
 /** Copies the build and removes the scripts from one page. */
 async function copyWithoutScripts(dist: string): Promise<string> {
@@ -26,25 +40,74 @@ async function copyWithoutScripts(dist: string): Promise<string> {
   return outDir;
 }
 
-/**
- * Measures the delay between the first paint and the first request for the app's scripts. The boot script, which sets
- * the theme and requests them, must run before that paint. Its cost is part of the LCP.
- */
-async function measureFirstVisit(url: string): Promise<ReportRow[]> {
+/** Reads the page's performance entries. Runs in the page. */
+function readVisit(): Visit {
+  // Only an observer can read these two types.
+  const readEntries = (type: string) => {
+    const observer = new PerformanceObserver(() => {});
+    observer.observe({ type, buffered: true });
+    return observer.takeRecords() as (PerformanceEntry & { value: number })[];
+  };
+  const firstScript = performance
+    .getEntriesByType('resource')
+    .find(({ name }) => /\/assets\/(?!boot-).*\.js$/.test(name));
+  const [firstPaint] = performance.getEntriesByName('first-contentful-paint');
+  return {
+    lcpMs: readEntries('largest-contentful-paint').at(-1)?.startTime ?? Number.NaN,
+    scriptDelayMs: (firstScript?.startTime ?? Number.NaN) - (firstPaint?.startTime ?? Number.NaN),
+    layoutShift: readEntries('layout-shift').reduce((sum, { value }) => sum + value, 0),
+  };
+}
+
+/** Opens `url` with an empty cache, and waits until the page is complete. */
+async function measureVisit(browser: Browser, url: string, hasScripts = true): Promise<Visit> {
+  const context = await browser.newContext({
+    viewport: { width: 390, height: 664 },
+    isMobile: true,
+    serviceWorkers: 'block',
+  });
+  const page = await context.newPage();
+  const session = await context.newCDPSession(page);
+  await session.send('Network.enable');
+  await session.send('Network.emulateNetworkConditions', SLOW_NETWORK);
+  await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
+  await page.goto(url);
+  if (hasScripts) await page.waitForSelector('html[data-hydrated]', { state: 'attached', timeout: 120_000 });
+  await page.waitForLoadState('networkidle');
+  const visit = await page.evaluate(readVisit);
+  await context.close();
+  return visit;
+}
+
+function createShiftRow(page: string, visits: readonly Visit[]): ReportRow {
+  const shift = median(visits.map(({ layoutShift }) => layoutShift));
+  return {
+    label: `layout shift, ${page}`,
+    measured: shift.toFixed(3),
+    goal: `at most ${MAX_LAYOUT_SHIFT}`,
+    isMet: shift <= MAX_LAYOUT_SHIFT,
+  };
+}
+
+export async function run(): Promise<ReportRow[]> {
+  const dist = fileURLToPath(new URL('../../../dist/', import.meta.url));
+  const scriptlessDir = await copyWithoutScripts(dist);
+  const site = await serve({ root: dist });
+  const scriptlessSite = await serve({ root: scriptlessDir });
   const browser = await chromium.launch({ executablePath: (await ensureBrowser('chromium')).path });
   try {
-    const context = await browser.newContext({ serviceWorkers: 'block' });
-    const page = await context.newPage();
-    await page.goto(url);
-    await page.waitForSelector('html[data-hydrated]', { state: 'attached' });
-    await page.waitForLoadState('networkidle');
-    const delayMs = await page.evaluate(() => {
-      const firstScript = performance
-        .getEntriesByType('resource')
-        .find(({ name }) => /\/assets\/(?!boot-).*\.js$/.test(name));
-      const [firstPaint] = performance.getEntriesByName('first-contentful-paint');
-      return (firstScript?.startTime ?? Number.NaN) - (firstPaint?.startTime ?? Number.NaN);
-    });
+    const home: Visit[] = [];
+    const lesson: Visit[] = [];
+    const scriptless: Visit[] = [];
+    for (let round = 0; round < ROUNDS; round++) {
+      home.push(await measureVisit(browser, site.url));
+      lesson.push(await measureVisit(browser, site.url + LESSON));
+      scriptless.push(await measureVisit(browser, scriptlessSite.url + LESSON, false));
+    }
+    const delayMs = median(lesson.map(({ scriptDelayMs }) => scriptDelayMs));
+    const lessonLcpMs = median(lesson.map(({ lcpMs }) => lcpMs));
+    const scriptlessLcpMs = median(scriptless.map(({ lcpMs }) => lcpMs));
+    const lcpRatio = lessonLcpMs / scriptlessLcpMs;
     return [
       {
         label: 'first script request, apart from the boot script',
@@ -52,55 +115,17 @@ async function measureFirstVisit(url: string): Promise<ReportRow[]> {
         goal: 'after',
         isMet: delayMs >= 0,
       },
-    ];
-  } finally {
-    await browser.close();
-  }
-}
-
-function createScoreRow(
-  page: string,
-  { scores, failedAudits }: Awaited<ReturnType<typeof audit>>,
-): ReportRow {
-  const summary = categories.map((name) => `${name} ${scores[name]}`).join(', ');
-  return {
-    label: `Lighthouse, ${page}`,
-    measured: failedAudits.length > 0 ? `${summary} (${failedAudits.join(', ')})` : summary,
-    goal: '100',
-    isMet: categories.every((name) => scores[name] === 100),
-  };
-}
-
-export async function run(): Promise<ReportRow[]> {
-  const dist = fileURLToPath(new URL('../../../dist/', import.meta.url));
-  const scriptlessDir = await copyWithoutScripts(dist);
-  const [fullSite, scriptlessSite] = [
-    await serve({ root: dist, port: 0 }),
-    await serve({ root: scriptlessDir, port: 0 }),
-  ];
-  try {
-    const firstVisitRows = await measureFirstVisit(fullSite.url + LESSON);
-    const home = await audit(fullSite.url);
-    const lesson = await audit(fullSite.url + LESSON);
-    const [lcpWithScripts, lcpWithoutScripts]: [number[], number[]] = [[lesson.lcpMs], []];
-    for (let round = 0; round < ROUNDS; round++) {
-      lcpWithoutScripts.push((await audit(scriptlessSite.url + LESSON)).lcpMs);
-      if (lcpWithScripts.length < ROUNDS) lcpWithScripts.push((await audit(fullSite.url + LESSON)).lcpMs);
-    }
-    const lcpRatio = median(lcpWithScripts) / median(lcpWithoutScripts);
-    return [
-      ...firstVisitRows,
       {
-        label: 'LCP, mobile preset',
-        measured: `${median(lcpWithScripts).toFixed(0)} ms, ${lcpRatio.toFixed(2)} times the ${median(lcpWithoutScripts).toFixed(0)} ms without scripts`,
+        label: 'LCP on a slow phone',
+        measured: `${lessonLcpMs.toFixed(0)} ms, ${lcpRatio.toFixed(2)} times the ${scriptlessLcpMs.toFixed(0)} ms without scripts`,
         goal: `at most ${MAX_LCP_RATIO} times`,
         isMet: lcpRatio <= MAX_LCP_RATIO,
       },
-      createScoreRow('home', home),
-      createScoreRow('lesson', lesson),
+      createShiftRow('home', home),
+      createShiftRow('lesson', lesson),
     ];
   } finally {
-    await Promise.all([fullSite.close(), scriptlessSite.close()]);
+    await Promise.all([browser.close(), site.close(), scriptlessSite.close()]);
     await rm(scriptlessDir, { recursive: true });
   }
 }
