@@ -1,8 +1,8 @@
 import { button, expectEnded, getByPart } from './support/actions';
-import { startDevServer, waitForFirstBundle } from './support/dev-server';
 import { expect, type Page, test } from './support/fixtures';
 import { openArticle } from './support/lesson-puzzles';
 import { sampleSlugs } from './support/lesson-slugs';
+import { startLocalSite } from './support/servers';
 
 async function expectLessonPlays(page: Page, slug: string): Promise<void> {
   const frame = await openArticle(page, slug);
@@ -12,20 +12,19 @@ async function expectLessonPlays(page: Page, slug: string): Promise<void> {
   await expect(getByPart(frame, 'headline')).toHaveText(/^A solution: \S/);
 }
 
-const devServerTest = test.extend({
+const localSiteTest = test.extend({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern.
   baseURL: async ({}, use) => {
-    const server = await startDevServer();
+    const server = await startLocalSite();
     await use(server.url);
     await server.stop();
   },
 });
 
 for (const slug of sampleSlugs.slice(0, 1))
-  devServerTest(`lesson ${slug}: plays after npm start`, { tag: '@smoke' }, async ({ page }) => {
-    await waitForFirstBundle(page.request);
-    await expect(await page.request.get('favicon.ico'), 'the icon of Vite’s placeholder page').toBeOK();
+  localSiteTest(`lesson ${slug}: plays after npm start`, { tag: '@smoke' }, async ({ page }) => {
     await expectLessonPlays(page, slug);
+    await expect(page.getByRole('contentinfo'), 'without a service worker').not.toContainText('offline');
     // An open page would report the server's exit as an error.
     await page.close();
   });

@@ -8,7 +8,7 @@ import { projectRoot } from './load-content';
 try {
   const slug = await createLesson(projectRoot, process.argv.slice(2));
   console.log(`Created lessons/${slug}, and added it to lessons/course.ts.`);
-  console.log(`To see it, run npm start and open /learn/${slug}/.`);
+  console.log(`To see it, run npm run dev and open /learn/${slug}/.`);
   console.log(`Replace each text that starts with WRITE. To list what is left: npm run lesson -- ${slug}`);
   console.log('Add --update to renew the golden files in its tests folder after a change.');
   console.log('The lesson uses the rpc protocol. To list the others: npm run -s lab -- list');

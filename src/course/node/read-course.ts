@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compileFunction } from 'node:vm';
-import { transform } from 'sucrase';
+import { transform } from '@oxc-node/core';
 import * as z from 'zod/mini';
 
 /** The path from the project root. */
@@ -79,8 +79,11 @@ export function readCourse(root: string): Course {
 function evaluateCourseFile(root: string): z.infer<typeof courseModule> {
   try {
     const source = readFileSync(join(root, COURSE_FILE), 'utf8');
+    const script = transform(COURSE_FILE, source)
+      .source()
+      .replaceAll(/^export const (\w+) =/gm, 'const $1 = exports.$1 =');
     const exports = {};
-    compileFunction(transform(source, { transforms: ['typescript', 'imports'] }).code, ['exports'])(exports);
+    compileFunction(script, ['exports'])(exports);
     return courseModule.parse(exports);
   } catch (error) {
     const reason = error instanceof z.core.$ZodError ? z.prettifyError(error) : String(error);

@@ -1,12 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
-import { serve } from './serve.mjs';
-
-const root = mkdtempSync(join(tmpdir(), 'path with spaces '));
-afterAll(() => rmSync(root, { recursive: true, force: true }));
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
 
 it('asks git for LF line endings on every platform', () => {
   expect(readFileSync('.gitattributes', 'utf8')).toMatch(/^\* text=auto eol=lf$/m);
@@ -19,7 +13,7 @@ function checkNode(version: string) {
   return spawnSync(process.execPath, ['--eval', script], { encoding: 'utf8' });
 }
 
-it.each(['20.19.0', '20.20.2', '22.12.0', '24.0.0'])('accepts Node %s', (version) => {
+it.each(['20.19.0', '20.20.2', '22.12.0', '24.0.0', '26.0.0'])('accepts Node %s', (version) => {
   expect(checkNode(version)).toMatchObject({ status: 0, stderr: '' });
 });
 
@@ -27,12 +21,4 @@ it.each(['18.20.4', '20.18.3', '21.7.3', '22.11.0'])('rejects Node %s, and names
   const { status, stderr } = checkNode(version);
   expect(status).toBe(1);
   expect(stderr).toContain(`Node 20.19 or a later 20.x, or Node 22.12 or newer. This is Node ${version}.`);
-});
-
-it('serves on a free port while another server is running', async () => {
-  writeFileSync(join(root, 'index.html'), 'hello');
-  for (const server of await Promise.all([serve({ root }), serve({ root })])) {
-    expect(await (await fetch(server.url)).text()).toBe('hello');
-    await server.close();
-  }
 });

@@ -186,7 +186,7 @@ const ALL_STAGES = Object.keys(stages) as Stage[];
 const QUICK_STAGES: Stage[] = ['lint', 'types', 'verify', 'smoke', 'unit'];
 const LESSON_STAGES: Stage[] = ['verify', 'fuzz', 'smoke', 'size', 'chromium'];
 const BACKGROUND_STAGES: Stage[] = ['types', 'build', 'smoke'];
-/** The smoke test uses the development server instead. */
+/** The smoke test plays the build of `npm start` instead. */
 const STAGES_NEEDING_BUILD: Stage[] = ['slow', 'size', 'chromium', 'firefox', 'webkit'];
 
 program

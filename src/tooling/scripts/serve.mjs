@@ -1,16 +1,20 @@
 // @ts-check
-// Serves dist/ like a minimal static host, under a deep base path and without a fallback to index.html, so
-// that a build that works here works anywhere. Does not support range requests, caching or HTTP/2.
+// The file server of `npm start`, `npm run preview` and the tests. By default it is a minimal static host, with a deep
+// base path and no fallback to index.html, so that a build that works here works anywhere. Does not support range
+// requests, caching or HTTP/2.
 
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { extname, join, normalize } from 'node:path';
+import { isIPv6 } from 'node:net';
+import { extname, join, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
 const DEFAULT_BASE = '/some/deep/base/';
 const DEFAULT_PORT = 4179;
+/** The address of a page, and not of a file: its last part has no extension, or is `index.html`. */
+const PAGE_PATH = /\/(?:[^/.]*|index\.html)$/;
 
 /** @type {Record<string, string>} */
 const CONTENT_TYPES = {
@@ -48,28 +52,53 @@ export function encodeResponseBody(/** @type {string} */ file) {
 }
 
 /**
- * @param {{ root: string, base?: string, port?: number, headers?: Record<string, string> }} options Port 0 picks a
- * free port. `headers` are sent with every file.
- * @returns {Promise<{ url: string, close: () => Promise<void> }>} `url` ends with the base path.
+ * @typedef {object} ServeOptions
+ * @property {string} root The folder to serve.
+ * @property {string} [base] Its path on the server, with both slashes.
+ * @property {number} [port] 0, the default, picks a free one.
+ * @property {string} [host] The address to listen on. The default is loopback.
+ * @property {Record<string, string>} [headers] Sent with every file.
+ * @property {boolean} [isSinglePage] Answers every page's address with the root's `index.html`, after a redirect if
+ * it lacks the base. A missing file is still a 404.
  */
-export async function serve({ root, base = DEFAULT_BASE, port = 0, headers = {} }) {
+
+/**
+ * @param {ServeOptions} options
+ * @returns {Promise<{ url: string, close: () => Promise<void> }>} `url` ends with the base path.
+ * @throws {NodeJS.ErrnoException} If it can't listen, for example with the code `EADDRINUSE`.
+ */
+export async function serve({
+  root,
+  base = DEFAULT_BASE,
+  port = 0,
+  host = '127.0.0.1',
+  headers = {},
+  isSinglePage = false,
+}) {
   const server = createServer((request, response) => {
     const sendError = (/** @type {number} */ status, /** @type {string} */ text) => {
       response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${text}\n`);
     };
-    let path = '';
+    // Temporary, because a browser would remember a permanent one for whatever uses this port next.
+    const redirect = (/** @type {string} */ location) => response.writeHead(302, { location }).end();
+    let url;
+    let path;
     try {
-      path = decodeURIComponent(new URL(request.url ?? '/', 'http://host').pathname);
+      url = new URL(`http://host${request.url}`);
+      path = decodeURIComponent(url.pathname);
     } catch {
       return sendError(400, 'bad address');
     }
     if (request.method !== 'GET' && request.method !== 'HEAD') return sendError(405, 'only GET and HEAD');
-    if (!path.startsWith(base)) return sendError(404, 'not found: outside the base path');
-    const file = normalize(join(root, path.slice(base.length)));
-    if (!file.startsWith(normalize(root)) || !existsSync(file)) return sendError(404, 'not found');
-    if (statSync(file).isDirectory() && !path.endsWith('/')) {
-      return response.writeHead(301, { location: `${path}/` }).end();
-    }
+    if (`${path}/` === base) return redirect(base + url.search);
+    const isPage = isSinglePage && PAGE_PATH.test(path);
+    if (!path.startsWith(base))
+      return isPage
+        ? redirect(base + url.pathname.slice(1) + url.search)
+        : sendError(404, 'not found: outside the base path');
+    const file = isPage ? join(root, 'index.html') : join(root, path.slice(base.length));
+    if (!(file + sep).startsWith(join(root, sep)) || !existsSync(file)) return sendError(404, 'not found');
+    if (statSync(file).isDirectory() && !path.endsWith('/')) return redirect(`${url.pathname}/${url.search}`);
     const target = statSync(file).isDirectory() ? join(file, 'index.html') : file;
     if (!existsSync(target)) return sendError(404, 'not found');
     const { body, encoding } = encodeResponseBody(target);
@@ -86,12 +115,12 @@ export async function serve({ root, base = DEFAULT_BASE, port = 0, headers = {} 
   });
   await new Promise((resolve, reject) => {
     server.once('error', reject);
-    server.listen(port, '127.0.0.1', () => resolve(undefined));
+    server.listen(port, host, () => resolve(undefined));
   });
   const address = server.address();
   const boundPort = typeof address === 'object' && address ? address.port : port;
   return {
-    url: `http://127.0.0.1:${boundPort}${base}`,
+    url: `http://${isIPv6(host) ? `[${host}]` : host}:${boundPort}${base}`,
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());

@@ -61,9 +61,9 @@ it('404.html requests nothing before it has found the base', () => {
   expect(html.replace(/<noscript>.*<\/noscript>/, '')).not.toContain('rel="stylesheet"');
 });
 
-it('shell.html is two folders deep, and has no page content', () => {
-  const html = renderShellDocument(template, page, 2);
+it('a shell finds its files from the base, and has no page content', () => {
+  const html = renderShellDocument(template, page, '../../');
   expect(html).toContain('data-entry="../../assets/a.js"');
-  expect(html).toContain('data-path="-/-/"');
+  expect(html).toContain('data-path="-/"');
   expect(html).not.toContain('words');
 });

@@ -2,20 +2,24 @@
 import { readFileSync } from 'node:fs';
 import { createPolicy, findCspViolation } from './csp.ts';
 
-export interface PageData {
+/** The files that a page loads. Their paths are relative to the base. */
+export interface PageFiles {
+  /** The entry chunk. */
+  entry: string;
+  /** The file with the text of `readBootScript`. */
+  boot: string;
+  chunks: string[];
+  styles: string[];
+  fonts: string[];
+}
+
+export interface PageData extends PageFiles {
   /** The path relative to the base, such as 'learn/neither/'. */
   path: string;
   html: string;
   title: string;
   description: string;
-  /** The entry chunk. This and the following paths are relative to `dist`. */
-  entry: string;
-  /** The file with the text of `readBootScript`. */
-  boot: string;
   preview: { file: string; alt: string } | null;
-  chunks: string[];
-  styles: string[];
-  fonts: string[];
   /** The public URL, with a trailing slash. Link previews need it to find the image. */
   site?: string | undefined;
 }
@@ -41,10 +45,14 @@ export function readBootScript(): string {
 
 /**
  * Returns the full HTML of a page. It has no inline script, so it also runs under a host's `script-src 'self'`.
+ * @param toBase Leads from the page's address to the base. By default it is relative, and so works on any host.
  * @throws If the page would violate the CSP.
  */
-export function renderDocument(template: string, page: PageData): string {
-  const toBase = '../'.repeat(page.path.split('/').length - 1) || './';
+export function renderDocument(
+  template: string,
+  page: PageData,
+  toBase = '../'.repeat(page.path.split('/').length - 1) || './',
+): string {
   const attributes = `data-entry="${toBase}${page.entry}" data-chunks="${page.chunks.map((file) => toBase + file).join(' ')}"`;
   return fillTemplate(
     template.replace('<body>', `<body>${NO_SCRIPTS_MESSAGE}`),
@@ -83,13 +91,14 @@ export function renderNotFoundDocument(template: string, page: PageData): string
 }
 
 /**
- * Returns a shell, the service worker's offline fallback for pages that it doesn't keep. It is empty, and the
- * client renders the page that the URL names.
- * @param depth How many folders below the base those pages are.
+ * Returns a shell: an empty document, in which the client renders the page that the URL names. The service worker
+ * serves one for the pages that it doesn't keep, and `npm start` for every page.
+ * @param toBase Leads from the addresses of those pages to the base, such as `../../`.
  */
-export function renderShellDocument(template: string, page: PageData, depth: number): string {
+export function renderShellDocument(template: string, files: PageFiles, toBase: string): string {
   const html = '<p class="text">Opening the page…</p>';
-  return renderDocument(template, { ...page, path: '-/'.repeat(depth), title: 'Faultline', html });
+  const page = { ...files, path: '-/', title: 'Faultline', description: '', preview: null, html };
+  return renderDocument(template, page, toBase);
 }
 
 function fillTemplate(

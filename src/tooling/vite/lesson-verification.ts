@@ -60,16 +60,34 @@ const collectPictures = (results: readonly ItemResult[], slug: string) =>
     results.flatMap(({ lesson, id, picture }) => (lesson === slug && picture ? [[id, picture]] : [])),
   );
 
-function loadResults(root: string): Promise<ItemResult[]> {
+function loadResults(root: string, verify = verifyInParallel): Promise<ItemResult[]> {
   const { FAULTLINE_VERIFICATION: reportPath } = process.env;
-  cachedResults ??= reportPath ? readFile(reportPath, 'utf8').then(JSON.parse) : verifyInParallel(root);
+  cachedResults ??= reportPath ? readFile(reportPath, 'utf8').then(JSON.parse) : verify(root);
   return cachedResults;
+}
+
+/**
+ * Starts a build's verification, so that it runs while the sources are compiled.
+ * @param scope `pictures` checks only what the build has to compute anyway.
+ */
+export function startVerification(root: string, scope: 'all' | 'pictures'): void {
+  // `assertVerified` reports a failure.
+  loadResults(root, scope === 'all' ? verifyInParallel : verifyPictures).catch(() => {});
 }
 
 async function verifyInParallel(root: string): Promise<ItemResult[]> {
   const length = Math.min(availableParallelism(), 16);
   const shards = Array.from({ length }, (_, i) => runLab(root, ['verify', '--shard', `${i + 1}/${length}`]));
   return (await Promise.all(shards)).flat();
+}
+
+/** Leaves half of the cores to the bundler. Each process loads all lessons, so more than four don't pay. */
+async function verifyPictures(root: string): Promise<ItemResult[]> {
+  const length = Math.min(Math.ceil(availableParallelism() / 2), 4);
+  const shards = Array.from({ length }, (_, i) =>
+    runScript(root, ['src/tooling/scripts/print-pictures.ts', String(i), String(length)]),
+  );
+  return (await Promise.all(shards)).flatMap((json) => JSON.parse(json));
 }
 
 /** Runs a `lab` command. Rejects with its stderr if it printed no results. */

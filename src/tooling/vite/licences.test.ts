@@ -16,7 +16,7 @@ describe('collectNotices', () => {
     for (const name of ['react', 'd3-array', '@fontsource-variable/source-serif-4', 'workbox-precaching'])
       expect(text).toMatch(new RegExp(`^${name} \\d+\\.\\d+\\.\\d+ \\([A-Z]+[^)]*\\)$`, 'm'));
     expect(text).toContain('SIL OPEN FONT LICENSE');
-    expect(text).not.toMatch(/^(vite|typescript|sucrase) \d/m);
+    expect(text).not.toMatch(/^(vite|typescript|vitest) \d/m);
   });
 
   it('rejects a package without a licence file', async () => {

@@ -1,15 +1,20 @@
 /**
  * Builds the app for the browser and for Node, then uses the Node build to write each page as a static file.
  * Lessons are therefore readable without JavaScript, and deep links work on a static server.
+ *
+ * Static pages and link previews serve slow networks, crawlers and chat apps. The build of `npm start` has none of
+ * those, so it writes one empty page instead.
  */
 
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
+import { LOCAL_SITE } from '../scripts/local-site.mjs';
 import {
   type PageData,
+  type PageFiles,
   readBootScript,
   renderDocument,
   renderNotFoundDocument,
@@ -52,7 +57,7 @@ function writePages(): Plugin {
     name: 'faultline:prerender',
     apply: 'build',
     sharedDuringBuild: true,
-    config: () => ({
+    config: (_config, { mode }) => ({
       builder: {},
       // Vite would list each of about a thousand files.
       logLevel: 'warn',
@@ -76,7 +81,7 @@ function writePages(): Plugin {
         // styles would shift the layout.
         client: {
           build: {
-            outDir: 'dist',
+            outDir: mode === LOCAL_SITE.mode ? LOCAL_SITE.folder : 'dist',
             cssCodeSplit: false,
             // Group small modules that always load together. None of them imports styles, whose order would
             // change.
@@ -118,17 +123,33 @@ function writePages(): Plugin {
         const { client, ssr } = builder.environments;
         if (client === undefined || ssr === undefined)
           throw new Error('The build needs the environments client and ssr.');
-        console.log('Verifying the lessons and building the site. This takes a minute or two.');
+        const { root, mode } = builder.config;
+        const isLocalSite = mode === LOCAL_SITE.mode;
+        if (!isLocalSite)
+          console.log('Verifying the lessons and building the site. This takes a minute or two.');
         await builder.build(client);
+        const dist = resolve(root, client.config.build.outDir);
+        const template = await readFile(join(dist, 'index.html'), 'utf8');
+        const [styleSheet] = (await readdir(join(dist, 'assets'))).filter((file) => file.endsWith('.css'));
+        if (styleSheet === undefined) throw new Error('The bundle has no styles.');
+        const chunkGraph = new ChunkGraph(chunks);
+        const shellFiles: PageFiles = {
+          ...chunkGraph.getPageChunks([]),
+          boot: await writeBootScript(dist),
+          styles: [`assets/${styleSheet}`],
+          fonts: [],
+        };
+        if (isLocalSite)
+          return writeFile(
+            join(dist, 'index.html'),
+            renderShellDocument(template, shellFiles, LOCAL_SITE.base),
+          );
+
         await builder.build(ssr);
-        const root = builder.config.root;
         const app: PrerenderModule = await import(
           pathToFileURL(join(root, '.cache/prerender/prerender.js')).href
         );
-        const dist = join(root, 'dist');
-        const [styleSheet] = (await readdir(join(dist, 'assets'))).filter((file) => file.endsWith('.css'));
-        if (styleSheet === undefined) throw new Error('The bundle has no styles.');
-        const count = await writeHtmlFiles(app, new ChunkGraph(chunks), `assets/${styleSheet}`, dist);
+        const count = await writeHtmlFiles(app, template, chunkGraph, shellFiles, dist);
         const styles = parseStyles([await readFile(join(dist, 'assets', styleSheet), 'utf8')]);
         const imageCount = await writePreviews(app, styles, dist);
         console.log(`${count} pages and ${imageCount} images written to dist/.`);
@@ -137,18 +158,23 @@ function writePages(): Plugin {
   };
 }
 
+/** Returns the script's path from `dist`. */
+async function writeBootScript(dist: string): Promise<string> {
+  const script = readBootScript();
+  const file = `assets/boot-${createHash('sha256').update(script).digest('hex').slice(0, 8)}.js`;
+  await writeFile(join(dist, file), script);
+  return file;
+}
+
 async function writeHtmlFiles(
   app: PrerenderModule,
+  template: string,
   chunkGraph: ChunkGraph,
-  styleSheet: string,
+  { boot, styles }: PageFiles,
   dist: string,
 ): Promise<number> {
-  const template = await readFile(join(dist, 'index.html'), 'utf8');
   const fonts = app.preloadedFonts.map((url) => `assets/${basename(url)}`);
   const site = process.env.FAULTLINE_URL?.replace(/\/*$/, '/');
-  const bootScript = readBootScript();
-  const boot = `assets/boot-${createHash('sha256').update(bootScript).digest('hex').slice(0, 8)}.js`;
-  await writeFile(join(dist, boot), bootScript);
   const getPageData = async (path: string): Promise<PageData> => {
     const { modules, ...rendered } = await app.renderPage(path);
     return {
@@ -156,7 +182,7 @@ async function writeHtmlFiles(
       boot,
       ...rendered,
       ...chunkGraph.getPageChunks(modules),
-      styles: [styleSheet],
+      styles,
       fonts,
       site,
     };
@@ -169,8 +195,8 @@ async function writeHtmlFiles(
     );
   const notFound = await getPageData('404.html');
   await writeFile(join(dist, '404.html'), renderNotFoundDocument(template, notFound));
-  await writeFile(join(dist, 'shell.html'), renderShellDocument(template, notFound, 2));
-  await writeFile(join(dist, 'top-shell.html'), renderShellDocument(template, notFound, 1));
+  await writeFile(join(dist, 'shell.html'), renderShellDocument(template, notFound, '../../'));
+  await writeFile(join(dist, 'top-shell.html'), renderShellDocument(template, notFound, '../'));
   return paths.length + 3;
 }
 

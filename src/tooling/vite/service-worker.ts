@@ -3,11 +3,25 @@
  * consent.
  */
 
+import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import type { Plugin } from 'vite';
+import { build, normalizePath, type Plugin, type Rolldown } from 'vite';
 import { readLessons } from './read-lessons.ts';
+
+const SOURCE_FOLDER = 'src/web/app/offline';
+
+const PRECACHED = /\.(?:html|js|css|woff2|svg|png|webmanifest|json|txt)$/;
+const NOT_PRECACHED = [
+  // Only other apps fetch the previews, and an installed app keeps its own icon.
+  /(?:^|\/)preview\.png$|^icon-512\.png$/,
+  // The shells render these pages, whose text is in the scripts too.
+  /^(?:learn|play|dare|exercises)\/[^/]+\/index\.html$|^embed\//,
+  /^(?:glossary|theory|puzzles|teach|course\/summary)\/index\.html$/,
+  // `offline/lesson-cache.js` handles these.
+  /^assets\/lesson\./,
+];
 
 export function serviceWorker(): Plugin {
   return {
@@ -16,97 +30,56 @@ export function serviceWorker(): Plugin {
     sharedDuringBuild: true,
     buildApp: {
       order: 'post',
-      async handler(builder) {
-        const { root } = builder.config;
-        const { count, size, warnings } = await generateWorker(join(root, 'dist'));
-        for (const warning of warnings) throw new Error(`The service worker would be incomplete: ${warning}`);
-        const workerPath = join(root, 'dist/sw.js');
-        const prependedScripts = ['previous-version-cache.js', 'lesson-cache.js'].map((name) =>
-          readFileSync(join(root, 'src/web/app/offline', name), 'utf8'),
-        );
-        const installCall = `installLessonCache(self, ${JSON.stringify(listLessonScripts(root))});`;
-        writeFileSync(
-          workerPath,
-          [...prependedScripts, installCall, readFileSync(workerPath, 'utf8')].join('\n'),
-        );
-        console.log(`${count} files precached, ${Math.round(size / 1024)} kB.`);
+      async handler({ config: { root }, environments: { client } }) {
+        if (client === undefined) throw new Error('The build needs the environment client.');
+        const dist = resolve(root, client.config.build.outDir);
+        const scripts = [
+          ...['previous-version-cache.js', 'lesson-cache.js'].map((name) =>
+            readFileSync(join(root, SOURCE_FOLDER, name), 'utf8'),
+          ),
+          `installLessonCache(self, ${JSON.stringify(listLessonScripts(root, dist))});`,
+          `self.precacheEntries = [${listPrecacheEntries(dist)}];`,
+          await bundleRoutes(root),
+        ];
+        writeFileSync(join(dist, 'sw.js'), scripts.join('\n'));
       },
     },
   };
 }
 
-function listLessonScripts(root: string) {
-  const assets = readdirSync(join(root, 'dist/assets'));
+function listLessonScripts(root: string, dist: string) {
+  const assets = readdirSync(join(dist, 'assets'));
   const describe = (slug: string, name: string) => {
     const file = `assets/${name}`;
-    return { slug, file, bytes: gzipSync(readFileSync(join(root, 'dist', file))).length };
+    return { slug, file, bytes: gzipSync(readFileSync(join(dist, file))).length };
   };
   return readLessons(root).flatMap(({ slug }) =>
     assets.filter((name) => name.startsWith(`lesson.${slug}.`)).map((name) => describe(slug, name)),
   );
 }
 
-async function generateWorker(dist: string) {
-  // Slow to load, and the dev server and tests don't need it.
-  const { generateSW } = await import('workbox-build');
-  return generateSW({
-    globDirectory: dist,
-    globPatterns: ['**/*.{html,js,css,woff2,svg,png,webmanifest,json,txt}'],
-    // Not precached: the preview images, which only other apps fetch; lesson, puzzle, embed and retired pages,
-    // which `shell.html` can render; and the scripts that `offline/lesson-cache.js` handles.
-    globIgnores: [
-      '**/preview.png',
-      // Only needed to install the app, which then keeps its own copy.
-      'icon-512.png',
-      'sw.js',
-      'learn/*/index.html',
-      'play/*/index.html',
-      'dare/*/index.html',
-      'embed/**',
-      'exercises/*/index.html',
-      // Long pages, whose text is in the scripts too. The shells render them.
-      '{glossary,theory,puzzles,teach,course/summary}/index.html',
-      'assets/lesson.*',
-    ],
-    swDest: join(dist, 'sw.js'),
-    inlineWorkboxRuntime: true,
-    sourcemap: false,
-    maximumFileSizeToCacheInBytes: 4 << 20,
-    // Hashed files are immutable.
-    dontCacheBustURLsMatching: /^assets\//,
-    // Makes the first visit work offline without a reload.
-    clientsClaim: true,
-    skipWaiting: false,
-    cleanupOutdatedCaches: true,
-    // Only the client reads the query.
-    ignoreURLParametersMatching: [/./],
-    // For anything not precached, try the network, since the page may be newer than this version. Fall back
-    // to the shell or the 404 page.
-    runtimeCaching: [
-      // Chunks of the previous version; see `offline/previous-version-cache.js`.
-      {
-        urlPattern: ({ url, sameOrigin }) => sameOrigin && /\/assets\/[^/]+$/.test(url.pathname),
-        handler: 'CacheFirst',
-        options: { cacheName: 'earlier' },
-      },
-      {
-        urlPattern: ({ request, url }) =>
-          request.mode === 'navigate' && /\/(glossary|theory|puzzles|teach)\/$/.test(url.pathname),
-        handler: 'NetworkOnly',
-        options: { precacheFallback: { fallbackURL: 'top-shell.html' } },
-      },
-      {
-        urlPattern: ({ request, url }) =>
-          request.mode === 'navigate' &&
-          /\/((learn|play|dare|exercises|embed)\/[^/]+|course\/summary)\/$/.test(url.pathname),
-        handler: 'NetworkOnly',
-        options: { precacheFallback: { fallbackURL: 'shell.html' } },
-      },
-      {
-        urlPattern: ({ request }) => request.mode === 'navigate',
-        handler: 'NetworkOnly',
-        options: { precacheFallback: { fallbackURL: '404.html' } },
-      },
-    ],
-  });
+/** Returns Workbox's entries as source code. An asset has a hash in its name, and so needs no revision. */
+function listPrecacheEntries(dist: string): string[] {
+  const hashFile = (url: string) =>
+    createHash('sha256')
+      .update(readFileSync(join(dist, url)))
+      .digest('hex')
+      .slice(0, 32);
+  return readdirSync(dist, { recursive: true, encoding: 'utf8' })
+    .map(normalizePath)
+    .filter((url) => PRECACHED.test(url) && !NOT_PRECACHED.some((pattern) => pattern.test(url)))
+    .sort()
+    .map((url) => `{url:"${url}",revision:${url.startsWith('assets/') ? null : `"${hashFile(url)}"`}}`);
+}
+
+/** Bundles the worker's routes with Workbox's runtime, as a classic script. */
+async function bundleRoutes(root: string): Promise<string> {
+  const input = join(root, SOURCE_FOLDER, 'worker-routes.js');
+  const { output } = (await build({
+    root,
+    configFile: false,
+    logLevel: 'warn',
+    build: { write: false, rolldownOptions: { input, output: { format: 'iife' } } },
+  })) as Rolldown.RolldownOutput;
+  return output[0].code;
 }

@@ -8,14 +8,10 @@ import { type APIRequestContext, expect } from '@playwright/test';
 const STARTUP_TIMEOUT = { timeout: 300_000 };
 const URL_PATTERN = /http:\S+\//;
 
-/** Starts the server of `npm start` in `cwd`, and resolves as soon as it prints its URL. */
-export async function startDevServer(cwd = fileURLToPath(new URL('../../', import.meta.url))) {
+/** Runs a script with this Node, and resolves as soon as it prints a URL. Rejects if it exits before that. */
+async function startServer(args: readonly string[], cwd: string) {
   // An earlier test that ran a build may have left NODE_ENV set to production.
-  const env = { ...process.env, NODE_ENV: 'development' };
-  const server = spawn(process.execPath, ['node_modules/vite/bin/vite.js', '--host', '127.0.0.1'], {
-    cwd,
-    env,
-  });
+  const server = spawn(process.execPath, args, { cwd, env: { ...process.env, NODE_ENV: 'development' } });
   const exited = once(server, 'exit');
   const stop = async () => {
     server.kill();
@@ -28,13 +24,22 @@ export async function startDevServer(cwd = fileURLToPath(new URL('../../', impor
     });
   }
   try {
-    await expect.poll(() => output, STARTUP_TIMEOUT).toMatch(URL_PATTERN);
+    await expect.poll(() => URL_PATTERN.test(output) || server.exitCode !== null, STARTUP_TIMEOUT).toBe(true);
+    expect(server.exitCode, output).toBeNull();
   } catch (error) {
     await stop();
     throw error;
   }
-  return { url: URL_PATTERN.exec(output)?.[0] ?? '', stop };
+  return { url: URL_PATTERN.exec(output)?.[0] ?? '', stop, getOutput: () => output };
 }
+
+/** Starts the server of `npm run dev` in the project `cwd`. */
+export const startDevServer = (cwd: string) =>
+  startServer(['node_modules/vite/bin/vite.js', '--host', '127.0.0.1'], cwd);
+
+/** Does what `npm start` does in the project `cwd`. Port 0 picks a free one. */
+export const startLocalSite = (cwd = fileURLToPath(new URL('../../', import.meta.url)), port = '0') =>
+  startServer(['src/tooling/scripts/start.mjs', '--port', port], cwd);
 
 /** Waits until Vite serves the app instead of its placeholder page. */
 export function waitForFirstBundle(request: APIRequestContext): Promise<void> {

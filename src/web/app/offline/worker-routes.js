@@ -1,0 +1,46 @@
+// The main part of the service worker. The build prepends `self.precacheEntries`, the list of the app's files.
+import { clientsClaim } from 'workbox-core';
+import {
+  cleanupOutdatedCaches,
+  getCacheKeyForURL,
+  PrecacheFallbackPlugin,
+  precacheAndRoute,
+} from 'workbox-precaching';
+import { registerRoute } from 'workbox-routing';
+import { CacheFirst, NetworkOnly } from 'workbox-strategies';
+
+/**
+ * The document that renders each address offline. The first match among those in the build counts. The build of
+ * `npm start` has only the last.
+ */
+const FALLBACKS = {
+  'top-shell.html': /\/(glossary|theory|puzzles|teach)\/$/,
+  'shell.html': /\/((learn|play|dare|exercises|embed)\/[^/]+|course\/summary)\/$/,
+  '404.html': /./,
+  'index.html': /./,
+};
+
+// An update waits until the reader accepts it.
+addEventListener('message', ({ data }) => {
+  if (data?.type === 'SKIP_WAITING') self.skipWaiting();
+});
+// Makes the first visit work offline without a reload.
+clientsClaim();
+// Only the client reads the query.
+precacheAndRoute(self.precacheEntries, { ignoreURLParametersMatching: [/./] });
+cleanupOutdatedCaches();
+
+// Chunks of the previous version; see `previous-version-cache.js`.
+registerRoute(
+  ({ url, sameOrigin }) => sameOrigin && /\/assets\/[^/]+$/.test(url.pathname),
+  new CacheFirst({ cacheName: 'earlier' }),
+);
+
+// For a page that is not precached, try the network first, since it may be newer than this version.
+for (const [fallbackURL, pattern] of Object.entries(FALLBACKS)) {
+  if (!getCacheKeyForURL(fallbackURL)) continue;
+  registerRoute(
+    ({ request, url }) => request.mode === 'navigate' && pattern.test(url.pathname),
+    new NetworkOnly({ plugins: [new PrecacheFallbackPlugin({ fallbackURL })] }),
+  );
+}
