@@ -34,7 +34,9 @@ Exit codes:
   0  success
   1  a property, model or claim is violated
   2  invalid input
-  3  unknown: a budget ran out, or the input cannot be checked`;
+  3  unknown: a budget ran out, or the input cannot be checked
+  4  no promise of a design is broken, but it has other problems
+  5  the command itself failed`;
 
 const defaultEnvironment: Environment = {
   loadContent: async (onlySlug) => (await import('./load-content')).loadRawContent(undefined, onlySlug),
@@ -50,7 +52,7 @@ export interface CliOutput {
 
 /**
  * Runs one `lab` command. Returns the output instead of printing it, with terminal control characters escaped.
- * Never throws: invalid input exits with 2, and any other error with 1.
+ * Never throws: invalid input exits with 2, and any other error with 5.
  * @param argv The arguments after `lab`.
  * @param toolCommands The commands that side tools add.
  */
@@ -111,7 +113,7 @@ export async function runCli(
   } catch (error) {
     const commanderExitCode = getCommanderExitCode(error);
     const isUsageError = error instanceof UsageError;
-    exitCode = commanderExitCode ?? (isUsageError ? ExitCode.invalidInput : ExitCode.violated);
+    exitCode = commanderExitCode ?? (isUsageError ? ExitCode.invalidInput : ExitCode.internalError);
     if (commanderExitCode === null)
       stderr += `${isUsageError ? '' : 'The run failed: '}${getErrorMessage(error)}\n`;
   }

@@ -86,7 +86,7 @@ async function run(
   faults: readonly TimedCommand[],
 ): Promise<CommandResult> {
   const module = await getProtocol(scenario.protocol);
-  // Validate the knobs first, so that a bad value exits with 2 and an error during the run with 1.
+  // Validate the knobs first, so that a bad value exits with 2 and an error during the run with 5.
   withUsageErrors(() => buildConfig(scenario, module, variant));
 
   const fullRun = simulateFullRun(scenario, module, variant, faults);

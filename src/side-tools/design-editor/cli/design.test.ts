@@ -36,7 +36,7 @@ it('prints JSON that fits its schema', async () => {
 });
 
 it.each([
-  ['ack-first', 1, /^1 problem found\.[\s\S]*“consume”, card 2 \(save handled\): .*crash/],
+  ['ack-first', 4, /^1 problem found\.[\s\S]*“consume”, card 2 \(save handled\): .*crash/],
   ['conflict', 0, /^1 minor problem found/],
   ['no-promises', 0, /^No problem found so far/],
 ])('judges %s, which has no promise, by its problems', async (name, code, text) => {
@@ -46,9 +46,9 @@ it.each([
   expect(stdout).not.toContain('holds');
 });
 
-it('exits with 1 if the promises hold, but there are other problems', async () => {
+it('exits with 4 if the promises hold, but there are other problems', async () => {
   expect(await run(JSON.stringify(readCase('reported/wallet')), '--faults', '1')).toMatchObject({
-    exitCode: 1,
+    exitCode: 4,
     stdout: expect.stringMatching(/^The promise holds, but 2 other problems were found\./),
   });
 });
@@ -62,6 +62,16 @@ it('exits with 2 and names the card of a damaged design', async () => {
   const { stderr, exitCode } = await run(example.replace('"reply"', '"replay"'));
   expect(exitCode).toBe(2);
   expect(stderr).toContain('pay.json: Flow “pay”, card 2: There is no card “replay”. Did you mean reply?');
+});
+
+it('exits with 5, and not as for a broken promise, if the command itself fails', async () => {
+  const readFile = () => {
+    throw new RangeError('Out of memory');
+  };
+  expect(await runCli(['design', 'pay.json'], { readFile }, commands)).toMatchObject({
+    exitCode: 5,
+    stderr: 'The run failed: Out of memory\n',
+  });
 });
 
 it('isolates a right-to-left name, and prints none of its own controls', async () => {

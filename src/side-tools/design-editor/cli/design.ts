@@ -1,12 +1,12 @@
 /**
- * `lab design`: lists the problems of a design made of cards, in the editor's words. Exits with 1 if a problem isn't
- * minor, and with 3 if the design is too large.
+ * `lab design`: lists the problems of a design made of cards, in the editor's words. Exits with 1 if a promise
+ * breaks, otherwise with 4 if a problem isn't minor, and otherwise with 3 if the design is too large.
  */
 
 import {
   type ConfigureCommand,
+  ExitCode,
   formatTable,
-  getExitCode,
   integerBetween,
   resolveUserPath,
   UsageError,
@@ -27,6 +27,14 @@ import { formatCount } from '#/engine/text';
 import { formatCauseLabel, formatEnding, listDetails } from '../model/format-problem';
 import type { DesignOutput } from './design-output';
 
+const EXIT_CODES: Readonly<Record<DesignVerdict['status'], ExitCode>> = {
+  breaks: ExitCode.violated,
+  'has problems': ExitCode.otherProblems,
+  'too large': ExitCode.unknown,
+  'no problem found': ExitCode.ok,
+  holds: ExitCode.ok,
+};
+
 export const configure: ConfigureCommand = (command, context) => {
   command
     .argument('<file>', 'a design in JSON; src/engine/designs/README.md describes the format')
@@ -34,11 +42,7 @@ export const configure: ConfigureCommand = (command, context) => {
     .action((file: string, { faults }: { faults: number }) => {
       const program = compileFile(file, context.readFile(resolveUserPath(file)));
       const json = toJson(program, finishSearch(judgeDesign(program, { maxFailures: faults })));
-      const exitCode = getExitCode(
-        json.verdict === 'breaks' || json.verdict === 'has problems',
-        json.verdict === 'too large',
-      );
-      context.print({ json, lines: formatOutput(json), exitCode });
+      context.print({ json, lines: formatOutput(json), exitCode: EXIT_CODES[json.verdict] });
     });
 };
 
