@@ -258,11 +258,22 @@ function hasVisibility(
 /** Session order, restricted to one key. */
 const precedesInSessionOnKey: Relation = (a, b) => precedesInSession(a, b) && a.op.key === b.op.key;
 
+/** Each key has an order of its writes that respects causality, in which no read's source precedes an own earlier write. */
 const hasReadYourWrites = (history: History): boolean =>
-  hasVisibility(history, precedesInSessionOnKey, (read, visible, _, order) =>
-    order.every(
-      (write) => write.op.key !== read.op.key || !precedesInSession(write, read) || visible.includes(write),
-    ),
+  some(enumerateEffectiveSets(history), (allOps) =>
+    [...new Set(allOps.map(({ op }) => op.key))].every((key) => {
+      const ops = allOps.filter(({ op }) => op.key === key);
+      return some(enumerateReadsFrom(history, ops), (readsFrom) => {
+        const causalOrder = getCausalOrder(ops, readsFrom);
+        if (causalOrder === null) return false;
+        return some(enumerateOrders(ops.filter(isWrite), causalOrder), (order) =>
+          [...readsFrom].every(([read, source]) => {
+            const newerWrites = source === null ? order : order.slice(order.indexOf(source) + 1);
+            return !newerWrites.some((write) => precedesInSession(write, read));
+          }),
+        );
+      });
+    }),
   );
 
 const hasMonotonicReads = (history: History): boolean =>

@@ -4,7 +4,8 @@
  * Read-your-writes and monotonic reads assume one arbitration order per key, shared by all processes: a read
  * returns the last write in that order among those visible to it. The order respects each process's own
  * writes to the key; otherwise, a read of a value that the client itself had overwritten could be explained
- * by swapping its writes.
+ * by swapping its writes. For the same reason, read-your-writes also puts a write after the writes to its key
+ * that its process had read.
  */
 
 import { buildCausalOrder, formatReader, getReaderSession, splitBySession } from './causal-models';
@@ -184,7 +185,7 @@ export const monotonicWrites: ModelDefinition = {
 };
 
 function buildReadYourWritesOrder(subExecution: Execution, readsFrom: Int32Array): PartialOrder {
-  const order = buildProgramOrder(subExecution, readsFrom);
+  const order = buildCausalOrder(subExecution, readsFrom);
   for (const session of subExecution.sessions) {
     let lastOwnWrite = -1;
     for (const op of session) {
@@ -226,7 +227,8 @@ export const readYourWrites: ModelDefinition = {
  */
 export const writesFollowReads: ModelDefinition = {
   model: 'writes-follow-reads',
-  okReason: 'In one order of all writes, each write comes after what its process had read before.',
+  okReason:
+    'In one order of all writes, each write comes after what its process had read before. Textbooks often also require that a process that sees the later write sees the earlier one. Here, only the causal models check that.',
   formatViolation: () =>
     'This is against writes follow reads: no order of the writes puts each after what its process had read before',
   split: keepUnsplit,

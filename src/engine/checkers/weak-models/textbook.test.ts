@@ -141,6 +141,20 @@ describe('named anomalies', () => {
       'P0 wrote x = 2 and then read x = 1, although P0 wrote x = 1 and then',
     );
   });
+  it('reading a value again after overwriting it violates read-your-writes, whoever wrote that value', () => {
+    const history = createHistory(0, 'A x=1 0-1', 'B x?1 2-3', 'B x=2 4-5', 'B x?1 6-7');
+    expect(getViolatedModels(history)).toContain('read-your-writes');
+    expect(getReason(history, 'read-your-writes')).toContain(
+      'B wrote x = 2 and then read x = 1, although A wrote x = 1, B read x = 1 and then wrote x = 2',
+    );
+    const unseen = createHistory(0, 'A x=1 0-1', 'B x=2 4-5', 'B x?1 6-7');
+    expect(getViolatedModels(unseen)).not.toContain('read-your-writes');
+  });
+  it('says why a reply that is seen without its post doesn’t violate writes-follow-reads', () => {
+    const history = createHistory(0, 'A x=1 0-1', 'B x?1 2-3', 'B y=1 4-5', 'C y?1 6-7', 'C x?0 8-9');
+    expect(getViolatedModels(history)).toEqual([...strongModels, ...allCausal]);
+    expect(getReason(history, 'writes-follow-reads')).toContain('only the causal models check that');
+  });
   it('reading one writer’s writes in reverse violates monotonic reads and monotonic writes', () => {
     const reversed = createHistory(0, 'P0 x=1 0-1', 'P0 x=2 2-3', 'P1 x?2 4-5', 'P1 x?1 6-7');
     expect(getViolatedModels(reversed)).toEqual(

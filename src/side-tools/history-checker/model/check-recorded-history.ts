@@ -12,6 +12,7 @@ import {
   isOk,
   jsonEquals,
   type ModelName,
+  modelNames,
   type ObjectName,
 } from '#/engine/checkers';
 import { describeIsolation } from './describe-isolation';
@@ -48,6 +49,9 @@ const GUARANTEES_BY_MODEL: Partial<Record<ModelName, readonly ModelName[]>> = {
 
 const CHECKED_ALONE =
   'Its session guarantees still hold, because each is checked alone, and may explain the reads in a different way.';
+
+const FAILS_TOGETHER =
+  'But it holds only when checked alone: no single explanation of the reads keeps all session guarantees, so a textbook may call it violated.';
 
 const TIMEOUT_ADVICE =
   'If it timed out, it may have happened: record it as unknown, which is :info in a Jepsen history.';
@@ -125,10 +129,19 @@ export function checkRecordedHistory(
     const message = 'No operation came back with an answer, so nothing was tested.';
     return { verdict: 'unknown', reason: message, operations: [], steps: checkResult.steps };
   }
-  if (verdict !== 'violated' || model === 'convergent') return checkResult;
-
   const steps = Math.min(MAX_HINT_STEPS, options.budget?.steps ?? MAX_HINT_STEPS);
   const hintOptions = { budget: { ...options.budget, steps } };
+  const getVerdict = (other: ModelName) => checkHistory(history, object, other, hintOptions).verdict;
+  const holds = (other: ModelName) => getVerdict(other) === 'ok';
+  if (verdict === 'ok') {
+    const failsTogether = modelNames.some((whole) => {
+      const guarantees = GUARANTEES_BY_MODEL[whole] ?? [];
+      return guarantees.includes(model) && getVerdict(whole) === 'violated' && guarantees.every(holds);
+    });
+    return failsTogether ? { ...checkResult, reason: `${reason} ${FAILS_TOGETHER}` } : checkResult;
+  }
+  if (verdict !== 'violated' || model === 'convergent') return checkResult;
+
   const failedWriteReason = explainReadOfFailedWrite(history, object, operations);
   const initialHint = suggestInitialValue(history, object, model, operations, hintOptions);
   const sentences = [failedWriteReason ?? reason];
@@ -139,7 +152,6 @@ export function checkRecordedHistory(
         : eventualConsistencyHints[object];
     if (weakerModelHint) sentences.push(weakerModelHint);
   }
-  const holds = (other: ModelName) => checkHistory(history, object, other, hintOptions).verdict === 'ok';
   const assumesOneOrder = model === 'monotonic-reads' || model === 'read-your-writes';
   if (assumesOneOrder && holds('pram')) sentences.push(DEFINITIONS_DIFFER);
   if (GUARANTEES_BY_MODEL[model]?.every(holds)) sentences.push(CHECKED_ALONE);

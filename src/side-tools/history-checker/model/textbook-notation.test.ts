@@ -109,9 +109,12 @@ it('tells bars from the time axis that they lie on', () => {
 });
 
 it('says that each session guarantee is checked alone, if those that make up PRAM hold without it', () => {
-  const text = 'P1: W(x)1\nP2: R(x)1 W(x)2 R(x)1';
+  const text = 'P1: W(x)1\nP2: W(x)2 R(x)1 R(x)2';
   const reason = expect.stringContaining('checked alone');
   expect(check(text, 'pram')).toMatchObject({ verdict: 'violated', reason });
   expect(check(text, 'causal')).toMatchObject({ verdict: 'violated', reason });
   expect(check('P1: W(x)1 W(x)2 R(x)1', 'pram').reason).not.toEqual(reason);
+  const alone = expect.stringContaining('holds only when checked alone');
+  expect(check(text, 'monotonic-reads')).toMatchObject({ verdict: 'ok', reason: alone });
+  expect(check('P1: W(x)1\nP2: W(x)2 R(x)1', 'monotonic-reads').reason).not.toEqual(alone);
 });
