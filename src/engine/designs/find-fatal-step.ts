@@ -9,7 +9,7 @@ import { getOperand } from './compile-flow';
 import { getActor, listAffected, type RunEvent } from './describe-run';
 import { listExpiries, listFailureMoves, listFreeMoves, type Move } from './moves';
 import { getSlot, type Program } from './program';
-import { isFinished, matchesFacts, type Property } from './promises';
+import { isFinished, listFacts, matchesFacts, type Property } from './promises';
 import { countEffects, createInitialState, type Execution, type State } from './state';
 import { settle } from './verdict/serial-runs';
 
@@ -23,6 +23,8 @@ export interface FatalStep {
   readonly staleRead?: { readonly index: number; readonly slot: number };
   /** Set if the step does harm by coming after another execution's write. */
   readonly overtakenBy?: Execution;
+  /** Set if the step tells a user ok before its work is safe, or after a version check has refused that work. */
+  readonly falseAnswer?: 'early' | 'unsaved';
 }
 
 interface Suspect extends FatalStep {
@@ -163,7 +165,7 @@ function listStaleUses(events: readonly RunEvent[]): Suspect[] {
   return suspects.sort((a, b) => a.index - b.index);
 }
 
-/** Lists the steps that reach a row after another execution's write, the latest first. */
+/** Lists the steps that reach a row after another execution's write: writes before reads, and the latest first. */
 function listLateArrivals(events: readonly RunEvent[]): Suspect[] {
   const suspects = events.flatMap((event, index) => {
     const slot = getTouchedSlot(event);
@@ -174,12 +176,49 @@ function listLateArrivals(events: readonly RunEvent[]): Suspect[] {
     if (slot === undefined || !writer || writer.serial === getActor(event)?.serial) return [];
     return [{ index, serial: writer.serial, overtakenBy: writer }];
   });
-  return suspects.reverse();
+  const rank = ({ index }: Suspect) => Number(isRead(events[index] as RunEvent));
+  return suspects.reverse().sort((a, b) => rank(a) - rank(b));
+}
+
+/** Whether a promise is broken only together with an ok. */
+function isAboutOk(property: Property): boolean {
+  if (typeof property === 'string' || 'possible' in property) return false;
+  const facts = 'then' in property ? (property.if ?? []) : listFacts(property);
+  return facts.some((fact) => 'told' in fact && fact.told === 'ok');
+}
+
+const tellsOk = ({ before, state }: RunEvent) =>
+  state.users.some(({ told }, user) => told === 'ok' && before.users[user]?.told !== 'ok');
+
+const isVersionCheck = ({ step }: RunEvent) =>
+  step !== null && 'only' in step.card && step.card.only === 'unchanged';
+
+/**
+ * Finds an ok that its execution's work doesn't back. A check that refuses a write has done its job, so the answer
+ * is to blame. Only a version check counts before the answer: to confirm an ignored duplicate or old value is normal.
+ */
+function findFalseAnswer(events: readonly RunEvent[], property: Property): FatalStep | undefined {
+  if (!isAboutOk(property)) return undefined;
+  for (const [index, answer] of events.entries()) {
+    if (!tellsOk(answer)) continue;
+    const isOwn = (event: RunEvent) => getActor(event)?.serial === getActor(answer)?.serial;
+    const writes = events.filter(
+      (event) => isOwn(event) && event.step?.kind === 'statement' && !isRead(event),
+    );
+    const isAllRefused = writes.length > 0 && writes.every(({ outcome }) => outcome === 'refused');
+    const later = events.slice(index + 1).filter(isOwn);
+    const failsLater = later.some((event) => event.isRolledBack || (isAllRefused && writes.includes(event)));
+    // A run stops where it breaks an invariant, so the rest of the work isn't in it.
+    const isUnfinished = index === events.length - 1 && !endsActor(answer);
+    if (failsLater || isUnfinished) return { index, falseAnswer: 'early' };
+    if (isAllRefused && writes.some(isVersionCheck)) return { index, falseAnswer: 'unsaved' };
+  }
+  return undefined;
 }
 
 /**
- * Returns the first of these that the harm needs: a step on a stale read, a crash or a lost message, a delay, or a
- * step that comes after another execution's write. Failing that, it is the step that breaks an invariant.
+ * Returns the first of these that the harm needs: a step on a stale read, a crash or a lost message, a delay, a
+ * false ok, or a step that comes after another execution's write. Failing that, it is the step that breaks an invariant.
  * @param events A run that breaks `property`.
  * @returns Null if no step is to blame, for example because a card is missing.
  */
@@ -226,6 +265,7 @@ export function findFatalStep(
     findRace(listStaleUses(events).filter(isUnharmed)) ??
     blame(losses[0]) ??
     blame(needed[0]) ??
+    findFalseAnswer(events, property) ??
     findRace(listLateArrivals(events)) ??
     blame(events.find(({ state }) => isInvariant(property) && isBroken(program, property, state))) ??
     null

@@ -170,6 +170,19 @@ it('stops on the write that comes last, if the other order does no harm', () => 
   expect(keyStep).toContain('(Ann) sets x to 1. Bob got there first.');
 });
 
+const SAVE_IF_UNCHANGED: Card = { write: 'y', value: { read: 'y', plus: 1 }, only: 'unchanged' };
+const BOTH_TOLD_OK = TWO_USERS.users.map(({ name }) => ({ told: 'ok', user: name }) as const);
+
+it.each<[string, Card[], string]>([
+  ['before', [{ reply: 'ok' }, SAVE_IF_UNCHANGED], 'But its work can still fail.'],
+  ['after', [SAVE_IF_UNCHANGED, { read: 'y' }], 'But it has saved nothing.'],
+])('blames an ok %s a failed version check, and not the check', (_, cards, cause) => {
+  const promises = [{ forbid: [...BOTH_TOLD_OK, { item: 'y', isNot: 2 }] }];
+  const race = 'request.0 request.1 step.0 step.1 step.0 step.1 rest';
+  const { keyStep } = play([{ read: 'y' }, ...cards], { ...TWO_USERS, promises }, race);
+  expect(keyStep).toBe(`app tells Bob “ok”. ${cause}`);
+});
+
 it('blames no step if a card is missing, even after a crash', () => {
   const promises = [{ forbid: [{ item: 'x', is: 'missing' }] }];
   expect(play([{ write: 'y' }], { promises }, 'request.0 step.0 crash.0')).toMatchObject({

@@ -15,11 +15,14 @@ export interface KeyStep extends FatalStep {
   readonly text: string;
 }
 
-function describeRace(
+const FALSE_ANSWER_TEXTS = { early: 'But its work can still fail.', unsaved: 'But it has saved nothing.' };
+
+function describeCause(
   source: StageSource,
   run: RunDescription,
-  { staleRead, overtakenBy }: FatalStep,
+  { staleRead, overtakenBy, falseAnswer }: FatalStep,
 ): string {
+  if (falseAnswer) return FALSE_ANSWER_TEXTS[falseAnswer];
   if (overtakenBy) return `${capitalize(describeLane(source, run, overtakenBy).name)} got there first.`;
   if (!staleRead) return '';
   if (source.brief) return `What it saw in step ${staleRead.index + 1} is no longer true.`;
@@ -37,6 +40,6 @@ export function findKeyStep(source: StageSource): KeyStep | null {
   return {
     ...fatal,
     kind: 'fatal',
-    text: `${run.events[fatal.index]?.text} ${describeRace(source, run, fatal)}`.trimEnd(),
+    text: `${run.events[fatal.index]?.text} ${describeCause(source, run, fatal)}`.trimEnd(),
   };
 }
