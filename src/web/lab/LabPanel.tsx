@@ -60,6 +60,14 @@ export interface LabPanelProps {
   hidden?: readonly LabPart[] | undefined;
 }
 
+/** The summary is about the scenario's default run, which a move or a link's settings can make false. */
+function describeScenario({ summary }: Scenario, { variant = {} }: LabSystem, hasMoves: boolean): string {
+  const hasSettings = Object.values(variant).some(
+    (value) => typeof value === 'number' || Object.keys(value ?? {}).length > 0,
+  );
+  return hasMoves || hasSettings ? `This run has changes. Without them: ${summary}` : summary;
+}
+
 /** A suggested repair is for the end of the run. At the start of its fault, it would only remove that. */
 function describeMoment(run: LiveRun, canBreak: boolean): string {
   const { player } = run.prepared;
@@ -183,7 +191,8 @@ export function LabPanel(props: LabPanelProps) {
   useEffect(() => player.setSpeed(speed), [player, speed]);
   const shows = (part: LabPart) => !hidden.includes(part);
   const canEdit = shows('faults') || shows('controls') || shows('knobs');
-  const puzzle = { kind: 'lab', title: scenario.title, rules: scenario.summary, concept: '' } as const;
+  const rules = describeScenario(scenario, system, run.edits.moves.length > 0);
+  const puzzle = { kind: 'lab', title: scenario.title, rules, concept: '' } as const;
   const stage = shows('faults') ? (
     <LiveStage run={run} createEditor={createLabEditor} />
   ) : (

@@ -2,7 +2,7 @@
 import { systems } from 'virtual:lesson-lab-index';
 import { useState } from 'react';
 import { assert, beforeEach, expect, test } from 'vitest';
-import { createLabSystem } from '#/course/lab/lab-system';
+import { createLabSystem, type LinkedRun } from '#/course/lab/lab-system';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { LabPanel, type LabPanelProps } from '#/web/lab/LabPanel';
 import { LAB_PARTS, type LabPart } from '#/web/lab/lab-parts';
@@ -21,11 +21,11 @@ function Page(props: Pick<LabPanelProps, 'scenario' | 'module' | 'system' | 'hid
   );
 }
 
-async function open(name: string, hidden: readonly LabPart[] = [], moveIds: string[] = []) {
+async function open(name: string, hidden: readonly LabPart[] = [], moveIds: string[] = [], link?: LinkedRun) {
   const scenario = await loadScenario(name);
   assert(scenario);
   const module = await loadProtocol(scenario.protocol);
-  const system = createLabSystem(scenario, module);
+  const system = createLabSystem(scenario, module, link);
   page = render(
     <Page scenario={scenario} module={module} system={system} hidden={hidden} moveIds={moveIds} />,
   );
@@ -74,6 +74,21 @@ test.each<[readonly LabPart[], string[]]>([
     ...BUTTONS.filter((name) => !findButton(name)),
     ...Object.entries(ELEMENTS).flatMap(([name, selector]) => (count(selector) === 0 ? name : [])),
   ]).toEqual(expected);
+});
+
+test('says that its description isn’t about a changed run, until the change is undone', async () => {
+  await open('cap', [], ['setting cut 0']);
+  expect(page.get('[data-part=rules]').textContent).toMatch(/^This run has changes\. Without them: Three/);
+  clickButtons('Reset');
+  expect(page.get('[data-part=rules]').textContent).toMatch(/^Three replicas/);
+});
+
+test.each([
+  [{ knobs: { cut: 0 } }, /^This run has changes/],
+  [{ knobs: {} }, /^Three replicas/],
+])('describes the run of a link with the variant %j', async (variant, text) => {
+  await open('cap', [], [], { variant, steps: [], cursor: { index: 0, at: 0 } });
+  expect(page.get('[data-part=rules]').textContent).toMatch(text);
 });
 
 test('hides the chart of a system under load', async () => {
