@@ -50,7 +50,7 @@ const hasThreeDishes = run.counts('dishes', 3);
 
 const isTooSlow = run.counts('ms', { atLeast: 251 });
 const usualWait = { number: 'faultFreeMs', label: 'Usual wait', unit: 'ms', atMost: FAST_THRESHOLD_MS };
-const slowMenus = { number: 'slowMenus', label: 'Slow menus', atMost: 1 };
+const slowMenus = { number: 'slowMenus', label: 'Menus over 1 s', atMost: 1 };
 const annoyedNora = { person: 'Nora', mood: 'annoyed' } as const;
 
 export default definePuzzles(
@@ -252,7 +252,8 @@ export default definePuzzles(
     title: 'Make slow menus rare',
     situation:
       'Nora’s phone loads 12 dishes from London, and sends all its requests at once. The network delays 1 answer in 25 by a second.',
-    rules: 'Nora opens the menu 10 times. At least 9 menus must load within 200 ms.',
+    rules:
+      'Nora opens the menu 10 times. A usual menu must load within 200 ms, and only one may be slow (over 1 s).',
     concept: 'Tail latency',
     hints: [
       'A menu is complete when its last answer arrives. How many chances does it have to be unlucky?',
