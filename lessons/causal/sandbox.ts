@@ -191,7 +191,7 @@ export default defineSandbox({
       not(isCausal),
     ),
     say(
-      'A message was lost, so its phone sent it again. No phone showed a message before its causes.',
+      'Phones resend, so another copy of a lost message arrived. No phone showed a message before its causes.',
       run.has(lostPost),
     ),
     say(

@@ -1,13 +1,30 @@
-import { defineSandbox, keyMoment, ms, not, now, pause, resume, run, say, second } from '#/course/author';
 import {
+  allOf,
+  anyOf,
+  defineSandbox,
+  keyMoment,
+  ms,
+  not,
+  now,
+  pause,
+  resume,
+  run,
+  say,
+  second,
+  used,
+} from '#/course/author';
+import {
+  deadVerdict,
   hasFalseAlarm,
   hasMiss,
   hasMonitorCrashed,
+  isAccused,
   isFound,
   lateOrders,
   lostWork,
   orderStop,
   raisesFalseAlarm,
+  SERVERS,
   stopsOrders,
 } from './conditions';
 import scenario, { withOrders } from './scenario';
@@ -17,15 +34,19 @@ const restartsLate = now.params({ limit: 10 });
 const stopsSoon = now.params({ readinessLimit: 2 });
 const hasStuckOrder = run.counts('stuckOrders', { atLeast: 1 });
 const hasStopped = run.has(orderStop);
-/** Only a server's first verdict restarts it, so a false alarm after a real crash may not. */
-const restartsNeedlessly = [hasFalseAlarm, not(isFound)];
+/** The monitor restarts a server only at its first verdict, and not while the learner keeps it paused or down. */
+const restartsNeedlessly = anyOf(
+  ...SERVERS.map((node) =>
+    allOf(isAccused(node), run.inOrder(deadVerdict, { type: 'restarted', node }), not(used(`crash ${node}`))),
+  ),
+);
 const isStuckUnnoticed = [hasStuckOrder, not(hasMiss), not(hasMonitorCrashed)];
 const limit = 'the next pause may be longer still';
 
 export default defineSandbox({
   replays: 'fool-the-monitor',
   attack: ['cut monitor B'],
-  rules: 'Try to get a living server restarted now.',
+  rules: 'Try to get a living server declared dead now.',
   healthy: 'All three servers answer, so each of them gets two orders per second.',
   scenario: { ...scenario, tryStartUs: 0, playbackUsPerSecond: 800 * ms },
   variant: { ...withOrders, seed: 9, knobs: { ...withOrders.knobs, limit: 10 } },
@@ -52,7 +73,7 @@ export default defineSandbox({
   ],
   outcomes: [
     {
-      when: restartsNeedlessly,
+      when: [restartsNeedlessly],
       text: '{falseAlarmServer} was restarted while alive',
       status: 'violated',
       limit,
@@ -109,10 +130,7 @@ export default defineSandbox({
         not(hasMiss),
       ),
     },
-    say(
-      'The monitor found a real crash, but only after {limit} missed answers. Then it restarted that server.',
-      isFound,
-    ),
+    say('The monitor found a real crash, but only after {limit} missed answers.', isFound),
     {
       ...say(
         'After 2 missed answers, the monitor paused a server’s orders, but didn’t restart that server.',
@@ -126,14 +144,14 @@ export default defineSandbox({
       not(stopsSoon),
     ),
     say('No server missed enough answers in a row for the monitor to stop its orders.', hasStuckOrder),
-    say('The monitor missed an answer, but heard from that server again before it had to act.', hasMiss),
+    say('The monitor missed an answer, but never so many in a row that it had to act.', hasMiss),
     say('The fixes act only on missed answers. Try silencing a server for a few seconds.'),
   ],
   goals: [
     {
       id: 'sandbox-1',
-      text: 'With both fixes on, get a living server restarted.',
-      when: [...restartsNeedlessly, restartsLate, stopsSoon],
+      text: 'With both fixes on, get a living server declared dead.',
+      when: [hasFalseAlarm, restartsLate, stopsSoon],
       hint: 'Pause B, and drag the end of that pause. How long does the monitor wait?',
       solution: ['action from 0ms to 6000ms'],
     },

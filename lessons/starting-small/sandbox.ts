@@ -222,7 +222,7 @@ export default defineSandbox({
       hasTimeout,
       run.has(firstNote('shop')),
     ),
-    say('Every answer came in the end. Without a timeout, that was luck.', not(hasTimeout)),
+    say('No worker is stuck on a lost answer. Without a timeout, that was luck.', not(hasTimeout)),
     say('Your fault hit some calls, but no worker had to wait for the timeout of 1 s.'),
   ],
   goals: [

@@ -203,7 +203,7 @@ export default defineSandbox({
     say(
       'Each report was pushed at once, but a push can’t make a slow link faster.',
       isLate,
-      anyOf(disturbed('change'), disturbed('report')),
+      anyOf(disturbed('change'), disturbed('report'), not(run.has({ type: 'crashed', node: 'courier' }))),
     ),
     say('The courier was down, and reported late. The tracker then pushed the news at once.', isLate),
     say(

@@ -1,0 +1,51 @@
+/** Tries in which a fault prevents what the usual sentence would report. The audits' samples lack most of them. */
+
+import { assert, expect, test } from 'vitest';
+import type { LivePuzzle } from '../schema/puzzle';
+import { loadCoursePuzzle, loadSandboxes } from './course-puzzles.fixture';
+import { getLiveResult, judgeTry, parseTry } from './live';
+import { getSandboxResult } from './sandbox';
+
+async function playSandbox(lesson: string, ids: string) {
+  const [{ sandbox, module } = expect.unreachable()] = await loadSandboxes([lesson]);
+  const moves = parseTry(sandbox, module, ids.split(', '));
+  assert(moves);
+  const judge = judgeTry(sandbox, module, moves);
+  const { outcome, reason } = getSandboxResult(sandbox, judge);
+  return { text: `${outcome.text}. ${reason}`, trace: judge.run.trace };
+}
+
+test.each([
+  ['cut monitor B from 0ms', true],
+  ['crash B from 0ms', false],
+  ['action from 0ms to 6000ms', false],
+  ['cut monitor B from 0ms, crash B from 5300ms', false],
+])('partial-failure reports a restart only if there is one: %s', async (ids, isRestarted) => {
+  const { text, trace } = await playSandbox('partial-failure', ids);
+  expect(trace.some(({ type }) => type === 'restarted')).toBe(isRestarted);
+  expect(text.includes('restarted')).toBe(isRestarted);
+});
+
+test.each([
+  [
+    'transport-is-free',
+    'delay phone tracker 2000ms from 29000ms to 48600ms, crash tracker from 50115ms',
+    'a push can’t make a slow link faster',
+  ],
+  [
+    'causal',
+    'delay Bob Cem 4000ms from 4400ms to 11000ms, crash Cem from 10654ms',
+    'another copy of a lost message arrived',
+  ],
+])('%s reports only what has happened: %s', async (lesson, ids, expected) => {
+  expect((await playSandbox(lesson, ids)).text).toContain(expected);
+});
+
+test('cap doesn’t say that B came back if it paid before a crash that never ends', async () => {
+  const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('cap', 'rob-the-bank');
+  const moves = parseTry(puzzle, module, ['slider 135', 'crash B from 150ms']);
+  assert(moves);
+  expect(getLiveResult(puzzle, judgeTry(puzzle, module, moves)).reason).toMatch(
+    /^A’s “\$40” never reached B/,
+  );
+});
