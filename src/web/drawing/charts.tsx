@@ -1,8 +1,9 @@
 /** The axes and lines of a chart. Positions are pixels, unless they are strings such as "50%". */
 
+import { area, line } from 'd3-shape';
 import type { Point } from '#/engine/contracts';
 import styles from './diagram.module.css';
-import { polylinePath, round } from './shapes';
+import { round } from './shapes';
 
 type Length = number | `${number}%`;
 
@@ -38,15 +39,14 @@ export const YAxis = ({ ticks }: YAxisProps) =>
     </g>
   ));
 
-/** Splits a line at its gaps. */
-export function splitAtGaps(points: readonly (Point | null)[]): readonly (readonly Point[])[] {
-  const parts: Point[][] = [[]];
-  for (const point of points) {
-    if (point) parts.at(-1)?.push(point);
-    else parts.push([]);
-  }
-  return parts.filter(({ length }) => length > 0);
-}
+const isPoint = (point: Point | null) => point !== null;
+const getX = (point: Point | null) => point?.[0] ?? 0;
+const getY = (point: Point | null) => point?.[1] ?? 0;
+
+/** A point between two gaps becomes a closed path, which the line's round caps show as a dot. */
+const drawLine = line(getX, getY).defined(isPoint);
+const drawArea = (points: readonly (Point | null)[], baseY: number) =>
+  area(getX, baseY, getY).defined(isPoint)(points);
 
 interface SeriesProps {
   /** From left to right. Null is a gap. */
@@ -58,17 +58,11 @@ interface SeriesProps {
 
 /** A line in the colour `--tone` and the width `--line-width`, also inside a stretched `viewBox`. */
 export function Series({ points, fillTo = null, name }: SeriesProps) {
-  const parts = splitAtGaps(points);
-  const toArea = (part: readonly Point[]) => `${polylinePath(part)}V${fillTo}H${round(part[0]?.[0] ?? 0)}z`;
+  const areaPath = fillTo === null ? null : drawArea(points, fillTo);
   return (
     <>
-      {fillTo !== null && <path className={styles.area} data-area={name} d={parts.map(toArea).join('')} />}
-      <path
-        className={styles.line}
-        data-line={name}
-        // A single point becomes a dot.
-        d={parts.map((part) => `${polylinePath(part)}h0`).join('')}
-      />
+      {areaPath && <path className={styles.area} data-area={name} d={areaPath} />}
+      <path className={styles.line} data-line={name} d={drawLine(points) ?? ''} />
     </>
   );
 }

@@ -1,6 +1,6 @@
 import { sort } from 'd3-array';
 import type { LaneArrow, LaneDiagram } from '#/course/puzzles/lane-diagram';
-import { formatValue, type TimelineRange } from './axis';
+import { formatValue, type TimelineRange } from './timeline-range';
 
 const FATES: Readonly<Record<LaneArrow['fate'], string>> = {
   delivered: 'arrives',

@@ -3,7 +3,7 @@
 import { least, rollups } from 'd3-array';
 import type { FaultSpan } from '#/course/puzzles/live-moves';
 import { clamp } from '#/web/drawing/geometry';
-import { getGridStep, listStops, type TimelineRange } from './axis';
+import { getGridStep, listStops, type TimelineRange } from './timeline-range';
 
 /** `whole` keeps the span's length. */
 export type SpanPart = 'from' | 'to' | 'whole';

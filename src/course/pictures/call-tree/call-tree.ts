@@ -3,7 +3,7 @@
 import type { Variant } from '#/engine/scenario/builders/authored';
 import type { Pattern } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
-import { type Axis, createTimeAxis, toPercent } from '../axis';
+import { type Axis, createTimeAxis, toPercent } from '../../axis';
 import type { Tone } from '../computed-picture';
 import type { Controls, NoControls, Values } from '../controls';
 import {

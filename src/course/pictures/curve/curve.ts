@@ -3,7 +3,7 @@
 import type { Status } from '#/engine/results/result';
 import type { Variant } from '#/engine/scenario/builders/authored';
 import { formatNumber } from '#/engine/text';
-import { type Axis, createAxis, toPercent } from '../axis';
+import { type Axis, createAxis, toPercent } from '../../axis';
 import type { Tone } from '../computed-picture';
 import { type Control, type Controls, control, type NoControls, type Values } from '../controls';
 import { type Computed, definePicture, type PictureOptions, toVerdict, type Wording } from '../definition';
@@ -110,7 +110,7 @@ export function curve<
       const plots = options.plots.map((plot, i) => {
         const highest = Math.max(plot.limit?.value ?? 0, ...points.map(({ measured }) => measured[i] ?? 0));
         const format = getFormat(plot);
-        return { ...plot, format, axis: createAxis(0, HEADROOM * highest || 1, format, 4) };
+        return { ...plot, format, axis: createAxis(0, HEADROOM * highest || 1, format, { maxSteps: 4 }) };
       });
       const [[otherName, other] = []] = Object.entries<Control>(controls);
       return {

@@ -7,7 +7,6 @@ import { formatNumber } from '#/engine/text';
 import type { Tone } from '../computed-picture';
 import type { PictureRun } from '../picture-run';
 import type { TimelineLayout, TimelineSeries } from './drawing';
-import { roundUp } from './time-axis';
 
 type SeriesOptions = {
   /** Needed if the chart has several series. */
@@ -74,13 +73,21 @@ function createSampler(
   };
 }
 
+/** Returns the top of a chart. It has no ticks, so it can end closer to its highest value than a round step would. */
+function roundMaxUp(highest: number): number {
+  for (let power = 1; ; power *= 10) {
+    const max = [1, 2, 3, 4, 5, 6, 8].map((factor) => (factor * power) / 1000).find((top) => top >= highest);
+    if (max !== undefined) return max;
+  }
+}
+
 /** Returns a chart's scale, given its series in every frame. */
 export function describeChart(
   { title, unit, series: [first] }: ChartOptions,
   samples: readonly TimelineSeries[],
 ): TimelineLayout['charts'][number] {
   const highest = samples.flatMap(({ values }) => values).reduce<number>((a, b) => Math.max(a, b ?? 0), 0);
-  const max = roundUp(highest || 1, [1, 2, 3, 4, 5, 6, 8]);
+  const max = roundMaxUp(highest || 1);
   const suffix = unit ?? (first && 'measure' in first ? MEASURE_UNITS[measures[first.measure].unit] : '');
   // Above a line that stays at zero, an arbitrary maximum would be read as its value.
   return { title, max, maxLabel: highest === 0 ? '' : `${formatNumber(max)} ${suffix}`.trim() };

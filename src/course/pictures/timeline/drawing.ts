@@ -1,6 +1,7 @@
 /** The JSON of a timeline. Every `at`, `from` and `until` is a position on the time axis, from 0 to 100. */
 
 import type { Status } from '#/engine/results/result';
+import type { Tick } from '../../axis';
 import type { PictureIcon } from '../cards';
 import type { Tone } from '../computed-picture';
 
@@ -101,7 +102,7 @@ export interface TimelineLayout {
   readonly lanes: readonly TimelineLane[];
   readonly charts: readonly { readonly title: string; readonly max: number; readonly maxLabel: string }[];
   /** Empty unless time is to scale. */
-  readonly ticks: readonly { readonly at: number; readonly label: string }[];
+  readonly ticks: readonly Tick[];
   /** The length of the time axis that the busiest run needs, in pixels. */
   readonly length: number;
   /** The number of tiers of notes at each edge. */

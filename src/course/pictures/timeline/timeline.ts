@@ -2,6 +2,7 @@
 
 import type { Variant } from '#/engine/scenario/builders/authored';
 import { canonicalJson, type Entry, type Json, matchesPattern, type Pattern } from '#/engine/sim';
+import { createTimeAxis, roundStepUp } from '../../axis';
 import type { PictureIcon } from '../cards';
 import type { Tone } from '../computed-picture';
 import { type Controls, createStepControl, type NoControls, type Values } from '../controls';
@@ -17,7 +18,14 @@ import {
 } from '../definition';
 import type { PictureRun } from '../picture-run';
 import { type ChartOptions, describeChart, sampleSeries } from './charts';
-import { estimateWidth, type LaneRun, type NotePlacement, type TimelineLayout } from './drawing';
+import {
+  estimateWidth,
+  type LaneRun,
+  MIN_AXIS_WIDTH,
+  type NotePlacement,
+  type TimelineLayout,
+} from './drawing';
+import { createEventAxis, LANE_MARGIN, type LabelledPeriod, type TimeAxis } from './event-axis';
 import {
   describeLanes,
   findMessages,
@@ -28,18 +36,12 @@ import {
   type MessageOptions,
 } from './lanes';
 import { placeNotes } from './place-notes';
-import {
-  createEventAxis,
-  createLinearAxis,
-  getTicks,
-  type LabelledPeriod,
-  roundUp,
-  type TimeAxis,
-} from './time-axis';
 
 const MAX_NOTES = 3;
 const MAX_MESSAGES = 30;
 const MAX_CHART_STEPS = 120;
+/** The pixels that an axis to scale needs, whatever is on it. */
+const LINEAR_AXIS_LENGTH = 0.7 * MIN_AXIS_WIDTH;
 
 /** An event of the run, or a time in microseconds. */
 type Anchor = Pattern | number;
@@ -169,8 +171,11 @@ export function drawSmallTimelines(
     untilUs: Math.max(...all.map(({ untilUs }) => untilUs)),
   };
   const runs = sharesAxis ? all.map((timed) => ({ ...timed, ...period })) : all;
-  const axis = sharesAxis ? createAxis(...runs) : null;
-  return runs.map((timed) => ({ ...placeRun(timed, axis ?? createAxis(timed), 0, undefined), series: [] }));
+  const axis = sharesAxis ? createRunAxis(...runs) : null;
+  return runs.map((timed) => ({
+    ...placeRun(timed, axis ?? createRunAxis(timed), 0, undefined),
+    series: [],
+  }));
 }
 
 function drawTimeline(
@@ -192,12 +197,16 @@ function drawTimeline(
   const hasCharts = 'charts' in options;
   const fromUs = Math.min(...all.map((timed) => timed.fromUs));
   const untilUs = Math.min(runner.scenario.stop.atUs, Math.max(...all.map((timed) => timed.untilUs)));
-  const linearAxis = hasCharts || options.isToScale ? createLinearAxis(fromUs, untilUs, !hasCharts) : null;
+  const margin = hasCharts ? 0 : LANE_MARGIN;
+  const linearAxis =
+    hasCharts || options.isToScale
+      ? { ...createTimeAxis(fromUs, untilUs, { margin }), length: LINEAR_AXIS_LENGTH }
+      : null;
   const charts = hasCharts ? options.charts : [];
   const sample = (run: PictureRun) => {
     const defaultStepUs = Math.max(
       run.finished.metrics?.widthUs ?? 0,
-      roundUp((untilUs - fromUs) / MAX_CHART_STEPS, [1, 2, 5]),
+      roundStepUp((untilUs - fromUs) / MAX_CHART_STEPS),
     );
     const stepUs = (hasCharts && options.stepUs) || defaultStepUs;
     return charts.map(({ series }) =>
@@ -206,7 +215,7 @@ function drawTimeline(
   };
 
   const rowCount = hasCharts ? charts.length : options.lanes.length;
-  const getAxis = (timed: TimedRun) => linearAxis ?? createAxis(timed);
+  const getAxis = (timed: TimedRun) => linearAxis ?? createRunAxis(timed);
   const drawings = frames.map((runs, i) => {
     const step = options.steps?.[Number(positions[i]?.step)];
     return runs.map((timed): LaneRun => {
@@ -227,7 +236,7 @@ function drawTimeline(
         drawings.flat().flatMap(({ series }) => series[i] ?? []),
       ),
     ),
-    ticks: linearAxis ? getTicks(fromUs, untilUs, linearAxis) : [],
+    ticks: linearAxis?.ticks ?? [],
     length: Math.max(...all.map((timed) => getAxis(timed).length)),
     tiers: { above: countTiers('above'), below: countTiers('below') },
   };
@@ -367,7 +376,7 @@ function getPeriod(
   return { fromUs, untilUs: Math.max(fromUs + 1, endAt ?? end?.at ?? timed.untilUs) };
 }
 
-const createAxis = (...runs: readonly TimedRun[]): TimeAxis =>
+const createRunAxis = (...runs: readonly TimedRun[]): TimeAxis =>
   createEventAxis(runs.flatMap(listLabelledPeriods));
 
 function listLabelledPeriods(timed: TimedRun): readonly LabelledPeriod[] {

@@ -2,9 +2,9 @@
 
 import { pairs } from 'd3-array';
 import type { ReactNode } from 'react';
-import type { Tick } from '#/course/pictures/axis';
+import type { Tick } from '#/course/axis';
 import type { Point } from '#/engine/contracts';
-import { Series, splitAtGaps, XTicks, YAxis } from '#/web/drawing/charts';
+import { Series, XTicks, YAxis } from '#/web/drawing/charts';
 import { HaloText } from '#/web/drawing/lanes';
 import { type Box, getBoxBeside, getOverlap, placeLabels, toBox } from '#/web/drawing/place-labels';
 import { polylinePath } from '#/web/drawing/shapes';
@@ -61,7 +61,7 @@ export const toY = (percent: number, height: number): number => Math.round(heigh
 /** Returns the labels that fit, in a plot of this size. The others don't move when the readout does. */
 function placeTexts(
   labels: readonly Label[],
-  paths: readonly (readonly Point[])[],
+  segments: readonly (readonly [Point, Point])[],
   width: number,
   height: number,
 ) {
@@ -80,7 +80,7 @@ function placeTexts(
   };
   const obstacles = {
     bounds: toBox([0, -6], [width + 8, height]),
-    lines: paths.flatMap((path) => pairs(path.map(toPixels))),
+    lines: segments.map(([start, end]) => [toPixels(start), toPixels(end)] as const),
   };
   const fixed = labels
     .filter(({ isReadout }) => !isReadout)
@@ -125,7 +125,9 @@ export function Plot({ height, lines, xTicks, yTicks, mark, limit, labels = [], 
     })),
     ...labels,
   ].filter(({ text }) => text !== '');
-  const obstacles = [...drawn, ...rules].flatMap(({ points }) => splitAtGaps(points));
+  const segments = [...drawn, ...rules].flatMap(({ points }) =>
+    pairs(points).flatMap(([start, end]) => (start && end ? [[start, end] as const] : [])),
+  );
   return (
     <span className={styles.plot}>
       {/* biome-ignore lint/a11y/noSvgWithoutTitle: it only groups the hidden drawing and the handle. */}
@@ -148,7 +150,7 @@ export function Plot({ height, lines, xTicks, yTicks, mark, limit, labels = [], 
         <svg className={styles.labels} aria-hidden="true">
           {(['narrow', 'wide'] as const).map((layout) => (
             <g key={layout} className={styles[layout]}>
-              {placeTexts(allLabels, obstacles, WIDTHS[layout], height).map(
+              {placeTexts(allLabels, segments, WIDTHS[layout], height).map(
                 ({ label, anchor, at, offset, side }) => (
                   <HaloText
                     key={at.join()}

@@ -14,7 +14,6 @@ import {
   getTicks,
   isVisible,
   layoutTimeline,
-  roundStep,
   textWidth,
   timeToX,
   xToTime,
@@ -146,7 +145,6 @@ describe('the timeline layout', () => {
     );
   });
   it('uses round steps, and integers if all times are integers', () => {
-    expect([0.03, 0.2, 0.7, 1, 3, 12, 700].map(roundStep)).toEqual([0.05, 0.2, 1, 1, 5, 20, 1000]);
     expect(getKeyboardStep(draft, { width: 0, labelWidth: 76, from: 0, scale: 300 })).toBe(1);
     const fractional = createDraft(createHistory(['C1', 0.5, 1.5]), 'register');
     expect(getKeyboardStep(fractional, { width: 0, labelWidth: 76, from: 0, scale: 300 })).toBe(0.02);

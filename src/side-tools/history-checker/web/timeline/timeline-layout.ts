@@ -1,5 +1,6 @@
 /** Pure layout functions for the editor's timeline, in CSS pixels from its top left corner. */
 
+import { listTicks, roundStepUp } from '#/course/axis';
 import { isOpen } from '#/engine/checkers';
 import { type Draft, type DraftOperation, getTimeSpan } from '../editor/draft';
 import { formatLabel } from '../editor/format-operation';
@@ -58,6 +59,8 @@ const MAX_PLOT_WIDTH = 10_000_000;
 const PLOT_PADDING = 10;
 /** Padding between a label and the ends of its bar. */
 const LABEL_PADDING = 6;
+const MIN_TICK_DISTANCE = 72;
+const MAX_TICKS = 200;
 
 /** The size of the monospace label font. */
 export const FONT_SIZE = 13;
@@ -92,17 +95,9 @@ export const timeToX = (view: AxisScale, at: number): number =>
 export const xToTime = (view: AxisScale, x: number): number =>
   view.from + (x - view.labelWidth - PLOT_PADDING) / view.scale;
 
-/** Returns the smallest of 1, 2 or 5 times a power of ten that is at least `min`. */
-export function roundStep(min: number): number {
-  if (!(min > 0) || !Number.isFinite(min)) return 1;
-  const power = 10 ** Math.floor(Math.log10(min));
-  const factor = [1, 2, 5, 10].find((candidate) => candidate * power >= min * (1 - 1e-9)) ?? 10;
-  return factor >= 1 && power < 1 ? factor / Math.round(1 / power) : factor * power;
-}
-
 /** Returns how far an arrow key moves an operation: a visible distance, and an integer if all times are. */
 export function getKeyboardStep(draft: Draft, view: AxisScale): number {
-  const step = roundStep(6 / view.scale);
+  const step = roundStepUp(6 / view.scale);
   const isInteger = draft.operations.every(
     ({ start, end }) => Number.isInteger(start) && (end === null || Number.isInteger(end)),
   );
@@ -184,11 +179,10 @@ export function isVisible(bar: Bar, { left, right, top, bottom }: Viewport): boo
 
 /** Returns round tick times within the viewport, spaced to fit their labels. */
 export function getTicks(view: AxisScale, { left, right }: Viewport, width: number): readonly number[] {
-  const step = roundStep(72 / view.scale);
-  const first = Math.ceil(xToTime(view, Math.max(left, view.labelWidth)) / step) * step;
+  const first = xToTime(view, Math.max(left, view.labelWidth));
   const last = xToTime(view, Math.min(right, width - 12));
-  const count = Math.min(200, Math.max(0, Math.floor((last - first) / step) + 1));
-  return Array.from({ length: count }, (_, i) => first + i * step);
+  const minStep = Math.max(MIN_TICK_DISTANCE / view.scale, (last - first) / (MAX_TICKS - 1));
+  return listTicks(first, last, roundStepUp(minStep));
 }
 
 /** Returns the lane at or nearest to `y`. */

@@ -1,6 +1,7 @@
-/** The timeline's linear axis. Its values are microseconds of virtual time, or for a play the number of moves. */
+/** The values that the timeline spans: microseconds of virtual time, or for a play the number of moves. */
 
-import { range, tickStep, ticks } from 'd3-array';
+import { range, tickStep } from 'd3-array';
+import { listTicks } from '#/course/axis';
 import { formatAxisTime } from '#/course/puzzles/fault-spans';
 
 export interface TimelineRange {
@@ -19,8 +20,9 @@ export const toShare = ({ from, to }: TimelineRange, value: number): number => (
 export const formatValue = ({ from, to, unit }: TimelineRange, value: number): string =>
   unit === 'time' ? formatAxisTime(value - from, to - from) : `step ${Math.ceil(value - from)}`;
 
-export const listTicks = ({ from, to, unit }: TimelineRange, count: number): number[] =>
-  ticks(0, to - from, unit === 'time' ? count : Math.min(count, to - from)).map((tick) => from + tick);
+/** Lists about `count` values at round distances from the start. No value lies between two steps. */
+export const listRoundValues = ({ from, to, unit }: TimelineRange, count: number): number[] =>
+  listTicks(0, to - from, Math.max(unit === 'steps' ? 1 : 0, (to - from) / count)).map((tick) => from + tick);
 
 /** Returns the round distance between the values to which a drag snaps. */
 export const getGridStep = ({ from, to, unit }: TimelineRange, points = GRID_POINTS): number =>
@@ -30,6 +32,6 @@ export const getGridStep = ({ from, to, unit }: TimelineRange, points = GRID_POI
 export function listStops(axis: TimelineRange, marked: readonly number[], until = axis.to): number[] {
   // A playhead can't stand between two steps.
   const values =
-    axis.unit === 'steps' ? range(axis.from, until + 1) : [...listTicks(axis, 20), ...marked, until];
+    axis.unit === 'steps' ? range(axis.from, until + 1) : [...listRoundValues(axis, 20), ...marked, until];
   return [...new Set(values)].filter((value) => axis.from <= value && value <= until).sort((a, b) => a - b);
 }
