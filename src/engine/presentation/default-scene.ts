@@ -13,6 +13,7 @@ import { getMessageText } from '#/engine/contracts/labels';
 import { getRingPoint } from '#/engine/contracts/scene';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { NodeView } from '#/engine/sim';
+import { truncateText } from '#/engine/text-metrics';
 import { getLabels } from './labels';
 
 /** The wide and the narrow size of a box, for up to this many nodes. */
@@ -27,8 +28,6 @@ const MARGIN: Point = [4, 13];
 const NAME_HEIGHT = 30;
 const LINE_HEIGHT = 19;
 const TEXT_SIZE = 14;
-/** In ems. Wide enough for most words. */
-const CHARACTER_WIDTH = { bold: 0.56, light: 0.49 };
 const HEAVY_TRAFFIC_SAMPLE = 5;
 
 /** Places boxes on a ring that is stretched to fill the stage. With an odd number, the first is at the top. */
@@ -56,8 +55,7 @@ function drawBox(run: SceneRun, view: NodeView, { size }: NodePlace): Mark[] {
   const [width, height] = size;
   const maxLines = Math.floor((height - NAME_HEIGHT - 4) / LINE_HEIGHT);
   const drawText = (alt: string, dy: number, size: number, isLight = false) => {
-    const length = Math.floor((width - 8) / (CHARACTER_WIDTH[isLight ? 'light' : 'bold'] * size));
-    const text = alt.length > length ? `${alt.slice(0, length - 1)}…` : alt;
+    const text = truncateText(alt, width - 8, size, !isLight);
     return { type: 'text', node, at: run.at(node, 0, dy - height / 2), text, alt, size, isLight } as const;
   };
   const subjects = [...run.history.requests, ...run.history.effects].filter((item) => item.node === node);

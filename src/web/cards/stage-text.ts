@@ -1,8 +1,8 @@
 /** Fits names and tokens into a width by wrapping them. Nothing is scaled down. */
 
 import type { Point, Token } from '#/engine/contracts';
+import { textWidth } from '#/engine/text-metrics';
 import { drawGlyph, group, path, polylinePath, type Shape } from '#/web/drawing/shapes';
-import { textWidth } from '#/web/drawing/text-metrics';
 import { drawToken, getColours, measureToken } from '#/web/stage/draw-marks';
 
 /** The smallest text on the stage, in its units. */

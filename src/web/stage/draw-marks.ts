@@ -1,6 +1,7 @@
 /** Turns a scene's marks and tokens into shapes. The parts that move with time are in `draw-motion.ts`. */
 
 import type { Mark, NodePlace, Point, SceneTone, Token } from '#/engine/contracts';
+import { textWidth } from '#/engine/text-metrics';
 import { clamp, move, subtract } from '#/web/drawing/geometry';
 import { drawPerson } from '#/web/drawing/people';
 import type { Box } from '#/web/drawing/place-labels';
@@ -19,7 +20,6 @@ import {
   round,
   type Shape,
 } from '#/web/drawing/shapes';
-import { textWidth } from '#/web/drawing/text-metrics';
 import { TONE_COLOURS } from '#/web/drawing/tones';
 
 export type PlacedMark = Extract<Mark, { at: Point }>;

@@ -1,8 +1,8 @@
 /** Draws a message: a small envelope or prop, and a label that stands beside it. */
 
 import type { Point, Token } from '#/engine/contracts';
+import { textWidth } from '#/engine/text-metrics';
 import { boxPath, drawGlyph, group, path, type Shape } from '#/web/drawing/shapes';
-import { textWidth } from '#/web/drawing/text-metrics';
 import { drawToken, getColours, measureToken } from './draw-marks';
 
 const ENVELOPE_SIZE: Point = [24, 17];

@@ -1,6 +1,7 @@
 /** The JSON of a timeline. Every `at`, `from` and `until` is a position on the time axis, from 0 to 100. */
 
 import type { Status } from '#/engine/results/result';
+import { textWidth } from '#/engine/text-metrics';
 import type { Tick } from '../../axis';
 import type { PictureIcon } from '../cards';
 import type { Tone } from '../computed-picture';
@@ -11,8 +12,8 @@ export const MIN_AXIS_WIDTH = 636;
 /** The column of names left of a horizontal axis, in pixels. `TimelineFigure.module.css` leaves room for it. */
 export const NAME_WIDTH = 124;
 
-/** Estimates a label's width in pixels, at 14 px in bold. */
-export const estimateWidth = (text: string): number => Math.ceil(text.length * 7);
+/** Returns the width in pixels of a message's label, in the largest font that `TimelineFigure.module.css` gives it. */
+export const measureLabel = (text: string): number => textWidth(text, 14, true);
 
 interface TimelineItem {
   readonly tone: Tone;

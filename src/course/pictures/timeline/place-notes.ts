@@ -1,6 +1,7 @@
 /** Places the notes of a horizontal timeline above and below its drawing. */
 
-import { estimateWidth, MIN_AXIS_WIDTH, NAME_WIDTH, type NotePlacement, type TimelineNote } from './drawing';
+import { textWidth } from '#/engine/text-metrics';
+import { MIN_AXIS_WIDTH, NAME_WIDTH, type NotePlacement, type TimelineNote } from './drawing';
 
 type Note = Pick<TimelineNote, 'title' | 'text' | 'row' | 'at'> & {
   readonly edge?: NotePlacement['edge'] | undefined;
@@ -8,6 +9,8 @@ type Note = Pick<TimelineNote, 'title' | 'text' | 'row' | 'at'> & {
 
 /** In pixels: the space beside a leader, and between two notes. */
 const PADDING = 12;
+/** Must match `PictureFrame.module.css`. */
+const FONT_SIZE = 15;
 
 const PLACEMENTS: readonly NotePlacement[] = [0, 1].flatMap((tier) =>
   (['above', 'below'] as const).flatMap((edge) =>
@@ -23,7 +26,7 @@ const PLACEMENTS: readonly NotePlacement[] = [0, 1].flatMap((tier) =>
 export function placeNotes(notes: readonly Note[], rowCount: number): readonly NotePlacement[] {
   const options = notes.map((note) => {
     const x = (note.at / 100) * MIN_AXIS_WIDTH;
-    const width = PADDING + Math.max(estimateWidth(note.title) * 1.08, estimateWidth(note.text));
+    const width = PADDING + Math.max(textWidth(note.title, FONT_SIZE, true), textWidth(note.text, FONT_SIZE));
     return PLACEMENTS.map((placement) => {
       const { edge, side, tier } = placement;
       const left = side === 'right' ? x : x - width;

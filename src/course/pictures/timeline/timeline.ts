@@ -2,6 +2,7 @@
 
 import type { Variant } from '#/engine/scenario/builders/authored';
 import { canonicalJson, type Entry, type Json, matchesPattern, type Pattern } from '#/engine/sim';
+import { textWidth } from '#/engine/text-metrics';
 import { createTimeAxis, roundStepUp } from '../../axis';
 import type { PictureIcon } from '../cards';
 import type { Tone } from '../computed-picture';
@@ -19,9 +20,9 @@ import {
 import type { PictureRun } from '../picture-run';
 import { type ChartOptions, describeChart, sampleSeries } from './charts';
 import {
-  estimateWidth,
   type LaneRun,
   MIN_AXIS_WIDTH,
+  measureLabel,
   type NotePlacement,
   type TimelineLayout,
 } from './drawing';
@@ -40,6 +41,8 @@ import { placeNotes } from './place-notes';
 const MAX_NOTES = 3;
 const MAX_MESSAGES = 30;
 const MAX_CHART_STEPS = 120;
+/** Must match `TimelineFigure.module.css`. */
+const BAND_FONT_SIZE = 13;
 /** The pixels that an axis to scale needs, whatever is on it. */
 const LINEAR_AXIS_LENGTH = 0.7 * MIN_AXIS_WIDTH;
 
@@ -383,11 +386,15 @@ function listLabelledPeriods(timed: TimedRun): readonly LabelledPeriod[] {
   return [
     ...timed.messages.map((message) => ({
       ...getPeriod(message, timed),
-      width: Math.max(44, 0.8 * estimateWidth(message.text)),
+      width: Math.max(44, 0.8 * measureLabel(message.text)),
     })),
     ...timed.bands.map((band) => {
       const { fromUs, untilUs } = getPeriod(band, timed);
-      return { fromUs, untilUs: Math.min(untilUs, timed.untilUs), width: estimateWidth(band.text) + 16 };
+      return {
+        fromUs,
+        untilUs: Math.min(untilUs, timed.untilUs),
+        width: textWidth(band.text, BAND_FONT_SIZE, true) + 16,
+      };
     }),
     ...[...timed.marks, ...timed.notes].map(({ moment: { at } }) => ({ fromUs: at, untilUs: at, width: 0 })),
   ];

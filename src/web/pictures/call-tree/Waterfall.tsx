@@ -1,6 +1,7 @@
 /** Spans over time, in rows of lanes. */
 
 import type { CallTreePicture, WaterfallDrawing } from '#/course/pictures/call-tree/call-tree';
+import { textWidth } from '#/engine/text-metrics';
 import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { Reserve } from '../primitives/Reserve';
@@ -13,7 +14,8 @@ type Row = WaterfallDrawing['rows'][number];
 const HEIGHT = 240;
 const PITCHES = { min: 8, text: 16, max: 34 };
 const MOMENT_HEIGHT = 19;
-const CHARACTER_WIDTH = 7;
+/** Must match `CallTree.module.css`. */
+const FONT_SIZES = { moment: 14, span: 13 };
 /** The narrowest axis of each layout, in pixels. */
 const WIDTHS = { narrow: 300, wide: 510 };
 
@@ -28,18 +30,19 @@ function getPitch(drawing: WaterfallDrawing): number {
 
 /** Labels stand in one line where there is room. Otherwise they form stairs, so that no leader crosses one. */
 function placeMoment(moments: WaterfallDrawing['moments'], index: number) {
-  const getEnd = ({ at, text }: (typeof moments)[number]) => at + getTextWidth(text, WIDTHS.narrow);
+  const getEnd = ({ at, text }: (typeof moments)[number]) =>
+    at + getTextWidth(text, FONT_SIZES.moment, WIDTHS.narrow);
   if (moments.every((moment, i) => getEnd(moment) <= (moments[i + 1]?.at ?? 100)))
     return { tier: 0, isLeft: false };
   const isLeft = moments.some((moment) => getEnd(moment) > 100);
-  if (isLeft && moments.some(({ at, text }) => at < getTextWidth(text, WIDTHS.narrow)))
+  if (isLeft && moments.some(({ at, text }) => at < getTextWidth(text, FONT_SIZES.moment, WIDTHS.narrow)))
     return { tier: index, isLeft: Number(moments[index]?.at) > 50 };
   return { tier: isLeft ? moments.length - 1 - index : index, isLeft };
 }
 
 /** In percent of the axis, with padding. */
-const getTextWidth = (text: string, axisWidth: number): number =>
-  (100 * (CHARACTER_WIDTH * text.length + 10)) / axisWidth;
+const getTextWidth = (text: string, fontSize: number, axisWidth: number): number =>
+  (100 * (textWidth(text, fontSize, true) + 10)) / axisWidth;
 
 interface Props {
   readonly drawing: WaterfallDrawing;
@@ -193,7 +196,7 @@ function Spans({ row, parts, pitch, top }: { row: Row; parts: Parts; pitch: numb
 function placeText({ text, parts }: Row['spans'][number], isWaterfall: boolean, axisWidth: number) {
   const [first, last] = [parts[0], parts.at(-1)];
   if (!text || !first || !last) return null;
-  const needed = getTextWidth(text, axisWidth);
+  const needed = getTextWidth(text, FONT_SIZES.span, axisWidth);
   if (isWaterfall && last.until + needed <= 100)
     return { part: null, x: `${last.until}%`, dx: 7, textAnchor: 'start' as const };
   const { part, from, until } = parts.reduce((a, b) => (b.until - b.from > a.until - a.from ? b : a));

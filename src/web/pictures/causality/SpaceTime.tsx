@@ -6,6 +6,7 @@
 import type { ReactNode } from 'react';
 import type { Diagram } from '#/course/pictures/causality/diagram';
 import type { Tone } from '#/course/pictures/computed-picture';
+import { monoTextWidth, textWidth } from '#/engine/text-metrics';
 import { Arrow, Lane } from '#/web/drawing/lanes';
 import { getBoxBeside, placeLabels, toBox } from '#/web/drawing/place-labels';
 import { toneClass } from '#/web/drawing/tones';
@@ -16,6 +17,8 @@ import styles from './Causality.module.css';
 
 /** In pixels. `Causality.module.css` has the same height. */
 const LANE_HEIGHT = 104;
+/** Must match `Causality.module.css`. */
+const FONT_SIZES = { wide: 14, narrow: 13, stamp: 13 };
 const LINE_HEIGHT = 17;
 /** Labels are placed for these widths, the least that each form gets. */
 const [WIDE_WIDTH, NARROW_WIDTH] = [500, 326];
@@ -258,8 +261,11 @@ function placeTexts(
   const toPixels = ({ x, y }: Point) => [(x * width) / 100, y] as const;
   const labels = texts.map(({ lane, label, stamp, gap, ...point }) => {
     const outwards = lane < (lanes.length - 1) / 2 ? -1 : 1;
-    const textWidth = Math.max(label.length * (isNarrow ? 6.4 : 7), stamp.length * 7.9) + 4;
-    const size = [textWidth, LINE_HEIGHT * (label && stamp ? 2 : 1)] as const;
+    const labelWidth = textWidth(label, isNarrow ? FONT_SIZES.narrow : FONT_SIZES.wide, true);
+    const size = [
+      Math.max(labelWidth, monoTextWidth(stamp, FONT_SIZES.stamp)) + 4,
+      LINE_HEIGHT * (label && stamp ? 2 : 1),
+    ] as const;
     const places = SIDES.map(([across, along]) => {
       const side: [number, number] = isNarrow ? [across * outwards, along] : [along, across * outwards];
       return { ...getBoxBeside(toPixels(point), side, gap, size), side };

@@ -4,6 +4,7 @@ import { pairs } from 'd3-array';
 import type { ReactNode } from 'react';
 import type { Tick } from '#/course/axis';
 import type { Point } from '#/engine/contracts';
+import { textWidth } from '#/engine/text-metrics';
 import { Series, XTicks, YAxis } from '#/web/drawing/charts';
 import { HaloText } from '#/web/drawing/lanes';
 import { type Box, getBoxBeside, getOverlap, placeLabels, toBox } from '#/web/drawing/place-labels';
@@ -14,6 +15,8 @@ import styles from './Curve.module.css';
 
 /** The narrowest plot of each layout, in pixels. */
 const WIDTHS = { narrow: 262, wide: 570 };
+/** Must match `Curve.module.css`. */
+const FONT_SIZES = { label: 13.5, readout: 17 };
 const TICKS_HEIGHT = 28;
 const TEXT_ANCHORS = ['end', 'middle', 'start'] as const;
 
@@ -68,7 +71,9 @@ function placeTexts(
   const toPixels = ([x, y]: Point): Point => [(x * width) / 100, y];
   const listPlaces = (label: Label) => {
     const { text, anchors, isReadout } = label;
-    const size: Point = isReadout ? [9.6 * text.length, 20] : [7.3 * text.length, 16];
+    const size: Point = isReadout
+      ? [textWidth(text, FONT_SIZES.readout, true), 20]
+      : [textWidth(text, FONT_SIZES.label, true), 16];
     return anchors.flatMap((anchor) =>
       SIDES.map((side) => ({
         ...getBoxBeside(toPixels(anchor), side, isReadout ? 20 : 9, size),

@@ -2,6 +2,7 @@
 
 import type { ReactNode, SVGProps } from 'react';
 import type { Tone } from '#/course/pictures/computed-picture';
+import { textWidth } from '#/engine/text-metrics';
 import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import styles from './History.module.css';
@@ -13,8 +14,8 @@ export const BAR_HEIGHT = 28;
 /** The time axis on a phone. */
 export const MIN_AXIS_WIDTH = 250;
 
-/** Estimates a label's width in pixels. */
-export const estimateWidth = (text: string): number => 7.2 * text.length + 6;
+/** Returns a label's width in pixels on a phone, with its padding. */
+export const measureLabel = (text: string): number => textWidth(text, 14, true) + 6;
 
 /** Returns the vertical centre of a lane's bars. */
 export const getBarCenter = (lane: number): number => lane * LANE_HEIGHT + LABEL_HEIGHT + BAR_HEIGHT / 2;
@@ -51,7 +52,7 @@ export interface Bar extends Pick<BarShapeProps, 'tone' | 'look' | 'isSelected'>
 
 /** Centres a label on its bar, unless it would then leave the axis. */
 function alignLabel(label: string, middle: number): 'start' | 'center' | 'end' {
-  const half = (50 * estimateWidth(label)) / MIN_AXIS_WIDTH;
+  const half = (50 * measureLabel(label)) / MIN_AXIS_WIDTH;
   if (middle < half) return 'start';
   return middle + half > 100 ? 'end' : 'center';
 }

@@ -4,7 +4,7 @@ import type { Replay } from '#/course/pictures/history/placement';
 import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import styles from './History.module.css';
-import { type Bar, estimateWidth, getBarCenter, MIN_AXIS_WIDTH } from './HistoryBars';
+import { type Bar, getBarCenter, MIN_AXIS_WIDTH, measureLabel } from './HistoryBars';
 
 const COPY_HEIGHT = 36;
 
@@ -33,7 +33,7 @@ export function SingleCopy({ periods, top }: { readonly periods: Replay['periods
   return periods.map(({ value, from, to }, i) => (
     <foreignObject key={from} x={`${from}%`} y={top} width={`${to - from}%`} height={COPY_HEIGHT}>
       <p className={styles.period} data-written={i > 0} aria-hidden="true">
-        {((to - from) / 100) * MIN_AXIS_WIDTH >= estimateWidth(value) && value}
+        {((to - from) / 100) * MIN_AXIS_WIDTH >= measureLabel(value) && value}
       </p>
     </foreignObject>
   ));

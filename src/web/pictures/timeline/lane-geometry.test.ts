@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { estimateWidth, type LaneRun, type TimelineLayout } from '#/course/pictures/timeline/drawing';
+import { type LaneRun, measureLabel, type TimelineLayout } from '#/course/pictures/timeline/drawing';
 import { type Box, getOverlap } from '#/web/drawing/place-labels';
 import { getLaneGeometry, layOutArrows, type Point } from './lane-geometry';
 
@@ -48,7 +48,7 @@ it.each(['order 1: two pizzas', 'order 1: two pizzas and a salad'])(
     });
     const overlaps = layOutArrows(createLostMessageRun(text), geometry).map(
       ({ label, end }) =>
-        label && getOverlap(createBox(label, [estimateWidth(text), 14]), createBox(end, [12, 12])),
+        label && getOverlap(createBox(label, [measureLabel(text), 14]), createBox(end, [12, 12])),
     );
     expect(overlaps).toEqual([0]);
   },

@@ -1,9 +1,9 @@
 /** Lays out lanes. Time runs to the right in the wide form, and downwards in the narrow one. */
 
 import {
-  estimateWidth,
   type LaneRun,
   MIN_AXIS_WIDTH,
+  measureLabel,
   type TimelineLayout,
   type TimelineMessage,
 } from '#/course/pictures/timeline/drawing';
@@ -148,7 +148,7 @@ export function layOutArrows(run: LaneRun, geometry: LaneGeometry): readonly Arr
       ? []
       : (geometry.getLabelPoints?.(message, start, end) ??
         LABEL_FRACTIONS.map((fraction) => interpolate(start, end, fraction)).concat(aboveCross));
-    const size = [estimateWidth(text) + 4, LABEL_HEIGHT] as const;
+    const size = [measureLabel(text) + 4, LABEL_HEIGHT] as const;
     return { ...message, start, end, places: points.map((point) => ({ at: toPixels(point), size, point })) };
   });
   const crosses = arrows

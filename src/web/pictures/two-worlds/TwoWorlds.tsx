@@ -1,6 +1,6 @@
 /** Two runs side by side, with a curtain over everything in which they differ. */
 
-import { estimateWidth, type LaneRun } from '#/course/pictures/timeline/drawing';
+import { type LaneRun, measureLabel } from '#/course/pictures/timeline/drawing';
 import type { TwoWorldsPicture } from '#/course/pictures/two-worlds';
 import { getStatusTone, toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
@@ -34,7 +34,7 @@ export function TwoWorlds({ picture }: { readonly picture: TwoWorldsPicture }) {
     getLabelPoints({ sender, receiver, fate, text }, start, end) {
       if (isVisible(sender) === isVisible(receiver)) return null;
       if (!isVisible(sender) && fate !== 'delivered')
-        return [{ x: end.x + (100 * (estimateWidth(text) / 2 + 12)) / NARROW_WIDTH, y: end.y }];
+        return [{ x: end.x + (100 * (measureLabel(text) / 2 + 12)) / NARROW_WIDTH, y: end.y }];
       return [20, 12, 30].map((distance) =>
         interpolate(start, end, (curtainY - distance - start.y) / (end.y - start.y)),
       );

@@ -3,11 +3,11 @@
 import { cross, range } from 'd3-array';
 import type { PuzzleOutcome } from '#/course/puzzles/outcome';
 import type { Point } from '#/engine/contracts';
+import { textWidth, wrapText } from '#/engine/text-metrics';
 import { clamp, getDirection, getDistance, interpolate, move, type Segment } from '#/web/drawing/geometry';
 import { drawPerson } from '#/web/drawing/people';
 import { type Box, getNearestPoint, sumOverlaps } from '#/web/drawing/place-labels';
 import { boxPath, type Colour, path, type Shape } from '#/web/drawing/shapes';
-import { textWidth, wrapText } from '#/web/drawing/text-metrics';
 import { getTailBase, MAX_TAIL_LENGTH, MIN_TAIL_LENGTH, tailPath } from '#/web/stage/draw-marks';
 import { listMarkBoxes, listSceneBoxes } from '#/web/stage/mark-boxes';
 import { listWireBoxes, placeTags } from '#/web/stage/place-tags';

@@ -3,6 +3,7 @@
  * readers.
  */
 
+import { textWidth } from '#/engine/text-metrics';
 import { BarShape } from '#/web/pictures/history/HistoryBars';
 import { cx } from '#/web/ui';
 import { formatHistoryTime } from '../editor/format-operation';
@@ -13,6 +14,7 @@ import {
   type AxisScale,
   BAR_HEIGHT,
   type Bar,
+  FONT_SIZE,
   getTicks,
   isVisible,
   type TimelineLayout,
@@ -40,7 +42,7 @@ function layoutLabelsBelow(bars: readonly Bar[], getText: (bar: Bar) => string |
   return bars.flatMap((bar) => {
     const text = getText(bar);
     if (text === null || (occupiedUntil.get(bar.y) ?? -1) > bar.x1) return [];
-    occupiedUntil.set(bar.y, bar.x1 + text.length * 7.5 + 6);
+    occupiedUntil.set(bar.y, bar.x1 + textWidth(text, FONT_SIZE, true) + 6);
     return [{ key: bar.op.id, x: bar.x1, y: bar.y + BAR_HEIGHT + 14, text }];
   });
 }

@@ -14,7 +14,7 @@ import {
   getTicks,
   isVisible,
   layoutTimeline,
-  textWidth,
+  measureLabel,
   timeToX,
   xToTime,
 } from './timeline-layout';
@@ -99,7 +99,7 @@ describe('the timeline layout', () => {
           const { bars } = layoutTimeline(sample, { width: 0, labelWidth: 76, from: 0, scale });
           const boxes = bars.flatMap(({ label, text, y, x1, x2 }) => {
             if (!label) return [];
-            const right = label.x + textWidth(text);
+            const right = label.x + measureLabel(text);
             if (label.place === 'inside') expect([label.x >= x1, right <= x2]).toEqual([true, true]);
             return [
               {

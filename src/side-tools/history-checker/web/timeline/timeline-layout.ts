@@ -1,7 +1,9 @@
 /** Pure layout functions for the editor's timeline, in CSS pixels from its top left corner. */
 
+import { max } from 'd3-array';
 import { listTicks, roundStepUp } from '#/course/axis';
 import { isOpen } from '#/engine/checkers';
+import { monoTextWidth, textWidth } from '#/engine/text-metrics';
 import { type Draft, type DraftOperation, getTimeSpan } from '../editor/draft';
 import { formatLabel } from '../editor/format-operation';
 
@@ -64,7 +66,9 @@ const MAX_TICKS = 200;
 
 /** The size of the monospace label font. */
 export const FONT_SIZE = 13;
-export const textWidth = (text: string): number => text.length * FONT_SIZE * 0.6 + 1;
+export const measureLabel = (text: string): number => monoTextWidth(text, FONT_SIZE) + 1;
+const NAME_FONT_SIZE = 14;
+const MIN_NAME_WIDTH = 17;
 
 const median = (numbers: readonly number[]): number =>
   [...numbers].sort((a, b) => a - b)[Math.floor(numbers.length / 2)] ?? 0;
@@ -73,15 +77,17 @@ const median = (numbers: readonly number[]): number =>
 export function fitView(draft: Draft, width: number): AxisScale {
   const { from: first, to: last } = getTimeSpan(draft.operations);
   const from = first >= 0 && first <= last - first ? 0 : first - (last - first) * 0.05;
-  const longestName = draft.processes.reduce((max, name) => Math.max(max, name.length), 2);
-  const labelWidth = 22 + Math.min(longestName, MAX_NAME_LENGTH) * 8.5;
+  const nameWidth = max(draft.processes, (name) =>
+    textWidth(name.slice(0, MAX_NAME_LENGTH), NAME_FONT_SIZE, true),
+  );
+  const labelWidth = 22 + Math.ceil(Math.max(MIN_NAME_WIDTH, nameWidth ?? 0));
   const plotWidth = Math.max(120, width - labelWidth - PLOT_PADDING - RIGHT_MARGIN);
   const fitScale = plotWidth / Math.max(last - from, Number.EPSILON * Math.abs(last), 1e-6);
   const lengths = draft.operations.flatMap(({ start, end }) => (end === null ? [] : [end - start]));
   const medianLength = median(lengths);
   const labelWidths = draft.operations
     .slice(0, 200)
-    .map((op) => textWidth(formatLabel(op, draft.object)) + 2 * LABEL_PADDING);
+    .map((op) => measureLabel(formatLabel(op, draft.object)) + 2 * LABEL_PADDING);
   const readableScale =
     medianLength > 0 ? Math.min(90, Math.max(44, median(labelWidths))) / medianLength : fitScale;
   // An empty draft gets a fixed scale, and a small one is not stretched too far.
@@ -143,7 +149,7 @@ export function layoutTimeline(draft: Draft, view: AxisScale): TimelineLayout {
         op.end ?? lane.find((_, otherIndex) => otherIndex > index && rows[otherIndex] === row)?.start;
       const x2 = until === undefined ? width : Math.max(x1 + 4, timeToX(view, until));
       const text = formatLabel(op, draft.object);
-      const labelSize = textWidth(text);
+      const labelSize = measureLabel(text);
       let label: Bar['label'] = null;
       if (labelSize + 2 * LABEL_PADDING <= x2 - x1) {
         const isCentred = op.end !== null && x2 - x1 < 300;

@@ -1,4 +1,4 @@
-/** Measures text without a browser, so that the server, the tests and the page lay it out in the same way. */
+/** Measures text without a browser, so that the build, the tests and the page lay it out in the same way. */
 
 /** The advance widths of Atkinson Hyperlegible Next from U+0020 to U+007E, in hundredths of an em. */
 const REGULAR_WIDTHS = [
@@ -13,6 +13,7 @@ const BOLD_WIDTHS = [
   66, 90, 70, 67, 63, 35, 46, 35, 59, 41, 30, 56, 61, 52, 61, 57, 38, 61, 58, 32, 27, 57, 34, 89, 58, 59, 61,
   61, 39, 52, 39, 58, 55, 76, 56, 54, 52, 39, 26, 39, 54,
 ];
+const MONO_WIDTH = 60;
 const NARROW_CHARACTERS = '‘’“”·\u00a0\u202f';
 const WIDE_CHARACTERS = '→←…—';
 const FIRST_EAST_ASIAN_CHARACTER = '\u2e80';
@@ -35,9 +36,14 @@ export function textWidth(text: string, size = DEFAULT_SIZE, isBold = false): nu
   return (sum * size) / 100;
 }
 
-function truncate(text: string, width: number, size: number): string {
+/** Returns the width in pixels in JetBrains Mono, the font of code. */
+export const monoTextWidth = (text: string, size: number): number => (text.length * MONO_WIDTH * size) / 100;
+
+/** Shortens a text that is wider than `width` pixels, and ends it with an ellipsis. */
+export function truncateText(text: string, width: number, size = DEFAULT_SIZE, isBold = false): string {
+  if (textWidth(text, size, isBold) <= width) return text;
   let start = text;
-  while (start.length > 1 && textWidth(`${start}…`, size) > width) start = start.slice(0, -1);
+  while (start.length > 1 && textWidth(`${start}…`, size, isBold) > width) start = start.slice(0, -1);
   return `${start.trimEnd()}…`;
 }
 
@@ -55,5 +61,5 @@ export function wrapText(
     if (canExtend) lines[lines.length - 1] = extended;
     else lines.push(word);
   }
-  return lines.map((line) => (textWidth(line, size) > width ? truncate(line, width, size) : line));
+  return lines.map((line) => truncateText(line, width, size));
 }
