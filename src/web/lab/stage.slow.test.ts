@@ -6,7 +6,8 @@ import { ms, second } from '#/engine/units';
 import { getCurvePoint } from '#/web/drawing/geometry';
 import type { Shape } from '#/web/drawing/shapes';
 import type { Player } from '#/web/player';
-import { createMotion, createQueueDrawer } from '#/web/stage/draw-motion';
+import { createMotion } from '#/web/stage/draw-motion';
+import { createQueueDrawer } from '#/web/stage/draw-queues';
 import { createStageModel, findRoute, type StageLink } from '#/web/stage/stage-model';
 import { openLab, type TestLab } from './test-lab.fixture';
 

@@ -8,13 +8,8 @@ import { SvgShapes } from '#/web/drawing/SvgShapes';
 import type { Shape } from '#/web/drawing/shapes';
 import { cx } from '#/web/ui';
 import { describeStage } from './describe-stage';
-import {
-  createMotion,
-  createQueueDrawer,
-  createTrackFinder,
-  type Motion,
-  type MotionOptions,
-} from './draw-motion';
+import { createMotion, type Motion, type MotionOptions } from './draw-motion';
+import { createQueueDrawer } from './draw-queues';
 import { getThinning, useFrameMonitor } from './frame-monitor';
 import { createGlideDrawer, useGlides } from './glides';
 import { MotionCanvas } from './MotionCanvas';
@@ -22,6 +17,7 @@ import { usePlayer, usePlayerState } from './player-context';
 import styles from './Stage.module.css';
 import { StageDrawing, StageTags, styleMarks } from './StageDrawing';
 import { createStageModel, type StageModel } from './stage-model';
+import { createTrackFinder } from './track-finder';
 import { useHeldValue } from './use-held-value';
 import { usePosition } from './use-position';
 

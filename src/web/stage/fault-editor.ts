@@ -1,7 +1,7 @@
 /** What the stage's gestures can change. Clicks, tools, menus and the keyboard all go through a `FaultEditor`. */
 
 import type { MessageName, Micros, NodeId } from '#/engine/sim';
-import type { TurnableClocks } from './draw-motion';
+import type { TurnableClocks } from './draw-timers-and-dials';
 import type { Crack, StageLink, StageModel, StageNode } from './stage-model';
 
 /** `menu` opens the target's list of actions. */

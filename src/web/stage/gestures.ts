@@ -15,9 +15,9 @@ import {
   subtract,
 } from '#/web/drawing/geometry';
 import { curvePath, path, type Shape, zigzagPath } from '#/web/drawing/shapes';
+import type { PlacedMessage } from './draw-flights';
 import { drawTag, getBodyPath } from './draw-marks';
-import type { PlacedMessage } from './draw-motion';
-import { canTurnClock } from './draw-motion';
+import { canTurnClock } from './draw-timers-and-dials';
 import type { FaultEditor, StageTool, Target } from './fault-editor';
 import { getGap } from './find-cracks';
 import { getCrackHandle } from './place-tags';
