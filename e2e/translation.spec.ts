@@ -93,6 +93,13 @@ test('translates a new result again and leaves other translations in place', asy
   expect(await heading?.evaluate((node) => node.isConnected)).toBe(true);
 });
 
+test('hydrates a translated puzzle whose cards load later', async ({ page }) => {
+  // The fixtures fail this test if React reports a mismatch.
+  await page.addInitScript(installTranslator, 'wrap' as const);
+  await visit('play/charge-once/')(page);
+  await expect(page.locator('[data-card] font').first()).toBeVisible();
+});
+
 test('hydrates sentences whose text and inline elements were reordered', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await expectEnded(await openArticle(page, 'neither'));

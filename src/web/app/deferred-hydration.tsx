@@ -4,6 +4,13 @@ import { reportLoadFailure } from './load-failure';
 
 const HYDRATION_TIMEOUT_MS = 3_000;
 
+let hasContentLoaded = false;
+
+const isHydrated = (): boolean => 'hydrated' in document.documentElement.dataset;
+
+/** Returns true from the arrival of the deferred content's code until that content has hydrated. */
+export const isContentHydrating = (): boolean => hasContentLoaded && !isHydrated();
+
 /** Marks the whole page as interactive, which replays the input that `boot/queue-early-input.js` has queued. */
 export function markHydrated(): void {
   document.documentElement.dataset.hydrated = '';
@@ -13,7 +20,7 @@ export function markHydrated(): void {
 /** Resolves when the whole page has hydrated, or after a timeout. */
 export function waitForHydration(): Promise<void> {
   return new Promise((resolve) => {
-    if ('hydrated' in document.documentElement.dataset) return resolve();
+    if (isHydrated()) return resolve();
     addEventListener('faultline:hydrated', () => resolve(), { once: true });
     setTimeout(resolve, HYDRATION_TIMEOUT_MS);
   });
@@ -44,8 +51,14 @@ function Content({ content }: Props) {
  * a retry, since some browsers cache failed imports and an update may have removed the chunk.
  */
 export function suspendOnFailure<T>(content: Promise<T>): Promise<T> {
-  return content.catch((error: unknown) => {
-    reportLoadFailure(error);
-    return new Promise<T>(() => {});
-  });
+  return content.then(
+    (loaded) => {
+      hasContentLoaded = true;
+      return loaded;
+    },
+    (error: unknown) => {
+      reportLoadFailure(error);
+      return new Promise<T>(() => {});
+    },
+  );
 }

@@ -4,6 +4,7 @@ import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
 import { canonicalPath, restoreScroll, startRouter } from '#/web/router';
 import { App } from './App';
 import { installCompositionGuard } from './composition-guard';
+import { isContentHydrating } from './deferred-hydration';
 import { installDoubleTapGuard } from './double-tap-guard';
 import { installFocusGuard } from './focus-guard';
 import { hideLoadFailure, reportLoadFailure } from './load-failure';
@@ -31,7 +32,8 @@ async function start(): Promise<void> {
     link.setAttribute('href', link.href);
   }
 
-  installTranslationGuard();
+  let isShellHydrating = false;
+  installTranslationGuard({ isHydrating: () => isShellHydrating || isContentHydrating() });
   installDoubleTapGuard();
   installCompositionGuard();
   installFocusGuard();
@@ -56,13 +58,15 @@ async function start(): Promise<void> {
     },
   });
   const onFirstRender = () => {
+    isShellHydrating = false;
     // The browser tried to scroll while the page was still empty.
     if (!isPrerendered) restoreScroll();
     markReady();
   };
+  isShellHydrating = isPrerendered && page.route.page !== 'notFound';
   const root = mount(
     container,
-    isPrerendered && page.route.page !== 'notFound',
+    isShellHydrating,
     <App page={page} navigate={navigate} onRendered={onFirstRender} />,
   );
   if (import.meta.hot)

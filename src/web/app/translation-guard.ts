@@ -10,8 +10,6 @@
  * covered if it writes text with `textContent` or `nodeValue`.
  */
 
-import React from 'react';
-
 declare global {
   interface Window {
     /** Stops `boot/record-mutations.js` and returns its records, oldest first. */
@@ -24,12 +22,17 @@ const originalParent = new WeakMap<Node, Node>();
 const originalText = new WeakMap<Node, string | null>();
 
 let observer: MutationObserver;
+let isHydrating: () => boolean;
 let wasTranslated = false;
 let isRestoring = false;
 let isTranslatorRunning = false;
 
-/** Installs the guard for the lifetime of the document. Call once, before React renders. */
-export function installTranslationGuard(): void {
+/**
+ * Installs the guard for the lifetime of the document. Call once, before React renders.
+ * @param options.isHydrating Says whether React may be comparing prerendered text with its own.
+ */
+export function installTranslationGuard(options: { isHydrating: () => boolean }): void {
+  isHydrating = options.isHydrating;
   observer = new MutationObserver(recordTranslation);
   observer.observe(document.body, { subtree: true, childList: true, characterDataOldValue: true });
   recordTranslation(window.takeEarlyMutations?.() ?? []);
@@ -144,14 +147,11 @@ function wrapWrites(): void {
  * mismatch. Restoring once is not enough, because the translator can run between any two nodes.
  */
 function wrapHydrationReads(): void {
-  // No public API says whether React is rendering. Its async dispatcher `A` is set only then.
-  // e2e/translation.spec.ts fails if an upgrade changes that.
-  const internals = Reflect.get(React, '__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE');
   for (const name of ['firstChild', 'nextSibling', 'nodeValue', 'textContent'] as const) {
     const { get } = getDescriptor(name);
     Object.defineProperty(Node.prototype, name, {
       get(this: Node) {
-        if (internals?.A && !isRestoring) restoreSentence(this);
+        if (!isRestoring && !isTranslatorRunning && isHydrating()) restoreSentence(this);
         return get?.call(this);
       },
     });

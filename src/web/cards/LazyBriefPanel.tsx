@@ -23,5 +23,11 @@ export function LazyBriefPanel(props: BriefPanelProps) {
       onShowSolution={undefined}
     />
   );
-  return <Suspense fallback={placeholder}>{isHydrated ? <BriefPanel {...props} /> : placeholder}</Suspense>;
+  // A prerendered `Suspense` would hydrate after the page, when translated text is no longer restored for it.
+  if (!isHydrated) return placeholder;
+  return (
+    <Suspense fallback={placeholder}>
+      <BriefPanel {...props} />
+    </Suspense>
+  );
 }
