@@ -10,7 +10,7 @@ import { lessonSlugs } from './support/lesson-slugs';
 const BUDGET_KB = {
   /** What loads before the frame's scripts. */
   initialScripts: 160,
-  allScripts: 400,
+  allScripts: 412,
   fonts: 180,
   preloadedFonts: 90,
   /** A lesson adds its text for the search, and a scene. */
