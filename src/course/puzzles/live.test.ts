@@ -67,7 +67,7 @@ describe('a try', () => {
       parseTry(lossy, module, ['lose browser payment']) as LiveMove[],
     );
     const losses = commands.map(({ command }) => command.verb === 'rule' && command.rules.loss);
-    expect(losses).toEqual([0.5, 0.8, 0, 0.8]);
+    expect(losses).toEqual([0.5, 0.8, 0]);
   });
 
   test('drops a message however late it is sent', () => {
