@@ -1,5 +1,6 @@
 import { answer, ask, claim, exhibit, numbers, option, possibility } from '#/course/author';
 import * as variants from './scenario';
+import { chart } from './timeline';
 
 export const claims = [
   claim.run(
@@ -49,6 +50,7 @@ export const quiz = [
     hints: ['Busy workers = requests per second × seconds per request. Add up orders and reviews.'],
     reason: 'Orders start to fail when all features together need more workers than the shared pool has.',
     pauseBefore: { type: 'command', verb: 'set' },
+    chart,
     isScale: true,
     options: [
       option('none', 'None of them', numbers({ 'failed orders': 0 }))

@@ -1,5 +1,6 @@
 import { answer, ask, claim, exhibit, numbers, option, possibility } from '#/course/author';
 import * as variants from './scenario';
+import { chart } from './timeline';
 
 export const claims = [
   claim.run(
@@ -92,6 +93,7 @@ export const quiz = [
     reason:
       'A breaker takes load away only after calls fail. That helps an overloaded service, but doesn’t make it faster.',
     pauseBefore: { type: 'sent', kind: 'request', nth: 10 },
+    chart,
     isScale: true,
     options: [
       option('hardly', 'About as few as before', numbers({ share: { atMost: 19 } }))
@@ -136,6 +138,7 @@ export const reserve = [
     reason:
       'A breaker bets that the next call would fail too. If calls fail only sometimes, it does best by staying closed.',
     pauseBefore: { type: 'sent', kind: 'request', nth: 10 },
+    chart,
     isScale: true,
     options: [
       option('more', 'More than 70 %', numbers({ share: { atLeast: 70 } }))

@@ -16,3 +16,11 @@ export const chart = {
 
 /** For long outages, in which calls with jitter are few per second. */
 export const longChart = { ...chart, stepUs: 2 * second };
+
+/** Counts the calls of the quiz's phones, which retry every 3.2 s. A bar is a quarter of that. */
+export const waveChart = {
+  title: 'Calls',
+  stepUs: 800 * ms,
+  max: 100,
+  series: [{ effect: 'burst attempt', label: 'sent', tone: 'stored' }],
+} as const;

@@ -1,5 +1,6 @@
 import { answer, ask, claim, exhibit, option, possibility, run } from '#/course/author';
 import * as variants from './scenario';
+import { chart } from './timeline';
 
 export const claims = [
   claim.run(
@@ -47,6 +48,7 @@ export const quiz = [
     reason:
       'An overload makes the queue grow. Users get their answers until the wait in it exceeds their timeout, and then few do.',
     pauseBefore: { type: 'command', verb: 'set' },
+    chart,
     options: [
       option('never', 'Most, for as long as it lasts', run.measures('goodput', [11, 13], { atLeast: 35 }))
         .because(

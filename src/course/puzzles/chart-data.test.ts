@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { runToEnd } from '#/engine/runs/finished-run';
 import type { NodeId } from '#/engine/sim';
+import { getLessonScenario } from '../results/lesson-results.fixture';
 import type { Chart, DefendPuzzle } from '../schema/puzzle';
+import type { QuestionOf } from '../schema/quiz';
 import { auditDefend } from './audit-defend';
 import { getChartData } from './chart-data';
 import { loadCoursePuzzle } from './course-puzzles.fixture';
@@ -71,4 +73,18 @@ test('draws the requests that reach a node as a line', async () => {
   expect(line).toHaveLength(10);
   expect(line[0]?.[1]).toBeLessThanOrEqual(10);
   expect(line[9]?.[1]).toBeGreaterThan(17);
+});
+
+test('the chart of the question on retries has one bar for each wave that its text counts', async () => {
+  const scenario = getLessonScenario('retries');
+  const { quiz } = await import('../../../lessons/retries/lesson');
+  const question = quiz[0] as QuestionOf<'predict'>;
+  const waves = [question, question.twin].map((asked) => {
+    const run = runToEnd(scenario, module, asked?.variant);
+    return getChartData(question.chart as Chart, run.history, 0).bars.map(({ total }) => total);
+  });
+  expect(waves).toEqual([
+    [100, 75, 50, 25],
+    [60, 40, 20],
+  ]);
 });

@@ -1,22 +1,33 @@
+import { sum } from 'd3-array';
 import { expect, test } from 'vitest';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { lessons } from '../results/lesson-results.fixture';
 import type { Question } from '../schema/quiz';
-import { findDefaultChart } from './default-chart';
+import { getChartData } from './chart-data';
 import { readDefaultDiagram } from './default-diagram';
 import { getStartUs } from './fault-spans';
 import { getQuestionEnding } from './timed-ending';
+
+/** Fewer calls are no load, and fit on lanes. */
+const MIN_LOAD_CALLS = 20;
 
 test.each(lessons)('has a chart or a few lanes for every prediction in %s', async (slug, scenario) => {
   const { quiz, reserve = [] }: { quiz: Question[]; reserve?: Question[] } = await import(
     `../../../lessons/${slug}/lesson.ts`
   );
   const module = await loadProtocol(scenario.protocol);
-  for (const { id, variant, options } of [...quiz, ...reserve].filter((each) => each.kind === 'predict')) {
+  const predictions = [...quiz, ...reserve].filter((each) => each.kind === 'predict');
+  for (const { id, variant, options, chart } of predictions) {
     const checks = options.flatMap((option) => option.checks);
     const { end, stopUs } = getQuestionEnding({ scenario, module, variant }, checks);
     expect(stopUs ?? end.view.at, id).toBeGreaterThan(getStartUs(scenario));
-    if (findDefaultChart(end)) continue;
+    if (chart) {
+      expect(getChartData(chart, end.history, getStartUs(scenario)).bars, id).not.toEqual([]);
+      continue;
+    }
+    const loads = end.metrics?.buckets.flatMap(({ nodes }) => Object.values(nodes)) ?? [];
+    const callCount = sum(loads, (load) => load?.callsStarted);
+    expect(callCount, `${id} has no chart`).toBeLessThan(MIN_LOAD_CALLS);
     const { lanes, arrows, marks } = readDefaultDiagram({
       ...end,
       scenario,

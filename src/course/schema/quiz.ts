@@ -5,6 +5,7 @@ import { variant } from '#/engine/scenario/schema/scenario';
 import { micros, name, shortText, z } from '#/engine/scenario/schema/zod';
 import { clockNames } from '../question-clocks';
 import { check } from './claim';
+import { chart } from './puzzle';
 
 /** The question's run with one stated change. */
 const changedRun = z.strictObject({
@@ -95,6 +96,8 @@ export const question = z.discriminatedUnion('kind', [
     variant,
     /** The deciding event, before which the run waits for the answer. */
     pauseBefore: z.optional(pattern),
+    /** Required under load, where it takes the place of the answer's lanes. It must count what the text counts. */
+    chart: z.optional(chart),
     /** Leave it out if no good one exists. Changing it needs no new id, because it never counts for a score. */
     twin: z.optional(twin),
     options: z.array(option).check(z.minLength(2)),

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
-import { findDefaultChart } from '#/course/puzzles/default-chart';
 import { readDefaultDiagram } from '#/course/puzzles/default-diagram';
 import { listScriptedBars } from '#/course/puzzles/fault-bars';
 import { getStartUs } from '#/course/puzzles/fault-spans';
 import { Judge } from '#/course/puzzles/judge';
+import type { Chart } from '#/course/schema/puzzle';
 import type { Micros } from '#/engine/sim';
 import { RunChart } from '#/web/puzzle/chart/RunChart';
 import { usePlayhead } from '#/web/puzzle/playback/use-playhead';
@@ -11,29 +11,28 @@ import { usePlayer } from '#/web/stage/player-context';
 import { Timeline } from '#/web/timeline/Timeline';
 
 interface AnswerTimelineProps {
+  chart: Chart | undefined;
   /** Where playback ends, or null for the end of the run. */
   stopUs: Micros | null;
   /** Draws only as far as the run has played. */
   isResultPending: boolean;
 }
 
-/** The timeline of an answered question's run: a chart under load, or else lanes. Needs a `PlayerProvider`. */
-export function AnswerTimeline({ stopUs, isResultPending }: AnswerTimelineProps) {
+/** The timeline of an answered question's run: its chart, or else lanes. Needs a `PlayerProvider`. */
+export function AnswerTimeline({ chart, stopUs, isResultPending }: AnswerTimelineProps) {
   const player = usePlayer();
   const playhead = usePlayhead(player, stopUs);
-  const { history, chart, diagram, faults } = useMemo(() => {
+  const { history, diagram, faults } = useMemo(() => {
     const { scenario, module } = player;
     const run = player.finishedRun();
     const { history, trace, view } = run;
-    const chart = findDefaultChart(run);
     const judge = new Judge(scenario, module, run, true);
     return {
       history,
-      chart,
       diagram: chart ? undefined : readDefaultDiagram({ scenario, module, trace, view, judge }),
       faults: listScriptedBars(scenario, module, trace),
     };
-  }, [player]);
+  }, [player, chart]);
   const axis = { from: getStartUs(player.scenario), to: playhead.end, unit: 'time' } as const;
   return (
     <Timeline
