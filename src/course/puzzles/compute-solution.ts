@@ -9,6 +9,7 @@ import type { BreakPuzzle, DefendPuzzle, SimulatedPuzzle, Trial } from '../schem
 import { createBreakSearch, MAX_BREAK_STATES, startBreak } from './break';
 import { type Defence, getInitialDefence, hasSlider, isAttack, listDefences, startAttack } from './defend';
 import type { Judge } from './judge';
+import { toCheck } from './limits';
 import { failsTrial, judgeDay } from './outcome';
 import { isSoundDefence, type Solution, type TrialResult } from './solution';
 import { type Search, solve } from './solver';
@@ -16,6 +17,9 @@ import { getDayEnding } from './timed-ending';
 
 /** The budget of a search that no learner waits for. */
 export const MAX_OFFLINE_STATES = 100_000;
+
+/** More than a limit shows, and few enough to keep `solutions.json` small. */
+const RECORDED_DIGITS = 6;
 
 function listRules(puzzle: SimulatedPuzzle) {
   switch (puzzle.kind) {
@@ -69,13 +73,20 @@ function recordEnding(puzzle: DefendPuzzle, module: ProtocolModule, defence: Def
   return { ending: { outcome: { text, status, reaction }, stopUs } };
 }
 
+function recordValues({ trials }: DefendPuzzle, { limits }: Trial, judge: Judge) {
+  if (!limits || trials.length === 1) return {};
+  const values = limits.map((limit) => judge.getValue(toCheck(limit)));
+  return { values: values.map((value) => value && Number(value.toPrecision(RECORDED_DIGITS))) };
+}
+
 function runTrial(puzzle: DefendPuzzle, module: ProtocolModule, defence: Defence, trial: Trial): TrialResult {
   const { failures, success } = trial;
   if (!isAttack(trial)) {
     const judge = judgeDay(puzzle, module, defence, trial);
     const failure = judge.findText(failures);
     const conditions = failures.flatMap(({ when }) => when);
-    return { holds: failure === null, text: failure ?? judge.format(success, conditions) };
+    const text = failure ?? judge.format(success, conditions);
+    return { holds: failure === null, text, ...recordValues(puzzle, trial, judge) };
   }
   const start = startAttack(puzzle, module, defence, trial);
   const isWon = (judge: Judge) => failsTrial(trial, judge);

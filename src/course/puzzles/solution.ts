@@ -15,6 +15,8 @@ export interface TrialResult {
   readonly text: string;
   /** With a slider: how playback ends, so that a held slider simulates each stop only for the picture. */
   readonly ending?: { readonly outcome: PuzzleOutcome; readonly stopUs: number | null };
+  /** The final value of each limit, if another trial can take this one's place on the stage. Null for an empty measure. */
+  readonly values?: readonly (number | null)[];
   /** A shortest attack, if one succeeds. */
   readonly moves?: readonly string[];
   /** The number of positions, if no attack succeeds in any of them. */

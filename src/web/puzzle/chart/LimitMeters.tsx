@@ -45,7 +45,7 @@ function LimitMeter({ limit, value, hasEnded }: LimitMeterProps) {
   );
 }
 
-/** The limits of a trial that isn't on the stage. */
+/** The limits of a trial that hasn't been played. */
 export function LimitBounds({ limits }: { limits: readonly Limit[] }) {
   return (
     <span className={styles.meters}>
@@ -55,6 +55,23 @@ export function LimitBounds({ limits }: { limits: readonly Limit[] }) {
           className={styles.meter}
           data-part="meter"
         >{`${limit.label} (${formatBound(limit)}) `}</span>
+      ))}
+    </span>
+  );
+}
+
+interface LimitValuesProps {
+  limits: readonly Limit[];
+  /** One for each limit. */
+  values: readonly (number | null)[];
+  hasEnded: boolean;
+}
+
+export function LimitValues({ limits, values, hasEnded }: LimitValuesProps) {
+  return (
+    <span className={styles.meters}>
+      {limits.map((limit, i) => (
+        <LimitMeter key={limit.label} limit={limit} value={values[i] ?? null} hasEnded={hasEnded} />
       ))}
     </span>
   );
@@ -70,11 +87,5 @@ export function LimitMeters({ limits, hasEnded }: { limits: readonly Limit[]; ha
     if (!metrics) return null;
     return computeMeasure(metrics, limit.measure, limit.from, limit.to, limit.node);
   }
-  return (
-    <span className={styles.meters}>
-      {limits.map((limit) => (
-        <LimitMeter key={limit.label} limit={limit} value={getValue(limit)} hasEnded={hasEnded} />
-      ))}
-    </span>
-  );
+  return <LimitValues limits={limits} values={limits.map(getValue)} hasEnded={hasEnded} />;
 }

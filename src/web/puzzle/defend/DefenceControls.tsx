@@ -9,7 +9,7 @@ import type { Choice, DefendPuzzle, Trial } from '#/course/schema/puzzle';
 import { getScene } from '#/engine/presentation/scenes';
 import { PlayerProvider } from '#/web/stage/player-context';
 import { attachUnits, cx, useMediaQuery, VisuallyHidden } from '#/web/ui';
-import { LimitBounds, LimitMeters } from '../chart/LimitMeters';
+import { LimitBounds, LimitMeters, LimitValues } from '../chart/LimitMeters';
 import { CompactSlider } from '../controls/CompactSlider';
 import styles from '../controls/Controls.module.css';
 import { OptionButton, OptionRow } from '../controls/OptionButton';
@@ -164,11 +164,19 @@ function ChoiceControl({ state, choice, index }: ControlProps & { choice: Choice
 /** Whether each test's button has its numbers, so that the stage needs no caption. */
 export const hasLimits = ({ trials }: DefendPuzzle): boolean => trials.some(({ limits }) => limits);
 
-function TestLimits({ state: { puzzle, runs }, index }: Omit<TestProps, 'defence'>) {
+function TestLimits({ state, index }: Omit<TestProps, 'defence'>) {
+  const { puzzle, runs, results, showing } = state;
   const limits = puzzle.trials[index]?.limits;
   const [run] = runs;
   if (!limits) return null;
-  if (run.index !== index || !run.player) return <LimitBounds limits={limits} />;
+  if (run.index !== index || !run.player) {
+    const values = state.isTested(showing.defence, index) && results[index]?.values;
+    return values ? (
+      <LimitValues limits={limits} values={values} hasEnded />
+    ) : (
+      <LimitBounds limits={limits} />
+    );
+  }
   return (
     <PlayerProvider value={run.player}>
       <LimitMeters limits={limits} hasEnded={run.hasEnded} />
