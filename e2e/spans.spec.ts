@@ -1,6 +1,6 @@
 // The timeline below a puzzle's stage and the sandbox, with a real pointer and a real finger.
 import type { Locator } from '@playwright/test';
-import { button, getByPart } from './support/actions';
+import { button, getByPart, selectInMenu } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback, puzzleSlider, skipToResult } from './support/frame';
 import { openArticle } from './support/lesson-puzzles';
@@ -73,9 +73,9 @@ test('a first win holds at its key moment, and a harder goal follows and outlast
   await frame.getByRole('slider', { name: /: start$/ }).press('End');
   await expect(feedback(frame)).toHaveText(/Not yet.*Your cut began/);
   await page.reload();
-  await expect(feedback(frame)).toContainText('You win');
-  await button(frame, 'Harder goal').click();
   await expect(feedback(frame)).toHaveText(/Not yet.*Your cut began/);
+  await selectInMenu(frame, 'First goal');
+  await expect(feedback(frame)).toContainText('You win');
 });
 
 test('the sandbox replays the learner’s own attack, and a switch breaks it again', async ({ page }) => {

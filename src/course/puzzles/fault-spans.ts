@@ -9,6 +9,7 @@ import type { LiveSystem } from '../schema/sandbox';
 import {
   type Fault,
   type FaultSpan,
+  formatWithoutSpan,
   getTargetKey,
   isLasting,
   type LastingFault,
@@ -91,6 +92,27 @@ export function areOverlapping(
   if (!isLasting(a) || !isLasting(b)) return true;
   const [spanA, spanB] = [getSpan(system, moves, a), getSpan(system, moves, b)];
   return spanA.fromUs <= (spanB.toUs ?? Infinity) && spanB.fromUs <= (spanA.toUs ?? Infinity);
+}
+
+/** True if `moves` are those of `original`, except that a fault is repaired sooner. */
+export function isRepairOf(
+  system: LiveSystem,
+  moves: readonly LiveMove[],
+  original: readonly LiveMove[],
+): boolean {
+  const listEnds = (all: readonly LiveMove[]) =>
+    new Map(
+      all.map((move) => {
+        const span = isLasting(move) ? getSpan(system, all, move) : undefined;
+        return [`${formatWithoutSpan(move)} ${span?.fromUs}`, span?.toUs ?? Infinity];
+      }),
+    );
+  const [ends, originalEnds] = [listEnds(moves), listEnds(original)];
+  return (
+    ends.size === originalEnds.size &&
+    [...ends].every(([key, toUs]) => toUs <= (originalEnds.get(key) ?? -1)) &&
+    [...ends].some(([key, toUs]) => toUs !== originalEnds.get(key))
+  );
 }
 
 /**

@@ -1,17 +1,29 @@
 /** The optional goals that follow an opening's win, and those of a sandbox. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import type { HarderGoal, LivePuzzle, OpeningGoal } from '../schema/puzzle';
+import type { HarderGoal, LivePuzzle, OpeningGoal, Puzzle } from '../schema/puzzle';
 import type { LiveSystem } from '../schema/sandbox';
+import { stripTerms } from '../term-markup';
 import { getStartUs } from './fault-spans';
 import { parseTry } from './live';
 import { formatWithoutSpan, parseLiveMove } from './live-moves';
+import type { LoadedPuzzle } from './solution';
 
 /**
  * Returns the key of a goal's play among the puzzles' in the progress. No puzzle has such an id, so no score counts it.
  * @param puzzleId That of the opening, which a sandbox `replays`.
  */
 export const getGoalKey = (puzzleId: string, { id }: HarderGoal): string => `${puzzleId}/${id}`;
+
+/** Returns the key of the learner's attack in the sandbox that `replays` a puzzle. No goal's id has a space. */
+export const getFreePlayKey = (puzzleId: string): string => `${puzzleId}/free play`;
+
+/** Lists a puzzle's harder goals. An opening may have one. */
+export const listHarderGoals = (puzzle: Puzzle): readonly OpeningGoal[] =>
+  puzzle.kind === 'live' && puzzle.harderGoal ? [puzzle.harderGoal] : [];
+
+/** Returns the text that goes with a shared link to a goal. */
+export const formatGoalDare = ({ text }: HarderGoal): string => `“${stripTerms(text)}” Can you do it?`;
 
 export type GoalPuzzle = LivePuzzle &
   Pick<OpeningGoal, 'start'> &
@@ -37,6 +49,13 @@ export function toGoalPuzzle(puzzle: LivePuzzle, goal: OpeningGoal): GoalPuzzle 
     faultWindow: { fromUs: getStartUs(scenario), toUs: timeline?.untilUs ?? scenario.stop.atUs },
     hasFixedFaults: true,
   };
+}
+
+/** Like `toGoalPuzzle`, with the goal's solution. It drops the opening's title, which names the first goal. */
+export function toLoadedGoal(loaded: LoadedPuzzle<LivePuzzle>, goal: OpeningGoal) {
+  const solution = { ...loaded.solution, moves: goal.solution };
+  const puzzle = { ...toGoalPuzzle(loaded.puzzle, goal), title: 'Harder goal' };
+  return { ...loaded, puzzle, solution };
 }
 
 /** Whether moves, which may come from outside, are valid and have exactly the goal's faults, at any times. */

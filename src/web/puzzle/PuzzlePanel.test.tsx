@@ -323,8 +323,15 @@ describe('the timeline', () => {
     press('Partition', 'Cut S2–S3');
     const best = saved.moves;
     press('Repair the partition');
-    expect(readHeadline()).toBe('S2 leads term 4.');
+    expect(readHeadline()).toBe('Won, then repaired: S2 leads term 4.');
     expect(saved.best).toEqual(best);
+  });
+
+  test('calls any other try after a win a miss, also if its fault ends', async () => {
+    const pizza = await loadCoursePuzzle('central-time', 'bake-it-anyway');
+    open(pizza, { moves: ['crash bank from 24ms to 138ms'], best: pizza.solution.moves });
+    expect(readHeadline()).toMatch(/^Not yet/);
+    expect(page.get('[data-part=rules]').hidden).toBe(false);
   });
 
   test('begins a new fault where the learner has left the playhead', () => {
@@ -469,6 +476,15 @@ describe('a Defend', () => {
     press('Once');
     expect(readAll('test')[0]).toMatch(/100\s%/);
     expect([readAll('test')[1], ...readAll('trial')].join()).not.toMatch(/100\s%/);
+  });
+
+  test('keeps the numbers of a test on its button while another test is on the stage', async () => {
+    const loaded = await loadCoursePuzzle('cascading', 'recover-without-help');
+    open(loaded, { moves: loaded.solution.moves });
+    const texts = readAll('test');
+    expect(texts[0]).toMatch(/Failed after 6\ss: 0\s% \(max 2\s%\), met/);
+    click(page.get('[data-part=test]'));
+    expect(readAll('test')).toEqual(texts);
   });
 
   test('draws the limit that a defence has missed', () => {

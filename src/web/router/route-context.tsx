@@ -52,7 +52,7 @@ export function useSearch(): string {
 
 /** Changes the query of the current history entry, without moving the focus or scrolling, and notifies `useSearch`. */
 export function replaceSearch(search: string): void {
-  history.replaceState(history.state, '', location.pathname + search);
+  history.replaceState(history.state, '', location.pathname + search + location.hash);
   dispatchEvent(new Event('faultline:replacestate'));
 }
 

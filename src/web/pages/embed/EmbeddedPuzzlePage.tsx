@@ -14,7 +14,7 @@ import { Notice } from '#/web/ui';
 import styles from './Embed.module.css';
 
 function EmbeddedPuzzle({ loaded }: { loaded: LoadedPuzzle }) {
-  const { presentation, ...tools } = usePuzzleTools(loaded, true);
+  const { presentation, ...tools } = usePuzzleTools(loaded, { isEmbedded: true });
   return (
     <>
       <UnsavedPuzzle loaded={loaded} {...tools} renderTitle={(title) => <PageTitle>{title}</PageTitle>} />

@@ -1,19 +1,33 @@
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
+import { getFreePlayKey, getGoalKey, listHarderGoals } from '#/course/puzzles/harder-goal';
 import { restartLesson } from '#/web/progress/progress';
 import { getProgressStore } from '#/web/progress/use-progress';
+import { replaceSearch } from '#/web/router';
 import { Button, Dialog, ResetIcon } from '#/web/ui';
-import { useLesson } from './LessonContext';
+import { type PreparedLesson, useLesson } from './LessonContext';
+
+/** Lists the keys under which the plays of a lesson's puzzles, harder goals and sandbox are saved. */
+function listPlayKeys({ puzzles, sandbox: { sandbox } }: PreparedLesson): string[] {
+  return [
+    ...puzzles.map(({ puzzle }) => puzzle.id),
+    ...puzzles.flatMap(({ puzzle }) => listHarderGoals(puzzle).map((goal) => getGoalKey(puzzle.id, goal))),
+    getFreePlayKey(sandbox.replays),
+    ...sandbox.goals.map((goal) => getGoalKey(sandbox.replays, goal)),
+  ];
+}
 
 /** A button that clears one lesson's progress, after asking. */
 export function RestartLesson({ slug }: { slug: string }) {
   const [isConfirming, setIsConfirming] = useState(false);
-  const puzzleIds = useLesson().puzzles.map(({ puzzle }) => puzzle.id);
+  const lesson = useLesson();
 
   function restart(): void {
     // Closing the dialog returns the focus to the button, so it must close before the heading takes the focus.
     flushSync(() => setIsConfirming(false));
-    getProgressStore().restartPuzzles(puzzleIds);
+    // The query names the harder goals that are open.
+    replaceSearch('');
+    getProgressStore().restartPuzzles(listPlayKeys(lesson));
     getProgressStore().update(slug, restartLesson);
     document.querySelector<HTMLElement>('main h1')?.focus();
   }
@@ -37,9 +51,9 @@ export function RestartLesson({ slug }: { slug: string }) {
         }
       >
         <p>
-          This clears your answers in this lesson, and puts its puzzles back at their start. Your wins and
-          marks stay. Your first quiz answers stay on record, and your review schedule and the other lessons
-          don’t change.
+          This clears your answers in this lesson, and puts its puzzles and its sandbox back at their start.
+          Your wins and marks stay. Your first quiz answers stay on record, and your review schedule and the
+          other lessons don’t change.
         </p>
       </Dialog>
     </div>

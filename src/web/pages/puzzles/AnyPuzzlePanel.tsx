@@ -2,15 +2,18 @@ import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import { LazyBriefPanel } from '#/web/cards/LazyBriefPanel';
 import { PuzzlePanel } from '#/web/puzzle';
 import type { PuzzlePanelProps } from '#/web/puzzle/puzzle-panel-props';
+import { formatGoalQuery } from './use-goal-selection';
 import { useSiteUrl } from './use-site-url';
 
 type Props = Omit<PuzzlePanelProps, 'loaded' | 'getShareUrl'> & { loaded: LoadedPuzzle };
 
 /** The panel for a puzzle of any kind, including a brief. It stores nothing. */
 export function AnyPuzzlePanel({ loaded, ...props }: Props) {
-  const { id } = loaded.puzzle;
+  const { id, kind } = loaded.puzzle;
   const getUrl = useSiteUrl();
-  const panelProps = { ...props, getShareUrl: () => getUrl(`/play/${id}/`) };
+  // Without the filter, a level would open in the game, which has no harder goals.
+  const getShareUrl = (goalId?: string) => getUrl(`/play/${id}/${formatGoalQuery(goalId, { kind })}`);
+  const panelProps = { ...props, getShareUrl };
   return loaded.module ? (
     <PuzzlePanel key={id} {...panelProps} loaded={loaded} />
   ) : (

@@ -3,8 +3,9 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { describeSolution } from '#/course/puzzles/describe-solution';
+import { listHarderGoals, toLoadedGoal } from '#/course/puzzles/harder-goal';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
-import type { Puzzle } from '#/course/schema/puzzle';
+import type { LivePuzzle, Puzzle } from '#/course/schema/puzzle';
 import { stripTerms } from '#/course/term-markup';
 import { attachUnits, Button, CloseIcon, IconButton, ToastProvider } from '#/web/ui';
 import styles from './Presentation.module.css';
@@ -18,6 +19,9 @@ const VOTE_QUESTIONS: Readonly<Record<Puzzle['kind'], string>> = {
   brief: 'Which cards would you use, and in which order?',
 };
 
+/** A harder goal brings its own faults. */
+const HARDER_GOAL_QUESTION = 'What would you drag to reach the goal, and where to?';
+
 const KEY_DIRECTIONS: Readonly<Record<string, number>> = {
   PageDown: 1,
   ArrowRight: 1,
@@ -27,9 +31,12 @@ const KEY_DIRECTIONS: Readonly<Record<string, number>> = {
   ArrowUp: -1,
 };
 
-function listSteps(loaded: LoadedPuzzle) {
-  const { kind, title, situation = '', concept } = loaded.puzzle;
-  const { answer, reason } = describeSolution(loaded);
+function listSteps(loaded: LoadedPuzzle, goalId: string | undefined) {
+  const goal = listHarderGoals(loaded.puzzle).find(({ id }) => id === goalId);
+  const shown = goal ? toLoadedGoal(loaded as LoadedPuzzle<LivePuzzle>, goal) : loaded;
+  const { kind, title, situation = '', concept } = shown.puzzle;
+  const { answer, reason } = describeSolution(shown);
+  const question = goal ? HARDER_GOAL_QUESTION : VOTE_QUESTIONS[kind];
   return [
     {
       name: 'Goal',
@@ -37,7 +44,7 @@ function listSteps(loaded: LoadedPuzzle) {
       text: stripTerms(situation),
       showsSolution: false,
     },
-    { name: 'Vote', heading: 'Your vote', text: VOTE_QUESTIONS[kind], showsSolution: false },
+    { name: 'Vote', heading: 'Your vote', text: question, showsSolution: false },
     // The other kinds name their moves in the frame.
     { name: 'Solution', heading: 'The solution', text: kind === 'live' ? answer : '', showsSolution: true },
     { name: 'Explanation', heading: concept, text: reason, showsSolution: true },
@@ -92,9 +99,17 @@ function useClicker(step: (direction: number) => void): void {
   }, []);
 }
 
-export function Presentation({ loaded, onClose }: { loaded: LoadedPuzzle; onClose: () => void }) {
+interface PresentationProps {
+  loaded: LoadedPuzzle;
+  /** Begins with this harder goal. */
+  initialGoalId?: string | undefined;
+  onClose: () => void;
+}
+
+export function Presentation({ loaded, initialGoalId, onClose }: PresentationProps) {
   const { dialogRef, screenRef } = useFullScreenDialog(onClose);
-  const steps = useMemo(() => listSteps(loaded), [loaded]);
+  const [goalId, setGoalId] = useState(initialGoalId);
+  const steps = useMemo(() => listSteps(loaded, goalId), [loaded, goalId]);
   const [index, setIndex] = useState(0);
   const { heading, text, showsSolution } = steps[index] as (typeof steps)[number];
   useClicker((direction) => {
@@ -102,6 +117,13 @@ export function Presentation({ loaded, onClose }: { loaded: LoadedPuzzle; onClos
     // The focused control may be about to go.
     screenRef.current?.focus();
   });
+
+  /** Returns to the first step, or the new goal would open with its solution. */
+  function selectGoal(id: string | undefined): void {
+    setGoalId(id);
+    setIndex(0);
+  }
+
   return createPortal(
     <dialog
       ref={dialogRef}
@@ -119,6 +141,7 @@ export function Presentation({ loaded, onClose }: { loaded: LoadedPuzzle; onClos
             <UnsavedPuzzle
               key={String(showsSolution)}
               loaded={loaded}
+              goalSelection={{ goalId, select: selectGoal }}
               isInArticle
               startsWithSolution={showsSolution}
             />

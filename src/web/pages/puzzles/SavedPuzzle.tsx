@@ -1,4 +1,5 @@
 import type { ComponentProps } from 'react';
+import { listHarderGoals } from '#/course/puzzles/harder-goal';
 import { isSolvedBy, isUnaided, type SavedPlay } from '#/course/puzzles/solution';
 import type { PlayGrader } from '#/web/progress/puzzle-progress';
 import { getProgressStore, usePuzzleProgress } from '#/web/progress/use-progress';
@@ -13,8 +14,8 @@ export function SavedPuzzle(props: Props) {
   const { loaded } = props;
   const { puzzle } = loaded;
   const { id } = puzzle;
-  const goalPlays = useGoalPlays(id, puzzle.kind === 'live' && puzzle.harderGoal ? [puzzle.harderGoal] : []);
-  const { presentation, ...tools } = usePuzzleTools(loaded);
+  const goalPlays = useGoalPlays(id, listHarderGoals(puzzle));
+  const { presentation, ...tools } = usePuzzleTools(loaded, props);
   const saved = usePuzzleProgress(id);
   const grader: PlayGrader = {
     isWin: (moves) => isSolvedBy(loaded, moves),

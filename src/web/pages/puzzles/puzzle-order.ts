@@ -78,10 +78,10 @@ export function findPuzzle(
   return matches.length === 1 ? matches[0] : findCurrent(matches, start);
 }
 
-/** A filter's parameters, and those that social sites and newsletters add to healthy links. */
-const KNOWN_PARAMETER = /^(kind|topic|utm_.+|mc_.+|.+clid|igsh.*|ref|ref_src|source|trk)$/;
+/** A filter's parameters, a harder goal's, and those that social sites and newsletters add to healthy links. */
+const KNOWN_PARAMETER = /^(kind|topic|goal|utm_.+|mc_.+|.+clid|igsh.*|ref|ref_src|source|trk)$/;
 
-/** A puzzle's address has no fragment, and no query but a filter. */
+/** A puzzle's address has no fragment, and no query but a filter and a harder goal. */
 export const hasUnreadableSuffix = (search: string, hash: string): boolean =>
   hash !== '' || [...new URLSearchParams(search).keys()].some((key) => !KNOWN_PARAMETER.test(key));
 

@@ -2,18 +2,26 @@
 
 import { type ReactNode, useState } from 'react';
 import { getLabScenario } from '#/course/lab/puzzle-scenario';
+import { listHarderGoals } from '#/course/puzzles/harder-goal';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { RunSetup } from '#/engine/runs/record-run';
 import { useCopyEmbedCode } from '#/web/puzzle/frame/use-copy-embed-code';
 import { useRouteContext } from '#/web/router';
 import { type MenuAction, useToast } from '#/web/ui';
+import { formatGoalQuery, useGoalSelection } from './use-goal-selection';
 import { useSiteUrl } from './use-site-url';
 
-/**
- * @param isEmbedded Opens other pages in a new tab, instead of inside another site's frame.
- * @returns Three of the panel's props, and `presentation`, which the caller must render.
- */
-export function usePuzzleTools(loaded: LoadedPuzzle, isEmbedded = false) {
+interface ToolOptions {
+  /** Opens other pages in a new tab, instead of inside another site's frame. */
+  readonly isEmbedded?: boolean;
+  /** Such a frame has no harder goal, whatever the address says. */
+  readonly hasSlimTimeline?: boolean | undefined;
+}
+
+/** @returns Four of the panel's props, and `presentation`, which the caller must render. */
+export function usePuzzleTools(loaded: LoadedPuzzle, { isEmbedded, hasSlimTimeline }: ToolOptions) {
+  const goalSelection = useGoalSelection(hasSlimTimeline ? [] : listHarderGoals(loaded.puzzle));
+  const { goalId } = goalSelection;
   const { navigate } = useRouteContext();
   const getUrl = useSiteUrl();
   const toast = useToast();
@@ -36,18 +44,27 @@ export function usePuzzleTools(loaded: LoadedPuzzle, isEmbedded = false) {
 
   async function present(): Promise<void> {
     const { Presentation } = await import('./Presentation');
-    setPresentation(<Presentation loaded={loaded} onClose={() => setPresentation(null)} />);
+    setPresentation(
+      <Presentation loaded={loaded} initialGoalId={goalId} onClose={() => setPresentation(null)} />,
+    );
   }
 
+  const embedPath = `/embed/puzzle/${formatGoalQuery(goalId)}#${loaded.puzzle.id}`;
   const menuItems: MenuAction[] = [
     {
       id: 'embed',
       label: 'Copy embed code',
-      onSelect: () => void copyEmbedCode(getUrl(`/embed/puzzle/#${loaded.puzzle.id}`), loaded.puzzle.title),
+      onSelect: () => void copyEmbedCode(getUrl(embedPath), loaded.puzzle.title),
     },
     { id: 'present', label: 'Present', onSelect: () => void present() },
   ];
   const { sandboxPath } = loaded;
   const onOpenSandbox = sandboxPath === undefined ? undefined : () => open(sandboxPath);
-  return { menuItems, onOpenSandbox, onOpenInLab: (setup: RunSetup) => void openInLab(setup), presentation };
+  return {
+    goalSelection,
+    menuItems,
+    onOpenSandbox,
+    onOpenInLab: (setup: RunSetup) => void openInLab(setup),
+    presentation,
+  };
 }

@@ -2,10 +2,11 @@
 
 import { useCallback, useEffect, useLayoutEffect, useMemo } from 'react';
 import { describeTry } from '#/course/puzzles/describe-try';
-import { isWithinBudget, toGoalPuzzle } from '#/course/puzzles/harder-goal';
+import { isRepairOf } from '#/course/puzzles/fault-spans';
+import { formatGoalDare, isWithinBudget, listHarderGoals, toLoadedGoal } from '#/course/puzzles/harder-goal';
 import type { Judge } from '#/course/puzzles/judge';
-import { getLiveResult } from '#/course/puzzles/live';
-import { getLiveMoveId, isLasting } from '#/course/puzzles/live-moves';
+import { getLiveResult, readTry } from '#/course/puzzles/live';
+import { getLiveMoveId } from '#/course/puzzles/live-moves';
 import { cacheGrade, isSolvedBy } from '#/course/puzzles/solution';
 import type { LivePuzzle, OpeningGoal } from '#/course/schema/puzzle';
 import { VisuallyHidden } from '#/web/ui';
@@ -54,10 +55,9 @@ function describeResult(
   const line = { headline: outcome.text, isAway: !playback.hasEnded, text: reason, keyMoment };
   if (!isWon) {
     // A learner who has won, and then watches the recovery, hasn't failed.
-    const isRepairedWin =
-      saved.best && !harderGoal && edits.moves.some((move) => isLasting(move) && move.span?.toUs);
-    return isRepairedWin
-      ? { ...line, verdict: '', action: next }
+    const win = readTry(loaded.puzzle, loaded.module, saved.best ?? []).moves;
+    return !harderGoal && isRepairOf(loaded.puzzle, edits.moves, win)
+      ? { ...line, verdict: 'Won, then repaired:', action: next }
       : { ...line, verdict: 'Not yet', tone: 'failure' };
   }
   // A presentation gives the reason in its next step.
@@ -128,6 +128,7 @@ function GoalPanel(props: GoalPanelProps) {
       onHint={shownResult?.isWon ? undefined : hint.show}
       onShowSolution={showSolution}
       onOpenInLab={onOpenInLab && (() => onOpenInLab(setup))}
+      dare={harderGoal && formatGoalDare(harderGoal)}
       menuItems={[
         ...(harderGoal || saved.best || saved.hasGivenUp ? navigation.menuItems : []),
         ...listLiveMenuItems(run),
@@ -139,14 +140,15 @@ function GoalPanel(props: GoalPanelProps) {
 
 function HarderGoalPanel({ loaded, saved, ...props }: GoalPanelProps & { harderGoal: OpeningGoal }) {
   const { harderGoal } = props;
-  const puzzle = useMemo(() => toGoalPuzzle(loaded.puzzle, harderGoal), [loaded.puzzle, harderGoal]);
+  const loadedGoal = useMemo(() => toLoadedGoal(loaded, harderGoal), [loaded, harderGoal]);
+  const { puzzle } = loadedGoal;
   const isPlayed = saved.moves.length > 0 && isWithinBudget(puzzle, loaded.module, saved.moves);
   return (
     <GoalPanel
       {...props}
-      loaded={{ ...loaded, puzzle, solution: { ...loaded.solution, moves: puzzle.solution } }}
+      loaded={loadedGoal}
       saved={isPlayed ? saved : { ...saved, moves: puzzle.start }}
-      startsWithSolution={false}
+      getShareUrl={() => props.getShareUrl(harderGoal.id)}
       onPendingChange={undefined}
       // The Lab knows only the opening's scenario.
       onOpenInLab={harderGoal.system?.scenario ? undefined : props.onOpenInLab}
@@ -155,10 +157,9 @@ function HarderGoalPanel({ loaded, saved, ...props }: GoalPanelProps & { harderG
 }
 
 export function LivePanel(props: PuzzlePanelProps<LivePuzzle>) {
-  const { harderGoal } = props.loaded.puzzle;
   // Aiming needs the lanes.
-  const goals = harderGoal && !props.hasSlimTimeline ? [harderGoal] : [];
-  const { ref, goal, play, save, navigation } = useHarderGoals(goals, props.goalPlays, 'First goal');
+  const goals = props.hasSlimTimeline ? [] : listHarderGoals(props.loaded.puzzle);
+  const { ref, goal, play, save, navigation } = useHarderGoals(goals, props, 'First goal');
   return (
     <div ref={ref}>
       {goal ? (

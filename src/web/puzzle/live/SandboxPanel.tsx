@@ -1,6 +1,7 @@
 /** A lesson's sandbox: the learner attacks the system with its fixes installed. Nothing is graded. */
 
 import { useCallback, useEffect, useMemo, useState } from 'react';
+import { formatGoalDare } from '#/course/puzzles/harder-goal';
 import type { Judge } from '#/course/puzzles/judge';
 import { addMoves, getLiveMoveId, type LiveMove, removeMoves } from '#/course/puzzles/live-moves';
 import { getSandboxResult, type LoadedSandbox, SANDBOX_VERDICTS, withstands } from '#/course/puzzles/sandbox';
@@ -10,7 +11,7 @@ import type { FixSwitch } from '#/course/schema/sandbox';
 import { cx, Switch } from '#/web/ui';
 import styles from '../controls/Controls.module.css';
 import { PuzzleFrame, type ResultLine } from '../frame/PuzzleFrame';
-import type { GoalPlays } from '../puzzle-panel-props';
+import type { PuzzlePanelProps } from '../puzzle-panel-props';
 import { LiveTimeline } from './LiveTimeline';
 import {
   describeActivity,
@@ -31,12 +32,13 @@ const TONES = {
   violated: 'broken',
 } as const;
 
-interface SandboxPanelProps {
+interface SandboxPanelProps extends Pick<PuzzlePanelProps, 'goalPlays' | 'goalSelection' | 'getShareUrl'> {
   loaded: LoadedSandbox;
   /** The moves with which the learner has won the puzzle that the sandbox replays, or null. A new win starts it again, unless it has been changed. */
   winningMoves: readonly string[] | null;
-  goalPlays?: GoalPlays;
-  getShareUrl: () => string;
+  /** The learner's own attack from an earlier visit. Unless it has no moves, it takes the first attack's place. */
+  initialFreePlay?: SavedPlay;
+  onFreePlayChange?: (play: SavedPlay) => void;
 }
 
 function Switches({ run: { system, edits, actions } }: { run: LiveRun }) {
@@ -120,7 +122,7 @@ function describeResult(run: LiveRun, { loaded, goal, intro }: PlayPanelProps): 
 }
 
 function PlayPanel(props: PlayPanelProps) {
-  const { goal, saved, onChange, intro, navigation, getShareUrl } = props;
+  const { goal, saved, onChange, intro, navigation } = props;
   const { sandbox, module } = props.loaded;
   const getResult = useCallback(
     (judge: Judge) => {
@@ -153,7 +155,7 @@ function PlayPanel(props: PlayPanelProps) {
   } as const;
   return (
     <PuzzleFrame
-      panel={{ loaded: { puzzle }, saved, isInArticle: true, getShareUrl }}
+      panel={{ loaded: { puzzle }, saved, isInArticle: true, getShareUrl: () => props.getShareUrl(goal?.id) }}
       goalLabel={goal ? 'Harder goal' : 'Sandbox'}
       stage={<LiveStage run={run} />}
       timeline={<LiveTimeline run={run} isAboutTiming={shownResult?.source?.isAboutTiming} />}
@@ -168,6 +170,7 @@ function PlayPanel(props: PlayPanelProps) {
       offer={(!goal || saved.best || shownResult?.isWon) && navigation.offer}
       onHint={goal && (() => setHintedMoves(edits.moves))}
       onShowSolution={goal && (() => edits.send({ type: 'show solution', moves: goal.solution }))}
+      dare={goal && formatGoalDare(goal)}
       menuItems={[...navigation.menuItems, ...listLiveMenuItems(run)]}
       onKeyDown={(event) => handleLiveKey(event, run)}
     />
@@ -175,14 +178,16 @@ function PlayPanel(props: PlayPanelProps) {
 }
 
 export function SandboxPanel(props: SandboxPanelProps) {
-  const { loaded, winningMoves } = props;
+  const { loaded, winningMoves, initialFreePlay, onFreePlayChange } = props;
   const attack = useMemo(() => chooseAttack(loaded, winningMoves), [loaded, winningMoves]);
-  const [freePlay, setFreePlay] = useState<SavedPlay | null>(null);
-  const { ref, goal, play, save, navigation } = useHarderGoals(
-    loaded.sandbox.goals,
-    props.goalPlays,
-    'Play freely',
-  );
+  const [freePlay, setFreePlay] = useState(initialFreePlay?.moves.length ? initialFreePlay : null);
+  const { ref, goal, play, save, navigation } = useHarderGoals(loaded.sandbox.goals, props, 'Play freely');
+
+  function changeFreePlay(changed: SavedPlay): void {
+    setFreePlay(changed);
+    onFreePlayChange?.(changed);
+  }
+
   return (
     <div ref={ref}>
       {goal ? (
@@ -198,7 +203,7 @@ export function SandboxPanel(props: SandboxPanelProps) {
         <PlayPanel
           {...props}
           saved={freePlay ?? { moves: attack.moveIds, hints: 0, best: null }}
-          onChange={setFreePlay}
+          onChange={changeFreePlay}
           intro={freePlay ? undefined : attack.intro}
           navigation={navigation}
         />

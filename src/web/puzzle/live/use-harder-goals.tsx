@@ -5,7 +5,7 @@ import type { SavedPlay } from '#/course/puzzles/solution';
 import type { HarderGoal } from '#/course/schema/puzzle';
 import type { MenuAction } from '#/web/ui';
 import { OfferButton } from '../frame/PuzzleFrame';
-import type { GoalPlays } from '../puzzle-panel-props';
+import type { PuzzlePanelProps } from '../puzzle-panel-props';
 
 const EMPTY_PLAY: SavedPlay = { moves: [], hints: 0, best: null };
 
@@ -16,30 +16,38 @@ export interface GoalNavigation {
 }
 
 /**
- * @param store Without it, the plays last as long as the panel.
+ * @param page Without its `goalPlays` or `goalSelection`, those last as long as the panel.
  * @param backLabel Names the way out of these goals.
  * @returns `goal` is undefined until one is chosen. Put `ref` around the frame, which each goal mounts anew.
  */
 export function useHarderGoals<Goal extends HarderGoal>(
   goals: readonly Goal[],
-  store: GoalPlays | undefined,
+  { goalPlays: store, goalSelection }: Pick<PuzzlePanelProps, 'goalPlays' | 'goalSelection'>,
   backLabel: string,
 ) {
-  const [selection, setSelection] = useState<{ readonly index: number } | null>(null);
+  const [ownGoalId, selectOwn] = useState<string>();
+  const { goalId, select } = goalSelection ?? { goalId: ownGoalId, select: selectOwn };
+  const index = goals.findIndex(({ id }) => id === goalId);
+  const goal = goals[index];
+  /** False if the page has changed the goal, which mustn't move the focus. */
+  const hasChosen = useRef(false);
   const [ownPlays, setOwnPlays] = useState<Readonly<Record<number, SavedPlay>>>({});
   const ref = useRef<HTMLDivElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each goal mounts a new frame.
   useEffect(() => {
     // The button that was pressed is gone, and a screen reader should read the new goal.
-    if (selection)
+    if (hasChosen.current)
       ref.current?.querySelector<HTMLElement>('[data-part=goal]')?.focus({ preventScroll: true });
-  }, [selection]);
+    hasChosen.current = false;
+  }, [index]);
 
-  const index = selection?.index ?? -1;
-  const goal = goals[index];
   const toItem = (label: string, target: number) => ({
     id: label,
     label,
-    onSelect: () => setSelection({ index: target }),
+    onSelect(): void {
+      hasChosen.current = true;
+      select(goals[target]?.id);
+    },
   });
   const items = [
     ...(index + 1 < goals.length ? [toItem(goal ? 'Next goal' : 'Harder goal', index + 1)] : []),

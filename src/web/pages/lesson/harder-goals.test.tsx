@@ -1,0 +1,128 @@
+// @vitest-environment happy-dom
+/** Tests what a lesson's page keeps, shares and restarts of its harder goals and its sandbox. */
+
+import { act, type ReactNode } from 'react';
+import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { neitherLesson } from '#/course/neither-lesson.fixture';
+import { describeSolution } from '#/course/puzzles/describe-solution';
+import { getGoalKey, toLoadedGoal } from '#/course/puzzles/harder-goal';
+import type { LoadedPuzzle } from '#/course/puzzles/solution';
+import type { HarderGoal, LivePuzzle, OpeningGoal } from '#/course/schema/puzzle';
+import { SavedPuzzle } from '#/web/pages/puzzles/SavedPuzzle';
+import { saveUngradedPlay } from '#/web/pages/puzzles/use-goal-plays';
+import { getProgressStore } from '#/web/progress/use-progress';
+import { stubBrowser } from '#/web/ui/browser.fixture';
+import { clickButtons, type Rendered, readParts, render } from '#/web/ui/render.fixture';
+import { Sandbox } from './article/Sandbox';
+import { LessonProvider } from './LessonContext';
+import { prepareLesson } from './prepare-lesson';
+import { RestartLesson } from './RestartLesson';
+
+const lesson = await prepareLesson(neitherLesson);
+const opening = lesson.puzzles[0] as LoadedPuzzle<LivePuzzle>;
+const openingGoal = opening.puzzle.harderGoal as OpeningGoal;
+const sandboxGoal = lesson.sandbox.sandbox.goals[0] as HarderGoal;
+const openingFrame = <SavedPuzzle loaded={opening} isInArticle />;
+
+let page: Rendered | undefined;
+
+/** Leaves the page, and loads it again at `url`, or else at its present address. */
+async function visit(content: ReactNode, url?: string): Promise<void> {
+  page?.unmount();
+  if (url) history.replaceState(null, '', url);
+  page = render(
+    <LessonProvider lesson={lesson} slug="neither">
+      {content}
+      <RestartLesson slug="neither" />
+    </LessonProvider>,
+  );
+  await expect.poll(() => readParts('rules')).toHaveLength(1);
+}
+
+/** Returns what a menu item copies. */
+async function copy(item: string): Promise<string> {
+  const writeText = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
+  await act(async () => clickButtons('More'));
+  await act(async () => clickButtons(item));
+  return writeText.mock.lastCall?.[0] ?? '';
+}
+
+const save = (key: string, moves: readonly string[]) =>
+  saveUngradedPlay(key, { moves, hints: 0, best: moves });
+const readRules = () => readParts('rules').at(-1);
+const readVerdict = () => readParts('headline').join();
+
+beforeEach(() => {
+  stubBrowser();
+  getProgressStore().reset();
+  history.replaceState(null, '', '/');
+  save(opening.puzzle.id, opening.solution.moves);
+});
+
+describe.each([
+  ['an opening', openingFrame, openingGoal, /You win/],
+  ['a sandbox', <Sandbox key="sandbox" />, sandboxGoal, /Goal reached/],
+])('the harder goal of %s', (_, frame, goal, win) => {
+  test('is still open after a reload', async () => {
+    await visit(frame);
+    clickButtons('Harder goal');
+    await visit(frame);
+    expect(readRules()).toContain(goal.text);
+  });
+
+  test('is what Share names and links to', async () => {
+    await visit(frame);
+    expect(await copy('Share')).not.toContain(goal.id);
+    clickButtons('Harder goal');
+    const message = await copy('Share');
+    expect(message).toContain(goal.text);
+    getProgressStore().reset();
+    await visit(frame, message.split(' ').at(-1));
+    expect(readRules()).toContain(goal.text);
+  });
+
+  test('starts again with its lesson', async () => {
+    save(getGoalKey(opening.puzzle.id, goal), goal.solution);
+    await visit(frame, `?goal=${goal.id}`);
+    expect(readVerdict()).toMatch(win);
+    clickButtons('Start this lesson again', 'Start again');
+    expect(readRules()).not.toContain(goal.text);
+    await visit(frame, `?goal=${goal.id}`);
+    expect(readRules()).toContain(goal.text);
+    expect(readVerdict()).not.toMatch(win);
+  });
+});
+
+test('choosing a sandbox’s goal keeps the opening’s goal and the fragment in the address', async () => {
+  await visit(<Sandbox />, `?goal=${openingGoal.id}#quiz`);
+  clickButtons('Harder goal');
+  expect(location.search + location.hash).toBe(`?goal=${openingGoal.id}&goal=${sandboxGoal.id}#quiz`);
+});
+
+test('an embed and a presentation have the goal that is on the screen', async () => {
+  await visit(openingFrame, `?goal=${openingGoal.id}`);
+  expect(await copy('Copy embed code')).toContain(`/?goal=${openingGoal.id}#${opening.puzzle.id}"`);
+  // Unlike a browser, happy-dom reports the closing at once, before StrictMode has opened the dialog again.
+  vi.spyOn(HTMLDialogElement.prototype, 'close').mockReturnValue();
+  clickButtons('More', 'Present');
+  await expect
+    .poll(() => readParts('rules'))
+    .toEqual(Array(2).fill(expect.stringContaining(openingGoal.text)));
+  clickButtons('Next', 'Next');
+  expect(readVerdict()).toContain('A solution');
+  const { answer } = describeSolution(toLoadedGoal(opening, openingGoal));
+  expect(readParts('step-caption').join().replaceAll('\u00a0', ' ')).toContain(answer);
+});
+
+test('a sandbox keeps the learner’s attack, until the lesson starts again', async () => {
+  await visit(<Sandbox />);
+  const firstAttack = readParts('fault-bar');
+  clickButtons('Reset', 'Crash', 'Crash payment');
+  const attack = readParts('fault-bar');
+  expect(attack).not.toEqual(firstAttack);
+  await visit(<Sandbox />);
+  expect(readParts('fault-bar')).toEqual(attack);
+  clickButtons('Start this lesson again', 'Start again');
+  await visit(<Sandbox />);
+  expect(readParts('fault-bar')).toEqual(firstAttack);
+});
