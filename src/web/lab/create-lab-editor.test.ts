@@ -12,7 +12,7 @@ const countCuts = ({ links }: View) => links.filter(({ cut }) => cut).length;
 const getStatus = ({ nodes }: View) => nodes[1]?.status;
 const listSpans = ({ bars }: TestLab) =>
   bars.map(({ span }) => [span.fromUs / ms, span.toUs && span.toUs / ms]);
-/** The card has been charged, and the receipt flies from 60 to 110 atMs. */
+/** The card has been charged, and the receipt flies from 60 to 110 ms. */
 const openCall = async () => (await openLab(sampleScenario)).seek(70 * ms);
 
 it.each<[string, string, RegExp, (view: View) => unknown, unknown]>([
@@ -108,7 +108,7 @@ describe('a scenario’s own fault', () => {
   });
 
   it.each([30, 40])(
-    'is repaired at %d atMs together with the learner’s cut on the same crack',
+    'is repaired at %d ms together with the learner’s cut on the same crack',
     async (atMs) => {
       const lab = (await openWith({ verb: 'cut', links: [reply] })).seek(30 * ms).pick('Also cut');
       expect(

@@ -80,7 +80,7 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
           </span>
         ))}
         {chart.line?.capacity && <span className={styles.capacity}>capacity</span>}
-        <span className={cx(styles.previous, previous.length === 0 && styles.unused)}>last player</span>
+        <span className={cx(styles.previous, previous.length === 0 && styles.unused)}>last run</span>
       </div>
       <ChartDrawing
         chart={chart}
