@@ -1,11 +1,9 @@
 // Puzzles in a lesson's article: the first screen, their boxes, their explanations, and finishing the lesson.
 
-import { readFileSync } from 'node:fs';
-import { listPlacedIds } from '../src/course/puzzles/placed-puzzles';
 import { button, getByPart, routeFrameScripts, waitForPage, waitForShell } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { puzzleSlider } from './support/frame';
-import { lessonSlugs } from './support/lesson-slugs';
+import { listArticlePuzzleIds, sampleLessonVariants } from './support/lesson-slugs';
 import { quizPanel } from './support/quiz';
 
 const PHONE = { width: 390, height: 664 };
@@ -13,8 +11,6 @@ const VIEWPORTS = [PHONE, { width: 1366, height: 650 }, { width: 1440, height: 9
 const PATH = 'learn/neither/';
 const OPENING = 'pay-in-silence';
 
-const listIds = (slug: string) =>
-  listPlacedIds(readFileSync(new URL(`../lessons/${slug}/lesson.mdx`, import.meta.url), 'utf8'));
 const box = (page: Page, id = OPENING) => page.locator(`#puzzle-${id}`);
 const frame = (page: Page, id = OPENING) => box(page, id).locator('[data-part=panel]');
 const explanation = (page: Page, id = OPENING) => page.locator(`#explanation-${id}`);
@@ -39,40 +35,39 @@ const scrollExplanationTo = (page: Page, share: number) =>
 
 test.use({ viewport: PHONE, contextOptions: { reducedMotion: 'reduce' } });
 
-for (const slug of lessonSlugs.filter((other) => listIds(other).length > 0))
-  for (const viewport of VIEWPORTS)
-    test(`${slug} at ${viewport.width} px: the opening’s stage and tools fit, and no puzzle moves the page`, async ({
-      page,
-    }) => {
-      await page.setViewportSize(viewport);
-      let releaseScripts = () => {};
-      const released = new Promise<void>((resolve) => {
-        releaseScripts = resolve;
-      });
-      await routeFrameScripts(page, `learn/${slug}/`, (route) => released.then(() => route.continue()));
-      await page.goto(`learn/${slug}/`);
-      await waitForShell(page);
-      await page.evaluate(() => document.fonts.ready);
-      const opening = getByPart(page, 'opening');
-      for (const part of [page.locator('h1'), page.locator('#the-first-puzzle'), opening.getByRole('img')])
-        await expect(part).toBeInViewport({ ratio: 1 });
-      const before = await measureBoxes(page);
-
-      releaseScripts();
-      const ids = listIds(slug);
-      // On a phone, the toolbar may be below the first screen.
-      const firstScreen =
-        viewport.width > PHONE.width ? frame(page, ids[0]) : opening.getByRole('group', { name: 'Faults' });
-      await firstScreen.waitFor();
-      await expect(firstScreen).toBeInViewport({ ratio: 1 });
-      await expect(frame(page, ids.at(-1))).toHaveCount(0);
-      for (const id of ids) {
-        await box(page, id).scrollIntoViewIfNeeded();
-        await frame(page, id).waitFor();
-      }
-      await expect(page.getByText('Loading the cards…')).toHaveCount(0);
-      expect(await measureBoxes(page)).toEqual(before);
+for (const [slug, viewport] of sampleLessonVariants(VIEWPORTS, 9))
+  test(`lesson ${slug}: its opening’s stage and tools fit, and no puzzle moves the page (${viewport.width} px)`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    let releaseScripts = () => {};
+    const released = new Promise<void>((resolve) => {
+      releaseScripts = resolve;
     });
+    await routeFrameScripts(page, `learn/${slug}/`, (route) => released.then(() => route.continue()));
+    await page.goto(`learn/${slug}/`);
+    await waitForShell(page);
+    await page.evaluate(() => document.fonts.ready);
+    const opening = getByPart(page, 'opening');
+    for (const part of [page.locator('h1'), page.locator('#the-first-puzzle'), opening.getByRole('img')])
+      await expect(part).toBeInViewport({ ratio: 1 });
+    const before = await measureBoxes(page);
+
+    releaseScripts();
+    const ids = listArticlePuzzleIds(slug);
+    // On a phone, the toolbar may be below the first screen.
+    const firstScreen =
+      viewport.width > PHONE.width ? frame(page, ids[0]) : opening.getByRole('group', { name: 'Faults' });
+    await firstScreen.waitFor();
+    await expect(firstScreen).toBeInViewport({ ratio: 1 });
+    await expect(frame(page, ids.at(-1))).toHaveCount(0);
+    for (const id of ids) {
+      await box(page, id).scrollIntoViewIfNeeded();
+      await frame(page, id).waitFor();
+    }
+    await expect(page.getByText('Loading the cards…')).toHaveCount(0);
+    expect(await measureBoxes(page)).toEqual(before);
+  });
 
 const reveals: Record<string, (page: Page) => Promise<unknown>> = {
   'a win': (page) => puzzleSlider(frame(page)).press('End'),
@@ -191,7 +186,7 @@ test('the recap leads to what is left, Show me counts, and a restart reopens the
   await open(page);
   const recap = getByPart(page, 'recap');
   await expect(recap.locator('..')).toHaveCSS('opacity', '0');
-  for (const id of listIds('neither')) {
+  for (const id of listArticlePuzzleIds('neither')) {
     await button(recap, /^Solve \d puzzles?$/).press('Enter');
     await expect(box(page, id)).toBeFocused();
     await button(frame(page, id), 'Show me').click();

@@ -2,12 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator, ViewportSize } from '@playwright/test';
+import { sample } from '../src/engine/sim/testing/sample.fixture';
 import { button, getByPart, openEmbed, openLesson } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
 import { pointerDriver } from './support/input-driver';
 import { openArticle, revealPuzzle, revealQuiz, revealSandbox } from './support/lesson-puzzles';
-import { lessonSlugs, listArticlePuzzleIds, sampleSlugs } from './support/lesson-slugs';
+import { lessonSlugs, listArticlePuzzleIds, sampleLessonVariants, sampleSlugs } from './support/lesson-slugs';
 import { getBox } from './support/stage';
 import { findClippedText, findOverlaps, findTruncatedLabels } from './support/text-layout';
 import { selectTheme, themes } from './support/themes';
@@ -137,41 +138,39 @@ async function expectReadableOpening(page: Page, slug: string): Promise<Locator>
   return frame;
 }
 
-for (const slug of lessonSlugs) {
-  for (const size of [LOW_PHONE, LAPTOP, { width: 844, height: 390 }]) {
-    test(`lesson ${slug}: its puzzles fit the window and are readable (${size.width} px)`, async ({
-      page,
-      axe,
-    }) => {
-      await page.setViewportSize(size);
-      let startHeight = 0;
-      await solveArticle(page, slug, async (frame, state) => {
-        const { height } = await getBox(getByPart(frame, 'stage-area'));
-        if (/at its start|after the first attack/.test(state)) startHeight = height;
-        // A dilemma ends with a table, in place of its stage and timeline. The lanes may also have replaced the stage.
-        if (
-          size.height > 500 &&
-          (await frame.locator('[data-part=timeline]:not([data-expanded])').count()) > 0
-        )
-          softExpect(Math.abs(height - startHeight), `resizing of the stage of ${state}`).toBeLessThan(2);
-        softExpect((await getBox(frame)).height, `height of ${state}`).toBeLessThanOrEqual(size.height);
-        softExpect(
-          await page.evaluate(() => document.documentElement.scrollWidth),
-          `page width of ${state}`,
-        ).toBeLessThanOrEqual(size.width);
-        await expectReadableText(frame, state);
-      });
-      softExpect(await page.evaluate(findSmallText), 'text smaller than 13 px').toEqual([]);
-      if (size !== LAPTOP) return;
-      await revealQuiz(page);
-      // The dark theme only changes colours, which all lessons share.
-      for (const theme of themes.filter((name) => name !== 'Dark' || sampleSlugs.includes(slug))) {
-        await selectTheme(page, theme);
-        await axe(`${slug}, after its puzzles, ${theme}`);
-      }
+// Every run wins every puzzle in its article, at one size at least.
+for (const [slug, size] of sampleLessonVariants([LOW_PHONE, LAPTOP, { width: 844, height: 390 }], 3)) {
+  test(`lesson ${slug}: its puzzles fit the window and are readable (${size.width} px)`, async ({
+    page,
+    axe,
+  }) => {
+    await page.setViewportSize(size);
+    let startHeight = 0;
+    await solveArticle(page, slug, async (frame, state) => {
+      const { height } = await getBox(getByPart(frame, 'stage-area'));
+      if (/at its start|after the first attack/.test(state)) startHeight = height;
+      // A dilemma ends with a table, in place of its stage and timeline. The lanes may also have replaced the stage.
+      if (size.height > 500 && (await frame.locator('[data-part=timeline]:not([data-expanded])').count()) > 0)
+        softExpect(Math.abs(height - startHeight), `resizing of the stage of ${state}`).toBeLessThan(2);
+      softExpect((await getBox(frame)).height, `height of ${state}`).toBeLessThanOrEqual(size.height);
+      softExpect(
+        await page.evaluate(() => document.documentElement.scrollWidth),
+        `page width of ${state}`,
+      ).toBeLessThanOrEqual(size.width);
+      await expectReadableText(frame, state);
     });
-  }
+    softExpect(await page.evaluate(findSmallText), 'text smaller than 13 px').toEqual([]);
+    if (size !== LAPTOP) return;
+    await revealQuiz(page);
+    // The dark theme only changes colours, which all lessons share.
+    for (const theme of themes.filter((name) => name !== 'Dark' || sampleSlugs.includes(slug))) {
+      await selectTheme(page, theme);
+      await axe(`${slug}, after its puzzles, ${theme}`);
+    }
+  });
+}
 
+for (const slug of sample(lessonSlugs, 9))
   test(`lesson ${slug}: its opening is readable with a 24 px default font`, async ({ page }) => {
     const cdp = await page.context().newCDPSession(page);
     await cdp.send('Page.setFontSizes', { fontSizes: { standard: 24 } });
@@ -179,6 +178,7 @@ for (const slug of lessonSlugs) {
     await expect(page.locator('html')).toHaveCSS('font-size', '24px');
   });
 
+for (const slug of new Set([...FIREFOX_LESSONS, ...sample(lessonSlugs, 9)])) {
   const tag = FIREFOX_LESSONS.includes(slug) ? '@firefox' : [];
   test(`lesson ${slug}: its opening is readable from right to left`, { tag }, async ({ page }) => {
     await page.addInitScript(() => addEventListener('DOMContentLoaded', () => (document.dir = 'rtl')));

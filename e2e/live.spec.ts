@@ -6,7 +6,7 @@ import { expect, type Page, test } from './support/fixtures';
 import { feedback, puzzleSlider, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
 import { keyboardDriver } from './support/input-driver';
 import { openArticle, revealPuzzle } from './support/lesson-puzzles';
-import { lessonSlugs } from './support/lesson-slugs';
+import { sampleLessonVariants } from './support/lesson-slugs';
 import {
   drag,
   dragAndHold,
@@ -209,29 +209,28 @@ async function playMiss(frame: Locator): Promise<void> {
   throw new Error('Every fault of both links wins.');
 }
 
-for (const slug of lessonSlugs)
-  for (const size of [PHONE, LAPTOP])
-    test(`lesson ${slug}: neither the stage nor a control of a Live puzzle moves between start, miss and win (${size.width} px)`, async ({
-      page,
-    }) => {
-      await page.setViewportSize(size);
-      await openArticle(page, slug);
-      for (const solved of await readSolvedPuzzles(slug)) {
-        if (solved.puzzle.kind !== 'live') continue;
-        const frame = await revealPuzzle(page, solved.puzzle.id);
-        const controls = frame.locator(
-          '[data-part=stage], :is([data-part=controls], [data-part=toolbar] > :first-child) :is(button, input):visible',
-        );
-        const watchers = await Promise.all((await controls.all()).map(watchPosition));
-        expect(watchers.length).toBeGreaterThan(4);
-        await button(frame, 'Hint').click();
-        await playMiss(frame);
-        await button(frame, 'Reset').click();
-        await solvePuzzle(frame, solved);
-        for (const [i, getMaxMove] of watchers.entries())
-          expect.soft(await getMaxMove(), `${solved.puzzle.id}, control ${i + 1}`).toBeLessThan(1);
-      }
-    });
+for (const [slug, size] of sampleLessonVariants([PHONE, LAPTOP], 9))
+  test(`lesson ${slug}: neither the stage nor a control of a Live puzzle moves between start, miss and win (${size.width} px)`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(size);
+    await openArticle(page, slug);
+    for (const solved of await readSolvedPuzzles(slug)) {
+      if (solved.puzzle.kind !== 'live') continue;
+      const frame = await revealPuzzle(page, solved.puzzle.id);
+      const controls = frame.locator(
+        '[data-part=stage], :is([data-part=controls], [data-part=toolbar] > :first-child) :is(button, input):visible',
+      );
+      const watchers = await Promise.all((await controls.all()).map(watchPosition));
+      expect(watchers.length).toBeGreaterThan(4);
+      await button(frame, 'Hint').click();
+      await playMiss(frame);
+      await button(frame, 'Reset').click();
+      await solvePuzzle(frame, solved);
+      for (const [i, getMaxMove] of watchers.entries())
+        expect.soft(await getMaxMove(), `${solved.puzzle.id}, control ${i + 1}`).toBeLessThan(1);
+    }
+  });
 
 test('a puzzle hides its canvases while it is off screen, and comes back as it was', async ({ page }) => {
   const first = await openArticle(page, 'retries');

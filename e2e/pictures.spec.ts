@@ -1,4 +1,4 @@
-// The pictures of one lesson per kind of picture: prerendered, readable at each position, and usable by keyboard and pointer.
+// The lessons' pictures: prerendered, readable at each position, and usable by keyboard and pointer.
 
 import type { Locator } from '@playwright/test';
 import { labFrame, resultLine, waitForPage } from './support/actions';

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { readCourse } from '../src/course/node/read-course';
 import { getFullRules } from '../src/course/puzzles/full-rules';
 import { stripTerms } from '../src/course/term-markup';
+import { sample } from '../src/engine/sim/testing/sample.fixture';
 import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { readSolvedPuzzles, solvePuzzle } from './support/frame';
@@ -98,7 +99,7 @@ test('leads from the home page’s first screen to a first win', { tag: '@slow' 
   await expect(getByPart(page, 'next')).toHaveText(getLevel('beat-the-key').puzzle.title);
 });
 
-for (const viewport of [PHONE, PHONE_ON_ITS_SIDE, LAPTOP]) {
+for (const viewport of sample([PHONE, PHONE_ON_ITS_SIDE, LAPTOP], 3)) {
   test(`plays the whole game without scrolling at ${viewport.width} × ${viewport.height}`, async ({
     page,
     baseURL,
@@ -134,7 +135,7 @@ for (const viewport of [PHONE, PHONE_ON_ITS_SIDE, LAPTOP]) {
   });
 }
 
-for (const slug of slugs) {
+for (const slug of sample(slugs, 9)) {
   test(`lesson ${slug}: its puzzles can be won on a phone, with everything in sight`, async ({ page }) => {
     await page.setViewportSize(PHONE);
     await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -146,13 +147,16 @@ for (const slug of slugs) {
       await solve(page, puzzle.id);
     }
   });
-}
 
-for (const { puzzle } of puzzles.filter((level) => level.puzzle.kind === 'live')) {
-  test(`the Live puzzle ${puzzle.id} can be won on a laptop, with everything in sight`, async ({ page }) => {
+  test(`lesson ${slug}: its Live puzzles can be won on a laptop, with everything in sight`, async ({
+    page,
+  }) => {
     await page.setViewportSize(LAPTOP);
-    await open(page, `play/${puzzle.id}/`);
-    await solve(page, puzzle.id);
+    for (const { puzzle } of await readSolvedPuzzles(slug)) {
+      if (puzzle.kind !== 'live') continue;
+      await open(page, `play/${puzzle.id}/`);
+      await solve(page, puzzle.id);
+    }
   });
 }
 

@@ -2,6 +2,7 @@
 
 import { getQuestionState } from '../src/course/grading/question-state';
 import type { Question } from '../src/course/schema/quiz';
+import { sample } from '../src/engine/sim/testing/sample.fixture';
 import { button, getByPart, openLesson } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { pointerDriver } from './support/input-driver';
@@ -63,7 +64,7 @@ test('shows a question and its first option together on a phone, with room to sp
   await expect(quizPanel(page).locator('[data-option]').first()).toBeInViewport({ ratio: 1 });
 });
 
-for (const slug of lessonSlugs) {
+for (const slug of sample(lessonSlugs, 3)) {
   test(`lesson ${slug}: its questions can be finished on a phone, after a miss`, async ({ page }) => {
     const { quiz }: { quiz: readonly Question[] } = await import(
       new URL(`../lessons/${slug}/lesson.ts`, import.meta.url).href

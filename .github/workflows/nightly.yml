@@ -1,6 +1,6 @@
 name: Nightly
 
-# Runs all tests with the next seed, which selects other samples and new random trials.
+# Runs every case of every test. The next seed gives new random trials.
 on:
   schedule:
     - cron: '17 3 * * *'
@@ -10,9 +10,9 @@ permissions:
   contents: read
 
 jobs:
-  full:
+  exhaustive:
     runs-on: ubuntu-latest
-    timeout-minutes: 300
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -21,4 +21,4 @@ jobs:
           cache: npm
       - run: npm run pretest
       - run: npx playwright install --with-deps chromium firefox webkit
-      - run: npm run test:full -- --seed ${{ github.run_number }}
+      - run: npm run test:full -- --exhaustive --seed ${{ github.run_number }}

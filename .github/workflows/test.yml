@@ -18,9 +18,9 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        node: ['20', 'lts/*']
+        node: ['20', 'lts/*', 'latest']
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 30
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -43,16 +43,3 @@ jobs:
           cache: npm
       - run: sudo apt-get update && sudo apt-get install -y postgresql redis-server etcd-server
       - run: npm run test:real
-
-  full:
-    runs-on: ubuntu-latest
-    timeout-minutes: 300
-    steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
-        with:
-          node-version: lts/*
-          cache: npm
-      - run: npm run pretest
-      - run: npx playwright install --with-deps chromium firefox webkit
-      - run: npm run test:full

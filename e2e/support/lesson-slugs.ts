@@ -1,10 +1,18 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { cross } from 'd3-array';
 import { core, parts } from '../../lessons/course';
 import { listPlacedIds } from '../../src/course/puzzles/placed-puzzles';
 import { sample } from '../../src/engine/sim/testing/sample.fixture';
 
 /** The slugs of all lessons, in course order. Start a test's title with `lesson <slug>:`, so that `--lesson` selects it. */
 export const lessonSlugs = parts.flatMap(({ lessons }) => lessons);
+
+/**
+ * Pairs each lesson with each variant of a test, such as a viewport. A sample run has one pair in `stride`, so a stride
+ * of `variants.length` keeps every lesson.
+ */
+export const sampleLessonVariants = <Variant>(variants: readonly Variant[], stride: number) =>
+  sample(cross(lessonSlugs, variants), stride);
 
 /** Lists the puzzles that a lesson places in its article, in order. */
 export const listArticlePuzzleIds = (slug: string): readonly string[] =>
@@ -30,8 +38,8 @@ function listPictureKinds(slug: string): readonly string[] {
   return kinds;
 }
 
-function samplePictureSlugs(slugs: readonly string[]): readonly string[] {
-  const lessons = slugs.map((slug) => ({ slug, kinds: listPictureKinds(slug) }));
+function samplePictureSlugs(): readonly string[] {
+  const lessons = lessonSlugs.map((slug) => ({ slug, kinds: listPictureKinds(slug) }));
   const selected = [...new Set(lessons.flatMap(({ kinds }) => kinds))].flatMap((kind) => {
     const users = lessons.filter(({ kinds }) => kinds.includes(kind));
     return sample(users, users.length).map(({ slug }) => slug);
@@ -40,10 +48,8 @@ function samplePictureSlugs(slugs: readonly string[]): readonly string[] {
   return [...new Set(['outbox', ...selected])];
 }
 
-/** One lesson for each kind of picture, which the seed selects. With `--lesson`, it includes that lesson. */
-export const pictureSlugs = samplePictureSlugs(
-  process.env.FAULTLINE_LESSON ? [process.env.FAULTLINE_LESSON] : lessonSlugs,
-);
+/** The lessons with pictures. A sample run has one for each kind of picture. */
+export const pictureSlugs = samplePictureSlugs();
 
 /** The first lesson with each kind of picture. Builders that share a kind's component have no folder. */
 export const pictureSlugByKind = new Map(

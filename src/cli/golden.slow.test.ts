@@ -16,7 +16,7 @@ import { encodeLink } from '#/engine/share-links/codec';
 import { openLink } from '#/engine/share-links/open';
 import { createPayload } from '#/engine/share-links/payload';
 import { type Command, formatDigest, nodeId, Recording } from '#/engine/sim';
-import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
+import { isQuickRun } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { loadRawContent } from './load-content';
 
@@ -60,12 +60,12 @@ async function expectGolden(entries: readonly string[], path: string): Promise<v
   const added = entries.filter((entry) => !pinnedNames.has(getName(entry)));
   if (added.length > 0) writeFileSync(file, [...pinned, ...added].sort().join(''));
   const names = new Set(entries.map(getName));
-  const skipped = isSampleRun ? pinned.filter((entry) => !names.has(getName(entry))) : [];
+  const skipped = isQuickRun ? pinned.filter((entry) => !names.has(getName(entry))) : [];
   await expect([...entries, ...skipped].sort().join('')).toMatchFileSnapshot(path);
 }
 
 /** The scenarios of this protocol take longer than all the others together. */
-const isSelected = ({ protocol }: Scenario) => !isSampleRun || protocol !== 'cascade';
+const isSelected = ({ protocol }: Scenario) => !isQuickRun || protocol !== 'cascade';
 
 describe('golden files', () => {
   it('match the run and share link of every scenario', async () => {

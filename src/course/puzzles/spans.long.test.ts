@@ -1,6 +1,7 @@
-/** Sweeps every span of every single fault. The slow tests and the golden files have a sample. */
+/** Sweeps every span of every single fault. The slow tests and the golden files have some spans of every puzzle. */
 
 import { expect, test } from 'vitest';
+import { sample } from '#/engine/sim/testing/sample.fixture';
 import { auditLive, auditSandbox } from './audit-live';
 import { loadCoursePuzzles, loadSandboxes } from './course-puzzles.fixture';
 
@@ -8,10 +9,12 @@ const puzzles = (await loadCoursePuzzles()).flatMap(({ puzzle, module, solution 
   module && puzzle.kind === 'live' ? { puzzle, module, solution } : [],
 );
 
-test.each(puzzles)('$puzzle.id explains each win and each plain repair', (loaded) => {
+const sandboxes = await loadSandboxes();
+
+test.each(sample(puzzles, 3))('$puzzle.id explains each win and each plain repair', (loaded) => {
   expect(auditLive(loaded, 'all').problems).toEqual([]);
 });
 
-test.each(await loadSandboxes())('the sandbox of $lesson has an outcome for every try', (loaded) => {
+test.each(sample(sandboxes, 9))('the sandbox of $lesson has an outcome for every try', (loaded) => {
   expect(auditSandbox(loaded, 'all').problems).toEqual([]);
 });

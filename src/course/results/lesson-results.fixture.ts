@@ -4,7 +4,7 @@ import { groups } from 'd3-array';
 import { expect } from 'vitest';
 import { formatResult } from '#/engine/results/result';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
-import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
+import { isQuickRun } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { LearnerTrials } from './learner-trials.fixture';
 import type { NamedRun } from './puzzle-runs.fixture';
@@ -21,8 +21,8 @@ export const lessons = Object.entries(modules).flatMap(([path, { default: data }
   return onlySlug === undefined || slug === onlySlug ? [[slug, schema.parse(data)] as const] : [];
 });
 
-/** In a sample run, leaves out the lesson whose run has two million events. */
-export const sampledLessons = lessons.filter(([slug]) => !isSampleRun || slug !== 'cascading');
+/** In a quick run, leaves out the lesson with the longest runs. */
+export const sampledLessons = lessons.filter(([slug]) => !isQuickRun || slug !== 'cascading');
 
 /** Fails with the first few trials whose results the oracle rejects. */
 export async function expectTrueResults(

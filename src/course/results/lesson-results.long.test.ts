@@ -1,4 +1,4 @@
-/** Checks a tenth of the single faults and extreme settings, and new random schedules, for each `testSeed`. */
+/** Checks the results of single faults, moved faults and extreme settings, and of new random schedules for each `testSeed`. */
 
 import { describe, it } from 'vitest';
 import { sample, testSeed } from '#/engine/sim/testing/sample.fixture';
@@ -6,7 +6,7 @@ import { loadSandboxes } from '../puzzles/course-puzzles.fixture';
 import { expectTrueResults, expectTrueRuns, lessons } from './lesson-results.fixture';
 import { listSandboxRuns, listSpanRuns, loadArticlePuzzles } from './puzzle-runs.fixture';
 
-const STRIDE = 10;
+const STRIDE = 9;
 
 describe.each(lessons)(`%s gives true results with seed ${testSeed}`, (slug, scenario) => {
   // One trial of this lesson costs as much as fifty of a typical one.
@@ -17,9 +17,9 @@ describe.each(lessons)(`%s gives true results with seed ${testSeed}`, (slug, sce
 
   it('with moved and repaired faults', async () => {
     for (const loaded of await loadArticlePuzzles(slug))
-      await expectTrueRuns(listSpanRuns(loaded, loaded.module.meter ? 20 : 150));
+      await expectTrueRuns(sample(listSpanRuns(loaded, loaded.module.meter ? 20 : 150), 3));
     for (const loaded of await loadSandboxes([slug]))
-      await expectTrueRuns(listSandboxRuns(loaded, loaded.module.meter ? 60 : 600));
+      await expectTrueRuns(sample(listSandboxRuns(loaded, loaded.module.meter ? 60 : 600), 3));
   });
 
   it('at extreme settings', () =>

@@ -1,7 +1,7 @@
 /** A sample of off-script runs in every lesson. `lesson-results.long.test.ts` has more. */
 
 import { expect, it } from 'vitest';
-import { sample, testSeed } from '#/engine/sim/testing/sample.fixture';
+import { selectBySeed, testSeed } from '#/engine/sim/testing/sample.fixture';
 import { loadSandboxes } from '../puzzles/course-puzzles.fixture';
 import { describeTry } from '../puzzles/describe-try';
 import { getFullRules } from '../puzzles/full-rules';
@@ -20,7 +20,7 @@ it.each(sampledLessons)('%s gives true results under a sample of faults', (_, sc
   return expectTrueResults(scenario, (generator) => {
     const singles = generator.singleFaults();
     return [
-      ...sample(singles, Math.ceil(singles.length / count)),
+      ...selectBySeed(singles, Math.ceil(singles.length / count)),
       // The long test counts up from the same number, so the two share no trial.
       ...Array.from({ length: count }, (_item, i) => generator.randomTrial(1_000 * testSeed + 999 - i)),
     ];

@@ -1,4 +1,4 @@
-/** Like `overload-recovery.long.test.ts`, with a 10 s slowdown in a 60 s run, on one of three seeds. */
+/** Like `overload-recovery.long.test.ts`, with a 10 s slowdown in a 60 s run, on three seeds. */
 
 import { expect, it } from 'vitest';
 import { sample } from '#/engine/sim/testing/sample.fixture';

@@ -5,7 +5,7 @@ import { exploreScenario } from '#/engine/analysis/explore';
 import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
-import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
+import { isQuickRun } from '#/engine/sim/testing/sample.fixture';
 import home from '../failure-detector/scenarios/home';
 import { loadProtocol } from '../load-protocol';
 import bank from '../register/scenarios/bank';
@@ -15,8 +15,8 @@ import { loadScenario, scenarioNames } from '../scenarios.fixture';
 
 const parse = (data: unknown): Scenario => schema.parse(data);
 
-// Validating a scenario simulates it, and these have millions of events.
-const selectedNames = scenarioNames.filter((name) => !isSampleRun || !name.startsWith('cascading'));
+// Validating a scenario simulates it, and these runs are the longest.
+const selectedNames = scenarioNames.filter((name) => !isQuickRun || !name.startsWith('cascading'));
 
 it.each(selectedNames)('%s is valid, and named as its file', async (name) => {
   const scenario = await loadScenario(name);

@@ -10,6 +10,7 @@ import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { Argument, Option, program } from 'commander';
 import { readCourse } from '#/course/node/read-course';
+import type { TestScope } from '#/engine/sim/testing/sample.fixture';
 import { ensureBrowser } from './browsers.mjs';
 import {
   applyExitCode,
@@ -193,7 +194,8 @@ program
   .name('npm test --')
   .addArgument(new Argument('[stages...]', 'run only these stages').choices(ALL_STAGES))
   .addOption(new Option('--lesson <slug>', 'test one lesson').choices(readCourse('.').slugs))
-  .option('--full', 'run every stage and larger samples, as `npm run test:full` does')
+  .option('--full', 'run every stage, as `npm run test:full` does')
+  .option('--exhaustive', 'run every case of a sweep, instead of a sample')
   .addOption(
     new Option('--seed <number>', 'select other samples and random trials')
       .env('FAULTLINE_SEED')
@@ -201,8 +203,9 @@ program
   )
   .option('--no-build', 'test the existing dist/')
   .parse();
-const { full, lesson, build, seed } = program.opts<{
+const { full, exhaustive, lesson, build, seed } = program.opts<{
   full?: true;
+  exhaustive?: true;
   lesson?: string;
   build: boolean;
   seed: string;
@@ -215,9 +218,14 @@ const selected = new Set(program.args.length > 0 ? program.args : defaultStages)
 if (!build) selected.delete('build');
 else if (STAGES_NEEDING_BUILD.some((stage) => selected.has(stage))) selected.add('build');
 
+function getScope(): TestScope {
+  if (exhaustive || lesson) return 'exhaustive';
+  return full ? 'release' : 'quick';
+}
+
 mkdirSync(REPORT_DIR, { recursive: true });
 // Read by `sample.fixture.ts` and `e2e/support/lesson-slugs.ts`.
-process.env.FAULTLINE_SAMPLE = String(!full && !selected.has('long'));
+process.env.FAULTLINE_SCOPE = getScope();
 process.env.FAULTLINE_SEED = seed;
 if (lesson) process.env.FAULTLINE_LESSON = lesson;
 const results = new Map<Stage, Counts & { seconds: number }>();

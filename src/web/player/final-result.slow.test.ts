@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { sampledLessons } from '#/course/results/lesson-results.fixture';
 import { judgeWithRepair } from '#/engine/results/judge-with-repair';
 import { getFaultCommands, NODE_FAULTS } from '#/engine/scenario/faults';
-import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
+import { sample } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { nullTicker } from './frame-loop';
 import { Player } from './player';
@@ -14,9 +14,7 @@ it.each(sampledLessons)('%s: each cell of the failure table plays to its own res
   const cells = scenario.nodes.flatMap(({ id }) =>
     NODE_FAULTS.map((fault) => getFaultCommands(scenario, id, fault)),
   );
-  const usualStride = isSampleRun ? 5 : 1;
-  const stride = module.meter ? 9 : usualStride;
-  for (const faults of [[], ...cells.filter((_cell, i) => i % stride === 0)]) {
+  for (const faults of [[], ...sample(cells, module.meter ? 9 : 5)]) {
     const { commands, result } = judgeWithRepair(scenario, module, {}, faults);
     const player = new Player({ scenario, module, commands, ticker: nullTicker });
     player.seek(player.endUs);

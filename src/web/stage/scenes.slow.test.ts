@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { LearnerTrials } from '#/course/results/learner-trials.fixture';
 import { lessons } from '#/course/results/lesson-results.fixture';
 import { listPuzzleRuns, listPuzzleSystems, loadArticlePuzzles } from '#/course/results/puzzle-runs.fixture';
-import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
+import { sample } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { checkTrial, findUnwatchableMessages } from './check-scene.fixture';
 
@@ -23,12 +23,9 @@ describe.each(lessons)('the scene of %s', (slug, scenario) => {
       ...generator.extremeSettings(),
       ...Array.from({ length: 20 }, (_, i) => generator.randomTrial(i)),
     ];
-    const stride = (module.meter ? 6 : 1) * (isSampleRun ? 3 : 1);
-    const problems = trials
-      .filter((_, i) => i % stride === 0)
-      .flatMap((trial) =>
-        checkTrial(scenario, module, trial, 4).map((problem) => `${problem} with ${JSON.stringify(trial)}`),
-      );
+    const problems = sample(trials, module.meter ? 18 : 3).flatMap((trial) =>
+      checkTrial(scenario, module, trial, 4).map((problem) => `${problem} with ${JSON.stringify(trial)}`),
+    );
     expect(problems.slice(0, 5)).toEqual([]);
   });
 
