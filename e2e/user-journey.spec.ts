@@ -1,9 +1,14 @@
-// The main user journey, by pointer and by keyboard: complete the first lesson, come back, and share a run.
+// A learner's whole journeys, by pointer and by keyboard. `webkit.spec.ts` repeats the one through CAP.
 
 import { button, waitForPage, waitForShell, watchClipboard } from './support/actions';
+import { finishCapLesson } from './support/cap-journey';
 import { expect, test } from './support/fixtures';
 import { keyboardDriver, pointerDriver } from './support/input-driver';
 import { completeLesson, copyRunLink, expectLinkOpens, expectProgressRestored } from './support/user-journey';
+
+test('a learner finishes the lesson on CAP', { tag: ['@slow', '@firefox'] }, ({ page, baseURL }) =>
+  finishCapLesson(page, baseURL as string),
+);
 
 test('a new user completes the first lesson by pointer, returns and shares a run', {
   tag: ['@slow', '@firefox'],

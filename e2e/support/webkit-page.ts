@@ -5,36 +5,37 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, webkit } from '@playwright/test';
 import { ensureBrowser } from '../../src/tooling/scripts/browsers.mjs';
+import type { PortablePage } from './portable-page';
 
 /** Key codes from the W3C WebDriver specification. */
-const KEY_CODES = { End: '\uE010', Enter: '\uE007', Home: '\uE011' };
+const KEY_CODES: Record<string, string> = { End: '\uE010', Enter: '\uE007', Home: '\uE011' };
 
-export interface WebKitPage {
-  goto(url: string): Promise<unknown>;
-  evaluate(expression: string): Promise<unknown>;
-  /** Focuses the first element that matches a CSS selector and presses a key. */
-  press(selector: string, key: keyof typeof KEY_CODES): Promise<unknown>;
-}
+/** The size of the window. The page's own is a little smaller in WebKitGTK, which has a toolbar. */
+const WINDOW = { width: 1280, height: 860 };
 
 /** Opens a page, passes it to `use` and closes the browser afterwards. */
-export async function withWebKitPage(use: (page: WebKitPage) => Promise<void>): Promise<void> {
+export async function withWebKitPage(use: (page: PortablePage) => Promise<void>): Promise<void> {
   const { path, bundled } = await ensureBrowser('webkit');
   if (!bundled) return withWebDriverPage(path, use);
   const browser = await webkit.launch();
   try {
-    await use(await browser.newPage());
+    await use(await browser.newPage({ viewport: WINDOW }));
   } finally {
     await browser.close();
   }
 }
 
-async function withWebDriverPage(driverPath: string, use: (page: WebKitPage) => Promise<void>) {
+async function withWebDriverPage(driverPath: string, use: (page: PortablePage) => Promise<void>) {
   const port = await findFreePort();
   // WebKitGTK has no headless mode. The process group lets us stop the X server, driver and browser together.
-  const driver = spawn('xvfb-run', ['--auto-servernum', driverPath, `--port=${port}`], {
-    detached: true,
-    stdio: 'ignore',
-  });
+  const driver = spawn(
+    'xvfb-run',
+    ['--auto-servernum', '--server-args=-screen 0 1440x900x24', driverPath, `--port=${port}`],
+    {
+      detached: true,
+      stdio: 'ignore',
+    },
+  );
   await once(driver, 'spawn');
   const origin = `http://127.0.0.1:${port}`;
   const post = async (path: string, body: object) => {
@@ -46,15 +47,25 @@ async function withWebDriverPage(driverPath: string, use: (page: WebKitPage) => 
   try {
     await expect(() => fetch(`${origin}/status`)).toPass({ timeout: 60_000 });
     const { sessionId } = await post('', { capabilities: {} });
-    const evaluate = (expression: string) =>
-      post(`/${sessionId}/execute/sync`, { script: `return ${expression}`, args: [] });
+    const send = (command: string, body: object = {}) => post(`/${sessionId}/${command}`, body);
+    const sendMouse = (action: object) =>
+      send('actions', { actions: [{ type: 'pointer', id: 'mouse', actions: [action] }] });
+    await send('window/rect', WINDOW);
     await use({
-      goto: (url) => post(`/${sessionId}/url`, { url }),
-      evaluate,
-      async press(selector, key) {
-        await evaluate(`document.querySelector(${JSON.stringify(selector)}).focus()`);
-        const actions = ['keyDown', 'keyUp'].map((type) => ({ type, value: KEY_CODES[key] }));
-        await post(`/${sessionId}/actions`, { actions: [{ type: 'key', id: 'keyboard', actions }] });
+      goto: (url) => send('url', { url }),
+      goBack: () => send('back'),
+      reload: () => send('refresh'),
+      evaluate: (expression) => send('execute/sync', { script: `return ${expression}`, args: [] }),
+      mouse: {
+        move: (x, y) => sendMouse({ type: 'pointerMove', x: Math.round(x), y: Math.round(y), duration: 0 }),
+        down: () => sendMouse({ type: 'pointerDown', button: 0 }),
+        up: () => sendMouse({ type: 'pointerUp', button: 0 }),
+      },
+      keyboard: {
+        press(key) {
+          const actions = ['keyDown', 'keyUp'].map((type) => ({ type, value: KEY_CODES[key] ?? key }));
+          return send('actions', { actions: [{ type: 'key', id: 'keyboard', actions }] });
+        },
       },
     });
   } finally {

@@ -54,9 +54,17 @@ export function startRouter<Page>({ base, load, show }: Options<Page>): Navigate
 
   document.addEventListener('click', (event) => {
     const url = getClickedUrl(event, base, renderedPath);
-    if (url === undefined || (url.pathname + url.search === currentUrl && url.hash !== '')) return;
-    event.preventDefault();
-    void navigate(url, true);
+    if (url === undefined) return;
+    const isWithinPage = url.pathname + url.search === currentUrl && url.hash !== '';
+    if (!isWithinPage) {
+      event.preventDefault();
+      void navigate(url, true);
+    } else if (url.href === location.href && findAnchor(url.hash)) {
+      // For a link to the current address, WebKit fires `popstate` as if for Back, and Firefox drops the entry's key.
+      event.preventDefault();
+      findAnchor(url.hash)?.scrollIntoView();
+      moveFocus(url.hash);
+    }
   });
 
   addEventListener('popstate', () => {

@@ -5,11 +5,22 @@ import { createSafeStorage } from '#/web/ui/safe-storage';
 const STORAGE_KEY = 'faultline.scroll';
 /** Browsers keep 50 to 100 entries per tab. */
 const MAX_SAVED_ENTRIES = 100;
+const LANDMARK_TEXT_LENGTH = 60;
 
 const storage = createSafeStorage(() => sessionStorage);
 
-/** Pixels from the top, by entry key. */
-let positions = new Map<string, number>();
+interface Position {
+  /** Pixels from the top of the page. */
+  readonly top: number;
+  /**
+   * The paragraph or heading nearest to the middle of the window, with its pixels from the window's top. What stands
+   * above it can have another height on the reader's return, for example once a puzzle is solved.
+   */
+  readonly landmark: { readonly text: string; readonly offset: number } | undefined;
+}
+
+/** By entry key. */
+let positions = new Map<string, Position>();
 
 /** The history entry on screen. It lags behind the URL while the next page loads. */
 let visibleEntryKey = '';
@@ -23,7 +34,7 @@ export function watchScroll(): void {
     'scroll',
     () => {
       // The jump to an anchor belongs to the new entry, and may be reported before `popstate`.
-      if (history.state?.key === visibleEntryKey) positions.set(visibleEntryKey, scrollY);
+      if (history.state?.key === visibleEntryKey) positions.set(visibleEntryKey, measurePosition());
     },
     { passive: true },
   );
@@ -36,7 +47,32 @@ export function watchScroll(): void {
   });
 }
 
-function readPositions(): Map<string, number> {
+/** Leaves out a puzzle's texts, which load late and change. */
+const listLandmarks = () =>
+  [...document.querySelectorAll('main :is(h1, h2, h3, p):not([data-part=panel] *)')].flatMap((element) => {
+    const { top, height } = element.getBoundingClientRect();
+    return height > 0 ? { text: element.textContent.slice(0, LANDMARK_TEXT_LENGTH), offset: top } : [];
+  });
+
+const findNearest = (landmarks: ReturnType<typeof listLandmarks>, offset: number) =>
+  landmarks.toSorted((a, b) => Math.abs(a.offset - offset) - Math.abs(b.offset - offset))[0];
+
+const measurePosition = (): Position => ({
+  top: scrollY,
+  landmark: scrollY > 0 ? findNearest(listLandmarks(), innerHeight / 2) : undefined,
+});
+
+function scrollToPosition({ top, landmark }: Position): void {
+  scrollTo({ top, behavior: 'instant' });
+  if (!landmark) return;
+  const match = findNearest(
+    listLandmarks().filter(({ text }) => text === landmark.text),
+    landmark.offset,
+  );
+  if (match) scrollBy({ top: match.offset - landmark.offset, behavior: 'instant' });
+}
+
+function readPositions(): Map<string, Position> {
   try {
     return new Map(JSON.parse(storage.read(STORAGE_KEY) ?? '[]'));
   } catch {
@@ -53,10 +89,11 @@ function readPositions(): Map<string, number> {
  */
 export function restoreScroll(): void {
   visibleEntryKey = getEntryKey();
-  const top = positions.get(visibleEntryKey);
+  const position = positions.get(visibleEntryKey);
   const anchor = findAnchor(location.hash);
-  if (top === undefined && anchor) anchor.scrollIntoView();
-  else scrollTo({ top: top ?? 0, behavior: 'instant' });
+  if (position) scrollToPosition(position);
+  else if (anchor) anchor.scrollIntoView();
+  else scrollTo({ top: 0, behavior: 'instant' });
 }
 
 /** Returns the element that a fragment such as `#quiz` names, if there is one. */

@@ -1,0 +1,108 @@
+// One learner's whole way through the lesson on CAP, which runs in Chromium, Firefox and WebKit.
+import { expect } from '@playwright/test';
+import { readSolvedPuzzles } from './frame';
+import { click, drag, expectInView, expectText, type PortablePage, reveal } from './portable-page';
+
+const OPENING = '[data-part=opening]';
+const SANDBOX = '[data-part=sandbox]';
+const QUIZ = '[data-part=quiz]';
+
+const expectTone = (page: PortablePage, box: string, tone: 'success' | 'failure') =>
+  expectText(page, `${box} [data-part=panel][data-tone=${tone}]`);
+
+async function searchFor(page: PortablePage, query: string): Promise<void> {
+  await click(page, 'button[aria-label=Search]');
+  await expectText(page, 'dialog input:focus');
+  for (const key of query) await page.keyboard.press(key);
+}
+
+/** Cuts B off, which wins, and then drags the cut until it comes too late. */
+async function playOpening(page: PortablePage): Promise<void> {
+  await click(page, `${OPENING} button`, 'Partition');
+  await click(page, `${OPENING} [data-target=B]`);
+  await expectText(page, `${OPENING} [data-part=feedback]`, 'You win');
+  await drag(page, `${OPENING} [data-handle=from]`, 450);
+  await expectText(page, `${OPENING} [data-part=feedback]`, 'Not yet');
+  await click(page, `${OPENING} button`, 'Undo');
+  await expectText(page, `${OPENING} [data-part=feedback]`, 'You win');
+}
+
+async function followLinks(page: PortablePage): Promise<void> {
+  // The second visit to the quiz follows a link to the address that the page already has.
+  for (const id of ['the-statement', 'the-quiz', 'the-quiz']) {
+    await click(page, `main header a[href="#${id}"]`);
+    await expectInView(page, `#${id}`);
+  }
+
+  await click(page, 'main a', 'numbers its requests');
+  await expectInView(page, '#two-withdrawals-at-once-need-an-order');
+  await page.goBack();
+  await expectInView(page, 'main a', 'numbers its requests');
+
+  await click(page, 'main a', 'waits for a second replica');
+  await expectInView(page, 'h1', 'PACELC');
+  await page.goBack();
+  await expectInView(page, 'main a', 'waits for a second replica');
+}
+
+async function solveOtherPuzzles(page: PortablePage): Promise<void> {
+  await reveal(page, '#puzzle-answer-bob');
+  await click(page, '#puzzle-answer-bob button', 'Pay Bob');
+  await expectTone(page, '#puzzle-answer-bob', 'failure');
+  await click(page, '#puzzle-answer-bob button', 'It can’t be done');
+  await expectTone(page, '#puzzle-answer-bob', 'success');
+
+  await reveal(page, '#puzzle-count-approvals');
+  await click(page, '#puzzle-count-approvals button', '2 of 3');
+  await expectTone(page, '#puzzle-count-approvals', 'success');
+
+  await reveal(page, '#puzzle-majority');
+  const solved = (await readSolvedPuzzles('cap')).find(({ puzzle }) => puzzle.id === 'majority');
+  for (const move of solved?.moves ?? []) await click(page, `#puzzle-majority [data-move="${move}"]`);
+  await expectTone(page, '#puzzle-majority', 'success');
+}
+
+async function attackSandbox(page: PortablePage): Promise<void> {
+  await reveal(page, SANDBOX);
+  await expectText(page, `${SANDBOX} [data-part=headline]`, '$60 paid');
+  await click(page, `${SANDBOX} label`, '2 of 3 must approve');
+  await expectText(page, `${SANDBOX} [data-part=headline]`, '$120 paid out of $100');
+}
+
+async function answerQuiz(page: PortablePage): Promise<void> {
+  await reveal(page, QUIZ);
+  await click(page, `${QUIZ} [data-option=error]`);
+  await expectTone(page, QUIZ, 'success');
+  await click(page, '[data-part=next-step]');
+  for (const [i, answer] of ['yes', 'no', 'yes'].entries()) {
+    if (i > 0) await click(page, `${QUIZ} button`, 'Next case');
+    await click(page, `${QUIZ} [data-option=${answer}]`);
+    await expectTone(page, QUIZ, 'success');
+  }
+  await click(page, '[data-part=next-step]');
+  await expectInView(page, '[data-part=recap]', 'You have finished this lesson.');
+}
+
+/** Goes from the home page to the lesson's end, reloads, and searches for the next topic. */
+export async function finishCapLesson(page: PortablePage, baseUrl: string): Promise<void> {
+  await page.goto(baseUrl);
+  await expectText(page, 'html[data-hydrated]');
+  await searchFor(page, 'brewer');
+  await click(page, 'dialog a[href*="learn/cap/"]', 'The CAP theorem');
+  await expectInView(page, 'h1', 'The CAP theorem');
+
+  await playOpening(page);
+  await followLinks(page);
+  await solveOtherPuzzles(page);
+  await attackSandbox(page);
+  await answerQuiz(page);
+
+  await page.reload();
+  await expectText(page, 'html[data-hydrated]');
+  await expectInView(page, '[data-part=recap]', 'You have finished this lesson.');
+
+  await searchFor(page, 'tombstone');
+  await click(page, 'dialog a[href$="glossary/#tombstone"]');
+  await expectInView(page, '#tombstone');
+  expect(await page.evaluate('document.title')).toBe('Glossary · Faultline');
+}
