@@ -21,8 +21,8 @@ import { expandTerms, findDuplicateTerms } from '../vite/term-definitions';
 
 /** The tests that read a lesson's `tests` folder. */
 const LESSON_TESTS = [
-  'src/course/results/stage-golden.test.ts',
-  'src/course/results/puzzle-golden.test.ts',
+  'src/course/results/stage-golden.slow.test.ts',
+  'src/course/results/puzzle-golden.slow.test.ts',
   'src/course/results/result-golden.slow.test.ts',
   'src/course/results/lesson-results.slow.test.ts',
 ];

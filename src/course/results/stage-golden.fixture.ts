@@ -1,12 +1,11 @@
 /**
- * Pins what each lesson's stage shows: marks, messages, headline and reason. After a deliberate change, run
- * `npm run lesson -- <slug> --update` and read the diff.
+ * Writes down what a lesson's stage shows, for its `stage.txt`.
  *
  * A file has the default run in a few frames, and then how other runs end. `+` and `-` list the marks that came and
  * went. The hash after a run's name covers the rest: more frames, both layouts, positions and screen reader text.
  */
 
-import { expect, it } from 'vitest';
+import { expect } from 'vitest';
 import type { ProtocolModule } from '#/engine/contracts';
 import { getFaultDefaults, getNodeLinks } from '#/engine/scenario/faults';
 import type { Knob, Scenario } from '#/engine/scenario/schema/scenario';
@@ -14,9 +13,7 @@ import type { Command } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { drawRun } from '../node/golden/draw-run';
 import { formatChanges, formatList } from '../node/golden/format-marks';
-import { getGoldenPath } from '../node/golden/golden-path';
 import { getKnobExtremes } from './learner-trials.fixture';
-import { lessons } from './lesson-results.fixture';
 import type { LearnerTrial } from './result-oracle.fixture';
 import { findSceneErrors } from './scene-oracle.fixture';
 
@@ -108,7 +105,7 @@ function formatStage(scenario: Scenario, module: ProtocolModule): string[] {
   return lines;
 }
 
-it.each(lessons)('the stage of %s matches its golden file', async (slug, scenario) => {
+export async function formatStageGolden(scenario: Scenario): Promise<string> {
   const lines = formatStage(scenario, await loadProtocol(scenario.protocol));
-  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(getGoldenPath('.', slug, 'stage.txt'));
-});
+  return `${lines.join('\n')}\n`;
+}
