@@ -65,9 +65,11 @@ export const dareMachine = setup({
     tags: {} as 'replaying' | 'broken',
   },
   actors: {
-    referee: fromPromise<Ruling, { program: Program; ids: string[] }>(({ input, signal }) =>
-      askReferee('replayAttack', input, signal).then(toRuling),
-    ),
+    referee: fromPromise<Ruling, { program: Program; ids: string[] }>(async ({ input, signal }) => {
+      const result = await askReferee('replayAttack', input, signal);
+      // React may stop an actor and start it again, which would then take the cancelled job's error for its ruling.
+      return signal.aborted ? new Promise(() => {}) : toRuling(result);
+    }),
   },
   guards: {
     isSent: ({ context }) => context.sent !== null,

@@ -66,7 +66,8 @@ export function Dialog({ open, onClose, title, toolbar, actions, className, chil
         onClose();
       }}
       onClose={(event) => {
-        if (event.target === event.currentTarget && open) onClose();
+        // The event is queued, so the dialog may have been opened again since.
+        if (event.target === event.currentTarget && open && !event.currentTarget.open) onClose();
       }}
     >
       {open && (
