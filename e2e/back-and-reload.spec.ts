@@ -38,15 +38,6 @@ for (const [name, restorePage] of RESTORES) {
     await expect(setting).toHaveValue(value);
   });
 
-  test(`${name} restores a fault that is the only change in the Lab`, async ({ page }) => {
-    const lab = await openLabScenario(page, 'neither');
-    await seekToEnd(lab);
-    await button(lab, 'Crash payment').click();
-    await restorePage(page);
-    await expect(stageText(lab)).toContainText('payment: crashed');
-    await expect(faultBars(lab)).toHaveCount(1);
-  });
-
   test(`${name} restores a Live puzzle's faults, slider and result`, async ({ page }) => {
     const frame = await openArticle(page, 'neither');
     await button(frame, 'Crash payment').click();

@@ -66,16 +66,6 @@ test('shows one failure first, plays any mark of the map, and clears the marks o
   await axe('the tray');
 });
 
-test('shows a solution, and then returns to the learner’s cards', async ({ page }) => {
-  await open(page, 'last-pizza');
-  await button(page, 'Show me').click();
-  await button(page, 'Skip to end').click();
-  await expect(getByPart(page, 'headline')).toContainText(`A solution: ${lastPizza.rematch.headline}`);
-  await expect(page.locator('[data-key-step=safeguard]')).toContainText('if the stock is unchanged');
-  await button(page, 'Back to your cards').click();
-  await expect.poll(() => readOrder(page)).toEqual(['check', 'begin', 'set', 'ticket', 'commit', 'thank']);
-});
-
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
 

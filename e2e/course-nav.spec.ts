@@ -1,6 +1,6 @@
 // Course navigation: the outline and search in the header, and Previous and Next at the end of a lesson.
 
-import { button, openLesson, waitForPage, waitForShell } from './support/actions';
+import { button, openLesson, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { puzzleSlider } from './support/frame';
 import { startIsolatedSite } from './support/isolated-site';
@@ -119,22 +119,6 @@ test('a word from the text leads to its passage', async ({ page }) => {
   await expect(page).toHaveURL(/learn\/outbox\/#in-production$/);
   await expect(page.getByRole('link', { name: 'max_slot_wal_keep_size' })).toBeInViewport();
   expect(await page.evaluate(() => CSS.highlights.get('search')?.size)).toBeGreaterThan(0);
-});
-
-test('Enter opens the best match, even if it is pressed before the search has loaded', async ({ page }) => {
-  let unblock = () => {};
-  const unblocked = new Promise<void>((resolve) => {
-    unblock = resolve;
-  });
-  await page.route('**/assets/search-lessons-*.js', (route) => unblocked.then(() => route.continue()));
-  await page.goto('');
-  await waitForShell(page);
-  await button(page, 'Search').click();
-  await page.keyboard.type('paid twice');
-  await page.keyboard.press('Enter');
-  await expect(outline(page).getByRole('status')).toHaveText('Loading the search…');
-  unblock();
-  await expect(page).toHaveURL(/learn\/idempotency-keys\/$/);
 });
 
 test('slash works on a Cyrillic layout, but not while typing', async ({ page }) => {

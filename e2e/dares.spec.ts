@@ -59,14 +59,6 @@ test('breaks a design in the picture, and gives the verdict after the replay', a
   await expect(headline(page)).toContainText('You broke it');
 });
 
-test('gives no mark for "broken" without an attack', async ({ page }) => {
-  await open(page, 'dare/room-12/');
-  await press(page, 'Broken', 'It’s safe', SKIP);
-  await expect(headline(page)).toContainText('Not yet');
-  await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
-  await expect(page.getByRole('link', { name: 'Room 12', exact: true })).toBeVisible();
-});
-
 test('asks why a design is safe after a change of mind, also offline', { tag: '@slow' }, async ({
   browser,
 }) => {

@@ -46,15 +46,6 @@ test('an embedded Lab plays, hides the listed parts and has no fault controls wh
   await expect(resultLine(lab)).toContainText('The card was charged. The browser doesn’t know.');
 });
 
-test('ignores unknown part names', async ({ page }) => {
-  const frame = await openInFrame(page, 'embed/neither/?hide=nonsense');
-  const lab = labFrame(frame);
-  await expect(lab.getByRole('tab')).toHaveText(['Faults', 'Settings', 'Events', 'State']);
-  await lab.getByRole('slider', { name: 'Replies lost' }).press('Home');
-  await seekToEnd(lab);
-  await expect(resultLine(lab)).toHaveText('Charged once, and the browser has the receipt.');
-});
-
 test('the embed code reproduces the current run', async ({ page }) => {
   const readClipboard = await watchClipboard(page);
   const lab = await openLabScenario(page, 'neither');

@@ -76,17 +76,6 @@ test('a Live puzzle requests no animation frames while paused or off screen', { 
   await expect.poll(() => countRequestedFrames(page), 'paused').toBe(0);
 });
 
-test('undoes a fault by keyboard, and resets', async ({ page }) => {
-  const lab = await openLabScenario(page, 'call');
-  for (const takeBack of [() => page.keyboard.press('Control+z'), () => button(lab, 'Reset').click()]) {
-    await seekToEnd(lab);
-    await button(lab, 'Crash payment').press('Enter');
-    await expect(resultLine(lab)).toContainText('Nothing was charged.');
-    await takeBack();
-    await expect(resultLine(lab)).toHaveText('Charged once, and the browser has the receipt.');
-  }
-});
-
 for (const slug of LESSONS) {
   test(`${slug}: causes no horizontal scrolling at 320 px`, { tag: '@firefox' }, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 640 });

@@ -262,16 +262,6 @@ test('of two puzzles in sight, only the one that was touched last plays', async 
   expect(await findMoving()).toEqual([true, false]);
 });
 
-test('the healthy run loops by itself', async ({ page }) => {
-  const frame = await openWithStoppedClock(page);
-  for (const text of ['$10 charged', '$0 charged'])
-    await expect(async () => {
-      await page.clock.runFor(500);
-      expect(await stageText(frame).textContent()).toContain(text);
-    }).toPass({ intervals: [0], timeout: 60_000 });
-  await expect(feedback(frame)).toContainText(HEALTHY);
-});
-
 test('with reduced motion, nothing moves, and a fault shows its result at once', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const frame = await openWithStoppedClock(page);

@@ -202,12 +202,6 @@ test('lets a lost play go on, says which move lost, and counts a win after that 
   await expect(link(page, /free pizza, done unaided$/)).toBeVisible();
 });
 
-test('marks a puzzle to revisit after Show me', async ({ page }) => {
-  await open(page, 'play/unpaid-pizza/');
-  await button(page, 'Show me').click();
-  await expect(link(page, /free pizza, to revisit$/)).toBeVisible();
-});
-
 test('shows the moves as a diagram: below the stage on a laptop, and in its place on a phone', async ({
   page,
 }) => {
@@ -228,20 +222,6 @@ test('plays the opening and a level by keyboard', async ({ page }) => {
   await solve(page, 'pay-twice', input);
   await input.press(getByPart(page, 'next'));
   await expect(page.getByRole('heading', { name: getLevel('beat-the-key').puzzle.title })).toBeFocused();
-});
-
-test('keeps a play across a reload, and lets a returning player continue', async ({ page }) => {
-  await open(page, 'play/beat-the-key/');
-  for (const move of getLevel('beat-the-key').moves) {
-    await moveButton(page, move).click();
-    await page.reload();
-    await waitForPage(page);
-    await expect(button(page, 'Reset')).toBeEnabled();
-  }
-  await expect(getByPart(page, 'next')).toBeVisible();
-  await open(page, 'play/');
-  await link(page, 'Continue with level 3').click();
-  await expect(page).toHaveURL(/play\/charge-once\/$/);
 });
 
 test('works offline once entered, and names only what was solved', async ({ browser }) => {

@@ -1,43 +1,8 @@
-// Spaced review, and the final test of the core course.
+// The final test of the core course.
 
 import { core, finalBreaks } from '../lessons/course';
 import { button, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
-
-test('a review follows a miss with an unseen question, links to its section, and remembers the answer', async ({
-  page,
-}) => {
-  const firstAnswers = {
-    retry: { answer: { kind: 'responses', responses: ['one'] }, isCorrect: false, hints: 0 },
-  };
-  const lessons = { neither: { isDone: true, finishedOn: '2020-01-01', firstAnswers } };
-  await page.addInitScript(
-    // This also runs on a reload, which must keep the new answer.
-    (text) =>
-      localStorage.setItem('faultline.progress.7', localStorage.getItem('faultline.progress.7') ?? text),
-    JSON.stringify({ version: 5, lessons }),
-  );
-  for (const path of ['', 'course/']) {
-    await page.goto(path);
-    await waitForPage(page);
-    await expect(page.getByText('3 questions to review')).toBeVisible();
-  }
-  await page.getByRole('link', { name: 'Review', exact: true }).last().click();
-  await button(page, 'Start today’s review').click();
-  await expect(page.getByRole('heading', { name: 'Review: 1 of 3' })).toBeFocused();
-  await expect(page.getByRole('heading', { name: 'Which emails to send again' })).toBeVisible();
-  for (const name of ['Yes', 'Next case', 'Yes', 'Next case', 'Yes']) await button(page, name).press('Enter');
-  await button(page, 'Stop').click();
-
-  await page.reload();
-  await expect(page.getByRole('heading', { name: '0 of 1 right' })).toBeVisible();
-  await page.getByRole('link', { name: 'Only some errors prove that a call failed' }).click();
-  await expect(
-    page.getByRole('heading', { name: 'Only some errors prove that a call failed' }),
-  ).toBeInViewport();
-  await page.goBack();
-  await expect(page.getByRole('heading', { name: '2 questions to review' })).toBeVisible();
-});
 
 test('the final test fits a phone, survives a reload, and names the section to reread', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });

@@ -1,4 +1,4 @@
-/** Adds to happy-dom what components need of a browser: media queries, sizes, visibility and popovers. */
+/** Adds to happy-dom what components need of a browser: media queries, sizes, visibility, popovers and dialogs. */
 import { onTestFinished, vi } from 'vitest';
 
 interface BrowserOptions {
@@ -39,6 +39,12 @@ function openTargetedPopover({ target }: MouseEvent): void {
   if (id) document.getElementById(id)?.showPopover();
 }
 
+/** A browser queues the event, and happy-dom doesn't. */
+function closeDialog(this: HTMLDialogElement): void {
+  if (this.open) queueMicrotask(() => this.dispatchEvent(new Event('close')));
+  this.removeAttribute('open');
+}
+
 /** Lasts until the end of the test, which also restores all other spies and globals. A later call replaces it. */
 export function stubBrowser({
   prefersReducedMotion = true,
@@ -54,6 +60,7 @@ export function stubBrowser({
   vi.spyOn(Element.prototype, 'getBoundingClientRect').mockImplementation(function (this: HTMLElement) {
     return new DOMRect(0, 0, Number(/^(.*)px$/.exec(this.style.width)?.[1] ?? width), height);
   });
+  vi.spyOn(HTMLDialogElement.prototype, 'close').mockImplementation(closeDialog);
   Object.assign(HTMLElement.prototype, POPOVER_METHODS);
   document.addEventListener('click', openTargetedPopover);
   onTestFinished(() => {
@@ -62,4 +69,22 @@ export function stubBrowser({
     vi.unstubAllGlobals();
     vi.restoreAllMocks();
   });
+}
+
+/**
+ * Runs start-up code that listens to the window or the document for the life of a page.
+ * @returns Its result, and a function that removes its listeners. That also happens at the end of the test.
+ */
+export function trackListeners<T>(start: () => T): [result: T, removeListeners: () => void] {
+  const targets: EventTarget[] = [window, document];
+  const spies = targets.map((target) => vi.spyOn(target, 'addEventListener'));
+  const result = start();
+  const calls = spies.map(({ mock }) => [...mock.calls]);
+  for (const spy of spies) spy.mockRestore();
+  function removeListeners(): void {
+    for (const [i, target] of targets.entries())
+      for (const call of calls[i] ?? []) target.removeEventListener(...call);
+  }
+  onTestFinished(removeListeners);
+  return [result, removeListeners];
 }

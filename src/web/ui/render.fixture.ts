@@ -123,6 +123,15 @@ export function clickButtons(...names: string[]): void {
   }
 }
 
+/** Like `clickButtons`, but waits until each is there and available, as after a download or a search. */
+export async function clickWhenReady(...names: string[]): Promise<void> {
+  for (const name of names) {
+    const isReady = () => findButton(name)?.closest('[aria-disabled=true], [aria-busy=true]') === null;
+    await expect.poll(isReady, { message: `There is no button “${name}”.` }).toBe(true);
+    clickButtons(name);
+  }
+}
+
 /** Presses a key on the element with focus. Returns false when the press was prevented. */
 export function press(key: string, modifiers: EventModifierInit = {}): boolean {
   const event = new KeyboardEvent('keydown', { ...modifiers, key, bubbles: true, cancelable: true });

@@ -1,0 +1,142 @@
+// @vitest-environment happy-dom
+/** The shell around the pages: navigation, search, the theme and the progress file. */
+import { act } from 'react';
+import { describe, expect, test, vi } from 'vitest';
+import { createProgressStore } from '#/web/progress/progress-store';
+import { getProgressStore } from '#/web/progress/use-progress';
+import { PAGE_PATHS } from '#/web/router/route';
+import { click, clickButtons, findButton, getElement, press, setInputValue } from '#/web/ui/render.fixture';
+import { createSafeStorage } from '#/web/ui/safe-storage';
+import { getProgress, openSite, readMain, readTitle, reload } from './site.fixture';
+
+const finishLesson = (slug: string) =>
+  act(() => getProgressStore().update(slug, (lesson) => ({ ...lesson, isDone: true })));
+
+/** The theory takes seconds to compile from all lessons. */
+const paths = Object.values(PAGE_PATHS).filter((path) => path !== PAGE_PATHS.theory);
+
+test.each(paths)('/%s opens without an error or a warning', async (path) => {
+  await openSite(`/${path}`);
+  expect(document.title).toContain('Faultline');
+  expect(readMain()).not.toMatch(/stopped working|undefined|NaN|\[object/);
+});
+
+test('a link shows its page with its title and the focus, and Back returns', async () => {
+  await openSite('/about/');
+  clickButtons('Lab');
+  await expect.poll(readTitle).toBe('Lab');
+  expect([location.pathname, document.title]).toEqual(['/lab/', 'Lab · Faultline']);
+  expect(document.activeElement).toBe(getElement('main h1'));
+  expect(getElement('header [aria-current=page]').textContent).toBe('Lab');
+  history.back();
+  await expect.poll(readTitle).toBe('About');
+});
+
+test('explains the address of a lesson or a puzzle that doesn’t exist', async () => {
+  await openSite('/learn/nothing/');
+  expect(document.title).toBe('Not found · Faultline');
+  await openSite('/play/nothing/');
+  expect(readMain()).toContain('There is no puzzle at this address');
+});
+
+test('the course page counts finished lessons, and leads to the next', async () => {
+  await openSite('/course/');
+  expect(findButton('Start lesson')?.getAttribute('href')).toBe('../learn/neither/');
+  finishLesson('neither');
+  expect(readMain()).toMatch(/\D1 of \d+ done/);
+  expect(findButton('Open lesson')?.getAttribute('href')).toBe('../learn/network-is-reliable/');
+});
+
+test('saves a chosen theme, and forgets it for the system’s', async () => {
+  const readTheme = () => [document.documentElement.dataset.theme, localStorage.getItem('faultline.theme')];
+  await openSite('/about/');
+  click(getElement('footer input[value=dark]'));
+  expect([...readTheme(), getElement<HTMLInputElement>('footer input:checked').value]).toEqual([
+    'dark',
+    'dark',
+    'dark',
+  ]);
+  click(getElement('footer input[value=system]'));
+  expect(readTheme()).toEqual([undefined, null]);
+});
+
+describe('progress', () => {
+  const isFinished = (slug: string) => getProgress().lessons[slug]?.isDone === true;
+
+  function chooseFile(text: string): void {
+    const input = getElement<HTMLInputElement>('input[type=file]');
+    Object.defineProperty(input, 'files', { value: [new File([text], 'mine.json')], configurable: true });
+    act(() => void input.dispatchEvent(new Event('change', { bubbles: true })));
+  }
+
+  test('is deleted only after a question, and a saved file adds it to later work', async () => {
+    await openSite('/about/');
+    const createUrl = vi.spyOn(URL, 'createObjectURL');
+    const download = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => {});
+    finishLesson('cap');
+    clickButtons('Save as a file', 'Delete it all', 'Keep it');
+    expect(download).toHaveBeenCalledOnce();
+    expect(isFinished('cap')).toBe(true);
+    clickButtons('Delete it all', 'Delete my progress');
+    expect(isFinished('cap')).toBe(false);
+
+    finishLesson('raft');
+    chooseFile('{"version":');
+    await expect.poll(() => getElement('footer').textContent).toContain('Nothing was changed');
+    chooseFile(await (createUrl.mock.lastCall as [Blob])[0].text());
+    await expect.poll(() => ['cap', 'raft'].map(isFinished)).toEqual([true, true]);
+  });
+
+  test('follows another tab', async () => {
+    await openSite('/course/');
+    const otherTab = createProgressStore(createSafeStorage(() => localStorage));
+    await otherTab.ready;
+    otherTab.update('cap', (lesson) => ({ ...lesson, isDone: true }));
+    for (const key of Object.keys(localStorage)) dispatchEvent(new StorageEvent('storage', { key }));
+    await expect.poll(readMain).toMatch(/\D1 of \d+ done/);
+  });
+});
+
+describe('search', () => {
+  const findField = () => document.querySelector<HTMLInputElement>('dialog input[type=search]');
+  const type = (query: string) => setInputValue(findField() as HTMLInputElement, query, 'input');
+
+  test('opens on a slash, and Enter opens the best match even before the index has loaded', async () => {
+    await openSite('/about/');
+    press('/');
+    await expect.poll(() => findField()?.matches(':focus')).toBe(true);
+    type('glossary');
+    act(() => findField()?.form?.requestSubmit());
+    await expect.poll(readTitle).toBe('Glossary');
+    expect(findField()).toBeNull();
+  });
+
+  test('finds a lesson by a symptom, leads to it by arrow key, and says if nothing matches', async () => {
+    await openSite('/about/');
+    press('k', { ctrlKey: true });
+    await expect.poll(findField).not.toBeNull();
+    type('zzqqxx');
+    await expect
+      .poll(() => getElement('dialog[open]').textContent)
+      .toContain('Nothing in the course matches');
+    type('paid twice');
+    press('ArrowDown');
+    expect(document.activeElement?.getAttribute('href')).toContain('learn/idempotency-keys/');
+    press('ArrowUp');
+    expect(document.activeElement).toBe(findField());
+  });
+
+  test('leaves a slash to the glossary’s filter, which outlasts a reload', async () => {
+    const listTerms = () => Array.from(document.querySelectorAll('dt'), ({ textContent }) => textContent);
+    await openSite('/glossary/');
+    const filter = getElement<HTMLInputElement>('main input');
+    filter.focus();
+    expect([press('/'), findField()]).toEqual([true, null]);
+    setInputValue(filter, 'quorum', 'input');
+    const terms = listTerms();
+    expect(terms.join()).toMatch(/quorum/i);
+    expect(terms).not.toContain('304 Not Modified');
+    await reload();
+    expect(listTerms()).toEqual(terms);
+  });
+});

@@ -1,0 +1,36 @@
+// @vitest-environment happy-dom
+/** A whole lesson, as its address opens it. `lesson-page.test.tsx` has the quiz. */
+import { expect, test } from 'vitest';
+import { getProgress, openSite, readTitle } from '#/web/app/site.fixture';
+import { click, clickButtons, findButton, getElement, setInputValue } from '#/web/ui/render.fixture';
+
+const getPuzzle = (id: string) => getElement(`#puzzle-${id}`);
+const listCovers = () =>
+  Array.from(document.querySelectorAll<HTMLElement>('[data-part=spoiler]'), ({ dataset }) => dataset.state);
+
+test('a win opens only its own explanation, and a restart keeps it', async () => {
+  await openSite('/learn/neither/');
+  expect(readTitle()).toBe('Unknown outcomes');
+  expect(listCovers()).not.toContain('open');
+  expect(getProgress().lessons.neither?.isIntroTouched).toBeFalsy();
+
+  setInputValue(
+    getElement('[data-part=controls] input', getPuzzle('pay-in-silence')),
+    '150',
+    'input',
+    'change',
+  );
+  expect(listCovers().slice(0, 2)).toEqual(['open', 'untouched']);
+  expect(getProgress().lessons.neither?.isIntroTouched).toBe(true);
+
+  click(findButton('Show the explanation', document.querySelectorAll('[data-part=spoiler]')[1]) as Element);
+  expect(listCovers()[1]).toBe('open');
+  click(findButton('Hint', getPuzzle('get-a-receipt')) as Element);
+  expect(listCovers()[1]).toBe('covered');
+
+  clickButtons('Start this lesson again', 'Keep my progress');
+  expect(getProgress().puzzles['pay-in-silence']?.moves).toEqual(['slider 150']);
+  clickButtons('Start this lesson again', 'Start again');
+  expect(getProgress().puzzles['pay-in-silence']).toMatchObject({ moves: [], best: ['slider 150'] });
+  expect(getPuzzle('pay-in-silence').querySelector('[data-part=headline]')).toBeNull();
+});

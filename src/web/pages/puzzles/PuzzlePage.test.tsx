@@ -1,0 +1,77 @@
+// @vitest-environment happy-dom
+import { expect, test } from 'vitest';
+import { getProgress, openSite, readMain, readTitle, reload, visit } from '#/web/app/site.fixture';
+import {
+  click,
+  clickButtons,
+  clickWhenReady,
+  findButton,
+  getElement,
+  press,
+  readParts,
+} from '#/web/ui/render.fixture';
+
+const getSaved = () => getProgress().puzzles['pay-twice'];
+const deliverCharges = () => clickButtons('Deliver “charge', 'Deliver “charge');
+
+test('the game’s opening shows both causes of a silence, and leads to the first level', async () => {
+  await openSite('/play/');
+  clickButtons('Pay $10', 'Pay again');
+  expect(readMain()).toContain('$20 charged');
+  clickButtons('Could I have known?');
+  expect(readMain()).not.toContain('$20 charged');
+  clickButtons('Now you are the network');
+  await expect.poll(readTitle).toBe('Make the customer pay twice');
+});
+
+test('a play outlasts a reload, and its win counts in the list, the game and its ending', async () => {
+  await openSite('/play/pay-twice/');
+  clickButtons('Wait', 'Deliver “charge', 'Deliver the receipt', 'Undo', 'Undo');
+  await reload();
+  deliverCharges();
+  expect(readParts('headline')[0]).toContain('You win in 3 moves');
+  expect(getSaved()?.credit.mark).toBe('unaided');
+  await visit('/puzzles/');
+  expect(readMain()).toMatch(/\D1 of \d+ solved/);
+  await visit('/play/');
+  expect(findButton('Continue with level 2')?.getAttribute('href')).toContain('beat-the-key');
+  await visit('/play/end/');
+  expect(readMain()).toContain('You solved 1 of 9 levels, 1 unaided');
+});
+
+test('a win after Show me is marked to revisit', async () => {
+  await openSite('/play/pay-twice/');
+  clickButtons('Show me', 'Undo', 'Wait');
+  deliverCharges();
+  expect(getSaved()?.credit.mark).toBe('revisit');
+});
+
+test('the list’s filter is in its address, and in the links to its puzzles', async () => {
+  await openSite('/puzzles/');
+  click(getElement('main input[value=defend]'));
+  expect(location.search).toBe('?kind=defend');
+  expect(findButton('Switch sides')).toBeUndefined();
+  click(getElement('main a[href*="play/"][href$="?kind=defend"]'));
+  await expect.poll(() => readParts('panel')).toHaveLength(1);
+  expect(getElement('[data-part=panel]').dataset.kind).toBe('defend');
+  expect(findButton('Skip')?.getAttribute('href')).toContain('?kind=defend');
+});
+
+test('opens the run on the stage in the Lab', async () => {
+  await openSite('/play/pay-in-silence/');
+  clickButtons('Crash payment', 'More', 'Open in the Lab');
+  await expect.poll(() => readParts('lab')).toHaveLength(1);
+  expect(readParts('fault-bar')).toEqual([expect.stringMatching(/^Payment.* down$/)]);
+});
+
+test('a presentation steps by a clicker’s keys, and saves nothing', async () => {
+  await openSite('/play/pay-twice/');
+  await clickWhenReady('More', 'Present');
+  const readStep = () => document.querySelector('[aria-label=Steps] [aria-current]')?.textContent;
+  await expect.poll(readStep).toBe('Goal');
+  click(findButton('Wait', getElement('[data-part=presentation]')) as HTMLElement);
+  for (const key of ['PageUp', 'PageDown', 'ArrowRight']) press(key);
+  expect(readStep()).toBe('Solution');
+  clickButtons('Stop presenting');
+  expect([readStep(), getSaved()]).toEqual([undefined, undefined]);
+});
