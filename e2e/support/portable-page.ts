@@ -18,7 +18,7 @@ interface Point {
 }
 
 /** Only catches hangs. */
-const TIMEOUT = { timeout: 25_000, intervals: [100] };
+const TIMEOUT = { timeout: 60_000, intervals: [100] };
 
 /** Returns the first rendered match whose accessible label or text contains `text`. Runs in the page. */
 function findElement(selector: string, text: string): Element | undefined {

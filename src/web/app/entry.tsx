@@ -1,7 +1,7 @@
 /** The browser entry point: finds the base path, hydrates the prerendered page and starts the router. */
 import { type ReactElement, startTransition } from 'react';
 import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
-import { canonicalPath, restoreScroll, startRouter } from '#/web/router';
+import { canonicalPath, restoreScrollAfterLoad, startRouter } from '#/web/router';
 import { App } from './App';
 import { installCompositionGuard } from './composition-guard';
 import { isContentHydrating } from './deferred-hydration';
@@ -59,8 +59,7 @@ async function start(): Promise<void> {
   });
   const onFirstRender = () => {
     isShellHydrating = false;
-    // The browser tried to scroll while the page was still empty.
-    if (!isPrerendered) restoreScroll();
+    restoreScrollAfterLoad(isPrerendered);
     markReady();
   };
   isShellHydrating = isPrerendered && page.route.page !== 'notFound';

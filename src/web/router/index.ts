@@ -9,4 +9,4 @@ export {
   useSearch,
 } from './route-context';
 export { isPlainClick, startRouter } from './router';
-export { restoreScroll } from './scroll-restoration';
+export { restoreScrollAfterLoad } from './scroll-restoration';

@@ -89,11 +89,21 @@ function readPositions(): Map<string, Position> {
  */
 export function restoreScroll(): void {
   visibleEntryKey = getEntryKey();
+  // In WebKit, the entry of a link within a page doesn't inherit this.
+  history.scrollRestoration = 'manual';
   const position = positions.get(visibleEntryKey);
   const anchor = findAnchor(location.hash);
   if (position) scrollToPosition(position);
   else if (anchor) anchor.scrollIntoView();
   else scrollTo({ top: 0, behavior: 'instant' });
+}
+
+/**
+ * Restores the position after a full page load, such as a reload. Call it after the first render.
+ * @param isPrerendered If so, the browser has found any anchor, and a new reader may have scrolled on from there.
+ */
+export function restoreScrollAfterLoad(isPrerendered: boolean): void {
+  if (!isPrerendered || positions.has(visibleEntryKey)) restoreScroll();
 }
 
 /** Returns the element that a fragment such as `#quiz` names, if there is one. */
