@@ -43,6 +43,13 @@ async function followLinks(page: PortablePage): Promise<void> {
   await expectInView(page, 'h1', 'PACELC');
   await page.goBack();
   await expectInView(page, 'main a', 'waits for a second replica');
+
+  // With an anchor in the address, WebKit's reload would lead there.
+  for (const hash of ['#the-statement', '']) {
+    await page.goBack();
+    await expect.poll(() => page.evaluate('location.hash')).toBe(hash);
+  }
+  await expectInView(page, 'h1', 'The CAP theorem');
 }
 
 async function solveOtherPuzzles(page: PortablePage): Promise<void> {
