@@ -1,7 +1,16 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
 import { getProgress, openSite, readMain, reload } from '#/web/app/site.fixture';
-import { click, clickButtons, clickWhenReady, getElement, press, readParts } from '#/web/ui/render.fixture';
+import { playFor, playUntil, stopClock, stubBrowser } from '#/web/ui/browser.fixture';
+import {
+  click,
+  clickButtons,
+  clickWhenReady,
+  findButton,
+  getElement,
+  press,
+  readParts,
+} from '#/web/ui/render.fixture';
 
 const START = 'look-up charge save receipt';
 
@@ -62,6 +71,22 @@ test('plays any mark of the failure map, and clears the marks on an edit', async
   expect(readParts('mark')).toEqual(['Too slow: Nora pays twice']);
   clickButtons('Remove: Save the key');
   expect(readParts('mark')).toEqual([]);
+});
+
+test('a replay stops on its fatal step, and gives its verdict only at the end', async () => {
+  await openSite('/play/charge-once/');
+  await clickWhenReady('Attack', 'All failures');
+  stubBrowser({ prefersReducedMotion: false });
+  await reload();
+  await clickWhenReady('All failures');
+  stopClock();
+  clickButtons('Too slow');
+  playUntil(() => findButton('Continue'));
+  playFor(10_000);
+  expect([readParts('caption')[0], readHeadline()]).toEqual([expect.stringMatching(/^Fatal step/), '']);
+  clickButtons('Continue');
+  playUntil(readHeadline);
+  expect(readHeadline()).toContain('Not yet');
 });
 
 test('a design that holds wins only with the right reason', async () => {

@@ -6,7 +6,7 @@ import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
 import { isSolvedBy } from '#/course/puzzles/solution';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { IncrementalRun } from '#/engine/runs/full-run';
-import { stubBrowser } from '#/web/ui/browser.fixture';
+import { playFor, playUntil, stopClock, stubBrowser } from '#/web/ui/browser.fixture';
 import { click, clickButtons as press, readParts as readAll, render } from '#/web/ui/render.fixture';
 import { ActiveRegion } from './frame/ActiveRegion';
 import {
@@ -97,6 +97,18 @@ describe('a Break', () => {
     stepTo('Playhead', 'step 3', 1);
     press('Deliver “charge');
     expect(readHeadline()).toContain('You win in 3 moves');
+  });
+
+  test('plays a solution by itself, except while it is paused', () => {
+    stopClock();
+    open(payTwice);
+    press('Show me', 'Pause');
+    const paused = readStage();
+    for (let i = 0; i < 3; i++) playFor(10_000);
+    expect(readStage()).toBe(paused);
+    press('Play');
+    playUntil(() => readHeadline()?.includes('A solution'));
+    expect(saved).toMatchObject({ best: null, moves: [] });
   });
 
   test('undoes Reset', () => {
@@ -404,6 +416,26 @@ test.each([
 
 describe('a Defend', () => {
   const pick = (id: string | undefined) => click(page.get(`[data-defence="${id}"]`));
+
+  test('plays one test after the other, and then saves the win', () => {
+    stopClock();
+    open(attacked);
+    pick(attacked.solution.moves[0]);
+    playUntil(readHeadline);
+    expect([readHeadline(), saved.best]).toEqual(['You win Both tests pass.', attacked.solution.moves]);
+  });
+
+  test('reopens on the last try, also a repeated one, and Reset forgets all tries', () => {
+    open(grid);
+    press('1 of 3', '3 of 3', '1 of 3');
+    const [headline, tries] = [readHeadline(), saved];
+    expect([headline, tries.moves.length]).toEqual([expect.stringContaining('Not yet'), 2]);
+    page.unmount();
+    open(grid, tries);
+    expect(readHeadline()).toBe(headline);
+    press('Reset');
+    expect([readHeadline(), saved.moves]).toEqual([undefined, []]);
+  });
 
   test('saves a win whose trial was interrupted by a reload', () => {
     open(attacked, { moves: attacked.solution.moves });

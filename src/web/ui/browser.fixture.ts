@@ -1,4 +1,5 @@
 /** Adds to happy-dom what components need of a browser: media queries, sizes, visibility, popovers and dialogs. */
+import { act } from 'react';
 import { onTestFinished, vi } from 'vitest';
 
 interface BrowserOptions {
@@ -61,11 +62,14 @@ export function stubBrowser({
     return new DOMRect(0, 0, Number(/^(.*)px$/.exec(this.style.width)?.[1] ?? width), height);
   });
   vi.spyOn(HTMLDialogElement.prototype, 'close').mockImplementation(closeDialog);
+  // happy-dom leaves the rejection of `finished` unhandled, which a browser doesn't.
+  vi.spyOn(Animation.prototype, 'cancel').mockImplementation(Animation.prototype.finish);
   Object.assign(HTMLElement.prototype, POPOVER_METHODS);
   document.addEventListener('click', openTargetedPopover);
   onTestFinished(() => {
     document.removeEventListener('click', openTargetedPopover);
     for (const name of Object.keys(POPOVER_METHODS)) Reflect.deleteProperty(HTMLElement.prototype, name);
+    history.replaceState(null, '', '/');
     vi.unstubAllGlobals();
     vi.restoreAllMocks();
   });
@@ -87,4 +91,21 @@ export function trackListeners<T>(start: () => T): [result: T, removeListeners: 
   }
   onTestFinished(removeListeners);
   return [result, removeListeners];
+}
+
+/** Turns motion on, and lets time pass only in `playFor` and `playUntil`. */
+export function stopClock(): void {
+  stubBrowser({ prefersReducedMotion: false });
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+}
+
+export const playFor = (ms: number): void => act(() => void vi.advanceTimersByTime(ms));
+
+/** Throws if that takes more than a minute. */
+export function playUntil(isDone: () => unknown): void {
+  for (let ms = 0; !isDone(); ms += 500) {
+    if (ms > 60_000) throw new Error(`Playback never reaches ${isDone}.`);
+    playFor(500);
+  }
 }

@@ -3,6 +3,7 @@ import { act } from 'react';
 import { expect, test, vi } from 'vitest';
 import { openSite, readMain, readTitle, reload, visit } from '#/web/app/site.fixture';
 import {
+  click,
   clickButtons,
   clickWhenReady,
   findButton,
@@ -65,7 +66,7 @@ test('a setting is a move, unless it is the default or its draft is dropped', as
   expect(readMoves()).toEqual(['']);
 });
 
-test('sends a request of the learner’s own, and lists it among the events', async () => {
+test('sends a request of the learner’s own, and lists it among the events, which lead back in time', async () => {
   await open('/lab/#scenario=quorum-3');
   const form = getElement<HTMLFormElement>('form[aria-label="Send a request"]');
   setInputValue(getElement('input', form), ' soup ', 'input');
@@ -76,6 +77,8 @@ test('sends a request of the learner’s own, and lists it among the events', as
   press('ArrowRight');
   expect(document.activeElement?.textContent).toBe('Events');
   expect(getElement('[role=tabpanel]').textContent).toContain('soup');
+  click(getElement('[role=log] li:last-child button'));
+  expect(readParts('stage-text').join()).not.toContain('soup');
 });
 
 test('starts another system without the faults of the first', async () => {

@@ -11,6 +11,7 @@ const listCovers = () =>
 test('a win opens only its own explanation, and a restart keeps it', async () => {
   await openSite('/learn/neither/');
   expect(readTitle()).toBe('Unknown outcomes');
+  expect(getElement('a[rel=next]').getAttribute('href')).toBe('../../learn/network-is-reliable/');
   expect(listCovers()).not.toContain('open');
   expect(getProgress().lessons.neither?.isIntroTouched).toBeFalsy();
 

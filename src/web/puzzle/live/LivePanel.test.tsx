@@ -1,12 +1,12 @@
 // @vitest-environment happy-dom
 /** A Live puzzle's gestures, Undo and playback. `PuzzlePanel.test.tsx` has its verdicts and help. */
 import { act } from 'react';
-import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
 import { AXIS_HEIGHT } from '#/web/timeline/draw-axis';
-import { stubBrowser } from '#/web/ui/browser.fixture';
+import { playFor, playUntil, stopClock, stubBrowser } from '#/web/ui/browser.fixture';
 import { type ClientPoint, dispatchPointer, drag, FINGER, holdPointer, tap } from '#/web/ui/pointer.fixture';
-import { clickButtons, findButton, getElement, press, readParts } from '#/web/ui/render.fixture';
+import { click, clickButtons, findButton, getElement, press, readParts } from '#/web/ui/render.fixture';
 import { open, page, readHeadline, readStage, saved, slide, stepTo } from '../puzzle-panel.fixture';
 
 const shop = await loadCoursePuzzle('neither', 'pay-in-silence');
@@ -248,18 +248,7 @@ test('goes through the hints in turn, and drops a hint at the next move', () => 
 });
 
 describe('playback', () => {
-  beforeEach(() => {
-    stubBrowser({ prefersReducedMotion: false });
-    vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
-  });
-
-  const playFor = (ms: number) => act(() => void vi.advanceTimersByTime(ms));
-
-  function playUntil(isDone: () => unknown): void {
-    for (let i = 0; i < 100 && !isDone(); i++) playFor(500);
-    expect(isDone()).toBeTruthy();
-  }
+  beforeEach(stopClock);
 
   test('a first win holds at its key moment, and is saved only at its end', () => {
     open(bank);
@@ -281,6 +270,16 @@ describe('playback', () => {
     expect(readStage()).toBe(paused);
     clickButtons('Crash payment');
     expect(saved.moves).toEqual([expect.stringMatching(/^crash payment from [1-9]/)]);
+  });
+
+  test('only the puzzle that was touched last plays', () => {
+    open(shop);
+    open(shop);
+    const [first, second] = readParts('stage-text');
+    playUntil(() => readParts('stage-text')[1] !== second);
+    expect(readParts('stage-text')[0]).toBe(first);
+    click(getElement('[data-part=goal]'));
+    playUntil(() => readParts('stage-text')[0] !== first);
   });
 
   test('plays an untouched run again and again, without a verdict', () => {
