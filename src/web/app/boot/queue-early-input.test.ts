@@ -1,9 +1,10 @@
 // @vitest-environment happy-dom
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 
 beforeEach(async () => {
   document.documentElement.removeAttribute('data-ready');
   document.body.innerHTML = '<header><button>Theme</button></header><main></main>';
+  onTestFinished(() => document.body.replaceChildren());
   vi.resetModules();
   // @ts-expect-error: it is a classic script, not a module
   await import('./queue-early-input.js');

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { openSite } from '#/web/app/site.fixture';
 import { holdPointer } from '#/web/ui/pointer.fixture';
 import { getElement, press, readParts } from '#/web/ui/render.fixture';
+import { openSite } from './site.fixture';
 
 test('a picture opens where its address says, and its handle follows keys and a drag until Escape', async () => {
   await openSite('/picture/#outbox/saveFirst/gap=1');

@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { act } from 'react';
 import { expect, test } from 'vitest';
-import { getProgress, openSite, readMain, readTitle, reload } from '#/web/app/site.fixture';
 import { getProgressStore } from '#/web/progress/use-progress';
 import { clickButtons, clickWhenReady, readParts } from '#/web/ui/render.fixture';
+import { getProgress, openSite, readMain, readTitle, reload } from './site.fixture';
 
 const listAnswers = () => Object.values(getProgress().practice).flat();
 

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { openSite, readMain } from '#/web/app/site.fixture';
 import { click, clickButtons, getElement } from '#/web/ui/render.fixture';
+import { openSite, readMain } from './site.fixture';
 
 const FAULTS = ['Cut the link', 'Crash B', 'Make B slow'];
 

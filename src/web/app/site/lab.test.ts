@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 import { act } from 'react';
 import { expect, test, vi } from 'vitest';
-import { openSite, readMain, readTitle, reload, visit } from '#/web/app/site.fixture';
 import {
   click,
   clickButtons,
@@ -12,6 +11,7 @@ import {
   readParts,
   setInputValue,
 } from '#/web/ui/render.fixture';
+import { openSite, readMain, readTitle, reload, visit } from './site.fixture';
 
 const readMoves = () => new URLSearchParams(location.hash).getAll('move');
 const waitForRun = () => expect.poll(() => readParts('lab')).toHaveLength(1);

@@ -5,8 +5,8 @@ import { getProgressStore } from '#/web/progress/use-progress';
 import { startRouter } from '#/web/router';
 import { stubBrowser, trackListeners } from '#/web/ui/browser.fixture';
 import { getElement, render } from '#/web/ui/render.fixture';
-import { App } from './App';
-import { loadPage, type Page } from './load-page';
+import { App } from '../App';
+import { loadPage, type Page } from '../load-page';
 
 let closePage = () => {};
 

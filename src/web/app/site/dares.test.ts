@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, test, vi } from 'vitest';
-import { getProgress, openSite, readMain, reload, visit } from '#/web/app/site.fixture';
 import { clickWhenReady, findButton, readParts } from '#/web/ui/render.fixture';
+import { getProgress, openSite, readMain, reload, visit } from './site.fixture';
 
 const readHeadline = () => readParts('headline').join();
 const listMarks = () => Object.values(getProgress().puzzles).map(({ credit }) => credit.mark);

@@ -1,6 +1,5 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { getProgress, openSite, readMain, reload } from '#/web/app/site.fixture';
 import { playFor, playUntil, stopClock, stubBrowser } from '#/web/ui/browser.fixture';
 import {
   click,
@@ -11,6 +10,7 @@ import {
   press,
   readParts,
 } from '#/web/ui/render.fixture';
+import { getProgress, openSite, readMain, reload } from './site.fixture';
 
 const START = 'look-up charge save receipt';
 

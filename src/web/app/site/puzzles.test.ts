@@ -1,6 +1,5 @@
 // @vitest-environment happy-dom
 import { expect, test } from 'vitest';
-import { getProgress, openSite, readMain, readTitle, reload, visit } from '#/web/app/site.fixture';
 import {
   click,
   clickButtons,
@@ -10,6 +9,7 @@ import {
   press,
   readParts,
 } from '#/web/ui/render.fixture';
+import { getProgress, openSite, readMain, readTitle, reload, visit } from './site.fixture';
 
 const getSaved = () => getProgress().puzzles['pay-twice'];
 const deliverCharges = () => clickButtons('Deliver “charge', 'Deliver “charge');

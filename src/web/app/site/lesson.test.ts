@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
-/** A whole lesson, as its address opens it. `lesson-page.test.tsx` has the quiz. */
+/** A whole lesson, as its address opens it. `pages/lesson/lesson-page.test.tsx` has the quiz. */
 import { expect, test } from 'vitest';
-import { getProgress, openSite, readTitle } from '#/web/app/site.fixture';
 import { click, clickButtons, findButton, getElement, setInputValue } from '#/web/ui/render.fixture';
+import { getProgress, openSite, readTitle } from './site.fixture';
 
 const getPuzzle = (id: string) => getElement(`#puzzle-${id}`);
 const listCovers = () =>
