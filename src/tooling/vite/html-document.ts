@@ -38,7 +38,14 @@ function readScript(file: URL): string {
 
 /** Returns the script that runs first on every page. */
 export function readBootScript(): string {
-  return ['boot', 'show-load-failure', 'queue-early-input', 'record-mutations', 'shuffle-seed']
+  return [
+    'boot',
+    'replace-dark-reader',
+    'show-load-failure',
+    'queue-early-input',
+    'record-mutations',
+    'shuffle-seed',
+  ]
     .map((name) => readScript(new URL(`../../web/app/boot/${name}.js`, import.meta.url)))
     .join('\n');
 }

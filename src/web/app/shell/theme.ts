@@ -6,7 +6,8 @@ import { useSyncExternalStore } from 'react';
 import type { ThemeChoice } from '#/web/ui';
 
 const STORAGE_KEY = 'faultline.theme';
-const listeners = new Set<() => void>();
+/** `boot/replace-dark-reader.js` sends it too. */
+const CHANGE_EVENT = 'faultline:theme-changed';
 
 function getTheme(): ThemeChoice {
   const theme = document.documentElement.dataset.theme;
@@ -23,12 +24,12 @@ export function setTheme(theme: ThemeChoice): void {
   } catch {
     // The choice then lasts until the page is reloaded.
   }
-  for (const listener of listeners) listener();
+  dispatchEvent(new Event(CHANGE_EVENT));
 }
 
 function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
+  addEventListener(CHANGE_EVENT, listener);
+  return () => removeEventListener(CHANGE_EVENT, listener);
 }
 
 /** Returns 'system' in the first render, to match the prerendered page. */
