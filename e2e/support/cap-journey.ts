@@ -44,7 +44,6 @@ async function followLinks(page: PortablePage): Promise<void> {
   await page.goBack();
   await expectInView(page, 'main a', 'waits for a second replica');
 
-  // With an anchor in the address, WebKit's reload would lead there.
   for (const hash of ['#the-statement', '']) {
     await page.goBack();
     await expect.poll(() => page.evaluate('location.hash')).toBe(hash);

@@ -30,21 +30,21 @@ export function watchScroll(): void {
   positions = readPositions();
   visibleEntryKey = getEntryKey();
   history.scrollRestoration = 'manual';
-  addEventListener(
-    'scroll',
-    () => {
-      // The jump to an anchor belongs to the new entry, and may be reported before `popstate`.
-      if (history.state?.key === visibleEntryKey) positions.set(visibleEntryKey, measurePosition());
-    },
-    { passive: true },
-  );
+  addEventListener('scroll', recordPosition, { passive: true });
   addEventListener('pagehide', () => {
+    // The last scroll is reported only with the next frame, which may never come.
+    recordPosition();
     storage.write(STORAGE_KEY, JSON.stringify([...positions].slice(-MAX_SAVED_ENTRIES)));
     history.scrollRestoration = 'auto';
   });
   addEventListener('pageshow', () => {
     history.scrollRestoration = 'manual';
   });
+}
+
+function recordPosition(): void {
+  // The jump to an anchor belongs to the new entry, and may be reported before `popstate`.
+  if (history.state?.key === visibleEntryKey) positions.set(visibleEntryKey, measurePosition());
 }
 
 /** Leaves out a puzzle's texts, which load late and change. */
