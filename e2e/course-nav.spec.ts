@@ -94,7 +94,7 @@ test('slash opens the search, and a symptom finds its lesson', { tag: '@slow' },
   await page.keyboard.press('/');
   await page.keyboard.type('xylophone');
   await expect(searchField(page)).toHaveValue('xylophone');
-  await expect(outline(page).getByRole('status')).toContainText('Nothing in the course matches.');
+  await expect(outline(page).locator('[data-part=status]')).toContainText('Nothing in the course matches.');
   await searchField(page).fill('thundering herd');
   await expect(lessonLinks(page).first()).toHaveText(/Retries.*Thundering herd/);
   await expect(lessonLinks(page).last()).toHaveText(/^thundering herd.*Many clients/);

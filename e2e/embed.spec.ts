@@ -98,7 +98,7 @@ test('a picture is saved as an image, and embedded with a link back', async ({ p
   await picture.scrollIntoViewIfNeeded();
   await expect(picture).toHaveAttribute('data-awake');
   await picture.getByRole('slider').press('Home');
-  const verdict = await picture.getByRole('status').textContent();
+  const verdict = await picture.locator('[data-part=verdict]').textContent();
   await button(picture, 'Save or embed').click();
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as an image').click()]);
   expect(file.suggestedFilename()).toBe('faultline-outbox-saveFirst.png');

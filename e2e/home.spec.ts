@@ -4,6 +4,8 @@ import { SIDE_TOOLS } from '../src/course/side-tools';
 import { button, waitForPage, waitForShell } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 
+const demoResult = (page: Page) => page.getByRole('figure').locator('[data-part=status]');
+
 const LAPTOP = { width: 1366, height: 650 };
 
 const topicList = (page: Page) => page.getByRole('list', { name: 'Topics' });
@@ -21,10 +23,10 @@ test('three different faults look the same to node A', { tag: ['@slow', '@firefo
   ] as const) {
     await button(page, fault).click();
     await expect(button(page, undoLabel)).toBeFocused();
-    await expect(page.getByRole('status').first()).toHaveText(/Is B down\?|look the same/);
+    await expect(demoResult(page)).toHaveText(/Is B down\?|look the same/);
   }
   // The conclusion appears once the last fault has played to its end.
-  await expect(page.getByRole('status').first()).toHaveText(/look the same/);
+  await expect(demoResult(page)).toHaveText(/look the same/);
   const [healthy, ...faulty] = await getObservationRows(page)
     .getByRole('img')
     .evaluateAll((all) => all.map((element) => element.outerHTML));
@@ -32,7 +34,7 @@ test('three different faults look the same to node A', { tag: ['@slow', '@firefo
   expect(new Set(faulty).size).toBe(1);
   expect(faulty[0]).not.toBe(healthy);
   await button(page, 'Make B fast').click();
-  await expect(page.getByRole('status').first()).toHaveText('B answered, so A knows it’s running.');
+  await expect(demoResult(page)).toHaveText('B answered, so A knows it’s running.');
 });
 
 test('the layout does not shift on the first tap on a phone', { tag: '@firefox' }, async ({
@@ -60,7 +62,7 @@ test('the layout does not shift on the first tap on a phone', { tag: '@firefox' 
   await (browserName === 'firefox' ? cutButton.click() : cutButton.tap());
   await expect(button(page, 'Repair the link')).toBeVisible();
   expect(await getButtonRect()).toEqual(before);
-  await expect(page.getByRole('status').first()).toHaveText('A hears nothing. Is B down?');
+  await expect(demoResult(page)).toHaveText('A hears nothing. Is B down?');
   expect(await getButtonRect()).toEqual(before);
   await context.close();
 });
@@ -82,7 +84,7 @@ test('shows a returning visitor where they stopped and the demo, from the first 
   const before = await card.boundingBox();
   await waitForShell(page);
   await button(page, 'Cut the link').click();
-  await expect(page.getByRole('figure').getByRole('status')).toHaveText('A hears nothing. Is B down?');
+  await expect(demoResult(page)).toHaveText('A hears nothing. Is B down?');
   await expect(card).toContainText(/Lesson 1 of \d+, started/);
   expect((await card.boundingBox())?.height).toBe(before?.height);
   const continueLink = card.getByRole('link', { name: 'Continue' });

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { button, getByPart, labFrame, openLabScenario, openLesson, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { startIsolatedSite } from './support/isolated-site';
 import { openArticle } from './support/lesson-puzzles';
 import { lessonSlugs, listArticlePuzzleIds } from './support/lesson-slugs';
 import { openFramed } from './support/open-framed';
@@ -96,6 +97,37 @@ test.describe('a script that fails to load', () => {
     await expect(page.getByText('The quiz didn’t load')).toBeVisible();
     await search(page);
     await expect(page.getByText('The search didn’t load')).toBeVisible();
+  });
+});
+
+test.describe('a filter that answers with its own page', () => {
+  test.beforeEach(({ monitor }) =>
+    monitor.allow(/MIME|module|Unexpected token/, 'a file is replaced on purpose'),
+  );
+  for (const [file, contentType, path] of [
+    ['index-*.js', 'text/javascript', 'learn/neither/'],
+    ['style-*.css', 'text/html', 'learn/neither/'],
+    ['LabRun*.js', 'text/html', 'lab/#scenario=neither'],
+  ] as const) {
+    test(`in place of ${file} is reported as a file that didn’t load`, async ({ page }) => {
+      await page.route(`**/assets/${file}`, (route) =>
+        route.fulfill({ contentType, body: '<h1>Blocked</h1>' }),
+      );
+      await page.goto(path);
+      await expect(page.getByText(LOAD_FAILURE)).toBeInViewport();
+      if (path.startsWith('lab'))
+        await expect(page.getByText('A file of this page didn’t load')).toBeVisible();
+    });
+  }
+
+  test('is not cached as a lesson', async ({ browser }) => {
+    const { context, page, cleanUp } = await startIsolatedSite(browser, undefined, 'course/');
+    await context.route('**/assets/lesson.paxos.*', (route) =>
+      route.fulfill({ contentType: 'text/html', body: '<h1>Blocked</h1>' }),
+    );
+    await page.getByRole('button', { name: /^Download the course/ }).click();
+    await expect(page.getByText(/^The download stopped/)).toBeVisible();
+    await cleanUp();
   });
 });
 

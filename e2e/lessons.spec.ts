@@ -81,7 +81,7 @@ test('a snippet fits a phone, and Copy copies its code', async ({ page, context 
   await openLesson(page, 'neither');
   const snippet = getByPart(page, 'recap').locator('[data-kind=fix]');
   await snippet.getByRole('button', { name: /^Copy/ }).click();
-  await expect(snippet.getByRole('status')).toHaveText('Copied.');
+  await expect(getByPart(snippet, 'status')).toHaveText('Copied.');
   const code = readFileSync(new URL('../lessons/neither/production/fixed.ts', import.meta.url), 'utf8');
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(code);
   expect(await snippet.locator('pre').evaluate((pre) => pre.scrollWidth - pre.clientWidth)).toBe(0);

@@ -90,7 +90,9 @@ test('the game warns in sight if storage is blocked, until that is dismissed', a
     }),
   );
   await page.goto('play/');
-  const warning = page.getByRole('status').filter({ hasText: 'does not let Faultline keep anything' });
+  const warning = page
+    .locator('main [data-notice]')
+    .filter({ hasText: 'does not let Faultline keep anything' });
   await expect(warning).toBeInViewport({ ratio: 1 });
   await warning.getByRole('button', { name: 'Dismiss' }).click();
   const level = page.getByRole('link', { name: /^Level 2/ });

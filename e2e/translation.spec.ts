@@ -89,7 +89,9 @@ test('translates a new result again and leaves other translations in place', asy
   await visit('learn/neither/')(page);
   const heading = await page.locator('main h1 font').elementHandle();
   await solveFirstPuzzle(page, pointerDriver(page));
-  await expect(feedback(openingFrame(page)).locator('font').first()).toContainText('You win');
+  await expect(feedback(openingFrame(page)).locator('[data-part=headline] font').first()).toContainText(
+    'You win',
+  );
   expect(await heading?.evaluate((node) => node.isConnected)).toBe(true);
 });
 

@@ -66,7 +66,7 @@ export async function forEachTab(lab: Locator, visit: (name: string) => Promise<
 export async function readTimeMs(frame: Locator): Promise<number> {
   // It follows the run only when it gets a key.
   await playhead(frame).press('Shift');
-  const text = (await playhead(frame).getAttribute('aria-valuetext')) ?? '';
+  const [text = ''] = ((await playhead(frame).getAttribute('aria-valuetext')) ?? '').split(':');
   return Number(text.replace(/[^\d.]/g, '')) * (text.endsWith('ms') ? 1 : 1000);
 }
 
@@ -105,7 +105,7 @@ export async function cutLinkOnHomePage(page: Page, input: InputDriver): Promise
   const frame = page.getByRole('figure', { name: 'Are you there?' });
   await input.press(button(frame, 'Cut the link'));
   // A sees only silence, so it can't tell what happened to B.
-  await expect(frame.getByRole('status')).toHaveText('A hears nothing. Is B down?');
+  await expect(getByPart(frame, 'status')).toHaveText('A hears nothing. Is B down?');
   await expect(button(frame, 'Repair the link')).toBeVisible();
 }
 

@@ -40,6 +40,15 @@ export type ErrorMonitor = {
 /** Leaving a page while it loads cancels its requests, which is not an error. */
 const CANCELLED_REQUEST = /ERR_ABORTED|NS_BINDING_ABORTED|cancelled/i;
 
+/** Runs in the page. Keeps the announcer's messages in an attribute, so that `getByText` doesn't find a text twice. */
+function divertAnnouncements(): void {
+  const { replaceChildren } = Element.prototype;
+  Element.prototype.replaceChildren = function (...nodes) {
+    if (this.id !== 'announcer') replaceChildren.apply(this, nodes);
+    else if (nodes[0] instanceof Node) this.setAttribute('data-message', nodes[0].textContent ?? '');
+  };
+}
+
 export function createErrorMonitor(origin: string): ErrorMonitor {
   const errors: string[] = [];
   const allowed: RegExp[] = [];
@@ -54,6 +63,7 @@ export function createErrorMonitor(origin: string): ErrorMonitor {
       errors.splice(0, errors.length, ...remaining);
     },
     add(context) {
+      void context.addInitScript(divertAnnouncements).catch(() => {});
       context.on('console', (message) => {
         if (message.type() === 'error') report(`console: ${message.text()}`);
       });

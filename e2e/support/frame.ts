@@ -28,7 +28,8 @@ export async function readSolvedPuzzles(slug: string): Promise<readonly SolvedPu
   });
 }
 
-export const feedback = (frame: Locator): Locator => getByPart(frame, 'feedback');
+/** The goal band, which has the verdict, and the sentence below it. */
+export const feedback = (frame: Locator): Locator => getByPart(frame, 'head');
 
 /** The puzzle's own slider. The timeline has sliders too. */
 export const puzzleSlider = (frame: Locator): Locator => getByPart(frame, 'controls').getByRole('slider');

@@ -91,10 +91,26 @@ const universalAfterHas: Rule = {
   ],
 };
 
+const liveRegions: Rule = {
+  name: 'no live region but the announcer',
+  fix: 'use Status, useAnnouncement or announce from web/ui',
+  check: forbid(
+    /\brole="(?:status|alert)"|\baria-live=(?!"off")|<output\b/g,
+    (path) => path.endsWith('.tsx') && !path.endsWith('/OfflineStatus.tsx'),
+  ),
+  invalid: [
+    example('a status', 'src/web/A.tsx', '<p role="status" />'),
+    example('a live region', 'src/web/A.tsx', '<p aria-live={politeness} />'),
+    example('an output, which is a status', 'src/web/A.tsx', '<output />'),
+  ],
+  valid: [example('a silent log', 'src/web/A.tsx', '<div role="log" aria-live="off" />')],
+};
+
 export const textRules: readonly Rule[] = [
   machinePaths,
   todoComments,
   typeSuppressions,
   mdxInlineStyles,
   universalAfterHas,
+  liveRegions,
 ];

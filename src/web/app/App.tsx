@@ -36,7 +36,7 @@ export function App({ page, navigate = noop, onRendered }: Props) {
         {/* The inner boundary keeps navigation working if a page throws. The outer one catches errors in the shell. */}
         <ErrorBoundary resetKey={page.path} fallback={renderFailure}>
           <Shell page={page.route.page}>
-            <div key={page.path} className="page">
+            <div key={page.path} className="page" data-announcer-scope="">
               <ErrorBoundary fallback={renderFailure}>{page.element}</ErrorBoundary>
             </div>
           </Shell>

@@ -1,13 +1,15 @@
 /** The browser entry point: finds the base path, hydrates the prerendered page and starts the router. */
+
 import { type ReactElement, startTransition } from 'react';
 import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
 import { canonicalPath, restoreScrollAfterLoad, startRouter } from '#/web/router';
+import { installAnnouncer } from '#/web/ui';
 import { App } from './App';
 import { installCompositionGuard } from './composition-guard';
 import { isContentHydrating } from './deferred-hydration';
 import { installDoubleTapGuard } from './double-tap-guard';
 import { installFocusGuard } from './focus-guard';
-import { hideLoadFailure, reportLoadFailure } from './load-failure';
+import { hideLoadFailure, reportLoadFailure, watchImportErrors } from './load-failure';
 import { loadNotDownloadedPage, loadPage, type Page } from './load-page';
 import { registerServiceWorker } from './offline/app-update';
 import { installTranslationGuard } from './translation-guard';
@@ -34,9 +36,11 @@ async function start(): Promise<void> {
 
   let isShellHydrating = false;
   installTranslationGuard({ isHydrating: () => isShellHydrating || isContentHydrating() });
+  watchImportErrors();
   installDoubleTapGuard();
   installCompositionGuard();
   installFocusGuard();
+  installAnnouncer();
   const container = document.getElementById('root');
   if (container === null) throw new Error('The page has no element with the id "root".');
   const isPrerendered = container.dataset.path === path;

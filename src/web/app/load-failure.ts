@@ -8,6 +8,16 @@ export function reportLoadFailure(error: unknown): void {
   }, 1000);
 }
 
+const importErrors = new Set<unknown>();
+
+/** Starts to record the errors of failed imports. Each browser words them differently, so only Vite's event tells. */
+export function watchImportErrors(): void {
+  addEventListener('vite:preloadError', ({ payload }) => importErrors.add(payload));
+}
+
+/** Whether an `import()` has thrown this: its file was missing, or a filter has answered with a page of its own. */
+export const isImportError = (error: unknown): boolean => importErrors.has(error);
+
 export function hideLoadFailure(): void {
   document.getElementById('load-failure')?.remove();
 }

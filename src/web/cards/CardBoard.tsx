@@ -18,7 +18,7 @@ import { BEGIN, countFreeSlots, getCard, isRequired, listTray } from '#/course/b
 import type { Brief, BriefFlow } from '#/course/schema/puzzle';
 import type { Attack } from '#/engine/designs/search/attacks';
 import { formatCount } from '#/engine/text';
-import { Button, cx, VisuallyHidden } from '#/web/ui';
+import { Button, cx, useAnnouncement } from '#/web/ui';
 import styles from './CardBoard.module.css';
 import { CardFace, CardView } from './CardView';
 import type { CardMark } from './card-marks';
@@ -65,13 +65,14 @@ function Marks({ marks, onWatch }: Pick<CardBoardProps, 'marks' | 'onWatch'>) {
 
 function ReplacePrompt({ card: { flow, id }, onCancel }: { card: FlowCard; onCancel: () => void }) {
   const ref = useRef<HTMLDivElement>(null);
+  const textRef = useAnnouncement<HTMLSpanElement>();
   useEffect(() => {
     ref.current?.focus({ preventScroll: true });
     ref.current?.parentElement?.scrollIntoView({ block: 'nearest' });
   }, []);
   return (
     <div ref={ref} className={styles.prompt} tabIndex={-1}>
-      <span role="alert">
+      <span ref={textRef}>
         {id === BEGIN ? 'A transaction needs two slots.' : `No slot is free for: ${getCard(flow, id).text}.`}{' '}
         <strong>Which card should it replace?</strong>
       </span>
@@ -230,9 +231,6 @@ export function CardBoard(props: CardBoardProps) {
           />
         </div>
         <div className={styles.side}>{side || <Tray brief={brief} editor={editor} />}</div>
-      </div>
-      <div aria-live="polite">
-        <VisuallyHidden>{editor.announcement}</VisuallyHidden>
       </div>
       {/* The panel is a query container, which some browsers make the frame of fixed elements. */}
       {createPortal(

@@ -1,5 +1,6 @@
 import type { Reason } from '#/course/schema/puzzle';
 import { OptionButtons } from '#/web/question/OptionButtons';
+import { Status } from '#/web/ui';
 import styles from './ReasonQuestion.module.css';
 
 const QUESTION = 'Why is it safe?';
@@ -19,10 +20,10 @@ export function ReasonQuestion({ id, reasons, answers, onAnswer }: ReasonQuestio
   const options = reasons.map(({ text }, i) => ({ id: String(i), text, isStruck: answers.includes(i) }));
   return (
     <div className={styles.question} data-part="reason-question">
-      <p aria-live="polite">
+      <Status>
         {rebuttal && `Not quite. ${rebuttal} `}
         <strong>{QUESTION}</strong>
-      </p>
+      </Status>
       <OptionButtons
         prompt={{ id, text: QUESTION, options, isScale: false }}
         shuffleScope={id}

@@ -1,5 +1,15 @@
 import type { RunDescription } from '#/engine/designs/describe-run';
-import { Button, ChevronLeftIcon, ChevronRightIcon, cx, IconButton, PauseIcon, PlayIcon } from '#/web/ui';
+import {
+  Button,
+  ChevronLeftIcon,
+  ChevronRightIcon,
+  cx,
+  IconButton,
+  PauseIcon,
+  PlayIcon,
+  readAloud,
+  useAnnouncement,
+} from '#/web/ui';
 import styles from './DesignStage.module.css';
 import { KEY_STEP_LABELS } from './key-step';
 import type { Replay } from './use-replay';
@@ -19,16 +29,17 @@ export function ReplayControls({ run: { events }, replay, hasButtons = true }: R
   const event = events[position - 1];
   const isEnded = status === 'ended';
   const showsKeyStep = keyStep && (isEnded || (keyStep.index === position - 1 && !leg));
+  // Playback is faster than speech, except where it holds.
+  const isSilent = hasButtons && status === 'playing' && !showsKeyStep;
+  const captionRef = useAnnouncement<HTMLParagraphElement>({
+    read: (caption) => (isSilent ? '' : readAloud(caption)),
+  });
   return (
     <div
       className={cx(styles.narration, hasButtons && !replay.isFinished && styles.sticky)}
       data-part="narration"
     >
-      <p
-        className={styles.caption}
-        aria-live={hasButtons && status === 'playing' && !showsKeyStep ? 'off' : 'polite'}
-        data-part="caption"
-      >
+      <p className={styles.caption} ref={captionRef} data-part="caption">
         {showsKeyStep ? (
           <span>
             <strong className={styles.keyLabel}>{KEY_STEP_LABELS[keyStep.kind]}</strong> {keyStep.text}

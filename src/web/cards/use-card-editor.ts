@@ -11,6 +11,7 @@ import {
   removeCard,
 } from '#/course/briefs/arrangement';
 import type { Brief, BriefFlow } from '#/course/schema/puzzle';
+import { announce } from '#/web/ui';
 
 export interface FlowCard {
   readonly flow: BriefFlow;
@@ -21,7 +22,6 @@ export type Direction = 'up' | 'down';
 
 export function useCardEditor(brief: Brief, arrangement: Arrangement, onEdit: (next: Arrangement) => void) {
   const [active, setActive] = useState<FlowCard | null>(null);
-  const [announcement, setAnnouncement] = useState('');
   const getOrder = (flow: BriefFlow) => arrangement[brief.flows.indexOf(flow)] ?? [];
   const selected = active && getOrder(active.flow).includes(active.id) ? active : null;
   const incoming = selected ? null : active;
@@ -32,7 +32,7 @@ export function useCardEditor(brief: Brief, arrangement: Arrangement, onEdit: (n
   function save({ flow, id }: FlowCard, order: readonly string[]): void {
     if (!isChange(flow, order)) return;
     const position = order.includes(id) ? `step ${order.indexOf(id) + 1} of ${order.length}` : 'removed';
-    setAnnouncement(`${getCard(flow, id).text}: ${position}.`);
+    announce(`${getCard(flow, id).text}: ${position}.`);
     onEdit(arrangement.with(brief.flows.indexOf(flow), order));
   }
 
@@ -47,7 +47,6 @@ export function useCardEditor(brief: Brief, arrangement: Arrangement, onEdit: (n
     selected,
     /** The card from the tray for which its flow has no room yet. */
     incoming,
-    announcement,
     getOrder,
     clear: () => setActive(null),
     toggle: (card: FlowCard) => setActive(card.id === active?.id ? null : card),

@@ -44,7 +44,7 @@ export function EventList({ onSeek }: { onSeek: (atUs: Micros) => void }) {
   return (
     <div className={styles.list}>
       <Switch label="Show heartbeats and timers" checked={showsAll} onChange={setShowsAll} />
-      {/* The result is the live region. */}
+      {/* A log is live by default, and this one changes too fast to be spoken. */}
       <div role="log" aria-live="off" aria-label="Events so far, newest first">
         {entries.length === 0 && <p className={styles.empty}>Nothing has happened yet.</p>}
         <ol>

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import type { Position } from '#/course/pictures/computed-picture';
 import { hrefTo, useRouteContext } from '#/web/router';
-import { Button, CopyButton, Dialog, describeDownload } from '#/web/ui';
+import { Button, CopyButton, Dialog, describeDownload, Status } from '#/web/ui';
 import styles from './PictureFrame.module.css';
 import { getEmbedPath, type PictureSource } from './picture-source';
 
@@ -110,7 +110,7 @@ export function ExportDialog({ source, position, figure, onClose }: ExportDialog
           <Button variant="primary" onClick={() => void saveImage()}>
             Save as an image
           </Button>
-          <p role="status">{status}</p>
+          <Status>{status}</Status>
         </div>
         <CopyButton text={getEmbedCode} successMessage="Copied. Paste it into the HTML of your page.">
           Copy the embed code

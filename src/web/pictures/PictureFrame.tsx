@@ -5,7 +5,7 @@ import { createPortal } from 'react-dom';
 import type { PictureVerdict } from '#/course/pictures/computed-picture';
 import { getStatusTone, toneClass } from '#/web/drawing/tones';
 import { Link } from '#/web/router';
-import { attachUnits, cx, DownloadIcon } from '#/web/ui';
+import { attachUnits, cx, DownloadIcon, joinSentences, useAnnouncement } from '#/web/ui';
 import type { ExportDialogProps } from './ExportDialog';
 import { PictureControl } from './PictureControl';
 import styles from './PictureFrame.module.css';
@@ -24,13 +24,16 @@ interface Props {
 
 export function PictureFrame({ state, verdict = state.frame.verdict, children }: Props) {
   const { picture, frame, getControl } = state;
+  const verdictRef = useAnnouncement<HTMLDivElement>({
+    read: () => joinSentences([verdict.headline, verdict.reason]),
+  });
   const drawnControls = picture.controls.filter(({ type }) => type !== 'handle');
   const getLength = ({ headline, reason }: PictureVerdict) => headline.length + reason.length;
   const longest = picture.frames
     .map((other) => other.verdict)
     .reduce((a, b) => (getLength(b) > getLength(a) ? b : a));
   return (
-    <figure className={styles.figure} data-kind={picture.kind}>
+    <figure className={styles.figure} data-kind={picture.kind} data-announcer-scope="">
       <div className={cx('supplemental', styles.panel)} data-part="panel">
         {children}
         <div className={styles.foot} data-controls={drawnControls.length}>
@@ -42,7 +45,7 @@ export function PictureFrame({ state, verdict = state.frame.verdict, children }:
             </div>
           )}
           <Reserve className={styles.verdictSlot} alternatives={[<VerdictLine key="longest" {...longest} />]}>
-            <div role="status" data-part="verdict" data-status={verdict.status}>
+            <div ref={verdictRef} data-part="verdict" data-status={verdict.status}>
               <VerdictLine {...verdict} />
             </div>
           </Reserve>
@@ -74,6 +77,7 @@ function ExportButton({ state }: Pick<Props, 'state'>) {
   const [open, setOpen] = useState<
     { Dialog: ComponentType<ExportDialogProps>; figure: HTMLElement } | 'failed'
   >();
+  const failureRef = useAnnouncement<HTMLSpanElement>();
   if (!source) return null;
   const position = Object.fromEntries(
     state.picture.controls.map(({ name }) => [name, state.getControl(name).index]),
@@ -96,7 +100,7 @@ function ExportButton({ state }: Pick<Props, 'state'>) {
         <DownloadIcon size={16} />
       </button>
       {open === 'failed' && (
-        <span role="alert"> That didn’t load. Check your connection, and reload the page.</span>
+        <span ref={failureRef}> That didn’t load. Check your connection, and reload the page.</span>
       )}
       {typeof open === 'object' &&
         createPortal(

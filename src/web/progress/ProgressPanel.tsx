@@ -1,5 +1,5 @@
 import { type ChangeEvent, useEffect, useRef, useState } from 'react';
-import { Button, ButtonRow, Dialog, describeDownload, downloadText, useToast } from '#/web/ui';
+import { Button, ButtonRow, Dialog, describeDownload, downloadText, Status, useToast } from '#/web/ui';
 import { formatImportResult } from './import-progress';
 import { MAX_CHARACTERS } from './limits';
 import styles from './ProgressPanel.module.css';
@@ -81,9 +81,7 @@ export function ProgressPanel() {
         hidden
         onChange={(event) => void importFile(event)}
       />
-      <p role="status" className={styles.status}>
-        {status}
-      </p>
+      <Status className={styles.status}>{status}</Status>
       <Dialog
         open={isConfirming}
         onClose={() => setIsConfirming(false)}

@@ -42,14 +42,18 @@ export function SaveFailureToast() {
 
 export interface ProgressWarningProps {
   /** Announces the warning to screen readers. Set this on one instance per page. */
-  isLive?: boolean;
+  isAnnounced?: boolean;
   /** For a page that needs the whole screen. */
   isDismissible?: boolean;
   className?: string | undefined;
 }
 
 /** Shows storage problems with actions that resolve them. Renders nothing if there are none. */
-export function ProgressWarning({ isLive = false, isDismissible = false, className }: ProgressWarningProps) {
+export function ProgressWarning({
+  isAnnounced = false,
+  isDismissible = false,
+  className,
+}: ProgressWarningProps) {
   const warning = useProgressWarning();
   const status = useStorageStatus();
   const { quarantinedKeys, overflow, hasRuns } = status;
@@ -68,7 +72,7 @@ export function ProgressWarning({ isLive = false, isDismissible = false, classNa
     <Notice
       tone="warning"
       title="Your progress"
-      {...(isLive ? { live: 'polite' } : {})}
+      isAnnounced={isAnnounced}
       className={cx(styles.warning, className)}
       actions={
         <>

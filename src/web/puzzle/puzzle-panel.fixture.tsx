@@ -36,10 +36,11 @@ export function open(
 export const readStage = (): string => readParts('stage-text').join();
 export const readHeadline = (): string | undefined => readParts('headline')[0];
 
-/** Lets the solver answer first. */
+/** Returns the verdict and its sentence. Lets the solver answer first. */
 export async function readFeedback(): Promise<string> {
   await act(async () => {});
-  return getElement('[data-part=feedback]').textContent;
+  const verdict = page.container.querySelector('[data-part=goal] [data-part=headline]');
+  return `${verdict?.textContent ?? ''}${getElement('[data-part=feedback]').textContent}`;
 }
 
 /** `input` holds the slider, and `change` lets go. */
@@ -53,7 +54,7 @@ export function stepTo(name: string, text: string, stops: number): void {
   for (let i = 0; i < 50; i++) {
     const input = getElement<HTMLInputElement>(`input[aria-label="${name}"]`);
     act(() => input.dispatchEvent(new KeyboardEvent('keydown', { bubbles: true })));
-    if (input.getAttribute('aria-valuetext') === text) return;
+    if (input.getAttribute('aria-valuetext')?.split(':')[0] === text) return;
     setInputValue(input, String(Number(input.value) + stops), 'input', 'change');
   }
   throw new Error(`${name} never reaches ${text}.`);

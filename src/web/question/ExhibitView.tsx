@@ -34,14 +34,15 @@ export function ExhibitView({ exhibit: { type, caption, text } }: { exhibit: Exh
           data-long-lines={lines.some(({ line }) => line.length > MAX_NARROW_COLUMNS)}
         >
           {lines.map(({ line, number }) => (
-            <span
+            // Not a span: in Firefox, Orca takes numbered spans for one line.
+            <div
               key={number}
               className={styles.line}
               data-number={hasLineNumbers ? number : undefined}
               data-depth={getDepth(line)}
             >
               {`${line}\n`}
-            </span>
+            </div>
           ))}
         </pre>
       )}

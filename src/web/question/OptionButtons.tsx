@@ -29,7 +29,11 @@ export function OptionButtons({
 }: OptionButtonsProps) {
   const seed = useShuffleSeed();
   return (
-    <fieldset className={styles.options} aria-label={text} data-columns={countColumns(options)}>
+    <fieldset
+      className={styles.options}
+      aria-label={text.replaceAll('`', '')}
+      data-columns={countColumns(options)}
+    >
       {shuffle(options, ({ id }) => `${shuffleScope}/${id}`, isScale ? null : seed).map((option) => (
         <Button
           key={option.id}

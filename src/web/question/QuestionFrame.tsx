@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { PuzzleFrame, type ResultLine } from '#/web/puzzle/frame/PuzzleFrame';
-import { Button, VisuallyHidden } from '#/web/ui';
+import { Button, useAnnouncement } from '#/web/ui';
 import styles from './Question.module.css';
 import type { QuestionPanelProps } from './question-panel-props';
 
@@ -34,13 +34,8 @@ export function QuestionFrame({
   ...views
 }: QuestionFrameProps) {
   const puzzle = { kind: 'question', title, rules: text, concept: '' } as const;
-  // The frame announces only its result, so a new step is a part of that.
-  const feedback = (
-    <div className={styles.feedback}>
-      {result.text}
-      {step && <VisuallyHidden>{step}</VisuallyHidden>}
-    </div>
-  );
+  const stepRef = useAnnouncement<HTMLDivElement>();
+  const feedback = <div className={styles.feedback}>{result.text}</div>;
   return (
     <PuzzleFrame
       {...views}
@@ -49,7 +44,7 @@ export function QuestionFrame({
       controls={
         <div className={styles.controls}>
           {step && (
-            <div className={styles.step} aria-hidden="true">
+            <div ref={stepRef} className={styles.step} data-part="step">
               {step}
             </div>
           )}

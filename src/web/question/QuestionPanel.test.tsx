@@ -75,7 +75,7 @@ describe('a prediction', () => {
     expect(getText('feedback')).toContain('right if the network loses the request.');
     expect(getText('stage')).toContain('$0 charged');
     click(getPart('go-on'));
-    expect(getText('feedback')).toContain('This time: the browser retries twice.');
+    expect(getText('step')).toContain('This time: the browser retries twice.');
     choose('three');
     expect(getText('stage')).toContain('$30 charged');
     expect(getTone()).toBe('success');
@@ -119,7 +119,7 @@ it('asks one possibility at a time, and plays its run', () => {
   expect(getText('headline')).toMatch(/^Not quite .+\? Answer: Yes/);
   expect(getText('stage')).toContain('crashed');
   click(getPart('go-on'));
-  expect(getText('feedback')).toMatch(/^2 of 2/);
+  expect(getText('step')).toMatch(/^2 of 2/);
   expect(getText('stage')).not.toContain('crashed');
 });
 

@@ -26,7 +26,7 @@ function open(question: Question, initial: SavedResponses = { responses: [], hin
 }
 
 const getOption = (id: string) => document.querySelector(`[data-option="${id}"]`) as HTMLElement;
-const getText = (selector = '[role="status"]') => document.querySelector(selector)?.textContent;
+const getText = (selector = '[data-part=head]') => document.querySelector(selector)?.textContent;
 
 it('places a point for each accepted bar, and then leads on', () => {
   open(pointsQuestion);
@@ -53,5 +53,5 @@ it('resumes at the saved event, and shows its timestamp only once it is chosen',
   expect(getText('[data-part="space-time"]')).not.toContain('11 + 3');
   click(getOption('s:11,3'));
   expect(getText('[data-part="space-time"]')).toContain('11 + 3');
-  expect(getText()).toContain('At t,');
+  expect(getText('[data-part=step]')).toContain('At t,');
 });

@@ -18,6 +18,7 @@ import { Stage } from './Stage';
 import styles from './Stage.module.css';
 import { type StageFit, StageView, toPixels, useMotion, useStageModel } from './StageView';
 import { formatLink, type StageModel } from './stage-model';
+import { TargetsStart } from './TargetsStart';
 import { useStagePointer } from './use-stage-pointer';
 
 interface FaultStageProps {
@@ -281,6 +282,7 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
         className={cx(styles.breakable, canAct && styles.pointing, isDrawing && styles.drawingMode)}
       >
         {renderOverlay?.(drawnModel, fit, motion)}
+        <TargetsStart tool={isToolNew ? tool : null} />
         {targets.map((target) => (
           <TargetButton key={getTargetKey(target)} target={target} {...overlay} />
         ))}

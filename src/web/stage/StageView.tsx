@@ -6,7 +6,7 @@ import type { Point } from '#/engine/contracts';
 import type { Layout } from '#/engine/presentation/scenes';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import type { Shape } from '#/web/drawing/shapes';
-import { cx } from '#/web/ui';
+import { cx, useAnnouncement } from '#/web/ui';
 import { describeStage } from './describe-stage';
 import { createMotion, type Motion, type MotionOptions } from './draw-motion';
 import { createQueueDrawer } from './draw-queues';
@@ -76,14 +76,17 @@ const THINNED_TEXT_HOLD_MS = 2_000;
 
 /**
  * The text alternative. Its layout costs as much as the drawing's, so late frames renew it less often. The learner's
- * own changes show at once.
+ * own changes show at once. It is announced while the reader moves a playhead that has no lanes to describe.
  */
-function StageText({ text }: { text: string }) {
+function StageText({ text, isPlaying }: { text: string; isPlaying: boolean }) {
   const player = usePlayer();
   const isThinned = getThinning(player) > 1;
   const held = useHeldValue({ text, player }, text, isThinned, THINNED_TEXT_HOLD_MS);
+  const ref = useAnnouncement<HTMLParagraphElement>({
+    read: () => (!isPlaying && document.activeElement?.matches('[data-reads-stage]') ? text : ''),
+  });
   return (
-    <p className="visually-hidden" data-part="stage-text">
+    <p ref={ref} className="visually-hidden" data-part="stage-text">
       {held.player === player ? held.text : text}
     </p>
   );
@@ -167,7 +170,7 @@ export function StageView({
           {children}
         </div>
       </div>
-      <StageText text={text} />
+      <StageText text={text} isPlaying={isPlaying} />
     </>
   );
 }

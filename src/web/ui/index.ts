@@ -1,5 +1,6 @@
 /** The design system: domain-independent buttons, fields, overlays and icons. Pages import `global.css` once. */
 
+export { announce, installAnnouncer, joinSentences, readAloud, useAnnouncement } from './announcer';
 export { attachUnits } from './attach-units';
 export { getEntryKey, pushEntry, useEntrySnapshot } from './browser-history-entry';
 export {
@@ -15,6 +16,7 @@ export { ErrorBoundary, type Failure } from './content/ErrorBoundary';
 export { Kbd } from './content/Kbd';
 export { Logo } from './content/Logo';
 export { Notice } from './content/Notice';
+export { Status } from './content/Status';
 export { type Column, Table } from './content/Table';
 export { getPanelProps, Tabs } from './content/Tabs';
 export { VisuallyHidden } from './content/VisuallyHidden';

@@ -24,6 +24,7 @@ const samples: Record<string, ReactNode> = {
     </ui.ButtonRow>
   ),
   slider: <ui.Slider label="Loss" value={30} min={0} max={100} unit="%" defaultValue={10} hint="Chance" />,
+  status: <ui.Status>Saved.</ui.Status>,
   logo: <ui.Logo />,
   range: <ui.Range min={0} max={9} defaultValue={3} aria-label="Time" />,
   switch: <ui.Switch label="Retry" checked onChange={noop} hint="h" />,
@@ -51,7 +52,7 @@ const samples: Record<string, ReactNode> = {
   boundary: <ui.ErrorBoundary fallback={() => 'y'}>x</ui.ErrorBoundary>,
   toasts: <ui.ToastProvider>x</ui.ToastProvider>,
   notices: (['info', 'warning', 'error'] as const).map((tone) => (
-    <ui.Notice key={tone} tone={tone} title={tone} live="polite" actions={<ui.Button>Do</ui.Button>}>
+    <ui.Notice key={tone} tone={tone} title={tone} isAnnounced actions={<ui.Button>Do</ui.Button>}>
       x
     </ui.Notice>
   )),

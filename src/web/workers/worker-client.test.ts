@@ -13,6 +13,7 @@ const jobs = {
   },
   hang: (_: null, { report }: JobContext<string>) => new Promise(() => report('started')),
   fail: (message: string) => Promise.reject(new Error(message)),
+  importFile: (): Promise<string> => Promise.reject(new TypeError('Importing a module script failed.')),
 };
 
 it('runs jobs in order on one worker, and delivers progress before the result', async () => {
@@ -37,6 +38,14 @@ it('rejects with the error of a job and continues with the next', async () => {
   const { client } = createTestClient(jobs);
   await expect(client.run('fail', 'bad input')).rejects.toThrow('bad input');
   expect(await client.run('countTo', 1)).toBe(1);
+});
+
+it('runs a job on the page if its import fails in the worker, but not after another error', async () => {
+  const { client } = createTestClient(jobs);
+  expect(await client.run('importFile', undefined, { fallback: () => async () => 'page' })).toBe('page');
+  const fallback = vi.fn(() => jobs.fail);
+  await expect(client.run('fail', 'bad input', { fallback })).rejects.toThrow('bad input');
+  expect(fallback).not.toHaveBeenCalled();
 });
 
 it.each(['cancellation', 'timeout', 'crash'])('replaces the worker after a %s', async (cause) => {

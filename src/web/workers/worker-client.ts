@@ -13,7 +13,7 @@ export interface RunOptions<Job> {
   /** Excludes the time spent in the queue and loading the worker. */
   readonly timeoutMs?: number;
   readonly onProgress?: (progress: ProgressOf<Job>) => void;
-  /** Provides the job to run on the main thread if the worker cannot be loaded. */
+  /** Provides the job to run on the main thread if the worker, or a file that it imports, cannot be loaded. */
   readonly fallback?: () => Job | Promise<Job>;
 }
 
@@ -84,6 +84,11 @@ export class WorkerClient<J extends Jobs> {
       // Discard the worker after any error. It caches failed imports, so a retry needs a new one.
       worker.terminate();
       this.connection = null;
+      // A failed `import()` in the worker is one of these. The page may have that file, and otherwise reports it.
+      const mayBeImportError = ['TypeError', 'SyntaxError'].includes(
+        (error as Error | undefined)?.name ?? '',
+      );
+      if (mayBeImportError && options.fallback) return runOnMainThread(input, options);
       throw error;
     } finally {
       clearTimeout(timer);

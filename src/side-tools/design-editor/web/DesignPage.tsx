@@ -31,7 +31,7 @@ function VersionsNotice({ state }: { state: DesignState }) {
   const isSaved = state.saved.some(({ source }) => source === state.open.source);
   return (
     <Notice
-      live="polite"
+      isAnnounced
       title={`This design has ${others.length + 1} versions`}
       actions={<Button onClick={() => state.openSaved(newest)}>Open the other version</Button>}
     >
@@ -73,13 +73,13 @@ function LoadedEditor() {
     <>
       <DesignBar state={state} attempt={attempt} />
       <div className={styles.body}>
-        <ProgressWarning isLive />
+        <ProgressWarning isAnnounced />
         <VersionsNotice state={state} />
         <RetiredCodeNotice exercise="design">Cards have replaced designs in JavaScript.</RetiredCodeNotice>
         {problem && (
           <Notice
             tone="warning"
-            live="polite"
+            isAnnounced
             title="That design can’t be used"
             actions={<Button onClick={() => setProblem(null)}>Dismiss</Button>}
           >

@@ -16,8 +16,8 @@ const ERROR_TITLES: Readonly<Record<string, string>> = {
 async function expectResult(page: Page, verdict: string, text: RegExp): Promise<void> {
   const title = ERROR_TITLES[verdict];
   if (title !== undefined) {
-    await expect(page.getByRole('alert')).toContainText(title);
-    return expect(page.getByRole('alert')).toContainText(text);
+    await expect(page.locator('[data-notice=error]')).toContainText(title);
+    return expect(page.locator('[data-notice=error]')).toContainText(text);
   }
   await expect(getByPart(page, 'open-panel')).toContainText('on the timeline. Undo');
   await waitForCheck(page);
@@ -37,7 +37,7 @@ test('gives the same result as the CLI for every sample file', async ({ page }) 
     await test.step(`${name}: ${verdict}`, async () => {
       // Open an invalid file first, to clear the previous result.
       await openFile(page, 'between.txt', '?');
-      await expect(page.getByRole('alert')).toContainText('between.txt');
+      await expect(page.locator('[data-notice=error]')).toContainText('between.txt');
       const file = files.find((item) => item.startsWith(name)) as string;
       await getByPart(page, 'file-input').setInputFiles(`${casesDir}${file}`);
       await expectResult(page, verdict, text);

@@ -15,11 +15,13 @@ test('reports a parse error with its position, and keeps the current history', a
   await openHistoryLab(page);
   const text = '{"name": "broken",\n "ops": [{"process": "C1", "type": "write", "start": 1, "end": 0}]}';
   await openFile(page, 'broken.json', text);
-  await expect(page.getByRole('alert')).toContainText(/broken\.json, line 2, column \d+: It ends at 0/);
+  await expect(page.locator('[data-notice=error]')).toContainText(
+    /broken\.json, line 2, column \d+: It ends at 0/,
+  );
   await expect(operationBar(page, /./)).toHaveCount(5);
   await axe('a file with an error');
   await pasteHistory(page, 'nothing of the kind');
-  await expect(page.getByRole('alert')).toContainText('line 1, column 1');
+  await expect(page.locator('[data-notice=error]')).toContainText('line 1, column 1');
 });
 
 test('lists several histories in one file by name', async ({ page }) => {

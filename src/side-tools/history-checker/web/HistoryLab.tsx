@@ -91,7 +91,7 @@ export function HistoryLab({ hash }: { hash: string }) {
   return (
     <div className={styles.lab} data-dropping={isDropping || undefined}>
       {warning && (
-        <Notice tone="warning" title="Your drawing" live="polite">
+        <Notice tone="warning" title="Your drawing" isAnnounced>
           {warning}
         </Notice>
       )}

@@ -8,7 +8,7 @@ import { rememberAssignment } from '#/web/pages/course/AssignmentLink';
 import { getLessonProgress, type Progress, ProgressWarning, useAllProgress } from '#/web/progress';
 import { Link, useHash } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
-import { Button, CheckIcon, describeDownload, downloadText, Notice, TextField } from '#/web/ui';
+import { Button, CheckIcon, describeDownload, downloadText, Notice, Status, TextField } from '#/web/ui';
 import {
   type Assignment,
   type DecodedAssignment,
@@ -33,7 +33,7 @@ export function AssignmentPage() {
       <PageHeader title={assignment?.title ?? 'Assignment'}>
         Do the work below, and then open this link again to download the file that you hand in.
       </PageHeader>
-      <ProgressWarning isLive />
+      <ProgressWarning isAnnounced />
       {progress && assignment && <Work key={hash} assignment={assignment} progress={progress} />}
       {progress && !assignment && (
         <Notice tone="warning" title="This link lists no work">
@@ -205,7 +205,7 @@ function HandIn({ assignment, progress, children }: HandInProps) {
           Download my work
         </Button>
       </div>
-      <p role="status">{file && `${describeDownload(file.name)} Give this file to your teacher.`}</p>
+      <Status>{file && `${describeDownload(file.name)} Give this file to your teacher.`}</Status>
       {file && (
         <label className={styles.fileText}>
           No file? Copy this text into a plain text file, and hand that in.

@@ -1,7 +1,7 @@
 /** Grades the files that a teacher chooses, without uploading them, and offers the table as a CSV file. */
 
 import { type ChangeEvent, useEffect, useRef, useState } from 'react';
-import { Button, downloadText, TextField } from '#/web/ui';
+import { Button, downloadText, Status, TextField } from '#/web/ui';
 import { parseGradingLink } from '../model/assignment';
 import { formatCsv, formatTotals, type GradedFile, gradeSubmissions } from '../model/grade-submissions';
 import { MAX_SUBMISSION_LENGTH } from '../model/submission';
@@ -93,12 +93,12 @@ export function Gradebook({ link, onLinkChange }: Props) {
           </Button>
         )}
       </div>
-      <p role="status">
+      <Status>
         {total === 0 && 'Select all of them at once. They stay on your computer.'}
         {hasLoadFailed && 'The grader didn’t load. Check your connection, and reload the page.'}
         {total > 0 && !isFinished && !hasLoadFailed && `Grading file ${graded.length + 1} of ${total}…`}
         {isFinished && `${gradedTitle}: ${formatTotals(graded)}`}
-      </p>
+      </Status>
       {graded.length > 0 && (
         <ol className={styles.grades}>
           {graded.map(({ file, student, studentId, error, summary, warnings }, i) => (

@@ -31,11 +31,13 @@
       link.href = href;
       document.head.append(link);
     }
-    const script = document.createElement('script');
-    script.type = 'module';
-    script.src = entry;
-    script.onerror = () => dispatchEvent(new Event('faultline:load-failed'));
-    document.head.append(script);
+    const reportFailure = () => dispatchEvent(new Event('faultline:load-failed'));
+    // A filter may answer with a page of its own and status 200. An element's error event misses some of those.
+    import(new URL(entry, location.href).href).catch((error) => {
+      reportFailure();
+      throw error;
+    });
+    if (!getComputedStyle(root).getPropertyValue('--paper')) reportFailure();
   };
   // A hidden page is never painted, and some browsers don't report paints, so there is also a short timeout.
   const loadAfterPaint = () => {

@@ -1,4 +1,4 @@
-// Bundled with boot.js. Shows a message when any script fails to load. It can't use React, which may be that script.
+// Bundled with boot.js. Shows a message when a script or the style sheet fails to load. It can't use React, which may be that script.
 (() => {
   const create = (/** @type {string} */ tag, /** @type {string} */ textContent, properties = {}) =>
     Object.assign(document.createElement(tag), { textContent }, properties);

@@ -1,5 +1,5 @@
 /** Tells the user that a new version is available. */
-import { Button, CloseIcon, IconButton } from '#/web/ui';
+import { Button, CloseIcon, IconButton, useAnnouncement } from '#/web/ui';
 import { applyUpdate, dismissUpdate, useUpdate } from './app-update';
 import styles from './UpdateNotice.module.css';
 
@@ -11,9 +11,9 @@ const MESSAGES = {
 
 export function UpdateNotice() {
   const update = useUpdate();
-  // The live region is always rendered, so that its content is announced when it appears.
+  const ref = useAnnouncement<HTMLDivElement>({ isUrgent: true });
   return (
-    <div role="status" className={styles.region}>
+    <div ref={ref} className={styles.region}>
       {update !== 'none' && (
         <div className={styles.notice}>
           <span>{MESSAGES[update][0]}</span>

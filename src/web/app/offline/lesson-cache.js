@@ -16,6 +16,16 @@ function installLessonCache(worker, courseLessons) {
   const ALL_LESSONS_KEY = `${scope}whole-course`;
   const getSlug = (/** @type {Request} */ { url }) => /\/assets\/lesson\.([^./]+)\.[^/]+$/.exec(url)?.[1];
 
+  /** A network's filter may answer with a page of its own, and status 200. */
+  const isScript = (/** @type {Response} */ { ok, headers }) =>
+    ok && !headers.get('content-type')?.includes('html');
+
+  async function cacheScript(/** @type {Cache} */ cache, /** @type {string} */ url) {
+    const response = await fetch(url);
+    if (!isScript(response)) throw new Error(`${url} didn’t load.`);
+    await cache.put(url, response);
+  }
+
   async function findUncached() {
     const cached = await (await caches.open(cacheName)).keys();
     return courseLessons.filter(({ file }) => !cached.some(({ url }) => url === scope + file));
@@ -25,7 +35,7 @@ function installLessonCache(worker, courseLessons) {
     const cache = await caches.open(cacheName);
     if (slugs === 'all') await cache.put(ALL_LESSONS_KEY, new Response());
     const lessons = (await findUncached()).filter(({ slug }) => slugs === 'all' || slugs.includes(slug));
-    await Promise.all(lessons.map(({ file }) => cache.add(scope + file)));
+    await Promise.all(lessons.map(({ file }) => cacheScript(cache, scope + file)));
   }
 
   async function install() {
@@ -66,6 +76,10 @@ function installLessonCache(worker, courseLessons) {
   on('fetch', (event) => {
     const { request } = event;
     if (!getSlug(request)) return;
-    event.respondWith(caches.match(request, { ignoreVary: true }).then((cached) => cached ?? fetch(request)));
+    event.respondWith(
+      caches
+        .match(request, { ignoreVary: true })
+        .then((cached) => (cached && isScript(cached) ? cached : fetch(request))),
+    );
   });
 }

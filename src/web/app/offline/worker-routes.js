@@ -1,6 +1,7 @@
 // The main part of the service worker. The build prepends `self.precacheEntries`, the list of the app's files.
 import { clientsClaim } from 'workbox-core';
 import {
+  addPlugins,
   cleanupOutdatedCaches,
   getCacheKeyForURL,
   PrecacheFallbackPlugin,
@@ -20,12 +21,21 @@ const FALLBACKS = {
   'index.html': /./,
 };
 
+/** Keeps a page out of the cache if a network's filter has sent it, with status 200, in place of another file. */
+const rejectFilterPages = {
+  cacheWillUpdate({ request, response }) {
+    const isPage = response.headers.get('content-type')?.includes('html');
+    return response.ok && (!isPage || new URL(request.url).pathname.endsWith('.html')) ? response : null;
+  },
+};
+
 // An update waits until the reader accepts it.
 addEventListener('message', ({ data }) => {
   if (data?.type === 'SKIP_WAITING') self.skipWaiting();
 });
 // Makes the first visit work offline without a reload.
 clientsClaim();
+addPlugins([rejectFilterPages]);
 // Only the client reads the query.
 precacheAndRoute(self.precacheEntries, { ignoreURLParametersMatching: [/./] });
 cleanupOutdatedCaches();
@@ -33,7 +43,7 @@ cleanupOutdatedCaches();
 // Chunks of the previous version; see `previous-version-cache.js`.
 registerRoute(
   ({ url, sameOrigin }) => sameOrigin && /\/assets\/[^/]+$/.test(url.pathname),
-  new CacheFirst({ cacheName: 'earlier' }),
+  new CacheFirst({ cacheName: 'earlier', plugins: [rejectFilterPages] }),
 );
 
 // For a page that is not precached, try the network first, since it may be newer than this version.

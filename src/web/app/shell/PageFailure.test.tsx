@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { render, takeWarnings } from '#/web/ui/render.fixture';
 import { App } from '../App';
+import { watchImportErrors } from '../load-failure';
 import type { Page } from '../load-page';
 
 const ThrowingPage = () => {
@@ -26,4 +27,17 @@ it('shows an error with recovery actions, and renders the next page normally', (
   expect(container.querySelector('header a')).not.toBeNull();
   rerender(<App page={createPage('chaos/', <h1>Chaos</h1>)} />);
   expect(getMainText()).toBe('Chaos');
+});
+
+it('blames the file, and not the app, for a failed import in any wording', () => {
+  const error = new SyntaxError("Unexpected token '<'");
+  watchImportErrors();
+  dispatchEvent(Object.assign(new Event('vite:preloadError'), { payload: error }));
+  const LazyPage = () => {
+    throw error;
+  };
+  const { get } = render(<App page={createPage('lab/', <LazyPage />)} />);
+  takeWarnings();
+  expect(get('main').textContent).toContain('A file of this page didn’t load');
+  expect(get('main').textContent).not.toContain('fault in Faultline');
 });

@@ -14,7 +14,7 @@ import { formatCount } from '#/engine/text';
 import type { GlossaryEntry } from '#/web/pages/glossary/glossary-entries';
 import { emptyProgress, useAllProgress, useLessonStatus } from '#/web/progress';
 import { isPlainClick, Link, useRouteContext } from '#/web/router';
-import { cx, Dialog, SearchIcon, VisuallyHidden } from '#/web/ui';
+import { cx, Dialog, SearchIcon, Status, VisuallyHidden } from '#/web/ui';
 import { CoreBadge } from './CoreBadge';
 import { countDone, formatDone } from './course-outline';
 import { LessonStatusIcon } from './LessonStatusIcon';
@@ -149,13 +149,13 @@ export function OutlineDialog({ initialFocus, initialQuery = '', onClose }: Prop
       }
     >
       <div ref={list}>
-        <p role="status" className={styles.status}>
+        <Status className={styles.status}>
           {results && formatMatchCount(results)}
           {hasQuery && search === 'loading' && 'Loading the search…'}
           {hasQuery &&
             search === 'failed' &&
             'The search didn’t load. Check your connection and reload the page.'}
-        </p>
+        </Status>
         {results ? (
           <Matches matches={results.matches} onOpen={openMatch} onKeyDown={handleArrowKey} />
         ) : (

@@ -42,7 +42,7 @@ export function DesignDare({ named, isOwn }: { named: NamedDesign; isOwn: boolea
       {typeof opened === 'string' ? (
         <>
           <PageHeader title={DARES_TITLE}>{named.name}</PageHeader>
-          <Notice tone="warning" live="polite" title="This design can’t be attacked">
+          <Notice tone="warning" isAnnounced title="This design can’t be attacked">
             {opened}
           </Notice>
         </>

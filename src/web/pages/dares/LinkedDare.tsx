@@ -5,7 +5,7 @@ import { parseDareHash } from '#/web/cards/dare-link';
 import { toRuling, useReferee } from '#/web/cards/use-referee';
 import { useHash } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
-import { Notice } from '#/web/ui';
+import { Notice, Status } from '#/web/ui';
 
 /** A dare as a page. If the address spells out legal moves that break a promise, it replays those instead. */
 export function LinkedDare(props: Omit<ComponentProps<typeof DarePanel>, 'sent' | 'renderTitle'>) {
@@ -18,12 +18,12 @@ export function LinkedDare(props: Omit<ComponentProps<typeof DarePanel>, 'sent' 
   );
   const { result, isPending } = useReferee('replayAttack', input);
   const { position, isTooLarge } = toRuling(result);
-  if (isPending) return <p role="status">Checking the attack in this link…</p>;
+  if (isPending) return <Status>Checking the attack in this link…</Status>;
   const sent = position?.broken.length ? position : null;
   return (
     <>
       {attack && !sent && (
-        <Notice tone="warning" live="polite">
+        <Notice tone="warning" isAnnounced>
           {isTooLarge
             ? 'The attack in this link is too large to check.'
             : 'The attack in this link is cut short, damaged or out of date. You can still attack the design yourself.'}

@@ -27,7 +27,7 @@ export function SharedDarePage() {
         <>
           <PageHeader title={DARES_TITLE}>Would you approve it in a review?</PageHeader>
           {link && (
-            <Notice tone="warning" live="polite" title="This link can’t be opened">
+            <Notice tone="warning" isAnnounced title="This link can’t be opened">
               {link}
             </Notice>
           )}

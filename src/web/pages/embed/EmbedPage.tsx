@@ -10,7 +10,7 @@ import { omitMoves } from '#/web/pages/lab/use-address-moves';
 import { useOpenedRun } from '#/web/pages/lab/use-opened-run';
 import { useHash, useSearch } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
-import { Notice } from '#/web/ui';
+import { Notice, Status } from '#/web/ui';
 import styles from './Embed.module.css';
 
 const LOCKED_PARTS: readonly LabPart[] = ['faults', 'controls', 'knobs'];
@@ -37,7 +37,7 @@ export function EmbedPage(own: Pick<OpenedRun, 'scenario' | 'module'>) {
         </Notice>
       )}
       {linkHash && !opened ? (
-        <p role="status">Opening the run from the link…</p>
+        <Status>Opening the run from the link…</Status>
       ) : (
         <LinkedLab
           key={linkHash}

@@ -10,7 +10,7 @@ import { UnsavedPuzzle } from '#/web/pages/puzzles/UnsavedPuzzle';
 import { usePuzzleTools } from '#/web/pages/puzzles/use-puzzle-tools';
 import { Link, useHash } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
-import { Notice } from '#/web/ui';
+import { Notice, Status } from '#/web/ui';
 import styles from './Embed.module.css';
 
 function EmbeddedPuzzle({ loaded }: { loaded: LoadedPuzzle }) {
@@ -49,7 +49,7 @@ export function EmbeddedPuzzlePage({ id }: { id?: string }) {
       ) : (
         <PageTitle className="visually-hidden">A puzzle</PageTitle>
       )}
-      {loaded === 'loading' && <p role="status">Loading the puzzle…</p>}
+      {loaded === 'loading' && <Status>Loading the puzzle…</Status>}
       {loaded === 'failed' && (
         <Notice tone="error">The puzzle didn’t load. Check your connection, and reload the page.</Notice>
       )}

@@ -8,7 +8,7 @@ import { loadKind } from '#/web/pictures/load-kind';
 import { parseEmbedHash } from '#/web/pictures/picture-source';
 import { Link, useHash } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
-import { Notice } from '#/web/ui';
+import { Notice, Status } from '#/web/ui';
 import styles from './Embed.module.css';
 
 /** Resolves to null if there is no such picture. Ignores positions that its controls don't have. */
@@ -45,7 +45,7 @@ export function PicturePage() {
     <div className={styles.picture}>
       <PageTitle className="visually-hidden">{lesson?.term ?? 'A picture'}</PageTitle>
       {typeof loaded === 'object' && <loaded.Kind picture={loaded.picture} />}
-      {loaded === 'loading' && <p role="status">Loading the picture…</p>}
+      {loaded === 'loading' && <Status>Loading the picture…</Status>}
       {loaded === 'failed' && (
         <Notice tone="error">The picture didn’t load. Check your connection, and reload the page.</Notice>
       )}

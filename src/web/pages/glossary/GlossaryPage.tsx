@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { Link, useHash } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
-import { TextField, useEntrySnapshot } from '#/web/ui';
+import { Status, TextField, useEntrySnapshot } from '#/web/ui';
 import styles from './GlossaryPage.module.css';
 import { filterEntries, type GlossaryEntry, glossaryEntries, groupByLetter } from './glossary-entries';
 
@@ -35,9 +35,7 @@ export function GlossaryPage() {
           ))}
         </nav>
       </div>
-      <p role="status" className={styles.status}>
-        {query.trim() !== '' && formatMatchCount(matches.length)}
-      </p>
+      <Status className={styles.status}>{query.trim() !== '' && formatMatchCount(matches.length)}</Status>
       {groups.map(({ id, letter, entries }) => (
         <div key={id} className={styles.group}>
           <h2 id={id} tabIndex={-1}>

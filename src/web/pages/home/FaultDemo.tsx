@@ -3,7 +3,7 @@ import type { ProtocolModule } from '#/engine/contracts';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { PlayerProvider } from '#/web/stage/player-context';
 import { Stage } from '#/web/stage/Stage';
-import { Button, CrashIcon, CutIcon, DelayIcon } from '#/web/ui';
+import { Button, CrashIcon, CutIcon, DelayIcon, Status } from '#/web/ui';
 import styles from './FaultDemo.module.css';
 import { ObservationTimeline } from './ObservationTimeline';
 import { StatusIcon } from './StatusIcon';
@@ -51,10 +51,10 @@ export function FaultDemo({ scenario, module }: { scenario: Scenario; module: Pr
           <span>A stops waiting after 300 ms</span>
         </p>
         <ObservationTimeline {...demo} />
-        <p role="status" className={styles.result}>
+        <Status className={styles.result}>
           <StatusIcon status={showsConclusion ? 'degraded' : result.status} />
           <span>{showsConclusion ? 'A can’t tell: all three faults look the same.' : result.text}</span>
-        </p>
+        </Status>
       </figure>
     </PlayerProvider>
   );

@@ -2,6 +2,7 @@
 
 import { lazy, Suspense, useState } from 'react';
 import { useHash } from '#/web/router';
+import { Status } from '#/web/ui';
 import { LabStart } from './LabStart';
 import { omitMoves } from './use-address-moves';
 
@@ -22,7 +23,7 @@ export function LabPage() {
   if (hash !== runHash && (hash === '' || namesRun(hash))) setRunHash(hash);
   if (runHash === '') return <LabStart />;
   return (
-    <Suspense fallback={<p role="status">Opening the run…</p>}>
+    <Suspense fallback={<Status>Opening the run…</Status>}>
       <LabRun hash={runHash} />
     </Suspense>
   );

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { listScenarios, type ScenarioListing } from '#/course/list-scenarios';
 import { getLessonDrawing, Thumbnail } from '#/web/pages/course/Thumbnail';
 import { PageHeader } from '#/web/router/PageHeader';
-import { Button, cx, Disclosure, TextField } from '#/web/ui';
+import { Button, cx, Disclosure, Status, TextField } from '#/web/ui';
 import styles from './LabStart.module.css';
 import { labTopics } from './lab-topics';
 
@@ -98,11 +98,11 @@ function AllScenarios() {
   return (
     <Disclosure summary="All scenarios, including Raft’s edge cases" onToggle={() => void load()}>
       {typeof listings === 'string' ? (
-        <p role="status">
+        <Status>
           {listings === 'loading'
             ? 'Loading…'
             : 'The list didn’t load. Check your connection and reload the page.'}
-        </p>
+        </Status>
       ) : (
         <ul className={cx(styles.links, styles.all)}>
           {listings.map(({ scenario: { name, title }, lesson }) => (

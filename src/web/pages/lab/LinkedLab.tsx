@@ -47,7 +47,7 @@ export function LinkedLab({
         <Notice
           tone="warning"
           title="This run can’t be repeated exactly in this version of Faultline"
-          live="polite"
+          isAnnounced
         >
           {difference}
         </Notice>
@@ -58,7 +58,7 @@ export function LinkedLab({
           <Notice
             tone="error"
             title="This system can’t run with these settings"
-            live="assertive"
+            isAnnounced
             actions={
               <>
                 <Button onClick={retry}>Try again</Button>

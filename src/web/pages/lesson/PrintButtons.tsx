@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
-import { Button } from '#/web/ui';
+import { Button, Status } from '#/web/ui';
 import styles from './LessonFooter.module.css';
 
 export function PrintButtons({ slug }: { slug: string }) {
@@ -39,7 +39,7 @@ export function PrintButtons({ slug }: { slug: string }) {
           Print with the answer key
         </Button>
         {hasFailed && (
-          <p role="alert">The answer key didn’t load. Check your connection, and reload the page.</p>
+          <Status>The answer key didn’t load. Check your connection, and reload the page.</Status>
         )}
       </div>
       {/* At the very end, so that the key shares its page with nothing. */}

@@ -93,7 +93,7 @@ export function GameFrame({
       <noscript>
         <p>The puzzles need JavaScript. You can read the lessons without it.</p>
       </noscript>
-      <ProgressWarning isLive isDismissible />
+      <ProgressWarning isAnnounced isDismissible />
       {children}
     </div>
   );

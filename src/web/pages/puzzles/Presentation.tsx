@@ -7,7 +7,7 @@ import { listHarderGoals, toLoadedGoal } from '#/course/puzzles/harder-goal';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { LivePuzzle, Puzzle } from '#/course/schema/puzzle';
 import { stripTerms } from '#/course/term-markup';
-import { attachUnits, Button, CloseIcon, IconButton, ToastProvider } from '#/web/ui';
+import { attachUnits, Button, CloseIcon, IconButton, ToastProvider, useAnnouncement } from '#/web/ui';
 import styles from './Presentation.module.css';
 import { UnsavedPuzzle } from './UnsavedPuzzle';
 
@@ -112,6 +112,7 @@ export function Presentation({ loaded, initialGoalId, onClose }: PresentationPro
   const steps = useMemo(() => listSteps(loaded, goalId), [loaded, goalId]);
   const [index, setIndex] = useState(0);
   const { heading, text, showsSolution } = steps[index] as (typeof steps)[number];
+  const captionRef = useAnnouncement<HTMLDivElement>();
   useClicker((direction) => {
     if (steps[index + direction]) setIndex(index + direction);
     // The focused control may be about to go.
@@ -133,7 +134,7 @@ export function Presentation({ loaded, initialGoalId, onClose }: PresentationPro
     >
       <div ref={screenRef} className={styles.screen} tabIndex={-1} data-part="presentation">
         <ToastProvider>
-          <div className={styles.caption} aria-live="polite" data-part="step-caption">
+          <div ref={captionRef} className={styles.caption} data-part="step-caption">
             <h2>{heading}</h2>
             <p>{attachUnits(text)}</p>
           </div>

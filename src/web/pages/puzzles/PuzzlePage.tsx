@@ -34,7 +34,7 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
   return (
     <GameFrame current={listed} filter={filter} isResultPending={isResultPending} links={links}>
       {isDamaged && (
-        <Notice tone="warning" live="polite">
+        <Notice tone="warning" isAnnounced>
           <p>
             Part of this link is damaged. This puzzle matches the rest, or you can{' '}
             <Link to="/puzzles/">pick another</Link>.

@@ -7,6 +7,7 @@ import { type ReactNode, useRef } from 'react';
 import { Headline, type HeadlineProps } from '#/web/puzzle/frame/Headline';
 import { useVerdictInSight } from '#/web/puzzle/frame/use-verdict-in-sight';
 import { PageTitle } from '#/web/router/PageTitle';
+import { useAnnouncement } from '#/web/ui';
 import styles from './StoryPanel.module.css';
 
 export interface StoryPanelProps {
@@ -25,6 +26,8 @@ export interface StoryPanelProps {
 
 export function StoryPanel({ title, stage, headline, feedback, controls, tools }: StoryPanelProps) {
   const ref = useRef<HTMLDivElement>(null);
+  const headlineRef = useAnnouncement<HTMLDivElement>();
+  const feedbackRef = useAnnouncement<HTMLDivElement>();
   useVerdictInSight(ref, headline?.text);
   return (
     <div ref={ref} className={styles.container} data-part="panel">
@@ -33,13 +36,13 @@ export function StoryPanel({ title, stage, headline, feedback, controls, tools }
           <PageTitle>{title}</PageTitle>
         </div>
         <div className={styles.stage} tabIndex={-1}>
-          <div className={styles.band} aria-live="polite">
+          <div ref={headlineRef} className={styles.band}>
             {headline && <Headline {...headline} />}
           </div>
           <div className={styles.drawing}>{stage}</div>
         </div>
         <div className={styles.response} tabIndex={-1}>
-          <div className={styles.feedback} role="status" data-part="feedback">
+          <div ref={feedbackRef} className={styles.feedback} data-part="feedback">
             {feedback}
           </div>
           <div className={styles.controls}>{controls}</div>

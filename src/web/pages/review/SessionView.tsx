@@ -12,7 +12,7 @@ import {
 } from '#/web/progress';
 import type { SavedResponses } from '#/web/question';
 import { hrefTo, useRouteContext } from '#/web/router';
-import { Button, CloseIcon, IconButton } from '#/web/ui';
+import { Button, CloseIcon, IconButton, Status } from '#/web/ui';
 import { loadPool } from './load-pools';
 import { getCardKey, getResult } from './practice-answers';
 import styles from './SessionView.module.css';
@@ -60,9 +60,7 @@ function QuestionStep({ mode, session, onChange, next, onPendingChange }: Questi
   }, [slug, questionId]);
   if (loaded === undefined) return null;
   if (loaded === null)
-    return (
-      <p role="alert">This question didn’t load. Check your connection and reload the page, or skip it.</p>
-    );
+    return <Status>This question didn’t load. Check your connection and reload the page, or skip it.</Status>;
 
   const save = (saved: SavedResponses): void => {
     const isCorrect = loaded.grade(saved);
@@ -104,9 +102,7 @@ function BreakStep({ listed, next }: { listed: ListedPuzzle; next: ReactNode }) 
   }, [listed]);
   if (content === undefined) return null;
   if (content === null)
-    return (
-      <p role="alert">This puzzle didn’t load. Check your connection and reload the page, or skip it.</p>
-    );
+    return <Status>This puzzle didn’t load. Check your connection and reload the page, or skip it.</Status>;
   return <content.SavedPuzzle isExam loaded={content.loaded} renderTitle={renderTitle} next={next} />;
 }
 
@@ -163,7 +159,7 @@ export function SessionView({ mode, session, onChange }: SessionViewProps) {
           Skip
         </Button>
       </div>
-      <ProgressWarning isLive isDismissible />
+      <ProgressWarning isAnnounced isDismissible />
       {currentBreak ? (
         <BreakStep key={index} listed={currentBreak} next={next} />
       ) : (

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { coreLessons, type Topic, topics } from '#/web/pages/course/course-outline';
 import { getProgressStore } from '#/web/progress';
-import { Button, ButtonRow } from '#/web/ui';
+import { Button, ButtonRow, Status } from '#/web/ui';
 import { loadPools } from './load-pools';
 import styles from './ReviewPage.module.css';
 import { type SelectedQuestion, selectTopic } from './select-questions';
@@ -30,7 +30,7 @@ export function TopicPractice({ onStart }: { onStart: (questions: readonly Selec
   return (
     <section className={styles.topics}>
       <h2>Practise a topic now</h2>
-      <p aria-live="polite">{texts[status]}</p>
+      <Status>{texts[status]}</Status>
       <ButtonRow label="Topics">
         {topics.map((topic) => (
           <Button key={topic.id} unavailable={status === 'loading'} onClick={() => void start(topic)}>

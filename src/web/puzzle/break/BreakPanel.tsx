@@ -34,8 +34,8 @@ function describeTurn({ instruction, puzzle, play, flow, send, hint, isDamaged }
     return { text: 'You can’t drop that message, because a goal depends on it. Deliver it, or let it wait.' };
   if (isDamaged)
     return { text: 'Your saved moves don’t fit this puzzle any more, so it starts from the beginning.' };
-  // The key makes a screen reader announce a sentence that repeats the last.
-  if (play.previous) return { text: <p key={play.moves.length}>{attachUnits(describeOutcome(play))}</p> };
+  if (play.previous)
+    return { text: <p>{attachUnits(describeOutcome(play))}</p>, moveCount: play.moves.length };
   if (puzzle.oldTrick) {
     const action = <Button onClick={() => send({ type: 'try old trick' })}>Watch a failed try</Button>;
     return { text: <strong>{instruction}</strong>, action };

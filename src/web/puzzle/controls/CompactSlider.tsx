@@ -31,9 +31,9 @@ export function CompactSlider(props: CompactSliderProps) {
     <div className={styles.knob}>
       <span className={styles.name}>
         <label htmlFor={inputId}>{label}</label>
-        <output htmlFor={inputId} data-widest={widest}>
+        <span className={styles.value} data-widest={widest}>
           {format(value)}
-        </output>
+        </span>
       </span>
       <span className={styles.slider}>
         <svg className={styles.track} aria-hidden="true" focusable="false">

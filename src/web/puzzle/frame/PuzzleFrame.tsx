@@ -7,7 +7,19 @@ import { type KeyboardEventHandler, type ReactNode, useRef, useState } from 'rea
 import type { SavedPlay } from '#/course/puzzles/solution';
 import type { Puzzle } from '#/course/schema/puzzle';
 import { stripTerms, type TermDefinitions } from '#/course/term-markup';
-import { attachUnits, Button, cx, IconButton, InfoIcon, Menu, type MenuAction, MoreIcon } from '#/web/ui';
+import {
+  attachUnits,
+  Button,
+  cx,
+  IconButton,
+  InfoIcon,
+  joinSentences,
+  Menu,
+  type MenuAction,
+  MoreIcon,
+  readAloud,
+  useAnnouncement,
+} from '#/web/ui';
 import { InlineCode } from '#/web/ui/InlineCode';
 import type { KeyMomentControl } from '../playback/use-key-moment';
 import type { PuzzlePanelProps } from '../puzzle-panel-props';
@@ -34,6 +46,8 @@ export interface ResultLine {
   readonly suggestion?: { readonly text: string; readonly label: string; onSelect(): void } | undefined;
   /** Why a solution works. In an article, the text below the frame says that instead. */
   readonly explanation?: string | undefined;
+  /** A sentence that repeats the last one is announced again if this has changed. */
+  readonly moveCount?: number;
   /** One button that leads on from here. */
   readonly action?: ReactNode;
 }
@@ -104,9 +118,8 @@ function GoalBand({ panel, goalLabel, goals, result, showsVerdict }: GoalBandPro
   const { situation } = puzzle;
   const rules = <Rules puzzle={puzzle} definitions={definitions} />;
   const className = cx(styles.goal, showsVerdict && styles.judged, result.isAway && styles.away);
-  // The status below announces it.
   const verdict = showsVerdict && (
-    <div className={styles.verdict} aria-hidden="true" data-part="headline">
+    <div className={styles.verdict} data-part="headline">
       <Verdict {...result} headline={result.isAway ? undefined : result.headline} />
     </div>
   );
@@ -201,7 +214,10 @@ function HelpButtons(props: PuzzleFrameProps) {
   );
 }
 
-/** The sentence of a result. Its key moment's button covers it, so that a tap anywhere on it leads there. */
+/**
+ * The sentence of a result, which is announced with its verdict and its buttons. Its key moment's button covers it, so
+ * that a tap anywhere on it leads there.
+ */
 function Sentence({
   result,
   panel,
@@ -212,9 +228,18 @@ function Sentence({
   const { text, explanation, suggestion }: ResultLine = keyMoment?.isShown
     ? { text: keyMoment.text }
     : result;
+  const ref = useAnnouncement<HTMLDivElement>({
+    read: (sentence) =>
+      joinSentences([
+        ...(isVerdictInBand ? [verdict, headline?.replaceAll('`', '')] : []),
+        readAloud(sentence),
+        readAloud(sentence.parentElement?.querySelector('[data-part=action]')),
+      ]),
+    repeatKey: result.moveCount,
+  });
   return (
     <div
-      role="status"
+      ref={ref}
       data-part="feedback"
       className={cx(keyMoment && styles.withMoment, keyMoment?.isShown && styles.atMoment)}
     >
@@ -227,11 +252,8 @@ function Sentence({
           onClick={keyMoment.toggle}
         />
       )}
-      {(verdict || headline) && (
-        <span
-          className={isVerdictInBand ? 'visually-hidden' : styles.headline}
-          data-part={isVerdictInBand ? undefined : 'headline'}
-        >
+      {!isVerdictInBand && (verdict || headline) && (
+        <span className={styles.headline} data-part="headline">
           <Verdict {...result} />
         </span>
       )}{' '}
@@ -281,7 +303,7 @@ export function PuzzleFrame(props: PuzzleFrameProps) {
           (hasStarted || explanation) && styles.started,
         )}
       >
-        <div className={styles.head}>
+        <div className={styles.head} data-part="head">
           <div
             className={styles.sizer}
             aria-hidden="true"
@@ -299,7 +321,11 @@ export function PuzzleFrame(props: PuzzleFrameProps) {
             showsVerdict={isVerdictInBand && !(result.isAway && !verdict)}
           />
           <div className={cx('supplemental', styles.result)} tabIndex={-1}>
-            {action && <div className={styles.action}>{action}</div>}
+            {action && (
+              <div className={styles.action} data-part="action">
+                {action}
+              </div>
+            )}
             <Sentence offer={props.offer} result={result} panel={panel} isVerdictInBand={isVerdictInBand} />
           </div>
         </div>

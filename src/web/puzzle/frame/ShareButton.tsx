@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { Button, CheckIcon, LinkIcon, useToast } from '#/web/ui';
+import { announce, Button, CheckIcon, LinkIcon, useToast } from '#/web/ui';
 import styles from './ShareButton.module.css';
 
 interface ShareButtonProps {
@@ -45,7 +45,10 @@ export function useShare(onCopied?: () => void) {
 /** Sends or copies a dare. It confirms on itself, because a toast would cover the button that leads on. */
 export function ShareButton({ dare, getUrl, label = 'Share' }: ShareButtonProps) {
   const [isCopied, setIsCopied] = useState(false);
-  const share = useShare(() => setIsCopied(true));
+  const share = useShare(() => {
+    setIsCopied(true);
+    announce('Copied.');
+  });
   return (
     <Button
       variant="quiet"
@@ -53,7 +56,7 @@ export function ShareButton({ dare, getUrl, label = 'Share' }: ShareButtonProps)
       onBlur={() => setIsCopied(false)}
       onClick={() => void share(`${dare} ${getUrl()}`)}
     >
-      <span aria-live="polite">{isCopied ? 'Copied' : label}</span>
+      {isCopied ? 'Copied' : label}
     </Button>
   );
 }

@@ -30,6 +30,7 @@ import { placeTags } from '#/web/stage/place-tags';
 import { PlayerProvider, usePlayer } from '#/web/stage/player-context';
 import { type StageFit, StageView, toPixels } from '#/web/stage/StageView';
 import { createStageModel, findRoute, type StageModel } from '#/web/stage/stage-model';
+import { TargetsStart } from '#/web/stage/TargetsStart';
 import { cx } from '#/web/ui';
 import { createPlayPlayer } from '../playback/create-play-player';
 import { CaptionedStage } from './CaptionedStage';
@@ -261,6 +262,7 @@ function FittedStage({
           </span>
         </button>
       ))}
+      <TargetsStart tool={gesture === 'drop' ? gesture : null} />
       {shownPiles.map((pile) => {
         const [message] = pile.messages;
         const pileMove = createMessageMove(gesture, message);

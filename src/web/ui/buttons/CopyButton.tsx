@@ -3,6 +3,7 @@
  * copying.
  */
 import { type ReactNode, useState } from 'react';
+import { Status } from '../content/Status';
 import { Button } from './Button';
 import styles from './CopyButton.module.css';
 
@@ -19,6 +20,8 @@ export function CopyButton({ children, icon, text, successMessage }: CopyButtonP
   const [fallbackText, setFallbackText] = useState<string | null>(null);
 
   async function copy(): Promise<void> {
+    // A second copy is announced too.
+    setStatus('');
     let content: string | null = null;
     try {
       content = await text();
@@ -41,9 +44,7 @@ export function CopyButton({ children, icon, text, successMessage }: CopyButtonP
       <Button icon={icon} onClick={() => void copy()}>
         {children}
       </Button>
-      <p role="status" className={styles.status}>
-        {status}
-      </p>
+      <Status className={styles.status}>{status}</Status>
       {fallbackText !== null && (
         <textarea
           className={styles.text}

@@ -2,6 +2,7 @@
 import { Component, type ReactNode } from 'react';
 
 export interface Failure {
+  readonly error: unknown;
   readonly message: string;
   /** Renders the children again. */
   readonly retry: () => void;
@@ -35,6 +36,6 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, State> {
     if (failure === null) return this.props.children;
     const { error } = failure;
     const message = error instanceof Error ? error.message : String(error);
-    return this.props.fallback({ message, retry: () => this.setState({ failure: null }) });
+    return this.props.fallback({ error, message, retry: () => this.setState({ failure: null }) });
   }
 }

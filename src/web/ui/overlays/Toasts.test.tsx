@@ -28,32 +28,32 @@ function show(toast: Toast): void {
       <Trigger toast={toast} />
     </ToastProvider>,
   );
-  expect(page.get('[role=status]').textContent).toBe('');
+  expect(page.get('[data-part=toasts]').textContent).toBe('');
   click(page.get('#show'));
 }
 
 describe('Toasts', () => {
-  test('appear in an existing live region and expire after 8 s', () => {
+  test('expire after 8 s', () => {
     show({ text: 'Link copied.' });
-    expect(page.get('[role=status]').textContent).toContain('Link copied.');
+    expect(page.get('[data-part=toasts]').textContent).toContain('Link copied.');
     act(() => void vi.advanceTimersByTime(7900));
-    expect(page.get('[role=status]').textContent).toContain('Link copied.');
+    expect(page.get('[data-part=toasts]').textContent).toContain('Link copied.');
     act(() => void vi.advanceTimersByTime(200));
-    expect(page.get('[role=status]').textContent).toBe('');
+    expect(page.get('[data-part=toasts]').textContent).toBe('');
   });
 
   test('stay until dismissed if they have an action', () => {
     const onUndo = vi.fn<() => void>();
     show({ text: 'B crashed.', action: { label: 'Undo', onSelect: onUndo } });
     act(() => void vi.advanceTimersByTime(60_000));
-    click(page.get('[role=status] button'));
+    click(page.get('[data-part=toasts] button'));
     expect(onUndo).toHaveBeenCalledTimes(1);
-    expect(page.get('[role=status]').textContent).toBe('');
+    expect(page.get('[data-part=toasts]').textContent).toBe('');
   });
 
   test('are limited to three at a time', () => {
     show({ text: 'Again.' });
     for (let i = 0; i < 4; i++) click(page.get('#show'));
-    expect(page.container.querySelectorAll('[role=status] p')).toHaveLength(3);
+    expect(page.container.querySelectorAll('[data-part=toasts] p')).toHaveLength(3);
   });
 });

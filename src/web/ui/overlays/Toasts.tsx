@@ -1,8 +1,9 @@
 /**
- * Short status messages, such as "Link copied", in a polite live region. A toast with an action stays until
+ * Short status messages, such as "Link copied", which are also announced. A toast with an action stays until
  * dismissed. Others expire after 8 s, unless hovered or focused.
  */
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useState } from 'react';
+import { useAnnouncement } from '../announcer';
 import { Button, IconButton } from '../buttons/Button';
 import { CloseIcon } from '../icons';
 import styles from './Toasts.module.css';
@@ -45,8 +46,7 @@ export function ToastProvider({ children }: { children: ReactNode }) {
   return (
     <ToastContext value={show}>
       {children}
-      {/* Always rendered: screen readers often ignore a live region that mounts together with its content. */}
-      <div role="status" className={styles.region}>
+      <div className={styles.region} data-part="toasts">
         {toasts.list.map((toast) => (
           <ToastItem key={toast.key} toast={toast} dismiss={() => dismiss(toast.key)} />
         ))}
@@ -57,6 +57,7 @@ export function ToastProvider({ children }: { children: ReactNode }) {
 
 function ToastItem({ toast, dismiss }: { toast: KeyedToast; dismiss: () => void }) {
   const [isPaused, setPaused] = useState(false);
+  const ref = useAnnouncement<HTMLDivElement>({ isUrgent: true });
   const isPersistent = isPaused || toast.action !== undefined;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new `dismiss` must not restart the timer.
@@ -69,6 +70,7 @@ function ToastItem({ toast, dismiss }: { toast: KeyedToast; dismiss: () => void 
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: hover and focus only pause the timer.
     <div
+      ref={ref}
       className={styles.toast}
       onPointerEnter={() => setPaused(true)}
       onPointerLeave={() => setPaused(false)}

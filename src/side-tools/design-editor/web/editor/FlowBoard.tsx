@@ -16,7 +16,7 @@ import type { Card, Design, Flow } from '#/engine/designs/schema';
 import { capitalize } from '#/engine/text';
 import cardStyles from '#/web/cards/CardView.module.css';
 import { DRAG_OPTIONS, SILENT } from '#/web/cards/drag-options';
-import { cx, Menu, PlusIcon, VisuallyHidden } from '#/web/ui';
+import { announce, cx, Menu, PlusIcon } from '#/web/ui';
 import {
   type Address,
   countGroup,
@@ -114,7 +114,6 @@ export function FlowBoard({ getNotes }: Pick<Board, 'getNotes'>) {
   const [dragged, setDragged] = useState<{ address: Address; text: string } | null>(null);
   const [focus, setFocus] = useState<FocusRequest | null>(null);
   const [version, setVersion] = useState(0);
-  const [announcement, setAnnouncement] = useState('');
   useEffect(() => {
     if (focus) setFocus(null);
   }, [focus]);
@@ -124,7 +123,7 @@ export function FlowBoard({ getNotes }: Pick<Board, 'getNotes'>) {
   function finishEdit(address: Address, message: string, isNew = false): void {
     setVersion(version + 1);
     setFocus({ id: getAddressId(address), isNew });
-    setAnnouncement(message);
+    announce(message);
   }
   const destinations =
     dragged && Object.values(listDestinations(design, dragged.address)).flat().map(getAddressId);
@@ -193,9 +192,6 @@ export function FlowBoard({ getNotes }: Pick<Board, 'getNotes'>) {
             }))}
           />
         </div>
-      </div>
-      <div aria-live="polite">
-        <VisuallyHidden>{announcement}</VisuallyHidden>
       </div>
       {dragged &&
         createPortal(

@@ -1,5 +1,5 @@
 import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
-import { CheckIcon, cx } from '#/web/ui';
+import { CheckIcon, cx, useAnnouncement } from '#/web/ui';
 import styles from './Result.module.css';
 
 /** A verdict, or the words that stand in its place while there is none. */
@@ -10,10 +10,11 @@ export function Headline({
 }: {
   content: HeadlineContent;
 }) {
+  const ref = useAnnouncement<HTMLDivElement>();
   const tone = isGreen ? 'holds' : problems?.[0]?.severity;
   return (
     <div
-      role="status"
+      ref={ref}
       className={cx(styles.verdict, tone && styles[tone])}
       data-part="verdict"
       data-status={status}

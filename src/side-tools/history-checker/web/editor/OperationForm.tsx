@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react';
 import { isOpen } from '#/engine/checkers';
-import { Button, ButtonRow, NumberField, Select, TextField } from '#/web/ui';
+import { Button, ButtonRow, NumberField, Select, Status, TextField } from '#/web/ui';
 import { type Draft, type DraftOperation, getLane } from './draft';
 import type { EditorStore } from './editor-store';
 import {
@@ -120,11 +120,7 @@ export function OperationForm({ editor, draft, op, step }: OperationFormProps) {
           onChange={(outcome) => applyEdit((current) => setOutcome(current, op.id, outcome, step), '')}
         />
       </div>
-      {error && (
-        <p role="alert" className={styles.error}>
-          {error}
-        </p>
-      )}
+      {error && <Status className={styles.error}>{error}</Status>}
       <ButtonRow label="This operation">
         <Button onClick={() => editor.edit((current) => removeOperation(current, op.id))}>
           Delete this operation

@@ -11,6 +11,7 @@ import {
   describeDownload,
   downloadText,
   LinkIcon,
+  Status,
 } from '#/web/ui';
 import { draftToHistory } from '../editor/draft';
 import type { EditorStore } from '../editor/editor-store';
@@ -59,9 +60,7 @@ export function ExportPanel({ editor }: { editor: EditorStore }) {
           Copy a link
         </Button>
       </ButtonRow>
-      <p role="status" className={styles.status}>
-        {status}
-      </p>
+      <Status className={styles.status}>{status}</Status>
       {link !== null && (
         <input
           className={styles.link}

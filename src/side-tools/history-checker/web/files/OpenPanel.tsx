@@ -6,7 +6,7 @@
 import { type ChangeEvent, type Ref, useEffect, useImperativeHandle, useRef, useState } from 'react';
 import { formatCount } from '#/engine/text';
 import { decodeText } from '#/engine/text-input/decode-text';
-import { Button, ButtonRow, Notice, Select, TextField, UploadIcon } from '#/web/ui';
+import { Button, ButtonRow, Notice, Select, Status, TextField, UploadIcon } from '#/web/ui';
 import { getWarnings, type ParseOptions, type ParseRemark } from '../../model/parse-options';
 import type { ParsedHistory } from '../../model/validate-history';
 import { createDraft } from '../editor/draft';
@@ -25,7 +25,7 @@ function ParseRemarks({
 }) {
   if (remarks.length === 0) return null;
   return (
-    <Notice tone="info" title="How this file was read" live="polite">
+    <Notice tone="info" title="How this file was read" isAnnounced>
       {remarks.map(({ text, choice }) => (
         <div key={text}>
           <p>{text}</p>
@@ -47,7 +47,7 @@ interface ParseErrorNoticeProps {
 function ParseErrorNotice({ error, sourceLabel, onChoose }: ParseErrorNoticeProps) {
   if (typeof error === 'string') {
     return (
-      <Notice tone="error" title="The checker cannot read this" live="assertive">
+      <Notice tone="error" title="The checker cannot read this" isAnnounced>
         <p>{error}</p>
       </Notice>
     );
@@ -57,7 +57,7 @@ function ParseErrorNotice({ error, sourceLabel, onChoose }: ParseErrorNoticeProp
     <Notice
       tone={isUnsupported ? 'warning' : 'error'}
       title={isUnsupported ? 'The checker cannot check this' : 'The checker cannot read this'}
-      live="assertive"
+      isAnnounced
       actions={choices.map(({ label, options }) => (
         <Button key={label} onClick={() => onChoose(options)}>
           {label}
@@ -250,9 +250,7 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
           }}
         />
       )}
-      <p role="status" className={styles.status}>
-        {status}
-      </p>
+      <Status className={styles.status}>{status}</Status>
       {openedHistory && <ParseRemarks remarks={openedHistory.remarks} onChoose={reparse} />}
     </div>
   );

@@ -4,7 +4,7 @@
  */
 
 import { useEffect, useMemo, useRef } from 'react';
-import { IconButton, MinusIcon, PlusIcon } from '#/web/ui';
+import { IconButton, MinusIcon, PlusIcon, Status } from '#/web/ui';
 import { findOperation } from '../editor/draft';
 import type { EditorStore } from '../editor/editor-store';
 import { useEditorState } from '../editor/editor-store';
@@ -119,11 +119,11 @@ export function TimelineEditor({ editor, annotations, isStale, onStep }: Timelin
           </svg>
         </div>
       </div>
-      <p className="visually-hidden" role="status">
+      <Status className="visually-hidden">
         {selectedOperation && (keyHandlers.grabbedId !== null || isBatching)
           ? describeOperation(selectedOperation, draft.object)
           : ''}
-      </p>
+      </Status>
       <div className={styles.footer}>
         <p className={styles.help}>
           Drag a bar, or one of its ends; draw a new one in a gap. By keyboard: arrows go from bar to bar,

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import type { ModelName } from '#/engine/checkers';
 import { modelNames } from '#/engine/checkers';
 import { formatCount, formatList, formatNumber } from '#/engine/text';
-import { Button } from '#/web/ui';
+import { Button, Status } from '#/web/ui';
 import styles from './CheckStatus.module.css';
 import type { Verdicts } from './check-machine';
 import { MAIN_THREAD_BUDGET } from './check-machine';
@@ -40,7 +40,7 @@ export function CheckStatus({ check, operations }: { check: DraftCheck; operatio
   const isFinished = mode === 'done' || mode === 'idle';
   return (
     <div className={styles.status} data-part="check-status" data-mode={mode}>
-      <p className={styles.statusText} aria-live="polite">
+      <Status className={styles.statusText}>
         {isFinished && `${summarizeVerdicts(verdicts)} Checked: ${formatCount(operations, 'operation')}.`}
         {mode === 'cancelled' &&
           `Stopped after ${currentModels.length} of ${modelNames.length} models. The others have no verdict.`}
@@ -49,7 +49,7 @@ export function CheckStatus({ check, operations }: { check: DraftCheck; operatio
           (isSlow
             ? `Checking: ${currentModels.length} of ${modelNames.length} models done.`
             : summarizeVerdicts(verdicts))}
-      </p>
+      </Status>
       {isBusy && isSlow && (
         <div className={styles.progress}>
           <progress max={modelNames.length} value={currentModels.length} aria-label="Models checked" />

@@ -8,7 +8,7 @@ import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { boxPath, type Shape } from '#/web/drawing/shapes';
 import { toneClass } from '#/web/drawing/tones';
 import { Headline, type HeadlineProps } from '#/web/puzzle/frame/Headline';
-import { cx } from '#/web/ui';
+import { cx, useAnnouncement } from '#/web/ui';
 import { useElementSize } from '#/web/ui/use-element-size';
 import styles from './CrowdStage.module.css';
 import { CUSTOMER_COUNT, type Face } from './crowd';
@@ -108,13 +108,14 @@ function CrowdDrawing({
 export function CrowdStage(props: Props) {
   const { headline, counts = [] } = props;
   const ref = useRef<HTMLDivElement>(null);
+  const headlineRef = useAnnouncement<HTMLDivElement>();
   const width = useElementSize(ref, 'clientWidth');
   const height = useElementSize(ref, 'clientHeight');
   return (
     <div className={styles.stage} data-part="crowd" data-own-headline>
       <div ref={ref} className={styles.drawing}>
         {width && height ? <CrowdDrawing {...props} width={width} height={height} /> : null}
-        <div className={styles.band} aria-live="polite">
+        <div ref={headlineRef} className={styles.band}>
           {headline && <Headline {...headline} />}
         </div>
       </div>
