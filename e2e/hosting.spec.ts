@@ -162,7 +162,7 @@ test.describe('in a course platform’s frame', () => {
     baseURL,
     monitor,
   }) => {
-    monitor.allow(/CORS|ERR_FAILED/, 'the frame has no origin');
+    monitor.allow(/CORS|ERR_FAILED|dynamically imported module/, 'the frame has no origin');
     const frame = await openFramed(page, baseURL + RUN, 'sandbox="allow-scripts"');
     await expect(frame.getByRole('alert').getByRole('link')).toHaveText(baseURL + RUN);
   });

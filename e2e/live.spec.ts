@@ -86,7 +86,7 @@ test('a mouse crashes a node, draws a cut, and pulls a link until it sags', {
 
   const held = move(link, 0, 70);
   await dragAndHold(page, link, held);
-  await expect(feedback(frame)).toHaveText(HELD);
+  await expect(getByPart(frame, 'feedback')).toHaveText(HELD);
   await page.mouse.up();
   await expect(button(frame, 'Pause')).toBeVisible();
   await expect(feedback(frame)).toHaveText(LATE);
@@ -105,7 +105,7 @@ test('the picture follows a held slider, and the verdict waits until it is let g
   const box = await getBox(puzzleSlider(frame));
   const min = { x: box.x + 2, y: box.y + box.height / 2 };
   await dragAndHold(page, min, move(min, box.width - 4, 0));
-  await expect(feedback(frame)).toHaveText(HELD);
+  await expect(getByPart(frame, 'feedback')).toHaveText(HELD);
   await expect(stageText(frame)).toContainText('no answer');
   const lateStage = await stageText(frame).innerText();
   await page.mouse.move(min.x, min.y, { steps: 4 });
@@ -121,7 +121,7 @@ test('under heavy traffic, a held slider wins only when it is let go', async ({ 
   const box = await getBox(puzzleSlider(frame));
   const min = { x: box.x + 2, y: box.y + box.height / 2 };
   await dragAndHold(page, min, move(min, box.width - 4, 0));
-  await expect(feedback(frame)).toHaveText(HELD);
+  await expect(getByPart(frame, 'feedback')).toHaveText(HELD);
   await page.mouse.up();
   await expect(frame).toHaveAttribute('data-tone', 'success');
   await expectEnded(frame);
