@@ -35,7 +35,8 @@
     // A filter may answer with a page of its own and status 200. An element's error event misses some of those.
     import(new URL(entry, location.href).href).catch((error) => {
       reportFailure();
-      throw error;
+      // Later, because leaving a page also fails its requests.
+      setTimeout(() => reportError(error), 1000);
     });
     if (!getComputedStyle(root).getPropertyValue('--paper')) reportFailure();
   };
