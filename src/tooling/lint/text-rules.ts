@@ -94,9 +94,8 @@ const universalAfterHas: Rule = {
 const liveRegions: Rule = {
   name: 'no live region but the announcer',
   fix: 'use Status, useAnnouncement or announce from web/ui',
-  check: forbid(
-    /\brole="(?:status|alert)"|\baria-live=(?!"off")|<output\b/g,
-    (path) => path.endsWith('.tsx') && !path.endsWith('/OfflineStatus.tsx'),
+  check: forbid(/\brole="(?:status|alert)"|\baria-live=(?!"off")|<output\b/g, (path) =>
+    path.endsWith('.tsx'),
   ),
   invalid: [
     example('a status', 'src/web/A.tsx', '<p role="status" />'),

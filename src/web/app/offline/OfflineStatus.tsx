@@ -1,6 +1,6 @@
 /** Shows what works offline, if anything does, with a button to download the remaining lessons. */
 import { downloadCourse, useDownload } from '#/web/pages/lesson/lesson-download';
-import { Button } from '#/web/ui';
+import { Button, useAnnouncement } from '#/web/ui';
 
 const MESSAGES = {
   idle: 'Once you have opened a lesson, it works offline.',
@@ -11,11 +11,12 @@ const MESSAGES = {
 
 export function OfflineStatus() {
   const { missingBytes, state } = useDownload();
+  const messageRef = useAnnouncement<HTMLSpanElement>();
   // Only a service worker reports this. There is none on plain HTTP, in development, or where a browser blocks it.
   if (missingBytes === null) return null;
   return (
-    <p>
-      <span aria-live="polite">{MESSAGES[missingBytes === 0 ? 'done' : state]}</span>{' '}
+    <p data-announcer-scope="">
+      <span ref={messageRef}>{MESSAGES[missingBytes === 0 ? 'done' : state]}</span>{' '}
       {missingBytes > 0 && (
         <Button variant="quiet" unavailable={state === 'downloading'} onClick={downloadCourse}>
           Download the course ({Math.ceil(missingBytes / 100_000) / 10} MB)
