@@ -143,3 +143,15 @@ it('shuffles options by the learner’s seed, and keeps a scale in order', () =>
   expect(orders[3]).toBe(orders[0]);
   expect([...new Set(listOrders('slow-request'))]).toEqual(['zero,one,two']);
 });
+
+it('offers a twin only the first hint, since the others are about the original’s run', () => {
+  const readHints = () => [getText('feedback'), saved.hints];
+  open('slow-request');
+  click(page.get('[data-part=toolbar] button'));
+  const first = readHints();
+  choose('zero');
+  click(getPart('go-on'));
+  expect(getText('feedback')).not.toContain('Hint');
+  for (let i = 0; i < 2; i++) page.container.querySelectorAll('[data-part=toolbar] button').forEach(click);
+  expect(readHints()).toEqual(first);
+});

@@ -55,3 +55,9 @@ it('resumes at the saved event, and shows its timestamp only once it is chosen',
   expect(getText('[data-part="space-time"]')).toContain('11 + 3');
   expect(getText('[data-part=step]')).toContain('At t,');
 });
+
+it('drops a hint at the next answer, and doesn’t call a point right before the order is complete', () => {
+  open(pointsQuestion, { responses: [], hints: 1 });
+  click(getOption('1'));
+  expect(getText()).not.toMatch(/Hint|Right|Not quite/);
+});

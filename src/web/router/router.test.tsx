@@ -2,7 +2,8 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { useLeaveWarning } from '#/web/ui';
 import { stubBrowser, trackListeners } from '#/web/ui/browser.fixture';
-import { render } from '#/web/ui/render.fixture';
+import { render, renderHook } from '#/web/ui/render.fixture';
+import { replaceSearch } from './route-context';
 import { startRouter } from './router';
 
 beforeEach(() => stubBrowser());
@@ -153,4 +154,52 @@ test('asks before it leaves unsaved work', () => {
   draft.unmount();
   navigate('/tools/');
   expect([[...loads.keys()], confirm.mock.calls.length]).toEqual([['about/', 'tools/'], 2]);
+});
+
+test('puts the address back if the learner stays after Back, and asks nothing within the page', () => {
+  vi.stubGlobal('confirm', () => false);
+  const { navigate, loads } = start();
+  renderHook(() => useLeaveWarning(() => 'Leave?'));
+  history.replaceState(null, '', '/site/lab/');
+  dispatchEvent(new Event('popstate'));
+  expect([location.pathname, loads.size]).toEqual(['/site/course/', 0]);
+  navigate('/course/?week=2');
+  expect([...loads.keys()]).toEqual(['course/']);
+  expect(dispatchEvent(new Event('beforeunload', { cancelable: true }))).toBe(false);
+});
+
+test('returns to the reader’s place in a list that they have filtered', async () => {
+  const { navigate, finishLoad } = start();
+  replaceSearch('?kind=break');
+  scrollAndReport(700);
+  navigate('/lab/');
+  await finishLoad('lab/');
+  history.back();
+  await finishLoad('course/');
+  expect([location.search, scrollY]).toEqual(['?kind=break', 700]);
+  scrollAndReport(0);
+});
+
+test('leaves an anchor to the browser after the query has been replaced', () => {
+  start();
+  replaceSearch('?kind=break');
+  expect(clickLink({ href: '#list' })).toBe(false);
+});
+
+test('follows a link to the current address itself, without a load or a new entry', () => {
+  const { loads } = start();
+  const anchor = render(<section id="quiz" tabIndex={-1} />).get('section');
+  const scrollIntoView = vi.spyOn(anchor, 'scrollIntoView');
+  history.replaceState(history.state, '', '#quiz');
+  const { key } = history.state;
+  expect(clickLink({ href: '#quiz' })).toBe(true);
+  expect([loads.size, history.state.key, document.activeElement]).toEqual([0, key, anchor]);
+  expect(scrollIntoView).toHaveBeenCalledOnce();
+});
+
+test('resolves a link against the page on screen, while the one before it loads', () => {
+  const { loads } = start();
+  history.replaceState(null, '', '/site/learn/cap/');
+  clickLink({ href: '../lab/' });
+  expect([...loads.keys()]).toEqual(['lab/']);
 });

@@ -86,6 +86,17 @@ export function render(node: ReactNode, html?: string): Rendered {
   };
 }
 
+/** Renders a hook. The result's `current` is what it returned last. */
+export function renderHook<T>(useHook: () => T): { readonly current: T } {
+  const result = { current: undefined as T };
+  function Host(): null {
+    result.current = useHook();
+    return null;
+  }
+  render(createElement(Host));
+  return result;
+}
+
 /** Returns the first matching element. Throws if there is none. */
 export function getElement<E extends HTMLElement = HTMLElement>(
   selector: string,

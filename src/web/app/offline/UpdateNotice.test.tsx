@@ -34,6 +34,7 @@ async function open(hasController: boolean, isWaiting = false) {
   return {
     page,
     reload: vi.spyOn(location, 'reload').mockImplementation(() => {}),
+    checkForUpdate: registration.update,
     isActivated: () => worker.postMessage.mock.calls.some(([message]) => message.type === 'SKIP_WAITING'),
     install(): void {
       dispatch(registration, 'updatefound');
@@ -70,4 +71,10 @@ test('comes back after Dismiss if another tab updates, and reloads only when ask
   expect(reload).not.toHaveBeenCalled();
   clickButtons('Reload this page');
   expect(reload).toHaveBeenCalledOnce();
+});
+
+test('checks for an update when the learner returns to the tab', async () => {
+  const { checkForUpdate } = await open(true);
+  document.dispatchEvent(new Event('visibilitychange'));
+  expect(checkForUpdate).toHaveBeenCalledOnce();
 });

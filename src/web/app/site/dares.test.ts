@@ -48,3 +48,10 @@ test('explains damaged links', async () => {
   await expect.poll(readMain).toContain('The attack in this link is cut short');
   expect(findButton('Broken')).toBeDefined();
 });
+
+test('seeing the search’s attack counts as help', async () => {
+  await openSite('/dare/gym-membership/');
+  await clickWhenReady('Safe', 'It’s safe');
+  await expect.poll(readHeadline).toContain('Nora pays twice');
+  expect(Object.values(getProgress().puzzles)).toMatchObject([{ firstAttempt: { isUnaided: false } }]);
+});

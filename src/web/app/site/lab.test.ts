@@ -102,3 +102,16 @@ test('an embed hides the parts that its address names, and a locked one can’t 
   await visit('/embed/neither/?lock');
   expect(listPresent()).toEqual(['Events', 'Play']);
 });
+
+test('the skip link’s fragment leaves a run open', async () => {
+  await openSite('/lab/#scenario=cap');
+  await expect.poll(() => readParts('lab')).toHaveLength(1);
+  history.pushState(null, '', '#main');
+  act(() => void dispatchEvent(new Event('hashchange')));
+  expect(readParts('lab')).toHaveLength(1);
+});
+
+test('opens a link that has taken a sentence’s punctuation with it', async () => {
+  await openSite('/lab/#scenario=cap).');
+  await expect.poll(() => readParts('lab')).toHaveLength(1);
+});

@@ -16,7 +16,9 @@ const deliverCharges = () => clickButtons('Deliver “charge', 'Deliver “charg
 
 test('the game’s opening shows both causes of a silence, and leads to the first level', async () => {
   await openSite('/play/');
-  clickButtons('Pay $10', 'Pay again');
+  clickButtons('Pay $10');
+  expect(getElement('[data-part=stage]').closest('[inert][aria-hidden=true]')).not.toBeNull();
+  clickButtons('Pay again');
   expect(readMain()).toContain('$20 charged');
   clickButtons('Could I have known?');
   expect(readMain()).not.toContain('$20 charged');
@@ -37,6 +39,10 @@ test('a play outlasts a reload, and its win counts in the list, the game and its
   expect(findButton('Continue with level 2')?.getAttribute('href')).toContain('beat-the-key');
   await visit('/play/end/');
   expect(readMain()).toContain('You solved 1 of 9 levels, 1 unaided');
+  clickButtons('Play again');
+  await expect.poll(() => findButton('Pay $10')).toBeDefined();
+  expect(findButton('Continue with level 2')).toBeUndefined();
+  expect(getSaved()).toMatchObject({ moves: [], credit: { mark: 'unaided' } });
 });
 
 test('a win after Show me is marked to revisit', async () => {
@@ -74,4 +80,16 @@ test('a presentation steps by a clicker’s keys, and saves nothing', async () =
   expect(readStep()).toBe('Solution');
   clickButtons('Stop presenting');
   expect([readStep(), getSaved()]).toEqual([undefined, undefined]);
+});
+
+test('a presentation ignores a held key and the browser’s shortcuts, and stays within its steps', async () => {
+  await openSite('/play/pay-twice/');
+  await clickWhenReady('More', 'Present');
+  await expect.poll(() => readParts('presentation')).toHaveLength(1);
+  press('PageDown');
+  press('PageDown', { repeat: true } as KeyboardEventInit);
+  press('ArrowRight', { altKey: true });
+  expect(getElement('[aria-label=Steps] [aria-current]').textContent).toBe('Vote');
+  for (let i = 0; i < 4; i++) press('PageDown');
+  expect(getElement('[aria-label=Steps] [aria-current]').textContent).toBe('Explanation');
 });

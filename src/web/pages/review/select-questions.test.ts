@@ -3,6 +3,7 @@ import type { Question } from '#/course/schema/quiz';
 import { emptyLessonProgress, emptyProgress, type PracticeAnswer, type Progress } from '#/web/progress';
 import { getLessonProgress, restartLesson } from '#/web/progress/progress';
 import { clampTimestamps } from '#/web/progress/timestamps';
+import { listFinished } from './list-finished';
 import { createPool } from './question-pool';
 import { getSchedule, toDay } from './review-schedule';
 import { selectReview, selectTest, selectTopic } from './select-questions';
@@ -100,6 +101,10 @@ describe('getSchedule', () => {
     expect(after).toEqual(before);
   });
 
+  it('gives no more credit for a gap of years than for one of months', () => {
+    expect(getDue(true, answerOn(390)) - 390).toBe(getDue(true, answerOn(60)) - 60);
+  });
+
   it('keeps its dates when the lesson is started again', () => {
     const progress = createProgress({ q: true });
     const restarted = { ...progress, lessons: { cap: restartLesson(getLessonProgress(progress, 'cap')) } };
@@ -146,6 +151,31 @@ describe('selectReview', () => {
     );
     expect(getIds(pools, progress, 5)).toHaveLength(11);
     expect(getIds(pools, progress, 6)).toHaveLength(12);
+  });
+
+  it('lifts the limit when the next day starts, and not 24 hours later', () => {
+    const pools = createPools(['q', 'r']);
+    const evening = Array.from({ length: 12 }, () => answerOn(5, { answeredAtMs: getTime(5, 22) }));
+    const progress = createProgress({ q: true, r: false }, { 'cap/q': evening });
+    expect(selectReview(pools, progress, getTime(6, 3), [])).toEqual({ questions: [], waitDays: 1 });
+    expect(selectReview(pools, progress, getTime(6, 5), [])).toMatchObject({ questions: [{}], waitDays: 0 });
+  });
+
+  it('makes no card of a skill, and doesn’t ask one in place of another question', () => {
+    const skill = { ...createQuestion('skill'), kind: 'fill-clocks' } as Question;
+    const pools = [createPool('cap', { quiz: [createQuestion('q'), skill] })];
+    expect(getIds(pools, createProgress({ q: true, skill: false }))).toEqual(['q']);
+    expect(getIds(pools, createProgress({ q: true }))).toEqual(['q']);
+  });
+
+  it('gives two cards different questions', () => {
+    const ids = getIds(createPools(['q', 'r'], ['spare']), createProgress({ q: true, r: true }));
+    expect([ids[0], new Set(ids).size]).toEqual(['spare', 2]);
+  });
+
+  it('keeps no question back once the lesson has been tested', () => {
+    const progress = createProgress({ q: true }, { 'cap/q': [answerOn(1, { mode: 'final-test' })] });
+    expect(getIds(createPools(['q'], ['spare']), progress, 100, ['cap'])).toEqual(['spare']);
   });
 
   it('prefers an unseen twin, then an unseen question, then what was seen longest ago', () => {
@@ -212,4 +242,18 @@ it('practises a topic without any progress, with unseen questions first, and the
     'test',
     'hard',
   ]);
+});
+
+it('practises at most eight questions of a topic, from each lesson in turn, and none with its twin', () => {
+  const quiz = ['run', 'a', 'b', 'c', 'd'].map(createQuestion);
+  const pools = ['cap', 'raft'].map((slug) => createPool(slug, { quiz }));
+  expect(selectTopic(pools, emptyProgress, []).map(({ slug, cardId }) => `${slug}/${cardId}`)).toEqual(
+    ['run', 'a', 'b', 'c'].flatMap((id) => [`cap/${id}`, `raft/${id}`]),
+  );
+});
+
+it('still reviews a lesson that was finished and then started again', () => {
+  const cap = restartLesson(getLessonProgress(createProgress({}), 'cap'));
+  const lessons = { cap, neither: emptyLessonProgress };
+  expect(listFinished({ ...emptyProgress, lessons }).map(({ slug }) => slug)).toEqual(['cap']);
 });

@@ -51,6 +51,17 @@ describe('Toasts', () => {
     expect(page.get('[data-part=toasts]').textContent).toBe('');
   });
 
+  test('wait while they have the focus', () => {
+    show({ text: 'Link copied.' });
+    const dismiss = page.get('[data-part=toasts] button');
+    act(() => dismiss.focus());
+    act(() => void vi.advanceTimersByTime(60_000));
+    expect(dismiss.isConnected).toBe(true);
+    act(() => dismiss.blur());
+    act(() => void vi.advanceTimersByTime(8000));
+    expect(dismiss.isConnected).toBe(false);
+  });
+
   test('are limited to three at a time', () => {
     show({ text: 'Again.' });
     for (let i = 0; i < 4; i++) click(page.get('#show'));

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
+import type { Question } from '#/course/schema/quiz';
 import { loadPuzzles } from '#/web/pages/puzzles/load-puzzles';
 import {
   emptyLessonProgress,
@@ -7,6 +8,7 @@ import {
   type LessonProgress,
   restartLesson,
 } from '#/web/progress/progress';
+import { getAskedQuestion } from './get-asked-question';
 import { listLessonSteps } from './use-lesson-steps';
 
 const loadContent = async (slug: string) => ({ data: neitherLesson, puzzles: await loadPuzzles(slug) });
@@ -37,4 +39,18 @@ it('requires new answers after a restart, although the marks stay', () => {
   const answered = { ...emptyLessonProgress, credits };
   expect(listOpenQuestions(answered)).toEqual([]);
   expect(listOpenQuestions(restartLesson(answered))).toHaveLength(neitherLesson.quiz.length);
+});
+
+it.each([
+  [true, 'slow-request', 'slow-request-twin'],
+  [false, 'slow-request', 'slow-request'],
+  [true, 'slow-request-twin', 'slow-request'],
+])('in a new pass after a right answer (%s) and a credit for %s, asks %s', (isCorrect, creditId, askedId) => {
+  const question = neitherLesson.quiz.find(({ id }) => id === 'slow-request') as Question;
+  const lesson: LessonProgress = {
+    ...emptyLessonProgress,
+    firstAnswers: { [question.id]: { answer: { kind: 'responses', responses: [] }, isCorrect, hints: 0 } },
+    credits: { [creditId]: { mark: 'revisit', aidedOn: null } },
+  };
+  expect(getAskedQuestion(lesson, question).id).toBe(askedId);
 });
