@@ -1,32 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { getLessonScenario } from '#/course/results/lesson-results.fixture';
 import type { Variant } from '#/engine/scenario/schema/scenario';
-import { nodeId } from '#/engine/sim';
-import { ms, second } from '#/engine/units';
-import { getCurvePoint } from '#/web/drawing/geometry';
-import type { Shape } from '#/web/drawing/shapes';
+import { second } from '#/engine/units';
 import type { Player } from '#/web/player';
 import { createMotion } from '#/web/stage/draw-motion';
 import { createQueueDrawer } from '#/web/stage/draw-queues';
-import { createStageModel, findRoute, type StageLink } from '#/web/stage/stage-model';
+import { createStageModel, type StageLink } from '#/web/stage/stage-model';
 import { openLab, type TestLab } from './test-lab.fixture';
-
-const [BROWSER, PAYMENT, LINK] = [
-  [183, 176],
-  [660, 176],
-  [300, 176],
-] as const;
-
-const NO_LOSS = { knobs: { 'replies-lost': 0 } };
 
 const setUp = (slug: string, variant: Variant = {}) =>
   openLab(getLessonScenario(slug), { variant, steps: [], cursor: { index: 0, at: 0 } });
-const listCommands = ({ setup }: TestLab) =>
-  setup.commands.map(({ at, command }) => `${command.verb} ${at / ms}`);
 const listTexts = ({ model }: TestLab, node: string) =>
   model.marks.flatMap((mark) => (mark.node === node && 'text' in mark ? mark.text : []));
 const clickNode = (lab: TestLab, node: string) => lab.click(lab.model.sceneRun.at(node));
-const cutLink = (lab: TestLab) => lab.drag([380, 40], [380, 300]).finish();
 
 /** Everything that the stage draws at the cursor. */
 function getFrame(run: Player) {
@@ -41,233 +27,6 @@ function getFrame(run: Player) {
     motion: createMotion(run, model).draw(run.now()),
   });
 }
-
-describe('one-way cuts', () => {
-  const cutReplies = async () => (await setUp('neither', NO_LOSS)).pick('Cut only from payment');
-
-  it('stops only the messages of the cut direction, and says which that is', async () => {
-    const { player, model } = (await cutReplies()).skip();
-    const [browser, payment] = [nodeId('browser'), nodeId('payment')];
-    expect(player.view().ledger).toMatchObject({ delivered: 1, dropped: 1 });
-    expect(model.links.map(({ tag }) => tag)).toEqual(['← cut']);
-    expect(findRoute(model, { from: browser, to: payment })?.crackAt).toBeNull();
-    expect(findRoute(model, { from: payment, to: browser })?.crackAt).toBeGreaterThan(0);
-  });
-
-  it.each([
-    ['a line', cutLink],
-    ['the menu', (lab: TestLab) => lab.pick('Also cut from browser')],
-  ])('cuts the other direction with %s, and repairs both at once', async (_, cutOther) => {
-    const lab = await cutReplies();
-    const countCuts = () => lab.player.view().links.filter(({ cut }) => cut).length;
-    cutOther(lab.seek(20 * ms));
-    expect(countCuts()).toBe(2);
-    lab.seek(40 * ms).pick('Repair');
-    expect(countCuts()).toBe(0);
-  });
-});
-
-describe('faults', () => {
-  it('begin at the playhead, and keep their moment through a setting and an earlier fault', async () => {
-    const lab = (await setUp('neither'))
-      .seek(100 * ms)
-      .click(PAYMENT)
-      .set({ retries: 2 });
-    lab.seek(30 * ms).click(BROWSER);
-    expect(lab.player.now()).toBe(30 * ms);
-    expect(lab.model.nodes.map(({ status }) => status)).toEqual(['crashed', 'running']);
-    expect(listCommands(lab)).toEqual(['crash 30', 'crash 100']);
-    expect(lab.player.finalResult().nodesDown).toEqual(['browser', 'payment']);
-  });
-
-  it('are announced before they begin', async () => {
-    const lab = (await setUp('neither')).seek(24 * ms).click(PAYMENT);
-    const read = ({ model }: TestLab) => [model.nodes[1]?.tag?.text, model.cracks[0]?.phase];
-    cutLink(lab);
-    expect(read(lab)).toEqual(['crashed', 'present']);
-    expect(read(lab.seek(0))).toEqual(['will crash', 'future']);
-  });
-
-  it('crash a node that the script has crashed and restarted', async () => {
-    expect(clickNode((await setUp('outbox')).skip(), 'shop').player.finalResult().nodesDown).toEqual([
-      'shop',
-    ]);
-  });
-
-  it('keep a repair when the next one comes after the end', async () => {
-    const lab = await setUp('neither');
-    for (let i = 0; i < 3; i++) lab.click(PAYMENT).skip();
-    expect(lab.setup.commands.map(({ command }) => command.verb)).toEqual(['crash', 'restart', 'crash']);
-  });
-
-  it('are not made by the button in the browser, which plays the run again', async () => {
-    const lab = (await setUp('neither')).skip().click([BROWSER[0], BROWSER[1] + 8]);
-    expect([lab.player.now(), lab.moves]).toEqual([0, []]);
-  });
-});
-
-describe('a drop', () => {
-  const dropReceipt = async () => (await setUp('neither', NO_LOSS)).seek(85 * ms).click([415, 165]);
-
-  it('stays with its message when a delay moves that message', async () => {
-    const lab = (await dropReceipt()).set({ timeout: 1000 });
-    lab.drag(LINK, [300, 140]).finish();
-    const drop = lab.player.recording.trace.find((entry) => entry.type === 'dropped');
-    expect(drop).toMatchObject({ kind: 'receipt', reason: 'dropped manually' });
-    expect(drop?.at).toBeGreaterThan(250 * ms);
-  });
-
-  it('is skipped while its message is never sent', async () => {
-    const lab = (await dropReceipt()).skip();
-    cutLink(lab);
-    expect(lab.player.finalResult().text).toBe('Nothing was charged. The browser doesn’t know.');
-    expect(lab.pick('Repair').player.finalResult().text).toBe(
-      'The card was charged. The browser doesn’t know.',
-    );
-  });
-
-  it('is offered for a heartbeat too if there is room, so that it needs no timing', async () => {
-    const lab = (await setUp('raft')).seek(2_250 * ms);
-    const { model, editor } = lab;
-    const link = model.links.find(({ a, b }) => a === 'S1' && b === 'S3') as StageLink;
-    editor
-      .listActions(model, { type: 'link', link })
-      .find(({ label }) => label === 'Drop the heartbeat to S3')
-      ?.apply();
-    expect(lab.player.finalResult().text).toContain('S3 leads term 2.');
-  });
-});
-
-describe('the result', () => {
-  it('is neutral if the browser crashes after the card was charged', async () => {
-    const lab = (await setUp('neither', NO_LOSS)).seek(24 * ms).click(BROWSER);
-    expect(lab.player.finalResult()).toMatchObject({
-      text: 'Charged once. The browser crashed before it found out.',
-      status: 'ok',
-      isNeutral: true,
-    });
-  });
-
-  it('is neutral if Raft has answered everything, but has no majority left', async () => {
-    const lab = await setUp('raft-log');
-    expect(lab.player.finalResult().isNeutral).toBe(false);
-    lab
-      .seek(lab.player.endUs - 1)
-      .pick('Crash S2')
-      .pick('Crash S3');
-    expect(lab.player.finalResult()).toMatchObject({
-      status: 'ok',
-      isNeutral: true,
-      why: 'But at the end, no leader has a majority.',
-    });
-  });
-});
-
-describe('the Delay tool', () => {
-  /** Pulls a link to a share of its greatest bend, without letting go. */
-  function pull(lab: TestLab, share: number, link = lab.model.links[0]) {
-    const { segment, bend, maxBend } = link as StageLink;
-    return lab.drag(getCurvePoint(segment, bend, 0.5), getCurvePoint(segment, share * maxBend, 0.5));
-  }
-
-  it('acts now and keeps the past', async () => {
-    const lab = (await setUp('circuit-breaker')).seek(4_900 * ms);
-    const { requests } = lab.player.result();
-    pull(lab, 1).finish();
-    expect([lab.player.now(), listCommands(lab), lab.player.result().requests]).toEqual([
-      4_900 * ms,
-      ['rule 4900'],
-      requests,
-    ]);
-  });
-
-  it('delays a link that is dragged along its own direction', async () => {
-    const lab = await setUp('neither', NO_LOSS);
-    lab.drag(LINK, [400, 176]).finish();
-    expect(lab.player.finalResult().why).toContain('after the timeout');
-  });
-
-  it('previews a pull, and changes nothing if that is cancelled or taken back', async () => {
-    const lab = (await setUp('neither')).seek(80 * ms);
-    pull(lab, 1).showResult?.();
-    expect(lab.previewed).toMatchObject([{ type: 'delay', span: { fromUs: 80 * ms } }]);
-    lab.editor.cancelDrag();
-    pull(lab, 0).finish();
-    expect([lab.previewed, lab.moves, lab.player.now()]).toEqual([null, [], 80 * ms]);
-  });
-
-  it('stays at the playhead when a delay is changed', async () => {
-    const lab = (await setUp('neither')).seek(30 * ms);
-    pull(lab, 0.5).finish();
-    pull(lab.seek(40 * ms), 1).finish();
-    expect([lab.player.now(), listCommands(lab)]).toEqual([40 * ms, ['rule 30']]);
-  });
-
-  it('goes to the start after the end, in place of the last delay', async () => {
-    const lab = await setUp('neither');
-    for (const share of [0.5, 1]) {
-      pull(lab.skip(), share).finish();
-      expect([lab.player.now(), listCommands(lab)]).toEqual([0, ['rule 0']]);
-    }
-    pull(lab.skip(), 0).finish();
-    expect(lab.moves).toEqual([]);
-  });
-
-  it.each([-1, 1])(
-    'adds to a slider’s latency on side %d, and is repaired, without moving it',
-    async (side) => {
-      const lab = await setUp('causal');
-      const getLink = () =>
-        lab.model.links.find(({ a, b }) => [a, b].sort().join() === 'Ann,Cem') as StageLink;
-      const { tag } = getLink();
-      pull(lab.seek(second), side, getLink()).finish();
-      expect([getLink().tag, Math.sign(getLink().bend)]).toEqual([`${tag}, +12 s`, side]);
-      lab.seek(2 * second).pick('Remove the delay');
-      expect([getLink().tag, listCommands(lab)]).toEqual([tag, ['rule 1000', 'rule 2000']]);
-      expect((await lab.follow()).moveIds).toEqual(lab.moveIds);
-    },
-  );
-});
-
-it('shows “Yes.” waiting at Cem’s phone in causal order', async () => {
-  const lab = (await setUp('causal')).set({ hold: 'causal' });
-  lab.play(6_500);
-  expect(listTexts(lab, 'Cem')).toEqual(['Cem', 'Delete it?', 'A', 'missing', 'Yes.', 'held back']);
-  expect(listTexts(lab.skip(), 'Cem')).toEqual(['Cem', 'Delete it?', 'A', 'Still used?', 'B', 'Yes.']);
-});
-
-describe('motion', () => {
-  const listShapes = (shapes: readonly Shape[]): Shape[] =>
-    shapes.flatMap((shape) => (shape.type === 'group' ? listShapes(shape.shapes) : shape));
-
-  it('draws a crowd of messages as copies, each where a click finds it', async () => {
-    const lab = await setUp('bandwidth-is-infinite', {
-      knobs: { picture: 300, buffer: 100 },
-    });
-    const run = lab.player;
-    while (run.view().messages.length < 40 && !run.store.getState().hasEnded) lab.play(200);
-    const motion = createMotion(run, lab.model);
-    const placed = motion.placeMessages(run.now()).map(({ at }) => at);
-    const copies = listShapes(motion.draw(run.now())).flatMap((shape) =>
-      shape.type === 'copies' ? shape.points : [],
-    );
-    expect(placed.length).toBeGreaterThanOrEqual(40);
-    expect(copies.toSorted()).toEqual(placed.toSorted());
-  });
-});
-
-describe('a try whose scenario needs time to set itself up', () => {
-  it('starts after that time', async () => {
-    const { player } = (await setUp('raft-log')).skip().pick('Crash S2');
-    expect(player.now()).toBe(player.scenario.tryStartUs);
-  });
-
-  it('fast-forwards through elections that fail again and again', async () => {
-    const { player } = await setUp('raft-log', { knobs: { loss: 100 } });
-    const { lengthMs, msAt } = player.timeScale();
-    expect(lengthMs - msAt(player.scenario.tryStartUs ?? 0)).toBeLessThan(35_000);
-  });
-});
 
 describe('a stream', () => {
   it('lets its rates fall to zero when the traffic stops', async () => {
@@ -292,7 +51,7 @@ it.each([
   ['cascading', 2_500],
 ])('draws the same frame of %s after playing, after seeking and from a share link', async (slug, playMs) => {
   const lab = await setUp(slug);
-  const [from, to] = lab.model.links[0]?.segment ?? [LINK, LINK];
+  const [from, to] = (lab.model.links[0] as StageLink).segment;
   const middle = (from[0] + to[0]) / 2;
   lab.drag([middle, from[1]], [middle, from[1] + 20]).finish();
   lab.play(playMs);
@@ -302,30 +61,4 @@ it.each([
   expect(getFrame((await lab.follow()).player)).toBe(played);
   expect(getFrame(lab.seek(0).player)).not.toBe(played);
   expect(getFrame(lab.seek(at).player)).toBe(played);
-});
-
-it.each([
-  [1, 'was down'],
-  [6, undefined],
-])('tags a node after %i scripted crashes as %s', async (length, tag) => {
-  const node = nodeId('S5');
-  const script = Array.from({ length }, (_, i) => [
-    { at: (500 + 10 * i) * ms, command: { verb: 'crash', node, disk: 'kept' } as const },
-    { at: (505 + 10 * i) * ms, command: { verb: 'restart', node } as const },
-  ]).flat();
-  const { model } = (await setUp('raft-log', { script })).skip();
-  expect(model.nodes.find(({ id }) => id === node)?.tag?.text).toBe(tag);
-});
-
-it('doesn’t bury a last frame under the messages that crashed servers have lost', async () => {
-  const script = ['S2', 'S3'].map((id) => ({
-    at: 445 * ms,
-    command: { verb: 'crash', node: nodeId(id), disk: 'kept' } as const,
-  }));
-  const { player: run, model } = (await setUp('raft-log', { script })).skip();
-  expect(run.trace().some((entry) => entry.type === 'dropped' && entry.reason === 'receiver down')).toBe(
-    true,
-  );
-  const shapes = createMotion(run, model, { keepsLosses: true }).draw(run.now());
-  expect(JSON.stringify(shapes)).not.toContain('"lost"');
 });

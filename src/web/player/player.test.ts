@@ -128,6 +128,63 @@ describe('playback', () => {
   });
 });
 
+describe('the controls', () => {
+  it('pause during a hold, which is then over', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker);
+    player.holdOnceAt(5_000, 1_500);
+    function playTwoFrames(): string {
+      player.play();
+      ticker.next();
+      ticker.next(100);
+      return player.store.getState().mode;
+    }
+    expect(playTwoFrames()).toBe('holding');
+    player.toggle();
+    expect([player.store.getState().mode, ticker.isPending]).toEqual(['paused', false]);
+    player.seek(0);
+    expect(playTwoFrames()).toBe('playing');
+  });
+
+  it.each<[string, (player: Player) => void, number]>([
+    ['at the chosen speed', (player) => player.setSpeed(0.5), 4_000],
+    ['fast from a time on', (player) => player.fastForwardFrom(0), 32_000],
+    ['normally before that time', (player) => player.fastForwardFrom(50_000), 8_000],
+    ['faster to keep to a limit', (player) => player.limitDuration(player.timeScale().lengthMs / 2), 16_000],
+    ['no slower to fill a limit', (player) => player.limitDuration(60_000), 8_000],
+  ])('play %s', (_, setUp, expectedUs) => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker);
+    setUp(player);
+    player.play();
+    ticker.next();
+    ticker.next(100);
+    expect(player.now()).toBeCloseTo(expectedUs);
+  });
+
+  it('skip the setup of a try when it opens, steps back and plays again', () => {
+    const player = new Player({
+      scenario: { ...scenario, tryStartUs: 30_000 },
+      module,
+      ticker: new ManualTicker(),
+    });
+    const actions = [
+      player.pause,
+      player.step,
+      player.stepBack,
+      player.step,
+      player.step,
+      player.step,
+      player.play,
+    ];
+    const times = actions.map((action) => {
+      action();
+      return player.now();
+    });
+    expect(times).toEqual([30_000, 60_000, 30_000, 60_000, 110_000, player.endUs, 30_000]);
+  });
+});
+
 describe('seeking', () => {
   it('includes all events up to the target time, in both directions', () => {
     const player = createPlayer(new ManualTicker());

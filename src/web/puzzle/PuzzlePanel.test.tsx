@@ -111,6 +111,20 @@ describe('a Break', () => {
     expect(saved).toMatchObject({ best: null, moves: [] });
   });
 
+  test('forgets what Reset has cleared at the next move', () => {
+    open(payTwice, { moves: ['wait', 'wait'] });
+    press('Reset', 'Wait', 'Undo', 'Undo');
+    expect(saved.moves).toEqual([]);
+  });
+
+  test('leaves a review by Undo, without taking a move back', async () => {
+    open(payTwice, { moves: ['wait', 'wait'] });
+    stepTo('Playhead', 'step 1', -1);
+    press('Undo');
+    expect(await readFeedback()).not.toContain('Replay:');
+    expect(saved.moves).toHaveLength(2);
+  });
+
   test('undoes Reset', () => {
     open(payTwice);
     press('Wait', 'Wait', 'Reset', 'Undo');

@@ -53,6 +53,14 @@ describe('the stage', () => {
     expect(isPressed('Partition')).toBe(false);
   });
 
+  test('a second press puts a tool away, and the list of faults goes after one use', () => {
+    open(shop);
+    clickButtons('Partition', 'Partition');
+    expect(isPressed('Partition')).toBe(false);
+    clickButtons('More', 'Pick a fault from a list', 'Faults of payment', 'Cut off payment');
+    expect([saved.moves, findButton('Faults of payment')]).toEqual([['cut browser payment'], undefined]);
+  });
+
   test('a line cuts only the links that it crosses', () => {
     open(shop);
     drag(getStage(), besideLink(0.5), besideLink(0.2));
@@ -175,6 +183,26 @@ describe('the timeline', () => {
     expect(readPlayheadMs()).toBe(atMs);
     clickButtons('Crash browser');
     expect(saved.moves[1]).toMatch(/^crash browser from [1-9]/);
+  });
+
+  test('moving a fault brings the lanes, and picking a tool the stage', () => {
+    open(bank, { moves: ['crash C from 40ms to 90ms'] });
+    const isExpanded = () => getElement('[data-part=timeline]').hasAttribute('data-expanded');
+    expect(isExpanded()).toBe(false);
+    drag(getElement('[data-handle=to]'), [300, 0], [400, 0]);
+    expect(isExpanded()).toBe(true);
+    clickButtons('Partition');
+    expect(isExpanded()).toBe(false);
+  });
+
+  test('the axis keeps its length during a drag, and grows on release', () => {
+    open(shop, { moves: ['crash payment from 10ms to 20ms'] });
+    const readStart = () => getElement('[data-part=fault-bar]').style.left;
+    const before = readStart();
+    slide(300, 'input');
+    expect(readStart()).toBe(before);
+    slide(300, 'change');
+    expect(readStart()).not.toBe(before);
   });
 
   test('a fault that is repaired where it begins is removed', () => {

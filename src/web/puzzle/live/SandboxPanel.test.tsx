@@ -78,6 +78,21 @@ test('offers its goals in turn, and shows a reached one as a success, although t
   expect(page.container.querySelector('[data-part=fault-bar]')).toBeNull();
 });
 
+test('saves no goal for its shown solution', () => {
+  const save = vi.fn();
+  page = render(
+    <SandboxPanel
+      loaded={bank}
+      winningMoves={null}
+      goalPlays={{ plays: [], save }}
+      getShareUrl={() => 'URL'}
+    />,
+  );
+  for (const name of ['Harder goal', 'Show me', 'Skip']) press(name);
+  expect(read('headline')).toContain('A solution');
+  expect(save).not.toHaveBeenCalled();
+});
+
 test('offers the attack of a fix that is off while the run holds, and judges it once it has played', () => {
   open(null);
   press('Skip');

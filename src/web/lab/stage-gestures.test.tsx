@@ -1,0 +1,91 @@
+// @vitest-environment happy-dom
+import { expect, test, vi } from 'vitest';
+import type { Point } from '#/engine/contracts';
+import { ms } from '#/engine/units';
+import { getCurvePoint } from '#/web/drawing/geometry';
+import { describeStage } from '#/web/stage/describe-stage';
+import { createMotion } from '#/web/stage/draw-motion';
+import { findDrag, findTarget } from '#/web/stage/gestures';
+import { sampleScenario } from '#/web/stage/sample-scenario.fixture';
+import type { StageLink } from '#/web/stage/stage-model';
+import { useStagePointer } from '#/web/stage/use-stage-pointer';
+import { dispatchPointer, holdPointer } from '#/web/ui/pointer.fixture';
+import { render } from '#/web/ui/render.fixture';
+import { openLab } from './test-lab.fixture';
+
+/** The request is half way. */
+const openCall = async () => (await openLab(sampleScenario)).seek(35 * ms);
+const { model, player, editor } = await openCall();
+const link = model.links[0] as StageLink;
+const messages = createMotion(player, model).placeMessages(player.now());
+const besideLink = (bend: number) => getCurvePoint(link.segment, bend, 0.5);
+
+test.each([
+  [null, 'node', 'message'],
+  ['menu', 'node', 'message'],
+  ['crash', 'node', undefined],
+  ['partition', 'node', 'link'],
+  ['delay', 'node', 'link'],
+  ['drop', undefined, 'message'],
+] as const)('with the tool %s, a node means %s, and a message %s', (tool, ...expected) => {
+  const points = [model.sceneRun.at('payment'), messages[0]?.at as Point];
+  expect(points.map((point) => findTarget(model, messages, point, tool)?.type)).toEqual(expected);
+});
+
+test('a hidden link is a target only for the Drop tool and the menu', () => {
+  const hidden = { ...model, links: [{ ...link, isQuiet: true }] };
+  const tools = [null, 'partition', 'delay', 'drop', 'menu'] as const;
+  expect(tools.filter((tool) => findTarget(hidden, [], besideLink(0), tool))).toEqual(['drop', 'menu']);
+});
+
+test.each([
+  [null, 0, false, 'pull'],
+  [null, 0, true, 'line'],
+  ['partition', 0, false, 'line'],
+  ['delay', 22, false, 'pull'],
+  [null, 22, false, 'line'],
+  ['delay', 90, false, null],
+] as const)(
+  'with the tool %s, a drag from %i beside a link (cut: %s) is a %s',
+  (tool, gap, isCut, expected) => {
+    const drag = findDrag(
+      editor,
+      { ...model, links: [{ ...link, isCut }] },
+      [besideLink(gap), besideLink(-40)],
+      tool,
+      0,
+    );
+    expect(drag && (drag.pulled ? 'pull' : 'line')).toBe(expected);
+  },
+);
+
+test('a pulled link straightens near its line, and bends no further than its limit', () => {
+  const pull = (bend: number) =>
+    findDrag(editor, model, [besideLink(0), besideLink(bend)], null, 0)?.pulled?.bend;
+  expect([5, 500, -500].map(pull)).toEqual([0, link.maxBend, -link.maxBend]);
+});
+
+test('the text alternative gives the direction of a one-way cut', async () => {
+  const lab = await openCall();
+  const read = (action: string) => describeStage(lab.pick(action).player, lab.model, true);
+  expect(read('Cut only from payment')).toMatch(/: cut only towards browser$/i);
+  expect(read('Also cut')).toMatch(/: cut$/);
+});
+
+test('a click acts on what was pressed, although that has moved on, and leaves the keyboard’s alone', () => {
+  const findTarget = vi.fn(() => 'link').mockReturnValueOnce('message');
+  const onClick = vi.fn();
+  function Surface() {
+    const ignored = { onContextMenu: () => false, onDrag() {}, onDragEnd() {} };
+    const { handlers } = useStagePointer(model, { ...ignored, canTouchDrag: false, findTarget, onClick });
+    return (
+      <main {...handlers}>
+        <div />
+      </main>
+    );
+  }
+  const surface = render(<Surface />).get('main');
+  holdPointer(surface, [10, 10]).release();
+  dispatchPointer(surface, 'click', [10, 10], { detail: 0 });
+  expect(onClick).toHaveBeenCalledExactlyOnceWith('message', [10, 10]);
+});

@@ -1,0 +1,120 @@
+// @vitest-environment happy-dom
+import { act, useState } from 'react';
+import { beforeEach, expect, test } from 'vitest';
+import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
+import { readTry } from '#/course/puzzles/live';
+import type { LivePuzzle } from '#/course/schema/puzzle';
+import { ms } from '#/engine/units';
+import { playFor, playUntil, stopClock } from '#/web/ui/browser.fixture';
+import { render } from '#/web/ui/render.fixture';
+import { type LiveRun, useLiveRun } from './use-live-run';
+
+const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('neither', 'pay-in-silence');
+const lab = { ...puzzle, editsAtPlayhead: true, hasOwnFaults: true };
+const parse = (...ids: string[]) => readTry(puzzle, module, ids).moves;
+const CRASH = parse('crash payment from 70ms');
+
+let run: LiveRun;
+
+function open(options: Partial<Parameters<typeof useLiveRun>[0]> = {}): void {
+  function Host() {
+    const [moveIds, onChange] = useState(options.moveIds ?? []);
+    run = useLiveRun({ system: puzzle, module, ...options, moveIds, onChange });
+    return null;
+  }
+  render(<Host />);
+}
+
+const readPlayback = () => [run.playback.state, run.prepared.player.now() / ms];
+
+beforeEach(stopClock);
+
+test.each([
+  [true, 'playing'],
+  [false, 'ended'],
+])('if the verdict waits (%s), a changed run is %s', (delaysVerdict, state) => {
+  open({ delaysVerdict });
+  act(() => run.actions.change(CRASH));
+  expect([run.playback.state, run.playback.isEndKnown]).toEqual([state, !delaysVerdict]);
+  act(run.actions.reset);
+  expect(readPlayback()).toEqual(['playing', 0]);
+});
+
+test('saved moves open at their end', () => {
+  open({ moveIds: ['crash payment'], delaysVerdict: true });
+  expect(run.playback.state).toBe('ended');
+});
+
+test('a released drag plays from shortly before the first change', () => {
+  open({ delaysVerdict: true });
+  const moves = parse('crash payment from 190ms');
+  act(() => run.actions.preview(moves));
+  act(() => run.actions.release(moves));
+  const { player } = run.prepared;
+  const { msAt } = player.timeScale();
+  expect(run.playback.state).toBe('playing');
+  expect(msAt(190 * ms) - msAt(player.now())).toBeCloseTo(1_000, 0);
+});
+
+test('a step sets where a fault begins, until playback goes on or ends', () => {
+  open({ moveIds: ['crash payment'] });
+  act(run.playback.stepBack);
+  expect(run.playback.pausedUs).toBe(run.prepared.player.now());
+  act(run.playback.toggle);
+  expect(run.playback.pausedUs).toBeNull();
+  act(() => run.playback.seek(20 * ms));
+  act(run.playback.skip);
+  expect(run.playback.pausedUs).toBeNull();
+});
+
+test('Pause between two rounds of an untouched run stops the loop', () => {
+  open();
+  playUntil(() => run.playback.hasEnded);
+  expect(run.playback.state).toBe('playing');
+  act(run.playback.toggle);
+  playFor(2_500);
+  expect(run.playback.state).toBe('ended');
+});
+
+test('a tool outlasts its use, but not Reset or Show me', () => {
+  open();
+  const pickTool = () => act(() => run.edits.send({ type: 'pick tool', tool: 'crash' }));
+  pickTool();
+  act(() => run.actions.change(CRASH));
+  expect(run.edits).toMatchObject({ tool: 'crash', isAiming: false });
+  act(run.actions.reset);
+  expect(run.edits.tool).toBeNull();
+  pickTool();
+  act(() => run.edits.send({ type: 'show solution', moves: ['crash browser'] }));
+  expect(run.edits).toMatchObject({ tool: null, isSolution: true });
+  act(() => run.actions.change(CRASH));
+  expect(run.edits.isSolution).toBe(false);
+});
+
+test('leaving the solution by Undo uses up no step', () => {
+  open({ moveIds: ['crash browser'] });
+  act(() => run.actions.change(CRASH));
+  act(() => run.edits.send({ type: 'show solution', moves: ['slider 150'] }));
+  act(run.actions.undo);
+  expect([run.edits.moves, run.edits.undoIds]).toEqual([CRASH, ['crash browser']]);
+});
+
+test('a paused Lab stays where it is through a fault, its removal and Undo', () => {
+  open({ system: lab });
+  act(() => run.playback.seek(70 * ms));
+  for (const change of [
+    () => run.actions.change(CRASH, 70 * ms),
+    () => run.actions.remove(run.edits.committedMoves),
+    () => run.actions.undo(),
+  ]) {
+    act(change);
+    expect([...readPlayback(), run.playback.pausedUs]).toEqual(['paused', 70, 70 * ms]);
+  }
+});
+
+test('a drag in the Lab belongs to the moment at which it began', () => {
+  open({ system: lab, initialCue: { atUs: 30 * ms } });
+  act(() => run.actions.preview(CRASH));
+  act(() => run.actions.preview(parse('crash browser')));
+  expect([run.playback.hasEnded, run.playback.pausedUs]).toEqual([true, 30 * ms]);
+});
