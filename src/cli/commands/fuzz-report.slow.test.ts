@@ -33,7 +33,7 @@ describe('lab fuzz-report', () => {
       ...twoPhaseCommit,
       explore: { ...twoPhaseCommitTlaData.explore, params: { luck: 1 } },
     });
-    expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/two-phase-commit-tla: .*luck/)]);
+    expect([exitCode, stderr]).toEqual([5, expect.stringMatching(/two-phase-commit-tla: .*luck/)]);
   });
   it('runs only its own shard', async () => {
     expect(JSON.parse((await runLab('--schedules 5 --shard 2/2 --json')).stdout)).toEqual([]);
