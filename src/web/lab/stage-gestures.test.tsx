@@ -5,7 +5,7 @@ import { ms } from '#/engine/units';
 import { getCurvePoint } from '#/web/drawing/geometry';
 import { describeStage } from '#/web/stage/describe-stage';
 import { createMotion } from '#/web/stage/draw-motion';
-import { findDrag, findTarget } from '#/web/stage/gestures';
+import { findDrag, findTarget, previewDrag } from '#/web/stage/gestures';
 import { sampleScenario } from '#/web/stage/sample-scenario.fixture';
 import type { StageLink } from '#/web/stage/stage-model';
 import { useStagePointer } from '#/web/stage/use-stage-pointer';
@@ -63,6 +63,44 @@ test('a pulled link straightens near its line, and bends no further than its lim
   const pull = (bend: number) =>
     findDrag(editor, model, [besideLink(0), besideLink(bend)], null, 0)?.pulled?.bend;
   expect([5, 500, -500].map(pull)).toEqual([0, link.maxBend, -link.maxBend]);
+});
+
+test('a bent link is picked and cut where it is drawn, not on its straight line', () => {
+  const bent = { ...model, links: [{ ...link, bend: 60 }] };
+  const cut = vi.fn();
+  for (const gap of [60, 0]) {
+    const line = [besideLink(gap - 15), besideLink(gap + 15)] as const;
+    findDrag({ ...editor, cut }, bent, line, 'partition', 0)?.finish();
+  }
+  expect(cut.mock.calls).toEqual([[bent.links], [[]]]);
+  expect([60, 0].map((gap) => findTarget(bent, [], besideLink(gap), null)?.type)).toEqual([
+    'link',
+    undefined,
+  ]);
+});
+
+test('a line cuts a hidden link too, but doesn’t highlight it', () => {
+  const cut = vi.fn();
+  const [shown, hidden] = [false, true].map((isQuiet) =>
+    findDrag(
+      { ...editor, cut },
+      { ...model, links: [{ ...link, isQuiet }] },
+      [besideLink(40), besideLink(-40)],
+      null,
+      0,
+    ),
+  );
+  hidden?.finish();
+  expect(cut).toHaveBeenCalledExactlyOnceWith([{ ...link, isQuiet: true }]);
+  expect(hidden?.preview).toEqual(shown?.preview.slice(1));
+});
+
+test('a pull redraws only its own link, without the tag of its old delay', () => {
+  const links = [link, { ...link, b: link.a }].map((each) => ({ ...each, tag: '+1 s' }));
+  expect(previewDrag({ ...model, links }, { link, bend: 30 }, undefined).links).toEqual([
+    { ...link, bend: 30, tag: '' },
+    links[1],
+  ]);
 });
 
 test('the text alternative gives the direction of a one-way cut', async () => {

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { act } from 'react';
-import { expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import {
   click,
   clickButtons,
@@ -32,6 +32,32 @@ test('keeps a fault in the address through a reload, and then undoes it', async 
   clickButtons('Undo');
   expect(readMoves()).toEqual(['']);
   expect(readParts('fault-bar')).toHaveLength(bars.length - 1);
+});
+
+describe('settings', () => {
+  const getField = (label: string) =>
+    [...document.querySelectorAll('label')].find(({ textContent }) => textContent === label)
+      ?.control as HTMLInputElement;
+
+  test('are disabled while one that they need is off, and leave no move at their default', async () => {
+    await open('/lab/#scenario=two-phase-commit');
+    clickButtons('Settings');
+    const read = () => [getField('Give up after').disabled, readMoves()];
+    expect(getField('Give up after').disabled).toBe(false);
+    click(getField('Participants give up'));
+    expect(read()).toEqual([true, ['setting gives-up false']]);
+    click(getField('Participants give up'));
+    expect(read()).toEqual([false, ['']]);
+  });
+
+  test('change the seed, and only the chosen direction of a link', async () => {
+    await open('/lab/#scenario=neither');
+    clickButtons('Settings');
+    setInputValue(getField('Random seed'), '77', 'input', 'change');
+    setInputValue(getField('Link'), '1', 'change');
+    setInputValue(getElement('details input[type=range]'), '10', 'input', 'change');
+    expect(readMoves()).toEqual(['setting Seed 77', 'setting latency-1 10']);
+  });
 });
 
 test('shares a link with the run’s faults, which stay removed once they are reset', async () => {

@@ -63,9 +63,14 @@ test('saves a chosen theme, and forgets it for the system’s', async () => {
 describe('progress', () => {
   const isFinished = (slug: string) => getProgress().lessons[slug]?.isDone === true;
 
-  function chooseFile(text: string): void {
+  /** As in a browser, choosing the file that the input already holds is no change. */
+  function chooseFile(text: string, name = 'mine.json'): void {
     const input = getElement<HTMLInputElement>('input[type=file]');
-    Object.defineProperty(input, 'files', { value: [new File([text], 'mine.json')], configurable: true });
+    if (input.value === name) return;
+    Object.defineProperties(input, {
+      files: { value: [new File([text], name)], configurable: true },
+      value: { value: name, writable: true, configurable: true },
+    });
     act(() => void input.dispatchEvent(new Event('change', { bubbles: true })));
   }
 
@@ -81,10 +86,33 @@ describe('progress', () => {
     expect(isFinished('cap')).toBe(false);
 
     finishLesson('raft');
-    chooseFile('{"version":');
+    chooseFile('{"version":', 'damaged.json');
     await expect.poll(() => getElement('footer').textContent).toContain('Nothing was changed');
     chooseFile(await (createUrl.mock.lastCall as [Blob])[0].text());
     await expect.poll(() => ['cap', 'raft'].map(isFinished)).toEqual([true, true]);
+  });
+
+  test('is restored from the same file twice, and offers saved code only while there is some', async () => {
+    const draft = { id: 'a', revision: 1, source: 'elect();', updatedAtMs: 1, hasPassed: false };
+    const file = JSON.stringify({ version: 5, exercises: { raft: { drafts: [draft] } } });
+    await openSite('/about/');
+    const createUrl = vi.spyOn(URL, 'createObjectURL');
+    vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => {});
+    for (let i = 0; i < 2; i++) {
+      clickButtons('Delete it all', 'Delete my progress');
+      expect(findButton('Download your code')).toBeUndefined();
+      chooseFile(file);
+      await expect.poll(() => getElement('footer').textContent).toContain('Added from mine.json');
+    }
+    clickButtons('Download your code');
+    expect(await (createUrl.mock.lastCall as [Blob])[0].text()).toContain('elect();');
+  });
+
+  test('says that a file could not be read', async () => {
+    await openSite('/about/');
+    vi.spyOn(Blob.prototype, 'text').mockRejectedValue(new Error('The file has gone.'));
+    chooseFile('{}');
+    await expect.poll(() => getElement('footer').textContent).toContain('could not read mine.json');
   });
 
   test('follows another tab', async () => {

@@ -123,6 +123,35 @@ describe('Quiz', () => {
     await open(<Quiz key="quiz" />, <Recap key="recap">The fix.</Recap>);
   }
 
+  it('reopens on the first open question, and on the very first once the questions are restarted', async () => {
+    async function reopen(): Promise<void> {
+      view.unmount();
+      await openQuiz();
+    }
+    await openQuiz();
+    choose('one');
+    expect(getStepId()).toBe('slow-request');
+    await reopen();
+    expect(getStepId()).toBe('refund-handler');
+    press('Restart the questions');
+    await reopen();
+    expect(getStepId()).toBe('slow-request');
+  });
+
+  it('offers Skip only on an open step, and leads from the last to the recap', async () => {
+    await openQuiz();
+    choose('one');
+    expect(queryAll('[aria-label="Skip this step"]')).toEqual([]);
+    press(/^Step 3/);
+    for (const [i, id] of ['yes', 'yes', 'no'].entries()) {
+      if (i > 0) press('Next case');
+      choose(id);
+    }
+    expect(queryAll('[aria-current=step]')).toEqual([getButton(/^Step 3/)]);
+    press('See the recap');
+    expect(document.activeElement).toBe(getPart('recap'));
+  });
+
   it('skips steps, saves a question that was finished with help, and leads on', async () => {
     await openQuiz();
     press('Skip this step');
