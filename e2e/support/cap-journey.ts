@@ -20,11 +20,11 @@ async function searchFor(page: PortablePage, query: string): Promise<void> {
 async function playOpening(page: PortablePage): Promise<void> {
   await click(page, `${OPENING} button`, 'Partition');
   await click(page, `${OPENING} [data-target=B]`);
-  await expectText(page, `${OPENING} [data-part=head]`, 'You win');
+  await expectText(page, `${OPENING} [data-part=headline]`, 'You win');
   await drag(page, `${OPENING} [data-handle=from]`, 450);
-  await expectText(page, `${OPENING} [data-part=head]`, 'Not yet');
+  await expectText(page, `${OPENING} [data-part=headline]`, 'Not yet');
   await click(page, `${OPENING} button`, 'Undo');
-  await expectText(page, `${OPENING} [data-part=head]`, 'You win');
+  await expectText(page, `${OPENING} [data-part=headline]`, 'You win');
 }
 
 async function followLinks(page: PortablePage): Promise<void> {

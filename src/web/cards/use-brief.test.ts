@@ -3,13 +3,14 @@ import { act, useState } from 'react';
 import { expect, test } from 'vitest';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
 import type { SavedPlay } from '#/course/puzzles/solution';
+import type { Brief } from '#/course/schema/puzzle';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { playFor, stopClock } from '#/web/ui/browser.fixture';
 import { renderHook } from '#/web/ui/render.fixture';
 import { type BriefState, useBrief } from './use-brief';
 import type { FlowCard } from './use-card-editor';
 
-const loaded = await loadCoursePuzzle<BriefPanelProps['loaded']['puzzle']>('idempotency-keys', 'charge-once');
+const loaded = await loadCoursePuzzle<Brief>('idempotency-keys', 'charge-once');
 const START = 'look-up charge save receipt';
 const SOLUTION = loaded.solution.moves[0] as string;
 const getCard = (id: string) => ({ flow: loaded.puzzle.flows[0], id }) as FlowCard;
