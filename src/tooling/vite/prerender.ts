@@ -93,9 +93,18 @@ function writePages(): Plugin {
                     {
                       name: 'start',
                       tags: ['$initial'],
-                      test: /node_modules.*\.m?js$|preload-helper|web[\\/](?:ui[\\/](?:cx|safe-storage)|progress.*\.ts$)/,
+                      test: /node_modules.*\.m?js$|preload-helper|web[\\/](?:ui[\\/](?:announcer|cx|safe-storage)|progress.*\.ts$)/,
                     },
                     { name: 'author', test: /src[\\/]course[\\/]author[\\/](?!thumbnail)/ },
+                    {
+                      name: 'ui-hooks',
+                      test: /web[\\/]ui[\\/]use-(?:drag|element-size|media-query|reduced-motion)\.ts$/,
+                    },
+                    // These import nothing, and compress better in one file.
+                    {
+                      name: 'engine-helpers',
+                      test: /engine[\\/](?:sim[\\/](?:rng|name-suggestion|trace[\\/]digest)|text-metrics|text-input[\\/]escape-invisible|contracts[\\/]mood|checkers[\\/]names|scenario[\\/]builders[\\/](?:commands|adapt-scenario))\.ts$/,
+                    },
                   ],
                 },
               },
