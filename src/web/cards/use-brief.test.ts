@@ -2,7 +2,7 @@
 import { act, useState } from 'react';
 import { expect, test } from 'vitest';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
-import type { SavedPlay } from '#/course/puzzles/solution';
+import type { LoadedBrief, SavedPlay } from '#/course/puzzles/solution';
 import type { Brief } from '#/course/schema/puzzle';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { playFor, stopClock } from '#/web/ui/browser.fixture';
@@ -10,7 +10,7 @@ import { renderHook } from '#/web/ui/render.fixture';
 import { type BriefState, useBrief } from './use-brief';
 import type { FlowCard } from './use-card-editor';
 
-const loaded = await loadCoursePuzzle<Brief>('idempotency-keys', 'charge-once');
+const loaded = (await loadCoursePuzzle<Brief>('idempotency-keys', 'charge-once')) as LoadedBrief;
 const START = 'look-up charge save receipt';
 const SOLUTION = loaded.solution.moves[0] as string;
 const getCard = (id: string) => ({ flow: loaded.puzzle.flows[0], id }) as FlowCard;
