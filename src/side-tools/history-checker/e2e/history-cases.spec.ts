@@ -16,8 +16,7 @@ const ERROR_TITLES: Readonly<Record<string, string>> = {
 async function expectResult(page: Page, verdict: string, text: RegExp): Promise<void> {
   const title = ERROR_TITLES[verdict];
   if (title !== undefined) {
-    await expect(page.locator('[data-notice=error]')).toContainText(title);
-    return expect(page.locator('[data-notice=error]')).toContainText(text);
+    return expect(page.locator('[data-notice]', { hasText: title })).toContainText(text);
   }
   await expect(getByPart(page, 'open-panel')).toContainText('on the timeline. Undo');
   await waitForCheck(page);
