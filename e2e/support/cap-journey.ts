@@ -45,7 +45,8 @@ async function followLinks(page: PortablePage): Promise<void> {
   await expectInView(page, 'main a', 'waits for a second replica');
 
   for (const hash of ['#the-statement', '']) {
-    await page.goBack();
+    // In Firefox, Playwright's `goBack` never returns from a step to an address without an anchor.
+    await page.evaluate('history.back()');
     await expect.poll(() => page.evaluate('location.hash')).toBe(hash);
   }
   await expectInView(page, 'h1', 'The CAP theorem');
