@@ -74,6 +74,16 @@ async function measureVisit(browser: Browser, url: string, hasScripts = true): P
   await page.goto(url);
   if (hasScripts) await page.waitForSelector('html[data-hydrated]', { state: 'attached', timeout: 120_000 });
   await page.waitForLoadState('networkidle');
+  // On a slow CPU, the paint can be reported after the network has gone quiet.
+  await page.evaluate(
+    () =>
+      new Promise<void>((resolve) => {
+        new PerformanceObserver(() => resolve()).observe({
+          type: 'largest-contentful-paint',
+          buffered: true,
+        });
+      }),
+  );
   const visit = await page.evaluate(readVisit);
   await context.close();
   return visit;
