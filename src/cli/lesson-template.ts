@@ -423,15 +423,15 @@ WRITE what happened to a real system. Cite the source below.
 
 </Pitfalls>
 
-## Quiz
-
-<Quiz />
-
 ## WRITE an invitation to attack
 
 WRITE which fixes are installed.
 
 <Sandbox />
+
+## Quiz
+
+<Quiz />
 
 <Recap>
 

@@ -39,10 +39,10 @@ it('rejects a question whose section follows the quiz', () => {
   expect(verify('Quiz', 'Lost replies').detail).toContain('Question which needs "Lost replies"');
 });
 
-it('rejects an incident that follows the quiz', () => {
-  const components = ['Quiz', 'Pitfalls'].map((component, i) => ({ component, attributes: {}, line: i + 1 }));
+it.each(['Pitfalls', 'Sandbox'])('rejects <%s> after the quiz', (name) => {
+  const components = ['Quiz', name].map((component, i) => ({ component, attributes: {}, line: i + 1 }));
   expect(verifyPage({ components, sections: ['Lost replies'] }, data).detail).toContain(
-    'Line 2: move <Pitfalls> before <Quiz>.',
+    `Line 2: move <${name}> before <Quiz>.`,
   );
 });
 

@@ -195,7 +195,7 @@ const docs: ComponentDocs = {
   },
   Sandbox: {
     description:
-      'The lesson’s `sandbox.ts`, between the Quiz and the Recap, under a heading that invites an attack. Print shows how the author’s attack ends.',
+      'The lesson’s `sandbox.ts`, just before the Quiz, under a heading that invites an attack. Print shows how the author’s attack ends.',
     reads: [],
     props: {},
     example: '<Sandbox />',
@@ -229,7 +229,7 @@ export function formatComponentReference(components: readonly ComponentDoc[] = c
   const preamble = [
     '# Lesson components',
     'Generated from `src/web/pages/lesson/component-reference.ts`. A test fails if this file is out of date; regenerate it with `npx vitest run src/web/pages/lesson/component-reference -u`.',
-    'A `lesson.mdx` file consists of prose and these components, and has no imports. Headings, lists, tables, code and links are plain Markdown. A page starts with the Opening and its Explanation. Each further section is a SetUp, a Puzzle and its Explanation, or a heading and its text. Then come the Quiz, the Recap and the optional reading. [Adding a lesson](../src/README.md#adding-a-lesson) has an example.',
+    'A `lesson.mdx` file consists of prose and these components, and has no imports. Headings, lists, tables, code and links are plain Markdown. A page starts with the Opening and its Explanation. Each further section is a SetUp, a Puzzle and its Explanation, or a heading and its text. Then come the Sandbox, the Quiz, the Recap and the optional reading. [Adding a lesson](../src/README.md#adding-a-lesson) has an example.',
   ];
   const sections = components.map(({ name, description, reads, props, example }) =>
     [
