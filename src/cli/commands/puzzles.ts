@@ -20,7 +20,7 @@ import { describeMoves } from '#/course/puzzles/describe-play';
 import { findAttack } from '#/course/puzzles/find-attack';
 import type { Judge } from '#/course/puzzles/judge';
 import type { Sweep } from '#/course/puzzles/list-tries';
-import { getLiveResult, judgeTry, type LiveResult, readTry } from '#/course/puzzles/live';
+import { getLiveResult, judgeTry, readTry, type TryResult } from '#/course/puzzles/live';
 import { loadSandboxModule } from '#/course/puzzles/load-module';
 import { getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
@@ -161,7 +161,7 @@ const splitMoves = (list: string) => list.split(',').flatMap((id) => id.trim() |
 async function reportTry(
   system: LiveSystem,
   list: string,
-  getResult: (judge: Judge) => LiveResult,
+  getResult: (judge: Judge) => TryResult,
 ): Promise<Report> {
   const module = await loadProtocol(system.scenario.protocol);
   const { moves, invalidIds } = readTry(system, module, splitMoves(list));

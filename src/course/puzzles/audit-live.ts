@@ -2,8 +2,8 @@
 
 import { range } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
-import type { LivePuzzle, OpeningGoal, ReasonCase } from '../schema/puzzle';
-import type { LiveSystem, SandboxOutcome } from '../schema/sandbox';
+import type { Case, LivePuzzle, OpeningGoal } from '../schema/puzzle';
+import { type LiveSystem, MAX_PROMISE_LENGTH } from '../schema/sandbox';
 import type { CasePlays } from './audit-break';
 import { validateCoverage } from './case-coverage';
 import { type GoalPuzzle, toGoalPuzzle } from './harder-goal';
@@ -18,10 +18,11 @@ import {
   type LiveResult,
   parseTry,
   setUpTry,
+  type TryResult,
   withSliderValue,
 } from './live';
 import { getLiveMoveId } from './live-moves';
-import { getSandboxResult, type LoadedSandbox } from './sandbox';
+import { getSandboxResult, type LoadedSandbox, listPromises, type SandboxResult } from './sandbox';
 import type { LoadedPuzzle } from './solution';
 
 /** For each sentence, in the golden file. */
@@ -51,19 +52,26 @@ export interface LiveAudit {
   readonly plays: CasePlays;
 }
 
-interface AuditSubject {
+interface AuditSubject<Result extends TryResult> {
   readonly system: LiveSystem;
   readonly module: ProtocolModule;
   readonly tries: SweptTries;
-  readonly reasons: readonly ReasonCase[];
-  readonly outcomes: readonly SandboxOutcome[];
-  getResult(judge: Judge): LiveResult;
-  /** Returns what to change, if anything. */
-  validate(result: LiveResult, judge: Judge): string | false;
+  /** The author's texts, each of which some try must show. */
+  readonly cases: readonly Case[];
+  getResult(judge: Judge): Result;
+  /** Returns the cases that gave the outcome. */
+  listShown(result: Result, judge: Judge): readonly (Case | undefined)[];
+  /** Returns what to change, and false for each check that passes. */
+  validate(result: Result, judge: Judge): readonly (string | false)[];
 }
 
-function audit(subject: AuditSubject, sweep: Sweep): LiveAudit {
-  const { system, module, tries, reasons, outcomes } = subject;
+const maskNumbers = (text: string) => text.replace(/(?<![$\d])\d+([,.]\d+)*/g, '#');
+
+const validateLength = (text: string, maxLength: number) =>
+  text.length > maxLength && `Shorten “${maskNumbers(text)}” to ${maxLength} characters.`;
+
+function audit<Result extends TryResult>(subject: AuditSubject<Result>, sweep: Sweep): LiveAudit {
+  const { system, module, tries, cases } = subject;
   const problems = new Map<string, string>();
   const groups = new Map<string, string[]>();
   const shown = new Set<unknown>();
@@ -73,24 +81,19 @@ function audit(subject: AuditSubject, sweep: Sweep): LiveAudit {
     const judge = judgeTry(system, module, moves);
     const result = subject.getResult(judge);
     const { isWon, outcome, reason, source } = result;
-    shown.add(source).add(judge.findCase(outcomes));
-    const sentence = `${outcome.text} ${reason}`;
-    const wording = `${isWon ? 'win' : 'miss'}: ${sentence.replace(/(?<![$\d])\d+([,.]\d+)*/g, '#')}`;
+    for (const item of [source, ...subject.listShown(result, judge)]) shown.add(item);
+    const wording = `${isWon ? 'win' : 'miss'}: ${maskNumbers(`${outcome.text} ${reason}`)}`;
     groups.set(wording, [...(groups.get(wording) ?? []), name]);
     if (isWon) wins++;
     if (!reason) unexplained++;
     const found = [
-      subject.validate(result, judge),
+      ...subject.validate(result, judge),
       // The first try with a sentence is the one that the golden file shows.
       source?.keyMoment &&
         (groups.get(wording)?.length === 1 || (isWon && tries.basic.has(moves))) &&
         !findKeyMoment(source.keyMoment, setUpTry(system, module, moves), judge) &&
         `The key moment “${source.keyMoment.text}” is missing from a run, or its conditions fail there.`,
       !reason && tries.basic.has(moves) && `Add a reason for “${outcome.text}”.`,
-      sentence.length > MAX_RESULT_LENGTH && `Shorten “${wording}” to ${MAX_RESULT_LENGTH} characters.`,
-      outcome.status === 'ok' &&
-        judge.getResult().status === 'violated' &&
-        `The outcome “${outcome.text}” has the status ok, although a safety property is violated.`,
     ];
     for (const problem of found)
       if (problem && !problems.has(problem)) problems.set(problem, `${problem} For example: ${name}.`);
@@ -100,7 +103,7 @@ function audit(subject: AuditSubject, sweep: Sweep): LiveAudit {
       ...problems.values(),
       ...(wins === tries.all.length ? ['Every fault wins. Choose a goal that needs the idea.'] : []),
       // `unreached` is about the sample, which is what the golden file pins.
-      ...(sweep === 'sample' ? validateCoverage([...reasons, ...outcomes], shown) : []),
+      ...(sweep === 'sample' ? validateCoverage(cases, shown) : []),
     ],
     tries: tries.all.length,
     wins,
@@ -111,16 +114,26 @@ function audit(subject: AuditSubject, sweep: Sweep): LiveAudit {
   };
 }
 
+const validateOutcome = ({ outcome, reason }: LiveResult, judge: Judge) => [
+  validateLength(`${outcome.text} ${reason}`, MAX_RESULT_LENGTH),
+  outcome.status === 'ok' &&
+    judge.getResult().status === 'violated' &&
+    `The outcome “${outcome.text}” has the status ok, although a safety property is violated.`,
+];
+
 const auditFirstGoal = ({ puzzle, module }: LoadedPuzzle<LivePuzzle>, sweep: Sweep): LiveAudit =>
   audit(
     {
       system: puzzle,
       module,
       tries: listAuditedTries(puzzle, module, sweep),
-      reasons: [...puzzle.explanations, ...puzzle.misses],
-      outcomes: puzzle.outcomes ?? [],
+      cases: [...puzzle.explanations, ...puzzle.misses, ...(puzzle.outcomes ?? [])],
       getResult: (judge) => getLiveResult(puzzle, judge),
-      validate: ({ isWon, source }) => isWon && !source && 'Add a case to explanations: none fits some wins.',
+      listShown: (_, judge) => [judge.findCase(puzzle.outcomes ?? [])],
+      validate: (result, judge) => [
+        result.isWon && !result.source && 'Add a case to explanations: none fits some wins.',
+        ...validateOutcome(result, judge),
+      ],
     },
     sweep,
   );
@@ -165,10 +178,13 @@ export function auditHarderGoal(
       system: puzzle,
       module,
       tries: { all, basic: new Set(all) },
-      reasons: [...goal.explanations, ...goal.misses],
-      outcomes: goal.outcomes ?? [],
+      cases: [...goal.explanations, ...goal.misses, ...(goal.outcomes ?? [])],
       getResult: (judge) => getLiveResult(puzzle, judge),
-      validate: ({ isWon, source }) => !source && `Add a case: none fits some ${isWon ? 'wins' : 'misses'}.`,
+      listShown: (_, judge) => [judge.findCase(goal.outcomes ?? [])],
+      validate: (result, judge) => [
+        !result.source && `Add a case: none fits some ${result.isWon ? 'wins' : 'misses'}.`,
+        ...validateOutcome(result, judge),
+      ],
     },
     sweep,
   );
@@ -198,35 +214,40 @@ export function auditLive(loaded: LoadedPuzzle<LivePuzzle>, sweep: Sweep = 'samp
   };
 }
 
-function validateVerdict({ status, text, limit }: SandboxOutcome, judge: Judge): string | false {
-  if (status === 'violated')
-    return (
-      !limit &&
-      !judge.meets([{ move: 'off' }]) &&
-      `“${text}” breaks the system with every fix on. Quote the article’s \`limit\`, or call it uncovered.`
-    );
-  return (
-    status !== 'uncovered' &&
-    judge.getResult().status === 'violated' &&
-    `“${text}” is ${status}, although there is lasting harm.`
-  );
+function validatePromises({ isWon, promises, outcome, source }: SandboxResult, judge: Judge, sweep: Sweep) {
+  const hasFailure = promises.some(({ failure }) => failure);
+  return [
+    ...promises.map(({ text }) => validateLength(text, MAX_PROMISE_LENGTH)),
+    isWon && !source && 'Add a reason: none fits some runs that reach the goal.',
+    // A reason that only the full sweep shows couldn't be pinned, so the spec's will do there.
+    sweep === 'sample' &&
+      hasFailure &&
+      !source &&
+      `Add a reason that explains “${maskNumbers(outcome.text)}”.`,
+    !hasFailure &&
+      judge.getResult().status === 'violated' &&
+      `No promise fails, although the spec says “${maskNumbers(judge.getResult().text)}”`,
+  ];
 }
 
-export const auditSandbox = ({ sandbox, module }: LoadedSandbox, sweep: Sweep = 'sample'): LiveAudit =>
-  audit(
+/** Also proves that each promise can fail, because some try must show its failures. */
+export function auditSandbox({ sandbox, module }: LoadedSandbox, sweep: Sweep = 'sample'): LiveAudit {
+  const { reasons, vacuous } = sandbox;
+  return audit(
     {
       system: sandbox,
       module,
       tries: listSandboxTries(sandbox, module, sweep),
-      reasons: sandbox.reasons,
-      outcomes: sandbox.outcomes,
+      cases: [
+        ...reasons,
+        ...listPromises(sandbox).flatMap(({ failures }) => failures),
+        ...(vacuous ? [vacuous] : []),
+      ],
       getResult: (judge) => getSandboxResult(sandbox, judge),
-      validate({ isWon, source }, judge) {
-        const outcome = judge.findCase(sandbox.outcomes);
-        if (!outcome) return 'Add an outcome: none fits some runs.';
-        if (isWon && !source) return 'Add a reason: none fits some runs that reach a goal.';
-        return validateVerdict(outcome, judge);
-      },
+      listShown: ({ promises }) =>
+        promises.length === 0 ? [vacuous] : promises.map(({ failure }) => failure),
+      validate: (result, judge) => validatePromises(result, judge, sweep),
     },
     sweep,
   );
+}

@@ -33,12 +33,7 @@ test.each(slugs)('%s draws each Live puzzle and its sandbox as lanes or a chart'
   expect(systems.filter(({ timeline, chart }) => !timeline && !chart).map(({ rules }) => rules)).toEqual([]);
 });
 
-test('each limit at which a sandbox breaks with every fix on is named in its article', async () => {
-  const unnamed = (await loadSandboxes()).flatMap(({ lesson, sandbox }) => {
-    const article = readFileSync(`lessons/${lesson}/lesson.mdx`, 'utf8');
-    return sandbox.outcomes.flatMap(({ limit }) =>
-      limit && !article.includes(limit) ? `${lesson}: ${limit}` : [],
-    );
-  });
-  expect(unnamed).toEqual([]);
+test('no sentence of a sandbox speaks of “the fix”, which may be switched off', async () => {
+  const sentences = (await loadSandboxes()).flatMap(({ sandbox }) => sandbox.reasons.map(({ text }) => text));
+  expect(sentences.filter((text) => /\bfix(es)?\b/i.test(text))).toEqual([]);
 });

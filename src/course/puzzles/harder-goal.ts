@@ -18,9 +18,8 @@ export const getGoalKey = (puzzleId: string, { id }: HarderGoal): string => `${p
 /** Returns the key of the learner's attack in the sandbox that `replays` a puzzle. No goal's id has a space. */
 export const getFreePlayKey = (puzzleId: string): string => `${puzzleId}/free play`;
 
-/** Lists a puzzle's harder goals. An opening may have one. */
-export const listHarderGoals = (puzzle: Puzzle): readonly OpeningGoal[] =>
-  puzzle.kind === 'live' && puzzle.harderGoal ? [puzzle.harderGoal] : [];
+export const getHarderGoal = (puzzle: Puzzle): OpeningGoal | undefined =>
+  puzzle.kind === 'live' ? puzzle.harderGoal : undefined;
 
 /** Returns the text that goes with a shared link to a goal. */
 export const formatGoalDare = ({ text }: HarderGoal): string => `“${stripTerms(text)}” Can you do it?`;

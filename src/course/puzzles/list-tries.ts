@@ -213,6 +213,12 @@ export function listAuditedTries(
   ]);
 }
 
+/** Lists each combination of switches that are off, starting with none. */
+export const listSwitchSettings = ({ switches }: Sandbox): readonly Try[] =>
+  range(1 << switches.length).map(
+    (bits): Try => switches.flatMap(({ id }, i) => (bits & (1 << i) ? { type: 'off', id } : [])),
+  );
+
 /** Lists the tries of a sandbox's audit, with every setting of its switches. A sample shares its spans among them. */
 export function listSandboxTries(
   sandbox: Sandbox,
@@ -220,13 +226,10 @@ export function listSandboxTries(
   sweep: Sweep = 'sample',
 ): SweptTries {
   const attack = parseTry(sandbox, module, sandbox.attack) ?? [];
-  const settings = range(1 << sandbox.switches.length).map(
-    (bits): Try => sandbox.switches.flatMap(({ id }, i) => (bits & (1 << i) ? { type: 'off', id } : [])),
+  const settings = listSwitchSettings(sandbox);
+  const solutions = [sandbox.harderGoal?.solution ?? [], ...sandbox.switches.map((fix) => fix.attack)].map(
+    (ids) => parseTry(sandbox, module, ids) ?? [],
   );
-  const solutions = [
-    ...sandbox.goals.map(({ solution }) => solution),
-    ...sandbox.switches.map((fix) => fix.attack),
-  ].map((ids) => parseTry(sandbox, module, ids) ?? []);
   const pairCount = (module.meter ? SPAN_SAMPLE.load : SPAN_SAMPLE.plain) / 2;
   const { all, basic } = combine([
     listDefaultTries(sandbox, module, attack, pairCount),

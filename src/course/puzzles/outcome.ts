@@ -3,36 +3,35 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import { runToEnd } from '#/engine/runs/finished-run';
 import type { BreakPuzzle, DefendPuzzle, OutcomeCase, Trial } from '../schema/puzzle';
-import type { SandboxOutcome } from '../schema/sandbox';
 import { meetsGoals } from './break';
 import { type Defence, getTrialVariant } from './defend';
 import { Judge } from './judge';
 import type { Play } from './play';
 
-export interface PuzzleOutcome extends Pick<SandboxOutcome, 'text' | 'status' | 'reaction' | 'decidedBy'> {
+export interface PuzzleOutcome extends Pick<OutcomeCase, 'text' | 'status' | 'reaction' | 'decidedBy'> {
   /** The conditions that chose it. Empty for the spec's own sentence. */
   readonly when?: OutcomeCase['when'];
 }
+
+/** Fills in the run's facts, in a case's text and in what its person says. */
+export const formatCase = (
+  { text, when, reaction }: Pick<OutcomeCase, 'text' | 'when' | 'reaction'>,
+  judge: Judge,
+) => ({
+  text: judge.format(text, when),
+  reaction: reaction?.says ? { ...reaction, says: judge.format(reaction.says, when) } : reaction,
+});
 
 /**
  * Returns the first outcome that fits, or else the spec's own sentence.
  * @param hasFailed Whether the system did what the puzzle counts as a failure, which a spec may not promise to avoid.
  */
-export function findOutcome(
-  cases: readonly SandboxOutcome[],
-  judge: Judge,
-  hasFailed: boolean,
-): PuzzleOutcome {
+export function findOutcome(cases: readonly OutcomeCase[], judge: Judge, hasFailed: boolean): PuzzleOutcome {
   const found = judge.findCase(cases);
   if (found) {
-    const { text, when, status, reaction, decidedBy } = found;
-    return {
-      text: judge.format(text, when),
-      status,
-      decidedBy,
-      when,
-      reaction: reaction?.says ? { ...reaction, says: judge.format(reaction.says, when) } : reaction,
-    };
+    const { when, status, decidedBy } = found;
+    const { text, reaction } = formatCase(found, judge);
+    return { text, status, decidedBy, when, reaction };
   }
   const { text, status } = judge.getResult();
   if (status === 'violated') return { text, status, when: [] };

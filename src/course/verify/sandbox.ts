@@ -1,62 +1,86 @@
-/** Verifies a sandbox without a sweep: its schema, its names, its attacks and the solutions of its goals. */
+/** Verifies a sandbox without a sweep: its schema, its names, its promises, its attacks and its harder goal. */
 
 import { findDuplicates } from '#/engine/analysis/validate-scenario';
 import { flattenIssues, formatIssues } from '#/engine/scenario/schema/format-issues';
+import { getHarderGoal } from '../puzzles/harder-goal';
+import { flattenConditions } from '../puzzles/judge';
+import { listSwitchSettings } from '../puzzles/list-tries';
 import { judgeTry, parseTry } from '../puzzles/live';
 import { type LiveMove, removeMoves } from '../puzzles/live-moves';
 import { loadSandboxModule } from '../puzzles/load-module';
-import { getSandboxResult, type LoadedSandbox, withstands } from '../puzzles/sandbox';
+import { getSandboxResult, type LoadedSandbox, listPromises, withstands } from '../puzzles/sandbox';
 import type { Puzzle } from '../schema/puzzle';
-import { type FixSwitch, SANDBOX_STATUSES, sandboxSchema } from '../schema/sandbox';
+import { type FixSwitch, type SandboxPromise, sandboxSchema } from '../schema/sandbox';
 import { validateLiveSystem } from './puzzle';
 import { failed, failIfAny, failOnThrow, type VerificationResult } from './verification-result';
 
 /** Switches aside. */
 const MAX_GOAL_MOVES = 3;
 
+const play = ({ sandbox, module }: LoadedSandbox, moves: readonly LiveMove[]) =>
+  getSandboxResult(sandbox, judgeTry(sandbox, module, moves));
+
+function validatePromise({ text, keptIf, failures }: SandboxPromise): readonly string[] {
+  const errors: string[] = [];
+  if (flattenConditions([keptIf]).some((part) => 'move' in part || 'params' in part || 'disturbed' in part))
+    errors.push(`Judge “${text}” by what happened, and not by the switches or the moves.`);
+  if (failures.at(-1)?.when.length !== 0)
+    errors.push(`End the failures of “${text}” with one that has no conditions.`);
+  if (failures.every(({ unreached }) => unreached)) errors.push(`Some try must fail “${text}”.`);
+  return errors;
+}
+
+/** A fix may cost its price even without a fault. Switching it off then keeps that promise. */
+function validateHealthyRuns(loaded: LoadedSandbox): readonly string[] {
+  const { guarantee, price } = loaded.sandbox;
+  const results = listSwitchSettings(loaded.sandbox).map((setting) => play(loaded, setting));
+  const errors: string[] = [];
+  if (results[0]?.isBroken || results[0]?.promises.length === 0)
+    errors.push(`The healthy run must keep “${guarantee.text}”.`);
+  if (price && !results.some(({ promises: [, judged] }) => judged && !judged.failure))
+    errors.push(`A run without faults must keep “${price.text}”, with some setting of the switches.`);
+  return errors;
+}
+
 function validateSwitch(
-  { sandbox, module }: LoadedSandbox,
+  loaded: LoadedSandbox,
   { id, label, attack, isAboutPrice }: FixSwitch,
 ): readonly string[] {
-  const moves = parseTry(sandbox, module, attack) ?? [];
+  const moves = parseTry(loaded.sandbox, loaded.module, attack) ?? [];
   const withFix = removeMoves(moves, [{ type: 'off', id }]);
   if (withFix.length === moves.length) return [`Give “${label}” an attack of valid moves, with “off ${id}”.`];
-  const getOutcome = (tried: readonly LiveMove[]) =>
-    getSandboxResult(sandbox, judgeTry(sandbox, module, tried)).outcome;
-  const [off, on] = [getOutcome(moves), getOutcome(withFix)];
-  const holdsWithFix = on.status === 'ok' || on.status === 'degraded';
+  const [off, on] = [play(loaded, moves), play(loaded, withFix)];
+  const holdsWithFix = !on.isBroken && on.promises.length > 0;
+  const [, price] = off.promises;
   const failsWithoutFix = isAboutPrice
-    ? off.status === 'degraded' && off.text !== on.text
-    : off.status === 'violated';
+    ? !off.isBroken && price?.failure && price.text !== on.promises[1]?.text
+    : off.isBroken;
   if (holdsWithFix && failsWithoutFix) return [];
   return [
-    `The attack on “${label}” must get through only without it. Off: ${off.status}, “${off.text}”. On: ${on.status}, “${on.text}”.`,
+    `The attack on “${label}” must get through only without it. Off: “${off.outcome.text}”. On: “${on.outcome.text}”.`,
   ];
 }
 
-function validateVerdicts(loaded: LoadedSandbox): readonly string[] {
-  const { outcomes, switches } = loaded.sandbox;
-  const ranks = outcomes.map(({ status }) => SANDBOX_STATUSES.indexOf(status));
-  const isSorted = ranks.every((rank, i) => rank >= (ranks[i - 1] ?? 0));
-  return [
-    ...(isSorted ? [] : [`List the outcomes in this order: ${SANDBOX_STATUSES.join(', ')}.`]),
-    ...switches.flatMap((fix) => validateSwitch(loaded, fix)),
-  ];
-}
-
-function validateGoals({ sandbox, module }: LoadedSandbox): readonly string[] {
-  return sandbox.goals.flatMap(({ text, when, solution }) => {
-    const moves = parseTry(sandbox, module, solution);
-    if (!moves) return `The solution of “${text}” has a move that isn’t on offer.`;
-    if (!judgeTry(sandbox, module, moves).meets(when)) return `The solution of “${text}” misses it.`;
-    const switchedOff = moves.filter(({ type }) => type === 'off');
-    if (moves.length - switchedOff.length > MAX_GOAL_MOVES)
-      return `“${text}” takes more than ${MAX_GOAL_MOVES} moves. Choose a simpler goal.`;
-    const isFree = [switchedOff, [...switchedOff, ...(parseTry(sandbox, module, sandbox.attack) ?? [])]].some(
-      (easy) => judgeTry(sandbox, module, easy).meets(when),
-    );
-    return isFree ? `“${text}” takes nothing but a switch. Choose a goal that needs a new attack.` : [];
+function validateGoal(loaded: LoadedSandbox): readonly string[] {
+  const { sandbox, module } = loaded;
+  if (!sandbox.harderGoal) return [];
+  const { text, solution } = sandbox.harderGoal;
+  const moves = parseTry(sandbox, module, solution);
+  if (!moves) return [`The solution of “${text}” has a move that isn’t on offer.`];
+  if (!play(loaded, moves).isWon) return [`The solution of “${text}” misses it.`];
+  const isFault = ({ type }: LiveMove) => type !== 'off';
+  if (moves.filter(isFault).length > MAX_GOAL_MOVES)
+    return [`“${text}” takes more than ${MAX_GOAL_MOVES} moves. Choose a simpler goal.`];
+  const shownAttacks = [[], sandbox.attack, ...sandbox.switches.map(({ attack }) => attack)];
+  const isGivenAway = shownAttacks.some((ids) => {
+    const faults = (parseTry(sandbox, module, ids) ?? []).filter(isFault);
+    return listSwitchSettings(sandbox).some((setting) => play(loaded, [...faults, ...setting]).isWon);
   });
+  return isGivenAway
+    ? [
+        `“${text}” takes only switches and an attack that the page shows. Choose a goal that needs a new attack.`,
+      ]
+    : [];
 }
 
 /**
@@ -68,17 +92,25 @@ export async function verifySandbox(input: unknown, puzzles: readonly Puzzle[]):
   if (!sandbox) return failed(`${formatIssues({ issues: flattenIssues(error.issues) }).join('; ')}.`);
   const loaded = await loadSandboxModule(sandbox);
   return failOnThrow(() => {
-    const { outcomes, reasons, goals, replays, attack } = sandbox;
-    const conditions = [...outcomes, ...reasons, ...goals].flatMap(({ when }) => when);
-    const errors = [...validateLiveSystem(sandbox, loaded.module, conditions), ...validateGoals(loaded)];
-    const openingGoals = puzzles.flatMap((puzzle) => (puzzle.kind === 'live' && puzzle.harderGoal) || []);
-    errors.push(
+    const { reasons, vacuous, harderGoal, switches, replays, attack } = sandbox;
+    const promises = listPromises(sandbox);
+    const cases = [...promises.flatMap(({ failures }) => failures), ...reasons, vacuous, harderGoal];
+    const conditions = [
+      ...promises.map(({ keptIf }) => keptIf),
+      ...cases.flatMap((item) => item?.when ?? []),
+    ];
+    const goals = [...puzzles.map(getHarderGoal), harderGoal];
+    const errors = [
+      ...validateLiveSystem(sandbox, loaded.module, conditions),
+      ...promises.flatMap(validatePromise),
+      ...validateHealthyRuns(loaded),
+      ...switches.flatMap((fix) => validateSwitch(loaded, fix)),
+      ...validateGoal(loaded),
       ...findDuplicates(
         'goals',
-        [...openingGoals, ...goals].map(({ id }) => id),
+        goals.flatMap((goal) => goal?.id ?? []),
       ),
-    );
-    errors.push(...validateVerdicts(loaded));
+    ];
     if (!puzzles.some(({ id, kind }) => id === replays && kind === 'live'))
       errors.push(`The lesson has no Live puzzle called ${replays}.`);
     if (!withstands(loaded, attack))

@@ -53,10 +53,6 @@ export function usePuzzleProgress(id: string): PuzzleProgress {
   return useProgress((state) => getPuzzleProgress(state.progress, id));
 }
 
-export function usePuzzlesProgress(ids: readonly string[]): readonly PuzzleProgress[] {
-  return useProgress(useShallow((state) => ids.map((id) => getPuzzleProgress(state.progress, id))));
-}
-
 /** Returns a storage problem to show to the learner, or null. */
 export function useProgressWarning(): string | null {
   return useProgress((state) => state.warning);

@@ -20,10 +20,10 @@ import { findAttack } from '../../puzzles/find-attack';
 import { toGoalPuzzle } from '../../puzzles/harder-goal';
 import type { Judge } from '../../puzzles/judge';
 import { findFirstKeyMoment, findKeyMoment, type KeyMoment } from '../../puzzles/key-moment';
-import { getLiveResult, judgeTry, type LiveResult, parseTry, setUpTry } from '../../puzzles/live';
+import { getLiveResult, judgeTry, parseTry, setUpTry, type TryResult } from '../../puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '../../puzzles/outcome';
 import type { Play } from '../../puzzles/play';
-import { getSandboxResult, type LoadedSandbox } from '../../puzzles/sandbox';
+import { formatBadge, getSandboxResult, type LoadedSandbox } from '../../puzzles/sandbox';
 import { getTrialResults, type LoadedPuzzle } from '../../puzzles/solution';
 import type { BreakPuzzle, DefendPuzzle, LivePuzzle, Trial } from '../../schema/puzzle';
 import type { LiveSystem } from '../../schema/sandbox';
@@ -66,8 +66,11 @@ function formatNewItems(play: Play, keepNew: NewItemFilter): string[] {
   return [...sentences.map((text) => `  > ${text}`), ...formatChanges([], keepNew(drawPosition(play).marks))];
 }
 
-function formatOutcome({ status, text, reaction, ...cause }: PuzzleOutcome, play: Play | null): string {
-  const parts = [`${status} “${text}”`];
+function formatOutcome(
+  { status, text, reaction, ...cause }: Partial<PuzzleOutcome>,
+  play: Play | null,
+): string {
+  const parts = [status ? `${status} “${text}”` : `“${text}”`];
   if (reaction) parts.push(`${reaction.person} ${reaction.mood}`);
   if (reaction?.says) parts.push(`“${reaction.says}”`);
   const event = play && findDecidingEvent(play, cause);
@@ -147,7 +150,7 @@ function formatTries(
   module: ProtocolModule,
   start: { readonly label: string; readonly moves: readonly string[]; readonly text: string },
   plays: readonly string[],
-  getResult: (judge: Judge) => LiveResult & { readonly verdict: string },
+  getResult: (judge: Judge) => TryResult & { readonly verdict: string },
 ): string[] {
   const keepNew = createNewItemFilter();
   function drawTry(ids: readonly string[]) {
@@ -215,10 +218,10 @@ export function formatLive({ puzzle, module }: LoadedPuzzle<LivePuzzle>, plays: 
 /** @throws {SimulationError} If a recorded move is no longer possible. */
 export const formatSandbox = ({ sandbox, module }: LoadedSandbox, plays: CasePlays): string[] => [
   `# ${SANDBOX_ID}: ${sandbox.rules}`,
-  ...sandbox.goals.flatMap(({ text, hint }) => [`goal: ${text}`, `hint: ${hint}`]),
+  ...(sandbox.harderGoal ? [`goal: ${sandbox.harderGoal.text}`, `hint: ${sandbox.harderGoal.hint}`] : []),
   ...formatTries(sandbox, module, toHealthyStart(sandbox.healthy), Object.values(plays), (judge) => {
     const result = getSandboxResult(sandbox, judge);
-    return { ...result, verdict: result.isWon ? 'goal' : 'try' };
+    return { ...result, verdict: `${formatBadge(result)}${result.isWon ? ', goal' : ''}` };
   }),
 ];
 

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
-import { getFreePlayKey, getGoalKey, listHarderGoals } from '#/course/puzzles/harder-goal';
+import { getFreePlayKey, getGoalKey, getHarderGoal } from '#/course/puzzles/harder-goal';
+import type { HarderGoal } from '#/course/schema/puzzle';
 import { restartLesson } from '#/web/progress/progress';
 import { getProgressStore } from '#/web/progress/use-progress';
 import { replaceSearch } from '#/web/router';
@@ -9,11 +10,11 @@ import { type PreparedLesson, useLesson } from './LessonContext';
 
 /** Lists the keys under which the plays of a lesson's puzzles, harder goals and sandbox are saved. */
 function listPlayKeys({ puzzles, sandbox: { sandbox } }: PreparedLesson): string[] {
+  const listGoalKeys = (id: string, goal?: HarderGoal) => (goal ? [getGoalKey(id, goal)] : []);
   return [
-    ...puzzles.map(({ puzzle }) => puzzle.id),
-    ...puzzles.flatMap(({ puzzle }) => listHarderGoals(puzzle).map((goal) => getGoalKey(puzzle.id, goal))),
+    ...puzzles.flatMap(({ puzzle }) => [puzzle.id, ...listGoalKeys(puzzle.id, getHarderGoal(puzzle))]),
     getFreePlayKey(sandbox.replays),
-    ...sandbox.goals.map((goal) => getGoalKey(sandbox.replays, goal)),
+    ...listGoalKeys(sandbox.replays, sandbox.harderGoal),
   ];
 }
 

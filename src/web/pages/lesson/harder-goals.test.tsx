@@ -9,7 +9,7 @@ import { getGoalKey, toLoadedGoal } from '#/course/puzzles/harder-goal';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { HarderGoal, LivePuzzle, OpeningGoal } from '#/course/schema/puzzle';
 import { SavedPuzzle } from '#/web/pages/puzzles/SavedPuzzle';
-import { saveUngradedPlay } from '#/web/pages/puzzles/use-goal-plays';
+import { saveUngradedPlay } from '#/web/pages/puzzles/use-goal-play';
 import { getProgressStore } from '#/web/progress/use-progress';
 import { stubBrowser } from '#/web/ui/browser.fixture';
 import { clickButtons, type Rendered, readParts, render } from '#/web/ui/render.fixture';
@@ -21,7 +21,7 @@ import { RestartLesson } from './RestartLesson';
 const lesson = await prepareLesson(neitherLesson);
 const opening = lesson.puzzles[0] as LoadedPuzzle<LivePuzzle>;
 const openingGoal = opening.puzzle.harderGoal as OpeningGoal;
-const sandboxGoal = lesson.sandbox.sandbox.goals[0] as HarderGoal;
+const sandboxGoal = lesson.sandbox.sandbox.harderGoal as HarderGoal;
 const openingFrame = <SavedPuzzle loaded={opening} isInArticle />;
 
 let page: Rendered | undefined;

@@ -3,7 +3,7 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { describeSolution } from '#/course/puzzles/describe-solution';
-import { listHarderGoals, toLoadedGoal } from '#/course/puzzles/harder-goal';
+import { getHarderGoal, toLoadedGoal } from '#/course/puzzles/harder-goal';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { LivePuzzle, Puzzle } from '#/course/schema/puzzle';
 import { stripTerms } from '#/course/term-markup';
@@ -32,7 +32,8 @@ const KEY_DIRECTIONS: Readonly<Record<string, number>> = {
 };
 
 function listSteps(loaded: LoadedPuzzle, goalId: string | undefined) {
-  const goal = listHarderGoals(loaded.puzzle).find(({ id }) => id === goalId);
+  const harderGoal = getHarderGoal(loaded.puzzle);
+  const goal = harderGoal?.id === goalId ? harderGoal : undefined;
   const shown = goal ? toLoadedGoal(loaded as LoadedPuzzle<LivePuzzle>, goal) : loaded;
   const { kind, title, situation = '', concept } = shown.puzzle;
   const { answer, reason } = describeSolution(shown);

@@ -1,10 +1,10 @@
 import type { ComponentProps } from 'react';
-import { listHarderGoals } from '#/course/puzzles/harder-goal';
+import { getHarderGoal } from '#/course/puzzles/harder-goal';
 import { isSolvedBy, isUnaided, type SavedPlay } from '#/course/puzzles/solution';
 import type { PlayGrader } from '#/web/progress/puzzle-progress';
 import { getProgressStore, usePuzzleProgress } from '#/web/progress/use-progress';
 import { AnyPuzzlePanel } from './AnyPuzzlePanel';
-import { useGoalPlays } from './use-goal-plays';
+import { useGoalPlay } from './use-goal-play';
 import { usePuzzleTools } from './use-puzzle-tools';
 
 type Props = Omit<ComponentProps<typeof AnyPuzzlePanel>, 'saved' | 'onChange'>;
@@ -14,7 +14,7 @@ export function SavedPuzzle(props: Props) {
   const { loaded } = props;
   const { puzzle } = loaded;
   const { id } = puzzle;
-  const goalPlays = useGoalPlays(id, listHarderGoals(puzzle));
+  const goalPlay = useGoalPlay(id, getHarderGoal(puzzle));
   const { presentation, ...tools } = usePuzzleTools(loaded, props);
   const saved = usePuzzleProgress(id);
   const grader: PlayGrader = {
@@ -29,7 +29,7 @@ export function SavedPuzzle(props: Props) {
         {...(!props.isExam && tools)}
         saved={saved}
         onChange={save}
-        goalPlays={goalPlays}
+        goalPlay={goalPlay}
       />
       {presentation}
     </>

@@ -14,14 +14,14 @@ const PARAMETER = 'goal';
 export const formatGoalQuery = (goalId: string | undefined, others: Record<string, string> = {}): string =>
   goalId === undefined ? '' : `?${new URLSearchParams({ ...others, [PARAMETER]: goalId })}`;
 
-/** @param goals Those of one frame. It ignores and keeps the address's other goals. */
-export function useGoalSelection(goals: readonly HarderGoal[]): GoalSelection {
+/** @param goal That of one frame. It ignores and keeps the address's other goals. */
+export function useGoalSelection(goal: HarderGoal | undefined): GoalSelection {
   const linkedIds = new URLSearchParams(useSearch()).getAll(PARAMETER);
   return {
-    goalId: goals.find(({ id }) => linkedIds.includes(id))?.id,
+    goalId: linkedIds.find((id) => id === goal?.id),
     select(goalId) {
       const others = [...new URLSearchParams(location.search)].filter(
-        ([name, value]) => name !== PARAMETER || !goals.some(({ id }) => id === value),
+        ([name, value]) => name !== PARAMETER || value !== goal?.id,
       );
       const query = new URLSearchParams(goalId === undefined ? others : [...others, [PARAMETER, goalId]]);
       replaceSearch(`?${query}`.replace(/^\?$/, ''));

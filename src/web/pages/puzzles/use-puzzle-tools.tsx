@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react';
 import { getLabScenario } from '#/course/lab/puzzle-scenario';
-import { listHarderGoals } from '#/course/puzzles/harder-goal';
+import { getHarderGoal } from '#/course/puzzles/harder-goal';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { RunSetup } from '#/engine/runs/record-run';
 import { useCopyEmbedCode } from '#/web/puzzle/frame/use-copy-embed-code';
@@ -20,7 +20,7 @@ interface ToolOptions {
 
 /** @returns Four of the panel's props, and `presentation`, which the caller must render. */
 export function usePuzzleTools(loaded: LoadedPuzzle, { isEmbedded, hasSlimTimeline }: ToolOptions) {
-  const goalSelection = useGoalSelection(hasSlimTimeline ? [] : listHarderGoals(loaded.puzzle));
+  const goalSelection = useGoalSelection(hasSlimTimeline ? undefined : getHarderGoal(loaded.puzzle));
   const { goalId } = goalSelection;
   const { navigate } = useRouteContext();
   const getUrl = useSiteUrl();

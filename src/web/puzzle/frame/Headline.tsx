@@ -5,7 +5,7 @@ import { attachUnits, CheckIcon, CloseIcon, cx } from '#/web/ui';
 import styles from './Headline.module.css';
 
 /** How the learner has done, whatever became of the system. A sandbox judges the system instead, which may be broken. */
-export type VerdictTone = 'success' | 'failure' | 'price' | 'broken' | 'neutral';
+export type VerdictTone = 'success' | 'failure' | 'broken';
 
 export interface HeadlineProps {
   text: string;
@@ -17,7 +17,7 @@ export interface HeadlineProps {
 export function VerdictLabel({ tone, children }: { tone: VerdictTone | undefined; children: ReactNode }) {
   return (
     <strong className={cx(styles.verdict, tone && styles[tone])}>
-      {(tone === 'success' || tone === 'price') && <CheckIcon />}
+      {tone === 'success' && <CheckIcon />}
       {(tone === 'failure' || tone === 'broken') && <CloseIcon />}
       {children}
     </strong>

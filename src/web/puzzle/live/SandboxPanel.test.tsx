@@ -64,7 +64,7 @@ test('offers its goals in turn, and shows a reached one as a success, although t
     <SandboxPanel
       loaded={bank}
       winningMoves={null}
-      goalPlays={{ plays: [play], save }}
+      goalPlay={{ plays: [play], save }}
       getShareUrl={() => 'URL'}
     />,
   );
@@ -84,7 +84,7 @@ test('saves no goal for its shown solution', () => {
     <SandboxPanel
       loaded={bank}
       winningMoves={null}
-      goalPlays={{ plays: [], save }}
+      goalPlay={{ plays: [], save }}
       getShareUrl={() => 'URL'}
     />,
   );

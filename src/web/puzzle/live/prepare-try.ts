@@ -3,7 +3,7 @@
 import { getStartUs } from '#/course/puzzles/fault-spans';
 import type { Judge } from '#/course/puzzles/judge';
 import { findKeyMoment, type KeyMoment } from '#/course/puzzles/key-moment';
-import { judgeTry, type LiveResult, setUpTry } from '#/course/puzzles/live';
+import { judgeTry, setUpTry, type TryResult } from '#/course/puzzles/live';
 import type { LiveMove } from '#/course/puzzles/live-moves';
 import { findChartEnd } from '#/course/puzzles/timed-ending';
 import type { LiveSystem } from '#/course/schema/sandbox';
@@ -22,7 +22,7 @@ const LEAD_IN_MS = 1_000;
 /** In playback time: how long a run keeps its speed after its last effect. */
 const TAIL_SECONDS = 1.5;
 
-interface TryResult extends LiveResult {
+interface PlayedResult extends TryResult {
   readonly holdsAtKeyMoment: boolean;
 }
 
@@ -32,7 +32,7 @@ export interface TryInput {
   readonly moves: readonly LiveMove[];
   readonly cue: Cue;
   readonly isPreview: boolean;
-  readonly getResult?: ((judge: Judge) => TryResult) | undefined;
+  readonly getResult?: ((judge: Judge) => PlayedResult) | undefined;
 }
 
 export interface PreparedTry {
@@ -42,7 +42,7 @@ export interface PreparedTry {
   readonly judge: Judge;
   /** True for a healthy system without moves, which has no result. */
   readonly isUntouched: boolean;
-  readonly result: TryResult | null;
+  readonly result: PlayedResult | null;
   /** Null during a drag, which it would slow. */
   readonly keyMoment: KeyMoment | null;
   /** Where playback ends, or null for the end of the run. */
