@@ -111,6 +111,7 @@ async function addLiveMove(
       return input.press(button(frame, puzzle.action?.label ?? id));
     case 'slider':
       return puzzleSlider(frame).fill(String(move.value));
+    case 'late':
     case 'moment':
     case 'off':
       throw new Error(`A puzzle has no control for “${id}”.`);

@@ -242,7 +242,7 @@ export default defineTimeline({
 
 const renderSandbox = ({
   slug,
-}: LessonTemplateOptions) => `import { defineSandbox, disturbed, not, run, say, used } from '#/course/author';
+}: LessonTemplateOptions) => `import { defineSandbox, not, run, say } from '#/course/author';
 import scenario, { calm, retried } from './scenario';
 import timeline from './timeline';
 
@@ -267,28 +267,22 @@ export default defineSandbox({
       attack: ['off retry', 'drop charge 1 browser>payment'],
     },
   ],
-  // The puzzle guide defines the five verdicts. The first outcome that fits counts.
-  outcomes: [
-    { when: [not(hasReceipt), used('off retry')], text: 'WRITE what broke', status: 'violated' },
-    { when: [chargedTwice], text: 'WRITE another harm', status: 'uncovered' },
-    { when: [not(hasReceipt)], text: 'WRITE what the fix can’t do', status: 'uncovered' },
-    {
-      when: [not(disturbed('charge')), not(disturbed('receipt'))],
-      text: 'WRITE what wasn’t touched',
-      status: 'untested',
-    },
-    { when: [run.has({ type: 'sent', kind: 'charge' }, 2)], text: 'WRITE the price', status: 'degraded' },
-    { when: [hasReceipt], text: 'WRITE what held', status: 'ok' },
-  ],
-  reasons: [say('WRITE why it broke.', chargedTwice), say('WRITE why it held.', hasReceipt)],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'WRITE a goal that needs a new attack.',
-      when: [chargedTwice],
-      hint: 'WRITE where to look.',
-      solution: ['drop receipt 1 payment>browser'],
-    },
+  // The puzzle guide has the rules for these two promises.
+  guarantee: {
+    text: 'WRITE what a retry guarantees',
+    keptIf: hasReceipt,
+    failures: [say('WRITE what happened instead')],
+  },
+  price: {
+    text: 'WRITE what a retry may cost',
+    keptIf: not(chargedTwice),
+    failures: [say('WRITE what it cost')],
+  },
+  reasons: [
+    say('WRITE why both promises failed.', not(hasReceipt), chargedTwice),
+    say('WRITE why the guarantee failed.', not(hasReceipt)),
+    say('WRITE why it had its price.', chargedTwice),
+    say('WRITE why both promises were kept.'),
   ],
 });
 `;

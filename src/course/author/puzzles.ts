@@ -83,6 +83,7 @@ export const now = {
 /**
  * In a Live puzzle: the learner has made a move whose id has all these words. For example, `used('cut A')`,
  * `used('delay')`, `used('drop receipt')`, `used('slider')`, `used('action')` or `used('off majority')`. It says neither when a fault held, nor that it mattered.
+ * A late message counts for both `used('late')` and `used('delay')`.
  */
 export const used = (move: string) => ({ move });
 

@@ -2,6 +2,7 @@
 
 import { max } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
+import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Micros } from '#/engine/sim';
 import { second } from '#/engine/units';
@@ -10,6 +11,7 @@ import {
   type Fault,
   type FaultSpan,
   formatWithoutSpan,
+  getMessageId,
   getTargetKey,
   isLasting,
   type LastingFault,
@@ -59,7 +61,7 @@ export function getSpanFrom(system: LiveSystem, fault: Fault, fromUs: Micros): F
 const getDefaultStartUs = (system: LiveSystem, moves: readonly LiveMove[]): Micros =>
   findMoment(system, moves)?.atUs ?? getStartUs(system.scenario);
 
-/** Returns a fault's own span, or else the default. A drop follows its message, so its span is only a first guess. */
+/** Returns a fault's own span, or else the default. For a fault of one message, it is only a first guess. */
 export const getSpan = (system: LiveSystem, moves: readonly LiveMove[], fault: Fault): FaultSpan =>
   (isLasting(fault) && fault.span) || getSpanFrom(system, fault, getDefaultStartUs(system, moves));
 
@@ -117,14 +119,24 @@ export function isRepairOf(
 
 /**
  * Returns how much longer than the scenario a try runs, so that it is judged a settling time after the last edge of a
- * fault. It is 0 if all faults have the default span.
+ * fault. It is 0 if all faults have the default span, and no message is late.
+ * @param commands The try's, as far as they are known. They say when the delay of a late message ends.
  */
 export function getExtensionUs(
   system: LiveSystem,
   module: ProtocolModule,
   moves: readonly LiveMove[],
+  commands: readonly TimedCommand[] = [],
 ): Micros {
-  const lastEdgeUs = max(moves.filter(isLasting), ({ span }) => span?.toUs ?? span?.fromUs);
+  const lateMessages = moves.flatMap((move) => (move.type === 'late' ? getMessageId(move.message) : []));
+  const lastEdgeUs = max([
+    ...moves.filter(isLasting).flatMap(({ span }) => span?.toUs ?? span?.fromUs ?? []),
+    ...commands.flatMap(({ at, command }) =>
+      command.verb === 'delay' && lateMessages.includes(getMessageId(command.message))
+        ? Math.min(at, getLatestEdgeUs(system)) + command.byUs
+        : [],
+    ),
+  ]);
   if (lastEdgeUs === undefined) return 0;
   const extensionUs = Math.max(0, lastEdgeUs + getSettleUs(system) - system.scenario.stop.atUs);
   // Load is measured in whole buckets, which a second is a multiple of.

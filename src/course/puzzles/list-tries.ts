@@ -1,8 +1,9 @@
 /** Lists the tries that audits and oracles sweep: single faults, their spans, and samples of pairs. */
 
-import { range } from 'd3-array';
+import { groups, range, sort } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
 import { getScene } from '#/engine/presentation/scenes';
+import type { FinishedRun } from '#/engine/runs/finished-run';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { getFaultDefaults, listLinksToIsolate, MAX_DELAY_FACTOR } from '#/engine/scenario/faults';
 import type { Micros } from '#/engine/sim';
@@ -11,10 +12,9 @@ import type { LivePuzzle } from '../schema/puzzle';
 import type { LiveSystem, Sandbox } from '../schema/sandbox';
 import { canEnd, getSpan, getSpanFrom, getStartUs, hasFixedDuration, placeFaults } from './fault-spans';
 import { listMarkedTimes } from './lane-diagram';
-import { findSlider, parseTry, readTryDiagram, setUpTry } from './live';
+import { findSlider, judgeTry, parseTry, readTryDiagram, setUpTry } from './live';
 import {
   addMoves,
-  type Fault,
   type FaultSpan,
   getLiveMoveId,
   isLasting,
@@ -26,6 +26,10 @@ import {
 
 /** Multiples of the scenario's suggested delay, from a slight pull to a full one. */
 const DELAY_FACTORS = [0.1, 0.3, 0.6, 1, 2, MAX_DELAY_FACTOR];
+/** How late one message is, as shares of the axis: behind its neighbours, behind a retry, and behind everything. */
+const LATE_SHARES = [0.15, 0.4, 1];
+/** How many tries with a late message a sandbox gets for each of its other tries, at most. */
+const LATE_TRIES_RATIO = 1 / 3;
 const MAX_SLIDER_VALUES = 20;
 const PAIRS = 150;
 /** Evenly spaced times that are tried beside the marked ones. */
@@ -46,15 +50,35 @@ export function removeRepeats(tries: readonly Try[]): readonly Try[] {
   return [...new Map(withFaults.map((moves) => [moves.map(getLiveMoveId).sort().join(), moves])).values()];
 }
 
-function listDrops({ scenario, variant }: LiveSystem, module: ProtocolModule): Fault[] {
+/** Lists the messages that the stage draws one by one, with the times at which they are sent. */
+function listDrawnMessages({ scenario }: LiveSystem, module: ProtocolModule, getRun: () => FinishedRun) {
   const scene = getScene(scenario, module);
   if (scene.sampleEvery) return [];
-  const run = runToEnd(scenario, module, variant);
+  const run = getRun();
   const context = { params: run.view.params, getName: (id: string) => id, history: run };
   return run.trace
     .filter((entry) => entry.type === 'sent')
     .filter((sent) => scene.drawMessage(sent, context))
-    .map(({ from, to, kind, nth }) => ({ type: 'drop', message: { from, to, kind, nth } }));
+    .map(({ at, from, to, kind, nth }) => ({ at, message: { from, to, kind, nth } }));
+}
+
+/**
+ * Lists tries that add one late message to `setting`, if the system has lanes. Those of the first message of each kind
+ * on each link come first, so that a shortened list loses repeats first.
+ */
+function listLateTries(system: LiveSystem, module: ProtocolModule, setting: Try): Try[] {
+  if (!system.timeline) return [];
+  const [startUs, { untilUs }] = [getStartUs(system.scenario), system.timeline];
+  const messages = listDrawnMessages(system, module, () => judgeTry(system, module, setting).run)
+    .filter(({ at }) => startUs <= at && at < untilUs)
+    .map(({ message }) => message);
+  const ranked = groups(messages, ({ kind, from, to }) => `${kind} ${from} ${to}`).flatMap(([, alike]) =>
+    alike.map((message, rank) => ({ message, rank })),
+  );
+  const delaysUs = LATE_SHARES.map((share) => 1000 * Math.floor((share * (untilUs - startUs)) / 1000));
+  return sort(ranked, ({ rank }) => rank).flatMap(({ message }) =>
+    delaysUs.map((delayUs): Try => [{ type: 'late', message, delayUs }, ...setting]),
+  );
 }
 
 export function listSliderMoves(system: LiveSystem): LiveMove[] {
@@ -82,7 +106,9 @@ function listGestures(system: LiveSystem, module: ProtocolModule, delayFactors =
   const faults: Record<ToolFaultType, Try[]> = {
     crash: scenario.nodes.map(({ id }) => [{ type: 'crash', node: id }]),
     cut: linkGroups.map((group) => group.map((link) => ({ type: 'cut', ...link }))),
-    drop: listDrops(system, module).map((drop) => [drop]),
+    drop: listDrawnMessages(system, module, () => runToEnd(scenario, module, system.variant)).map(
+      ({ message }) => [{ type: 'drop', message }],
+    ),
     lose: links.map((link) => [{ type: 'lose', ...link }]),
     delay: delaysUs.flatMap((delayUs) =>
       linkGroups.map((group): Try => group.map((link) => ({ type: 'delay', ...link, delayUs }))),
@@ -247,5 +273,8 @@ export function listSandboxTries(
       basic: new Set([...basic].map(addSetting)),
     };
   });
-  return combine([{ all: [attack, ...solutions], basic: new Set() }, ...parts]);
+  const others = combine([{ all: [attack, ...solutions], basic: new Set() }, ...parts]);
+  const lateCount = Math.floor((LATE_TRIES_RATIO * others.all.length) / settings.length);
+  const late = settings.flatMap((setting) => listLateTries(sandbox, module, setting).slice(0, lateCount));
+  return combine([others, { all: late, basic: new Set(late) }]);
 }

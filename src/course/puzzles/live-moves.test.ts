@@ -17,6 +17,10 @@ const SAVED_IDS: { readonly [Type in LiveMove['type']]: readonly [string, LiveMo
   action: ['action', { type: 'action' }],
   command: ['command {"verb":"pause","node":"A"}', { type: 'command', command: { verb: 'pause', node: a } }],
   drop: ['drop vote reply 2 A>B', { type: 'drop', message: { from: a, to: b, kind: 'vote reply', nth: 2 } }],
+  late: [
+    'late vote reply 2 A>B 200ms',
+    { type: 'late', message: { from: a, to: b, kind: 'vote reply', nth: 2 }, delayUs: 200_000 },
+  ],
   slider: ['slider -0.5', { type: 'slider', value: -0.5 }],
   moment: ['moment late', { type: 'moment', id: 'late' }],
   off: ['off fencing', { type: 'off', id: 'fencing' }],
@@ -42,6 +46,8 @@ it.each([
   'action now',
   'slider',
   'delay A B 1.5ms',
+  'late vote 1 A>B',
+  'late vote 1 A>B 1.5ms',
 ])('reads no move from “%s”', (id) => expect(parseLiveMove(id)).toBeNull());
 
 it('ends a tool’s loss or delay, but not a rule of a shared run', () => {

@@ -4,7 +4,6 @@
  */
 
 import { useEffect, useState, useSyncExternalStore } from 'react';
-import { useShallow } from 'zustand/react/shallow';
 import { createSafeStorage } from '#/web/ui/safe-storage';
 import {
   getLessonProgress,

@@ -33,6 +33,7 @@ function isLiveMove(puzzle: Retired<'live'>, id: string): boolean {
     case 'slider':
       return move.value >= puzzle.slider[0] && move.value <= puzzle.slider[1];
     // These count only if `otherMoves` lists them.
+    case 'late':
     case 'action':
     case 'moment':
     case 'off':
