@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Locator, ViewportSize } from '@playwright/test';
+import { readSandbox } from '../src/course/node/read-puzzles';
 import { sample } from '../src/engine/sim/testing/sample.fixture';
 import { button, getByPart, openEmbed, openLesson } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
@@ -110,10 +111,11 @@ async function solveArticle(
   await skipToResult(sandbox);
   await expect(sandbox).not.toHaveAttribute('data-tone', 'broken');
   await visit(sandbox, 'the sandbox, after the first attack');
+  if (!(await readSandbox('.', slug)).harderGoal) return;
   await button(sandbox, 'Harder goal').click();
   await button(sandbox, 'Show me').click();
   await expect(feedback(sandbox)).toContainText('A solution');
-  await visit(sandbox, 'the sandbox, at its first goal');
+  await visit(sandbox, 'the sandbox, at its harder goal');
 }
 
 /** Checks the opening before a fault and after one, on a phone and on a laptop. Returns its frame. */

@@ -83,11 +83,11 @@ test('the sandbox replays the learner’s own attack, and a switch breaks it aga
   const sandbox = getByPart(page, 'sandbox');
   await sandbox.scrollIntoViewIfNeeded();
   const frame = getByPart(sandbox, 'panel');
-  await expect(feedback(frame)).toContainText('the attack that you won with');
+  await expect(feedback(frame)).toContainText('your attack from above');
   await skipToResult(frame);
-  await expect(feedback(frame)).toContainText('It held, at a price');
+  await expect(feedback(frame)).toContainText('Failed: Bob got an error');
   await frame.getByRole('switch').first().click();
-  await expect(feedback(frame)).toContainText('Broken');
+  await expect(feedback(frame)).toContainText('You broke it');
 });
 
 test.describe('on a phone', () => {

@@ -15,6 +15,6 @@ test.each(sample(puzzles, 3))('$puzzle.id explains each win and each plain repai
   expect(auditLive(loaded, 'all').problems).toEqual([]);
 });
 
-test.each(sample(sandboxes, 9))('the sandbox of $lesson has an outcome for every try', (loaded) => {
+test.each(sample(sandboxes, 9))('the sandbox of $lesson fails a promise in every harmful try', (loaded) => {
   expect(auditSandbox(loaded, 'all').problems).toEqual([]);
 });

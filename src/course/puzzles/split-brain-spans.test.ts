@@ -39,7 +39,7 @@ test('a server that has voted for a new leader ignores the old leader’s bookin
 
 test('the sandbox says that a majority stored a booking that its leader never confirmed', async () => {
   const { sandbox } = (await loadSandboxes(['split-brain']))[0] as LoadedSandbox;
-  const { outcome, reason } = getSandboxResult(sandbox, judge(sandbox, 'crash A from 2600ms'));
-  expect(outcome.status).toBe('degraded');
+  const { isBroken, reason } = getSandboxResult(sandbox, judge(sandbox, 'crash A from 2600ms'));
+  expect(isBroken).toBe(false);
   expect(reason).toMatch(/^A majority stored Nora’s booking, but Nora wasn’t told\./);
 });

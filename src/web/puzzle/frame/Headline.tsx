@@ -5,7 +5,7 @@ import { attachUnits, CheckIcon, CloseIcon, cx } from '#/web/ui';
 import styles from './Headline.module.css';
 
 /** How the learner has done, whatever became of the system. A sandbox judges the system instead, which may be broken. */
-export type VerdictTone = 'success' | 'failure' | 'broken';
+export type VerdictTone = 'success' | 'failure' | 'broken' | 'neutral';
 
 export interface HeadlineProps {
   text: string;

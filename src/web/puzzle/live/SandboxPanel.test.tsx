@@ -6,6 +6,7 @@ import { click, type Rendered, render } from '#/web/ui/render.fixture';
 import { SandboxPanel } from './SandboxPanel';
 
 const bank = (await loadSandboxes(['cap']))[0] as LoadedSandbox;
+const shop = (await loadSandboxes(['bulkheads']))[0] as LoadedSandbox;
 let page: Rendered;
 
 beforeEach(() => {
@@ -34,60 +35,66 @@ function press(name: string): void {
 }
 
 test.each([
-  [['cut A B'], 'the attack that you won with', 'A–B cut'],
-  [null, 'our attack', 'B cut off'],
+  [['cut A B'], 'your attack from above', 'A–B cut'],
+  [null, 'is our attack', 'B cut off'],
   // The safe bank sends no such message.
   [['drop replicate 1 A>B'], 'Your attack doesn’t fit', 'B cut off'],
 ])('after the win %j, it says “%s”', (winningMoves, intro, fault) => {
   open(winningMoves);
   expect(read('feedback')).toContain(intro);
   expect(read('fault-bar')).toBe(fault);
+  press('Skip');
+  expect(read('feedback')).toContain(intro);
 });
 
-test('tells apart a system that holds, one that holds at a price, and one that is broken', () => {
-  open(['cut A B']);
+const readBand = () => [
+  read('headline'),
+  ...[...page.container.querySelectorAll('[data-part=promises] li')].map((item) => item.textContent),
+];
+
+test('judges the promises once the run has played, and a switch moves the cross', () => {
+  open(null);
+  expect(readBand()).toEqual(['Sandbox', 'At most $100 is paid?', 'Everyone is served?']);
   press('Skip');
-  expect([read('headline'), readTone()]).toEqual([expect.stringMatching(/^It held \$60/), 'success']);
-  press('Partition');
-  press('Cut C–B');
-  press('Skip');
-  expect([read('headline'), readTone()]).toEqual([expect.stringMatching(/^It held, at a price/), 'price']);
+  expect(readBand()).toEqual(['Not broken', 'Kept: At most $100 is paid', 'Failed: Bob got an error']);
   click(page.get('[role=switch]'));
-  expect([read('headline'), readTone()]).toEqual([expect.stringContaining('Broken $120'), 'broken']);
+  expect(readBand()).toEqual(['You broke it', 'Failed: $120 was paid out of $100', 'Kept: Everyone is served']);
+  expect(read('rules')).toBe(bank.sandbox.rules);
 });
 
-test('offers its goals in turn, and shows a reached one as a success, although the system is broken', () => {
-  const [first] = bank.sandbox.goals;
-  const play = { moves: first?.solution ?? [], hints: 0, best: null };
+test('offers neither a goal nor help if it has no harder goal', () => {
+  open(null);
+  press('Skip');
+  expect(page.container.textContent).not.toMatch(/Harder goal|Hint|Show me/);
+});
+
+function openShop(moves: readonly string[]) {
+  const play = { moves, hints: 0, best: null };
   const save = vi.fn();
   page = render(
-    <SandboxPanel
-      loaded={bank}
-      winningMoves={null}
-      goalPlay={{ plays: [play], save }}
-      getShareUrl={() => 'URL'}
-    />,
+    <SandboxPanel loaded={shop} winningMoves={null} initialFreePlay={play} goalPlay={{ play, save }} getShareUrl={() => 'URL'} />,
   );
-  expect(read('rules')).toContain(bank.sandbox.rules);
+  return save;
+}
+
+test('shows no promises for a run in which nobody asks', () => {
+  openShop(['crash customers']);
+  expect(readBand()).toEqual(['Doesn’t count']);
+  expect(read('goal')).toContain(shop.sandbox.vacuous?.text);
+});
+
+test('saves a reached goal only while that goal is open', () => {
+  const { solution, text } = shop.sandbox.harderGoal ?? expect.unreachable();
+  const save = openShop(solution);
+  expect(read('headline')).toBe('Not broken');
+  expect(save).not.toHaveBeenCalled();
   press('Harder goal');
-  expect(read('rules')).toContain(first?.text);
-  expect([read('headline'), readTone()]).toEqual([expect.stringContaining('Goal reached'), 'success']);
-  expect(save).toHaveBeenCalledWith(0, { ...play, best: play.moves });
-  press('Next goal');
-  expect(read('rules')).toContain(bank.sandbox.goals[1]?.text);
-  expect(page.container.querySelector('[data-part=fault-bar]')).toBeNull();
+  expect([read('headline'), read('rules')]).toEqual(['Goal reached', text]);
+  expect(save).toHaveBeenCalledWith({ moves: solution, hints: 0, best: solution });
 });
 
 test('saves no goal for its shown solution', () => {
-  const save = vi.fn();
-  page = render(
-    <SandboxPanel
-      loaded={bank}
-      winningMoves={null}
-      goalPlay={{ plays: [], save }}
-      getShareUrl={() => 'URL'}
-    />,
-  );
+  const save = openShop([]);
   for (const name of ['Harder goal', 'Show me', 'Skip']) press(name);
   expect(read('headline')).toContain('A solution');
   expect(save).not.toHaveBeenCalled();
