@@ -1,13 +1,10 @@
-import { anyOf, defineSandbox, disturbed, ms, not, now, run, say, used } from '#/course/author';
+import { allOf, anyOf, defineSandbox, ms, not, now, run, say } from '#/course/author';
 import {
   baked,
   bothHave,
   cancelArrives,
-  cancelled,
-  disagreeing,
   hasCaughtUp,
   healthy,
-  isBaked,
   isCancelDone,
   isLost,
   isOrderDone,
@@ -15,30 +12,20 @@ import {
   looksOlder,
   stampsTooEarly,
   stampsUnaware,
-  unconfirmed,
   withoutTimestampServer,
 } from './conditions';
 import timeline from './timeline';
 
 const waits = now.params({ commitWaitUs: 40 * ms });
 const isHybrid = now.params({ timestamps: 'hybrid' });
-const isCancelled = [isCancelDone, bothHave('cancelled')];
+const serversAgree = anyOf(bothHave('cancelled'), bothHave('ordered'));
+const isQuick = run.counts('writeMs', { atMost: 30 });
 const isClockWorse = run.inOrder({ type: 'clock changed', node: 'B' }, cancelArrives);
-const isUntouched = not(
-  anyOf(
-    used('slider'),
-    isClockWorse,
-    disturbed('write'),
-    run.inOrder({ type: 'restarted', node: 'bank' }, cancelArrives),
-    disturbed({ kind: 'gossip', from: 'A' }),
-    disturbed({ kind: 'done', from: 'A' }),
-  ),
-);
 
 export default defineSandbox({
   replays: 'bake-it-anyway',
   attack: ['slider 12'],
-  rules: 'Try to get the cancelled pizza baked now.',
+  rules: 'Try to lose a confirmed cancellation.',
   healthy: 'Each server waits 40 ms before “done”, and “cancelled” wins.',
   scenario: { ...withoutTimestampServer, playbackUsPerSecond: 4_600 },
   variant: { knobs: { ...healthy, wait: 40 } },
@@ -55,21 +42,35 @@ export default defineSandbox({
       attack: ['off hybrid', 'off wait', 'slider 6'],
     },
   ],
-  outcomes: [
-    { ...baked, when: [isLost, not(waits)] },
-    { ...baked, when: [isLost], status: 'uncovered' },
-    { ...unconfirmed, status: 'uncovered' },
-    { ...disagreeing, status: 'uncovered' },
-    { ...cancelled, when: [isUntouched], status: 'untested' },
-    { when: [waits], text: 'Cancelled, but a save took {writeMs} ms', status: 'degraded' },
-    cancelled,
-  ],
+  guarantee: {
+    text: 'Any confirmed cancellation is kept',
+    keptIf: not(isLost),
+    failures: [{ ...say('A confirmed cancellation was lost'), reaction: baked.reaction }],
+  },
+  price: {
+    text: 'Saves take at most 30 ms, and A and B agree',
+    keptIf: allOf(isCancelDone, serversAgree, isQuick),
+    failures: [
+      say('The order wasn’t confirmed', not(isOrderDone)),
+      say('The cancellation wasn’t confirmed', not(isCancelDone)),
+      say('A and B still disagreed at the end', not(serversAgree)),
+      say('A save took {writeMs} ms, over the 30 ms limit'),
+    ],
+  },
   reasons: [
     {
       ...say(
-        'The wait covers clocks that are 20 ms wrong, but B’s was 40 ms slow. A confirmed write was lost.',
+        'Each save waited 40 ms, which assumes that no clock is over 20 ms wrong. B’s was further behind.',
         isLost,
         waits,
+      ),
+      keyMoment: stampsTooEarly,
+    },
+    {
+      ...say(
+        'Your fault slowed a save, but B’s slow clock still gave “cancelled” the earlier timestamp.',
+        isLost,
+        not(isQuick),
       ),
       keyMoment: stampsTooEarly,
     },
@@ -79,63 +80,46 @@ export default defineSandbox({
     },
     { ...say('B used only its slow clock, so “cancelled” looked older.', isLost), keyMoment: stampsTooEarly },
     say(
-      'The shop’s order got no “done”. The fixes only put writes in order, and no confirmed write was lost.',
+      'The shop heard no “done” in time, so it never asked the bank, and nothing was cancelled.',
       not(isOrderDone),
     ),
     say(
-      'Billing’s write didn’t finish. The fixes don’t retry it, but Billing got no false “done”.',
+      'Billing heard no “done” in time and doesn’t retry, so it can’t count on the cancellation.',
       not(isCancelDone),
     ),
     say(
-      'An update can’t get through, which the fixes don’t cover. Once it does, “cancelled” will lose.',
+      'By luck, A’s update hasn’t reached B. Once it does, “cancelled” will lose, because it looks older.',
       looksOlder,
     ),
-    say(
-      'An update can’t get through, which the fixes don’t cover. Once it does, “cancelled” will win.',
-      not(bothHave('cancelled')),
-    ),
-    say(
-      'A’s update and both writes travelled as usual. Try slowing the update, or setting B’s clock back early.',
-      isUntouched,
-    ),
+    say('B’s update hasn’t reached A. Once it does, “cancelled” will win there too.', not(serversAgree)),
     {
       ...say(
-        'A held its “done” back for 40 ms. By then, even B’s slow clock had reached the order’s timestamp.',
+        'Each save waited 40 ms before “done”. By then, even B’s slow clock had reached the order’s timestamp.',
         waits,
         not(isClockWorse),
       ),
       keyMoment: hasCaughtUp,
     },
     say(
+      'By luck, A’s update told B the timestamp to beat. Each save waited 40 ms, too little for so slow a clock.',
+      waits,
+      isHybrid,
+      isUpdateFirst,
+    ),
+    say(
       'By luck, A’s update told B the order’s timestamp {gap} before “cancelled” arrived.',
+      isHybrid,
+      isUpdateFirst,
+      isQuick,
+    ),
+    say(
+      'By luck, A’s update told B the order’s timestamp in time. But your fault made a save slow.',
       isHybrid,
       isUpdateFirst,
     ),
     {
-      ...say('By luck, Billing’s write came so late that B’s slow clock had reached the order’s timestamp.'),
+      ...say('By luck, a save was held up until B’s slow clock had reached the order’s timestamp.'),
       keyMoment: hasCaughtUp,
-    },
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'With both fixes on, get the pizza baked with a bad clock and one lost message.',
-      when: [
-        ...isBaked,
-        waits,
-        isHybrid,
-        run.has({ type: 'dropped' }, 1),
-        run.has({ type: 'dropped', kind: 'gossip', from: 'A', message: 1 }),
-      ],
-      hint: 'Set B’s clock back, so that the wait is too short. Which message still protects the cancellation?',
-      solution: ['action', 'drop gossip 1 A>B'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'With both fixes off, make “cancelled” win.',
-      when: [...isCancelled, not(waits), not(isHybrid)],
-      hint: 'Let the network do the waiting. The two writes must reach their servers 40 ms apart, so delay two links.',
-      solution: ['off wait', 'off hybrid', 'delay shop A 20ms', 'delay bank B 20ms'],
     },
   ],
 });
