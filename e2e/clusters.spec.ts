@@ -77,9 +77,11 @@ test('crashes one Raft leader after another, and keeps what was written', async 
     await seekToEnd(lab);
     await expect.poll(() => listLeaders(lab)).toEqual([expect.not.stringMatching(leader)]);
   };
+  await seekToEnd(lab);
   await expect(resultLine(lab)).toContainText('“pizza” is committed');
   await replaceLeader();
   await button(lab, 'Write').click();
+  await seekToEnd(lab);
   await expect(resultLine(lab)).toHaveText('All 3 requests were answered.');
   await replaceLeader();
   await button(lab, 'Read').click();

@@ -55,6 +55,7 @@ test('the embed code reproduces the current run', async ({ page }) => {
   await expect.poll(readClipboard).toContain('<iframe');
   const url = /src="([^"]+)"/.exec(await readClipboard())?.[1] ?? '';
   const frame = await openInFrame(page, url);
+  await seekToEnd(labFrame(frame));
   await expect(resultLine(labFrame(frame))).toHaveText('Charged once, and the browser has the receipt.');
   const corruptLinkFrame = await openInFrame(page, `${url.slice(0, -6)}`);
   await expect(corruptLinkFrame.getByText('The run in this link cannot be shown')).toBeVisible();

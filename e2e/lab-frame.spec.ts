@@ -2,6 +2,7 @@ import {
   button,
   forEachTab,
   getByPart,
+  openEmbed,
   openLabScenario,
   openTab,
   playhead,
@@ -97,7 +98,7 @@ test('steps move the playhead, and Events and State follow it, but the verdict d
   const eventCount = await events.count();
   await playhead(lab).press('Home');
   await expect.poll(() => events.count()).toBeLessThan(eventCount);
-  await expect(getByPart(lab, 'headline')).toContainText(/^End/);
+  await expect(getByPart(lab, 'headline')).toHaveText('Not broken');
   await expect(resultLine(lab)).toHaveText(result);
 
   const step = async (name: string) => {
@@ -145,6 +146,21 @@ test('the Lab shows stage, settings and timeline together on a laptop', async ({
   await expect(getByPart(page, 'site-header')).toBeHidden();
   for (const part of ['stage', 'controls', 'timeline', 'toolbar'])
     await expect(lab.locator(`[data-part=${part}]`)).toBeInViewport({ ratio: 0.99 });
+});
+
+test('on a phone, the result moves no stage, and the description and all promises open', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const lab = await openEmbed(page, 'correct');
+  const readHeight = async () => (await getByPart(lab, 'head').boundingBox())?.height;
+  await expect(getByPart(lab, 'headline')).toHaveText('No result yet');
+  const height = await readHeight();
+  await seekToEnd(lab);
+  await expect(getByPart(lab, 'headline')).toHaveText('Broken');
+  expect(await readHeight()).toBe(height);
+  await button(lab, /^8 more/).click();
+  await expect(lab.getByRole('group', { name: 'more promises' }).getByRole('listitem')).toHaveCount(10);
+  await button(lab, 'About this system').click();
+  await expect(lab.getByRole('group', { name: 'About this system' })).toContainText('shop');
 });
 
 test('a setting is disabled until the switch that it needs is on', async ({ page }) => {

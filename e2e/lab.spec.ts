@@ -33,6 +33,7 @@ test('opens a system from the start page, resizes it and keeps its requests on B
   await expect(stageText(lab)).toContainText('wrote green');
   await form.getByLabel('Client').selectOption({ label: 'Alice' });
   await button(form, 'Read').click();
+  await seekToEnd(lab);
   await expect(resultLine(lab)).toHaveText(/^Alice read green\./);
   await axe('the request form', 'form');
 
@@ -40,6 +41,7 @@ test('opens a system from the start page, resizes it and keeps its requests on B
   await page.getByText(/^All scenarios/).click();
   await expect(page.getByRole('link', { name: 'Raft with 7 servers', exact: true })).toBeVisible();
   await page.goBack();
+  await seekToEnd(lab);
   await expect(resultLine(lab)).toHaveText(/^Alice read green\./);
 });
 
@@ -65,6 +67,7 @@ test('opens a run that an earlier version has saved', async ({ page }) => {
   const lab = await openLabScenario(page, 'neither');
   await page.getByRole('region', { name: 'Your saved runs' }).getByRole('button').click();
   await expect(faultBars(lab)).toHaveText(['Payment down']);
+  await seekToEnd(lab);
   await expect(resultLine(lab)).toContainText('Nothing was charged.');
   await expect(page.getByText('can’t be repeated exactly')).toHaveCount(0);
 });

@@ -1,7 +1,7 @@
 // The lessons' pictures: prerendered, readable at each position, and usable by keyboard and pointer.
 
 import type { Locator } from '@playwright/test';
-import { labFrame, resultLine, waitForPage } from './support/actions';
+import { labFrame, resultLine, seekToEnd, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { pictureSlugs } from './support/lesson-slugs';
 import { findLayoutProblems } from './support/picture-layout';
@@ -133,6 +133,7 @@ test('after client-side navigation, a crash can be dragged and its run opened in
   await picture.getByRole('link', { name: 'Open in the Lab' }).click();
   await expect(page).toHaveURL(/\/lab\/#s=/);
   await expect(picture).toHaveCount(0);
+  await seekToEnd(labFrame(page));
   await expect(resultLine(labFrame(page))).toContainText('2 orders saved, 2 parcels sent');
 });
 

@@ -5,6 +5,7 @@ import {
   getByPart,
   labFrame,
   resultLine,
+  seekToEnd,
   selectInMenu,
   waitForPage,
   watchClipboard,
@@ -107,9 +108,11 @@ test('opens the run on the stage in the Lab, also after a reload', async ({ page
   await expect(getByPart(panel, 'headline')).toContainText('$120');
   await selectInMenu(panel, 'Open in the Lab');
   await expect(page).toHaveURL(/lab\/#s=/);
+  await seekToEnd(labFrame(page));
   await expect(resultLine(labFrame(page))).toContainText('$120');
   await expect(page.locator('main')).not.toContainText(/as it is now|came out differently|cannot be shown/);
   await page.reload();
+  await seekToEnd(labFrame(page));
   await expect(resultLine(labFrame(page))).toContainText('$120');
 });
 

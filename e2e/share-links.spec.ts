@@ -17,14 +17,14 @@ import { solveFirstPuzzle } from './support/lesson-puzzles';
 
 interface FrameLog {
   /** The result text of each frame, without consecutive duplicates. */
-  readonly results: string[];
+  readonly descriptions: string[];
   /** The values of the visible controls in each frame. */
   readonly settings: string[];
 }
 
-/** Records the visible result and controls in each frame, once the styles have loaded. Runs in the page. */
+/** Records the visible description and controls in each frame, once the styles have loaded. Runs in the page. */
 function recordFrames(): void {
-  const frameLog = { results: [] as string[], settings: [] as string[] };
+  const frameLog = { descriptions: [] as string[], settings: [] as string[] };
   Object.assign(window, { frameLog });
   const isVisible = (element: Element) =>
     element.checkVisibility({ visibilityProperty: true, opacityProperty: true, contentVisibilityAuto: true });
@@ -36,10 +36,8 @@ function recordFrames(): void {
     if (!document.body || getComputedStyle(document.body).getPropertyValue('--paper') === '') return;
     const findVisible = (selector: string) =>
       [...document.querySelectorAll(`main :is(${selector})`)].filter(isVisible);
-    const results = findVisible('[data-part=headline] > strong:last-child').map(
-      ({ textContent }) => textContent,
-    );
-    record(frameLog.results, results.join(' | '));
+    const descriptions = findVisible('[data-part=rules]').map(({ textContent }) => textContent);
+    record(frameLog.descriptions, descriptions.join(' | '));
     const controls = findVisible('[data-part=controls] :is(input, select)').map(
       (element) => (element as HTMLInputElement).value,
     );
@@ -47,6 +45,8 @@ function recordFrames(): void {
   };
   requestAnimationFrame(onFrame);
 }
+
+const CHANGED = /^This run has changes/;
 
 interface CopiedRun {
   readonly text: string;
@@ -58,6 +58,7 @@ interface CopiedRun {
 async function copyRun(page: Page, slug: string, action: 'Share' | 'Copy embed code'): Promise<CopiedRun> {
   const readClipboard = await watchClipboard(page);
   const lab = await openLabScenario(page, slug);
+  await seekToEnd(lab);
   const initialResult = await resultLine(lab).innerText();
   await lab.getByRole('tabpanel').getByRole('slider').press('End');
   await seekToEnd(lab);
@@ -76,6 +77,7 @@ async function recordPageLoad(page: Page, url: string, resultText: string): Prom
   await newPage.addInitScript(recordFrames);
   await newPage.goto(url);
   await waitForPage(newPage);
+  await seekToEnd(labFrame(newPage));
   await expect(resultLine(labFrame(newPage))).toHaveText(resultText);
   const frameLog = await newPage.evaluate(() => (window as unknown as { frameLog: FrameLog }).frameLog);
   await newPage.close();
@@ -86,7 +88,7 @@ test('a shared run is the first run shown in the Lab', async ({ page }) => {
   for (const slug of ['network-is-reliable', 'clocks']) {
     const { text, resultText } = await copyRun(page, slug, 'Share');
     const frameLog = await recordPageLoad(page, text, resultText);
-    expect(frameLog.results).toEqual([resultText]);
+    expect(frameLog.descriptions).toEqual([expect.stringMatching(CHANGED)]);
     expect(frameLog.settings).toHaveLength(1);
   }
 });
@@ -94,7 +96,7 @@ test('a shared run is the first run shown in the Lab', async ({ page }) => {
 test('an embedded run is the first run shown', async ({ page }) => {
   const { text, resultText } = await copyRun(page, 'network-is-reliable', 'Copy embed code');
   const frameLog = await recordPageLoad(page, /src="([^"]+)"/.exec(text)?.[1] ?? '', resultText);
-  expect(frameLog.results).toEqual([resultText]);
+  expect(frameLog.descriptions).toEqual([expect.stringMatching(CHANGED)]);
   expect(frameLog.settings).toHaveLength(1);
 });
 
@@ -109,8 +111,8 @@ test('the frame recorder detects a prerendered run that is shown first', async (
     });
   });
   const frameLog = await recordPageLoad(page, /src="([^"]+)"/.exec(text)?.[1] ?? '', resultText);
-  expect(frameLog.results.length).toBeGreaterThan(1);
-  expect(frameLog.results.at(-1)).toBe(resultText);
+  expect(frameLog.descriptions.length).toBeGreaterThan(1);
+  expect(frameLog.descriptions.at(-1)).toMatch(CHANGED);
 });
 
 test('a link opens a long run where it was paused', async ({ page }) => {

@@ -59,9 +59,9 @@ async function openHealthyTry(page: Page): Promise<Locator> {
 
 async function undoFault(lab: Locator): Promise<void> {
   await button(lab, 'Undo').click();
+  await seekToEnd(lab);
   await expect(resultLine(lab)).toHaveText(RECEIPT);
   await expect(faultBars(lab)).toHaveCount(0);
-  await seekToEnd(lab);
 }
 
 test('a mouse crashes, partitions, delays and drops', { tag: ['@slow', '@firefox'] }, async ({ page }) => {
@@ -256,8 +256,8 @@ test('a fault moves by mouse and keys, and is removed', { tag: '@firefox' }, asy
 
   await button(lab, 'Remove: Payment down').press('Enter');
   await expect(faultBars(lab)).toHaveCount(0);
-  await expect(resultLine(lab)).toHaveText(RECEIPT);
   await expect(lab.locator(':focus')).toHaveCount(1);
+  await expectOutcome(lab, RECEIPT);
 });
 
 test('the playhead’s keys move from where it is while the run plays', async ({ page }) => {

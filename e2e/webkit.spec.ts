@@ -15,10 +15,11 @@ test.describe('WebKit', { tag: '@webkit' }, () => {
   test('a slider changes an embed’s result', ({ baseURL }) =>
     withWebKitPage(async (page) => {
       await page.goto(`${baseURL}embed/network-is-reliable/`);
-      await expectText(page, `${LAB} [data-part=headline]`, '8 pizzas');
+      await click(page, `${LAB} [aria-label="Skip to the result"]`);
+      await expectText(page, `${LAB} [data-part=head]`, '8 pizzas');
       await click(page, `${LAB} [data-part=controls] input[type=range]`);
       await page.keyboard.press('Home');
-      await expectText(page, `${LAB} [data-part=headline]`, '6 pizzas');
+      await expectText(page, `${LAB} [data-part=ending]`, '6 pizzas');
     }));
 
   test('computes the same digests as Node', () =>

@@ -39,8 +39,9 @@ export const button = (scope: Locator | Page, name: string | RegExp): Locator =>
   scope.getByRole('button', { name, exact: true });
 export const playhead = (frame: Locator): Locator =>
   frame.getByRole('slider', { name: 'Playhead', exact: true });
-/** Finds the sentence that summarizes how the run ends. */
-export const resultLine = (frame: Locator): Locator => getByPart(frame, 'headline').locator('strong').last();
+/** Finds the sentence that says how a Lab's run has ended: its first failure, or else the one below the band. */
+export const resultLine = (lab: Locator): Locator =>
+  lab.locator('[data-state=broken], [data-state="given up"], [data-part=ending]').first();
 export const faultBars = (frame: Locator): Locator => getByPart(frame, 'fault-bar');
 
 /** Selects an item of a frame's menu. */
@@ -70,11 +71,11 @@ export async function readTimeMs(frame: Locator): Promise<number> {
   return Number(text.replace(/[^\d.]/g, '')) * (text.endsWith('ms') ? 1 : 1000);
 }
 
-/** Reads the time, result, faults and the stage's text, for comparing two displays of a run. */
+/** Reads the time, faults, the stage's text and, at the end, the result, for comparing two displays of a run. */
 export async function readLabState(lab: Locator) {
   return {
     timeMs: await readTimeMs(lab),
-    result: await resultLine(lab).textContent(),
+    result: (await button(lab, 'Play again').isVisible()) ? await resultLine(lab).textContent() : null,
     faults: await faultBars(lab).allTextContents(),
     faultTimes: await faultBars(lab)
       .locator('input')

@@ -94,6 +94,8 @@ export interface Violation {
 export type Harm = 'wrong' | 'lost' | 'stuck';
 
 export interface SpecProperty<Facts = unknown> {
+  /** The promise as a clause for learners, if its name isn't one: "each term has at most one leader". */
+  readonly label?: string;
   /**
    * Says how the run breaks the property, or returns null if it doesn't.
    * @param isPermanent True if the facts are those after a repair. Say "will never ship" then, and "waits" before.

@@ -4,7 +4,7 @@ import type { Harm, ProtocolModule, RequestCounts, SpecProperty, Subject } from 
 import { findPendingWork } from '#/engine/runs/run-end';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { NodeId } from '#/engine/sim';
-import { findSafetyViolations, findViolations } from './findings';
+import { createSubjectMatcher, findSafetyViolations, findViolations } from './findings';
 import { formatInFlight, formatProgress, formatShortfall, formatSuccess } from './format-result';
 import { findLastingHarm } from './lasting-harm';
 import { createSnapshot, getSpec, type RunState } from './snapshot';
@@ -50,6 +50,8 @@ export interface Result {
   readonly isNeutral: boolean;
   readonly properties: readonly PropertyVerdict[];
   readonly requests: RequestCounts;
+  /** Says how many requests failed or got no answer. Null if none did, or a violated property names them all. */
+  readonly uncoveredShortfall: string | null;
   /** See `RunSnapshot.unstarted`. */
   readonly unstarted: number;
   /** How often the spec's `effect` happened, or null if it names none. */
@@ -126,6 +128,8 @@ export function getResult(
     }),
   );
   const shortfall = formatShortfall(snapshot, noun, spec.requests.describe);
+  const isCovered = createSubjectMatcher([...unsafe, ...unmet].flatMap(({ involved }) => involved));
+  const isShortfallCovered = snapshot.shortfall.length > 0 && snapshot.shortfall.every(isCovered);
 
   const [status, text] = ((): readonly [Status, string] => {
     if (finding) return [harm ? 'violated' : 'degraded', finding.text];
@@ -162,6 +166,7 @@ export function getResult(
     isNeutral: status === 'ok' && (allowed.length > 0 || counts.abandoned > 0 || caveat !== null),
     properties,
     requests: counts,
+    uncoveredShortfall: isShortfallCovered ? null : shortfall,
     unstarted: snapshot.unstarted,
     effects: spec.effect ? snapshot.effects.filter(({ name }) => name === spec.effect).length : null,
     nodesDown: view.nodes.filter((node) => node.status === 'crashed').map(({ id }) => id),

@@ -249,6 +249,7 @@ const keepsRecords: Property = {
 };
 
 const oneParcel: LivenessProperty<Report> = {
+  label: 'each payment gets one parcel',
   harm: 'lost',
   findViolation(report, isPermanent) {
     const { missing, paidWithError, isInOutbox, involved } = report;
@@ -268,6 +269,7 @@ const oneParcel: LivenessProperty<Report> = {
 };
 
 const isNotStuck: LivenessProperty<Report> = {
+  label: 'every worker’s wait ends',
   harm: 'stuck',
   findViolation({ isShopStuck, unanswered, involved }, isPermanent) {
     if (!isShopStuck || unanswered === 0) return null;
@@ -308,6 +310,7 @@ const isOpen: Property = {
 };
 
 const noNeedlessCalls: Property = {
+  label: 'few payment calls are repeated',
   findViolation(report) {
     const { calls, customers } = report;
     const text = `Payments bills ${calls} calls for ${formatCount(customers, 'order')}.`;
@@ -495,6 +498,7 @@ export const dashboardSpec = defineSpec<Report>({
   liveness: {
     ...incidentRules.liveness,
     'nobody sees an error': {
+      label: 'every order succeeds without an error',
       findViolation: (report) =>
         report.errors > 0
           ? { text: `${formatCustomers(report.errors)} saw an error.`, involved: report.involved.failed }

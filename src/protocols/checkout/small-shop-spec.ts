@@ -151,6 +151,7 @@ export const parcelsSpec = defineSpec({
       isExercised: ({ parcels }) => parcels > 0,
     },
     'thanks mean an order': {
+      label: 'every confirmed order is saved',
       findViolation: ({ lostOrders, involved }) =>
         lostOrders > 0
           ? {

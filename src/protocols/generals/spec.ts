@@ -151,7 +151,11 @@ export const paymentSpec = defineSpec({
           ? { text: `A never gave an order${group ? `, so ${group}` : ''}.`, involved: requests }
           : null,
     },
-    'a late order is followed': { findViolation: findDeviation },
+    'a late order is followed': {
+      findViolation: findDeviation,
+      isExercised: ({ decided, isCommanderHonest, isOrderDisrupted }) =>
+        isCommanderHonest && isOrderDisrupted && decided.length > 0,
+    },
     'honest servers decide': {
       findViolation: ({ undecided, isUndecidedTolerated, requests, groups: [group] }) =>
         isUndecidedTolerated

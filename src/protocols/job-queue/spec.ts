@@ -153,6 +153,7 @@ export const bookSpec = defineSpec({
       mayRecover: ({ isEndless }) => !isEndless,
     },
     'the job is no dead letter': {
+      label: 'the job stays out of the dead-letter queue',
       findViolation: ({ isDeadLetter, involved }) =>
         isDeadLetter ? { text: 'The job is in the dead-letter queue.', involved: involved.job } : null,
     },

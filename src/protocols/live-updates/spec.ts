@@ -336,6 +336,7 @@ export const billSpec = defineSpec({
       mayRecover: (facts) => getUnseenReports(facts).every(({ mayArrive }) => mayArrive),
     },
     'news is shown within 5 s': {
+      label: 'an update is shown within 5 s',
       isExercised: ({ news }) => news > 0,
       findViolation(facts) {
         const overdue = facts.reports.filter(

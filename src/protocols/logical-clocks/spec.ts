@@ -80,6 +80,7 @@ function measureLogs(run: RunSnapshot) {
     ),
     erased: getErasedWrites(run).length,
     missingLines: findMissingLines(run),
+    hasNotifications: notifications.length > 0,
     lostNotification: lostNotification && {
       request: lostNotification,
       from: run.getName(lostNotification.node),
@@ -134,6 +135,7 @@ const liveness: Readonly<Record<string, LivenessProperty<LogFacts>>> = {
       lost
         ? { text: `A message from ${lost.from} didn’t reach ${lost.to}.`, involved: [lost.request] }
         : null,
+    isExercised: ({ hasNotifications }) => hasNotifications,
   },
 };
 
@@ -258,6 +260,7 @@ export const mergedLogSpec = defineSpec<MergedLogFacts>({
   safety: {
     'no line is lost': noLineErased,
     'every line stands below its cause': {
+      label: 'every line comes after its cause',
       findViolation: ({ run, firstMisplaced: first, misplacedLines }) =>
         first
           ? reportLines(

@@ -346,6 +346,7 @@ export const conversationSpec = defineSpec({
       },
     },
     'no reply comes first': {
+      label: 'a reply appears only after its question',
       findViolation({ misordered, misorderedStates: involved }) {
         if (!misordered) return null;
         const { reader, post, cause, isLate, isWarning } = misordered;
@@ -466,6 +467,7 @@ export const chatSpec = defineSpec({
   },
   safety: {
     causal: {
+      label: 'the chat is causally consistent',
       findViolation({ run, missingCause, getName }) {
         if (!missingCause) return null;
         const { reader, answer, missing, isLate } = missingCause;
@@ -475,6 +477,7 @@ export const chatSpec = defineSpec({
       isExercised: ({ slowestRead }) => slowestRead !== undefined,
     },
     sequential: {
+      label: 'the chat is sequentially consistent',
       findViolation({ run, orderConflict, notSequential, staleReadText, getName }) {
         if (!notSequential) return null;
         const report = (text: string) =>
@@ -497,6 +500,7 @@ export const chatSpec = defineSpec({
       isExercised: ({ slowestRead }) => slowestRead !== undefined,
     },
     linearizable: {
+      label: 'the replicas act like a single copy',
       findViolation: ({ run, staleReadText, notLinearizable }) =>
         notLinearizable &&
         reportAnomaly(

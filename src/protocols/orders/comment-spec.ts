@@ -137,6 +137,7 @@ export const commentSpec = defineSpec({
   findCaveat: ({ refused }) => (refused > 0 ? 'The server accepts no new comments, and has said so.' : null),
   safety: {
     'shown at most once': {
+      label: 'a comment is shown at most once',
       findViolation({ all, only, twice, comments }) {
         if (twice === 0) return null;
         const text =
@@ -151,6 +152,7 @@ export const commentSpec = defineSpec({
       isExercised: ({ all }) => all.some(({ entries }) => entries.length > 0),
     },
     'sent means shown': {
+      label: 'a comment marked “sent” is shown',
       findViolation({ all, only }) {
         const lost = all.filter(({ wasLost }) => wasLost);
         if (lost.length === 0) return null;
@@ -161,6 +163,7 @@ export const commentSpec = defineSpec({
       },
     },
     'not sent means not shown': {
+      label: 'a comment marked “not sent” stays hidden',
       findViolation({ all, only, unsent, mislabelled }) {
         const comments = all.filter(({ falseStatus }) => falseStatus);
         const falseStatus = comments[0]?.falseStatus;

@@ -105,6 +105,7 @@ export const paymentSpec = defineSpec({
   explain: ({ cause, isPhoneDown }) => (isPhoneDown ? 'Nora’s phone crashed before she could pay.' : cause),
   safety: {
     'charged at most once': {
+      label: 'the card is charged at most once',
       // A receipt that comes after the timeout would otherwise be reported as no answer.
       findViolation(facts) {
         if (!facts.isOvercharged) return null;

@@ -432,6 +432,7 @@ export const alarmsSpec = defineSpec<ReturnType<typeof measureAlarms>>({
   liveness: {
     ...obligations,
     'no false alarm': {
+      label: 'every alarm is a real crash',
       findViolation: (facts) =>
         facts.alarms > 0 ? { text: describeAlarms(facts), involved: getRequests(facts.falseAlarms) } : null,
       isExercised: ({ pizzas }) => pizzas > 0,

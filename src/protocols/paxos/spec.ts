@@ -162,6 +162,7 @@ export const createConsensusProperties = (
 ): Pick<Spec<ConsensusFacts>, 'safety' | 'liveness'> => ({
   safety: {
     'one value is chosen': {
+      label: 'at most one value is chosen',
       findViolation: (facts) =>
         facts.owner === undefined || facts.secondOwner === undefined
           ? null

@@ -201,6 +201,7 @@ export const electionSpec = defineSpec<Facts>({
       isExercised: ({ leaders }) => leaders.length > 0,
     },
     'a working leader stays': {
+      label: 'no failed election deposes a leader',
       findViolation: ({ interruptingWrites: involved }) =>
         involved.length > 0
           ? { text: `${formatCount(involved.length, 'failed election')} deposed a running leader.`, involved }

@@ -107,6 +107,7 @@ export const figure3Safety: Readonly<
   Record<string, SpecProperty<{ run: RunSnapshot; leaders: readonly Leader[]; commits: readonly Commit[] }>>
 > = {
   'election safety': {
+    label: 'each term has at most one leader',
     findViolation({ run: { getName }, leaders }) {
       const [first, second] = findTwoLeaders(leaders) ?? [];
       if (!first || !second) return null;
@@ -119,6 +120,7 @@ export const figure3Safety: Readonly<
     isExercised: ({ leaders }) => leaders.length > 0,
   },
   'leader completeness': {
+    label: 'a new leader has every committed entry',
     findViolation({ run, leaders, commits }) {
       const violation = findIncompleteLeader(leaders, commits);
       if (!violation) return null;
@@ -134,6 +136,7 @@ export const figure3Safety: Readonly<
     isExercised: ({ commits }) => commits.length > 0,
   },
   'state-machine safety': {
+    label: 'servers apply the same entry at each index',
     findViolation({ commits }) {
       const involved = findConflictingCommits(commits);
       const entry = involved[0]?.value.entry;
@@ -142,6 +145,7 @@ export const figure3Safety: Readonly<
     isExercised: ({ commits }) => commits.length > 0,
   },
   'log matching': {
+    label: 'logs that share an entry agree up to it',
     findViolation({ run }) {
       const conflict = findConflictingLogs(run);
       if (!conflict) return null;
@@ -192,6 +196,7 @@ export const clusterSpec = defineSpec({
     },
     ...figure3Safety,
     linearizable: {
+      label: 'the replicas act like a single copy',
       findViolation({ run }) {
         const operations = run.findInconsistency('linearizable');
         if (!operations) return null;
@@ -219,6 +224,7 @@ export const clusterSpec = defineSpec({
           : null,
     },
     'a leader serves': {
+      label: 'elections don’t keep failing',
       harm: 'stuck',
       findViolation({ run, leaders }, isPermanent) {
         const text = describeFailedElections(run, leaders);

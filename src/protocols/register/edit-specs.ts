@@ -212,6 +212,7 @@ export function createPlanSpec(initial: string) {
     measure,
     safety: {
       'a plan is only replaced knowingly': {
+        label: 'a plan is seen before it is replaced',
         findViolation: (facts) =>
           toViolation(
             facts.run.hasEnded && describeLoss(facts),

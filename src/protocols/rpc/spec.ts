@@ -41,6 +41,7 @@ export const chargeSpec = defineSpec({
   },
   safety: {
     'charged at most once': {
+      label: 'the card is charged at most once',
       findViolation({ calls }) {
         const repeated = calls.filter(({ charges }) => charges > 1);
         if (!repeated[0]) return null;
@@ -62,6 +63,7 @@ export const chargeSpec = defineSpec({
       isExercised: ({ calls }) => calls.some(({ outcome }) => outcome === 'ok'),
     },
     'declined means not charged': {
+      label: 'a declined card isn’t charged',
       findViolation({ calls }) {
         const involved = calls
           .filter(({ outcome, charges }) => outcome === 'failed' && charges > 0)

@@ -172,6 +172,7 @@ export const tripSpec = defineSpec({
     },
     // A site that is down or still retrying may yet cancel the rest.
     'all or nothing': {
+      label: 'the trip is booked in full or not at all',
       findViolation(trip) {
         if (!trip.isSiteIdle || !isHalfBooked(trip)) return null;
         const text = trip.isForgotten ? describeOutcome(trip) : describeHalfTrip(trip);

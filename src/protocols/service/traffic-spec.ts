@@ -139,6 +139,8 @@ interface CallFacts {
 interface TrafficSpec<Facts> extends Pick<Spec<Facts>, 'requests' | 'measure' | 'explainsProgress'> {
   /** Set if `text` counts the failures of the whole run. */
   readonly coversRequests?: boolean;
+  /** What is true of a run without a `serviceFailure`. */
+  readonly serviceLabel?: string;
 }
 
 /** Defines a spec in which every call should be answered, and service must resume after a failure. */
@@ -147,6 +149,7 @@ export const defineTrafficSpec = <Facts extends TrafficFacts>({
   measure,
   explainsProgress = false,
   coversRequests = false,
+  serviceLabel = 'some calls still succeed at the end',
 }: TrafficSpec<Facts>): Spec =>
   defineSpec<Facts & CallFacts>({
     requests,
@@ -158,6 +161,7 @@ export const defineTrafficSpec = <Facts extends TrafficFacts>({
     safety: {},
     liveness: {
       'service resumes': {
+        label: serviceLabel,
         harm: 'stuck',
         findViolation: ({ serviceFailure, text, calls }, isPermanent) =>
           serviceFailure && {

@@ -260,6 +260,7 @@ export const commentsSpec = defineSpec({
   },
   liveness: {
     'a move ends': {
+      label: 'every move to another shard finishes',
       harm: 'stuck',
       findViolation({ openFences, unmoved, resizes, rejected, unanswered }, isPermanent) {
         if (openFences.length + unmoved === 0) return null;

@@ -294,6 +294,7 @@ export const syncSpec = defineSpec({
   },
   safety: {
     'no negative duration': {
+      label: 'wall-clock durations are never negative',
       findViolation({ measurements }) {
         const negative = measurements.filter(({ wallUs }) => wallUs < 0);
         if (!negative[0]) return null;
@@ -306,6 +307,7 @@ export const syncSpec = defineSpec({
       isExercised: ({ measurements }) => measurements.length > 0,
     },
     'no negative monotonic duration': {
+      label: 'monotonic durations are never negative',
       findViolation({ measurements }) {
         const negative = measurements.filter(({ monotonicUs }) => monotonicUs < 0);
         return negative[0]
@@ -320,6 +322,7 @@ export const syncSpec = defineSpec({
   },
   liveness: {
     'every clock is accurate': {
+      label: 'every running clock is accurate',
       findViolation: ({ clockError }) => (clockError ? { text: clockError, involved: [] } : null),
     },
   },

@@ -156,6 +156,7 @@ export const bookingSpec = defineSpec({
   measure: measureBooking,
   safety: {
     atomic: {
+      label: 'the trip is booked in full or not at all',
       findViolation({ participants, isCommitLogged, commitRecords, trip, isAbortLogged }) {
         const guessers = participants.filter(({ hasCommittedAlone }) => hasCommittedAlone);
         if (guessers.length > 0 && (isAbortLogged || participants.some(({ hasAborted }) => hasAborted)))
@@ -191,6 +192,7 @@ export const bookingSpec = defineSpec({
   },
   liveness: {
     'every participant learns the decision': {
+      label: 'every yes voter learns the decision',
       harm: 'stuck',
       findViolation(booking, isPermanent) {
         const { inDoubt } = booking;

@@ -49,11 +49,19 @@ test.each([
   expect(followed.player.now()).toBe(atUs);
 });
 
-test('forecasts the verdict until the end', () => {
+test('tells the ending once the run has been there, and until it is changed', () => {
+  const readBand = () => readParts('goal').join();
   open(PAUSED);
-  expect(readParts('headline').join()).toMatch(/^Ends OK/);
-  clickButtons('Skip');
-  expect(readParts('headline').join()).toMatch(/^OK/);
+  const openBand = readBand();
+  expect(openBand).toMatch(/^No result yet/);
+  expect(openBand).not.toContain('Kept:');
+  clickButtons('Skip', 'Step back');
+  expect(readBand()).toMatch(/^Not broken.*Kept:/);
+  clickButtons('Charge 10 again');
+  expect(readBand()).toMatch(/^No result yet/);
+  clickButtons('Play');
+  playFor(30_000);
+  expect(readBand()).toMatch(/^(Not broken|Broken)/);
 });
 
 test('sends a request at the playhead, stays paused, and says that the summary no longer holds', () => {

@@ -1,12 +1,13 @@
 /** Any system in the puzzles' frame, with every fault and setting. It stores nothing: the page passes the moves in. */
 
-import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { listLabBars } from '#/course/lab/lab-bars';
 import type { LabSystem } from '#/course/lab/lab-system';
 import { readDefaultDiagram } from '#/course/puzzles/default-diagram';
 import type { ProtocolModule } from '#/engine/contracts';
-import { type DisplayStatus, formatReason, getDisplayStatus } from '#/engine/results/result';
+import { formatReason, type Result } from '#/engine/results/result';
+import { getSpec } from '#/engine/results/snapshot';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { PuzzleFrame, type ResultLine, StageBox } from '#/web/puzzle/frame/PuzzleFrame';
 import { LiveTimeline } from '#/web/puzzle/live/LiveTimeline';
@@ -22,27 +23,18 @@ import { type LiveRun, useLiveRun } from '#/web/puzzle/live/use-live-run';
 import { PlayButton, SkipButton, StepButton } from '#/web/puzzle/playback/playback';
 import { PlayerProvider } from '#/web/stage/player-context';
 import { Stage } from '#/web/stage/Stage';
-import { BackIcon, cx, getPanelProps, IconButton, Tabs } from '#/web/ui';
+import { attachUnits, BackIcon, cx, getPanelProps, IconButton, Tabs } from '#/web/ui';
+import { InlineCode } from '#/web/ui/InlineCode';
 import { createLabEditor } from './create-lab-editor';
 import { EventList } from './EventList';
+import { LabBand } from './LabBand';
 import { LabMenu } from './LabMenu';
 import styles from './LabPanel.module.css';
 import type { LabPart } from './lab-parts';
+import { listLabPromises } from './list-lab-promises';
 import { NodeState } from './NodeState';
 import { Requests } from './Requests';
 import { FailureSlider, Settings } from './Settings';
-
-const NO_VERDICT = { verdict: '', forecast: 'Ending:' };
-/** The `forecast` stands above an earlier moment, of which the headline isn't true yet. */
-const VERDICTS: Readonly<Record<DisplayStatus, Pick<ResultLine, 'verdict' | 'tone'> & { forecast: string }>> =
-  {
-    ok: { verdict: 'OK', forecast: 'Ends OK', tone: 'success' },
-    degraded: { verdict: 'Degraded', forecast: 'Ends degraded', tone: 'failure' },
-    violated: { verdict: 'Broken', forecast: 'Ends broken', tone: 'broken' },
-    neutral: NO_VERDICT,
-    untested: NO_VERDICT,
-    running: NO_VERDICT,
-  };
 
 const INVITATION = 'Pick a node to crash it, or use a tool. The fault begins at the playhead.';
 
@@ -68,32 +60,42 @@ function describeScenario({ summary }: Scenario, { variant = {} }: LabSystem, ha
   return hasMoves || hasSettings ? `This run has changes. Without them: ${summary}` : summary;
 }
 
+/** The band says what has failed. Any other result is told here, before its reason. */
+function describeEnding(result: Result): ReactNode {
+  if (result.status === 'violated' || result.status === 'degraded') return formatReason(result);
+  return (
+    <>
+      <strong data-part="ending">
+        <InlineCode text={result.text} />
+      </strong>{' '}
+      {attachUnits(formatReason(result))}
+    </>
+  );
+}
+
 /** A suggested repair is for the end of the run. At the start of its fault, it would only remove that. */
-function describeMoment(run: LiveRun, canBreak: boolean): string {
+function describeMoment(run: LiveRun, canBreak: boolean): ReactNode {
   const { player } = run.prepared;
   const { moves, tool } = run.edits;
   const { hasEnded, pausedUs } = run.playback;
-  if (hasEnded) return formatReason(player.finalResult());
+  if (hasEnded) return describeEnding(player.finalResult());
   if (canBreak && moves.length === 0 && tool === null) return INVITATION;
   return pausedUs === null ? '' : 'Paused. Press Play to see what happens next.';
 }
 
-function describeResult(run: LiveRun, canBreak: boolean): ResultLine {
+/** The band shows the verdict. The headline is only announced, in place of the list. */
+function getVerdict({ status, text }: Result): ResultLine {
+  if (status === 'violated') return { verdict: 'Broken', tone: 'broken', headline: text };
+  if (status === 'degraded') return { verdict: 'Not broken', headline: `Failed: ${text}` };
+  return { verdict: status === 'untested' ? 'Not checked' : 'Not broken', headline: '' };
+}
+
+function describeResult(run: LiveRun, ending: Result | null, canBreak: boolean): ResultLine {
   const { error } = run.prepared.player;
   if (error !== null)
-    return {
-      verdict: '',
-      headline: 'This run stops early',
-      text: `${error} Undo your last change, or press Reset.`,
-    };
-  const result = run.prepared.player.finalResult();
-  const { verdict, forecast, tone } = VERDICTS[getDisplayStatus(result)];
-  return {
-    verdict: run.playback.hasEnded ? verdict : forecast,
-    tone,
-    headline: result.text,
-    text: describeActivity(run)?.text ?? describeMoment(run, canBreak),
-  };
+    return { headline: 'This run stops early', text: `${error} Undo your last change, or press Reset.` };
+  const text = describeActivity(run)?.text ?? describeMoment(run, canBreak);
+  return ending ? { ...getVerdict(ending), text } : { text };
 }
 
 interface PartProps {
@@ -184,7 +186,7 @@ function LabTabs({ run, system, shows }: PartProps) {
 
 export function LabPanel(props: LabPanelProps) {
   const { scenario, module, system, moveIds, onChange, cue, getUrl, hidden = [] } = props;
-  const run = useLiveRun({ system, module, moveIds, onChange, initialCue: { ...cue, showsResult: true } });
+  const run = useLiveRun({ system, module, moveIds, onChange, initialCue: cue });
   const { playback } = run;
   const { player } = run.prepared;
   const [speed, setSpeed] = useState(1);
@@ -193,6 +195,10 @@ export function LabPanel(props: LabPanelProps) {
   const canEdit = shows('faults') || shows('controls') || shows('knobs');
   const rules = describeScenario(scenario, system, run.edits.moves.length > 0);
   const puzzle = { kind: 'lab', title: scenario.title, rules, concept: '' } as const;
+  // An embed without playback has no way to reach the end.
+  const showsEnding = playback.isEndKnown || !shows('playback');
+  const ending = showsEnding && player.error === null ? player.finalResult() : null;
+  const result = describeResult(run, ending, shows('faults'));
   const stage = shows('faults') ? (
     <LiveStage run={run} createEditor={createLabEditor} />
   ) : (
@@ -210,10 +216,17 @@ export function LabPanel(props: LabPanelProps) {
             renderTitle: () => null,
             getShareUrl: () => getUrl('/lab/'),
           }}
-          hasStarted
+          band={
+            <LabBand
+              badge={result.verdict ?? 'No result yet'}
+              tone={result.tone}
+              description={rules}
+              promises={listLabPromises(getSpec(player.scenario, module), ending)}
+            />
+          }
           stage={stage}
           timeline={shows('playback') && <LabTimeline run={run} system={system} shows={shows} />}
-          result={describeResult(run, shows('faults'))}
+          result={result}
           controls={<LabTabs run={run} system={system} shows={shows} />}
           tools={
             <>

@@ -37,7 +37,8 @@ const count = (selector: string) => page.container.querySelectorAll(selector).le
 test.each(systems)('opens $scenario with a result, a timeline and every tab', async ({ scenario }) => {
   const { chart } = await open(scenario);
   clickButtons('Skip');
-  expect(page.get('[data-part=headline]').textContent).toMatch(/\w.*[.”]$/);
+  expect(page.get('[data-part=headline]').textContent).toMatch(/^(Broken|Not broken)$/);
+  expect(count('[data-part=promises] > :not([data-state=open])')).toBeGreaterThan(0);
   if (chart)
     expect(page.get('[data-part=run-chart] svg').getAttribute('aria-label')).toMatch(
       /[1-9][\d,]* served|served:? [1-9]/,

@@ -6,12 +6,13 @@ import styles from './PromiseList.module.css';
 export interface PromiseItem {
   /** The promise, or what happened instead if it has failed. */
   readonly text: string;
-  /** `open` has no verdict. Of the two that have failed, only `broken` breaks the system. */
-  readonly state: 'open' | 'kept' | 'given up' | 'broken';
+  /** `open` has no verdict yet, and `skipped` gets none. Of the two that have failed, only `broken` breaks the system. */
+  readonly state: 'open' | 'skipped' | 'kept' | 'given up' | 'broken';
 }
 
 const MARKS = {
   open: { icon: null, label: '' },
+  skipped: { icon: null, label: '' },
   kept: { icon: <CheckIcon />, label: 'Kept: ' },
   'given up': { icon: <CloseIcon />, label: 'Failed: ' },
   broken: { icon: <CloseIcon />, label: 'Failed: ' },

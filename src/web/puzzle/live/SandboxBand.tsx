@@ -4,8 +4,8 @@ import { listPromises, type SandboxResult } from '#/course/puzzles/sandbox';
 import type { Sandbox } from '#/course/schema/sandbox';
 import { attachUnits } from '#/web/ui';
 import type { VerdictTone } from '../frame/Headline';
+import { PromiseBand } from '../frame/PromiseBand';
 import { type PromiseItem, PromiseList } from '../frame/PromiseList';
-import styles from './SandboxBand.module.css';
 
 interface SandboxBandProps {
   sandbox: Sandbox;
@@ -28,15 +28,7 @@ function Promises({ sandbox, result }: Pick<SandboxBandProps, 'sandbox' | 'resul
 }
 
 export const SandboxBand = ({ sandbox, badge, tone, dare, result }: SandboxBandProps) => (
-  <div className={styles.band} data-part="goal" data-tone={tone} tabIndex={-1}>
-    <strong className={styles.badge} data-part="headline">
-      {badge}
-    </strong>{' '}
-    <strong className={styles.dare} data-part="rules">
-      {attachUnits(dare)}
-    </strong>
-    <div className={styles.promises}>
-      <Promises sandbox={sandbox} result={result} />
-    </div>
-  </div>
+  <PromiseBand badge={badge} tone={tone} caption={<strong data-part="rules">{attachUnits(dare)}</strong>}>
+    <Promises sandbox={sandbox} result={result} />
+  </PromiseBand>
 );

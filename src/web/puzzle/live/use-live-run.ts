@@ -31,7 +31,7 @@ export function useLiveRun(options: LiveRunOptions) {
   function getCue(ids: MoveIds, atUs: Micros | undefined): Cue {
     if (system.editsAtPlayhead) {
       const isPaused = atUs !== undefined && playback.pausedUs !== null && !playback.hasEnded;
-      return { atUs, isPaused, showsResult: true };
+      return { atUs, isPaused };
     }
     if (ids.join() === startIds.join()) return ids.length > 0 ? LAST_FRAME : {};
     return delaysVerdict ? { atUs } : { atUs: atUs ?? Infinity, showsResult: true };
