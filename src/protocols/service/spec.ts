@@ -441,7 +441,7 @@ function explainBulkhead(
 
 /** Reports failures separately for orders, which are quick, and for reviews, which need the slow dependency. */
 export const bulkheadSpec = defineTrafficSpec({
-  serviceLabel: 'no worker is stuck forever',
+  serviceLabel: 'lost lookups don’t use up the workers',
   requests: defineRequests(['request', 'requests']),
   coversRequests: true,
   measure(run) {
