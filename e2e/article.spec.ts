@@ -195,8 +195,9 @@ test('the recap leads to what is left, Show me counts, and a restart reopens the
   for (const option of ['one', 'unknown', 'no', 'yes', 'no']) {
     await expect(recap).not.toContainText('You have finished');
     await quizPanel(page).locator(`[data-option=${option}]`).press('Enter');
-    await button(quizPanel(page), /^(Next|See the recap)/).press('Enter');
+    await button(quizPanel(page), /^(Next|See your result)/).press('Enter');
   }
+  await button(quizPanel(page), 'See the recap').press('Enter');
   await expect(recap).toContainText('You have finished this lesson.');
   await button(recap, /to revisit another day$/).press('Enter');
   await expect(box(page)).toBeFocused();

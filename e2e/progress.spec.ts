@@ -62,11 +62,11 @@ test('starts a quiz and then its lesson again, and keeps the first answer', asyn
   await page.goto('learn/neither/');
   await waitForPage(page);
   const steps = page.getByRole('navigation', { name: 'Quiz steps' });
-  await expect(button(steps, /to revisit$/)).toHaveCount(1);
-  await button(steps, 'Recap').click();
+  await button(steps, 'Result').click();
+  await button(page, 'See the recap').click();
   await button(page, 'Restart the questions').click();
-  await expect(button(steps, /to revisit$/)).toHaveCount(1);
-  await button(steps, 'Recap').click();
+  await button(steps, 'Result').click();
+  await button(page, 'See the recap').click();
   await expect(page.getByText('You have finished this lesson.')).toBeVisible();
 
   await button(page, 'Start this lesson again').click();
@@ -115,6 +115,6 @@ test('a save that fails in the quiz warns there, once', async ({ page }) => {
   await expect(warning).toBeInViewport({ ratio: 1 });
   await button(page, 'Dismiss').click();
   await page.locator('[data-option=unknown]').click();
-  await expect(button(page, /^Step 2: .*to revisit$/)).toBeVisible();
+  await expect(button(page, /^Step 2: .*Missed at first$/)).toBeVisible();
   await expect(warning).toHaveCount(0);
 });

@@ -1,5 +1,6 @@
 // Finishes every lesson's questions on a phone, missing each first. `play.spec.ts` wins the puzzles.
 
+import type { Locator } from '@playwright/test';
 import { getQuestionState } from '../src/course/grading/question-state';
 import type { Question } from '../src/course/schema/quiz';
 import { sample } from '../src/engine/sim/testing/sample.fixture';
@@ -26,28 +27,27 @@ function findResponses(question: Question): readonly string[] {
   throw new Error(`${question.id} can't be finished after a miss.`);
 }
 
-/** Only a question with an exhibit may be higher than the window. */
-async function expectToFit(page: Page, state: string): Promise<void> {
-  const { width, height, hasExhibit } = await getByPart(page, 'quiz').evaluate((quiz) => ({
-    width: document.documentElement.scrollWidth,
-    height: quiz.clientHeight,
-    hasExhibit: quiz.querySelector('[data-part=panel] [data-part=exhibit]') !== null,
-  }));
-  expect.soft(width, `width of ${state}`).toBeLessThanOrEqual(PHONE.width);
-  if (!hasExhibit) expect.soft(height, `height of ${state}`).toBeLessThanOrEqual(PHONE.height);
-}
+/** Returns how far an option is below the top of its panel, in pixels. */
+const measureOffset = (option: Locator) =>
+  option.evaluate(
+    (element) =>
+      element.getBoundingClientRect().top -
+      (element.closest('[data-part=panel]') as Element).getBoundingClientRect().top,
+  );
 
 async function finishQuestion(page: Page, question: Question): Promise<void> {
   const panel = quizPanel(page);
   const goOn = panel.locator('[data-part=go-on]');
   for (const { response, isCorrect } of getQuestionState(question, findResponses(question)).attempts) {
     const option = panel.locator(`[data-option="${response}"]`);
-    await option.waitFor();
-    await expectToFit(page, `${question.id} before ${response}`);
+    const offset = await measureOffset(option);
     await option.click();
     await expect(button(panel, 'Skip to the result')).toHaveCount(0);
     if (!isCorrect) await expect(panel).toHaveAttribute('data-tone', 'failure');
-    await expectToFit(page, `${question.id} after ${response}`);
+    await expect(getByPart(panel, 'feedback')).toBeInViewport({ ratio: 0.99 });
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(PHONE.width);
+    if ('options' in question || 'items' in question)
+      expect(await measureOffset(option)).toBeCloseTo(offset, 0);
     if (await goOn.isVisible()) await goOn.click();
   }
   // A prediction without a similar case ends with its miss.
@@ -55,11 +55,10 @@ async function finishQuestion(page: Page, question: Question): Promise<void> {
   await expect(panel).toHaveAttribute('data-tone', endsWithMiss ? 'failure' : 'success');
 }
 
-test('shows a question and its first option together on a phone, with room to spare', async ({ page }) => {
+test('shows a question and its first option together on a phone', async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openLesson(page, 'vector-clocks');
   await button(page, /^Step 1: /).click();
-  await page.evaluate(() => scrollBy(0, -150));
   await expect(getByPart(quizPanel(page), 'rules')).toBeInViewport({ ratio: 1 });
   await expect(quizPanel(page).locator('[data-option]').first()).toBeInViewport({ ratio: 1 });
 });
@@ -77,9 +76,11 @@ for (const slug of sample(lessonSlugs, 3)) {
       await steps.getByTitle(question.name, { exact: true }).click();
       await finishQuestion(page, question);
       await goToNextStep(page, pointerDriver(page));
-      if (question !== quiz.at(-1)) await expect(steps).toBeInViewport();
+      await expect(steps).toBeInViewport();
     }
-    await expect(button(steps, /, (done unaided|to revisit)$/)).toHaveCount(quiz.length);
+    await expect(quizPanel(page)).toContainText(`You got 0 of ${quiz.length} questions right`);
+    await expect(getByPart(page, 'quiz-result').getByRole('link')).toHaveCount(quiz.length);
+    await goToNextStep(page, pointerDriver(page));
     await expect(getByPart(page, 'recap').getByRole('list').first()).toBeInViewport({ ratio: 0.99 });
   });
 }

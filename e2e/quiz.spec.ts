@@ -11,23 +11,18 @@ for (const size of [
   { width: 390, height: 664 },
   { width: 1366, height: 650 },
 ]) {
-  test(`the quiz loads without moving anything, and keeps each step in view (${size.width} wide)`, async ({
-    page,
-  }) => {
+  test(`the quiz loads on demand, and keeps each step in view (${size.width} wide)`, async ({ page }) => {
     await page.setViewportSize(size);
     await openLesson(page, 'neither');
     await expect(getByPart(page, 'quiz').locator('[data-part=panel]')).toHaveCount(0);
-    const getHeight = () => getByPart(page, 'quiz').evaluate(({ clientHeight }) => clientHeight);
-    const height = await getHeight();
     const link = page.getByRole('link', { name: 'Go to the quiz' });
     await link.click();
-    await expect(quizPanel(page)).toBeInViewport({ ratio: 0.99 });
-    expect(await getHeight()).toBe(height);
+    await expect(quizPanel(page).locator('[data-option]').last()).toBeInViewport({ ratio: 0.99 });
     await answerIncorrectly(page, pointerDriver(page));
     await answerCorrectly(page, pointerDriver(page));
     await goToNextStep(page, pointerDriver(page));
     await expect(page.getByRole('region', { name: /^Step 2 of 3: / })).toBeFocused();
-    await expect(getByPart(page, 'quiz')).toBeInViewport({ ratio: 0.99 });
+    await expect(quizPanel(page).locator('[data-option]').last()).toBeInViewport({ ratio: 0.99 });
   });
 }
 

@@ -87,6 +87,7 @@ async function answerQuiz(page: PortablePage): Promise<void> {
     await expectTone(page, QUIZ, 'success');
   }
   await click(page, '[data-part=next-step]');
+  await click(page, '[data-part=next-step]', 'See the recap');
   await expectInView(page, '[data-part=recap]', 'You have finished this lesson.');
 }
 

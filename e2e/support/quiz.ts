@@ -47,4 +47,6 @@ export async function completeQuiz(page: Page, input: InputDriver): Promise<void
     await answer(page, input, id, 'success');
   }
   await goToNextStep(page, input);
+  await expect(quizPanel(page)).toContainText('You got 1 of 3 questions right');
+  await goToNextStep(page, input);
 }

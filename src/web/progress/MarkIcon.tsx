@@ -4,7 +4,7 @@ import styles from './MarkIcon.module.css';
 
 export const MARK_LABELS = { unaided: 'done unaided', revisit: 'to revisit' } as const;
 
-/** Adds a mark to the name of its puzzle or question: "Step 2: A slow request, to revisit". */
+/** Adds a mark to the name of its puzzle: "Level 2: Pay twice, to revisit". */
 export const formatMarkedName = (name: string, mark: Mark): string =>
   mark === 'open' ? name : `${name}, ${MARK_LABELS[mark]}`;
 

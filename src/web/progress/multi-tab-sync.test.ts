@@ -86,7 +86,7 @@ const actions: readonly ((tab: Tab, seed: number) => Invariant | Promise<Invaria
   },
   (tab, seed) => {
     const id = `q${seed}`;
-    const state = { isFinished: true, isFirstAttemptCorrect: true };
+    const state = { isAnswered: true, isFirstAttemptCorrect: true };
     tab.update('quiz', (lesson) =>
       saveResponses(lesson, id, { responses: ['a'], hints: 0 }, state, '2026-03-09'),
     );

@@ -18,7 +18,7 @@ const respond =
       'q',
       { responses, hints },
       {
-        isFinished: responses.includes('right'),
+        isAnswered: responses.includes('right'),
         isFirstAttemptCorrect: responses.length === 0 ? null : responses[0] === 'right',
       },
       today,

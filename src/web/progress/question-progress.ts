@@ -20,14 +20,14 @@ export function saveResponses(
   lesson: LessonProgress,
   id: string,
   { responses, hints }: Omit<QuestionProgress, 'isFinished'>,
-  state: Pick<QuestionState, 'isFinished' | 'isFirstAttemptCorrect'>,
+  state: Pick<QuestionState, 'isAnswered' | 'isFirstAttemptCorrect'>,
   today: string,
   askedId = id,
 ): LessonProgress {
-  const isFinished = state.isFinished || getQuestionProgress(lesson, askedId).isFinished;
+  const isFinished = state.isAnswered || getQuestionProgress(lesson, askedId).isFinished;
   const questions = { ...lesson.questions, [askedId]: { responses, hints, isFinished } };
   const isCorrect = state.isFirstAttemptCorrect;
-  const attempt = { isFinished: state.isFinished, isUnaided: hints === 0 && isCorrect !== false };
+  const attempt = { isFinished: state.isAnswered, isUnaided: hints === 0 && isCorrect !== false };
   const credit = creditAttempt(getOwn(lesson.credits, id) ?? emptyCredit, attempt, today);
   const credits = { ...lesson.credits, [id]: credit, [askedId]: credit };
   if (isCorrect === null || getOwn(lesson.firstAnswers, id)) return { ...lesson, questions, credits };

@@ -13,7 +13,7 @@ const finish = (tab: ProgressStore, slug: string, option: string) =>
       lesson,
       'q',
       { responses: [option], hints: 0 },
-      { isFinished: true, isFirstAttemptCorrect: option === 'right' },
+      { isAnswered: true, isFirstAttemptCorrect: option === 'right' },
       '2026-03-09',
     ),
     isIntroTouched: true,

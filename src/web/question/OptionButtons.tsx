@@ -1,52 +1,63 @@
 import type { Prompt } from '#/course/grading/question-grader';
-import { Button, VisuallyHidden } from '#/web/ui';
+import { cx, VisuallyHidden } from '#/web/ui';
 import { InlineCode } from '#/web/ui/InlineCode';
-import styles from './Question.module.css';
+import { AnswerMark } from './AnswerMark';
+import styles from './OptionButtons.module.css';
 import { shuffle, useShuffleSeed } from './shuffle';
 
-/** The longest options, in characters, that fit on two lines of a third and of a half of a phone. */
-const MAX_THIRD_LENGTH = 18;
-const MAX_HALF_LENGTH = 40;
-
-function countColumns(options: Prompt['options']): number {
-  const length = Math.max(...options.map(({ text }) => text.length));
-  if (options.length % 3 === 0 && length <= MAX_THIRD_LENGTH) return 3;
-  return options.length !== 3 && length <= MAX_HALF_LENGTH ? 2 : 1;
-}
+/** The longest option, in characters, that fits a third of a phone's width. */
+const MAX_ROW_OPTION_LENGTH = 6;
 
 interface OptionButtonsProps {
   prompt: Prompt;
   /** Prompts with the same scope and options have the same order. */
   shuffleScope: string;
+  /** The final answer. With it, no option can be chosen. */
+  chosenId?: string | undefined;
+  /** The right option, once it may be shown. */
+  keyId?: string | undefined;
   onChoose: (id: string) => void;
 }
 
-/** One tap on an option commits to it. */
-export function OptionButtons({
-  prompt: { text, options, isScale },
-  shuffleScope,
-  onChoose,
-}: OptionButtonsProps) {
+/** One tap on an option commits to it. The options then stay in place, and get their marks. */
+export function OptionButtons({ prompt, shuffleScope, chosenId, keyId, onChoose }: OptionButtonsProps) {
+  const { options, isScale } = prompt;
   const seed = useShuffleSeed();
+  const isRow = options.length <= 3 && options.every(({ text }) => text.length <= MAX_ROW_OPTION_LENGTH);
+
+  function getState({ id, isStruck }: Prompt['options'][number]) {
+    if (id === keyId) return 'right';
+    if (isStruck) return 'wrong';
+    if (id === chosenId) return keyId === undefined ? 'chosen' : 'wrong';
+    return chosenId === undefined ? 'open' : 'other';
+  }
+
   return (
     <fieldset
-      className={styles.options}
-      aria-label={text.replaceAll('`', '')}
-      data-columns={countColumns(options)}
+      className={cx(styles.options, isRow && styles.row)}
+      aria-label={prompt.text.replaceAll('`', '')}
     >
-      {shuffle(options, ({ id }) => `${shuffleScope}/${id}`, isScale ? null : seed).map((option) => (
-        <Button
-          key={option.id}
-          data-option={option.id}
-          unavailable={option.isStruck}
-          onClick={() => onChoose(option.id)}
-        >
-          <span>
-            <InlineCode text={option.text} />
-            {option.isStruck && <VisuallyHidden> (wrong)</VisuallyHidden>}
-          </span>
-        </Button>
-      ))}
+      {shuffle(options, ({ id }) => `${shuffleScope}/${id}`, isScale ? null : seed).map((option) => {
+        const state = getState(option);
+        const isMarked = state === 'right' || state === 'wrong';
+        return (
+          <button
+            key={option.id}
+            type="button"
+            data-option={option.id}
+            data-state={state}
+            data-chosen={option.id === chosenId}
+            aria-disabled={state !== 'open'}
+            onClick={state === 'open' ? () => onChoose(option.id) : undefined}
+          >
+            <AnswerMark isCorrect={isMarked ? state === 'right' : null} />
+            <span>
+              <InlineCode text={option.text} />
+              {(isMarked || state === 'chosen') && <VisuallyHidden>{` (${state})`}</VisuallyHidden>}
+            </span>
+          </button>
+        );
+      })}
     </fieldset>
   );
 }

@@ -57,11 +57,13 @@ describe('a prediction', () => {
     choose('one');
     expect(saved.responses).toEqual(['one']);
     expect(getTone()).toBeUndefined();
-    expect(getText('feedback')).toBe('You chose: Once');
+    expect(getText('feedback')).toBe('');
+    expect(listOptions('[data-state=chosen]')).toEqual(['one']);
+    expect(listOptions('[data-state=right]')).toEqual([]);
     click(getPart('go-on'));
     expect(getText('stage')).toContain('$10 charged');
     expect(getTone()).toBe('success');
-    expect(getText('headline')).toBe('Right Answer: Once.');
+    expect(listOptions('[data-state=right]')).toEqual(['one']);
     expect(getText('panel')).toContain('The end');
   });
 
@@ -69,13 +71,16 @@ describe('a prediction', () => {
     open('slow-request');
     choose('zero');
     expect(getTone()).toBe('failure');
-    expect(getText('headline')).toBe('Not quite Answer: Once.');
-    expect(getText('panel')).not.toContain('The end');
+    expect(getText('feedback')).toMatch(/^Not quite.*Answer: Once/);
+    expect(listOptions('[data-state=wrong]')).toEqual(['zero']);
+    expect(getText('panel')).toContain('The end');
+    choose('one');
+    expect(saved.responses).toEqual(['zero']);
     click(getPart('right-if'));
     expect(getText('feedback')).toContain('right if the network loses the request.');
     expect(getText('stage')).toContain('$0 charged');
     click(getPart('go-on'));
-    expect(getText('step')).toContain('This time: the browser retries twice.');
+    expect(getText('rules')).toContain('This time, the browser retries twice.');
     choose('three');
     expect(getText('stage')).toContain('$30 charged');
     expect(getTone()).toBe('success');
@@ -109,6 +114,8 @@ it('strikes only the missed option of a transfer question, and gives a hint', ()
   expect(saved.responses).toEqual(['longer']);
   expect(listOptions('[aria-disabled=true]')).toEqual(['longer']);
   expect(getText('feedback')).toMatch(/^Not quite\. Fewer slow refunds.*Hint: /);
+  expect(listOptions('[data-state=right]')).toEqual([]);
+  expect(getText('panel')).toContain('The end');
   choose('unknown');
   expect(getTone()).toBe('success');
 });
@@ -116,10 +123,11 @@ it('strikes only the missed option of a transfer question, and gives a hint', ()
 it('asks one possibility at a time, and plays its run', () => {
   open('after-silence');
   choose('no');
-  expect(getText('headline')).toMatch(/^Not quite .+\? Answer: Yes/);
+  expect(getText('feedback')).toMatch(/^Not quite.+Answer: Yes/);
+  expect(getText('panel')).not.toContain('The end');
   expect(getText('stage')).toContain('crashed');
   click(getPart('go-on'));
-  expect(getText('step')).toMatch(/^2 of 2/);
+  expect(getText('step')).toMatch(/^Case 2 of 2/);
   expect(getText('stage')).not.toContain('crashed');
 });
 

@@ -26,14 +26,14 @@ function open(question: Question, initial: SavedResponses = { responses: [], hin
 }
 
 const getOption = (id: string) => document.querySelector(`[data-option="${id}"]`) as HTMLElement;
-const getText = (selector = '[data-part=head]') => document.querySelector(selector)?.textContent;
+const getText = (selector = '[data-part=feedback]') => document.querySelector(selector)?.textContent;
 
 it('places a point for each accepted bar, and then leads on', () => {
   open(pointsQuestion);
   click(getOption('2'));
   expect(getText()).toContain('Not quite. C read 2');
   expect(getOption('2').getAttribute('aria-label')).toBe('C’s read of 2, from time 20 to 50 (not next)');
-  expect(getText('body')).not.toContain('Onwards');
+  expect(getText('body')).toContain('Onwards');
   for (const id of ['1', '2', '0', '3']) click(getOption(id));
   expect(document.querySelectorAll('[data-part="history"] circle')).toHaveLength(4);
   expect(getText()).toContain('is linearizable');

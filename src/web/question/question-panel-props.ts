@@ -19,7 +19,7 @@ export interface QuestionPanelProps<Kind extends Question = Question> {
   onChange: (saved: SavedResponses) => void;
   /** See `usePendingResult`. Must keep its identity between renders. */
   onPendingChange?: ((isResultPending: boolean) => void) | undefined;
-  /** The main button of a finished question, which leads on. */
+  /** The main button of an answered question, which leads on. */
   next: ReactNode;
   /** The address of the section that explains the answer. It is offered at the end, after a miss. */
   sectionUrl?: string | undefined;

@@ -78,13 +78,14 @@ export function useChoiceQuestion({ question, lesson, saved, onChange }: ChoiceP
     ...useQuestionRun(lesson, question, prompt, result, phase),
     /** The prompt that is asked, or that `result` answers. */
     prompt,
-    /** The answer whose result is shown instead of the options. */
+    /** The answer whose result is shown. */
     result,
     /** The miss after which the same prompt is asked again. */
     miss: isAskedAgain ? last : undefined,
     rightIf: phase === 'right-if' ? result?.rightIf : undefined,
     hint: shownHint === null ? undefined : hints[shownHint % hints.length],
     hasOtherHint: shownHint === null || hints.length > 1,
+    phase,
     setPhase,
     respond(response: string): void {
       onChange({

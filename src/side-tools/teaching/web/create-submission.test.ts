@@ -11,7 +11,7 @@ const answer = (option: string, isFirstAttemptCorrect: boolean, lesson = emptyLe
     lesson,
     'q',
     { responses: [option], hints: 0 },
-    { isFinished: true, isFirstAttemptCorrect },
+    { isAnswered: true, isFirstAttemptCorrect },
     '2026-03-09',
   );
 

@@ -30,7 +30,7 @@ test('the final test records an answer, and then goes on with the other lessons'
   await openSite('/course/summary/');
   await clickWhenReady('Start the test', 'Not at all');
   const total = Number(readTitle()?.replace('Test: 1 of ', ''));
-  expect(readParts('headline')[0]).toContain('Not quite');
+  expect(readParts('feedback')[0]).toContain('Not quite');
   expect(listAnswers()).toMatchObject([{ mode: 'final-test', isCorrect: false }]);
   clickButtons('Stop');
   await expect.poll(readMain).toContain('A retry can repeat the work');

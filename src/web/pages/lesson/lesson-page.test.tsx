@@ -138,7 +138,7 @@ describe('Quiz', () => {
     expect(getStepId()).toBe('slow-request');
   });
 
-  it('offers Skip only on an open step, and leads from the last to the recap', async () => {
+  it('offers Skip only on an open step, and leads from the last to the result and the recap', async () => {
     await openQuiz();
     choose('one');
     expect(queryAll('[aria-label="Skip this step"]')).toEqual([]);
@@ -148,6 +148,16 @@ describe('Quiz', () => {
       choose(id);
     }
     expect(queryAll('[aria-current=step]')).toEqual([getButton(/^Step 3/)]);
+    press('See your result');
+    expect(getPart('step').textContent).toBe('You got 1 of 3 questions right on the first try.');
+    expect(queryAll('[data-part=quiz-result] li').map(({ textContent }) => textContent.trim())).toEqual([
+      'A slow request Right.',
+      expect.stringMatching(/Not answered\. Answer it now$/),
+      expect.stringMatching(/Missed 1 case\. Reread: \w/),
+    ]);
+    press(/^Answer it now/);
+    expect(getStepId()).toBe('refund-handler');
+    press('Result');
     press('See the recap');
     expect(document.activeElement).toBe(getPart('recap'));
   });
@@ -178,10 +188,8 @@ describe('Quiz', () => {
     press(/^Step 1/);
     press('Try a similar case');
     choose('zero');
-    press('Recap');
-    expect(getButton(/^Step 1/).getAttribute('aria-label')).toMatch(/, to revisit$/);
-    expect(getButton(/^Step 2/).getAttribute('aria-label')).toMatch(/, to revisit$/);
-    expect(document.activeElement).toBe(getPart('recap'));
+    expect(getButton(/^Step 1/).getAttribute('aria-label')).toMatch(/Missed$/);
+    expect(getButton(/^Step 2/).getAttribute('aria-label')).toMatch(/Missed at first$/);
     press('2 steps to revisit another day');
     expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Step 1/);
   });
@@ -196,7 +204,7 @@ describe('Quiz', () => {
     choose('one');
     expect(getSteps()).toBe(before);
     press('Skip to the result');
-    expect(getButton(/^Step 1/).getAttribute('aria-label')).toMatch(/, done unaided$/);
+    expect(getButton(/^Step 1/).getAttribute('aria-label')).toMatch(/Right$/);
   });
 
   it('marks possibilities with a miss, even if the last answer is right', async () => {
@@ -217,7 +225,6 @@ describe('Quiz', () => {
       <Quiz key="quiz" />,
       <Recap key="recap">The fix.</Recap>,
     );
-    press('Recap');
     press('Solve 4 puzzles');
     expect(document.activeElement?.id).toBe('puzzle-pay-in-silence');
     press('Answer 3 questions');
@@ -228,35 +235,30 @@ describe('Quiz', () => {
     await openQuiz();
     press(/^Step 1/);
     choose('one');
-    press('Recap');
     press('Restart the questions');
     expect(getPart('quiz').querySelector('[data-part=rules]')?.textContent).toContain('retries twice');
     choose('three');
     expect(getPart('panel').dataset.tone).toBe('success');
-    press('Recap');
     press('Restart the questions');
     choose('zero');
     expect(getProgress().questions['slow-request']?.responses).toEqual(['zero']);
     expect(Object.entries(getProgress().firstAnswers)).toMatchObject([['slow-request', { isCorrect: true }]]);
   });
 
-  it('finishes a saved miss whose twin has been removed', async () => {
+  it('counts a miss as answered, and gives no tick for the second try', async () => {
     await openQuiz();
-    press(/^Step 1/);
     choose('zero');
-    expect(getProgress().credits['slow-request']?.mark).toBe('open');
-    const quiz = neitherLesson.quiz.map((question) =>
-      question.kind === 'predict' ? { ...question, twin: undefined } : question,
-    );
-    const edited = await prepareLesson({ ...neitherLesson, quiz });
-    view.rerender(
-      <LessonProvider lesson={edited} slug="neither">
-        <Quiz />
-      </LessonProvider>,
-    );
-    await act(() => vi.dynamicImportSettled());
-    press(/^Step 1/);
     expect(getProgress().credits['slow-request']?.mark).toBe('revisit');
-    press('Next question');
+    press('Try a similar case');
+    choose('three');
+    expect(getProgress().credits['slow-request']?.mark).toBe('revisit');
+    expect(getProgress().firstAnswers['slow-request']?.isCorrect).toBe(false);
+  });
+
+  it('counts a miss that an older release saved as unfinished', async () => {
+    const questions = { 'slow-request': { responses: ['zero'], hints: 0, isFinished: false } };
+    getProgressStore().update('neither', (lesson) => ({ ...lesson, questions }));
+    await openQuiz();
+    expect(getProgress().credits['slow-request']?.mark).toBe('revisit');
   });
 });
