@@ -9,7 +9,9 @@ import type { Property } from '#/engine/designs/promises';
 import { DEFAULT_MAX_FAILURES } from '#/engine/designs/search/check-design';
 import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
 import { formatCount } from '#/engine/text';
-import { PuzzleFrame, type ResultLine } from '#/web/puzzle/frame/PuzzleFrame';
+import { TitleBand } from '#/web/puzzle/frame/bands';
+import { PuzzleFrame } from '#/web/puzzle/frame/PuzzleFrame';
+import type { ResultLine } from '#/web/puzzle/frame/ResultSentence';
 import { ShareButton } from '#/web/puzzle/frame/ShareButton';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { hrefTo, useRouteContext } from '#/web/router';
@@ -338,14 +340,19 @@ export function DarePanel(props: DarePanelProps) {
       data-layout={phase.matches({ revealed: 'asking' }) ? 'question' : 'replay'}
     >
       <PuzzleFrame
-        panel={{
-          loaded: { puzzle: { kind: 'brief', title: dare.title, rules: dare.situation, concept: '' } },
-          saved: props.saved,
-          renderTitle: props.renderTitle,
-          getShareUrl: () => getUrl(view, props.darePath),
-        }}
+        layout="brief"
+        band={
+          <TitleBand
+            title={dare.title}
+            renderTitle={props.renderTitle}
+            puzzle={{ rules: dare.situation }}
+            result={result}
+            keepsRules
+          >
+            {goals}
+          </TitleBand>
+        }
         hasStarted={hasStarted}
-        goals={goals}
         stage={
           <AttackStage
             source={source}
@@ -361,7 +368,7 @@ export function DarePanel(props: DarePanelProps) {
         result={result}
         controls={controls}
         tools={tools}
-        actions={props.isOwn === true && !result.headline && renderShareButton(view)}
+        help={props.isOwn === true && !result.headline && renderShareButton(view)}
       />
     </div>
   );

@@ -1,4 +1,6 @@
 import { lazy, Suspense, useSyncExternalStore } from 'react';
+import { PuzzleBand } from '#/web/puzzle/frame/bands';
+import { HelpButtons } from '#/web/puzzle/frame/HelpButtons';
 import { PuzzleFrame } from '#/web/puzzle/frame/PuzzleFrame';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 
@@ -12,15 +14,14 @@ export function LazyBriefPanel(props: BriefPanelProps) {
     () => true,
     () => false,
   );
+  const line = { text: 'Loading the cards…' };
   const placeholder = (
     <PuzzleFrame
-      panel={props}
-      stage={null}
-      result={{ text: 'Loading the cards…' }}
-      controls={null}
-      tools={null}
-      onHint={undefined}
-      onShowSolution={undefined}
+      layout="brief"
+      isInArticle={props.isInArticle}
+      band={<PuzzleBand panel={props} result={line} />}
+      result={line}
+      help={<HelpButtons panel={props} title={props.loaded.puzzle.title} result={line} />}
     />
   );
   // A prerendered `Suspense` would hydrate after the page, when translated text is no longer restored for it.

@@ -8,7 +8,9 @@ import { readDefaultDiagram } from '#/course/puzzles/default-diagram';
 import type { ProtocolModule } from '#/engine/contracts';
 import { type DisplayStatus, formatReason, getDisplayStatus } from '#/engine/results/result';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import { PuzzleFrame, type ResultLine, StageBox } from '#/web/puzzle/frame/PuzzleFrame';
+import { TitleBand } from '#/web/puzzle/frame/bands';
+import { PuzzleFrame, StageBox } from '#/web/puzzle/frame/PuzzleFrame';
+import type { ResultLine } from '#/web/puzzle/frame/ResultSentence';
 import { LiveTimeline } from '#/web/puzzle/live/LiveTimeline';
 import type { Cue } from '#/web/puzzle/live/live-machine';
 import {
@@ -192,7 +194,6 @@ export function LabPanel(props: LabPanelProps) {
   const shows = (part: LabPart) => !hidden.includes(part);
   const canEdit = shows('faults') || shows('controls') || shows('knobs');
   const rules = describeScenario(scenario, system, run.edits.moves.length > 0);
-  const puzzle = { kind: 'lab', title: scenario.title, rules, concept: '' } as const;
   const stage = shows('faults') ? (
     <LiveStage run={run} createEditor={createLabEditor} />
   ) : (
@@ -200,20 +201,17 @@ export function LabPanel(props: LabPanelProps) {
       <Stage />
     </StageBox>
   );
+  const line = describeResult(run, shows('faults'));
   return (
     <PlayerProvider value={player}>
       <div className={cx(styles.lab, player.scene.size && styles.compact)} data-part="lab">
         <PuzzleFrame
-          panel={{
-            loaded: { puzzle },
-            saved: { best: null },
-            renderTitle: () => null,
-            getShareUrl: () => getUrl('/lab/'),
-          }}
+          layout="lab"
+          band={<TitleBand puzzle={{ rules }} rulesLabel="About this system" result={line} keepsRules />}
           hasStarted
           stage={stage}
           timeline={shows('playback') && <LabTimeline run={run} system={system} shows={shows} />}
-          result={describeResult(run, shows('faults'))}
+          result={line}
           controls={<LabTabs run={run} system={system} shows={shows} />}
           tools={
             <>
@@ -228,10 +226,10 @@ export function LabPanel(props: LabPanelProps) {
               {canEdit && <UndoButtons run={run} />}
             </>
           }
-          actions={
+          onKeyDown={(event) => canEdit && handleLiveKey(event, run)}
+          help={
             <LabMenu run={run} scenario={scenario} getUrl={getUrl} speed={speed} onSpeedChange={setSpeed} />
           }
-          onKeyDown={(event) => canEdit && handleLiveKey(event, run)}
         />
       </div>
     </PlayerProvider>

@@ -9,7 +9,10 @@ import { readPlayDiagram } from '#/course/puzzles/play-diagram';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
 import { formatCount } from '#/engine/text';
 import { attachUnits, Button, cx, IconButton, UndoIcon } from '#/web/ui';
-import { PuzzleFrame, type ResultLine, StageBox } from '../frame/PuzzleFrame';
+import { PuzzleBand } from '../frame/bands';
+import { HelpButtons } from '../frame/HelpButtons';
+import { PuzzleFrame, StageBox } from '../frame/PuzzleFrame';
+import type { ResultLine } from '../frame/ResultSentence';
 import { PlayButton, StepButton } from '../playback/playback';
 import { StepTimeline } from '../playback/StepTimeline';
 import type { PuzzlePanelProps } from '../puzzle-panel-props';
@@ -75,7 +78,10 @@ function describeLoss(state: BreakState, outcome: PuzzleOutcome | undefined): Re
   };
 }
 
-const explainWin = ({ puzzle, shown }: BreakState) => shown.createJudge().findText(puzzle.explanations) ?? '';
+function explainWin({ puzzle, shown }: BreakState): ResultLine['explanation'] {
+  const text = shown.createJudge().findText(puzzle.explanations);
+  return text ? { concept: puzzle.concept, text } : undefined;
+}
 
 function describeWin(state: BreakState, outcome: PuzzleOutcome, { saved, loaded, next }: Props): ResultLine {
   const { score } = state.play;
@@ -137,10 +143,16 @@ export function BreakPanel(props: Props) {
   const isDropping = flow.matches({ playing: 'dropping' });
   const isExamOver = isExam && (isWon || saved.hasGivenUp);
   const giveUp = isExam ? state.askToGiveUp : state.showSolution;
+  const line = describeResult(state, props);
   return (
     <PuzzleFrame
-      panel={props}
-      goals={<Goals puzzle={puzzle} play={onStage} />}
+      layout="break"
+      isInArticle={props.isInArticle}
+      band={
+        <PuzzleBand panel={props} result={line}>
+          <Goals puzzle={puzzle} play={onStage} />
+        </PuzzleBand>
+      }
       // Rules that include their situation are long, and the list of goals can stand for them.
       hasStarted={!puzzle.situation && puzzle.goals.length > 1 && saved.moves.length > 0}
       stage={
@@ -168,7 +180,7 @@ export function BreakPanel(props: Props) {
           faults={[]}
         />
       }
-      result={describeResult(state, props)}
+      result={line}
       controls={
         <>
           <MoveButtons play={onStage} onMove={onMove} suggestedMove={state.suggestedMove} />
@@ -201,16 +213,23 @@ export function BreakPanel(props: Props) {
           </Button>
         </>
       }
-      onHint={isWon || isWatching ? undefined : state.showHint}
-      onShowSolution={isExamOver ? undefined : giveUp}
-      onOpenInLab={
-        onOpenInLab &&
-        (() => onOpenInLab({ scenario: puzzle.scenario, variant: puzzle.variant ?? {}, commands: [] }))
-      }
-      dare={
-        isWon && !saved.hasGivenUp
-          ? `“${puzzle.title}”: I did it in ${formatCount(play.score, 'move')}. Can you?`
-          : undefined
+      help={
+        <HelpButtons
+          panel={props}
+          title={puzzle.title}
+          result={line}
+          onHint={isWon || isWatching ? undefined : state.showHint}
+          onShowSolution={isExamOver ? undefined : giveUp}
+          onOpenInLab={
+            onOpenInLab &&
+            (() => onOpenInLab({ scenario: puzzle.scenario, variant: puzzle.variant ?? {}, commands: [] }))
+          }
+          dare={
+            isWon && !saved.hasGivenUp
+              ? `“${puzzle.title}”: I did it in ${formatCount(play.score, 'move')}. Can you?`
+              : undefined
+          }
+        />
       }
     />
   );

@@ -5,8 +5,11 @@ import { describeOutcome } from '#/course/puzzles/describe-play';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { Button } from '#/web/ui';
 import styles from '../controls/Controls.module.css';
+import { PuzzleBand } from '../frame/bands';
+import { HelpButtons } from '../frame/HelpButtons';
 import { useHint } from '../frame/help';
-import { PuzzleFrame, type ResultLine, StageBox } from '../frame/PuzzleFrame';
+import { PuzzleFrame, StageBox } from '../frame/PuzzleFrame';
+import type { ResultLine } from '../frame/ResultSentence';
 import { PlayButton, SkipButton, StepButton } from '../playback/playback';
 import type { PuzzlePanelProps } from '../puzzle-panel-props';
 import { DefenceControls, hasLimits, useHasGrid } from './DefenceControls';
@@ -56,7 +59,7 @@ function describeResult(
   hasGrid: boolean,
 ): ResultLine {
   const { puzzle, flow, showing, results, playback } = state;
-  const { explanation } = puzzle;
+  const explanation = { concept: puzzle.concept, text: puzzle.explanation };
   const win = showing.isSolution
     ? { verdict: playback.state === 'ended' ? 'A solution:' : 'A solution' }
     : ({ verdict: 'You win', tone: 'success' } as const);
@@ -119,14 +122,17 @@ export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
   // Of two worlds, the Lab gets the one that fails. It can't replay an attack, whose messages wait.
   const labRun = runs.find(({ index }) => !state.results[index]?.holds) ?? runs[0];
   const isWon = state.isSound && flow.matches('judged');
+  const line = hint.line ?? { ...describeResult(state, props, hasGrid), keyMoment: state.keyMoment };
   return (
     <PuzzleFrame
-      panel={props}
+      layout="defend"
+      isInArticle={props.isInArticle}
+      band={<PuzzleBand panel={props} result={line} />}
       hasStarted={!flow.matches('choosing')}
       isStacked={puzzle.viewpoint !== undefined}
       stage={<DefendStage state={state} />}
       timeline={!flow.matches('concluded') && <TrialTimeline state={state} isSlim={props.hasSlimTimeline} />}
-      result={hint.line ?? { ...describeResult(state, props, hasGrid), keyMoment: state.keyMoment }}
+      result={line}
       controls={<DefenceControls state={state} hasGrid={hasGrid} />}
       tools={
         <>
@@ -138,13 +144,22 @@ export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
           </Button>
         </>
       }
-      onHint={hint.show}
-      onShowSolution={state.showSolution}
-      onOpenInLab={onOpenInLab && !labRun.play ? () => onOpenInLab(labRun.setup) : undefined}
-      dare={saved.hasGivenUp ? undefined : formatDare(state)}
-      // A button would lead the learner past the rest of the lesson.
-      menuItems={
-        isWon && onOpenSandbox ? [{ id: 'sandbox', label: 'Go to the sandbox', onSelect: onOpenSandbox }] : []
+      help={
+        <HelpButtons
+          panel={props}
+          title={puzzle.title}
+          result={line}
+          onHint={hint.show}
+          onShowSolution={state.showSolution}
+          onOpenInLab={onOpenInLab && !labRun.play ? () => onOpenInLab(labRun.setup) : undefined}
+          dare={saved.hasGivenUp ? undefined : formatDare(state)}
+          // A button would lead the learner past the rest of the lesson.
+          menuItems={
+            isWon && onOpenSandbox
+              ? [{ id: 'sandbox', label: 'Go to the sandbox', onSelect: onOpenSandbox }]
+              : []
+          }
+        />
       }
     />
   );

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { PuzzlePanelProps } from '../puzzle-panel-props';
-import type { ResultLine } from './PuzzleFrame';
+import type { ResultLine } from './ResultSentence';
 
 /** Records that the solution was shown, which marks the puzzle to revisit. After a win, that is free. */
 export function recordShownSolution(

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { SavedPlay } from '#/course/puzzles/solution';
 import type { HarderGoal } from '#/course/schema/puzzle';
 import type { MenuAction } from '#/web/ui';
-import { OfferButton } from '../frame/PuzzleFrame';
+import { OfferButton } from '../frame/ResultSentence';
 import type { PuzzlePanelProps } from '../puzzle-panel-props';
 
 const EMPTY_PLAY: SavedPlay = { moves: [], hints: 0, best: null };

@@ -1,0 +1,68 @@
+import { Button, IconButton, Menu, type MenuAction, MoreIcon } from '#/web/ui';
+import type { PuzzlePanelProps } from '../puzzle-panel-props';
+import type { ResultLine } from './ResultSentence';
+import { useShare } from './ShareButton';
+
+interface HelpButtonsProps {
+  /** What the page has passed to the panel. */
+  panel: Pick<PuzzlePanelProps, 'isExam' | 'menuItems' | 'getShareUrl'>;
+  /** Names the puzzle in a shared link. */
+  title: string;
+  /** A win or an offer moves Hint and Show me into the menu. */
+  result: ResultLine;
+  /** Without a handler, its button stays, but is unavailable. */
+  onHint?: (() => void) | undefined;
+  onShowSolution?: (() => void) | undefined;
+  onOpenInLab?: (() => void) | undefined;
+  /** The learner's result for a shared link, without its solution. */
+  dare?: string | undefined;
+  menuItems?: readonly MenuAction[];
+}
+
+function FrameMenu({ panel, title, onOpenInLab, dare, menuItems = [] }: HelpButtonsProps) {
+  const { getShareUrl } = panel;
+  const share = useShare();
+  const text = dare ?? `“${title}”: can you do it?`;
+  const items: (MenuAction | false | undefined)[] = [
+    ...menuItems,
+    onOpenInLab && { id: 'lab', label: 'Open in the Lab', onSelect: onOpenInLab },
+    !panel.isExam && {
+      id: 'share',
+      label: 'Share',
+      onSelect: () => void share(`${text} ${getShareUrl()}`),
+    },
+    ...(panel.menuItems ?? []),
+  ];
+  return (
+    <Menu
+      label="More"
+      align="end"
+      items={items.flatMap((item) => item || [])}
+      renderTrigger={(trigger) => <IconButton {...trigger} label="More" icon={<MoreIcon size={20} />} />}
+    />
+  );
+}
+
+/** Hint, Show me and the menu. */
+export function HelpButtons(props: HelpButtonsProps) {
+  const { panel, result, onHint, onShowSolution, menuItems = [] } = props;
+  const help = [
+    ...(panel.isExam ? [] : [{ label: 'Hint', onSelect: onHint }]),
+    { label: panel.isExam ? 'Give up' : 'Show me', onSelect: onShowSolution },
+  ];
+  const isInMenu = Boolean(result.offer) || result.tone === 'success';
+  const helpItems = help.flatMap(({ label, onSelect }) =>
+    isInMenu && onSelect ? { id: label, label, onSelect } : [],
+  );
+  return (
+    <>
+      {!isInMenu &&
+        help.map(({ label, onSelect }) => (
+          <Button key={label} variant="quiet" unavailable={!onSelect} onClick={onSelect}>
+            {label}
+          </Button>
+        ))}
+      <FrameMenu {...props} menuItems={[...helpItems, ...menuItems]} />
+    </>
+  );
+}

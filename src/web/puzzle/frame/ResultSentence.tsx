@@ -1,0 +1,113 @@
+import type { ReactNode } from 'react';
+import { attachUnits, cx, joinSentences, readAloud, useAnnouncement } from '#/web/ui';
+import { InlineCode } from '#/web/ui/InlineCode';
+import type { KeyMomentControl } from '../playback/use-key-moment';
+import { VerdictLabel, type VerdictTone } from './Headline';
+import styles from './PuzzleFrame.module.css';
+
+/** What the frame says about the moment on the stage. */
+export interface ResultLine {
+  /** How the learner has done: "You win". */
+  readonly verdict?: string | undefined;
+  /** Leave it out if the run isn't the learner's own result. */
+  readonly tone?: VerdictTone | undefined;
+  /** What became of the system. */
+  readonly headline?: string | undefined;
+  /** Set while the stage shows an earlier moment than the end. The headline isn't true of that, and is left out. */
+  readonly isAway?: boolean | undefined;
+  readonly text?: ReactNode;
+  /** The text leads there, and gives way to the moment's own while the stage shows it. */
+  readonly keyMoment?: KeyMomentControl | undefined;
+  /** One more line, which ends in a link. */
+  readonly suggestion?: { readonly text: string; readonly label: string; onSelect(): void } | undefined;
+  /** Why a solution works. In an article, the text below the frame says that instead. */
+  readonly explanation?: { readonly concept: string; readonly text: string } | undefined;
+  /** A sentence that repeats the last one is announced again if this has changed. */
+  readonly moveCount?: number;
+  /** One button that leads on from here. */
+  readonly action?: ReactNode;
+  /** An `OfferButton`, which follows the sentence. */
+  readonly offer?: ReactNode;
+}
+
+/** False for a mere label such as "Hint:", which leads its sentence. */
+export const isVerdictInBand = ({ verdict, tone, headline }: ResultLine): boolean =>
+  verdict !== undefined && (tone ?? headline) !== undefined;
+
+const toSentence = (text: string) => (/[.!?]”?$/.test(text) ? text : `${text}.`);
+
+export const Verdict = ({ verdict, tone, headline }: ResultLine) => (
+  <>
+    {verdict && <VerdictLabel tone={tone}>{verdict}</VerdictLabel>}
+    {verdict && headline && ' '}
+    {headline && (
+      <strong>
+        <InlineCode text={toSentence(headline)} />
+      </strong>
+    )}
+  </>
+);
+
+/** Leads to another goal on the same stage. */
+export const OfferButton = (props: { onClick: () => void; children: ReactNode }) => (
+  <button type="button" className={styles.offer} onClick={props.onClick}>
+    <span>{props.children}</span>
+  </button>
+);
+
+/**
+ * The sentence of a result, which is announced with its verdict and its buttons. Its key moment's button covers it, so
+ * that a tap anywhere on it leads there.
+ */
+export function ResultSentence({ result }: { result: ResultLine }) {
+  const { verdict, headline, keyMoment, offer } = result;
+  const { text, explanation, suggestion }: ResultLine = keyMoment?.isShown
+    ? { text: keyMoment.text }
+    : result;
+  const ref = useAnnouncement<HTMLDivElement>({
+    read: (sentence) =>
+      joinSentences([
+        ...(isVerdictInBand(result) ? [verdict, headline?.replaceAll('`', '')] : []),
+        readAloud(sentence),
+        readAloud(sentence.parentElement?.querySelector('[data-part=action]')),
+      ]),
+    repeatKey: result.moveCount,
+  });
+  return (
+    <div
+      ref={ref}
+      data-part="feedback"
+      className={cx(keyMoment && styles.withMoment, keyMoment?.isShown && styles.atMoment)}
+    >
+      {keyMoment && (
+        <button
+          type="button"
+          className={styles.moment}
+          aria-label="Show the key moment"
+          aria-pressed={keyMoment.isShown}
+          onClick={keyMoment.toggle}
+        />
+      )}
+      {!isVerdictInBand(result) && (verdict || headline) && (
+        <span className={styles.headline} data-part="headline">
+          <Verdict {...result} />
+        </span>
+      )}{' '}
+      {typeof text === 'string' ? attachUnits(text) : text}{' '}
+      {explanation && (
+        <p className={styles.explanation}>
+          <strong>{explanation.concept}.</strong> {attachUnits(explanation.text)}
+        </p>
+      )}
+      {suggestion && (
+        <span className={styles.suggestion}>
+          {suggestion.text}{' '}
+          <button type="button" onClick={suggestion.onSelect}>
+            {suggestion.label}
+          </button>
+        </span>
+      )}
+      {!suggestion && !keyMoment?.isShown && offer}
+    </div>
+  );
+}
