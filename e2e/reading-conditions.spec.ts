@@ -99,7 +99,9 @@ for (const [kind, play] of Object.entries(PLAYS))
       await page.setViewportSize(viewport);
       const panel = await play(page);
       await expect(panel).toHaveAttribute('data-tone');
-      await softExpect(getByPart(panel, 'headline')).toBeInViewport({ ratio: 0.95 });
+      await softExpect(getByPart(panel, kind === 'a question' ? 'feedback' : 'headline')).toBeInViewport({
+        ratio: 0.95,
+      });
       await softExpect(panel.locator(':focus')).toHaveCount(1);
       await expectNoSideScroll(page);
       if (viewport === ZOOMED) await expectNoBlanks(panel);

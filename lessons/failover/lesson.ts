@@ -34,14 +34,15 @@ export const quiz = [
     {
       question:
         'The shop takes 50 orders per second, and A waits for no replica. B lags by 200 ms, and C by 400 ms. A crashes, and the most up-to-date replica takes over. How many confirmed orders are lost?',
-      pauseBefore: { type: 'crashed' },
+      // At the crash, the stage also counts the copies in flight as “only on A”.
+      pauseBefore: { type: 'delivered', to: 'A' },
       section: 'A failover loses what wasn’t copied yet',
       isScale: true,
       hints: ['Which replica takes over?', 'Count the orders that A confirms during that replica’s lag.'],
       reason: 'A failover loses the write rate times the lag of the promoted replica.',
       options: [
         option('ten', '10 orders', numbers({ lost: 10 })).because(
-          'B takes over, and lacks the last 0.2 s. At 50 orders per second, that is 10 orders. Copies already on their way still reach B.',
+          'B takes over, and lacks the last 0.2 s. At 50 orders per second, that is 10 orders. Another 4 were already on their way, and still reach B.',
         ),
         option('twenty', '20 orders', numbers({ lost: 20 }))
           .because('B takes over, so only its lag counts: 0.2 s at 50 orders per second.')

@@ -17,6 +17,7 @@ export const quiz = [
   ask.predict('slow-request', 'A slow request', variants.slowRequest, {
     question:
       'The request needs 300 ms to reach the service. The browser gives up after 200 ms, and doesn’t retry. How many times is the card charged?',
+    scene: 'compact-charge',
     pauseBefore: { type: 'timer fired', node: 'browser' },
     section: 'Only some errors prove that a call failed',
     isScale: true,
@@ -123,6 +124,7 @@ export const reserve = [
   ask.predict('retry', 'A retry after a lost reply', variants.retryAfterLostReceipt, {
     question:
       'The service charges for every request. Its first reply is lost, and the browser asks once more after its timeout. How many times is the card charged?',
+    scene: 'compact-charge',
     pauseBefore: { type: 'delivered', kind: 'charge' },
     section: 'A retry can repeat the work',
     isScale: true,
@@ -167,7 +169,8 @@ export const reserve = [
   ask.possibilities('after-silence', 'What silence can mean', {
     question:
       'The browser sends this request to charge a card. It then hears nothing until its timeout ends.',
-    variant: variants.receiptLost,
+    variant: variants.firstReceiptLost,
+    scene: 'compact-charge',
     pauseBefore: { type: 'delivered', kind: 'charge' },
     node: 'browser',
     untilUs: 210 * ms,

@@ -51,7 +51,7 @@ export const quiz = [
   }),
   ask.predict('apps-first', 'Orders on their way during a rename', variants.withDeployTimes(6, 5, 5, 5), {
     question:
-      'Both apps order often, and switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then both names. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
+      'Both apps order often, and switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then both names for 5 s. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
     section: 'The receiver learns both names first',
     hints: [
       'For each app, when can its last old order arrive, and its first new one? What does Sam read then?',

@@ -28,9 +28,10 @@ export const quiz = [
     hints: ['Only a leader answers. How many running servers does it take to elect one?'],
     reason:
       'With a majority, Raft elects a leader that has every committed entry. Without a majority, it gives no answer.',
+    scene: 'five logs',
     pauseBefore: { type: 'crashed' },
     options: [
-      option('old', 'No order (shown as 0)', run.returns('bob-reads', 0))
+      option('old', 'No order', run.returns('bob-reads', 0))
         .because(
           'Only a leader answers, and it needs three of the five votes. S4 and S5 have two, and no server with “pizza” would vote for them.',
         )
@@ -58,7 +59,7 @@ export const quiz = [
           run.returns('bob-reads', 'pizza'),
           run.inOrder(s4Restarts, bobIsAnswered),
         ]),
-        option('old', 'No order (shown as 0)', run.returns('bob-reads', 0)),
+        option('old', 'No order', run.returns('bob-reads', 0)),
         option('none', 'Only a timeout', run.endsWith('bob-reads', 'unknown')),
       ],
       key: 'later',
@@ -199,6 +200,7 @@ export const reserve = [
     hints: ['A voter compares the terms of the last entries. Length counts only if those are equal.'],
     reason: 'A winner’s log must be at least as up-to-date as the logs of a majority, not of all servers.',
     variant: variants.mixedTerms('S2', 'S3', 'S5'),
+    scene: 'five logs',
     pauseBefore: { type: 'crashed', nth: 6 },
     items: [
       possibility(
@@ -233,6 +235,7 @@ export const reserve = [
     reason:
       'Copies alone don’t commit an entry of an earlier term. It is committed once the leader has an entry of its own term on a majority.',
     variant: variants.oldEntry(1030),
+    scene: 'five logs',
     pauseBefore: { type: 'crashed', nth: 10 },
     items: [
       possibility('erased', 'Can the next leader erase “pizza”?', variants.oldEntry(1030), erasesPizza).yes(

@@ -1,4 +1,5 @@
 import { answer, ask, claim, exhibit, numbers, option } from '#/course/author';
+import chart from './chart';
 import * as variants from './scenario';
 
 export const claims = [
@@ -17,7 +18,9 @@ const shardedByTime = variants.withoutResize({ params: { shardKey: 'time' } });
 export const quiz = [
   ask.predict('neighbours', 'The hot key’s neighbours', variants.withoutResize(variants.viral), {
     question:
-      'A viral video gets 60 comments per second, and its shard can write 50. Four quiet videos are on the same shard. Which comments are rejected?',
+      'A viral video gets 60 comments per second, and its shard can write 50. Four quiet videos on the same shard add 13 more. Which comments are rejected?',
+    scene: 'compact shards',
+    chart,
     pauseBefore: { type: 'sent', kind: 'comment', nth: 20 },
     section: 'The first puzzle',
     hints: ['How many queues does a shard have?', 'Does a full queue look at the video of a comment?'],

@@ -48,7 +48,7 @@ export const quiz = [
       difference: 'the TTL is twice as long',
       variant: variants.lookupAfterErrorWithLongTtl,
       question:
-        'Three phones order every 2 s. Each keeps Sam’s address for 20 s, or until it hears “not here”. Sam moves at 8 s, and a hairdresser at the old address answers “not here”. How many orders go there?',
+        'Three phones order every 2 s. Each keeps Sam’s address for 20 s, or until it hears “not here”. Sam moves, and a hairdresser at the old address answers “not here”. How many orders go there?',
       isScale: true,
       options: [
         option('none', '0 orders', run.counts('misdirected', 0)),

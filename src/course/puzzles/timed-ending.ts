@@ -49,19 +49,23 @@ function findWorstTime(check: Extract<Check, { measure: string }>, { metrics }: 
   return worst?.atUs ?? null;
 }
 
-/** Returns the time from which the counted things have their final values, or null if only the end gives them. */
+const isCount = (condition: Condition) => 'number' in condition || 'count' in condition;
+
+/** Returns the time from which the checked things have their final values, or null if only the end gives them. */
 function findLastChange(
   { scenario, module, variant }: Setup,
-  conditions: readonly Condition[],
+  checks: readonly Extract<Check, { number: unknown } | { count: unknown } | { facts: unknown }>[],
   end: FinishedRun,
 ) {
-  const checks = conditions.filter((condition) => 'number' in condition || 'count' in condition);
-  if (checks.length === 0 || !end.hasTrace) return null;
+  // Facts can only postpone the stop: that a lock is still held is shown by the run's end.
+  if (!checks.some(isCount) || !end.hasTrace) return null;
   const readValues = (run: FinishedRun) => {
     const judge = new Judge(scenario, module, run, run === end);
     // That something has happened is decided by its first time.
     return checks.map((check) =>
-      'count' in check && check.atLeast === 1 ? judge.meets([check]) : judge.getValue(check),
+      'facts' in check || ('count' in check && check.atLeast === 1)
+        ? judge.meets([check])
+        : judge.getValue(check),
     );
   };
   const finalValues = readValues(end);
@@ -113,7 +117,9 @@ export function getDayEnding(
   if (!failure || isCompared || judge.getResult().status === 'violated') return { ...ending, stopUs: null };
   const conditions = flattenConditions(failure.when);
   const measure = conditions.find((condition) => 'measure' in condition);
-  const stopUs = measure ? findWorstTime(measure, end) : findLastChange(setup, conditions, end);
+  const stopUs = measure
+    ? findWorstTime(measure, end)
+    : findLastChange(setup, conditions.filter(isCount), end);
   return { ...ending, stopUs };
 }
 
@@ -127,7 +133,11 @@ export function getQuestionEnding(setup: Setup, checks: readonly Check[]): Timed
   const { status, isNeutral, involved } = new Judge(scenario, module, end, true).getResult();
   const ending = { setup, end };
   if (status === 'violated' || (status === 'ok' && !isNeutral)) return { ...ending, stopUs: null };
-  const stopUs = findLastChange(setup, checks, end);
+  const stopUs = findLastChange(
+    setup,
+    checks.filter((check) => isCount(check) || 'facts' in check),
+    end,
+  );
   // The frame must show the answer, so the requests that are in trouble must have ended.
   const isTrueYet =
     stopUs !== null &&

@@ -20,6 +20,9 @@ export type ChangedRun = z.infer<typeof changedRun>;
 /** Set it if the options are amounts in ascending or descending order. Otherwise they are shuffled for each learner. */
 const isScale = z.optional(z.boolean());
 
+/** The scene of the lesson's puzzles, if its scenario has another one for the Lab. A question plays on a stage that was taught. */
+const scene = z.optional(name);
+
 /** A way in which a run could end. */
 const outcome = z.strictObject({
   id: name,
@@ -94,6 +97,7 @@ export const question = z.discriminatedUnion('kind', [
     kind: z.literal('predict'),
     ...questionFields,
     variant,
+    scene,
     /** The deciding event, before which the run waits for the answer. */
     pauseBefore: z.optional(pattern),
     /** Required under load, where it takes the place of the answer's lanes. It must count what the text counts. */
@@ -123,6 +127,7 @@ export const question = z.discriminatedUnion('kind', [
     ...questionFields,
     exhibit: z.optional(exhibit),
     variant: z.optional(variant),
+    scene,
     /** Required with `variant`: the run is shown up to this event. */
     pauseBefore: z.optional(pattern),
     /** For items with a run but no checks: the answer is yes if this node can't tell that run from the question's. */

@@ -3,6 +3,7 @@
  * the answers that the author lists as wrong really are.
  */
 
+import { getScene } from '#/engine/presentation/scenes';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import type { Question } from '../schema/quiz';
 import { verifyPossibilities, verifyPredict, verifyTransfer } from './choice-questions';
@@ -13,12 +14,14 @@ import type { VerificationResult } from './verification-result';
 /**
  * Verifies one question.
  * @param variants All of the lesson's variants, used to test options that claim to be wrong in every variant.
+ * @throws If the protocol doesn't have the question's scene.
  */
 export function verifyQuestion(
   runner: ScenarioRunner,
   question: Question,
   variants: readonly Variant[] = [],
 ): VerificationResult {
+  if ('scene' in question) getScene({ ...runner.scenario, scene: question.scene }, runner.module);
   switch (question.kind) {
     case 'predict':
       return verifyPredict(runner, question, variants);

@@ -15,7 +15,14 @@ import { mutants } from './mutants';
 import { accountScene } from './scenes/account-scene';
 import { clusterScene } from './scenes/cluster-scene';
 import { electionScene } from './scenes/election-scene';
-import { cookScene, entryScene, longLogsScene, shopScene, voteScene } from './scenes/entry-scene';
+import {
+  cookScene,
+  entryScene,
+  fiveLogsScene,
+  longLogsScene,
+  shopScene,
+  voteScene,
+} from './scenes/entry-scene';
 import { logScene } from './scenes/log-scene';
 import { server } from './server';
 import { clusterSpec } from './spec';
@@ -75,6 +82,7 @@ export const raft: ProtocolModule = {
     shop: shopScene,
     cook: cookScene,
     'long logs': longLogsScene,
+    'five logs': fiveLogsScene,
     vote: voteScene,
     log: logScene,
   },

@@ -10,6 +10,9 @@ import { usePlayhead } from '#/web/puzzle/playback/use-playhead';
 import { usePlayer } from '#/web/stage/player-context';
 import { Timeline } from '#/web/timeline/Timeline';
 
+/** More rows would leave a phone no room for the stage. The lanes show the faults too. */
+const MAX_FAULT_ROWS = 2;
+
 interface AnswerTimelineProps {
   chart: Chart | undefined;
   /** Where playback ends, or null for the end of the run. */
@@ -34,6 +37,7 @@ export function AnswerTimeline({ chart, stopUs, isResultPending }: AnswerTimelin
     };
   }, [player, chart]);
   const axis = { from: getStartUs(player.scenario), to: playhead.end, unit: 'time' } as const;
+  const played = faults.filter(({ span }) => span.fromUs <= axis.to);
   return (
     <Timeline
       axis={axis}
@@ -50,7 +54,7 @@ export function AnswerTimeline({ chart, stopUs, isResultPending }: AnswerTimelin
           />
         )
       }
-      faults={faults.filter(({ span }) => span.fromUs <= axis.to)}
+      faults={diagram && played.length > MAX_FAULT_ROWS ? [] : played}
     />
   );
 }

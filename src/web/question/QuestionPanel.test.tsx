@@ -80,7 +80,7 @@ describe('a prediction', () => {
     expect(getText('feedback')).toContain('right if the network loses the request.');
     expect(getText('stage')).toContain('$0 charged');
     click(getPart('go-on'));
-    expect(getText('rules')).toContain('This time, the browser retries twice.');
+    expect(getText('rules')).toContain('This time: the browser retries twice.');
     choose('three');
     expect(getText('stage')).toContain('$30 charged');
     expect(getTone()).toBe('success');

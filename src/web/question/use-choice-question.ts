@@ -27,12 +27,17 @@ function listChecks(question: ChoicePanelProps['question'], promptId: string): r
 }
 
 function useQuestionRun(
-  { scenario, module }: ChoicePanelProps['lesson'],
+  { scenario: lessonScenario, module }: ChoicePanelProps['lesson'],
   question: ChoicePanelProps['question'],
   prompt: Prompt,
   result: Attempt | undefined,
   phase: Phase,
 ) {
+  const scene = question.kind === 'transfer' ? undefined : question.scene;
+  const scenario = useMemo(
+    () => (scene ? { ...lessonScenario, scene } : lessonScenario),
+    [lessonScenario, scene],
+  );
   const played = phase === 'right-if' ? result?.rightIf?.variant : result?.variant;
   const variant = played ?? prompt.run?.variant;
   // Another run may differ before the pause, so it plays from its start.

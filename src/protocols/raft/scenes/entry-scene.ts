@@ -1,4 +1,4 @@
-/** Replication in detail, for puzzles: three servers, each beside its log, whose entries have their term's colour. */
+/** Replication in detail, for puzzles and questions: each server has its log, whose entries have their term's colour. */
 
 import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
@@ -78,15 +78,17 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[], layout: Layout): 
   const skipped = logs.every(([first]) => first?.f === 'no-op' && first.term === 1) ? 1 : 0;
   const width = WIDTH - GAP - left;
   const step = (width - GAP) / columns;
-  return servers.flatMap((server) => {
+  return servers.flatMap((server, row) => {
     const node = server.id;
     const log = getLog(server).slice(skipped);
     // A longer log shows its first entries, and counts the others in its last column.
     const shown = log.length > columns ? log.slice(0, columns - 1) : log;
-    const y = run.at(node)[1] + 6;
+    const y = layout.isPacked ? ((row + 0.5) * layout.height) / servers.length : run.at(node)[1] + 6;
     const getCell = (column: number): Point => [left + GAP / 2 + (column + 0.5) * step, y];
     const marks: Mark[] = [
-      { type: 'text', node, at: [left + 2, y - 41], size: 14, align: 'start', ...getTitle(run, server) },
+      layout.isPacked
+        ? { type: 'text', node, at: [left - 14, y], size: 15, text: node, alt: '' }
+        : { type: 'text', node, at: [left + 2, y - 41], size: 14, align: 'start', ...getTitle(run, server) },
       { type: 'token', node, at: [left + width / 2, y], width, height: ENTRY_HEIGHT + 2 * GAP },
       ...shown.flatMap((entry, i) => drawEntry(node, entry, getCell(i), step - GAP, isCommitted(entry))),
     ];
@@ -142,6 +144,8 @@ interface Layout {
   readonly columns?: number;
   /** Where the logs begin. */
   readonly left?: number;
+  /** Stacks the logs without titles, instead of putting each beside its server. */
+  readonly isPacked?: boolean;
   readonly getTitle?: typeof getLogTitle;
   readonly places: Readonly<Record<string, Point>>;
   /** The servers to which each client's links are always drawn. */
@@ -210,6 +214,21 @@ export const longLogsScene = createScene({
   columns: 3,
   places: { S1: [181, 44], S2: [38, 146], S3: [181, 248], alice: [24, 61], bob: [44, 228] },
   contacts: { alice: ['S1'], bob: ['S1'] },
+});
+
+export const fiveLogsScene = createScene({
+  height: 340,
+  columns: 3,
+  isPacked: true,
+  places: {
+    S1: [120, 50],
+    S2: [34, 132],
+    S3: [34, 210],
+    S4: [120, 292],
+    S5: [150, 171],
+    alice: [24, 58],
+    bob: [24, 282],
+  },
 });
 
 const measuredLogsScene = createScene({

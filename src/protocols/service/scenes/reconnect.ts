@@ -37,14 +37,20 @@ function describeService(view: View): string {
   return readJobs(view).running.length > 0 ? 'busy' : 'idle';
 }
 
-function drawPhones({ view, at, pick }: SceneRun): QueueMark[] {
+/** Returns whether each phone of a `client` has reconnected. */
+export function listReconnected(view: View): readonly boolean[] {
   const { users } = getRunParams<ServiceParams>(view);
   const { pending } = getNodeDisk<ServiceDisk>(view.nodes[0]);
   const waiting = new Set(pending?.map((id) => (Number(id.split(' ')[1]) - 1) % ID_BLOCK_SIZE));
+  return Array.from({ length: users }, (_, i) => pending !== undefined && !waiting.has(i));
+}
+
+function drawPhones({ view, at, pick }: SceneRun): QueueMark[] {
+  const phones = listReconnected(view);
   const rowCount = pick(10, 5);
-  const columnCount = Math.ceil(users / rowCount);
+  const columnCount = Math.ceil(phones.length / rowCount);
   const [dx, dy] = pick([15, 20], [13.5, 17]) as [number, number];
-  return Array.from({ length: users }, (_, i) => ({
+  return phones.map((isConnected, i) => ({
     type: 'glyph',
     glyph: 'phone',
     at: at(
@@ -53,7 +59,7 @@ function drawPhones({ view, at, pick }: SceneRun): QueueMark[] {
       ((i % rowCount) - (rowCount - 1) / 2) * dy,
     ),
     size: dy,
-    tone: pending && !waiting.has(i) ? 'ok' : 'waiting',
+    tone: isConnected ? 'ok' : 'waiting',
   }));
 }
 
