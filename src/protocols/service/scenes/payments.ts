@@ -94,7 +94,10 @@ export const paymentsScene: Scene = {
     return [
       drawText('shop', at('shop', -106, -42), 'Shop', { align: 'start', size: 15 }),
       drawNote('shop', at('shop', -64, 42), 'busy threads', {
-        alt: `${waiting} customers wait, and each blocks a thread`,
+        alt:
+          waiting === 1
+            ? '1 customer waits, and blocks a thread'
+            : `${waiting} customers wait, and each blocks a thread`,
       }),
       ...drawBreaker(run),
       {
