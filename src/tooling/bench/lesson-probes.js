@@ -27,6 +27,8 @@
         if (records.some(({ attributeName }) => attributeName !== 'style')) count++;
       });
       observer.observe(panel, { subtree: true, childList: true, attributes: true, characterData: true });
+      // The panel's text for screen readers is written outside it, and in a later task.
+      observer.observe(document.getElementById('announcer'), { childList: true });
       window.lessonProbes.getUpdateCount = () => count;
       await afterPaint();
     },

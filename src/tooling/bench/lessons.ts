@@ -301,7 +301,7 @@ export async function* run(): AsyncIterable<ReportRow> {
 
     yield* [
       {
-        label: 'layouts while playing, against updates of the panel',
+        label: 'layouts while playing, against updates of the panel and its announcements',
         measured: stages.map(({ name, layouts, updates }) => `${name} ${layouts}/${updates}`).join(', '),
         goal: 'none without an update',
         isMet: stages.every(({ layouts, updates }) => layouts <= updates),
