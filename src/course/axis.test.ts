@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createAxis, createTimeAxis, listTicks, roundStepUp } from './axis';
+import { createAxis, createTimeAxis } from './axis';
+import { listTicks, roundStepUp } from './ticks';
 
 test('rounds a step up to 1, 2 or 5 times a power of ten', () => {
   expect([0.03, 0.2, 0.7, 1, 1.1, 3, 12, 700].map(roundStepUp)).toEqual([0.05, 0.2, 1, 1, 2, 5, 20, 1000]);

@@ -1,7 +1,7 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import { createKnobCommand } from './knobs';
+import { MAX_MICROS } from './schema/limits';
 import type { Scenario } from './schema/scenario';
-import { MAX_MICROS } from './schema/zod';
 
 const DEFAULT_MAX_COUNT = 100;
 

@@ -20,8 +20,8 @@ import { getActionCommands } from './action-commands';
 import { assertKnown, assertKnownNames, assertValidParam } from './build-config';
 import type { Scalar } from './knobs';
 import { getParamRange } from './param-range';
+import { MAX_MESSAGE_NUMBER, MAX_MICROS } from './schema/limits';
 import type { Scenario, Variant } from './schema/scenario';
-import { MAX_MESSAGE_NUMBER, MAX_MICROS } from './schema/zod';
 
 /** The most requests in a variant, and among a user's commands. Checking their consistency takes ever longer. */
 export const MAX_CALLS = 100;

@@ -1,8 +1,8 @@
 /** The values that the timeline spans: microseconds of virtual time, or for a play the number of moves. */
 
 import { range, tickStep } from 'd3-array';
-import { listTicks } from '#/course/axis';
 import { formatAxisTime } from '#/course/puzzles/fault-spans';
+import { listTicks } from '#/course/ticks';
 
 export interface TimelineRange {
   /** Is labelled 0. */

@@ -3,7 +3,8 @@
 import type { Variant } from '#/engine/scenario/builders/authored';
 import { canonicalJson, type Entry, type Json, matchesPattern, type Pattern } from '#/engine/sim';
 import { textWidth } from '#/engine/text-metrics';
-import { createTimeAxis, roundStepUp } from '../../axis';
+import { createTimeAxis } from '../../axis';
+import { roundStepUp } from '../../ticks';
 import type { PictureIcon } from '../cards';
 import type { Tone } from '../computed-picture';
 import { type Controls, createStepControl, type NoControls, type Values } from '../controls';

@@ -1,7 +1,8 @@
 /** Schemas that validate untrusted commands and patterns before they reach the simulator. */
 
 import { type Command, type EntryType, type NodeId, type Pattern, VERBS, type Verb } from '#/engine/sim';
-import { MAX_MESSAGE_NUMBER, micros, name, operand, probability, scalar, z } from './zod';
+import { MAX_MESSAGE_NUMBER } from './limits';
+import { micros, name, operand, probability, scalar, z } from './zod';
 
 export const node = name as z.ZodMiniType<string> as z.ZodMiniType<NodeId>;
 

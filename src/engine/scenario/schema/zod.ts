@@ -4,15 +4,13 @@
  */
 
 import * as z from 'zod/mini';
+import { MAX_MICROS } from './limits';
 
 z.config({ jitless: true });
 
 export { z };
 
 const MAX_OPERAND_LENGTH = 400;
-/** Two hours. */
-export const MAX_MICROS = 7_200_000_000;
-export const MAX_MESSAGE_NUMBER = 1_000_000;
 
 /** A short display text. */
 export const shortText = z.string().check(z.minLength(1), z.maxLength(400));

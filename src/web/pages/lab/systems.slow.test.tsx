@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { systems } from 'virtual:lesson-lab-index';
-import { useState } from 'react';
-import { assert, beforeEach, expect, test } from 'vitest';
+import { act, useState } from 'react';
+import { assert, beforeEach, expect, test, vi } from 'vitest';
 import { createLabSystem, type LinkedRun } from '#/course/lab/lab-system';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { LabPanel, type LabPanelProps } from '#/web/lab/LabPanel';
@@ -29,6 +29,7 @@ async function open(name: string, hidden: readonly LabPart[] = [], moveIds: stri
   page = render(
     <Page scenario={scenario} module={module} system={system} hidden={hidden} moveIds={moveIds} />,
   );
+  await act(vi.dynamicImportSettled);
   return system;
 }
 

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { act, useState } from 'react';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
 import type { Chart, DefendPuzzle } from '#/course/schema/puzzle';
 import { PlayerProvider } from '#/web/stage/player-context';
@@ -41,9 +41,10 @@ function Host({ first }: { first: Try }) {
 const readChart = () => page.get('[data-part=run-chart] svg').getAttribute('aria-label');
 const readCalls = () => page.get('[data-part=meter]').textContent;
 
-test('shows nothing after the cursor, and judges no limit early', () => {
+test('shows nothing after the cursor, and judges no limit early', async () => {
   const first = createTry(1, { atUs: 3_000_000 });
   page = render(<Host first={first} />);
+  await act(vi.dynamicImportSettled);
   expect(readChart()).toContain('got in: 25, rejected: 75, no service: 100');
   expect(readCalls()).toBe('Calls: 200 (max 225)');
   act(() => first.player.seek(5_500_000));
@@ -51,8 +52,9 @@ test('shows nothing after the cursor, and judges no limit early', () => {
   expect(readCalls()).toBe('Calls: 275 (max 225), missed');
 });
 
-test('compares with the last finished try, and not with a stop of a held slider', () => {
+test('compares with the last finished try, and not with a stop of a held slider', async () => {
   page = render(<Host first={createTry(1)} />);
+  await act(vi.dynamicImportSettled);
   expect(readChart()).not.toContain('previous');
   show(createTry(8, { isPreview: true }));
   show(createTry(0));

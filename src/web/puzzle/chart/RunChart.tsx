@@ -10,8 +10,11 @@ import type { Player } from '#/web/player';
 import { usePlayer } from '#/web/stage/player-context';
 import { usePosition } from '#/web/stage/use-position';
 import { cx } from '#/web/ui';
-import { ChartDrawing } from './ChartDrawing';
+import { clientLazy } from '#/web/ui/client-lazy';
 import styles from './chart.module.css';
+
+/** Few lessons have a chart, and it needs much of d3. Its size comes from the grid, so its arrival moves nothing. */
+const lazyDrawing = clientLazy(async () => (await import('./ChartDrawing')).ChartDrawing);
 
 interface RunChartProps {
   chart: Chart;
@@ -70,6 +73,7 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
     return getChartData(chart, history ?? player.history(), tryStartUs, end?.records, metrics);
   }, [chart, player, source]);
   const previous = usePreviousBars(data.bars, props);
+  const ChartDrawing = lazyDrawing.useComponent();
   return (
     <div className={styles.chart} data-part="run-chart">
       <div className={styles.legend} aria-hidden="true">
@@ -82,14 +86,16 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
         {chart.line?.capacity && <span className={styles.capacity}>capacity</span>}
         <span className={cx(styles.previous, previous.length === 0 && styles.unused)}>last run</span>
       </div>
-      <ChartDrawing
-        chart={chart}
-        data={data}
-        previous={previous}
-        spanUs={untilUs - tryStartUs}
-        nowUs={(history ? untilUs : player.store.getState().at) - tryStartUs}
-        deadlineSeconds={findDeadlineSeconds(limits, tryStartUs)}
-      />
+      {ChartDrawing && (
+        <ChartDrawing
+          chart={chart}
+          data={data}
+          previous={previous}
+          spanUs={untilUs - tryStartUs}
+          nowUs={(history ? untilUs : player.store.getState().at) - tryStartUs}
+          deadlineSeconds={findDeadlineSeconds(limits, tryStartUs)}
+        />
+      )}
     </div>
   );
 });

@@ -1,7 +1,7 @@
 /** Pure layout functions for the editor's timeline, in CSS pixels from its top left corner. */
 
 import { max } from 'd3-array';
-import { listTicks, roundStepUp } from '#/course/axis';
+import { listTicks, roundStepUp } from '#/course/ticks';
 import { isOpen } from '#/engine/checkers';
 import { monoTextWidth, textWidth } from '#/engine/text-metrics';
 import { type Draft, type DraftOperation, getTimeSpan } from '../editor/draft';
