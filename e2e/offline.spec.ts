@@ -44,7 +44,7 @@ test('a new user completes the first lesson offline after one visit', { tag: '@f
   await cleanUp();
 });
 
-test('long pages, and links to retired briefs, open offline', async ({ browser }) => {
+test('long pages, drills, and links to retired briefs, open offline', async ({ browser }) => {
   const { server, monitor, page, cleanUp } = await startIsolatedSite(browser);
   await server.close();
   monitor.allow(/ERR_CONNECTION_REFUSED/, 'long pages try the network before the cache');
@@ -52,6 +52,9 @@ test('long pages, and links to retired briefs, open offline', async ({ browser }
   await expect(page.locator('main a[href*="play/"]').first()).toBeVisible();
   await page.goto('glossary/#quorum');
   await expect(page.locator('#quorum')).toBeInViewport();
+  await page.goto('practice/strongest-model/');
+  await button(page, 'Try one yourself').click();
+  await expect(button(page, 'Causal')).toBeVisible();
   await page.goto('dare/#design=ack+refund&brief=survive-the-worker');
   await expect(page.locator('h1')).toHaveText('Let a job survive its worker');
   await cleanUp();

@@ -39,7 +39,10 @@ async function finishQuestion(page: Page, question: Question): Promise<void> {
   const panel = quizPanel(page);
   const goOn = panel.locator('[data-part=go-on]');
   for (const { response, isCorrect } of getQuestionState(question, findResponses(question)).attempts) {
-    const option = panel.locator(`[data-option="${response}"]`);
+    // A timestamp, such as "s:1,0,2", takes a key for each number.
+    const ids = question.kind === 'fill-clocks' ? response.split(/[:,]/).slice(1) : [response];
+    for (const id of ids.slice(0, -1)) await panel.locator(`[data-option="${id}"]`).click();
+    const option = panel.locator(`[data-option="${ids.at(-1)}"]`);
     const offset = await measureOffset(option);
     await option.click();
     await expect(button(panel, 'Skip to the result')).toHaveCount(0);

@@ -15,6 +15,7 @@ const routes = [
   'course/',
   'course/summary/',
   'practice/',
+  'practice/vector-stamps/',
   'learn/neither/',
   'lab/',
   'glossary/',

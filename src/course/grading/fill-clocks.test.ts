@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { verifyFillClocks } from '../verify/skill-questions';
 import { describeKey, getQuestionState } from './question-state';
+import { getSkillState } from './skill-grader';
 import { clocksQuestion as question } from './skills.fixture';
 
 describe('grading timestamps', () => {
@@ -14,23 +15,30 @@ describe('grading timestamps', () => {
 
   it.each([
     ['hlc', ['r:4,0'], 'wall clock alone'],
-    ['hlc', ['r:11,1'], 'earlier event has that timestamp'],
-    ['hlc', ['r:11,2', 's:12,0'], 'reading of some wall clock'],
-    ['hlc', ['r:11,2', 's:11,3', 't:15,4'], 'only while the time stays'],
-    ['vector', ['r:2,0'], 'Receiving is an event'],
-    ['vector', ['r:2,1', 's:3,2'], 'Only B’s own counter'],
-    ['lamport', ['r:1'], 'ignores the timestamp'],
+    ['hlc', ['r:11,1'], 'count this event'],
+    ['hlc', ['r:11,2', 's:12,0'], 'add 1 to the time'],
+    ['hlc', ['r:11,2', 's:11,3', 't:15,4'], 'reset the counter'],
+    ['vector', ['r:2,0'], 'count this event'],
+    ['vector', ['r:2,1', 's:3,2'], 'every counter'],
+    ['lamport', ['r:1'], 'ignore the message'],
   ] as const)('names the mistake in %s %j, and strikes only that option', (clock, responses, reason) => {
-    const { attempts, prompt } = getQuestionState({ ...question, clock }, responses);
-    expect(attempts.at(-1)).toMatchObject({ isCorrect: false, feedback: expect.stringContaining(reason) });
-    expect(prompt?.options.filter(({ isStruck }) => isStruck).map(({ id }) => id)).toEqual(
-      responses.slice(-1),
-    );
+    const { answers, struck } = getSkillState({ ...question, clock }, responses);
+    expect(answers.at(-1)).toMatchObject({ isCorrect: false, mistake: expect.stringContaining(reason) });
+    expect(struck).toEqual(responses.slice(-1));
+  });
+
+  it('counts any other timestamp as a miss, and guesses no mistake', () => {
+    expect(getSkillState(question, ['r:15,4']).answers).toMatchObject([
+      { isCorrect: false, mistake: undefined },
+    ]);
+    expect(getQuestionState(question, ['r:15,4']).isFirstAttemptCorrect).toBe(false);
   });
 
   it('shows the arithmetic of a Lamport timestamp', () => {
     const { attempts } = getQuestionState({ ...question, clock: 'lamport' }, ['r:3']);
-    expect(attempts[0]?.feedback).toContain('max(0, 2) + 1 = 3');
+    expect(attempts[0]?.feedback).toContain(
+      'B had 0, and the message carries 2. Take the larger, and add 1: r gets 3.',
+    );
   });
 
   it('counts a miss at any step against the first attempt', () => {
@@ -42,7 +50,9 @@ describe('grading timestamps', () => {
   });
 
   it('ignores responses that are struck or not on offer', () => {
-    expect(getQuestionState(question, ['t:15,0', 'r:4,0', 'r:4,0', '']).attempts).toHaveLength(1);
+    expect(
+      getQuestionState(question, ['t:15,0', 'r:4,0', 'r:4,0', '', 'r:11', 'r:011,2', 'r:-1,0']).attempts,
+    ).toHaveLength(1);
   });
 });
 
@@ -58,7 +68,16 @@ describe('verifyFillClocks', () => {
     ['sent twice', { events: [...question.events, { id: 'u', node: 'A', kind: 'send', message: 'm' }] }],
     ['fewer than two events', { prefilled: ['p', 'q', 'r', 's'] }],
     ['different initials', { clock: 'vector', nodes: ['A', 'B', 'Bob'] }],
-    ['Too few typical mistakes', { clock: 'lamport' }],
+    [
+      'w is too large for the keypad',
+      {
+        clock: 'lamport',
+        events: [
+          ...question.events,
+          ...['u', 'v', 'w'].map((id) => ({ id, node: 'B', kind: 'local' as const })),
+        ],
+      },
+    ],
     [
       'from q to r runs through u',
       {

@@ -1,179 +1,168 @@
-/** Grades `fill-clocks` questions. Each event offers its timestamp among those that typical mistakes would give it. */
+/** Stamp the events. A response is an event's id and the numbers of its timestamp: "s:1,0,2". */
 
-import { type ClockName, questionClocks, type Row, runClockScript } from '../question-clocks';
-import type { QuestionOf } from '../schema/quiz';
-import { createSkillGrader, type SkillStep } from './skill-grader';
+import { range } from 'd3-array';
+import { formatList } from '#/engine/text';
+import type { Row } from '../question-clocks';
+import { type ClockScript, describeEvent, formatStamp, type StampedEvent, stampEvents } from './clock-script';
+import type { Skill, SkillAnswer, SkillStep } from './skill-step';
 
-type FillClocks = QuestionOf<'fill-clocks'>;
-type ClockEvent = FillClocks['events'][number];
-
-/** They fit one row on a phone. */
-export const STAMP_OPTION_COUNT = 3;
-
-interface EventFacts extends ClockEvent {
-  /** The index of the event's node. */
-  readonly lane: number;
-  readonly row: Row;
-  /** The node's previous timestamp. */
-  readonly previous: Row;
-  /** The message's timestamp, if the event is a receive. */
-  readonly received: Row | null;
-  /** The timestamps of all earlier events, on any node. */
-  readonly earlier: readonly Row[];
+export interface StampCase extends ClockScript {
+  readonly kind: 'fill-clocks';
+  /** The ids of the events that aren't asked. */
+  readonly prefilled: readonly string[];
 }
 
-/** A timestamp with its feedback. It is null if its rule doesn't apply to the event. */
-type Candidate = readonly [row: Row | null, because: string];
+const STAMP_MISTAKES = {
+  ignoresMessage: 'Did you ignore the message’s timestamp?',
+  ignoresOwn: 'Did you forget the receiver’s own clock?',
+  skipsEvent: 'Did you forget to count this event?',
+  readsSender: 'Did you use the sender’s latest timestamp?',
+  adds: 'Did you add the two timestamps?',
+  knowsAll: 'Did you count events that no message has reported?',
+  takesOneCounter: 'Did you take only the sender’s counter?',
+  raisesAll: 'Did you add 1 to every counter?',
+  keepsCounter: 'Did you forget to reset the counter?',
+  ignoresWall: 'Did you ignore the wall clock?',
+  usesWall: 'Did you use the wall clock alone?',
+  raisesTime: 'Did you add 1 to the time?',
+} as const;
+
+/** A misconception, and the timestamp that it gives. That may happen to be the right one. */
+type WrongRule = readonly [mistake: keyof typeof STAMP_MISTAKES, row: Row];
 
 const merge = (first: Row, ...others: readonly Row[]): Row =>
   first.map((n, i) => Math.max(n, ...others.map((row) => row[i] ?? 0)));
 
-/** @param own The index of the counter that the node increments. */
-function listCounterCandidates(
-  { node, row, previous, received, earlier }: EventFacts,
-  own: number,
-): readonly Candidate[] {
-  const tick = (counters: Row) => counters.map((n, i) => (i === own ? n + 1 : n));
-  const known = merge(previous, received ?? previous);
-  const incrementsAll: Candidate = [known.map((n) => n + 1), `Only ${node}’s own counter goes up by 1.`];
-  if (!received)
-    return [
-      [row, `Nothing arrives, so only ${node}’s own counter goes up.`],
-      [tick(merge(previous, ...earlier)), `That counts events that no message has told ${node} about.`],
-      [previous, `Every event counts, so ${node}’s own counter must go up.`],
-      incrementsAll,
-    ];
-  return [
-    [row, `${node} takes the larger value of each counter, and counts the receive.`],
-    [
-      tick(previous.map((n, i) => n + (received[i] ?? 0))),
-      'Adding the two timestamps counts some events twice.',
-    ],
-    [tick(merge(previous, ...earlier)), 'A message carries only what its sender knew when it was sent.'],
-    [known, `Receiving is an event too, so ${node} must count it.`],
-    [tick(previous), 'That ignores the timestamp that came with the message.'],
-    incrementsAll,
-  ];
-}
-
-function listLamportCandidates(event: EventFacts): readonly Candidate[] {
-  const { node, row, previous, received, earlier } = event;
-  if (!received) return listCounterCandidates(event, 0);
-  const [own = 0] = previous;
-  const [sent = 0] = received;
-  return [
-    [row, `${node} has ${own}, and the message has ${sent}: max(${own}, ${sent}) + 1 = ${row[0]}.`],
-    [[Math.max(own, sent)], `Receiving is an event too, so ${node} must count it.`],
-    [[own + 1], 'That ignores the timestamp that came with the message.'],
-    [[sent + 1], `That ignores ${node}’s own counter, which is already at ${own}.`],
-    [[Math.max(...earlier.flat()) + 1], `That counts events that no message has told ${node} about.`],
-  ];
-}
-
-function listHybridCandidates({
-  node,
-  row,
+function listHybridRules({
+  row: [time = 0, counter = 0],
   previous,
-  received,
+  send,
   wallMs = 0,
-}: EventFacts): readonly Candidate[] {
-  const [time = 0, counter = 0] = row;
-  const [knownTime = 0, knownCounter = 0] =
-    received && (received[0] ?? 0) > (previous[0] ?? 0) ? received : previous;
-  if (counter === 0)
+}: StampedEvent): WrongRule[] {
+  if (counter > 0)
     return [
-      [row, `${node}’s wall clock is later than any time it knows, so the counter is 0.`],
-      [[time, knownCounter + 1], 'The counter goes on only while the time stays the same.'],
-      [[knownTime, knownCounter + 1], `${knownTime} is no longer the largest time that ${node} knows.`],
+      ['usesWall', [wallMs, 0]],
+      ['skipsEvent', [time, counter - 1]],
+      ['raisesTime', [time + 1, 0]],
     ];
+  const [knownTime = 0, knownCounter = 0] =
+    send && (send.row[0] ?? 0) > (previous[0] ?? 0) ? send.row : previous;
   return [
-    [row, `${node}’s wall clock hasn’t passed ${time}, so ${node} keeps that time and counts.`],
-    [
-      [wallMs, 0],
-      `That is the wall clock alone. The event must sort after every timestamp that ${node} has seen.`,
-    ],
-    [
-      received && [time, counter - 1],
-      'An earlier event has that timestamp, and this event must sort after it.',
-    ],
-    [[time + 1, 0], 'The time is always a reading of some wall clock. Events don’t add to it.'],
+    ['keepsCounter', [time, knownCounter + 1]],
+    ['ignoresWall', [knownTime, knownCounter + 1]],
   ];
 }
 
-interface ClockWording {
-  /** In the lessons' notation. */
-  readonly format: (row: Row, nodes: readonly string[]) => string;
-  /** Returns the right timestamp, and then the mistakes, most instructive first. */
-  readonly listCandidates: (event: EventFacts) => readonly Candidate[];
+/** Returns the misconceptions that apply to one of `events`, the most common first. */
+export function listWrongRules(
+  { clock }: ClockScript,
+  events: readonly StampedEvent[],
+  event: StampedEvent,
+): readonly WrongRule[] {
+  if (clock === 'hlc') return listHybridRules(event);
+  const { index, lane, previous, send } = event;
+  const isVector = clock === 'vector';
+  const tick = (row: Row) => row.map((n, i) => (!isVector || i === lane ? n + 1 : n));
+  const earlier = events.slice(0, index);
+  const known = merge(previous, send?.row ?? previous);
+  const rules: WrongRule[] = [['skipsEvent', known]];
+  if (send) {
+    const latest = earlier.findLast(({ node }) => node === send.node) ?? send;
+    rules.push(
+      ['ignoresMessage', tick(previous)],
+      ['ignoresOwn', tick(send.row)],
+      ['readsSender', tick(merge(previous, latest.row))],
+      ['adds', tick(previous.map((n, i) => n + (send.row[i] ?? 0)))],
+    );
+    if (isVector) rules.push(['takesOneCounter', tick(previous.with(send.lane, known[send.lane] ?? 0))]);
+  }
+  rules.push(['knowsAll', tick(merge(previous, ...earlier.map(({ row }) => row)))]);
+  if (isVector) rules.push(['raisesAll', known.map((n) => n + 1)]);
+  return rules;
 }
 
-const wordings: Readonly<Record<ClockName, ClockWording>> = {
-  lamport: { format: (row) => row.join(), listCandidates: listLamportCandidates },
-  vector: {
-    format: (row, nodes) =>
-      nodes.flatMap((node, i) => (row[i] ? `${node[0]}${row[i]}` : [])).join(' ') || 'All 0',
-    listCandidates: (event) => listCounterCandidates(event, event.lane),
-  },
-  hlc: { format: (row) => row.join(' + '), listCandidates: listHybridCandidates },
-};
-
-interface StampedEvent extends ClockEvent, Pick<SkillStep, 'options'> {
-  /** The right timestamp, as text. */
-  readonly stamp: string;
-}
-
-/** Returns all events in order, stamped by the simulator's clock rules. */
-export function stampEvents({ clock, nodes, events }: FillClocks): readonly StampedEvent[] {
-  const { rules, toRow } = questionClocks[clock];
-  const { format, listCandidates } = wordings[clock];
-  const steps = runClockScript(rules, nodes, events);
-  return steps.map(({ previous, received, timestamp }, i) => {
-    const event = events[i] as ClockEvent;
-    const options = listCandidates({
-      ...event,
-      lane: nodes.indexOf(event.node),
-      row: toRow(timestamp, nodes),
-      previous: toRow(previous, nodes),
-      received: received === null ? null : toRow(received, nodes),
-      earlier: steps.slice(0, i).map((step) => toRow(step.timestamp, nodes)),
-    })
-      .flatMap(([row, because], rank) =>
-        row
-          ? { id: `${event.id}:${row.join()}`, text: format(row, nodes), isCorrect: rank === 0, because }
-          : [],
-      )
-      .filter(({ id }, rank, all) => all.findIndex((other) => other.id === id) === rank)
-      .slice(0, STAMP_OPTION_COUNT)
-      // The right option must not always come first where nothing shuffles them.
-      .sort((a, b) => (a.id < b.id ? -1 : 1));
-    return { ...event, stamp: format(toRow(timestamp, nodes), nodes), options };
-  });
+function describeRule({ clock }: ClockScript, { node, row, send }: StampedEvent): string {
+  switch (clock) {
+    case 'lamport':
+      return send ? 'Take the larger, and add 1' : 'Add 1';
+    case 'vector':
+      return send ? `Take the larger of each counter, and add 1 to ${node[0]}` : `Add 1 to ${node[0]} only`;
+    case 'hlc':
+      return row[1] === 0
+        ? 'The wall clock is later, so take it with a counter of 0'
+        : 'The wall clock isn’t later, so add 1 to the latest timestamp’s counter';
+  }
 }
 
 /** Returns the events that the learner stamps, in order. */
-export const listAskedEvents = (question: FillClocks): readonly StampedEvent[] =>
-  stampEvents(question).filter(({ id }) => !question.prefilled.includes(id));
+export const listAskedEvents = (stampCase: StampCase): readonly StampedEvent[] =>
+  stampEvents(stampCase).filter(({ id }) => !stampCase.prefilled.includes(id));
 
-/** Returns a clause such as "Bob receives the message from p". */
-export function describeEvent({ events }: FillClocks, { node, kind, message, wallMs }: ClockEvent): string {
-  const send = events.find((other) => other.kind === 'send' && other.message === message);
-  const action = {
-    local: 'works alone',
-    send: 'sends a message',
-    receive: `receives the message sent at ${send?.id}`,
-  }[kind];
-  return `${node} ${action}${wallMs === undefined ? '' : `, and its wall clock shows ${wallMs}`}`;
+/** One number of a timestamp. Its values fit a row of keys on a phone. */
+interface Slot {
+  readonly prefix: string;
+  readonly values: readonly number[];
 }
 
-function getStep(question: FillClocks, accepted: readonly string[]): SkillStep | null {
-  const event = listAskedEvents(question)[accepted.length];
+export function listSlots({ clock, nodes, events }: ClockScript): readonly Slot[] {
+  switch (clock) {
+    case 'lamport':
+      return [{ prefix: '', values: range(1, 8) }];
+    case 'vector':
+      return nodes.map((node) => ({ prefix: node.charAt(0), values: range(6) }));
+    case 'hlc': {
+      const times = [...new Set(events.map(({ wallMs = 0 }) => wallMs))].sort((a, b) => a - b);
+      return [
+        { prefix: '', values: times },
+        { prefix: '+ ', values: range(5) },
+      ];
+    }
+  }
+}
+
+/** Returns true if the slots offer every number of a timestamp. */
+export const canEnter = (script: ClockScript, row: Row): boolean =>
+  listSlots(script).every(({ values }, i) => values.includes(row[i] ?? 0));
+
+export const formatStampResponse = (eventId: string, row: Row): string => `${eventId}:${row.join()}`;
+
+function getStep(stampCase: StampCase, accepted: readonly string[]): SkillStep | null {
+  const event = listAskedEvents(stampCase)[accepted.length];
   if (!event) return null;
+  const { node, previous, send } = event;
+  const rules = listWrongRules(stampCase, stampEvents(stampCase), event);
+  const arrival = send ? `the message carries ${send.stamp}` : 'nothing arrives';
+  const reason = `${node} had ${formatStamp(stampCase, previous)}, and ${arrival}. ${describeRule(stampCase, event)}`;
+  const grade = (row: Row): SkillAnswer => {
+    const id = formatStampResponse(event.id, row);
+    const text = formatStamp(stampCase, row);
+    if (row.join() === event.row.join())
+      return { id, text, isCorrect: true, because: `${reason}: ${event.id} gets ${text}.` };
+    const [mistake] = rules.find(([, wrong]) => wrong.join() === row.join()) ?? [];
+    const counters = stampCase.nodes.flatMap((name, i) => (row[i] === event.row[i] ? [] : name.charAt(0)));
+    const where =
+      stampCase.clock === 'vector' && !mistake ? `, which is wrong in ${formatList(counters)}` : '';
+    const because = `You answered ${text}${where}. ${reason}.`;
+    return { id, text, isCorrect: false, mistake: mistake && STAMP_MISTAKES[mistake], because };
+  };
+  const answers = [event.row, ...rules.map(([, row]) => row)].map(grade);
   return {
-    text: `At ${event.id}, ${describeEvent(question, event)}. What is the timestamp?`,
-    options: event.options,
+    text: `At ${event.id}, ${describeEvent(event)}. What is the timestamp?`,
+    options: answers.filter(({ id }, i) => answers.findIndex((other) => other.id === id) === i),
+    gradeOther(response) {
+      const row = response.slice(event.id.length).match(/\d+/g)?.map(Number) ?? [];
+      return row.length === event.row.length && formatStampResponse(event.id, row) === response
+        ? grade(row)
+        : null;
+    },
   };
 }
 
-export const fillClocksGrader = createSkillGrader(getStep, (question) =>
-  listAskedEvents(question).map(({ id, stamp }) => `${id}: ${stamp}`),
-);
+export const fillClocks: Skill<StampCase> = {
+  getStep,
+  getSolution: (stampCase) => ({
+    headline: 'Every event has its timestamp',
+    proofs: [],
+    key: listAskedEvents(stampCase).map(({ id, stamp }) => `${id}: ${stamp}`),
+  }),
+};

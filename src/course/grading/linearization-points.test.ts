@@ -37,7 +37,7 @@ describe('grading linearization points', () => {
     [['3'], 'B’s write of 2 ends before C’s read of 1 starts'],
     [['2'], 'C read 2, but at this point the copy holds 0'],
     [['0'], 'replace the 1 before the last read'],
-    [['1', '0'], 'C’s read of 2 has no point yet'],
+    [['1', '0'], 'C’s read of 2 is still to come'],
     [['none'], 'There is an order'],
   ])('explains the miss %j and asks again', (responses, reason) => {
     const { attempts, prompt } = getQuestionState(pointsQuestion, responses);
@@ -66,9 +66,10 @@ describe('grading linearization points', () => {
       expect(solutions).not.toEqual([]);
       for (const solution of solutions) {
         expect(solution.includes('none')).toBe(verdict === 'violated');
-        const points = placePoints(question.subject, solution);
+        const order = solution.includes('none') ? solution.slice(0, solution.indexOf('none')) : solution;
+        const points = placePoints(question.subject, order);
         let previous = 0;
-        for (const index of solution.filter((id) => id !== 'none').map(Number)) {
+        for (const index of order.map(Number)) {
           const { start, end } = operations[index] as Operation;
           expect(points[index]).toBeGreaterThan(Math.max(start, previous));
           expect(points[index]).toBeLessThan(end);

@@ -1,48 +1,87 @@
-/** The rules that the skills share: a right option leads to the next step, and a miss strikes its option. */
+/** Grades the cases of every skill, written or generated. A right response leads on, and a miss is struck. */
 
-import type { Question } from '../schema/quiz';
-import type { Choice } from './choices';
+import type { QuestionOf } from '../schema/quiz';
+import { type ConcurrentCase, concurrentEvents } from './concurrent-events';
+import { fillClocks, type StampCase } from './fill-clocks';
+import { linearizationPoints, type OrderCase } from './linearization-points';
 import type { Attempt, QuestionGrader } from './question-grader';
+import type { Skill, SkillAnswer, SkillStep, Solution } from './skill-step';
+import { type ModelCase, strongestModel } from './strongest-model';
 
-export interface SkillStep {
-  readonly text: string;
-  /** At least one is correct. */
-  readonly options: readonly Choice[];
+export type SkillCase = StampCase | ConcurrentCase | OrderCase | ModelCase;
+/** A fixed case, with an author's words. */
+export type SkillQuestion = QuestionOf<'fill-clocks' | 'linearization-points'>;
+
+const skills: { readonly [Case in SkillCase as Case['kind']]: Skill<Case> } = {
+  'fill-clocks': fillClocks,
+  'concurrent-events': concurrentEvents,
+  'linearization-points': linearizationPoints,
+  'strongest-model': strongestModel,
+};
+
+const getSkill = ({ kind }: SkillCase): Skill<SkillCase> => skills[kind];
+
+export const getSolution = (skillCase: SkillCase): Solution => getSkill(skillCase).getSolution(skillCase);
+
+export interface SkillState {
+  /** Null once the case is solved. */
+  readonly step: SkillStep | null;
+  /** Oldest first, with the misses. */
+  readonly answers: readonly SkillAnswer[];
+  /** The responses that completed a step. */
+  readonly accepted: readonly string[];
+  /** The misses at this step. */
+  readonly struck: readonly string[];
 }
 
-/** Returns the responses that completed a step, oldest first. */
-export const listAccepted = (attempts: readonly Attempt[]): readonly string[] =>
-  attempts.filter(({ isCorrect }) => isCorrect).map(({ response }) => response);
-
-const isStruck = (id: string, attempts: readonly Attempt[]): boolean =>
-  attempts
-    .slice(attempts.findLastIndex(({ isCorrect }) => isCorrect) + 1)
-    .some(({ response }) => response === id);
-
-/** @param getStep Returns the step that follows the accepted responses, or null after the last. */
-export function createSkillGrader<Q extends Question>(
-  getStep: (question: Q, accepted: readonly string[]) => SkillStep | null,
-  describeKey: QuestionGrader<Q>['describeKey'],
-): QuestionGrader<Q> {
-  return {
-    getPrompt(question, attempts) {
-      const accepted = listAccepted(attempts);
-      const step = getStep(question, accepted);
-      return (
-        step && {
-          id: `step-${accepted.length + 1}`,
-          text: step.text,
-          options: step.options.map(({ id, text }) => ({ id, text, isStruck: isStruck(id, attempts) })),
-          isScale: false,
-        }
-      );
-    },
-    grade(question, response, attempts) {
-      const option = getStep(question, listAccepted(attempts))?.options.find(({ id }) => id === response);
-      return option && !isStruck(response, attempts)
-        ? { isCorrect: option.isCorrect, feedback: option.because }
-        : null;
-    },
-    describeKey,
-  };
+/** @param responses Oldest first, and untrusted: malformed, struck and surplus ones are ignored. */
+export function getSkillState(skillCase: SkillCase, responses: readonly string[]): SkillState {
+  const { getStep } = getSkill(skillCase);
+  const answers: SkillAnswer[] = [];
+  const accepted: string[] = [];
+  let struck: string[] = [];
+  let step = getStep(skillCase, accepted);
+  for (const response of responses) {
+    const answer = step?.options.find(({ id }) => id === response) ?? step?.gradeOther?.(response);
+    if (!answer || struck.includes(response)) continue;
+    answers.push(answer);
+    if (answer.isCorrect) {
+      accepted.push(response);
+      struck = [];
+      step = getStep(skillCase, accepted);
+    } else struck.push(response);
+  }
+  return { step, answers, accepted, struck };
 }
+
+/** Returns a right response. It is the last, because "No order works" ends a case sooner than a legal try. */
+export const getKey = ({ options }: SkillStep): string =>
+  (options.findLast(({ isCorrect }) => isCorrect) as SkillAnswer).id;
+
+/** Returns the state after a right response to every step. */
+export function solveCase(skillCase: SkillCase): SkillState {
+  let state = getSkillState(skillCase, []);
+  while (state.step) state = getSkillState(skillCase, [...state.accepted, getKey(state.step)]);
+  return state;
+}
+
+const listResponses = (attempts: readonly Attempt[]) => attempts.map(({ response }) => response);
+
+export const skillGrader: QuestionGrader<SkillQuestion> = {
+  getPrompt(question, attempts) {
+    const { step, accepted, struck } = getSkillState(question, listResponses(attempts));
+    return (
+      step && {
+        id: `step-${accepted.length + 1}`,
+        text: step.text,
+        options: step.options.map(({ id, text }) => ({ id, text, isStruck: struck.includes(id) })),
+        isScale: false,
+      }
+    );
+  },
+  grade(question, response, attempts) {
+    const answer = getSkillState(question, [...listResponses(attempts), response]).answers[attempts.length];
+    return answer ? { isCorrect: answer.isCorrect, feedback: answer.because } : null;
+  },
+  describeKey: (question) => getSolution(question).key,
+};

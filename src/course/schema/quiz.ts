@@ -173,7 +173,7 @@ export const question = z.discriminatedUnion('kind', [
     /** Whether an order works, according to the author. Verified, but not used for grading. */
     expects: z.enum(['points', 'none']),
   }),
-  /** Stamp one event at a time. The options are computed: the right timestamp, and two typical mistakes. */
+  /** Stamp one event at a time. The learner enters each timestamp, and the key and feedback are computed. */
   z.strictObject({
     kind: z.literal('fill-clocks'),
     ...questionFields,

@@ -1,8 +1,8 @@
 /** Verifies the questions that are worked through on a picture. */
 
 import { checkHistory } from '#/engine/checkers';
-import { listAskedEvents, STAMP_OPTION_COUNT } from '../grading/fill-clocks';
-import { completeOrder, nameOperation } from '../grading/linearization-points';
+import { canEnter, listAskedEvents } from '../grading/fill-clocks';
+import { nameOperation, worksByEdge } from '../grading/operation-order';
 import { describeKey } from '../grading/question-state';
 import type { QuestionOf } from '../schema/quiz';
 import { failed, failIfAny, type VerificationResult } from './verification-result';
@@ -41,8 +41,7 @@ export function verifyLinearizationPoints(question: PointsQuestion): Verificatio
   );
   if (verdict !== (expects === 'points' ? 'ok' : 'violated'))
     errors.push(`The question expects ${expects}; the checker says: ${reason}`);
-  const byStart = subject.operations.toSorted((a, b) => a.start - b.start);
-  if (completeOrder({ ...subject, operations: byStart })?.every((op, i) => op === byStart[i]))
+  if (worksByEdge(subject, 'start'))
     errors.push('Choosing the bars from left to right works, so the question is trivial.');
   return failIfAny(errors, describeKey(question).join(' '));
 }
@@ -98,8 +97,8 @@ export function verifyFillClocks(question: FillClocks): VerificationResult {
   if (scriptErrors.length > 0) return failed(scriptErrors.join('\n'));
   const asked = listAskedEvents(question);
   const errors = asked
-    .filter(({ options }) => options.length < STAMP_OPTION_COUNT)
-    .map(({ id }) => `Too few typical mistakes change the timestamp of ${id}. Prefill it.`);
+    .filter(({ row }) => !canEnter(question, row))
+    .map(({ id }) => `The timestamp of ${id} is too large for the keypad.`);
   if (asked.length < 2) errors.push('There are fewer than two events to fill in.');
   errors.push(...validateArrows(question));
   return failIfAny(errors, `${describeKey(question).join('; ')}.`);

@@ -6,7 +6,6 @@ export type {
   Budget,
   /** @sideTools */
   CheckOptions,
-  /** @sideTools */
   CheckResult,
   /** @sideTools */
   CheckVerdict,

@@ -17,7 +17,7 @@ const NOT_PRECACHED = [
   // Only other apps fetch the previews, and an installed app keeps its own icon.
   /(?:^|\/)preview\.png$|^icon-512\.png$/,
   // The shells render these pages, whose text is in the scripts too.
-  /^(?:learn|play|dare|exercises)\/[^/]+\/index\.html$|^embed\//,
+  /^(?:learn|play|dare|practice|exercises)\/[^/]+\/index\.html$|^embed\//,
   /^(?:glossary|theory|puzzles|teach|course\/summary)\/index\.html$/,
   // `offline/lesson-cache.js` handles these.
   /^assets\/lesson\./,

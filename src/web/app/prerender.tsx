@@ -5,6 +5,7 @@ import { lessons } from 'virtual:lessons';
 import type { FunctionComponent } from 'react';
 import { renderToString } from 'react-dom/server';
 import { PREPARED_DARES } from '#/course/dares/prepared-dares';
+import { DRILLS, getDrillPath } from '#/course/drills/drills';
 import { listIds } from '#/course/grading/successors';
 import { RETIRED_PAGES } from '#/web/router/retired-pages';
 import { PAGE_PATHS } from '#/web/router/route';
@@ -41,6 +42,7 @@ export async function listPaths(): Promise<string[]> {
     ...lessons.map((lesson) => `learn/${lesson.slug}/`),
     ...puzzles.flatMap(listIds).map((id) => `play/${id}/`),
     ...PREPARED_DARES.map(({ id }) => `dare/${id}/`),
+    ...DRILLS.map(getDrillPath),
     ...toolPaths,
     ...RETIRED_PAGES.map(({ path }) => path),
     ...scenarios.map((name) => `embed/${name}/`),

@@ -5,6 +5,7 @@
 
 import { countMoves } from '#/course/puzzles/count-moves';
 import { type Call, type Checklist, MAX_CALLS } from './checklist';
+import { type DrillProgress, emptyDrillProgress, mergeDrills } from './drill-progress';
 import {
   createDraftId,
   type ExerciseProgress,
@@ -42,6 +43,7 @@ const ITEM_NAMES = {
   design: ['1 design', '# designs'],
   exercise: ['the hints or result of 1 exercise', 'the hints or results of # exercises'],
   puzzle: ['progress in 1 puzzle', 'progress in # puzzles'],
+  drill: ['practice in 1 exercise', 'practice in # exercises'],
   checklist: ['1 checklist entry', '# checklist entries'],
 } as const;
 type ItemKind = keyof typeof ITEM_NAMES;
@@ -154,6 +156,14 @@ class Importer {
     return puzzle;
   }
 
+  importDrill(own: DrillProgress, file: DrillProgress): DrillProgress {
+    const drill = own === emptyDrillProgress ? file : mergeDrills(own, { ...file, updatedAtMs: 0 });
+    const isCaseKept = drill.code === file.code && extendsResponses(drill, file);
+    if (!isEqual(drill, own)) this.count(this.added, 'drill');
+    if (file.responses.length > 0 && !isCaseKept) this.count(this.skipped, 'answer');
+    return drill;
+  }
+
   importChecklist(own: Checklist, file: Checklist): Checklist {
     const ownCalls = own.calls.filter(isFilled);
     const newCalls = file.calls.filter(
@@ -205,6 +215,7 @@ export function importProgress(
     puzzles: importRecord(own.puzzles, file.puzzles, emptyPuzzleProgress, (a, b) =>
       importer.importPuzzle(a, b),
     ),
+    drills: importRecord(own.drills, file.drills, emptyDrillProgress, (a, b) => importer.importDrill(a, b)),
   };
   return { progress, added: importer.added, skipped: importer.skipped };
 }

@@ -9,6 +9,7 @@
 import { canonicalJson } from '#/engine/sim/values';
 import type { SavedRun } from './answer';
 import { mergeCredits } from './credit';
+import { mergeDrills } from './drill-progress';
 import { compareText, mergeExercises } from './exercise-progress';
 import {
   type LessonProgress,
@@ -136,6 +137,7 @@ export function mergeProgress(first: Progress, second: Progress): Progress {
     exercises: mergeRecords(first.exercises, second.exercises, mergeExercises),
     designs: mergeDesigns(first.designs, second.designs),
     puzzles: mergeRecords(first.puzzles, second.puzzles, mergePuzzles),
+    drills: mergeRecords(first.drills, second.drills, mergeDrills),
     resetAtMs: first.resetAtMs,
     runsDeletedAtMs: lastToDeleteRuns.runsDeletedAtMs,
   };

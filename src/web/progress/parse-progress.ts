@@ -5,6 +5,7 @@
 
 import type * as z from 'zod/mini';
 import { type Checklist, MAX_CALLS } from './checklist';
+import { type DrillProgress, emptyDrillProgress } from './drill-progress';
 import { type ExerciseProgress, emptyExerciseProgress, mergeExercises } from './exercise-progress';
 import { isRunTooLong, MAX_CHARACTERS, MAX_KEYS, trimRun } from './limits';
 import { mergePracticeAnswers } from './merge-progress';
@@ -31,11 +32,14 @@ import {
   draftVersionSchema,
   firstAttemptSchema,
   givenUpSchema,
+  levelSchema,
   movesSchema,
   practiceAnswerSchema,
   questionProgressSchema,
   storedDesignSchema,
   storedRunSchema,
+  stringList,
+  stringSchema,
   timestampSchema,
 } from './schema';
 import { listMissingDesigns, mergeDesigns, type StoredDesigns } from './stored-designs';
@@ -254,6 +258,27 @@ class FieldParser {
     return [puzzle];
   }
 
+  parseDrill(value: unknown, path: string): DrillProgress[] {
+    if (!isJsonObject(value)) {
+      this.invalidPaths.push(path);
+      return [];
+    }
+    const parseDrillField = <K extends keyof DrillProgress>(
+      key: K,
+      schema: z.ZodMiniType<DrillProgress[K]>,
+    ) => this.parseField(schema, value[key], emptyDrillProgress[key], `${path}.${key}`);
+    const drill: DrillProgress = {
+      code: parseDrillField('code', stringSchema),
+      responses: parseDrillField('responses', stringList),
+      hints: parseDrillField('hints', countSchema),
+      level: parseDrillField('level', levelSchema),
+      solvedCount: parseDrillField('solvedCount', countSchema),
+      updatedAtMs: parseDrillField('updatedAtMs', timestampSchema),
+    };
+    this.reportUnknownKeys(value, drill, `${path}.`);
+    return [drill];
+  }
+
   parseLesson(value: unknown, path: string): LessonProgress[] {
     if (!isJsonObject(value)) {
       this.invalidPaths.push(path);
@@ -323,6 +348,7 @@ function parseFields(value: JsonObject, maxKeys: number): ParseResult {
     ),
     designs: parser.parseDesigns(value.designs),
     puzzles: parser.parseRecord(value.puzzles, 'puzzles', (item, path) => parser.parsePuzzle(item, path)),
+    drills: parser.parseRecord(value.drills, 'drills', (item, path) => parser.parseDrill(item, path)),
     resetAtMs: parseTimestamp(value.resetAtMs, 'resetAtMs'),
     runsDeletedAtMs: parseTimestamp(value.runsDeletedAtMs, 'runsDeletedAtMs'),
   };

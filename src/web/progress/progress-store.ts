@@ -8,6 +8,7 @@ import { MAX_MOVES } from '#/course/puzzles/play-limits';
 import type { SavedPlay } from '#/course/puzzles/solution';
 import type { SafeStorage } from '#/web/ui/safe-storage';
 import type { Checklist } from './checklist';
+import { type DrillProgress, emptyDrillProgress } from './drill-progress';
 import { type ImportResult, importProgress } from './import-progress';
 import { MAX_KEYS } from './limits';
 import {
@@ -75,6 +76,12 @@ export interface ProgressStore {
   savePlay(id: string, play: SavedPlay, grader: PlayGrader): void;
   /** Starts a new attempt at each puzzle. Wins, marks and first attempts stay. */
   restartPuzzles(ids: readonly string[]): void;
+  /** Saves a drill's present case. `isNewlySolved` adds it to the count. */
+  saveDrill(
+    id: string,
+    work: Omit<DrillProgress, 'solvedCount' | 'updatedAtMs'>,
+    isNewlySolved: boolean,
+  ): void;
   /** Deletes saved runs to free space. Answers are kept. */
   deleteRuns(): void;
   exportJson(): string;
@@ -175,6 +182,14 @@ export function createProgressStore(
     restartPuzzles(ids) {
       for (const id of ids) updatePuzzle(id, restartPuzzle);
     },
+    saveDrill: (id, { code, responses, hints, level }, isNewlySolved) =>
+      updateProgress((progress, nowMs) => {
+        const before = getOwn(progress.drills, id) ?? emptyDrillProgress;
+        const solvedCount = before.solvedCount + Number(isNewlySolved);
+        const updatedAtMs = nextLogicalTime(before.updatedAtMs, nowMs);
+        const drill = { code, responses, hints, level, solvedCount, updatedAtMs };
+        return { ...progress, drills: { ...progress.drills, [id]: drill } };
+      }),
     deleteRuns: () =>
       updateProgress(
         (progress, nowMs) => ({

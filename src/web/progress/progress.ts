@@ -7,12 +7,13 @@ import { listIds, type Replaceable } from '#/course/grading/successors';
 import type { Attempt, SavedRun } from './answer';
 import { type Checklist, emptyChecklist } from './checklist';
 import { type Credit, getBestMark, type Mark } from './credit';
+import type { DrillProgress } from './drill-progress';
 import type { ExerciseProgress } from './exercise-progress';
 import { emptyPuzzleProgress, type PuzzleProgress } from './puzzle-progress';
 import type { StoredDesigns } from './stored-designs';
 
 /** Raise it with each release that changes the format, or a tab of the release before would undo the change. */
-export const VERSION = 7;
+export const VERSION = 8;
 /** The format of 1.0.0. */
 export const MIN_VERSION = 5;
 
@@ -77,6 +78,8 @@ export interface Progress {
   readonly designs: StoredDesigns;
   /** Keyed by the puzzle's id, wherever it was played. Plays of removed puzzles are retained. */
   readonly puzzles: Readonly<Record<string, PuzzleProgress>>;
+  /** Keyed by the drill's id. */
+  readonly drills: Readonly<Record<string, DrillProgress>>;
   /**
    * Logical timestamps of the last reset and of the last deletion of runs. A copy that hasn't seen the latest
    * one loses its data, or its runs, in a merge.
@@ -94,6 +97,7 @@ export const emptyProgress: Progress = {
   exercises: {},
   designs: [],
   puzzles: {},
+  drills: {},
   resetAtMs: 0,
   runsDeletedAtMs: 0,
 };

@@ -36,8 +36,10 @@ export function saveResponses(
 }
 
 /** Returns true if the responses of `longer` equal or continue those of `other`. */
-export const extendsResponses = (longer: QuestionProgress, other: QuestionProgress): boolean =>
-  other.responses.every((response, i) => response === longer.responses[i]);
+export const extendsResponses = (
+  longer: Pick<QuestionProgress, 'responses'>,
+  other: Pick<QuestionProgress, 'responses'>,
+): boolean => other.responses.every((response, i) => response === longer.responses[i]);
 
 /** Keeps the responses of `first`, unless `second` continues them. */
 export const mergeQuestions = (first: QuestionProgress, second: QuestionProgress): QuestionProgress => ({

@@ -1,6 +1,7 @@
 /** Schemas for the individual fields of stored progress. Loaded lazily with the parser. */
 
 import * as z from 'zod/mini';
+import { LEVELS } from '#/course/drills/case-code';
 import { MAX_SOURCE_LENGTH } from '#/course/max-source-length';
 import { MAX_MOVE_LENGTH, MAX_MOVES } from '#/course/puzzles/play-limits';
 import { step } from '#/engine/scenario/schema/command';
@@ -14,10 +15,10 @@ import type { StoredDesign } from './stored-designs';
 z.config({ jitless: true });
 
 /** Unbounded here, because the length of the whole document is limited. */
-const stringSchema = z.string();
+export const stringSchema = z.string();
 export const countSchema = z.int().check(z.minimum(0));
 export const timestampSchema = z.number().check(z.minimum(0));
-const stringList = z.array(stringSchema);
+export const stringList = z.array(stringSchema);
 const scalar = z.union([stringSchema, z.number(), z.boolean()]);
 
 const MAX_STEP_DEPTH = 40;
@@ -89,6 +90,8 @@ export const callSchema: z.ZodMiniType<Call> = z.strictObject({
   answers: z.record(stringSchema, z.enum(checklistAnswers)),
 });
 export const customItemSchema = z.string().check(z.maxLength(MAX_CUSTOM_ITEM_LENGTH));
+
+export const levelSchema = z.literal(LEVELS);
 
 export const booleanSchema = z.boolean();
 export const dateSchema = z.nullable(z.string().check(z.regex(/^\d{4}-\d\d-\d\d$/)));

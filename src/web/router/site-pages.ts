@@ -36,7 +36,7 @@ export const sitePages = {
   },
   review: {
     title: 'Review',
-    description: 'Review the lessons that you have finished, or practise any topic now.',
+    description: 'Review the lessons that you have finished, practise any topic now, or do exercises.',
   },
   lab: {
     title: 'Lab',

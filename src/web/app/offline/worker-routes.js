@@ -16,7 +16,7 @@ import { CacheFirst, NetworkOnly } from 'workbox-strategies';
  */
 const FALLBACKS = {
   'top-shell.html': /\/(glossary|theory|puzzles|teach)\/$/,
-  'shell.html': /\/((learn|play|dare|exercises|embed)\/[^/]+|course\/summary)\/$/,
+  'shell.html': /\/((learn|play|dare|practice|exercises|embed)\/[^/]+|course\/summary)\/$/,
   '404.html': /./,
   'index.html': /./,
 };

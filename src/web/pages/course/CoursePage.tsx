@@ -41,9 +41,9 @@ export function CoursePage() {
   return (
     <>
       <PageHeader title="Course" status={formatDone(lessons, progress)}>
-        Take the lessons in order. Later, <Link to="/practice/">review</Link> what you have learned, read{' '}
-        <Link to="/theory/">all the theory</Link> on one page, or look up a term in the{' '}
-        <Link to="/glossary/">glossary</Link>.
+        Take the lessons in order. Later, <Link to="/practice/">review</Link> what you have learned, do{' '}
+        <Link to="/practice/#exercises">exercises</Link>, read <Link to="/theory/">all the theory</Link> on
+        one page, or look up a term in the <Link to="/glossary/">glossary</Link>.
       </PageHeader>
       <NextSteps />
       <p id="core" tabIndex={-1} className={styles.core}>

@@ -1,5 +1,6 @@
 /** The Review page: spaced review of finished lessons, and practice of any topic. */
 import { lessons } from 'virtual:lessons';
+import { DRILLS, getDrillPath } from '#/course/drills/drills';
 import { formatCount } from '#/engine/text';
 import { getLessonDrawing, Thumbnail } from '#/web/pages/course/Thumbnail';
 import { Tile, TileGroup } from '#/web/pages/course/Tiles';
@@ -67,6 +68,29 @@ function SectionsToReread({ missed }: { missed: readonly SessionQuestion[] }) {
   );
 }
 
+function Drills() {
+  const progress = useAllProgress();
+  return (
+    <div className={styles.drills}>
+      <TileGroup id="exercises" title="Exercises" description="A new case each time, on screen or on paper.">
+        {DRILLS.map((drill) => {
+          const [slug] = drill.lessons;
+          const stored = progress?.drills[drill.id];
+          return (
+            <Tile
+              key={drill.id}
+              to={`/${getDrillPath(drill)}`}
+              slug={slug}
+              title={drill.title}
+              note={stored ? `Level ${stored.level}, ${stored.solvedCount} solved` : 'Not started'}
+            />
+          );
+        })}
+      </TileGroup>
+    </div>
+  );
+}
+
 export function ReviewPage() {
   const plan = useReviewPlan(useAllProgress());
   const { session, isActive, start, change } = useSession();
@@ -87,6 +111,7 @@ export function ReviewPage() {
         <MissingLessons count={plan?.missingCount ?? 0} />
       </div>
       <TopicPractice onStart={start} />
+      <Drills />
     </>
   );
 }

@@ -4,10 +4,10 @@
  */
 import { type ReactNode, useState } from 'react';
 import { Status } from '../content/Status';
-import { Button } from './Button';
+import { Button, type ButtonProps } from './Button';
 import styles from './CopyButton.module.css';
 
-export interface CopyButtonProps {
+export interface CopyButtonProps extends Pick<ButtonProps, 'variant'> {
   children: ReactNode;
   icon?: ReactNode;
   /** Called on click. Returning null shows the failure message. */
@@ -15,7 +15,7 @@ export interface CopyButtonProps {
   successMessage: string;
 }
 
-export function CopyButton({ children, icon, text, successMessage }: CopyButtonProps) {
+export function CopyButton({ children, icon, variant, text, successMessage }: CopyButtonProps) {
   const [status, setStatus] = useState('');
   const [fallbackText, setFallbackText] = useState<string | null>(null);
 
@@ -41,7 +41,7 @@ export function CopyButton({ children, icon, text, successMessage }: CopyButtonP
 
   return (
     <div className={styles.copy}>
-      <Button icon={icon} onClick={() => void copy()}>
+      <Button icon={icon} variant={variant} onClick={() => void copy()}>
         {children}
       </Button>
       <Status className={styles.status}>{status}</Status>

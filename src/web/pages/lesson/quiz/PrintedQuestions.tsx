@@ -2,6 +2,7 @@
 
 import type { ComponentType } from 'react';
 import { getChoices } from '#/course/grading/choices';
+import type { SkillQuestion } from '#/course/grading/skill-grader';
 import type { Question } from '#/course/schema/quiz';
 import { ExhibitView } from '#/web/question/ExhibitView';
 import { shuffle } from '#/web/question/shuffle';
@@ -32,7 +33,7 @@ function listOptions(question: Question): readonly string[] {
 interface PrintedQuestionsProps {
   questions: readonly Question[];
   /** Draws a skill's picture. Undefined until the quiz's code has loaded. */
-  Picture: ComponentType<{ question: Question }> | undefined;
+  Picture: ComponentType<{ skillCase: SkillQuestion }> | undefined;
 }
 
 export function PrintedQuestions({ questions, Picture }: PrintedQuestionsProps) {
@@ -45,7 +46,9 @@ export function PrintedQuestions({ questions, Picture }: PrintedQuestionsProps) 
             <InlineCode text={question.question} />
           </p>
           {'exhibit' in question && question.exhibit && <ExhibitView exhibit={question.exhibit} />}
-          {Picture && <Picture question={question} />}
+          {Picture && (question.kind === 'fill-clocks' || question.kind === 'linearization-points') && (
+            <Picture skillCase={question} />
+          )}
           <ul>
             {listOptions(question).map((text) => (
               <li key={text}>
