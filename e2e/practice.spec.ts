@@ -4,15 +4,17 @@ import { core, finalBreaks } from '../lessons/course';
 import { button, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
 
-test('the final test fits a phone, survives a reload, and names the section to reread', async ({ page }) => {
+test('the final test shows all answers on a phone, survives a reload, and names the section to reread', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('course/summary/');
   await waitForPage(page);
   await button(page, 'Start the test').click();
-  await expect(page.locator('[data-part=panel]')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('[data-option]').last()).toBeInViewport({ ratio: 1 });
   await button(page, 'Not at all').click();
   await page.reload();
-  await expect(page.locator('[data-part=headline]')).toContainText('Not quite');
+  await expect(page.locator('[data-part=feedback]')).toContainText('Not quite');
   await button(page, 'Stop').click();
   await expect(page.getByRole('heading', { name: 'Your results so far' })).toBeFocused();
   await expect(page.getByRole('region', { name: 'Worth another look' })).toContainText(
