@@ -37,9 +37,9 @@ test('the topic is the heading, and Previous and Next lead to the adjacent lesso
 });
 
 test('offers the next lesson of the full course and of the core', async ({ page }) => {
-  const nextInCore = navLink(page, 'Next in the core');
+  const nextInCore = navLink(page, `Or take the next of the ${coreSlugs.length} essential lessons`);
   await openLesson(page, 'latency-is-zero');
-  await navLink(page, 'Next in the full course').click();
+  await navLink(page, 'Next').click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText(/bandwidth/i);
   await nextInCore.click();
   await expect(page).toHaveURL(/learn\/failover\/$/);
@@ -54,7 +54,9 @@ test('the core course ends with what the learner has done, and what to do next',
     ),
   );
   await openLesson(page, String(coreSlugs.at(-1)));
-  await expect(page.getByText(`You have finished 1 of its ${coreSlugs.length} lessons.`)).toBeVisible();
+  await expect(
+    page.getByText(`You have finished 1 of the ${coreSlugs.length} essential lessons.`),
+  ).toBeVisible();
   await page
     .getByRole('region', { name: 'Recap' })
     .getByRole('link', { name: 'Take the final test' })

@@ -29,7 +29,7 @@ test('lists the lessons in order, and marks the core', async ({ page, axe }) => 
   const tiles = page.locator('section[aria-labelledby^=part-] li');
   const readSlugs = (links: HTMLAnchorElement[]) => links.map(({ pathname }) => pathname.split('/').at(-2));
   expect(await tiles.getByRole('link').evaluateAll(readSlugs)).toEqual(lessonSlugs);
-  const coreTiles = tiles.filter({ has: page.getByText('Core', { exact: true }) });
+  const coreTiles = tiles.filter({ has: page.getByText('Essential', { exact: true }) });
   expect(await coreTiles.getByRole('link').evaluateAll(readSlugs)).toEqual(coreSlugs);
 });
 

@@ -7,7 +7,7 @@ import { button, getByPart, openEmbed, openLesson } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
 import { pointerDriver } from './support/input-driver';
-import { openArticle, revealPuzzle, revealQuiz, revealSandbox } from './support/lesson-puzzles';
+import { openArticle, openFolds, revealPuzzle, revealQuiz, revealSandbox } from './support/lesson-puzzles';
 import { lessonSlugs, listArticlePuzzleIds, sampleLessonVariants, sampleSlugs } from './support/lesson-slugs';
 import { getBox } from './support/stage';
 import { findClippedText, findOverlaps, findTruncatedLabels } from './support/text-layout';
@@ -159,6 +159,7 @@ for (const [slug, size] of sampleLessonVariants([LOW_PHONE, LAPTOP, { width: 844
       ).toBeLessThanOrEqual(size.width);
       await expectReadableText(frame, state);
     });
+    await openFolds(page);
     softExpect(await page.evaluate(findSmallText), 'text smaller than 13 px').toEqual([]);
     if (size !== LAPTOP) return;
     await revealQuiz(page);

@@ -3,6 +3,7 @@
 import type { Locator } from '@playwright/test';
 import { labFrame, resultLine, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { openFolds } from './support/lesson-puzzles';
 import { pictureSlugs } from './support/lesson-slugs';
 import { findLayoutProblems } from './support/picture-layout';
 
@@ -27,6 +28,7 @@ async function openAsleep(page: Page, slug: string): Promise<() => void> {
   await page.route(PICTURE_DATA, (route) => released.then(() => route.continue()));
   await page.goto(`learn/${slug}/`);
   await waitForPage(page);
+  await openFolds(page);
   await page.evaluate(() => document.fonts.ready.then(() => {}));
   return release;
 }

@@ -22,6 +22,7 @@ const PASSAGES = {
   prose: '.prose:not(:has(> nav)) > :is(h2, h3, h4, p, ul, ol, dl, pre, table, blockquote)',
   explanation: '[id^=explanation-] > p',
   statement: '#the-statement',
+  foldTitle: '[data-part=fold] > summary > h2',
   caption: 'figcaption',
   recap: '[data-part=recap] :is(h2, h3, li, pre)',
 };

@@ -5,7 +5,7 @@ import { button, getByPart, openLesson, waitForPage } from './support/actions';
 import { findBlanks } from './support/find-blanks';
 import { expect, type Page, test } from './support/fixtures';
 import { puzzleSlider, readSolvedPuzzles, solvePuzzle } from './support/frame';
-import { openArticle, revealPuzzle, revealQuiz, revealSandbox } from './support/lesson-puzzles';
+import { openArticle, openFolds, revealPuzzle, revealQuiz, revealSandbox } from './support/lesson-puzzles';
 import { pictureSlugByKind } from './support/lesson-slugs';
 import { findLayoutProblems } from './support/picture-layout';
 
@@ -111,6 +111,7 @@ for (const [kind, slug] of pictureSlugByKind)
   test(`a ${kind} picture is readable at 200 % zoom, and with forced colours`, async ({ page }) => {
     await page.setViewportSize(ZOOMED);
     await openLesson(page, slug);
+    await openFolds(page);
     const picture = page.locator(`[data-picture]:has(> * > [data-kind=${kind}])`).first();
     await picture.evaluate((element) => element.scrollIntoView());
     await expect(picture).toHaveAttribute('data-awake');

@@ -35,7 +35,11 @@ async function followLinks(page: PortablePage): Promise<void> {
   }
 
   await click(page, 'main a', 'numbers its requests');
-  await expectInView(page, '#two-withdrawals-at-once-need-an-order');
+  await expectInView(page, '[open] > summary', 'Two withdrawals at once need an order');
+  await click(page, '[open] a', 'elect a new leader');
+  await expectInView(page, 'h1', 'Raft');
+  await page.goBack();
+  await expectInView(page, '[open] a', 'elect a new leader');
   await page.goBack();
   await expectInView(page, 'main a', 'numbers its requests');
 

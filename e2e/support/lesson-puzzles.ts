@@ -15,7 +15,14 @@ export async function openArticle(page: Page, slug: string): Promise<Locator> {
   return openingFrame(page);
 }
 
+/** Opens every section of “Go deeper”. */
+export const openFolds = (page: Page): Promise<void> =>
+  getByPart(page, 'fold').evaluateAll((folds) => {
+    for (const fold of folds) fold.setAttribute('open', '');
+  });
+
 async function revealPanel(box: Locator): Promise<Locator> {
+  await box.evaluate((element) => element.closest('details')?.setAttribute('open', ''));
   await box.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
   const panel = getByPart(box, 'panel');
   await panel.waitFor();

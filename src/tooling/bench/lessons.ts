@@ -70,6 +70,7 @@ async function listSubjects(siteUrl: string, slug: string): Promise<Subject[]> {
 async function openPuzzle(page: Page, index: number): Promise<Locator> {
   const boxes = page.locator('[data-part=article-puzzle]');
   for (const box of [...(await boxes.all()), boxes.nth(index)]) {
+    await box.evaluate((element) => element.closest('details')?.setAttribute('open', ''));
     await box.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
     await box.locator('[data-part=toolbar]').waitFor();
   }

@@ -4,7 +4,7 @@
  */
 import { confirmLeave, pushEntry } from '#/web/ui';
 import { matchRoute } from './route';
-import { findAnchor, restoreScroll, watchScroll } from './scroll-restoration';
+import { findAnchor, restoreScroll, scrollToElement, watchScroll } from './scroll-restoration';
 
 interface Options<Page> {
   /** The app's path on its server, with leading and trailing slashes. */
@@ -62,7 +62,7 @@ export function startRouter<Page>({ base, load, show }: Options<Page>): Navigate
     } else if (url.href === location.href && findAnchor(url.hash)) {
       // For a link to the current address, WebKit fires `popstate` as if for Back, and Firefox drops the entry's key.
       event.preventDefault();
-      findAnchor(url.hash)?.scrollIntoView();
+      scrollToElement(findAnchor(url.hash));
       moveFocus(url.hash);
     }
   });

@@ -6,6 +6,7 @@ const STORAGE_KEY = 'faultline.scroll';
 /** Browsers keep 50 to 100 entries per tab. */
 const MAX_SAVED_ENTRIES = 100;
 const LANDMARK_TEXT_LENGTH = 60;
+const FOLDED = 'details:not([open]) > :not(summary)';
 
 const storage = createSafeStorage(() => sessionStorage);
 
@@ -17,6 +18,8 @@ interface Position {
    * above it can have another height on the reader's return, for example once a puzzle is solved.
    */
   readonly landmark: { readonly text: string; readonly offset: number } | undefined;
+  /** The ids of the contents of open `<details>`. Positions that an older release saved have none. */
+  readonly unfoldedIds?: readonly string[];
 }
 
 /** By entry key. */
@@ -31,6 +34,7 @@ export function watchScroll(): void {
   visibleEntryKey = getEntryKey();
   history.scrollRestoration = 'manual';
   addEventListener('scroll', recordPosition, { passive: true });
+  addEventListener('toggle', recordPosition, { capture: true });
   addEventListener('pagehide', () => {
     // The last scroll is reported only with the next frame, which may never come.
     recordPosition();
@@ -47,9 +51,10 @@ function recordPosition(): void {
   if (history.state?.key === visibleEntryKey) positions.set(visibleEntryKey, measurePosition());
 }
 
-/** Leaves out a puzzle's texts, which load late and change. */
+/** Leaves out a puzzle's texts, which load late and change, and folded text, which still has a position. */
 const listLandmarks = () =>
   [...document.querySelectorAll('main :is(h1, h2, h3, p):not([data-part=panel] *)')].flatMap((element) => {
+    if (element.closest(FOLDED)) return [];
     const { top, height } = element.getBoundingClientRect();
     return height > 0 ? { text: element.textContent.slice(0, LANDMARK_TEXT_LENGTH), offset: top } : [];
   });
@@ -60,9 +65,25 @@ const findNearest = (landmarks: ReturnType<typeof listLandmarks>, offset: number
 const measurePosition = (): Position => ({
   top: scrollY,
   landmark: scrollY > 0 ? findNearest(listLandmarks(), innerHeight / 2) : undefined,
+  unfoldedIds: Array.from(document.querySelectorAll('main details[open] > [id]'), ({ id }) => id),
 });
 
-function scrollToPosition({ top, landmark }: Position): void {
+/** Opens every `<details>` around an element. */
+export function unfold(element: Element | null): void {
+  const details = element?.closest('details');
+  if (!details) return;
+  details.open = true;
+  unfold(details.parentElement);
+}
+
+/** Scrolls to an element, also if it is folded. */
+export function scrollToElement(element: Element | null): void {
+  unfold(element);
+  element?.scrollIntoView();
+}
+
+function scrollToPosition({ top, landmark, unfoldedIds = [] }: Position): void {
+  for (const id of unfoldedIds) unfold(document.getElementById(id));
   scrollTo({ top, behavior: 'instant' });
   if (!landmark) return;
   const match = findNearest(
@@ -94,7 +115,7 @@ export function restoreScroll(): void {
   const position = positions.get(visibleEntryKey);
   const anchor = findAnchor(location.hash);
   if (position) scrollToPosition(position);
-  else if (anchor) anchor.scrollIntoView();
+  else if (anchor) scrollToElement(anchor);
   else scrollTo({ top: 0, behavior: 'instant' });
 }
 
@@ -103,7 +124,9 @@ export function restoreScroll(): void {
  * @param isPrerendered If so, the browser has found any anchor, and a new reader may have scrolled on from there.
  */
 export function restoreScrollAfterLoad(isPrerendered: boolean): void {
-  if (!isPrerendered || positions.has(visibleEntryKey)) restoreScroll();
+  // Older browsers don't open a `<details>` for an anchor in it.
+  const isAnchorFolded = findAnchor(location.hash)?.closest(FOLDED);
+  if (!isPrerendered || isAnchorFolded || positions.has(visibleEntryKey)) restoreScroll();
 }
 
 /** Returns the element that a fragment such as `#quiz` names, if there is one. */

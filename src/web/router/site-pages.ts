@@ -3,7 +3,7 @@ export const sitePages = {
   course: {
     title: 'Course',
     description:
-      'All of Faultline’s lessons in order, with the core marked, a list for outages and a plan for a semester.',
+      'All of Faultline’s lessons in order, with the essential ones marked, a list for outages and a plan for a semester.',
   },
   game: {
     title: 'You are the network',

@@ -42,7 +42,7 @@ function describeNextStep(progress: Progress) {
     return {
       to: '/course/summary/',
       slug: 'correct',
-      kicker: 'Core lessons finished',
+      kicker: 'Essential lessons finished',
       title: 'The final test',
       detail: 'See what you can now do',
       action: 'Open the test',

@@ -195,7 +195,9 @@ export function SummaryPage() {
     <div className={styles.page} data-loading={loadedProgress === null || undefined}>
       <div className={styles.hero}>
         <div className={styles.text}>
-          <p className={styles.kicker}>{`${finishedCount} of ${results.length} core lessons finished`}</p>
+          <p
+            className={styles.kicker}
+          >{`${finishedCount} of ${results.length} essential lessons finished`}</p>
           <PageTitle>{title}</PageTitle>
           <p>{text}</p>
           <BreakList breaks={breaks} />

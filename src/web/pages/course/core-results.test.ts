@@ -36,7 +36,7 @@ it('names a skill for each core lesson', () => {
 });
 
 it('calls the course finished only if no lesson was skipped', () => {
-  expect(getEnding([right])).toMatchObject({ title: 'You finished the core course', action: null });
+  expect(getEnding([right])).toMatchObject({ title: 'You finished the essential lessons', action: null });
   expect(getEnding([right], false).title).toBe('You finished the test');
 });
 
@@ -63,7 +63,7 @@ it('goes on to an open Break before it retests a lesson', () => {
 
 it('ends after a Break was given up, counts that, and retests it on a later day', () => {
   expect(getEnding([right], true, { mark: 'revisit', aidedOn: '2026-03-09' })).toMatchObject({
-    title: 'You finished the core course',
+    title: 'You finished the essential lessons',
     text: expect.stringContaining(`You solved ${finalBreaks.length - 1} of ${finalBreaks.length}`),
     action: null,
   });

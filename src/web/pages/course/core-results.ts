@@ -90,7 +90,7 @@ export function describeResults(
   if (tested + played.length === 0)
     return {
       title: isFinished ? 'One step left: the final test' : 'The final test',
-      text: `${total} new questions, one for each core lesson, show what you can now do. Try to get each right the first time, without a hint. Then you break ${formatCount(breaks.length, 'system')}, with no hints at all. You can stop and continue later.`,
+      text: `${total} new questions, one for each essential lesson, show what you can now do. Try to get each right the first time, without a hint. Then you break ${formatCount(breaks.length, 'system')}, with no hints at all. You can stop and continue later.`,
       action: 'Start the test',
     };
   const retakes = passed.filter(({ test }) => test?.isRetake).length;
@@ -112,7 +112,7 @@ export function describeResults(
     };
   const retest = formatCounts({ lesson: plan.lessons.length, puzzle: plan.breaks.length });
   return {
-    title: isFinished ? 'You finished the core course' : 'You finished the test',
+    title: isFinished ? 'You finished the essential lessons' : 'You finished the test',
     text: score,
     action: retest ? `Retest ${retest}` : null,
   };

@@ -1,3 +1,4 @@
+import { unfold } from '#/web/router/scroll-restoration';
 import { findMatchingWords, findWords } from './search-words';
 
 const BLOCKS = 'h2, h3, p, li, dl, dd, pre, tr, figcaption';
@@ -22,8 +23,7 @@ export function revealPassage({
   });
   const [block] = candidates.toSorted((a, b) => a.textContent.length - b.textContent.length);
   if (!block) return;
-  const details = block.closest('details');
-  if (details) details.open = true;
+  unfold(block);
   if (block.getBoundingClientRect().bottom > innerHeight) block.scrollIntoView({ block: 'center' });
 
   const ranges: Range[] = [];

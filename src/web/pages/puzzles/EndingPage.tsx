@@ -70,7 +70,7 @@ export function EndingPage() {
             <PuzzleCard key={puzzle.id} puzzle={puzzle} />
           ))}
           <ButtonLink isLarge variant="primary" href={hrefTo(path, `/learn/${coreLessons[0]?.slug}/`)}>
-            Start the core course <ArrowRightIcon size={18} />
+            Start the course <ArrowRightIcon size={18} />
           </ButtonLink>
           <div className={styles.more}>
             <ButtonLink

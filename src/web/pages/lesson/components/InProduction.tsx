@@ -2,6 +2,7 @@
 
 import { createContext, type ReactNode, useContext, useRef } from 'react';
 import { CheckIcon, CloseIcon, CopyButton, cx, VisuallyHidden } from '#/web/ui';
+import { Fold } from '../article/Fold';
 import type { ErrorMessage } from '../lesson-module';
 import styles from './InProduction.module.css';
 
@@ -12,15 +13,10 @@ const PRODUCTION_ID = 'in-production';
 export function InProduction({ children }: { children: ReactNode }) {
   const errors = useContext(ErrorMessagesContext);
   return (
-    <section
-      className={cx('prose', styles.section)}
-      aria-labelledby={PRODUCTION_ID}
-      data-part="in-production"
-    >
-      <h2 id={PRODUCTION_ID}>In production</h2>
+    <Fold id={PRODUCTION_ID} title="In production">
       {children}
       {errors.length > 0 && <ErrorMessages errors={errors} />}
-    </section>
+    </Fold>
   );
 }
 

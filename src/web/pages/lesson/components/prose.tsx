@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react';
 import { getHeadingId } from '#/course/heading-id';
 import { cx } from '#/web/ui';
+import { Fold } from '../article/Fold';
 import styles from './prose.module.css';
 
 export interface PitfallsProps {
@@ -32,10 +33,9 @@ export interface LimitationsProps {
 
 export function Limitations({ children }: LimitationsProps) {
   return (
-    <>
-      <h3 id="what-this-lesson-leaves-out">What this lesson leaves out</h3>
+    <Fold id="what-this-lesson-leaves-out" title="What this lesson leaves out">
       {children}
-    </>
+    </Fold>
   );
 }
 
@@ -45,11 +45,9 @@ export interface SourcesProps {
 }
 
 export function Sources({ children }: SourcesProps) {
-  const id = 'sources';
   return (
-    <section className={cx('prose', styles.sources)} aria-labelledby={id}>
-      <h2 id={id}>Sources</h2>
-      {children}
-    </section>
+    <Fold id="sources" title="Sources">
+      <div className={cx('prose', styles.sources)}>{children}</div>
+    </Fold>
   );
 }
