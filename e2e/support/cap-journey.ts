@@ -80,8 +80,9 @@ async function attackSandbox(page: PortablePage): Promise<void> {
   await expectText(page, `${SANDBOX} [data-part=headline]`, '$120 paid out of $100');
 }
 
+/** Reads on from the sandbox, and follows the large buttons to the recap. */
 async function answerQuiz(page: PortablePage): Promise<void> {
-  await reveal(page, QUIZ);
+  await reveal(page, `section:has(> ${SANDBOX}) + section > ${QUIZ}`);
   await click(page, `${QUIZ} [data-option=error]`);
   await expectTone(page, QUIZ, 'success');
   await click(page, '[data-part=next-step]');
@@ -91,11 +92,12 @@ async function answerQuiz(page: PortablePage): Promise<void> {
     await expectTone(page, QUIZ, 'success');
   }
   await click(page, '[data-part=next-step]');
+  await expectInView(page, '[data-part=quiz-result]');
   await click(page, '[data-part=next-step]', 'See the recap');
   await expectInView(page, '[data-part=recap]', 'You have finished this lesson.');
 }
 
-/** Goes from the home page to the lesson's end, reloads, and searches for the next topic. */
+/** Goes from the home page to the lesson's end, reloads, opens the next lesson, and searches. */
 export async function finishCapLesson(page: PortablePage, baseUrl: string): Promise<void> {
   await page.goto(baseUrl);
   await expectText(page, 'html[data-hydrated]');
@@ -112,6 +114,9 @@ export async function finishCapLesson(page: PortablePage, baseUrl: string): Prom
   await page.reload();
   await expectText(page, 'html[data-hydrated]');
   await expectInView(page, '[data-part=recap]', 'You have finished this lesson.');
+  await expectInView(page, 'a[rel=next]');
+  await click(page, 'a[rel=next]');
+  await expectInView(page, 'h1', 'PACELC');
 
   await searchFor(page, 'tombstone');
   await click(page, 'dialog a[href$="glossary/#tombstone"]');

@@ -1,0 +1,76 @@
+// @vitest-environment happy-dom
+/** A learner who reads down each lesson, and presses every large button on the way, misses nothing. */
+import { readFileSync } from 'node:fs';
+import { act } from 'react';
+import { expect, test } from 'vitest';
+import { SANDBOX_ID } from '#/course/heading-id';
+import { readCourse } from '#/course/node/read-course';
+import { listPlacedIds } from '#/course/puzzles/placed-puzzles';
+import type { LessonData } from '#/course/schema/lesson';
+import buttonStyles from '#/web/ui/buttons/Button.module.css';
+import { click, findButton, getElement } from '#/web/ui/render.fixture';
+import { openSite } from './site.fixture';
+
+const PARTS =
+  '[data-part=article-puzzle], [id^=explanation-], [data-part=sandbox], [data-step], [data-part=quiz-result], [data-part=recap], [data-part=fold]';
+const LARGE_BUTTON = `.${buttonStyles.primary}`;
+const NEXT_CARD = 'a[rel=next]';
+/** Only catches a way that goes in circles. */
+const MAX_STEPS = 100;
+
+/** Returns the first part or large button after the start of an element. */
+function readOn(place: Element): HTMLElement {
+  const elements = [...document.querySelectorAll<HTMLElement>('main *')];
+  const next = elements
+    .slice(elements.indexOf(place as HTMLElement) + 1)
+    // A brief's large button only tests the design.
+    .filter((element) => !element.closest('[data-kind=brief]'))
+    .find((element) => element.matches(`${PARTS}, ${LARGE_BUTTON}, ${NEXT_CARD}`));
+  if (!next) throw new Error('The page ends without a way on.');
+  return next;
+}
+
+/** Gives the first answer, right or wrong, or has it shown, until the question offers to go on. */
+function answer(question: HTMLElement): void {
+  for (let i = 0; i < MAX_STEPS && !question.querySelector('[data-part=next-step]'); i++) {
+    const control =
+      question.querySelector(LARGE_BUTTON) ??
+      findButton('Show me', question) ??
+      getElement('[data-option]:not([aria-disabled=true])', question);
+    // An option in a drawing has no `click` method.
+    act(() => void control.dispatchEvent(new MouseEvent('click', { bubbles: true })));
+  }
+}
+
+/** Goes as far as the next lesson's card, and names the parts on the way. A button leads to where it puts the focus. */
+function walkLesson(): (string | undefined)[] {
+  const names = [];
+  let place = getElement('main h1');
+  for (let i = 0; i < MAX_STEPS && !place.matches(NEXT_CARD); i++) {
+    if (place.matches(PARTS)) names.push(place.dataset.step ?? (place.id || place.dataset.part));
+    if (place.dataset.step) answer(place);
+    if (place.matches(LARGE_BUTTON)) {
+      click(place);
+      place = document.activeElement as HTMLElement;
+    } else place = readOn(place);
+  }
+  return names;
+}
+
+const { slugs } = readCourse('.');
+
+test.each(slugs)('the large buttons of %s lead through every part to the next lesson', async (slug) => {
+  const { quiz }: LessonData = await import(`../../../../lessons/${slug}/lesson.ts`);
+  const [mainPath = ''] = readFileSync(`lessons/${slug}/lesson.mdx`, 'utf8').split('<Recap');
+  await openSite(`/learn/${slug}/`);
+  expect(walkLesson()).toEqual([
+    ...listPlacedIds(mainPath).flatMap((id) => [`puzzle-${id}`, `explanation-${id}`]),
+    SANDBOX_ID,
+    ...quiz.map(({ id }) => id),
+    'quiz-result',
+    'what-to-remember',
+  ]);
+  const next = slugs[slugs.indexOf(slug) + 1];
+  const cards = [...document.querySelectorAll<HTMLAnchorElement>(NEXT_CARD)];
+  expect(cards.map(({ pathname }) => pathname)).toEqual([next ? `/learn/${next}/` : '/course/summary/']);
+});
