@@ -3,6 +3,7 @@
 import { button, getByPart, routeFrameScripts, waitForPage, waitForShell } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { puzzleSlider } from './support/frame';
+import { openFolds } from './support/lesson-puzzles';
 import { listArticlePuzzleIds, sampleLessonVariants } from './support/lesson-slugs';
 import { quizPanel } from './support/quiz';
 
@@ -51,6 +52,7 @@ for (const [slug, viewport] of sampleLessonVariants(VIEWPORTS, 9))
     const opening = getByPart(page, 'opening');
     for (const part of [page.locator('h1'), page.locator('#the-first-puzzle'), opening.getByRole('img')])
       await expect(part).toBeInViewport({ ratio: 1 });
+    await openFolds(page);
     const before = await measureBoxes(page);
 
     releaseScripts();
