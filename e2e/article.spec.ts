@@ -3,6 +3,7 @@
 import { button, getByPart, routeFrameScripts, waitForPage, waitForShell } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { puzzleSlider } from './support/frame';
+import { openFolds } from './support/lesson-puzzles';
 import { listArticlePuzzleIds, sampleLessonVariants } from './support/lesson-slugs';
 import { quizPanel } from './support/quiz';
 
@@ -51,6 +52,7 @@ for (const [slug, viewport] of sampleLessonVariants(VIEWPORTS, 9))
     const opening = getByPart(page, 'opening');
     for (const part of [page.locator('h1'), page.locator('#the-first-puzzle'), opening.getByRole('img')])
       await expect(part).toBeInViewport({ ratio: 1 });
+    await openFolds(page);
     const before = await measureBoxes(page);
 
     releaseScripts();
@@ -195,8 +197,9 @@ test('the recap leads to what is left, Show me counts, and a restart reopens the
   for (const option of ['one', 'unknown', 'no', 'yes', 'no']) {
     await expect(recap).not.toContainText('You have finished');
     await quizPanel(page).locator(`[data-option=${option}]`).press('Enter');
-    await button(quizPanel(page), /^(Next|See the recap)/).press('Enter');
+    await button(quizPanel(page), /^(Next|See your result)/).press('Enter');
   }
+  await button(quizPanel(page), 'See the recap').press('Enter');
   await expect(recap).toContainText('You have finished this lesson.');
   await button(recap, /to revisit another day$/).press('Enter');
   await expect(box(page)).toBeFocused();

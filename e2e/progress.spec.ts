@@ -16,7 +16,7 @@ test('keeps the valid parts of progress that has an oversized run and an invalid
 }, async ({ page }) => {
   const lessons = { neither: { isDone: true }, cap: { isDone: true, finishedOn: 4 } };
   await page.addInitScript(
-    (text) => localStorage.setItem('faultline.progress.7', text),
+    (text) => localStorage.setItem('faultline.progress.8', text),
     JSON.stringify({ version: 5, lessons, runs: { neither: [oversizedRun] } }),
   );
   await page.goto('');
@@ -36,12 +36,12 @@ test('keeps the valid parts of progress that has an oversized run and an invalid
 test('names the unknown scenarios of saved runs, and keeps the runs', async ({ page }) => {
   const runs = { 'no-such-scenario': [{ savedAtMs: 1, steps: [createSetStep(0)] }] };
   await page.addInitScript(
-    (text) => localStorage.setItem('faultline.progress.7', text),
+    (text) => localStorage.setItem('faultline.progress.8', text),
     JSON.stringify({ version: 5, runs }),
   );
   await page.goto('lab/#scenario=neither');
   await expect(page.getByText('this version of Faultline doesn’t have: “no-such-scenario”')).toBeVisible();
-  const saved = await page.evaluate(() => JSON.parse(localStorage.getItem('faultline.progress.7') ?? '{}'));
+  const saved = await page.evaluate(() => JSON.parse(localStorage.getItem('faultline.progress.8') ?? '{}'));
   expect(saved.runs).toEqual(runs);
 });
 
@@ -56,24 +56,24 @@ test('starts a quiz and then its lesson again, and keeps the first answer', asyn
     cap: { isDone: true },
   };
   await page.addInitScript(
-    (text) => localStorage.setItem('faultline.progress.7', text),
+    (text) => localStorage.setItem('faultline.progress.8', text),
     JSON.stringify({ version: 5, lessons }),
   );
   await page.goto('learn/neither/');
   await waitForPage(page);
   const steps = page.getByRole('navigation', { name: 'Quiz steps' });
-  await expect(button(steps, /to revisit$/)).toHaveCount(1);
-  await button(steps, 'Recap').click();
+  await button(steps, 'Result').click();
+  await button(page, 'See the recap').click();
   await button(page, 'Restart the questions').click();
-  await expect(button(steps, /to revisit$/)).toHaveCount(1);
-  await button(steps, 'Recap').click();
+  await button(steps, 'Result').click();
+  await button(page, 'See the recap').click();
   await expect(page.getByText('You have finished this lesson.')).toBeVisible();
 
   await button(page, 'Start this lesson again').click();
   await button(page, 'Start again').click();
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
   await expect(page.getByText('You have finished this lesson.')).toHaveCount(0);
-  const saved = await page.evaluate(() => JSON.parse(localStorage.getItem('faultline.progress.7') ?? '{}'));
+  const saved = await page.evaluate(() => JSON.parse(localStorage.getItem('faultline.progress.8') ?? '{}'));
   expect(saved.lessons).toMatchObject({
     neither: { isDone: false, isIntroTouched: false, firstAnswers: { 'slow-request': attempt } },
     cap: { isDone: true },
@@ -115,6 +115,6 @@ test('a save that fails in the quiz warns there, once', async ({ page }) => {
   await expect(warning).toBeInViewport({ ratio: 1 });
   await button(page, 'Dismiss').click();
   await page.locator('[data-option=unknown]').click();
-  await expect(button(page, /^Step 2: .*to revisit$/)).toBeVisible();
+  await expect(button(page, /^Step 2: .*Missed at first$/)).toBeVisible();
   await expect(warning).toHaveCount(0);
 });

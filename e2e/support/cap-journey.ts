@@ -35,7 +35,11 @@ async function followLinks(page: PortablePage): Promise<void> {
   }
 
   await click(page, 'main a', 'numbers its requests');
-  await expectInView(page, '#two-withdrawals-at-once-need-an-order');
+  await expectInView(page, '[open] > summary', 'Two withdrawals at once need an order');
+  await click(page, '[open] a', 'elect a new leader');
+  await expectInView(page, 'h1', 'Raft');
+  await page.goBack();
+  await expectInView(page, '[open] a', 'elect a new leader');
   await page.goBack();
   await expectInView(page, 'main a', 'numbers its requests');
 
@@ -71,13 +75,14 @@ async function solveOtherPuzzles(page: PortablePage): Promise<void> {
 
 async function attackSandbox(page: PortablePage): Promise<void> {
   await reveal(page, SANDBOX);
-  await expectText(page, `${SANDBOX} [data-part=headline]`, '$60 paid');
+  await expectText(page, `${SANDBOX} [data-part=headline]`, 'Not broken');
   await click(page, `${SANDBOX} label`, '2 of 3 must approve');
-  await expectText(page, `${SANDBOX} [data-part=headline]`, '$120 paid out of $100');
+  await expectText(page, `${SANDBOX} [data-part=promises]`, '$120 was paid out of $100');
 }
 
+/** Reads on from the sandbox, and follows the large buttons to the recap. */
 async function answerQuiz(page: PortablePage): Promise<void> {
-  await reveal(page, QUIZ);
+  await reveal(page, `section:has(> ${SANDBOX}) + section > ${QUIZ}`);
   await click(page, `${QUIZ} [data-option=error]`);
   await expectTone(page, QUIZ, 'success');
   await click(page, '[data-part=next-step]');
@@ -87,10 +92,12 @@ async function answerQuiz(page: PortablePage): Promise<void> {
     await expectTone(page, QUIZ, 'success');
   }
   await click(page, '[data-part=next-step]');
+  await expectInView(page, '[data-part=quiz-result]');
+  await click(page, '[data-part=next-step]', 'See the recap');
   await expectInView(page, '[data-part=recap]', 'You have finished this lesson.');
 }
 
-/** Goes from the home page to the lesson's end, reloads, and searches for the next topic. */
+/** Goes from the home page to the lesson's end, reloads, opens the next lesson, and searches. */
 export async function finishCapLesson(page: PortablePage, baseUrl: string): Promise<void> {
   await page.goto(baseUrl);
   await expectText(page, 'html[data-hydrated]');
@@ -107,6 +114,9 @@ export async function finishCapLesson(page: PortablePage, baseUrl: string): Prom
   await page.reload();
   await expectText(page, 'html[data-hydrated]');
   await expectInView(page, '[data-part=recap]', 'You have finished this lesson.');
+  await expectInView(page, 'a[rel=next]');
+  await click(page, 'a[rel=next]');
+  await expectInView(page, 'h1', 'PACELC');
 
   await searchFor(page, 'tombstone');
   await click(page, 'dialog a[href$="glossary/#tombstone"]');

@@ -70,6 +70,7 @@ async function listSubjects(siteUrl: string, slug: string): Promise<Subject[]> {
 async function openPuzzle(page: Page, index: number): Promise<Locator> {
   const boxes = page.locator('[data-part=article-puzzle]');
   for (const box of [...(await boxes.all()), boxes.nth(index)]) {
+    await box.evaluate((element) => element.closest('details')?.setAttribute('open', ''));
     await box.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
     await box.locator('[data-part=toolbar]').waitFor();
   }
@@ -301,7 +302,7 @@ export async function* run(): AsyncIterable<ReportRow> {
 
     yield* [
       {
-        label: 'layouts while playing, against updates of the panel',
+        label: 'layouts while playing, against updates of the panel and its announcements',
         measured: stages.map(({ name, layouts, updates }) => `${name} ${layouts}/${updates}`).join(', '),
         goal: 'none without an update',
         isMet: stages.every(({ layouts, updates }) => layouts <= updates),

@@ -9,7 +9,8 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { formatReason, type Result } from '#/engine/results/result';
 import { getSpec } from '#/engine/results/snapshot';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import { PuzzleFrame, type ResultLine, StageBox } from '#/web/puzzle/frame/PuzzleFrame';
+import { PuzzleFrame, StageBox } from '#/web/puzzle/frame/PuzzleFrame';
+import type { ResultLine } from '#/web/puzzle/frame/ResultSentence';
 import { LiveTimeline } from '#/web/puzzle/live/LiveTimeline';
 import type { Cue } from '#/web/puzzle/live/live-machine';
 import {
@@ -194,7 +195,6 @@ export function LabPanel(props: LabPanelProps) {
   const shows = (part: LabPart) => !hidden.includes(part);
   const canEdit = shows('faults') || shows('controls') || shows('knobs');
   const rules = describeScenario(scenario, system, run.edits.moves.length > 0);
-  const puzzle = { kind: 'lab', title: scenario.title, rules, concept: '' } as const;
   // An embed without playback has no way to reach the end.
   const showsEnding = playback.isEndKnown || !shows('playback');
   const ending = showsEnding && player.error === null ? player.finalResult() : null;
@@ -210,12 +210,7 @@ export function LabPanel(props: LabPanelProps) {
     <PlayerProvider value={player}>
       <div className={cx(styles.lab, player.scene.size && styles.compact)} data-part="lab">
         <PuzzleFrame
-          panel={{
-            loaded: { puzzle },
-            saved: { best: null },
-            renderTitle: () => null,
-            getShareUrl: () => getUrl('/lab/'),
-          }}
+          layout="lab"
           band={
             <LabBand
               badge={result.verdict ?? 'No result yet'}
@@ -241,10 +236,10 @@ export function LabPanel(props: LabPanelProps) {
               {canEdit && <UndoButtons run={run} />}
             </>
           }
-          actions={
+          onKeyDown={(event) => canEdit && handleLiveKey(event, run)}
+          help={
             <LabMenu run={run} scenario={scenario} getUrl={getUrl} speed={speed} onSpeedChange={setSpeed} />
           }
-          onKeyDown={(event) => canEdit && handleLiveKey(event, run)}
         />
       </div>
     </PlayerProvider>

@@ -27,12 +27,17 @@ function listChecks(question: ChoicePanelProps['question'], promptId: string): r
 }
 
 function useQuestionRun(
-  { scenario, module }: ChoicePanelProps['lesson'],
+  { scenario: lessonScenario, module }: ChoicePanelProps['lesson'],
   question: ChoicePanelProps['question'],
   prompt: Prompt,
   result: Attempt | undefined,
   phase: Phase,
 ) {
+  const scene = question.kind === 'transfer' ? undefined : question.scene;
+  const scenario = useMemo(
+    () => (scene ? { ...lessonScenario, scene } : lessonScenario),
+    [lessonScenario, scene],
+  );
   const played = phase === 'right-if' ? result?.rightIf?.variant : result?.variant;
   const variant = played ?? prompt.run?.variant;
   // Another run may differ before the pause, so it plays from its start.
@@ -78,13 +83,14 @@ export function useChoiceQuestion({ question, lesson, saved, onChange }: ChoiceP
     ...useQuestionRun(lesson, question, prompt, result, phase),
     /** The prompt that is asked, or that `result` answers. */
     prompt,
-    /** The answer whose result is shown instead of the options. */
+    /** The answer whose result is shown. */
     result,
     /** The miss after which the same prompt is asked again. */
     miss: isAskedAgain ? last : undefined,
     rightIf: phase === 'right-if' ? result?.rightIf : undefined,
     hint: shownHint === null ? undefined : hints[shownHint % hints.length],
     hasOtherHint: shownHint === null || hints.length > 1,
+    phase,
     setPhase,
     respond(response: string): void {
       onChange({

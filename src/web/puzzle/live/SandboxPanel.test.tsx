@@ -58,7 +58,11 @@ test('judges the promises once the run has played, and a switch moves the cross'
   press('Skip');
   expect(readBand()).toEqual(['Not broken', 'Kept: At most $100 is paid', 'Failed: Bob got an error']);
   click(page.get('[role=switch]'));
-  expect(readBand()).toEqual(['You broke it', 'Failed: $120 was paid out of $100', 'Kept: Everyone is served']);
+  expect(readBand()).toEqual([
+    'You broke it',
+    'Failed: $120 was paid out of $100',
+    'Kept: Everyone is served',
+  ]);
   expect(read('rules')).toBe(bank.sandbox.rules);
 });
 
@@ -72,7 +76,13 @@ function openShop(moves: readonly string[]) {
   const play = { moves, hints: 0, best: null };
   const save = vi.fn();
   page = render(
-    <SandboxPanel loaded={shop} winningMoves={null} initialFreePlay={play} goalPlay={{ play, save }} getShareUrl={() => 'URL'} />,
+    <SandboxPanel
+      loaded={shop}
+      winningMoves={null}
+      initialFreePlay={play}
+      goalPlay={{ play, save }}
+      getShareUrl={() => 'URL'}
+    />,
   );
   return save;
 }
