@@ -41,5 +41,5 @@ test('the sandbox says that a majority stored a booking that its leader never co
   const { sandbox } = (await loadSandboxes(['split-brain']))[0] as LoadedSandbox;
   const { isBroken, reason } = getSandboxResult(sandbox, judge(sandbox, 'crash A from 2600ms'));
   expect(isBroken).toBe(false);
-  expect(reason).toMatch(/^A majority stored Nora’s booking, but Nora wasn’t told\./);
+  expect(reason).toMatch(/^A majority stored Nora’s booking, but no answer reached/);
 });
