@@ -17,13 +17,11 @@ const hasKeys = now.params({ deduplicates: true });
 const hasOutbox = now.params({ outbox: true });
 const isCallDisturbed = anyOf(...['charge', 'receipt', 'ship', 'shipped'].map(disturbed));
 const hasCheck = now.params({ metrics: true });
-const hasLateParcel = run.hasFacts({ hasLateParcel: true });
 const hasOverdueParcel = run.hasFacts({ hasOverdueParcel: true });
 const isSaleLost = allOf(
   not(run.counts('paid', 30)),
   anyOf(hasAbsentCustomers, run.counts('unanswered', { atLeast: 1 })),
 );
-const missedReceipt = { type: 'dropped', kind: 'receipt', reason: 'receiver down' } as const;
 const isUntested = [...isGreen, not(isCallDisturbed)];
 
 /** Follows the cause of a harm with what the team knows of it. */
@@ -58,7 +56,7 @@ export default defineSandbox({
   canResizeFaults: true,
   replays: 'keep-the-dashboard-green',
   attack: ['crash warehouse'],
-  rules: 'Try to do harm without an alarm now.',
+  rules: 'Try to lose or repeat a paid order.',
   healthy: 'The dashboard shows no errors, and the check finds one charge and one parcel for each order.',
   variant: { seed: 2, knobs: { incident: 'none', outbox: true } },
   switches: [
@@ -82,36 +80,31 @@ export default defineSandbox({
       isAboutPrice: true,
     },
   ],
-  outcomes: [
-    {
-      when: [hasPaidTwice],
-      text: 'Safety fails: {chargedTwice} paid more than once',
-      status: 'violated',
-      reaction: { person: 'Ann', mood: 'upset', says: 'My money!' },
-    },
-    {
-      when: [hasExtraParcel],
-      text: 'Safety fails: {doubleParcels} got more than one lamp',
-      status: 'violated',
-      reaction: { person: 'Ann', mood: 'annoyed', says: 'Another?' },
-    },
-    {
-      when: [isParcelLost],
-      text: 'Liveness fails: {missing} paid and got no lamp',
-      limit:
-        'if the shop crashes between charging a card and saving the order, that order never reaches the outbox',
-      status: 'violated',
-      reaction: complaint,
-    },
-    { when: [isParcelMissing], text: '{missing} paid, and got no lamp so far', status: 'uncovered' },
-    { when: [isSaleLost], text: 'No damage, but only {paid} of 30 bought a lamp', status: 'uncovered' },
-    { when: isUntested, text: 'All who paid got one lamp', status: 'untested' },
-    { when: [hasOverdueParcel, hasCheck], text: 'Lamps were late, and the check saw it', status: 'degraded' },
-    { when: [hasOverdueParcel], text: 'Lamps were late, and no check saw it', status: 'degraded' },
-    { when: [not(...isGreen)], text: 'An alarm, but no damage', status: 'degraded' },
-    { when: [hasLateParcel], text: 'Every lamp came, but not all on time', status: 'degraded' },
-    { when: isGreen, text: 'All who paid got one lamp', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Each paid order is kept, and counts once',
+    keptIf: not(anyOf(hasPaidTwice, hasExtraParcel, isParcelLost)),
+    failures: [
+      {
+        ...say('{chargedTwice} of 30 paid more than once', hasPaidTwice),
+        reaction: { person: 'Ann', mood: 'upset', says: 'My money!' },
+      },
+      {
+        ...say('{doubleParcels} of 30 got more than one lamp', hasExtraParcel),
+        reaction: { person: 'Ann', mood: 'annoyed', says: 'Another?' },
+      },
+      { ...say('A paid order was lost'), reaction: complaint },
+    ],
+  },
+  price: {
+    text: 'All can buy, and lamps ship within 4 s',
+    keptIf: not(anyOf(isParcelMissing, not(run.counts('paid', 30)), hasOverdueParcel)),
+    failures: [
+      say('{missing} of 30 paid, and had no lamp', isParcelMissing),
+      say('Only {paid} of 30 bought a lamp', not(run.counts('paid', 30))),
+      say('A lamp was late, and the check saw it', hasCheck),
+      say('A lamp was late, and no check saw it'),
+    ],
+  },
   reasons: [
     ...[
       {
@@ -142,19 +135,6 @@ export default defineSandbox({
     ].flatMap(addDetection),
     {
       ...say(
-        'A card was charged, but the shop crashed before it saved that order, so no outbox could help.',
-        isParcelLost,
-        hasKeys,
-        run.has(missedReceipt),
-      ),
-      keyMoment: keyMoment(
-        { after: missedReceipt },
-        'A card is charged, but the shop is down and saves no order.',
-        isParcelMissing,
-      ),
-    },
-    {
-      ...say(
         'A card was charged, but the shop crashed before a receipt got through, so it never saved that order.',
         isParcelLost,
         hasKeys,
@@ -182,6 +162,10 @@ export default defineSandbox({
     ),
     say('Not every customer got through to the shop. Neither property promises a sale.', isSaleLost),
     say(
+      'Some charges never got through to Payments, so those customers bought nothing.',
+      not(run.counts('paid', 30)),
+    ),
+    say(
       'Your fault hit no charge and no paid order. Try stopping Payments or the warehouse while people buy.',
       ...isUntested,
     ),
@@ -207,21 +191,5 @@ export default defineSandbox({
       anyOf(run.has(firstNote('payments')), run.has(firstNote('warehouse'))),
     ),
     say('Your fault hit some calls, but each charge and each order still arrived exactly once.'),
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Break safety with a green dashboard.',
-      when: [anyOf(hasPaidTwice, hasExtraParcel), ...isGreen],
-      hint: 'Switch the keys off. As your only fault, delay the link to the warehouse, so that the outbox repeats orders.',
-      solution: ['off keys', 'delay shop warehouse 1000ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'With outbox and keys on, lose a paid order.',
-      when: [isParcelLost, hasOutbox, hasKeys],
-      hint: 'Delay the link to Payments, and crash the shop while it waits. Customers try again after 4 s, so keep it down for 5 s.',
-      solution: ['delay shop payments 1000ms', 'crash shop from 3000ms to 8000ms'],
-    },
   ],
 });

@@ -21,17 +21,14 @@ import {
   hasTimedOut,
   isVeryLate,
   noBook,
-  ONE_BOOK,
   staysHidden,
 } from './conditions';
 import { printShop } from './scenario';
 import timeline from './timeline';
 
-const hasAllFixes = now.params({ hasHeartbeats: true, isIdempotent: true, visibilityTimeoutUs: 3 * second });
 const isRepeated = run.counts('ignored', { atLeast: 1 });
 const isQueued = run.hasFacts({ isQueued: true });
 const hasOutage = not(run.hasFacts({ outage: null }));
-const isOnTime = run.counts('waitSeconds', { atMost: 6 });
 const waitsForLongTimeout = [
   isVeryLate,
   used('off timeout'),
@@ -44,7 +41,7 @@ const secondPrint = { type: 'delivered', kind: 'print', nth: 2 } as const;
 export default defineSandbox({
   replays: 'make-ann-wait',
   attack: ['crash A'],
-  rules: 'Try to make Ann wait 15 s now, or to print two books.',
+  rules: 'Try to print two books now.',
   healthy: 'The work takes longer than the timeout, but A’s heartbeats keep the job hidden.',
   ...printShop,
   variant: { knobs: { timeout: 3, heartbeats: true, key: true } },
@@ -55,6 +52,7 @@ export default defineSandbox({
       label: 'Short timeout',
       off: { knobs: { timeout: 10 } },
       attack: ['off timeout', 'crash A'],
+      isAboutPrice: true,
     },
     {
       id: 'heartbeats',
@@ -69,17 +67,19 @@ export default defineSandbox({
       attack: ['off key', 'drop delete 1 A>queue'],
     },
   ],
-  outcomes: [
-    extraBooks,
-    { when: waitsForLongTimeout, text: ONE_BOOK, status: 'violated', reaction: annAfterLongWait },
-    { ...noBook, status: 'uncovered' },
-    { when: [isVeryLate], text: ONE_BOOK, status: 'uncovered', reaction: annAfterLongWait },
-    { when: [isQueued], text: 'One book, but the job isn’t deleted', status: 'uncovered' },
-    { when: [isUntested], text: ONE_BOOK, status: 'untested' },
-    { when: [isRepeated], text: 'The key stopped a second book', status: 'degraded' },
-    { when: [not(isOnTime, run.counts('attempts', 1))], text: ONE_BOOK, status: 'degraded' },
-    { when: [isOnTime], text: ONE_BOOK, status: 'ok' },
-  ],
+  guarantee: {
+    text: 'At most one book is printed',
+    keptIf: not(hasExtraBook),
+    failures: [{ ...say('{books} books were printed'), reaction: extraBooks.reaction }],
+  },
+  price: {
+    text: 'Ann’s book is printed in under 15 s',
+    keptIf: not(anyOf(hasNoBook, isVeryLate)),
+    failures: [
+      { ...say('Ann’s book wasn’t printed', hasNoBook), reaction: noBook.reaction },
+      { ...say('Ann waited {waitSeconds} s for her book'), reaction: annAfterLongWait },
+    ],
+  },
   reasons: [
     {
       ...say('{repeatReason} No key stopped the repeat.', hasExtraBook),
@@ -97,20 +97,17 @@ export default defineSandbox({
       ),
       keyMoment: staysHidden,
     },
-    say('{outage} No fix covers that, but the job is still saved in the queue.', hasNoBook, hasOutage),
+    say('{outage} The job is still saved in the queue.', hasNoBook, hasOutage),
     say(
-      'Worker A can’t reach the printer, but keeps taking the job before B. No fix covers that, but the job isn’t lost.',
+      'Worker A can’t reach the printer, but keeps taking the job before B. The job isn’t lost.',
       hasNoBook,
       run.has({ type: 'dropped', kind: 'print', reason: 'cut' }, { atLeast: 2 }),
       run.has({ type: 'sent', kind: 'job', to: 'B' }, 0),
     ),
+    say('The job wasn’t lost, and made one book. But your faults kept delaying it.', isVeryLate),
+    say('{outage} So the finished job may run again.', isQueued, hasOutage),
     say(
-      'The job wasn’t lost, and made one book. But no fix makes it fast while your faults keep delaying it.',
-      isVeryLate,
-    ),
-    say('{outage} No fix covers that, so the finished job may run again.', isQueued, hasOutage),
-    say(
-      'The printer’s “ok” or the “delete” keeps coming too late or not at all. No fix here limits the tries.',
+      'The printer’s “ok” or the “delete” keeps coming too late or not at all. Nothing here limits the tries.',
       isQueued,
     ),
     say(
@@ -118,11 +115,16 @@ export default defineSandbox({
       isUntested,
     ),
     {
-      ...say('{firstExpiry}', isRepeated, not(hasNoOverlap), run.counts('deliveries', 2)),
+      ...say(
+        '{firstExpiry} The key stopped a second book.',
+        isRepeated,
+        not(hasNoOverlap),
+        run.counts('deliveries', 2),
+      ),
       keyMoment: bothHaveTheJob,
     },
     {
-      ...say('{lastExpiry}', isRepeated, hasTimedOut),
+      ...say('{lastExpiry} The key stopped a second book.', isRepeated, hasTimedOut),
       keyMoment: keyMoment(
         { after: secondPrint },
         'The printer knows this key, and ignores the second “print”.',
@@ -142,26 +144,6 @@ export default defineSandbox({
         hasTimedOut,
         now.waiting({ kind: 'job', to: 'B' }),
       ),
-    },
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'With all fixes on and no freeze, make both workers do the job at once.',
-      when: [hasAllFixes, not(hasNoOverlap), isRepeated, run.has({ type: 'paused' }, 0)],
-      hint: 'Let A work, but keep its heartbeats from the queue.',
-      solution: ['cut queue A'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Print two books, without losing a message or stopping a worker. Keep heartbeats.',
-      when: [
-        hasExtraBook,
-        now.params({ hasHeartbeats: true }),
-        ...(['dropped', 'paused', 'crashed'] as const).map((type) => run.has({ type }, 0)),
-      ],
-      hint: 'Switch the key off. A worker waits only 2 s for the printer’s “ok”. What does it do if that comes later?',
-      solution: ['off key', 'delay A printer 1000ms'],
     },
   ],
 });

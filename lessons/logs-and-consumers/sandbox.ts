@@ -6,8 +6,6 @@ import timeline from './timeline';
 const storesOffset = not(now.params({ commit: 'after' }));
 const refusal = { type: 'sent', kind: 'rejected', from: 'database' } as const;
 const refusesPayment = run.has(refusal);
-const isHandedOutAgain = run.has({ type: 'delivered', kind: 'batch' }, { atLeast: 2 });
-const hasRetried = run.has({ type: 'timer fired', name: 'timeout' });
 const isUntested = not(
   anyOf(
     run.inOrder({ type: 'sent', kind: 'write' }, secondBatch),
@@ -39,25 +37,24 @@ export default defineSandbox({
       attack: ['off offset', 'crash A from 1510ms'],
     },
   ],
-  outcomes: [
-    overpaid,
-    { when: [not(isAllPaid)], text: '{paid} of 3 paid, none twice', status: 'uncovered' },
-    { when: [isUntested], text: 'Each paid once', status: 'untested' },
-    { when: [hasPaid('B'), isHandedOutAgain], text: 'Each paid once, but late', status: 'degraded' },
-    { when: [anyOf(hasRetried, isHandedOutAgain)], text: 'Each paid once, with retries', status: 'degraded' },
-    { when: [isAllPaid], text: 'Each paid once', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Each refund is paid at most once',
+    keptIf: not(isRepeated),
+    failures: [{ ...say('A refund was paid more than once'), reaction: overpaid.reaction }],
+  },
+  price: {
+    text: 'All three refunds are paid',
+    keptIf: isAllPaid,
+    failures: [say('Not all three refunds were paid')],
+  },
   reasons: [
     ...repeatReasons,
     say(
-      '{outage} No fix covers that, but the unpaid refunds are safe in the log.',
+      '{outage} The unpaid refunds are safe in the log.',
       not(isAllPaid),
       not(run.hasFacts({ outage: null })),
     ),
-    say(
-      'Too few messages got through in time. No fix covers that, but the unpaid refunds are safe in the log.',
-      not(isAllPaid),
-    ),
+    say('Too few messages got through in time. The unpaid refunds are safe in the log.', not(isAllPaid)),
     say(
       'A paid nothing, so B had nothing to repeat. Try stopping A later, after a payment.',
       not(hasPaid('A')),
@@ -99,15 +96,6 @@ export default defineSandbox({
       'Each payment reached the database once, and moved the stored offset in the same transaction.',
       storesOffset,
     ),
-    say('No payment reached the database twice. With the offset only at the broker, that was luck.'),
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Get a refund paid twice, although the offset is in the database.',
-      when: [isRepeated, storesOffset],
-      hint: 'Let the database accept an old offset. Then slow A’s link to it, so that B reads the offset while A is still paying.',
-      solution: ['off check', 'delay A database 300ms'],
-    },
+    say('By luck, no payment reached the database twice. Only the broker has the offset.'),
   ],
 });

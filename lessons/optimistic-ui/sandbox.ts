@@ -32,7 +32,7 @@ const confirmsRepeat = keyMoment(
 export default defineSandbox({
   replays: 'false-label',
   attack: ['drop confirmation 1 server>phone'],
-  rules: 'Try to make the label lie now.',
+  rules: 'Try to get a false label, or two posts.',
   healthy: 'All is well: the label says “sending” until the server answers.',
   scenario: {
     ...withTravelTime(150, 750),
@@ -69,23 +69,27 @@ export default defineSandbox({
       attack: ['off key-first', 'cut phone server from 300ms to 800ms', 'action from 900ms'],
     },
   ],
-  outcomes: [
-    {
-      when: [isPostedTwice],
-      text: 'Friends see it {shown} times',
-      status: 'violated',
-      reaction: { person: 'Nora', mood: 'annoyed', says: 'Once is enough!' },
-    },
-    { ...falseLabel, when: [hasLied, saysRefused], text: '“Refused”, but friends see it' },
-    falseLabel,
-    { when: [anyOf(hasSentNothing, hasForgotten)], text: 'No lie, but no label either', status: 'uncovered' },
-    { when: [isUnposted, not(saysRefused)], text: 'No lie, but nothing is posted', status: 'uncovered' },
-    { when: isUndisturbed, text: '“Sent” at the first try', status: 'untested' },
-    { when: [isStillSending], text: 'No lie, but still “sending”', status: 'degraded' },
-    { when: [run.has(retry)], text: 'A true label, after a wait', status: 'degraded' },
-    { when: [isSent], text: 'Posted once, and “sent” is true', status: 'ok' },
-    { when: [saysRefused], text: '“Refused” is true', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Any label is true, and you post at most once',
+    keptIf: not(anyOf(isPostedTwice, hasLied)),
+    failures: [
+      {
+        ...say('Friends saw the comment {shown} times', isPostedTwice),
+        reaction: { person: 'Nora', mood: 'annoyed', says: 'Once is enough!' },
+      },
+      { ...say('It said “refused”, but friends saw it', saysRefused), reaction: falseLabel.reaction },
+      { ...say('It said “not sent”, but friends saw it'), reaction: falseLabel.reaction },
+    ],
+  },
+  price: {
+    text: 'Your phone shows the server’s answer',
+    keptIf: not(anyOf(hasSentNothing, hasForgotten, isStillSending, saysNotSent)),
+    failures: [
+      say('Your phone showed no label', anyOf(hasSentNothing, hasForgotten)),
+      say('Your phone gave up without an answer', saysNotSent),
+      say('The label stayed at “sending”'),
+    ],
+  },
   reasons: [
     {
       ...say('Your phone tried again, and the server took the repeat for a new comment.', isPostedTwice),
@@ -109,10 +113,7 @@ export default defineSandbox({
       ),
     },
     ...wrongGuesses,
-    say(
-      'Your phone was down, so you couldn’t write the comment. The fixes need a running phone.',
-      hasSentNothing,
-    ),
+    say('Your phone was down, so you couldn’t write the comment.', hasSentNothing),
     say(
       'Your phone forgot the comment in its crash. To cover that, it must save the comment before the first try.',
       hasForgotten,
@@ -139,7 +140,7 @@ export default defineSandbox({
       keyMoment: confirmsRepeat,
     },
     say(
-      'This server can’t detect repeats, so it was luck that it posted only one of your phone’s tries.',
+      'By luck, only one of your phone’s tries was posted. This server can’t detect repeats.',
       isSent,
       run.has(retry),
       not(detectsRepeats),
@@ -157,7 +158,7 @@ export default defineSandbox({
       saysNotSent,
     ),
     say(
-      'Your phone keeps trying, so “sending” is true. But no fix helps until messages get through.',
+      'Your phone keeps trying, so “sending” is true. But nothing is posted until a try gets through.',
       isUnposted,
     ),
     {
@@ -170,22 +171,6 @@ export default defineSandbox({
         'The answer is lost, so the label stays at “sending”.',
         isStillSending,
       ),
-    },
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Keep the label at “sending” to the end, while friends read the comment once.',
-      when: [isStillSending, isPostedOnce, not(hasForgotten)],
-      hint: 'Let the comment arrive. Then stop every answer, with a cut that begins at the right moment.',
-      solution: ['cut phone server from 300ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Get a false “refused” from a server that detects repeats.',
-      when: [hasLied, saysRefused, detectsRepeats],
-      hint: 'Switch off “Check the key first”, and lose the first answer. Let Nora close the comments between the two tries.',
-      solution: ['off key-first', 'drop confirmation 1 server>phone', 'action from 700ms'],
     },
   ],
 });

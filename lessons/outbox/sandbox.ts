@@ -1,4 +1,15 @@
-import { anyOf, defineSandbox, disturbed, keyMoment, ms, not, run, say, second } from '#/course/author';
+import {
+  allOf,
+  anyOf,
+  defineSandbox,
+  disturbed,
+  keyMoment,
+  ms,
+  not,
+  run,
+  say,
+  second,
+} from '#/course/author';
 import {
   ANN,
   arrival,
@@ -29,6 +40,7 @@ import createTimeline from './timeline';
 const timeline = createTimeline(BEN, 2800);
 
 const isAnnIgnored = [...isUnshipped(ANN), run.has(arrival(ANN))];
+const isLost = { status: 'violated' } as const;
 const isAllSaved = run.counts('paid', 2);
 const isAllThanked = run.has({ type: 'completed', outcome: 'ok' }, 2);
 const wasInterrupted = run.hasFacts({ wasInterrupted: true });
@@ -38,7 +50,7 @@ const isUntested = not(anyOf(wasInterrupted, hasRepeated, disturbed('ship'), dis
 export default defineSandbox({
   replays: 'keep-bens-money',
   attack: ['crash shop from 1900ms to 2200ms'],
-  rules: 'Try to keep Ben’s money now.',
+  rules: 'Try to lose or repeat a paid order.',
   healthy: 'Each “ship” is saved with its order, and stays in the outbox until it is confirmed.',
   scenario: { ...liveShop, stop: { atUs: 4500 * ms } },
   variant: {
@@ -74,25 +86,27 @@ export default defineSandbox({
       attack: ['off numbers', 'cut shop warehouse from 900ms to 1800ms'],
     },
   ],
-  outcomes: [
-    ...extraLamps,
-    { ...getLostLamp('Ann'), when: isAnnIgnored },
-    ...CUSTOMERS.map(({ name, number }) => ({
-      ...getLostLamp(name),
-      when: [...isUnshipped(number), not(hasOutbox)],
-    })),
-    { when: [isAnyMissing], text: 'Not every paid lamp has shipped yet', status: 'uncovered' },
-    { when: [not(isAllSaved)], text: 'The shop sold {paid} of 2 lamps', status: 'uncovered' },
-    {
-      when: [not(isAllThanked), not(wasInterrupted)],
-      text: 'Both lamps ship, but a “thanks” is missing',
-      status: 'uncovered',
-    },
-    { when: [isUntested], text: 'Ann and Ben get one lamp each', status: 'untested' },
-    { when: [wasInterrupted], text: 'Both lamps ship, but a “thanks” is missing', status: 'degraded' },
-    { when: [hasRepeated], text: 'One lamp each, with extra messages', status: 'degraded' },
-    { when: [isAllThanked], text: 'Ann and Ben get one lamp each', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Each paid order is kept, and counts once',
+    keptIf: not(anyOf(hasExtra, allOf(...isAnnIgnored), isLost)),
+    failures: [
+      ...extraLamps.map(({ when, text, reaction }) => ({ when, text, reaction })),
+      {
+        ...say('Ann paid, and her order was lost', ...isUnshipped(ANN)),
+        reaction: getLostLamp('Ann').reaction,
+      },
+      { ...say('Ben paid, and his order was lost'), reaction: getLostLamp('Ben').reaction },
+    ],
+  },
+  price: {
+    text: 'Ann and Ben get a lamp and a “thanks”',
+    keptIf: allOf(not(isAnyMissing), isAllSaved, isAllThanked),
+    failures: [
+      say('Not every paid lamp was shipped', isAnyMissing),
+      say('The shop sold {paid} of 2 lamps', not(isAllSaved)),
+      say('Not every customer heard “thanks”'),
+    ],
+  },
   reasons: [
     ...CUSTOMERS.map(({ name, number }) => ({
       ...say(
@@ -135,10 +149,7 @@ export default defineSandbox({
         keyMoment: losesOnlyShip(name, number),
       },
     ]),
-    say(
-      'An order that never reaches the shop takes no money. An outbox protects only saved orders.',
-      not(isAllSaved),
-    ),
+    say('An order that never reaches the shop takes no money, and gets no lamp.', not(isAllSaved)),
     ...CUSTOMERS.map(({ name, number }) => ({
       ...say(
         `The shop crashed after saving ${name}’s order. It restarted, and found “ship” in the outbox.`,
@@ -152,10 +163,7 @@ export default defineSandbox({
         run.has(shopRestart),
       ),
     })),
-    say(
-      'A customer got no answer in time. The fixes cover only the messages to the warehouse.',
-      not(isAllThanked),
-    ),
+    say('A customer got no answer in time. The shop never repeats a “thanks”.', not(isAllThanked)),
     say(
       'Every “ship” left and arrived on time. Try stopping one, or crash the shop just after a save.',
       isUntested,
@@ -169,25 +177,9 @@ export default defineSandbox({
       losesMessage,
     ),
     say(
-      'Each “ship” arrived at the first try. That was luck: without an outbox, there is no second try.',
+      'By luck, each “ship” arrived at the first try. Without an outbox, there is no second try.',
       not(hasOutbox),
     ),
     say('Your fault hit a “ship” or its confirmation, but each order reached the warehouse exactly once.'),
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Ship twice, and lose no message.',
-      when: [hasExtra, run.has({ type: 'dropped' }, 0)],
-      hint: 'Switch off “Ignore repeats”. As your only fault, delay the link to the warehouse, so that the confirmation is late.',
-      solution: ['off ignore', 'delay shop warehouse 400ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'With the outbox on, lose Ann’s lamp for ever.',
-      when: isSkipped(ANN),
-      hint: 'Switch off “Keep every number”. Keep the warehouse down for Ann’s messages, and restart it in time for Ben’s.',
-      solution: ['off numbers', 'crash warehouse from 1000ms to 2000ms'],
-    },
   ],
 });

@@ -100,24 +100,23 @@ export default defineSandbox({
       label: 'Random wait to retry',
       off: { params: { backoffUs: 0 } },
       attack: ['off waits', 'slider 90'],
+      isAboutPrice: true,
     },
   ],
-  outcomes: [
-    soldTwice,
-    { when: isDuel, text: 'Ann and Bob block each other', status: 'violated' },
-    { when: [isUnsold], text: 'The seat isn’t sold at all', status: 'uncovered', unreached },
-    ...CUSTOMERS.map(
-      ([node, name]) =>
-        ({ when: isStuck(node), text: `Sold once, but ${name} still waits`, status: 'uncovered' }) as const,
-    ),
-    {
-      when: [anyOf(isUndisturbed, hasWithdrawn('ann'), hasWithdrawn('bob'))],
-      text: 'Sold to {owner}',
-      status: 'untested',
-    },
-    { when: [hasRetry], text: 'Sold to {owner}, but with a retry', status: 'degraded' },
-    { when: [not(isUnsold)], text: 'Sold only to {owner}', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'The seat is sold at most once',
+    keptIf: not(isSoldTwice),
+    failures: [{ ...say('The seat was sold twice'), reaction: soldTwice.reaction }],
+  },
+  price: {
+    text: 'Ann and Bob get an answer',
+    keptIf: not(anyOf(isUnanswered('ann'), isUnanswered('bob'))),
+    failures: [
+      say('Neither Ann nor Bob got an answer', isUnanswered('ann'), isUnanswered('bob')),
+      say('Ann got no answer', isUnanswered('ann')),
+      say('Bob got no answer'),
+    ],
+  },
   reasons: [
     { ...say(STALE_ANSWER, isSoldTwice, ...isAnsweredTooEarly), keyMoment: answersTooEarly },
     { ...say(STALE_ANSWER, isSoldTwice), keyMoment: proposesOwnName },
@@ -139,6 +138,11 @@ export default defineSandbox({
       ),
       unreached,
     },
+    say(
+      'Neither customer heard “accepted” from two acceptors, so neither knows who has the seat.',
+      isUnanswered('ann'),
+      isUnanswered('bob'),
+    ),
     ...CUSTOMERS.map(([node, name]) =>
       say(
         `${name} didn’t hear “accepted” from two acceptors. That is safe, but Paxos can’t answer without a majority.`,
@@ -158,10 +162,6 @@ export default defineSandbox({
         hasWithdrawn(node),
       ),
     ),
-    say(
-      'Every message came on time, so Ann had her majority before Bob asked. Try slowing her down.',
-      isUndisturbed,
-    ),
     {
       ...say(
         'Ann crashed without an answer. Bob found her name, adopted it, and finished her booking.',
@@ -169,6 +169,14 @@ export default defineSandbox({
       ),
       keyMoment: adoptsAnn,
     },
+    say(
+      'A customer crashed before two acceptors had answered “accepted”.',
+      anyOf(isUnanswered('ann'), isUnanswered('bob')),
+    ),
+    say(
+      'Every message came on time, so Ann had her majority before Bob asked. Try slowing her down.',
+      isUndisturbed,
+    ),
     {
       ...say(
         'An acceptor had promised Bob’s #2, so it rejected Ann’s #1. She tried again, found his name, and adopted it.',
@@ -178,12 +186,8 @@ export default defineSandbox({
       ),
       keyMoment: keepsPromise,
     },
-    say(
-      'Bob found Ann’s name in time, and adopted it. Without promises, that was luck.',
-      not(promises),
-      hasBobAdopted,
-    ),
-    say('Only “{owner}” reached a majority in time. Without promises, that was luck.', not(promises)),
+    say('By luck, Bob found Ann’s name in time, and adopted it.', not(promises), hasBobAdopted),
+    say('By luck, only “{owner}” reached a majority in time.', not(promises)),
     say(
       'A ballot was rejected or timed out, so its customer tried again. Only “{owner}” ever got a majority.',
       hasRetry,
@@ -204,20 +208,12 @@ export default defineSandbox({
       keyMoment: adoptsAnn,
     },
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Crash Ann before she has an answer, and let Bob finish her booking.',
-      when: bobFinishesForAnn,
-      hint: 'Let the crash begin after her name has left, and before the replies are back.',
-      solution: ['crash ann from 180ms'],
-    },
-    {
-      id: 'replace-ann',
-      text: 'With promises on, make an acceptor replace “Ann” with “Bob”.',
-      when: replacesAnn,
-      hint: 'Let Ann’s name reach only one acceptor. Bob must not hear from that acceptor.',
-      solution: ['drop accept 1 ann>S2', 'drop accept 1 ann>S3', 'drop promise 1 S1>bob'],
-    },
-  ],
+  // Adds that a value can be accepted without being chosen.
+  harderGoal: {
+    id: 'replace-ann',
+    text: 'With promises on, make an acceptor replace “Ann” with “Bob”.',
+    when: replacesAnn,
+    hint: 'Bob adopts any name that he finds. Where could “Ann” be, without him finding it?',
+    solution: ['drop accept 1 ann>S2', 'drop accept 1 ann>S3', 'drop promise 1 S1>bob'],
+  },
 });

@@ -1,4 +1,4 @@
-import { anyOf, defineSandbox, disturbed, keyMoment, ms, not, now, run, say } from '#/course/author';
+import { allOf, anyOf, defineSandbox, disturbed, keyMoment, ms, not, now, run, say } from '#/course/author';
 import { shopWithRetries } from '#/protocols/raft/scenarios/puzzles/shop';
 import {
   aliceIsUpset,
@@ -35,7 +35,6 @@ const erasesFirstCopy = [
   not(now.stores('S1', 'log', firstCopy)),
   comparesLogs,
 ];
-const hasAskedAgain = run.has({ type: 'sent', kind: 'request' }, { atLeast: 3 });
 
 /** One reason for each follower that may have answered the other's request for a vote. */
 const explainVotes = (
@@ -56,7 +55,7 @@ const CLIENTS = [
 export default defineSandbox({
   replays: 'elect-without-pizza',
   attack: ['cut S1 S3'],
-  rules: 'Try to lose or hide a saved order now.',
+  rules: 'Try to lose or hide a saved entry.',
   healthy: 'S1 saves the order on a majority. It checks with a majority again before it answers Bob.',
   scenario: shopWithRetries,
   slider: 'cut',
@@ -82,26 +81,27 @@ export default defineSandbox({
       attack: ['off reads', 'delay S1 S2 450ms', 'delay S1 S3 450ms'],
     },
   ],
-  outcomes: [
-    {
-      when: isBack,
-      text: 'The pizza survived only by luck',
-      status: 'violated',
-      reaction: { person: 'Alice', mood: 'annoyed' },
-    },
-    { when: losesPizza, text: 'A leader lacked the pizza', status: 'violated', reaction: aliceIsUpset },
-    { when: [leaderLacksPizza], text: 'A leader lacked a no-op', status: 'violated' },
-    { when: [isStale], text: 'A stale read', status: 'violated', reaction: bobIsMisled },
-    { when: [not(isSaved), seesPizza], text: 'Saved, but Alice doesn’t know', status: 'uncovered' },
-    ...CLIENTS.map(
-      ({ name, waits }) =>
-        ({ when: [waits], text: `Safe, but ${name} has no answer`, status: 'uncovered' }) as const,
-    ),
-    { when: isUntested, text: 'S1 saved the order', status: 'untested' },
-    { when: [seesNoOrder], text: 'Saved, but late', status: 'degraded' },
-    { when: [hasAskedAgain], text: 'Safe, but it took a retry', status: 'degraded' },
-    { when: [seesPizza], text: 'Bob sees the saved pizza', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'New leaders and reads have all saved data',
+    keptIf: not(anyOf(leaderLacksPizza, isStale)),
+    failures: [
+      {
+        ...say('A new leader lacked the saved pizza', ...losesPizza, not(seesPizza)),
+        reaction: aliceIsUpset,
+      },
+      say('A new leader lacked a committed entry', leaderLacksPizza),
+      { ...say('Bob didn’t see the saved pizza'), reaction: bobIsMisled },
+    ],
+  },
+  price: {
+    text: 'Alice and Bob get an answer',
+    keptIf: allOf(isSaved, isBobAnswered),
+    failures: [
+      say('Alice got no answer', isBobAnswered),
+      say('Bob got no answer', isSaved),
+      say('Neither Alice nor Bob got an answer'),
+    ],
+  },
   reasons: [
     ...explainVotes(true, (_, candidate) =>
       say(
@@ -130,6 +130,11 @@ export default defineSandbox({
       ...say('A leader answered Bob at once, before it had learned that the pizza was committed.', isStale),
       unreached: 'Bob must reach a new leader before its no-op is committed.',
     },
+    say(
+      'No answer from a leader reached either client in time. Raft protects the log, but promises no reply.',
+      not(isSaved),
+      not(isBobAnswered),
+    ),
     ...CLIENTS.flatMap(({ name, node, waits }) => [
       say(
         `${name} crashed before an answer came. Raft protects the log, not its clients.`,
@@ -174,12 +179,12 @@ export default defineSandbox({
       ),
     ),
     say(
-      'The new leader had every committed entry. No voter checked, so that was luck.',
+      'By luck, the new leader had every committed entry. No voter checked.',
       hasNewLeader,
       not(comparesLogs),
     ),
     say(
-      'The leader changed, and Bob’s answer was up to date. No majority was asked, so that was luck.',
+      'By luck, Bob’s answer was up to date. The leader had changed, and no majority was asked.',
       hasNewLeader,
       not(checksReads),
     ),
@@ -188,25 +193,9 @@ export default defineSandbox({
       hasNewLeader,
     ),
     say(
-      'By luck, no other server became leader, so the missing fix wasn’t needed.',
+      'By luck, no other server became leader, so the missing check wasn’t needed.',
       anyOf(not(comparesLogs), not(checksReads)),
     ),
     say('S1 reached a majority despite your fault, and no other server became leader.'),
-  ],
-  goals: [
-    {
-      id: 'erase-uncommitted',
-      text: 'With both fixes on, make S1 erase its pizza of term 1.',
-      when: [...erasesFirstCopy, checksReads],
-      hint: 'Only an uncommitted entry can be erased. Cut S1 off from both servers, and repair that once they have a new leader.',
-      solution: ['cut S1 S2 from 310ms to 700ms', 'cut S1 S3 from 310ms to 700ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'With both fixes on, let Bob see the pizza, although Alice never hears “saved”.',
-      when: [seesPizza, not(isSaved), comparesLogs, checksReads],
-      hint: 'Let her order reach S1. After that, cut her link to S1.',
-      solution: ['cut alice S1 from 380ms'],
-    },
   ],
 });

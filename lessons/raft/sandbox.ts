@@ -35,7 +35,7 @@ const votesTwice = keyMoment(
 export default defineSandbox({
   replays: 'stop-every-election',
   attack: ['crash S1', 'cut S2 S3'],
-  rules: 'Try to get two leaders in one term.',
+  rules: 'Try to make an election unsafe.',
   healthy: 'S1 leads term 1, and its heartbeats refill the rings before they run out.',
   // Longer than the puzzle, so that a leader that has stepped down also times out.
   scenario: { ...slowCluster, stop: { atUs: 7000 * ms }, playbackUsPerSecond: 600 * ms },
@@ -62,21 +62,23 @@ export default defineSandbox({
       attack: ['off disk', 'cut S2 S3', 'crash S1 from 1970ms to 3000ms', 'crash S1 from 3800ms to 4100ms'],
     },
   ],
-  outcomes: [
-    { when: [hasTwoLeaders], text: 'Several leaders in one term', status: 'violated' },
-    { when: [hasOutdatedLeader], text: 'A leader with old data', status: 'violated' },
-    { when: [crowns(0)], text: 'No leader, but nothing unsafe', status: 'uncovered' },
-    { when: [lacksMajority], text: '{leader} leads, but alone', status: 'uncovered' },
-    { when: [isFirstTerm], text: '{leader} still leads term 1', status: 'untested' },
-    { when: [hasSeveralCrowns], text: 'One leader per term', status: 'degraded' },
-    {
-      when: [run.counts('leader’s term', { atLeast: 3 })],
-      text: '{leader} leads, after several elections',
-      status: 'degraded',
-    },
-    { when: [crowns(1)], text: '{leader} leads term {leader’s term}', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'At most one winner per term, with all data',
+    keptIf: not(anyOf(hasTwoLeaders, hasOutdatedLeader)),
+    failures: [say('One term had several leaders', hasTwoLeaders), say('A server with old data was elected')],
+  },
+  price: {
+    text: 'In the end, a leader has a majority',
+    keptIf: not(anyOf(crowns(0), lacksMajority)),
+    failures: [say('In the end, no server led', crowns(0)), say('In the end, no leader had a majority')],
+  },
   reasons: [
+    say(
+      'Each candidate needed only its own vote. So several won one term, and none ended with a majority.',
+      hasTwoLeaders,
+      winsAlone,
+      lacksMajority,
+    ),
     {
       ...say(
         'Each candidate needed only its own vote, so more than one won the same election.',
@@ -148,20 +150,14 @@ export default defineSandbox({
       '{leader} won term {leader’s term}. An older leader hasn’t heard of that term, so it still believes that it leads.',
       hasSeveralCrowns,
     ),
-    say(
-      'No ring ran out, so no new election tested the voting rules. Try stopping the leader’s heartbeats.',
-      isFirstTerm,
-    ),
+    say('No ring ran out, so no new election tested the voting rules.', isFirstTerm),
     say(
       'A follower started an election, but the leader hasn’t heard of it, and still has a majority.',
       run.counts('terms since the last win', { atLeast: 1 }),
     ),
+    say('By luck, no other server started the same term. {leader} needed only its own vote.', winsAlone),
     say(
-      '{leader} needed only its own vote. No other server started the same term, but that was luck.',
-      winsAlone,
-    ),
-    say(
-      'With this rule off, a server can vote twice. No term had two winners, but that was luck.',
+      'By luck, no term had two winners, although a server can now vote twice.',
       anyOf(votesAgain, forgetsVote),
     ),
     say(
@@ -179,22 +175,6 @@ export default defineSandbox({
         'A “yes” is on its way: the second vote of three.',
         now.waiting('Vote'),
       ),
-    },
-  ],
-  goals: [
-    {
-      id: 'old-and-new-crown',
-      text: 'With every rule on, end with two crowns.',
-      when: [hasSeveralCrowns, not(anyOf(winsAlone, votesAgain, forgetsVote))],
-      hint: 'The rules allow one leader per term. Get S1 replaced, without letting it find out.',
-      solution: ['cut S1 S2', 'cut S1 S3'],
-    },
-    {
-      id: 'two-winners-no-crash',
-      text: 'Get two leaders in one term with no crash, while a winner needs 2 of 3.',
-      when: [hasTwoLeaders, not(winsAlone), not(used('crash'))],
-      hint: 'Let servers vote twice, and cut S1 off. Then slow S2’s request, so that S3 times out before it arrives.',
-      solution: ['off once', 'cut S1 S2', 'cut S1 S3', 'slider 600'],
     },
   ],
 });

@@ -16,7 +16,6 @@ import {
   lostShip,
   overcharged,
   shipsAgain,
-  stopped,
 } from './shop';
 
 const isParcelLost = run.hasFacts({ mayShip: false });
@@ -44,7 +43,7 @@ export default defineSandbox({
   canResizeFaults: true,
   replays: 'block-every-worker',
   attack: ['crash payments'],
-  rules: 'Try to stop your shop now.',
+  rules: 'Try to do lasting harm to your shop.',
   healthy: 'Each dot is a customer. All pay once, and get their lamp.',
   variant: { knobs: { incident: 'none', timeouts: true, retries: true, outbox: true } },
   switches: [
@@ -67,31 +66,27 @@ export default defineSandbox({
       attack: ['off retries', 'crash warehouse'],
     },
   ],
-  outcomes: [
-    stopped,
-    {
-      when: [hasPaidTwice],
-      text: '{chargedTwice} paid more than once',
-      status: 'violated',
-      reaction: overcharged,
-    },
-    { when: [hasExtraParcel], text: '{doubleParcels} got more than one parcel', status: 'violated' },
-    {
-      when: [isParcelLost, not(...isForgotten)],
-      text: '{missing} paid, and got no parcel',
-      status: 'violated',
-      reaction: { person: 'Ben', mood: 'upset', says: 'My lamp?' },
-    },
-    { when: hasBlockedWorker, text: 'You blocked {busyWorkers} of the 4 workers', status: 'violated' },
-    { when: [isParcelMissing], text: '{missing} paid, and got no parcel so far', status: 'uncovered' },
-    { when: [isUnanswered], text: '{unanswered} of 30 customers got no answer', status: 'uncovered' },
-    { when: [hasAbsentCustomers], text: 'Only {paid} of 30 bought a lamp', status: 'uncovered' },
-    { when: isUntested, text: 'All 30 paid once, and got a lamp', status: 'untested' },
-    { when: [hasError], text: '{errors} of 30 customers saw an error', status: 'degraded' },
-    { when: [hasSecondTap], text: '{timeouts} had to tap “Buy” again', status: 'degraded' },
-    { when: [run.has(firstNote('shop'))], text: 'All 30 got a lamp, after some waiting', status: 'degraded' },
-    { when: [hasAllPaid], text: 'All 30 paid once, and got a lamp', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'The shop survives, and sales count once',
+    keptIf: not(anyOf(isStopped, hasPaidTwice, hasExtraParcel, isParcelLost)),
+    failures: [
+      say('The shop stopped for good', isStopped),
+      { ...say('{chargedTwice} of 30 paid more than once', hasPaidTwice), reaction: overcharged },
+      say('{doubleParcels} of 30 got more than one parcel', hasExtraParcel),
+      { ...say('A paid order was lost'), reaction: { person: 'Ben', mood: 'upset', says: 'My lamp?' } },
+    ],
+  },
+  price: {
+    text: 'All 30 get a lamp at the first tap',
+    keptIf: not(anyOf(isParcelMissing, isUnanswered, hasError, not(hasAllPaid), hasSecondTap)),
+    failures: [
+      say('{missing} of 30 paid, and had no parcel', isParcelMissing),
+      say('{unanswered} of 30 customers got no answer', isUnanswered),
+      say('{errors} of 30 customers saw an error', hasError),
+      say('Only {paid} of 30 bought a lamp', not(hasAllPaid)),
+      say('A customer had to tap “Buy” again'),
+    ],
+  },
   reasons: [
     // A restart frees the workers, and a customer's lost message blocks none. So the fourth loss may not decide.
     say(
@@ -156,7 +151,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'A card was charged, but its order was never saved. These fixes don’t cover a crash of the shop itself.',
+        'A card was charged, but its order was never saved. The design assumes that the shop doesn’t crash there.',
         ...isForgotten,
       ),
       unreached: 'The sample lacks it: delay shop payments 1000ms, crash shop from 3000ms to 8000ms.',
@@ -165,16 +160,16 @@ export default defineSandbox({
       'Nobody paid twice, and no paid order is forgotten. But the shop needs your fault to end.',
       isParcelMissing,
     ),
+    say('Nobody lost money. But the workers are waiting for slow calls.', isUnanswered, hasBusyWorker),
     say(
-      'Nobody lost money. But the workers are waiting for slow calls, and no fix makes those faster.',
-      isUnanswered,
-      hasBusyWorker,
-    ),
-    say(
-      'Nobody lost money. The fixes protect the shop’s own calls, but not a customer’s call to the shop.',
+      'Nobody lost money. But a customer’s call to the shop, or its answer, didn’t get through in time.',
       isUnanswered,
     ),
-    say('No fix helps customers who are offline. But all who paid got one lamp.', hasAbsentCustomers),
+    say(
+      'Customers who are offline can’t buy. But all who paid got one lamp.',
+      not(hasError),
+      hasAbsentCustomers,
+    ),
     say(
       'Your fault hit none of the shop’s calls. Try stopping Payments or the warehouse while people buy.',
       ...isUntested,
@@ -196,12 +191,12 @@ export default defineSandbox({
       hasError,
     ),
     say(
-      'They had no answer after 4 s. The second tap carried the same key, so it was safe.',
+      'A customer had no answer after 4 s. The second tap carried the same key, so it was safe.',
       hasSecondTap,
       hasKeys,
     ),
     say(
-      'They had no answer after 4 s. Without keys, it was luck that only one of the two taps was charged.',
+      'By luck, only one tap was charged. A customer with no answer after 4 s taps again, now without a key.',
       hasSecondTap,
     ),
     say(
@@ -222,16 +217,7 @@ export default defineSandbox({
       hasTimeout,
       run.has(firstNote('shop')),
     ),
-    say('No worker is stuck on a lost answer. Without a timeout, that was luck.', not(hasTimeout)),
+    say('By luck, no worker is stuck on a lost answer. No timeout would free it.', not(hasTimeout)),
     say('Your fault hit some calls, but no worker had to wait for the timeout of 1 s.'),
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Charge twice, with the retry off.',
-      when: [hasPaidTwice, not(hasOutbox)],
-      hint: 'Keep only the timeout. Customers tap again after 4 s, so delay their link by over 2 s, and make that fault last longer.',
-      solution: ['off keys', 'off retries', 'delay customers shop 3000ms from 2000ms to 8000ms'],
-    },
   ],
 });
