@@ -22,7 +22,6 @@ import {
   hasOutbox,
   hasParcel,
   isAnyMissing,
-  isSkipped,
   isUnshipped,
   liveShop,
   losesMessage,
@@ -40,7 +39,7 @@ import createTimeline from './timeline';
 const timeline = createTimeline(BEN, 2800);
 
 const isAnnIgnored = [...isUnshipped(ANN), run.has(arrival(ANN))];
-const isLost = { status: 'violated' } as const;
+const isLost = run.hasStatus('violated');
 const isAllSaved = run.counts('paid', 2);
 const isAllThanked = run.has({ type: 'completed', outcome: 'ok' }, 2);
 const wasInterrupted = run.hasFacts({ wasInterrupted: true });
@@ -91,6 +90,7 @@ export default defineSandbox({
     keptIf: not(anyOf(hasExtra, allOf(...isAnnIgnored), isLost)),
     failures: [
       ...extraLamps.map(({ when, text, reaction }) => ({ when, text, reaction })),
+ say('Neither paid order was shipped', ...isUnshipped(ANN), ...isUnshipped(BEN)),
       {
         ...say('Ann paid, and her order was lost', ...isUnshipped(ANN)),
         reaction: getLostLamp('Ann').reaction,
@@ -127,6 +127,7 @@ export default defineSandbox({
         not(hasParcel(ANN)),
       ),
     },
+    say('Ben’s #2 has shipped, so the warehouse will take Ann’s #1 for a repeat whenever it arrives.', isLost, hasOutbox, hasParcel(BEN)),
     say(
       'No paid order is lost. But the outbox can’t finish until your fault lets “ship” through.',
       isAnyMissing,
