@@ -2,8 +2,6 @@ import { allOf, anyOf, defineSandbox, keyMoment, not, now, run, say, second, use
 import {
   burning,
   burnsUnseen,
-  burnt,
-  burntOutcomes,
   doneIsSent,
   dropsPicture,
   hasCrash,
@@ -13,8 +11,6 @@ import {
   isSeenInTime,
   isTakenOut,
   losesTakeOut,
-  saved,
-  willBurn,
 } from './conditions';
 import scenario from './scenario';
 import timeline from './timeline';
@@ -30,7 +26,6 @@ const isQueueTooLong = anyOf(
   allOf(used('off buffer'), used('off link'), sendsAtLeast(140)),
 );
 const hasNoFault = run.has({ type: 'command' }, 0);
-const hasBothFixes = not(used('off'));
 const hasOutage = anyOf(hasCrash, used('cut'));
 const isBurntByQueue = allOf(isBurnt, not(hasOutage), anyOf(hasNoFault, isQueueTooLong));
 const isRuined = anyOf(isBurnt, not(isTakenOut));
@@ -56,19 +51,16 @@ export default defineSandbox({
     },
     { id: 'link', label: 'Faster link', off: { knobs: { link: 125 } }, attack: ['off link', 'slider 220'] },
   ],
-  outcomes: [
-    ...burntOutcomes.map((outcome) => ({
-      ...outcome,
-      when: [...outcome.when, isBurntByQueue],
-      limit: 'A lasting overload fills any buffer in the end, and then you pay with both.',
-    })),
-    { ...burnt, status: 'uncovered' },
-    { ...willBurn, status: 'uncovered' },
-    { ...saved, when: [isTakenOut, not(exceedsOldLink)], status: 'untested' },
-    { when: [hasGaps], text: 'Saved, but the video has gaps', status: 'degraded' },
-    { when: [isLate], text: 'Saved, but seen {late} s late', status: 'degraded' },
-    saved,
-  ],
+  guarantee: {
+    text: 'Sam takes the pizza out in time',
+    keptIf: not(isRuined),
+    failures: [say('The pizza burnt', isBurnt), say('The pizza stayed in the oven')],
+  },
+  price: {
+    text: 'The video has no gaps, and lags under 3 s',
+    keptIf: not(anyOf(hasGaps, isLate)),
+    failures: [say('The video had gaps', hasGaps), say('Sam saw the pizza {late} s late')],
+  },
   reasons: [
     ...[
       say(
@@ -82,14 +74,14 @@ export default defineSandbox({
       ),
     ].map((reason) => ({ ...reason, keyMoment: burnsUnseen })),
     say(
-      'Sam saw it in time, but his “take it out” never reached the oven. The fixes only help against an overload.',
+      'Sam saw it in time, but his “take it out” never reached the oven. More bandwidth can’t prevent that.',
       isRuined,
       isSeenInTime,
       losesTakeOut,
     ),
     {
       ...say(
-        'Sam saw it in time, but your delay also held up his “take it out”. The fixes only help against an overload.',
+        'Sam saw it in time, but your delay also held up his “take it out”. More bandwidth can’t prevent that.',
         isRuined,
         isSeenInTime,
       ),
@@ -100,35 +92,31 @@ export default defineSandbox({
         now.waiting('take out'),
       ),
     },
+    say('Even without your fault, this overload would burn the pizza.', isRuined, isQueueTooLong),
     say(
-      'The fixes don’t cover a crash or a cut. But even without your fault, this overload would burn the pizza.',
-      isRuined,
-      isQueueTooLong,
-    ),
-    say(
-      'The link was overloaded, and your fault came on top of that. The fixes limit only the wait in the queue.',
+      'The link was overloaded, and your fault came on top of that. Together, they took too long.',
       isRuined,
       isOverloaded,
       not(hasOutage),
     ),
     say(
-      'Your delay held up the “done” picture for too long. The fixes shorten the queue, but not the journey.',
+      'Your delay held up the “done” picture for too long. Bandwidth doesn’t shorten the journey.',
       isRuined,
       not(hasGaps),
     ),
     say(
-      'The video was interrupted, and no “done” picture reached Sam in time. The fixes only help against an overload.',
+      'The video was interrupted, and no “done” picture reached Sam in time. More bandwidth can’t prevent that.',
       isRuined,
       hasOutage,
     ),
-    say('Each “done” picture was lost or came too late. The fixes only help against an overload.', isRuined),
+    say('Each “done” picture was lost or came too late. More bandwidth can’t prevent that.', isRuined),
     say(
-      'Sam needed only one “done” picture, and got it in time. The fixes are for an overload: try larger pictures.',
+      'Sam needed only one “done” picture, and got it in time. Try larger pictures.',
       not(exceedsOldLink),
       hasGaps,
     ),
     say(
-      'A delay doesn’t overload the link, so the fixes had nothing to do. Try larger pictures.',
+      'A delay makes a message late, but doesn’t overload the link. Try larger pictures.',
       not(exceedsOldLink),
       used('delay'),
     ),
@@ -161,22 +149,6 @@ export default defineSandbox({
         not(isOverloaded),
         not(isBurnt),
       ),
-    },
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'With both fixes on, burn the pizza without any fault.',
-      when: [isBurnt, hasNoFault, hasBothFixes],
-      hint: 'Sam has 10 s. At which size do six pictures need that long, at 160 kB per second?',
-      solution: ['slider 300'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Burn the pizza, although Sam sees it in time. Lose no message.',
-      when: [isBurnt, isSeenInTime, not(hasLoss), not(hasCrash)],
-      hint: 'Sam’s answer uses the link too. With small pictures, which delay fits into his 10 s once, but not twice?',
-      solution: ['delay camera tablet 6000ms'],
     },
   ],
 });

@@ -59,7 +59,7 @@ const explainRefusal = (
 export default defineSandbox({
   replays: 'split-the-bank',
   attack: ['action'],
-  rules: 'Try to make the honest servers disagree now.',
+  rules: 'Try to split the honest servers now.',
   healthy: 'B, C and D each hear “pay” three times, and all of them pay.',
   scenario,
   variant: { knobs: { ...honest.knobs, 'fourth-server': true } },
@@ -75,17 +75,20 @@ export default defineSandbox({
       attack: ['off fourth', 'action'],
     },
   ],
-  outcomes: [
-    { when: isSplitByA, text: 'Honest servers disagree', status: 'violated', reaction: twoBalances },
-    { when: [isSplit], text: 'Silence splits the servers', status: 'uncovered', reaction: twoBalances },
-    { when: [isDisobeyed], text: 'An honest order is refused', status: 'uncovered' },
-    { when: [hasTooFewLeft], text: 'No conflict, but too few decide', status: 'uncovered' },
-    { when: isUntested, text: 'All agree to pay', status: 'untested' },
-    { when: [paysNothing], text: 'No server pays', status: 'degraded' },
-    { when: [isUndecided], text: 'Two pay, and one never decides', status: 'degraded' },
-    { when: [isMessageMissing], text: 'All pay, after a wait', status: 'degraded' },
-    { when: allPay, text: 'All agree to pay', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Honest servers that decide all agree',
+    keptIf: not(isSplit),
+    failures: [{ ...say('Honest servers disagreed'), reaction: twoBalances }],
+  },
+  price: {
+    text: 'Every honest server pays',
+    keptIf: allOf(...allPay),
+    failures: [
+      say('No server paid', paysNothing),
+      say('A server never decided', isUndecided),
+      say('A server refused to pay'),
+    ],
+  },
   reasons: [
     {
       ...say(
@@ -169,20 +172,12 @@ export default defineSandbox({
       ...allPay,
     ),
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Split the four servers with one lie, and exactly one lost message.',
-      when: [isSplit, hasFour, hasLied, run.has({ type: 'dropped' }, 1)],
-      hint: 'After the hack, each server has only two versions that say “pay”. Drop a report that carries one of them.',
-      solution: ['action', 'drop report 1 D>B'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Split the four servers without any lie.',
-      when: [isSplit, hasFour, not(hasLied)],
-      hint: 'Silence counts as “don’t”. How many of its three versions must a server miss?',
-      solution: ['cut B C', 'cut B D'],
-    },
-  ],
+  // Adds that the vote assumes that honest messages arrive in time.
+  harderGoal: {
+    id: 'sandbox-2',
+    text: 'Split the four servers without any lie.',
+    when: [isSplit, hasFour, not(hasLied)],
+    hint: 'Silence counts as “don’t”. How many of its three versions must a server miss?',
+    solution: ['cut B C', 'cut B D'],
+  },
 });

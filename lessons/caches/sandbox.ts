@@ -1,4 +1,5 @@
 import {
+  allOf,
   anyOf,
   defineSandbox,
   disturbed,
@@ -22,7 +23,6 @@ import {
   keepsOldPrice,
   oldSet,
   oldSetComesLast,
-  overloaded,
 } from './conditions';
 import { createPriceChange } from './scenario';
 import timeline from './timeline';
@@ -54,7 +54,7 @@ const servesOldPrice = keyMoment(
 export default defineSandbox({
   replays: 'keep-the-old-price',
   attack: ['slider 200'],
-  rules: 'Try to keep the old price in the cache now.',
+  rules: 'Try to keep the old price cached.',
   healthy: 'The delete removes $10. Then ten visitors share one query, and all see $12.',
   scenario: { ...createPriceChange('crowd'), stop: { atUs: 8 * second } },
   variant: {
@@ -76,6 +76,7 @@ export default defineSandbox({
       label: 'Coalescing',
       off: { knobs: { coalesces: false } },
       attack: ['off coalescing', 'off leases'],
+      isAboutPrice: true,
     },
     {
       id: 'ttl',
@@ -84,23 +85,24 @@ export default defineSandbox({
       attack: ['off ttl', 'crash admin from 400ms'],
     },
   ],
-  outcomes: [
-    { ...keepsOldPrice, when: [isCacheStale] },
-    { ...overloaded, status: 'violated' },
-    { ...keepsOldPrice, when: [showsOldPrice, hasLateSet], text: 'The old $10 got back in' },
-    { when: [not(servesAll)], text: 'Not every visitor got a price', status: 'uncovered' },
-    { when: [isUnchanged], text: 'The price never changed', status: 'uncovered' },
-    { when: isUntested, text: 'No stale price', status: 'untested' },
-    {
-      when: [showsOldPrice],
-      text: 'The old $10, but only for a while',
-      status: 'degraded',
-      reaction: { ...keepsOldPrice.reaction, mood: 'annoyed' },
-    },
-    { when: waitsForLease, text: 'Right prices, after a long wait', status: 'degraded' },
-    { when: [isNeverFilled], text: 'Right prices, but nothing cached', status: 'degraded' },
-    { when: [servesAll], text: 'No visitor got a stale price', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'The cache ends without a stale price',
+    keptIf: not(anyOf(isCacheStale, allOf(showsOldPrice, hasLateSet))),
+    failures: [
+      { ...say('The cache kept the old $10', isCacheStale), reaction: keepsOldPrice.reaction },
+      { ...say('The old $10 got back into the cache'), reaction: keepsOldPrice.reaction },
+    ],
+  },
+  price: {
+    text: 'All get the current price, without overload',
+    keptIf: allOf(servesAll, not(showsOldPrice), not(isOverloaded)),
+    failures: [
+      say('The database was overloaded', isOverloaded),
+      say('Visitors saw the old $10', showsOldPrice),
+      say('Not every visitor got a price'),
+    ],
+  },
+  vacuous: say('The price never changed', isUnchanged, servesAll, not(isOverloaded)),
   reasons: [
     {
       ...say(
@@ -145,13 +147,13 @@ export default defineSandbox({
       keyMoment: oldSetComesLast,
     },
     say(
-      'Web crashed. No cache fix covers that, but nobody saw a stale price.',
+      'Web crashed. But nobody saw a stale price.',
       not(servesAll),
       not(showsOldPrice),
       run.has({ type: 'crashed', node: 'web' }),
     ),
     say(
-      'Web got no price from the database in time. No cache fix covers that, but nobody saw a stale price.',
+      'Web got no price from the database in time. But nobody saw a stale price.',
       not(servesAll),
       not(showsOldPrice),
     ),
@@ -164,7 +166,7 @@ export default defineSandbox({
       keyMoment: servesOldPrice,
     },
     say(
-      'No “write $12” reached the database. No cache fix covers that, but $10 is still right, so nothing is stale.',
+      'No “write $12” reached the database. $10 is still right, so nothing is stale.',
       servesAll,
       isUnchanged,
     ),
@@ -218,20 +220,12 @@ export default defineSandbox({
       not(run.hasFacts({ refusedPrice: 10 })),
     ),
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'With leases on, show the crowd $10 after the price has changed.',
-      when: [hasLeases, showsOldPrice, ...hitsBeforeDelete],
-      hint: 'Only a delete cancels a lease or removes an entry early. What if it doesn’t arrive?',
-      solution: ['cut admin cache'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'With leases on, overload the database.',
-      when: [hasLeases, isOverloaded],
-      hint: 'Switch coalescing off. Which server tells the other readers to wait?',
-      solution: ['off coalescing', 'crash cache'],
-    },
-  ],
+  // Adds that leases protect the database only while the cache answers.
+  harderGoal: {
+    id: 'sandbox-2',
+    text: 'With leases on, overload the database.',
+    when: [hasLeases, isOverloaded],
+    hint: 'Which server tells the other readers to wait, and what else holds them back?',
+    solution: ['off coalescing', 'crash cache'],
+  },
 });

@@ -39,24 +39,20 @@ export default defineSandbox({
       attack: ['off budget', 'slider 3'],
     },
   ],
-  outcomes: [
-    {
-      when: isInStorm,
-      text: 'The shop stays down',
-      status: 'violated',
-    },
-    { when: [isStillClosed], text: 'The shop is still closed', status: 'uncovered' },
-    { when: [hasActiveFault, not(isBack)], text: 'Your fault never ends', status: 'uncovered' },
-    {
-      when: [not(isBack)],
-      text: 'Calls still fail',
-      status: 'uncovered',
-      unreached: 'Every swept try ends in a storm or recovers, but a mix of many faults might not.',
-    },
-    { when: [hasNoRetry], text: 'No retries to limit', status: 'untested' },
-    { when: [not(hasNoFailure)], text: 'The shop is back', status: 'degraded' },
-    { when: [hasNoFailure], text: 'No call failed', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'The shop is working at the end',
+    keptIf: isBack,
+    failures: [
+      say('The shop stayed down', ...isInStorm),
+      say('The shop was still closed', isStillClosed),
+      say('Calls were still failing at the end'),
+    ],
+  },
+  price: {
+    text: 'Every call succeeds',
+    keptIf: hasNoFailure,
+    failures: [say('Some calls failed')],
+  },
   reasons: [
     {
       ...say(
@@ -121,13 +117,12 @@ export default defineSandbox({
     say('Some calls failed, but the budget allowed too few retries to start a storm.', isBack, hasBudget),
     say('That was luck: without the budget, a few more retries can start a storm.', isBack),
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'With no budget, overflow the queue, then recover.',
-      when: [not(hasBudget), hasOverflowed, isBack],
-      hint: 'Start a storm, and close the shop. Then drag the end of that bar, until the queues have time to empty.',
-      solution: ['off budget', 'slider 3', 'action from 4000ms to 8000ms'],
-    },
-  ],
+  // Adds that a storm ends once new calls are kept out.
+  harderGoal: {
+    id: 'sandbox-1',
+    text: 'With no budget, overflow the queue, then recover.',
+    when: [not(hasBudget), hasOverflowed, isBack],
+    hint: 'What keeps the queue full after the slowdown has ended?',
+    solution: ['off budget', 'slider 3', 'action from 4000ms to 8000ms'],
+  },
 });

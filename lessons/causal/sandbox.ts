@@ -48,7 +48,6 @@ const isIncomplete = not(
 const lostPost = { type: 'dropped', kind: 'post' } as const;
 const sendsOnce = now.params({ resendUs: 0 });
 const isLostForGood = [sendsOnce, run.has(lostPost), not(anyOf(...PHONES.map(isDown)))];
-const wasHeldBack = run.counts('released', { atLeast: 1 });
 const isUntested = [not(isIncomplete), not(anyOf(used('slider'), disturbed('post')))];
 const isHolding = anyOf(
   ...PHONES.flatMap((node) => [[{}], [{}, {}]].map((holdback) => now.node(node, { state: { holdback } }))),
@@ -68,7 +67,7 @@ const waitsForProposal = keyMoment(
 export default defineSandbox({
   replays: 'delete-the-table',
   attack: ['slider 5'],
-  rules: 'Try to make Cem delete the table now.',
+  rules: 'Try to show a reply before its cause.',
   healthy: 'Every message arrives after its causes, so no phone has to hold one back.',
   scenario: { ...scenario, playbackUsPerSecond: 1100 * ms },
   variant: causalAndFast,
@@ -87,17 +86,25 @@ export default defineSandbox({
       label: 'Resend after 8 s',
       off: { params: { resendUs: 0 } },
       attack: ['off resend', 'drop post 1 Ann>Cem'],
+      isAboutPrice: true,
     },
   ],
-  outcomes: [
-    deleted,
-    { when: [isMixedUp], text: 'A message came before its cause', status: 'violated' },
-    { when: isLostForGood, text: 'A chat will never be complete', status: 'violated' },
-    { when: [isIncomplete], text: 'Table safe, but a chat is incomplete', status: 'uncovered' },
-    { when: isUntested, text: 'The table is safe', status: 'untested' },
-    { when: [anyOf(wasHeldBack, run.has(lostPost))], text: 'Table safe, after a wait', status: 'degraded' },
-    { when: [not(isDeleted)], text: 'The table is safe', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Each message appears after its causes',
+    keptIf: not(anyOf(isDeleted, isMixedUp)),
+    failures: [
+      { ...say('Cem misread “Yes.”, and deleted the table', isDeleted), reaction: deleted.reaction },
+      say('A message appeared before its cause'),
+    ],
+  },
+  price: {
+    text: 'Every chat ends up complete',
+    keptIf: not(isIncomplete),
+    failures: [
+      say('A chat lacked a message for good', ...isLostForGood),
+      say('A chat still lacked a message'),
+    ],
+  },
   reasons: [
     {
       ...say('Cem’s phone showed “Yes.” on arrival, without Ann’s question.', isDeleted),
@@ -130,15 +137,11 @@ export default defineSandbox({
       ),
     })),
     ...PHONES.map((node) =>
-      say(
-        `${node}’s phone is down. The fixes keep the order, but can’t make a crashed phone send or receive.`,
-        isIncomplete,
-        isDown(node),
-      ),
+      say(`${node}’s phone is down, so it can neither send nor receive.`, isIncomplete, isDown(node)),
     ),
     {
       ...say(
-        'Bob’s phone still holds Ann’s question back. The fixes can’t make “Delete it?” reach him.',
+        'Bob’s phone still holds Ann’s question back, because “Delete it?” hasn’t reached him.',
         ...bobHeldQuestion,
         not(sees('Bob', QUESTION)),
       ),
@@ -146,16 +149,13 @@ export default defineSandbox({
     },
     {
       ...say(
-        'Cem’s phone still holds “Yes.” back. The fixes can’t make Ann’s question reach him.',
+        'Cem’s phone still holds “Yes.” back, because Ann’s question hasn’t reached him.',
         ...cemHeldAnswer,
         not(sees('Cem', QUESTION)),
       ),
       keyMoment: waitsForQuestion,
     },
-    say(
-      'A message hasn’t got through yet. The fixes promise the right order, but not when a message arrives.',
-      isIncomplete,
-    ),
+    say('A message hasn’t got through yet. No ordering rule says when a message arrives.', isIncomplete),
     say(
       'No chat message was lost or delayed. Try slowing Ann’s question to Cem, or dropping it.',
       ...isUntested,
@@ -199,20 +199,12 @@ export default defineSandbox({
       questionFirst,
     ),
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Make Bob’s phone hold Ann’s question back.',
-      when: bobHeldQuestion,
-      hint: 'What had Ann seen when she asked? Delay that message on its way to Bob.',
-      solution: ['delay Bob Cem 3000ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Keep causal order, but give Ann and Cem complete chats in different orders.',
-      when: [...hasTwoOrders, not(isIncomplete)],
-      hint: 'Make the two questions concurrent: let Ann ask before “Delete it?” reaches her.',
-      solution: ['delay Ann Cem 1000ms'],
-    },
-  ],
+  // Adds that causal order isn't a total order.
+  harderGoal: {
+    id: 'sandbox-2',
+    text: 'Keep causal order, but give Ann and Cem complete chats in different orders.',
+    when: [...hasTwoOrders, not(isIncomplete)],
+    hint: 'Which two messages could be written without either author seeing the other?',
+    solution: ['delay Ann Cem 1000ms'],
+  },
 });

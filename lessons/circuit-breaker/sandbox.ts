@@ -48,7 +48,7 @@ export default defineSandbox({
   chart,
   replays: 'wait-for-an-error',
   attack: ['crash payments'],
-  rules: 'Try to keep your customers waiting now.',
+  rules: 'Try to make 50 customers wait.',
   healthy: 'Every call succeeds, so the breaker stays closed.',
   variant: { knobs: { down: 0, breaker: true }, params: { breakerFailures: 9 } },
   switches: [
@@ -63,26 +63,29 @@ export default defineSandbox({
       label: 'Open 1 s, not 60 s',
       off: { params: LONG_PAUSE },
       attack: ['off probe', 'crash payments'],
+      isAboutPrice: true,
     },
   ],
-  outcomes: [
-    {
-      when: sendsHopelessCalls,
-      text: '{failed after a wait} customers waited for an error',
-      status: 'violated',
-      reaction: complaint,
-    },
-    { when: staysOpen, text: 'Payments runs, but nobody can pay', status: 'violated', reaction: lostSales },
-    { when: [not(allPay), stopsNoCall], text: '{share} % of the customers paid', status: 'uncovered' },
-    { when: [allPay], text: 'Everybody paid', status: 'untested' },
-    { when: hasOpened, text: 'The breaker opened', status: 'degraded' },
-  ],
+  guarantee: {
+    text: 'Under 50 customers wait for an error',
+    keptIf: not(manyWait),
+    failures: [{ ...say('{failed after a wait} customers waited for an error'), reaction: complaint }],
+  },
+  price: {
+    text: 'Every customer can pay',
+    keptIf: allPay,
+    failures: [
+      { ...say('Payments ran, but the breaker stayed open', ...staysOpen), reaction: lostSales },
+      say('Only {share} % of the customers paid'),
+    ],
+  },
   reasons: [
     say('Every reply came within 0.5 s, so there was no failure to count. Try stopping the replies.', allPay),
     {
       ...say(
         'Call after call timed out. Without a breaker, the shop kept sending, and each blocked a thread for 0.5 s.',
         ...sendsHopelessCalls,
+        manyWait,
       ),
       keyMoment: keepsCalling,
     },
@@ -146,25 +149,14 @@ export default defineSandbox({
       stopsNoCall,
       isIn('closed'),
     ),
-    say(
-      'The shop sent every call, and {failed after a wait} timed out. A breaker is meant for a long series of failures.',
-      not(hasBreaker),
-    ),
+    say('The shop sent every call, and {failed after a wait} timed out.', not(hasBreaker)),
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Make 50 customers wait for an error, while the breaker stays closed.',
-      when: [hasBreaker, manyWait, stopsNoCall],
-      hint: 'The breaker opens only if 9 of the last 10 calls fail. Let fewer fail, but for the whole run.',
-      solution: ['slider 35'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Open the breaker, although Payments answers every call that is sent.',
-      when: opensForLateReplies,
-      hint: 'The shop waits 0.5 s. What does the breaker count if a reply comes after that?',
-      solution: ['delay shop payments 300ms'],
-    },
-  ],
+  // Adds that a breaker counts a late reply as a failure.
+  harderGoal: {
+    id: 'sandbox-2',
+    text: 'Open the breaker, although Payments answers every call that is sent.',
+    when: opensForLateReplies,
+    hint: 'The shop waits 0.5 s. What does the breaker count if a reply comes after that?',
+    solution: ['delay shop payments 300ms'],
+  },
 });

@@ -30,14 +30,14 @@ const counts = now.params({ timestamps: 'counter' });
 const isOverwritten = [
   isOffDone,
   isOnLate,
-  anyOf(hasLamps('on', 'on'), usesOnlyA),
+  anyOf(hasLamps('on', 'on'), run.has({ type: 'sent', kind: 'write', to: 'B' }, 0)),
   now.stores('A', 'store', 'on'),
 ];
 const hasRejected = run.has({ type: 'sent', kind: 'rejected' });
 const isOffRejected = [hasRejected, run.inOrder(receives('on'), receives('off'))];
 const givesVersion = (version: number) => run.has({ type: 'persisted', key: 'store', contains: version });
 const sharesVersion = [
-  counts,
+  givesVersion(1),
   ...['on', 'off'].map((contains) => run.has({ type: 'persisted', contains })),
   not(givesVersion(2)),
 ];
@@ -50,7 +50,7 @@ const isUntouched = not(
 export default defineSandbox({
   replays: 'ignore-the-off',
   attack: ['slider -100'],
-  rules: 'Try to keep Ann’s lamp on now.',
+  rules: 'Try to mix up Ann’s “on” and “off”.',
   healthy: 'Replica A gives “on” version 1, and “off” version 2. The lamp goes off.',
   scenario: liveLamp,
   variant: {
@@ -80,20 +80,26 @@ export default defineSandbox({
       attack: ['off reject', 'delay ann A 150ms from 394ms to 450ms'],
     },
   ],
-  outcomes: [
-    { ...stillOn, when: [isOffDiscarded] },
-    { ...stillOn, when: isOverwritten },
-    { when: sharesVersion, text: 'Two writes got version 1', status: 'violated' },
-    { when: [not(isOffDone), not(...isOffRejected)], text: '“Off” wasn’t confirmed', status: 'uncovered' },
-    {
-      when: [isOffDone, not(hasLamps('off', 'off'))],
-      text: 'Only one replica has “off”',
-      status: 'uncovered',
-    },
-    { when: [isOffDone, anyOf(isOnLost, isUntouched)], text: 'The lamp is off', status: 'untested' },
-    { when: isOffRejected, text: '“Off” was rejected', status: 'degraded' },
-    { when: [hasLamps('off', 'off')], text: 'The lamp is off', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'A confirmed “off” counts as the newer write',
+    keptIf: not(anyOf(isOffDiscarded, allOf(...isOverwritten), allOf(...sharesVersion))),
+    failures: [
+      {
+        ...say('Ann heard “done”, but “on” won', anyOf(isOffDiscarded, allOf(...isOverwritten))),
+        reaction: stillOn.reaction,
+      },
+      say('“On” and “off” both got version 1'),
+    ],
+  },
+  price: {
+    text: '“Off” is confirmed, and on both replicas',
+    keptIf: allOf(isOffDone, hasLamps('off', 'off')),
+    failures: [
+      say('Ann’s “off” was rejected', ...isOffRejected),
+      say('Ann’s “off” wasn’t confirmed', not(isOffDone)),
+      say('A replica ended without “off”'),
+    ],
+  },
   reasons: [
     {
       ...say('B’s slow clock gave “off” the earlier timestamp.', isOffDiscarded, not(counts)),
@@ -128,22 +134,13 @@ export default defineSandbox({
         ...isOffRejected,
       ),
     },
+    say('Ann was down, so she never sent “off”. But she got no false “done”.', isOffUnsent),
     say(
-      'Ann was down, so she never sent “off”. The fixes don’t cover that, but she got no false “done”.',
-      isOffUnsent,
-    ),
-    say(
-      '“Off” never reached a running replica. The fixes don’t resend it, but Ann got no false “done”.',
+      '“Off” never reached a running replica. Nothing resends it, but Ann got no false “done”.',
       run.has(receives('off'), 0),
     ),
-    say(
-      '“Off” arrived, but Ann got no answer in time. The fixes don’t cover that, but she got no false “done”.',
-      not(isOffDone),
-    ),
-    say(
-      'The replicas’ updates don’t get through. The fixes don’t cover that, but “off” is still saved.',
-      not(hasLamps('off', 'off')),
-    ),
+    say('“Off” arrived, but Ann got no answer in time.', not(isOffDone)),
+    say('The replicas’ updates don’t get through. But “off” is still saved.', not(hasLamps('off', 'off'))),
     {
       ...say(
         'Ann’s old “on” arrived last, but its version was out of date, so A rejected it.',
@@ -181,21 +178,5 @@ export default defineSandbox({
       usesOnlyA,
     ),
     say('By luck, the two clocks didn’t give “off” an earlier timestamp this time.'),
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Make “on” overwrite “off”, although both get their versions from A.',
-      when: [...isOverwritten, counts, usesOnlyA],
-      hint: 'Stop rejecting old versions. Give Ann’s link to A a long delay, and end the delay before she sends “off”.',
-      solution: ['off reject', 'delay ann A 120ms from 394ms to 450ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'With all three fixes on, get Ann’s “off” rejected.',
-      when: [...isOffRejected, now.params({ roundRobin: false })],
-      hint: 'Ann learns the new version from A’s “done”. What if she doesn’t get it?',
-      solution: ['drop done 1 A>ann'],
-    },
   ],
 });

@@ -1,4 +1,4 @@
-import { defineSandbox, keyMoment, not, now, run, say, second, used } from '#/course/author';
+import { allOf, anyOf, defineSandbox, keyMoment, not, now, run, say, second, used } from '#/course/author';
 import {
   areDifferent,
   endsWith,
@@ -8,7 +8,6 @@ import {
   kimAdds,
   kimGetsHam,
   kimProtests,
-  lostOutcomes,
   oldCheeseArrives,
   samAdds,
   tombstoneArrives,
@@ -24,7 +23,7 @@ const hasNoConflict = [keepsEdits, warnsSam, run.inOrder(kimGetsHam, kimAdds)];
 export default defineSandbox({
   replays: 'undo-the-deletion',
   attack: ['drop list 1 kim>sam'],
-  rules: 'Try to bring the cheese back now.',
+  rules: 'Try to undo a saved edit now.',
   healthy: 'Both lists end with ham and tea, and with a tombstone for the cheese.',
   scenario: phones,
   variant: { knobs: { offline: 0, sam: 1.4, merge: 'observed-remove set' }, workload: editsInTurn },
@@ -46,19 +45,26 @@ export default defineSandbox({
       attack: ['off tombstones', 'delay kim sam 2000ms'],
     },
   ],
-  outcomes: [
-    ...lostOutcomes,
-    { when: [isBack], text: 'The cheese came back', status: 'violated', reaction: kimProtests },
-    { when: [areDifferent], text: 'The lists still differ', status: 'uncovered' },
-    { when: [not(keepsEdits)], text: 'Not every edit was made', status: 'uncovered' },
-    { when: hasNoConflict, text: 'The lists had no conflict', status: 'untested' },
-    {
-      when: [run.has({ type: 'dropped', kind: 'list' })],
-      text: 'All edits kept, but late',
-      status: 'degraded',
-    },
-    { when: [keepsEdits], text: 'Every edit is kept', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Every saved edit survives',
+    keptIf: not(anyOf(isLost('ham'), isLost('tea'), isBack)),
+    failures: [
+      {
+        ...say('Sam’s ham was lost', isLost('ham')),
+        reaction: { person: 'Sam', mood: 'upset', says: 'My ham!' },
+      },
+      {
+        ...say('Kim’s tea was lost', isLost('tea')),
+        reaction: { person: 'Kim', mood: 'upset', says: 'My tea!' },
+      },
+      { ...say('The deleted cheese came back'), reaction: kimProtests },
+    ],
+  },
+  price: {
+    text: 'Both lists end with just ham and tea',
+    keptIf: allOf(keepsEdits, not(areDifferent)),
+    failures: [say('The lists still differed', areDifferent), say('Both lists lacked an edit')],
+  },
   reasons: [
     {
       ...say('Kim’s list was the later one, so it replaced Sam’s. It had no ham.', isLost('ham')),
@@ -97,10 +103,7 @@ export default defineSandbox({
       'No edit is lost, but one hasn’t reached the other phone. No merge rule can help until the phones sync again.',
       areDifferent,
     ),
-    say(
-      'A phone was down, so its owner couldn’t edit. No saved edit is lost, and the fixes protect only those.',
-      not(keepsEdits),
-    ),
+    say('A phone was down, so its owner couldn’t edit. No saved edit is lost.', not(keepsEdits)),
     say(
       'Each edit reached the other phone before the next was made. Try stopping Kim’s deletion.',
       ...hasNoConflict,
@@ -116,14 +119,5 @@ export default defineSandbox({
         usesOrSet,
       ),
     ].map((reason) => ({ ...reason, keyMoment: tombstoneArrives })),
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Bring the cheese back, although the phones use an OR-set.',
-      when: [isBack, usesOrSet],
-      hint: 'Let them erase tombstones. Then add a long delay that ends, so that newer lists overtake the old ones.',
-      solution: ['off tombstones', 'delay kim sam 2000ms'],
-    },
   ],
 });

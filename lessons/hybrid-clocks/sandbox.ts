@@ -3,7 +3,6 @@ import {
   defineSandbox,
   disturbed,
   keyMoment,
-  ms,
   not,
   now,
   run,
@@ -35,7 +34,7 @@ const isKitchenPulled = [isHybrid, hasCounted('kitchen'), run.counts('ahead', { 
 export default defineSandbox({
   replays: 'back-up-only-the-payment',
   attack: ['slider -200'],
-  rules: 'Try to get only the payment into the backup now.',
+  rules: 'Try to spoil the backup or a timestamp.',
   healthy: 'Each server uses the later of two times. All three steps are too late for this backup.',
   scenario: openingScenario,
   variant: { knobs: { 'payment-clock': 0 }, params: { timestamps: 'hybrid' } },
@@ -57,14 +56,19 @@ export default defineSandbox({
       attack: ['off sender', 'slider -200'],
     },
   ],
-  outcomes: [
-    paidOnly,
-    { when: [isInaccurate], text: 'A timestamp is {errorMs} ms too early', status: 'violated' },
-    { when: [not(isBaked)], text: 'Nora gets no pizza', status: 'uncovered' },
-    { when: [isUntouched], text: 'The backup is consistent', status: 'untested' },
-    { when: isKitchenPulled, text: '“Baked” is stamped in the future', status: 'degraded' },
-    { when: [isBaked], text: 'The backup is consistent', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'A sound backup, stamps at most 200 ms early',
+    keptIf: not(anyOf(isBroken, isInaccurate)),
+    failures: [
+      { ...say('The backup had a payment without its order', isBroken), reaction: paidOnly.reaction },
+      say('A timestamp was {errorMs} ms too early'),
+    ],
+  },
+  price: {
+    text: 'Nora gets her pizza',
+    keptIf: isBaked,
+    failures: [say('Nora got no pizza')],
+  },
   reasons: [
     {
       ...say(
@@ -82,10 +86,13 @@ export default defineSandbox({
       keyMoment: copiesOldTime,
     },
     say(
-      'Shop was down, so it never took the order. No clock can fix that, but the backup is consistent.',
+      'Shop was down, so it never took the order. No clock can help with that, but the backup is consistent.',
       isUnordered,
     ),
-    say('The order was lost on its way. No clock can fix that, but the backup is consistent.', not(isBaked)),
+    say(
+      'The order was lost on its way. No clock can help with that, but the backup is consistent.',
+      not(isBaked),
+    ),
     say(
       'No clock was wrong, and no message was late. Try making Payment’s clock slow, or fast.',
       isUntouched,
@@ -125,21 +132,5 @@ export default defineSandbox({
       run.counts('time of payment', { atMost: 1099 }),
     ),
     say('By luck, no wall clock was slow enough to stamp a step into this backup.'),
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'With both fixes on and an error of −200 ms, get a pizza that needs no counter.',
-      when: [isHybrid, isBaked, now.node('payment', { offsetUs: -200 * ms }), not(hasCounted('payment'))],
-      hint: 'Payment’s slow clock must be past 1,100 when the order arrives. How late must the order be?',
-      solution: ['slider -200', 'delay shop payment 180ms'],
-    },
-    {
-      id: 'only-baked-is-wrong',
-      text: 'With right clocks, stamp only “baked” more than 200 ms too early.',
-      when: [isInaccurate, not(used('slider')), run.counts('clock of payment', { atMost: 1300 })],
-      hint: 'Switch off “Take the later time”, so that the servers only copy the sender’s time. Let that time grow old after Payment.',
-      solution: ['off own', 'delay payment kitchen 180ms'],
-    },
   ],
 });

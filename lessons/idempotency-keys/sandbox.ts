@@ -1,4 +1,4 @@
-import { defineSandbox, invoke, keyMoment, ms, not, run, say, second, used } from '#/course/author';
+import { anyOf, defineSandbox, invoke, keyMoment, ms, not, run, say, second, used } from '#/course/author';
 import {
   answersRepeat,
   bringsNewKey,
@@ -47,7 +47,7 @@ const withSecondPress = (operation: 'resend' | 'pay again') => {
 export default defineSandbox({
   replays: 'pay-double',
   attack: ['drop confirmation 1 till>phone', 'drop confirmation 2 till>phone'],
-  rules: 'Try to make Nora pay twice now.',
+  rules: 'Try to get Nora charged wrongly.',
   healthy: 'Payments saves the charge and key 1 together, and then sends a receipt.',
   scenario: liveScenario,
   variant: {
@@ -78,25 +78,28 @@ export default defineSandbox({
       attack: ['off index', 'delay phone till 150ms from 0ms to 150ms'],
     },
   ],
-  outcomes: [
-    overcharged,
-    {
-      when: [hasFalseReceipt],
-      text: 'A receipt without a charge',
-      status: 'violated',
-      reaction: { person: 'Nora', mood: 'calm', says: 'Is this receipt real?' },
-    },
-    { when: [paysNothing], text: 'No charge, and no pizza', status: 'uncovered' },
-    {
-      when: [paysOnce, not(hasReceipt)],
-      text: 'One charge, but no receipt',
-      status: 'uncovered',
-      reaction: { person: 'Nora', mood: 'waiting', says: 'Did I pay?' },
-    },
-    { when: [paysOnce, deliversOneTry, not(hasSecondKey)], text: 'Nora pays once', status: 'untested' },
-    { when: [paysOnce, hasGivenUp], text: 'One charge, after an error', status: 'degraded' },
-    { when: [paysOnce], text: 'Nora pays once', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'At most one charge, and any receipt is true',
+    keptIf: not(anyOf(...overcharged.when, hasFalseReceipt)),
+    failures: [
+      { ...say('One pizza cost {paid} dollars', ...overcharged.when), reaction: overcharged.reaction },
+      {
+        ...say('Nora got a receipt without a charge'),
+        reaction: { person: 'Nora', mood: 'calm', says: 'Is this receipt real?' },
+      },
+    ],
+  },
+  price: {
+    text: 'Nora gets a receipt',
+    keptIf: hasReceipt,
+    failures: [
+      say('The payment didn’t happen', paysNothing),
+      {
+        ...say('Nora paid, but got no receipt'),
+        reaction: { person: 'Nora', mood: 'waiting', says: 'Did I pay?' },
+      },
+    ],
+  },
   reasons: [
     {
       ...say(
@@ -104,6 +107,8 @@ export default defineSandbox({
         chargesOneKeyTwice,
         ...chargesBothKeys,
       ),
+      unreached:
+        'The sample lacks it: off same-key, off index, delay phone till 150ms from 0ms to 150ms, cut phone till from 280ms to 400ms.',
       keyMoment: keyMoment(
         { after: { ...charge, nth: 3 } },
         'Payments has saved two keys, but made three charges.',
@@ -139,7 +144,7 @@ export default defineSandbox({
     },
     say('Her phone was down, so it sent no payment. No key can help with that.', sendsNothing),
     say(
-      'Her phone crashed, and forgot the purchase. None of these fixes saves the key on the phone.',
+      'Her phone crashed, and forgot the purchase. It doesn’t save its key to disk.',
       hasForgotten,
       not(hasReceipt),
     ),
@@ -198,27 +203,6 @@ export default defineSandbox({
     {
       ...say('Both tries carried key 1, so Payments charged for only one of them.', answersRepeat),
       keyMoment: answersWithoutCharge,
-    },
-  ],
-  goals: [
-    {
-      id: 'pay-triple',
-      text: 'Make one pizza cost $30.',
-      when: [run.counts('paid', 30)],
-      hint: 'Switch off two fixes. Delay only the first try, so that it meets its retry. Then stop both receipts.',
-      solution: [
-        'off same-key',
-        'off index',
-        'delay phone till 150ms from 0ms to 150ms',
-        'cut phone till from 280ms to 400ms',
-      ],
-    },
-    {
-      id: 'free-without-restart',
-      text: 'Get Nora a free pizza, without restarting Payments.',
-      when: [hasFalseReceipt, paysNothing, run.has({ type: 'restarted', node: 'till' }, 0)],
-      hint: 'Switch the transaction off. Delay the first try, so that its retry is answered during the charge. Then crash Payments.',
-      solution: ['off transaction', 'delay phone till 150ms from 0ms to 150ms', 'crash till from 280ms'],
     },
   ],
 });

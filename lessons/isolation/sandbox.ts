@@ -1,4 +1,4 @@
-import { defineSandbox, keyMoment, ms, not, now, run, say } from '#/course/author';
+import { allOf, defineSandbox, keyMoment, ms, not, now, run, say } from '#/course/author';
 import {
   areBothSold,
   commitOf,
@@ -46,14 +46,20 @@ export default defineSandbox({
     { id: 'atomic', label: 'Atomic update', off: { knobs: { fix: 'none' } }, attack },
     { id: 'serializable', label: 'Serializable', off: { knobs: { level: 'read committed' } }, attack },
   ],
-  outcomes: [
-    lostUpdate,
-    { when: [not(areBothSold)], text: '{sold} sold, {counter} counted', status: 'uncovered' },
-    { when: [not(areBothTold)], text: '2 counted, but a reply is missing', status: 'uncovered' },
-    { when: takeTurns, text: 'The sales didn’t overlap', status: 'untested' },
-    { when: [hasRetried], text: '2 counted, after a retry', status: 'degraded' },
-    { when: [areBothSold], text: '2 sold, 2 counted', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Every completed sale is counted',
+    keptIf: not(isUpdateLost),
+    failures: [{ ...say('2 were sold, but only 1 was counted'), reaction: lostUpdate.reaction }],
+  },
+  price: {
+    text: 'Both sales are confirmed at the first try',
+    keptIf: allOf(areBothSold, areBothTold, not(hasRetried)),
+    failures: [
+      say('Only {sold} of 2 sales went through', not(areBothSold)),
+      say('A seller never heard “committed”', not(areBothTold)),
+      say('A sale had to be retried'),
+    ],
+  },
   reasons: [
     {
       ...say(
@@ -64,7 +70,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'Ann’s lock blocked Ben until the database undid her sale. The count is right, but no fix saves a crashed sale.',
+        'Ann’s lock blocked Ben until the database undid her sale. She had crashed, so her sale is gone.',
         ...outlastsAnn,
       ),
       keyMoment: keyMoment(
@@ -105,12 +111,12 @@ export default defineSandbox({
       hasRetried,
     ),
     say(
-      'Ben read {gap} after Ann’s commit, so no fix was needed. Try making her commit later.',
+      'Ben read {gap} after Ann’s commit, so the sales didn’t overlap. Try making her commit later.',
       run.inOrder(commitOf('ann'), readOf('ben')),
       ...takeTurns,
     ),
     say(
-      'Ann read {gap} after Ben’s commit, so no fix was needed. Try a shorter delay.',
+      'Ann read {gap} after Ben’s commit, so the sales didn’t overlap. Try a shorter delay.',
       run.inOrder(commitOf('ben'), readOf('ann')),
       ...takeTurns,
     ),
@@ -127,24 +133,16 @@ export default defineSandbox({
       ),
     },
     say(
-      'The count is right. But no fix here can finish a sale that a crash or a bad link has stopped.',
+      'The count is right. But no isolation level can finish a sale that a crash or a bad link has stopped.',
       not(areBothSold),
     ),
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Make Ben wait for Ann’s lock after she has crashed.',
-      when: outlastsAnn,
-      hint: 'Her write locks the row, and her commit frees it. Let her crash begin between the two.',
-      solution: ['crash ann from 280ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Get both sales counted, but leave Ann unsure about hers.',
-      when: [run.counts('counter', 2), run.endsWith('ann-runs', 'unknown')],
-      hint: 'No isolation level helps with the very last message of a transaction.',
-      solution: ['drop committed 1 database>ann'],
-    },
-  ],
+  // Adds that a lock outlives the client that took it.
+  harderGoal: {
+    id: 'sandbox-1',
+    text: 'Make Ben wait for Ann’s lock after she has crashed.',
+    when: outlastsAnn,
+    hint: 'Which of Ann’s messages takes the lock, and which frees it?',
+    solution: ['crash ann from 280ms'],
+  },
 });

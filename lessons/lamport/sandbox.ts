@@ -27,7 +27,6 @@ import {
   logs,
   losesMessage,
   missesOrder,
-  paidFirst,
   withTacoAfter,
 } from './conditions';
 import timeline from './timeline';
@@ -69,15 +68,21 @@ export default defineSandbox({
       attack: ['off counter', 'slider 200'],
     },
   ],
-  outcomes: [
-    cookedFirst,
-    paidFirst,
-    { when: countsBack, text: 'A counter went back', status: 'violated' },
-    { when: [isNotAboveCause], text: 'An effect’s number isn’t larger', status: 'violated' },
-    { when: [not(hasAllLines)], text: 'Lines are missing', status: 'uncovered' },
-    { when: [isUntouched], text: 'Causes come first', status: 'untested' },
-    { when: [isInOrder], text: 'Causes come first', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'The log puts each effect after its cause',
+    keptIf: not(anyOf(not(isInOrder), isNotAboveCause)),
+    failures: [
+      { ...say('The log said: cooked, then paid', isByClock, isCookedFirst), reaction: cookedFirst.reaction },
+      say('The log said: paid, then ordered', isByClock, isPaymentEarly),
+      say('A counter went back', ...countsBack),
+      say('An effect’s number wasn’t above its cause’s'),
+    ],
+  },
+  price: {
+    text: 'Both orders go all the way through',
+    keptIf: hasAllLines,
+    failures: [say('An order was never cooked')],
+  },
   reasons: [
     {
       ...say('Payment’s clock was fast by more than an order’s trip to Kitchen.', isByClock, isCookedFirst),
@@ -118,10 +123,7 @@ export default defineSandbox({
       'An order was lost on its way, and no counter can bring it back. But no line is above its cause.',
       losesMessage,
     ),
-    say(
-      'Shop took no orders while it was down, which no counter can fix. But no line is above its cause.',
-      missesOrder,
-    ),
+    say('Shop took no orders while it was down. But no line is above its cause.', missesOrder),
     say(
       'No clock was wrong, and no order was late. Try the slider, or let the taco overtake the pizza.',
       isUntouched,
@@ -145,22 +147,6 @@ export default defineSandbox({
         'Each line got a larger number than its cause, and than its server’s last line. No wall clock took part.',
       ),
       keyMoment: countsOn,
-    },
-  ],
-  goals: [
-    {
-      id: 'kitchen-counts-back',
-      text: 'Make Kitchen’s counter go back, but not Payment’s.',
-      when: [...countsBack, not(isPaymentEarly)],
-      hint: 'Switch off “Never count back”. Let the taco overtake the pizza after Payment: use a long delay, and end it early.',
-      solution: ['off larger', 'delay payment kitchen 140ms from 582ms to 690ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Sort by time, with a clock error of +200 ms, and get all six lines in order.',
-      when: [isByClock, now.node('payment', { offsetUs: 200 * ms }), hasAllLines, isInOrder],
-      hint: 'A slow network hides a wrong clock. Which messages must take 200 ms?',
-      solution: ['off counter', 'slider 200', 'delay payment kitchen 200ms'],
     },
   ],
 });

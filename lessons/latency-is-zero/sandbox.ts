@@ -14,7 +14,6 @@ import {
 } from '#/course/author';
 import {
   hasPhoneForgotten,
-  incomplete,
   isLoaded,
   isNeverOpened,
   isOpenedLate,
@@ -25,7 +24,6 @@ import scenario from './scenario';
 import timeline from './timeline';
 
 const params = { batchSize: 6, hedgeUs: 300 * ms };
-const hasAllFixes = now.params({ ...params, strategy: 'parallel' });
 const asksAgain = run.has({ type: 'timer fired', node: 'phone' });
 const losesNothing = [run.has({ type: 'dropped' }, 0), run.has({ type: 'crashed' }, 0)];
 const hasPhoneFailed = anyOf(isNeverOpened, hasPhoneForgotten, allOf(isOpenedLate, isLoaded));
@@ -51,7 +49,7 @@ const repeatsRequest = keyMoment(
 export default defineSandbox({
   replays: 'make-the-menu-slow',
   attack: ['slider 17000'],
-  rules: 'Try to make Nora wait over a second now.',
+  rules: 'Try to make Nora wait over 1 s now.',
   healthy: 'Two requests for 6 dishes leave together, so the menu needs one round trip.',
   scenario: {
     ...scenario,
@@ -77,35 +75,30 @@ export default defineSandbox({
       attack: ['off hedge', 'drop answer 1 server>phone'],
     },
   ],
-  outcomes: [
-    { ...incomplete, when: lacksRepeat, status: 'violated' },
-    { ...slow, when: [...slow.when, not(hasPhoneFailed)], status: 'violated' },
-    { ...incomplete, status: 'uncovered' },
-    { when: [hasPhoneFailed], text: 'Nora waited {wait}', status: 'uncovered' },
-    { when: isUntested, text: 'Nora waited only {wait}', status: 'untested' },
-    { when: [asksAgain], text: 'Nora waited {wait}', status: 'degraded' },
-    { when: [run.counts('ms', { atLeast: 251 })], text: 'Nora waited {wait}', status: 'degraded' },
-    {
-      when: [isLoaded],
-      text: 'Nora waited only {wait}',
-      status: 'ok',
-      reaction: { person: 'Nora', mood: 'pleased', says: 'That was quick!' },
-    },
-  ],
+  guarantee: {
+    text: 'Nora has the menu within 1 s',
+    keptIf: allOf(isLoaded, not(...slow.when)),
+    failures: [say('Nora never got the whole menu', not(isLoaded)), say('Nora waited {wait}')],
+  },
+  price: {
+    text: 'The phone asks for each dish at most once',
+    keptIf: not(asksAgain),
+    failures: [say('The phone had to ask again')],
+  },
   reasons: [
     say(
-      'The phone crashed before it had the menu. No data is harmed, but the fixes need a running phone.',
+      'The phone crashed before it had the menu. Fewer round trips help only a running phone.',
       not(isLoaded),
       anyOf(isNeverOpened, hasPhoneForgotten),
     ),
     say(
-      'The phone could ask only after its restart. No data is harmed, but the fixes need a running phone.',
+      'The phone could ask only after its restart. Fewer round trips help only a running phone.',
       isOpenedLate,
       isLoaded,
     ),
     {
       ...say(
-        'A request and its repeat both got no answer. No data is harmed, but the phone tries only twice.',
+        'A request and its repeat both got no answer, and the phone tries only twice.',
         not(isLoaded),
         asksAgain,
       ),
@@ -132,10 +125,7 @@ export default defineSandbox({
       ...say('The server forgot its work in the crash, and this phone never asks again.', ...lacksRepeat),
       unreached: 'The sample lacks it: off hedge, crash server from 30ms to 60ms.',
     },
-    say(
-      'The server stayed out of reach. No data is harmed, but none of the fixes can load a menu without it.',
-      not(isLoaded),
-    ),
+    say('The server stayed out of reach, and no menu loads without it.', not(isLoaded)),
     say('Every message arrived as usual. Try moving Nora further away, or losing an answer.', ...isUntested),
     {
       ...say(
@@ -182,22 +172,6 @@ export default defineSandbox({
         run.has({ type: 'sent', kind: 'request' }, { atLeast: 2 }),
         now.params({ strategy: 'parallel' }),
       ),
-    },
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'With all fixes on, make the server get 4 requests. Lose no message.',
-      when: [hasAllFixes, run.counts('requests', 4), ...losesNothing],
-      hint: 'The phone can’t tell an unlucky answer from a slow link. Make every round trip take over 300 ms.',
-      solution: ['slider 17000', 'delay phone server 70ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'With all fixes on, leave Nora with exactly half of the menu.',
-      when: [hasAllFixes, run.counts('dishes', 6)],
-      hint: 'Drop one of the two answers. Then stop the phone’s second try too.',
-      solution: ['drop answer 2 server>phone', 'cut phone server from 250ms'],
     },
   ],
 });

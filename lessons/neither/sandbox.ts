@@ -55,30 +55,27 @@ export default defineSandbox({
       isAboutPrice: true,
     },
   ],
-  outcomes: [
-    {
-      when: [paysTwice],
-      text: '$20 charged for a $10 pizza',
-      status: 'violated',
-      reaction: { person: 'Nora', mood: 'upset', says: 'I ordered once!' },
-    },
-    { when: [anyOf(neverAsks, forgets)], text: 'No double charge, but no receipt', status: 'uncovered' },
-    { when: isUntested, text: 'Nora has paid, and knows it', status: 'untested' },
-    { when: [hasReceipt, hasRetried], text: 'Two requests, but one charge', status: 'degraded' },
-    {
-      when: [paysOnce, hasGivenUp],
-      text: 'Nora has paid, and doesn’t know',
-      status: 'degraded',
-      reaction: { person: 'Nora', mood: 'waiting', says: 'Did I pay?' },
-    },
-    {
-      when: [paysNothing],
-      text: 'No payment, so no pizza',
-      status: 'degraded',
-      reaction: { person: 'Nora', mood: 'waiting', says: 'Did I pay?' },
-    },
-    { when: [paysOnce, hasReceipt], text: 'Nora has paid, and knows it', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Nora pays at most once',
+    keptIf: not(paysTwice),
+    failures: [
+      {
+        ...say('Nora paid $20 for a $10 pizza'),
+        reaction: { person: 'Nora', mood: 'upset', says: 'I ordered once!' },
+      },
+    ],
+  },
+  price: {
+    text: 'Nora gets her receipt',
+    keptIf: hasReceipt,
+    failures: [
+      say('No payment was made, so no pizza came', paysNothing),
+      {
+        ...say('Nora paid, but doesn’t know it'),
+        reaction: { person: 'Nora', mood: 'waiting', says: 'Did I pay?' },
+      },
+    ],
+  },
   reasons: [
     {
       ...say(
@@ -169,20 +166,12 @@ export default defineSandbox({
       ),
     },
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Lose no message, and make Nora pay twice.',
-      when: [paysTwice, losesNothing],
-      hint: 'Switch off “Ask only once”. Then slow the network down, until the receipt comes after the timeout.',
-      solution: ['off once', 'slider 300'],
-    },
-    {
-      id: 'retry-in-silence',
-      text: 'Let the browser ask twice, and Nora pay once without knowing it.',
-      when: [hasRetried, paysOnce, hasGivenUp],
-      hint: 'Switch off “Ask only once”. Let one request arrive, and nothing after it.',
-      solution: ['off once', 'cut browser payment from 85ms'],
-    },
-  ],
+  // Adds that a retry doesn't remove the unknown outcome.
+  harderGoal: {
+    id: 'retry-in-silence',
+    text: 'Let the browser ask twice, and Nora pay once without knowing it.',
+    when: [hasRetried, paysOnce, hasGivenUp],
+    hint: 'The browser must be allowed to ask again. Which one message has to arrive?',
+    solution: ['off once', 'cut browser payment from 85ms'],
+  },
 });

@@ -16,8 +16,6 @@ import {
   falseAlarm,
   givesUp,
   hasAlarm,
-  hasCrash,
-  hasLoss,
   isAnswerLate,
   isAnyDisturbed,
   noticesCrash,
@@ -31,7 +29,6 @@ const APPS = ['office', 'ferry'];
 const measures = now.params({ timeoutMode: 'adaptive' });
 const hasMargin = now.params(TIMEOUT_CHANGES.margin);
 const hasTimeout = anyOf(run.has(timeoutOf(1)), run.has(timeoutOf(2)));
-const hasLateAnswer = anyOf(...APPS.flatMap((app) => [isAnswerLate(app, 1), isAnswerLate(app, 2)]));
 const losesOrderOnLink = anyOf(
   ...['cut', 'lost', 'dropped manually'].map((reason) => run.has({ type: 'dropped', kind: 'order', reason })),
 );
@@ -76,20 +73,16 @@ export default defineSandbox({
       attack: ['off margin', 'action'],
     },
   ],
-  outcomes: [
-    {
-      ...falseAlarm,
-      when: [hasAlarm, hasLateAnswer],
-      status: 'violated',
-      limit: 'An app knows only the past.',
-    },
-    { ...falseAlarm, status: 'uncovered' },
-    { when: [hasTimeout, losesOrderOnLink], text: 'An order really failed', status: 'uncovered' },
-    { when: [hasAppCrashed], text: 'An app crashed', status: 'uncovered' },
-    { when: [not(hasTimeout), isUntested], text: 'Every answer came in time', status: 'untested' },
-    { when: [hasTimeout], text: 'A real crash was reported', status: 'degraded' },
-    { when: [not(hasTimeout)], text: 'Every answer came in time', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Every alarm is a real failure',
+    keptIf: not(hasAlarm),
+    failures: [{ ...say('An app raised a false alarm'), reaction: falseAlarm.reaction }],
+  },
+  price: {
+    text: 'Both apps get every answer in time',
+    keptIf: not(anyOf(hasTimeout, hasAppCrashed)),
+    failures: [say('An app gave up on an order', hasTimeout), say('An app crashed')],
+  },
   reasons: [
     sayLate(
       'ferry',
@@ -110,27 +103,21 @@ export default defineSandbox({
           ),
         ),
       ),
-      {
-        ...sayLate(
-          app,
-          2,
-          say(
-            `The ${app}’s answer was suddenly slower than measured. Even the extra 400 ms didn’t cover that.`,
-            hasMargin,
-          ),
+      sayLate(
+        app,
+        2,
+        say(
+          `The ${app}’s answer was suddenly slower than measured. Even the extra 400 ms didn’t cover that.`,
+          hasMargin,
         ),
-        ...(app === 'ferry' && { unreached: 'The sample lacks it: slider 5, delay ferry kitchen 300ms.' }),
-      },
+      ),
       sayLate(
         app,
         2,
         say(`The ${app}’s answer was suddenly slower than measured, and its timeout had no extra margin.`),
       ),
     ]),
-    say(
-      'Sam’s “OK” was lost. The fixes allow for slow answers, but no timeout can tell a lost one from a crash.',
-      hasAlarm,
-    ),
+    say('Sam’s “OK” was lost. No timeout can tell a lost answer from a crash.', hasAlarm),
     say(
       'The order never reached Sam, so the alarm was true. A timeout can report a loss, but can’t prevent it.',
       hasTimeout,
@@ -166,22 +153,6 @@ export default defineSandbox({
         'The slowest answer took {slowestMs} ms. Each app sets its timeout from its own link, and adds 400 ms.',
       ),
       keyMoment: answersInTime('ferry', 2),
-    },
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'With both fixes on, cause a false alarm. Crash nothing, and lose nothing.',
-      when: [hasAlarm, measures, hasMargin, not(hasCrash), not(hasLoss)],
-      hint: 'Let the apps measure first, and then delay a link. Which app has the shorter timeout?',
-      solution: ['delay office kitchen 300ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Let the office report a real crash within 50 ms, with no false alarm.',
-      when: [...officeNoticesCrash, run.counts('detectionMs', { atMost: 50 })],
-      hint: 'Crash Sam after the first order. Which fix makes the office wait so long?',
-      solution: ['off margin', 'crash kitchen'],
     },
   ],
 });

@@ -7,7 +7,6 @@ import {
   hasGivenUp,
   hasOrder,
   hasPizzas,
-  hungryCustomers,
   ORDER_NUMBERS,
   sendsOnce,
   skipsRepeats,
@@ -17,7 +16,7 @@ import timeline from './timeline';
 
 const orderLoss = { type: 'dropped', kind: 'order' } as const;
 const isPending = (number: number) => hasOrder(number, { status: 'pending' });
-const isAllBaked = run.counts('pizzas', 4);
+const isAllBaked = not(anyOf(...ORDER_NUMBERS.map((number) => hasPizzas(number, 0))));
 const isStillRepeating = anyOf(...ORDER_NUMBERS.map(isPending));
 const hasRepeated = run.has({ type: 'sent', kind: 'order' }, { atLeast: 5 });
 const secondCopy = (number: number) => ({ type: 'delivered', contains: getOrder(number), nth: 2 }) as const;
@@ -35,7 +34,7 @@ const isAnyLost = anyOf(...ORDER_NUMBERS.map((number) => allOf(...isLost(number)
 export default defineSandbox({
   replays: 'leave-one-hungry',
   attack: ['drop confirmation 1 kitchen>app', 'drop order 3 app>kitchen'],
-  rules: 'Try to leave a customer hungry now.',
+  rules: 'Try to lose or double an order now.',
   healthy: 'All is well: Sam bakes and confirms all four orders.',
   scenario: { ...liveScenario, stop: { atUs: 1450 * ms } },
   variant: { knobs: { lost: 0, deduplication: 'with the work' } },
@@ -56,30 +55,22 @@ export default defineSandbox({
       attack: ['off ids', 'drop confirmation 1 kitchen>app'],
     },
   ],
-  outcomes: [
-    {
-      when: [hasExtraPizza],
-      text: 'Sam baked an order again',
-      status: 'violated',
-      reaction: { person: 'Sam', mood: 'annoyed', says: 'Who pays for this?' },
-    },
-    ...hungryCustomers.map(
-      ({ reaction }, i) =>
-        ({
-          when: [...isLost(i + 1), sendsOnce],
-          text: 'Sam baked {pizzas} of the 4 pizzas',
-          status: 'violated',
-          reaction,
-        }) as const,
-    ),
-    { when: [isAnyLost], text: 'An order is lost for ever', status: 'uncovered' },
-    { when: [not(isAllBaked)], text: '{pizzas} of 4 pizzas so far', status: 'uncovered' },
-    { when: [forgetsOrder], text: '4 orders, 4 pizzas', status: 'uncovered' },
-    { when: [not(hasRepeated), not(hasGivenUp)], text: '4 orders, 4 pizzas', status: 'untested' },
-    { when: [isStillRepeating], text: '4 pizzas, but the app still waits', status: 'degraded' },
-    { when: [hasGivenUp], text: '4 pizzas, but the app gave up', status: 'degraded' },
-    { when: [hasRepeated], text: '4 pizzas, with repeats', status: 'degraded' },
-  ],
+  guarantee: {
+    text: 'Each sent order is kept, and counts once',
+    keptIf: not(anyOf(hasExtraPizza, isAnyLost)),
+    failures: [
+      {
+        ...say('Sam baked an order again', hasExtraPizza),
+        reaction: { person: 'Sam', mood: 'annoyed', says: 'Who pays for this?' },
+      },
+      say('An order was lost for ever'),
+    ],
+  },
+  price: {
+    text: 'All 4 orders are baked and confirmed',
+    keptIf: allOf(isAllBaked, not(forgetsOrder), run.has({ type: 'completed', outcome: 'ok' }, 4)),
+    failures: [say('Not every customer got a pizza', not(isAllBaked)), say('The app didn’t hear every “OK”')],
+  },
   reasons: [
     ...ORDER_NUMBERS.map((number) => ({
       ...say(
@@ -103,7 +94,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'An order was lost, and the app’s crash ended its repeats. Neither fix keeps orders on the app’s disk.',
+        'An order was lost, and the app’s crash ended its repeats. Repeating assumes that the app remembers.',
         isAnyLost,
       ),
       keyMoment: keyMoment(
@@ -113,18 +104,15 @@ export default defineSandbox({
       ),
     },
     say(
-      'No order was lost or baked twice. But a crashed app takes no orders, and neither fix changes that.',
+      'No order was lost or baked twice. But a crashed app takes no orders.',
       run.counts('orders', { atMost: 3 }),
     ),
     say(
-      'Nothing is lost for ever, because the app still repeats. But the fixes need a copy to reach Sam in the end.',
+      'Nothing is lost for ever, because the app still repeats. But a copy must reach Sam in the end.',
       not(isAllBaked),
       isStillRepeating,
     ),
-    say(
-      'The app crashed, and forgot an unconfirmed order. Neither fix covers that, but luckily Sam got the order.',
-      forgetsOrder,
-    ),
+    say('The app crashed, and forgot an unconfirmed order. Luckily, Sam got the order.', forgetsOrder),
     say(
       'Sam has baked every order, but the app can’t know that until each “OK” gets through.',
       isStillRepeating,
@@ -146,22 +134,14 @@ export default defineSandbox({
       'The app sent repeats, but Sam got only one copy of each order. Without IDs, that was luck.',
       hasRepeated,
     ),
-    say('Each “OK” came in time, so neither fix was needed. Try dropping an order, or an “OK”.'),
+    say('Each “OK” came in time, so nothing was repeated. Try dropping an order, or an “OK”.'),
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Get 8 pizzas, and lose no message.',
-      when: [run.counts('pizzas', { atLeast: 8 }), run.has({ type: 'dropped' }, 0)],
-      hint: 'Switch off “Sam checks IDs”, and undo your drops. Then slow the link, until each “OK” takes over 150 ms.',
-      solution: ['off ids', 'slider 100'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'With both fixes on, lose an order for ever.',
-      when: [isAnyLost, not(sendsOnce), skipsRepeats],
-      hint: 'Only the app’s memory holds an unconfirmed order. Drop one, and crash the app before it repeats.',
-      solution: ['drop order 4 app>kitchen', 'crash app from 860ms to 920ms'],
-    },
-  ],
+  // Adds that repeats last only as long as the sender's memory.
+  harderGoal: {
+    id: 'sandbox-2',
+    text: 'With both fixes on, lose an order for ever.',
+    when: [isAnyLost, not(sendsOnce), skipsRepeats],
+    hint: 'Where does the app keep an order that has no “OK” yet?',
+    solution: ['drop order 4 app>kitchen', 'crash app from 860ms to 920ms'],
+  },
 });

@@ -1,4 +1,4 @@
-import { defineSandbox, keyMoment, not, now, run, say, second, set } from '#/course/author';
+import { allOf, anyOf, defineSandbox, keyMoment, not, now, run, say, second, set } from '#/course/author';
 import {
   bakesNothing,
   bakesOne,
@@ -47,19 +47,19 @@ export default defineSandbox({
       attack: ['off certificate', 'action', 'drop order 1 router>kitchen'],
     },
   ],
-  outcomes: [
-    forged,
-    {
-      when: [hasCard],
-      text: 'You have Nora’s card number',
-      status: 'violated',
-      reaction: { person: 'Nora', mood: 'upset', says: 'My card!' },
-    },
-    { when: [bakesNothing, not(isRejected)], text: 'Nothing stolen, but no pizza', status: 'uncovered' },
-    { when: [bakesOne, not(isConfirmed)], text: '1 pizza, but no receipt in time', status: 'uncovered' },
-    { when: [bakesOne], text: '1 pizza, as ordered', status: 'untested' },
-    { when: [isRejected], text: 'Safe, but no pizza', status: 'degraded' },
-  ],
+  guarantee: {
+    text: 'Sam bakes no forgery, and the card is safe',
+    keptIf: not(anyOf(isForged, hasCard)),
+    failures: [
+      { ...say('Sam baked {pizzas} pizzas instead of 1', isForged), reaction: forged.reaction },
+      { ...say('You got Nora’s card number'), reaction: { person: 'Nora', mood: 'upset', says: 'My card!' } },
+    ],
+  },
+  price: {
+    text: 'Nora gets a pizza and a receipt',
+    keptIf: allOf(not(bakesNothing), isConfirmed),
+    failures: [say('Nora got no pizza', bakesNothing), say('Nora got no receipt in time')],
+  },
   reasons: [
     {
       ...say('Without a MAC, Sam couldn’t tell that you had flipped a bit.', isForged, ...flipsBit),
@@ -92,10 +92,7 @@ export default defineSandbox({
       'That bit made the amount invalid. Sam was lucky: without a MAC, another bit gets through.',
       isRejected,
     ),
-    say(
-      'Sam’s crash erased the secret key, so he couldn’t read the order. Neither fix is about crashes.',
-      ...hasForgottenKey,
-    ),
+    say('Sam’s crash erased the secret key, so he couldn’t read the order.', ...hasForgottenKey),
     say(
       'Your router lacked Nora’s secret key, so it threw her order away. Cryptography can’t prevent that.',
       run.has({ type: 'delivered', kind: 'order', to: 'router' }),
@@ -116,24 +113,8 @@ export default defineSandbox({
       keyMoment: keyMoment({ after: givingUp }, 'Nora gives up, although Sam has baked her pizza.', bakesOne),
     },
     say(
-      'Nothing was changed or stolen, but Nora’s phone crashed. Neither fix is about crashes.',
+      'Nothing was changed or stolen, but Nora’s phone crashed.',
       run.has({ type: 'crashed', node: 'phone' }),
     ),
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Get nine pizzas while the MAC is on.',
-      when: [isForged, usesMac],
-      hint: 'You need the secret key. Which check keeps Nora from sharing one with you?',
-      solution: ['off certificate', 'action'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'With both fixes on, make Nora give up on a pizza that Sam bakes.',
-      when: [bakesOne, usesMac, now.params({ checksCertificate: true }), run.has(givingUp)],
-      hint: 'You can’t change a message unnoticed, but you can stop one. Let the order through first.',
-      solution: ['drop confirmation 1 router>phone'],
-    },
   ],
 });

@@ -1,6 +1,7 @@
-import { anyOf, defineSandbox, disturbed, not, now, say, used } from '#/course/author';
+import { allOf, anyOf, defineSandbox, disturbed, not, now, say, used } from '#/course/author';
 import {
-  addressesLost,
+  hasAllPizzas,
+  hasLostAddress,
   hasStoppedApp,
   hasTimeout,
   isNewNameEarly,
@@ -8,9 +9,7 @@ import {
   liveRename,
   losesOrder,
   newNameArrives,
-  noneLost,
   oldNameArrives,
-  pizzasMissing,
   readsBothNames,
 } from './rename';
 import { fiveOrders, withDeployTimes } from './scenario';
@@ -47,13 +46,16 @@ export default defineSandbox({
       attack: ['off count', 'delay phone kitchen 1780ms'],
     },
   ],
-  outcomes: [
-    ...addressesLost.map((outcome) => ({ ...outcome, limit: 'a count of zero shows only what has arrived' })),
-    { ...pizzasMissing, status: 'uncovered' },
-    { when: [hasTimeout], text: 'An app gave up waiting', status: 'uncovered' },
-    { ...noneLost, when: [...noneLost.when, isUntested], status: 'untested' },
-    noneLost,
-  ],
+  guarantee: {
+    text: 'Every baked pizza has an address',
+    keptIf: not(hasLostAddress),
+    failures: [say('Not every pizza had an address')],
+  },
+  price: {
+    text: 'All 10 orders are baked and confirmed',
+    keptIf: allOf(hasAllPizzas, not(hasTimeout)),
+    failures: [say('Sam baked {pizzas} of 10 pizzas', not(hasAllPizzas)), say('An app gave up waiting')],
+  },
   reasons: [
     {
       ...say(
@@ -90,24 +92,12 @@ export default defineSandbox({
       hasTimeout,
     ),
     say('No order was held up on its way. Try delaying one that still says “address”.', isUntested),
-    say(
-      'Each order happened to arrive while Sam could read its name. With a fix off, that was luck.',
-      used('off'),
-    ),
+    say('By luck, each order arrived while Sam could read its name.', used('off')),
     {
       ...say(
         'Sam could read “deliverTo” before the first new order, and kept “address” until the last old one.',
       ),
       keyMoment: readsBothNames,
-    },
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Make Sam remove “address” too soon, although he counts old orders.',
-      when: foolsTheCount,
-      hint: 'Sam needs 2.5 s without an old order. Let a long delay begin just before the phone’s last “address” leaves.',
-      solution: ['delay phone kitchen 3000ms from 2000ms'],
     },
   ],
 });

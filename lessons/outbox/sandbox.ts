@@ -90,7 +90,7 @@ export default defineSandbox({
     keptIf: not(anyOf(hasExtra, allOf(...isAnnIgnored), isLost)),
     failures: [
       ...extraLamps.map(({ when, text, reaction }) => ({ when, text, reaction })),
- say('Neither paid order was shipped', ...isUnshipped(ANN), ...isUnshipped(BEN)),
+      say('Neither paid order was shipped', ...isUnshipped(ANN), ...isUnshipped(BEN)),
       {
         ...say('Ann paid, and her order was lost', ...isUnshipped(ANN)),
         reaction: getLostLamp('Ann').reaction,
@@ -127,7 +127,11 @@ export default defineSandbox({
         not(hasParcel(ANN)),
       ),
     },
-    say('Ben’s #2 has shipped, so the warehouse will take Ann’s #1 for a repeat whenever it arrives.', isLost, hasOutbox, hasParcel(BEN)),
+    say(
+      'Once your fault ends, Ben’s #2 will arrive first, and the warehouse will take Ann’s #1 for a repeat.',
+      isLost,
+      hasOutbox,
+    ),
     say(
       'No paid order is lost. But the outbox can’t finish until your fault lets “ship” through.',
       isAnyMissing,

@@ -1,5 +1,6 @@
 import {
   adapt,
+  allOf,
   anyOf,
   defineSandbox,
   disturbed,
@@ -48,14 +49,14 @@ const areCitiesUndisturbed = not(
   anyOf(used('slider'), ...['store', 'stored', 'query', 'value'].map(disturbed)),
 );
 /** A late write counts as a test, because it makes the reads overlap it. */
-const isUntested = [areCitiesUndisturbed, not(disturbed('write'))];
+const isUntested = [not(isReadSlow), areCitiesUndisturbed, not(disturbed('write'))];
 const showsUnconfirmedPrice = [not(hasAnsweredLeo), gets('bob', '$12'), gets('ann', '$12')];
 const readAt = (node: string, at: number) => ({ id: `${node}-reads`, at, node, op: { f: 'read' } });
 
 export default defineSandbox({
   replays: 'keep-leo-waiting',
   attack: ['slider 250'],
-  rules: 'Try to keep Leo waiting now, or to show an old price.',
+  rules: 'Try to show an outdated price now.',
   healthy: 'Leo waits 200 ms, for Dublin. Bob and Ann each wait 180 ms, and get $12.',
   // The customers don't wait for “saved” here, so that their reads can overlap the write.
   scenario: adapt(scenario, {
@@ -95,29 +96,28 @@ export default defineSandbox({
       attack: ['off repair', 'slider 500', 'drop store 1 singapore>dublin', 'drop query 1 dublin>york'],
     },
   ],
-  outcomes: [
-    {
-      when: [isStale, run.returns('ann-reads', '$10')],
-      text: 'An old price after “saved”',
-      status: 'violated',
-      reaction: annProtests,
-    },
-    {
-      when: [isStale],
-      text: 'An old price after “saved”',
-      status: 'violated',
-      reaction: { ...annProtests, person: 'Bob' },
-    },
-    { when: [isBackwards], text: 'First $12, and then $10', status: 'violated', reaction: annProtests },
-    { ...neverSaved, status: 'uncovered' },
-    { when: [not(areBothServed)], text: 'Not every customer is served', status: 'uncovered' },
-    { ...keptWaiting, when: [isLeoKeptWaiting, isLeosLinkHit], status: 'uncovered' },
-    { when: isUntested, text: 'No old price after “saved”', status: 'untested' },
-    keptWaiting,
-    { when: [isReadSlow], text: 'A customer waited {readMs} ms', status: 'degraded' },
-    { when: [run.counts('writeMs', { atLeast: 201 })], text: 'Leo waited {writeMs} ms', status: 'degraded' },
-    { when: [isSaved], text: 'Leo waited only {writeMs} ms', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Once $12 is saved or seen, reads give $12',
+    keptIf: not(anyOf(isStale, isBackwards)),
+    failures: [
+      {
+        ...say('A customer got the old price after “saved”', isStale, gets('ann', '$10')),
+        reaction: annProtests,
+      },
+      { ...say('Bob got the old price after “saved”', isStale), reaction: { ...annProtests, person: 'Bob' } },
+      { ...say('A read gave $12, and a later one $10'), reaction: annProtests },
+    ],
+  },
+  price: {
+    text: 'Saving takes up to 500 ms, reading 300 ms',
+    keptIf: allOf(isSaved, areBothServed, not(isLeoKeptWaiting), not(isReadSlow)),
+    failures: [
+      { ...say('Leo never heard “saved”', not(isSaved)), reaction: neverSaved.reaction },
+      say('Not every customer got a price', not(areBothServed)),
+      { ...say('Leo waited {writeMs} ms', isLeoKeptWaiting), reaction: keptWaiting.reaction },
+      say('A customer waited {readMs} ms'),
+    ],
+  },
   reasons: [
     ...READERS.map(({ name, node, home, city }) => ({
       ...say(
@@ -141,7 +141,7 @@ export default defineSandbox({
       ),
     },
     say(
-      'His request never reached Singapore, so $10 is still right. Quorums don’t cover the way to his own city.',
+      'Leo’s request never reached Singapore, so $10 is still right. Quorums don’t cover the way to his own city.',
       not(hasReceivedWrite),
     ),
     say(
@@ -207,7 +207,7 @@ export default defineSandbox({
     ),
     say('A read began before “saved”, so its $10 is allowed.', isEarly),
     say(
-      'His own link was slow, which adds to his wait. Both customers still got $12.',
+      'Leo’s own link was slow, which adds to his wait. Both customers still got $12.',
       isLeosLinkHit,
       overlaps,
     ),
@@ -224,20 +224,12 @@ export default defineSandbox({
     ),
     say('Both customers got $12, by luck: R + W is only 2, but the price arrived in time.'),
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Make Leo’s write succeed, after more than 500 ms again.',
-      when: [isLeoKeptWaiting, areBothServed, not(isBackwards)],
-      hint: 'Singapore needs only one other city now. How many links must be slow?',
-      solution: ['slider 250', 'delay dublin singapore 200ms'],
-    },
-    {
-      id: 'unconfirmed-price',
-      text: 'Show both customers $12, although Singapore never confirms it.',
-      when: showsUnconfirmedPrice,
-      hint: 'Singapore’s updates must get out, but no reply may get back.',
-      solution: ['crash singapore from 150ms'],
-    },
-  ],
+  // Adds that a write that was never confirmed can still be read.
+  harderGoal: {
+    id: 'unconfirmed-price',
+    text: 'Show both customers $12, although Singapore never confirms it.',
+    when: showsUnconfirmedPrice,
+    hint: 'Singapore’s updates must get out, but no reply may get back.',
+    solution: ['crash singapore from 150ms'],
+  },
 });

@@ -20,7 +20,6 @@ import {
   hasMonitorCrashed,
   isAccused,
   isFound,
-  lateOrders,
   lostWork,
   orderStop,
   raisesFalseAlarm,
@@ -41,7 +40,7 @@ const restartsNeedlessly = anyOf(
   ),
 );
 const isStuckUnnoticed = [hasStuckOrder, not(hasMiss), not(hasMonitorCrashed)];
-const limit = 'the next pause may be longer still';
+const _limit = 'the next pause may be longer still';
 
 export default defineSandbox({
   replays: 'fool-the-monitor',
@@ -71,34 +70,23 @@ export default defineSandbox({
       attack: ['off patience', 'action'],
     },
   ],
-  outcomes: [
-    {
-      when: [restartsNeedlessly],
-      text: '{falseAlarmServer} was restarted while alive',
-      status: 'violated',
-      limit,
-      reaction: lostWork,
-    },
-    {
-      when: [hasFalseAlarm],
-      text: '{falseAlarmServer} was declared dead while alive',
-      status: 'violated',
-      limit,
-    },
-    { when: [hasMonitorCrashed], text: 'The monitor crashed', status: 'uncovered' },
-    { when: isStuckUnnoticed, text: 'No restart, but an order got stuck', status: 'uncovered' },
-    { when: [not(hasMiss)], text: 'Every answer came in time', status: 'untested' },
-    { when: [run.counts('stuckOrders', 1)], text: '1 order got stuck', status: 'degraded' },
-    {
-      when: [run.counts('stuckOrders', { atLeast: 4 })],
-      text: '{stuckOrders} orders got stuck',
-      status: 'degraded',
-      reaction: lateOrders,
-    },
-    { when: [hasStuckOrder], text: '{stuckOrders} orders got stuck', status: 'degraded' },
-    { when: [hasStopped], text: 'A server went without orders', status: 'degraded' },
-    { when: [not(hasStuckOrder)], text: 'No stuck order, no false alarm', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Only dead servers are declared dead',
+    keptIf: not(hasFalseAlarm),
+    failures: [
+      { ...say('{falseAlarmServer} was restarted while alive', restartsNeedlessly), reaction: lostWork },
+      say('{falseAlarmServer} was declared dead while alive'),
+    ],
+  },
+  price: {
+    text: 'Every order gets through',
+    keptIf: not(anyOf(hasStuckOrder, hasMonitorCrashed)),
+    failures: [
+      say('Orders stopped while the monitor was down', hasMonitorCrashed),
+      say('1 order got stuck', run.counts('stuckOrders', 1)),
+      say('{stuckOrders} orders got stuck'),
+    ],
+  },
   reasons: [
     {
       ...say(
@@ -116,12 +104,12 @@ export default defineSandbox({
       keyMoment: raisesFalseAlarm,
     },
     say(
-      'No living server was restarted. But both fixes need the monitor: while it is down, no orders go out.',
+      'No living server was restarted. But while the monitor is down, no orders go out.',
       hasMonitorCrashed,
     ),
     {
       ...say(
-        'Both fixes need a missed answer, and there was none. A heartbeat promises nothing about the next order.',
+        'The monitor acts on a missed answer, and there was none. A heartbeat promises nothing about the next order.',
         ...isStuckUnnoticed,
       ),
       keyMoment: keyMoment(
@@ -145,22 +133,6 @@ export default defineSandbox({
     ),
     say('No server missed enough answers in a row for the monitor to stop its orders.', hasStuckOrder),
     say('The monitor missed an answer, but never so many in a row that it had to act.', hasMiss),
-    say('The fixes act only on missed answers. Try silencing a server for a few seconds.'),
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'With both fixes on, get a living server declared dead.',
-      when: [hasFalseAlarm, restartsLate, stopsSoon],
-      hint: 'Pause B, and drag the end of that pause. How long does the monitor wait?',
-      solution: ['action from 0ms to 6000ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Get an order stuck while the monitor runs, and misses no answer.',
-      when: isStuckUnnoticed,
-      hint: 'Orders travel between the questions. Hit only an order, with a drop or a very short crash.',
-      solution: ['drop order 1 monitor>B'],
-    },
+    say('The monitor acts only on missed answers. Try silencing a server for a few seconds.'),
   ],
 });

@@ -1,4 +1,4 @@
-import { adapt, defineSandbox, keyMoment, not, now, run, say, second } from '#/course/author';
+import { adapt, allOf, anyOf, defineSandbox, keyMoment, not, now, run, say, second } from '#/course/author';
 import liveScores, { backoffKnobs, createOutageKnob } from '#/protocols/service/scenarios/live-scores';
 import {
   callArrives,
@@ -10,7 +10,6 @@ import {
   isGrowing,
   NO_LIMIT_SECONDS,
   phonesStillWait,
-  someOffline,
   waveIsRejected,
 } from './conditions';
 import { longChart } from './timeline';
@@ -20,7 +19,6 @@ const isBlocked = run.hasFacts({ isBlocked: true });
 const isRepaired = run.hasFacts({ isBlocked: false, isLossy: false, linkDelayMs: 0 });
 const hasNoRetry = run.has({ type: 'sent', kind: 'request', contains: 2 }, 0);
 const hasManyRetries = run.has({ type: 'sent', kind: 'request', contains: 5 }, { atLeast: 50 });
-const waitsTooLong = [not(isAllBack), isRepaired, isGrowing, not(hasLongestWait)];
 
 export default defineSandbox({
   replays: 'flood-the-service',
@@ -62,22 +60,22 @@ export default defineSandbox({
       label: 'Cap on the wait',
       off: { knobs: { 'longest-wait': NO_LIMIT_SECONDS } },
       attack: ['off cap', 'slider 18'],
+      isAboutPrice: true,
     },
   ],
-  outcomes: [
-    {
-      when: [isFlooded],
-      text: 'The service was flooded',
-      status: 'violated',
-      limit: 'Jitter makes a flood unlikely, but not impossible',
-    },
-    { ...someOffline, when: waitsTooLong, status: 'violated' },
-    { when: [arePhonesOff], text: 'The phones are switched off', status: 'uncovered' },
-    { ...someOffline, status: 'uncovered' },
-    { when: [hasNoCall], text: 'No phone had to call', status: 'untested' },
-    { when: [not(hasNoRetry)], text: 'All are back, after {calls} calls', status: 'degraded' },
-    { when: [hasNoRetry], text: 'All are back, without a retry', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'The service has room for every call',
+    keptIf: not(isFlooded),
+    failures: [say('The service was flooded')],
+  },
+  price: {
+    text: 'All phones end up online, without a retry',
+    keptIf: allOf(isAllBack, hasNoRetry, not(arePhonesOff)),
+    failures: [
+      say('Not all phones got back online', anyOf(not(isAllBack), arePhonesOff)),
+      say('The phones needed {calls} calls to get back'),
+    ],
+  },
   reasons: [
     {
       ...say(
@@ -92,6 +90,7 @@ export default defineSandbox({
         'The calls left at random times, but too many arrived together. Jitter only makes that unlikely.',
         isFlooded,
       ),
+      unreached: 'The sample lacks it: crash service, delay phones service 1200ms from 900ms to 3600ms.',
       keyMoment: keyMoment(
         { after: { type: 'sent', kind: 'rejection' } },
         'Calls come faster than the service works, and it is full.',
@@ -151,14 +150,5 @@ export default defineSandbox({
       isAllBack,
       hasJitter,
     ),
-  ],
-  goals: [
-    {
-      id: 'sandbox-2',
-      text: 'With jitter on, flood the service anyway.',
-      when: [hasJitter, isFlooded],
-      hint: 'Crash the service, and delay the link by about 1 s. End the delay just before 3 s, so that early and late calls meet.',
-      solution: ['crash service', 'delay phones service 1200ms from 900ms to 3600ms'],
-    },
   ],
 });

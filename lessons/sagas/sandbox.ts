@@ -25,7 +25,6 @@ const cancelsFirst = (to: string) => run.inOrder(arrival('compensation', to), ar
 const hasTombstones = now.params({ remembersCompensations: true });
 const hasNoAnswer = run.hasFacts({ answer: null });
 const isUntested = [wasTold('booked'), not(isDisturbed)];
-const isOvertaken = [wasTold('cancelled'), run.counts('booked', { atLeast: 1 })];
 const undoesWholeTrip = [
   hasSiteCrashed,
   isUndone,
@@ -36,7 +35,7 @@ const undoesWholeTrip = [
 export default defineSandbox({
   replays: 'flight-without-hotel',
   attack: ['crash hotel from 0ms to 1000ms'],
-  rules: 'Try to leave Nora with half a trip now.',
+  rules: 'Try to leave Nora with half a trip.',
   healthy: 'The airline books, then the hotel books, and Nora has her trip.',
   scenario: shortTrip,
   variant: { knobs: { late: 0, 'hotel-full': false, remembers: true } },
@@ -66,33 +65,25 @@ export default defineSandbox({
       attack: ['off log', 'crash site from 190ms to 600ms'],
     },
   ],
-  outcomes: [
-    { ...onlyFlight, when: [...onlyFlight.when, isBroken] },
-    { ...onlyFlight, when: [...onlyFlight.when, ...isAbandoned] },
-    { ...onlyHotel, when: [...onlyHotel.when, isBroken] },
-    { when: [isBroken, keeps()], text: 'A cancelled trip was booked for a while', status: 'violated' },
-    {
-      when: [isBroken],
-      text: 'The trip failed, but both are booked',
-      status: 'violated',
-      reaction: { person: 'Nora', mood: 'annoyed', says: 'Why the bill?' },
-    },
-    {
-      when: [hasNoAnswer, keeps('flight', 'hotel')],
-      text: 'Both are booked, but Nora isn’t told',
-      status: 'uncovered',
-    },
-    { when: [hasNoAnswer, not(keeps())], text: 'Half a trip, until the fault ends', status: 'uncovered' },
-    {
-      when: [hasNoAnswer, not(isUndone)],
-      text: 'Nothing is booked, and Nora has no answer',
-      status: 'uncovered',
-    },
-    { when: isUntested, text: 'Nora has her whole trip', status: 'untested' },
-    { when: [hasNoAnswer], text: 'All is undone, but Nora isn’t told', status: 'degraded' },
-    { when: [keeps()], text: 'No trip, and nothing stays booked', status: 'degraded' },
-    { when: [wasTold('booked')], text: 'Nora has her whole trip', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Nora ends with the whole trip, or nothing',
+    keptIf: not(anyOf(isBroken, keeps('flight'), keeps('hotel'))),
+    failures: [
+      { ...say('Nora was left with a flight, but no hotel', keeps('flight')), reaction: onlyFlight.reaction },
+      { ...say('Nora was left with a hotel, but no flight', keeps('hotel')), reaction: onlyHotel.reaction },
+      say('A cancelled trip was booked for a while', keeps()),
+      say('The trip failed, but both stayed booked'),
+    ],
+  },
+  price: {
+    text: 'Nora hears that her trip is booked',
+    keptIf: wasTold('booked'),
+    failures: [
+      say('Nora had a booking, but no answer', hasNoAnswer, not(keeps())),
+      say('Nora got no trip, and no answer', hasNoAnswer),
+      say('Nora heard that her trip had failed'),
+    ],
+  },
   reasons: [
     ...COMPANIES.map(([to, name]) => ({
       ...say(
@@ -199,20 +190,12 @@ export default defineSandbox({
       ),
     },
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Let Nora hear “cancelled”, and still keep a booking.',
-      when: isOvertaken,
-      hint: 'Switch the tombstones off. Then make “book” slower than the timeout and the “cancel” after it.',
-      solution: ['off tombstones', 'slider 2'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Use a crash to make the site cancel a trip that is fully booked.',
-      when: undoesWholeTrip,
-      hint: 'Crash the site while the hotel’s answer is on its way, and restart it. What does its log say?',
-      solution: ['crash site from 370ms to 800ms'],
-    },
-  ],
+  // Adds that a saga undoes whatever its log doesn't show as finished.
+  harderGoal: {
+    id: 'sandbox-2',
+    text: 'Use a crash to make the site cancel a trip that is fully booked.',
+    when: undoesWholeTrip,
+    hint: 'What does the site’s log say while the last answer is on its way?',
+    solution: ['crash site from 370ms to 800ms'],
+  },
 });

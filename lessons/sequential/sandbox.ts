@@ -13,7 +13,6 @@ import {
   screensDisagree,
   showsFirst,
   twoWinners,
-  unfair,
 } from './conditions';
 import { show, slowLink } from './scenario';
 import timeline from './timeline';
@@ -34,8 +33,6 @@ const isUntested = [
 ];
 const losesBuzz = run.has({ type: 'dropped', kind: 'post' });
 const annWinsUnaware = [hasSequencer, showsFirst('Lisbon', 'Ann'), isEmpty('Oslo'), not(isDown('Oslo'))];
-/** On a normal day, Ann's round trip to the sequencer takes 40 ms. */
-const hasWaited = run.counts('waited', { atLeast: 41 });
 
 export default defineSandbox({
   replays: 'two-winners',
@@ -68,23 +65,19 @@ export default defineSandbox({
       label: 'Resend until confirmed',
       off: { params: { resendUs: 0 } },
       attack: ['off resend', 'drop post 2 Lisbon>Oslo'],
+      isAboutPrice: true,
     },
   ],
-  outcomes: [
-    twoWinners,
-    {
-      when: [isHolding, sendsOnce],
-      text: 'Oslo waits forever',
-      status: 'violated',
-      reaction: { person: 'Ann', mood: 'annoyed', says: 'Who won?' },
-    },
-    { when: isLostForGood, text: 'A buzz is lost forever', status: 'violated' },
-    { when: [isIncomplete], text: 'No conflict, but a buzz is missing', status: 'uncovered' },
-    { when: isUntested, text: 'Ann wins, as usual', status: 'untested' },
-    { when: agreeOn('Ben'), text: 'Ben wins on both screens', status: 'degraded', reaction: unfair },
-    { when: [anyOf(hasWaited, losesBuzz)], text: 'Ann wins, but Oslo lags', status: 'degraded' },
-    { when: agreeOn('Ann'), text: 'Ann wins on both screens', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'The screens show at most one winner',
+    keptIf: not(hasTwoWinners),
+    failures: [{ ...say('Each screen showed another winner'), reaction: twoWinners.reaction }],
+  },
+  price: {
+    text: 'Both screens end up with both buzzes',
+    keptIf: not(isIncomplete),
+    failures: [say('A screen lacked a buzz for good', ...isLostForGood), say('A screen still lacked a buzz')],
+  },
   reasons: [
     {
       ...say(
@@ -114,7 +107,7 @@ export default defineSandbox({
       keyMoment: holdsNumberTwo,
     },
     {
-      ...say('It didn’t reach the other city, and nothing sends it again.', ...isLostForGood),
+      ...say('A buzz didn’t reach the other city, and nothing sends it again.', ...isLostForGood),
       keyMoment: keyMoment(
         { after: { type: 'dropped' } },
         'A buzz is lost on its way, and it is sent only once.',
@@ -122,33 +115,38 @@ export default defineSandbox({
       ),
     },
     say(
-      'The sequencer is down, and no fix lets another server take over.',
+      'The sequencer is down, and no other server can take over.',
       isIncomplete,
       isDown('Lisbon'),
       hasSequencer,
     ),
     ...['Oslo', 'Lisbon'].map((city) =>
-      say(`${city} is down, and no fix can update its screen until it restarts.`, isIncomplete, isDown(city)),
+      say(
+        `${city} is down, and nothing can update its screen until it restarts.`,
+        isIncomplete,
+        isDown(city),
+      ),
     ),
     {
       ...say(
-        'Ann has won, but number 1 hasn’t reached Oslo. The fixes promise one order, not when you see it.',
+        'Ann has won, but number 1 hasn’t reached Oslo. A sequencer promises one order, not when you see it.',
         ...annWinsUnaware,
       ),
+      unreached: 'The sample lacks it: cut Oslo Lisbon from 35ms.',
       keyMoment: getsNumberOne('Ann'),
     },
     say(
-      'Oslo crashed before Ann’s buzz had a number, and forgot it. The fixes protect only numbered buzzes.',
+      'Oslo crashed before Ann’s buzz had a number, and forgot it.',
       run.has({ type: 'completed', node: 'Oslo', observation: 'crash' }),
       not(now.stores('Lisbon', 'screen', 'Ann')),
     ),
     say(
-      'Ann’s buzz hasn’t reached the sequencer, so no screen may show it. The fixes need that connection.',
+      'Ann’s buzz hasn’t reached the sequencer, so no screen may show it.',
       hasSequencer,
       not(now.stores('Lisbon', 'screen', 'Ann')),
     ),
     say(
-      'A buzz hasn’t got through to Oslo yet. The fixes don’t promise when a screen catches up.',
+      'A buzz hasn’t got through to Oslo yet. No ordering rule promises when a screen catches up.',
       isIncomplete,
     ),
     say('No buzz was lost or delayed on its way. Try dropping one, or slowing the link.', ...isUntested),
@@ -182,22 +180,6 @@ export default defineSandbox({
         ...agreeOn('Ann'),
       ),
       keyMoment: getsNumberOne('Ann'),
-    },
-  ],
-  goals: [
-    {
-      id: 'unaware-winner',
-      text: 'Let Ann win, but never see it: all fixes on, no crash.',
-      when: [...annWinsUnaware, not(used('off')), not(used('crash'))],
-      hint: 'Her buzz must reach Lisbon, but its number must never come back. Drag the start of a cut.',
-      solution: ['cut Oslo Lisbon from 35ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Make Oslo hold a number back forever.',
-      when: [isHolding, sendsOnce],
-      hint: 'Oslo waits for a missing number. Which fix brings that number in the end?',
-      solution: ['off resend', 'drop post 1 Lisbon>Oslo'],
     },
   ],
 });

@@ -1,4 +1,4 @@
-import { defineSandbox, ms, not, now, run, say, used, withoutNodes } from '#/course/author';
+import { allOf, defineSandbox, ms, not, now, run, say, used, withoutNodes } from '#/course/author';
 import chart from './chart';
 import {
   burstArrives,
@@ -36,14 +36,22 @@ export default defineSandbox({
       attack: ['off split', 'slider 60'],
     },
   ],
-  outcomes: [
-    { ...overflowed, when: [not(isSplit), ...overloadsShardB], status: 'violated' },
-    { ...overflowed, status: 'uncovered' },
-    { ...unanswered, status: 'uncovered' },
-    { when: [hasNoHotKey], text: 'Every comment is saved', status: 'untested' },
-    { when: [readsTwoShards], text: 'Every comment is saved', status: 'degraded' },
-    { when: [isAllAnswered], text: 'Every comment is saved', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Every shard has room for its comments',
+    keptIf: not(hasOverflowed),
+    failures: [{ ...say('A full shard rejected comments'), reaction: overflowed.reaction }],
+  },
+  price: {
+    text: 'All get answers, and ★ needs just one shard',
+    keptIf: allOf(isAllAnswered, not(readsTwoShards)),
+    failures: [
+      {
+        ...say('{unanswered} of 400 comments got no answer', not(isAllAnswered)),
+        reaction: unanswered.reaction,
+      },
+      say('Video ★’s page had to ask two shards'),
+    ],
+  },
   reasons: [
     {
       ...say(
@@ -89,17 +97,16 @@ export default defineSandbox({
       run.has({ type: 'dropped', kind: 'comment' }),
     ),
     say(
-      'No shard was overloaded, and no saved comment is lost. But two IDs can’t fix late or missing answers.',
+      'No shard was overloaded, and no saved comment is lost. But some answers were late or missing.',
       ...isOnlyUnanswered,
     ),
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'With two IDs, make a shard reject a comment.',
-      when: [isSplit, hasOverflowed],
-      hint: 'A nearly full shard has no room for a burst. Delay Shard B’s link, and end that delay while comments still come.',
-      solution: ['slider 60', 'delay app shard1 400ms from 0ms to 2500ms'],
-    },
-  ],
+  // Adds that an even load leaves no room for a burst.
+  harderGoal: {
+    id: 'sandbox-1',
+    text: 'With two IDs, make a shard reject a comment.',
+    when: [isSplit, hasOverflowed],
+    hint: 'What happens to the comments on a slow link when it becomes fast again?',
+    solution: ['slider 60', 'delay app shard1 400ms from 0ms to 2500ms'],
+  },
 });

@@ -1,4 +1,5 @@
 import {
+  allOf,
   anyOf,
   defineSandbox,
   disturbed,
@@ -36,14 +37,13 @@ const isUntested = [not(isUndecided), not(anyOf(used('slider'), disturbed('post'
 const haveTwoOrders = run.violates('sequential');
 const wasHeldBack = run.counts('released', { atLeast: 1 });
 const losesPost = run.has({ type: 'dropped', kind: 'post' });
-const limit = 'Ann can still answer an old chat';
 /** On a normal day, Ann's round trip to the sequencer takes 60 ms. */
 const hasWaited = run.counts('wrote', { atLeast: 61 });
 
 export default defineSandbox({
   replays: 'two-restaurants',
   attack: ['slider 180'],
-  rules: 'Try to make one of them eat alone now.',
+  rules: 'Try to mix up their dinner plans now.',
   healthy: 'Bob’s server numbers the messages, and all three eat sushi.',
   scenario: {
     ...dinner,
@@ -77,18 +77,23 @@ export default defineSandbox({
       attack: ['off hold', 'off sequencer', 'slider 180'],
     },
   ],
-  outcomes: [
-    { ...aloneOutcome('Ann'), limit },
-    aloneOutcome('Bob'),
-    aloneOutcome('Cem'),
-    { ...splitOutcome, limit },
-    { when: [isReplyFirst], text: 'A reply came first', status: 'violated' },
-    { when: [haveTwoOrders], text: 'Their chats disagree', status: 'violated' },
-    { when: [isUndecided], text: 'No split, but not all have a plan', status: 'uncovered' },
-    { when: isUntested, text: 'All three eat together', status: 'untested' },
-    { when: [anyOf(hasWaited, wasHeldBack, losesPost)], text: 'They meet, after a wait', status: 'degraded' },
-    { when: [not(isUndecided)], text: 'All three eat together', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Their chats and their plans fit together',
+    keptIf: not(anyOf(...FRIENDS.map(eatsAlone), allOf(...splitOutcome.when), isReplyFirst, haveTwoOrders)),
+    failures: [
+      { ...say('Ann ate alone', eatsAlone('Ann')), reaction: aloneOutcome('Ann').reaction },
+      { ...say('Bob ate alone', eatsAlone('Bob')), reaction: aloneOutcome('Bob').reaction },
+      { ...say('Cem ate alone', eatsAlone('Cem')), reaction: aloneOutcome('Cem').reaction },
+      say('They went to two restaurants', ...splitOutcome.when),
+      say('A reply appeared before its cause', isReplyFirst),
+      say('Their chats had different orders'),
+    ],
+  },
+  price: {
+    text: 'All three end up with a plan',
+    keptIf: not(isUndecided),
+    failures: [say('Not all three had a plan')],
+  },
   reasons: [
     {
       ...staleRead,
@@ -100,7 +105,7 @@ export default defineSandbox({
     },
     ...(['Cem', 'Bob'] as const).map((name) => ({
       ...differentOrders(name),
-      text: `Ann and ${name} got the suggestions in different orders. It takes both fixes to give everybody one order.`,
+      text: `Ann and ${name} got the suggestions in different orders. One order takes a sequencer, and holding back.`,
     })),
     ...(['Cem', 'Bob'] as const).map((reader) => ({
       ...say(
@@ -114,13 +119,13 @@ export default defineSandbox({
       ),
     })),
     say(
-      'No single order explains what they read. It takes both fixes to give everybody one order.',
+      'No single order explains what they read. One order takes a sequencer, and holding back.',
       haveTwoOrders,
     ),
     earlyAnswer,
     ...FRIENDS.map((name) =>
       say(
-        `${name}’s server is down. The fixes keep messages in order, but can’t replace a server.`,
+        `${name}’s server is down, and no ordering rule can replace it.`,
         isUndecided,
         now.node(name, { status: 'crashed' }),
       ),
@@ -132,7 +137,7 @@ export default defineSandbox({
       not(now.stores('Bob', 'screen', 'Pizza?')),
     ),
     say(
-      'Not every chat shows Ann’s “OK.” yet. The fixes promise an order, but not when a message arrives.',
+      'Not every chat shows Ann’s “OK.” yet. No ordering rule says when a message arrives.',
       isUndecided,
       not(...FRIENDS.map((name) => now.stores(name, 'screen', 'OK.'))),
     ),
@@ -142,7 +147,7 @@ export default defineSandbox({
     ),
     say('A message arrived early, and its server held it back until the missing one was there.', wasHeldBack),
     say(
-      'They all picked the same food. That was luck: with a fix off, this chat doesn’t promise one order.',
+      'By luck, they all picked the same food. With a switch off, this chat doesn’t promise one order.',
       used('off'),
     ),
     say(
@@ -165,20 +170,12 @@ export default defineSandbox({
       ),
     },
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'With both fixes on, make Ann eat alone.',
-      when: [eatsAlone('Ann'), hasSequencer, holdsBack],
-      hint: 'Sequential consistency allows a stale read. Let “1. Pizza?” reach Ann, but not “2. Sushi?”.',
-      solution: ['drop post 2 Bob>Ann'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Make Cem eat alone, while the sequencer is on.',
-      when: [eatsAlone('Cem'), hasSequencer],
-      hint: 'Numbers help only if a server waits for the missing ones. Switch that off, and keep “2. Sushi?” from Cem.',
-      solution: ['off hold', 'drop post 2 Bob>Cem'],
-    },
-  ],
+  // Adds that sequential consistency allows a stale read.
+  harderGoal: {
+    id: 'sandbox-1',
+    text: 'With both fixes on, make Ann eat alone.',
+    when: [eatsAlone('Ann'), hasSequencer, holdsBack],
+    hint: 'One order doesn’t mean an up-to-date chat. What has Ann read when she answers?',
+    solution: ['drop post 2 Bob>Ann'],
+  },
 });

@@ -33,13 +33,12 @@ const finishesTooLate = [
   not(isLinkTooSlow),
   anyOf(wastesWork, allOf(isDelayed, skipsWork, hasLateAnswers)),
 ];
-const limit = 'A margin that is too small still wastes work';
 
 export default defineSandbox({
   ...liveSite,
   replays: 'work-for-nobody',
   attack: ['slider 3'],
-  rules: 'Try to make your database work for nobody now.',
+  rules: 'Try to make the queue waste work.',
   healthy: 'Every request has plenty of time left, so the database skips none.',
   variant: { ...liveSite.variant, knobs: { slowdown: 1, 'propagate-deadline': true } },
   switches: [
@@ -56,29 +55,27 @@ export default defineSandbox({
       attack: ['off margin', 'slider 3'],
     },
   ],
-  outcomes: [
-    {
-      when: [...finishesTooLate, isBusy, servesNobody],
-      text: '100 % busy, 0 % served',
-      status: 'violated',
-      limit,
-      reaction: givesUp,
-    },
-    { when: finishesTooLate, text: 'The database wastes work', status: 'violated', limit, reaction: givesUp },
-    { when: [areUsersOffline], text: 'The users are offline', status: 'uncovered' },
-    { when: [servesNobody], text: 'No user is served', status: 'uncovered', reaction: givesUp },
-    {
-      when: [not(servesAll), not(isConnected, skipsWork)],
-      text: 'Only {per cent served now} % of users are served',
-      status: 'uncovered',
-    },
-    { when: [servesAll, not(hasNoFailure)], text: 'Users got no answer for a while', status: 'uncovered' },
-    { when: [hasNoFailure], text: 'No request was late', status: 'untested' },
-    { when: [skipsWork], text: '{per cent served now} % of users are served', status: 'degraded' },
-  ],
+  guarantee: {
+    text: 'The queue makes no finished answer late',
+    keptIf: not(...finishesTooLate),
+    failures: [
+      { ...say('The database was 100 % busy, for nobody', isBusy, servesNobody), reaction: givesUp },
+      { ...say('The database finished answers too late'), reaction: givesUp },
+    ],
+  },
+  price: {
+    text: 'Every user is served',
+    keptIf: allOf(servesAll, hasNoFailure),
+    failures: [
+      { ...say('In the end, no user was served', servesNobody), reaction: givesUp },
+      say('In the end, {per cent served now} % of users were served', not(servesAll)),
+      say('Users got no answer for a while'),
+    ],
+  },
+  vacuous: say('The users are offline', areUsersOffline),
   reasons: [
     say(
-      'They send nothing, and a deadline can’t change that. Remove the crash, and try slowing the database.',
+      'The users send nothing, and a deadline can’t change that. Remove the crash, and try slowing the database.',
       areUsersOffline,
     ),
     say('No request reaches the database, and a deadline can’t change that. Repair your fault.', isBlocked),
@@ -157,20 +154,12 @@ export default defineSandbox({
       servesAll,
     ),
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'With both fixes on and a healthy network, make the database waste work.',
-      when: [hasDeadline, hasMargin, isConnected, not(isDelayed), wastesWork],
-      hint: 'The database starts any request that has over 100 ms left. What if the work takes longer?',
-      solution: ['slider 10'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'With both fixes on, keep the database 100 % busy, and serve no user.',
-      when: [hasDeadline, hasMargin, isConnected, isBusy, servesNobody],
-      hint: 'A request says how much time was left when it was sent. Slow the database, and then delay a link.',
-      solution: ['slider 3', 'delay users web 200ms'],
-    },
-  ],
+  // Adds that a margin must cover the work itself.
+  harderGoal: {
+    id: 'sandbox-1',
+    text: 'With both fixes on and a healthy network, make the database waste work.',
+    when: [hasDeadline, hasMargin, isConnected, not(isDelayed), wastesWork],
+    hint: 'The database starts any request that has over 100 ms left. What if the work takes longer?',
+    solution: ['slider 10'],
+  },
 });

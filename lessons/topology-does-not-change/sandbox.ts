@@ -1,6 +1,5 @@
-import { anyOf, defineSandbox, keyMoment, not, now, run, say } from '#/course/author';
+import { allOf, anyOf, defineSandbox, keyMoment, not, now, run, say } from '#/course/author';
 import {
-  allBaked,
   arrivesTooLate,
   findsOldKitchen,
   hasAllPizzas,
@@ -45,13 +44,19 @@ export default defineSandbox({
       attack: ['off drain', 'slider 6'],
     },
   ],
-  outcomes: [
-    { ...misdirected, status: 'violated', limit: 'So don’t rely on the clock alone.' },
-    { ...hungry, status: 'uncovered' },
-    { when: [hasTimeout], text: 'Sam baked all 3, but Nora gave up', status: 'uncovered' },
-    { ...allBaked, when: [hasAllPizzas, not(bakesWhileDraining)], status: 'untested' },
-    allBaked,
-  ],
+  guarantee: {
+    text: 'Orders arrive only at an open kitchen',
+    keptIf: not(isMisdirected),
+    failures: [{ ...say('An order went to the hairdresser'), reaction: misdirected.reaction }],
+  },
+  price: {
+    text: 'Nora gets each of 3 pizzas within 3 s',
+    keptIf: allOf(hasAllPizzas, not(hasTimeout)),
+    failures: [
+      { ...say('Sam baked {pizzas} of the 3 pizzas', not(hasAllPizzas)), reaction: hungry.reaction },
+      say('Nora gave up on a baked pizza'),
+    ],
+  },
   reasons: [
     {
       ...say(
@@ -113,20 +118,12 @@ export default defineSandbox({
       not(bakesWhileDraining),
     ),
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Get an order to the hairdresser although Sam drains.',
-      when: [isMisdirected, drains],
-      hint: 'Let the phone keep “Elm St” for its last order. Then make that order slow.',
-      solution: ['slider 7', 'delay nora old 2000ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Keep the book down from before the second order, and still get 3 pizzas.',
-      when: outlivesBook,
-      hint: 'Let the crash begin after the first lookup. How long must that one answer last?',
-      solution: ['slider 7', 'crash book from 2000ms'],
-    },
-  ],
+  // Adds that a long TTL outlasts an outage of the address book.
+  harderGoal: {
+    id: 'sandbox-2',
+    text: 'Keep the book down from before the second order, and still get 3 pizzas.',
+    when: outlivesBook,
+    hint: 'How long can the phone manage with its first answer?',
+    solution: ['slider 7', 'crash book from 2000ms'],
+  },
 });

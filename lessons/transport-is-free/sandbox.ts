@@ -1,4 +1,5 @@
 import {
+  allOf,
   anyOf,
   defineSandbox,
   disturbed,
@@ -10,17 +11,7 @@ import {
   second,
   used,
 } from '#/course/author';
-import {
-  answer,
-  hasNoNews,
-  isExpensive,
-  losesPush,
-  missesPush,
-  phoneGets,
-  pushesAtOnce,
-  shows,
-  waitsForPoll,
-} from './conditions';
+import { answer, isExpensive, losesPush, missesPush, pushesAtOnce, waitsForPoll } from './conditions';
 import { shop } from './scenario';
 import timeline from './timeline';
 
@@ -35,6 +26,7 @@ const hasAllReports = run.has({ type: 'persisted', key: 'latest' }, 3);
 const isSilent = run.counts('messages', 0);
 const isPollDisturbed = anyOf(...['question', 'answer', 'not modified'].map(disturbed));
 const isUntested = [
+  not(isLate),
   getsAllNews,
   isPushing,
   isConditional,
@@ -77,48 +69,24 @@ export default defineSandbox({
       ],
     },
   ],
-  outcomes: [
-    {
-      when: [hasGoneBack],
-      text: 'An old status came back',
-      status: 'violated',
-      reaction: { person: 'Nora', mood: 'annoyed', says: 'Going back?' },
-    },
-    {
-      when: [isExpensive],
-      text: 'The bill is {price}',
-      status: 'violated',
-      limit: 'A 304 helps only once the phone has the latest page.',
-    },
-    {
-      when: [hasNoNews, anyOf(isUnseen, isSilent)],
-      text: '{price}, but Nora got no news',
-      status: 'uncovered',
-    },
-    {
-      when: [isUnseen],
-      text: 'Nora is still waiting for news',
-      status: 'uncovered',
-      reaction: { person: 'Nora', mood: 'waiting', says: 'Still not here?' },
-    },
-    { when: [not(hasNoReport), not(getsAllNews)], text: 'Nora got {news} of 3 reports', status: 'uncovered' },
-    { when: isUntested, text: '{price}, and news within {late} s', status: 'untested' },
-    { when: [getsAllNews, isLate], text: 'News came {late} s late', status: 'degraded' },
-    { when: [not(isConditional)], text: 'The bill is {price}', status: 'degraded' },
-    { when: [hasNoReport], text: 'The bill is only {price}', status: 'ok' },
-    { when: [getsAllNews], text: '{price}, and news within {late} s', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'At most $50, and no status goes back',
+    keptIf: not(anyOf(hasGoneBack, isExpensive)),
+    failures: [
+      {
+        ...say('An old status came back', hasGoneBack),
+        reaction: { person: 'Nora', mood: 'annoyed', says: 'Going back?' },
+      },
+      say('The bill was {price}'),
+    ],
+  },
+  price: {
+    text: 'Nora sees all 3 reports within 2 s',
+    keptIf: allOf(getsAllNews, not(isLate)),
+    failures: [say('Nora got {news} of 3 reports', not(getsAllNews)), say('News came {late} s late')],
+  },
   reasons: [
-    {
-      ...say('A newer update overtook an older answer, and the phone showed what came last.', hasGoneBack),
-      keyMoment: keyMoment(
-        { after: phoneGets('nearby') },
-        'Nora sees “nearby”, but an older answer is still coming.',
-        shows('nearby'),
-        now.waiting('answer'),
-        not(run.has({ type: 'sent', kind: 'answer', contains: 'nearby' })),
-      ),
-    },
+    say('A newer update overtook an older one, and the phone showed what came last.', hasGoneBack),
     {
       ...say(
         'Each of the tracker’s {messages} messages was a whole page of 20 kB, with or without news.',
@@ -136,18 +104,16 @@ export default defineSandbox({
         'The phone gets a 304 only if it has the latest page. Until that page arrived, each poll fetched it again.',
         isExpensive,
       ),
+      unreached: 'The sample lacks it: slider 1, delay phone tracker 6000ms.',
       keyMoment: keyMoment(
         { after: answer(4) },
         'The phone is behind, so poll after poll gets the whole page.',
         run.has(answer(4)),
       ),
     },
+    say('The tracker sent nothing, so there is nothing to pay, and Nora hears nothing.', isSilent),
     say(
-      'The tracker sent nothing, so there is nothing to pay. The fixes need a tracker that can reach Nora.',
-      isSilent,
-    ),
-    say(
-      'Each “no news” was a cheap 304. But no report reached the tracker, and the fixes don’t repeat lost reports.',
+      'Each “no news” was a cheap 304. But no report reached the tracker, and nothing repeats lost reports.',
       hasNoReport,
       isUnseen,
       isConditional,
@@ -176,10 +142,7 @@ export default defineSandbox({
       'The tracker has the last report, but Nora doesn’t. Pushes and polls help only if they get through.',
       isUnseen,
     ),
-    say(
-      'The courier was down, and didn’t send every report. The fixes only pass on what the tracker knows.',
-      not(hasAllReports),
-    ),
+    say('The courier was down, and didn’t send every report.', not(hasAllReports)),
     say(
       'A newer report replaced one that hadn’t reached Nora. A poll brings only the latest status.',
       not(getsAllNews),
@@ -215,28 +178,6 @@ export default defineSandbox({
         'Each report was pushed at once, so Nora didn’t need the polls. A “304” costs less than 5 cents.',
       ),
       keyMoment: pushesAtOnce,
-    },
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'With push on, make Nora wait 9 s for news by losing one push.',
-      when: [
-        isPushing,
-        losesPush,
-        getsAllNews,
-        run.has({ type: 'dropped' }, 1),
-        run.counts('late', { atLeast: 9 }),
-      ],
-      hint: 'Let the courier report again. The next poll repairs a lost push, so poll rarely, and lose a push just after a poll.',
-      solution: ['slider 10', 'cut phone tracker from 11000ms to 15000ms'],
-    },
-    {
-      id: 'bill-despite-304',
-      text: 'With every fix on, raise the bill above $50.',
-      when: [isExpensive, not(used('off'))],
-      hint: 'A poll gets the whole page if the phone lacks the latest report. Let many polls leave before each report reaches Nora.',
-      solution: ['slider 1', 'delay phone tracker 6000ms'],
     },
   ],
 });

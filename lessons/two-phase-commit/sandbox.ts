@@ -21,7 +21,6 @@ import {
   hasStatus,
   isHalfBooked,
   isSeatLocked,
-  isSeatSold,
   isSiteDown,
 } from './conditions';
 import { healthyTrip } from './scenario';
@@ -93,30 +92,28 @@ export default defineSandbox({
       label: 'Yes voters keep asking',
       off: { params: { inquiryIntervalUs: 60 * second } },
       attack: ['off ask', 'drop commit 1 site>airline'],
+      isAboutPrice: true,
     },
   ],
-  outcomes: [
-    { when: [isHalfBooked, anyOf(hasRoom, hasSeat)], text: 'Half a trip', status: 'violated' },
-    {
-      when: [isHalfBooked],
-      text: '“Booked”, but no trip',
-      status: 'violated',
-      reaction: { person: 'Nora', mood: 'upset' },
-    },
-    { when: isForgotten, text: 'Locked for ever', status: 'violated' },
-    { when: [hasRoom, hasSeat, isPurchaseLost], text: 'Ben has no answer', status: 'uncovered' },
-    { when: [hasNoYesVote], text: 'Nora has no trip', status: 'untested' },
-    { when: isUndisturbed, text: 'Nora has her trip', status: 'untested' },
-    { when: [isSeatLocked], text: 'The seat is still locked', status: 'degraded' },
-    { when: [isLocked], text: 'The room is still locked', status: 'degraded' },
-    { when: [not(hasLogged('commit'))], text: 'Nora has no trip', status: 'degraded' },
-    {
-      when: [hasRoom, hasSeat, run.violates('locks are short')],
-      text: 'Booked, after a long lock',
-      status: 'degraded',
-    },
-    { when: [hasRoom, hasSeat], text: 'Nora has her trip', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'All who decide reach the same decision',
+    keptIf: not(isHalfBooked),
+    failures: [
+      say('Nora got half a trip', anyOf(hasRoom, hasSeat)),
+      { ...say('The site committed, but nothing was booked'), reaction: { person: 'Nora', mood: 'upset' } },
+    ],
+  },
+  price: {
+    text: 'Nora gets her trip, and Ben an answer',
+    keptIf: allOf(hasRoom, hasSeat, not(isPurchaseLost)),
+    failures: [
+      say('A booking stayed locked for ever', ...isForgotten),
+      say('The seat was still locked', isSeatLocked),
+      say('The room was still locked', isLocked),
+      say('Ben got no answer', hasRoom, hasSeat),
+      say('Nora didn’t get her trip'),
+    ],
+  },
   reasons: [
     ...VOTERS.map((node) => ({
       ...say(
@@ -156,7 +153,7 @@ export default defineSandbox({
       isLocked,
     ),
     say(
-      'The fixes protect Nora’s trip, but not Ben’s request. It or its answer never arrived.',
+      'Two-phase commit protects Nora’s trip, but not Ben’s request. It or its answer never arrived.',
       hasRoom,
       hasSeat,
       isPurchaseLost,
@@ -207,21 +204,14 @@ export default defineSandbox({
         isSeatLocked,
       ),
     },
+    say('The site didn’t decide to commit, so nothing is booked for Nora.', not(hasLogged('commit'))),
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Give Nora the room, and Ben her seat.',
-      when: [hasRoom, isSeatSold],
-      hint: 'This needs voters that give up. Crash the site after its first “commit”, and before its second.',
-      solution: ['off wait', 'crash site from 500ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Without a crash, make both abort although both voted yes.',
-      when: [...abortsAfterTwoYesVotes, not(isLocked), run.has({ type: 'crashed' }, 0)],
-      hint: 'A vote that is sent isn’t yet a vote that is counted.',
-      solution: ['drop vote 1 hotel>site'],
-    },
-  ],
+  // Adds that two yes votes don't force a commit.
+  harderGoal: {
+    id: 'sandbox-2',
+    text: 'Without a crash, make both abort although both voted yes.',
+    when: [...abortsAfterTwoYesVotes, not(isLocked), run.has({ type: 'crashed' }, 0)],
+    hint: 'A vote that is sent isn’t yet a vote that is counted.',
+    solution: ['drop vote 1 hotel>site'],
+  },
 });

@@ -1,4 +1,4 @@
-import { defineSandbox, ms, not, now, run, say, second } from '#/course/author';
+import { allOf, defineSandbox, ms, not, now, run, say, second } from '#/course/author';
 import {
   clockGoesBack,
   findsDatabaseDown,
@@ -7,12 +7,10 @@ import {
   isOverwritten,
   isRefused,
   isRejected,
-  isReplaced,
   isSnowflake,
   losesOrder,
   losesReply,
   missesCustomers,
-  overwrites,
   scenario,
   shareAnId,
   shareOnlyTheTime,
@@ -55,14 +53,20 @@ export default defineSandbox({
       attack: ['off snowflake', ...unguardedRush],
     },
   ],
-  outcomes: [
-    ...overwrites,
-    { when: [not(isAllConfirmed)], text: '{confirmed} of {customers} orders confirmed', status: 'uncovered' },
-    { when: isUntested, text: '{confirmed} orders, {confirmed} rows', status: 'untested' },
-    { when: [isRejected], text: '{rejected} of {customers} orders rejected', status: 'degraded' },
-    { when: [isRefused], text: '{refused} of {customers} orders refused', status: 'degraded' },
-    { when: [isAllConfirmed], text: '{confirmed} orders, {confirmed} rows', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'Every confirmed order keeps its row',
+    keptIf: not(isOverwritten),
+    failures: [say('An order overwrote another')],
+  },
+  price: {
+    text: 'Every order is accepted and confirmed',
+    keptIf: allOf(isAllConfirmed, not(isRejected), not(isRefused)),
+    failures: [
+      say('Only {confirmed} of {customers} orders were confirmed', not(isAllConfirmed)),
+      say('The database rejected {rejected} of {customers} orders', isRejected),
+      say('A checkout refused {refused} of {customers} orders'),
+    ],
+  },
   reasons: [
     ...[
       say(
@@ -87,7 +91,7 @@ export default defineSandbox({
         isAllConfirmed,
       ),
       say(
-        'Checkout A refused to risk a repeated ID, so nothing was overwritten. IDs can’t fix your other fault.',
+        'Checkout A refused to risk a repeated ID, so nothing was overwritten. Your other fault cost orders too.',
         isRefused,
       ),
     ].map((reason) => ({ ...reason, keyMoment: clockGoesBack })),
@@ -121,20 +125,12 @@ export default defineSandbox({
       keyMoment: shareOnlyTheTime,
     },
   ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Make checkout A refuse an order, without crashing it.',
-      when: [isRefused, run.has({ type: 'crashed', node: 'A' }, 0)],
-      hint: 'Set A’s clock back. Then drag that fault to a moment just after A has made an ID.',
-      solution: ['slider 40', 'action from 420ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Keep Snowflake IDs on, and let Nora’s order overwrite Ben’s.',
-      when: [isSnowflake, isReplaced('Ben')],
-      hint: 'With 40 orders, both order at 408 ms. Switch the other two fixes off, and make Nora’s order arrive last.',
-      solution: ['off machine', 'off unique', 'slider 40', 'delay A database 200ms'],
-    },
-  ],
+  // Adds that a generator must stop when its clock goes back.
+  harderGoal: {
+    id: 'sandbox-1',
+    text: 'Make checkout A refuse an order, without crashing it.',
+    when: [isRefused, run.has({ type: 'crashed', node: 'A' }, 0)],
+    hint: 'When could a clock that is set back make A repeat an ID?',
+    solution: ['slider 40', 'action from 420ms'],
+  },
 });

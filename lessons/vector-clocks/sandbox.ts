@@ -1,5 +1,6 @@
 import {
   adapt,
+  allOf,
   anyOf,
   defineSandbox,
   disturbed,
@@ -70,25 +71,30 @@ export default defineSandbox({
       attack: ['off vectors', 'slider 100'],
     },
   ],
-  outcomes: [
-    { when: [isPizzaLost], text: 'Pizza is lost', status: 'violated', reaction: annProtests },
-    { when: [isAnyLost], text: 'A plan is erased unseen', status: 'violated' },
-    { when: [areDifferent], text: 'The phones disagree', status: 'uncovered' },
-    { when: [not(haveAllChosen)], text: 'A choice isn’t confirmed', status: 'uncovered' },
-    { when: [isUntested], text: 'No plan was erased unseen', status: 'untested' },
-    {
-      when: [hasConflict],
-      text: '{plans} plans, and no decision',
-      status: 'degraded',
-      reaction: { person: 'Bob', mood: 'waiting', says: 'Which one?' },
-    },
-    { when: [isResolvedByCem], text: 'Cem resolved a conflict', status: 'ok' },
-    { when: [run.counts('plans', 1)], text: 'No plan was erased unseen', status: 'ok' },
-  ],
+  guarantee: {
+    text: 'A plan is replaced only after it is seen',
+    keptIf: not(isAnyLost),
+    failures: [
+      { ...say('Ann’s pizza was erased unseen', isPizzaLost), reaction: annProtests },
+      say('A plan was erased unseen'),
+    ],
+  },
+  price: {
+    text: 'All can choose, and end with one plan',
+    keptIf: allOf(haveAllChosen, not(areDifferent), not(hasConflict)),
+    failures: [
+      say('The phones still disagreed', areDifferent),
+      say('A choice wasn’t confirmed', not(haveAllChosen)),
+      {
+        ...say('{plans} plans were left, and no decision'),
+        reaction: { person: 'Bob', mood: 'waiting', says: 'Which one?' },
+      },
+    ],
+  },
   reasons: [
     explainUnseen('Bob', 'pizza', HIDDEN_CONFLICT, isPizzaLost),
     explainUnseen('Cem', 'sushi', HIDDEN_CONFLICT, isAnyLost, not(isPizzaLost)),
-    say(`Nobody chose to replace it. ${HIDDEN_CONFLICT}`, isAnyLost),
+    say(`Nobody chose to replace that plan. ${HIDDEN_CONFLICT}`, isAnyLost),
     say(
       'No plan was erased unseen, but an update hasn’t reached every phone. Versions can’t deliver it.',
       areDifferent,
@@ -120,21 +126,5 @@ export default defineSandbox({
     },
     say('Each plan that is gone had reached a person in time, who then replaced it on purpose.', usesVectors),
     say('Each plan had arrived before the next choice. With only one number, that was luck.'),
-  ],
-  goals: [
-    {
-      id: 'sandbox-1',
-      text: 'Leave just sushi and tacos on every phone.',
-      when: [endsWith('sushi', 'tacos')],
-      hint: 'Which plan must Cem not have seen when he chooses? It has to arrive later.',
-      solution: ['delay B C 200ms'],
-    },
-    {
-      id: 'sandbox-2',
-      text: 'Leave just pizza and tacos on every phone.',
-      when: [endsWith('pizza', 'tacos')],
-      hint: 'Cut Ann’s phone off, and end the cut after both Bob and Cem have chosen.',
-      solution: ['cut A B from 0ms to 350ms', 'cut A C from 0ms to 350ms'],
-    },
   ],
 });
