@@ -68,8 +68,15 @@ export default defineSandbox({
   },
   price: {
     text: 'All 4 orders are baked and confirmed',
-    keptIf: allOf(isAllBaked, not(forgetsOrder), run.has({ type: 'completed', outcome: 'ok' }, 4)),
-    failures: [say('Not every customer got a pizza', not(isAllBaked)), say('The app didn’t hear every “OK”')],
+    keptIf: allOf(
+      isAllBaked,
+      not(hasGivenUp),
+      ...ORDER_NUMBERS.map((contains) => run.has({ type: 'delivered', kind: 'confirmation', contains })),
+    ),
+    failures: [
+      say('Not every customer got a pizza', not(isAllBaked)),
+      say('The app didn’t hear every “OK” in time'),
+    ],
   },
   reasons: [
     ...ORDER_NUMBERS.map((number) => ({

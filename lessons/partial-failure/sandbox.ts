@@ -40,7 +40,6 @@ const restartsNeedlessly = anyOf(
   ),
 );
 const isStuckUnnoticed = [hasStuckOrder, not(hasMiss), not(hasMonitorCrashed)];
-const _limit = 'the next pause may be longer still';
 
 export default defineSandbox({
   replays: 'fool-the-monitor',

@@ -29,7 +29,6 @@ import {
   proposal,
   proposesOwnName,
   slowAnn,
-  soldTwice,
 } from './conditions';
 import { backToBack } from './scenario';
 import timeline from './timeline';
@@ -106,7 +105,7 @@ export default defineSandbox({
   guarantee: {
     text: 'The seat is sold at most once',
     keptIf: not(isSoldTwice),
-    failures: [{ ...say('The seat was sold twice'), reaction: soldTwice.reaction }],
+    failures: [say('The seat was sold twice')],
   },
   price: {
     text: 'Ann and Bob get an answer',
