@@ -20,7 +20,6 @@ test('a new user completes the first lesson by pointer, returns and shares a run
   await completeLesson(page, input);
   await expectProgressRestored(page);
   const { link, snapshot } = await copyRunLink(page, input, readClipboard);
-  expect(snapshot.result).toBe('Charged once, and the browser has the receipt.');
 
   const recipientContext = await browser.newContext({ ...(baseURL ? { baseURL } : {}) });
   monitor.add(recipientContext);

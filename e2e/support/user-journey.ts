@@ -37,7 +37,7 @@ export async function expectProgressRestored(page: Page): Promise<void> {
   await page.reload();
   await waitForPage(page);
   await expect(feedback(await revealPuzzle(page, 'pay-in-silence'))).toContainText('You win');
-  await expect(button(getByPart(page, 'quiz'), /, (done unaided|to revisit)$/)).toHaveCount(3);
+  await expect(button(getByPart(page, 'quiz'), /\. (Right|Missed.*)$/)).toHaveCount(3);
   await expectLessonDone(page);
 }
 
@@ -48,6 +48,8 @@ export async function copyRunLink(page: Page, input: InputDriver, readClipboard:
   const lab = labFrame(page);
   await input.pressKey(lab.getByRole('slider', { name: 'Network delay' }), 'Home');
   await seekToEnd(lab, input);
+  await expect(getByPart(lab, 'headline')).toHaveText('Not broken');
+  await expect(getByPart(lab, 'promises').first()).not.toContainText('Failed');
   await input.press(button(lab, 'Step back'));
   await input.press(button(lab, 'Share'));
   await expect.poll(readClipboard).toContain('/lab/#s=v2.');
