@@ -28,7 +28,7 @@ import {
 const DELAY_FACTORS = [0.1, 0.3, 0.6, 1, 2, MAX_DELAY_FACTOR];
 /** How late one message is, as shares of the axis: behind its neighbours, behind a retry, and behind everything. */
 const LATE_SHARES = [0.15, 0.4, 1];
-/** How many tries with a late message a sandbox gets for each of its other tries, at most. */
+/** How many tries with a late message a sample has for each of its other tries, at most. */
 const LATE_TRIES_RATIO = 1 / 3;
 const MAX_SLIDER_VALUES = 20;
 const PAIRS = 150;
@@ -63,13 +63,13 @@ function listDrawnMessages({ scenario }: LiveSystem, module: ProtocolModule, get
 }
 
 /**
- * Lists tries that add one late message to `setting`, if the system has lanes. Those of the first message of each kind
+ * Lists tries that add one late message to `base`, if the system has lanes. Those of the first message of each kind
  * on each link come first, so that a shortened list loses repeats first.
  */
-function listLateTries(system: LiveSystem, module: ProtocolModule, setting: Try): Try[] {
+function addLateMessages(system: LiveSystem, module: ProtocolModule, base: Try): Try[] {
   if (!system.timeline) return [];
   const [startUs, { untilUs }] = [getStartUs(system.scenario), system.timeline];
-  const messages = listDrawnMessages(system, module, () => judgeTry(system, module, setting).run)
+  const messages = listDrawnMessages(system, module, () => judgeTry(system, module, base).run)
     .filter(({ at }) => startUs <= at && at < untilUs)
     .map(({ message }) => message);
   const ranked = groups(messages, ({ kind, from, to }) => `${kind} ${from} ${to}`).flatMap(([, alike]) =>
@@ -77,8 +77,26 @@ function listLateTries(system: LiveSystem, module: ProtocolModule, setting: Try)
   );
   const delaysUs = LATE_SHARES.map((share) => 1000 * Math.floor((share * (untilUs - startUs)) / 1000));
   return sort(ranked, ({ rank }) => rank).flatMap(({ message }) =>
-    delaysUs.map((delayUs): Try => [{ type: 'late', message, delayUs }, ...setting]),
+    delaysUs.map(
+      (delayUs): Try => [
+        { type: 'late', message, delayUs },
+        ...removeMoves(base, [{ type: 'drop', message }]),
+      ],
+    ),
   );
+}
+
+/** Returns one list of tries with a late message for each of `bases`. A sample shortens them in proportion to `others`. */
+function listLateTries(
+  system: LiveSystem,
+  module: ProtocolModule,
+  bases: readonly Try[],
+  others: SweptTries,
+  sweep: Sweep,
+): Try[][] {
+  const count =
+    sweep === 'all' ? Infinity : Math.floor((LATE_TRIES_RATIO * others.all.length) / bases.length);
+  return bases.map((base) => addLateMessages(system, module, base).slice(0, count));
 }
 
 export function listSliderMoves(system: LiveSystem): LiveMove[] {
@@ -226,17 +244,19 @@ function combine(parts: readonly SweptTries[]): SweptTries {
   return { all, basic: new Set(all.filter((moves) => basicKeys.has(getKey(moves)))) };
 }
 
-/** Lists the tries of a puzzle's audit, with and without spans. */
+/** Lists the tries of a puzzle's audit: with and without spans, and with a late message, alone and in the solution. */
 export function listAuditedTries(
   puzzle: LivePuzzle,
   module: ProtocolModule,
   sweep: Sweep = 'sample',
 ): SweptTries {
   const solution = parseTry(puzzle, module, puzzle.solution) ?? [];
-  return combine([
+  const others = combine([
     listDefaultTries(puzzle, module, solution, PAIRS),
     listSpanTries(puzzle, module, solution, sweep),
   ]);
+  const [alone = [], inSolution = []] = listLateTries(puzzle, module, [[], solution], others, sweep);
+  return combine([others, { all: [...alone, ...inSolution], basic: new Set(alone) }]);
 }
 
 /** Lists each combination of switches that are off, starting with none. */
@@ -274,7 +294,6 @@ export function listSandboxTries(
     };
   });
   const others = combine([{ all: [attack, ...solutions], basic: new Set() }, ...parts]);
-  const lateCount = Math.floor((LATE_TRIES_RATIO * others.all.length) / settings.length);
-  const late = settings.flatMap((setting) => listLateTries(sandbox, module, setting).slice(0, lateCount));
+  const late = listLateTries(sandbox, module, settings, others, sweep).flat();
   return combine([others, { all: late, basic: new Set(late) }]);
 }
