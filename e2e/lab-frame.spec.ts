@@ -123,7 +123,7 @@ test('steps move the playhead, and Events and State follow it, but the verdict d
   await expect(state).not.toContainText('working on');
 });
 
-test('plays at the chosen speed, also after a change', async ({ page }) => {
+test('plays at the chosen speed, also after a change and a reload', async ({ page }) => {
   await page.clock.install({ time: 0 });
   const lab = await openLabScenario(page, 'timeouts');
   await seekToEnd(lab);
@@ -138,6 +138,10 @@ test('plays at the chosen speed, also after a change', async ({ page }) => {
   await selectInMenu(lab, 'Fast 2×');
   await lab.getByRole('slider', { name: 'Database slower' }).press('ArrowRight');
   expect((await playHalfASecond()) / normalMs).toBeCloseTo(2, 0);
+  await page.clock.resume();
+  await page.reload();
+  await button(lab, 'More').click();
+  await expect(page.getByRole('menuitemcheckbox', { name: 'Fast 2×' })).toBeChecked();
 });
 
 test('the Lab shows stage, settings and timeline together on a laptop', async ({ page }) => {

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
+import { useSpeed } from '#/web/puzzle/playback/use-speed';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 import { findKeyStep, type KeyStep } from './key-step';
 import { getPace, type Leg, listLegs } from './replay-pace';
@@ -32,6 +33,7 @@ const pauseAt = (position: number): Cursor => ({ position, leg: undefined, statu
  */
 export function useReplay(source: StageSource | null, startsAtEnd: boolean, firstEvent = 1): Replay {
   const isStill = useReducedMotion();
+  const speed = useSpeed();
   const keyStep = useMemo(() => source && findKeyStep(source), [source]);
   const run = source?.run;
   const events = run?.events ?? [];
@@ -60,7 +62,7 @@ export function useReplay(source: StageSource | null, startsAtEnd: boolean, firs
       ? { position, status, leg: legs[legs.indexOf(leg) + 1] }
       : startEvent(position + 1, 'playing');
     const pauseMs = pace.pauseMs + (isStill || legs.length === 0 ? pace.flightMs : 0);
-    const timer = setTimeout(() => moveTo(next), leg ? pace.flightMs : pauseMs);
+    const timer = setTimeout(() => moveTo(next), (leg ? pace.flightMs : pauseMs) / speed);
     return () => clearTimeout(timer);
   }, [run, position, leg, status]);
 
@@ -69,7 +71,7 @@ export function useReplay(source: StageSource | null, startsAtEnd: boolean, firs
     leg,
     status,
     keyStep,
-    flightMs: pace?.flightMs ?? 0,
+    flightMs: (pace?.flightMs ?? 0) / speed,
     isFinished,
     seek: (target) => moveTo(target > position ? startEvent(target, 'paused') : pauseAt(target)),
     toggle: () =>

@@ -5,6 +5,7 @@ import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { useShare } from '#/web/puzzle/frame/ShareButton';
 import { useCopyEmbedCode } from '#/web/puzzle/frame/use-copy-embed-code';
 import type { LiveRun } from '#/web/puzzle/live/use-live-run';
+import { useSpeedMenu } from '#/web/puzzle/playback/use-speed';
 import {
   Button,
   describeDownload,
@@ -17,15 +18,11 @@ import {
 } from '#/web/ui';
 import { type ExportFormat, exportRun } from './export-run';
 
-const SPEEDS = { 'Very slow': 0.25, Slow: 0.5, Normal: 1, Fast: 2, 'Very fast': 5 };
-
 interface LabMenuProps {
   run: LiveRun;
   /** As a link names it. */
   scenario: Scenario;
   getUrl: (path: string) => string;
-  speed: number;
-  onSpeedChange: (speed: number) => void;
 }
 
 export function LabMenu({
@@ -35,11 +32,10 @@ export function LabMenu({
   },
   scenario,
   getUrl,
-  speed,
-  onSpeedChange,
 }: LabMenuProps) {
   const toast = useToast();
   const share = useShare();
+  const speedMenu = useSpeedMenu();
   const copyEmbedCode = useCopyEmbedCode();
 
   /** The link opens where the learner has paused, and otherwise plays from the start. */
@@ -57,14 +53,7 @@ export function LabMenu({
   }
 
   const items: MenuEntry[] = [
-    { heading: 'Speed' },
-    ...Object.entries(SPEEDS).map(([label, factor]) => ({
-      id: label,
-      label,
-      aside: `${factor}×`,
-      checked: factor === speed,
-      onSelect: () => onSpeedChange(factor),
-    })),
+    ...speedMenu,
     { heading: 'This run' },
     {
       id: 'embed',

@@ -77,4 +77,5 @@ test('keeps the chosen speed through a change', () => {
   clickButtons('More', 'Very fast', 'Charge 10 again', 'Play');
   playFor(800);
   expect(findButton('Play again')).toBeDefined();
+  clickButtons('More', 'Normal');
 });

@@ -1,6 +1,6 @@
 /** Any system in the puzzles' frame, with every fault and setting. It stores nothing: the page passes the moves in. */
 
-import { type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useId, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { listLabBars } from '#/course/lab/lab-bars';
 import type { LabSystem } from '#/course/lab/lab-system';
@@ -190,8 +190,6 @@ export function LabPanel(props: LabPanelProps) {
   const run = useLiveRun({ system, module, moveIds, onChange, initialCue: cue });
   const { playback } = run;
   const { player } = run.prepared;
-  const [speed, setSpeed] = useState(1);
-  useEffect(() => player.setSpeed(speed), [player, speed]);
   const shows = (part: LabPart) => !hidden.includes(part);
   const canEdit = shows('faults') || shows('controls') || shows('knobs');
   const rules = describeScenario(scenario, system, run.edits.moves.length > 0);
@@ -237,9 +235,7 @@ export function LabPanel(props: LabPanelProps) {
             </>
           }
           onKeyDown={(event) => canEdit && handleLiveKey(event, run)}
-          help={
-            <LabMenu run={run} scenario={scenario} getUrl={getUrl} speed={speed} onSpeedChange={setSpeed} />
-          }
+          help={<LabMenu run={run} scenario={scenario} getUrl={getUrl} />}
         />
       </div>
     </PlayerProvider>

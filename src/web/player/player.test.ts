@@ -151,6 +151,14 @@ describe('the controls', () => {
     ['fast from a time on', (player) => player.fastForwardFrom(0), 32_000],
     ['normally before that time', (player) => player.fastForwardFrom(50_000), 8_000],
     ['faster to keep to a limit', (player) => player.limitDuration(player.timeScale().lengthMs / 2), 16_000],
+    [
+      'at a share of that, at a slow speed',
+      (player) => {
+        player.limitDuration(player.timeScale().lengthMs / 2);
+        player.setSpeed(0.25);
+      },
+      4_000,
+    ],
     ['no slower to fill a limit', (player) => player.limitDuration(60_000), 8_000],
   ])('play %s', (_, setUp, expectedUs) => {
     const ticker = new ManualTicker();

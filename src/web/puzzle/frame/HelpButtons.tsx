@@ -1,4 +1,5 @@
 import { Button, IconButton, Menu, type MenuAction, MoreIcon } from '#/web/ui';
+import { useSpeedMenu } from '../playback/use-speed';
 import type { PuzzlePanelProps } from '../puzzle-panel-props';
 import type { ResultLine } from './ResultSentence';
 import { useShare } from './ShareButton';
@@ -24,6 +25,7 @@ interface HelpButtonsProps {
 function FrameMenu({ panel, title, onOpenInLab, dare, menuItems = [] }: HelpButtonsProps) {
   const { getShareUrl } = panel;
   const share = useShare();
+  const speedMenu = useSpeedMenu();
   const text = dare ?? `“${title}”: can you do it?`;
   const items: (MenuAction | false | undefined)[] = [
     ...menuItems,
@@ -39,7 +41,7 @@ function FrameMenu({ panel, title, onOpenInLab, dare, menuItems = [] }: HelpButt
     <Menu
       label="More"
       align="end"
-      items={items.flatMap((item) => item || [])}
+      items={[...items.flatMap((item) => item || []), ...speedMenu]}
       renderTrigger={(trigger) => <IconButton {...trigger} label="More" icon={<MoreIcon size={20} />} />}
     />
   );

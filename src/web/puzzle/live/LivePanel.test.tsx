@@ -289,6 +289,33 @@ describe('playback', () => {
     expect(readHeadline()).toBe('You win');
   });
 
+  test.each([
+    ['a press', () => click(getElement('[data-part=hold]'))],
+    ['a key', () => press('Enter')],
+  ])('a hold lasts 3 s, unless %s ends it, which makes no move', (_, goOn) => {
+    open(bank);
+    clickButtons('Partition', 'Cut A–B');
+    playUntil(() => isPressed('Show the key moment'));
+    playFor(2_800);
+    findButton('Crash')?.focus();
+    press('Shift');
+    expect(isPressed('Show the key moment')).toBe(true);
+    goOn();
+    expect([isPressed('Show the key moment'), isPressed('Crash')]).toEqual([false, false]);
+    expect([readParts('hold'), readHeadline(), saved.moves]).toEqual([[], undefined, ['cut A B']]);
+    playUntil(readHeadline);
+  });
+
+  test('plays another puzzle at the speed that was chosen in one, and stores it', () => {
+    open(bank);
+    clickButtons('More', 'Very fast');
+    expect(localStorage.getItem('faultline.speed')).toBe('5');
+    open(shop);
+    playFor(500);
+    expect(readParts('stage-text')[1]).toContain('$10 charged');
+    clickButtons('More', 'Normal');
+  });
+
   test('stands still while it is paused, and begins a new fault there', () => {
     open(shop);
     playFor(500);

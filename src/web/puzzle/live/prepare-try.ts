@@ -15,8 +15,8 @@ import { createTimedPlayer } from '../playback/create-timed-player';
 import type { Cue } from './live-machine';
 
 /** A hold lasts for the first of these, or for as long as its line takes to read. */
-const MIN_HOLD_MS = 1_500;
-const READING_MS_PER_CHARACTER = 40;
+const MIN_HOLD_MS = 3_000;
+const READING_MS_PER_CHARACTER = 80;
 /** In playback time: how long before the first change a replay starts. */
 const LEAD_IN_MS = 1_000;
 /** In playback time: how long a run keeps its speed after its last effect. */

@@ -9,6 +9,7 @@ import { BackIcon, IconButton, PauseIcon, PlayIcon, ResetIcon, SkipIcon, StepIco
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
 import { useIsActive } from '../frame/ActiveRegion';
 import styles from './playback.module.css';
+import { useSpeed } from './use-speed';
 
 /** A move stays for this long, plus the time to read its sentence. */
 const MOVE_MS = 1100;
@@ -39,6 +40,7 @@ export function useMovePlayback(
 ): MovePlayback | null {
   const prefersReducedMotion = useReducedMotion();
   const isActive = useIsActive();
+  const speed = useSpeed();
   const path = useMemo(() => end?.path ?? [], [end]);
   const [cursor, setCursor] = useState({ path: [] as typeof path, index: 0, isPlaying: false });
   // The index after the last move is the end, so that the last move's sentence is read too.
@@ -51,9 +53,9 @@ export function useMovePlayback(
     const current = path[index];
     if (!current || !isPlaying || !isActive) return;
     const delayMs = MOVE_MS + READING_MS_PER_CHARACTER * describeOutcome(current).length;
-    const timer = setTimeout(() => setCursor({ path, index: index + 1, isPlaying }), delayMs);
+    const timer = setTimeout(() => setCursor({ path, index: index + 1, isPlaying }), delayMs / speed);
     return () => clearTimeout(timer);
-  }, [path, index, isPlaying, isActive]);
+  }, [path, index, isPlaying, isActive, speed]);
   if (!end) return null;
   const hasEnded = index >= path.length;
   const pauseAt = (target: number) => setCursor({ path, index: target, isPlaying: false });
@@ -84,6 +86,8 @@ export function useTimedPlayback(
 ): Playback | null {
   const prefersReducedMotion = useReducedMotion();
   const isActive = useIsActive();
+  const speed = useSpeed();
+  useEffect(() => player?.setSpeed(speed), [player, speed]);
   useEffect(() => player?.setVisible(isActive), [player, isActive]);
   function getState(): Playback['state'] {
     const { hasEnded, at = 0 } = player?.store.getState() ?? {};

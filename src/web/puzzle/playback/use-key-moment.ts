@@ -7,6 +7,8 @@ export interface KeyMomentControl extends Pick<KeyMoment, 'atUs' | 'text'> {
   readonly isShown: boolean;
   /** Goes there, or from there to the result. */
   toggle(): void;
+  /** Plays on at once. Set only while playback holds there. */
+  readonly endHold: (() => void) | undefined;
 }
 
 const subscribeToNothing = () => () => {};
@@ -17,12 +19,15 @@ export function useKeyMoment(
   moment: KeyMoment | null,
   skip: () => void,
 ): KeyMomentControl | undefined {
-  function getIsShown(): boolean {
+  /** Returns the player's mode if it stands there, and otherwise null. */
+  function getMode() {
     const state = player?.store.getState();
-    return moment !== null && state?.at === moment.atUs && state.mode !== 'playing';
+    return moment !== null && state?.at === moment.atUs && state.mode !== 'playing' ? state.mode : null;
   }
-  const isShown = useSyncExternalStore(player?.store.subscribe ?? subscribeToNothing, getIsShown, getIsShown);
+  const mode = useSyncExternalStore(player?.store.subscribe ?? subscribeToNothing, getMode, getMode);
   if (!player || !moment) return undefined;
   const { atUs, text } = moment;
-  return { atUs, text, isShown, toggle: isShown ? skip : () => player.seek(atUs) };
+  const isShown = mode !== null;
+  const endHold = mode === 'holding' ? player.play : undefined;
+  return { atUs, text, isShown, toggle: isShown ? skip : () => player.seek(atUs), endHold };
 }
