@@ -3,14 +3,23 @@
 import type { Locator } from '@playwright/test';
 import { button, expectEnded, getByPart, selectInMenu } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { feedback, puzzleSlider, readSolvedPuzzles, skipToResult, solvePuzzle } from './support/frame';
+import {
+  delaySlider,
+  feedback,
+  puzzleSlider,
+  readSolvedPuzzles,
+  skipToResult,
+  solvePuzzle,
+} from './support/frame';
 import { keyboardDriver } from './support/input-driver';
 import { openArticle, revealPuzzle } from './support/lesson-puzzles';
 import { sampleLessonVariants } from './support/lesson-slugs';
 import {
+  arrowHead,
   drag,
   dragAndHold,
   getBox,
+  getCentre,
   getLinkCentre,
   linkTarget,
   move,
@@ -73,7 +82,7 @@ async function dropFlyingReceipt(page: Page, press: (x: number, y: number) => Pr
   await expect(feedback(frame)).toHaveText(LOST);
 }
 
-test('a mouse crashes a node, draws a cut, and pulls a link until it sags', {
+test('a mouse crashes a node, draws a cut, and delays a link, which sags', {
   tag: ['@slow', '@firefox'],
 }, async ({ page }) => {
   const frame = await openArticle(page, 'neither');
@@ -84,15 +93,40 @@ test('a mouse crashes a node, draws a cut, and pulls a link until it sags', {
   await drag(page, move(link, 0, -70), move(link, 10, 70));
   await expectResultAndReset(frame, CUT);
 
-  const held = move(link, 0, 70);
-  await dragAndHold(page, link, held);
+  await button(frame, 'Delay').click();
+  await linkTarget(frame, 'browser', 'payment').click();
+  const thumb = await getCentre(delaySlider(frame));
+  await dragAndHold(page, thumb, move(thumb, 200, 0));
   await expect(getByPart(frame, 'feedback')).toHaveText(HELD);
   await page.mouse.up();
-  await expect(button(frame, 'Pause')).toBeVisible();
   await expect(feedback(frame)).toHaveText(LATE);
-  await button(frame, 'Delay').click();
   const sagging = await getBox(linkTarget(frame, 'browser', 'payment'));
-  expect(sagging.y + sagging.height / 2 - link.y, 'sag').toBeGreaterThan(30);
+  expect(Math.abs(sagging.y + sagging.height / 2 - link.y), 'sag').toBeGreaterThan(30);
+});
+
+test('a mouse drags an arrow’s head, and the keys go on from there', { tag: '@firefox' }, async ({
+  page,
+}) => {
+  const frame = await openArticle(page, 'neither');
+  const head = arrowHead(frame, 'receipt');
+  await head.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
+  const [request, from] = [await getCentre(arrowHead(frame, 'charge')), await getCentre(head)];
+  // The heads are 50 ms apart.
+  const to = move(from, 2.4 * (from.x - request.x), 0);
+  await page.mouse.move(from.x, from.y);
+  await expect(getByPart(frame, 'lane-hint')).toHaveText('Drag to make it late');
+  await dragAndHold(page, from, to);
+  await expect(getByPart(frame, 'feedback')).toHaveText(HELD);
+  expect(Math.abs((await getCentre(head)).x - to.x), 'from the mouse').toBeLessThan(8);
+  await page.mouse.up();
+  await expect(feedback(frame)).toHaveText(LATE);
+
+  const input = head.getByRole('slider');
+  await expect(input).toHaveAttribute('aria-valuetext', /120\sms late/);
+  await page.keyboard.press('ArrowLeft');
+  await expect(input).toHaveAttribute('aria-valuetext', /11\d\sms late/);
+  await page.keyboard.press('Home');
+  await expect(feedback(frame)).toContainText(HEALTHY);
 });
 
 test('a click drops a message in flight', ({ page }) =>
@@ -159,9 +193,8 @@ test('the keyboard alone crashes, partitions, delays, drops and undoes', { tag: 
 test.describe('on a touch screen', () => {
   test.use({ viewport: PHONE, hasTouch: true, isMobile: true });
 
-  test('a finger crashes a node, draws a cut, pulls a link and drags the slider', async ({ page }) => {
+  test('a finger crashes a node, draws a cut, and drags an arrow’s head and the slider', async ({ page }) => {
     const frame = await openArticle(page, 'neither');
-    const link = linkTarget(frame, 'browser', 'payment');
     await nodeTarget(frame, 'payment').tap();
     await expectResultAndReset(frame, CRASHED);
 
@@ -171,8 +204,11 @@ test.describe('on a touch screen', () => {
     await expectResultAndReset(frame, CUT);
 
     await button(frame, 'Delay').tap();
-    expect(await touch(link, 0.5, { x: 4, y: -60 }), 'scrolled').toBe(0);
-    await expectResultAndReset(frame, LATE);
+    await button(frame, 'Diagram').tap();
+    expect(await touch(arrowHead(frame, 'receipt'), 0.5, { x: 130, y: 6 }), 'scrolled').toBe(0);
+    await expect(feedback(frame)).toHaveText(LATE);
+    await expect(getByPart(frame, 'stage'), 'after a win').toBeVisible();
+    await button(frame, 'Reset').tap();
 
     expect(await touch(puzzleSlider(frame), 0.1, { x: 100, y: 4 }), 'scrolled').toBe(0);
     await expect(feedback(frame)).toHaveText(LATE);

@@ -111,7 +111,7 @@ test.describe('on a phone', () => {
     await button(frame, 'Diagram').tap();
     await expect(getByPart(frame, 'stage')).toBeHidden();
     expect((await getBox(timeline(frame))).height).toBeGreaterThan(250);
-    await button(frame, 'Crash').tap();
+    await button(frame, 'Partition').tap();
     await expect(getByPart(frame, 'stage')).toBeVisible();
   });
 });

@@ -21,6 +21,7 @@ import { expect, type Page, test } from './support/fixtures';
 import { feedback } from './support/frame';
 import { keyboardDriver } from './support/input-driver';
 import {
+  arrowHead,
   drag,
   dragAndHold,
   dropRequest,
@@ -79,7 +80,9 @@ test('a mouse crashes, partitions, delays and drops', { tag: ['@slow', '@firefox
   await expect(stageText(lab)).toContainText('browser–payment: cut');
   await undoFault(lab);
 
-  await drag(page, link, move(link, 0, 90));
+  await button(lab, 'Delay').click();
+  await page.mouse.click(link.x, link.y);
+  await page.keyboard.press('Escape');
   await expectOutcome(lab, TOO_LATE);
   await expect(stageText(lab)).toContainText(/browser–payment: \+\d/);
   await undoFault(lab);
@@ -132,7 +135,7 @@ test('keeps the focus in the Lab when a key removes the focused button', async (
   await expect(lab.locator(':focus')).toHaveCount(1);
 });
 
-test('shows the result while a slider or a link is held, and keeps it on release', {
+test('shows the result while a slider or an arrow is held, and keeps it on release', {
   tag: '@firefox',
 }, async ({ page }) => {
   const lab = await openLabScenario(page, 'neither');
@@ -153,9 +156,10 @@ test('shows the result while a slider or a link is held, and keeps it on release
 
   await dragAndHold(page, max, min);
   await release();
-  const link = await getLinkCentre(lab);
-  await dragAndHold(page, link, move(link, 0, 90));
-  await expect(feedback(lab)).toContainText(TOO_LATE);
+  await button(lab, 'Delay').click();
+  const head = await getCentre(arrowHead(lab, 'receipt'));
+  await dragAndHold(page, head, move(head, 400, 0));
+  await expect(getByPart(lab, 'lane-hint')).toHaveText(/\d\sms late$/);
   await release();
 });
 
@@ -191,7 +195,7 @@ test.describe('on a touch screen', () => {
     await undoFault(lab);
 
     await button(lab, 'Delay').tap();
-    expect(await touch(link, 0.5, { x: -70, y: -40 }), 'scrolled').toBe(0);
+    await link.tap();
     await expectOutcome(lab, TOO_LATE);
     await undoFault(lab);
 
@@ -202,14 +206,8 @@ test.describe('on a touch screen', () => {
     await expect(faultBars(lab)).toHaveText(/ dropped$/);
   });
 
-  test('without a tool, a finger pulls a link sideways, and turns a hand by its tip', async ({ page }) => {
-    let lab = await openHealthyTry(page);
-    const stage = lab.locator('[data-part=stage]');
-    const [box, link] = [await getBox(stage), await getLinkCentre(lab)];
-    await touch(stage, (link.x - box.x - 8) / (box.width - 16), { x: 70, y: 6 });
-    await expectOutcome(lab, TOO_LATE);
-
-    lab = await openLabScenario(page, 'clocks');
+  test('without a tool, a finger turns a hand by its tip', async ({ page }) => {
+    const lab = await openLabScenario(page, 'clocks');
     await expect(slider(lab, 'B’s clock')).toBeVisible();
     await seekToEnd(lab);
     await touch(lab.locator('[data-grip]').first(), 0.5, { x: 4, y: -50 });

@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { GOLDEN } from '../src/engine/sim/testing/golden';
 import { finishCapLesson } from './support/cap-journey';
 import { bundleGoldenRuns } from './support/golden-bundle';
-import { click, expectText } from './support/portable-page';
+import { click, drag, expectText, reveal } from './support/portable-page';
 import { withWebKitPage } from './support/webkit-page';
 
 const LAB = '[data-part=lab]';
@@ -11,6 +11,18 @@ const LAB = '[data-part=lab]';
 test.describe('WebKit', { tag: '@webkit' }, () => {
   test('a learner finishes the lesson on CAP', ({ baseURL }) =>
     withWebKitPage((page) => finishCapLesson(page, baseURL as string)));
+
+  test('a resting mouse drags an arrow’s head', ({ baseURL }) =>
+    withWebKitPage(async (page) => {
+      await page.goto(`${baseURL}play/pay-in-silence/`);
+      const head = '[data-head^=receipt]';
+      const { x, y } = await reveal(page, head);
+      await page.mouse.move(x, y);
+      await expectText(page, '[data-part=lane-hint]', 'Drag');
+      await drag(page, head, 420);
+      await expectText(page, '[data-part=fault-bar]', 'late');
+      await expectText(page, '[data-part=headline]', 'You win');
+    }));
 
   test('a slider changes an embed’s result', ({ baseURL }) =>
     withWebKitPage(async (page) => {

@@ -5,7 +5,6 @@ import { readPuzzles } from '../../src/course/node/read-puzzles';
 import { getStartUs, hasFixedDuration } from '../../src/course/puzzles/fault-spans';
 import { getLiveMoveId, isLasting, type LiveMove, parseLiveMove } from '../../src/course/puzzles/live-moves';
 import type { BreakPuzzle, DefendPuzzle, LivePuzzle, Puzzle } from '../../src/course/schema/puzzle';
-import { formatDuration } from '../../src/engine/text';
 import { button, getByPart, selectInMenu } from './actions';
 import { solveBrief } from './cards';
 import { findMenuItem, type InputDriver, pointerDriver } from './input-driver';
@@ -33,6 +32,8 @@ export const feedback = (frame: Locator): Locator => getByPart(frame, 'head');
 
 /** The puzzle's own slider. The timeline has sliders too. */
 export const puzzleSlider = (frame: Locator): Locator => getByPart(frame, 'controls').getByRole('slider');
+
+export const delaySlider = (frame: Locator): Locator => frame.getByRole('slider', { name: 'Delay by' });
 
 export async function skipToResult(frame: Locator): Promise<void> {
   // A real click would wait for ever if the run had just ended.
@@ -96,10 +97,9 @@ async function addLiveMove(
     case 'lose':
       return pickFault(linkTarget(frame, move.a, move.b), 'Lose half .*');
     case 'delay':
-      return pickFault(
-        linkTarget(frame, move.a, move.b),
-        `Delay .* by ${toPattern(formatDuration(move.delayUs))}`,
-      );
+      await input.press(button(frame, 'Delay'));
+      await input.press(linkTarget(frame, move.a, move.b));
+      return delaySlider(frame).fill(String(move.delayUs / 1000));
     case 'drop': {
       const { from, to } = move.message;
       await input.press(button(frame, 'Drop'));
@@ -114,7 +114,7 @@ async function addLiveMove(
     case 'late':
     case 'moment':
     case 'off':
-      throw new Error(`A puzzle has no control for “${id}”.`);
+      throw new Error(`No recorded solution needs “${id}”.`);
   }
 }
 

@@ -11,6 +11,10 @@ export const nodeTarget = (frame: Locator, id: string): Locator => frame.locator
 export const linkTarget = (frame: Locator, a: string, b: string): Locator =>
   frame.locator(`[data-target="link ${a} ${b}"], [data-target="link ${b} ${a}"]`);
 
+/** @param kind Of the first such message in the lanes. */
+export const arrowHead = (frame: Locator, kind: string): Locator =>
+  frame.locator(`[data-head^="${kind} 1 "]`);
+
 /** Clicks the timeline's axis at a time. Two earlier clicks measure its scale. */
 export async function scrubTo(frame: Locator, timeMs: number): Promise<void> {
   // In Firefox, `scrollIntoViewIfNeeded` also scrolls to an element that is in view.

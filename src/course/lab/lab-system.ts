@@ -101,7 +101,7 @@ export function createLabSystem(scenario: Scenario, module: ProtocolModule, link
   if (!link) return system;
   const untilUs = link.untilUs ?? (cluster ? Math.max(link.cursor.at, lastStepUs + settleUs) : undefined);
   const setup = { scenario: getLinkedScenario(scenario, { ...link, untilUs }), variant, commands: steps };
-  const moveIds = readTry(system, module, readMoves(scenario, steps).map(getLiveMoveId)).moves.map(
+  const moveIds = readTry(system, module, readMoves(system.scenario, steps).map(getLiveMoveId)).moves.map(
     getLiveMoveId,
   );
   return { ...system, linked: { moveIds, setup } };

@@ -4,9 +4,11 @@ import { getFaultDefaults, LINK_LOSS, MAX_DELAY_FACTOR, type TimedCommand } from
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { type Command, canonicalJson, type LinkRef } from '#/engine/sim';
 import { isInstant } from '../puzzles/fault-spans';
+import { getMaxDelayUs } from '../puzzles/live';
 import {
   type Fault,
   type FaultSpan,
+  getMessageId,
   getTargetKey,
   type LastingFault,
   toCommands,
@@ -38,9 +40,25 @@ function toFault(scenario: Scenario, command: Command): CommandFault {
   const { loss, delayUs = 0 } =
     command.verb === 'rule' && Object.keys(command.rules).length === 1 ? command.rules : {};
   if (loss === LINK_LOSS) return { type: 'lose', ...ends };
-  const isPull =
+  const isOffered =
     delayUs > 0 && delayUs % 1000 === 0 && delayUs <= MAX_DELAY_FACTOR * getFaultDefaults(scenario).delayUs;
-  return isPull ? { type: 'delay', ...ends, delayUs } : { type: 'command', command };
+  return isOffered ? { type: 'delay', ...ends, delayUs } : { type: 'command', command };
+}
+
+/** Returns the move that the timeline would make for a command on a message, if there is one. */
+function toMessageFault(scenario: Scenario, command: Command, all: readonly TimedCommand[]): Fault | null {
+  if (!('message' in command) || command.message.copy) return null;
+  const { message } = command;
+  if (command.verb === 'drop') return { type: 'drop', message };
+  if (command.verb !== 'delay') return null;
+  const delayUs = command.byUs;
+  // With another command on the message, their order matters, and a late message has no time of its own.
+  const isAlone = all.every(
+    ({ command: other }) =>
+      other === command || !('message' in other) || getMessageId(other.message) !== getMessageId(message),
+  );
+  const isOffered = delayUs > 0 && delayUs % 1000 === 0 && delayUs <= getMaxDelayUs({ scenario }, 'late');
+  return isAlone && isOffered ? { type: 'late', message, delayUs } : null;
 }
 
 /** True if a command does all that the end of a fault does. */
@@ -60,11 +78,12 @@ export function endsFault(command: Command, fault: LastingFault): boolean {
  * @param commands In time order.
  */
 export function readMoves(scenario: Scenario, commands: readonly TimedCommand[]): Fault[] {
-  const drops: Fault[] = [];
+  const messageFaults: Fault[] = [];
   const faults: (CommandFault & { span: FaultSpan })[] = [];
   for (const { at, command: whole } of commands) {
-    if (whole.verb === 'drop' && !whole.message.copy) {
-      drops.push({ type: 'drop', message: whole.message });
+    const messageFault = toMessageFault(scenario, whole, commands);
+    if (messageFault) {
+      messageFaults.push(messageFault);
       continue;
     }
     const parts = splitByLink(whole);
@@ -83,5 +102,5 @@ export function readMoves(scenario: Scenario, commands: readonly TimedCommand[])
       faults.push({ ...fault, span: { fromUs, toUs: isInstant(fault) ? fromUs : null } });
     }
   }
-  return [...faults, ...drops];
+  return [...faults, ...messageFaults];
 }

@@ -139,9 +139,14 @@ const auditFirstGoal = ({ puzzle, module }: LoadedPuzzle<LivePuzzle>, sweep: Swe
   );
 
 /** Returns how far the solution's most delicate handle can move and still win, in pixels on a phone. */
-function measureWindow(puzzle: GoalPuzzle, solution: Try, wins: (moves: Try) => boolean): number {
+function measureWindow(
+  puzzle: GoalPuzzle,
+  module: ProtocolModule,
+  solution: Try,
+  wins: (moves: Try) => boolean,
+): number {
   const usPerPixel = (puzzle.faultWindow.toUs - puzzle.faultWindow.fromUs) / PHONE_AXIS_WIDTH;
-  const widths = listHandles(puzzle, solution).map(({ atUs, moveTo }) => {
+  const widths = listHandles(puzzle, module, solution).map(({ atUs, moveTo }) => {
     function measure(direction: number, maxPixels: number): number {
       for (let pixels = 1; pixels <= maxPixels; pixels++) {
         const moves = moveTo(Math.round(atUs + direction * pixels * usPerPixel));
@@ -172,7 +177,7 @@ export function auditHarderGoal(
     (ids) => parseTry(puzzle, module, ids) ?? [],
   );
   const steps = GOAL_STEPS[module.meter ? 'load' : 'plain'] * (sweep === 'all' ? 5 : 1);
-  const all = listGoalTries(puzzle, [solution, start], steps);
+  const all = listGoalTries(puzzle, module, [solution, start], steps);
   const result = audit(
     {
       system: puzzle,
@@ -190,9 +195,9 @@ export function auditHarderGoal(
   );
   const wins = (moves: Try) => judgeTry(puzzle, module, moves).meets(goal.when);
   const problems = [...result.problems];
-  const blindWin = listBlindTries(puzzle, start).find(wins);
+  const blindWin = listBlindTries(puzzle, module, start).find(wins);
   if (blindWin) problems.push(`A blind move wins: ${blindWin.map(getLiveMoveId).join(', ')}.`);
-  const width = measureWindow(puzzle, solution, wins);
+  const width = measureWindow(puzzle, module, solution, wins);
   if (width < MIN_WINDOW_WIDTH)
     problems.push(
       `The winning window is ${width} px wide on a phone. Widen it to ${MIN_WINDOW_WIDTH} px, or shorten the axis.`,

@@ -57,12 +57,12 @@ export function toLoadedGoal(loaded: LoadedPuzzle<LivePuzzle>, goal: OpeningGoal
   return { ...loaded, puzzle, solution };
 }
 
-/** Whether moves, which may come from outside, are valid and have exactly the goal's faults, at any times. */
+/** Whether moves, which may come from outside, are valid and have exactly the goal's faults, at any times, and however late a message is. */
 export function isWithinBudget(puzzle: GoalPuzzle, module: ProtocolModule, ids: readonly string[]): boolean {
   const [given, allowed] = [ids, puzzle.start].map((list) =>
     parseTry(puzzle, module, list)
       ?.filter(({ type }) => type !== 'slider')
-      .map(formatWithoutSpan)
+      .map((move) => formatWithoutSpan(move.type === 'late' ? { ...move, delayUs: 0 } : move))
       .sort()
       .join(),
   );

@@ -1,14 +1,17 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { disturbed, ms, used } from '../author';
 import type { LivePuzzle, OpeningGoal } from '../schema/puzzle';
+import { auditHarderGoal } from './audit-live';
 import { loadCoursePuzzle } from './course-puzzles.fixture';
 import { describeTry } from './describe-try';
 import { listMoveBars } from './fault-bars';
 import { isWithinBudget, toGoalPuzzle } from './harder-goal';
 import { judgeTry, parseTry } from './live';
 import type { LiveMove } from './live-moves';
+import { isSolvedBy } from './solution';
 
-const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('neither', 'pay-in-silence');
+const loaded = await loadCoursePuzzle<LivePuzzle>('neither', 'pay-in-silence');
+const { puzzle, module } = loaded;
 const RECEIPT = 'receipt 1 payment>browser';
 const runMs = puzzle.scenario.stop.atUs / ms;
 
@@ -53,8 +56,40 @@ test('is described, and keeps its bar if the message is never sent', () => {
   expect(listLabels(id, 'crash payment')[0]).toMatch(/^No receipt to .* to delay$/);
 });
 
-test('a harder goal allows no late message that it doesn’t start with', () => {
-  const goal = toGoalPuzzle(puzzle, puzzle.harderGoal as OpeningGoal);
-  expect(isWithinBudget(goal, module, goal.start)).toBe(true);
-  expect(isWithinBudget(goal, module, [...goal.start, `late ${RECEIPT} 20ms`])).toBe(false);
+test('a hand-in wins with it, but not with a delay out of range or a message that is never sent', () => {
+  const ids = [`${RECEIPT} 200ms`, `${RECEIPT} ${runMs + 1}ms`, 'receipt 9 payment>browser 200ms'];
+  expect(ids.map((id) => isSolvedBy(loaded, [`late ${id}`]))).toEqual([true, false, false]);
+});
+
+test('a system without lanes doesn’t offer it', () => {
+  expect(parseTry({ ...puzzle, timeline: undefined }, module, [`late ${RECEIPT} 20ms`])).toBeNull();
+});
+
+describe('a harder goal', () => {
+  const usual = puzzle.harderGoal as OpeningGoal;
+  const lateGoal = {
+    ...usual,
+    when: puzzle.goal,
+    system: {},
+    start: [`late ${RECEIPT} 20ms`],
+    solution: [`late ${RECEIPT} 120ms`],
+  };
+
+  test.each([
+    [usual, [...usual.start, `late ${RECEIPT} 20ms`], false],
+    [lateGoal, lateGoal.solution, true],
+    [lateGoal, ['late charge 1 browser>payment 20ms'], false],
+  ])('allows only the late messages of its start (%#)', (goal, ids, isAllowed) => {
+    const system = toGoalPuzzle(puzzle, goal);
+    expect([parseTry(system, module, ids) !== null, isWithinBudget(system, module, ids)]).toEqual([
+      isAllowed,
+      isAllowed,
+    ]);
+  });
+
+  test('is audited with the head as a handle', () => {
+    expect(auditHarderGoal(puzzle, lateGoal, module).problems).toContain(
+      `A blind move wins: late ${RECEIPT} 140ms.`,
+    );
+  });
 });

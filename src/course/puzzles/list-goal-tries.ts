@@ -1,18 +1,41 @@
 /** Lists what a learner can do with the ready-made moves of an opening's harder goal. */
 
 import { groups, range } from 'd3-array';
+import type { ProtocolModule } from '#/engine/contracts';
 import type { Micros } from '#/engine/sim';
+import { ms } from '#/engine/units';
 import { getSpan, isValidSpan } from './fault-spans';
 import type { GoalPuzzle } from './harder-goal';
 import { listSliderMoves, removeRepeats, type Try } from './list-tries';
-import { findSlider, withSliderValue } from './live';
-import { addMoves, type FaultSpan, isLasting } from './live-moves';
+import { findSlider, getMaxDelayUs, readTryDiagram, withSliderValue } from './live';
+import { addMoves, type FaultSpan, getMessageId, isLasting } from './live-moves';
 
 /** Moves one handle to a time. Returns null if it can't go there. */
 type Handle = { readonly atUs: Micros; moveTo(atUs: Micros): Try | null };
 
+/** Lists the heads of the late messages' arrows. */
+function listHeads(puzzle: GoalPuzzle, module: ProtocolModule, moves: Try): Handle[] {
+  return moves.flatMap((move, index) => {
+    if (move.type !== 'late') return [];
+    const { arrows = [] } = readTryDiagram(puzzle, module, moves) ?? {};
+    const arrow = arrows.find(
+      ({ message }) => message && getMessageId(message) === getMessageId(move.message),
+    );
+    if (!arrow) return [];
+    const moveTo = (atUs: Micros) => {
+      const wantedUs =
+        move.delayUs + ms * Math.floor((Math.min(atUs, puzzle.faultWindow.toUs) - arrow.to) / ms);
+      return moves.with(index, {
+        ...move,
+        delayUs: Math.max(ms, Math.min(wantedUs, getMaxDelayUs(puzzle, 'late'))),
+      });
+    };
+    return { atUs: arrow.to, moveTo };
+  });
+}
+
 /** Lists the middle of each bar of a try, and the ends that can be dragged. */
-export function listHandles(puzzle: GoalPuzzle, moves: Try): Handle[] {
+function listBarHandles(puzzle: GoalPuzzle, moves: Try): Handle[] {
   const bars = groups(moves.filter(isLasting), (fault) =>
     JSON.stringify([fault.type, getSpan(puzzle, moves, fault)]),
   );
@@ -45,18 +68,23 @@ export function listHandles(puzzle: GoalPuzzle, moves: Try): Handle[] {
   });
 }
 
+export const listHandles = (puzzle: GoalPuzzle, module: ProtocolModule, moves: Try): Handle[] => [
+  ...listBarHandles(puzzle, moves),
+  ...listHeads(puzzle, module, moves),
+];
+
 /** Lists a try, and what dragging one handle to each of `steps + 1` evenly spaced times makes of it. */
-function listDrags(puzzle: GoalPuzzle, moves: Try, steps: number): Try[] {
+function listDrags(puzzle: GoalPuzzle, module: ProtocolModule, moves: Try, steps: number): Try[] {
   const { fromUs, toUs } = puzzle.faultWindow;
   const times = range(steps + 1).map((step) => fromUs + Math.round((step * (toUs - fromUs)) / steps));
-  const dragged = listHandles(puzzle, moves).flatMap(({ moveTo }) => times.map(moveTo));
+  const dragged = listHandles(puzzle, module, moves).flatMap(({ moveTo }) => times.map(moveTo));
   return [moves, ...dragged.filter((one) => one !== null)];
 }
 
 /** Lists the tries that take no aim: the slider and a handle at their ends or middles, and the default spans. */
-export function listBlindTries(puzzle: GoalPuzzle, start: Try): readonly Try[] {
+export function listBlindTries(puzzle: GoalPuzzle, module: ProtocolModule, start: Try): readonly Try[] {
   const unplaced = start.map((move) => (isLasting(move) ? { ...move, span: undefined } : move));
-  const tries = [unplaced, ...listDrags(puzzle, start, 2)];
+  const tries = [unplaced, ...listDrags(puzzle, module, start, 2)];
   const slider = findSlider(puzzle);
   if (!slider) return tries;
   const { min, max, step } = slider;
@@ -68,9 +96,14 @@ export function listBlindTries(puzzle: GoalPuzzle, start: Try): readonly Try[] {
 }
 
 /** Lists the drags from some tries, each with every swept value of the slider. */
-export function listGoalTries(puzzle: GoalPuzzle, origins: readonly Try[], steps: number): readonly Try[] {
+export function listGoalTries(
+  puzzle: GoalPuzzle,
+  module: ProtocolModule,
+  origins: readonly Try[],
+  steps: number,
+): readonly Try[] {
   const sliderMoves = listSliderMoves(puzzle);
-  const drags = origins.flatMap((moves) => listDrags(puzzle, moves, steps));
+  const drags = origins.flatMap((moves) => listDrags(puzzle, module, moves, steps));
   return removeRepeats(
     drags.flatMap((moves) => [
       moves,

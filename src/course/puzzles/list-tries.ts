@@ -24,7 +24,7 @@ import {
   type ToolFaultType,
 } from './live-moves';
 
-/** Multiples of the scenario's suggested delay, from a slight pull to a full one. */
+/** Multiples of the scenario's suggested delay, across the range of its slider. */
 const DELAY_FACTORS = [0.1, 0.3, 0.6, 1, 2, MAX_DELAY_FACTOR];
 /** How late one message is, as shares of the axis: behind its neighbours, behind a retry, and behind everything. */
 const LATE_SHARES = [0.15, 0.4, 1];

@@ -12,7 +12,7 @@ import { formatDuration } from '#/engine/text';
 import type { NamedRun } from './puzzle-runs.fixture';
 
 const MAX_TRACE_ENTRIES = 50_000;
-/** The suggested delay, and a link that is pulled all the way. */
+/** The suggested delay, and the longest one. */
 const DELAY_FACTORS = [1, 3];
 
 interface Fault extends TimedCommand {

@@ -42,7 +42,7 @@ export function listLinksToIsolate<Link extends { readonly a: NodeId; readonly b
   return serverLinks.length > 0 ? serverLinks : ownLinks;
 }
 
-/** A link that is pulled all the way has this many times the scenario's suggested delay. */
+/** A link's longest delay is this many times the scenario's suggested delay. */
 export const MAX_DELAY_FACTOR = 3;
 
 /** The share of a link's messages that the Drop tool loses. Losing all would be the same as a partition. */

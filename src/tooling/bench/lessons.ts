@@ -1,5 +1,6 @@
 // Measures the built lessons: late frames, layouts and the delay of a fault on each stage beside an idle page, and
-// how fast each stage redraws while a slider, the playhead or a fault is dragged. Run `npm run build` first.
+// how fast each stage redraws while a slider, the playhead, a fault or an arrow is dragged.
+// Run `npm run build` first.
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type Browser, chromium, type Locator, type Page } from '@playwright/test';
@@ -200,6 +201,18 @@ async function findFaultPath(panel: Locator): Promise<DragPath> {
   return { ...alongAxis, x: x + width / 2, y: y + height / 2 };
 }
 
+/** Takes the first arrow's head. Returns null if the puzzle has no lanes. */
+async function findArrowPath(panel: Locator): Promise<DragPath | null> {
+  const head = panel.locator('[data-head]').first();
+  if ((await head.count()) === 0) return null;
+  await panel.getByRole('button', { name: 'Delay', exact: true }).click();
+  const alongAxis = await findPlayheadPath(panel);
+  const { x, y, width, height } = await getBox(head);
+  const lanes = await getBox(panel.locator('[data-part=lane-targets]'));
+  const length = Math.min(alongAxis.length, lanes.x + lanes.width - x - 2 * width);
+  return { ...alongAxis, x: x + width / 2, y: y + height / 2, length };
+}
+
 /** Drags back and forth with the real mouse, first at full speed and then slowed down. */
 async function measureDrag(page: Page, panel: Locator, { x, y, length, moves, eventType }: DragPath) {
   const moveTo = (step: number) => page.mouse.move(x + length * (1 - Math.abs(1 - ((step / moves) % 2))), y);
@@ -223,7 +236,12 @@ async function measureDrag(page: Page, panel: Locator, { x, y, length, moves, ev
   };
 }
 
-const DRAG_PATHS = { 'a slider': findSliderPath, 'the playhead': findPlayheadPath, 'a fault': findFaultPath };
+const DRAG_PATHS = {
+  'a slider': findSliderPath,
+  'the playhead': findPlayheadPath,
+  'a fault': findFaultPath,
+  'an arrow': findArrowPath,
+};
 
 async function* measureDrags(
   browser: Browser,
@@ -231,19 +249,18 @@ async function* measureDrags(
   subjects: readonly Subject[],
   idleMs: number,
 ): AsyncIterable<ReportRow> {
-  if (subjects.length === 0) return;
-  const drags: Awaited<ReturnType<typeof measureDrag>>[] = [];
+  const drags: (Awaited<ReturnType<typeof measureDrag>> & { name: string })[] = [];
   for (const subject of subjects)
-    drags.push(
-      await withSubject(browser, subject, async (page, panel) =>
-        measureDrag(page, panel, await DRAG_PATHS[what](panel)),
-      ),
-    );
+    await withSubject(browser, subject, async (page, panel) => {
+      const path = await DRAG_PATHS[what](panel);
+      if (path) drags.push({ name: subject.name, ...(await measureDrag(page, panel, path)) });
+    });
+  if (drags.length === 0) return;
   function summarize(values: number[], worstFirst = descending): string {
     const worst = [...values.entries()]
       .sort(([, a], [, b]) => worstFirst(a, b))
       .slice(0, 6)
-      .map(([i, value]) => `${subjects[i]?.name} ${value.toFixed(1)}`);
+      .map(([i, value]) => `${drags[i]?.name} ${value.toFixed(1)}`);
     return `median ${median(values).toFixed(1)} (worst: ${worst.join(', ')})`;
   }
   const frames = drags.map(({ redrawMs }) => redrawMs / idleMs);
@@ -319,6 +336,7 @@ export async function* run(): AsyncIterable<ReportRow> {
     yield* measureDrags(browser, 'a slider', sliderSubjects, idleMs);
     yield* measureDrags(browser, 'the playhead', openings, idleMs);
     yield* measureDrags(browser, 'a fault', openings, idleMs);
+    yield* measureDrags(browser, 'an arrow', openings, idleMs);
   } finally {
     await browser.close();
     await server.close();

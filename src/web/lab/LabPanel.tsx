@@ -91,11 +91,16 @@ function getVerdict({ status, text }: Result): ResultLine {
   return { verdict: status === 'untested' ? 'Not checked' : 'Not broken', headline: '' };
 }
 
-function describeResult(run: LiveRun, ending: Result | null, canBreak: boolean): ResultLine {
+function describeResult(
+  run: LiveRun,
+  ending: Result | null,
+  canBreak: boolean,
+  hasLanes: boolean,
+): ResultLine {
   const { error } = run.prepared.player;
   if (error !== null)
     return { headline: 'This run stops early', text: `${error} Undo your last change, or press Reset.` };
-  const text = describeActivity(run)?.text ?? describeMoment(run, canBreak);
+  const text = describeActivity(run, hasLanes)?.text ?? describeMoment(run, canBreak);
   return ending ? { ...getVerdict(ending), text } : { text };
 }
 
@@ -105,10 +110,12 @@ interface PartProps {
   shows: (part: LabPart) => boolean;
 }
 
+const showsLanes = ({ chart }: LabSystem, shows: PartProps['shows']) => !chart && shows('timeline');
+
 function LabTimeline({ run, system, shows }: PartProps) {
   const { player, judge, setup } = run.prepared;
   const { committedMoves } = run.edits;
-  const hasLanes = !system.chart && shows('timeline');
+  const hasLanes = showsLanes(system, shows);
   const diagram = useMemo(() => {
     if (!hasLanes) return undefined;
     return readDefaultDiagram({
@@ -196,7 +203,7 @@ export function LabPanel(props: LabPanelProps) {
   // An embed without playback has no way to reach the end.
   const showsEnding = playback.isEndKnown || !shows('playback');
   const ending = showsEnding && player.error === null ? player.finalResult() : null;
-  const result = describeResult(run, ending, shows('faults'));
+  const result = describeResult(run, ending, shows('faults'), shows('playback') && showsLanes(system, shows));
   const stage = shows('faults') ? (
     <LiveStage run={run} createEditor={createLabEditor} />
   ) : (

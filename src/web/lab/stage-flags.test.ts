@@ -12,7 +12,7 @@ test.each([
   ['Set its clock 200 ms back', 'clock 200 ms slow'],
   ['Cut only from payment', '← cut'],
   ['Lose half', '50 % lost'],
-  ['Delay browser–payment by 200', '+200 ms'],
+  ['Delay browser–payment', '+200 ms'],
 ])('“%s” has the flag “%s”', async (action, flag) => {
   const { nodes, links } = (await openCall()).pick(action).model;
   expect([...nodes.map(({ tag }) => tag?.text), ...links.map(({ tag }) => tag)].filter(Boolean)).toEqual([

@@ -5,7 +5,7 @@ import { ms } from '#/engine/units';
 import { getCurvePoint } from '#/web/drawing/geometry';
 import { describeStage } from '#/web/stage/describe-stage';
 import { createMotion } from '#/web/stage/draw-motion';
-import { findDrag, findTarget, previewDrag } from '#/web/stage/gestures';
+import { findDrag, findTarget } from '#/web/stage/gestures';
 import { sampleScenario } from '#/web/stage/sample-scenario.fixture';
 import type { StageLink } from '#/web/stage/stage-model';
 import { useStagePointer } from '#/web/stage/use-stage-pointer';
@@ -38,31 +38,10 @@ test('a hidden link is a target only for the Drop tool and the menu', () => {
   expect(tools.filter((tool) => findTarget(hidden, [], besideLink(0), tool))).toEqual(['drop', 'menu']);
 });
 
-test.each([
-  [null, 0, false, 'pull'],
-  [null, 0, true, 'line'],
-  ['partition', 0, false, 'line'],
-  ['delay', 22, false, 'pull'],
-  [null, 22, false, 'line'],
-  ['delay', 90, false, null],
-] as const)(
-  'with the tool %s, a drag from %i beside a link (cut: %s) is a %s',
-  (tool, gap, isCut, expected) => {
-    const drag = findDrag(
-      editor,
-      { ...model, links: [{ ...link, isCut }] },
-      [besideLink(gap), besideLink(-40)],
-      tool,
-      0,
-    );
-    expect(drag && (drag.pulled ? 'pull' : 'line')).toBe(expected);
-  },
-);
-
-test('a pulled link straightens near its line, and bends no further than its limit', () => {
-  const pull = (bend: number) =>
-    findDrag(editor, model, [besideLink(0), besideLink(bend)], null, 0)?.pulled?.bend;
-  expect([5, 500, -500].map(pull)).toEqual([0, link.maxBend, -link.maxBend]);
+test('a drag from a link draws a cut, except with the Delay tool', () => {
+  const tools = [null, 'partition', 'delay'] as const;
+  const line = [besideLink(5), besideLink(-40)] as const;
+  expect(tools.filter((tool) => findDrag(editor, model, line, tool, 0))).toEqual([null, 'partition']);
 });
 
 test('a bent link is picked and cut where it is drawn, not on its straight line', () => {
@@ -93,14 +72,6 @@ test('a line cuts a hidden link too, but doesn’t highlight it', () => {
   hidden?.finish();
   expect(cut).toHaveBeenCalledExactlyOnceWith([{ ...link, isQuiet: true }]);
   expect(hidden?.preview).toEqual(shown?.preview.slice(1));
-});
-
-test('a pull redraws only its own link, without the tag of its old delay', () => {
-  const links = [link, { ...link, b: link.a }].map((each) => ({ ...each, tag: '+1 s' }));
-  expect(previewDrag({ ...model, links }, { link, bend: 30 }, undefined).links).toEqual([
-    { ...link, bend: 30, tag: '' },
-    links[1],
-  ]);
 });
 
 test('the text alternative gives the direction of a one-way cut', async () => {

@@ -5,7 +5,7 @@ import { second } from '#/engine/units';
 import type { Player } from '#/web/player';
 import { createMotion } from '#/web/stage/draw-motion';
 import { createQueueDrawer } from '#/web/stage/draw-queues';
-import { createStageModel, type StageLink } from '#/web/stage/stage-model';
+import { createStageModel, formatLink, type StageLink } from '#/web/stage/stage-model';
 import { openLab, type TestLab } from './test-lab.fixture';
 
 const setUp = (slug: string, variant: Variant = {}) =>
@@ -51,9 +51,7 @@ it.each([
   ['cascading', 2_500],
 ])('draws the same frame of %s after playing, after seeking and from a share link', async (slug, playMs) => {
   const lab = await setUp(slug);
-  const [from, to] = (lab.model.links[0] as StageLink).segment;
-  const middle = (from[0] + to[0]) / 2;
-  lab.drag([middle, from[1]], [middle, from[1] + 20]).finish();
+  lab.pick(`Delay ${formatLink(lab.player, lab.model.links[0] as StageLink)}`);
   lab.play(playMs);
   lab.player.pause();
   const [at, played] = [lab.player.now(), getFrame(lab.player)];

@@ -3,16 +3,15 @@ import { getLessonScenario } from '#/course/results/lesson-results.fixture';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { ms, second } from '#/engine/units';
-import { getCurvePoint } from '#/web/drawing/geometry';
 import type { Shape } from '#/web/drawing/shapes';
 import { createMotion } from '#/web/stage/draw-motion';
-import { findRoute, type StageLink } from '#/web/stage/stage-model';
+import { findRoute, formatLink, type StageLink } from '#/web/stage/stage-model';
+import { exportRun } from './export-run';
 import { openLab, type TestLab } from './test-lab.fixture';
 
-const [BROWSER, PAYMENT, LINK] = [
+const [BROWSER, PAYMENT] = [
   [183, 176],
   [660, 176],
-  [300, 176],
 ] as const;
 
 const NO_LOSS = { knobs: { 'replies-lost': 0 } };
@@ -95,7 +94,7 @@ describe('a drop', () => {
 
   it('stays with its message when a delay moves that message', async () => {
     const lab = (await dropReceipt()).set({ timeout: 1000 });
-    lab.drag(LINK, [300, 140]).finish();
+    lab.seek(0).pick('Delay browser–payment');
     const drop = lab.player.recording.trace.find((entry) => entry.type === 'dropped');
     expect(drop).toMatchObject({ kind: 'receipt', reason: 'dropped manually' });
     expect(drop?.at).toBeGreaterThan(250 * ms);
@@ -147,17 +146,36 @@ describe('the result', () => {
   });
 });
 
+describe('a late message', () => {
+  const message = { from: nodeId('payment'), to: nodeId('browser'), kind: 'receipt', nth: 1 };
+  const makeLate = async () =>
+    (await setUp('neither', NO_LOSS)).change([{ type: 'late', message, delayUs: 150 * ms }]);
+
+  it('is the same move and run after a link, and in an export', async () => {
+    const lab = await makeLate();
+    const followed = await lab.follow();
+    expect([followed.moveIds, followed.listTimesMs('delivered')]).toEqual([lab.moveIds, [60, 260]]);
+    expect(exportRun(followed.player, 'mermaid')).toEqual(exportRun(lab.player, 'mermaid'));
+    expect(exportRun(lab.player, 'mermaid')?.text).toContain('arrives too late');
+  });
+
+  it('keeps a link’s second delay of it', async () => {
+    const followed = await (await makeLate())
+      .seek(100 * ms)
+      .pick('Delay only')
+      .follow();
+    expect(followed.change(followed.moves).listTimesMs('delayed')).toHaveLength(2);
+  });
+});
+
 describe('the Delay tool', () => {
-  /** Pulls a link to a share of its greatest bend, without letting go. */
-  function pull(lab: TestLab, share: number, link = lab.model.links[0]) {
-    const { segment, bend, maxBend } = link as StageLink;
-    return lab.drag(getCurvePoint(segment, bend, 0.5), getCurvePoint(segment, share * maxBend, 0.5));
-  }
+  const delay = (lab: TestLab, link = lab.model.links[0]) =>
+    lab.pick(`Delay ${formatLink(lab.player, link as StageLink)}`);
 
   it('acts now and keeps the past', async () => {
     const lab = (await setUp('circuit-breaker')).seek(4_900 * ms);
     const { requests } = lab.player.result();
-    pull(lab, 1).finish();
+    delay(lab);
     expect([lab.player.now(), listCommands(lab), lab.player.result().requests]).toEqual([
       4_900 * ms,
       ['rule 4900'],
@@ -165,52 +183,21 @@ describe('the Delay tool', () => {
     ]);
   });
 
-  it('delays a link that is dragged along its own direction', async () => {
-    const lab = await setUp('neither', NO_LOSS);
-    lab.drag(LINK, [400, 176]).finish();
-    expect(lab.player.finalResult().why).toContain('after the timeout');
+  it('goes to the start after the end', async () => {
+    const lab = delay((await setUp('neither')).skip());
+    expect([lab.player.now(), listCommands(lab)]).toEqual([0, ['rule 0']]);
   });
 
-  it('previews a pull, and changes nothing if that is cancelled or taken back', async () => {
-    const lab = (await setUp('neither')).seek(80 * ms);
-    pull(lab, 1).showResult?.();
-    expect(lab.previewed).toMatchObject([{ type: 'delay', span: { fromUs: 80 * ms } }]);
-    lab.editor.cancelDrag();
-    pull(lab, 0).finish();
-    expect([lab.previewed, lab.moves, lab.player.now()]).toEqual([null, [], 80 * ms]);
+  it('adds to a slider’s latency, and is repaired, without moving it', async () => {
+    const lab = await setUp('causal');
+    const getLink = () => lab.model.links.find(({ a, b }) => [a, b].sort().join() === 'Ann,Cem') as StageLink;
+    const { tag } = getLink();
+    delay(lab.seek(second), getLink());
+    expect(getLink().tag).toBe(`${tag}, +4 s`);
+    lab.seek(2 * second).pick('Remove the delay');
+    expect([getLink().tag, listCommands(lab)]).toEqual([tag, ['rule 1000', 'rule 2000']]);
+    expect((await lab.follow()).moveIds).toEqual(lab.moveIds);
   });
-
-  it('stays at the playhead when a delay is changed', async () => {
-    const lab = (await setUp('neither')).seek(30 * ms);
-    pull(lab, 0.5).finish();
-    pull(lab.seek(40 * ms), 1).finish();
-    expect([lab.player.now(), listCommands(lab)]).toEqual([40 * ms, ['rule 30']]);
-  });
-
-  it('goes to the start after the end, in place of the last delay', async () => {
-    const lab = await setUp('neither');
-    for (const share of [0.5, 1]) {
-      pull(lab.skip(), share).finish();
-      expect([lab.player.now(), listCommands(lab)]).toEqual([0, ['rule 0']]);
-    }
-    pull(lab.skip(), 0).finish();
-    expect(lab.moves).toEqual([]);
-  });
-
-  it.each([-1, 1])(
-    'adds to a slider’s latency on side %d, and is repaired, without moving it',
-    async (side) => {
-      const lab = await setUp('causal');
-      const getLink = () =>
-        lab.model.links.find(({ a, b }) => [a, b].sort().join() === 'Ann,Cem') as StageLink;
-      const { tag } = getLink();
-      pull(lab.seek(second), side, getLink()).finish();
-      expect([getLink().tag, Math.sign(getLink().bend)]).toEqual([`${tag}, +12 s`, side]);
-      lab.seek(2 * second).pick('Remove the delay');
-      expect([getLink().tag, listCommands(lab)]).toEqual([tag, ['rule 1000', 'rule 2000']]);
-      expect((await lab.follow()).moveIds).toEqual(lab.moveIds);
-    },
-  );
 });
 
 it('shows “Yes.” waiting at Cem’s phone in causal order', async () => {

@@ -25,7 +25,6 @@ import { addCommand, createLabEditor } from './create-lab-editor';
 export class TestLab {
   readonly system: LabSystem;
   moves: readonly LiveMove[] = [];
-  previewed: readonly LiveMove[] | null = null;
   setup!: RunSetup;
   player!: Player;
   private readonly ticker = new ManualTicker();
@@ -55,9 +54,7 @@ export class TestLab {
       moves: this.moves,
       pausedUs: null,
       play: (moves, atUs) => this.change(moves, atUs),
-      preview: (moves) => {
-        this.previewed = moves;
-      },
+      preview() {},
     });
   }
 

@@ -175,14 +175,9 @@ interface HoverHintProps extends OverlayProps {
 /** Says what a click or a drag would do to the target under the mouse. */
 function HoverHint({ target, point, tool, editor, model, scale, actions }: HoverHintProps) {
   const [first, second] = actions.getActions(target);
-  const canPull = tool === null && target.type === 'link' && !target.link.isCut;
-  const canTurn = tool === null && !canPull && findDial(model, point, editor);
+  const canTurn = tool === null && findDial(model, point, editor);
   const translate = `${(-100 * point[0]) / model.size[0]}% ${point[1] > model.size[1] - 60 ? '-140%' : '22px'}`;
-  const text = [
-    second || actions.opensMenu ? 'Choose a fault' : first?.label,
-    canPull && 'pull to delay',
-    canTurn && 'drag its hand',
-  ];
+  const text = [second || actions.opensMenu ? 'Choose a fault' : first?.label, canTurn && 'drag its hand'];
   return (
     <span
       className={styles.hint}
@@ -200,10 +195,10 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
   const player = usePlayer();
   const model = useStageModel(fit.layout);
   const [drag, setDrag] = useState<Drag | null>(null);
-  const { pulled, turned } = drag ?? {};
+  const { turned } = drag ?? {};
   const drawnModel = useMemo(
-    () => previewDrag(adjustModel?.(model) ?? model, pulled, turned),
-    [model, adjustModel, pulled, turned],
+    () => previewDrag(adjustModel?.(model) ?? model, turned),
+    [model, adjustModel, turned],
   );
   const { turnableClocks } = editor;
   const motion = useMotion(drawnModel, fit.layout, { turnableClocks });
@@ -213,7 +208,7 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
   const dragStart = useRef<{ model: StageModel; now: number } | null>(null);
   const anchorRef = useRef<HTMLSpanElement>(null);
   const actions = useFaultActions(model, editor, props);
-  const isDrawing = tool === 'partition' || tool === 'delay';
+  const isDrawing = tool === 'partition';
 
   function getTarget(point: Point, withTool = tool): Target | null {
     return findTarget(model, motion.placeMessages(player.now()), point, withTool);

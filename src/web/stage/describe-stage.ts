@@ -6,7 +6,7 @@ import type { MessageView } from '#/engine/sim';
 import { formatPercent } from '#/engine/text';
 import type { Player } from '#/web/player';
 import { describeMark } from './draw-marks';
-import { findRoute, formatLink, joins, type StageLink, type StageModel } from './stage-model';
+import { findRoute, formatLink, isMadeLate, joins, type StageLink, type StageModel } from './stage-model';
 
 const MAX_LISTED_MESSAGES = 8;
 const STATUS_LABELS: Readonly<Record<MessageView['status'], string>> = {
@@ -33,7 +33,7 @@ function describeMessages(player: Player, model: StageModel): readonly string[] 
     const [from, to] = [message.from, message.to].map((id) => formatNode(player.scenario, id));
     return {
       status,
-      text: `${player.labels.getMessage(kind).noun}${token.text ? ` “${token.text}”` : ''} from ${from} to ${to}`,
+      text: `${player.labels.getMessage(kind).noun}${token.text ? ` “${token.text}”` : ''} from ${from} to ${to}${isMadeLate(player, message) ? ' (late)' : ''}`,
     };
   });
   return rollups(

@@ -8,9 +8,9 @@ import { clamp, getNormal, move } from '#/web/drawing/geometry';
 import { group, path, polylinePath, type Shape } from '#/web/drawing/shapes';
 import type { Player } from '#/web/player';
 import { getColours } from './draw-marks';
-import { drawMessage } from './draw-message';
+import { drawLateMessage, drawMessage } from './draw-message';
 import { type Flight, placeFlights } from './place-flights';
-import type { StageModel } from './stage-model';
+import { isMadeLate, type StageModel } from './stage-model';
 import { type TrackFinder, toDrawnProgress } from './track-finder';
 
 /** A message waits at its sender for this long, or for this share of its flight, so that the sender's change shows first. */
@@ -52,7 +52,8 @@ export function listFlights(
     const [token, route] = [scene.drawMessage(message, sceneRun), getRoute(message)];
     if (!token || !route || (sceneRun.hasEnded && message.status === 'in flight')) return [];
     const lostAt = findPendingLossTime(commands, message);
-    return { message, token, lostAt, track: getTrack(message, route, token, drawMessage) };
+    const draw = isMadeLate(player, message) ? drawLateMessage : drawMessage;
+    return { message, token, lostAt, track: getTrack(message, route, token, draw) };
   });
   const isCrowded = shown.length > CROWD_SIZE;
   return shown.map((flight, i) => {

@@ -72,6 +72,8 @@ export function drawMessage(token: Token, note = ''): MessageDrawing {
   };
 }
 
+export const drawLateMessage = (token: Token): MessageDrawing => drawMessage(token, 'late');
+
 const CROSS = 'M-10-10L10 10M10-10L-10 10';
 
 /** Draws a message that is crossed out, and says "lost". */

@@ -27,7 +27,7 @@ export interface StageAction {
 }
 
 /** A change that is being dragged. */
-export interface DraggedChange {
+interface DraggedChange {
   /** Shows the end of the try that letting go would give. */
   showResult(): void;
   finish(): void;
@@ -44,8 +44,6 @@ export interface FaultEditor {
   /** Lists the crashes between two steps of a node. Slow, so only its menu asks for them. */
   listCrashPoints?(node: NodeId): readonly StageAction[];
   cut(links: readonly StageLink[]): void;
-  /** @param side Where the link bends: 1 for the right of its `segment`, or −1. */
-  dragDelay(link: StageLink, delayUs: Micros, side: number): DraggedChange;
   /** @returns Also the nearest offset that the clock can have. */
   dragClock(node: NodeId, offsetUs: Micros): DraggedChange & { readonly offsetUs: Micros };
   cancelDrag(): void;

@@ -2,21 +2,16 @@
 
 import type { Mark, Point } from '#/engine/contracts';
 import { type Micros, nodeId } from '#/engine/sim';
-import { formatDuration } from '#/engine/text';
 import {
-  dot,
   findCrossing,
   getCurvePoint,
   getDistance,
   getDistanceToSegment,
-  getNormal,
-  move,
   type Segment,
-  subtract,
 } from '#/web/drawing/geometry';
 import { curvePath, path, type Shape, zigzagPath } from '#/web/drawing/shapes';
 import type { PlacedMessage } from './draw-flights';
-import { drawTag, getBodyPath } from './draw-marks';
+import { getBodyPath } from './draw-marks';
 import { canTurnClock } from './draw-timers-and-dials';
 import type { FaultEditor, StageTool, Target } from './fault-editor';
 import { getGap } from './find-cracks';
@@ -27,8 +22,6 @@ const MESSAGE_REACH = 26;
 const LINK_REACH = 18;
 const MIN_WINDOW_SIZE = 48;
 const CURVE_PIECES = 8;
-/** A link that is let go closer than this to its straight line has no delay. */
-const MIN_BEND = 9;
 const DIAL_STEPS = 100;
 /** A hand that is let go closer than this share of a turn to true time is set right. */
 const MIN_TURN = 0.018;
@@ -111,8 +104,6 @@ export function drawHighlight(target: Target): readonly Shape[] {
 export interface Drag {
   /** What the pointer is doing, drawn above the stage. */
   readonly preview: readonly Shape[];
-  /** The link that is drawn with another bend meanwhile. */
-  readonly pulled?: { readonly link: StageLink; readonly bend: number };
   /** The clock that is drawn with another offset meanwhile. */
   readonly turned?: StageModel['turned'];
   /** Shows the end of the try that letting go would give. */
@@ -121,46 +112,11 @@ export interface Drag {
 }
 
 /** Returns the model as it is drawn during a drag. */
-export function previewDrag(model: StageModel, pulled: Drag['pulled'], turned: Drag['turned']): StageModel {
-  if (turned) {
-    const tag = { text: formatOffset(turned.offsetUs), look: 'plum' } as const;
-    const nodes = model.nodes.map((node) => (node.id === turned.node ? { ...node, tag } : node));
-    return { ...model, nodes, turned };
-  }
-  if (!pulled) return model;
-  const isPulled = ({ a, b }: { a: string; b: string }) => a === pulled.link.a && b === pulled.link.b;
-  return {
-    ...model,
-    links: model.links.map((link) => (isPulled(link) ? { ...link, bend: pulled.bend, tag: '' } : link)),
-  };
-}
-
-/** Rounds a delay to two digits, and to whole milliseconds. */
-const roundDelay = (delayUs: Micros): Micros => Math.round(Number(delayUs.toPrecision(2)) / 1000) * 1000;
-
-function pullLink(editor: FaultEditor, link: StageLink, [from, to]: Segment): Drag {
-  const normal = getNormal(link.segment);
-  const across = dot(subtract(to, link.segment[0]), normal);
-  // A first drag along the link bends it too. A later one must be able to straighten it.
-  const along = link.extraDelayUs > 0 ? 0 : dot(subtract(to, from), [normal[1], -normal[0]]);
-  const side = across < -MIN_BEND ? -1 : 1;
-  const distance = side * Math.min(Math.max(Math.abs(across), Math.abs(along)), link.maxBend);
-  const bend = Math.abs(distance) < MIN_BEND ? 0 : distance;
-  const sliderDelayUs = link.delayUs - link.extraDelayUs;
-  const delayUs = roundDelay(Math.max(0, link.maxDelayUs * (bend / link.maxBend) ** 2 - sliderDelayUs));
-  const middle = getCurvePoint(link.segment, bend, 0.5);
-  return {
-    pulled: { link, bend },
-    preview: [
-      path(curvePath(link.segment, bend), { stroke: '--plum', width: 4 }),
-      drawTag(
-        delayUs > 0 ? `+${formatDuration(delayUs)}` : 'no extra delay',
-        move(middle, [0, middle[1] < 50 ? 30 : -30]),
-        'plum',
-      ),
-    ],
-    ...editor.dragDelay(link, delayUs, Math.sign(bend) || 1),
-  };
+export function previewDrag(model: StageModel, turned: Drag['turned']): StageModel {
+  if (!turned) return model;
+  const tag = { text: formatOffset(turned.offsetUs), look: 'plum' } as const;
+  const nodes = model.nodes.map((node) => (node.id === turned.node ? { ...node, tag } : node));
+  return { ...model, nodes, turned };
 }
 
 function drawLine(editor: FaultEditor, { links }: StageModel, line: Segment): Drag {
@@ -187,7 +143,7 @@ function turnHand(editor: FaultEditor, dial: Dial, to: Point, now: Micros): Drag
 }
 
 /**
- * Returns what a drag along a line does: turn a clock's hand, pull a link, or draw a partition.
+ * Returns what a drag along a line does: turn a clock's hand, or draw a partition.
  * @param model The stage when the drag began, because showing a result changes it.
  * @param now The time when the drag began.
  */
@@ -200,9 +156,5 @@ export function findDrag(
 ): Drag | null {
   const dial = findDial(model, line[0], editor);
   if (dial && tool !== 'partition') return turnHand(editor, dial, line[1], now);
-  const target = findTarget(model, [], line[0], tool === 'delay' ? tool : null);
-  if (target?.type === 'link' && !target.link.isCut && tool !== 'partition') {
-    return pullLink(editor, target.link, line);
-  }
   return tool !== 'delay' ? drawLine(editor, model, line) : null;
 }

@@ -13,7 +13,7 @@ import { formatNode } from '#/engine/presentation/labels';
 import { getPlaces, type Layout } from '#/engine/presentation/scenes';
 import { getFaultDefaults, MAX_DELAY_FACTOR } from '#/engine/scenario/faults';
 import { readKnobValue } from '#/engine/scenario/knobs';
-import type { Command, LinkRef, LinkView, Micros, NodeId, NodeView, View } from '#/engine/sim';
+import type { Command, LinkRef, LinkView, MessageName, Micros, NodeId, NodeView, View } from '#/engine/sim';
 import { formatDuration, formatPercent } from '#/engine/text';
 import {
   clamp,
@@ -55,13 +55,8 @@ export interface StageLink {
   readonly isCut: boolean;
   /** How much longer than on a healthy link its slower direction takes, including what a slider adds. */
   readonly delayUs: Micros;
-  /** The part of `delayUs` that the Delay tool sets. */
-  readonly extraDelayUs: Micros;
-  /** The `delayUs` at `maxBend`. */
-  readonly maxDelayUs: Micros;
   /** How far its middle lies to the right of `segment`. */
   readonly bend: number;
-  readonly maxBend: number;
   /** 1 if its right side faces away from the other nodes, or else −1. */
   readonly outward: 1 | -1;
   readonly isLossy: boolean;
@@ -100,6 +95,15 @@ export const formatLink = (player: Player, { a, b }: StageLink): string =>
 /** True if this direction of a link is cut. The other one may still be open. */
 export const isDirectionCut = ({ links }: View, { from, to }: LinkRef): boolean =>
   links.some((link) => link.cut && link.from === from && link.to === to);
+
+/** True if the learner has delayed this very message. */
+export const isMadeLate = ({ commands }: Player, message: MessageName): boolean =>
+  commands.some(
+    ({ command }) =>
+      command.verb === 'delay' &&
+      (['from', 'to', 'kind', 'nth'] as const).every((field) => command.message[field] === message[field]) &&
+      (command.message.copy ?? 0) === message.copy,
+  );
 
 /** Returns the distance from a node's centre to its edge, in a direction. */
 function getReach({ shape, size: [width, height] }: NodePlace, [x, y]: Point): number {
@@ -153,7 +157,7 @@ function createLinks(
   const view = player.view();
   const centres = [...places.values()].map(({ at }) => at);
   const centroid = centres.reduce((sum, at) => move(sum, at, 1 / centres.length), [0, 0]);
-  const pulls = player.commands.flatMap(({ at, command }) =>
+  const delays = player.commands.flatMap(({ at, command }) =>
     at <= view.at && command.verb === 'rule' && command.rules.delayUs ? [command] : [],
   );
 
@@ -177,8 +181,8 @@ function createLinks(
     const maxDelayUs = sliderDelayUs + MAX_DELAY_FACTOR * getFaultDefaults(scenario).delayUs;
     const side = dot(subtract(interpolate(segment, 0.5), centroid), getNormal(segment));
     const outward = side > 1 ? 1 : -1;
-    // A pull lists first the direction to whose right it went, so that a share link bends the same way.
-    const pulled = pulls.findLast(({ links }) => links.some(isOwn))?.links.find(isOwn);
+    // A delay lists first the direction to whose right it bends.
+    const delayed = delays.findLast(({ links }) => links.some(isOwn))?.links.find(isOwn);
     // A compact scene has less room beside its links.
     const maxBend = Math.min(scene.size ? 44 : 64, 0.45 * getDistance(...segment));
     const isCut = directions.some(({ cut }) => cut);
@@ -196,8 +200,8 @@ function createLinks(
     // The crack says enough about a cut of both directions.
     const cuts = directions.map(({ cut }) => Number(cut));
     const cutTag = cuts.includes(0) ? describeRule(segment, cuts, () => 'cut').join() : '';
-    const pulledSide = pulled && (pulled.from === a ? 1 : -1);
-    const bendSide = pulledSide ?? outward;
+    const delayedSide = delayed && (delayed.from === a ? 1 : -1);
+    const bendSide = delayedSide ?? outward;
     const bend =
       bendSide * Math.min(maxBend * Math.sqrt(clamp(delayUs / maxDelayUs)), scene.maxBend ?? maxBend);
     return [
@@ -207,9 +211,6 @@ function createLinks(
         segment,
         isCut,
         delayUs,
-        maxDelayUs,
-        extraDelayUs,
-        maxBend,
         outward,
         isQuiet: scene.isQuietLink?.(a, b) ?? false,
         bend: isCut ? 0 : bend,

@@ -24,11 +24,22 @@ export const TOOL_ICONS = {
 const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
   crash: 'Pick a node to crash or restart.',
   partition: 'Draw a line across links, or pick a node to cut off.',
-  delay: 'Drag a link aside to delay it. Pick it again to repair it.',
+  delay: 'Pick a link to delay it. Pick it again to repair it.',
   drop: 'Pick a message, or pick a line to list its messages.',
   menu: 'Pick a node, link or message to see all its faults.',
 };
 
+/** For the tools that also act on the timeline's lanes. */
+const LANE_HINTS: Readonly<Partial<Record<StageTool, string>>> = {
+  crash: 'Pick a node, or a point on its line in the diagram.',
+  delay: 'Pick a link, or drag an arrow’s head in the diagram.',
+  drop: 'Pick a message, a link, or an arrow in the diagram.',
+};
+
+export const isLaneTool = (tool: StageTool | null): boolean => tool !== null && tool in LANE_HINTS;
+
 /** Says how to use a tool. In heavy traffic, no single message can be picked. */
-export const getToolHint = (tool: StageTool, { sampleEvery }: Scene): string =>
-  tool === 'drop' && sampleEvery ? 'Pick a link to lose half of its messages.' : TOOL_HINTS[tool];
+export function getToolHint(tool: StageTool, { sampleEvery }: Scene, hasLanes: boolean): string {
+  if (tool === 'drop' && sampleEvery) return 'Pick a link to lose half of its messages.';
+  return (hasLanes && LANE_HINTS[tool]) || TOOL_HINTS[tool];
+}

@@ -3,7 +3,7 @@
 import type { Point, Token } from '#/engine/contracts';
 import type { MessageName } from '#/engine/sim';
 import { getDirection, getDistance } from '#/web/drawing/geometry';
-import { drawMessage, type MessageDrawing } from './draw-message';
+import { drawLateMessage, drawMessage, type MessageDrawing } from './draw-message';
 import { getWireMargin, listSceneBoxes } from './mark-boxes';
 import { createTrack, getHalfExtent, type Surroundings, type Track } from './place-flights';
 import { placeTags } from './place-tags';
@@ -40,7 +40,7 @@ export function createTrackFinder(model: StageModel) {
   const tracks = new Map<string, Track>();
   let surroundings: Surroundings | undefined;
   function getTrack(name: MessageName, route: Route, token: Token, draw: (token: Token) => MessageDrawing) {
-    const key = `${name.from} ${name.to} ${draw === drawMessage} ${JSON.stringify(token)}`;
+    const key = `${name.from} ${name.to} ${draw === drawMessage} ${draw === drawLateMessage} ${JSON.stringify(token)}`;
     surroundings ??= { size: model.size, obstacles: listSceneBoxes(model), tags: placeTags(model) };
     if (!tracks.has(key))
       tracks.set(

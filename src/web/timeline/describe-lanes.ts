@@ -13,7 +13,7 @@ const FATES: Readonly<Record<LaneArrow['fate'], string>> = {
   'in flight': 'is still on its way',
 };
 
-const formatArrow = ({ noun, token, sender, receiver }: LaneArrow, lanes: readonly string[]): string =>
+export const formatArrow = ({ noun, token, sender, receiver }: LaneArrow, lanes: readonly string[]): string =>
   `the ${noun}${token.text ? ` “${token.text}”` : ''} from ${lanes[sender]} to ${lanes[receiver]}`;
 
 function listEvents({ lanes, arrows, bars, marks }: LaneDiagram, axis: TimelineRange, end: number) {

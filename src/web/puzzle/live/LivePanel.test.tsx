@@ -7,7 +7,7 @@ import { AXIS_HEIGHT } from '#/web/timeline/draw-axis';
 import { playFor, playUntil, stopClock, stubBrowser } from '#/web/ui/browser.fixture';
 import { type ClientPoint, dispatchPointer, drag, FINGER, holdPointer, tap } from '#/web/ui/pointer.fixture';
 import { click, clickButtons, findButton, getElement, press, readParts } from '#/web/ui/render.fixture';
-import { open, page, readHeadline, readStage, saved, slide, stepTo } from '../puzzle-panel.fixture';
+import { open, readHeadline, readStage, saved, slide, stepTo } from '../puzzle-panel.fixture';
 
 const shop = await loadCoursePuzzle('neither', 'pay-in-silence');
 const bank = await loadCoursePuzzle('cap', 'rob-the-bank');
@@ -69,30 +69,13 @@ describe('the stage', () => {
     expect(saved.moves).toEqual(['cut browser payment']);
   });
 
-  test('a link that is pulled further has a longer delay, which is saved on release', () => {
-    const readDelayMs = () => Number(/^delay \w+ \w+ (\d+)ms$/.exec(saved.moves.join())?.[1]);
-    open(shop);
-    drag(getStage(), besideLink(0), besideLink(0.1));
-    const shortMs = readDelayMs();
-    page.unmount();
-    open(shop);
-    const pointer = holdPointer(getStage(), besideLink(0));
-    pointer.moveTo(besideLink(0.5));
-    expect(readStage()).toContain('no answer');
-    expect(saved).toMatchObject({ moves: [], best: null });
-    pointer.release();
-    expect(readDelayMs()).toBeGreaterThan(shortMs);
-    expect(saved.best).toEqual(saved.moves);
-  });
-
-  test('Escape cancels a pull, and its release is no tap', () => {
+  test('Escape cancels a line, and its release is no tap', () => {
     open(shop);
     const pointer = holdPointer(getStage(), besideLink(0));
     pointer.moveTo(besideLink(0.5));
     press('Escape');
     pointer.release();
-    expect(readStage()).not.toContain('no answer');
-    expect(saved).toMatchObject({ moves: [], best: null });
+    expect(saved.moves).toEqual([]);
   });
 
   test('a finger scrolls the page with a vertical swipe, unless a tool draws', () => {
@@ -113,7 +96,7 @@ describe('the stage', () => {
   test('says what a click would do under a mouse, and lists all faults on a right click', () => {
     open(shop);
     dispatchPointer(getStage(), 'pointermove', besideLink(0));
-    expect(readParts('stage-hint')).toEqual([expect.stringMatching(/^Cut .*, or pull to delay$/)]);
+    expect(readParts('stage-hint')).toEqual([expect.stringMatching(/^Cut /)]);
     dispatchPointer(getStage(), 'contextmenu', besideLink(0));
     expect(saved.moves).toEqual([]);
     clickButtons('Drop the receipt');
@@ -185,7 +168,7 @@ describe('the timeline', () => {
     expect(saved.moves[1]).toMatch(/^crash browser from [1-9]/);
   });
 
-  test('moving a fault brings the lanes, and picking a tool the stage', () => {
+  test('moving a fault brings the lanes, and picking Partition the stage', () => {
     open(bank, { moves: ['crash C from 40ms to 90ms'] });
     const isExpanded = () => getElement('[data-part=timeline]').hasAttribute('data-expanded');
     expect(isExpanded()).toBe(false);

@@ -61,19 +61,3 @@ test('a repair ends a fault at the playhead, but removes one of fixed duration a
   expect(end()).toEqual(['crash payment from 30ms to 50ms', 50]);
   expect(end(FIXED)).toEqual(['', undefined]);
 });
-
-test.each([
-  ['playing', 'from 20ms to 90ms', 40, ['40ms from 20ms to 90ms']],
-  ['ended', 'from 20ms to 30ms', 40, ['40ms from 20ms to 30ms']],
-  ['paused', 'from 20ms to 30ms', 40, ['10ms from 20ms to 30ms', '40ms from 50ms']],
-  ['playing', 'from 20ms to 90ms', 0, []],
-] as const)('while %s, setting a delay %s to %i ms gives %j', (state, span, delayMs, expected) => {
-  const timing = createTiming(state, [`delay browser payment 10ms ${span}`]);
-  const [moves] = timing.setDelay({
-    type: 'delay',
-    a: nodeId('browser'),
-    b: nodeId('payment'),
-    delayUs: delayMs * ms,
-  });
-  expect(moves.map(getLiveMoveId)).toEqual(expected.map((rest) => `delay browser payment ${rest}`));
-});

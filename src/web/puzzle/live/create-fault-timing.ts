@@ -71,21 +71,11 @@ export function createFaultTiming({ system, player, moves, pausedUs }: PlayedTry
     return current.every(canRepair) ? [ended, toUs] : [ended];
   }
 
-  /** Changes the amount of a link's delay, or else adds one. An amount of 0 removes it. */
-  function setDelay(delay: Extract<LastingFault, { type: 'delay' }>): Edit {
-    const changed = findCurrent(delay) ?? (beginsNow() ? undefined : listOwn(delay).at(-1));
-    if (!changed && delay.delayUs > 0) return begin([delay]);
-    const replacement = delay.delayUs > 0 ? [{ ...delay, span: changed?.span }] : [];
-    const resumeUs = system.editsAtPlayhead && beginsNow() ? getNow() : undefined;
-    return [[...moves.filter((move) => move !== changed), ...replacement], resumeUs];
-  }
-
   return {
     getNow,
     beginsNow,
     begin,
     end,
-    setDelay,
     hasAll: (faults: readonly LastingFault[]) => faults.every(findCurrent),
   };
 }

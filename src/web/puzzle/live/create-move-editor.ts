@@ -11,19 +11,15 @@ import {
   type ToolFaultType,
 } from '#/course/puzzles/live-moves';
 import { formatNode } from '#/engine/presentation/labels';
-import { getFaultDefaults, listLinksToIsolate, MAX_DELAY_FACTOR } from '#/engine/scenario/faults';
+import { getFaultDefaults, listLinksToIsolate } from '#/engine/scenario/faults';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Micros, NodeId } from '#/engine/sim';
-import { formatDuration } from '#/engine/text';
 import { clamp } from '#/web/drawing/geometry';
 import type { Player } from '#/web/player';
-import type { DraggedChange, FaultEditor, StageAction } from '#/web/stage/fault-editor';
+import type { FaultEditor, StageAction } from '#/web/stage/fault-editor';
 import { formatLink, type StageLink, type StageModel } from '#/web/stage/stage-model';
 import { createFaultTiming, type Edit, type PlayedTry } from './create-fault-timing';
 import { formatSent, listLinkMessages } from './link-messages';
-
-/** Multiples of the scenario's suggested delay, so that the keyboard reaches as far as a pull. */
-const DELAY_FACTORS = [1, 2, MAX_DELAY_FACTOR];
 
 export interface EditedTry extends PlayedTry {
   readonly player: Player;
@@ -35,6 +31,10 @@ export interface EditedTry extends PlayedTry {
 
 /** Lists a menu's actions in the order given. Every fault needs an entry, which is empty if the menu doesn't offer it. */
 const toMenu = (actions: Record<ToolFaultType, StageAction | StageAction[]>) => Object.values(actions).flat();
+
+/** Returns the amount of a new delay, in whole milliseconds. Its slider then changes it. */
+export const getSuggestedDelayUs = (scenario: Scenario): Micros =>
+  1000 * Math.floor(getFaultDefaults(scenario).delayUs / 1000);
 
 const toCut = ({ a, b }: StageLink): LastingFault => ({ type: 'cut', a, b });
 
@@ -61,14 +61,13 @@ export function createMoveEditor(edited: EditedTry): FaultEditor {
   const { system, player, moves, play, preview } = edited;
   const { slider } = system;
   const { scenario } = player;
-  const suggestedDelayUs = getFaultDefaults(scenario).delayUs;
+  const delayUs = getSuggestedDelayUs(system.scenario);
   const timing = createFaultTiming(edited);
   const canRepair = !hasFixedDuration(system);
 
-  function toDelay(link: StageLink, wantedUs: Micros, side: number = link.outward) {
-    const delayUs = 1000 * Math.floor(Math.min(wantedUs, MAX_DELAY_FACTOR * suggestedDelayUs) / 1000);
-    const [a, b] = side > 0 ? [link.a, link.b] : [link.b, link.a];
-    return { type: 'delay', a, b, delayUs } as const;
+  function toDelay(link: StageLink): LastingFault {
+    const [a, b] = link.outward > 0 ? [link.a, link.b] : [link.b, link.a];
+    return { type: 'delay', a, b, delayUs };
   }
 
   const toAction = (tool: StageAction['tool'], label: string, getEdit: () => Edit): StageAction => ({
@@ -94,8 +93,8 @@ export function createMoveEditor(edited: EditedTry): FaultEditor {
       cut: toggle('partition', [`Cut off ${name}`, `Reconnect ${name}`], links.map(toCut)),
       delay: toggle(
         'delay',
-        [`Delay the links of ${name} by ${formatDuration(suggestedDelayUs)}`, `Remove the delay of ${name}`],
-        links.map((link) => toDelay(link, suggestedDelayUs)),
+        [`Delay the links of ${name}`, `Remove the delay of ${name}`],
+        links.map(toDelay),
       ),
       drop: [],
       lose: [],
@@ -120,20 +119,10 @@ export function createMoveEditor(edited: EditedTry): FaultEditor {
 
   function listLinkActions(model: StageModel, link: StageLink): StageAction[] {
     const name = formatLink(player, link);
-    const anyDelay = [toDelay(link, suggestedDelayUs)];
     return toMenu({
       crash: [],
       cut: toggle('partition', [`Cut ${name}`, `Repair ${name}`], [toCut(link)]),
-      delay: [
-        ...(timing.hasAll(anyDelay)
-          ? [toAction('delay', `Remove the delay of ${name}`, () => timing.end(anyDelay))]
-          : []),
-        ...DELAY_FACTORS.map((factor) => factor * suggestedDelayUs).map((delayUs) =>
-          toAction('delay', `Delay ${name} by ${formatDuration(delayUs)}`, () =>
-            timing.setDelay(toDelay(link, delayUs)),
-          ),
-        ),
-      ],
+      delay: toggle('delay', [`Delay ${name}`, `Remove the delay of ${name}`], [toDelay(link)]),
       drop: listDrops(model, link),
       lose: toggle(
         'drop',
@@ -142,11 +131,6 @@ export function createMoveEditor(edited: EditedTry): FaultEditor {
       ),
     });
   }
-
-  const drag = ([changed, fromUs]: Edit): DraggedChange => ({
-    showResult: () => preview(changed),
-    finish: () => play(changed, fromUs),
-  });
 
   const bind = scenario.knobs.find(({ id }) => id === slider)?.bind;
   return {
@@ -176,11 +160,14 @@ export function createMoveEditor(edited: EditedTry): FaultEditor {
     cut(links) {
       if (links.length > 0) play(...timing.begin(omitHidden(links).map(toCut)));
     },
-    dragDelay: (link, delayUs, side) => drag(timing.setDelay(toDelay(link, delayUs, side))),
     dragClock(node, wantedUs) {
       const stop = findClockStop(scenario, node, wantedUs);
       const changed = stop ? addMoves(moves, [{ type: 'slider', value: stop.value }]) : moves;
-      return { ...drag([changed]), offsetUs: stop?.offsetUs ?? 0 };
+      return {
+        offsetUs: stop?.offsetUs ?? 0,
+        showResult: () => preview(changed),
+        finish: () => play(changed),
+      };
     },
     cancelDrag: () => preview(null),
   };

@@ -24,7 +24,7 @@ interface LiveContext {
   readonly cue: Cue;
   /** Shown in place of the learner's moves, until their next one. */
   readonly solution: MoveIds | null;
-  /** What a held slider, link or span would give. */
+  /** What a held slider, span or arrow would give. */
   readonly preview: MoveIds | null;
   /** Where the learner has paused the run, or has left the playhead. A new fault begins there. */
   readonly pausedUs: Micros | null;
