@@ -19,7 +19,7 @@ export interface DelayEditor {
   change(delayUs: number): void;
 }
 
-/** A row that sets a delay's amount. It is shorter than the axis and begins left of it, so it isn't read as a time. */
+/** A row that sets a delay's amount. It is short and framed, so that it isn't read as a time on the axis. */
 export function DelaySlider({ editor, name }: { editor: DelayEditor; name: string }) {
   const { inputProps, dragValue } = useRangeDrag({
     toValue: (delayMs) => delayMs * ms,

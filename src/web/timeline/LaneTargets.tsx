@@ -183,9 +183,7 @@ export function LaneTargets(props: LaneTargetsProps) {
   const restedId = useRested(near?.id, () => {
     if (!near || !hoverPoint) return false;
     const playheadGap = Math.abs(getX(plot, playhead.get()) - hoverPoint[0]);
-    // A run often ends as its late message arrives, and that head must stay within reach.
-    const isLate = editor.editDelay(near)?.delayUs !== 0;
-    return isLate || playheadGap > getDistance(hoverPoint, near.segment[1]) + 1;
+    return playheadGap > getDistance(hoverPoint, near.segment[1]) + 1;
   });
   const hovered = near && (editor.showsHeads || near.id === restedId) ? near : undefined;
 
