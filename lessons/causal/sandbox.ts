@@ -42,6 +42,8 @@ const EARLY_POSTS = [
   ['Ann', ANSWER, PROPOSAL],
 ] as const;
 
+const MISSING_POST = 'And a message didn’t get through to every phone.';
+
 const isIncomplete = not(
   ...PHONES.flatMap((node) => [PROPOSAL, QUESTION, ANSWER].map((text) => sees(node, text))),
 );
@@ -107,9 +109,22 @@ export default defineSandbox({
   },
   reasons: [
     {
+      ...say(
+        `Cem’s phone showed “Yes.” on arrival, without Ann’s question. ${MISSING_POST}`,
+        isDeleted,
+        isIncomplete,
+      ),
+      keyMoment: readsAnswerAlone,
+    },
+    {
       ...say('Cem’s phone showed “Yes.” on arrival, without Ann’s question.', isDeleted),
       keyMoment: readsAnswerAlone,
     },
+    say(
+      `A phone showed a message on arrival, without waiting for its cause. ${MISSING_POST}`,
+      isMixedUp,
+      isIncomplete,
+    ),
     ...EARLY_POSTS.map(([node, post, cause]) => ({
       ...say(
         `${node}’s phone showed “${post}” without “${cause}”, which its author had seen. The table survived.`,
@@ -187,7 +202,7 @@ export default defineSandbox({
       keyMoment: waitsForQuestion,
     },
     say(
-      'Every message arrived after its causes. That was luck, because no phone waits for them.',
+      'By luck, every message arrived after its causes. No phone would have waited for them.',
       not(isCausal),
     ),
     say(

@@ -43,8 +43,11 @@ const saveTime = { number: 'writeMs', label: 'A save takes', unit: 'ms', atMost:
 
 const outcomes = [baked, unconfirmed, disagreeing, cancelled];
 const blockedMisses = [
-  say('The shop heard no “done”, so it never asked the bank. Let both writes finish.', not(isOrderDone)),
-  say('Your fault kept Billing’s write from finishing. Can it finish, and still lose?', not(isCancelDone)),
+  say(
+    'The shop heard no “done” in time, so it never asked the bank. Let both writes finish.',
+    not(isOrderDone),
+  ),
+  say('Billing heard no “done” in time. Can its write finish, and still lose?', not(isCancelDone)),
   sayTiming('“Cancelled” looks older, but B never hears of “ordered”. What if your fault ends?', looksOlder),
   say(
     'Your fault only keeps “cancelled” from A. To lose at both servers, it needs the earlier timestamp.',

@@ -20,6 +20,8 @@ const waits = now.params({ commitWaitUs: 40 * ms });
 const isHybrid = now.params({ timestamps: 'hybrid' });
 const serversAgree = anyOf(bothHave('cancelled'), bothHave('ordered'));
 const isQuick = run.counts('writeMs', { atMost: 30 });
+/** With the wait, an undisturbed save takes 46 ms. */
+const isSlowerThanWait = run.counts('writeMs', { atLeast: 47 });
 const isClockWorse = run.inOrder({ type: 'clock changed', node: 'B' }, cancelArrives);
 
 export default defineSandbox({
@@ -60,7 +62,7 @@ export default defineSandbox({
   reasons: [
     {
       ...say(
-        'Each save waited 40 ms, which assumes that no clock is over 20 ms wrong. B’s was further behind.',
+        'Each save waited 40 ms, which assumes that no clock is over 20 ms wrong. B’s clock was slower than that.',
         isLost,
         waits,
       ),
@@ -92,6 +94,15 @@ export default defineSandbox({
       looksOlder,
     ),
     say('B’s update hasn’t reached A. Once it does, “cancelled” will win there too.', not(serversAgree)),
+    {
+      ...say(
+        'The 40 ms wait let B’s slow clock reach the order’s timestamp. Your fault made a save even slower.',
+        waits,
+        not(isClockWorse),
+        isSlowerThanWait,
+      ),
+      keyMoment: hasCaughtUp,
+    },
     {
       ...say(
         'Each save waited 40 ms before “done”. By then, even B’s slow clock had reached the order’s timestamp.',

@@ -41,6 +41,7 @@ const sharesVersion = [
   ...['on', 'off'].map((contains) => run.has({ type: 'persisted', contains })),
   not(givesVersion(2)),
 ];
+const isUnordered = [isOffDone, ...sharesVersion];
 const isOnLost = run.has(receives('on'), 0);
 /** The replicas' updates affect a version only if both replicas take writes. */
 const isUntouched = not(
@@ -82,7 +83,7 @@ export default defineSandbox({
   ],
   guarantee: {
     text: 'A confirmed “off” counts as the newer write',
-    keptIf: not(anyOf(isOffDiscarded, allOf(...isOverwritten), allOf(...sharesVersion))),
+    keptIf: not(anyOf(isOffDiscarded, allOf(...isOverwritten), allOf(...isUnordered))),
     failures: [
       {
         ...say('Ann heard “done”, but “on” won', anyOf(isOffDiscarded, allOf(...isOverwritten))),
@@ -102,20 +103,29 @@ export default defineSandbox({
   },
   reasons: [
     {
-      ...say('B’s slow clock gave “off” the earlier timestamp.', isOffDiscarded, not(counts)),
+      ...say(
+        'B’s slow clock gave “off” the earlier timestamp, so “on” replaced it.',
+        isOffDiscarded,
+        not(counts),
+      ),
       keyMoment: stampsOffEarlier,
     },
     {
       ...say(
-        'Ann’s old “on” arrived after her “off”, and A didn’t check whether it was out of date.',
+        'Ann’s old “on” arrived after her “off”, and replaced it. A didn’t check whether it was out of date.',
         ...isOverwritten,
       ),
       keyMoment: stampsLateOn,
     },
+    say(
+      'Neither replica had heard of the other’s write, so both used version 1. Their updates still don’t get through.',
+      ...isUnordered,
+      not(hasLamps('off', 'off')),
+    ),
     {
       ...say(
         'Neither replica had heard of the other’s write, so the versions can’t tell which is newer.',
-        ...sharesVersion,
+        ...isUnordered,
       ),
       keyMoment: keyMoment(
         { after: { type: 'delivered', kind: 'write', nth: 2 } },
@@ -125,7 +135,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'Ann missed the “done” with version 1, so her “off” was out of date. She must try again.',
+        'The “done” with version 1 didn’t reach Ann in time, so her “off” was out of date. She must try again.',
         ...isOffRejected,
       ),
       keyMoment: keyMoment(
@@ -173,10 +183,7 @@ export default defineSandbox({
       ),
     },
     say('By luck, B had already heard of version 1, so it gave “off” version 2.', counts),
-    say(
-      'A’s clock stamped both writes. By luck, they came in order, and that clock wasn’t set back.',
-      usesOnlyA,
-    ),
+    say('By luck, both writes came in order, and A’s clock, which stamped them, wasn’t set back.', usesOnlyA),
     say('By luck, the two clocks didn’t give “off” an earlier timestamp this time.'),
   ],
 });

@@ -17,6 +17,9 @@ import { editsInTurn, phones } from './scenario';
 import timeline from './timeline';
 
 const usesOrSet = now.params({ merge: 'observed-remove set' });
+const hasAllEdits = run.has({ type: 'invoked' }, 3);
+const isInSync = allOf(hasAllEdits, not(areDifferent));
+const undoesEdit = anyOf(isLost('ham'), isLost('tea'), isBack);
 const keepsEdits = endsWith('ham', 'tea');
 const hasNoConflict = [keepsEdits, warnsSam, run.inOrder(kimGetsHam, kimAdds)];
 
@@ -47,7 +50,7 @@ export default defineSandbox({
   ],
   guarantee: {
     text: 'Every saved edit survives',
-    keptIf: not(anyOf(isLost('ham'), isLost('tea'), isBack)),
+    keptIf: not(undoesEdit),
     failures: [
       {
         ...say('Sam’s ham was lost', isLost('ham')),
@@ -57,15 +60,28 @@ export default defineSandbox({
         ...say('Kim’s tea was lost', isLost('tea')),
         reaction: { person: 'Kim', mood: 'upset', says: 'My tea!' },
       },
+      { ...say('The deleted cheese came back for a while', keepsEdits), reaction: kimProtests },
       { ...say('The deleted cheese came back'), reaction: kimProtests },
     ],
   },
   price: {
-    text: 'Both lists end with just ham and tea',
-    keptIf: allOf(keepsEdits, not(areDifferent)),
-    failures: [say('The lists still differed', areDifferent), say('Both lists lacked an edit')],
+    text: 'Both can edit, and the lists end up equal',
+    keptIf: isInSync,
+    failures: [
+      say('The lists still differed at the end', areDifferent),
+      say('Kim or Sam couldn’t make an edit'),
+    ],
   },
   reasons: [
+    {
+      ...say(
+        'The later list replaced the other, and undid an edit. Your fault also kept an edit from reaching a phone.',
+        undoesEdit,
+        not(usesOrSet),
+        not(isInSync),
+      ),
+      unreached: 'The sample lacks it: off or-set, drop list 1 kim>sam, crash kim from 2500ms.',
+    },
     {
       ...say('Kim’s list was the later one, so it replaced Sam’s. It had no ham.', isLost('ham')),
       keyMoment: keyMoment(
@@ -103,7 +119,7 @@ export default defineSandbox({
       'No edit is lost, but one hasn’t reached the other phone. No merge rule can help until the phones sync again.',
       areDifferent,
     ),
-    say('A phone was down, so its owner couldn’t edit. No saved edit is lost.', not(keepsEdits)),
+    say('A phone was down, so its owner couldn’t edit. No saved edit is lost.', not(hasAllEdits)),
     say(
       'Each edit reached the other phone before the next was made. Try stopping Kim’s deletion.',
       ...hasNoConflict,
@@ -111,7 +127,7 @@ export default defineSandbox({
     say('Kim added tea before the ham reached her, and the merge kept both additions.', warnsSam),
     ...[
       say(
-        'Kim’s tombstone removed Sam’s old cheese. By luck, no old list brought it back once the tombstone was erased.',
+        'By luck, no old list brought the cheese back. Kim’s tombstone removed Sam’s copy of it, and was then erased.',
         used('off tombstones'),
       ),
       say(

@@ -57,7 +57,7 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'A sound backup, stamps at most 200 ms early',
+    text: 'Consistent backup, timestamps within 200 ms',
     keptIf: not(anyOf(isBroken, isInaccurate)),
     failures: [
       { ...say('The backup had a payment without its order', isBroken), reaction: paidOnly.reaction },
@@ -70,6 +70,23 @@ export default defineSandbox({
     failures: [say('Nora got no pizza')],
   },
   reasons: [
+    {
+      ...say(
+        'Payment’s slow clock stamped the payment before its order. And the order was lost on its way to Kitchen.',
+        isBroken,
+        not(isBaked),
+      ),
+      keyMoment: backsUpPayment,
+    },
+    {
+      ...say(
+        'Payment only copied Shop’s time, which doesn’t advance while a message travels. Then the order was lost on its way.',
+        isInaccurate,
+        isCopied,
+        not(isBaked),
+      ),
+      unreached: 'The sample lacks it: off own, late job 1 shop>payment 200ms, crash kitchen.',
+    },
     {
       ...say(
         'Payment used only its own slow clock, so the payment got an earlier timestamp than its order.',
@@ -105,12 +122,12 @@ export default defineSandbox({
       keyMoment: pullsKitchen,
     },
     say(
-      'Each step copied Shop’s time. By luck, the order was quick, so “baked” is only {errorMs} ms too early.',
+      'By luck, the order was quick. Each step copied Shop’s time, so “baked” is {errorMs} ms too early.',
       isCopied,
     ),
     {
       ...say(
-        'Payment’s clock wasn’t past the order’s 1,100. So it stamped 1,100 + 1, which comes after the order.',
+        'Payment’s clock wasn’t past the order’s time. So Payment took that time, and its counter put “paid” after the order.',
         hasCounted('payment'),
       ),
       keyMoment: keepsOrderTime,
@@ -128,7 +145,7 @@ export default defineSandbox({
       ),
     },
     say(
-      'That was luck: the payment is stamped before its order, and a later backup could end between the two.',
+      'By luck, this backup is consistent. The payment is stamped before its order, so a later backup could end between them.',
       run.counts('time of payment', { atMost: 1099 }),
     ),
     say('By luck, no wall clock was slow enough to stamp a step into this backup.'),

@@ -34,7 +34,9 @@ import timeline from './timeline';
 const copiesNumbers = now.params({ counterRule: 'received' });
 const countsBack = [copiesNumbers, not(isInOrder)];
 const isNotAboveCause = run.violates('Lamport timestamps follow causes');
+const isConfused = anyOf(not(isInOrder), isNotAboveCause);
 const isUntouched = not(anyOf(used('slider'), disturbed('job')));
+const STOPPED_ORDER = 'Your fault also stopped an order.';
 const LATE_PIZZA = 'delay shop payment 140ms from 582ms to 650ms';
 
 export default defineSandbox({
@@ -70,12 +72,12 @@ export default defineSandbox({
   ],
   guarantee: {
     text: 'The log puts each effect after its cause',
-    keptIf: not(anyOf(not(isInOrder), isNotAboveCause)),
+    keptIf: not(isConfused),
     failures: [
       { ...say('The log said: cooked, then paid', isByClock, isCookedFirst), reaction: cookedFirst.reaction },
       say('The log said: paid, then ordered', isByClock, isPaymentEarly),
       say('A counter went back', ...countsBack),
-      say('An effect’s number wasn’t above its cause’s'),
+      say('An effect’s number was too small'),
     ],
   },
   price: {
@@ -84,6 +86,18 @@ export default defineSandbox({
     failures: [say('An order was never cooked')],
   },
   reasons: [
+    say(
+      `Payment’s clock was wrong by more than an order’s trip between two servers. ${STOPPED_ORDER}`,
+      isByClock,
+      not(isInOrder),
+      not(hasAllLines),
+    ),
+    say(
+      `A server didn’t count on from the larger of its own number and the received one. ${STOPPED_ORDER}`,
+      not(isByClock),
+      isConfused,
+      not(hasAllLines),
+    ),
     {
       ...say('Payment’s clock was fast by more than an order’s trip to Kitchen.', isByClock, isCookedFirst),
       keyMoment: cooksTooEarly('pizza'),
@@ -125,7 +139,7 @@ export default defineSandbox({
     ),
     say('Shop took no orders while it was down. But no line is above its cause.', missesOrder),
     say(
-      'No clock was wrong, and no order was late. Try the slider, or let the taco overtake the pizza.',
+      'No clock was wrong, and no message was late. Try the slider, or let the taco overtake the pizza.',
       isUntouched,
     ),
     say(

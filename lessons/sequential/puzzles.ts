@@ -213,7 +213,7 @@ export default definePuzzles(
         isInOrder,
       ),
       say(
-        'Number 1 reached Oslo {gap} before number 2. Can you stop only number 1?',
+        'Number 1 reached Oslo {gap} before number 2. Can you let number 2 overtake it?',
         run.inOrder(arrivalOf('Ben'), arrivalOf('Ann')),
       ),
       say('Number 1 reached Oslo, and number 2 didn’t. Try it the other way round.', isInOrder),

@@ -71,7 +71,7 @@ export default defineSandbox({
   guarantee: {
     text: 'The screens show at most one winner',
     keptIf: not(hasTwoWinners),
-    failures: [{ ...say('Each screen showed another winner'), reaction: twoWinners.reaction }],
+    failures: [{ ...say('The screens showed different winners'), reaction: twoWinners.reaction }],
   },
   price: {
     text: 'Both screens end up with both buzzes',
@@ -79,6 +79,12 @@ export default defineSandbox({
     failures: [say('A screen lacked a buzz for good', ...isLostForGood), say('A screen still lacked a buzz')],
   },
   reasons: [
+    say(
+      'Number 1 didn’t reach Oslo, and Oslo showed number 2 in its place. Numbers help only if every screen follows them.',
+      hasTwoWinners,
+      hasSequencer,
+      isIncomplete,
+    ),
     {
       ...say(
         'Number 2 reached Oslo first, and Oslo showed it at once. Numbers help only if every screen follows them.',
@@ -90,6 +96,14 @@ export default defineSandbox({
         'Number 2 is arriving, and Oslo’s first place is still free.',
         isEmpty('Oslo'),
       ),
+    },
+    {
+      ...say(
+        'Without a sequencer, each city put its own buzz first. And a buzz didn’t get through to the other city.',
+        hasTwoWinners,
+        isIncomplete,
+      ),
+      keyMoment: screensDisagree,
     },
     {
       ...say(
@@ -151,12 +165,12 @@ export default defineSandbox({
     ),
     say('No buzz was lost or delayed on its way. Try dropping one, or slowing the link.', ...isUntested),
     say(
-      'Ann’s buzz reached Lisbon {gap} before Ben’s. Without a sequencer, that was luck.',
+      'By luck, Ann’s buzz reached Lisbon {gap} before Ben’s. Without a sequencer, nothing ensures one order.',
       not(hasSequencer),
       run.inOrder(arrivalIn('Lisbon'), pressIn('Lisbon')),
     ),
     say(
-      'Number 1 reached Oslo before number 2. That was luck, because Oslo doesn’t wait for missing numbers.',
+      'By luck, number 1 reached Oslo before number 2. Oslo wouldn’t have waited for it.',
       now.params({ holdsBack: false }),
     ),
     {

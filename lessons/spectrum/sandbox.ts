@@ -35,6 +35,10 @@ const holdsBack = now.params({ holdsBack: true });
 const isUndecided = anyOf(...FRIENDS.map((name) => chooses({ [name]: null })));
 const isUntested = [not(isUndecided), not(anyOf(used('slider'), disturbed('post'), disturbed('request')))];
 const haveTwoOrders = run.violates('sequential');
+const isMixedUp = anyOf(allOf(...splitOutcome.when), isReplyFirst, haveTwoOrders);
+const readsOnlyReply = anyOf(
+  ...(['Bob', 'Cem'] as const).map((name) => allOf(run.has(READS[name]), chooses({ [name]: null }))),
+);
 const wasHeldBack = run.counts('released', { atLeast: 1 });
 const losesPost = run.has({ type: 'dropped', kind: 'post' });
 /** On a normal day, Ann's round trip to the sequencer takes 60 ms. */
@@ -78,8 +82,8 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'Their chats and their plans fit together',
-    keptIf: not(anyOf(...FRIENDS.map(eatsAlone), allOf(...splitOutcome.when), isReplyFirst, haveTwoOrders)),
+    text: 'Plans agree, and the chats fit one order',
+    keptIf: not(isMixedUp),
     failures: [
       { ...say('Ann ate alone', eatsAlone('Ann')), reaction: aloneOutcome('Ann').reaction },
       { ...say('Bob ate alone', eatsAlone('Bob')), reaction: aloneOutcome('Bob').reaction },
@@ -95,6 +99,16 @@ export default defineSandbox({
     failures: [say('Not all three had a plan')],
   },
   reasons: [
+    say(
+      'A server showed “OK.” before any suggestion, so its reader had no food to pick. Even causal consistency forbids that.',
+      isReplyFirst,
+      readsOnlyReply,
+    ),
+    say(
+      'Two friends got the messages at different times, and read different chats. The third hasn’t read “OK.” yet.',
+      isMixedUp,
+      isUndecided,
+    ),
     {
       ...staleRead,
       text: 'Ann read an old chat without “Sushi?”, so her “OK.” meant pizza. Only linearizability forbids a stale read.',
@@ -173,7 +187,7 @@ export default defineSandbox({
   // Adds that sequential consistency allows a stale read.
   harderGoal: {
     id: 'sandbox-1',
-    text: 'With both fixes on, make Ann eat alone.',
+    text: 'With both switches on, make Ann eat alone.',
     when: [eatsAlone('Ann'), hasSequencer, holdsBack],
     hint: 'One order doesn’t mean an up-to-date chat. What has Ann read when she answers?',
     solution: ['drop post 2 Bob>Ann'],

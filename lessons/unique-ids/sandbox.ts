@@ -17,6 +17,7 @@ import {
 } from './conditions';
 import timeline from './timeline';
 
+const isAllAccepted = allOf(isAllConfirmed, not(isRejected), not(isRefused));
 const isUntested = [run.counts('repeatedReadings', 0), not(isRefused)];
 /** Either good IDs or the constraint prevent an overwrite, so each attack turns off both. */
 const unguardedRush = ['off unique', 'slider 40'];
@@ -60,8 +61,9 @@ export default defineSandbox({
   },
   price: {
     text: 'Every order is accepted and confirmed',
-    keptIf: allOf(isAllConfirmed, not(isRejected), not(isRefused)),
+    keptIf: isAllAccepted,
     failures: [
+      say('No order was confirmed', run.counts('confirmed', 0)),
       say('Only {confirmed} of {customers} orders were confirmed', not(isAllConfirmed)),
       say('The database rejected {rejected} of {customers} orders', isRejected),
       say('A checkout refused {refused} of {customers} orders'),
@@ -69,6 +71,11 @@ export default defineSandbox({
   },
   reasons: [
     ...[
+      say(
+        'Two orders got the same ID, and the last to arrive took the row. Your fault also left an order unconfirmed.',
+        isOverwritten,
+        not(isAllAccepted),
+      ),
       say(
         'Two orders got the same clock reading as their ID, and the last to arrive took the row.',
         isOverwritten,

@@ -48,6 +48,7 @@ function explainUnseen(name: 'Bob' | 'Cem', plan: string, result: string, ...whe
 }
 
 const HIDDEN_CONFLICT = 'One number always picks a winner, so it hid the conflict.';
+const ONE_NUMBER = 'One number picked a winner, so it hid a conflict between two plans.';
 const OPEN_CONFLICT = 'Neither version dominates, so both stay until somebody chooses.';
 
 export default defineSandbox({
@@ -92,15 +93,17 @@ export default defineSandbox({
     ],
   },
   reasons: [
+    say(`${ONE_NUMBER} And an update hasn’t reached every phone.`, isAnyLost, areDifferent),
+    say(`${ONE_NUMBER} And a person got no answer from their own phone.`, isAnyLost, not(haveAllChosen)),
     explainUnseen('Bob', 'pizza', HIDDEN_CONFLICT, isPizzaLost),
     explainUnseen('Cem', 'sushi', HIDDEN_CONFLICT, isAnyLost, not(isPizzaLost)),
-    say(`Nobody chose to replace that plan. ${HIDDEN_CONFLICT}`, isAnyLost),
+    say(`Two people chose without seeing each other’s plan. ${HIDDEN_CONFLICT}`, isAnyLost),
     say(
       'No plan was erased unseen, but an update hasn’t reached every phone. Versions can’t deliver it.',
       areDifferent,
     ),
     say(
-      'No saved plan was erased unseen. Versions don’t help when a person can’t reach their own phone.',
+      'No saved plan was erased unseen. But a person got no answer from their own phone, and versions can’t help with that.',
       not(haveAllChosen),
     ),
     say(
@@ -125,6 +128,6 @@ export default defineSandbox({
       ),
     },
     say('Each plan that is gone had reached a person in time, who then replaced it on purpose.', usesVectors),
-    say('Each plan had arrived before the next choice. With only one number, that was luck.'),
+    say('By luck, each plan reached the next person before they chose, so one number was enough.'),
   ],
 });
