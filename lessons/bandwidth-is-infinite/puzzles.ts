@@ -1,4 +1,5 @@
 import {
+  anyOf,
   breaks,
   definePuzzles,
   disturbed,
@@ -71,7 +72,7 @@ export default definePuzzles(
       {
         ...say(
           'Nothing was lost, but each picture had to wait for the older ones. Your delay came on top of that.',
-          disturbed('picture'),
+          anyOf(disturbed('picture'), disturbed('take out')),
         ),
         keyMoment: keyMoment(
           { after: doneIsSent },

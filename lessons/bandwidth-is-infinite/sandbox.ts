@@ -5,9 +5,9 @@ import {
   doneIsSent,
   dropsPicture,
   hasCrash,
-  hasLoss,
   hasOverflowed,
   isBurnt,
+  isSeen,
   isSeenInTime,
   isTakenOut,
   losesTakeOut,
@@ -29,7 +29,7 @@ const hasNoFault = run.has({ type: 'command' }, 0);
 const hasOutage = anyOf(hasCrash, used('cut'));
 const isBurntByQueue = allOf(isBurnt, not(hasOutage), anyOf(hasNoFault, isQueueTooLong));
 const isRuined = anyOf(isBurnt, not(isTakenOut));
-const hasGaps = anyOf(hasLoss, hasCrash);
+const hasGaps = anyOf(run.has({ type: 'dropped', kind: 'picture' }), hasCrash);
 const isLate = run.counts('late', { atLeast: 3 });
 
 export default defineSandbox({
@@ -57,9 +57,14 @@ export default defineSandbox({
     failures: [say('The pizza burnt', isBurnt), say('The pizza stayed in the oven')],
   },
   price: {
-    text: 'The video has no gaps, and lags under 3 s',
+    text: 'All pictures arrive, “done” in under 3 s',
     keptIf: not(anyOf(hasGaps, isLate)),
-    failures: [say('The video had gaps', hasGaps), say('Sam saw the pizza {late} s late')],
+    failures: [
+      say('The full buffer dropped pictures', hasOverflowed),
+      say('Your fault left a gap in the video', hasGaps),
+      say('Sam saw “done” {late} s late', isSeen),
+      say('Sam hadn’t seen “done” after {late} s'),
+    ],
   },
   reasons: [
     ...[
@@ -74,14 +79,14 @@ export default defineSandbox({
       ),
     ].map((reason) => ({ ...reason, keyMoment: burnsUnseen })),
     say(
-      'Sam saw it in time, but his “take it out” never reached the oven. More bandwidth can’t prevent that.',
+      'Sam saw “done” in time, but his “take it out” never reached the oven. More bandwidth can’t prevent that.',
       isRuined,
       isSeenInTime,
       losesTakeOut,
     ),
     {
       ...say(
-        'Sam saw it in time, but your delay also held up his “take it out”. More bandwidth can’t prevent that.',
+        'Sam saw “done” in time, but your delay held up his “take it out”. More bandwidth can’t prevent that.',
         isRuined,
         isSeenInTime,
       ),
@@ -132,7 +137,7 @@ export default defineSandbox({
       keyMoment: dropsPicture,
     },
     say(
-      'The link is overloaded, so the wait kept growing. Luckily, it was under 10 s when the pizza was done.',
+      'Sam was lucky: on the overloaded link, the wait kept growing, but it was under 10 s when the pizza was done.',
       isOverloaded,
     ),
     say(

@@ -24,6 +24,7 @@ import scenario from './scenario';
 import timeline from './timeline';
 
 const params = { batchSize: 6, hedgeUs: 300 * ms };
+const isSlow = allOf(...slow.when);
 const asksAgain = run.has({ type: 'timer fired', node: 'phone' });
 const losesNothing = [run.has({ type: 'dropped' }, 0), run.has({ type: 'crashed' }, 0)];
 const hasPhoneFailed = anyOf(isNeverOpened, hasPhoneForgotten, allOf(isOpenedLate, isLoaded));
@@ -77,7 +78,7 @@ export default defineSandbox({
   ],
   guarantee: {
     text: 'Nora has the menu within 1 s',
-    keptIf: allOf(isLoaded, not(...slow.when)),
+    keptIf: allOf(isLoaded, not(isSlow)),
     failures: [say('Nora never got the whole menu', not(isLoaded)), say('Nora waited {wait}')],
   },
   price: {
@@ -132,21 +133,35 @@ export default defineSandbox({
         'Nora waited for {trips} round trips in a row, and the phone had to ask again for a missing answer.',
         asksAgain,
         run.counts('trips', { atLeast: 2 }),
-        not(...losesNothing),
+        anyOf(isSlow, not(...losesNothing)),
       ),
       keyMoment: repeatsRequest,
     },
     {
       ...say(
-        'Each request waited for the answer before it, so Nora paid for the distance {trips} times.',
+        'Each request waited for the answer before it, so the times of {trips} round trips added up.',
         run.counts('trips', { atLeast: 2 }),
-        not(asksAgain, run.counts('slowMenus', 0)),
+        not(asksAgain),
       ),
       keyMoment: waitsForLastDish,
     },
     {
       ...say(
-        'The answers were only slow, so asking again made the server repeat its work.',
+        'The menu needs every answer. One was late or lost, and asking again took too long as well.',
+        isSlow,
+        asksAgain,
+      ),
+      unreached:
+        'The sample lacks it: slider 20000, drop request 1 phone>server, late request 3 phone>server 600ms.',
+    },
+    {
+      ...say('The menu needs every answer. One was very late, and this phone never asks again.', isSlow),
+      unreached:
+        'The sample lacks it: off hedge, delay phone server 210ms, late answer 2 server>phone 600ms.',
+    },
+    {
+      ...say(
+        'An answer was only slow, so asking again made the server repeat its work.',
         asksAgain,
         ...losesNothing,
       ),

@@ -23,8 +23,9 @@ export const requestIsLate = keyMoment(
 );
 export const receiptIsLate = keyMoment(
   { after: givingUp },
-  'The browser gives up, while the receipt is still on its way.',
-  now.waiting('receipt'),
+  'The browser gives up, because the receipt is late.',
+  paysOnce,
+  run.inOrder({ type: 'sent', kind: 'receipt' }, givingUp),
 );
 export const receiptIsLost = keyMoment(
   { after: { type: 'dropped', kind: 'receipt' } },

@@ -79,6 +79,14 @@ export default defineSandbox({
   reasons: [
     {
       ...say(
+        'The browser asked again, and the service charged for both requests. Neither receipt came in time.',
+        paysTwice,
+        not(hasReceipt),
+      ),
+      keyMoment: chargesAgain,
+    },
+    {
+      ...say(
         'Nothing was lost, only slow. The browser asked again, and the service charged for both requests.',
         paysTwice,
         losesNothing,
@@ -94,17 +102,17 @@ export default defineSandbox({
     },
     say('Both messages arrived as usual. Try losing or delaying one of them.', ...isUntested),
     say(
-      'The first request was lost, and the retry replaced it. That was luck: a lost receipt looks the same.',
+      'Nora was lucky: the retry replaced a lost request. To the browser, a lost receipt looks the same.',
       hasReceipt,
       loses('charge', 1),
     ),
     say(
-      'The receipt was slow, so the browser asked again. Nora was lucky: that second request was lost.',
+      'Nora was lucky: the receipt was late, so the browser asked again, but that second request was lost.',
       hasReceipt,
       loses('charge', 2),
     ),
     say(
-      'The receipt was back after {gap}, so the browser didn’t ask again. Nora was lucky.',
+      'Nora was lucky: the receipt was back after {gap}, so the browser didn’t ask again.',
       waitsForReceipt,
       used('off once'),
     ),
@@ -117,6 +125,11 @@ export default defineSandbox({
     say(
       'The browser was down, so it sent no request. Neither switch helps a browser that has crashed.',
       neverAsks,
+    ),
+    say(
+      'No request reached the service, and then the browser crashed, and forgot the payment.',
+      forgets,
+      paysNothing,
     ),
     say(
       'The browser crashed, and forgot the payment. Neither switch covers that: Nora must check her card bill.',

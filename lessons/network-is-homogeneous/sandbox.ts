@@ -84,15 +84,15 @@ export default defineSandbox({
     failures: [say('An app gave up on an order', hasTimeout), say('An app crashed')],
   },
   reasons: [
-    sayLate(
-      'ferry',
-      1,
-      say(
-        'The ferry had measured nothing yet, so it waited 1 s. Sam’s “OK” came {gap} after that.',
-        measures,
-      ),
-    ),
     ...APPS.flatMap((app) => [
+      sayLate(
+        app,
+        1,
+        say(
+          `The ${app} had measured nothing yet, so it waited 1 s. Sam’s “OK” came {gap} after that.`,
+          measures,
+        ),
+      ),
       ...[1, 2].map((order) =>
         sayLate(
           app,
@@ -125,6 +125,7 @@ export default defineSandbox({
     ),
     say(
       'There was no false alarm. But no timeout helps a crashed app, which forgets its orders and measurements.',
+      not(hasTimeout),
       hasAppCrashed,
     ),
     {
@@ -141,11 +142,11 @@ export default defineSandbox({
       isUntested,
     ),
     say(
-      'The slowest answer took {slowestMs} ms, so the fixed 500 ms were enough. That was luck.',
+      'That was luck: the slowest answer took {slowestMs} ms, so the fixed 500 ms were enough.',
       not(measures),
     ),
     say(
-      'The measured timeouts were enough, but only because no answer was suddenly much slower.',
+      'That was luck: no answer was suddenly much slower, so the measured timeouts were enough.',
       not(hasMargin),
     ),
     {

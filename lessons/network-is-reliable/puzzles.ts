@@ -132,7 +132,7 @@ export default definePuzzles(
         hasGivenUp,
       ),
       say(
-        'A late “OK” made the app give up, but Sam still baked that pizza. Now lose one order, too.',
+        'The app gave up before an “OK” was back, but Sam still baked that pizza. Now lose one order, too.',
         hasGivenUp,
       ),
       say(

@@ -31,6 +31,12 @@ const isLost = (number: number) => [
 ];
 const isAnyLost = anyOf(...ORDER_NUMBERS.map((number) => allOf(...isLost(number))));
 
+const isAllConfirmed = allOf(
+  isAllBaked,
+  not(hasGivenUp),
+  ...ORDER_NUMBERS.map((contains) => run.has({ type: 'delivered', kind: 'confirmation', contains })),
+);
+
 export default defineSandbox({
   replays: 'leave-one-hungry',
   attack: ['drop confirmation 1 kitchen>app', 'drop order 3 app>kitchen'],
@@ -68,17 +74,21 @@ export default defineSandbox({
   },
   price: {
     text: 'All 4 orders are baked and confirmed',
-    keptIf: allOf(
-      isAllBaked,
-      not(hasGivenUp),
-      ...ORDER_NUMBERS.map((contains) => run.has({ type: 'delivered', kind: 'confirmation', contains })),
-    ),
+    keptIf: isAllConfirmed,
     failures: [
       say('Not every customer got a pizza', not(isAllBaked)),
       say('The app didn’t hear every “OK” in time'),
     ],
   },
   reasons: [
+    {
+      ...say(
+        'Without IDs, Sam baked every copy of a repeated order. Your faults also stopped an order, or its “OK”.',
+        hasExtraPizza,
+        not(isAllConfirmed),
+      ),
+      unreached: 'The sample lacks it: off ids, drop confirmation 1 kitchen>app, crash kitchen from 400ms.',
+    },
     ...ORDER_NUMBERS.map((number) => ({
       ...say(
         `No “OK” for #${number} came in time, so the app repeated it. Without IDs, Sam baked every copy that arrived.`,
@@ -119,12 +129,18 @@ export default defineSandbox({
       not(isAllBaked),
       isStillRepeating,
     ),
-    say('The app crashed, and forgot an unconfirmed order. Luckily, Sam got the order.', forgetsOrder),
+    say(
+      'That was luck: the app crashed, and forgot an unconfirmed order, but Sam still got that order.',
+      forgetsOrder,
+    ),
     say(
       'Sam has baked every order, but the app can’t know that until each “OK” gets through.',
       isStillRepeating,
     ),
-    say('An “OK” didn’t come in time, but every order arrived. Without repeats, that was luck.', hasGivenUp),
+    say(
+      'By luck, every order arrived. But an “OK” wasn’t back within 150 ms, and without repeats, the app gave up.',
+      hasGivenUp,
+    ),
     ...ORDER_NUMBERS.map((number) => ({
       ...say(
         `The app repeated each unconfirmed order. When #${number} arrived again, Sam knew its ID, and didn’t bake it twice.`,
@@ -138,7 +154,7 @@ export default defineSandbox({
     })),
     say('The app repeated each lost order, until a copy reached Sam.', hasRepeated, skipsRepeats),
     say(
-      'The app sent repeats, but Sam got only one copy of each order. Without IDs, that was luck.',
+      'That was luck: the app sent repeats, and Sam checks no IDs, but only one copy of each order reached him.',
       hasRepeated,
     ),
     say('Each “OK” came in time, so nothing was repeated. Try dropping an order, or an “OK”.'),

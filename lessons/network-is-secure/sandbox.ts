@@ -48,7 +48,7 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'Sam bakes no forgery, and the card is safe',
+    text: 'No extra pizzas, and the card stays secret',
     keptIf: not(anyOf(isForged, hasCard)),
     failures: [
       { ...say('Sam baked {pizzas} pizzas instead of 1', isForged), reaction: forged.reaction },
@@ -56,9 +56,13 @@ export default defineSandbox({
     ],
   },
   price: {
-    text: 'Nora gets a pizza and a receipt',
+    text: 'Nora gets a pizza, and a receipt in 500 ms',
     keptIf: allOf(not(bakesNothing), isConfirmed),
-    failures: [say('Nora got no pizza', bakesNothing), say('Nora got no receipt in time')],
+    failures: [
+      say('No order reached Sam, so no pizza came', not(hasArrived)),
+      say('Nora got no pizza', bakesNothing),
+      say('Nora’s receipt was lost or too late'),
+    ],
   },
   reasons: [
     {
@@ -89,7 +93,7 @@ export default defineSandbox({
       keyMoment: findsWrongMac,
     },
     say(
-      'That bit made the amount invalid. Sam was lucky: without a MAC, another bit gets through.',
+      'Sam was lucky: that bit made the amount invalid, so he rejected the order. Without a MAC, another bit gets through.',
       isRejected,
     ),
     say('Sam’s crash erased the secret key, so he couldn’t read the order.', ...hasForgottenKey),
@@ -98,7 +102,12 @@ export default defineSandbox({
       run.has({ type: 'delivered', kind: 'order', to: 'router' }),
       run.has(forwardedOrder, 0),
     ),
-    say('No order reached Sam. Cryptography can’t make a message arrive.', not(hasArrived)),
+    say(
+      'Sam’s key didn’t reach Nora within 500 ms, so she sent no order. Cryptography can’t prevent that.',
+      run.has(givingUp),
+      run.has({ type: 'sent', kind: 'order' }, 0),
+    ),
+    say('Your fault stopped the order. Cryptography can’t make a message arrive.', not(hasArrived)),
     say(
       'You changed neither the order nor a key. Try flipping a bit, or faking Sam’s key from the start.',
       bakesOne,

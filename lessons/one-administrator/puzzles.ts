@@ -56,6 +56,8 @@ const sendsOrder = (message: number) => ({ type: 'sent', kind: 'order', message 
 const lastOld = lastOldOrder('phone');
 const firstNew = { ...lastOld, message: 4 };
 const isOvertaken = run.inOrder(firstNew, lastOld);
+/** An earlier order that is late may arrive after the last one, and be the nearer miss. */
+const isAboutLastOld = anyOf(not(used('late')), used('late order 3'));
 const keyMoments = [newNameArrives, oldNameArrives, readsBothNames];
 
 const addedTooLate = say(
@@ -127,11 +129,13 @@ export default definePuzzles(
         'The web shop’s last “address” still reached Sam {gap} before his code changed.',
         run.inOrder(lastOldOrder('web'), oldNameRemoved),
         used('delay web'),
+        isAboutLastOld,
       ),
       say(
         'The phone’s last “address” still reached Sam {gap} before his code changed.',
         run.inOrder(lastOld, oldNameRemoved),
         anyOf(used('delay'), used('slider')),
+        isAboutLastOld,
         not(used('crash')),
       ),
       say(

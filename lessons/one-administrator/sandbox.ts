@@ -52,9 +52,13 @@ export default defineSandbox({
     failures: [say('Not every pizza had an address')],
   },
   price: {
-    text: 'All 10 orders are baked and confirmed',
+    text: 'Sam confirms all 10 orders, each within 5 s',
     keptIf: allOf(hasAllPizzas, not(hasTimeout)),
-    failures: [say('Sam baked {pizzas} of 10 pizzas', not(hasAllPizzas)), say('An app gave up waiting')],
+    failures: [
+      say('Your fault stopped an order', losesOrder),
+      say('A crashed app didn’t send every order', not(hasAllPizzas)),
+      say('A confirmation was lost, or took over 5 s'),
+    ],
   },
   reasons: [
     {

@@ -43,6 +43,11 @@ const READERS = [
   { name: 'Ann', node: 'ann', home: 'york', city: 'New York' },
 ];
 const gets = (node: string, price: string) => run.returns(`${node}-reads`, price);
+const readsStalePrice = (node: string) => [
+  isStale,
+  gets(node, '$10'),
+  run.inOrder({ type: 'completed', node: 'leo' }, { type: 'invoked', node }),
+];
 const isUnserved = (node: string) => not(run.endsWith(`${node}-reads`, 'ok'));
 const isReadSlow = run.counts('readMs', { atLeast: 301 });
 const areCitiesUndisturbed = not(
@@ -100,11 +105,10 @@ export default defineSandbox({
     text: 'Once $12 is saved or seen, reads give $12',
     keptIf: not(anyOf(isStale, isBackwards)),
     failures: [
-      {
-        ...say('A customer got the old price after “saved”', isStale, gets('ann', '$10')),
-        reaction: annProtests,
-      },
-      { ...say('Bob got the old price after “saved”', isStale), reaction: { ...annProtests, person: 'Bob' } },
+      ...READERS.map(({ name, node }) => ({
+        ...say(`${name} got the old price after “saved”`, ...readsStalePrice(node)),
+        reaction: { ...annProtests, person: name },
+      })),
       { ...say('A read gave $12, and a later one $10'), reaction: annProtests },
     ],
   },
@@ -122,15 +126,13 @@ export default defineSandbox({
     ...READERS.map(({ name, node, home, city }) => ({
       ...say(
         `R + W is only 2: the write waited only for Singapore, and ${name}’s read used only ${city}.`,
-        isStale,
-        gets(node, '$10'),
-        run.inOrder({ type: 'completed', node: 'leo' }, { type: 'invoked', node }),
+        ...readsStalePrice(node),
       ),
       keyMoment: readsOldCopy(name, home, city),
     })),
     {
       ...say(
-        'Leo’s write wasn’t confirmed yet. One read found the $12, and a later read used only copies without it.',
+        'Leo was still waiting for “saved”. One read found the $12, and a later read used only copies without it.',
         isBackwards,
       ),
       keyMoment: keyMoment(
@@ -179,7 +181,7 @@ export default defineSandbox({
     ]),
     {
       ...say(
-        'No read was stale, but his own link to Singapore was slow, and no choice of quorums shortens that.',
+        'No read was stale, but Leo’s own link to Singapore was slow, and no choice of quorums shortens that.',
         isLeoKeptWaiting,
         isLeosLinkHit,
       ),
@@ -219,17 +221,17 @@ export default defineSandbox({
       keyMoment: needsOneReply,
     },
     say(
-      'R + W is only 2. By luck, Bob’s read repair took $12 to Ann’s city in time.',
+      'That was luck: R + W is only 2, but Bob’s read repair took $12 to Ann’s city in time.',
       not(isAnnUpdatedDirectly),
     ),
-    say('Both customers got $12, by luck: R + W is only 2, but the price arrived in time.'),
+    say('That was luck: R + W is only 2, but $12 reached both customers’ cities in time.'),
   ],
   // Adds that a write that was never confirmed can still be read.
   harderGoal: {
     id: 'unconfirmed-price',
     text: 'Show both customers $12, although Singapore never confirms it.',
     when: showsUnconfirmedPrice,
-    hint: 'Singapore’s updates must get out, but no reply may get back.',
+    hint: 'When do the other cities have the $12, and when does Singapore know that?',
     solution: ['crash singapore from 150ms'],
   },
 });

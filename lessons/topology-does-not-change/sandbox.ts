@@ -50,7 +50,7 @@ export default defineSandbox({
     failures: [{ ...say('An order went to the hairdresser'), reaction: misdirected.reaction }],
   },
   price: {
-    text: 'Nora gets each of 3 pizzas within 3 s',
+    text: 'Sam confirms all 3 orders, each within 3 s',
     keptIf: allOf(hasAllPizzas, not(hasTimeout)),
     failures: [
       { ...say('Sam baked {pizzas} of the 3 pizzas', not(hasAllPizzas)), reaction: hungry.reaction },
@@ -75,21 +75,21 @@ export default defineSandbox({
       keyMoment: arrivesTooLate,
     },
     say(
-      'No order went to the wrong shop. But your fault stopped an order, and draining can’t replace it.',
+      'No order went to the wrong shop. But your fault stopped an order, and the phone sends each order only once.',
       losesOrder,
     ),
     say(
-      'No order went to the wrong shop. But a lookup got no answer in time, and draining doesn’t help with that.',
+      'No order went to the wrong shop. But a lookup got no answer in time, so the phone couldn’t send that order.',
       keepsOrderBack,
       not(hasPhoneCrashed),
     ),
     say(
-      'No order went to the wrong shop. But Nora’s phone crashed, and draining doesn’t help with that.',
+      'No order went to the wrong shop. But Nora’s phone crashed, and didn’t send every order.',
       keepsOrderBack,
       hasPhoneCrashed,
     ),
     say(
-      'Every order found a kitchen. But draining can’t make a pizza reach Nora in the 3 s that she waits.',
+      'Every order found a kitchen. But a message was late or lost, and Nora waits only 3 s for Sam’s answer.',
       hasAllPizzas,
       hasTimeout,
     ),

@@ -22,7 +22,8 @@ const hasNoReport = run.has({ type: 'persisted', key: 'latest' }, 0);
 const isUnseen = run.counts('unseen', { atLeast: 1 });
 const isLate = run.counts('late', { atLeast: 2.1 });
 const getsAllNews = run.counts('news', 3);
-const hasAllReports = run.has({ type: 'persisted', key: 'latest' }, 3);
+const sendsAllReports = run.has({ type: 'sent', kind: 'report' }, 3);
+const isInformed = allOf(getsAllNews, not(isLate));
 const isSilent = run.counts('messages', 0);
 const isPollDisturbed = anyOf(...['question', 'answer', 'not modified'].map(disturbed));
 const isUntested = [
@@ -36,7 +37,7 @@ const isUntested = [
 export default defineSandbox({
   replays: 'pay-for-nothing',
   attack: ['crash courier', 'slider 1'],
-  rules: 'Try to raise the bill above $50 now, or to mislead Nora.',
+  rules: 'Try to raise the bill above $50, or show Nora an old status.',
   healthy: 'Each report is pushed at once, and a poll without news gets only a short “304”.',
   scenario: shop,
   variant: { knobs: { delivery: 'both' }, params: { hasConditionalPolls: true } },
@@ -82,23 +83,29 @@ export default defineSandbox({
   },
   price: {
     text: 'Nora sees all 3 reports within 2 s',
-    keptIf: allOf(getsAllNews, not(isLate)),
+    keptIf: isInformed,
     failures: [say('Nora got {news} of 3 reports', not(getsAllNews)), say('News came {late} s late')],
   },
   reasons: [
     say('A newer update overtook an older one, and the phone showed what came last.', hasGoneBack),
-    {
-      ...say(
-        'Each of the tracker’s {messages} messages was a whole page of 20 kB, with or without news.',
-        isExpensive,
-        not(isConditional),
+    ...[
+      say(
+        'No report reached the tracker, but each of its {messages} answers was still a whole page of 20 kB.',
+        hasNoReport,
       ),
+      say(
+        'Each of the tracker’s {messages} messages was a whole page of 20 kB. Still, a report was missed, or had to wait.',
+        not(isInformed),
+      ),
+      say('Each of the tracker’s {messages} messages was a whole page of 20 kB, with or without news.'),
+    ].map(({ text, when }) => ({
+      ...say(text, isExpensive, not(isConditional), ...when),
       keyMoment: keyMoment(
         { after: answer(25) },
         'Yet another poll gets the whole page, for $1.80.',
         run.has(answer(25)),
       ),
-    },
+    })),
     {
       ...say(
         'The phone gets a 304 only if it has the latest page. Until that page arrived, each poll fetched it again.',
@@ -124,7 +131,7 @@ export default defineSandbox({
     ),
     {
       ...say(
-        'The tracker had no news, so each answer was a “304” of only 0.5 kB, instead of 20 kB.',
+        'The courier sent no report, so each answer was a “304” of only 0.5 kB, instead of 20 kB.',
         hasNoReport,
         isConditional,
       ),
@@ -135,16 +142,16 @@ export default defineSandbox({
       ),
     },
     say(
-      'The tracker had no news, but each answer was a whole page. More polls would cost more.',
+      'The courier sent no report, but each answer was a whole page. More polls would cost more.',
       hasNoReport,
     ),
     say(
       'The tracker has the last report, but Nora doesn’t. Pushes and polls help only if they get through.',
       isUnseen,
     ),
-    say('The courier was down, and didn’t send every report.', not(hasAllReports)),
+    say('The courier was down, and didn’t send every report.', not(sendsAllReports)),
     say(
-      'A newer report replaced one that hadn’t reached Nora. A poll brings only the latest status.',
+      'A newer report replaced one that hadn’t reached Nora yet. The tracker keeps only the latest status.',
       not(getsAllNews),
     ),
     say(
@@ -157,14 +164,14 @@ export default defineSandbox({
     },
     {
       ...say(
-        'Without push, each report waits at the tracker until a poll gets through.',
+        'Without push, each report waits at the tracker until a poll gets through. Any delay comes on top of that.',
         not(isPushing),
         anyOf(isLate, isConditional),
       ),
       keyMoment: waitsForPoll('on its way'),
     },
     say(
-      'Each report was pushed at once, but a push can’t make a slow link faster.',
+      'Each report was pushed at once, but a push can’t make a slow message faster.',
       isLate,
       anyOf(disturbed('change'), disturbed('report'), not(run.has({ type: 'crashed', node: 'courier' }))),
     ),
@@ -175,7 +182,7 @@ export default defineSandbox({
     ),
     {
       ...say(
-        'Each report was pushed at once, so Nora didn’t need the polls. A “304” costs less than 5 cents.',
+        'Each report was pushed at once. A poll without news gets only a “304”, which costs less than 5 cents.',
       ),
       keyMoment: pushesAtOnce,
     },

@@ -157,6 +157,8 @@ export const ovenSpec = defineSpec({
 const CUSTOMERS = 1_000_000;
 const DOLLARS_PER_GB = 0.09;
 const MAX_DELAY_US = 5_000_000;
+/** The sequence number of the tracker's page before the first report. A late answer can bring it back. */
+const NO_REPORT = 0;
 
 export const formatDollars = (dollars: number): string =>
   `$${Number.isInteger(dollars) ? dollars : dollars.toFixed(2)}`;
@@ -176,7 +178,7 @@ function getNewestReachable({ view }: RunSnapshot): number {
 
 /** Returns what each billed message was to Nora, in order of arrival. Missing messages come last. */
 function listReceipts(run: RunSnapshot): readonly ('news' | 'repeat' | 'missing')[] {
-  const shown = new Set<unknown>();
+  const shown = new Set<unknown>([NO_REPORT]);
   const arrived = run.effects.flatMap(({ name, value }) => {
     if (name !== 'shown') return name === 'no news' ? ('repeat' as const) : [];
     return shown.size < shown.add(value).size ? ('news' as const) : ('repeat' as const);
@@ -233,7 +235,7 @@ export function measureBill(run: RunSnapshot) {
   return {
     messages: sizes.length,
     // A restarted screen shows the latest report again.
-    news: new Set(shown.map(({ value }) => value)).size,
+    news: new Set(shown.map(({ value }) => value).filter((value) => value !== NO_REPORT)).size,
     dollars,
     late:
       Math.round(
