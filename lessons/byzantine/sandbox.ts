@@ -84,15 +84,15 @@ export default defineSandbox({
     text: 'Every honest server pays',
     keptIf: allOf(...allPay),
     failures: [
-      say('No server paid', paysNothing),
-      say('A server never decided', isUndecided),
-      say('A server refused to pay'),
+      say('A server refused to pay', isSplit),
+      say('No server paid', paysNothing, not(hasTooFewLeft)),
+      say('A server never decided'),
     ],
   },
   reasons: [
     {
       ...say(
-        'With three servers, nothing outvotes the lie. B and C each obeyed the order that it got.',
+        'With three servers, nothing outvotes the lie. B and C obeyed the different orders that they got.',
         ...isSplitByA,
         hasCHeardLie,
       ),
@@ -118,12 +118,12 @@ export default defineSandbox({
         `${node} counted silence as “don’t”, and refused. The vote is safe only if honest messages arrive in time.`,
     ),
     say(
-      'Too many versions were missing, and counted as “don’t”. The vote covers one faulty server, not a bad network.',
-      isDisobeyed,
+      'Crashes left at most one copy to decide, so no two decisions differ. The vote doesn’t cover that.',
+      hasTooFewLeft,
     ),
     say(
-      'Nothing unsafe happened, but crashes left at most one copy to decide. The vote doesn’t cover that.',
-      hasTooFewLeft,
+      'Too many versions were missing, and counted as “don’t”. The vote covers one faulty server, not a bad network.',
+      isDisobeyed,
     ),
     sayTiming(
       'Your hack began after A had sent its orders, so no server lied. Let it begin earlier.',
@@ -144,7 +144,7 @@ export default defineSandbox({
       hasFour,
     ),
     say(
-      'A’s “pay” didn’t reach B in time, so B refused, like C. With three servers, that was luck.',
+      'By luck, A’s “pay” didn’t reach B in time, so B refused, like C. Three servers can’t outvote a lie.',
       paysNothing,
       hasLied,
     ),
@@ -168,7 +168,7 @@ export default defineSandbox({
       hasFour,
     ),
     say(
-      'A report missed its deadline, so a server had a tie, and obeyed A. Luckily, A was honest.',
+      'Luckily, A was honest: a report missed its deadline, so a server had a tie, and obeyed A.',
       ...allPay,
     ),
   ],

@@ -86,8 +86,8 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'The cache ends without a stale price',
-    keptIf: not(anyOf(isCacheStale, allOf(showsOldPrice, hasLateSet))),
+    text: 'No stale price comes back, or stays forever',
+    keptIf: not(anyOf(isCacheStale, hasLateSet)),
     failures: [
       { ...say('The cache kept the old $10', isCacheStale), reaction: keepsOldPrice.reaction },
       { ...say('The old $10 got back into the cache'), reaction: keepsOldPrice.reaction },
@@ -95,15 +95,29 @@ export default defineSandbox({
   },
   price: {
     text: 'All get the current price, without overload',
-    keptIf: allOf(servesAll, not(showsOldPrice), not(isOverloaded)),
+    keptIf: allOf(servesAll, not(showsOldPrice), not(isOverloaded), not(isUnchanged)),
     failures: [
       say('The database was overloaded', isOverloaded),
       say('Visitors saw the old $10', showsOldPrice),
-      say('Not every visitor got a price'),
+      say('Not every visitor got a price', not(servesAll)),
+      say('The new price was never saved'),
     ],
   },
-  vacuous: say('The price never changed', isUnchanged, servesAll, not(isOverloaded)),
+  vacuous: say(
+    'Admin sent no new price',
+    run.has({ type: 'sent', kind: 'write' }, 0),
+    servesAll,
+    not(isOverloaded),
+  ),
   reasons: [
+    {
+      ...say(
+        'Without leases, each visitor sent the same query, and the cache accepted “set $10” after the delete.',
+        isOverloaded,
+        hasLateSet,
+      ),
+      keyMoment: oldSetComesLast,
+    },
     {
       ...say(
         '“set $10” came after the delete. No lease refused it, and no TTL will remove it.',
@@ -146,6 +160,13 @@ export default defineSandbox({
       ),
       keyMoment: oldSetComesLast,
     },
+    {
+      ...say(
+        'Luckily, no visitor saw a stale price. But “set $10” came after the delete, and no lease refused it.',
+        hasLateSet,
+      ),
+      keyMoment: oldSetComesLast,
+    },
     say(
       'Web crashed. But nobody saw a stale price.',
       not(servesAll),
@@ -157,14 +178,19 @@ export default defineSandbox({
       not(servesAll),
       not(showsOldPrice),
     ),
-    {
-      ...say(
-        'No delete had reached the cache when the crowd came. A lease can’t help with that.',
+    ...[
+      say(
+        'No delete ever reached the cache, so it served the old $10 until the TTL ran out.',
+        showsOldPrice,
+        run.has(deletion, 0),
+        run.has({ type: 'timer fired', name: 'expiry' }),
+      ),
+      say(
+        'The crowd came before any delete had reached the cache, which still had the old $10.',
         showsOldPrice,
         ...hitsBeforeDelete,
       ),
-      keyMoment: servesOldPrice,
-    },
+    ].map((reason) => ({ ...reason, keyMoment: servesOldPrice })),
     say(
       'No “write $12” reached the database. $10 is still right, so nothing is stale.',
       servesAll,
@@ -203,7 +229,7 @@ export default defineSandbox({
       run.inOrder({ type: 'invoked', node: 'web', nth: 2 }, { type: 'persisted' }),
     ),
     say(
-      '“set $10” arrived before a delete, which removed it. Without leases, that order was luck.',
+      'Luckily, “set $10” arrived before a delete, which removed it. Without leases, it could come last.',
       not(showsOldPrice),
       isOldPriceDeleted,
       not(hasLeases),
@@ -214,7 +240,7 @@ export default defineSandbox({
       isOldPriceDeleted,
     ),
     say(
-      'The cache stored $10. It was only luck that no visitor got a stale price from it.',
+      'Luckily, no visitor got a stale price, although the cache had stored $10.',
       not(showsOldPrice),
       run.has(oldSet),
       not(run.hasFacts({ refusedPrice: 10 })),

@@ -1,4 +1,4 @@
-import { anyOf, defineSandbox, keyMoment, not, now, run, say, set, used } from '#/course/author';
+import { allOf, anyOf, defineSandbox, keyMoment, not, now, run, say, set, used } from '#/course/author';
 import {
   hasActiveFault,
   hasCallMissedWeb,
@@ -18,6 +18,7 @@ import {
 const hasBudget = now.params({ budget: true });
 const hasClosed = used('action');
 const isStillClosed = now.params({ rejectsAll: true });
+const areUsersOffline = now.node('users', { status: 'crashed' });
 /** The slowdown and the closing each change a setting twice. */
 const reopens = { type: 'command', verb: 'set', nth: 4 } as const;
 const isInStorm = [staysDown, run.measures('rate', [8, 10], { node: 'database', atLeast: 20.5 })];
@@ -40,7 +41,7 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'The shop is working at the end',
+    text: 'The shop works for the last 2 s',
     keptIf: isBack,
     failures: [
       say('The shop stayed down', ...isInStorm),
@@ -53,21 +54,29 @@ export default defineSandbox({
     keptIf: hasNoFailure,
     failures: [say('Some calls failed')],
   },
+  vacuous: {
+    ...say('The users are offline', areUsersOffline),
+    unreached: 'The sample lacks it: crash users from 1000ms.',
+  },
   reasons: [
+    say(
+      'Users who are down can’t make their calls. Try slowing the database while they are calling.',
+      anyOf(areUsersOffline, allOf(hasNoRetry, haveUsersCrashed)),
+    ),
     {
       ...say(
-        'Without the budget, retries turn 10 calls per second into over 20 requests. The database can do 17.',
+        'Without the budget, retries turn 10 calls into over 20 requests per second. The database can handle 17 per second.',
         ...isInStorm,
         not(hasBudget),
       ),
       keyMoment: stormGoesOn,
     },
     say(
-      'A budget only limits retries, and can’t open a closed shop. To open it, drag its bar’s end left.',
+      'A closed shop rejects every call, whatever its services do. To open it, drag its bar’s end left.',
       isStillClosed,
     ),
     say(
-      'A budget only limits retries, and can’t repair a fault. To end yours, drag its bar’s end left.',
+      'The shop can recover only after a fault has ended. To end yours, drag its bar’s end left.',
       hasActiveFault,
       not(isBack),
     ),
@@ -75,11 +84,6 @@ export default defineSandbox({
       'Calls to a closed shop fail, but users don’t retry them. Try slowing the database while the shop is open.',
       hasNoRetry,
       hasClosed,
-    ),
-    say(
-      'The users sent nothing while they were down. Try slowing the database while they are calling.',
-      hasNoRetry,
-      haveUsersCrashed,
     ),
     say(
       'Some calls never reached Web, but users don’t retry. Let the calls in, and try slowing the database.',
@@ -115,7 +119,10 @@ export default defineSandbox({
     },
     say('The budget allowed a few retries, and the database had room for them.', hasNoFailure, hasBudget),
     say('Some calls failed, but the budget allowed too few retries to start a storm.', isBack, hasBudget),
-    say('That was luck: without the budget, a few more retries can start a storm.', isBack),
+    say(
+      'Luckily, the retries started no storm, even without a budget. Any failures passed soon after your fault.',
+      isBack,
+    ),
   ],
   // Adds that a storm ends once new calls are kept out.
   harderGoal: {

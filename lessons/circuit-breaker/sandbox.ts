@@ -67,7 +67,7 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'Under 50 customers wait for an error',
+    text: 'Fewer than 50 customers wait for an error',
     keptIf: not(manyWait),
     failures: [{ ...say('{failed after a wait} customers waited for an error'), reaction: complaint }],
   },
@@ -76,7 +76,7 @@ export default defineSandbox({
     keptIf: allPay,
     failures: [
       { ...say('Payments ran, but the breaker stayed open', ...staysOpen), reaction: lostSales },
-      say('Only {share} % of the customers paid'),
+      say('Only {share} % of payments were confirmed'),
     ],
   },
   reasons: [
@@ -91,13 +91,21 @@ export default defineSandbox({
     },
     {
       ...say(
+        'The breaker opened only after many timeouts, because it needs 9 failures in 10 calls. Now it stays open for 60 s.',
+        ...staysOpen,
+        manyWait,
+      ),
+      keyMoment: missesRecovery,
+    },
+    {
+      ...say(
         'The breaker stays open for 60 s. It sends no probe, so it can’t notice that calls could succeed.',
         ...staysOpen,
       ),
       keyMoment: missesRecovery,
     },
     say(
-      'No customer can pay while the shop itself is down. A breaker can’t change that.',
+      'No customer can pay while the shop itself is down. Try stopping Payments instead.',
       hasShopCrashed,
       nobodyWaits,
     ),
@@ -108,6 +116,11 @@ export default defineSandbox({
       ),
       keyMoment: failsFast,
     },
+    say(
+      'A breaker is meant for an outage. With only some messages lost, it let many calls time out, and stopped good ones too.',
+      ...opensByChance,
+      manyWait,
+    ),
     say(
       'Only some messages were lost, but enough to open the breaker. It stopped good calls too.',
       ...opensByChance,
@@ -131,12 +144,12 @@ export default defineSandbox({
       ...hasOpened,
     ),
     say(
-      'A breaker can’t help while the shop itself is down. Of the other customers, {failed after a wait} waited for an error.',
+      'No customer can pay while the shop itself is down. At other times, {failed after a wait} waited for an error.',
       hasShopCrashed,
     ),
     {
       ...say(
-        '{failed after a wait} waited for an error. The breaker is meant for an outage, and never saw 9 failures in 10 calls.',
+        'The breaker is meant for an outage. It never saw 9 failures in 10 calls, so it let every failing call time out.',
         hasBreaker,
         stopsNoCall,
         manyWait,
@@ -149,14 +162,14 @@ export default defineSandbox({
       stopsNoCall,
       isIn('closed'),
     ),
-    say('The shop sent every call, and {failed after a wait} timed out.', not(hasBreaker)),
+    say('Without a breaker, the shop sent every call, and {failed after a wait} timed out.', not(hasBreaker)),
   ],
   // Adds that a breaker counts a late reply as a failure.
   harderGoal: {
     id: 'sandbox-2',
     text: 'Open the breaker, although Payments answers every call that is sent.',
     when: opensForLateReplies,
-    hint: 'The shop waits 0.5 s. What does the breaker count if a reply comes after that?',
+    hint: 'Can a call fail although its reply is on its way?',
     solution: ['delay shop payments 300ms'],
   },
 });

@@ -130,7 +130,7 @@ export default definePuzzles(
         hasGivenUp,
       ),
       say(
-        'The retry carried key 1 too, so it wasn’t charged. A receipt then came before the phone gave up.',
+        'Both tries carried key 1, so only one was charged. A receipt came before the phone gave up.',
         answersRepeat,
       ),
       sayTiming(

@@ -100,6 +100,7 @@ export default defineSandbox({
       },
     ],
   },
+  vacuous: say('Nora’s phone sent nothing', sendsNothing),
   reasons: [
     {
       ...say(
@@ -125,6 +126,14 @@ export default defineSandbox({
     },
     {
       ...say(
+        'Her second press made key 2, which looks like a second pizza. No receipt for either key reached her.',
+        ...chargesBothKeys,
+        not(hasReceipt),
+      ),
+      keyMoment: bringsNewKey,
+    },
+    {
+      ...say(
         'Her second press made key 2. Nothing in Payments can tell that from a second pizza.',
         ...chargesBothKeys,
       ),
@@ -142,7 +151,10 @@ export default defineSandbox({
         run.has({ type: 'persisted', key: 'keys' }),
       ),
     },
-    say('Her phone was down, so it sent no payment. No key can help with that.', sendsNothing),
+    say(
+      'Her phone was down, so it sent no payment. Remove the crash, and attack the receipts.',
+      sendsNothing,
+    ),
     say(
       'Her phone crashed, and forgot the purchase. It doesn’t save its key to disk.',
       hasForgotten,
@@ -157,7 +169,10 @@ export default defineSandbox({
       'A key can’t make a receipt arrive. But Payments has saved the key, so another try with it would be safe.',
       not(hasReceipt),
     ),
-    say('Her second press made key 2. Nora was lucky: only one of the two keys was charged.', hasSecondKey),
+    say(
+      'Nora was lucky: her second press made key 2, but only one of the two keys was charged.',
+      hasSecondKey,
+    ),
     say(
       'Every try but one was lost, so Payments never saw a key twice. Try dropping a receipt instead.',
       deliversOneTry,
@@ -170,12 +185,12 @@ export default defineSandbox({
       run.inOrder(serviceCrash, charge),
     ),
     say(
-      'Key 1 was already saved when it came again. Without a unique index, that was luck.',
+      'Luckily, key 1 was already saved when it came again. Without a unique index, two tries can both charge.',
       answersRepeat,
       used('off index'),
     ),
     say(
-      'No crash fell between saving key 1 and charging. Without a transaction, that was luck.',
+      'Luckily, no crash fell between saving key 1 and charging. Without a transaction, those are two steps.',
       answersRepeat,
       used('off transaction'),
     ),

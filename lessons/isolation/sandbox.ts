@@ -30,6 +30,7 @@ const takeTurns = [
   not(hasRetried),
   run.inOrder(commits, { type: 'sent', kind: 'rows', nth: 2 }),
 ];
+const BOTH_WRITE_ONE = 'Both read 0, and both wrote “set to 1”. Read Committed allows that';
 /** Either fix is enough. */
 const attack = ['off atomic', 'off serializable', 'slider 100'];
 
@@ -49,25 +50,23 @@ export default defineSandbox({
   guarantee: {
     text: 'Every completed sale is counted',
     keptIf: not(isUpdateLost),
-    failures: [{ ...say('2 were sold, but only 1 was counted'), reaction: lostUpdate.reaction }],
+    failures: [{ ...say('2 pizzas were sold, but only 1 was counted'), reaction: lostUpdate.reaction }],
   },
   price: {
     text: 'Both sales are confirmed at the first try',
     keptIf: allOf(areBothSold, areBothTold, not(hasRetried)),
     failures: [
       say('Only {sold} of 2 sales went through', not(areBothSold)),
-      say('A seller never heard “committed”', not(areBothTold)),
+      say('A seller didn’t hear “committed” in time', not(areBothTold)),
       say('A sale had to be retried'),
     ],
   },
   reasons: [
-    {
-      ...say(
-        'Both read 0, and both wrote “set to 1”. Read Committed allows that, so there was no error to retry.',
-        isUpdateLost,
-      ),
-      keyMoment: commitsOldCount,
-    },
+    ...[
+      say(`${BOTH_WRITE_ONE}. A fault also kept a reply from its seller.`, isUpdateLost, not(areBothTold)),
+      say(`${BOTH_WRITE_ONE}. The retry came from a fault, not from that.`, isUpdateLost, hasRetried),
+      say(`${BOTH_WRITE_ONE}, so there was no error to retry.`, isUpdateLost),
+    ].map((reason) => ({ ...reason, keyMoment: commitsOldCount })),
     {
       ...say(
         'Ann’s lock blocked Ben until the database undid her sale. She had crashed, so her sale is gone.',
@@ -82,7 +81,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'The count is right, but a seller never heard “committed”. No isolation level covers a missing reply.',
+        'The count is right, but a seller stopped waiting for “committed”. No isolation level covers a lost or late reply.',
         areBothSold,
         not(areBothTold),
       ),

@@ -156,7 +156,7 @@ export default definePuzzles(
         run.has({ type: 'dropped' }),
       ),
       say(
-        'The answers were late, but not late enough: one that comes before the next question sets the count back to 0.',
+        'Too few answers were late enough: one that comes before the next question sets the count back to 0.',
       ),
     ],
     harderGoal: {

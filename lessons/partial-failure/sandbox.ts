@@ -31,7 +31,11 @@ import { orderTimeline } from './timeline';
 
 const restartsLate = now.params({ limit: 10 });
 const stopsSoon = now.params({ readinessLimit: 2 });
-const hasStuckOrder = run.counts('stuckOrders', { atLeast: 1 });
+/** The spec doesn't yet count an order that was lost just before the end. */
+const hasStuckOrder = anyOf(
+  run.counts('stuckOrders', { atLeast: 1 }),
+  run.has({ type: 'dropped', kind: 'order' }),
+);
 const hasStopped = run.has(orderStop);
 /** The monitor restarts a server only at its first verdict, and not while the learner keeps it paused or down. */
 const restartsNeedlessly = anyOf(
@@ -40,6 +44,15 @@ const restartsNeedlessly = anyOf(
   ),
 );
 const isStuckUnnoticed = [hasStuckOrder, not(hasMiss), not(hasMonitorCrashed)];
+const STUCK = 'An order that meets a fault gets stuck.';
+
+/** Returns a reason for each way in which the orders can fare beside a false alarm. */
+const explainFalseAlarm = (text: string, ...when: Parameters<typeof allOf>) =>
+  [
+    say(`${text} Only a running monitor sends orders.`, hasFalseAlarm, hasMonitorCrashed, ...when),
+    say(`${text} ${STUCK}`, hasFalseAlarm, hasStuckOrder, ...when),
+    say(text, hasFalseAlarm, ...when),
+  ].map((reason) => ({ ...reason, keyMoment: raisesFalseAlarm }));
 
 export default defineSandbox({
   replays: 'fool-the-monitor',
@@ -78,30 +91,20 @@ export default defineSandbox({
     ],
   },
   price: {
-    text: 'Every order gets through',
+    text: 'Every order gets through within 0.4 s',
     keptIf: not(anyOf(hasStuckOrder, hasMonitorCrashed)),
     failures: [
       say('Orders stopped while the monitor was down', hasMonitorCrashed),
-      say('1 order got stuck', run.counts('stuckOrders', 1)),
+      say('1 order got stuck', run.counts('stuckOrders', { atMost: 1 })),
       say('{stuckOrders} orders got stuck'),
     ],
   },
   reasons: [
-    {
-      ...say(
-        'The monitor missed 10 answers in a row. Whatever limit you choose, a silence can last longer.',
-        hasFalseAlarm,
-        restartsLate,
-      ),
-      keyMoment: raisesFalseAlarm,
-    },
-    {
-      ...say(
-        'With a limit of 3 missed answers, a silence of 1.5 s already counts as a crash.',
-        hasFalseAlarm,
-      ),
-      keyMoment: raisesFalseAlarm,
-    },
+    ...explainFalseAlarm(
+      'The monitor missed 10 answers in a row. A silence can outlast any limit.',
+      restartsLate,
+    ),
+    ...explainFalseAlarm('With a limit of 3 missed answers, 1.5 s of silence counts as a crash.'),
     say(
       'No living server was restarted. But while the monitor is down, no orders go out.',
       hasMonitorCrashed,
@@ -117,14 +120,15 @@ export default defineSandbox({
         not(hasMiss),
       ),
     },
-    say('The monitor found a real crash, but only after {limit} missed answers.', isFound),
-    {
-      ...say(
-        'After 2 missed answers, the monitor paused a server’s orders, but didn’t restart that server.',
+    say(`The monitor found a real crash after {limit} missed answers. ${STUCK}`, isFound),
+    ...[
+      say(
+        `After 2 missed answers, a server got no more orders, but wasn’t restarted. ${STUCK}`,
         hasStopped,
+        hasStuckOrder,
       ),
-      keyMoment: stopsOrders,
-    },
+      say('After 2 missed answers, a server got no more orders, but wasn’t restarted.', hasStopped),
+    ].map((reason) => ({ ...reason, keyMoment: stopsOrders })),
     say(
       'The monitor kept sending orders despite the missed answers, because only “dead” stops them now.',
       run.counts('stuckOrders', { atLeast: 3 }),

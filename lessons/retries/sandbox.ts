@@ -72,14 +72,14 @@ export default defineSandbox({
     text: 'All phones end up online, without a retry',
     keptIf: allOf(isAllBack, hasNoRetry, not(arePhonesOff)),
     failures: [
-      say('Not all phones got back online', anyOf(not(isAllBack), arePhonesOff)),
+      say('Some phones were still offline at the end', anyOf(not(isAllBack), arePhonesOff)),
       say('The phones needed {calls} calls to get back'),
     ],
   },
   reasons: [
     {
       ...say(
-        'Without jitter, the phones call at the same moment, so most calls find no room.',
+        'Without jitter, the phones call all at once. Most calls find no room, so those phones stay offline and retry.',
         isFlooded,
         not(hasJitter),
       ),

@@ -16,7 +16,9 @@ const isSplit = now.params({ parts: 2 });
 const isOnlyUnanswered = [not(hasOverflowed), not(isAllAnswered)];
 const isAllSaved = [not(hasOverflowed), isAllAnswered];
 const hasNoHotKey = now.params({ hotPercent: 0 });
+const overflowsInBurst = [hasOverflowed, used('delay')];
 const readsTwoShards = run.counts('viralShards', 2);
+const BURST = 'When the delay ended, comments came in a burst. Shards only spread a steady load.';
 
 export default defineSandbox({
   replays: 'overload-a-shard',
@@ -42,33 +44,35 @@ export default defineSandbox({
     failures: [{ ...say('A full shard rejected comments'), reaction: overflowed.reaction }],
   },
   price: {
-    text: 'All get answers, and ★ needs just one shard',
+    text: 'All get answers, and ★ stays on one shard',
     keptIf: allOf(isAllAnswered, not(readsTwoShards)),
     failures: [
       {
-        ...say('{unanswered} of 400 comments got no answer', not(isAllAnswered)),
+        ...say('{unanswered} of 400 comments got no answer in time', not(isAllAnswered)),
         reaction: unanswered.reaction,
       },
-      say('Video ★’s page had to ask two shards'),
+      say('Video ★ was spread over two shards'),
     ],
   },
   reasons: [
-    {
-      ...say(
+    ...[
+      say(
+        'One ID leads to one shard, so Shard B gets more comments than it can write. Your fault cost some answers too.',
+        not(isSplit),
+        ...overloadsShardB,
+        not(isAllAnswered),
+      ),
+      say(
         'One ID always leads to one shard, so Shard B gets {busiestPercent} comments per second. It can write only 50.',
         not(isSplit),
         ...overloadsShardB,
       ),
-      keyMoment: shardBIsHot,
-    },
-    {
-      ...say(
-        'When the delay ended, comments arrived in a burst. Two IDs don’t prevent bursts. No saved comment is lost.',
-        hasOverflowed,
-        used('delay'),
-      ),
-      keyMoment: burstArrives,
-    },
+    ].map((reason) => ({ ...reason, keyMoment: shardBIsHot })),
+    ...[
+      say(`${BURST} Some answers were late or lost too.`, ...overflowsInBurst, not(isAllAnswered)),
+      say(`${BURST} Two IDs put ★ on two shards.`, ...overflowsInBurst, readsTwoShards),
+      say(BURST, ...overflowsInBurst),
+    ].map((reason) => ({ ...reason, keyMoment: burstArrives })),
     say(
       'Video ★ got no comments, so there was no hot key. Try raising its viral share.',
       ...isAllSaved,
@@ -87,7 +91,7 @@ export default defineSandbox({
       ...isAllSaved,
     ),
     say(
-      'No shard was overloaded, and no saved comment is lost. But two IDs don’t help while the app is down.',
+      'No shard was overloaded, and no saved comment is lost. But the app can’t pass comments on while it is down.',
       ...isOnlyUnanswered,
       run.counts('unstarted', { atLeast: 1 }),
     ),

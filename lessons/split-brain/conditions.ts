@@ -1,6 +1,6 @@
 /** What the puzzles and the sandbox share. */
 
-import { anyOf, keyMoment, ms, not, now, run } from '#/course/author';
+import { anyOf, disturbed, keyMoment, ms, not, now, run } from '#/course/author';
 
 /** Enough for a takeover with a vote, or for an old leader to step down. */
 export const SETTLE_US = 2500 * ms;
@@ -20,6 +20,10 @@ export const missesAnswerInCrash = (node: string) => [
   run.has({ type: 'crashed', node }),
   anyOf(run.has({ type: 'completed', node, observation: 'crash' }), not(run.has({ type: 'invoked', node }))),
 ];
+
+/** The guest's request or its answer was lost or delayed on the guest's own link. */
+export const isLinkDisturbed = (node: string) =>
+  anyOf(disturbed({ kind: 'book', from: node }), disturbed({ kind: 'answer', to: node }));
 
 export const takeoverOf = (node: string) =>
   ({ type: 'persisted', node, key: 'leads', contains: true }) as const;

@@ -56,7 +56,7 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'The queue makes no finished answer late',
+    text: 'No work is wasted because of the queue',
     keptIf: not(...finishesTooLate),
     failures: [
       { ...say('The database was 100 % busy, for nobody', isBusy, servesNobody), reaction: givesUp },
@@ -64,7 +64,7 @@ export default defineSandbox({
     ],
   },
   price: {
-    text: 'Every user is served',
+    text: 'Every user is served within 1 s',
     keptIf: allOf(servesAll, hasNoFailure),
     failures: [
       { ...say('In the end, no user was served', servesNobody), reaction: givesUp },
@@ -75,12 +75,12 @@ export default defineSandbox({
   vacuous: say('The users are offline', areUsersOffline),
   reasons: [
     say(
-      'The users send nothing, and a deadline can’t change that. Remove the crash, and try slowing the database.',
+      'The users send nothing while they are down. Remove the crash, and try slowing the database.',
       areUsersOffline,
     ),
-    say('No request reaches the database, and a deadline can’t change that. Repair your fault.', isBlocked),
+    say('No request reaches the database, so no user gets an answer. Repair your fault.', isBlocked),
     say(
-      'The network alone takes longer than a user waits, so every answer is late. A deadline can’t change that.',
+      'The network alone takes longer than a user waits, so every answer is late, even with an empty queue.',
       isLinkTooSlow,
     ),
     {
@@ -131,7 +131,7 @@ export default defineSandbox({
       keyMoment: startsTooLate,
     },
     say(
-      'Messages get lost, and a deadline can’t replace them. Their users wait 1 s, and leave.',
+      'Messages get lost, and nothing sends them again. Their users wait 1 s, and leave.',
       isLossy,
       not(servesAll),
     ),
@@ -146,11 +146,11 @@ export default defineSandbox({
       keyMoment: worksForUsers,
     },
     say(
-      'Every answer came within 1 s, so there was nothing to skip. Make the database too slow for its users.',
+      'Every answer came within 1 s, so no work was wasted. Make the database too slow for its users.',
       hasNoFailure,
     ),
     say(
-      'A deadline can’t repair a crash or a bad link. Your fault has ended, and all users are served again.',
+      'Your fault kept some users from getting an answer. It has ended, and all users are served again.',
       servesAll,
     ),
   ],
@@ -159,7 +159,7 @@ export default defineSandbox({
     id: 'sandbox-1',
     text: 'With both fixes on and a healthy network, make the database waste work.',
     when: [hasDeadline, hasMargin, isConnected, not(isDelayed), wastesWork],
-    hint: 'The database starts any request that has over 100 ms left. What if the work takes longer?',
+    hint: 'What does a margin of 100 ms assume about the work itself?',
     solution: ['slider 10'],
   },
 });

@@ -37,6 +37,9 @@ test.each([
     'delay Bob Cem 4000ms from 4400ms to 11000ms, crash Cem from 10654ms',
     'another copy of a lost message arrived',
   ],
+  ['partial-failure', 'drop order 14 monitor>A', 'Failed: 1 order got stuck'],
+  ['isolation', 'late committed 1 database>ann 3000ms', 'didn’t hear “committed” in time'],
+  ['cascading', 'crash users from 1000ms', 'The users are offline'],
 ])('%s reports only what has happened: %s', async (lesson, ids, expected) => {
   expect((await playSandbox(lesson, ids)).text).toContain(expected);
 });

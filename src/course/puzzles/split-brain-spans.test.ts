@@ -33,7 +33,7 @@ test('a saved play that names the moment after the check still wins', () => {
 test('a server that has voted for a new leader ignores the old leader’s booking', async () => {
   const { sandbox } = (await loadSandboxes(['split-brain']))[0] as LoadedSandbox;
   const { outcome, reason } = getSandboxResult(sandbox, judge(sandbox, 'cut A B'));
-  expect(outcome.text).toMatch(/Failed: Nora got no answer$/);
+  expect(outcome.text).toMatch(/Failed: Nora got no answer in time$/);
   expect(reason).toMatch(/^C knew of a takeover/);
 });
 
