@@ -99,12 +99,13 @@ export default defineSandbox({
     },
     say('{outage} The job is still saved in the queue.', hasNoBook, hasOutage),
     say(
-      'Worker A can’t reach the printer, but keeps taking the job before B. The job isn’t lost.',
+      'The job isn’t lost. But the queue can’t choose a healthy worker, and no try has reached the printer yet.',
       hasNoBook,
-      run.has({ type: 'dropped', kind: 'print', reason: 'cut' }, { atLeast: 2 }),
-      run.has({ type: 'sent', kind: 'job', to: 'B' }, 0),
     ),
-    say('The job wasn’t lost, and made one book. But your faults kept delaying it.', isVeryLate),
+    say(
+      'The job wasn’t lost, and made one book. But no “print” reached the printer within 15 s.',
+      isVeryLate,
+    ),
     say('{outage} So the finished job may run again.', isQueued, hasOutage),
     say(
       'The printer’s “ok” or the “delete” keeps coming too late or not at all. Nothing here limits the tries.',

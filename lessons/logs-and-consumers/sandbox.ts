@@ -45,7 +45,7 @@ export default defineSandbox({
   price: {
     text: 'All three refunds are paid',
     keptIf: isAllPaid,
-    failures: [say('Not all three refunds were paid')],
+    failures: [say('An unpaid refund still waited in the log')],
   },
   reasons: [
     ...repeatReasons,

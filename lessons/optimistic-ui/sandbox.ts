@@ -25,7 +25,7 @@ const retry = { type: 'sent', kind: 'order', message: 2 } as const;
 const closes = { type: 'persisted', key: 'moved at' } as const;
 const confirmsRepeat = keyMoment(
   { after: secondConfirmation },
-  'The server confirms the repeat, and doesn’t post it again.',
+  'The server knows this key, so it confirms without posting again.',
   isPostedOnce,
 );
 
@@ -77,22 +77,23 @@ export default defineSandbox({
         ...say('Friends saw the comment {shown} times', isPostedTwice),
         reaction: { person: 'Nora', mood: 'annoyed', says: 'Once is enough!' },
       },
-      { ...say('It said “refused”, but friends saw it', saysRefused), reaction: falseLabel.reaction },
-      { ...say('It said “not sent”, but friends saw it'), reaction: falseLabel.reaction },
+      { ...say('A posted comment was labelled “refused”', saysRefused), reaction: falseLabel.reaction },
+      { ...say('A posted comment was labelled “not sent”'), reaction: falseLabel.reaction },
     ],
   },
   price: {
     text: 'Your phone shows the server’s answer',
-    keptIf: not(anyOf(hasSentNothing, hasForgotten, isStillSending, saysNotSent)),
+    keptIf: not(anyOf(hasForgotten, isStillSending, saysNotSent)),
     failures: [
-      say('Your phone showed no label', anyOf(hasSentNothing, hasForgotten)),
+      say('Your phone showed no label', hasForgotten),
       say('Your phone gave up without an answer', saysNotSent),
-      say('The label stayed at “sending”'),
+      say('No answer came, so the label said “sending”'),
     ],
   },
+  vacuous: say('Your phone sent no comment', hasSentNothing),
   reasons: [
     {
-      ...say('Your phone tried again, and the server took the repeat for a new comment.', isPostedTwice),
+      ...say('Your phone tried again, and the server took each copy for a new comment.', isPostedTwice),
       keyMoment: keyMoment(
         { before: retryArrives },
         'Friends already see the comment, and another copy is arriving.',
@@ -133,7 +134,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'Your phone said “sending”, and tried again. The server knew the key, and only confirmed the repeat.',
+        'Your phone said “sending”, and tried again. Each try had the same key, so the server posted only the first to arrive.',
         isSent,
         run.has(secondConfirmation),
       ),

@@ -99,12 +99,12 @@ export default defineSandbox({
     ],
   },
   price: {
-    text: 'Ann and Ben get a lamp and a “thanks”',
+    text: 'Both get a lamp, and “thanks” within 1 s',
     keptIf: allOf(not(isAnyMissing), isAllSaved, isAllThanked),
     failures: [
       say('Not every paid lamp was shipped', isAnyMissing),
-      say('The shop sold {paid} of 2 lamps', not(isAllSaved)),
-      say('Not every customer heard “thanks”'),
+      say('An order never reached the shop', not(isAllSaved)),
+      say('A customer got no “thanks” within 1 s'),
     ],
   },
   reasons: [
@@ -137,6 +137,11 @@ export default defineSandbox({
       isAnyMissing,
       hasOutbox,
     ),
+    say(
+      'Neither Ann’s nor Ben’s “ship” reached the warehouse, and without an outbox, the shop never tries again.',
+      ...isUnshipped(ANN),
+      ...isUnshipped(BEN),
+    ),
     ...CUSTOMERS.flatMap(({ name, number }) => [
       {
         ...say(
@@ -157,7 +162,7 @@ export default defineSandbox({
     say('An order that never reaches the shop takes no money, and gets no lamp.', not(isAllSaved)),
     ...CUSTOMERS.map(({ name, number }) => ({
       ...say(
-        `The shop crashed after saving ${name}’s order. It restarted, and found “ship” in the outbox.`,
+        `The shop crashed after saving ${name}’s order. After its restart, the outbox sent “ship”, but no “thanks”.`,
         run.inOrder(saving(number), shopCrash),
         run.inOrder(shopCrash, telling(number)),
       ),
@@ -168,13 +173,13 @@ export default defineSandbox({
         run.has(shopRestart),
       ),
     })),
-    say('A customer got no answer in time. The shop never repeats a “thanks”.', not(isAllThanked)),
+    say('A “thanks” came late or not at all. The shop sends it at most once.', not(isAllThanked)),
     say(
       'Every “ship” left and arrived on time. Try stopping one, or crash the shop just after a save.',
       isUntested,
     ),
     say(
-      'The outbox repeated a “ship” that had arrived. The warehouse knew its number, and only confirmed it.',
+      'The outbox repeated a “ship”, so several copies arrived. The warehouse knew the number, and sent only one lamp.',
       anyOf(...CUSTOMERS.map(({ number }) => run.has(arrival(number), { atLeast: 2 }))),
     ),
     say(

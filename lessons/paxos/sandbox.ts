@@ -207,12 +207,4 @@ export default defineSandbox({
       keyMoment: adoptsAnn,
     },
   ],
-  // Adds that a value can be accepted without being chosen.
-  harderGoal: {
-    id: 'replace-ann',
-    text: 'With promises on, make an acceptor replace “Ann” with “Bob”.',
-    when: replacesAnn,
-    hint: 'Bob adopts any name that he finds. Where could “Ann” be, without him finding it?',
-    solution: ['drop accept 1 ann>S2', 'drop accept 1 ann>S3', 'drop promise 1 S1>bob'],
-  },
 });

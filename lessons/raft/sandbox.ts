@@ -35,7 +35,7 @@ const votesTwice = keyMoment(
 export default defineSandbox({
   replays: 'stop-every-election',
   attack: ['crash S1', 'cut S2 S3'],
-  rules: 'Try to make an election unsafe.',
+  rules: 'Try to get two leaders in one term.',
   healthy: 'S1 leads term 1, and its heartbeats refill the rings before they run out.',
   // Longer than the puzzle, so that a leader that has stepped down also times out.
   scenario: { ...slowCluster, stop: { atUs: 7000 * ms }, playbackUsPerSecond: 600 * ms },
@@ -63,7 +63,7 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'At most one winner per term, with all data',
+    text: 'At most one leader per term, with all data',
     keptIf: not(anyOf(hasTwoLeaders, hasOutdatedLeader)),
     failures: [say('One term had several leaders', hasTwoLeaders), say('A server with old data was elected')],
   },

@@ -1,4 +1,4 @@
-import { anyOf, defineSandbox, keyMoment, ms, not, now, run, say, sayTiming } from '#/course/author';
+import { allOf, anyOf, defineSandbox, keyMoment, ms, not, now, run, say, sayTiming } from '#/course/author';
 import {
   givesUp,
   hasSiteCrashed,
@@ -14,6 +14,7 @@ import { shortTrip } from './scenario';
 import timeline from './timeline';
 
 const isBroken = run.hasStatus('violated');
+const isSplit = anyOf(keeps('flight'), keeps('hotel'));
 /** The site may still be down, but its restart would undo nothing. */
 const isAbandoned = [
   hasSiteCrashed,
@@ -52,11 +53,7 @@ export default defineSandbox({
       id: 'tombstones',
       label: 'Tombstones',
       off: { knobs: { remembers: false } },
-      attack: [
-        'off tombstones',
-        'delay site hotel 1000ms from 200ms to 350ms',
-        'crash site from 400ms to 600ms',
-      ],
+      attack: ['off tombstones', 'slider 1'],
     },
     {
       id: 'log',
@@ -67,11 +64,10 @@ export default defineSandbox({
   ],
   guarantee: {
     text: 'Nora ends with the whole trip, or nothing',
-    keptIf: not(anyOf(isBroken, keeps('flight'), keeps('hotel'))),
+    keptIf: not(anyOf(isSplit, allOf(isBroken, keeps('flight', 'hotel')))),
     failures: [
       { ...say('Nora was left with a flight, but no hotel', keeps('flight')), reaction: onlyFlight.reaction },
       { ...say('Nora was left with a hotel, but no flight', keeps('hotel')), reaction: onlyHotel.reaction },
-      say('A cancelled trip was booked for a while', keeps()),
       say('The trip failed, but both stayed booked'),
     ],
   },
@@ -85,6 +81,12 @@ export default defineSandbox({
     ],
   },
   reasons: [
+    say(
+      'By luck, a repeated “cancel” undid a late “book”. No tombstone had stopped that booking for a failed trip.',
+      isBroken,
+      keeps(),
+      not(hasTombstones),
+    ),
     ...COMPANIES.map(([to, name]) => ({
       ...say(
         `“Cancel” came first, and left no tombstone. So the ${name} took the late “book” for a new trip.`,
@@ -101,7 +103,7 @@ export default defineSandbox({
     })),
     {
       ...say(
-        'The restarted site found only “begun” in its log, so it cancelled both steps.',
+        'The site crashed before it answered Nora. It restarted, found only “begun” in its log, and cancelled both steps.',
         hasSiteCrashed,
         isUndone,
       ),
@@ -114,7 +116,7 @@ export default defineSandbox({
     say('Your fault hit no step of the trip. Try stopping a “book” or its answer.', ...isUntested),
     say('Despite your delay, each answer came within 1 s, so there was nothing to undo.', wasTold('booked')),
     say(
-      'No request reached the airline. That was luck, because this site can’t undo a booking.',
+      'By luck, no request reached the airline, so the trip failed with nothing booked. This site can’t undo a booking.',
       wasTold('failed'),
       keeps(),
     ),
@@ -128,6 +130,11 @@ export default defineSandbox({
     say(
       'The site was down when Nora asked. A saga covers only a trip that has begun.',
       run.hasFacts({ isStarted: false }),
+    ),
+    say(
+      'By luck, the site’s crash didn’t split the trip. But the site forgot Nora’s request, and never answered it.',
+      ...isAbandoned,
+      not(isSplit),
     ),
     {
       ...say(
@@ -143,7 +150,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'The site crashed in the middle of the trip. Without compensations, a restart undoes nothing.',
+        'The site crashed in the middle of the trip, before it answered Nora. Without compensations, a restart undoes nothing.',
         ...isAbandoned,
       ),
       keyMoment: keyMoment(
@@ -162,7 +169,7 @@ export default defineSandbox({
     },
     ...COMPANIES.map(([, name]) =>
       sayTiming(
-        `The saga can’t go on until the ${name} confirms “cancel”. End your fault, and it cleans up.`,
+        `A saga assumes that faults end. Until the ${name} confirms “cancel”, the site can’t finish undoing, or answer Nora.`,
         run.hasFacts({ companies: { awaited: name } }),
       ),
     ),

@@ -53,7 +53,9 @@ const isForgotten = [
   not(anyOf(asksAgain, isSiteDown, hasLastingCut)),
   anyOf(...VOTERS.map(hasMissedDecision)),
 ];
-const isPurchaseLost = run.hasFacts({ isPurchaseLost: true });
+const isBenAnswered = anyOf(
+  ...(['ok', 'failed'] as const).map((outcome) => run.has({ type: 'completed', node: 'ben', outcome })),
+);
 const hasNoYesVote = run.has({ type: 'sent', kind: 'vote', contains: 'yes' }, 0);
 const crashesBeforeCommit = (node: string) =>
   run.inOrder(
@@ -105,7 +107,7 @@ export default defineSandbox({
   },
   price: {
     text: 'Nora gets her trip, and Ben an answer',
-    keptIf: allOf(hasRoom, hasSeat, not(isPurchaseLost)),
+    keptIf: allOf(hasRoom, hasSeat, isBenAnswered),
     failures: [
       say('A booking stayed locked for ever', ...isForgotten),
       say('The seat was still locked', isSeatLocked),
@@ -149,14 +151,14 @@ export default defineSandbox({
       keyMoment: asksCrashedSite,
     },
     say(
-      'A yes voter keeps its lock while it waits for the decision. That is the price of not guessing.',
+      'A yes voter keeps its lock while it waits for the decision, and no decision has reached it yet.',
       isLocked,
     ),
     say(
-      'Two-phase commit protects Nora’s trip, but not Ben’s request. It or its answer never arrived.',
+      'Two-phase commit protects Nora’s trip, but not Ben’s purchase. A fault stopped Ben, his request or its answer.',
       hasRoom,
       hasSeat,
-      isPurchaseLost,
+      not(isBenAnswered),
     ),
     say(
       'Neither hotel nor airline voted yes, so neither had to wait. Let “prepare” arrive before your fault.',
@@ -204,14 +206,9 @@ export default defineSandbox({
         isSeatLocked,
       ),
     },
-    say('The site didn’t decide to commit, so nothing is booked for Nora.', not(hasLogged('commit'))),
+    say(
+      'The site didn’t get two yes votes within 1 s, so it didn’t commit. Nothing is booked for Nora.',
+      not(hasLogged('commit')),
+    ),
   ],
-  // Adds that two yes votes don't force a commit.
-  harderGoal: {
-    id: 'sandbox-2',
-    text: 'Without a crash, make both abort although both voted yes.',
-    when: [...abortsAfterTwoYesVotes, not(isLocked), run.has({ type: 'crashed' }, 0)],
-    hint: 'A vote that is sent isn’t yet a vote that is counted.',
-    solution: ['drop vote 1 hotel>site'],
-  },
 });
