@@ -109,6 +109,17 @@ export default defineSandbox({
     ...[
       {
         ...say(
+          'Without keys, Payments charged each repeat again, and the shop gave up on some charged orders.',
+          hasPaidTwice,
+          run.has(firstNote('payments')),
+          isParcelLost,
+          anyOf(hasOutbox, run.has(lostShip, 0)),
+          run.has({ type: 'crashed', node: 'shop' }, 0),
+        ),
+        keyMoment: chargesAgain,
+      },
+      {
+        ...say(
           'Without keys, Payments took a repeated charge for a new one.',
           hasPaidTwice,
           run.has(firstNote('payments')),
@@ -135,7 +146,7 @@ export default defineSandbox({
     ].flatMap(addDetection),
     {
       ...say(
-        'A card was charged, but the shop crashed before a receipt got through, so it never saved that order.',
+        'A card was charged, but the shop crashed before it saved that order. This design assumes no crash there.',
         isParcelLost,
         hasKeys,
       ),
