@@ -1,4 +1,4 @@
-import { anyOf, defineSandbox, disturbed, keyMoment, not, now, run, say } from '#/course/author';
+import { allOf, anyOf, defineSandbox, disturbed, keyMoment, not, now, run, say } from '#/course/author';
 import {
   chargesAgain,
   firstNote,
@@ -20,7 +20,8 @@ import {
 
 const isParcelLost = run.hasFacts({ mayShip: false });
 const hasAbsentCustomers = run.counts('absent', { atLeast: 1 });
-const isCallDisturbed = anyOf(...['charge', 'receipt', 'ship', 'shipped'].map(disturbed));
+const CALLS = ['charge', 'receipt', 'ship', 'shipped'];
+const isCallDisturbed = anyOf(...CALLS.map(disturbed));
 const shopCrash = { type: 'crashed', node: 'shop' } as const;
 const hasTimeout = now.params({ timeouts: true });
 const hasSecondTap = run.counts('timeouts', { atLeast: 1 });
@@ -28,7 +29,14 @@ const hasError = run.counts('errors', { atLeast: 1 });
 const isUnanswered = run.counts('unanswered', { atLeast: 1 });
 const hasBlockedWorker = [hasBusyWorker, not(hasTimeout), run.has({ type: 'dropped' })];
 const hasAllPaid = run.counts('paid', 30);
-const isOrderLost = [isParcelLost, not(hasOutbox), run.has(lostShip)];
+/** The order is still in a worker's memory, but no timer or message is left to send it again. */
+const isOrderStuck = allOf(
+  isParcelMissing,
+  run.has(lostShip),
+  now.node('shop', { status: 'running', timers: [] }),
+  not(anyOf(...['order', ...CALLS].map(now.waiting))),
+);
+const isOrderLost = [anyOf(isParcelLost, isOrderStuck), not(hasOutbox), run.has(lostShip)];
 const isForgotten = [isParcelLost, run.has(shopCrash), not(...isOrderLost)];
 const isUntested = [not(isCallDisturbed), not(hasSecondTap), not(hasError)];
 
@@ -68,11 +76,12 @@ export default defineSandbox({
   ],
   guarantee: {
     text: 'The shop survives, and sales count once',
-    keptIf: not(anyOf(isStopped, hasPaidTwice, hasExtraParcel, isParcelLost)),
+    keptIf: not(anyOf(isStopped, hasPaidTwice, hasExtraParcel, isParcelLost, isOrderStuck)),
     failures: [
       say('The shop stopped for good', isStopped),
       { ...say('{chargedTwice} of 30 paid more than once', hasPaidTwice), reaction: overcharged },
       say('{doubleParcels} of 30 got more than one parcel', hasExtraParcel),
+      say('A paid order got stuck for good', not(isParcelLost)),
       { ...say('A paid order was lost'), reaction: { person: 'Ben', mood: 'upset', says: 'My lamp?' } },
     ],
   },
@@ -109,6 +118,16 @@ export default defineSandbox({
         run.has(firstNote('payments'), 0),
       ),
       keyMoment: chargesSecondTap,
+    },
+    {
+      ...say(
+        'Without keys, Payments charged each repeat again, and the shop gave up on some charged orders.',
+        hasPaidTwice,
+        isParcelLost,
+        anyOf(hasOutbox, run.has(lostShip, 0)),
+        run.has(shopCrash, 0),
+      ),
+      keyMoment: chargesAgain,
     },
     {
       ...say('A charge was sent again, and without a key, Payments took it for a new one.', hasPaidTwice),
@@ -176,7 +195,7 @@ export default defineSandbox({
     ),
     {
       ...say(
-        'The timeout freed each waiting worker. With keys, the shop could safely send the unknown charges again.',
+        'At the timeout, a waiting worker sends its customer an error, and is free. With keys, that charge is safe to repeat.',
         hasError,
         hasKeys,
       ),
@@ -187,7 +206,7 @@ export default defineSandbox({
       ),
     },
     say(
-      'The timeout freed each waiting worker. Without keys, you must look up each unknown charge by hand.',
+      'At the timeout, a waiting worker sends its customer an error. Without keys, you must look up that charge by hand.',
       hasError,
     ),
     say(

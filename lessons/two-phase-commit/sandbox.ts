@@ -155,7 +155,7 @@ export default defineSandbox({
       isLocked,
     ),
     say(
-      'Two-phase commit protects Nora’s trip, but not Ben’s purchase. A fault stopped Ben, his request or its answer.',
+      'Two-phase commit protects Nora’s trip, but not Ben’s purchase. A fault stopped or delayed his request, or its answer.',
       hasRoom,
       hasSeat,
       not(isBenAnswered),
