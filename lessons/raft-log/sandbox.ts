@@ -55,7 +55,7 @@ const CLIENTS = [
 export default defineSandbox({
   replays: 'elect-without-pizza',
   attack: ['cut S1 S3'],
-  rules: 'Try to lose or hide a saved entry.',
+  rules: 'Try to lose or hide the saved pizza.',
   healthy: 'S1 saves the order on a majority. It checks with a majority again before it answers Bob.',
   scenario: shopWithRetries,
   slider: 'cut',
@@ -103,6 +103,11 @@ export default defineSandbox({
     ],
   },
   reasons: [
+    say(
+      'No voter compared logs, so a winner lacked a committed entry. Your faults also kept a client from a leader’s answer.',
+      leaderLacksPizza,
+      not(isSaved, isBobAnswered),
+    ),
     ...explainVotes(true, (_, candidate) =>
       say(
         `${candidate} won without the saved pizza. By luck, Bob’s answer came from a leader that still had it.`,

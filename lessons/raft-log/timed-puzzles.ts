@@ -322,7 +322,7 @@ export const timedPuzzles = definePuzzles(
         ),
       ),
       say(
-        'Alice hadn’t heard “saved” when Bob asked. She must reach a leader that has a follower.',
+        'Alice hadn’t heard “saved” when Bob asked. A leader that has a follower must answer her before then.',
         seesNoOrder,
       ),
       say(
