@@ -153,7 +153,7 @@ interface Press {
 }
 
 export function LaneTargets(props: LaneTargetsProps) {
-  const { editor, diagram, layout, plot, scale, playhead, getDrawnUntil, scrub } = props;
+  const { editor, diagram, layout, plot, scale, playhead, drawnUntil, scrub } = props;
   const { axis, left, right } = plot;
   const ref = useRef<HTMLDivElement>(null);
   const anchorRef = useRef<HTMLSpanElement>(null);
@@ -168,7 +168,7 @@ export function LaneTargets(props: LaneTargetsProps) {
 
   const targets = listArrowTargets(diagram, layout, plot);
   const heads = targets.filter((target) => target.arrow.to <= axis.to && editor.editDelay(target));
-  const isDrawn = ({ arrow }: ArrowTarget) => arrow.to <= getDrawnUntil();
+  const isDrawn = ({ arrow }: ArrowTarget) => arrow.to <= (drawnUntil?.current ?? Infinity);
   const findDrawnHead = (point: Point, reachPx: number) =>
     findHead(heads.filter(isDrawn), point, reachPx / scale);
   const findDrawnTap = (point: Point, reachPx: number) =>
@@ -294,7 +294,7 @@ export function LaneTargets(props: LaneTargetsProps) {
             key={target.id}
             className={cx(
               styles.head,
-              (target === active || (editor.showsHeads && isDrawn(target))) && styles.ring,
+              (target === active || (editor.showsHeads && !drawnUntil)) && styles.ring,
             )}
             style={toPixels(target.segment[1])}
             data-head={target.id}
