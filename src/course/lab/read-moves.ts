@@ -45,17 +45,23 @@ function toFault(scenario: Scenario, command: Command): CommandFault {
   return isOffered ? { type: 'delay', ...ends, delayUs } : { type: 'command', command };
 }
 
+/** A delay from the Lab's menu names a copy, even the original, and keeps the time at which it was picked. */
+const isLate = (command: Command): command is Extract<Command, { verb: 'delay' }> =>
+  command.verb === 'delay' && command.message.copy === undefined;
+
 /** Returns the move that the timeline would make for a command on a message, if there is one. */
 function toMessageFault(scenario: Scenario, command: Command, all: readonly TimedCommand[]): Fault | null {
   if (!('message' in command) || command.message.copy) return null;
   const { message } = command;
   if (command.verb === 'drop') return { type: 'drop', message };
-  if (command.verb !== 'delay') return null;
+  if (!isLate(command)) return null;
   const delayUs = command.byUs;
-  // With another command on the message, their order matters, and a late message has no time of its own.
+  // A message has only one such move.
   const isAlone = all.every(
     ({ command: other }) =>
-      other === command || !('message' in other) || getMessageId(other.message) !== getMessageId(message),
+      other === command ||
+      !(other.verb === 'drop' || isLate(other)) ||
+      getMessageId(other.message) !== getMessageId(message),
   );
   const isOffered = delayUs > 0 && delayUs % 1000 === 0 && delayUs <= getMaxDelayUs({ scenario }, 'late');
   return isAlone && isOffered ? { type: 'late', message, delayUs } : null;

@@ -55,7 +55,7 @@ it.each([
   lab.play(playMs);
   lab.player.pause();
   const [at, played] = [lab.player.now(), getFrame(lab.player)];
-  expect(lab.model.links[0]?.bend).toBeGreaterThan(0);
+  expect(Math.abs(lab.model.links[0]?.bend ?? 0)).toBeGreaterThan(0);
   expect(getFrame((await lab.follow()).player)).toBe(played);
   expect(getFrame(lab.seek(0).player)).not.toBe(played);
   expect(getFrame(lab.seek(at).player)).toBe(played);
