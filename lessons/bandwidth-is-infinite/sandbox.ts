@@ -79,14 +79,14 @@ export default defineSandbox({
       ),
     ].map((reason) => ({ ...reason, keyMoment: burnsUnseen })),
     say(
-      'Sam saw “done” in time, but his “take it out” never reached the oven. More bandwidth can’t prevent that.',
+      'Sam saw “done” before the pizza burnt, but his “take it out” was lost. More bandwidth can’t prevent that.',
       isRuined,
       isSeenInTime,
       losesTakeOut,
     ),
     {
       ...say(
-        'Sam saw “done” in time, but your delay held up his “take it out”. More bandwidth can’t prevent that.',
+        'Sam saw “done” before the pizza burnt, but your delay held up his “take it out”. More bandwidth can’t prevent that.',
         isRuined,
         isSeenInTime,
       ),

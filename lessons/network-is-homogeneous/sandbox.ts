@@ -1,4 +1,5 @@
 import {
+  allOf,
   anyOf,
   defineSandbox,
   ms,
@@ -84,6 +85,18 @@ export default defineSandbox({
     failures: [say('An app gave up on an order', hasTimeout), say('An app crashed')],
   },
   reasons: [
+    {
+      ...say(
+        'An app’s first order got no answer, so it had measured nothing. Its second “OK” came after its timeout.',
+        measures,
+        anyOf(
+          ...APPS.map((app) =>
+            allOf(run.has(timeoutAt(app, 1)), not(isAnswerLate(app, 1)), isAnswerLate(app, 2)),
+          ),
+        ),
+      ),
+      unreached: 'The sample lacks it: drop order 1 office>kitchen, late order 2 office>kitchen 2200ms.',
+    },
     ...APPS.flatMap((app) => [
       sayLate(
         app,

@@ -107,7 +107,7 @@ export default defineSandbox({
       run.has(givingUp),
       run.has({ type: 'sent', kind: 'order' }, 0),
     ),
-    say('Your fault stopped the order. Cryptography can’t make a message arrive.', not(hasArrived)),
+    say('Your fault kept the order from Sam. Cryptography can’t make a message arrive.', not(hasArrived)),
     say(
       'You changed neither the order nor a key. Try flipping a bit, or faking Sam’s key from the start.',
       bakesOne,
