@@ -38,6 +38,19 @@ test('the result follows a dragged fault, whose span outlasts a reload @slow @fi
   );
 });
 
+test('three faults shrink their rows, and leave the lanes their room', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const frame = await robTheBank(page);
+  const getLanesHeight = async () => (await getBox(getByPart(frame, 'lane-targets'))).height;
+  const before = await getLanesHeight();
+  for (const node of ['C', 'alice']) {
+    await button(frame, 'Crash').click();
+    await nodeTarget(frame, node).press('Enter');
+  }
+  await expect(getByPart(frame, 'fault-bar')).toHaveCount(3);
+  expect(await getLanesHeight()).toBeGreaterThan(0.85 * before);
+});
+
 test('the stage follows the playhead, by pointer and by keyboard', async ({ page }) => {
   const frame = await robTheBank(page);
   const playhead = frame.getByRole('slider', { name: 'Playhead' });

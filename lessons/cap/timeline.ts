@@ -20,12 +20,10 @@ export default defineTimeline({
     { on: { type: 'sent', kind: 'value' }, label: '' },
     { on: { type: 'sent', kind: 'stored' }, label: '' },
   ],
-  bars: REPLICAS.map((node) => ({
-    from: { type: 'started', node },
-    until: [{ type: 'persisted', contains: 40 }],
-    label: '$100',
-    tone: 'stored',
-  })),
+  bars: REPLICAS.flatMap((node) => [
+    { from: { type: 'started', node }, until: [], label: '$100', tone: 'stored' },
+    { from: { type: 'persisted', node, contains: 40 }, until: [], label: '$40', tone: 'ok' },
+  ]),
   marks: [
     { on: { ...cash, nth: 2 }, label: 'gets $60 too', tone: 'harm', when: [run.counts('paid', 120)] },
     { on: { type: 'completed', observation: 'error' }, label: 'error', tone: 'waiting' },

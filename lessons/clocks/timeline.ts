@@ -18,9 +18,15 @@ export default defineTimeline({
   bars: [
     {
       from: { type: 'persisted', key: 'store', contains: 'on' },
-      until: [{ type: 'persisted', key: 'store' }],
+      until: [],
       label: 'lamp on',
       tone: 'waiting',
+    },
+    {
+      from: { type: 'persisted', key: 'store', contains: 'off' },
+      until: [],
+      label: 'lamp off',
+      tone: 'plain',
     },
   ],
   marks: [

@@ -24,7 +24,8 @@ export default defineTimeline({
       label: 'write',
       tone: 'stored',
     },
-    { from: { type: 'started', node: 'B' }, until: [turnsOn], label: 'off', tone: 'plain' },
+    { from: { type: 'started', node: 'B' }, until: [], label: 'off', tone: 'plain' },
+    { from: { ...turnsOn, node: 'B' }, until: [], label: 'on', tone: 'waiting' },
     { from: bobAsks, until: [{ type: 'completed' }], label: 'read', tone: 'stored' },
   ],
   marks: [

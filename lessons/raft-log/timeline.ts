@@ -32,8 +32,8 @@ export const pizzaTimeline = defineTimeline({
   arrows: [
     { on: { type: 'sent', kind: 'request' } },
     { on: { type: 'sent', kind: 'answer' }, label: '' },
-    { on: copiesPizza, repeats: 'hidden' },
-    { on: { ...copiesPizza, contains: 'sushi' }, repeats: 'hidden' },
+    { on: copiesPizza },
+    { on: { ...copiesPizza, contains: 'sushi' } },
     { on: { type: 'sent', kind: 'redirect' } },
     { on: { type: 'sent', kind: 'RequestVote' } },
     { on: { type: 'sent', kind: 'Vote' }, isDeciding: true },

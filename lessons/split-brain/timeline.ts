@@ -40,8 +40,8 @@ export const replicasTimeline = defineTimeline({
   untilUs: 5050 * ms,
   arrows: [
     { on: { ...heartbeat, message: 2 }, label: '', isDeciding: true },
-    { on: { ...heartbeat, contains: null }, label: 'heartbeats', isDeciding: true, repeats: 'hidden' },
-    { on: heartbeat, label: '{guest}’s booking', isDeciding: true, repeats: 'hidden' },
+    { on: { ...heartbeat, contains: null }, label: 'heartbeats', isDeciding: true },
+    { on: heartbeat, label: '{guest}’s booking', isDeciding: true },
     ...forwardingArrows,
   ],
   bars: [
@@ -88,7 +88,6 @@ export const takeoverTimeline = defineTimeline({
       on: { ...heartbeat, from: 'B', to: 'A', contains: null },
       label: 'I lead',
       isDeciding: true,
-      repeats: 'hidden',
     },
     { on: heartbeat, label: '', repeats: 'full' },
   ],

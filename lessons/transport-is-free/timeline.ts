@@ -37,10 +37,10 @@ export const everyPoll = defineTimeline({
     { on: { type: 'sent', kind: 'answer', contains: 'nearby' }, label: '', isDeciding: true },
     { on: { type: 'sent' }, label: '' },
   ],
-  bars: [
-    { from: trackerLearns('nearby'), until: [trackerLearns('at the door')], label: 'nearby', tone: 'ok' },
-    { from: phoneGets('nearby'), until: [phoneGets('at the door')], label: 'nearby', tone: 'ok' },
-  ],
+  bars: [trackerLearns, phoneGets].flatMap((learns) => [
+    { from: learns('nearby'), until: [], label: 'nearby', tone: 'ok' },
+    { from: learns('at the door'), until: [], label: 'at the door', tone: 'plain' },
+  ]),
   marks: [
     { on: poll, label: 'asks' },
     { on: { type: 'sent', kind: 'report' }, label: '“{text}”' },

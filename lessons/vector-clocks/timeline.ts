@@ -1,8 +1,15 @@
 import { defineTimeline, ms, run } from '#/course/author';
 import { isPizzaLost, toVersion } from './conditions';
 
+const PLANS = [
+  { value: 'pizza', writer: 'A', tone: 'ok' },
+  { value: 'sushi', writer: 'B', tone: 'waiting' },
+  { value: 'tacos', writer: 'C', tone: 'stored' },
+] as const;
+
 const update = { type: 'sent', kind: 'replicate' } as const;
 const stores = { type: 'persisted' } as const;
+const storesBoth = { ...stores, contains: [toVersion('pizza', 'A'), toVersion('sushi', 'B')] };
 
 /** Shows whether pizza has reached Bob when he chooses, and which version his sushi gets as a result. */
 export default defineTimeline({
@@ -13,12 +20,17 @@ export default defineTimeline({
     { on: { ...update, from: 'B', to: 'A' }, isDeciding: true },
     { on: update },
   ],
-  bars: [1, 2, 3].map((number) => ({
-    from: { ...stores, contains: toVersion('pizza', 'A', number) },
-    until: [stores],
-    label: 'has pizza',
-    tone: 'ok',
-  })),
+  bars: [
+    { from: storesBoth, until: [stores], label: 'has both', tone: 'plain' },
+    ...PLANS.flatMap(({ value, writer, tone }) =>
+      [1, 2, 3].map((number) => ({
+        from: { ...stores, contains: toVersion(value, writer, number) },
+        until: [stores],
+        label: `has ${value}`,
+        tone,
+      })),
+    ),
+  ],
   marks: [
     { on: { type: 'delivered', kind: 'choose' }, label: 'picks {value}' },
     {
@@ -28,7 +40,7 @@ export default defineTimeline({
       when: [isPizzaLost, run.has({ ...stores, node: 'A' }, 2)],
     },
     {
-      on: { ...stores, node: 'A', contains: [toVersion('pizza', 'A'), toVersion('sushi', 'B')] },
+      on: { ...storesBoth, node: 'A' },
       label: 'keeps both',
       tone: 'ok',
     },

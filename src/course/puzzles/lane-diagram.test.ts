@@ -65,10 +65,21 @@ test('draws only the heartbeats of the silent server, each in full', async () =>
   );
 });
 
-test('leaves out the repeats that a timeline hides', async () => {
+test('keeps the heartbeats that go on, as repeats', async () => {
   const { arrows } = read(await loadCoursePuzzle<LivePuzzle>('split-brain', 'seat-both-guests'));
-  const weights = arrows.filter(({ noun }) => noun === 'heartbeat').map(({ weight }) => weight);
-  expect(new Set(weights)).toEqual(new Set(['deciding']));
+  expect(arrows.findLast(({ noun }) => noun === 'heartbeat')).toMatchObject({ weight: 'repeat' });
+});
+
+test.each([
+  ['cap', 'rob-the-bank', 'B', ['$100', '$40']],
+  ['linearizability', 'expose-the-copy', 'B', ['off', 'on']],
+  ['clocks', 'ignore-the-off', 'A', ['lamp on', 'lamp off']],
+  ['vector-clocks', 'overwrite-unseen', 'Ann', ['has pizza', 'has sushi']],
+])('follows a bar that shows a value with the next value in %s', async (lesson, id, name, values) => {
+  const { bars, lanes } = read(await loadCoursePuzzle<LivePuzzle>(lesson, id));
+  const own = bars.filter(({ lane }) => lanes[lane] === name);
+  expect(own.map(({ label }) => label)).toEqual(values);
+  expect(own.map(({ to }) => to)).toEqual([own[1]?.from, Infinity]);
 });
 
 test('marks harm only in a run that has it', () => {
@@ -94,7 +105,7 @@ test('writes a field in microseconds as milliseconds', async () => {
   expect(diagram.marks.map(({ label }) => label)).toEqual(['ordered 600', 'ordered 700']);
 });
 
-test('reduces heartbeats that change nothing to stubs', () => {
+test('takes heartbeats that change nothing for repeats', () => {
   const { arrows } = read(election);
   expect(arrows.filter(({ weight }) => weight === 'repeat').length).toBeGreaterThan(10);
   expect(arrows.filter(({ weight, from }) => weight !== 'repeat' && from > 3000 * ms)).toEqual([]);

@@ -66,7 +66,7 @@ function listDrawnMessages({ scenario }: LiveSystem, module: ProtocolModule, get
  * Lists tries that add one late message to `base`, if the system has lanes. Those of the first message of each kind
  * on each link come first, so that a shortened list loses repeats first.
  */
-function addLateMessages(system: LiveSystem, module: ProtocolModule, base: Try): Try[] {
+export function addLateMessages(system: LiveSystem, module: ProtocolModule, base: Try): Try[] {
   if (!system.timeline) return [];
   const [startUs, { untilUs }] = [getStartUs(system.scenario), system.timeline];
   const messages = listDrawnMessages(system, module, () => judgeTry(system, module, base).run)

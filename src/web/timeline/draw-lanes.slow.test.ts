@@ -3,18 +3,24 @@ import { describe, expect, test } from 'vitest';
 import { loadCoursePuzzles, loadSandboxes } from '#/course/puzzles/course-puzzles.fixture';
 import { toGoalPuzzle } from '#/course/puzzles/harder-goal';
 import type { LaneDiagram } from '#/course/puzzles/lane-diagram';
-import { listSpanTries } from '#/course/puzzles/list-tries';
+import { addLateMessages, listSpanTries } from '#/course/puzzles/list-tries';
 import { findSlider, parseTry, readTryDiagram } from '#/course/puzzles/live';
-import { getLiveMoveId, type LiveMove } from '#/course/puzzles/live-moves';
+import { addMoves, getLiveMoveId, type LiveMove } from '#/course/puzzles/live-moves';
 import { lessons } from '#/course/results/lesson-results.fixture';
-import { crosses, getOverlap, toBox } from '#/web/drawing/place-labels';
-import { layOutLanes } from './draw-lanes';
+import { textWidth } from '#/engine/text-metrics';
+import { layOutAxis } from './draw-axis';
+import { FONT_SIZE, layOutLanes } from './draw-lanes';
+import { findMisplacedLabels, findMissingLabels } from './find-lane-defects.fixture';
 
 /** The timeline's width, and the height of its lanes, on a low laptop and on a phone. */
 const SIZES = [
   { name: 'a laptop', width: 860, getHeight: (lanes: number) => 47 + 23 * Math.max(3.7, lanes) },
   { name: 'a phone', width: 364, getHeight: () => 220 },
 ];
+/** What the rows of further faults take from that height, as in `Timeline.module.css`. */
+const FURTHER_ROWS_HEIGHT = 1.2 * FONT_SIZE;
+/** Of the sample of tries with moved faults, every so many are drawn. */
+const STRIDE = 80;
 
 const slugs = lessons.map(([slug]) => slug);
 const systems = [
@@ -44,71 +50,49 @@ describe.each(systems)('the lanes of $name', ({ system, module, solution }) => {
     unit: 'time',
   } as const;
   /** Returns one layout for each size. */
-  function layOut(moves: readonly LiveMove[]) {
+  function layOut(moves: readonly LiveMove[], lostHeight = 0) {
     const diagram = readTryDiagram(system, module, moves) as LaneDiagram;
-    return SIZES.map((size) => {
-      const height = size.getHeight(diagram.lanes.length);
-      const { labels, arrows } = layOutLanes(
-        diagram,
-        { axis, left: 72, right: size.width - 18, height },
-        axis.to,
-      );
-      return { device: size.name, diagram, labels, arrows, bounds: toBox([0, 0], [size.width, height]) };
+    const left = Math.max(76, ...diagram.lanes.map((name) => textWidth(name, FONT_SIZE, true) + 17));
+    return SIZES.map(({ name, width, getHeight }) => {
+      const plot = { axis, left, right: width - 18, height: getHeight(diagram.lanes.length) - lostHeight };
+      const title = `${moves.map(getLiveMoveId).join(', ') || 'no move'} on ${name}`;
+      return { title, diagram, plot, layout: layOutLanes(diagram, plot, axis.to) };
     });
   }
 
-  test('have room for every mark of the healthy run and of the solution', () => {
-    for (const { device, diagram, labels } of [[], winning].flatMap(layOut)) {
-      const missing = labels.filter(
-        ({ text, box }) => !box && diagram.marks.some(({ label }) => label === text),
-      );
-      expect(
-        missing.map(({ text }) => text),
-        device,
-      ).toEqual([]);
+  // A run is laid out once, and a key moment shows a part of that, so these cover every moment.
+  test('label what a sentence may name, and hide nothing, in the healthy run and in the solution', () => {
+    for (const { title, diagram, plot, layout } of [[], winning].flatMap((moves) => layOut(moves))) {
+      expect(findMissingLabels(layout, diagram, plot), title).toEqual([]);
+      expect(findMisplacedLabels(layout, plot), title).toEqual([]);
     }
   });
 
-  test('keep the bold arrows of the healthy run and of the solution off the labels of bars', () => {
-    for (const { device, diagram, labels, arrows } of [[], winning].flatMap(layOut)) {
-      const bold = arrows.filter(({ arrow }) => arrow.weight === 'deciding');
-      const crossed = labels.filter(
-        ({ text, box }) =>
-          box &&
-          diagram.bars.some(({ label }) => label === text) &&
-          bold.some(({ segment }) => crosses(segment, box)),
+  test('hide nothing with a late message and a moved fault on top of the solution', () => {
+    const moved = listSpanTries(system, module, winning, 'sample').all.filter((_, i) => i % STRIDE === 0);
+    const late = addLateMessages(system, module, winning);
+    const crowded = moved.map((moves, i) => addMoves(moves, late[i % late.length] ?? winning));
+    for (const { title, plot, layout } of crowded.flatMap((moves) => layOut(moves, FURTHER_ROWS_HEIGHT)))
+      expect(findMisplacedLabels(layout, plot), title).toEqual([]);
+  });
+
+  test('have a number besides 0 on their axis, wherever the playhead is', () => {
+    for (const { title, plot } of layOut([])) {
+      const drawAxis = layOutAxis(plot, {});
+      const bare = range(axis.from, axis.to, (axis.to - axis.from) / 50).filter(
+        (now) => !drawAxis(now).some((shape) => shape.type === 'text' && shape.text !== '0'),
       );
-      expect(
-        crossed.map(({ text }) => text),
-        device,
-      ).toEqual([]);
+      expect(bare, title).toEqual([]);
     }
   });
 
   test('have at most a dozen bold arrows at any stop of the slider', () => {
     const slider = findSlider(system);
     for (const value of slider ? [...range(slider.min, slider.max, slider.step), slider.max] : []) {
-      for (const { device, arrows } of layOut([{ type: 'slider', value }]))
-        expect(
-          arrows.filter(({ arrow }) => arrow.weight === 'deciding').length,
-          `at ${value} on ${device}`,
-        ).toBeLessThanOrEqual(12);
+      const diagram = readTryDiagram(system, module, [{ type: 'slider', value }]) as LaneDiagram;
+      const { arrows } = layOutLanes(diagram, { axis, left: 76, right: 842, height: 220 }, axis.to);
+      const bold = arrows.filter(({ arrow }) => arrow.weight === 'deciding');
+      expect(bold.length, `at ${value}`).toBeLessThanOrEqual(12);
     }
-  });
-
-  test('keep their labels whole, inside and apart, with moved faults too', () => {
-    const tries = listSpanTries(system, module, winning, 'sample').all.filter((_, i) => i % 10 === 0);
-    for (const moves of [winning, ...tries])
-      for (const { device, labels, bounds } of layOut(moves)) {
-        const placed = labels.flatMap(({ text, box }) => (box ? { text, box } : []));
-        const problems = placed.flatMap(({ text, box }, i) => [
-          ...(/undefined|\[object|\{/.test(text) ? [`“${text}” lacks a value`] : []),
-          ...(getOverlap(box, bounds) < box.size[0] * box.size[1] - 0.1 ? [`“${text}” is outside`] : []),
-          ...placed
-            .slice(i + 1)
-            .flatMap((other) => (getOverlap(box, other.box) > 0.1 ? `“${text}” covers “${other.text}”` : [])),
-        ]);
-        expect(problems, `${moves.map(getLiveMoveId).join(', ')} on ${device}`).toEqual([]);
-      }
   });
 });

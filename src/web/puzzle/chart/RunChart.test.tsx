@@ -52,6 +52,12 @@ test('shows nothing after the cursor, and judges no limit early', async () => {
   expect(readCalls()).toBe('Calls: 275 (max 225), missed');
 });
 
+test('has a count beside its axis, even before there are bars', async () => {
+  page = render(<Host first={createTry(1, { atUs: 0 })} />);
+  await act(vi.dynamicImportSettled);
+  expect(Number(page.get('[data-part=run-chart] line + text').textContent)).toBeGreaterThan(0);
+});
+
 test('compares with the last finished try, and not with a stop of a held slider', async () => {
   page = render(<Host first={createTry(1)} />);
   await act(vi.dynamicImportSettled);
