@@ -3,17 +3,18 @@
 import { range } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
 import type { RunSetup } from '#/engine/runs/record-run';
+import { getFaultDefaults } from '#/engine/scenario/faults';
 import { canonicalJson } from '#/engine/sim';
 import { SANDBOX_ID } from '../heading-id';
 import { loadCoursePuzzles } from '../puzzles/course-puzzles.fixture';
 import { getInitialDefence, getTrialVariant, isAttack, listDefences } from '../puzzles/defend';
 import { listAuditedTries, listSandboxTries, listSpanTries, type Try } from '../puzzles/list-tries';
 import { parseTry, setUpTry } from '../puzzles/live';
-import { getLiveMoveId } from '../puzzles/live-moves';
+import { getLiveMoveId, type LiveMove } from '../puzzles/live-moves';
 import { mergeVariants } from '../puzzles/merge-variants';
 import type { LoadedSandbox } from '../puzzles/sandbox';
 import { isSoundDefence, type LoadedPuzzle } from '../puzzles/solution';
-import type { SimulatedPuzzle } from '../schema/puzzle';
+import type { LivePuzzle, SimulatedPuzzle } from '../schema/puzzle';
 import type { LiveSystem } from '../schema/sandbox';
 
 const MAX_SLIDER_FIXES = 3;
@@ -21,6 +22,8 @@ const MAX_SLIDER_FIXES = 3;
 export interface NamedRun extends RunSetup {
   /** Says how to play it: "safe-bank: majority". */
   readonly name: string;
+  /** Set for a try of a Live puzzle or a sandbox. */
+  readonly moves?: Try;
 }
 
 /** Picks up to `count` evenly spaced items, with the first and the last. `count` is at least 2. */
@@ -73,6 +76,7 @@ export function listPuzzleSystems(puzzles: readonly LoadedPuzzle<SimulatedPuzzle
 const toRuns = (id: string, system: LiveSystem, module: ProtocolModule, tries: readonly Try[]): NamedRun[] =>
   tries.map((moves) => ({
     name: `${id}: ${moves.map(getLiveMoveId).join(', ')}`,
+    moves,
     ...setUpTry(system, module, moves),
   }));
 
@@ -81,6 +85,25 @@ export function listSpanRuns({ puzzle, module }: LoadedPuzzle<SimulatedPuzzle>, 
   if (puzzle.kind !== 'live') return [];
   const { all } = listSpanTries(puzzle, module, parseTry(puzzle, module, puzzle.solution) ?? [], 'all');
   return toRuns(puzzle.id, puzzle, module, pickEvenly(all, count));
+}
+
+/** Lists a Live puzzle's solution, and then up to `count` runs that add two faults to it. */
+export function listSolutionRuns(puzzle: LivePuzzle, module: ProtocolModule, count: number): NamedRun[] {
+  const { nodes, links } = puzzle.scenario;
+  const { delayUs } = getFaultDefaults(puzzle.scenario);
+  const faults = [
+    ...nodes.map(({ id }): LiveMove => ({ type: 'crash', node: id })),
+    ...links.flatMap(({ between: [a, b] }): LiveMove[] => [
+      { type: 'cut', a, b },
+      { type: 'delay', a, b, delayUs },
+      { type: 'lose', a, b },
+    ]),
+  ].map(getLiveMoveId);
+  const pairs = faults.flatMap((first, i) => faults.slice(i + 1).map((second) => [first, second]));
+  const tries = [[], ...pickEvenly(pairs, count)]
+    .map((added) => parseTry(puzzle, module, [...puzzle.solution, ...added]))
+    .filter((moves) => moves !== null);
+  return toRuns(puzzle.id, puzzle, module, tries);
 }
 
 export const listSandboxRuns = ({ sandbox, module }: LoadedSandbox, count: number): NamedRun[] =>

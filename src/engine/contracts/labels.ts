@@ -28,9 +28,9 @@ export interface MessageLabel<Body = Json> {
   readonly noun: string;
   /** Stands on its arrow, and on its token in the default scene. Defaults to the noun. */
   readonly text?: MessageText<Body> | undefined;
-  /** Replies are drawn outlined, and everything else solid. */
+  /** The default scene draws replies outlined, and everything else solid. */
   readonly isReply?: boolean | undefined;
-  /** Returns true for a reply that says no, which is drawn in amber. */
+  /** Returns true for a reply that says no, which the default scene draws in amber. */
   readonly isRefusal?: (body: Body) => boolean;
 }
 

@@ -15,7 +15,6 @@ export interface TracedMessage {
   /** The same as `start`, except for a copy. */
   readonly sent: EntryOf<'sent'>;
   readonly isReply: boolean;
-  readonly tone: Tone;
   /** Null if the message is still on its link when the trace ends. */
   readonly end: EntryOf<'delivered' | 'dropped' | 'queued'> | null;
   readonly fate: MessageFate;
@@ -126,12 +125,10 @@ export function readMessages(labels: Labels, trace: readonly Entry[], view: View
   }
   const commands = trace.filter(({ type }) => type === 'command');
   return Array.from(byKey.values(), ({ start, sent }) => {
-    const { isReply = false, isRefusal } = labels.getMessage(sent.kind);
-    const usualTone = isReply ? 'plain' : 'ok';
-    const tone = isRefusal?.(sent.body) ? 'waiting' : usualTone;
+    const { isReply = false } = labels.getMessage(sent.kind);
     const end = endsByStart.get(start.id) ?? null;
     const { fate, endAt } = end ? readEnding(commands, start, end) : predictEnding(commands, start, view);
-    return { start, sent, isReply, tone, end, fate, endAt };
+    return { start, sent, isReply, end, fate, endAt };
   });
 }
 

@@ -27,6 +27,10 @@ export function getNormal(segment: Segment): Point {
   return [-y, x];
 }
 
+/** Returns half of a box's extent in a direction. */
+export const getHalfExtent = ([width, height]: Point, [x, y]: Point): number =>
+  (Math.abs(x) * width + Math.abs(y) * height) / 2;
+
 /** Returns a point of the parabola whose middle lies `bend` to the right of the segment. */
 export const getCurvePoint = (segment: Segment, bend: number, t: number): Point =>
   move(interpolate(segment, t), getNormal(segment), 4 * bend * t * (1 - t));

@@ -1,7 +1,7 @@
 /** Chooses among the places that a label may take, so that it covers as little as possible. */
 
 import type { Point } from '#/engine/contracts';
-import { clamp, findCrossing, move, type Segment } from './geometry';
+import { clamp, findCrossing, getDistance, interpolate, move, type Segment } from './geometry';
 
 export interface Box {
   /** The centre. */
@@ -40,14 +40,41 @@ export function getOverlap(a: Box, b: Box): number {
   return width && width * getSharedLength(a, b, 1);
 }
 
+/** Adds a margin on each side of a box. */
+export const grow = ({ at, size }: Box, margin: number): Box => ({
+  at,
+  size: move(size, [margin, margin], 2),
+});
+
+/** Returns squares that cover a line of some width. */
+export function listLineBoxes(line: Segment, width: number): readonly Box[] {
+  const count = Math.ceil(getDistance(...line) / width) || 1;
+  return Array.from({ length: count + 1 }, (_, i) => ({
+    at: interpolate(line, i / count),
+    size: [width, width],
+  }));
+}
+
+/** Returns the shortest distance between two boxes, which is 0 if they overlap. */
+export function getBoxGap(a: Box, b: Box): number {
+  const getGap = (i: 0 | 1) => Math.max(0, Math.abs(a.at[i] - b.at[i]) - (a.size[i] + b.size[i]) / 2);
+  return Math.hypot(getGap(0), getGap(1));
+}
+
 /** Returns the point of a box that is nearest to a point. */
 export const getNearestPoint = ({ at, size }: Box, [x, y]: Point): Point => [
   clamp(x, at[0] - size[0] / 2, at[0] + size[0] / 2),
   clamp(y, at[1] - size[1] / 2, at[1] + size[1] / 2),
 ];
 
-export const sumOverlaps = (box: Box, others: readonly Box[]): number =>
-  others.reduce((sum, other) => sum + getOverlap(box, other), 0);
+export function sumOverlaps(box: Box, others: readonly Box[]): number {
+  const [x, width] = [box.at[0], box.size[0]];
+  let sum = 0;
+  // Every placer spends most of its time here, on boxes that are far apart.
+  for (const other of others)
+    if (2 * Math.abs(other.at[0] - x) < width + other.size[0]) sum += getOverlap(box, other);
+  return sum;
+}
 
 /** Returns the nearest box that lies between the origin and the corner `bounds`. */
 export function moveInside({ at, size }: Box, bounds: Point): Box {

@@ -86,15 +86,11 @@ function getDistanceFlown({ message, track, lostAt }: MessageFlight, now: Micros
  * Returns a function that places the messages at a time. The `placed` ones avoid each other and have labels. Too many
  * form a `crowd` instead, which keeps right and doesn't queue.
  */
-export function createFlightPlacer(
-  flights: readonly MessageFlight[],
-  losses: readonly LastingLoss[],
-  usPerMs: number,
-) {
+export function createFlightPlacer(flights: readonly MessageFlight[], usPerMs: number) {
   const isCrowded = flights.length > CROWD_SIZE;
-  return (now: Micros) => {
+  return (now: Micros, losses: readonly LastingLoss[]) => {
     const moving = flights
-      .filter(({ lostAt }) => lostAt === null || now <= lostAt)
+      .filter(({ lostAt }) => lostAt === null || now < lostAt)
       .map((flight) => ({ ...flight, distance: getDistanceFlown(flight, now, usPerMs) }));
     return {
       placed: placeFlights([...losses, ...(isCrowded ? [] : moving)]),
@@ -136,9 +132,7 @@ export function drawFlights({ placed, crowd }: FlightPlaces): Shape[] {
         ? drawStreak(flight, getColours(flight.token.tone).shape)
         : [],
     ),
-    ...placed.flatMap(({ track, labelBox }) =>
-      labelBox ? group(labelBox.at, track.label?.shapes ?? []) : [],
-    ),
+    ...placed.flatMap(({ label }) => (label ? group(label.at, label.shapes) : [])),
     ...placed.map(({ at, track, scale }) => group(at, track.body.shapes, { scale })),
   ];
 }

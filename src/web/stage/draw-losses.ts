@@ -1,6 +1,6 @@
 /** Shows lost messages: they fall off their link, or stay on it crossed out. */
 
-import { groups } from 'd3-array';
+import { groups, sort } from 'd3-array';
 import type { Point, Token } from '#/engine/contracts';
 import { findLossTime } from '#/engine/presentation/read-trace';
 import type { Entry, EntryOf, MessageName, Micros } from '#/engine/sim';
@@ -14,6 +14,8 @@ import { CRACK_MARGIN, getMessageKey, getReach, type TrackFinder, toDrawnProgres
 
 type Loss = MessageName & Pick<EntryOf<'dropped'>, 'at' | 'reason' | 'progress'>;
 
+/** More would bury the messages that are still on their way. */
+const MAX_STILL_LOSSES = 3;
 const CROSS_GAP = 6;
 const CROSS = [path('M-7-7L7 7M7-7L-7 7', { stroke: '--ink-2', width: 3 })];
 
@@ -32,6 +34,8 @@ export const drawFall = (
     rotation: 45 * side * age,
     opacity: clamp(1.6 * (1 - age)),
   });
+
+const getFallUs = ({ scenario }: Player) => EFFECT_MS * (scenario.playbackUsPerSecond / 1000);
 
 function findSent(player: Player, name: MessageName) {
   const key = getMessageKey(name);
@@ -85,7 +89,7 @@ export function createFallDrawer(
   { getRoute }: TrackFinder,
   losses: readonly Loss[],
 ) {
-  const durationUs = EFFECT_MS * (player.scenario.playbackUsPerSecond / 1000);
+  const durationUs = getFallUs(player);
   const falls = losses.flatMap((loss) => {
     const [token, route] = [findToken(player, model, loss), getRoute(loss)];
     return token && route ? placeFall(loss, token, route) : [];
@@ -108,9 +112,10 @@ export function createFallDrawer(
 export function listLastingLosses(
   player: Player,
   model: StageModel,
-  { getRoute, getTrack }: TrackFinder,
+  trackFinder: TrackFinder,
   keepsLosses: boolean,
 ): LastingLoss[] {
+  const { getRoute } = trackFinder;
   if (!(keepsLosses || model.sceneRun.hasEnded) || hasLongSetup(player)) return [];
   function selectLosses(): Loss[] {
     const losses = player.trace().filter((entry) => entry.type === 'dropped');
@@ -125,7 +130,34 @@ export function listLastingLosses(
     // Beside other losses, those that a crash explains would only bury the last frame.
     return losses.length > 1 ? latest.filter(({ reason }) => reason !== 'receiver down') : latest;
   }
-  return selectLosses().flatMap((loss) => {
+  return toLastingLosses(player, model, trackFinder, selectLosses());
+}
+
+/** Returns the losses that would be falling at a time. In a frame that stands still, they are crossed out instead. */
+export function listStillLosses(
+  player: Player,
+  model: StageModel,
+  trackFinder: TrackFinder,
+  losses: readonly Loss[],
+  now: Micros,
+): LastingLoss[] {
+  const falling = losses.filter(({ at }) => at <= now && now < at + getFallUs(player));
+  const latest = groups(falling, trackFinder.getRoute).flatMap(([, onRoute]) => onRoute.slice(-1));
+  function isRoutine(loss: Loss): boolean {
+    const sent = findSent(player, loss);
+    return sent !== undefined && player.isRoutine(sent);
+  }
+  const ranked = sort(latest, isRoutine, ({ at }) => -at);
+  return toLastingLosses(player, model, trackFinder, ranked).slice(0, MAX_STILL_LOSSES);
+}
+
+function toLastingLosses(
+  player: Player,
+  model: StageModel,
+  { getRoute, getTrack }: TrackFinder,
+  losses: readonly Loss[],
+): LastingLoss[] {
+  return losses.flatMap((loss) => {
     const [token, route] = [findToken(player, model, loss), getRoute(loss)];
     if (!token || !route) return [];
     const track = getTrack(loss, route, token, drawLostMessage);

@@ -75,7 +75,7 @@ function getPaints({ tone, look = 'outline' }: Pick<Token, 'tone' | 'look'>): re
     case 'banknote':
       return [
         { fill: '--surface' },
-        { fill: BANKNOTE_GREEN, opacity: 0.25 },
+        { fill: BANKNOTE_GREEN, opacity: 0.18 },
         { stroke: BANKNOTE_GREEN, width: 2.5 },
       ];
     case 'ghost':
@@ -182,15 +182,17 @@ export function drawBody(
   if (place.shape === 'none') return [];
   const { shape: colour, fill } = getColours(tone);
   const paint: Paint = isDown
-    ? { fill: '--rule', stroke: tone ? colour : '--edge', dash: [5, 6] }
+    ? { stroke: tone ? colour : '--edge', dash: [5, 6] }
     : { fill: isSolid ? fill : '--surface', stroke: colour, width: tone ? 3 : 2 };
-  if (place.shape !== 'database') return [path(getBodyPath(place), paint)];
+  // On a darker grey, coloured text would lack contrast.
+  const layers = isDown ? [{ fill: '--well' }, { fill: '--rule', opacity: 0.55 }, paint] : [paint];
+  if (place.shape !== 'database') return layers.map((layer) => path(getBodyPath(place), layer));
   const [width, height] = place.size;
   const [rx, ry] = [width / 2, Math.min(12, height / 8)];
   const top = `M${place.at[0] - rx} ${place.at[1] - height / 2 + ry}`;
   const [front, side] = [`a${rx} ${ry} 0 0 0 ${width} 0`, height - 2 * ry];
   return [
-    path(`${top}v${side}${front}v${-side}a${rx} ${ry} 0 0 0 ${-width} 0z`, paint),
+    ...layers.map((layer) => path(`${top}v${side}${front}v${-side}a${rx} ${ry} 0 0 0 ${-width} 0z`, layer)),
     path(top + front, { ...paint, fill: undefined }),
   ];
 }

@@ -11,6 +11,7 @@ const PROP_SIZE = 24;
 const LABEL_SIZE = 16;
 /** A wider label takes two lines. */
 const MAX_LABEL_WIDTH = 110;
+const COMPACT_LABEL = { size: 14, maxWidth: 60 };
 const LABEL_GAP = 3;
 
 /** A drawing around the origin, and the size of its box. */
@@ -23,6 +24,8 @@ export interface MessageDrawing {
   readonly body: Part;
   /** Null for a prop that needs no words. */
   readonly label: Part | null;
+  /** For a crowded place: smaller and narrower. */
+  readonly compactLabel: Part | null;
 }
 
 function drawBody(token: Token): Part {
@@ -42,23 +45,20 @@ function drawBody(token: Token): Part {
   return { shapes, size: ENVELOPE_SIZE };
 }
 
-/** Breaks a long text at the space that is nearest to its middle. */
-function splitLabel(text: string, size: number): readonly string[] {
+/** Breaks a text that is wider than `maxWidth` at the space that is nearest to its middle. */
+function splitLabel(text: string, size: number, maxWidth: number): readonly string[] {
   const getOffset = (index: number) => Math.abs(index - text.length / 2);
   const [space] = [...text.matchAll(/ /g)]
     .map(({ index }) => index)
     .sort((a, b) => getOffset(a) - getOffset(b));
-  if (!space || textWidth(text, size, true) <= MAX_LABEL_WIDTH) return [text];
+  if (!space || textWidth(text, size, true) <= maxWidth) return [text];
   return [text.slice(0, space), text.slice(space + 1)];
 }
 
-/** @param note A line below the token's text, such as "lost" or "×2". */
-export function drawMessage(token: Token, note = ''): MessageDrawing {
-  const { text, tone } = token;
-  const size = (text && token.size) || LABEL_SIZE;
+function drawLabel({ text, tone }: Token, note: string, size: number, maxWidth: number): Part | null {
   const fill = tone ? getColours(tone).text : '--ink';
   const lines = [
-    ...(text ? splitLabel(text, size) : []).map((line) => ({ text: line, fill })),
+    ...(text ? splitLabel(text, size, maxWidth) : []).map((line) => ({ text: line, fill })),
     ...(note ? [{ text: note, fill: '--plum-text' }] : []),
   ];
   const shapes = lines.map((line, i): Shape => {
@@ -66,25 +66,30 @@ export function drawMessage(token: Token, note = ''): MessageDrawing {
     return { type: 'text', ...line, at, size, isBold: true, align: 'middle', halo: '--well' };
   });
   const width = Math.max(...lines.map((line) => textWidth(line.text, size, true)));
-  return {
-    body: drawBody(token),
-    label: lines.length > 0 ? { shapes, size: [width, lines.length * size] } : null,
-  };
+  return lines.length > 0 ? { shapes, size: [width, lines.length * size] } : null;
 }
+
+/** @param note A line below the token's text, such as "lost" or "×2". */
+export const drawMessage = (token: Token, note = ''): MessageDrawing => ({
+  body: drawBody(token),
+  label: drawLabel(token, note, (token.text && token.size) || LABEL_SIZE, MAX_LABEL_WIDTH),
+  compactLabel: drawLabel(token, note, COMPACT_LABEL.size, COMPACT_LABEL.maxWidth),
+});
 
 export const drawLateMessage = (token: Token): MessageDrawing => drawMessage(token, 'late');
 
-const CROSS = 'M-10-10L10 10M10-10L-10 10';
+const CROSS = 'M-8-8L8 8M8-8L-8 8';
 
 /** Draws a message that is crossed out, and says "lost". */
 export function drawLostMessage(token: Token): MessageDrawing {
-  const { body, label } = drawMessage(token, 'lost');
+  const { body, label, compactLabel } = drawMessage(token, 'lost');
   const shapes = [
-    group([0, 0], body.shapes, { opacity: 0.6 }),
-    path(CROSS, { stroke: '--well', width: 6 }),
-    path(CROSS, { stroke: '--plum-text', width: 3 }),
+    group([0, 0], body.shapes, { opacity: 0.8 }),
+    path(CROSS, { stroke: '--well', width: 3.8 }),
+    path(CROSS, { stroke: '--plum-text', width: 2.4 }),
   ];
-  return { body: { ...body, shapes }, label };
+  // Where there is little room, the cross says enough.
+  return { body: { ...body, shapes }, label, compactLabel: drawMessage(token).compactLabel ?? compactLabel };
 }
 
 /** Returns the way from a message's middle to that of its label, which stands on the side of a unit vector. */

@@ -1,15 +1,17 @@
-/** Draws what moves, as a pure function of the run and the time: messages, losses, timers, clock hands and ripples. */
+/** Draws what moves, from the run, the time and whether it plays: messages, losses, timers, clock hands and ripples. */
 
 import type { Entry, Micros } from '#/engine/sim';
 import type { Box } from '#/web/drawing/place-labels';
 import type { Shape } from '#/web/drawing/shapes';
 import { EFFECT_MS, type Player } from '#/web/player';
 import { createFlightPlacer, drawFlights, listFlights, type PlacedMessage } from './draw-flights';
-import { createFallDrawer, listLastingLosses, listLosses } from './draw-losses';
+import { createFallDrawer, listLastingLosses, listLosses, listStillLosses } from './draw-losses';
 import { createRippleDrawer } from './draw-ripples';
 import { createStreamDrawer } from './draw-stream';
 import { drawTimersAndDials, type TurnableClocks } from './draw-timers-and-dials';
 import { getThinning } from './frame-monitor';
+import { listSceneBoxes } from './mark-boxes';
+import { placeStillLabels } from './place-still-labels';
 import type { StageModel } from './stage-model';
 import { createTrackFinder } from './track-finder';
 
@@ -55,19 +57,29 @@ export function createMotion(
 
   const flights = isStream ? [] : listFlights(player, model, trackFinder);
   const lastingLosses = isStream ? [] : listLastingLosses(player, model, trackFinder, keepsLosses);
-  const placeAt = createFlightPlacer(flights, lastingLosses, usPerMs);
+  const placeFlightsAt = createFlightPlacer(flights, usPerMs);
   const drawStream = isStream && !hasEnded ? createStreamDrawer(player, model, trackFinder) : null;
 
-  // On a frame that stays, a passing effect would freeze halfway.
-  const isStill = hasEnded || keepsLosses;
-  const recent = isStill ? [] : listRecentEntries(player, model, EFFECT_MS * usPerMs);
-  const drawFalls = createFallDrawer(
-    player,
-    model,
-    trackFinder,
-    isStill ? [] : listLosses(player, recent, flights),
-  );
+  const isLastFrame = hasEnded || keepsLosses;
+  const recent = isLastFrame ? [] : listRecentEntries(player, model, EFFECT_MS * usPerMs);
+  const losses = isLastFrame ? [] : listLosses(player, recent, flights);
+  const drawFalls = createFallDrawer(player, model, trackFinder, losses);
   const drawRipples = createRippleDrawer(player, model, recent);
+
+  // A frame that stands still is read closely, and a passing effect would freeze halfway in it.
+  const isPlaying = () => player.store.getState().mode === 'playing';
+  let still: (ReturnType<typeof placeFlightsAt> & { readonly now: Micros }) | undefined;
+  function placeAt(now: Micros) {
+    if (isPlaying()) return placeFlightsAt(now, lastingLosses);
+    if (still?.now !== now) {
+      const stillLosses = listStillLosses(player, model, trackFinder, losses, now);
+      const { placed, crowd } = placeFlightsAt(now, [...lastingLosses, ...stillLosses]);
+      // A cross without a label wouldn't say what was lost.
+      const labelled = placeStillLabels(placed, model).filter(({ message, label }) => message ?? label);
+      still = { now, placed: labelled, crowd };
+    }
+    return still;
+  }
 
   return {
     placeMessages(now) {
@@ -75,18 +87,19 @@ export function createMotion(
       return [...placed, ...crowd].flatMap(({ message, at }) => (message ? { message, at } : []));
     },
     listBoxes: (now) =>
-      placeAt(now).placed.flatMap(({ token, at, size, labelBox }) => {
+      placeAt(now).placed.flatMap(({ message, token, track, at, size, label }) => {
         const name = token.text ?? token.glyph ?? 'dot';
+        const kind = message ? 'message' : 'lost message';
         return [
-          { name: `message “${name}”`, at, size },
-          ...(labelBox ? [{ name: `label “${name}”`, ...labelBox }] : []),
+          { name: `${track.label ? kind : 'prop'} “${name}”`, at, size },
+          ...(label ? [{ name: `label “${name}”`, at: label.at, size: label.size }] : []),
         ];
       }),
     draw: (now, thinning = getThinning(player)) => [
-      ...(thinning > 1 ? [] : drawRipples(now)),
+      ...(thinning > 1 || !isPlaying() ? [] : drawRipples(now)),
       ...drawTimersAndDials(model, now, turnableClocks),
-      ...(drawStream?.(now, thinning) ?? []),
-      ...drawFalls(now),
+      ...(drawStream?.(now, thinning, isPlaying() ? [] : listSceneBoxes(model)) ?? []),
+      ...(isPlaying() ? drawFalls(now) : []),
       ...drawFlights(placeAt(now)),
     ],
   };

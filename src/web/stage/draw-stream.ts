@@ -3,6 +3,7 @@
 import type { Point, Token } from '#/engine/contracts';
 import type { Entry, Micros } from '#/engine/sim';
 import { getDirection, getDistance, move } from '#/web/drawing/geometry';
+import { type Box, sumOverlaps } from '#/web/drawing/place-labels';
 import type { Shape } from '#/web/drawing/shapes';
 import type { Player } from '#/web/player';
 import { drawTokens, measureToken } from './draw-marks';
@@ -15,6 +16,8 @@ const STREAM_FLIGHT_MS = 600;
 const THINNING_INTERVALS_PER_FLIGHT = 3;
 const MIN_DOTS_PER_INTERVAL = 2;
 const MAX_LANE = 28;
+/** A dot's corners are empty. */
+const GRAZE = 2;
 
 /** In a stream, opposite messages pass each other. */
 function getLane({ link }: Route, token: Token): number {
@@ -40,7 +43,7 @@ interface StreamDot {
 
 /**
  * Returns a function that draws a sample of the messages that were sent lately. Their real flight is too short to
- * see. Each call reads only the entries that are new since the last.
+ * see. Each call reads only the entries that are new since the last, and leaves out the dots that would cover its `obstacles`.
  */
 export function createStreamDrawer(player: Player, model: StageModel, { getRoute }: TrackFinder) {
   const { scene, sceneRun, view } = model;
@@ -85,7 +88,7 @@ export function createStreamDrawer(player: Player, model: StageModel, { getRoute
     byMessage.set(getMessageKey(entry), { size, dot });
   }
 
-  return (now: Micros, thinning: number): readonly Shape[] => {
+  return (now: Micros, thinning: number, obstacles: readonly Box[]): readonly Shape[] => {
     const entries = player.entriesSince(last.at);
     for (const entry of entries) if (entry.id > last.id) add(entry);
     last = entries.at(-1) ?? last;
@@ -102,7 +105,10 @@ export function createStreamDrawer(player: Player, model: StageModel, { getRoute
         const fallen = progress > endsAt ? move(point, [0, 200], (progress - endsAt) ** 2) : point;
         points.push(route.clampToCrack(fallen, CRACK_MARGIN));
       }
-      return drawTokens(points, token);
+      const { width: tokenWidth, height } = measureToken(token);
+      const size: Point = [tokenWidth - GRAZE, height - GRAZE];
+      const isFree = (at: Point) => sumOverlaps({ at, size }, obstacles) === 0;
+      return drawTokens(obstacles.length > 0 ? points.filter(isFree) : points, token);
     });
   };
 }

@@ -5,8 +5,8 @@ import { clamp } from '#/web/drawing/geometry';
 import {
   arcPath,
   circlePath,
+  fadeDrawings,
   getCirclePoint,
-  group,
   path,
   polylinePath,
   type Shape,
@@ -82,6 +82,6 @@ export function drawTimersAndDials(
       path(circlePath(mark.at, 2 + mark.size / 40), { fill: '--ink' }),
       ...(canTurnClock(turnableClocks, node.id) ? [path(handle, { fill: '--plum' })] : []),
     ];
-    return [group([0, 0], hands, { opacity: node.status === 'crashed' ? 0.3 : 1 })];
+    return node.status === 'crashed' ? fadeDrawings(hands, 0.3) : hands;
   });
 }

@@ -115,6 +115,7 @@ it.each(['wide', 'narrow'] as const)(
       { at: 10_000, command: { verb: 'drop', message: { from, to, kind, nth } } },
     ]);
     const { size } = drawMessage(run.scene.drawMessage(message, run.sceneRun(layout)) ?? {}).body;
+    run.play();
     const [cross, token] = createMotion(run, createStageModel(run, layout)).draw(run.now()).slice(-2);
     assert(cross?.type === 'group' && token?.type === 'group');
     expect(cross.shapes).toMatchObject([{ type: 'path', stroke: '--ink-2' }]);

@@ -5,7 +5,8 @@ import type { Mark } from '#/engine/contracts';
 import { clamp, getDistance, interpolate } from '#/web/drawing/geometry';
 import { group, type Shape } from '#/web/drawing/shapes';
 import { useReducedMotion } from '#/web/ui/use-reduced-motion';
-import { drawMark, type PlacedMark } from './draw-marks';
+import type { PlacedMark } from './draw-marks';
+import { drawStyledMark, type StyledMark } from './draw-stage';
 import type { StageModel } from './stage-model';
 
 /** In real time, because marks also glide while the run is paused. */
@@ -61,16 +62,16 @@ export function updateGlides(
 /** Returns a function that draws the gliding marks at a time of `performance.now()`. */
 export function createGlideDrawer(
   glides: Glides,
-  marks: readonly { readonly mark: PlacedMark; readonly opacity: number | undefined }[],
+  marks: readonly StyledMark[],
 ): (nowMs: number) => readonly Shape[] {
-  const gliding = marks.flatMap(({ mark, opacity = 1 }) => {
+  const gliding = marks.flatMap(({ mark, isDown }) => {
     const glide = mark.key !== undefined && glides.get(mark.key);
-    return glide ? [{ mark, glide, opacity, shapes: drawMark(mark) }] : [];
+    return glide ? [{ mark, glide, isDown, shapes: drawStyledMark({ mark, isDown }) }] : [];
   });
   return (nowMs) =>
-    gliding.map(({ mark, glide, opacity, shapes }) => {
+    gliding.map(({ mark, glide, isDown, shapes }) => {
       const moved = interpolateMark(mark, glide, nowMs);
-      return group(moved.at, moved.type === 'arrow' ? drawMark(moved) : shapes, { opacity });
+      return group(moved.at, moved.type === 'arrow' ? drawStyledMark({ mark: moved, isDown }) : shapes);
     });
 }
 

@@ -2,7 +2,7 @@
 
 import type { Mark, NodePlace, Point } from '#/engine/contracts';
 import { getDirection, getDistance, move } from '#/web/drawing/geometry';
-import { type Box, getOverlap } from '#/web/drawing/place-labels';
+import { type Box, getOverlap, listLineBoxes } from '#/web/drawing/place-labels';
 import { getTailBase, getTextBox, MAX_TAIL_LENGTH, MIN_TAIL_LENGTH } from './draw-marks';
 import { getGap } from './find-cracks';
 
@@ -29,6 +29,17 @@ export function getMarkBox(mark: Mark): Box | null {
 export const listMarkBoxes = (marks: readonly Mark[]): readonly Box[] =>
   marks.flatMap((mark) => getMarkBox(mark) ?? []);
 
+export const listTextBoxes = (marks: readonly Mark[]): readonly Box[] =>
+  listMarkBoxes(marks.filter((mark) => 'text' in mark && mark.text));
+
+/** Returns boxes along the tails of the balloons. */
+const listTailBoxes = (marks: readonly Mark[]): readonly Box[] =>
+  marks.flatMap((mark) =>
+    mark.type === 'token' && mark.tail
+      ? listLineBoxes([getTailBase(getMarkBox(mark) as Box, mark.tail).base, mark.tail], 8)
+      : [],
+  );
+
 export const hasTimer = (marks: readonly Mark[], node: string | undefined): boolean =>
   marks.some((mark) => mark.type === 'timer' && mark.node === node);
 
@@ -52,7 +63,7 @@ export function listBodyBoxes({ at, size, shape }: NodePlace, margin = 0): reado
   ];
 }
 
-/** Returns the boxes of all marks and bodies. */
+/** Returns the boxes of all marks, tails and bodies. */
 export const listSceneBoxes = ({
   marks,
   nodes,
@@ -61,6 +72,7 @@ export const listSceneBoxes = ({
   readonly nodes: readonly { readonly id: string; readonly place: NodePlace }[];
 }): readonly Box[] => [
   ...listMarkBoxes(marks),
+  ...listTailBoxes(marks),
   ...nodes.flatMap(({ id, place }) => listBodyBoxes(place, hasTimer(marks, id) ? TIMER_REACH : 0)),
 ];
 

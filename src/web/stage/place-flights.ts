@@ -2,8 +2,17 @@
 
 import { greatest, groups, least, pairs, range, sum } from 'd3-array';
 import type { Point } from '#/engine/contracts';
-import { clamp, getDirection, getDistance, getNormal, move, type Segment } from '#/web/drawing/geometry';
-import { type Box, getOverlap, moveInside, sumOverlaps } from '#/web/drawing/place-labels';
+import {
+  clamp,
+  getDirection,
+  getDistance,
+  getHalfExtent,
+  getNormal,
+  move,
+  type Segment,
+} from '#/web/drawing/geometry';
+import { type Box, getOverlap, grow, moveInside, sumOverlaps } from '#/web/drawing/place-labels';
+import type { Shape } from '#/web/drawing/shapes';
 import { getLabelOffset, type MessageDrawing } from './draw-message';
 import type { Route } from './stage-model';
 
@@ -20,10 +29,10 @@ const QUEUE_GAP = 3;
 const PASSING_DISTANCE = 30;
 /** A message that makes way begins to shrink at this distance from one on another wire. */
 const SQUEEZE_DISTANCE = 10;
-
-/** Returns half of a box's extent in a direction. */
-export const getHalfExtent = ([width, height]: Point, [x, y]: Point): number =>
-  (Math.abs(x) * width + Math.abs(y) * height) / 2;
+/** How far a message may stand from its place on the wire, if that is taken. Nearest first. */
+export const SHIFTS = range(3, 40, 3).flatMap((shift) => [-shift, shift]);
+/** The corners of a message are empty. */
+const GRAZE = 3;
 
 interface LabelSide {
   /** From the message to its label. */
@@ -31,6 +40,8 @@ interface LabelSide {
   /** The shares of the wire between which the label moves with its message. */
   readonly from: number;
   readonly to: number;
+  /** Set if the scene leaves it no free stretch. */
+  readonly isCrowded?: boolean;
 }
 
 /** How one kind of message travels one route. It is found once per event, and frames only follow it. */
@@ -96,8 +107,8 @@ function listLabelSides(
   const free = sides.filter(({ share }) => share >= MIN_LABELLED_SHARE);
   if (free.length > 0) return free;
   if (tags.length > 0) return listLabelSides(route, body, label, { ...surroundings, tags: [] });
-  // A message without its label says nothing, so in a crowded scene the label covers as little as it can.
-  return [{ ...(least(sides, ({ cost }) => cost) as LabelSide), from: 0.2, to: 0.8 }];
+  // A message without its label says nothing, so in a crowded scene the label shows wherever it can.
+  return [{ ...(least(sides, ({ cost }) => cost) as LabelSide), from: 0.2, to: 0.8, isCrowded: true }];
 }
 
 /** @param margins The parts of the wire that are taken, at the sender and at the receiver. */
@@ -124,6 +135,8 @@ export function createTrack(
     surroundings,
   };
 }
+
+export type PlacedLabel = Box & { readonly shapes: readonly Shape[] };
 
 export interface Flight {
   readonly track: Track;
@@ -185,7 +198,10 @@ function placeBody({ track, distance }: Flight, growth: number, swerve: number) 
 const getClearance = (a: Box, b: Box): number =>
   Math.max(...([0, 1] as const).map((i) => Math.abs(a.at[i] - b.at[i]) - (a.size[i] + b.size[i]) / 2));
 
-/** Where two wires meet, messages that make way on both would swerve into each other, so they shrink. */
+/**
+ * Where two wires meet, messages that make way on both would swerve into each other, so they shrink. One that would
+ * still cover something waits before that, or has already passed it.
+ */
 function placeBodies<T extends Flight>(flights: readonly T[]) {
   const wanted = flights.map((flight) => {
     const { track, distance } = flight;
@@ -194,17 +210,41 @@ function placeBodies<T extends Flight>(flights: readonly T[]) {
     const swerve = getSwerve(flight, flights);
     return { flight, link: track.route.link, growth, swerve, box: placeBody(flight, growth, swerve) };
   });
-  return wanted.map(({ flight, link, growth, swerve, box }) => {
+  const bodies = wanted.map(({ flight, link, growth, swerve, box }) => {
     const others = wanted.filter((other) => other.link !== link);
     const clearance = Math.min(SQUEEZE_DISTANCE, ...others.map((other) => getClearance(box, other.box)));
     const squeeze = swerve * clamp(1 - clearance / SQUEEZE_DISTANCE);
-    return { ...flight, ...placeBody(flight, growth * (1 - squeeze), swerve) };
+    const place = (distance: number) => ({
+      ...flight,
+      distance,
+      ...placeBody({ ...flight, distance }, growth * (1 - squeeze), swerve),
+    });
+    return { body: place(flight.distance), place };
   });
+  for (const item of bodies.toReversed()) {
+    const { track, distance, lane, isStopping } = item.body;
+    const { tags, obstacles } = track.surroundings;
+    const others = bodies.flatMap((other) => (other === item ? [] : other.body));
+    function isFree(body: Box): boolean {
+      const box = grow(body, -GRAZE);
+      return (
+        sumOverlaps(box, others) + sumOverlaps(box, tags) === 0 &&
+        (lane === 0 || sumOverlaps(box, obstacles) === 0)
+      );
+    }
+    if (isFree(item.body)) continue;
+    const end = isStopping ? distance : track.end;
+    const free = SHIFTS.map((shift) => distance + shift).find(
+      (other) => track.start <= other && other <= end && isFree(item.place(other)),
+    );
+    if (free !== undefined) item.body = item.place(free);
+  }
+  return bodies.map(({ body }) => body);
 }
 
 /**
  * Places messages and their labels. A label is left out while it would cover another message or its label.
- * @returns The box of each message that has room on its wire, with its scale and its label's box.
+ * @returns The box of each message that has room on its wire, with its scale and its label.
  */
 export function placeFlights<T extends Flight>(flights: readonly T[]) {
   const queued = groups(flights, ({ track }) => track.route).flatMap(([, onRoute]) => queueFlights(onRoute));
@@ -213,7 +253,7 @@ export function placeFlights<T extends Flight>(flights: readonly T[]) {
   return bodies.map((body) => {
     const { route, label, sides, length, surroundings } = body.track;
     const side = sides[body.side % sides.length];
-    if (!label || !side || body.isRepeat) return { ...body, labelBox: null };
+    if (!label || !side || body.isRepeat) return { ...body, label: null };
     const share = body.distance / length;
     const labelShare = clamp(share, side.from, side.to);
     const at = move(route.getPoint(labelShare, body.lane), side.offset);
@@ -223,8 +263,8 @@ export function placeFlights<T extends Flight>(flights: readonly T[]) {
       Math.abs(share - labelShare) <= getLabelLag(route.link.segment, label.size) &&
       taken.every((other) => getOverlap(other === body ? box : spaced, other) === 0) &&
       sumOverlaps(box, surroundings.tags) === 0 &&
-      (body.lane === 0 || sumOverlaps(box, surroundings.obstacles) === 0);
+      ((body.lane === 0 && !side.isCrowded) || sumOverlaps(grow(box, -1), surroundings.obstacles) === 0);
     if (isShown) taken.push(box);
-    return { ...body, labelBox: isShown ? box : null };
+    return { ...body, label: isShown ? { ...box, shapes: label.shapes } : null };
   });
 }

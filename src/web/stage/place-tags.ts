@@ -1,6 +1,6 @@
 /** Finds free space for the flags of faults and for the Repair buttons. */
 
-import { cross, least, range, sort } from 'd3-array';
+import { cross, least, pairs, range, sort } from 'd3-array';
 import type { NodePlace, Point, Scene } from '#/engine/contracts';
 import {
   findCrossing,
@@ -8,21 +8,27 @@ import {
   getDirection,
   getDistance,
   getDistanceToSegment,
+  getHalfExtent,
   getNormal,
   interpolate,
   move,
+  type Segment,
 } from '#/web/drawing/geometry';
 import {
   type Box,
+  crosses,
   getBoxBeside,
   getNearestPoint,
   getOverlap,
+  grow,
+  listLineBoxes,
   moveInside,
   sumOverlaps,
 } from '#/web/drawing/place-labels';
+import { listZigzagPoints } from '#/web/drawing/shapes';
 import { type FlagLook, measureFlag, measureTag } from './draw-marks';
 import { getGap } from './find-cracks';
-import { listSceneBoxes } from './mark-boxes';
+import { listSceneBoxes, listTextBoxes } from './mark-boxes';
 import { type Crack, formatLoss, STREAM_WIDTH, type StageLink, type StageModel } from './stage-model';
 
 /** The room that a message takes on its wire, in stage units. */
@@ -34,16 +40,23 @@ const CONTENT_WEIGHT = 6;
 /** If no usual place is free, a tag tries these offsets from its target, nearest first. In stage units. */
 const GRID_STEPS = range(-150, 151, 10);
 const GRID: readonly Point[] = sort(cross(GRID_STEPS, GRID_STEPS), (offset) => Math.hypot(...offset));
-/** Added to the distance of a place from which the line to its target would cross a wire. */
-const CROSSING_COST = 50;
+/** Added to the distance of a place whose line would cross a wire or a text, or that covers a wire or a mark. */
+const COSTS = { crossing: 50, noLeader: 400, wire: 200, content: 600 };
 /** The corners of a flag are empty, and so are those of what it keeps off. */
 const GRAZE: Point = [-4, -3];
+/** A tag keeps this far from the scene, where it can. */
+const MARGIN = 3;
 const SIDES: readonly Point[] = [
   [0, -1],
   [0, 1],
   [1, 0],
   [-1, 0],
 ];
+/** With its corners. */
+const CRACK_WIDTH = 14;
+/** A tag may stand on this much of each end of a long crack. */
+const CRACK_END = 18;
+const LEADER_WIDTH = 4;
 const CRACK_TEXTS = { past: 'was cut', present: 'Repair', future: 'will cut' };
 
 export interface Tag extends Box {
@@ -53,8 +66,8 @@ export interface Tag extends Box {
   readonly crack?: Crack;
   /** The id of the node that it is about. */
   readonly node?: string;
-  /** A point of its link, or of its node or crack if it doesn't touch that. A line leads there. */
-  readonly anchor?: Point | undefined;
+  /** From its link, or from its node or crack if it doesn't touch that, to its edge. */
+  readonly leader?: Segment | undefined;
 }
 
 const isShown = ({ isQuiet, delayUs }: StageLink) => !isQuiet || delayUs > 0;
@@ -85,7 +98,7 @@ function listNodePlaces({ at, size: nodeSize }: NodePlace, size: Point): readonl
 function listLinkPlaces(link: StageLink, size: Point, { links }: StageModel): readonly Point[] {
   const { segment, bend, outward } = link;
   const normal = getNormal(segment);
-  const reach = (Math.abs(normal[0]) * size[0] + Math.abs(normal[1]) * size[1]) / 2;
+  const reach = getHalfExtent(size, normal);
   const side = bend === 0 ? outward : Math.sign(bend);
   const others = links.filter((other) => other !== link && isShown(other));
   return cross([38, 26, 17], [0.5, 0.35, 0.65, 0.2, 0.8]).flatMap(([gap, share]) =>
@@ -103,98 +116,163 @@ function listLinkPlaces(link: StageLink, size: Point, { links }: StageModel): re
 }
 
 /** Lists places at the ends of a crack, by preference the upper or left one, and then along it. */
-function listCrackPlaces({ line }: Crack): readonly Point[] {
-  const [x, y] = getDirection(line);
+function listCrackPlaces({ line }: Crack, size: Point): readonly Point[] {
+  const [[x, y], normal] = [getDirection(line), getNormal(line)];
   const isForward = Math.abs(y) > 0.4 ? y > 0 : x > 0;
   const ends = isForward ? line : line.toReversed();
-  return cross([0, 24, -24, 36, -36], [0, 14, -16, -32, -48]).flatMap(([aside, beyond]) =>
-    ends.map((end) => move(move(end, [x, y], end === line[0] ? -beyond : beyond), getNormal(line), aside)),
+  const [along, across] = [getHalfExtent(size, [x, y]), getHalfExtent(size, normal) + CRACK_WIDTH / 2];
+  const offsets = [
+    ...cross([0, 0.7 * across, -0.7 * across], [along - 11, along + 4]),
+    ...cross([across, -across], [0, -16, -32, -48]),
+  ];
+  return offsets.flatMap(([aside, beyond]) =>
+    ends.map((end) => move(move(end, [x, y], end === line[0] ? -beyond : beyond), normal, aside)),
   );
 }
 
+/** Returns the part of a crack that no tag may hide. */
+function getCrackMiddle({ line }: Crack): Segment {
+  const share = CRACK_END / getDistance(...line);
+  return share < 0.25 ? [interpolate(line, share), interpolate(line, 1 - share)] : line;
+}
+
+export const listLeaderBoxes = (tags: readonly PlacedBox[]): readonly Box[] =>
+  tags.flatMap(({ leader }) => (leader ? listLineBoxes(leader, LEADER_WIDTH) : []));
+
+/** Returns boxes along the cracks and the tags' lines, which may cross no label. */
+export const listStrokeBoxes = (model: StageModel): readonly Box[] => [
+  ...model.cracks.flatMap(({ line }) =>
+    pairs(listZigzagPoints(line)).flatMap((part) => listLineBoxes(part, 5)),
+  ),
+  ...listLeaderBoxes(placeTags(model)),
+];
+
+type PlacedBox = Box & Pick<Tag, 'leader'>;
+
+/** What a tag is about. */
+interface Target {
+  readonly at: Point;
+  /** In order of preference. */
+  readonly usualPlaces: readonly Point[];
+  /** Returns where a line to the tag starts, if it needs one. */
+  readonly getAnchor?: (box: Box) => Point | undefined;
+  /** Excludes places that would mislead. */
+  readonly isAllowed?: (box: Box) => boolean;
+}
+
 /**
- * Finds the first of some places that is free, or else the free place that is nearest to `target`, or else the one
- * that covers least. Wires count as taken.
+ * Finds the first usual place that is free, or else the free place that is nearest to the target, or else the one
+ * that covers least. Wires count as taken, and so does a place whose line would cross a text.
  * @param taken The tags that have been placed.
- * @param isAllowed Excludes places that would mislead.
  */
 function findPlace(
   model: StageModel,
-  taken: readonly Box[],
+  taken: readonly PlacedBox[],
   size: Point,
-  usual: readonly Point[],
-  target: Point,
-  isAllowed: (box: Box) => boolean = () => true,
-) {
+  { at: target, usualPlaces, getAnchor, isAllowed = () => true }: Target,
+): PlacedBox {
   const toBox = (at: Point) => moveInside({ at, size }, model.size);
-  const content = [...taken, ...listSceneBoxes(model)];
-  const { links, scene } = model;
+  const { links, scene, cracks, marks } = model;
+  const sceneBoxes = listSceneBoxes(model);
+  const content = [
+    ...taken,
+    ...sceneBoxes,
+    ...listLeaderBoxes(taken),
+    ...cracks.flatMap((crack) => listLineBoxes(getCrackMiddle(crack), CRACK_WIDTH)),
+  ];
+  const texts = [...taken, ...listTextBoxes(marks)];
   const shownLinks = links.filter(isShown);
   const trafficSize = move(TRAFFIC_SIZE, [2, 2], scene.sampleEvery ? (scene.streamWidth ?? STREAM_WIDTH) : 0);
   const wires = shownLinks.flatMap((link) =>
     listWireBoxes(link, move(trafficSize, getPassingSize(link, scene))),
   );
   const obstacles = [...content, ...wires];
-  function isFree({ at }: Box): boolean {
-    const box = { at, size: move(size, GRAZE) };
-    return obstacles.every((other) => getOverlap(box, other) === 0);
+  function withLeader(box: Box): PlacedBox {
+    const anchor = getAnchor?.(box);
+    return { ...box, leader: anchor && [anchor, getNearestPoint(box, anchor)] };
   }
-  const places = usual.map(toBox).filter(isAllowed);
-  const free = places.find(isFree);
-  if (free) return { ...free, isFar: false };
+  const crossesText = ({ leader }: PlacedBox) => leader && texts.some((text) => crosses(leader, text));
+  const graze = ({ at }: Box): Box => ({ at, size: move(size, GRAZE) });
+  function isFree(box: Box): boolean {
+    const grazed = graze(box);
+    return obstacles.every((other) => getOverlap(grazed, other) === 0) && !crossesText(withLeader(box));
+  }
+  const places = usualPlaces.map(toBox).filter(isAllowed);
+  // A flag may touch its own node.
+  const neighbours = [...taken, ...sceneBoxes.filter(({ at }) => at !== target)];
+  const free =
+    places.find((box) => sumOverlaps(grow(box, MARGIN), neighbours) === 0 && isFree(box)) ??
+    places.find(isFree);
+  if (free) return withLeader(free);
   const otherLinks = shownLinks.filter(
     ({ segment, bend }) => getDistanceToSegment(target, segment) > Math.abs(bend) + 1,
   );
-  let far: Box | undefined;
-  let farCost = Infinity;
-  for (const offset of GRID) {
-    const box = toBox(move(target, offset));
+  let best = { box: toBox(target), cost: Infinity };
+  for (const box of [...places, ...GRID.map((offset) => toBox(move(target, offset)))]) {
     const line = [target, getNearestPoint(box, target)] as const;
-    const distance = getDistance(...line);
-    if (distance >= farCost || !isAllowed(box) || !isFree(box)) continue;
-    const isAcross = otherLinks.some(({ segment }) => findCrossing(line, segment) !== null);
-    const cost = distance + (isAcross ? CROSSING_COST : 0);
-    if (cost < farCost) [far, farCost] = [box, cost];
+    let cost = getDistance(...line);
+    if (cost >= best.cost || !isAllowed(box)) continue;
+    const covered = sumOverlaps(graze(box), content);
+    if (covered > 0) cost += COSTS.content + CONTENT_WEIGHT * covered;
+    if (cost >= best.cost) continue;
+    const coveredWires = sumOverlaps(graze(box), wires);
+    if (coveredWires > 0) cost += COSTS.wire + coveredWires;
+    if (cost >= best.cost) continue;
+    if (crossesText(withLeader(box))) cost += COSTS.noLeader;
+    if (otherLinks.some(({ segment }) => findCrossing(line, segment) !== null)) cost += COSTS.crossing;
+    if (cost < best.cost) best = { box, cost };
   }
-  if (far) return { ...far, isFar: true };
-  const getCost = (box: Box) => CONTENT_WEIGHT * sumOverlaps(box, content) + sumOverlaps(box, wires);
-  return { ...(least([...places, toBox(target)], getCost) as Box), isFar: false };
+  return crossesText(withLeader(best.box)) ? best.box : withLeader(best.box);
 }
 
 /** Finds free space for a box beside a node. It is never nearer to another node, which it would seem to be about. */
-export function placeBesideNode(model: StageModel, taken: readonly Box[], place: NodePlace, size: Point) {
-  const getBoxGap = (node: NodePlace, box: Box) => getGap(node, getNearestPoint(box, node.at));
-  const isNearest = (box: Box) =>
-    model.nodes.every(
-      (other) => other.place === place || getBoxGap(place, box) < getBoxGap(other.place, box),
-    );
-  return findPlace(model, taken, size, listNodePlaces(place, size), place.at, isNearest);
+export function placeBesideNode(
+  model: StageModel,
+  taken: readonly PlacedBox[],
+  place: NodePlace,
+  size: Point,
+) {
+  const getNodeGap = (node: NodePlace, box: Box) => getGap(node, getNearestPoint(box, node.at));
+  return findPlace(model, taken, size, {
+    at: place.at,
+    usualPlaces: listNodePlaces(place, size),
+    getAnchor(box) {
+      const [nearest, gap] = [getNearestPoint(box, place.at), getNodeGap(place, box)];
+      return gap > 3 ? move(nearest, getDirection([nearest, place.at]), gap) : undefined;
+    },
+    isAllowed: (box) =>
+      model.nodes.every(
+        (other) => other.place === place || getNodeGap(place, box) < getNodeGap(other.place, box),
+      ),
+  });
 }
+
+const getPointGap = (box: Box, point: Point) => getDistance(point, getNearestPoint(box, point));
 
 function createTags(model: StageModel): readonly Tag[] {
   const { nodes, links, cracks, sharedLoss } = model;
   const tags: Tag[] = [];
-  for (const { id, tag, place } of nodes) {
-    if (!tag) continue;
-    const { at, size } = placeBesideNode(model, tags, place, measureFlag(tag.text, tag.look));
-    const nearest = getNearestPoint({ at, size }, place.at);
-    const gap = getGap(place, nearest);
-    const anchor = gap > 3 ? move(nearest, getDirection([nearest, place.at]), gap) : undefined;
-    tags.push({ ...tag, node: id, at, size, anchor });
-  }
+  for (const { id, tag, place } of nodes)
+    if (tag)
+      tags.push({
+        ...tag,
+        node: id,
+        ...placeBesideNode(model, tags, place, measureFlag(tag.text, tag.look)),
+      });
   for (const crack of cracks) {
     const text = CRACK_TEXTS[crack.phase];
     const look = crack.phase === 'present' ? 'button' : 'plain';
     const size = look === 'button' ? measureTag(text) : measureFlag(text, look);
-    const { isFar, ...box } = findPlace(
-      model,
-      tags,
-      size,
-      listCrackPlaces(crack),
-      interpolate(crack.line, 0.5),
-    );
-    const end = least(crack.line, (point) => getDistance(point, box.at));
-    tags.push({ text, look, crack, ...box, anchor: isFar ? end : undefined });
+    const corners = listZigzagPoints(crack.line);
+    const place = findPlace(model, tags, size, {
+      at: interpolate(crack.line, 0.5),
+      usualPlaces: listCrackPlaces(crack, size),
+      getAnchor(box) {
+        const nearest = least(corners, (point) => getPointGap(box, point)) as Point;
+        return getPointGap(box, nearest) > CRACK_WIDTH / 2 ? nearest : undefined;
+      },
+    });
+    tags.push({ text, look, crack, ...place });
   }
   for (const link of links.filter((link) => link.tag && isShown(link))) {
     const look = link.delayUs > 0 || link.isLossy ? 'link fault' : 'plain';
@@ -202,19 +280,21 @@ function createTags(model: StageModel): readonly Tag[] {
     if (link.delayUs > 0 && tags.some(({ text }) => text === link.tag)) continue;
     const size = measureFlag(link.tag, look);
     const onLink = [0.5, 0.3, 0.7].map((share) => getCurvePoint(link.segment, link.bend, share));
-    const { at } = findPlace(model, tags, size, listLinkPlaces(link, size, model), onLink[0] as Point);
-    const anchor = least(onLink, (point) => getDistance(point, at));
-    tags.push({ text: link.tag, look, at, size, anchor });
+    const place = findPlace(model, tags, size, {
+      at: onLink[0] as Point,
+      usualPlaces: listLinkPlaces(link, size, model),
+      getAnchor: (box) => least(onLink, (point) => getDistance(point, box.at)),
+    });
+    tags.push({ text: link.tag, look, ...place });
   }
   if (sharedLoss > 0) {
     const text = formatLoss(sharedLoss);
     const [width, height] = model.size;
-    const edges = cross([0, height], [0.5, 0, 1, 0.25, 0.75], (y, x): Point => [x * width, y]);
-    const { at, size } = findPlace(model, tags, measureFlag(text, 'link fault'), edges, [
-      width / 2,
-      height / 2,
-    ]);
-    tags.push({ text, look: 'link fault', at, size });
+    const place = findPlace(model, tags, measureFlag(text, 'link fault'), {
+      at: [width / 2, height / 2],
+      usualPlaces: cross([0, height], [0.5, 0, 1, 0.25, 0.75], (y, x): Point => [x * width, y]),
+    });
+    tags.push({ text, look: 'link fault', ...place });
   }
   return tags;
 }

@@ -2,10 +2,10 @@
 
 import type { Point, Token } from '#/engine/contracts';
 import type { MessageName } from '#/engine/sim';
-import { getDirection, getDistance } from '#/web/drawing/geometry';
+import { getDirection, getDistance, getHalfExtent } from '#/web/drawing/geometry';
 import { drawLateMessage, drawMessage, type MessageDrawing } from './draw-message';
 import { getWireMargin, listSceneBoxes } from './mark-boxes';
-import { createTrack, getHalfExtent, type Surroundings, type Track } from './place-flights';
+import { createTrack, type Surroundings, type Track } from './place-flights';
 import { placeTags } from './place-tags';
 import { findRoute, type Route, type StageModel } from './stage-model';
 

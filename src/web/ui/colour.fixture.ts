@@ -1,4 +1,26 @@
-/** Colour metrics for the palette tests: WCAG contrast, CIEDE2000 difference and dichromacy simulation. */
+/** The palettes, and metrics to test them: WCAG contrast, CIEDE2000 difference and dichromacy simulation. */
+
+import { readFileSync } from 'node:fs';
+
+export const TOKENS_CSS = readFileSync('src/web/ui/tokens.css', 'utf8');
+
+/** The declarations of every rule whose selector list contains the text. */
+export function findDeclarations(source: string, selector: string): Record<string, string>[] {
+  return [...source.matchAll(/([^{};]*)\{([^{}]*)\}/g)]
+    .filter(([, selectors = '']) => selectors.split(',').some((part) => part.trim() === selector))
+    .map(([, , body = '']) =>
+      Object.fromEntries([...body.matchAll(/--([\w-]+):\s*([^;]+);/g)].map(([, k = '', v = '']) => [k, v])),
+    );
+}
+
+export const mergeColourRules = (rules: Record<string, string>[]): Record<string, string> =>
+  Object.assign({}, ...rules.filter((rule) => rule.paper?.startsWith('#')));
+
+/** The `#rrggbb` colours of each theme, by the token's name without its dashes. */
+export const PALETTES = {
+  light: mergeColourRules(findDeclarations(TOKENS_CSS, '[data-theme="light"]')),
+  dark: mergeColourRules(findDeclarations(TOKENS_CSS, '[data-theme="dark"]')),
+};
 
 /** Red, green, blue in linear light, 0 to 1. */
 type LinearRgb = readonly [number, number, number];
@@ -34,6 +56,15 @@ function toLinearRgb(hex: string): LinearRgb {
     return value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4;
   };
   return [channel(1), channel(3), channel(5)];
+}
+
+/** Paints one `#rrggbb` colour over another, with an opacity from 0 to 1. */
+export function mixColours(below: string, above: string, opacity: number): string {
+  const channels = [1, 3, 5].map((offset) => {
+    const read = (hex: string) => Number.parseInt(hex.slice(offset, offset + 2), 16);
+    return Math.round((1 - opacity) * read(below) + opacity * read(above));
+  });
+  return `#${channels.map((value) => value.toString(16).padStart(2, '0')).join('')}`;
 }
 
 const dot = (a: LinearRgb, b: LinearRgb): number => a[0] * b[0] + a[1] * b[1] + a[2] * b[2];

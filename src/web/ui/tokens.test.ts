@@ -1,6 +1,14 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { ciede2000, getColourDifference, getContrastRatio, type Vision } from './colour.fixture';
+import {
+  ciede2000,
+  TOKENS_CSS as css,
+  findDeclarations,
+  getColourDifference,
+  getContrastRatio,
+  mergeColourRules,
+  PALETTES,
+  type Vision,
+} from './colour.fixture';
 
 const backgrounds = ['paper', 'surface', 'sunk', 'well'] as const;
 
@@ -29,24 +37,7 @@ type ColourName =
   | `on-${(typeof hues)[number]}`
   | 'rule';
 
-const css = readFileSync(new URL('./tokens.css', import.meta.url), 'utf8');
-
-/** The declarations of every rule whose selector list contains the text. */
-function findDeclarations(source: string, selector: string): Record<string, string>[] {
-  return [...source.matchAll(/([^{};]*)\{([^{}]*)\}/g)]
-    .filter(([, selectors = '']) => selectors.split(',').some((part) => part.trim() === selector))
-    .map(([, , body = '']) =>
-      Object.fromEntries([...body.matchAll(/--([\w-]+):\s*([^;]+);/g)].map(([, k = '', v = '']) => [k, v])),
-    );
-}
-
-const mergeColourRules = (rules: Record<string, string>[]): Record<ColourName, string> =>
-  Object.assign({}, ...rules.filter((rule) => rule.paper?.startsWith('#')));
-
-const palette = {
-  light: mergeColourRules(findDeclarations(css, '[data-theme="light"]')),
-  dark: mergeColourRules(findDeclarations(css, '[data-theme="dark"]')),
-};
+const palette = PALETTES as Record<keyof typeof PALETTES, Record<ColourName, string>>;
 
 describe('tokens.css', () => {
   test('has the same light colours on the root and in a nested theme', () => {

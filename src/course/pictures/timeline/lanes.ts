@@ -1,8 +1,10 @@
 /** Reads the lanes of a timeline from a run: their names, their messages, and their crashes and pauses. */
 
+import type { Tone } from '#/engine/contracts';
 import { getMessageText } from '#/engine/contracts/labels';
 import { getLabels } from '#/engine/presentation/labels';
 import { type MessageFate, readMessages, readPartitions, readSpans } from '#/engine/presentation/read-trace';
+import { getScene } from '#/engine/presentation/scenes';
 import { type Entry, type EntryOf, formatSuggestion, type LinkRef } from '#/engine/sim';
 import type { PictureIcon } from '../cards';
 import { type Dynamic, resolve } from '../definition';
@@ -56,7 +58,7 @@ const LOOKS: Readonly<Record<MessageFate, Pick<TimedMessage, 'fate' | 'reach'>>>
   'in flight': { fate: 'in flight', reach: 0.7 },
 };
 
-/** Returns the messages between the lanes' nodes, in the order of sending. */
+/** Returns the messages between the lanes' nodes, in the order of sending, with their colours on the stage. */
 export function findMessages(
   run: PictureRun,
   nodes: readonly string[],
@@ -64,14 +66,17 @@ export function findMessages(
 ): readonly TimedMessage[] {
   const { scenario, module } = run.runner;
   const labels = getLabels(scenario, module);
-  const context = getLabelContext(run);
+  const scene = getScene(scenario, module);
+  const context = { ...getLabelContext(run), history: run.finished };
   const { trace, view } = run.finished;
-  return readMessages(labels, trace, view).flatMap(({ start, sent, end, endAt, fate, tone }) => {
+  return readMessages(labels, trace, view).flatMap(({ start, sent, end, endAt, fate }) => {
     const [sender, receiver] = [nodes.indexOf(sent.from), nodes.indexOf(sent.to)];
     const wording = options ? options[sent.kind] : true;
     if (sender < 0 || receiver < 0 || sender === receiver || wording === undefined) return [];
     const text = wording === true ? getMessageText(labels, sent, context) : resolve(wording, sent);
     if (text === null) return [];
+    // A message can't be marked as harmed, so its tone is never `wrong`.
+    const tone = (scene.drawMessage(sent, context)?.tone ?? 'plain') as Tone;
     const hasEnded = end !== null || endAt < view.at;
     return { text, tone, sender, receiver, start, end, endAt: hasEnded ? endAt : null, ...LOOKS[fate] };
   });

@@ -77,7 +77,7 @@ interface NoteOptions {
   /** Each is one line, of up to about 40 characters. */
   readonly title: string;
   readonly text: string;
-  /** Defaults to `plain`. A note on a message gives it this tone too. */
+  /** Defaults to `plain`. `harm` also turns a message at the note red. */
   readonly tone?: Tone;
   readonly at: Anchor;
   readonly row?: Row;
@@ -355,7 +355,7 @@ function readRun(options: AnyOptions, run: PictureRun, values: Values<Controls>,
     // An open band or a message in flight needs room after the last event.
     untilUs: !isToScale && [...messages, ...bands].some(({ end }) => !end) ? lastUs + 1 : lastUs,
     messages: messages.map((message) => {
-      const note = notes.find(({ moment, tone }) => tone !== 'plain' && findMessage(moment) === message);
+      const note = notes.find(({ moment, tone }) => tone === 'harm' && findMessage(moment) === message);
       const { sender, receiver, end } = message;
       const partition =
         end?.type === 'dropped' && end.reason === 'cut'

@@ -184,7 +184,7 @@ const createScene = (layout: Layout): Scene => ({
     if (kind === 'Appended' || (kind === 'answer' && message.to === 'raj')) return null;
     if (kind === 'request' && body.f === 'write') return { glyph: getDish(body), size: 22 };
     if (kind === 'answer' && body.value === INITIAL_VALUE) return { text: 'no order', size };
-    if (kind === 'RequestVote') return { text: 'vote?', size };
+    if (kind === 'RequestVote') return { text: 'vote?', tone: 'waiting', size };
     const entry = kind === 'AppendEntries' && (body.entries.find(getDish) ?? body.entries[0]);
     if (entry)
       return getDish(entry)
@@ -265,7 +265,7 @@ export const entryScene: Scene = {
 
   drawMessage(message, run) {
     const { kind, body } = asMessage<RaftMessages>(message);
-    if (kind === 'RequestVote') return { text: `vote ${message.from}?`, size: 15 };
+    if (kind === 'RequestVote') return { text: `vote ${message.from}?`, tone: 'waiting', size: 15 };
     if (kind === 'Appended') return logScene.drawMessage(message, run);
     const token = shopScene.drawMessage(message, run);
     return kind === 'AppendEntries' && body.entries.length === 0

@@ -138,6 +138,7 @@ export function BreakPanel(props: Props) {
     () => (hasSlimTimeline ? undefined : readPlayDiagram(watched)),
     [hasSlimTimeline, watched],
   );
+  const laneCount = diagram?.lanes.length ?? 0;
   const onStage = playback.play;
   const onMove = isWatching || isWon || isLost || lastChance ? undefined : state.makeMove;
   const isDropping = flow.matches({ playing: 'dropping' });
@@ -176,6 +177,8 @@ export function BreakPanel(props: Props) {
           minSteps={MIN_AXIS_STEPS}
           extent={flow.matches('watching') && !result ? 'played' : 'whole'}
           diagram={diagram}
+          // Among many nodes that all talk to each other, the arrows are a web, and the stage needs their room.
+          startsClosed={laneCount > 3 && puzzle.scenario.links.length > laneCount}
           // The lanes show crashes and drops. Rows for them would take room from the stage, move by move.
           faults={[]}
         />

@@ -122,12 +122,6 @@ function drawFlights(
 
 const DARKNESS = '#0d1116';
 
-/** What a crashed node has on its disk must stay readable. */
-const dimCrashedNodes = ({ nodes }: StageModel): Shape[] =>
-  nodes
-    .filter(({ status, place }) => status === 'crashed' && place.shape !== 'none')
-    .map(({ place }) => path(getBodyPath(place, 1), { fill: DARKNESS, opacity: 0.35 }));
-
 /** Blacks a crashing node out, and throws its disk away if that is lost. */
 function drawCrash({ nodes, size }: StageModel, { crash, getProgress }: AnimationFrame): Shape[] {
   const place = nodes.find(({ id }) => id === crash?.node)?.place;
@@ -225,7 +219,6 @@ function FittedStage({
   const losses = piles.filter(({ isLost }) => isLost && frame.isOver);
   const pinAt = decidingEntry && placePin(decidingEntry, play, model, piles);
   const draw = () => [
-    ...dimCrashedNodes(model),
     ...drawTimersAndDials(model, frame.view.at + frame.getProgress() * (frame.untilUs - frame.view.at)),
     ...drawFlights(model, frame, earlierPiles),
     ...drawCrash(model, frame),

@@ -4,9 +4,9 @@ import { cross, range } from 'd3-array';
 import type { PuzzleOutcome } from '#/course/puzzles/outcome';
 import type { Point } from '#/engine/contracts';
 import { textWidth, wrapText } from '#/engine/text-metrics';
-import { clamp, getDirection, getDistance, interpolate, move, type Segment } from '#/web/drawing/geometry';
+import { clamp, getDirection, getDistance, move } from '#/web/drawing/geometry';
 import { drawPerson } from '#/web/drawing/people';
-import { type Box, getNearestPoint, sumOverlaps } from '#/web/drawing/place-labels';
+import { type Box, getNearestPoint, grow, listLineBoxes, sumOverlaps } from '#/web/drawing/place-labels';
 import { boxPath, type Colour, path, type Shape } from '#/web/drawing/shapes';
 import { getTailBase, MAX_TAIL_LENGTH, MIN_TAIL_LENGTH, tailPath } from '#/web/stage/draw-marks';
 import { listMarkBoxes, listSceneBoxes } from '#/web/stage/mark-boxes';
@@ -106,11 +106,6 @@ function findRoom(
 
 const isFree = ({ box, covered }: { box: Box; covered: number }, maxShare = MAX_COVERED_SHARE.far) =>
   covered <= maxShare * box.size[0] * box.size[1];
-
-const grow = ({ at, size }: Box, margin: number): Box => ({ at, size: move(size, [margin, margin], 2) });
-
-const listLineBoxes = (line: Segment, width: number): readonly Box[] =>
-  range(11).map((i) => ({ at: interpolate(line, i / 10), size: [width, width] }));
 
 /** @param speaker The tail ends at their head. Without one, there is no tail. */
 function drawBalloon(block: TextBlock, box: Box, speaker?: Box): readonly Shape[] {

@@ -1,37 +1,46 @@
-/** Finds what covers what on a lesson's stages: messages, their labels, flags, buttons and speech. */
+/** Finds what covers what on a lesson's stages, and what can't be read in a frame that stands still. */
 
 import { cross, least, range } from 'd3-array';
 import { startBreak } from '#/course/puzzles/break';
 import { loadSandboxes } from '#/course/puzzles/course-puzzles.fixture';
 import { getTrialVariant, isAttack, listDefences, startAttack } from '#/course/puzzles/defend';
-import { getLiveResult, judgeTry, parseTry, setUpTry } from '#/course/puzzles/live';
+import { findFirstKeyMoment, findKeyMoment, type KeyMoment } from '#/course/puzzles/key-moment';
+import { getLiveResult, judgeTry } from '#/course/puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
-import type { LoadedSandbox } from '#/course/puzzles/sandbox';
+import { getSandboxResult, type LoadedSandbox } from '#/course/puzzles/sandbox';
 import { getTrialResults, type LoadedPuzzle } from '#/course/puzzles/solution';
 import {
   listPuzzleRuns,
   listPuzzleSystems,
   listSandboxRuns,
+  listSolutionRuns,
   loadArticlePuzzles,
+  type NamedRun,
 } from '#/course/results/puzzle-runs.fixture';
 import type { SimulatedPuzzle } from '#/course/schema/puzzle';
 import type { Point, ProtocolModule } from '#/engine/contracts';
 import type { Layout } from '#/engine/presentation/scenes';
+import type { FinishedRun } from '#/engine/runs/finished-run';
 import type { RunSetup } from '#/engine/runs/record-run';
+import { sample } from '#/engine/sim/testing/sample.fixture';
 import { getDistanceToSegment, move } from '#/web/drawing/geometry';
 import { type Box, getNearestPoint, getOverlap } from '#/web/drawing/place-labels';
+import { group } from '#/web/drawing/shapes';
 import { nullTicker, Player } from '#/web/player';
 import { describeMark } from '#/web/stage/draw-marks';
 import { createMotion } from '#/web/stage/draw-motion';
+import { createQueueDrawer } from '#/web/stage/draw-queues';
+import { drawTimersAndDials } from '#/web/stage/draw-timers-and-dials';
 import { getGap } from '#/web/stage/find-cracks';
 import { getMarkBox, hasTimer, listBodyBoxes, TIMER_REACH } from '#/web/stage/mark-boxes';
 import { placeTags } from '#/web/stage/place-tags';
 import { createStageModel, type StageModel } from '#/web/stage/stage-model';
 import { createPlayPlayer } from '../playback/create-play-player';
 import { drawResult, withReaction } from './draw-result';
+import { findUnreadable, type Messages } from './find-unreadable.fixture';
 import { placeNodeActions } from './node-actions';
-import { type Pile, placePiles, RING_SIZE } from './place-piles';
+import { drawPileContent, type Pile, placePiles, RING_SIZE } from './place-piles';
 
 /** The room for a stage on a phone and on a laptop, in CSS pixels. */
 const SCREENS: readonly { readonly name: string; readonly layout: Layout; readonly size: Point }[] = [
@@ -43,7 +52,9 @@ const TOLERANCE = 4;
 
 /** Runs under load are slow to simulate, and have no single messages to follow. */
 const getSampleSizes = ({ meter }: ProtocolModule) =>
-  meter ? { tries: 24, defences: 3, frames: 3 } : { tries: 24, defences: 24, frames: 24 };
+  meter
+    ? { tries: 24, pairs: 3, defences: 3, frames: 3 }
+    : { tries: 24, pairs: 12, defences: 24, frames: 24 };
 
 type NamedBox = Box & { readonly name: string };
 type Reaction = PuzzleOutcome['reaction'];
@@ -51,36 +62,57 @@ type Reaction = PuzzleOutcome['reaction'];
 interface Frame {
   readonly name: string;
   readonly screen: (typeof SCREENS)[number];
-  readonly run: Player;
   readonly model: StageModel;
   /** What stands above the scene, apart from tags and the reaction. */
   readonly boxes: readonly NamedBox[];
   readonly piles: readonly Pile[];
   readonly reaction: Reaction;
+  /** Set for a frame that stands still: a key moment, a run's end or a play's position. */
+  readonly still?: Messages | undefined;
 }
 
 const getScale = ({ size }: Frame['screen'], model: StageModel) =>
   Math.min(size[0] / model.size[0], size[1] / model.size[1]);
 
+interface Ending {
+  readonly reaction?: Reaction;
+  readonly keepsLosses?: boolean;
+  readonly keyMoment?: KeyMoment | null;
+}
+
+/** Lists frames of the playing run, and then those at which it stands still. */
 function* listRunFrames(
   name: string,
   { scenario, variant, commands }: RunSetup,
   module: ProtocolModule,
-  ending: { readonly reaction?: Reaction; readonly keepsLosses?: boolean } = {},
+  getEnding: (run: FinishedRun) => Ending,
+  frames = getSampleSizes(module).frames,
 ): Generator<Frame> {
   const run = new Player({ scenario, module, variant, commands, ticker: nullTicker });
+  const { keyMoment, ...ending } = getEnding(run.finishedRun());
   const { lengthMs, timeAt, end } = run.timeScale();
-  const { frames } = getSampleSizes(module);
-  for (const i of range(frames + 1)) {
-    const isLast = i === frames;
-    run.seek(isLast ? end : Math.max(scenario.tryStartUs ?? 0, Math.round(timeAt((lengthMs * i) / frames))));
+  const playingTimes = range(frames).map((i) =>
+    Math.max(scenario.tryStartUs ?? 0, Math.round(timeAt((lengthMs * i) / frames))),
+  );
+  const stillTimes = keyMoment && keyMoment.atUs < end ? [keyMoment.atUs, end] : [end];
+  for (const [i, at] of [...playingTimes, ...stillTimes].entries()) {
+    const isLast = i >= frames && at === end;
+    run.seek(at);
+    if (i < frames && at < end) run.play();
     for (const screen of SCREENS) {
       const model = createStageModel(run, screen.layout);
-      const boxes = createMotion(run, model, {
-        keepsLosses: isLast && ending.keepsLosses === true,
-      }).listBoxes(run.now());
+      const motion = createMotion(run, model, { keepsLosses: isLast && ending.keepsLosses === true });
+      const boxes = motion.listBoxes(at);
       const reaction = isLast ? ending.reaction : undefined;
-      yield { name: `${name} at ${run.now()} µs`, screen, run, model, boxes, piles: [], reaction };
+      const still =
+        i < frames
+          ? undefined
+          : {
+              shapes: [...createQueueDrawer(run, screen.layout)(), ...motion.draw(at)],
+              boxes,
+              sentence: isLast ? undefined : keyMoment?.text,
+            };
+      yield { name: `${name} at ${at} µs`, screen, model, boxes, piles: [], reaction, still };
       // A scene with a size has one layout, and only speech depends on the screen.
       if (run.scene.size && !reaction) break;
     }
@@ -92,14 +124,20 @@ function* listPlayFrames(id: string, play: Play, reaction?: Reaction): Generator
   for (const screen of SCREENS) {
     const model = withReaction(createStageModel(run, screen.layout), reaction);
     const piles = placePiles(play, model, getScale(screen, model));
+    const held = piles.flatMap(({ token, at, size, label }) => [
+      { name: `held “${token.text ?? token.glyph}”`, at, size },
+      ...(label ? [{ name: `label “${token.text ?? token.glyph}”`, ...label }] : []),
+    ]);
     const boxes = [
-      ...piles.flatMap(({ token, at, size, label }) => [
-        { name: `held “${token.text ?? token.glyph}”`, at, size },
-        ...(label ? [{ name: `label “${token.text ?? token.glyph}”`, ...label }] : []),
-      ]),
+      ...held,
       ...placeNodeActions(play, model).map(({ move, tag }) => ({ name: `button “${move.id}”`, ...tag })),
     ];
-    yield { name: `${id}: ${play.moveIds.join(', ')}`, screen, run, model, boxes, piles, reaction };
+    const shapes = [
+      ...drawTimersAndDials(model, run.now()),
+      ...piles.map((pile) => group(pile.at, drawPileContent(pile))),
+    ];
+    const still = { shapes, boxes: held };
+    yield { name: `${id}: ${play.moveIds.join(', ')}`, screen, model, boxes, piles, reaction, still };
   }
 }
 
@@ -117,14 +155,18 @@ function* listPuzzleFrames(loaded: LoadedPuzzle<SimulatedPuzzle>): Generator<Fra
   const { puzzle, module, solution } = loaded;
   switch (puzzle.kind) {
     case 'live': {
-      const moves = parseTry(puzzle, module, puzzle.solution) ?? [];
-      const { outcome } = getLiveResult(puzzle, judgeTry(puzzle, module, moves));
-      yield* listRunFrames(`${puzzle.id}: solution`, setUpTry(puzzle, module, moves), module, outcome);
-      for (const run of [
-        ...listPuzzleSystems([loaded]),
-        ...listPuzzleRuns(loaded, getSampleSizes(module).tries),
-      ])
-        yield* listRunFrames(run.name, run, module);
+      const { tries, pairs, frames } = getSampleSizes(module);
+      const [solved, ...worsened] = listSolutionRuns(puzzle, module, pairs);
+      const others = [...listPuzzleSystems([loaded]), ...listPuzzleRuns(loaded, tries)];
+      for (const setup of [solved as NamedRun, ...others, ...sample(worsened, 2)]) {
+        const getEnding = (run: FinishedRun): Ending => {
+          const judge = judgeTry(puzzle, module, setup.moves ?? [], { setup, run });
+          const { outcome, source } = getLiveResult(puzzle, judge);
+          const keyMoment = findKeyMoment(source?.keyMoment, setup, judge);
+          return { keyMoment, reaction: setup === solved ? outcome.reaction : undefined };
+        };
+        yield* listRunFrames(setup.name, setup, module, getEnding, worsened.includes(setup) ? 0 : frames);
+      }
       return;
     }
     case 'break': {
@@ -147,22 +189,29 @@ function* listPuzzleFrames(loaded: LoadedPuzzle<SimulatedPuzzle>): Generator<Fra
             variant: getTrialVariant(puzzle, defence, trial),
             commands: [],
           };
-          const outcome = getTrialOutcome(puzzle, trial, judgeDay(puzzle, module, defence, trial));
-          yield* listRunFrames(name, setup, module, { reaction: outcome.reaction, keepsLosses: true });
+          const judge = judgeDay(puzzle, module, defence, trial);
+          yield* listRunFrames(name, setup, module, () => ({
+            reaction: getTrialOutcome(puzzle, trial, judge).reaction,
+            keepsLosses: true,
+            keyMoment: findFirstKeyMoment(trial.keyMoments, setup, judge),
+          }));
         }
       }
   }
 }
 
 function* listSandboxFrames(loaded: LoadedSandbox): Generator<Frame> {
-  const { module } = loaded;
-  for (const run of listSandboxRuns(loaded, getSampleSizes(module).tries))
-    yield* listRunFrames(run.name, run, module);
+  const { sandbox, module } = loaded;
+  for (const setup of listSandboxRuns(loaded, getSampleSizes(module).tries))
+    yield* listRunFrames(setup.name, setup, module, (run) => {
+      const judge = judgeTry(sandbox, module, setup.moves ?? [], { setup, run });
+      return { keyMoment: findKeyMoment(getSandboxResult(sandbox, judge).source?.keyMoment, setup, judge) };
+    });
 }
 
 const shrink = ({ at, size }: Box): Box => ({ at, size: move(size, [-TOLERANCE, -TOLERANCE]) });
 
-function findFrameOverlaps({ screen, model, boxes, piles, reaction }: Frame): string[] {
+function findFrameOverlaps({ screen, model, boxes, piles, reaction, still }: Frame): string[] {
   const scale = getScale(screen, model);
   const speech = drawResult(
     model,
@@ -185,6 +234,7 @@ function findFrameOverlaps({ screen, model, boxes, piles, reaction }: Frame): st
     ),
   ];
   return [
+    ...(still ? findUnreadable(model, still, speech?.shapes ?? []) : []),
     ...upper.flatMap((box, i) =>
       [...upper.slice(i + 1), ...scene]
         .filter((other) => getOverlap(shrink(box), shrink(other)) > 0)
@@ -206,7 +256,7 @@ function findFrameOverlaps({ screen, model, boxes, piles, reaction }: Frame): st
 }
 
 /**
- * Checks the puzzles of a lesson's article: each Live puzzle's solution and a sample of its tries, a Defend's trials, a
+ * Checks the puzzles of a lesson's article: each Live puzzle's solution, also with two more faults, and a sample of its tries, a Defend's trials, a
  * Break's solution with each single wrong move, and a sample of the sandbox's tries. The dots of a stream and crowds of messages aren't checked.
  * @param limit Stops after this many different overlaps.
  * @returns Each overlap once, with the first frame that has it.

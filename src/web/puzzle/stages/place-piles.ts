@@ -13,11 +13,11 @@ import {
   type Segment,
   subtract,
 } from '#/web/drawing/geometry';
-import { type Box, getOverlap, moveInside, sumOverlaps } from '#/web/drawing/place-labels';
+import { type Box, getOverlap, grow, moveInside, sumOverlaps } from '#/web/drawing/place-labels';
 import { group, type Shape } from '#/web/drawing/shapes';
 import { drawLostMessage, drawMessage, getLabelOffset, type MessageDrawing } from '#/web/stage/draw-message';
 import { listSceneBoxes } from '#/web/stage/mark-boxes';
-import { listWireBoxes, placeTags } from '#/web/stage/place-tags';
+import { listStrokeBoxes, listWireBoxes, placeTags } from '#/web/stage/place-tags';
 import { findRoute, type Route, type StageModel } from '#/web/stage/stage-model';
 import { placeNodeActions } from './node-actions';
 
@@ -53,6 +53,8 @@ const COSTS = {
   moving: 30,
   side: 1,
 };
+/** Keeps a label nearer to its ring than to anything else. */
+const LABEL_MARGIN = 2;
 const ROUNDS = 3;
 
 export interface Pile extends Box {
@@ -81,6 +83,7 @@ function listPlaces(
   const wires = model.links.flatMap((link) =>
     link.isQuiet && link !== route.link ? [] : listWireBoxes(link, [8, 8]),
   );
+  const labelObstacles = [...obstacles, ...listStrokeBoxes(model)];
   const normal = getNormal([route.getPoint(0, 0), route.getPoint(1, 0)]);
   const sides = [normal, move([0, 0], normal, -1), ...LABEL_SIDES];
   return cross(LANES, PROGRESSES)
@@ -93,15 +96,19 @@ function listPlaces(
         COSTS.cover * sumOverlaps(ring, obstacles) +
         (preferred.at ? COSTS.moving * Math.min(1, getDistance(ring.at, preferred.at) / 40) : 0);
       if (!label) return [{ boxes: [ring], cost }];
+      // Most of the stage is out of a label's reach, and this search runs for each move.
+      const reach = grow({ at: ring.at, size: move(PILE_SIZE, label, 2) }, 8);
+      const isNear = (box: Box) => getOverlap(reach, box) > 0;
+      const [nearObstacles, nearWires] = [labelObstacles.filter(isNear), wires.filter(isNear)];
       return sides.map((side, rank) => {
         const box = moveInside(
           { at: move(ring.at, getLabelOffset(PILE_SIZE, label, side)), size: label },
           model.size,
         );
-        const covered = sumOverlaps(box, obstacles) + getOverlap(box, ring);
+        const covered = sumOverlaps(grow(box, LABEL_MARGIN), nearObstacles) + getOverlap(box, ring);
         return {
           boxes: [ring, box],
-          cost: cost + COSTS.side * rank + COSTS.cover * covered + COSTS.wire * sumOverlaps(box, wires),
+          cost: cost + COSTS.side * rank + COSTS.cover * covered + COSTS.wire * sumOverlaps(box, nearWires),
         };
       });
     })
@@ -176,7 +183,7 @@ export function placePiles(
         const others = [...chosen.values()];
         // The margin keeps a label from being read as part of its neighbour.
         const taken = others.flatMap(({ boxes }) =>
-          boxes.map(({ at, size }) => ({ at, size: move(size, [8, 2]) })),
+          boxes.map(({ at, size }) => ({ at, size: move(size, [8, 2 * LABEL_MARGIN]) })),
         );
         const targets = others.map(({ boxes: [ring] }) => ({ at: (ring as Box).at, size: targetSize }));
         let best: Place = { boxes: [], cost: Infinity };

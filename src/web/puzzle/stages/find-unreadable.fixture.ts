@@ -1,0 +1,104 @@
+/** The rules for a frame that stands still. They read the shapes that its SVG and its canvas paint. */
+
+import { least } from 'd3-array';
+import { getDistance, interpolate, move, type Segment } from '#/web/drawing/geometry';
+import { type Box, crosses, getBoxGap } from '#/web/drawing/place-labels';
+import { listSegments, listTexts, measureContrasts } from '#/web/drawing/read-shapes.fixture';
+import { group, type Shape } from '#/web/drawing/shapes';
+import { describeMark } from '#/web/stage/draw-marks';
+import { drawBodies, drawCracks, drawStyledMark, drawTags, styleMarks } from '#/web/stage/draw-stage';
+import { getMarkBox } from '#/web/stage/mark-boxes';
+import { placeTags } from '#/web/stage/place-tags';
+import type { StageModel } from '#/web/stage/stage-model';
+
+const MIN_CONTRAST = 4.5;
+/** In stage units. The eye can't compare gaps that differ by less. */
+const GAP_TOLERANCE = 2;
+/** A crack's own tag may stand on this much of its end, if it is longer than five times that. */
+const CRACK_END = 14;
+
+type NamedBox = Box & { readonly name: string };
+
+/** What is drawn between the scene and the tags. */
+export interface Messages {
+  readonly shapes: readonly Shape[];
+  /** A label follows its message. */
+  readonly boxes: readonly NamedBox[];
+  /** What the frame says beside them. */
+  readonly sentence?: string | undefined;
+}
+
+const isLabel = (box: NamedBox | undefined) => box?.name.startsWith('label') === true;
+const shrink = ({ at, size }: Box, by: number): Box => ({ at, size: move(size, [by, by], -1) });
+const getQuoted = ({ name }: NamedBox) => name.slice(name.indexOf('“') + 1, -1);
+
+function findLabelProblems(model: StageModel, { boxes, sentence }: Messages): string[] {
+  const messages = boxes.filter((box) => !isLabel(box));
+  const marks = model.marks.flatMap((mark) => {
+    const box = getMarkBox(mark);
+    return box ? { ...box, name: `${mark.type} “${describeMark(mark)}”` } : [];
+  });
+  const strays = boxes.flatMap((label, i) => {
+    if (!isLabel(label)) return [];
+    const owner = boxes[i - 1] as NamedBox;
+    // An equal message has the same label.
+    const others = [...messages.filter(({ name }) => name !== owner.name), ...marks];
+    const nearest = least(others, (other) => getBoxGap(label, other));
+    return nearest && getBoxGap(label, nearest) < getBoxGap(label, owner) - GAP_TOLERANCE
+      ? `${label.name} is nearer to ${nearest.name}`
+      : [];
+  });
+  const labelled = boxes.filter(isLabel).map(getQuoted);
+  const bare = messages.filter(
+    (message) =>
+      message.name.startsWith('lost') ||
+      (message.name.startsWith('message') &&
+        sentence?.toLowerCase().includes(getQuoted(message).toLowerCase())),
+  );
+  return [
+    ...strays,
+    ...bare.filter((box) => !labelled.includes(getQuoted(box))).map(({ name }) => `${name} has no label`),
+  ];
+}
+
+function findHiddenCracks(model: StageModel, { boxes }: Messages): string[] {
+  const covers = [
+    ...boxes.filter(isLabel),
+    ...placeTags(model).map((tag) => ({ ...tag, name: `tag “${tag.text}”` })),
+  ];
+  return model.cracks.flatMap(({ line }) => {
+    const share = CRACK_END / getDistance(...line);
+    const middle: Segment = share < 0.2 ? [interpolate(line, share), interpolate(line, 1 - share)] : line;
+    return covers.filter((box) => crosses(middle, shrink(box, 4))).map(({ name }) => `${name} hides a cut`);
+  });
+}
+
+/** @param speech A person's reaction, whose last shape is its tail. */
+export function findUnreadable(model: StageModel, messages: Messages, speech: readonly Shape[]): string[] {
+  const styled = styleMarks(model);
+  const drawAt = (mark: (typeof styled)[number], skipped = 0) =>
+    group(mark.mark.at, drawStyledMark(mark).slice(skipped));
+  const tags = drawTags(model, true);
+  const shapes = [...drawBodies(model), ...styled.map((mark) => drawAt(mark)), ...messages.shapes, ...tags];
+  const texts = listTexts(shapes);
+  const isPath = ({ type }: Shape) => type === 'path';
+  const findCrossed = (name: string, lines: readonly Shape[], crossable = texts) => {
+    const segments = listSegments(lines);
+    return crossable
+      .filter((text) => segments.some((segment) => crosses(segment, shrink(text, 2))))
+      .map(({ text }) => `${name} crosses “${text}”`);
+  };
+  const balloons = styled.filter(({ mark }) => mark.type === 'token' && mark.tail);
+  return [
+    ...measureContrasts([...shapes, ...speech], '--well')
+      .filter(({ ratio }) => !(ratio >= MIN_CONTRAST))
+      .map(({ text, ratio }) => `“${text}” has a contrast of ${ratio.toFixed(1)}`),
+    ...findCrossed('a leader line', tags.filter(isPath)),
+    // A balloon's first shape is its body.
+    ...findCrossed('a tail', [...balloons.map((mark) => drawAt(mark, 1)), ...speech.filter(isPath).slice(1)]),
+    // The tags are opaque.
+    ...findCrossed('a crack', drawCracks(model), texts.slice(0, texts.length - listTexts(tags).length)),
+    ...findHiddenCracks(model, messages),
+    ...findLabelProblems(model, messages),
+  ];
+}
