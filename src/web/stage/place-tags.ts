@@ -54,8 +54,8 @@ const SIDES: readonly Point[] = [
 ];
 /** With its corners. */
 const CRACK_WIDTH = 14;
-/** A tag may stand on this much of each end of a long crack. */
-const CRACK_END = 18;
+/** A tag may stand on this much of each end of a crack that is longer than five times that. */
+const CRACK_END = 15;
 const LEADER_WIDTH = 4;
 const CRACK_TEXTS = { past: 'was cut', present: 'Repair', future: 'will cut' };
 
@@ -122,7 +122,7 @@ function listCrackPlaces({ line }: Crack, size: Point): readonly Point[] {
   const ends = isForward ? line : line.toReversed();
   const [along, across] = [getHalfExtent(size, [x, y]), getHalfExtent(size, normal) + CRACK_WIDTH / 2];
   const offsets = [
-    ...cross([0, 0.7 * across, -0.7 * across], [along - 11, along + 4]),
+    ...cross([0, 0.7 * across, -0.7 * across], [along - 11, along - 16, along + 4]),
     ...cross([across, -across], [0, -16, -32, -48]),
   ];
   return offsets.flatMap(([aside, beyond]) =>
@@ -132,8 +132,9 @@ function listCrackPlaces({ line }: Crack, size: Point): readonly Point[] {
 
 /** Returns the part of a crack that no tag may hide. */
 function getCrackMiddle({ line }: Crack): Segment {
-  const share = CRACK_END / getDistance(...line);
-  return share < 0.25 ? [interpolate(line, share), interpolate(line, 1 - share)] : line;
+  const length = getDistance(...line);
+  const share = (CRACK_END + CRACK_WIDTH / 2) / length;
+  return length > 5 * CRACK_END ? [interpolate(line, share), interpolate(line, 1 - share)] : line;
 }
 
 export const listLeaderBoxes = (tags: readonly PlacedBox[]): readonly Box[] =>

@@ -15,7 +15,7 @@ const MIN_CONTRAST = 4.5;
 /** In stage units. The eye can't compare gaps that differ by less. */
 const GAP_TOLERANCE = 2;
 /** A crack's own tag may stand on this much of its end, if it is longer than five times that. */
-const CRACK_END = 14;
+const CRACK_END = 15;
 
 type NamedBox = Box & { readonly name: string };
 
