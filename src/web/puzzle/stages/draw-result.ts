@@ -6,10 +6,10 @@ import type { Point } from '#/engine/contracts';
 import { textWidth, wrapText } from '#/engine/text-metrics';
 import { clamp, getDirection, getDistance, move } from '#/web/drawing/geometry';
 import { drawPerson } from '#/web/drawing/people';
-import { type Box, getNearestPoint, grow, listLineBoxes, sumOverlaps } from '#/web/drawing/place-labels';
+import { type Box, crosses, getNearestPoint, grow, listLineBoxes, sumOverlaps } from '#/web/drawing/place-labels';
 import { boxPath, type Colour, path, type Shape } from '#/web/drawing/shapes';
 import { getTailBase, MAX_TAIL_LENGTH, MIN_TAIL_LENGTH, tailPath } from '#/web/stage/draw-marks';
-import { listMarkBoxes, listSceneBoxes } from '#/web/stage/mark-boxes';
+import { listMarkBoxes, listSceneBoxes, listTextBoxes } from '#/web/stage/mark-boxes';
 import { listWireBoxes, placeTags } from '#/web/stage/place-tags';
 import type { StageFit } from '#/web/stage/StageView';
 import type { StageModel } from '#/web/stage/stage-model';
@@ -20,6 +20,7 @@ type Reaction = NonNullable<PuzzleOutcome['reaction']>;
 const GRID_STEP = { near: 4, far: 8 };
 const GAP = 12;
 const TAIL_LENGTH = 9;
+const TAIL_MARGIN = 2;
 const PADDING: Point = [20, 8];
 const LINE_HEIGHT = 1.2;
 /** Covering one square unit costs as much as standing this much further away. */
@@ -60,6 +61,8 @@ interface Surroundings {
   readonly bounds: Box;
   readonly obstacles: readonly Box[];
   readonly lines: readonly Box[];
+  /** Those of the obstacles that no tail may cross. */
+  readonly texts: readonly Box[];
   readonly fontSize: number;
 }
 
@@ -70,7 +73,7 @@ interface Surroundings {
 function findRoom(
   blocks: readonly TextBlock[],
   target: Point,
-  { bounds, obstacles, lines }: Surroundings,
+  { bounds, obstacles, lines, texts }: Surroundings,
   speakerRadius?: number,
 ) {
   let best = { block: blocks[0] as TextBlock, box: bounds, covered: Infinity, cost: Infinity };
@@ -98,7 +101,10 @@ function findRoom(
       const covered = sumOverlaps(box, obstacles) + (speakerRadius ? sumOverlaps(tail, obstacles) : 0);
       if (distance + COVER_COST * covered + wrapCost >= best.cost) continue;
       const cost = distance + COVER_COST * covered + LINE_COVER_COST * sumOverlaps(box, lines) + wrapCost;
-      if (cost < best.cost) best = { block, box, covered, cost };
+      if (cost >= best.cost) continue;
+      const tailLine = [getTailBase(box, target).base, target] as const;
+      if (!speakerRadius || !texts.some((text) => crosses(tailLine, grow(text, TAIL_MARGIN))))
+        best = { block, box, covered, cost };
     }
   }
   return best;
@@ -217,5 +223,5 @@ export function drawResult(
     ),
     ...model.links.flatMap((link) => (link.isQuiet ? [] : listWireBoxes(link, [8, 8]))),
   ];
-  return drawSpeech(model, reaction, { bounds, obstacles, lines, fontSize: clamp(12 / scale, 16, 21) });
+  return drawSpeech(model, reaction, { bounds, obstacles, lines, texts: listTextBoxes(model.marks), fontSize: clamp(12 / scale, 16, 21) });
 }
