@@ -6,7 +6,14 @@ import type { Point } from '#/engine/contracts';
 import { textWidth, wrapText } from '#/engine/text-metrics';
 import { clamp, getDirection, getDistance, move } from '#/web/drawing/geometry';
 import { drawPerson } from '#/web/drawing/people';
-import { type Box, crosses, getNearestPoint, grow, listLineBoxes, sumOverlaps } from '#/web/drawing/place-labels';
+import {
+  type Box,
+  crosses,
+  getNearestPoint,
+  grow,
+  listLineBoxes,
+  sumOverlaps,
+} from '#/web/drawing/place-labels';
 import { boxPath, type Colour, path, type Shape } from '#/web/drawing/shapes';
 import { getTailBase, MAX_TAIL_LENGTH, MIN_TAIL_LENGTH, tailPath } from '#/web/stage/draw-marks';
 import { listMarkBoxes, listSceneBoxes, listTextBoxes } from '#/web/stage/mark-boxes';
@@ -20,7 +27,6 @@ type Reaction = NonNullable<PuzzleOutcome['reaction']>;
 const GRID_STEP = { near: 4, far: 8 };
 const GAP = 12;
 const TAIL_LENGTH = 9;
-const TAIL_MARGIN = 2;
 const PADDING: Point = [20, 8];
 const LINE_HEIGHT = 1.2;
 /** Covering one square unit costs as much as standing this much further away. */
@@ -103,7 +109,7 @@ function findRoom(
       const cost = distance + COVER_COST * covered + LINE_COVER_COST * sumOverlaps(box, lines) + wrapCost;
       if (cost >= best.cost) continue;
       const tailLine = [getTailBase(box, target).base, target] as const;
-      if (!speakerRadius || !texts.some((text) => crosses(tailLine, grow(text, TAIL_MARGIN))))
+      if (!speakerRadius || !texts.some((text) => crosses(tailLine, text)))
         best = { block, box, covered, cost };
     }
   }
@@ -223,5 +229,15 @@ export function drawResult(
     ),
     ...model.links.flatMap((link) => (link.isQuiet ? [] : listWireBoxes(link, [8, 8]))),
   ];
-  return drawSpeech(model, reaction, { bounds, obstacles, lines, texts: listTextBoxes(model.marks), fontSize: clamp(12 / scale, 16, 21) });
+  // A tail is wider than a line, but may graze the padding of a token.
+  const texts = model.marks.flatMap((mark) =>
+    listTextBoxes([mark]).map((box) => grow(box, mark.type === 'token' ? -4 : 2)),
+  );
+  return drawSpeech(model, reaction, {
+    bounds,
+    obstacles,
+    lines,
+    texts,
+    fontSize: clamp(12 / scale, 16, 21),
+  });
 }
