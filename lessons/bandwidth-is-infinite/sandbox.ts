@@ -35,7 +35,7 @@ const isLate = run.counts('late', { atLeast: 3 });
 export default defineSandbox({
   replays: 'burn-the-pizza',
   attack: ['slider 200'],
-  rules: 'Try to burn the pizza now.',
+  rules: 'Try to burn the pizza.',
   healthy: 'The link has room to spare, so the buffer stays empty, and Sam’s picture is fresh.',
   scenario: { ...scenario, stop: { atUs: 100 * second } },
   variant: { knobs: { picture: 100, link: 160, buffer: 6 } },

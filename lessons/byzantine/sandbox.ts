@@ -59,7 +59,7 @@ const explainRefusal = (
 export default defineSandbox({
   replays: 'split-the-bank',
   attack: ['action'],
-  rules: 'Try to split the honest servers now.',
+  rules: 'Try to split the honest servers.',
   healthy: 'B, C and D each hear “pay” three times, and all of them pay.',
   scenario,
   variant: { knobs: { ...honest.knobs, 'fourth-server': true } },

@@ -28,7 +28,7 @@ export default defineSandbox({
   canResizeFaults: true,
   replays: 'keep-the-shop-down',
   attack: ['slider 3'],
-  rules: 'Try to keep your shop down now.',
+  rules: 'Try to keep your shop down.',
   healthy: 'Every answer comes in time, so no service retries, and every user is served.',
   variant: { knobs: { slowdown: 1 }, params: { budget: true, budgetPercent: 10 } },
   action: { label: 'Close shop', command: set('rejectsAll', true), endCommand: set('rejectsAll', false) },

@@ -103,7 +103,7 @@ export default defineSandbox({
     text: 'Every chat ends up complete',
     keptIf: not(isIncomplete),
     failures: [
-      say('A chat lacked a message for good', ...isLostForGood),
+      say('A message never reached one chat', ...isLostForGood),
       say('A chat still lacked a message'),
     ],
   },

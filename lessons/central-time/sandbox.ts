@@ -27,7 +27,7 @@ const isClockWorse = run.inOrder({ type: 'clock changed', node: 'B' }, cancelArr
 export default defineSandbox({
   replays: 'bake-it-anyway',
   attack: ['slider 12'],
-  rules: 'Try to lose a confirmed cancellation.',
+  rules: 'Try to undo a confirmed cancellation.',
   healthy: 'Each server waits 40 ms before “done”, and “cancelled” wins.',
   scenario: { ...withoutTimestampServer, playbackUsPerSecond: 4_600 },
   variant: { knobs: { ...healthy, wait: 40 } },
@@ -45,18 +45,18 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'Any confirmed cancellation is kept',
+    text: 'Once confirmed, a cancellation stays',
     keptIf: not(isLost),
-    failures: [{ ...say('A confirmed cancellation was lost'), reaction: baked.reaction }],
+    failures: [{ ...say('A confirmed cancellation was undone'), reaction: baked.reaction }],
   },
   price: {
-    text: 'Saves take at most 30 ms, and A and B agree',
+    text: 'Servers agree, and each save takes ≤ 30 ms',
     keptIf: allOf(isCancelDone, serversAgree, isQuick),
     failures: [
-      say('The order wasn’t confirmed', not(isOrderDone)),
-      say('The cancellation wasn’t confirmed', not(isCancelDone)),
-      say('A and B still disagreed at the end', not(serversAgree)),
-      say('A save took {writeMs} ms, over the 30 ms limit'),
+      say('The shop’s pizza order got no “done”', not(isOrderDone)),
+      say('Billing’s request to cancel got no “done”', not(isCancelDone)),
+      say('One server’s copy was still out of date', not(serversAgree)),
+      say('One save took {writeMs} ms, over the 30 ms limit'),
     ],
   },
   reasons: [

@@ -26,7 +26,7 @@ const hasNoConflict = [keepsEdits, warnsSam, run.inOrder(kimGetsHam, kimAdds)];
 export default defineSandbox({
   replays: 'undo-the-deletion',
   attack: ['drop list 1 kim>sam'],
-  rules: 'Try to undo a saved edit now.',
+  rules: 'Try to undo a saved edit.',
   healthy: 'Both lists end with ham and tea, and with a tombstone for the cheese.',
   scenario: phones,
   variant: { knobs: { offline: 0, sam: 1.4, merge: 'observed-remove set' }, workload: editsInTurn },

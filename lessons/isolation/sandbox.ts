@@ -37,7 +37,7 @@ const attack = ['off atomic', 'off serializable', 'slider 100'];
 export default defineSandbox({
   replays: 'miss-a-sale',
   attack: ['slider 100'],
-  rules: 'Try to make two sales count as one now.',
+  rules: 'Try to make two sales count as one.',
   healthy: 'Ann adds 1, and then Ben adds 1. The counter says 2.',
   scenario: withAnnsDelay,
   variant: { knobs: { 'ben-starts': 410, level: 'serializable', fix: 'atomic' } },

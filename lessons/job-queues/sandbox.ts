@@ -41,7 +41,7 @@ const secondPrint = { type: 'delivered', kind: 'print', nth: 2 } as const;
 export default defineSandbox({
   replays: 'make-ann-wait',
   attack: ['crash A'],
-  rules: 'Try to print two books now.',
+  rules: 'Try to print two books.',
   healthy: 'The work takes longer than the timeout, but A’s heartbeats keep the job hidden.',
   ...printShop,
   variant: { knobs: { timeout: 3, heartbeats: true, key: true } },

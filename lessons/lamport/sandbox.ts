@@ -42,7 +42,7 @@ const LATE_PIZZA = 'delay shop payment 140ms from 582ms to 650ms';
 export default defineSandbox({
   replays: 'cook-before-paying',
   attack: ['slider 200'],
-  rules: 'Try to put an effect before its cause now.',
+  rules: 'Try to put an effect before its cause.',
   healthy: 'Each line gets the larger number plus 1, so every arrow in the log points down.',
   scenario: withTacoAfter(100 * ms, 36 * ms),
   variant: { knobs: { 'payment-clock': 0, sort: 'number' } },

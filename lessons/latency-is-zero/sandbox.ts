@@ -50,7 +50,7 @@ const repeatsRequest = keyMoment(
 export default defineSandbox({
   replays: 'make-the-menu-slow',
   attack: ['slider 17000'],
-  rules: 'Try to make Nora wait over 1 s now.',
+  rules: 'Try to make Nora wait over 1 s.',
   healthy: 'Two requests for 6 dishes leave together, so the menu needs one round trip.',
   scenario: {
     ...scenario,

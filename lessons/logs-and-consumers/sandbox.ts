@@ -16,7 +16,7 @@ const isUntested = not(
 export default defineSandbox({
   replays: 'pay-a-refund-twice',
   attack: ['crash A from 1510ms'],
-  rules: 'Try to get a refund paid twice now.',
+  rules: 'Try to get a refund paid twice.',
   healthy: 'A reads the stored offset, and moves it with each of its three payments.',
   scenario: timedScenario,
   variant: { ...shortLog, knobs: { ...shortLog.knobs, commit: 'conditional' } },

@@ -34,7 +34,7 @@ const chargesAgain = keyMoment(
 export default defineSandbox({
   replays: 'pay-in-silence',
   attack: ['drop receipt 1 payment>browser'],
-  rules: 'Try to make Nora pay twice now.',
+  rules: 'Try to make Nora pay twice.',
   healthy: 'All is well: the service charges $10, and Nora gets her receipt.',
   scenario: { ...compactScenario, playbackUsPerSecond: 70 * ms },
   variant: { knobs: { 'replies-lost': 0, timeout: 500 } },

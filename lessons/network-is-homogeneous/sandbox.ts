@@ -48,7 +48,7 @@ const sayLate = (app: string, order: number, { text, when }: ReturnType<typeof s
 export default defineSandbox({
   replays: 'fail-without-a-fault',
   attack: ['slider 300'],
-  rules: 'Try to cause a false alarm now.',
+  rules: 'Try to cause a false alarm.',
   healthy: 'All is well: each app measures its first answer, and sets its own timeout for the second.',
   scenario: { ...withoutNodes(scenario, 'train'), actions: [] },
   variant: {

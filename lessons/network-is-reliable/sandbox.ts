@@ -40,7 +40,7 @@ const isAllConfirmed = allOf(
 export default defineSandbox({
   replays: 'leave-one-hungry',
   attack: ['drop confirmation 1 kitchen>app', 'drop order 3 app>kitchen'],
-  rules: 'Try to lose or double an order now.',
+  rules: 'Try to lose or double an order.',
   healthy: 'All is well: Sam bakes and confirms all four orders.',
   scenario: { ...liveScenario, stop: { atUs: 1450 * ms } },
   variant: { knobs: { lost: 0, deduplication: 'with the work' } },

@@ -23,7 +23,7 @@ export default defineSandbox({
   ...liveRename,
   replays: 'lose-an-address',
   attack: ['slider 1.7'],
-  rules: 'Try to make a pizza lose its address now.',
+  rules: 'Try to make a pizza lose its address.',
   healthy: 'All is well: Sam reads both names while the apps switch, and then removes the old one.',
   variant: { ...withDeployTimes(2, 3, 3, 2.5), params: { ...fiveOrders, extendsDualRead: true } },
   switches: [

@@ -61,7 +61,7 @@ const readAt = (node: string, at: number) => ({ id: `${node}-reads`, at, node, o
 export default defineSandbox({
   replays: 'keep-leo-waiting',
   attack: ['slider 250'],
-  rules: 'Try to show an outdated price now.',
+  rules: 'Try to show an outdated price.',
   healthy: 'Leo waits 200 ms, for Dublin. Bob and Ann each wait 180 ms, and get $12.',
   // The customers don't wait for “saved” here, so that their reads can overlap the write.
   scenario: adapt(scenario, {

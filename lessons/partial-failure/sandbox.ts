@@ -57,7 +57,7 @@ const explainFalseAlarm = (text: string, ...when: Parameters<typeof allOf>) =>
 export default defineSandbox({
   replays: 'fool-the-monitor',
   attack: ['cut monitor B'],
-  rules: 'Try to get a living server declared dead now.',
+  rules: 'Try to get a living server declared dead.',
   healthy: 'All three servers answer, so each of them gets two orders per second.',
   scenario: { ...scenario, tryStartUs: 0, playbackUsPerSecond: 800 * ms },
   variant: { ...withOrders, seed: 9, knobs: { ...withOrders.knobs, limit: 10 } },

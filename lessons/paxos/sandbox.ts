@@ -72,7 +72,7 @@ const STALE_ANSWER =
 export default defineSandbox({
   replays: 'sell-the-seat-twice',
   attack: slowAnn,
-  rules: 'Try to sell the seat twice now.',
+  rules: 'Try to sell the seat twice.',
   healthy: 'Ann gets the seat in ballot #1. Bob finds her name in #2, and adopts it.',
   scenario: adapt(backToBack, { stop: { atUs: 3500 * ms }, playbackUsPerSecond: 80 * ms }),
   // A duel needs rejections that are faster than promises, which wait for the disk.

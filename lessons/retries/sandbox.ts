@@ -23,7 +23,7 @@ const hasManyRetries = run.has({ type: 'sent', kind: 'request', contains: 5 }, {
 export default defineSandbox({
   replays: 'flood-the-service',
   attack: ['crash service'],
-  rules: 'Try to flood your service now.',
+  rules: 'Try to flood your service.',
   healthy: 'The scores flow, so no phone needs to call.',
   scenario: adapt(liveScores, {
     scene: 'live-scores-fast',

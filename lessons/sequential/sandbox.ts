@@ -37,7 +37,7 @@ const annWinsUnaware = [hasSequencer, showsFirst('Lisbon', 'Ann'), isEmpty('Oslo
 export default defineSandbox({
   replays: 'two-winners',
   attack: ['slider 40'],
-  rules: 'Try to give the quiz two winners now.',
+  rules: 'Try to give the quiz two winners.',
   healthy: 'Ann’s buzz reaches the sequencer first, so she wins on both screens.',
   scenario: { ...show, playbackUsPerSecond: 28 * ms, stop: { atUs: 700 * ms } },
   variant: {
@@ -76,7 +76,7 @@ export default defineSandbox({
   price: {
     text: 'Both screens end up with both buzzes',
     keptIf: not(isIncomplete),
-    failures: [say('A screen lacked a buzz for good', ...isLostForGood), say('A screen still lacked a buzz')],
+    failures: [say('A buzz never reached one screen', ...isLostForGood), say('A screen still lacked a buzz')],
   },
   reasons: [
     say(

@@ -23,7 +23,7 @@ const BURST = 'When the delay ended, comments came in a burst. Shards only sprea
 export default defineSandbox({
   replays: 'overload-a-shard',
   attack: ['slider 60'],
-  rules: 'Try to overload a shard now.',
+  rules: 'Try to overload a shard.',
   healthy: 'Video ★ has two IDs, on Shards B and C. So far, it gets no comments.',
   scenario: withoutNodes(site, 'shard3'),
   variant: { knobs: { hot: 0, parts: 2 } },

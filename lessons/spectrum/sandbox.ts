@@ -47,7 +47,7 @@ const hasWaited = run.counts('wrote', { atLeast: 61 });
 export default defineSandbox({
   replays: 'two-restaurants',
   attack: ['slider 180'],
-  rules: 'Try to mix up their dinner plans now.',
+  rules: 'Try to mix up their dinner plans.',
   healthy: 'Bob’s server numbers the messages, and all three eat sushi.',
   scenario: {
     ...dinner,

@@ -78,10 +78,10 @@ export default defineSandbox({
     text: 'The shop survives, and sales count once',
     keptIf: not(anyOf(isStopped, hasPaidTwice, hasExtraParcel, isParcelLost, isOrderStuck)),
     failures: [
-      say('The shop stopped for good', isStopped),
+      say('The shop stopped for ever', isStopped),
       { ...say('{chargedTwice} of 30 paid more than once', hasPaidTwice), reaction: overcharged },
       say('{doubleParcels} of 30 got more than one parcel', hasExtraParcel),
-      say('A paid order got stuck for good', not(isParcelLost)),
+      say('A paid order got stuck for ever', not(isParcelLost)),
       { ...say('A paid order was lost'), reaction: { person: 'Ben', mood: 'upset', says: 'My lamp?' } },
     ],
   },

@@ -33,7 +33,7 @@ export default defineSandbox({
   ...liveMove,
   replays: 'order-at-the-old-address',
   attack: ['slider 6'],
-  rules: 'Try to get an order to the hairdresser now.',
+  rules: 'Try to get an order to the hairdresser.',
   healthy: 'All is well: Sam moves, and both addresses work for the next 7 s.',
   variant: { knobs: { 'grace-period': 7 } },
   switches: [

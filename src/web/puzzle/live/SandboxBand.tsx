@@ -22,7 +22,9 @@ function Promises({ sandbox, result }: Pick<SandboxBandProps, 'sandbox' | 'resul
   if (result.promises.length === 0) return <>{attachUnits(result.outcome.text)}.</>;
   const items = result.promises.map(({ text, failure }, index): PromiseItem => {
     if (!failure) return { text, state: 'kept' };
-    return { text, state: index === 0 ? 'broken' : 'given up' };
+    if (index === 0) return { text, state: 'broken' };
+    // Without the label, a cross under "Not broken" reads as the attacker's win.
+    return { text: result.isBroken ? text : `Cost: ${text}`, state: 'given up' };
   });
   return <PromiseList items={items} />;
 }

@@ -56,11 +56,11 @@ test('judges the promises once the run has played, and a switch moves the cross'
   open(null);
   expect(readBand()).toEqual(['Sandbox', 'At most $100 is paid?', 'Everyone is served?']);
   press('Skip');
-  expect(readBand()).toEqual(['Not broken', 'Kept: At most $100 is paid', 'Failed: Bob got an error']);
+  expect(readBand()).toEqual(['Not broken', 'Kept: At most $100 is paid', 'Failed: Cost: Bob got an error']);
   click(page.get('[role=switch]'));
   expect(readBand()).toEqual([
     'You broke it',
-    'Failed: $120 was paid out of $100',
+    'Failed: The bank paid $120, but had only $100',
     'Kept: Everyone is served',
   ]);
   expect(read('rules')).toBe(bank.sandbox.rules);
