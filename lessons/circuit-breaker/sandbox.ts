@@ -105,7 +105,7 @@ export default defineSandbox({
       keyMoment: missesRecovery,
     },
     say(
-      'No customer can pay while the shop itself is down. Try stopping Payments instead.',
+      'No customer can pay while the shop itself is down. Keep the shop running, and stop only Payments.',
       hasShopCrashed,
       nobodyWaits,
     ),

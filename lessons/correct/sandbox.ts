@@ -177,7 +177,7 @@ export default defineSandbox({
       not(run.counts('paid', 30)),
     ),
     say(
-      'Your fault hit no charge and no paid order. Try stopping Payments or the warehouse while people buy.',
+      'No call to Payments or the warehouse was hit. Try stopping one of them while people buy.',
       ...isUntested,
     ),
     say(

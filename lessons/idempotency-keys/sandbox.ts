@@ -216,7 +216,10 @@ export default defineSandbox({
       ),
     },
     {
-      ...say('Both tries carried key 1, so Payments charged for only one of them.', answersRepeat),
+      ...say(
+        'Nora pressed Pay only once. Her phone’s own retry carried key 1 too, so Payments charged once.',
+        answersRepeat,
+      ),
       keyMoment: answersWithoutCharge,
     },
   ],

@@ -115,7 +115,7 @@ export default defineSandbox({
     ),
     {
       ...say(
-        'Nothing was changed or stolen. But a secure channel doesn’t promise Nora an answer in time.',
+        'Nothing was changed or stolen. But cryptography can’t make Nora’s receipt arrive in time.',
         bakesOne,
         run.has(givingUp),
       ),

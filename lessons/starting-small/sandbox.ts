@@ -236,7 +236,10 @@ export default defineSandbox({
       hasTimeout,
       run.has(firstNote('shop')),
     ),
-    say('By luck, no worker is stuck on a lost answer. No timeout would free it.', not(hasTimeout)),
+    say(
+      'By luck, no worker got stuck. Without a timeout, one lost answer blocks its worker for ever.',
+      not(hasTimeout),
+    ),
     say('Your fault hit some calls, but no worker had to wait for the timeout of 1 s.'),
   ],
 });

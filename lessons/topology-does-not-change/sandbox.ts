@@ -60,6 +60,14 @@ export default defineSandbox({
   reasons: [
     {
       ...say(
+        'An order reached Elm St after it had closed. A fault also kept the phone from sending another.',
+        isMisdirected,
+        keepsOrderBack,
+      ),
+      keyMoment: arrivesTooLate,
+    },
+    {
+      ...say(
         'An order arrived after the drain had ended. A drain must cover the TTL and the network’s delays.',
         isMisdirected,
         drains,

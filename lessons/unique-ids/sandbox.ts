@@ -111,7 +111,7 @@ export default defineSandbox({
       missesCustomers,
     ),
     say(
-      'No confirmed order vanished. But unique IDs don’t replace an order that is lost on its way.',
+      'No confirmed order vanished. But no kind of ID brings back a lost order or a lost reply.',
       losesOrder,
     ),
     say('No confirmed order vanished. But unique IDs don’t replace a lost reply.', losesReply),
