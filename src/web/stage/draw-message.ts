@@ -85,8 +85,7 @@ export function drawLostMessage(token: Token): MessageDrawing {
   const { body, label, compactLabel } = drawMessage(token, 'lost');
   const shapes = [
     group([0, 0], body.shapes, { opacity: 0.8 }),
-    // Only a solid envelope is too dark for the cross, and an edge would hide a small prop.
-    ...(token.look === 'solid' ? [path(CROSS, { stroke: '--well', width: 3.8 })] : []),
+    path(CROSS, { stroke: '--well', width: 4 }),
     path(CROSS, { stroke: '--plum-text', width: 2.4 }),
   ];
   // Where there is little room, the cross says enough.

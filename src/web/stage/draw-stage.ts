@@ -97,6 +97,8 @@ export function drawStyledMark({ mark, isDown }: StyledMark): readonly Shape[] {
   if (!isDown) return drawMark(mark);
   // Inverse text needs a solid colour behind it, and other text lacks contrast on a faded one.
   if (mark.type === 'text') return drawMark({ ...mark, isInverse: false });
+  if (mark.type === 'dial' && mark.pin)
+    return fadeDrawings(drawMark({ ...mark, pin: { ...mark.pin, look: 'outline' } }), FADED_OPACITY);
   const isFilled = mark.type === 'token' && mark.text && (mark.look === 'solid' || mark.look === 'tint');
   return fadeDrawings(drawMark(isFilled ? { ...mark, look: 'outline' } : mark), FADED_OPACITY);
 }

@@ -2,7 +2,7 @@
 
 import { cross, least, pairs } from 'd3-array';
 import type { Point } from '#/engine/contracts';
-import { getCurvePoint, move, type Segment } from '#/web/drawing/geometry';
+import { getCurvePoint, getDistance, move, type Segment } from '#/web/drawing/geometry';
 import { type Box, crosses, getBoxGap, grow, moveInside, sumOverlaps } from '#/web/drawing/place-labels';
 import { listShownLinks } from './draw-stage';
 import { listSceneBoxes } from './mark-boxes';
@@ -32,6 +32,14 @@ function listPlaces({ at, size: bodySize }: Box, size: Point): Box[] {
       at: move(at, x === 0 ? [offset * width, y * (height + gap)] : [x * (width + gap + 1), offset * height]),
       size,
     })),
+  );
+}
+
+/** True if a label clearly belongs to one message. Above a row of them, its middle decides. */
+function isNearer(label: Box, owner: Box, other: Box): boolean {
+  const lead = getBoxGap(label, other) - getBoxGap(label, owner);
+  return (
+    lead > 1 || (lead > -1 && getDistance(label.at, other.at) > getDistance(label.at, owner.at) + CLEAR_GAP)
   );
 }
 
@@ -82,7 +90,7 @@ export function placeStillLabels<T extends Body>(moving: readonly T[], model: St
         return (
           gap < CLEAR_GAP &&
           sumOverlaps(grow(box, -0.5), near) === 0 &&
-          others.every((other) => getBoxGap(box, other) > gap + 1) &&
+          others.every((other) => isNearer(box, body, other)) &&
           scene.every((other) => getBoxGap(box, other) > gap - 1.5)
         );
       });
@@ -107,9 +115,7 @@ export function placeStillLabels<T extends Body>(moving: readonly T[], model: St
     const others = bodies.filter((_, k) => k !== i);
     const isFree = (body: T) =>
       sumOverlaps(grow(body, -1), [...others, ...fixed]) === 0 &&
-      others.every(
-        (other) => !other.label || getBoxGap(other.label, body) > getBoxGap(other.label, other) + 1,
-      );
+      others.every((other) => !other.label || isNearer(other.label, other, body));
     // A flag's line that ended at a message would seem to be about it.
     const positions =
       sumOverlaps(original, leaders) > 0

@@ -1,8 +1,9 @@
 /** Finds free space for the flags of faults and for the Repair buttons. */
 
-import { cross, least, pairs, range, sort } from 'd3-array';
+import { cross, extent, least, pairs, range, sort } from 'd3-array';
 import type { NodePlace, Point, Scene } from '#/engine/contracts';
 import {
+  clamp,
   findCrossing,
   getCurvePoint,
   getDirection,
@@ -122,7 +123,7 @@ function listCrackPlaces({ line }: Crack, size: Point): readonly Point[] {
   const ends = isForward ? line : line.toReversed();
   const [along, across] = [getHalfExtent(size, [x, y]), getHalfExtent(size, normal) + CRACK_WIDTH / 2];
   const offsets = [
-    ...cross([0, 0.7 * across, -0.7 * across], [along - 11, along - 16, along + 4]),
+    ...cross([0, 0.7 * across, -0.7 * across], [along - 11, along + 4, along / 2, 0]),
     ...cross([across, -across], [0, -16, -32, -48]),
   ];
   return offsets.flatMap(([aside, beyond]) =>
@@ -130,11 +131,18 @@ function listCrackPlaces({ line }: Crack, size: Point): readonly Point[] {
   );
 }
 
-/** Returns the part of a crack that no tag may hide. */
+/** Returns the part of a crack that no other tag may hide. */
 function getCrackMiddle({ line }: Crack): Segment {
   const length = getDistance(...line);
   const share = (CRACK_END + CRACK_WIDTH / 2) / length;
   return length > 5 * CRACK_END ? [interpolate(line, share), interpolate(line, 1 - share)] : line;
+}
+
+/** Returns the part of a crack around its links. Its own tag may cover the rest, which only makes it look shorter. */
+function getCrackCore({ line, links }: Crack): Segment {
+  const [first = 0.5, last = 0.5] = extent(links, ({ segment }) => findCrossing(line, segment));
+  const margin = CRACK_END / getDistance(...line);
+  return [interpolate(line, clamp(first - margin)), interpolate(line, clamp(last + margin))];
 }
 
 export const listLeaderBoxes = (tags: readonly PlacedBox[]): readonly Box[] =>
@@ -153,6 +161,7 @@ type PlacedBox = Box & Pick<Tag, 'leader'>;
 /** What a tag is about. */
 interface Target {
   readonly at: Point;
+  readonly crack?: Crack;
   /** In order of preference. */
   readonly usualPlaces: readonly Point[];
   /** Returns where a line to the tag starts, if it needs one. */
@@ -170,7 +179,7 @@ function findPlace(
   model: StageModel,
   taken: readonly PlacedBox[],
   size: Point,
-  { at: target, usualPlaces, getAnchor, isAllowed = () => true }: Target,
+  { at: target, crack: ownCrack, usualPlaces, getAnchor, isAllowed = () => true }: Target,
 ): PlacedBox {
   const toBox = (at: Point) => moveInside({ at, size }, model.size);
   const { links, scene, cracks, marks } = model;
@@ -179,7 +188,9 @@ function findPlace(
     ...taken,
     ...sceneBoxes,
     ...listLeaderBoxes(taken),
-    ...cracks.flatMap((crack) => listLineBoxes(getCrackMiddle(crack), CRACK_WIDTH)),
+    ...cracks.flatMap((crack) =>
+      listLineBoxes(crack === ownCrack ? getCrackCore(crack) : getCrackMiddle(crack), CRACK_WIDTH),
+    ),
   ];
   const texts = [...taken, ...listTextBoxes(marks)];
   const shownLinks = links.filter(isShown);
@@ -267,6 +278,7 @@ function createTags(model: StageModel): readonly Tag[] {
     const corners = listZigzagPoints(crack.line);
     const place = findPlace(model, tags, size, {
       at: interpolate(crack.line, 0.5),
+      crack,
       usualPlaces: listCrackPlaces(crack, size),
       getAnchor(box) {
         const nearest = least(corners, (point) => getPointGap(box, point)) as Point;

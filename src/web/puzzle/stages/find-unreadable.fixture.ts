@@ -1,7 +1,7 @@
 /** The rules for a frame that stands still. They read the shapes that its SVG and its canvas paint. */
 
-import { least } from 'd3-array';
-import { getDistance, interpolate, move, type Segment } from '#/web/drawing/geometry';
+import { extent, least } from 'd3-array';
+import { clamp, findCrossing, getDistance, interpolate, move, type Segment } from '#/web/drawing/geometry';
 import { type Box, crosses, getBoxGap } from '#/web/drawing/place-labels';
 import { listSegments, listTexts, measureContrasts } from '#/web/drawing/read-shapes.fixture';
 import { group, type Shape } from '#/web/drawing/shapes';
@@ -9,12 +9,12 @@ import { describeMark } from '#/web/stage/draw-marks';
 import { drawBodies, drawCracks, drawStyledMark, drawTags, styleMarks } from '#/web/stage/draw-stage';
 import { getMarkBox } from '#/web/stage/mark-boxes';
 import { placeTags } from '#/web/stage/place-tags';
-import type { StageModel } from '#/web/stage/stage-model';
+import type { Crack, StageModel } from '#/web/stage/stage-model';
 
 const MIN_CONTRAST = 4.5;
 /** In stage units. The eye can't compare gaps that differ by less. */
 const GAP_TOLERANCE = 2;
-/** A crack's own tag may stand on this much of its end, if it is longer than five times that. */
+/** A tag may stand on this much of a crack's end, if that is longer than five times that. */
 const CRACK_END = 15;
 
 type NamedBox = Box & { readonly name: string };
@@ -62,14 +62,24 @@ function findLabelProblems(model: StageModel, { boxes, sentence }: Messages): st
 }
 
 function findHiddenCracks(model: StageModel, { boxes }: Messages): string[] {
-  const covers = [
+  const covers: (NamedBox & { readonly crack?: Crack })[] = [
     ...boxes.filter(isLabel),
     ...placeTags(model).map((tag) => ({ ...tag, name: `tag “${tag.text}”` })),
   ];
-  return model.cracks.flatMap(({ line }) => {
+  return model.cracks.flatMap((crack) => {
+    const { line, links } = crack;
     const share = CRACK_END / getDistance(...line);
-    const middle: Segment = share < 0.2 ? [interpolate(line, share), interpolate(line, 1 - share)] : line;
-    return covers.filter((box) => crosses(middle, shrink(box, 4))).map(({ name }) => `${name} hides a cut`);
+    const getPart = (from: number, to: number): Segment => [
+      interpolate(line, clamp(from)),
+      interpolate(line, clamp(to)),
+    ];
+    const middle = share < 0.2 ? getPart(share, 1 - share) : line;
+    // Its own tag only makes it look shorter, unless it stands where the crack cuts a link.
+    const [first = 0.5, last = 0.5] = extent(links, ({ segment }) => findCrossing(line, segment));
+    const core = getPart(first - share, last + share);
+    return covers
+      .filter((box) => crosses(box.crack === crack ? core : middle, shrink(box, 4)))
+      .map(({ name }) => `${name} hides a cut`);
   });
 }
 
