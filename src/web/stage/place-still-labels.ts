@@ -111,7 +111,9 @@ export function placeStillLabels<T extends Body>(moving: readonly T[], model: St
 
   for (const [i, original] of moving.entries()) {
     const { label: full, compactLabel } = original.track;
-    if (!full || original.isRepeat) continue;
+    // A repeat needs a label only if the message ahead has none, or is still in its receiver.
+    const isSaid = original.isRepeat && bodies.some(({ track, label }) => label && track === original.track);
+    if (!full || isSaid) continue;
     const others = bodies.filter((_, k) => k !== i);
     const isFree = (body: T) =>
       sumOverlaps(grow(body, -1), [...others, ...fixed]) === 0 &&
