@@ -19,7 +19,7 @@ test.describe('WebKit', { tag: '@webkit' }, () => {
       const { x, y } = await reveal(page, head);
       await page.mouse.move(x, y);
       await expectText(page, '[data-part=lane-hint]', 'Drag');
-      await drag(page, head, 420);
+      await drag(page, head, 520);
       await expectText(page, '[data-part=fault-bar]', 'late');
       await expectText(page, '[data-part=headline]', 'You win');
     }));
