@@ -167,7 +167,9 @@ export function LaneTargets(props: LaneTargetsProps) {
   useEffect(() => menuRef.current?.close(), [playhead]);
 
   const targets = listArrowTargets(diagram, layout, plot);
-  const heads = targets.filter((target) => target.arrow.to <= axis.to && editor.editDelay(target));
+  const heads = targets.filter(
+    (target) => target.arrow.weight !== 'repeat' && target.arrow.to <= axis.to && editor.editDelay(target),
+  );
   const isDrawn = ({ arrow }: ArrowTarget) => arrow.to <= (drawnUntil?.current ?? Infinity);
   const findDrawnHead = (point: Point, reachPx: number) =>
     findHead(heads.filter(isDrawn), point, reachPx / scale);

@@ -49,7 +49,7 @@ export function findMisplacedLabels({ labels, arrows, drawEvents, drawProgress }
   const paths = listPaths([...drawProgress(Infinity, Infinity), ...drawEvents(Infinity)]);
   const bold = paths.filter(({ width }) => width === 2.5).flatMap(({ d }) => parsePolyline(d));
   const cuts = paths.filter(({ stroke }) => stroke === '--plum').flatMap(({ d }) => parsePolyline(d));
-  const lines = arrows.map(({ segment }) => segment);
+  const lines = arrows.filter(({ arrow }) => arrow.weight !== 'repeat').map(({ segment }) => segment);
   const marks = labels.flatMap(({ kind, owners }) => (kind === 'mark' ? owners : []));
   const bounds = toBox([0, 0], [plot.right + 18, plot.height]);
   const placed = labels.flatMap(({ box, ...label }) => (box ? { ...label, box } : []));
@@ -94,7 +94,7 @@ export function findMissingLabels({ labels, arrows }: LaneLayout, { bars }: Lane
     ...arrows.flatMap(({ arrow: { token, noun, weight, fate } }) => {
       const isLost = fate === 'lost' || fate === 'receiver down';
       const words = token.text || token.glyph || (isLost && noun);
-      return words && (isLost || weight === 'deciding') ? [['arrow', words]] : [];
+      return words && weight !== 'repeat' && (isLost || weight === 'deciding') ? [['arrow', words]] : [];
     }),
   ];
   const missing = [

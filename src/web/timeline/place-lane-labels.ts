@@ -75,11 +75,20 @@ const LEADER_LENGTHS = [11, 18, 26, 36, 48, 62, 80];
 const DIRECTIONS = cross([0, 1, -1], [-1, 1, 0]).filter(([x, y]) => x || y);
 
 const getReach = ({ at, size }: Box, axis: 0 | 1, side: number) => at[axis] + (side * size[axis]) / 2;
-const getGapToPoint = (box: Box, point: Point) => getDistance(point, getNearestPoint(box, point));
+// These two are written out, because a layout calls them thousands of times.
+const overlaps = (a: Box, b: Box) =>
+  2 * Math.abs(a.at[0] - b.at[0]) < a.size[0] + b.size[0] - 0.01 &&
+  2 * Math.abs(a.at[1] - b.at[1]) < a.size[1] + b.size[1] - 0.01;
+const getGapToPoint = ({ at, size }: Box, point: Point) =>
+  Math.sqrt(
+    Math.max(0, Math.abs(point[0] - at[0]) - size[0] / 2) ** 2 +
+      Math.max(0, Math.abs(point[1] - at[1]) - size[1] / 2) ** 2,
+  );
 
 /** Returns the distance between a box and a line, or `max` if it is at least that. */
 function getGapToLine(box: Box, line: Segment, max = Infinity): number {
-  const [[x1, y1], [x2, y2]] = line;
+  const { 0: x1, 1: y1 } = line[0];
+  const { 0: x2, 1: y2 } = line[1];
   const apartX = Math.abs((x1 + x2) / 2 - box.at[0]) - (Math.abs(x2 - x1) + box.size[0]) / 2;
   const apartY = Math.abs((y1 + y2) / 2 - box.at[1]) - (Math.abs(y2 - y1) + box.size[1]) / 2;
   if (apartX >= max || apartY >= max) return max;
@@ -204,7 +213,7 @@ function* listAllPlaces(label: LaneLabel, obstacles: LaneObstacles): Generator<L
       for (const side of DIRECTIONS) {
         const [x, y] = getBoxBeside(target, side, length, size).at;
         const box: Box = { at: [clamp(x, minX, maxX), y], size };
-        yield { ...box, leader: [getNearestPoint(box, target), target] };
+        yield { at: box.at, size, leader: [getNearestPoint(box, target), target] };
       }
 }
 
@@ -218,10 +227,10 @@ function isTooShort(line: Segment, [width, height]: Point): boolean {
 function selectNear({ size, owners }: LaneLabel, obstacles: LaneObstacles, reach: number): LaneObstacles {
   const xs = owners.flatMap(([[from], [to]]) => [from, to]);
   const [left, right] = [Math.min(...xs) - size[0] - reach, Math.max(...xs) + size[0] + reach];
-  const isNear = ([x]: Point) => left < x && x < right;
+  const isNear = (point: Point) => left < point[0] && point[0] < right;
   return {
     ...obstacles,
-    lines: obstacles.lines.filter(({ segment: [[from], [to]] }) => from < right && to > left),
+    lines: obstacles.lines.filter(({ segment }) => segment[0][0] < right && segment[1][0] > left),
     marks: obstacles.marks.filter(isNear),
     ends: obstacles.ends.filter(isNear),
   };
@@ -290,9 +299,11 @@ function getCost(place: LabelPlace, label: LaneLabel, obstacles: LaneObstacles, 
   const isInBar = label.kind === 'bar' && !leader && at[1] === label.owners[0]?.[0][1];
   let cost = label.kind === 'bar' && !isInBar ? COSTS.outsideBar : 0;
   if (cost >= max) return Infinity;
-  const coversPoint = ([x, y]: Point) =>
-    Math.abs(x - at[0]) < size[0] / 2 + POINT_RADIUS && Math.abs(y - at[1]) < size[1] / 2 + POINT_RADIUS;
-  if (marks.some(coversPoint) || ends.some(coversPoint) || sumOverlaps(place, cuts) > 0) return Infinity;
+  const coversPoint = (point: Point) =>
+    Math.abs(point[0] - at[0]) < size[0] / 2 + POINT_RADIUS &&
+    Math.abs(point[1] - at[1]) < size[1] / 2 + POINT_RADIUS;
+  if (marks.some(coversPoint) || ends.some(coversPoint) || cuts.some((cut) => overlaps(place, cut)))
+    return Infinity;
   if (getOverlap(place, bounds) < size[0] * size[1] - 0.01) return Infinity;
   cost += getGroundCost(place, obstacles, isInBar);
   if (cost < max) cost += getLineCost(place, label, obstacles, isInBar);
@@ -308,7 +319,7 @@ function choosePlaces(labels: readonly LaneLabel[], obstacles: LaneObstacles, ur
   const isTaken = (place: LabelPlace) =>
     taken.some(
       (other) =>
-        getOverlap(place, other) > 0.01 ||
+        overlaps(place, other) ||
         (place.leader && touches(other, place.leader)) ||
         (other.leader && touches(place, other.leader)),
     );

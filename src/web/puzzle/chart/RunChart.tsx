@@ -2,6 +2,7 @@
 
 import { memo, useEffect, useMemo, useState } from 'react';
 import { type Bar, getChartData } from '#/course/puzzles/chart-data';
+import { formatAxisTime } from '#/course/puzzles/fault-spans';
 import type { Chart, Limit } from '#/course/schema/puzzle';
 import type { HistoryEvent, Micros } from '#/engine/sim';
 import { second } from '#/engine/units';
@@ -77,7 +78,12 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
   return (
     <div className={styles.chart} data-part="run-chart">
       <div className={styles.legend} aria-hidden="true">
-        <b>{chart.title}</b>
+        <b>
+          {chart.title}
+          {chart.stepUs !== second && (
+            <span className={styles.step}>{` per ${formatAxisTime(chart.stepUs)}`}</span>
+          )}
+        </b>
         {chart.series.map(({ label, tone }, i) => (
           <span key={label} className={toneClass(tone)} data-shade={i}>
             {label}
