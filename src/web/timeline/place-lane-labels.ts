@@ -55,7 +55,7 @@ const POINT_RADIUS = 5;
 const OWNER_MARGIN = 1.5;
 /** Where along an arrow its label may stand, besides the middle of a gap between lanes. */
 const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8, 0.42, 0.58, 0.27, 0.73, 0.1, 0.9, 0];
-/** What makes a place worse, although no rule forbids it. `leader` is per unit of length. */
+/** What makes a place worse, although no rule forbids it. `leader` and `ahead` are per unit of length. */
 const COSTS = {
   arrow: 2,
   arrowInBar: 0.8,
@@ -67,6 +67,7 @@ const COSTS = {
   outsideBar: 2,
   unclearOwner: 1.5,
   leader: 0.05,
+  ahead: 0.015,
 };
 /** From this cost, a needed label tries a leader line, and another is left out. */
 const MAX_COSTS = { needed: 3, other: 2 };
@@ -292,12 +293,22 @@ function getGroundCost(box: Box, { lanes, periods }: LaneObstacles, isInBar: boo
   return lanes.some((y) => Math.abs(y - box.at[1]) < box.size[1] / 2 + 1) ? COSTS.lane : 0;
 }
 
+/**
+ * Returns how far a label stands after a bar's start or an arrow's middle, where playback first needs it. A short way
+ * doesn't count.
+ */
+function getLead(box: Box, { kind, owners }: LaneLabel): number {
+  const [start, end] = owners[0] as Segment;
+  const x = kind === 'bar' ? start[0] : (start[0] + end[0]) / 2;
+  return Math.max(0, getReach(box, 0, -1) - x - 3 * POINT_GAP);
+}
+
 /** Returns what a place costs, or infinity if it breaks a rule or costs at least `max`. */
 function getCost(place: LabelPlace, label: LaneLabel, obstacles: LaneObstacles, max: number): number {
   const { bounds, marks, ends, cuts } = obstacles;
   const { at, size, leader } = place;
   const isInBar = label.kind === 'bar' && !leader && at[1] === label.owners[0]?.[0][1];
-  let cost = label.kind === 'bar' && !isInBar ? COSTS.outsideBar : 0;
+  let cost = COSTS.ahead * getLead(place, label) + (label.kind === 'bar' && !isInBar ? COSTS.outsideBar : 0);
   if (cost >= max) return Infinity;
   const coversPoint = (point: Point) =>
     Math.abs(point[0] - at[0]) < size[0] / 2 + POINT_RADIUS &&
@@ -329,8 +340,8 @@ function choosePlaces(labels: readonly LaneLabel[], obstacles: LaneObstacles, ur
     for (const place of places) {
       // The leader lines only get longer.
       if (place.leader && COSTS.leader * getDistance(...place.leader) >= least) break;
-      const cost = isTaken(place) ? Infinity : getCost(place, label, near, least);
-      if (cost === Infinity) continue;
+      const cost = getCost(place, label, near, least);
+      if (cost === Infinity || isTaken(place)) continue;
       chosen.set(label, place);
       least = cost;
       // This runs on every frame of a drag, and most labels end here with their first place.
