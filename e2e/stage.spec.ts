@@ -363,3 +363,14 @@ test('sets a clock by keyboard, undoes it, and shows its readings', async ({ pag
   await expect(state).toContainText('monotonic clock');
   await axe('the readings of a clock', '[data-part=lab]');
 });
+
+test('a Break among many servers gives its stage the room of the lanes, until they are opened', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto('/play/pizza-or-sushi/');
+  const getHeight = async () => (await getByPart(page, 'stage-area').boundingBox())?.height ?? 0;
+  await expect.poll(getHeight).toBeGreaterThan(380);
+  await button(page, 'Diagram').click();
+  await expect.poll(getHeight).toBeLessThan(300);
+});
