@@ -72,6 +72,7 @@ test('a first win holds at its key moment, and a harder goal follows and outlast
   const frame = await openArticle(page, 'cap');
   await page.clock.pauseAt(3_600_000);
   await puzzleSlider(frame).fill('150');
+  const { width } = await getBox(timeline(frame));
   const moment = button(frame, 'Show the key moment');
   await expect(async () => {
     await page.clock.runFor(500);
@@ -79,6 +80,7 @@ test('a first win holds at its key moment, and a harder goal follows and outlast
   }).toPass({ intervals: [0], timeout: 60_000 });
   await expect(frame, 'the verdict waits').not.toHaveAttribute('data-tone');
   await expect(stageText(frame)).toContainText('waiting');
+  expect((await getBox(timeline(frame))).width, 'the hold keeps the layout').toBe(width);
   await page.clock.resume();
   await button(frame, 'Harder goal').press('Enter');
   await expect(getByPart(frame, 'goal')).toBeFocused();

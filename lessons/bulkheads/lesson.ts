@@ -16,7 +16,7 @@ export const claims = [
 export const quiz = [
   ask.transfer('shared-connections', 'A bulkhead with a leak', {
     question:
-      'A request holds one database connection while it runs. When exports get slow, checkout hangs too, although the database has spare capacity. Which change protects checkout, however slow exports get?',
+      'A request holds one database connection while it runs. When exports get slow, checkout hangs too, although the database has spare capacity. Which change protects checkout, no matter how slow exports get?',
     exhibit: exhibit.config('server.yaml', [
       'worker_pools:',
       '  checkout: 20',
@@ -36,7 +36,7 @@ export const quiz = [
         'Twenty slow exports can hold all 20 connections.',
       ),
       answer('limit', 'Let exports hold at most 5 connections.').right(
-        'However slow the exports get, 10 connections remain for checkout.',
+        'No matter how slow the exports get, 10 connections remain for checkout.',
       ),
       answer('client-timeout', 'Make browsers give up on exports sooner.').wrong(
         'The browser leaves, but the export goes on and keeps its connection.',
@@ -45,7 +45,7 @@ export const quiz = [
   }),
   ask.predict('mild-slowdown', 'Reviews that are a little slow', variants.withSlowdown(4), {
     question:
-      'Six shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Now reviews slow down to 200 ms. How many orders fail?',
+      'Six shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Soon, reviews will slow down to 200 ms. How many orders fail?',
     section: 'A wall limits what slow work can take',
     hints: ['Busy workers = requests per second × seconds per request. Add up orders and reviews.'],
     reason: 'Orders start to fail when all features together need more workers than the shared pool has.',
@@ -72,7 +72,7 @@ export const quiz = [
       variant: variants.largerPoolSlowerReviews,
       changes: ['workers', 'slower'],
       question:
-        'Twelve shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Now reviews slow down to 500 ms. How many orders fail from then on?',
+        'Twelve shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Soon, reviews will slow down to 500 ms. How many orders fail from then on?',
       isScale: true,
       options: [
         option('none-fails', 'Not a single one', numbers({ 'failed orders': 0 })),
@@ -95,11 +95,11 @@ export const quiz = [
       'A bulkhead limits how many workers a dependency can hold. Only a timeout limits how long it holds them.',
     exhibit: exhibit.code('ads.ts', [
       'let active = 0; // shared by all workers',
-      'function getAds() {',
+      'async function getAds() {',
       '  if (active >= 5) return NO_ADS;',
       '  active++;',
       '  try {',
-      '    return fetchAds();',
+      '    return await fetchAds();',
       '  } finally {',
       '    active--;',
       '  }',

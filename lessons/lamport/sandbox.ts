@@ -42,7 +42,7 @@ const LATE_PIZZA = 'delay shop payment 140ms from 582ms to 650ms';
 export default defineSandbox({
   replays: 'cook-before-paying',
   attack: ['slider 200'],
-  rules: 'Try to put an effect before its cause.',
+  rules: 'Try to spoil the log’s order or numbers.',
   healthy: 'Each line gets the larger number plus 1, so every arrow in the log points down.',
   scenario: withTacoAfter(100 * ms, 36 * ms),
   variant: { knobs: { 'payment-clock': 0, sort: 'number' } },
@@ -77,7 +77,7 @@ export default defineSandbox({
       { ...say('The log said: cooked, then paid', isByClock, isCookedFirst), reaction: cookedFirst.reaction },
       say('The log said: paid, then ordered', isByClock, isPaymentEarly),
       say('A counter went back', ...countsBack),
-      say('An effect’s number was too small'),
+      say('An effect wasn’t numbered after its cause'),
     ],
   },
   price: {

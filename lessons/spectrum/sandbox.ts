@@ -119,7 +119,7 @@ export default defineSandbox({
     },
     ...(['Cem', 'Bob'] as const).map((name) => ({
       ...differentOrders(name),
-      text: `Ann and ${name} got the suggestions in different orders. One order takes a sequencer, and holding back.`,
+      text: `Ann and ${name} got the suggestions in different orders. Agreeing on one order needs both switches.`,
     })),
     ...(['Cem', 'Bob'] as const).map((reader) => ({
       ...say(
@@ -132,10 +132,7 @@ export default defineSandbox({
         isReplyFirst,
       ),
     })),
-    say(
-      'No single order explains what they read. One order takes a sequencer, and holding back.',
-      haveTwoOrders,
-    ),
+    say('No single order explains what they read. Agreeing on one order needs both switches.', haveTwoOrders),
     earlyAnswer,
     ...FRIENDS.map((name) =>
       say(

@@ -146,8 +146,10 @@ function getStep(stampCase: StampCase, accepted: readonly string[]): SkillStep |
     return { id, text, isCorrect: false, mistake: mistake && STAMP_MISTAKES[mistake], because };
   };
   const answers = [event.row, ...rules.map(([, row]) => row)].map(grade);
+  const slotCount = listSlots(stampCase).length;
+  const task = slotCount > 1 ? `Enter its timestamp’s ${slotCount} numbers.` : 'What is the timestamp?';
   return {
-    text: `At ${event.id}, ${describeEvent(event)}. What is the timestamp?`,
+    text: `At ${event.id}, ${describeEvent(event)}. ${task}`,
     options: answers.filter(({ id }, i) => answers.findIndex((other) => other.id === id) === i),
     gradeOther(response) {
       const row = response.slice(event.id.length).match(/\d+/g)?.map(Number) ?? [];

@@ -34,7 +34,13 @@ function open(id: string, initial: SavedResponses = { responses: [], hints: 0 })
     const [state, setState] = useState(initial);
     saved = state;
     return (
-      <QuestionPanel question={question} lesson={lesson} saved={state} onChange={setState} next="The end" />
+      <QuestionPanel
+        question={question}
+        lesson={lesson}
+        saved={state}
+        onChange={setState}
+        renderNext={(variant) => `The end, ${variant}`}
+      />
     );
   }
   page.rerender(<Host />);
@@ -73,7 +79,7 @@ describe('a prediction', () => {
     expect(getTone()).toBe('failure');
     expect(getText('feedback')).toMatch(/^Not quite.*Answer: Once/);
     expect(listOptions('[data-state=wrong]')).toEqual(['zero']);
-    expect(getText('panel')).toContain('The end');
+    expect(getText('panel')).toContain('The end, primary');
     choose('one');
     expect(saved.responses).toEqual(['zero']);
     click(getPart('right-if'));
@@ -115,9 +121,10 @@ it('strikes only the missed option of a transfer question, and gives a hint', ()
   expect(listOptions('[aria-disabled=true]')).toEqual(['longer']);
   expect(getText('feedback')).toMatch(/^Not quite\. Fewer slow refunds.*Hint: /);
   expect(listOptions('[data-state=right]')).toEqual([]);
-  expect(getText('panel')).toContain('The end');
+  expect(getText('panel')).toContain('The end, plain');
   choose('unknown');
   expect(getTone()).toBe('success');
+  expect(getText('panel')).toContain('The end, primary');
 });
 
 it('asks one possibility at a time, and plays its run', () => {

@@ -19,8 +19,8 @@ export interface QuestionPanelProps<Kind extends Question = Question> {
   onChange: (saved: SavedResponses) => void;
   /** See `usePendingResult`. Must keep its identity between renders. */
   onPendingChange?: ((isResultPending: boolean) => void) | undefined;
-  /** The main button of an answered question, which leads on. */
-  next: ReactNode;
+  /** Renders the button that leads on from an answered question. It is plain while the learner can still try again. */
+  renderNext: (variant: 'primary' | 'plain') => ReactNode;
   /** The address of the section that explains the answer. It is offered at the end, after a miss. */
   sectionUrl?: string | undefined;
   /** Wraps the title in a heading. Defaults to an `h3`. */

@@ -30,9 +30,9 @@ function readOn(place: Element): HTMLElement {
   return next;
 }
 
-/** Gives the first answer, right or wrong, or has it shown, until the question offers to go on. */
+/** Gives the first answer, right or wrong, or has it shown, until the question's large button leads on. */
 function answer(question: HTMLElement): void {
-  for (let i = 0; i < MAX_STEPS && !question.querySelector('[data-part=next-step]'); i++) {
+  for (let i = 0; i < MAX_STEPS && !question.querySelector(`${LARGE_BUTTON}[data-part=next-step]`); i++) {
     const control =
       question.querySelector(LARGE_BUTTON) ??
       findButton('Show me', question) ??

@@ -67,11 +67,11 @@ function Practice({ drill, stored }: { drill: ListedDrill; stored: DrillProgress
             hints={[method]}
             saved={session.saved}
             onChange={session.save}
-            next={
-              <Button variant={session.isSolved ? 'primary' : 'plain'} onClick={() => show('case', true)}>
+            renderNext={(variant) => (
+              <Button variant={variant} onClick={() => show('case', true)}>
                 Another one
               </Button>
-            }
+            )}
           />
           <div className={styles.tools}>
             <RadioGroup

@@ -36,7 +36,7 @@ function press(name: string): void {
 
 test.each([
   [['cut A B'], 'your attack from above', 'A–B cut'],
-  [null, 'is our attack', 'B cut off'],
+  [null, 'is an example attack', 'B cut off'],
   // The safe bank sends no such message.
   [['drop replicate 1 A>B'], 'Your attack doesn’t fit', 'B cut off'],
 ])('after the win %j, it says “%s”', (winningMoves, intro, fault) => {

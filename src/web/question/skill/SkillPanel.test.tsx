@@ -19,7 +19,13 @@ function open(question: Question, initial: SavedResponses = { responses: [], hin
   function Host() {
     const [saved, setSaved] = useState(initial);
     return (
-      <QuestionPanel question={question} lesson={lesson} saved={saved} onChange={setSaved} next="Onwards" />
+      <QuestionPanel
+        question={question}
+        lesson={lesson}
+        saved={saved}
+        onChange={setSaved}
+        renderNext={() => 'Onwards'}
+      />
     );
   }
   page = render(<Host />);

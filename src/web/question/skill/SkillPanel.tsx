@@ -74,7 +74,7 @@ function Controls({ skillCase, state, step, selected, onRespond }: ControlsProps
 }
 
 interface SkillPanelProps
-  extends Pick<QuestionPanelProps, 'saved' | 'onChange' | 'next' | 'renderTitle' | 'sectionUrl'> {
+  extends Pick<QuestionPanelProps, 'saved' | 'onChange' | 'renderNext' | 'renderTitle' | 'sectionUrl'> {
   skillCase: SkillCase;
   title: string;
   situation: string;
@@ -179,7 +179,7 @@ export function SkillPanel(props: SkillPanelProps) {
           </>
         )
       }
-      next={(!step || hasMissed) && props.next}
+      next={(!step || hasMissed) && props.renderNext(step ? 'plain' : 'primary')}
     />
   );
 }
