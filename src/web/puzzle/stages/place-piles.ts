@@ -71,6 +71,8 @@ export interface Pile extends Box {
   readonly targetSize: Point;
 }
 
+const isOffWire = (at: Point, wire: Segment) => getDistanceToSegment(at, wire) > RING_SIZE / 2;
+
 /** Returns a pile's possible places, cheapest first, each with what it costs apart from other piles. */
 function listPlaces(
   model: StageModel,
@@ -78,6 +80,7 @@ function listPlaces(
   label: Point | undefined,
   preferred: { readonly progress: number; readonly at: Point | undefined },
   obstacles: readonly Box[],
+  margin: number,
 ) {
   const { segment } = route.link;
   const wires = model.links.flatMap((link) =>
@@ -92,7 +95,7 @@ function listPlaces(
       const cost =
         COSTS.progress * Math.abs(progress - preferred.progress) +
         COSTS.lane * Math.abs(lane) +
-        (getDistanceToSegment(ring.at, segment) > RING_SIZE / 2 ? COSTS.offWire : 0) +
+        (isOffWire(ring.at, segment) ? COSTS.offWire : 0) +
         COSTS.cover * sumOverlaps(ring, obstacles) +
         (preferred.at ? COSTS.moving * Math.min(1, getDistance(ring.at, preferred.at) / 40) : 0);
       if (!label) return [{ boxes: [ring], cost }];
@@ -105,7 +108,7 @@ function listPlaces(
           { at: move(ring.at, getLabelOffset(PILE_SIZE, label, side)), size: label },
           model.size,
         );
-        const covered = sumOverlaps(grow(box, LABEL_MARGIN), nearObstacles) + getOverlap(box, ring);
+        const covered = sumOverlaps(grow(box, margin), nearObstacles) + getOverlap(box, ring);
         return {
           boxes: [ring, box],
           cost: cost + COSTS.side * rank + COSTS.cover * covered + COSTS.wire * sumOverlaps(box, nearWires),
@@ -151,7 +154,7 @@ export function placePiles(
       const route = first && findRoute(model, first.sent);
       return first && look && route ? { first, rest, look, route } : [];
     });
-  const items = shown.map(({ first, rest, look, route }) => {
+  function toItem({ first, rest, look, route }: (typeof shown)[number], margin: number) {
     const token =
       look.glyph && !look.text ? { ...look, size: Math.min(look.size ?? Infinity, MAX_PROP_SIZE) } : look;
     const isLost = lost.includes(first);
@@ -170,20 +173,21 @@ export function placePiles(
     };
     return {
       pile: { messages: [first, ...rest] as const, token, isLost, drawing, way, targetSize },
-      places: listPlaces(model, route, drawing.label?.size, preferred, obstacles),
+      places: listPlaces(model, route, drawing.label?.size, preferred, obstacles, margin),
     };
-  });
+  }
+  type Item = ReturnType<typeof toItem>;
 
   /** Lets the piles choose in turn. Later rounds let each make way for those after it. */
-  function arrange(order: typeof items) {
-    const chosen = new Map<(typeof items)[number], Place>();
+  function arrange(order: readonly Item[], margin: number) {
+    const chosen = new Map<Item, Place>();
     for (let round = 0; round < ROUNDS; round++) {
       for (const item of order) {
         chosen.delete(item);
         const others = [...chosen.values()];
         // The margin keeps a label from being read as part of its neighbour.
         const taken = others.flatMap(({ boxes }) =>
-          boxes.map(({ at, size }) => ({ at, size: move(size, [8, 2 * LABEL_MARGIN]) })),
+          boxes.map(({ at, size }) => ({ at, size: move(size, [8, 2 + margin]) })),
         );
         const targets = others.map(({ boxes: [ring] }) => ({ at: (ring as Box).at, size: targetSize }));
         let best: Place = { boxes: [], cost: Infinity };
@@ -201,12 +205,19 @@ export function placePiles(
     return { chosen, cost: sum(chosen.values(), ({ cost }) => cost) };
   }
 
-  const [oldestFirst, newestFirst] = [arrange(items), arrange(items.toReversed())];
-  const { chosen } = newestFirst.cost < oldestFirst.cost ? newestFirst : oldestFirst;
-  return items.map((item) => {
-    const [ring, label = null] = (chosen.get(item) as Place).boxes;
-    return { ...item.pile, ...(ring as Box), label };
-  });
+  function placeAll(margin: number): Pile[] {
+    const items = shown.map((message) => toItem(message, margin));
+    const [oldestFirst, newestFirst] = [arrange(items, margin), arrange(items.toReversed(), margin)];
+    const { chosen } = newestFirst.cost < oldestFirst.cost ? newestFirst : oldestFirst;
+    return items.map((item) => {
+      const [ring, label = null] = (chosen.get(item) as Place).boxes;
+      return { ...item.pile, ...(ring as Box), label };
+    });
+  }
+
+  // Labels that stand close mislead less than a ring that has left its wire.
+  const piles = placeAll(LABEL_MARGIN);
+  return piles.some(({ at, way }) => isOffWire(at, way)) ? placeAll(0) : piles;
 }
 
 /** Returns the room that piles and their labels take. */
