@@ -30,7 +30,7 @@ test.each([
   [
     'transport-is-free',
     'delay phone tracker 2000ms from 29000ms to 48600ms, crash tracker from 50115ms',
-    'a push can’t make a slow link faster',
+    'a push can’t make a slow message faster',
   ],
   [
     'causal',
