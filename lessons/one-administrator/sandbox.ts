@@ -1,4 +1,4 @@
-import { allOf, anyOf, defineSandbox, disturbed, not, now, say, used } from '#/course/author';
+import { allOf, anyOf, defineSandbox, disturbed, not, now, run, say, used } from '#/course/author';
 import {
   hasAllPizzas,
   hasLostAddress,
@@ -17,6 +17,8 @@ import { fiveOrders, withDeployTimes } from './scenario';
 const readsBoth = not(now.params({ dualReadUs: 0 }));
 const waitsForSilence = now.params({ extendsDualRead: true });
 const foolsTheCount = [isOldNameLate, readsBoth, waitsForSilence];
+/** A crash erases an app's timers, so a lost answer may cause no timeout. */
+const missesConfirmation = anyOf(hasTimeout, run.has({ type: 'dropped', kind: 'confirmation' }));
 const isUntested = not(anyOf(used('slider'), disturbed('order')));
 
 export default defineSandbox({
@@ -53,7 +55,7 @@ export default defineSandbox({
   },
   price: {
     text: 'Sam confirms all 10 orders, each within 5 s',
-    keptIf: allOf(hasAllPizzas, not(hasTimeout)),
+    keptIf: allOf(hasAllPizzas, not(missesConfirmation)),
     failures: [
       say('Your fault stopped an order', losesOrder),
       say('A crashed app didn’t send every order', not(hasAllPizzas)),
@@ -93,7 +95,7 @@ export default defineSandbox({
     ),
     say(
       'Sam read every address, but a confirmation wasn’t back within 5 s. A safe rename can’t help with that.',
-      hasTimeout,
+      missesConfirmation,
     ),
     say('No order was held up on its way. Try delaying one that still says “address”.', isUntested),
     say('By luck, each order arrived while Sam could read its name.', used('off')),

@@ -137,7 +137,7 @@ export default defineSandbox({
       run.hasFacts({ hasFullyConnectedServer: true }),
     ),
     say(
-      'No candidate got a second vote in time. Raft promises a leader only if a majority can talk quickly.',
+      'The latest election had no winner by the end. While messages are lost or slow, Raft may have no leader.',
       crowns(0),
       electionsFail,
     ),

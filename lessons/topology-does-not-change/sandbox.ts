@@ -17,7 +17,9 @@ import {
 } from './move';
 
 const drains = not(now.params({ gracePeriodUs: 0 }));
-const hasTimeout = anyOf(
+/** A crash erases the phone's timers, so a lost answer may cause no timeout. */
+const missesConfirmation = anyOf(
+  run.has({ type: 'dropped', kind: 'confirmation' }),
   ...[1, 2, 3].map((order) => run.has({ type: 'timer fired', name: `wait for order ${order}` })),
 );
 const bakesAfterMove = (nth: number) =>
@@ -51,10 +53,10 @@ export default defineSandbox({
   },
   price: {
     text: 'Sam confirms all 3 orders, each within 3 s',
-    keptIf: allOf(hasAllPizzas, not(hasTimeout)),
+    keptIf: allOf(hasAllPizzas, not(missesConfirmation)),
     failures: [
       { ...say('Sam baked {pizzas} of the 3 pizzas', not(hasAllPizzas)), reaction: hungry.reaction },
-      say('Nora gave up on a baked pizza'),
+      say('A confirmation was lost, or took over 3 s'),
     ],
   },
   reasons: [
@@ -99,7 +101,7 @@ export default defineSandbox({
     say(
       'Every order found a kitchen. But a message was late or lost, and Nora waits only 3 s for Sam’s answer.',
       hasAllPizzas,
-      hasTimeout,
+      missesConfirmation,
     ),
     {
       ...say(
