@@ -40,6 +40,8 @@ test('replays clicks and slider changes made before hydration', {
   await waitForPage(page);
   await expect(button(lab, 'Crash')).toHaveAttribute('aria-pressed', 'true');
   await expect(lab.getByRole('slider', { name: 'Messages lost' })).toHaveValue('0');
+  // A tool's prompt takes the place of the ending.
+  await button(lab, 'Crash').click();
   await seekToEnd(lab);
   await expect(resultLine(lab)).toContainText('6 orders, 6 pizzas');
 });
