@@ -100,7 +100,7 @@ test('the sandbox replays the learner’s own attack, and a switch breaks it aga
   const frame = getByPart(sandbox, 'panel');
   await expect(feedback(frame)).toContainText('your attack from above');
   await skipToResult(frame);
-  await expect(feedback(frame)).toContainText('Failed: Bob got an error');
+  await expect(feedback(frame)).toContainText('Cost: Bob got an error');
   await frame.getByRole('switch').first().click();
   await expect(feedback(frame)).toContainText('You broke it');
 });
