@@ -7,11 +7,25 @@ import { generateTheory } from './theory-module';
 const MAX_WORDS = 120;
 const statements = readLessons('.').flatMap((lesson) => lesson.statements);
 const page = generateTheory('.');
+const names = parseStatements(page, 'theory').map(({ name }) => name);
 
-it('has the usual model, and then every other statement once, in course order', () => {
-  const names = parseStatements(page, 'theory').map(({ name }) => name);
-  expect(names).toEqual([...new Set(['Usual model', ...statements.map(({ name }) => name)])]);
+it('has every statement once', () => {
+  expect(names.toSorted()).toEqual(statements.map(({ name }) => name).toSorted());
   expect(new Set(names.map((name) => getStatementAnchor(name, true))).size).toBe(statements.length);
+});
+
+it('begins with the usual model, and follows the course, with each part’s definitions first', () => {
+  const some = [
+    'Usual model',
+    'CAP theorem',
+    'Happened before',
+    'Clock skew',
+    'Consensus',
+    'Raft leader election',
+    'Paxos',
+  ];
+  expect(names[0]).toBe('Usual model');
+  expect(names.filter((name) => some.includes(name))).toEqual(some);
 });
 
 it('leads from a statement, and from its links, to its lesson', () => {

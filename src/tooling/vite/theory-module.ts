@@ -1,4 +1,4 @@
-/** Generates `virtual:theory`: an MDX page with the usual model, and then every lesson's statements in course order. */
+/** Generates `virtual:theory`: an MDX page with the usual model, and then each part's statements, definitions first. */
 
 import { join } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
@@ -26,12 +26,13 @@ export function generateTheory(root: string): string {
     lesson.statements.map((statement) => ({
       slug: lesson.slug,
       isModel: statement.name === MODEL_NAME,
+      rank: statement.kind === 'Definition' ? 0 : 1,
       source: formatStatement(statement, lesson),
     })),
   );
   const formatSection = (title: string, own: typeof boxes) => [
     `## ${title}`,
-    ...own.map(({ source }) => source),
+    ...own.toSorted((a, b) => a.rank - b.rank).map(({ source }) => source),
   ];
   return [
     ...formatSection(
