@@ -9,7 +9,7 @@ export default defineTimeline({
   lanes: { camera: 'Camera', tablet: 'Tablet' },
   untilUs: 100 * second,
   arrows: [
-    { on: doneIsSent, label: '', isDeciding: true },
+    { on: doneIsSent, label: '', isDeciding: true, repeats: 'none' },
     { on: { type: 'sent', kind: 'take out' }, label: '' },
     { on: picture(1), label: 'pictures' },
     ...SAMPLES.map((on) => ({ on, label: '' })),

@@ -13,7 +13,7 @@ export default defineTimeline({
     { on: { type: 'sent', kind: 'replicate' } },
     { on: { type: 'sent', kind: 'cas', from: 'bob' }, isDeciding: true },
     { on: { type: 'sent', kind: 'cas' } },
-    { on: { type: 'sent', kind: 'answer' } },
+    { on: { type: 'sent', kind: 'answer' }, label: '' },
     { on: { type: 'sent', kind: 'rejection' }, label: '' },
     { on: { type: 'sent', kind: 'query' }, label: 'check' },
     { on: { type: 'sent', kind: 'store' } },
@@ -21,8 +21,8 @@ export default defineTimeline({
     { on: { type: 'sent', kind: 'stored' }, label: '' },
   ],
   bars: REPLICAS.flatMap((node) => [
-    { from: { type: 'started', node }, until: [], label: '$100', tone: 'stored' },
-    { from: { type: 'persisted', node, contains: 40 }, until: [], label: '$40', tone: 'ok' },
+    { from: { type: 'started', node }, until: [], label: '$100', tone: 'plain' },
+    { from: { type: 'persisted', node, contains: 40 }, until: [], label: '$40', tone: 'stored' },
   ]),
   marks: [
     { on: { ...cash, nth: 2 }, label: 'gets $60 too', tone: 'harm', when: [run.counts('paid', 120)] },

@@ -10,6 +10,10 @@ const RETURNING_LISTS = [
 const FULL_LISTS = ['tea kim1', 'tea kim2'].map((tea) => [CHEESE, 'ham sam1', tea]);
 
 const stores = { type: 'persisted' } as const;
+const storesCheese = [...RETURNING_LISTS, ...FULL_LISTS, 'cheese sam1'].map((contains) => ({
+  ...stores,
+  contains,
+}));
 const list = { type: 'sent', kind: 'list' } as const;
 
 /** Shows whether Kim's deletion reaches Sam before he sends a list that still has the cheese. */
@@ -22,9 +26,11 @@ export default defineTimeline({
     { on: { type: 'sent', kind: 'merged' }, label: '' },
   ],
   bars: [
-    { type: 'started' } as const,
-    ...[...RETURNING_LISTS, ...FULL_LISTS, 'cheese sam1'].map((contains) => ({ ...stores, contains })),
-  ].map((from) => ({ from, until: [stores], label: 'cheese', tone: 'plain' })),
+    ...[{ type: 'started' } as const, ...storesCheese].map(
+      (from) => ({ from, until: [], label: 'cheese', tone: 'waiting' }) as const,
+    ),
+    { from: stores, until: [], label: 'no cheese', tone: 'plain' },
+  ],
   marks: [
     { on: kimDeletes, label: 'deletes it' },
     { on: { type: 'invoked' }, label: 'adds {item}' },

@@ -11,6 +11,8 @@ const COMPLETE_LISTS = [COMBINED, 'flour, cheese, ham', 'flour, ham, cheese'];
 
 const kimStoresOnlyHam = { type: 'persisted', node: 'K', contains: ONLY_HAM } as const;
 const samStoresOnlyCheese = { type: 'persisted', node: 'S', contains: ONLY_CHEESE } as const;
+const storesAll = COMPLETE_LISTS.map((contains) => ({ type: 'persisted', contains }) as const);
+const noCheese = { until: [], label: 'no cheese', tone: 'plain' } as const;
 const losesCheese = [run.has(kimAdds), run.hasFacts({ items: ['flour', 'ham'] })];
 const losesHam = [run.has(samAdds), run.hasFacts({ items: ['cheese', 'flour'] })];
 
@@ -25,10 +27,12 @@ export default defineTimeline({
     { on: { type: 'sent', kind: 'forward' }, isDeciding: true },
   ],
   bars: [
-    kimAdds,
-    samStoresOnlyCheese,
-    ...COMPLETE_LISTS.map((contains) => ({ type: 'persisted', contains }) as const),
-  ].map((from) => ({ from, until: [kimStoresOnlyHam], label: 'has the cheese', tone: 'stored' })),
+    ...[kimAdds, samStoresOnlyCheese, ...storesAll].map(
+      (from) => ({ from, until: [], label: 'has cheese', tone: 'stored' }) as const,
+    ),
+    { from: { type: 'started' }, ...noCheese },
+    { from: kimStoresOnlyHam, ...noCheese },
+  ],
   marks: [
     { on: kimAdds, label: 'adds cheese' },
     { on: samAdds, label: 'wants ham', when: [now.params({ policy: 'leader' })] },

@@ -8,6 +8,7 @@ const until = [
   { type: 'sent', kind: 'rollback' },
   { type: 'crashed' },
 ] as const;
+const done = { from: { type: 'completed', outcome: 'ok' }, until: [], label: 'done', tone: 'plain' } as const;
 const counts = [
   { on: { ...commits, nth: 2 }, label: '1 again', tone: 'harm', when: [isUpdateLost] },
   { on: commits, label: 'counts {value}', tone: 'ok' },
@@ -30,7 +31,7 @@ const timeline = defineTimeline({
       (kind) => ({ on: { type: 'sent', kind }, label: '' }) as const,
     ),
   ],
-  bars: [{ from: rows, until, label: 'thinks it’s {value}', tone: 'stored' }],
+  bars: [{ from: rows, until, label: 'thinks it’s {value}', tone: 'stored' }, done],
   marks: [{ on: rows, label: 'reads {value}', tone: 'stored' }, ...counts, ...failures],
 });
 
@@ -77,6 +78,7 @@ export const cooksTimeline = defineTimeline({
         }) as const,
     ),
     { from: rows, until, label: 'saw 2 cooks', tone: 'stored' },
+    done,
   ],
   marks: [
     { on: { ...commits, nth: 2 }, label: 'no cook', tone: 'harm', when: [isKitchenEmpty] },

@@ -11,6 +11,8 @@ const bobHears = (contains: string | number) =>
   ({ type: 'completed', node: 'bob', outcome: 'ok', contains }) as const;
 const copiesPizza = { type: 'sent', kind: 'AppendEntries', contains: 'pizza' } as const;
 
+const writesLog = { type: 'persisted', key: 'log' } as const;
+const noPizza = { until: [], label: 'no pizza', tone: 'plain' } as const;
 const leadsBar = {
   from: wins,
   until: [{ type: 'persisted', key: 'term and vote' }, { type: 'crashed' }],
@@ -32,20 +34,16 @@ export const pizzaTimeline = defineTimeline({
   arrows: [
     { on: { type: 'sent', kind: 'request' } },
     { on: { type: 'sent', kind: 'answer' }, label: '' },
-    { on: copiesPizza },
-    { on: { ...copiesPizza, contains: 'sushi' } },
+    { on: copiesPizza, repeats: 'none' },
+    { on: { ...copiesPizza, contains: 'sushi' }, repeats: 'none' },
     { on: { type: 'sent', kind: 'redirect' } },
     { on: { type: 'sent', kind: 'RequestVote' } },
     { on: { type: 'sent', kind: 'Vote' }, isDeciding: true },
   ],
   bars: [
-    {
-      from: { type: 'persisted', key: 'log', contains: 'pizza' },
-      until: [{ type: 'persisted', key: 'log', append: false }],
-      label: 'has pizza',
-      tone: 'stored',
-      endLabel: 'erased',
-    },
+    { from: { ...writesLog, contains: 'pizza' }, until: [], label: 'has pizza', tone: 'stored' },
+    { from: { ...writesLog, append: false }, ...noPizza },
+    { from: { type: 'started', node: 'S3' }, ...noPizza },
   ],
   marks: [hearsSaved, { on: wins, label: 'wins term {term}' }],
 });

@@ -3,8 +3,8 @@ import { ms, second } from '#/course/author';
 /** Shows whether the calls reach the service in waves, of which most find no room, or spread out over time. */
 export const chart = {
   title: 'Calls',
-  // A third of the time between two waves, so that their bars are evenly spaced.
-  stepUs: 733 * ms,
+  // A quarter of the time between two waves, so that their bars are evenly spaced.
+  stepUs: 550 * ms,
   max: 100,
   series: [
     { effect: 'accepted', label: 'got in', tone: 'ok' },

@@ -29,7 +29,7 @@ import {
   staleRead,
 } from './conditions';
 import { causal, chat, dinner, fastLink, question, timedDinner, withModel } from './scenario';
-import timeline, { designTimeline } from './timeline';
+import timeline, { designTimeline, orderTimeline } from './timeline';
 
 const annReplies = {
   id: 'ann-replies',
@@ -120,7 +120,7 @@ export default definePuzzles(
       id: 'only-bob',
       text: 'Make Bob eat alone, with no fault.',
       when: [eatsAlone('Bob')],
-      system: { scenario: timedDinner, slider: 'bob-writes', timeline: { ...timeline, untilUs: 200 * ms } },
+      system: { scenario: timedDinner, slider: 'bob-writes', timeline: orderTimeline },
       start: ['slider 80'],
       prompt: 'Every message takes 30 ms. Choose when Bob writes “Sushi?”, and watch each friend’s order.',
       hint: 'Bob sees his own message at once. Cem gets both suggestions in the order in which they were written.',

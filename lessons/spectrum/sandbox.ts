@@ -28,7 +28,7 @@ import {
   staleRead,
 } from './conditions';
 import { dinner, sequentialFast } from './scenario';
-import timeline from './timeline';
+import { orderTimeline } from './timeline';
 
 const hasSequencer = now.params({ order: 'first is sequencer' });
 const holdsBack = now.params({ holdsBack: true });
@@ -66,7 +66,7 @@ export default defineSandbox({
   },
   slider: 'bob-to-cem',
   settleUs: 1200 * ms,
-  timeline: { ...timeline, untilUs: 440 * ms },
+  timeline: { ...orderTimeline, untilUs: 440 * ms },
   switches: [
     {
       id: 'sequencer',

@@ -2,6 +2,15 @@ import { defineTimeline, ms } from '#/course/author';
 import { chooses, FOODS, FRIENDS, READS } from './conditions';
 
 const post = { type: 'sent', kind: 'post' } as const;
+const shows = { type: 'persisted', key: 'screen' } as const;
+const picks = FRIENDS.flatMap((name) => [
+  ...FOODS.map(({ idea, food }) => ({
+    on: READS[name],
+    label: `picks ${food}`,
+    when: [chooses({ [name]: idea })],
+  })),
+  { on: READS[name], label: 'reads' },
+]);
 
 /** Shows which suggestions have reached each friend, and in which order, when they read the chat and choose. */
 const timeline = defineTimeline({
@@ -11,23 +20,28 @@ const timeline = defineTimeline({
     ...FOODS.map(({ idea }) => ({ on: { type: 'sent', contains: idea } as const, isDeciding: true })),
     { on: { type: 'sent' } },
   ],
+  bars: [],
+  marks: [
+    ...picks,
+    { on: { type: 'invoked', node: 'Ann', nth: 1 }, label: 'writes' },
+    { on: { ...shows, node: 'Cem', nth: 1 }, label: 'sees “{text}”' },
+  ],
+});
+
+export default timeline;
+
+/** Adds which suggestion stands first in each chat, for the goals that are about their order. */
+export const orderTimeline = defineTimeline({
+  ...timeline,
+  untilUs: 200 * ms,
   bars: FOODS.map(({ idea, tone }) => ({
-    from: { type: 'persisted', key: 'screen', contains: idea },
+    from: { ...shows, contains: idea },
     until: [],
     label: '{text} first',
     tone,
   })),
-  marks: FRIENDS.flatMap((name) => [
-    ...FOODS.map(({ idea, food }) => ({
-      on: READS[name],
-      label: `picks ${food}`,
-      when: [chooses({ [name]: idea })],
-    })),
-    { on: READS[name], label: 'reads' },
-  ]),
+  marks: picks,
 });
-
-export default timeline;
 
 /** Shows whether a design sends Ann's message straight to Cem, or through Bob's server. */
 export const designTimeline = defineTimeline({

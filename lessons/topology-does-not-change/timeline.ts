@@ -1,6 +1,11 @@
 import { defineTimeline, second } from '#/course/author';
 
-const forgets = [{ type: 'timer fired', name: 'address expiry' }, { type: 'crashed' }] as const;
+const lacksAddress = [
+  { type: 'started', node: 'nora' },
+  { type: 'restarted', node: 'nora' },
+  { type: 'timer fired', name: 'address expiry' },
+] as const;
+const crashes = [{ type: 'crashed' }] as const;
 const elmStreet = { label: 'Elm St', tone: 'stored' } as const;
 const oakStreet = { label: 'Oak St', tone: 'ok' } as const;
 const hairdresser = { until: [], label: 'hairdresser', tone: 'waiting' } as const;
@@ -18,9 +23,11 @@ const timeline = defineTimeline({
   ],
   bars: [
     { from: { type: 'started', node: 'old' }, until: [], label: 'Sam', tone: 'stored' },
+    { from: { type: 'started', node: 'book' }, until: [], ...elmStreet },
     { from: { type: 'persisted', node: 'book' }, until: [], ...oakStreet },
-    { from: { type: 'delivered', kind: 'address', contains: 'old' }, until: forgets, ...elmStreet },
-    { from: { type: 'delivered', kind: 'address', contains: 'new' }, until: forgets, ...oakStreet },
+    { from: { type: 'delivered', kind: 'address', contains: 'old' }, until: crashes, ...elmStreet },
+    { from: { type: 'delivered', kind: 'address', contains: 'new' }, until: crashes, ...oakStreet },
+    ...lacksAddress.map((from) => ({ from, until: crashes, label: 'no address', tone: 'plain' }) as const),
     { from: { type: 'persisted', key: 'moved at' }, ...hairdresser },
     {
       from: { type: 'timer set', name: 'close' },
@@ -49,9 +56,6 @@ export const oneLookup = defineTimeline({
     { on: { type: 'sent', kind: 'address' }, label: '“Oak St”', isDeciding: true },
     { on: { type: 'sent', kind: 'order' } },
   ],
-  bars: [
-    { from: { type: 'started', node: 'book' }, until: [], ...elmStreet },
-    ...timeline.bars.filter(({ from }) => from.type !== 'delivered'),
-  ],
+  bars: timeline.bars.filter(({ from, tone }) => from.type !== 'delivered' && tone !== 'plain'),
   marks: timeline.marks.filter(({ on }) => on.kind !== 'lookup'),
 });

@@ -12,18 +12,21 @@ const timeline = defineTimeline({
     { on: { type: 'sent', kind: 'change' }, label: 'push', isDeciding: true },
     // Only an answer with news contains `true`.
     { on: { type: 'sent', kind: 'answer', contains: true }, label: '', isDeciding: true },
-    { on: { type: 'sent', to: 'phone', message: 1 } },
     { on: { type: 'sent', to: 'phone' }, label: '' },
   ],
   bars: [
     { from: { type: 'started', node: 'tracker' }, until: [], label: 'no news', tone: 'plain' },
     { from: { type: 'persisted', key: 'latest' }, until: [], label: '{text}', tone: 'stored' },
   ],
-  marks: STATUSES.map((status) => ({
-    on: { ...phoneGets(status), nth: 1 },
-    label: `“${status}”`,
-    tone: 'ok',
-  })),
+  marks: [
+    ...STATUSES.map(
+      (status) => ({ on: { ...phoneGets(status), nth: 1 }, label: `“${status}”`, tone: 'ok' }) as const,
+    ),
+    {
+      on: { type: 'delivered', kind: 'answer', message: 1, contains: null },
+      label: '“not yet”',
+    },
+  ],
 });
 
 export default timeline;

@@ -1,6 +1,8 @@
-import { defineTimeline, ms } from '#/course/author';
+import { anyOf, defineTimeline, ms, not, run } from '#/course/author';
 
 const PAIR = ['Nora', 'Ben'];
+const writeOf = (contains: string) => ({ type: 'persisted', key: 'writes', contains }) as const;
+const isOverwritten = anyOf(...PAIR.map((name) => run.has(writeOf(name), { atLeast: 2 })));
 
 /** Shows that among many orders, two leave in the same millisecond, and the second takes the row of the first. */
 export default defineTimeline({
@@ -12,7 +14,8 @@ export default defineTimeline({
       label: '',
       isDeciding: true,
     })),
-    { on: { type: 'sent', kind: 'order' }, label: '' },
+    // The others would bury the two that collide.
+    { on: { type: 'sent', kind: 'order' }, label: '', when: [not(isOverwritten)] },
   ],
   bars: [],
   marks: [
@@ -20,13 +23,14 @@ export default defineTimeline({
       (contains) =>
         [
           { on: { type: 'sent', kind: 'order', contains }, label: '{customer} gets {id}', tone: 'stored' },
-          {
-            on: { type: 'persisted', key: 'writes', contains, nth: 2 },
-            label: 'overwrites {replaced}',
-            tone: 'harm',
-          },
+          { on: { ...writeOf(contains), nth: 2 }, label: 'overwrites {replaced}', tone: 'harm' },
         ] as const,
     ),
+    ...PAIR.map((name) => ({
+      on: { ...writeOf(name), nth: 1 },
+      label: `saves ${name}`,
+      when: [run.has(writeOf(name), { atLeast: 2 })],
+    })),
     { on: { type: 'sent', kind: 'rejected' }, label: 'rejects {customer}', tone: 'waiting' },
   ],
 });

@@ -70,10 +70,22 @@ test('keeps the heartbeats that go on, as repeats', async () => {
   expect(arrows.findLast(({ noun }) => noun === 'heartbeat')).toMatchObject({ weight: 'repeat' });
 });
 
+test('leaves out the repeats that an author hides, and says so', async () => {
+  const log = await loadCoursePuzzle<LivePuzzle>('raft-log', 'elect-without-pizza');
+  const { arrows, note } = read(log, 'cut S1 S3');
+  const lost = arrows.filter(({ fate, token }) => fate === 'lost' && token.glyph === 'pizza');
+  expect([lost.length, note]).toEqual([1, 'Repeats aren’t drawn']);
+});
+
 test.each([
   ['cap', 'rob-the-bank', 'B', ['$100', '$40']],
   ['linearizability', 'expose-the-copy', 'B', ['off', 'on']],
   ['clocks', 'ignore-the-off', 'A', ['lamp on', 'lamp off']],
+  ['crdts', 'undo-the-deletion', 'Kim', ['cheese', 'no cheese']],
+  ['eventual', 'erase-the-cheese', 'Sam', ['no cheese', 'has cheese']],
+  ['isolation', 'miss-a-sale', 'Ann', ['thinks it’s 0', 'done']],
+  ['raft-log', 'elect-without-pizza', 'S3', ['no pizza', 'has pizza']],
+  ['topology-does-not-change', 'order-at-the-old-address', 'Book', ['Elm St', 'Oak St']],
   ['vector-clocks', 'overwrite-unseen', 'Ann', ['has pizza', 'has sushi']],
 ])('follows a bar that shows a value with the next value in %s', async (lesson, id, name, values) => {
   const { bars, lanes } = read(await loadCoursePuzzle<LivePuzzle>(lesson, id));

@@ -99,9 +99,9 @@ function drawRows(run: SceneRun, lines: readonly MergedLine[], list: ListLayout)
   });
 }
 
-/** Joins each line to its cause. A job's arrows alternate between the two sides of the list. */
+/** Joins each line to its cause. Arrows that point down are on the left, and those that point up on the right. */
 function drawArrows(run: SceneRun, lines: readonly MergedLine[], list: ListLayout): Mark[] {
-  const arrows = lines.flatMap((line, to) => {
+  return lines.flatMap((line, to) => {
     const laterCause = findLaterCause(lines, to);
     return lines.flatMap((cause, from) => {
       const isLaterCause =
@@ -110,22 +110,19 @@ function drawArrows(run: SceneRun, lines: readonly MergedLine[], list: ListLayou
         cause.step === laterCause.step &&
         cause.clock === laterCause.clock;
       if (!isLaterCause && !(from < to && isCause(cause, line))) return [];
-      const side = line.step % 2 === 1 ? -1 : 1;
+      const side = Math.sign(from - to);
       const x = list.lineX + side * (list.row.width / 2 + 2);
-      const depth = Math.min(14, 8 + 2 * Math.abs(to - from));
       return {
         type: 'arrow',
         key: `arrow ${[cause, line].map(({ node, call, clock }) => `${node} ${call} ${clock}`)}`,
         at: [x, list.getY(from)],
         to: [x, list.getY(to)],
-        bend: side * Math.sign(from - to) * depth,
+        bend: Math.min(14, 8 + 2 * Math.abs(to - from)),
         tone: isLaterCause ? run.mark(getLineWrites(run.history, [line]), 'waiting') : 'ok',
         alt: isLaterCause ? `${formatLine(line)} is above its cause` : '',
       } as const;
     });
   });
-  // Arrows that point up are drawn last, so that no other arrow covers them.
-  return arrows.toSorted((a, b) => Number(a.tone !== 'ok') - Number(b.tone !== 'ok'));
 }
 
 export const mergedLogScene: Scene = {

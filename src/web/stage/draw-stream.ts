@@ -92,6 +92,7 @@ export function createStreamDrawer(player: Player, model: StageModel, { getRoute
     const entries = player.entriesSince(last.at);
     for (const entry of entries) if (entry.id > last.id) add(entry);
     last = entries.at(-1) ?? last;
+    const taken = [...obstacles];
     // Sorted, so that the order doesn't depend on when reading began.
     return [...batches.keys()].sort().flatMap((key) => {
       const { token, dots } = batches.get(key) as { token: Token; dots: StreamDot[] };
@@ -107,8 +108,15 @@ export function createStreamDrawer(player: Player, model: StageModel, { getRoute
       }
       const { width: tokenWidth, height } = measureToken(token);
       const size: Point = [tokenWidth - GRAZE, height - GRAZE];
-      const isFree = (at: Point) => sumOverlaps({ at, size }, obstacles) === 0;
-      return drawTokens(obstacles.length > 0 ? points.filter(isFree) : points, token);
+      if (obstacles.length === 0) return drawTokens(points, token);
+      const free: Point[] = [];
+      for (const at of points) {
+        if (sumOverlaps({ at, size }, taken) > 0) continue;
+        free.push(at);
+        // A heap of dots shows a load, but a heap of props can't be made out.
+        if (token.glyph) taken.push({ at, size });
+      }
+      return drawTokens(free, token);
     });
   };
 }

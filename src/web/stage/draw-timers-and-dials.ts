@@ -45,8 +45,10 @@ export function drawTimersAndDials(
     if (mark.type === 'timer' && node.status === 'running') {
       const left = clamp((mark.dueAt - now) / mark.fullUs);
       const stroke = left < TIMER_WARNING ? '--amber' : '--ink-3';
-      const d = arcPath(node.place.at, node.place.size[0] / 2 + 6, 0, left);
-      return left > 0.004 ? [path(d, { stroke, width: 6 })] : [];
+      const [centre, radius] = [node.place.at, node.place.size[0] / 2 + 6];
+      // Without its track, a timer that has nearly run out is a stray blob.
+      const track = path(circlePath(centre, radius), { stroke, width: 6, opacity: 0.15 });
+      return left > 0.004 ? [track, path(arcPath(centre, radius, 0, left), { stroke, width: 6 })] : [];
     }
     const nodeView = view.nodes.find(({ id }) => id === mark.node);
     if (mark.type !== 'dial' || !nodeView) return [];

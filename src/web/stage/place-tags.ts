@@ -47,6 +47,8 @@ const COSTS = { crossing: 50, noLeader: 400, wire: 200, content: 600 };
 const GRAZE: Point = [-4, -3];
 /** A tag keeps this far from the scene, where it can. */
 const MARGIN = 3;
+/** And this far from the nodes that it isn't about. */
+const NODE_MARGIN = 10;
 const SIDES: readonly Point[] = [
   [0, -1],
   [0, 1],
@@ -245,9 +247,11 @@ export function placeBesideNode(
   size: Point,
 ) {
   const getNodeGap = (node: NodePlace, box: Box) => getGap(node, getNearestPoint(box, node.at));
+  const touchesOther = (at: Point) =>
+    model.nodes.some((other) => other.place !== place && getNodeGap(other.place, { at, size }) < NODE_MARGIN);
   return findPlace(model, taken, size, {
     at: place.at,
-    usualPlaces: listNodePlaces(place, size),
+    usualPlaces: sort(listNodePlaces(place, size), touchesOther),
     getAnchor(box) {
       const [nearest, gap] = [getNearestPoint(box, place.at), getNodeGap(place, box)];
       return gap > 3 ? move(nearest, getDirection([nearest, place.at]), gap) : undefined;

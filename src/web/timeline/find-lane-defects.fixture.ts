@@ -51,6 +51,9 @@ export function findMisplacedLabels({ labels, arrows, drawEvents, drawProgress }
   const cuts = paths.filter(({ stroke }) => stroke === '--plum').flatMap(({ d }) => parsePolyline(d));
   const lines = arrows.filter(({ arrow }) => arrow.weight !== 'repeat').map(({ segment }) => segment);
   const marks = labels.flatMap(({ kind, owners }) => (kind === 'mark' ? owners : []));
+  const crosses = arrows.flatMap(({ arrow: { fate }, segment: [, end] }): Segment[] =>
+    fate === 'lost' || fate === 'receiver down' ? [[end, end]] : [],
+  );
   const bounds = toBox([0, 0], [plot.right + 18, plot.height]);
   const placed = labels.flatMap(({ box, ...label }) => (box ? { ...label, box } : []));
   return placed.flatMap(({ text, kind, owners, box }, i) => {
@@ -81,6 +84,7 @@ export function findMisplacedLabels({ labels, arrows, drawEvents, drawProgress }
       'hides a cut': getLeastGap(box, cuts, 0) === 0,
       'hides a third of its arrow': kind === 'arrow' && owners.some(hidesOwn),
       'is nearer to another arrow': kind === 'arrow' && isNearer(lines),
+      'is nearer to another’s cross': kind === 'arrow' && isNearer(crosses),
       'is nearer to another mark': (kind === 'arrow' || kind === 'mark') && isNearer(marks),
     };
     return Object.entries(defects).flatMap(([defect, isFound]) => (isFound ? `“${text}” ${defect}` : []));

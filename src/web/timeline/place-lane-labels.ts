@@ -16,7 +16,14 @@ import {
   move,
   type Segment,
 } from '#/web/drawing/geometry';
-import { type Box, getBoxBeside, getNearestPoint, getOverlap, sumOverlaps } from '#/web/drawing/place-labels';
+import {
+  type Box,
+  getBoxBeside,
+  getNearestPoint,
+  getOverlap,
+  grow,
+  sumOverlaps,
+} from '#/web/drawing/place-labels';
 
 export interface LaneLabel {
   readonly kind: 'note' | 'mark' | 'bar' | 'arrow';
@@ -39,6 +46,8 @@ export interface LaneObstacles {
   readonly lanes: readonly number[];
   readonly lines: readonly { readonly segment: Segment; readonly weight: 'deciding' | 'plain' | 'repeat' }[];
   readonly marks: readonly Point[];
+  /** The ends of the lost messages' `lines`, also of repeats. */
+  readonly crosses: readonly Point[];
   /** Arrows' heads, crosses and rings. */
   readonly ends: readonly Point[];
   readonly cuts: readonly Box[];
@@ -53,6 +62,8 @@ const POINT_GAP = 7.5;
 const POINT_RADIUS = 5;
 /** Another arrow or mark must be this much further from an arrow's label than its own arrow is. */
 const OWNER_MARGIN = 1.5;
+/** A label that is nearer than this to another's arrow, or to another label, seems to touch it. */
+const CLEARANCE = 4;
 /** Where along an arrow its label may stand, besides the middle of a gap between lanes. */
 const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8, 0.42, 0.58, 0.27, 0.73, 0.1, 0.9, 0];
 /** What makes a place worse, although no rule forbids it. `leader` and `ahead` are per unit of length. */
@@ -62,7 +73,9 @@ const COSTS = {
   ownArrow: 0.4,
   repeat: 0.1,
   lane: 0.5,
-  outage: 0.9,
+  outage: 2.5,
+  besideName: 2,
+  nearMiss: 0.3,
   period: 3,
   outsideBar: 2,
   unclearOwner: 1.5,
@@ -185,7 +198,9 @@ function listCentres(
   const outward = owner[0][1] <= bounds.at[1] ? -1 : 1;
   switch (kind) {
     case 'note':
-      return [move(owner[0], [-size[0] / 2, size[1] / 2])];
+      return cross([0, bounds.size[1] - size[1] - 2], [1, 0, 0.5], (y, share) =>
+        move(interpolate(owner, share), [(0.5 - share) * size[0], y + size[1] / 2]),
+      );
     case 'mark':
       return listMarkCentres(owner[0], size, outward);
     case 'bar':
@@ -233,12 +248,17 @@ function selectNear({ size, owners }: LaneLabel, obstacles: LaneObstacles, reach
     ...obstacles,
     lines: obstacles.lines.filter(({ segment }) => segment[0][0] < right && segment[1][0] > left),
     marks: obstacles.marks.filter(isNear),
+    crosses: obstacles.crosses.filter(isNear),
     ends: obstacles.ends.filter(isNear),
   };
 }
 
 /** Returns what it costs that a label could be taken for another's. A bar's label has the bar's colour behind it. */
-function getOwnerCost(box: Box, { kind, owners }: LaneLabel, { lines, marks }: LaneObstacles): number {
+function getOwnerCost(
+  box: Box,
+  { kind, owners }: LaneLabel,
+  { lines, marks, crosses }: LaneObstacles,
+): number {
   if (kind !== 'mark' && kind !== 'arrow') return 0;
   const ownGap = Math.min(...owners.map((owner) => getGapToLine(box, owner)));
   const ownDistance = Math.min(...owners.map((owner) => getDistanceToSegment(box.at, owner)));
@@ -248,11 +268,19 @@ function getOwnerCost(box: Box, { kind, owners }: LaneLabel, { lines, marks }: L
       ? lines.filter((line) => line.weight !== 'repeat' && !owners.includes(line.segment))
       : [];
   if (marks.some((mark) => getGapToPoint(box, mark) < minGap)) return Infinity;
+  // Beside another's cross, it would say that its own message is lost.
+  const isOthers = (point: Point) => owners.every(([, end]) => getDistance(end, point) > 1);
+  if (
+    kind === 'arrow' &&
+    crosses.some((at) => getGapToPoint(box, at) < minGap + POINT_RADIUS && isOthers(at))
+  )
+    return Infinity;
   if (rivals.some(({ segment }) => touches(box, segment, minGap))) return Infinity;
   const isUnclear =
     marks.some((mark) => getDistance(box.at, mark) < ownDistance - 0.01) ||
     rivals.some(({ segment }) => getDistanceToSegment(box.at, segment) < ownDistance);
-  return isUnclear ? COSTS.unclearOwner : 0;
+  if (isUnclear) return COSTS.unclearOwner;
+  return rivals.some(({ segment }) => touches(box, segment, minGap + 3 * CLEARANCE)) ? COSTS.nearMiss : 0;
 }
 
 function getLeaderCost(leader: Segment, { owners }: LaneLabel, { lines, marks }: LaneObstacles): number {
@@ -274,8 +302,13 @@ function getLineCost(
 ): number {
   let cost = 0;
   for (const { segment, weight } of lines) {
-    if (!touches(box, segment, weight === 'deciding' ? 1.5 : 0.5)) continue;
+    const gap = getGapToLine(box, segment, CLEARANCE);
+    if (gap === CLEARANCE) continue;
     const isOwn = owners.includes(segment);
+    if (gap >= (weight === 'deciding' ? 1.5 : 0.5)) {
+      if (!isOwn && weight !== 'repeat') cost += COSTS.nearMiss;
+      continue;
+    }
     if (weight === 'deciding' || (isOwn && isTooShort(segment, box.size))) return Infinity;
     const isProp = kind === 'arrow' && box.size[0] === box.size[1];
     if (isOwn) cost += isProp ? 0 : COSTS.ownArrow;
@@ -286,11 +319,12 @@ function getLineCost(
 }
 
 /** Returns what it costs to stand on a bar, an outage or a lane's line. */
-function getGroundCost(box: Box, { lanes, periods }: LaneObstacles, isInBar: boolean): number {
+function getGroundCost(box: Box, { bounds, lanes, periods }: LaneObstacles, isInBar: boolean): number {
   const share = sumOverlaps(box, periods) / (box.size[0] * box.size[1]);
   if (isInBar) return share > 1.01 ? COSTS.outage : 0;
   if (share > 0.01) return COSTS.lane + COSTS.period * share;
-  return lanes.some((y) => Math.abs(y - box.at[1]) < box.size[1] / 2 + 1) ? COSTS.lane : 0;
+  if (lanes.every((y) => Math.abs(y - box.at[1]) >= box.size[1] / 2 + 1)) return 0;
+  return getReach(box, 0, -1) - getReach(bounds, 0, -1) < 3 * POINT_GAP ? COSTS.besideName : COSTS.lane;
 }
 
 /**
@@ -298,6 +332,7 @@ function getGroundCost(box: Box, { lanes, periods }: LaneObstacles, isInBar: boo
  * doesn't count.
  */
 function getLead(box: Box, { kind, owners }: LaneLabel): number {
+  if (kind === 'note') return 0;
   const [start, end] = owners[0] as Segment;
   const x = kind === 'bar' ? start[0] : (start[0] + end[0]) / 2;
   return Math.max(0, getReach(box, 0, -1) - x - 3 * POINT_GAP);
@@ -340,8 +375,12 @@ function choosePlaces(labels: readonly LaneLabel[], obstacles: LaneObstacles, ur
     for (const place of places) {
       // The leader lines only get longer.
       if (place.leader && COSTS.leader * getDistance(...place.leader) >= least) break;
-      const cost = getCost(place, label, near, least);
+      let cost = getCost(place, label, near, least);
       if (cost === Infinity || isTaken(place)) continue;
+      // It would be read as a second line of the other.
+      const grown = grow(place, CLEARANCE);
+      if (label.kind === 'arrow' && taken.some((other) => overlaps(grown, other))) cost += COSTS.nearMiss;
+      if (cost >= least) continue;
       chosen.set(label, place);
       least = cost;
       // This runs on every frame of a drag, and most labels end here with their first place.

@@ -77,7 +77,7 @@ interface NoteOptions {
   /** Each is one line, of up to about 40 characters. */
   readonly title: string;
   readonly text: string;
-  /** Defaults to `plain`. `harm` also turns a message at the note red. */
+  /** Defaults to `plain`. */
   readonly tone?: Tone;
   readonly at: Anchor;
   readonly row?: Row;
@@ -355,14 +355,13 @@ function readRun(options: AnyOptions, run: PictureRun, values: Values<Controls>,
     // An open band or a message in flight needs room after the last event.
     untilUs: !isToScale && [...messages, ...bands].some(({ end }) => !end) ? lastUs + 1 : lastUs,
     messages: messages.map((message) => {
-      const note = notes.find(({ moment, tone }) => tone === 'harm' && findMessage(moment) === message);
       const { sender, receiver, end } = message;
       const partition =
         end?.type === 'dropped' && end.reason === 'cut'
           ? partitions.findLast(({ row, start }) => start.at <= end.at && sender <= row !== receiver <= row)
           : undefined;
       const reach = partition ? (partition.row + 0.5 - sender) / (receiver - sender) : message.reach;
-      return { ...message, reach, tone: note?.tone ?? message.tone };
+      return { ...message, reach };
     }),
     bands,
     partitions,
