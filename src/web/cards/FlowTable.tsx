@@ -108,10 +108,11 @@ function renderLane(
   );
   const { name, inputs } = describeLane(source, run, execution);
 
+  const firstStop = markerRow < 0 ? marker : <span className={styles.dot} />;
   const heading = (
     <div className={cx(styles.cell, start > position && styles.reserved)}>
       <span className={styles.stop} data-current={start === position || undefined}>
-        {markerRow < 0 || isNumbered ? marker : <span className={styles.dot} />}
+        {isNumbered ? renderNumbers([start - 1], undefined) : firstStop}
       </span>
       <span className={styles.notes}>
         {name}{' '}

@@ -37,7 +37,7 @@ import { NodeState } from './NodeState';
 import { Requests } from './Requests';
 import { FailureSlider, Settings } from './Settings';
 
-const INVITATION = 'Pick a node to crash it, or use a tool. The fault begins at the playhead.';
+const INVITATION = 'Pick a node to crash it, or use a tool. The fault begins at the time on screen.';
 
 export interface LabPanelProps {
   /** As a link names it. */

@@ -115,7 +115,7 @@ describe('a drop', () => {
     const link = model.links.find(({ a, b }) => a === 'S1' && b === 'S3') as StageLink;
     editor
       .listActions(model, { type: 'link', link })
-      .find(({ label }) => label === 'Drop the heartbeat to S3')
+      .find(({ label }) => label === 'Drop the heartbeat from S1 to S3')
       ?.apply();
     expect(lab.player.finalResult().text).toContain('S3 leads term 2.');
   });

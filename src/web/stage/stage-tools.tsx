@@ -33,7 +33,7 @@ const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
 const LANE_HINTS: Readonly<Partial<Record<StageTool, string>>> = {
   crash: 'Pick a node, or a point on its line in the diagram.',
   delay: 'Pick a link, or drag an arrow’s head in the diagram.',
-  drop: 'Pick a message, a link, or an arrow in the diagram.',
+  drop: 'Pick a message, or a line between two nodes.',
 };
 
 export const isLaneTool = (tool: StageTool | null): boolean => tool !== null && tool in LANE_HINTS;

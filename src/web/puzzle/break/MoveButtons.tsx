@@ -23,7 +23,7 @@ interface MoveButtonsProps {
 /** Returns the two lines of the Wait button: how long it waits, and for what. */
 function describeWait(play: Play, wait: NetworkMove | undefined): readonly [string, string] {
   // A later move may start a timer, so this promises nothing about the rest of the play.
-  if (!wait) return ['Wait', play.previous ? 'Make another move first' : 'Nothing to wait for yet'];
+  if (!wait) return ['Wait', 'Nothing to wait for now'];
   const after = play.after(wait);
   const durationUs = Number((after.view.at - play.view.at).toPrecision(2));
   const [event] = describeEvents(after);

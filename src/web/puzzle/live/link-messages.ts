@@ -16,9 +16,9 @@ export function formatSent(
   const sent = model.view.messages.find((other) => isSameMessage(other, message)) ?? message;
   const { text, glyph } = ('body' in sent && model.scene.drawMessage(sent as never, model.sceneRun)) || {};
   // Beside a drawing, the text is only a stamp.
-  const shown = glyph ? `the ${glyph}` : `“${text}”`;
-  const name = text ? shown : `the ${player.labels.getMessage(message.kind).noun}`;
-  return `${name} to ${formatNode(player.scenario, message.to)}`;
+  const name = text && !glyph ? `“${text}”` : `the ${player.labels.getMessage(message.kind).noun}`;
+  // A bare "to" would read as part of the verb: "Drop the update to B".
+  return `${name} from ${formatNode(player.scenario, message.from)} to ${formatNode(player.scenario, message.to)}`;
 }
 
 export const isSameMessage = (a: MessageName, b: MessageName) =>
