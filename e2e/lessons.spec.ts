@@ -43,7 +43,7 @@ test('findOverlaps detects overlapping text', async ({ page }) => {
   const frame = await openEmbed(page, 'idempotency-keys');
   expect(await findOverlaps(frame)).toEqual([]);
   await frame.evaluate((element) => {
-    const title = element.querySelector('[data-part=headline] > strong') as HTMLElement;
+    const title = element.querySelector('[data-part=headline]') as HTMLElement;
     const overlay = document.createElement('p');
     overlay.textContent = 'Laid over it';
     overlay.style.position = 'absolute';

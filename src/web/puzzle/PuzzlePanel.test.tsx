@@ -90,11 +90,11 @@ describe('a Break', () => {
     open(payTwice);
     press('Deliver “charge', 'Drop', 'Drop the receipt', 'Wait');
     expect(readAll('timeline-text').join()).toMatch(/At step 2, the receipt[^.]* is lost/);
-    stepTo('Playhead', 'step 1', -1);
+    stepTo('Playhead', 'move 1', -1);
     expect(await readFeedback()).toContain('Replay:');
     press('Wait');
     expect(saved.moves).toHaveLength(3);
-    stepTo('Playhead', 'step 3', 1);
+    stepTo('Playhead', 'move 3', 1);
     press('Deliver “charge');
     expect(readHeadline()).toContain('You win in 3 moves');
   });
@@ -119,7 +119,7 @@ describe('a Break', () => {
 
   test('leaves a review by Undo, without taking a move back', async () => {
     open(payTwice, { moves: ['wait', 'wait'] });
-    stepTo('Playhead', 'step 1', -1);
+    stepTo('Playhead', 'move 1', -1);
     press('Undo');
     expect(await readFeedback()).not.toContain('Replay:');
     expect(saved.moves).toHaveLength(2);

@@ -18,7 +18,7 @@ const GRID_POINTS = 100;
 export const toShare = ({ from, to }: TimelineRange, value: number): number => (value - from) / (to - from);
 
 export const formatValue = ({ from, to, unit }: TimelineRange, value: number): string =>
-  unit === 'time' ? formatAxisTime(value - from, to - from) : `step ${Math.ceil(value - from)}`;
+  unit === 'time' ? formatAxisTime(value - from, to - from) : `move ${Math.ceil(value - from)}`;
 
 /** Lists about `count` values at round distances from the start. No value lies between two steps. */
 export const listRoundValues = ({ from, to, unit }: TimelineRange, count: number): number[] =>
