@@ -89,7 +89,7 @@ describe('a Break', () => {
   test('reviews the moves on the timeline without losing them, and plays on from the last', async () => {
     open(payTwice);
     press('Deliver “charge', 'Drop', 'Drop the receipt', 'Wait');
-    expect(readAll('timeline-text').join()).toMatch(/At step 2, the receipt[^.]* is lost/);
+    expect(readAll('timeline-text').join()).toMatch(/At move 2, the receipt[^.]* is lost/);
     stepTo('Playhead', 'move 1', -1);
     expect(await readFeedback()).toContain('Replay:');
     press('Wait');
