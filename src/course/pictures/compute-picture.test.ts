@@ -177,6 +177,14 @@ describe('a timeline', () => {
     ]);
   });
 
+  it('keeps a message’s colour at a note of harm', () => {
+    const notes = [{ at: { type: 'dropped' }, title: 'Lost.', text: '', tone: 'harm' }] as const;
+    const [plain, noted] = [lanes, { ...lanes, notes }].map((spec) =>
+      getDrawings(picture.timeline(spec))[0]?.[0]?.messages.map(({ tone }) => tone),
+    );
+    expect(noted).toEqual(plain);
+  });
+
   it('hides what comes after a step, and ends with everything', () => {
     const steps = [{ at: { type: 'dropped' } as const, title: 'Lost.', text: '' }];
     const frames = getDrawings(picture.timeline({ ...lanes, steps }));
