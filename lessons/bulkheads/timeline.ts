@@ -1,10 +1,10 @@
-import { ms } from '#/course/author';
+import { second } from '#/course/author';
 
 /** Shows whether the orders stop when the reviews are in trouble, although no order needs a review. */
 export const chart = {
-  title: 'Orders',
-  stepUs: 500 * ms,
-  max: 25,
+  title: 'Orders/s',
+  stepUs: second,
+  max: 45,
   series: [
     { outcomes: ['ok'], node: 'customers', label: 'served', tone: 'ok' },
     { outcomes: ['failed', 'unknown'], node: 'customers', label: 'failed', tone: 'waiting' },
@@ -14,8 +14,8 @@ export const chart = {
 
 /** Shows which side of the wall has too few workers. */
 export const failuresChart = {
-  title: 'Failed',
-  stepUs: 500 * ms,
+  title: 'Failed/s',
+  stepUs: second,
   max: 15,
   series: [
     { outcomes: ['failed', 'unknown'], node: 'customers', label: 'orders', tone: 'waiting' },

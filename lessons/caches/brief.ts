@@ -21,11 +21,11 @@ export default defineBrief({
   title: 'Keep the old price out of the cache',
   situation: 'Sam raises a price from $10 to $12, just as Ann and Bob miss the cache.',
   rules:
-    'Readers must still fill the cache. But once Sam hears “saved” and all requests have finished, it must not hold $10.',
+    'Readers must still fill the cache. But once Sam gets “ok” and all requests have finished, the cache must not hold $10.',
   concept: 'Cache lease',
   hints: [
     'A slow reader can’t tell that Sam’s delete came after its read. What could it leave in the cache for the delete to remove?',
-    'Leave a note before you read the price, and fill only if that note is still there. Another reader’s note must not count.',
+    'Leave a marker before you read the price, and fill only if it is still there. Another reader’s marker must not count.',
   ],
   system: {
     parts: { Shop: 'service', Database: 'database', Cache: 'cache' },
@@ -37,7 +37,7 @@ export default defineBrief({
     ],
   },
   looks: {
-    [PRICE]: { glyph: 'lamp-on', values: prices },
+    [PRICE]: { glyph: 'pizza', values: prices },
     [ENTRY]: {
       glyph: 'document',
       values: { ...prices, loading: 'loading', Ann: 'Ann’s ID', Bob: 'Bob’s ID' },
@@ -151,7 +151,7 @@ export default defineBrief({
         {
           cards: ['mark', 'read', 'fill-marked'],
           reason:
-            'The delete removed the first reader’s “loading”, but the second reader put it back. The two notes look the same.',
+            'The delete removed the first reader’s “loading”, but the second reader put it back. The two markers look the same.',
         },
         {
           cards: ['read', 'sign', 'fill-signed'],

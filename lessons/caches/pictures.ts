@@ -50,7 +50,7 @@ function drawRace<Choice extends Invalidation>(
       const cached = getCachedPrice(after);
       if (tag === 'R1') {
         const price = formatPrice(getStoredPrice(after));
-        return { text: design === 'leases' ? `has a lease, reads ${price}` : `missed, and reads ${price}` };
+        return { text: design === 'leases' ? `has a lease, reads ${price}` : `reads ${price} after a miss` };
       }
       if (tag === 'R2') {
         if (cached === null) return { text: 'refused: the lease is cancelled', tone: 'ok' };

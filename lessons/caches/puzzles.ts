@@ -53,7 +53,7 @@ export default definePuzzles(
     id: 'keep-the-old-price',
     title: 'Keep the old price in the cache',
     situation:
-      'A shop’s web server loads a lamp’s price, $10, and caches it. Then the admin server saves $12, and deletes the cached price.',
+      'A shop’s web server loads a price, $10, and caches it. Then the admin server changes it to $12, and deletes the cached price.',
     rules: 'Keep $10 in the cache, although the delete arrives.',
     concept: 'Stale set',
     hints: ['Two messages change the cache: “set $10” and “delete”. What if they swap places?'],
@@ -240,7 +240,7 @@ export default definePuzzles(
     situation:
       'Admin changes $10 to $12, and then deletes the cached price. Leases make the cache refuse a late set. Web is fetching the price for one visitor.',
     rules:
-      'Show $10 to a visitor who comes after Admin is done. Web <Term name="request coalescing">coalesces</Term> reads. The Wait button adds the visitor.',
+      'Show $10 to a visitor who comes after Admin is done. Web uses <Term name="request coalescing">coalescing</Term>.',
     concept: 'A shared read can be stale',
     hints: [
       'The lease keeps $10 out of the cache. Where else can the second visitor get a price from?',

@@ -86,7 +86,7 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'No stale price comes back, or stays forever',
+    text: 'An old price never returns or stays cached',
     keptIf: not(anyOf(isCacheStale, hasLateSet)),
     failures: [
       { ...say('The cache kept the old $10', isCacheStale), reaction: keepsOldPrice.reaction },

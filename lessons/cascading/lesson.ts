@@ -38,11 +38,6 @@ export const claims = [
       checks: [hasRecovered, run.measures('saturation', [8, 10], { node: 'database', atMost: 0.65 })],
     },
   ),
-  claim.run('not-metastable', variants.withBudgetOf(10), {
-    extraScenario: shortSlowdown.name,
-    text: 'An overload isn’t metastable if it takes no capacity away, and the load stays below capacity even while every request fails.',
-    checks: [run.measures('goodput', [2, 3], { atMost: 1 }), hasRecovered],
-  }),
 ];
 
 const expectDatabaseRequests = (expected: number) => [

@@ -50,11 +50,11 @@ const isUp = (period: readonly [number, number]) => run.measures('goodput', peri
 export const storm = picture.timeline({
   ...overload,
   controls: {
-    slowdown: control.slider('Slow database', [1.5, 2, 2.5, 3], { start: 3, format: (n) => `${n}×` }),
+    slowdown: control.slider('Database slower', [1.5, 2, 2.5, 3], { start: 3, format: (n) => `${n}×` }),
   },
   variant: ({ slowdown }) => ({ knobs: { slowdown } }),
   bands: [SLOWDOWN],
-  caption: 'There is little warning: at 2×, not one call fails. At 2.5×, the shop stays down.',
+  caption: 'The change is sudden: at 2×, not one call fails. At 2.5×, the shop stays down.',
   checks: [
     { at: { slowdown: [1.5, 2] }, expect: [run.measures('errors', [0, 10], { atMost: 0 })] },
     { at: { slowdown: [2.5, 3] }, expect: [isDown([3, 10])] },

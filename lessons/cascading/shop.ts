@@ -1,12 +1,12 @@
 /** The running shop that the opening and the sandbox share, and the conditions that tell its runs apart. */
 
-import { anyOf, keyMoment, ms, not, now, run, second } from '#/course/author';
+import { anyOf, keyMoment, not, now, run, second } from '#/course/author';
 import scenario from '#/protocols/cascade/scenarios/short-slowdown';
 
 export const chart = {
-  title: 'Calls',
-  stepUs: 500 * ms,
-  max: 10,
+  title: 'Calls/s',
+  stepUs: second,
+  max: 15,
   series: [
     { outcomes: ['ok'], label: 'served', tone: 'ok' },
     { outcomes: ['failed', 'unknown'], label: 'failed', tone: 'waiting' },

@@ -118,7 +118,7 @@ export const allWait = picture.callTree({
     `${facts.number('failed after a wait')} customers wait for an error.`,
     'The last waits just as long as the first.',
   ],
-  caption: 'Payments is down for 5 s. In the row “Timed out”, each line is one customer.',
+  caption: 'Payments is down for 5 s. In the row “Timed out”, each short bar is one customer.',
   checks: [{ expect: numbers({ 'failed after a wait': 101 }) }],
 });
 
@@ -142,27 +142,6 @@ export const fewWait = picture.callTree({
   caption: 'Sam’s busy shop again, with a breaker, in an outage of 5 s.',
   checks: [
     { expect: [...numbers({ 'failed after a wait': 23 }), run.measures('goodput', [6, 7], { atMost: 0 })] },
-  ],
-});
-
-const countOpenCalls = ({ history }: PictureRun, atUs: number) =>
-  history.requests.filter(({ startedAt, endedAt }) => startedAt <= atUs && (endedAt ?? Infinity) > atUs)
-    .length;
-
-export const busyThreads = picture.timeline({
-  runs: { 'No breaker': variants.earlyOutage, 'With a breaker': variants.earlyOutageWithBreaker },
-  until: wholeOutage.untilUs,
-  stepUs: 250 * ms,
-  charts: [{ title: 'Busy threads', series: [{ getValue: countOpenCalls, tone: 'waiting' }] }],
-  bands: [{ text: 'Payments down', tone: 'plain', from: CRASHED, until: RESTARTED }],
-  verdict: () => [
-    'Payments still fail, but the threads are free.',
-    'Soon after the breaker opens, only the probe blocks a thread.',
-  ],
-  caption: 'Without a breaker, about 10 threads are blocked for the whole outage.',
-  checks: [
-    { of: 'No breaker', expect: numbers({ 'failed after a wait': 101 }) },
-    { of: 'With a breaker', expect: numbers({ 'failed after a wait': 23 }) },
   ],
 });
 
@@ -233,7 +212,7 @@ export const flaky = picture.curve({
     start: 30,
     format: (percent) => `${percent} % lost`,
   },
-  controls: { opensAt: control.choice('Failures to open', { half: '5 of 10', most: '9 of 10' }, 'half') },
+  controls: { opensAt: control.choice('Opens at', { half: '5 failures', most: '9 failures' }, 'half') },
   variant: ({ x, opensAt }) => ({
     knobs: { down: 0, lost: x, breaker: true, failures: opensAt === 'half' ? 5 : 9 },
   }),
@@ -245,7 +224,7 @@ export const flaky = picture.curve({
       : 'Every call is sent.',
   ],
   caption:
-    'With 30 % lost, a breaker that opens at 5 failures stops good calls. At 9, it stays closed. Here it opens for only 1 s: with 60 s, even fewer customers pay.',
+    'This breaker pauses for 1 s. With 30 % lost, a limit of 5 failures stops good calls, and a limit of 9 doesn’t.',
   checks: [
     { at: { x: 30, opensAt: 'most' }, expect: numbers({ share: { atLeast: 65 }, 'failed at once': 0 }) },
     { at: { x: 30, opensAt: 'half' }, expect: numbers({ share: { atMost: 55 } }) },

@@ -63,7 +63,7 @@ export default definePuzzles(
     title: 'Make customers wait for nothing',
     situation:
       'In Sam’s pizza shop, 20 customers per second pay by card. For each, the shop calls Payments, and waits at most 0.5 s for the reply.',
-    rules: 'Make 50 customers wait, and then get an error. A crash or a bad link lasts 5 s.',
+    rules: 'Your fault lasts 5 s. Make 50 customers wait, only to get an error.',
     concept: 'Silent failure',
     hints: [
       'The shop waits as long as it hears nothing.',
@@ -119,7 +119,7 @@ export default definePuzzles(
     title: 'Make hopeless calls fail fast',
     situation:
       'A shop calls Payments for 20 customers per second. While Payments is dead, each of them waits for the timeout. You choose it, and what the shop does after calls have failed.',
-    rules: 'Slow day: 95 % must pay. Outage: fail within 150 ms on average, and then sell again.',
+    rules: 'Let 95 % pay on a slow day. In an outage, fail in 150 ms on average, then recover.',
     concept: 'Circuit breaker',
     hints: [
       'The slow day needs a long timeout. In the outage, must every call wait for it?',
@@ -206,7 +206,7 @@ export default definePuzzles(
     title: 'Stop only the hopeless calls',
     situation:
       'A shop calls Payments for 20 customers per second. If too many of the last 10 calls have failed, its circuit breaker opens: for a while, it fails all calls at once.',
-    rules: 'Lost requests: 65 % must still pay. Outage: fail fast, and sell again soon after it.',
+    rules: 'Let 65 % pay on a bad network. In an outage, fail fast, and then recover soon.',
     concept: 'A breaker is a bet',
     hints: [
       'With 30 % lost, about 3 of 10 calls fail, and with bad luck many more. With Payments dead, all 10 fail.',
@@ -216,10 +216,10 @@ export default definePuzzles(
     variant: healthy,
     chart,
     choices: [
-      sliderChoice('Failures to open', [2, 3, 4, 5, 6, 7, 8, 9, 10, NEVER], 5, (breakerFailures) =>
+      sliderChoice('Opens if', [2, 3, 4, 5, 6, 7, 8, 9, 10, NEVER], 5, (breakerFailures) =>
         breakerFailures === NEVER
           ? ['never', {}]
-          : [`${breakerFailures} of 10`, { knobs: { breaker: true }, params: { breakerFailures } }],
+          : [`${breakerFailures} of 10 fail`, { knobs: { breaker: true }, params: { breakerFailures } }],
       ),
       sliderChoice('Stays open', [1, 2, 8, 30, 60], 60, (seconds) => [`${seconds} s`, pauseFor(seconds)]),
     ],

@@ -167,7 +167,7 @@ export default defineSandbox({
   // Adds that a breaker counts a late reply as a failure.
   harderGoal: {
     id: 'sandbox-2',
-    text: 'Open the breaker, although Payments answers every call that is sent.',
+    text: 'Open the breaker, although every sent call is answered.',
     when: opensForLateReplies,
     hint: 'Can a call fail although its reply is on its way?',
     solution: ['delay shop payments 300ms'],

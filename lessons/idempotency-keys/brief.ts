@@ -80,7 +80,7 @@ export default defineBrief({
         },
         {
           id: 'insert',
-          text: 'Insert the key. If it is a duplicate, send the receipt and stop',
+          text: 'Insert the key into a unique index. If that fails, send the receipt and stop',
           code: 'INSERT INTO keys VALUES (:key)\nON CONFLICT (key) DO NOTHING;\n-- If no row was added: send the receipt,\n-- and stop without a commit.',
           steps: [{ write: KEY, only: 'absent' }, when('last', 'refused', sendReceipt)],
           words: [{ action: 'insert Nora’s key', otherwise: 'the key is already there' }, receiptWords],
@@ -135,12 +135,12 @@ export default defineBrief({
         {
           cards: ['begin', 'look-up', 'charge', 'save', 'commit'],
           reason:
-            'Both tries looked up the key before either had committed it. A transaction doesn’t make a lookup wait.',
+            'Both tries looked up the key before either had committed it. A transaction doesn’t make a look-up wait.',
         },
         {
           cards: ['begin', 'look-up', 'save', 'charge', 'commit'],
           reason:
-            'Both tries looked up the key before either had committed it. A transaction doesn’t make a lookup wait.',
+            'Both tries looked up the key before either had committed it. A transaction doesn’t make a look-up wait.',
         },
         {
           cards: ['begin', 'lock', 'charge', 'commit'],

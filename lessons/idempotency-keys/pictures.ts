@@ -128,69 +128,54 @@ export const oneTransaction = picture.crashPoint({
 const countCharges = ({ nodes }: ReturnType<PictureRun['viewAt']>) =>
   (nodes.find(({ id }) => id === 'till')?.durable.ledger as readonly unknown[] | undefined)?.length ?? 0;
 
-function explainRace(paid: number, isUnique: boolean): string {
-  if (paid > 10) return 'Both tries look before either has saved the key.';
-  if (isUnique) return 'The database accepts the key only once.';
-  return 'One try happens to finish before the other looks.';
-}
-
-/** Two simultaneous tries, with or without a unique index on the key. */
-const createRace = (isUnique: boolean) =>
-  picture.interleaving({
-    actors: [
-      { label: 'Try 1', icon: 'mail' },
-      { label: 'Try 2', icon: 'mail' },
+/** Two simultaneous tries. */
+export const race = picture.interleaving({
+  actors: [
+    { label: 'Try 1', icon: 'mail' },
+    { label: 'Try 2', icon: 'mail' },
+  ],
+  steps: {
+    L1: { actor: 0, label: 'Look up the key' },
+    C1: { actor: 0, label: 'Charge, save key' },
+    L2: { actor: 1, label: 'Look up the key' },
+    C2: { actor: 1, label: 'Charge, save key' },
+  },
+  start: 'L1 L2 C1 C2',
+  stepUs: second,
+  // The tries would arrive at 60 ms and 70 ms. Each is delayed until its look-up, and works until its charge.
+  variant: (at) => ({
+    ...variants.withScript('after the work', [
+      { at: 15 * ms, command: set('timeoutUs', 5 * second) },
+      inFlight(delay(message('phone', 'till', 'order', 1), at.L1 - 60 * ms), ms),
+      inFlight(delay(message('phone', 'till', 'order', 2), at.L2 - 70 * ms), ms),
+      { at: at.L1 - ms, command: set('workUs', at.C1 - at.L1) },
+      { at: at.L2 - ms, command: set('workUs', at.C2 - at.L2) },
+    ]),
+    params: { timeoutUs: 10 * ms },
+  }),
+  properties,
+  describe({ tag, before, after }) {
+    if (tag.startsWith('L')) return { text: countCharges(before) > 0 ? 'found' : 'not found' };
+    if (countCharges(after) > countCharges(before))
+      return countCharges(after) > 1 ? { text: 'charges again', tone: 'harm' } : { text: 'charges $10' };
+    return { text: 'skipped', tone: 'ok' };
+  },
+  state: {
+    label: 'Nora has paid',
+    read: ({ after }) => [
+      { text: `$${10 * countCharges(after)}`, tone: countCharges(after) > 1 ? 'harm' : 'stored' },
     ],
-    steps: {
-      L1: { actor: 0, label: 'Look up the key' },
-      C1: { actor: 0, label: 'Charge, save key' },
-      L2: { actor: 1, label: 'Look up the key' },
-      C2: { actor: 1, label: 'Charge, save key' },
-    },
-    start: 'L1 L2 C1 C2',
-    stepUs: second,
-    // The tries would arrive at 60 ms and 70 ms. Each is delayed until its look-up, and works until its charge.
-    variant: (at) => ({
-      ...variants.withScript(isUnique ? 'with the work' : 'after the work', [
-        { at: 15 * ms, command: set('timeoutUs', 5 * second) },
-        inFlight(delay(message('phone', 'till', 'order', 1), at.L1 - 60 * ms), ms),
-        inFlight(delay(message('phone', 'till', 'order', 2), at.L2 - 70 * ms), ms),
-        { at: at.L1 - ms, command: set('workUs', at.C1 - at.L1) },
-        { at: at.L2 - ms, command: set('workUs', at.C2 - at.L2) },
-      ]),
-      params: { timeoutUs: 10 * ms },
-    }),
-    properties,
-    describe({ tag, before, after, run: facts }, { order }) {
-      if (tag.startsWith('L')) return { text: countCharges(before) > 0 ? 'found' : 'not found' };
-      if (countCharges(after) > countCharges(before))
-        return countCharges(after) > 1 ? { text: 'charges again', tone: 'harm' } : { text: 'charges $10' };
-      const lookUpUs = (order.split(' ').indexOf(tag.replace('C', 'L')) + 1) * second;
-      return {
-        text: countCharges(facts.viewAt(lookUpUs)) > 0 ? 'skipped' : 'rejected: the key exists',
-        tone: 'ok',
-      };
-    },
-    state: {
-      label: 'Nora has paid',
-      read: ({ after }) => [
-        { text: `$${10 * countCharges(after)}`, tone: countCharges(after) > 1 ? 'harm' : 'stored' },
-      ],
-    },
-    harm: 'Charged twice',
-    verdict: (facts) => [`Nora pays $${facts.number('paid')}.`, explainRace(facts.number('paid'), isUnique)],
-    caption: isUnique
-      ? 'The same race with a unique index. No ordering charges twice.'
-      : 'Reorder the steps. Four of the six orderings charge Nora twice.',
-    checks: [
-      isUnique
-        ? { expect: [run.hasStatus('ok'), run.counts('paid', 10)] }
-        : { expect: [run.counts('paid', 20)], count: 4 },
-    ],
-  });
-
-export const race = createRace(false);
-export const uniqueIndex = createRace(true);
+  },
+  harm: 'Charged twice',
+  verdict: (facts) => [
+    `Nora pays $${facts.number('paid')}.`,
+    facts.number('paid') > 10
+      ? 'Both tries look before either has saved the key.'
+      : 'One try happens to finish before the other looks.',
+  ],
+  caption: 'Reorder the steps. Four of the six orderings charge Nora twice.',
+  checks: [{ expect: [run.counts('paid', 20)], count: 4 }],
+});
 
 const instant = { params: { workUs: 0 } };
 

@@ -82,7 +82,7 @@ export default definePuzzles(
     ],
     scenario: liveScenario,
     variant: { knobs: { crashes: false, retries: 1 }, params: { timeoutUs: 200 * ms }, script: [pressAgain] },
-    healthy: 'All is well: the service, Payments, charges $10, saves key 1, and sends a receipt.',
+    healthy: 'Payments charges only for a key that it hasn’t saved yet.',
     slider: 'travel-time',
     timeline,
     settleUs: 2 * second,
@@ -154,7 +154,7 @@ export default definePuzzles(
     ],
     harderGoal: {
       id: 'key-2-first',
-      text: 'Get key 2 charged first, and key 1 after it.',
+      text: 'Make Payments charge for key 2 before key 1.',
       when: [run.inOrder(chargeOf(2), chargeOf(1))],
       system: {
         scenario: adapt(liveScenario, {
@@ -165,7 +165,8 @@ export default definePuzzles(
         timeline: overtaking,
       },
       start: ['delay phone till 550ms from 200ms to 800ms'],
-      prompt: 'Here key 1 is charged first. The delay slows each message that it meets. Drag its two ends.',
+      prompt:
+        'Here key 1 comes first. Messages that leave during the purple bar are delayed. Drag its two ends.',
       hint: 'Two tries carry key 1, and either can be charged. Key 2 must overtake both.',
       solution: ['delay phone till 550ms from 70ms to 420ms'],
       outcomes: [
@@ -248,8 +249,7 @@ export default definePuzzles(
     title: 'Get Nora a free pizza',
     situation:
       'Nora is paying $10, and her phone retries once with the same ID, or key. Payments first saves the key, and then charges. For a saved key, it only sends a receipt.',
-    rules:
-      'Get Nora a receipt without a charge. You deliver the messages, and may crash Payments once. It then restarts.',
+    rules: 'Get Nora a receipt without a charge. You may crash Payments once, and it restarts.',
     concept: 'Non-atomic writes',
     hints: ['Payments treats a saved key as proof of a charge. When is that false?'],
     scenario,

@@ -79,7 +79,7 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'At most one charge, and any receipt is true',
+    text: 'Nora never pays twice, or eats for free',
     keptIf: not(anyOf(...overcharged.when, hasFalseReceipt)),
     failures: [
       { ...say('One pizza cost {paid} dollars', ...overcharged.when), reaction: overcharged.reaction },

@@ -16,7 +16,7 @@ export const callArrives = { type: 'delivered', kind: 'request' } as const;
 
 export const waveIsRejected = keyMoment(
   { after: { type: 'sent', kind: 'answer', nth: 5 } },
-  'The calls come in one wave, and most of them are rejected.',
+  'The calls came in one wave, so the service rejects most.',
   isFlooded,
   not(hasJitter),
 );

@@ -7,7 +7,7 @@ const CONNECTED = { type: 'sent', kind: 'answer' } as const;
 const WORK_US = 20 * ms;
 
 const parts = {
-  rejected: { label: 'a rejected call', tone: 'waiting' },
+  rejected: { label: 'a failed call', tone: 'waiting' },
   waiting: { label: 'the phone waits', tone: 'plain', look: 'tint' },
   accepted: { label: 'an accepted call', tone: 'ok' },
   working: { label: 'the service works', tone: 'stored' },
@@ -66,23 +66,6 @@ export const together = picture.callTree({
   checks: [{ expect: numbers({ back: 100, seconds: 8.3 }) }],
 });
 
-const [FIXED, DOUBLING] = ['Fixed waits', 'Doubling waits'];
-
-export const longerWaits = picture.timeline({
-  extraScenario: 'scores-short-outage',
-  // The spec accepts any run in which all phones return, however many calls that takes.
-  properties: [],
-  stepUs: 250 * ms,
-  charts: [{ title: 'Calls', unit: 'per 250 ms', series: [{ count: CALL, tone: 'waiting' }] }],
-  runs: { [FIXED]: {}, [DOUBLING]: { knobs: { growth: 100 } } },
-  verdict: (doubling, _, fixed) => [
-    'The same waves, only further apart.',
-    `With fixed waits, all phones are back after ${fixed.number('seconds')} s. With doubling, ${doubling.number('offline')} are still offline after 15 s.`,
-  ],
-  caption: 'The first wave finds the service down. Of each later wave, 25 phones get in.',
-  checks: [{ expect: numbers({ callsWhileDown: 100, callsWithoutRoom: 75 + 50 + 25 }) }],
-});
-
 const randomWait = { wait: 'full jitter', 'first-wait': 2 };
 
 export const jitter = picture.callTree({
@@ -99,7 +82,7 @@ export const jitter = picture.callTree({
     `All 100 are back after ${facts.number('seconds')} s, with ${facts.number('calls')} calls.`,
   ],
   caption:
-    'The service rejects the calls that reach it in the first 2 s. With a random wait of 0 to 2 s, all later calls find room.',
+    'The service is down for the first 2 s. With a random wait of 0 to 2 s, all later calls find room.',
   checks: [
     { at: { hasJitter: true }, expect: numbers({ offline: 0, callsWithoutRoom: 0 }) },
     { at: { hasJitter: false }, expect: numbers({ offline: 0, calls: 350 }) },
@@ -110,7 +93,7 @@ export const outage = picture.curve({
   extraScenario: 'scores-long-outage',
   x: { label: 'Service down', values: [0, 5, 10, 20, 30, 40], start: 30, unit: 's' },
   controls: {
-    range: control.choice('Range of the waits', { fixed: 'stays', doubling: 'doubles' }, 'doubling'),
+    range: control.choice('Range of the waits', { fixed: 'fixed', doubling: 'doubling' }, 'doubling'),
   },
   variant: ({ x, range }) => ({ knobs: { ...randomWait, down: x, growth: range === 'fixed' ? 0 : 100 } }),
   // The phones that are back late are the next section's subject.

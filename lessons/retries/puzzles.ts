@@ -25,7 +25,6 @@ import {
   someOffline,
   waveIsRejected,
 } from './conditions';
-import harderGoal from './harder-goal';
 import { chart, longChart } from './timeline';
 
 const maxCalls = (atMost: number) => ({ number: 'calls', label: 'Calls', atMost });
@@ -38,7 +37,7 @@ const maxSeconds = (atMost: number) => ({
 });
 
 const growth = (start: number) =>
-  sliderChoice('Per failure', [1, 1.25, 1.5, 2, 3], start, (factor) => [
+  sliderChoice('Each failure', [1, 1.25, 1.5, 2, 3], start, (factor) => [
     `wait × ${factor}`,
     { knobs: { growth: 100 * (factor - 1) } },
   ]);
@@ -60,14 +59,6 @@ const listOutcomes = (calls: Limit, time: Limit) =>
     { when: [breaks(time)], text: 'The last phones are too late', status: 'degraded' },
     { when: [not(breaks(time))], text: 'In time, with few calls', status: 'ok' },
   ] as const;
-
-const allCall = keyMoment(
-  { before: callArrives },
-  'All phones call at once, and most won’t fit in.',
-  run.counts('calls', { atLeast: 100 }),
-  run.counts('offline', 100),
-  now.waiting('request'),
-);
 
 const isDown = now.params({ rejectsAll: true });
 const keepCalling = keyMoment(
@@ -116,7 +107,7 @@ export default definePuzzles(
           'The phones restarted together, so they called together. They also retried together, in waves.',
           run.inOrder({ type: 'restarted', node: 'phones' }, { type: 'sent', kind: 'request' }),
         ),
-        keyMoment: allCall,
+        keyMoment: waveIsRejected,
       },
       {
         ...say(
@@ -132,13 +123,13 @@ export default definePuzzles(
           run.has({ type: 'dropped', kind: 'score' }, 0),
           run.has({ type: 'command', verb: 'rule' }, 0),
         ),
-        keyMoment: allCall,
+        keyMoment: waveIsRejected,
       },
       {
         ...say(
           'All phones lost their scores together, so they called together. They also retried together, in waves.',
         ),
-        keyMoment: allCall,
+        keyMoment: waveIsRejected,
       },
     ],
     misses: [
@@ -152,7 +143,6 @@ export default definePuzzles(
         hasNoCall,
       ),
     ],
-    harderGoal,
   },
   {
     kind: 'defend',
@@ -170,7 +160,7 @@ export default definePuzzles(
     scenario: shortOutage,
     chart,
     choices: [
-      sliderChoice('Wait', [0, 0.5, 1, 1.5, 2, 3, 4, 6, 8], 1, (seconds) => [
+      sliderChoice('Wait (if random: at most)', [0, 0.5, 1, 1.5, 2, 3, 4, 6, 8], 1, (seconds) => [
         `${seconds} s`,
         { knobs: { 'first-wait': seconds } },
       ]),
@@ -203,7 +193,7 @@ export default definePuzzles(
             now.params({ backoffBaseUs: 0 }),
           ),
           say(
-            'Doubling made the pauses longer, but the waves no smaller. Phones still retry at the same moment.',
+            'Doubling made the pauses longer, but the phones still retry at the same moment.',
             breaks(spread.time),
             isGrowing,
           ),
@@ -212,16 +202,13 @@ export default definePuzzles(
             breaks(spread.time),
             not(hasJitter),
           ),
-          say(
-            'Each phone waits a random time, up to your setting. That is so short that many retries came too soon.',
-            breaks(spread.calls),
-          ),
+          say('The waits are random, but so short that many retries came too soon.', breaks(spread.calls)),
           say(
             'The waves are gone. But the waits are so long that the service was mostly idle.',
             breaks(spread.time),
           ),
         ],
-        success: 'The waves are gone. Each phone picked its own wait, up to your setting.',
+        success: 'The waves are gone. Each phone picked its own wait.',
         keyMoments: [
           keyMoment(
             { before: { ...callArrives, nth: 101 } },
@@ -248,7 +235,7 @@ export default definePuzzles(
     title: 'Protect a service that is down',
     situation:
       '100 phones call a service that is down. After each failed call, a phone waits for a random time. It doesn’t know how long the outage will last.',
-    rules: 'Reconnect quickly after a short outage. In a long outage, make few calls.',
+    rules: 'Reconnect soon after a short outage, and after a long one. Make few calls.',
     concept: 'Exponential backoff',
     hints: [
       'A short outage needs short waits, and a long outage needs long waits. What tells a phone which it is in?',
@@ -312,7 +299,7 @@ export default definePuzzles(
           keepCalling,
           keyMoment(
             59 * second,
-            'The service is long back, but many phones are still waiting.',
+            'The outage ended long ago, but many phones are still waiting.',
             not(isDown),
             breaks(spare.back),
           ),

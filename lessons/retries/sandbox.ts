@@ -69,7 +69,7 @@ export default defineSandbox({
     failures: [say('The service was flooded')],
   },
   price: {
-    text: 'All phones end up online, without a retry',
+    text: 'Every phone gets back without a retry',
     keptIf: allOf(isAllBack, hasNoRetry, not(arePhonesOff)),
     failures: [
       say('Some phones were still offline at the end', anyOf(not(isAllBack), arePhonesOff)),

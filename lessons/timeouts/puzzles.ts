@@ -12,7 +12,6 @@ import {
   set,
   sliderChoice,
 } from '#/course/author';
-import harderGoal from './harder-goal';
 import { evenWork, withMargin } from './scenario';
 import {
   areUsersOffline,
@@ -134,7 +133,6 @@ export default definePuzzles(
         not(isTooSlow),
       ),
     ],
-    harderGoal,
   },
   {
     kind: 'defend',
@@ -191,10 +189,10 @@ export default definePuzzles(
     title: 'Work for users who still wait',
     situation:
       'A database gets 50 users per second, and each waits 1 s. A request takes 12 ms, or 36 ms on a slow day. The database can skip a request whose user has too little time left.',
-    rules: 'Serve 25 users per second on a slow day. In a rush on a fast day, serve everybody.',
+    rules: 'Serve 25 users per second on a slow day. On a fast day, serve everybody in a crowd.',
     concept: 'Deadlines with a margin',
     hints: [
-      'The rush needs a long queue. On the slow day, the database must then skip some of the requests in it.',
+      'The crowd needs a long queue. On the slow day, the database must then skip some of the requests in it.',
       'How much time must be left when the work starts, so that the answer arrives before the user leaves?',
     ],
     scenario: { ...scenario, playbackUsPerSecond: 1800 * ms },
@@ -208,7 +206,7 @@ export default definePuzzles(
     ],
     trials: [
       {
-        title: 'A short rush',
+        title: 'A crowd',
         variant: { knobs: { slowdown: 1 }, script: rush },
         limits: [failed],
         outcomes: [
@@ -222,20 +220,20 @@ export default definePuzzles(
             now.node('database', { state: { pool: { rejectedFull: 0 } } }),
           ),
           say(
-            'In the rush, users found the queue full. The fast database could have answered them all in time.',
+            'Some users found the queue full. The fast database could have answered them all in time.',
             breaks(failed),
           ),
         ],
-        success: 'The queue held the rush until the database had time for it.',
+        success: 'The queue held the crowd until the database had time for it.',
         keyMoments: [
           keyMoment(
             { after: { type: 'sent', kind: 'rejection', from: 'database' } },
-            'The rush has filled the queue, so the next user is rejected.',
+            'The crowd has filled the queue, so the next user is rejected.',
             now.node('database', { state: { pool: { rejectedFull: 1 } } }),
           ),
           keyMoment(
             7400 * ms,
-            'The rush waits in the queue, which has room for all of it.',
+            'The crowd waits in the queue, which has room for all of it.',
             now.node('database', { state: { pool: { rejectedFull: 0 } } }),
             run.counts('backlogMs', { atLeast: 300 }),
           ),
@@ -245,7 +243,7 @@ export default definePuzzles(
         ...slowDay,
         failures: [
           say(
-            'The database started requests with almost no time left. The work takes 36 ms, so many users left during it.',
+            'The database started requests with almost no time left. The work takes 36 ms, so many users gave up during it.',
             breaks(served),
             now.params({ propagatesDeadline: true }),
           ),

@@ -157,7 +157,7 @@ export default defineSandbox({
   // Adds that a margin must cover the work itself.
   harderGoal: {
     id: 'sandbox-1',
-    text: 'With both fixes on and a healthy network, make the database waste work.',
+    text: 'Waste work, with both fixes on and a healthy network.',
     when: [hasDeadline, hasMargin, isConnected, not(isDelayed), wastesWork],
     hint: 'What does a margin of 100 ms assume about the work itself?',
     solution: ['slider 10'],

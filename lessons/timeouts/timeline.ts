@@ -1,13 +1,13 @@
-import { ms } from '#/course/author';
+import { second } from '#/course/author';
 
 /** Shows the moment from which users leave instead of being served, and whether rejecting some saves the others. */
 export const chart = {
-  title: 'Users',
-  stepUs: 500 * ms,
-  max: 40,
+  title: 'Users/s',
+  stepUs: second,
+  max: 70,
   series: [
     { outcomes: ['ok'], label: 'served', tone: 'ok' },
-    { outcomes: ['unknown'], label: 'left', tone: 'waiting' },
+    { outcomes: ['unknown'], label: 'gave up', tone: 'waiting' },
     { outcomes: ['failed'], label: 'rejected', tone: 'plain' },
   ],
   band: { param: 'slowdown', label: 'slow' },

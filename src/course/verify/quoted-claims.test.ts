@@ -10,7 +10,6 @@ it.each([
   { page: 'sagas', lesson: 'sagas', id: 'last-step-reached' },
   { page: 'retries', lesson: 'cascading', id: 'backoff-is-not-enough' },
   { page: 'lamport', lesson: 'lamport', id: 'maximum-before-stamp' },
-  { page: 'cascading', lesson: 'cascading', id: 'not-metastable' },
   { page: 'cap', lesson: 'cap', id: 'error-without-partition' },
 ])('the page of $page has the words of the claim $id', async ({ page, lesson, id }) => {
   const { claims }: LessonData = await import(pathToFileURL(resolve('lessons', lesson, 'lesson.ts')).href);

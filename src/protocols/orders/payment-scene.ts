@@ -53,13 +53,13 @@ function getDecision({ getRecentEntries, history, now, params }: SceneRun): Toke
   const { body } = asMessage<Pick<OrdersMessages, 'order'>>(last);
   const isKnown = entries.some(({ type, event }) => type === 'sent' && event === last.event);
   const keys = new Set(getEffects<LedgerEntry>(history, 'ledger').map(({ value }) => value.orderNumber));
-  if (keys.size > 1) return { text: `Key ${[...keys].at(-1)} looked new`, tone: 'waiting' };
+  if (keys.size > 1) return { text: `I didn’t know key ${[...keys].at(-1)}`, tone: 'waiting' };
   if (isKnown) return { text: `I know key ${body.orderNumber}`, tone: keys.size > 0 ? 'ok' : 'waiting' };
   const reply = entries.findLast(({ type, id }) => type === 'sent' && id > last.id);
   const isRolledBack =
     reply && !entries.some(({ type, event }) => type === 'persisted' && event === reply.event);
   if (isRolledBack) return { text: 'No second charge', tone: 'ok' };
-  return { text: `Key ${body.orderNumber} looked new`, tone: 'waiting' };
+  return { text: `I didn’t know key ${body.orderNumber}` };
 }
 
 function formatKeys(keys: readonly number[]): string {
@@ -79,9 +79,8 @@ function drawService(run: SceneRun, node: NodeView): Mark[] {
   ];
   const keyText = formatKeys(keys);
   const tone = mark([...charges, ...getRequests(confirmedUnfulfilled)], paid > 0 ? 'stored' : 'plain');
-  const isKeyFirst = params.deduplication === 'before the work';
   // The two writes stand in the order in which the service makes them.
-  const dx = isKeyFirst ? -58 : 58;
+  const dx = params.deduplication === 'before the work' ? -58 : 58;
   const decision = getDecision(run);
   const marks: Mark[] = [
     { type: 'text', node: 'till', at: at('till'), text: 'Payments', size: 16 },
@@ -119,11 +118,6 @@ function drawService(run: SceneRun, node: NodeView): Mark[] {
       height: 22,
     });
   });
-  if (jobs.length === 0 && params.deduplication !== 'never') {
-    const sequence = isKeyFirst ? 'first the key, then the charge' : 'saves the key at the end';
-    const text = isAtomic ? 'saved together' : sequence;
-    marks.push({ type: 'text', at: [DATA_X, 226], text, size: 15, isLight: true });
-  }
   if (node.timers.length > 0) marks.push({ type: 'body', node: 'till', tone: 'stored' });
   if (decision)
     marks.push({

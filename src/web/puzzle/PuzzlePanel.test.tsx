@@ -528,7 +528,7 @@ describe('a Defend', () => {
     const loaded = await loadCoursePuzzle('cascading', 'recover-without-help');
     open(loaded, { moves: loaded.solution.moves });
     const texts = readAll('test');
-    expect(texts[0]).toMatch(/Failed after 6\ss: 0\s% \(max 2\s%\), met/);
+    expect(texts[0]).toMatch(/Errors after 6\ss: 0\s% \(max 2\s%\), met/);
     click(page.get('[data-part=test]'));
     expect(readAll('test')).toEqual(texts);
   });

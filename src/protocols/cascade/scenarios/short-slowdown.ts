@@ -28,7 +28,7 @@ export default defineScenario({
   knobs: [
     slider(
       'slowdown',
-      'Slow database',
+      'Database slower',
       { scripted: 'slow-database', adjusts: 'value' },
       range(1, 4, 0.5, '×'),
       {

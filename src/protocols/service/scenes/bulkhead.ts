@@ -45,7 +45,16 @@ function drawShop(run: SceneRun): Mark[] {
   const { at } = run;
   const node = 'shop';
   const pools = layOutPools(run);
-  const top = -59;
+  // The labels stand just above the highest box.
+  const top =
+    Math.min(
+      ...pools.flatMap(({ places, size, queueAt }) => [
+        queueAt[1] - 26,
+        ...places.map(([, y]) => y - size / 2),
+      ]),
+    ) -
+    at(node)[1] -
+    13;
   const hasQueue = getRunParams<ServiceParams>(run.view).queueCapacity !== 0;
   return [
     drawText(node, at(node, 68, -80), 'Shop', { size: 15 }),
@@ -116,7 +125,7 @@ export const bulkheadScene: Scene = {
       ...drawCaller(run, 'customers', 'Nora', 'pizza'),
       ...drawCaller(run, 'readers', 'Bob', 'star'),
       ...drawShop(run),
-      { type: 'glyph', node: 'reviews', at: at('reviews'), glyph: 'star', count: 3, size: 26 },
+      { type: 'glyph', node: 'reviews', at: at('reviews'), glyph: 'star', size: 26 },
       drawText('reviews', at('reviews', -2, -70), 'Reviews', { size: 15 }),
       drawText('reviews', at('reviews', -2, -51), formatDuration(workUs * heavyFactor), {
         size: 15,
