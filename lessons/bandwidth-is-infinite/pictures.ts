@@ -63,7 +63,7 @@ export const backlog = picture.callTree({
     const sending = `The link needs ${size / BANDWIDTH_KB} s for each`;
     return growth > 0
       ? [
-          `Each picture waits ${growth} s longer than the last.`,
+          `Each picture waits ${growth} s longer than the one before.`,
           `${sending}, and a new one comes every second.`,
         ]
       : ['No picture waits.', `${sending}, so it is free when the next one comes.`];

@@ -52,7 +52,7 @@ export default definePuzzles(
     title: 'Burn the pizza',
     situation:
       'Sam watches his oven through a camera, which sends one picture per second. The pizza is done after 80 s, and burnt after 90 s.',
-    rules: 'Make Sam’s video fall further and further behind, until the pizza burns. Lose no picture.',
+    rules: 'Make Sam’s video later and later, until the pizza burns. Lose no picture.',
     concept: 'Queueing delay',
     hints: [
       'Compare what the camera sends with what the link carries.',
@@ -239,7 +239,7 @@ export default definePuzzles(
             breaks(dropped),
           ),
         ],
-        success: 'No picture was dropped. The buffer held them until the link caught up.',
+        success: 'In the burst, the buffer held every picture until the link had time for it.',
         keyMoments: [
           dropsPicture,
           keyMoment(

@@ -57,7 +57,7 @@ export default defineSandbox({
     failures: [say('The pizza burnt', isBurnt), say('The pizza stayed in the oven')],
   },
   price: {
-    text: 'All pictures arrive, “done” in under 3 s',
+    text: 'No gaps, and Sam sees “done” in under 3 s',
     keptIf: not(anyOf(hasGaps, isLate)),
     failures: [
       say('The full buffer dropped pictures', hasOverflowed),

@@ -87,7 +87,7 @@ export const quiz = [
   }),
   ask.transfer('slow-tiles', 'A page of parallel calls', {
     question:
-      'One call in 20 takes a second, independently of the others. All other calls take 10 ms. About how many page loads take a second?',
+      'Each call has a 5 % chance of taking a second, independently of the others. Otherwise it takes 10 ms. About how many page loads take a second?',
     section: 'Parallel requests wait for the slowest answer',
     hints: [
       'The page is fast only if all 20 calls are fast.',

@@ -54,7 +54,8 @@ export const staircase = picture.callTree({
       `The server works for ${formatMs(workMs)}, and all the rest is travel.`,
     ];
   },
-  caption: 'The same code takes 2.1 s in Sydney, 17,000 km away, and 61 ms at 10 km from the server.',
+  caption:
+    'The same code takes 2.1 s in Sydney, and 61 ms at 10 km from the server. Shorten the distance to see the server’s work.',
   checks: [
     { at: { distance: 17_000 }, expect: numbers({ ms: 2100 }) },
     { at: { distance: 10 }, expect: numbers({ ms: 61 }) },
@@ -78,7 +79,7 @@ export const strategies = picture.callTree({
     'A server that is 10× faster saves 54 ms.',
   ],
   caption:
-    'The batch takes 230 ms, because this server prepares its dishes one after another. Parallel requests take 175 ms, because it works on them all at once.',
+    'The batch takes 230 ms, because this server prepares its dishes one after another. Parallel requests take 175 ms, because the server works on them all at once.',
   checks: [
     { of: 'Sequential', expect: numbers({ ms: 2100, trips: 12 }) },
     { of: 'Faster server', expect: numbers({ ms: 2046, trips: 12 }) },
@@ -127,7 +128,7 @@ export const tail = picture.curve({
   ],
   verdict: ({ slow }) => [`${slow} % of menus are slow.`, 'Yet 99 % of the server’s answers are fast.'],
   caption:
-    'With 12 requests, 11 % of menus are slow, and with 100 requests, 63 %. This is a formula, for answers that are slow independently of each other.',
+    'In this formula, each answer has a 1 % chance of being slow, independently of the others. With 12 requests, 11 % of menus are slow, and with 100 requests, 63 %.',
   checks: [
     { at: { x: 12 }, expect: numbers({ slow: 11 }) },
     { at: { x: 100 }, expect: numbers({ slow: 63 }) },

@@ -1,5 +1,4 @@
 import {
-  anyOf,
   breaks,
   definePuzzles,
   delay,
@@ -11,7 +10,6 @@ import {
   now,
   run,
   say,
-  sayTiming,
   second,
   sliderChoice,
 } from '#/course/author';
@@ -43,11 +41,6 @@ const DELAYED_ANSWERS = [4, 29, 54, 79, 104];
 const isSlow = run.counts('ms', { atLeast: 1995 });
 const hasFastServer = now.params({ workUs: 500 });
 
-const serverCrash = { type: 'crashed', node: 'server' } as const;
-const answer = { type: 'sent', kind: 'answer' } as const;
-const requestArrives = { type: 'delivered', kind: 'request' } as const;
-const hasThreeDishes = run.counts('dishes', 3);
-
 const isTooSlow = run.counts('ms', { atLeast: 251 });
 const usualWait = { number: 'faultFreeMs', label: 'Usual wait', unit: 'ms', atMost: FAST_THRESHOLD_MS };
 const slowMenus = { number: 'slowMenus', label: 'Menus over 1 s', atMost: 1 };
@@ -65,7 +58,7 @@ export default definePuzzles(
     concept: 'Round trips add up',
     hints: [
       'How many messages does the menu need? Do any of them travel at the same time?',
-      'Move Nora further away, until a message takes about 85 ms.',
+      'A fault loses dishes. What makes each of the 24 messages a little slower?',
     ],
     scenario: { ...scenario, playbackUsPerSecond: 28 * ms },
     variant: { knobs: { distance: 3500 } },
@@ -120,69 +113,6 @@ export default definePuzzles(
       ),
       say('The slowest message took {slowestMs} ms, and each of the 24 may take up to 100 ms.', isLoaded),
     ],
-    harderGoal: {
-      id: 'idle-server',
-      text: 'Crash the server between two dishes, but lose none.',
-      when: [
-        hasThreeDishes,
-        run.inOrder(answer, serverCrash),
-        run.inOrder(serverCrash, { ...answer, nth: 3 }),
-      ],
-      system: {
-        scenario: { ...base, playbackUsPerSecond: 80 * ms },
-        variant: { knobs: { distance: 3500, dishes: 3 } },
-        faultDurationUs: 100 * ms,
-        timeline: {
-          ...timeline,
-          untilUs: 620 * ms,
-          arrows: [{ on: answer }, { on: { type: 'sent' }, isDeciding: true }],
-          bars: [...timeline.bars, { from: answer, until: [requestArrives], label: 'idle', tone: 'stored' }],
-          marks: [{ on: { type: 'completed', outcome: 'ok' }, label: 'has the menu' }],
-        },
-      },
-      start: ['slider 7000', 'crash server from 60ms to 160ms'],
-      prompt: 'Today’s menu has 3 dishes. This crash of 100 ms loses dish 2. Drag it, and set the distance.',
-      hint: 'What does the server do between two requests? What makes that gap longer?',
-      solution: ['slider 18000', 'crash server from 135ms to 235ms'],
-      outcomes: [
-        { when: [hasThreeDishes], text: 'Nora got all 3 dishes', status: 'ok' },
-        { ...incomplete, text: 'Nora got {dishes} of 3 dishes', status: 'degraded' },
-      ],
-      explanations: [
-        {
-          ...say(
-            'The crash cost her no time. She waited {wait}, but the server was needed for only {workMs} ms. The rest was travel.',
-          ),
-          keyMoment: keyMoment(
-            { after: serverCrash },
-            'The server is down, but no request needs it right now.',
-            now.node('server', { status: 'crashed' }),
-            anyOf(now.waiting('request'), now.waiting('answer')),
-          ),
-        },
-      ],
-      misses: [
-        say(
-          'But your crash wasn’t between two dishes. At {oneWayMs} ms each way, that gap is too short for it.',
-          run.counts('km', { atMost: 10_000 }),
-          hasThreeDishes,
-        ),
-        say(
-          'At {oneWayMs} ms each way, the gap between two requests is too short for a crash of 100 ms.',
-          run.counts('km', { atMost: 10_000 }),
-        ),
-        sayTiming(
-          'Your crash came {gap} after the last dish had left, so it wasn’t between two dishes.',
-          run.inOrder({ ...answer, nth: 3 }, serverCrash),
-        ),
-        sayTiming(
-          'A request arrived {gap} before the server was back, and this phone never asks again.',
-          run.inOrder({ type: 'dropped' }, { type: 'restarted' }),
-        ),
-        sayTiming('Your crash hit the 5 ms in which the server was working on a dish.', not(hasThreeDishes)),
-        sayTiming('Your crash was over before the first dish, so it wasn’t between two dishes.'),
-      ],
-    },
   },
   {
     kind: 'defend',
@@ -252,8 +182,7 @@ export default definePuzzles(
     title: 'Make slow menus rare',
     situation:
       'Nora’s phone loads 12 dishes from London, and sends all its requests at once. The network delays 1 answer in 25 by a second.',
-    rules:
-      'Nora opens the menu 10 times. A usual menu must load within 200 ms, and only one may be slow (over 1 s).',
+    rules: 'Nora opens the menu 10 times. Make it load within 200 ms at least 9 times.',
     concept: 'Tail latency',
     hints: [
       'A menu is complete when its last answer arrives. How many chances does it have to be unlucky?',
@@ -345,6 +274,6 @@ export default definePuzzles(
       { when: [not(breaks(slowMenus))], text: '9 of 10 menus took {faultFreeMs} ms', status: 'ok' },
     ],
     explanation:
-      'A menu waits for its slowest answer, so each request is one more chance to be slow. Fewer, larger requests take fewer chances. That helps only against a delay per request: a slow dish would delay its whole batch.',
+      'A menu waits for its slowest answer, so each request is one more chance to be slow. Fewer, larger requests lower that risk. That helps only against a delay per request: a slow dish would delay its whole batch.',
   },
 );

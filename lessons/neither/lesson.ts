@@ -94,7 +94,7 @@ export const quiz = [
   }),
   ask.possibilities('safe-to-resend', 'Which emails to send again', {
     question:
-      'The provider sends one email for every request that it accepts. No customer may get the same invoice twice.',
+      'Your job calls an email provider, which sends one email for every request that it accepts. No customer may get the same invoice twice.',
     exhibit: exhibit.log('Log of your invoice job, one attempt each', [
       '09:00:01 #41 request sent',
       '09:00:02 #41 connection reset by peer',
@@ -174,7 +174,7 @@ export const reserve = [
     pauseBefore: { type: 'delivered', kind: 'charge' },
     node: 'browser',
     untilUs: 210 * ms,
-    section: 'The caller can’t tell a lost request from a lost reply',
+    section: 'A lost request and a lost reply look the same',
     hints: ['Look only at what the browser sees.', 'Any reply can get lost, whatever it says.'],
     reason:
       'Silence looks the same whether the card was charged or not. A timeout tells you nothing about what the service did.',

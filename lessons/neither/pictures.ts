@@ -140,7 +140,7 @@ export const patience = picture.callTree({
           `For the lost one, the browser waits ${timeout} ms and learns nothing.`,
         ],
   caption:
-    'Each message takes 150 ms here. Drag the timeout: the slow receipt needs 300 ms, but no setting brings back the lost one.',
+    'Drag the timeout. The slow receipt is back after 300 ms, but no setting brings back the lost one.',
   checks: [
     { of: RECEIPT_LOST, expect: [run.hasFacts({ response: 'timeout', charges: 1 })] },
     { of: SLOW, where: ({ timeout }) => timeout < 300, expect: [run.hasFacts({ response: 'timeout' })] },

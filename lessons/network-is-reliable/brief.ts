@@ -67,7 +67,7 @@ export default defineBrief({
         },
         {
           id: 'number',
-          text: 'Save the order if its number is new. Go on in both cases',
+          text: 'Save the order if its number is new. Always continue',
           code: 'list.addIfNew(order.number, order)',
           steps: [addIfNew],
           words: [{ action: 'save {user}’s order', otherwise: 'its number is already on the list' }],
@@ -99,7 +99,7 @@ export default defineBrief({
       promise: inTheEnd([{ told: 'ok' }], { item: ORDER, is: 'present' }),
       harm: 'An “OK”, but no pizza',
       reaction: { says: 'Where is my pizza?' },
-      reason: '“OK” ended the repeats, with the order still unsaved.',
+      reason: 'The app heard “OK” and stopped, but the order wasn’t saved.',
       cases: [
         {
           cards: ['contents'],

@@ -2,7 +2,7 @@
 
 import { allOf, anyOf, not, now, run } from '#/course/author';
 
-const CUSTOMER_NAMES = ['Ann', 'Ben', 'Cleo', 'Dan'];
+export const CUSTOMER_NAMES = ['Ann', 'Ben', 'Cleo', 'Dan'];
 export const ORDER_NUMBERS = CUSTOMER_NAMES.map((_, i) => i + 1);
 
 export const getOrder = (orderNumber: number) => ({ from: 'app', orderNumber, amount: 1 });
@@ -30,9 +30,3 @@ export const forgetsOrder = anyOf(
     ),
   ),
 );
-
-/** For each customer: the condition that Sam never baked their pizza, and their complaint. */
-export const hungryCustomers = CUSTOMER_NAMES.map((person, i) => ({
-  isHungry: hasPizzas(i + 1, 0),
-  reaction: { person, mood: 'annoyed', says: 'My pizza?' } as const,
-}));

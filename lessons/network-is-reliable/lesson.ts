@@ -61,7 +61,7 @@ export const quiz = [
       'tag_added:',
       '  add msg.tag to the set user.tags',
     ]),
-    section: 'Exactly once takes both sides',
+    section: 'Exactly once needs both sides',
     hints: ['Run each handler twice with the same message. Is the result the same as after one run?'],
     reason:
       'With at-least-once delivery, each handler must be safe to repeat (idempotent), either by its nature or through deduplication.',
@@ -94,7 +94,7 @@ export const reserve = [
       '  return UNKNOWN;',
       '}',
     ]),
-    section: 'An ID tells a repeat from a new order',
+    section: 'An ID shows which orders are repeats',
     hints: ['The first charge succeeds, and its reply gets lost. What does the server see next?'],
     reason:
       'The receiver can recognise a repeat only if every attempt carries the same ID, and every new request carries a new ID.',
@@ -123,7 +123,7 @@ export const reserve = [
       '  await db.insertIfNew(msg.id, msg);',
       '}',
     ]),
-    section: 'Exactly once takes both sides',
+    section: 'Exactly once needs both sides',
     hints: ['Suppose the server crashes right after line 2. What does the sensor do next?'],
     reason:
       'An acknowledgement tells the sender to stop repeating. Send it only after you have saved the message.',

@@ -102,7 +102,7 @@ const getRepeatNote = (facts: PictureRun) =>
     ? ({
         at: bakedAgain,
         title: 'A second pizza.',
-        text: 'It looks like a new order.',
+        text: 'Sam doesn’t check the number.',
         tone: 'harm',
       } as const)
     : ({ at: repeatArrives, title: 'No second pizza.', text: 'Sam remembers #1.', tone: 'ok' } as const);

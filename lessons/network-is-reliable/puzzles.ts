@@ -19,12 +19,12 @@ import {
 import brief from './brief';
 import {
   baking,
+  CUSTOMER_NAMES,
   forgetsOrder,
   hasExtraPizza,
   hasGivenUp,
   hasOrder,
   hasPizzas,
-  hungryCustomers,
   ORDER_NUMBERS,
   timeout,
 } from './conditions';
@@ -53,11 +53,11 @@ export default definePuzzles(
     title: 'Leave one customer hungry',
     situation:
       'Four customers order a pizza each. The app sends each order to Sam once, and gives up if his “OK” hasn’t come after 150 ms.',
-    rules: 'Make the app give up on two or more orders, but leave only one customer hungry.',
+    rules: 'Leave one customer hungry. Also make the app give up on an order that Sam bakes.',
     concept: 'At-most-once delivery',
     hints: [
       'Each order takes two messages. Which of them does Sam need to bake the pizza?',
-      'Drop the “OK” of one order. Then drop a later order.',
+      'A lost “OK” makes the app give up too. Does its customer stay hungry?',
     ],
     scenario: liveScenario,
     variant: { knobs: { lost: 0, sends: 'once' } },
@@ -68,13 +68,13 @@ export default definePuzzles(
     goal: [isOneHungry, run.counts('givenUp', { atLeast: 2 })],
     solution: ['drop confirmation 1 kitchen>app', 'drop order 3 app>kitchen'],
     outcomes: [
-      ...hungryCustomers.map(
-        ({ isHungry, reaction }) =>
+      ...CUSTOMER_NAMES.map(
+        (person, i) =>
           ({
-            when: [isOneHungry, isHungry],
-            text: `Only ${reaction.person} stays hungry`,
+            when: [isOneHungry, hasPizzas(i + 1, 0)],
+            text: `Only customer #${i + 1} stays hungry`,
             status: 'degraded',
-            reaction,
+            reaction: { person, mood: 'annoyed', says: 'My pizza?' },
           }) as const,
       ),
       {
@@ -88,7 +88,7 @@ export default definePuzzles(
     explanations: [
       ...ORDER_NUMBERS.slice(1).map((last) => ({
         ...say(
-          'The app gave up on an order that Sam never saw, and on one that he baked. When it gave up, both looked the same.',
+          'The app gave up on an order that Sam never saw, and on one that he baked. To the app, both look the same.',
           ...givesUpOnBoth(last),
         ),
         keyMoment: keyMoment(

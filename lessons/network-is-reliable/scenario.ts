@@ -17,7 +17,7 @@ export default scenario;
 
 const travelTime = slider(
   'travel-time',
-  'Link delay',
+  'Network delay',
   latency(bothWays('app', 'kitchen')),
   range(50, 150, 10, 'ms'),
   { default: 50 },

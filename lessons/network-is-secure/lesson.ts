@@ -11,47 +11,6 @@ export const claims = [
 const expectPizzas = (expected: number) => numbers({ pizzas: expected });
 
 export const quiz = [
-  ask.predict('readable-order', 'Hiding an order or protecting it', variants.bitFlippedWithOnlyMac, {
-    question:
-      'Nora’s order has a MAC (a checksum made with a secret key), but isn’t encrypted. Your router has no key. It flips the bit that turns “1 pizza” into “9”. Nora doesn’t retry. What does Sam bake?',
-    section: 'A MAC protects the order, and a certificate the key',
-    hints: ['Does anything in the message let Sam detect a change? Does anything let him undo it?'],
-    reason:
-      'Encryption hides a message, and a MAC reveals changes. Neither does the other’s job, and neither repairs a message.',
-    pauseBefore: { type: 'delivered', kind: 'order', to: 'router' },
-    isScale: true,
-    options: [
-      option('nothing', 'No pizza', expectPizzas(0)).because(
-        'You could read Nora’s card number, but a matching MAC takes the key. Sam rejected the changed order.',
-      ),
-      option('one', 'One pizza', expectPizzas(1))
-        .because(
-          'The MAC shows Sam that the order was changed. It can’t tell him what Nora wrote, so he rejected the order.',
-        )
-        .rightIf('your router only reads the order', variants.withAttack('read', 'mac')),
-      option('nine', 'Nine pizzas', expectPizzas(9))
-        .because(
-          'It’s the MAC that reveals changes, whether or not you can read the order. Without the key, you couldn’t make it match.',
-        )
-        .rightIf('the order has no MAC', variants.withAttack('flip')),
-    ],
-    twin: {
-      difference: 'Nora orders twice, and you change the second order',
-      variant: variants.extraPizzaFlipped,
-      changes: ['attack', 'workload'],
-      question:
-        'Nora orders 3 pizzas, and then 1 more. Both orders are readable and have a MAC. You have no key, and turn the second order’s “1” into “9”. Nora doesn’t retry. What does Sam bake in all?',
-      isScale: true,
-      options: [
-        option('three', '3 pizzas', expectPizzas(3)),
-        option('four', '4 pizzas', expectPizzas(4)),
-        option('twelve', '12 pizzas', expectPizzas(12)),
-      ],
-      key: 'three',
-      because:
-        'You could read Nora’s card number, but had no key, so the second MAC didn’t match. Sam couldn’t restore that order, and rejected it.',
-    },
-  }),
   ask.possibilities('unchecked-certificate', 'TLS without the certificate check', {
     replaces: ['no-certificate-check'],
     question:
@@ -105,6 +64,47 @@ export const quiz = [
         'The attacker doesn’t have to break a cipher, and can use the stronger one too.',
       ),
     ],
+  }),
+  ask.predict('readable-order', 'Hiding an order or protecting it', variants.bitFlippedWithOnlyMac, {
+    question:
+      'Nora’s order has a MAC (a checksum made with a secret key), but isn’t encrypted. Your router has no key. It flips the bit that turns “1 pizza” into “9”. Nora doesn’t retry. What does Sam bake?',
+    section: 'You need both a MAC and a certificate',
+    hints: ['Does anything in the message let Sam detect a change? Does anything let him undo it?'],
+    reason:
+      'Encryption hides a message, and a MAC reveals changes. Neither does the other’s job, and neither repairs a message.',
+    pauseBefore: { type: 'delivered', kind: 'order', to: 'router' },
+    isScale: true,
+    options: [
+      option('nothing', 'No pizza', expectPizzas(0)).because(
+        'You could read Nora’s card number, but a matching MAC takes the key. Sam rejected the changed order.',
+      ),
+      option('one', 'One pizza', expectPizzas(1))
+        .because(
+          'The MAC shows Sam that the order was changed. It can’t tell him what Nora wrote, so he rejected the order.',
+        )
+        .rightIf('your router only reads the order', variants.withAttack('read', 'mac')),
+      option('nine', 'Nine pizzas', expectPizzas(9))
+        .because(
+          'It’s the MAC that reveals changes, whether or not you can read the order. Without the key, you couldn’t make it match.',
+        )
+        .rightIf('the order has no MAC', variants.withAttack('flip')),
+    ],
+    twin: {
+      difference: 'Nora orders twice, and you change the second order',
+      variant: variants.extraPizzaFlipped,
+      changes: ['attack', 'workload'],
+      question:
+        'Nora orders 3 pizzas, and then 1 more. Both orders are readable and have a MAC. You have no key, and turn the second order’s “1” into “9”. Nora doesn’t retry. What does Sam bake in all?',
+      isScale: true,
+      options: [
+        option('three', '3 pizzas', expectPizzas(3)),
+        option('four', '4 pizzas', expectPizzas(4)),
+        option('twelve', '12 pizzas', expectPizzas(12)),
+      ],
+      key: 'three',
+      because:
+        'You could read Nora’s card number, but had no key, so the second MAC didn’t match. Sam couldn’t restore that order, and rejected it.',
+    },
   }),
 ];
 

@@ -1,4 +1,4 @@
-import { now, numbers, run } from '#/course/author';
+import { numbers, run } from '#/course/author';
 import {
   control,
   findCalls,
@@ -6,7 +6,6 @@ import {
   type LogRow,
   type PictureRun,
   picture,
-  still,
 } from '#/course/author/pictures';
 import { AMOUNT_OFFSET } from '#/protocols/orders/secure-channel';
 import type { SecureOrder } from '#/protocols/orders/types';
@@ -81,10 +80,10 @@ export const impostor = picture.timeline({
   notes: (facts) =>
     facts.number('cards') > 0
       ? [
-          { at: keyArrives, title: 'The phone trusts it.', text: 'It encrypts for the router.' },
+          { at: keyArrives, title: 'The phone trusts this key.', text: 'It encrypts for the router.' },
           {
             at: { type: 'sent', kind: 'order', from: 'router' },
-            title: 'The router rewrites it.',
+            title: 'The router rewrites the order.',
             text: 'Then it adds a valid MAC.',
             tone: 'harm',
           },
@@ -152,26 +151,5 @@ export const protections = picture.grid({
     { at: { row: 'mac' }, expect: [run.hasStatus('ok')], count: 2 },
     { at: { row: 'encryption' }, expect: [run.hasStatus('ok')], count: 1 },
     { at: { row: 'none' }, expect: [run.hasStatus('violated')] },
-  ],
-});
-
-export const flippedBit = still({
-  checks: [
-    {
-      quote: 'One flipped bit',
-      expect: [
-        // The encrypted ID is the byte 159 in the order, and 158 in its copy.
-        run.has({ type: 'delivered', kind: 'order', to: 'kitchen', message: 1, contains: 159 }),
-        run.has({ type: 'delivered', kind: 'order', to: 'kitchen', message: 2, contains: 158 }),
-      ],
-    },
-    {
-      quote: 'turns the copy’s ID from “1” into “0”,',
-      expect: [
-        run.has({ type: 'sent', kind: 'order', from: 'phone' }, 1),
-        now.node('kitchen', { durable: { ledger: [{ orderNumber: 1 }, { orderNumber: 0 }] } }),
-      ],
-    },
-    { quote: 'so Sam bakes a second pizza.', expect: [run.hasFacts({ ordered: 1, pizzas: 2 })] },
   ],
 });

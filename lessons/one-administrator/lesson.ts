@@ -96,9 +96,12 @@ export const quiz = [
     question:
       'Servers get new code in a rolling deploy, and users edit their data all the time. Each step is complete before the next begins. What is wrong with this plan?',
     exhibit: exhibit.proposal('Plan: rename the column “phone” to “mobile”', [
-      'Step 1: add the column “mobile”. Step 2: copy “phone” to “mobile” in all rows.',
-      'Step 3: deploy code that writes both columns and reads “phone”. Step 4: deploy code that writes both and reads “mobile”.',
-      'Step 5: deploy code that uses only “mobile”. Step 6: drop “phone”.',
+      'Step 1: add the column “mobile”.',
+      'Step 2: copy “phone” to “mobile” in all rows.',
+      'Step 3: deploy code that writes both columns and reads “phone”.',
+      'Step 4: deploy code that writes both and reads “mobile”.',
+      'Step 5: deploy code that uses only “mobile”.',
+      'Step 6: drop “phone”.',
     ]),
     section: 'The receiver learns both names first',
     hints: ['A user changes their number just after step 2. Which column has the new number at step 4?'],

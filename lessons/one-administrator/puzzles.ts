@@ -87,7 +87,7 @@ export default definePuzzles(
     explanations: [
       {
         ...say(
-          'An order left with the old name, and arrived {gap} after Sam’s code changed. He still confirmed it.',
+          'An order was sent with the old name, and arrived {gap} after Sam’s code changed. He still confirmed it.',
           isOldNameLate,
           run.inOrder(lostAddress, sendsOrder(4)),
         ),
@@ -100,7 +100,7 @@ export default definePuzzles(
       },
       {
         ...say(
-          'An order left with the old name, and arrived when Sam read only the new one. He still confirmed it.',
+          'An order was sent with the old name, and arrived when Sam read only the new one. He still confirmed it.',
           isOldNameLate,
         ),
         keyMoment: keyMoment(
@@ -195,7 +195,7 @@ export default definePuzzles(
     title: 'Rename a field safely',
     situation:
       'Two apps plan to rename “address” to “deliverTo” at 3 s, but one may be a second early, or late on a slow link. You decide when Sam’s kitchen learns the new name, and forgets the old one.',
-    rules: 'Let Sam read every address. The apps switch between 2 s and 4 s.',
+    rules: 'Let Sam read every address. Each app may switch as early as 2 s, or as late as 4 s.',
     concept: 'Expand and contract',
     hints: [
       'When can the first “deliverTo” arrive, and when the last “address”?',
@@ -300,7 +300,7 @@ export default definePuzzles(
         decidedBy: [{ type: 'timer fired', node: 'kitchen' }],
         text: 'After a gap, Sam removed “address” too soon',
         status: 'violated',
-        reaction: { person: 'Sam', mood: 'annoyed', says: 'I thought no app still used it!' },
+        reaction: { person: 'Sam', mood: 'annoyed', says: 'I thought it was unused!' },
       },
       { when: [hasTimeout], text: 'An order timed out. No address is lost', status: 'degraded' },
       {

@@ -23,7 +23,7 @@ export const quiz = [
   ask.predict('looks-again', 'A new lookup after an error', variants.lookupAfterError, {
     question:
       'Three phones order every 2 s. Each keeps Sam’s address for 10 s, or until it hears “not here”. Sam moves, and a hairdresser at the old address answers “not here”. How many orders go there?',
-    section: 'A cached address outlives the move',
+    section: 'A cache keeps the old address after a move',
     hints: ['When does a phone stop using the old address? Who answers there until then?'],
     reason:
       'A new lookup after an error still costs you the failed call. Only keeping the old address working avoids that.',
@@ -75,7 +75,7 @@ export const quiz = [
       '  }',
       '}',
     ]),
-    section: 'A cached address outlives the move',
+    section: 'A cache keeps the old address after a move',
     hints: ['How often does line 1 run?'],
     reason:
       'An address in a variable is a cache that never expires. Look the name up again when you reconnect.',

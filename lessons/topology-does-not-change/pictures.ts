@@ -22,7 +22,7 @@ const parts = {
 const getCopies = (facts: PictureRun, ttl: number, drain: number) =>
   Object.entries(PHONES).map(([phone, label]) => ({
     label,
-    detail: `${facts.count({ type: 'sent', kind: 'wrong address', to: phone })} misdirected`,
+    detail: formatCount(facts.count({ type: 'sent', kind: 'wrong address', to: phone }), 'wrong order'),
     spans: findCalls(facts, { type: 'sent', kind: 'lookup', from: phone }).flatMap(
       ({ reply }, i): Span<keyof typeof parts>[] => {
         if (!reply?.arrivedUs) return [];
@@ -73,12 +73,12 @@ export const tradeOff = picture.curve({
   x: { label: 'Cache TTL', values: [0, 2, 6, 8, 10, 12], start: 10, unit: 's' },
   variant: ({ x }) => ({ knobs: { 'address-ttl': x } }),
   plots: [
-    { title: 'Misdirected orders', value: (facts) => facts.number('misdirected') },
+    { title: 'Orders at the wrong shop', value: (facts) => facts.number('misdirected') },
     { title: 'Lookups', value: (facts) => facts.number('lookups') },
   ],
   verdict: (facts) => [describeMisdirected(facts), `The phones make ${facts.number('lookups')} lookups.`],
   caption:
-    'Three phones order every 2 s, without draining. Drag from 10 s to 0. Misdirected orders fall from 11 to 3, while lookups rise from 9 to 43.',
+    'Three phones order every 2 s, without draining. Drag from 10 s to 0. Wrong orders fall from 11 to 3, while lookups rise from 9 to 43.',
   checks: [
     { at: { x: 10 }, expect: numbers({ misdirected: 11, lookups: 9 }) },
     { at: { x: 0 }, expect: numbers({ misdirected: 3, lookups: 43 }) },
@@ -100,7 +100,7 @@ export const drain = picture.callTree({
     describeMisdirected(facts),
     facts.number('misdirected') > 0
       ? 'The kitchen in Elm St closes while copies of its address are still in use.'
-      : 'The kitchen in Elm St outlives the last copy of its address.',
+      : 'The kitchen in Elm St stays open until the last copy of its address has expired.',
   ],
   caption:
     'The three phones’ copies again, with a TTL of 10 s and no extra lookups. Shorten the drain time, and orders go wrong again.',

@@ -2,13 +2,10 @@ import {
   breaks,
   definePuzzles,
   goal,
-  keyMoment,
   ms,
   not,
   run,
   say,
-  sayMissed,
-  sayTiming,
   second,
   sliderChoice,
   withoutNodes,
@@ -28,12 +25,11 @@ import {
   misdirected,
   moveAt,
   noraAlone,
-  samMoves,
   secondOrder,
   usesStaleCopy,
 } from './move';
 import scenario from './scenario';
-import timeline, { oneLookup } from './timeline';
+import timeline from './timeline';
 
 const hasUsedOakStreet = run.has({ type: 'persisted', node: 'new', key: 'ledger' });
 const answerArrives = { type: 'delivered', kind: 'address' } as const;
@@ -63,7 +59,7 @@ export default definePuzzles(
     explanations: [
       {
         ...say(
-          'Nora’s phone still had “Elm St”, so it didn’t ask the book, and couldn’t learn of the move.',
+          'For one order, Nora’s phone still had “Elm St”. It didn’t ask the book, so it missed the move.',
           ...usesStaleCopy,
         ),
         keyMoment: keepsOldAddress,
@@ -96,50 +92,6 @@ export default definePuzzles(
         hasUsedOakStreet,
       ),
     ],
-    harderGoal: {
-      id: 'without-a-cache',
-      text: 'Reach the hairdresser without keeping an address.',
-      when: [isMisdirected],
-      system: {
-        scenario: noraAlone,
-        variant: {
-          knobs: { 'address-ttl': 0 },
-          params: { orders: 1, initialDelayUs: 1200 * ms, timeoutUs: 10 * second },
-          workload: moveAt(4 * second),
-        },
-        faultDurationUs: second,
-        timeline: oneLookup,
-      },
-      start: ['delay nora book 2500ms from 700ms to 1700ms'],
-      prompt:
-        'The phone now uses each answer only once. Its order still finds Sam, so drag the delay along the timeline.',
-      hint: 'The book must be read before the move, and the order must arrive after it.',
-      solution: ['delay nora book 2500ms from 2400ms to 3400ms'],
-      outcomes: [{ when: [run.counts('pizzas', 1)], text: 'The order found Sam', status: 'ok' }],
-      explanations: [
-        {
-          ...say(
-            'Sam moved while the book’s answer was on its way. Even without a cache, an address can be out of date.',
-          ),
-          keyMoment: keyMoment(
-            { before: answerArrives },
-            'Sam has moved, but the answer on its way says “Elm St”.',
-            run.has(samMoves),
-            run.has({ type: 'sent', kind: 'address', contains: 'old' }),
-          ),
-        },
-      ],
-      misses: [
-        sayTiming(
-          'You delayed the question. It reached the book {gap} after the move, so the answer was “Oak St”.',
-          run.inOrder(samMoves, { type: 'delivered', kind: 'lookup' }),
-        ),
-        sayMissed(
-          { on: { type: 'sent', kind: 'address' }, name: 'the book’s answer' },
-          '{miss} The order came before the move.',
-        ),
-      ],
-    },
   },
   {
     kind: 'defend',
@@ -169,7 +121,7 @@ export default definePuzzles(
         limits: [wrongOrders, lookups],
         failures: [
           say(
-            'Sam moved while “Elm St” was on its way to Nora. No TTL is short enough for that.',
+            'Even Nora’s first order found Elm St closed, and no TTL can prevent that. Can Elm St stay open?',
             run.has({ type: 'sent', kind: 'wrong address', contains: 1 }),
           ),
           say(

@@ -11,7 +11,7 @@ const oakStreet = { label: 'Oak St', tone: 'ok' } as const;
 const hairdresser = { until: [], label: 'hairdresser', tone: 'waiting' } as const;
 
 /** Shows whether Nora's copy of “Elm St” lasts longer than the kitchen there. */
-const timeline = defineTimeline({
+export default defineTimeline({
   lanes: { book: 'Book', nora: 'Nora', old: 'Elm St', new: 'Oak St' },
   untilUs: 15 * second,
   arrows: [
@@ -42,20 +42,4 @@ const timeline = defineTimeline({
     { on: { type: 'sent', kind: 'wrong address' }, label: '“not here”', tone: 'waiting' },
     { on: { type: 'persisted', key: 'ledger' }, label: 'pizza', tone: 'ok' },
   ],
-});
-
-export default timeline;
-
-/** For one order without a cache. Shows what the book says at the moment when the question reaches it. */
-export const oneLookup = defineTimeline({
-  ...timeline,
-  untilUs: 7 * second,
-  arrows: [
-    { on: { type: 'sent', kind: 'lookup' } },
-    { on: { type: 'sent', kind: 'address', contains: 'old' }, label: '“Elm St”', isDeciding: true },
-    { on: { type: 'sent', kind: 'address' }, label: '“Oak St”', isDeciding: true },
-    { on: { type: 'sent', kind: 'order' } },
-  ],
-  bars: timeline.bars.filter(({ from, tone }) => from.type !== 'delivered' && tone !== 'plain'),
-  marks: timeline.marks.filter(({ on }) => on.kind !== 'lookup'),
 });

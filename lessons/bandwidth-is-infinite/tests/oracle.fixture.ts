@@ -23,6 +23,7 @@ const oracle: SceneOracle = (run) => {
           ({ at, value }) => value === shown.value && isAbout(age, shown.at - at),
         ),
     );
+  const showsPizza = getTexts('tablet').some((text) => ['raw', 'done', 'burnt'].includes(text));
   const reasons: Reasons = {
     'Sam missed the moment when it was done: *.': (fault) =>
       Number(seenAt) > DONE_AT_US && isTrueFault(run, fault),
@@ -58,8 +59,8 @@ const oracle: SceneOracle = (run) => {
     run.result.status === 'ok' && takenOutAt === undefined && 'the pizza was never taken out',
     seenAt !== undefined && run.checkNumbers({ late: Math.round((seenAt - DONE_AT_US) / second) }),
     (oven?.type === 'glyph' && oven.glyph === 'burnt-pizza') !== isBurnt && 'the oven shows another pizza',
-    getTexts('tablet').includes('Take it out') !== (seenAt !== undefined && !(isBurnt && takenOutAt)) &&
-      'Sam’s bubble is wrong',
+    getTexts('tablet').includes('Take it out') !==
+      (seenAt !== undefined && showsPizza && !(isBurnt && takenOutAt)) && 'Sam’s bubble is wrong',
   ];
 };
 

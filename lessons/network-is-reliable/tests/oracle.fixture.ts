@@ -6,9 +6,7 @@ import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 const oracle: SceneOracle = (run) => {
   const { history, params, getTexts, hasLostDisk } = run;
   const [orders, pizzas] = [findOrders(history, 'order placed'), findOrders(history, 'ledger')];
-  const confirmed = findOrders(history, 'status changed').filter(({ status }) =>
-    status?.startsWith('confirmed'),
-  );
+  const confirmed = findOrders(history, 'status changed').filter(({ status }) => status === 'confirmed');
   const hasDuplicate = new Set(pizzas.map(getOrderKey)).size < pizzas.length;
   const shownPizzas = getTexts('kitchen').reduce(
     (sum, text) => sum + (text === 'baked' ? 1 : Number(/×(\d+)/.exec(text)?.[1] ?? 0)),
@@ -36,7 +34,7 @@ const oracle: SceneOracle = (run) => {
     run.checkNumbers({ orders: orders.length, pizzas: pizzas.length }),
     isShownInFull && shownPizzas !== pizzas.length && `Sam shows ${shownPizzas} of ${pizzas.length} pizzas`,
     isShownInFull &&
-      getTexts('app').filter((text) => ['done', 'too late'].includes(text)).length !== confirmed.length &&
+      getTexts('app').filter((text) => text === 'done').length !== confirmed.length &&
       'the app miscounts its confirmations',
   ];
 };

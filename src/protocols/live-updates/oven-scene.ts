@@ -78,8 +78,8 @@ function drawTablet(run: SceneRun, { screen, sighting, isBurnt, isTakenOut }: Ov
       tone,
     });
   }
-  // Once he holds a burnt pizza, he has something else to say.
-  if (sighting && !(isBurnt && isTakenOut)) {
+  // Once he holds a burnt pizza, or sees the empty oven, these words no longer fit.
+  if (sighting && glyph && !(isBurnt && isTakenOut)) {
     const bubbleAt = at('tablet', -62, -88);
     marks.push({ type: 'token', at: bubbleAt, text: 'Take it out', tail: samAt });
   }
@@ -98,7 +98,7 @@ function drawLink({ view }: SceneRun, { picture, bandwidth, missing }: OvenFacts
   const counts = { type: 'text', size: 15, tone: 'waiting' } as const;
   return [
     { ...rates, at: [6, 14], text: `camera sends ${sent} kB/s`, ...excess },
-    { ...rates, at: [6, 34], text: `link carries ${carried} kB/s` },
+    { ...rates, at: [6, 34], text: `link can carry ${carried} kB/s` },
     { ...counts, at: [180, 62], text: backlog > 0 ? `${backlog} pictures behind` : '' },
     {
       type: 'dots',

@@ -171,7 +171,13 @@ function drawOneVisit(run: SceneRun, facts: MenuFacts): Mark[] {
 }
 
 const drawVisits = (run: SceneRun, facts: MenuFacts): Mark[] => [
-  { type: 'text', node: 'phone', at: [4, 12], text: `Nora ${describeLocation(facts.km)}`, align: 'start' },
+  {
+    type: 'text',
+    node: 'phone',
+    at: [4, 12],
+    text: `Server in London, Nora ${describeLocation(facts.km)}`,
+    align: 'start',
+  },
   { type: 'text', node: 'phone', at: [10, PLACES_Y], text: 'Her waits (a dot is an answer)', align: 'start' },
   ...drawWaits(facts),
   ...drawAnswers(run),

@@ -64,7 +64,7 @@ const PARTIES = {
 
 function drawPortrait(run: SceneRun, node: string): Mark {
   const { glyph, person } = createMarks(run, node);
-  const [offset, size] = [[0, -11], 38] as const;
+  const [offset, size] = [[0, -10], 36] as const;
   if (node === 'router') return glyph(offset, 'router', 34, { tone: 'stored' });
   if (node === 'kitchen') return person(offset, 'Sam', 'calm', size);
   const mood = getCustomerMood(measureOrders(run.history).histories);
@@ -117,7 +117,7 @@ function drawParty(run: SceneRun, node: keyof typeof PARTIES, words?: Words, dig
   const bubble = { type: 'token', node, at: [x, 16], align, size: 15, tail: run.at(node) } as const;
   return [
     drawPortrait(run, node),
-    createMarks(run, node).text([0, 13], run.getName(node), { size: 14 }),
+    createMarks(run, node).text([0, 15], run.getName(node), { size: 14 }),
     ...(words && isRunning(run, node) ? [{ ...bubble, text: words[0], tone: words[1] }] : []),
     ...drawRow(run, node, digit),
   ];
@@ -181,7 +181,7 @@ export const attackScene: Scene = {
   size: [380, 236],
   maxBend: 16,
   place() {
-    const party = (x: number): NodePlace => ({ at: [x, 72], shape: 'circle', size: [62, 62] });
+    const party = (x: number): NodePlace => ({ at: [x, 72], shape: 'circle', size: [66, 66] });
     return { phone: party(36), router: party(190), kitchen: party(344) };
   },
 
@@ -216,17 +216,5 @@ export const attackScene: Scene = {
     if (!body.isEncrypted) return { text: formatSecureOrder(body), tone: 'stored', look: 'solid', size: 15 };
     const secret = SECRETS.find(({ key }) => readPlaintext(body, key)?.includes(CARD_TEXT));
     return { glyph: 'lock', tone: secret?.tone, look: 'solid', size: 15 };
-  },
-
-  describeEvent({ trigger, entries }) {
-    if (trigger.type === 'invoked') return 'Nora places her order.';
-    if (trigger.type !== 'delivered' || trigger.kind !== 'order') return null;
-    const sentCount = entries.filter(({ type }) => type === 'sent').length;
-    if (trigger.node === 'router') return sentCount > 1 ? 'Your router adds a copy.' : null;
-    if (entries.some(({ type }) => type === 'persisted'))
-      return 'This ID is new to Sam, so he bakes the order.';
-    return sentCount > 0
-      ? 'Sam has seen this ID, and bakes nothing.'
-      : 'The order fails Sam’s check, so he throws it away.';
   },
 };

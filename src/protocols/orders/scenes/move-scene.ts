@@ -96,14 +96,20 @@ function drawStreet(run: SceneRun, node: string): Mark[] {
   return [
     ...(isClosed ? [{ type: 'body', node, tone: 'waiting' } as const] : []),
     drawing === 'chef'
-      ? person([0, -9], occupant === 'Sam' ? 'Sam' : 'Leo', 'calm', 42)
+      ? person([0, -7], occupant === 'Sam' ? 'Sam' : 'Leo', 'calm', 38)
       : glyph([0, -9], drawing, 36),
     token([0, -41], run.getName(node), { ...SIGN, tone: getStreetTone(node) }),
     text([0, 22], occupant, { size: 14, isLight: true }),
     text([0, 41], count, { tone, size: 15 }),
     // A result counts the pizzas of both kitchens, so those of the closed one stay in sight.
     ...(isClosed && pizzas.length > 0
-      ? [text([-50, -46], `baked ${pizzas.length}`, { size: 14, align: 'end', isLight: true })]
+      ? [
+          text([-50, -46], `before: ${formatCount(pizzas.length, 'pizza')}`, {
+            size: 14,
+            align: 'end',
+            isLight: true,
+          }),
+        ]
       : []),
   ];
 }

@@ -47,7 +47,6 @@ function drawBubble(run: SceneRun, node: string, text: string | undefined, tone:
 
 function describeStatus(order: OrderHistory): readonly [string, SceneTone] {
   if (order.status === 'confirmed') return ['done', 'ok'];
-  if (order.status === 'confirmed-late') return ['too late', 'waiting'];
   if (isWaiting(order)) return ['waiting', 'plain'];
   return [order.status === 'pending' ? 'forgot' : 'gave up', 'waiting'];
 }

@@ -57,6 +57,19 @@ export const RETIRED_PUZZLES: Readonly<Record<string, RetiredPuzzle>> = {
   'fix-the-cache': { kind: 'design', wins: ['leases long'] },
   'fix-the-key': { kind: 'design', wins: ['together'] },
   'flaky-or-dead': { kind: 'design', wins: ['most short'] },
+  'forge-an-order': {
+    kind: 'break',
+    par: 5,
+    nodes: ['phone', 'router', 'kitchen'],
+    otherMoves: [
+      'do no-encryption',
+      'do no-mac',
+      'do no-certificate',
+      'do copy',
+      'do flip-id',
+      'do flip-amount',
+    ],
+  },
   'free-pizza': {
     kind: 'break',
     par: 5,
