@@ -57,9 +57,9 @@ export const hiddenCause = picture.causality({
   },
   variant: ({ timestamps }) => ({ knobs: { timestamps, error: 20 } }),
   verdict: ({ get }, { timestamps }) => [
-    `“Cancelled” loses, ${get('cancelled').stamp} to ${get('ordered').stamp}.`,
+    `“Cancelled” loses: ${get('cancelled').stamp} is before ${get('ordered').stamp}.`,
     timestamps === 'hybrid'
-      ? 'The bank passed no timestamp on, so B has only its slow clock.'
+      ? 'No timestamp came through the bank, so B has only its slow clock.'
       : 'B’s clock is slow.',
   ],
   caption: 'Each write is shown with its timestamp. Switch between the two kinds: it makes no difference.',

@@ -33,13 +33,14 @@ import {
   stampsTooEarly,
   stampsUnaware,
   unconfirmed,
+  updateArrives,
   withoutTimestampServer,
 } from './conditions';
 import scenario from './scenario';
 import timeline from './timeline';
 
 const lostWrites = { number: 'discarded', label: 'Lost writes', atMost: 0 };
-const saveTime = { number: 'writeMs', label: 'A save takes', unit: 'ms', atMost: 50 };
+const saveTime = { number: 'writeMs', label: 'Save time', unit: 'ms', atMost: 50 };
 
 const outcomes = [baked, unconfirmed, disagreeing, cancelled];
 const blockedMisses = [
@@ -48,7 +49,10 @@ const blockedMisses = [
     not(isOrderDone),
   ),
   say('Billing heard no “done” in time. Can its write finish, and still lose?', not(isCancelDone)),
-  sayTiming('“Cancelled” looks older, but B never hears of “ordered”. What if your fault ends?', looksOlder),
+  sayTiming(
+    '“Cancelled” looks older, but B never hears of “ordered”. If your fault ends, A will send it again.',
+    looksOlder,
+  ),
   say(
     'Your fault only keeps “cancelled” from A. To lose at both servers, it needs the earlier timestamp.',
     not(bothHave('cancelled')),
@@ -107,7 +111,7 @@ export default definePuzzles(
     title: 'Get a cancelled pizza baked',
     situation:
       'A pizza shop saves “ordered” at server A. The bank rejects the card, so Billing saves “cancelled” at B. The later timestamp wins, and the servers have hybrid clocks.',
-    rules: 'Make both servers keep “ordered”, although Billing hears “done”.',
+    rules: 'Get “cancelled” confirmed, but make both servers keep “ordered”.',
     concept: 'A cause outside the system',
     hints: [
       'B’s clock shows only 15, yet B stamps “cancelled” with more than 48. How does B know of that 48?',
@@ -115,7 +119,7 @@ export default definePuzzles(
     ],
     scenario: withoutTimestampServer,
     variant: { knobs: healthy },
-    healthy: 'B hears of A’s timestamp, 48, and stamps “cancelled” just after it: “48 + 2”.',
+    healthy: 'B hears of A’s 48 in time. “Cancelled” gets time 48 and counter 2, so it wins.',
     slider: 'replication-delay',
     timeline: openingTimeline,
     settleUs: 600 * ms,
@@ -123,6 +127,13 @@ export default definePuzzles(
     solution: ['slider 12'],
     outcomes,
     explanations: [
+      {
+        ...say(
+          'A’s first update was lost, so B used its own slow clock. A sent “ordered” again later, and it won.',
+          run.inOrder({ type: 'dropped', kind: 'gossip', from: 'A' }, updateArrives),
+        ),
+        keyMoment: stampsUnaware,
+      },
       {
         ...say('B didn’t know A’s timestamp yet. It used its own slow clock, so “cancelled” looked older.'),
         keyMoment: stampsUnaware,
@@ -220,7 +231,7 @@ export default definePuzzles(
     ],
     trials: [
       {
-        title: 'A slow update',
+        title: 'Slow update',
         limits: [lostWrites, saveTime],
         failures: [
           say(

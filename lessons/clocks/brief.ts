@@ -127,12 +127,12 @@ export default defineBrief({
         {
           cards: ['later', 'refuse', 'confirm'],
           reason:
-            'Both presses read “dim”, and Ann’s later timestamp let her overwrite Ben. A timestamp doesn’t say what the writer had seen.',
+            'Both presses read “dim”, passed the timestamp check, and saved “medium”. A timestamp doesn’t say what the writer had seen.',
         },
         {
           cards: ['later', 'confirm'],
           reason:
-            'Timestamps only pick which write stays. The other press is lost, although it was confirmed.',
+            'Timestamps only pick which write stays. The other press didn’t count, although it was confirmed.',
         },
         {
           cards: ['unchanged', 'confirm'],

@@ -75,7 +75,7 @@ export const quiz = [
   ask.transfer('fast-node', 'Writes after a fast clock', {
     question:
       'The store keeps the write with the latest timestamp. Each server stamps writes with its own clock. A’s clock is 30 s fast, B’s is right, and C’s is 10 s slow. Which status do all replicas have in the end?',
-    exhibit: exhibit.log('Writes to one order, in real time', [
+    exhibit: exhibit.log('Writes to one row, with their real times', [
       '12:00:00 via A  status=paid       ok',
       '12:00:10 via B  status=packed     ok',
       '12:00:25 via B  status=shipped    ok',

@@ -37,7 +37,7 @@ const workload = ['on', 'off'].map((value, i) => ({
 export const skew = picture.causality({
   lanes: [A, B],
   events: {
-    on: { at: receivesWrite('A'), label: '“on”, stamped', stamp: getStamp },
+    on: { at: receivesWrite('A'), label: '“on”, stamped', stamp: getStamp, tone: 'waiting' },
     off: {
       at: receivesWrite('B'),
       label: 'then “off”, stamped',
@@ -46,7 +46,7 @@ export const skew = picture.causality({
     },
   },
   // Later messages only repeat the first.
-  messages: { gossip: ({ nth }: EntryOf<'sent'>) => (nth === 1 ? 'copy' : null) },
+  messages: { gossip: ({ nth }: EntryOf<'sent'>) => (nth === 1 ? 'update' : null) },
   isToScale: true,
   outcomes: {
     label: 'The lamp',
@@ -100,8 +100,7 @@ export const betterClocks = picture.curve({
     `About 1 write in ${formatNumber(Math.round(100 / percent))} is lost.`,
     `It reaches the slow replica less than ${skewMs} ms after a write at the other replica.`,
   ],
-  caption:
-    'Drag along a line. Clocks that are 10 times better lose the same share at 10 times the traffic. The lines come from a formula, which assumes random write times and two replicas.',
+  caption: 'Drag along a line. This is a formula for two replicas, and writes at random times.',
   checks: [
     { at: { skewMs: '1', x: 100 }, expect: numbers({ percent: { atLeast: 2.43, atMost: 2.44 } }) },
     { at: { skewMs: '10', x: 10 }, expect: numbers({ percent: { atLeast: 2.43, atMost: 2.44 } }) },
@@ -120,10 +119,10 @@ export const lateWrite = picture.causality({
   },
   messages: { write: () => 'saw v0' },
   outcomes: {
-    label: 'The lamp',
+    label: 'In the end',
     get(node: string, facts: PictureRun): Token {
       if (node === 'ann') return { text: 'wants it off', tone: 'plain' };
-      return isOnRejected(facts) ? { text: 'off', tone: 'ok' } : { text: 'on', tone: 'waiting' };
+      return isOnRejected(facts) ? { text: 'lamp off', tone: 'ok' } : { text: 'lamp on', tone: 'waiting' };
     },
   },
   controls: { checksVersions: control.toggle('Reject old versions') },
@@ -134,10 +133,7 @@ export const lateWrite = picture.causality({
   }),
   verdict: ({ run: facts }) =>
     isOnRejected(facts)
-      ? [
-          'The lamp stays off.',
-          'The late “on” is based on v0, but the lamp is at v1. Ann’s first write fails.',
-        ]
+      ? ['The lamp stays off.', 'The late “on” is based on v0, but the lamp is at v1, so A rejects it.']
       : ['The lamp goes on.', 'The late “on” becomes v2, and replaces Ann’s newer “off”.'],
   caption: 'Ann’s “on” is delayed, so she stops waiting, and sends “off”. Only the check keeps the lamp off.',
   checks: [

@@ -93,7 +93,7 @@ export default defineSandbox({
     ],
   },
   price: {
-    text: '“Off” is confirmed, and on both replicas',
+    text: '“Off” is confirmed, and both lamps go off',
     keptIf: allOf(isOffDone, hasLamps('off', 'off')),
     failures: [
       say('Ann’s “off” was rejected', ...isOffRejected),

@@ -4,7 +4,6 @@ import { adapt, keyMoment, ms, not, now, range, run } from '#/course/author';
 import shop from './scenario';
 
 export const scenario = adapt(shop, {
-  knobs: { 'payment-clock': { label: 'Clock error' } },
   faultDefaults: { atUs: 1_120 * ms, downtimeUs: 300 * ms, delayUs: 60 * ms },
 });
 /** Payment's clock is at most 200 ms wrong. */

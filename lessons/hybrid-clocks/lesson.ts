@@ -74,7 +74,7 @@ export const quiz = [
   ask.fillClocks('stamp-events', 'Stamp each event', {
     question:
       'Give each event its hybrid timestamp, written as time + counter. Sending and receiving count as events. “Wall” is the server’s wall clock.',
-    section: 'Take the later time, and count if it isn’t new',
+    section: 'Take the later time, and add a counter',
     hints: [
       'Compare the wall clock with the latest timestamp that the server has given out or received.',
       'If the wall clock is later, use it with a counter of 0. Otherwise, add 1 to that timestamp’s counter.',
@@ -96,9 +96,9 @@ export const quiz = [
     question: 'All servers use hybrid clocks, and their wall clocks may differ by 200 ms.',
     exhibit: exhibit.proposal('Proposal: a nightly snapshot', [
       'At 01:00, when all earlier writes have arrived, we export every record with a hybrid timestamp up to midnight.',
-      'Orders tells Shipping about each order in a message that carries the timestamp. Support keeps its notes on a third server, which exchanges no messages with the others.',
+      'The shop tells Shipping about each order in a message that carries the timestamp. Support keeps its notes on a third server, which exchanges no messages with the others.',
     ]),
-    section: 'Take the later time, and count if it isn’t new',
+    section: 'Take the later time, and add a counter',
     hints: ['Along which ways does a timestamp travel? Is a hybrid timestamp the real time?'],
     reason:
       'Hybrid timestamps order causes and effects along messages that carry them. They are only close to the real time.',

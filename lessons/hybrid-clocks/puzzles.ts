@@ -60,7 +60,7 @@ export default definePuzzles(
     hints: ['The backup sees only timestamps. What must Payment’s clock show when Nora pays?'],
     scenario: openingScenario,
     variant: { knobs: { 'payment-clock': 0 } },
-    healthy: 'All three steps are too late for the backup. You can set Payment’s clock.',
+    healthy: 'All three steps are too late for the backup.',
     slider: 'payment-clock',
     timeline,
     settleUs: second,
@@ -159,7 +159,7 @@ export default definePuzzles(
       {
         label: 'Your fix',
         options: [
-          { id: 'move', label: 'Back up to 1,100 ms', variant: { knobs: { backup: 1100 } } },
+          { id: 'move', label: 'Backup as of 1,100 ms', variant: { knobs: { backup: 1100 } } },
           { id: 'later', label: 'Use the later time', variant: { params: { timestamps: 'hybrid' } } },
           { id: 'sender', label: 'Use the sender’s time', variant: { params: { timestamps: 'copied' } } },
         ],
@@ -221,7 +221,7 @@ export default definePuzzles(
     concept: 'The counter of a hybrid clock',
     hints: [
       'The counter keeps growing only while no later time arrives. Which order should Payment get first?',
-      'For a 0, Payment’s clock must be later than every time that it has seen. Keep one old order until then.',
+      'For a 0, Payment’s clock must be later than all timestamps that it has seen. Keep one old order until then.',
     ],
     scenario: {
       ...withoutNodes(shop, 'kitchen'),
@@ -247,7 +247,7 @@ export default definePuzzles(
     ],
     explanations: [
       say(
-        'While Payment’s clock showed 940, only the counter could make each timestamp later than the last. At 1,200, the clock was later than every time that Payment had seen, so the counter returned to 0.',
+        'While Payment’s clock showed 940, only the counter could make each timestamp later than the last. At 1,200, the clock was later than all timestamps that Payment had seen, so the counter returned to 0.',
       ),
     ],
     deadEnds: [
@@ -276,8 +276,7 @@ export default definePuzzles(
     title: 'Keep a pizza out of the backup',
     situation:
       'Three servers have hybrid clocks: each uses the later of its own time and the sender’s. The backup takes every line stamped up to 1,200 ms.',
-    rules:
-      'Let Kitchen bake the pizza by 1,200 ms, but keep “baked” out of the backup. The slider sets only Payment’s clock.',
+    rules: 'Let Kitchen bake the pizza by 1,200 ms, but keep “baked” out of the backup.',
     concept: 'One fast clock pulls the others',
     hints: ['When does Kitchen use another time than its own? Where does that time come from?'],
     scenario,

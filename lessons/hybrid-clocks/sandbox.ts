@@ -51,7 +51,7 @@ export default defineSandbox({
     },
     {
       id: 'sender',
-      label: 'Use sender’s time',
+      label: 'Send the timestamp',
       off: { params: { timestamps: 'clock' } },
       attack: ['off sender', 'slider -200'],
     },

@@ -30,7 +30,7 @@ export const JOBS = ['pizza', 'taco'];
 export const logs = (node: string, job: string) =>
   ({ type: 'persisted', key: 'log', node, contains: job }) as const;
 /** Holds if this is the log's first line that stands above its cause. */
-export const isFirstMisplaced = (node: string, job: string) =>
+const isFirstMisplaced = (node: string, job: string) =>
   run.hasFacts({ firstMisplaced: { line: { node, job } } });
 export const isMisplaced = (node: string, job: string) =>
   anyOf(isFirstMisplaced(node, job), run.counts(`misplaced of ${node}`, 2));

@@ -25,8 +25,8 @@ const kitchenEndsAt = (counter: number) => run.counts('number of kitchen', count
 export const quiz = [
   ask.predict('lost-order', 'Counting after a lost message', variants.pizzaLost, {
     question:
-      'Shop sends a pizza order with timestamp 1, then a taco order with 2. The pizza order is lost. Payment starts at 0, and logs one line per order that arrives. Where does its counter end?',
-    section: 'Count on from the largest number that you have seen',
+      'Shop sends a pizza order with timestamp 1, then a taco order with 2. The pizza order is lost. Payment starts at 0, and logs each order that arrives. Where does Payment’s counter end?',
+    section: 'Add 1 to the largest number that you have seen',
     pauseBefore: { type: 'delivered', to: 'payment' },
     hints: [
       'A new line must sort after the line that caused it, and after its server’s earlier lines.',
@@ -87,12 +87,12 @@ export const quiz = [
       '  log("received " + m.body);',
       '}',
     ]),
-    section: 'Count on from the largest number that you have seen',
+    section: 'Add 1 to the largest number that you have seen',
     hints: [
       'The next line must come after the sender’s lines, and after this server’s own lines. Try counters of 3 and 9, both ways round.',
     ],
     reason:
-      'On receiving, take the larger of your counter and the message’s timestamp. Then count on from there.',
+      'On receiving, take the larger of your counter and the message’s timestamp. The next event adds 1 to that.',
     options: [
       answer('max', '`counter = max(counter, m.n)`').right(
         'The next line gets a larger timestamp than the sender’s lines and than this server’s own.',
@@ -143,7 +143,7 @@ export const reserve = [
       'api     12       09:00:06    user created',
       'mail     4       09:00:08    cache cleared',
     ]),
-    section: 'Count on from the largest number that you have seen',
+    section: 'Add 1 to the largest number that you have seen',
     hints: ['The new line must sort after its cause, and after the earlier lines of `mail`.'],
     reason: 'The receiver takes the larger of the two counters, and adds 1. Wall clocks play no part.',
     isScale: true,
@@ -156,7 +156,7 @@ export const reserve = [
   ask.fillClocks('stamp-events', 'Stamp each event', {
     question:
       'Give each event its Lamport timestamp. Every counter starts at 0. Sends and receives count too.',
-    section: 'Count on from the largest number that you have seen',
+    section: 'Add 1 to the largest number that you have seen',
     hints: [
       'A receiver takes the larger of its own counter and the message’s timestamp. Then every event adds 1.',
     ],

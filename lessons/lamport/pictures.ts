@@ -70,30 +70,14 @@ const overtaken = {
   'pizza paid': line('payment', 2, 'pizza'),
 };
 
-const RULE_VERDICTS = {
-  own: ['The taco is paid before it is ordered.', 'Payment ignores the 2 in the message, and logs a 1.'],
-  received: [
-    'Payment’s lines swap places.',
-    'The late pizza sets Payment’s counter back, so it logs 3 and then 2.',
-  ],
-  larger: ['Every line is in order.', 'Payment jumps ahead for the taco, and doesn’t go back for the pizza.'],
-} as const;
-
 export const byCounter = picture.causality({
-  controls: {
-    rule: control.choice('Number to keep', { own: 'Own', received: 'Received', larger: 'Larger' }, 'larger'),
-  },
-  variant: ({ rule }) => ({ ...variants.pizzaLate, params: { counterRule: rule } }),
+  variant: variants.pizzaLate,
   lanes: ['shop', 'payment'],
   events: overtaken,
   messages: { job: (sent) => (sent.to === 'payment' ? '' : null) },
-  verdict: (_, { rule }) => RULE_VERDICTS[rule],
+  verdict: () => ['Payment never counts back.', 'The taco gets max(0, 2) + 1, and the pizza max(3, 1) + 1.'],
   caption: 'The taco overtakes the pizza. Each message carries the number of the dot that it starts from.',
-  checks: [
-    { at: { rule: 'own' }, expect: [run.violates('Lamport timestamps follow causes')] },
-    { at: { rule: 'received' }, expect: numbers({ 'misplaced of payment': 1, 'number of payment': 2 }) },
-    { at: { rule: 'larger' }, expect: numbers({ misplaced: 0, 'number of payment': 4 }) },
-  ],
+  checks: [{ expect: numbers({ misplaced: 0, 'number of payment': 4 }) }],
 });
 
 export const onePath = picture.causality({
@@ -114,20 +98,19 @@ export const onePath = picture.causality({
 });
 
 export const causes = picture.causality({
-  variant: variants.doorNotified,
+  variant: variants.byLamportTimestamp,
   lanes: [...LANES, 'door'],
   events: {
     'The pizza’s order': line('shop', 1, 'ordered'),
     'The pizza’s payment': line('payment', 1, 'paid'),
-    'The pizza’s cooking': line('kitchen', 1, 'pizza'),
+    'The pizza’s cooking': line('kitchen', 1, 'cooked'),
     'The taco’s order': line('shop', 2, 'ordered'),
     'The taco’s payment': line('payment', 2, 'paid'),
-    'The taco’s cooking': line('kitchen', 2, 'taco'),
-    'The soup’s cooking': line('kitchen', 3, 'soup'),
+    'The taco’s cooking': line('kitchen', 2, 'cooked'),
     'The door’s line': line('door', 1, 'opened'),
   },
-  messages: { job: '', notify: '' },
-  pick: 'The door’s line',
+  messages: { job: '' },
+  pick: 'The taco’s payment',
   verdict({ get, past, future, concurrent }, { event }) {
     const list = (name: string, lines: typeof past) =>
       `${name}: ${
@@ -154,8 +137,8 @@ export const causes = picture.causality({
     return { exceptions: exceptions.length };
   },
   caption:
-    'Pick any dot. Every timestamp in its past is smaller, and every timestamp in its future is larger.',
-  checks: [{ expect: numbers({ exceptions: 0, 'number of door': 4 }) }],
+    'Pick any dot. Paths lead to it from its past, where all timestamps are smaller, and from it to its future, where all are larger.',
+  checks: [{ expect: numbers({ exceptions: 0, 'number of door': 1 }) }],
 });
 
 const STEPS = ['order', 'pay', 'cook'];
@@ -187,8 +170,7 @@ export const notAHistory = picture.logs({
     { text: 'the door', tone: 'waiting', look: 'solid' },
   ],
   verdict: () => ['Every cause comes before its effects.', 'That is all that the timestamps promise.'],
-  caption:
-    'The door opened last, but the log puts it before 5 other lines. It has received no message, so it gets timestamp 1.',
+  caption: 'The door opened last, but the log puts it before 5 other lines.',
   checks: [
     {
       expect: [

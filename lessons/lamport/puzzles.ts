@@ -3,18 +3,14 @@ import {
   constantLatency,
   definePuzzles,
   delay,
-  disturbed,
   goal,
   inFlight,
-  invoke,
   keyMoment,
   message,
   ms,
-  not,
   now,
   run,
   say,
-  sayTiming,
   second,
 } from '#/course/author';
 import {
@@ -28,7 +24,6 @@ import {
   isByClock,
   isClockRight,
   isCookedFirst,
-  isFirstMisplaced,
   isInOrder,
   isMisplaced,
   isPaymentEarly,
@@ -40,15 +35,9 @@ import {
   withoutDoor,
   withTacoAfter,
 } from './conditions';
-import scenario, { cookSoup } from './scenario';
 import timeline from './timeline';
 
-const knobs = { sort: 'number', 'payment-clock': 0 };
-/** Both orders wait between Shop and Payment. */
-const network = { holds: ['job', 'notify'], untilUs: 2 * second, opening: ['wait', 'wait'] };
-
 const hasCounter = (node: string, number: number) => now.node(node, { state: { number } });
-const hasSent = run.has({ type: 'sent', kind: 'notify' });
 
 const setLatency = (latencyMs: number) =>
   bothWays('payment', 'shop', 'kitchen').map((link) => ({ ...link, rules: constantLatency(latencyMs * ms) }));
@@ -59,14 +48,6 @@ const countFrom = (counterRule: string, label: string) => ({
   variant: { knobs: { sort: 'number' }, params: { counterRule } },
 });
 
-const reachesKitchen = (job: string) => run.inOrder(logs('payment', job), logs('kitchen', job));
-const blamesOnly = (job: string) => [run.counts('misplaced', 1), isFirstMisplaced('kitchen', job)];
-const isPizzaDelayed = run.inOrder(logs('payment', 'taco'), logs('kitchen', 'pizza'));
-const slowClockMiss = say(
-  'Payment’s slow clock moved “paid” up, which is false too. Can you move it below “cooked”?',
-  isPaymentEarly,
-);
-
 export default definePuzzles(
   {
     kind: 'live',
@@ -74,7 +55,7 @@ export default definePuzzles(
     title: 'Make the log blame Kitchen',
     situation:
       'Orders go from Shop to Payment to Kitchen. Each server logs its step with the time on its own clock. You merge the logs, sorted by time.',
-    rules: 'Make the log show an order cooked before it was paid.',
+    rules: 'Make the log show “cooked” before “paid”.',
     concept: 'An effect before its cause',
     hints: [
       'You can’t change what happens first. Can you change the time that “paid” gets in the log?',
@@ -102,7 +83,10 @@ export default definePuzzles(
       keyMoment: cooksTooEarly(job),
     })),
     misses: [
-      slowClockMiss,
+      say(
+        'Payment’s slow clock moved “paid” up, which is false too. Can you move it below “cooked”?',
+        isPaymentEarly,
+      ),
       say(
         'Your fault stopped an order. That removes lines, but moves none. What decides where a line goes?',
         losesMessage,
@@ -114,62 +98,9 @@ export default definePuzzles(
       say('Your fault changed no clock, so each effect still got a later time than its cause.', isClockRight),
       say(
         'The pizza took {gap} to reach Kitchen, and Payment’s clock wasn’t ahead by more than that.',
-        reachesKitchen('pizza'),
+        run.inOrder(logs('payment', 'pizza'), logs('kitchen', 'pizza')),
       ),
     ],
-    harderGoal: {
-      id: 'only-the-taco',
-      text: 'Make only the taco look cooked before it was paid.',
-      when: blamesOnly('taco'),
-      system: { faultDurationUs: 30 * ms, timeline: { ...timeline, untilUs: 870 * ms } },
-      start: ['slider 200', 'delay payment kitchen 70ms from 800ms to 830ms'],
-      prompt: 'Now both orders look wrong. Drag the delay along the timeline, and set Payment’s clock.',
-      hint: 'A late order gets a later “cooked”. Which order needs that? And how large a clock error can it then hide?',
-      solution: ['slider 80', 'delay payment kitchen 70ms from 630ms to 660ms'],
-      outcomes: [
-        ...JOBS.map((job) => ({
-          ...cookedFirst,
-          when: blamesOnly(job),
-          text: `Only the ${job} looks wrong`,
-        })),
-        { ...cookedFirst, text: 'Both orders look wrong' },
-      ],
-      explanations: [
-        {
-          ...say(
-            'The pizza’s slow trip hid the clock’s error. Only a trip that is shorter than the error looks wrong.',
-          ),
-          keyMoment: cooksTooEarly('taco'),
-        },
-      ],
-      misses: [
-        slowClockMiss,
-        sayTiming(
-          'Your delay gave the taco a later “cooked”, which hid the clock’s error for the wrong order.',
-          ...blamesOnly('pizza'),
-        ),
-        say(
-          'The delayed pizza took {gap} to reach Kitchen, but Payment’s clock was ahead by even more.',
-          reachesKitchen('pizza'),
-          isPizzaDelayed,
-          isCookedFirst,
-        ),
-        sayTiming(
-          'Your delay slowed the taco. The pizza still took only {gap}, which is less than the clock’s error.',
-          reachesKitchen('pizza'),
-          disturbed('job'),
-          isCookedFirst,
-        ),
-        sayTiming(
-          'Your delay met no order on its way to Kitchen, so the clock’s error hit both alike.',
-          isCookedFirst,
-        ),
-        say(
-          'The taco took {gap} to reach Kitchen, and Payment’s clock wasn’t ahead by more than that.',
-          reachesKitchen('taco'),
-        ),
-      ],
-    },
   },
   {
     kind: 'defend',
@@ -189,9 +120,9 @@ export default definePuzzles(
       {
         label: 'Stamp a line with',
         options: [
-          countFrom('own', 'Own number + 1'),
-          countFrom('received', 'Received number + 1'),
-          countFrom('larger', 'Larger number + 1'),
+          countFrom('own', 'Own + 1'),
+          countFrom('received', 'Received + 1'),
+          countFrom('larger', 'The larger + 1'),
           { id: 'clock', label: 'A 10× better clock', variant: { knobs: { 'payment-clock': 20 } } },
         ],
       },
@@ -259,15 +190,16 @@ export default definePuzzles(
     title: 'Make Kitchen count to 6',
     situation:
       'Two orders go from Shop to Payment to Kitchen, carrying the sender’s counter. The receiver takes the larger of that and its own counter, adds 1, and logs the result.',
-    rules: 'Get Kitchen’s counter to 6, with only two orders. You deliver the messages, in any order.',
+    rules: 'Get Kitchen’s counter to 6. You choose which message arrives next.',
     concept: 'Happened before',
     hints: [
       'The receiver takes the larger counter, and adds 1. What happens if a small counter arrives after a large one?',
       'One order can overtake the other, and there are two links on which that can happen.',
     ],
     scenario: withoutDoor,
-    variant: { knobs },
-    network,
+    variant: { knobs: { sort: 'number', 'payment-clock': 0 } },
+    // Both orders wait between Shop and Payment.
+    network: { holds: ['job'], untilUs: 2 * second, opening: ['wait', 'wait'] },
     goals: [goal('Kitchen’s counter is 6', 'Kitchen didn’t count to 6', hasCounter('kitchen', 6))],
     outcomes: [
       {
@@ -301,76 +233,6 @@ export default definePuzzles(
       say(
         'Kitchen is at 4, and the pizza will bring only a 4. So Kitchen will end at 5.',
         hasCounter('kitchen', 4),
-      ),
-    ],
-  },
-  {
-    kind: 'break',
-    id: 'door-four',
-    title: 'Give Door’s line the timestamp 4',
-    situation:
-      'Two orders go from Shop to Payment to Kitchen. Each log line gets the largest number that its server has seen, plus 1. Kitchen then cooks a soup. Last of all, Door logs “opened”.',
-    rules:
-      'Give “opened” the timestamp 4. You may send Kitchen’s counter to Door once. When both orders are cooked, press Wait.',
-    concept: 'Concurrent events',
-    hints: [
-      'Door knows only what a message tells it. Which number must Door receive, to log a 4?',
-      'Kitchen doesn’t have to finish both orders before it sends its counter.',
-    ],
-    scenario: { ...scenario, workload: withoutDoor.workload ?? [] },
-    variant: {
-      knobs,
-      script: [
-        cookSoup,
-        {
-          when: { type: 'persisted', node: 'kitchen', nth: 2 },
-          afterUs: 500 * ms,
-          command: invoke('door', 'open', 'door'),
-        },
-      ],
-    },
-    network: {
-      ...network,
-      actions: [
-        { id: 'send', label: 'Send Kitchen’s counter', commands: [invoke('kitchen', 'notify', 'door')] },
-      ],
-    },
-    goals: [goal('“opened” has the timestamp 4', 'Door didn’t log a 4', run.counts('number of door', 4))],
-    outcomes: [
-      {
-        when: [run.counts('number of door', 4)],
-        decidedBy: [{ type: 'delivered', kind: 'notify' }],
-        text: 'Door opened last, but isn’t last in the log',
-        status: 'ok',
-      },
-      { when: [run.counts('number of door', 1)], text: 'Door was at 0, so it logged 1', status: 'ok' },
-      {
-        when: [run.counts('number of door', { atLeast: 5 })],
-        decidedBy: [{ type: 'delivered', kind: 'notify' }],
-        text: 'Door heard a number above 3, and logged {number of door}',
-        status: 'ok',
-      },
-      { when: [run.counts('number of door', 0)], text: 'The door hasn’t opened', status: 'degraded' },
-    ],
-    explanations: [
-      say(
-        'The door opened half a second after the soup was cooked, yet it has a 4 and the soup has a 5. No path of messages leads from one event to the other: they are concurrent. For such events, Lamport timestamps don’t tell you which came first.',
-      ),
-    ],
-    deadEnds: [
-      say(
-        'No number reached Door before it opened, so the last event of all got a 1.',
-        hasCounter('door', 1),
-      ),
-      say('Kitchen sent a 0, so Door will log a 1.', hasSent, hasCounter('kitchen', 0)),
-      say(
-        'Kitchen is at {number of kitchen} already. Door would add 1 to that, and log more than 4.',
-        not(hasSent),
-        run.counts('number of kitchen', { atLeast: 4 }),
-      ),
-      say(
-        'Payment is at 3, so Kitchen will jump to 4 or more. Door would add 1 to that.',
-        hasCounter('payment', 3),
       ),
     ],
   },

@@ -42,7 +42,7 @@ const LATE_PIZZA = 'delay shop payment 140ms from 582ms to 650ms';
 export default defineSandbox({
   replays: 'cook-before-paying',
   attack: ['slider 200'],
-  rules: 'Try to spoil the log’s order or numbers.',
+  rules: 'Try to put an effect before its cause.',
   healthy: 'Each line gets the larger number plus 1, so every arrow in the log points down.',
   scenario: withTacoAfter(100 * ms, 36 * ms),
   variant: { knobs: { 'payment-clock': 0, sort: 'number' } },
@@ -81,7 +81,7 @@ export default defineSandbox({
     ],
   },
   price: {
-    text: 'Both orders go all the way through',
+    text: 'The pizza and the taco are both cooked',
     keptIf: hasAllLines,
     failures: [say('An order was never cooked')],
   },
@@ -93,7 +93,7 @@ export default defineSandbox({
       not(hasAllLines),
     ),
     say(
-      `A server didn’t count on from the larger of its own number and the received one. ${STOPPED_ORDER}`,
+      `A server didn’t add 1 to the larger of its own number and the received one. ${STOPPED_ORDER}`,
       not(isByClock),
       isConfused,
       not(hasAllLines),
@@ -112,7 +112,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'The late pizza brought a 1, and Payment counted on from that, although it was at 3.',
+        'The late pizza brought a 1, and Payment added 1 to that, although it was at 3.',
         ...countsBack,
         isPaymentEarly,
       ),
@@ -120,7 +120,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'A late order brought a small number, and Kitchen counted on from that instead of its own.',
+        'A late order brought a small number, and Kitchen added 1 to that instead of to its own.',
         ...countsBack,
       ),
       keyMoment: countsBackAt('kitchen', 'Kitchen'),

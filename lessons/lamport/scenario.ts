@@ -1,6 +1,6 @@
 /** A food shop's servers and its door each write a log. Payment's clock is slow. */
 
-import { delay, inFlight, invoke, lose, message, ms, type Variant } from '#/course/author';
+import { delay, inFlight, lose, message, ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/logical-clocks/scenarios/lamport';
 
@@ -26,17 +26,4 @@ export const pizzaLateTacoLost: Variant = {
 export const twoOvertakes: Variant = {
   ...byLamportTimestamp,
   script: [delayPizza, inFlight(delay(message('payment', 'kitchen', 'job'), 200 * ms), 20 * ms)],
-};
-/** After the second order, Kitchen cooks a soup that no message has asked for. */
-export const cookSoup = {
-  when: { type: 'persisted', node: 'kitchen', key: 'log', nth: 2 },
-  command: invoke('kitchen', 'order', 'soup'),
-} as const;
-/** Kitchen sends Door its counter between the two orders. */
-export const doorNotified: Variant = {
-  ...byLamportTimestamp,
-  script: [
-    { at: 700 * ms, command: invoke('kitchen', 'notify', 'door') },
-    { ...cookSoup, afterUs: 100 * ms },
-  ],
 };

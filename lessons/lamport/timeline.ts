@@ -22,6 +22,6 @@ export default defineTimeline({
       })),
     ),
     { on: line, label: '{text} {clock:ms}', tone: 'stored', when: [isByClock] },
-    { on: line, label: '{text} #{number}', tone: 'stored' },
+    { on: line, label: '{text} {number}', tone: 'stored' },
   ],
 });

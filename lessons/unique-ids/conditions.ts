@@ -21,14 +21,11 @@ export const losesReply = run.has({ type: 'dropped', from: 'database' });
 export const hasCheckoutCrashed = anyOf(...['A', 'B'].map((node) => run.has({ type: 'crashed', node })));
 
 const overwritten = { text: '{confirmed} confirmed, {overwritten} overwritten', status: 'violated' } as const;
-const isStored = (contains: string) => ({ type: 'persisted', key: 'writes', contains }) as const;
-/** Only the write that replaces an order names its customer for a second time. */
-export const isReplaced = (customer: string) => run.has(isStored(customer), 2);
 
 export const overwrites = [
   {
     ...overwritten,
-    when: [isReplaced('Nora')],
+    when: [run.hasFacts({ lastOverwritten: 'Nora' })],
     reaction: { person: 'Nora', mood: 'upset', says: 'My order!' },
   },
   { ...overwritten, when: [isOverwritten] },

@@ -74,7 +74,7 @@ export const quiz = [
     reason:
       'Separate ranges work only if something makes sure that they are separate. Ten bits are too few to leave that to chance.',
     options: [
-      answer('assigned', 'Assign each instance a machine ID that is free.').right(
+      answer('assigned', 'Assign each instance an unused machine ID.').right(
         'If no two running instances have the same machine ID, no two can generate the same ID.',
       ),
       answer('random', 'Pick a random machine ID at each start.').wrong(

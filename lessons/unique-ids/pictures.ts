@@ -46,7 +46,7 @@ export const birthday = picture.curve({
   },
   plots: [
     {
-      title: 'Chance that two of them share a millisecond',
+      title: 'Chance that two orders share a millisecond',
       unit: '%',
       value: ({ percent }) => percent,
       references: [70],
@@ -97,7 +97,7 @@ export const randomBits = picture.curve({
   },
   plots: [
     {
-      title: 'IDs until a collision is more likely than not',
+      title: 'IDs until the chance of a collision is 50 %',
       value: ({ count }) => Math.log10(count),
       format: formatPower,
       references: [64],

@@ -14,7 +14,6 @@ import {
   withoutNodes,
 } from '#/course/author';
 import {
-  clockGoesBack,
   findsDatabaseDown,
   hasCheckoutCrashed,
   hasId,
@@ -58,11 +57,6 @@ const failures = [
     isOverwritten,
   ),
 ];
-
-const shortIdFails = say(
-  'This ID is too short, even without a fault: 3 hexadecimal digits give only 4,096 values, and two of the 100 orders got the same one.',
-  isOverwritten,
-);
 
 const drawSameId = keyMoment(
   { before: { type: 'delivered', kind: 'order', contains: 'Liv' } },
@@ -190,7 +184,7 @@ export default definePuzzles(
       actions: [
         {
           id: 'clock-back',
-          label: 'Set clock back 200 ms',
+          label: 'Set the clock back 200 ms',
           commands: [{ verb: 'clock', node: 'A', stepUs: -200 * ms }],
         },
         { id: 'restart', label: 'Restart A', commands: [crash('A'), restart('A')] },
@@ -214,6 +208,7 @@ export default definePuzzles(
         when: [run.counts('overwritten', { atLeast: 1 })],
         text: '{lastOverwritten}’s order is gone, not Nora’s',
         status: 'violated',
+        isFinal: true,
       },
       {
         when: [isRefused],
@@ -258,60 +253,5 @@ export default definePuzzles(
       say('Checkout A remembered its last ID, so it didn’t give Nora an old one.'),
     ],
     fix: { variant: { knobs: { unique: true } } },
-  },
-  {
-    kind: 'defend',
-    id: 'ids-on-any-device',
-    title: 'Make IDs on devices you can’t trust',
-    situation:
-      'Two checkouts run as phone apps, and make their own IDs. A copied app keeps its machine ID, and a user can set the clock back. A UUID is a long random ID.',
-    rules:
-      'Store every order at the first try, even if both checkouts have the same machine ID, or a clock is set back.',
-    concept: 'UUID',
-    hints: ['Which IDs depend on neither the clock nor the machine ID? How long must they be?'],
-    scenario,
-    variant: { knobs: { scheme: 'snowflake' } },
-    choices: [
-      {
-        label: 'Order ID',
-        options: [
-          { id: 'unique', label: 'Snowflake + constraint', variant: { knobs: { unique: true } } },
-          { id: 'uuid', label: 'A whole UUID', variant: { knobs: { scheme: 'random', bits: 122 } } },
-          { id: 'short', label: '3 digits of a UUID', variant: { knobs: { scheme: 'random', bits: 12 } } },
-        ],
-      },
-    ],
-    trials: [
-      {
-        title: 'Copied app',
-        variant: { knobs: { orders: 100, 'same-machine': true } },
-        failures: [
-          say(
-            'Both checkouts are machine 1, so they made the same ID. The constraint only turned that into an error.',
-            isRejected,
-          ),
-          shortIdFails,
-        ],
-        success: 'A random ID contains no machine ID, so the copy changed nothing.',
-        keyMoments: [shareAnId, drawSameId],
-      },
-      {
-        title: 'Clock set back',
-        variant: { knobs: { orders: 100, 'clock-step': 300 } },
-        failures: [
-          say(
-            'A’s clock showed an earlier time than its last ID, so A refused orders until the clock reached that time again.',
-            isRefused,
-          ),
-          shortIdFails,
-        ],
-        success:
-          'A random UUID uses no clock and no machine ID. With 122 random bits, a repeat is extremely unlikely.',
-        keyMoments: [clockGoesBack, drawSameId],
-      },
-    ],
-    outcomes: [{ when: [isRefused], text: '{refused} refused', status: 'degraded' }, ...outcomes],
-    explanation:
-      'A random UUID needs no clock, no machine ID and no memory. It is safe only because it is long, so never shorten it.',
   },
 );

@@ -28,7 +28,7 @@ export const quiz = [
   ask.predict('slow-update', 'A slow update', variants.withPizzaDelayedTo('B'), {
     question:
       'The phones use version vectors. Ann chooses pizza, and Bob chooses sushi 300 ms later. Messages take 100 ms, but Ann’s update to Bob takes 600 ms. What does Ann’s phone keep?',
-    section: 'One counter per writer shows what an author had seen',
+    section: 'One counter per writer shows what the writer had seen',
     pauseBefore: { type: 'invoked', node: 'bob' },
     hints: [
       'Which plans has each person seen when they choose?',
@@ -80,7 +80,7 @@ export const quiz = [
       'Party    A1 B2     10:02',
       'Food     A1 B1 C1  10:03',
     ]),
-    section: 'One counter per writer shows what an author had seen',
+    section: 'One counter per writer shows what the writer had seen',
     hints: [
       'A version can go only if another version is at least as large in every counter. A missing counter is 0.',
     ],

@@ -152,7 +152,7 @@ export const cemDecides = picture.causality({
   past: { of: 'tacos', label: 'What Cem had seen when he chose tacos' },
   outcomes,
   verdict: ({ run: facts, get, past }) => [
-    facts.number('plans') === 1 ? 'The conflict is over.' : 'A conflict remains.',
+    facts.number('plans') === 1 ? 'The conflict is over.' : 'Two plans still conflict.',
     `${get('tacos').stamp} dominates ${formatList(past.map(({ stamp }) => stamp))}, so tacos replace ${formatList(past.map(({ id }) => id))}.`,
   ],
   caption:

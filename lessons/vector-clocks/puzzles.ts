@@ -7,7 +7,6 @@ import {
   ms,
   not,
   now,
-  range,
   run,
   say,
   sayMissed,
@@ -15,7 +14,7 @@ import {
 } from '#/course/author';
 import { choose } from '#/protocols/register/scenarios/vector-clocks';
 import { annProtests, areDifferent, choiceAt, endsWith, isPizzaLost, toVersion } from './conditions';
-import scenario, { createWorkload, vectorClocks } from './scenario';
+import scenario, { vectorClocks } from './scenario';
 import timeline from './timeline';
 
 const hasChosen = (node: string) => run.has({ type: 'completed', node, outcome: 'ok' });
@@ -28,10 +27,7 @@ const hasOnlySushi = endsWith('sushi');
 const fastLinks = { knobs: { latency: 30 }, params: { resendUs: 0 } };
 
 const updateForBob = { type: 'sent', kind: 'replicate', from: 'A', to: 'B' } as const;
-const reachesBob = (plan: string) => ({ ...updateForBob, type: 'delivered', contains: plan }) as const;
 const sushiIsSaved = { type: 'persisted', node: 'B', contains: 'sushi' } as const;
-const pizzaIsSaved = { type: 'persisted', node: 'A', contains: 'pizza' } as const;
-const isSushiLost = run.hasFacts({ lost: ['sushi'] });
 const hasSushi = (versionNumber: number) =>
   now.stores('B', 'register', toVersion('sushi', 'B', versionNumber));
 const usesVectors = now.params({ merge: 'siblings' });
@@ -57,7 +53,7 @@ export default definePuzzles(
     title: 'Erase a plan that Bob never saw',
     situation:
       'Three phones share a dinner plan. Each change gets the next version number. The highest wins. Names break ties. Ann picks pizza, then Bob sushi.',
-    rules: 'Erase pizza on all phones, without Bob seeing it.',
+    rules: 'Erase pizza on all phones, although Bob never saw pizza.',
     concept: 'A hidden conflict',
     hints: [
       'Which number does sushi get if pizza hasn’t reached Bob? His own updates must still get through.',
@@ -109,7 +105,7 @@ export default definePuzzles(
       ),
       say(
         'Pizza still reached Bob {gap} before he chose, so he replaced it on purpose.',
-        run.inOrder(reachesBob('pizza'), choiceAt('B')),
+        run.inOrder({ ...updateForBob, type: 'delivered', contains: 'pizza' }, choiceAt('B')),
       ),
       ...Object.entries({ A: 'Ann', C: 'Cem' }).map(([phone, name]) =>
         sayTiming(
@@ -119,60 +115,6 @@ export default definePuzzles(
         ),
       ),
     ],
-    harderGoal: {
-      id: 'last-but-lost',
-      text: 'Let Bob choose last, and still lose his sushi.',
-      when: [isSushiLost, run.inOrder(pizzaIsSaved, sushiIsSaved)],
-      system: {
-        scenario: adapt(scenario, { knobs: { gap: { kind: range(10, 190, 10, 'ms') } } }),
-        slider: 'gap',
-        // Ann's times lie between the slider's stops, so that no two events tie.
-        variant: {
-          knobs: { gap: 180 },
-          params: fastLinks.params,
-          workload: createWorkload([45, 'ann', 'pizza'], [180, 'bob', 'sushi']),
-          script: [{ at: 15 * ms, command: invoke('ann', 'choose', 'soup') }],
-        },
-        timeline: {
-          lanes: { A: 'Ann', B: 'Bob' },
-          untilUs: 330 * ms,
-          arrows: [{ on: { type: 'sent', kind: 'replicate' }, isDeciding: true }],
-          bars: [],
-          marks: [{ on: { type: 'delivered', kind: 'choose' }, label: '{value}' }],
-        },
-      },
-      start: ['slider 180'],
-      prompt: 'This time, Ann picks soup (v1), and then pizza (v2). Drag the slider to move Bob’s choice.',
-      hint: 'Bob wins a tie, so sushi needs a lower number than pizza. Which number does it get after each update?',
-      solution: ['slider 70'],
-      outcomes: [{ when: [isSushiLost], text: 'Sushi is gone, unseen', status: 'violated' }],
-      explanations: [
-        {
-          ...say(
-            'Bob had seen nothing, so his v1 lost to Ann’s older v2. A higher number doesn’t mean a later change.',
-          ),
-          keyMoment: atSushi(
-            'Bob chooses last, but sushi gets v1, and pizza has v2.',
-            hasSushi(1),
-            now.stores('A', 'register', toVersion('pizza', 'A', 2)),
-          ),
-        },
-      ],
-      misses: [
-        say(
-          'But Bob wasn’t last: he chose {gap} before Ann picked pizza.',
-          run.inOrder(sushiIsSaved, pizzaIsSaved),
-        ),
-        say(
-          'Pizza (v2) reached Bob {gap} before he chose, so sushi got v3.',
-          run.inOrder(reachesBob('pizza'), sushiIsSaved),
-        ),
-        say(
-          'Soup (v1) reached Bob {gap} before he chose. So sushi got v2, like pizza, and Bob wins a tie.',
-          run.inOrder(reachesBob('soup'), sushiIsSaved),
-        ),
-      ],
-    },
   },
   {
     kind: 'defend',
@@ -238,7 +180,7 @@ export default definePuzzles(
             isPizzaLost,
           ),
         ],
-        success: 'Bob chose twice without seeing pizza, and pizza stays.',
+        success: 'Sushi is B2, Bob’s second change. It lacks A1, Ann’s first change, so pizza stays.',
         keyMoments: [
           lacksAnnsCounter,
           atSushi('Sushi gets v2, although pizza hasn’t reached Bob.', isPizzaUnseen, hasSushi(2)),
@@ -260,7 +202,8 @@ export default definePuzzles(
     title: 'Replace sushi, but keep pizza',
     situation:
       'Ann has chosen pizza for dinner. Bob wants sushi, and Cem wants tacos. On each phone, a new plan replaces only the plans that its author had seen.',
-    rules: 'Let Bob pick sushi, but leave him just pizza and tacos. You deliver plans to Bob and Cem.',
+    rules:
+      'Let Bob pick sushi, but make his phone end with only pizza and tacos. You deliver the plans to Bob and Cem.',
     concept: 'Concurrent versions',
     hints: [
       'Tacos must replace sushi. What must Cem have seen when he chooses?',

@@ -54,7 +54,7 @@ const OPEN_CONFLICT = 'Neither version dominates, so both stay until somebody ch
 export default defineSandbox({
   replays: 'overwrite-unseen',
   attack: ['slider 100'],
-  rules: 'Try to erase a plan that nobody has seen.',
+  rules: 'Try to replace a plan without seeing it.',
   healthy: 'Bob sees pizza, and replaces it with sushi. Cem sees sushi, and replaces it with tacos.',
   scenario: adapt(scenario, { knobs: { latency: { label: 'Link delay' } } }),
   variant: {
@@ -81,7 +81,7 @@ export default defineSandbox({
     ],
   },
   price: {
-    text: 'All can choose, and end with one plan',
+    text: 'All three choose, and one plan remains',
     keptIf: allOf(haveAllChosen, not(areDifferent), not(hasConflict)),
     failures: [
       say('The phones still disagreed', areDifferent),

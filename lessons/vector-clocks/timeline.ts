@@ -9,7 +9,10 @@ const PLANS = [
 
 const update = { type: 'sent', kind: 'replicate' } as const;
 const stores = { type: 'persisted' } as const;
-const storesBoth = { ...stores, contains: [toVersion('pizza', 'A'), toVersion('sushi', 'B')] };
+const storesBoth = (sushiNumber: number) => ({
+  ...stores,
+  contains: [toVersion('pizza', 'A'), toVersion('sushi', 'B', sushiNumber)],
+});
 
 /** Shows whether pizza has reached Bob when he chooses, and which version his sushi gets as a result. */
 export default defineTimeline({
@@ -21,7 +24,12 @@ export default defineTimeline({
     { on: update },
   ],
   bars: [
-    { from: storesBoth, until: [stores], label: 'has both', tone: 'plain' },
+    ...[1, 2].map((number) => ({
+      from: storesBoth(number),
+      until: [stores],
+      label: 'has both',
+      tone: 'plain' as const,
+    })),
     ...PLANS.flatMap(({ value, writer, tone }) =>
       [1, 2, 3].map((number) => ({
         from: { ...stores, contains: toVersion(value, writer, number) },
@@ -39,10 +47,6 @@ export default defineTimeline({
       tone: 'harm',
       when: [isPizzaLost, run.has({ ...stores, node: 'A' }, 2)],
     },
-    {
-      on: { ...storesBoth, node: 'A' },
-      label: 'keeps both',
-      tone: 'ok',
-    },
+    { on: { ...storesBoth(1), node: 'A' }, label: 'keeps both', tone: 'ok' },
   ],
 });

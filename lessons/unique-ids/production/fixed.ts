@@ -1,7 +1,7 @@
 import type { Pool } from 'pg';
 
 // ---cut---
-// To retry, pass the same ID in instead.
+// If you retry, make the ID a parameter.
 export const save = (db: Pool, item: string) =>
   db.query(
     'INSERT INTO orders VALUES ($1, $2)',

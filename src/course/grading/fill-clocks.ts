@@ -147,7 +147,7 @@ function getStep(stampCase: StampCase, accepted: readonly string[]): SkillStep |
   };
   const answers = [event.row, ...rules.map(([, row]) => row)].map(grade);
   const slotCount = listSlots(stampCase).length;
-  const task = slotCount > 1 ? `Enter its timestamp’s ${slotCount} numbers.` : 'What is the timestamp?';
+  const task = slotCount > 1 ? `Enter this event’s ${slotCount} numbers.` : 'What is the timestamp?';
   return {
     text: `At ${event.id}, ${describeEvent(event)}. ${task}`,
     options: answers.filter(({ id }, i) => answers.findIndex((other) => other.id === id) === i),

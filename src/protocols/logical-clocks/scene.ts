@@ -12,12 +12,7 @@ import { type ClockMessages, formatLine, isCause, type LogLine, type ServerState
 const DIAL_PERIOD_US = 1_000_000;
 /** The rows of a run in which every step is logged once. More rows move closer together. */
 const ROW_COUNT = 7;
-const JOB_GLYPHS: Readonly<Record<string, GlyphName>> = {
-  pizza: 'pizza',
-  taco: 'taco',
-  soup: 'dish',
-  door: 'door',
-};
+const JOB_GLYPHS: Readonly<Record<string, GlyphName>> = { pizza: 'pizza', taco: 'taco', door: 'door' };
 const SERVER_SIZE = 46;
 /** Stands where the link to Door would be. */
 const COOK: Mark = { type: 'person', at: [110, 210], name: 'Cook', mood: 'calm', size: 46 };
@@ -110,6 +105,7 @@ function drawArrows(run: SceneRun, lines: readonly MergedLine[], list: ListLayou
         cause.step === laterCause.step &&
         cause.clock === laterCause.clock;
       if (!isLaterCause && !(from < to && isCause(cause, line))) return [];
+      const isTied = isByCounter(run) && cause.number === line.number;
       const side = Math.sign(from - to);
       const x = list.lineX + side * (list.row.width / 2 + 2);
       return {
@@ -118,7 +114,7 @@ function drawArrows(run: SceneRun, lines: readonly MergedLine[], list: ListLayou
         at: [x, list.getY(from)],
         to: [x, list.getY(to)],
         bend: Math.min(14, 8 + 2 * Math.abs(to - from)),
-        tone: isLaterCause ? run.mark(getLineWrites(run.history, [line]), 'waiting') : 'ok',
+        tone: isLaterCause || isTied ? run.mark(getLineWrites(run.history, [line]), 'waiting') : 'ok',
         alt: isLaterCause ? `${formatLine(line)} is above its cause` : '',
       } as const;
     });
@@ -185,15 +181,9 @@ export const mergedLogScene: Scene = {
     const [earlier, counter] = [before, after].map(
       ({ nodes }) => getNodeState<ServerState>(nodes.find(({ id }) => id === trigger.node))?.number,
     );
-    const hasLogged = entries.some((entry) => entry.type === 'persisted' && entry.key === 'log');
-    if (trigger.type === 'invoked')
-      return hasLogged
-        ? `${name} adds 1, and logs a new line with ${counter}.`
-        : `${name} sends its counter, ${counter}.`;
-    if (trigger.type !== 'delivered') return null;
-    const receipt = `${name} has ${earlier} and receives ${asMessage<ClockMessages>(trigger).body.number}.`;
-    return hasLogged
-      ? `${receipt} The larger number plus 1 is ${counter}.`
-      : `${receipt} It keeps the larger number, and logs nothing.`;
+    if (!entries.some((entry) => entry.type === 'persisted' && entry.key === 'log')) return null;
+    if (trigger.type !== 'delivered') return `${name}’s last line has the number ${counter}.`;
+    const { number } = asMessage<ClockMessages>(trigger).body;
+    return `${name} has ${earlier} and receives ${number}. The larger number plus 1 is ${counter}.`;
   },
 };

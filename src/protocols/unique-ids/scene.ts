@@ -126,25 +126,30 @@ function drawOverwritten({ at, mark, history }: SceneRun): Mark[] {
 
 const getClockMs = ({ now }: SceneRun, till: NodeView) => Math.floor((now + till.offsetUs) / 1000);
 
+/** A line of text that stands beside a till. */
+type Note = { readonly node: string; readonly text: string };
+
 /** Names the last two orders that agree in a field, with their IDs. */
-function describeLastPair({ history }: SceneRun, field: keyof OrderRequest): string[] | undefined {
-  const seen = new Map<unknown, string>();
-  let pair: string[] | undefined;
+function describeLastPair({ history }: SceneRun, field: keyof OrderRequest): Note[] | undefined {
+  const seen = new Map<unknown, Note>();
+  let pair: Note[] | undefined;
   for (const request of history.requests) {
     const order = request.value as OrderRequest;
     if (order.id === null) continue;
-    const [earlier, line] = [seen.get(order[field]), `${request.id}: ${formatId(order.id)}`];
-    if (earlier) pair = [earlier, line];
-    seen.set(order[field], line);
+    const earlier = seen.get(order[field]);
+    const note = { node: request.node, text: `${request.id}: ${formatId(order.id)}` };
+    if (earlier) pair = [earlier, note];
+    seen.set(order[field], note);
   }
   return pair;
 }
 
 /** Returns undefined unless the till's clock is before its last Snowflake ID. */
-function describeEarlyClock(run: SceneRun, till: NodeView): string[] | undefined {
+function describeEarlyClock(run: SceneRun, till: NodeView): Note[] | undefined {
   const lastMs = getNodeState<TillState>(till)?.snowflake.lastMs ?? -Infinity;
   const clockMs = getClockMs(run, till);
-  return clockMs < lastMs ? [`${till.id}’s clock: ${clockMs}`, `last ID at ${lastMs}`] : undefined;
+  if (clockMs >= lastMs) return undefined;
+  return [`${till.id}’s clock: ${clockMs}`, `last ID at ${lastMs}`].map((text) => ({ node: till.id, text }));
 }
 
 /** Picks out what the traffic would bury: a clock that went back, or two orders with one ID or one millisecond. */
@@ -153,14 +158,14 @@ function drawCause(run: SceneRun): Mark[] {
     getRoleNodes(run.view, 'till')
       .map((till) => describeEarlyClock(run, till))
       .find(Boolean) ?? describeLastPair(run, 'id');
-  const lines = trouble ?? (run.params.scheme === 'snowflake' ? describeLastPair(run, 'clockMs') : undefined);
-  return (lines ?? []).map((text, row) => ({
+  const notes = trouble ?? (run.params.scheme === 'snowflake' ? describeLastPair(run, 'clockMs') : undefined);
+  return (notes ?? []).map(({ node, text }, i, [first]) => ({
     type: 'token',
-    at: [156, 12 + 24 * row],
+    at: [158, (node === 'A' ? 12 : 189) + (node === first?.node ? 23 * i : 0)],
     text,
     size: 15,
-    width: 116,
-    height: 22,
+    width: 112,
+    height: 21,
     look: 'tint',
     tone: trouble ? 'waiting' : 'ok',
   }));

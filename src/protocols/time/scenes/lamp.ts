@@ -27,7 +27,11 @@ function drawReplica(run: SceneRun, node: string): Mark[] {
   const outward = node === 'A' ? -1 : 1;
   const stored = getStored(run, node);
   return [
-    ...drawClock(run, node, DIAL_SIZE, DIAL_PERIOD_US, { name: `Replica ${node}`, hasDigits: true }),
+    ...drawClock(run, node, DIAL_SIZE, DIAL_PERIOD_US, {
+      name: `Replica ${node}`,
+      nameAt: run.at(node, 0, -70),
+      hasDigits: true,
+    }),
     {
       type: 'glyph',
       node,
@@ -67,7 +71,7 @@ function drawClient(run: SceneRun, node: string): Mark[] {
 /** Shows the last two writes in the order in which they arrived, and says which timestamp wins. */
 function drawComparison(run: SceneRun): Mark[] {
   const { at, history } = run;
-  const [centre, y] = [190, 215];
+  const [centre, y] = [190, 226];
   const stamps = getEffects<Stamp>(history, 'stamp');
   const [firstCall, secondCall] = [...new Set(stamps.map(({ value }) => value.call))].slice(-2);
   const first = stamps.find(({ value }) => value.call === firstCall);
@@ -98,7 +102,7 @@ function drawComparison(run: SceneRun): Mark[] {
   return [
     {
       type: 'text',
-      at: [centre, 190],
+      at: [centre, 201],
       text: lostText,
       size: 15,
       tone: lostText ? run.mark(harmed, 'plain') : undefined,
@@ -141,12 +145,12 @@ function describeEvent({ trigger, entries, before, getName }: SceneEvent): strin
 }
 
 export const lampScene: Scene = {
-  size: [380, 230],
+  size: [380, 241],
   maxBend: 10,
   place: () => ({
-    A: placeCircle([44, 68], DIAL_SIZE),
-    B: placeCircle([336, 68], DIAL_SIZE),
-    ann: placeCircle([190, 134], 46, 'none'),
+    A: placeCircle([52, 79], DIAL_SIZE),
+    B: placeCircle([328, 79], DIAL_SIZE),
+    ann: placeCircle([190, 145], 46, 'none'),
   }),
 
   draw: (run) => [

@@ -41,7 +41,9 @@ function drawComparison(run: SceneRun): Mark[] {
   const sentences = [
     `“Cancelled” looks older, because ${second} is before ${first}.`,
     `Both are stamped ${first}, and B’s write wins a tie.`,
-    `“Cancelled” is newer, because ${second} is after ${first}.`,
+    order.timestamp.l === cancellation.timestamp.l
+      ? '“Cancelled” is newer: same time, larger counter.'
+      : `“Cancelled” is newer, because ${second} is after ${first}.`,
   ];
   const text = sentences[1 + Number(hybridClock.compare(cancellation.timestamp, order.timestamp))] ?? '';
   return [{ type: 'text', at: [212, 236], size: 15, text, tone: markWrite(run, cancellation.call, 'plain') }];

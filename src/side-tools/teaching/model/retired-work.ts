@@ -45,6 +45,12 @@ export const RETIRED_PUZZLES: Readonly<Record<string, RetiredPuzzle>> = {
   'count-each-sale': { kind: 'design', wins: ['serializable aborted'] },
   'distrust-the-lock': { kind: 'design', wins: ['compare'] },
   'divide-the-workers': { kind: 'design', wins: ['three-six'] },
+  'door-four': {
+    kind: 'break',
+    par: 7,
+    nodes: ['shop', 'payment', 'kitchen', 'door'],
+    otherMoves: ['do send'],
+  },
   'eat-alone': { kind: 'live', nodes: ['Bob', 'Ann', 'Cem'], slider: [10, 300] },
   elect: { kind: 'break', par: 3, nodes: ['S1', 'S2', 'S3'] },
   'end-the-storm': {
@@ -84,6 +90,7 @@ export const RETIRED_PUZZLES: Readonly<Record<string, RetiredPuzzle>> = {
   },
   'grow-and-go-viral': { kind: 'design', wins: ['ring keys-2'] },
   'hold-own-buzz': { kind: 'break', par: 3, nodes: ['Oslo', 'Lisbon'] },
+  'ids-on-any-device': { kind: 'design', wins: ['uuid'] },
   'keep-ann-waiting': {
     kind: 'live',
     nodes: ['queue', 'A', 'B', 'printer'],
