@@ -41,11 +41,14 @@ const oracle: SceneOracle = (run) => {
       const hasStamp = marks.some(
         (mark) => mark.type === 'text' && !mark.node && mark.at[1] === row?.at[1] && mark.text === stamp,
       );
-      const glyph = job === 'soup' ? 'dish' : job;
-      return row?.glyph === glyph && [text, 'erased'].includes(row.text ?? '') && hasStamp;
+      return row?.glyph === job && [text, 'erased'].includes(row.text ?? '') && hasStamp;
     });
   const arrows = marks.filter((mark) => mark.type === 'arrow');
   const upwards = arrows.filter(({ at, to }) => to[1] < at[1]);
+  const getNumberAt = (y: number) => lines[rows.findIndex(({ at }) => at[1] === y)]?.number;
+  const ties = arrows.filter(
+    ({ at, to }) => sortKey === 'number' && getNumberAt(at[1]) === getNumberAt(to[1]),
+  );
   const absent = marks.filter((mark) => mark.type === 'token' && /missing|erased/.test(mark.text ?? ''));
 
   const hasLostMessage = lines.some(
@@ -69,7 +72,7 @@ const oracle: SceneOracle = (run) => {
     !isListRight && 'the list isn’t the sorted lines',
     upwards.length !== early.length &&
       `${upwards.length} arrows point up, but ${early.length} lines are early`,
-    arrows.some((arrow) => (arrow.tone === 'ok') === upwards.includes(arrow)) &&
+    arrows.some((arrow) => (arrow.tone === 'ok') === [...upwards, ...ties].includes(arrow)) &&
       'an arrow has the wrong colour',
     run.checkNumbers({ lines: lines.length, misplaced: early.length }),
     absent.length > 0 && run.result.status === 'ok' && 'is ok, but a line is missing',
