@@ -59,7 +59,7 @@ export default definePuzzles(
     explanations: [
       {
         ...say(
-          'For one order, Nora’s phone still had “Elm St”. It didn’t ask the book, so it missed the move.',
+          'When Nora ordered again, her phone still had “Elm St”, so it didn’t ask the book.',
           ...usesStaleCopy,
         ),
         keyMoment: keepsOldAddress,
