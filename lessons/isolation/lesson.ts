@@ -43,7 +43,7 @@ export const quiz = [
     question:
       'A cook counts who is on duty, and signs off if both are. Each cook’s row has a version column, which its UPDATE checks. Ann and Ben overlap, at Read Committed. What happens?',
     pauseBefore: { type: 'delivered', kind: 'select' },
-    section: 'A decision relies on rows that it doesn’t write',
+    section: 'Writes to different rows can still conflict',
     hints: ['Which rows does each cook rely on, and which of them are guarded?'],
     reason: 'Guard every row that your decision relies on, and not only the row that you write.',
     options: [
@@ -87,7 +87,7 @@ export const quiz = [
       'INSERT INTO bookings (room, hour)',
       'VALUES (7, 14);',
     ]),
-    section: 'A decision relies on rows that it doesn’t write',
+    section: 'Writes to different rows can still conflict',
     hints: ['Which rows does the SELECT lock while the room is free?'],
     reason:
       'PostgreSQL can’t lock a row that doesn’t exist. Add a unique constraint, lock the room’s own row at Read Committed, or use Serializable.',
@@ -141,7 +141,7 @@ export const reserve = [
       'FOR SHARE   several can hold it together',
       'UPDATE      waits for other transactions’ locks',
     ]),
-    section: 'A decision relies on rows that it doesn’t write',
+    section: 'Writes to different rows can still conflict',
     hints: ['Let the transfers take turns. Can each hold a lock that the other needs next?'],
     reason: 'Take locks in a fixed order, and start with the strongest lock that you will need on each row.',
     items: [

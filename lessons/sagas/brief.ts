@@ -138,7 +138,7 @@ export default defineBrief({
     {
       promise: inTheEnd([], { item: TRIP, isNot: 'booked' }),
       harm: 'Cancelled, but still booked',
-      reaction: { says: 'My trip was cancelled!' },
+      reaction: { says: 'Why am I still booked?' },
       reason: 'The cancellation left nothing that could stop a booking.',
       cases: [
         {

@@ -28,7 +28,7 @@ const expectTrip = (answer: string | null, ...bookedServices: string[]) =>
 export const quiz = [
   ask.predict('crash-without-log', 'A site without a log', variants.crashAfterFlight, {
     question:
-      'The site books a flight, then a hotel. Both have room. The site keeps no log, and crashes just before the airline’s “booked” reaches it. It restarts. What is booked in the end?',
+      'The site books a flight, then a hotel. Neither is full. The site keeps no log, and crashes just before the airline’s “booked” reaches it. It restarts. What is booked in the end?',
     pauseBefore: { type: 'crashed' },
     section: 'The site needs a log',
     isScale: true,
@@ -81,7 +81,7 @@ export const quiz = [
       '  holds.delete(orderId);',
       '}',
     ]),
-    section: 'A tombstone makes the order irrelevant',
+    section: 'A tombstone stops a late booking',
     hints: ['Try both: `release` twice, and `release` before `reserve`.'],
     reason: 'A compensation must leave a record, so that the step is refused if it arrives later.',
     options: [

@@ -120,8 +120,7 @@ export const eitherOrder = picture.interleaving({
             ? 'The undo follows its step.'
             : 'The record of the cancellation stops the late request.',
         ],
-  caption:
-    'Swap the two messages: with the record, both orders end the same. Without it, one of them leaves the flight booked.',
+  caption: 'Swap the two messages, with and without the record.',
   checks: [
     { at: { remembers: true }, expect: [keeps()] },
     { at: { remembers: false, order: 'book cancel' }, expect: [keeps()] },

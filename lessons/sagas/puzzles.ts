@@ -181,7 +181,7 @@ export default definePuzzles(
     timeline: { ...timeline, untilUs: 1900 * ms },
     choices: [
       {
-        label: 'Cancel a step after',
+        label: 'Cancel steps whose answer was',
         options: [
           { id: 'confirmed', label: '“booked”', variant: { params: { compensatesInDoubt: false } } },
           { id: 'sent', label: '“booked” or silence', variant: {} },

@@ -200,7 +200,7 @@ export default defineSandbox({
   // Adds that a saga undoes whatever its log doesn't show as finished.
   harderGoal: {
     id: 'sandbox-2',
-    text: 'Use a crash to make the site cancel a trip that is fully booked.',
+    text: 'Crash the site so that it cancels a fully booked trip.',
     when: undoesWholeTrip,
     hint: 'What does the site’s log say while the last answer is on its way?',
     solution: ['crash site from 370ms to 800ms'],

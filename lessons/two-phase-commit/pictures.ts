@@ -139,47 +139,6 @@ export const recovery = picture.crashPoint({
   ],
 });
 
-const [COMMITTED, ABORTED] = ['The site decided to commit', 'The site decided to abort'];
-
-export const inDoubt = picture.twoWorlds({
-  controls: { policy: control.choice('The airline', { givesUp: 'gives up', waits: 'waits' }, 'givesUp') },
-  viewer: 'the airline',
-  visible: ['airline'],
-  hidden: ['site', 'hotel'],
-  runs({ policy }) {
-    const createRun = (isFull: boolean) =>
-      variants.withScript([variants.crashSite(500 * ms)], {
-        'gives-up': policy === 'givesUp',
-        'hotel-full': isFull,
-      });
-    return { [COMMITTED]: createRun(false), [ABORTED]: createRun(true) };
-  },
-  messages: {
-    vote: (vote) => (vote.from === 'airline' ? 'votes yes' : formatVote(vote)),
-    commit: 'commit',
-    abort: 'abort',
-  },
-  bands: (facts) => [...getBands(facts, 'airline'), ...getBands(facts, 'hotel')],
-  outcome(facts) {
-    if (read(facts, 'airline', 'status') === 'prepared') return 'The seat stays locked.';
-    return facts.status === 'violated' ? 'Nora has a room, but no seat.' : 'Nora has neither, as decided.';
-  },
-  verdict: ([committed]) =>
-    committed.status === 'violated'
-      ? [
-          'Giving up is right in one run, and wrong in the other.',
-          'The airline can’t tell which run it is in.',
-        ]
-      : ['Waiting is never wrong.', 'But the seat stays locked in both runs.'],
-  caption: 'The airline votes yes and then hears nothing, in both runs.',
-  checks: [
-    { at: { policy: 'givesUp' }, of: COMMITTED, expect: [ends('committed', 'gave up')] },
-    { at: { policy: 'givesUp' }, of: ABORTED, expect: [ends('voted no', 'gave up')] },
-    { at: { policy: 'waits' }, of: COMMITTED, expect: [ends('committed', 'prepared')] },
-    { at: { policy: 'waits' }, of: ABORTED, expect: [ends('voted no', 'prepared')] },
-  ],
-});
-
 const LIMITS = { short: 2, long: 5 };
 const getLockedSeconds = (facts: PictureRun) => Math.round(facts.number('seatLockedMs') / 100) / 10;
 

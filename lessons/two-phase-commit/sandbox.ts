@@ -84,14 +84,14 @@ export default defineSandbox({
   switches: [
     {
       id: 'wait',
-      label: 'Yes voters never give up',
+      label: 'Never give up after “yes”',
       off: { params: { givesUp: true } },
       attack: ['off wait', 'crash site from 500ms to 2500ms'],
     },
     // No run lasts this long.
     {
       id: 'ask',
-      label: 'Yes voters keep asking',
+      label: 'Ask for the decision',
       off: { params: { inquiryIntervalUs: 60 * second } },
       attack: ['off ask', 'drop commit 1 site>airline'],
       isAboutPrice: true,

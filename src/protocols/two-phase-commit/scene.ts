@@ -52,14 +52,14 @@ function drawSite(run: SceneRun): Mark[] {
     { type: 'text', node, at: at(node, 0, 24), text: 'votes', size: 15, isLight: true, alt: '' },
     ...drawTimer(run, node, 'timeout'),
     // The log is on disk, so it doesn't fade with a crashed site.
-    { type: 'text', at: at(node, 96, -38), text: 'log', isLight: true, alt: '' },
+    { type: 'text', at: at(node, 98, -36), text: 'Site’s log', isLight: true, alt: '' },
     {
       type: 'token',
       size: 15,
-      width: 74,
-      height: 32,
-      at: at(node, 96, -10),
-      ...(isDecided ? { text: log, tone: 'stored', look: 'tint' } : { look: 'ghost' }),
+      width: 88,
+      height: 28,
+      at: at(node, 98, -10),
+      ...(isDecided ? { text: log, tone: 'stored', look: 'tint' } : { text: 'undecided', look: 'ghost' }),
       alt: `Site’s log: ${isDecided ? log : 'no decision'}`,
     },
   ];
@@ -102,7 +102,7 @@ function describeAnswer(request: RequestRecord): { text: string; tone: SceneTone
   return { text: request.observation?.value === SOLD_OUT ? 'Sold out' : 'Aborted', tone: 'plain' };
 }
 
-/** Nora is no node: she stands beside the site, with a place for each part of her trip. */
+/** Nora is no node: she stands beside the site, with what she has of her trip, and what she lacks. */
 function drawNora(run: SceneRun): Mark[] {
   const { mark } = run;
   const at: Point = [28, 64];
@@ -115,9 +115,9 @@ function drawNora(run: SceneRun): Mark[] {
     const glyph = { type: 'glyph', glyph: item.glyph, size: ITEM_SIZE } as const;
     const tone = status === 'prepared' ? undefined : mark(trip, undefined);
     return [
-      ...(isBooked ? [] : [{ ...glyph, at: slot, count: 0, tone, alt: `Nora has no ${item.name}` }]),
       ...(!isBooked && tone
         ? [
+            { ...glyph, at: slot, count: 0, tone, alt: `Nora has no ${item.name}` },
             {
               type: 'text',
               at: [slot[0] + 18 * i, slot[1] + 28],
@@ -178,7 +178,7 @@ function drawBen(run: SceneRun): Mark[] {
       mood: getMood(purchase),
       size: 52,
     },
-    { type: 'text', node, at: at(node, 0, 34), text: 'Ben', size: 16 },
+    { type: 'text', node, at: at(node, 0, 37), text: 'Ben', size: 16 },
     answer !== undefined && {
       type: 'token',
       node,
@@ -242,7 +242,7 @@ export const bookingScene: Scene = {
     site: { at: [232, 52], shape: 'circle', size: [84, 84] },
     hotel: { at: [60, 184], shape: 'circle', size: [76, 76] },
     airline: { at: [388, 184], shape: 'circle', size: [76, 76] },
-    ben: { at: [206, 216], shape: 'none', size: [48, 48] },
+    ben: { at: [206, 213], shape: 'none', size: [48, 48] },
   }),
 
   draw: (run) => [

@@ -49,7 +49,7 @@ export default defineScenario({
   faultDefaults: { atUs: 100 * ms, downtimeUs: 500 * ms, delayUs: second },
   primaryKnobs: ['late', 'compensates', 'remembers'],
   knobs: [
-    slider('late', 'Request delayed', durationOf('late'), range(0, 3, 0.5, 's'), {
+    slider('late', 'Flight request delay', durationOf('late'), range(0, 3, 0.5, 's'), {
       help: 'How long the request for the flight is stuck in the network.',
       default: 2,
     }),
