@@ -119,7 +119,7 @@ export const designs = picture.grid({
     ];
   },
   caption:
-    'Pick a cell to see its run (heartbeats aren’t drawn). A tick means one book. Only the idempotency key gives one book in all three cases.',
+    'Pick a cell to see its run (heartbeats aren’t drawn). Only the idempotency key gives one book in all three cases.',
   checks: [
     { at: { row: 'key' }, expect: numbers({ books: 1 }) },
     { at: { row: ['long', 'heartbeats'], column: 'slow' }, expect: numbers({ books: 1 }) },
@@ -160,7 +160,7 @@ export const commitRace = picture.interleaving({
   }),
   describe({ tag, before }) {
     if (tag === 'IN') return { text: 'only this transaction sees it' };
-    if (tag === 'EN') return { text: 'workers see the job at once' };
+    if (tag === 'EN') return { text: 'workers see the job immediately' };
     if (tag === 'CO') return { text: 'workers see the order' };
     return isCommitted(before)
       ? { text: 'found: prints the book', tone: 'ok' }

@@ -49,7 +49,7 @@ export default definePuzzles(
     replaces: ['keep-ann-waiting'],
     title: 'Keep Ann waiting',
     situation:
-      'Worker A takes a job from a queue: it renders Ann’s photo book, has it printed, and deletes the job. Worker B is idle.',
+      'Worker A takes a job from a queue: it renders Ann’s photo book, sends it to the printer, and deletes the job. Meanwhile, the queue hides the job from worker B.',
     rules: 'Let Ann get her book, but only after 15 s or more.',
     concept: 'Visibility timeout',
     hints: [
@@ -180,7 +180,7 @@ export default definePuzzles(
     id: 'slow-or-crashed-worker',
     title: 'One book, without a long wait',
     situation:
-      'A queue gives Ann’s job to worker A, and gives it out again after a timeout. A slow A needs 6 s, and freezes for 1.5 s of them. A message from A starts the timeout again.',
+      'A queue gives Ann’s job to worker A, and gives it out again after a timeout. On a slow day, A needs 6 s, including a freeze of 1.5 s. Each message from A starts the timeout again.',
     rules: 'Print only one book if A is slow. If A crashes, let Ann wait at most 12 s.',
     concept: 'Heartbeats',
     hints: [
@@ -255,7 +255,7 @@ export default definePuzzles(
     situation:
       'A worker takes Ann’s job from a queue, works for 2.5 s, prints her book, and deletes the job. The queue gives the job out again after 2 s without a heartbeat.',
     rules:
-      'Get two books printed, but never let both workers work at once. You deliver the <Term name="heartbeat">heartbeats</Term> (♥) and deletes.',
+      'Get two books printed, with only one worker at a time. You deliver each <Term>heartbeat</Term> (♥) and each “delete”.',
     concept: 'Redelivery',
     hints: [
       'How does the queue learn that the job is done?',
@@ -275,7 +275,7 @@ export default definePuzzles(
     },
     goals: [
       goal('Ann gets 2 books', 'Ann didn’t get 2 books', run.counts('books', 2)),
-      goal('A and B never work at once', 'A and B worked at once', hasNoOverlap),
+      goal('One worker at a time', 'A and B both had the job', hasNoOverlap),
     ],
     outcomes: [
       {
@@ -297,7 +297,7 @@ export default definePuzzles(
       },
       {
         when: [not(hasNoOverlap)],
-        text: 'A and B had the job at once',
+        text: 'A and B both had the job',
         status: 'degraded',
         reaction: { person: 'Ann', mood: 'waiting', says: 'Two workers for one book?' },
       },

@@ -11,7 +11,7 @@ export default defineBrief({
   replaces: ['never-ship-twice'],
   title: 'Never pay it twice',
   situation:
-    'Nora’s $10 refund waits in a list, the log. Your worker pays it by saving a payment. If the worker is slow to report “done”, a second try starts beside the first.',
+    'Nora’s $10 refund waits in a list, the log. Your consumer pays it by saving a payment. If the consumer is slow to report “done”, a second try starts beside the first.',
   rules: 'Nora must be paid exactly once, even if two tries run at the same time.',
   concept: 'Idempotent consumer',
   hints: [
@@ -19,7 +19,7 @@ export default defineBrief({
     'Let the database check for a payment in the same step as it saves one. Report “done” after that.',
   ],
   system: {
-    parts: { Shop: 'service', Worker: 'service', Log: 'queue', Database: 'database', Cache: 'cache' },
+    parts: { Shop: 'service', Consumer: 'service', Log: 'queue', Database: 'database', Cache: 'cache' },
     items: {
       [PAYMENT]: { in: 'Database' },
       [STARTED]: { in: 'Database' },
@@ -35,10 +35,10 @@ export default defineBrief({
   flows: [
     {
       name: 'consume',
-      service: 'Worker',
+      service: 'Consumer',
       on: 'Log',
       trigger: 'For each refund in the log',
-      words: { actor: 'the worker', start: 'get Nora’s refund from the log' },
+      words: { actor: 'the consumer', start: 'get Nora’s refund from the log' },
       slots: 4,
       start: ['check', 'pay', 'ack'],
       cards: [
@@ -133,7 +133,7 @@ export default defineBrief({
       harm: 'Nora gets no payment',
       reaction: { says: 'Where is my refund?' },
       reason:
-        'The worker reported “done” while no payment was saved, and the log won’t offer the refund again.',
+        'The consumer reported “done” while no payment was saved, and the log won’t offer the refund again.',
     },
   ],
   rematch: {
@@ -147,7 +147,7 @@ export default defineBrief({
     { text: 'The database checks for a payment and saves it in one step' },
     {
       text: 'The log stops the slow try before it starts another',
-      rebuttal: 'The log can’t stop the worker. The slow try goes on with the refund in its memory.',
+      rebuttal: 'The log can’t stop the consumer. The slow try goes on with the refund in its memory.',
     },
     {
       text: 'Looking for a payment before paying is enough by itself',

@@ -20,7 +20,7 @@ export const overpaid = {
 export const secondBatch = { type: 'delivered', kind: 'batch', nth: 2 } as const;
 const repeatOf = (offset: number) => ({ ...paymentOf(offset), nth: 2 });
 
-export const handsOutAgain = keyMoment(
+const handsOutAgain = keyMoment(
   { before: secondBatch },
   'The broker still says “committed 0”, so it resends paid refunds.',
   run.has(paymentOf(0)),

@@ -187,7 +187,7 @@ export default defineBrief({
       harm: 'A parcel ships with no order',
       reaction: { says: 'I have no such order!', about: 'ship' },
       reason:
-        '“Ship it” took effect, and the order wasn’t kept. A transaction can join two writes to the database, but not a message.',
+        '“Ship it” took effect, and the order wasn’t kept. A transaction can undo a write to the database, but not a message.',
       cases: [
         {
           cards: ['begin', 'send', 'commit'],

@@ -85,20 +85,6 @@ export const saveFirst = picture.crashPoint({
   ],
 });
 
-export const tellFirst = picture.crashPoint({
-  code: [TELL, SAVE],
-  start: 1,
-  variant: ({ gap }) => crashDuringOrder('before saving', gap),
-  properties,
-  cards: (facts) => getCards(facts),
-  verdict: describeDualWrite,
-  caption: 'The first puzzle’s crash, with the two lines swapped.',
-  checks: [
-    { at: { gap: 1 }, expect: [run.violates('every parcel has an order'), run.hasStatus('violated')] },
-    { at: { gap: [0, 2] }, expect: [run.hasStatus('ok')] },
-  ],
-});
-
 export const oneTransaction = picture.crashPoint({
   code: [
     'BEGIN;',

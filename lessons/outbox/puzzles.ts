@@ -2,7 +2,6 @@ import {
   crash,
   definePuzzles,
   goal,
-  keyMoment,
   ms,
   not,
   now,
@@ -19,7 +18,6 @@ import scenario from './scenario';
 import {
   ANN,
   BEN,
-  buyAt,
   CUSTOMERS,
   crashesBetweenSteps,
   extraLamps,
@@ -41,7 +39,7 @@ import {
   shopRestart,
   telling,
 } from './shop';
-import createTimeline, { bothOrders } from './timeline';
+import createTimeline from './timeline';
 
 const [CLEO, DAN] = [3, 4];
 const isBenSkipped = isSkipped(BEN);
@@ -120,62 +118,6 @@ export default definePuzzles(
       say('The link loses only some messages, and his “ship” got through.', used('slider')),
       say('Nothing stopped his “ship” on its way from the shop to the warehouse.'),
     ],
-    harderGoal: {
-      id: 'both-lamps',
-      text: 'Lose both paid orders in one crash.',
-      when: [areBothMissing],
-      system: {
-        // The customers share a node, so Ben can order only once Ann has her answer or has given up.
-        variant: { knobs: { down: 0 }, params: { notifyDelayUs: 380 * ms, customerTimeoutUs: 800 * ms } },
-        scenario: { ...liveShop, workload: [500, 1300].map(buyAt) },
-        timeline: bothOrders,
-      },
-      start: ['crash shop from 850ms to 1150ms', 'delay customers shop 600ms from 1530ms to 1830ms'],
-      prompt: 'This crash loses only Ann’s lamp. Drag both the crash and the delay.',
-      hint: 'Both orders must be saved but unsent at the same moment. Whose order has to arrive later?',
-      solution: ['crash shop from 1590ms to 1890ms', 'delay customers shop 600ms from 480ms to 780ms'],
-      outcomes: [
-        { when: [areBothMissing], text: 'Both have paid, and get no lamp', status: 'violated' },
-        ...CUSTOMERS.map(
-          ({ name, number }) =>
-            ({ when: isUnshipped(number), text: `Only ${name}’s lamp is lost`, status: 'violated' }) as const,
-        ),
-        { when: [not(isAnyMissing)], text: 'No paid lamp is lost', status: 'ok' },
-      ],
-      explanations: [
-        {
-          ...say(
-            'One crash loses every order that is between the two steps. The busier the shop, the more it loses.',
-          ),
-          keyMoment: keyMoment(
-            { after: shopCrash },
-            'Both orders are saved, and neither “ship” has left.',
-            run.counts('paid', 2),
-            run.has({ type: 'sent', kind: 'ship' }, 0),
-          ),
-        },
-      ],
-      misses: [
-        ...CUSTOMERS.map(({ name, number }) =>
-          sayTiming(
-            `${name}’s order arrived while the shop was down, so ${name} paid nothing.`,
-            not(isSaved(number)),
-          ),
-        ),
-        sayTiming(
-          'Ann’s “ship” left {gap} before Ben’s order arrived, so the two were never unsent together.',
-          run.inOrder(telling(ANN), saving(BEN)),
-        ),
-        sayTiming(
-          'Both orders were unsent together, but Ann’s “ship” left {gap} before the crash.',
-          run.inOrder(telling(ANN), shopCrash),
-        ),
-        sayTiming(
-          'The crash came {gap} before Ben’s order, which the restarted shop handled as usual.',
-          run.inOrder(shopCrash, saving(BEN)),
-        ),
-      ],
-    },
   },
   brief,
   {
@@ -246,7 +188,7 @@ export default definePuzzles(
     situation:
       'A shop’s outbox repeats numbered orders until they are confirmed. The warehouse keeps only its highest number, on disk, and confirms lower numbers without shipping.',
     rules:
-      'Lose only Ben’s lamp. Tap to deliver each order. You may crash and restart the warehouse, and press Wait once, which makes the outbox repeat.',
+      'Lose only Ben’s lamp. You pass each order to the shop, and may crash the warehouse. You can wait once for the outbox to repeat.',
     concept: 'Retries reorder messages',
     hints: [
       'The warehouse must see a higher number before it sees Ben’s. What if it misses his first message?',

@@ -9,7 +9,7 @@ export const CUSTOMERS = [
   { name: 'Ann', number: ANN },
 ] as const;
 
-export const buyAt = (atMs: number) => ({
+const buyAt = (atMs: number) => ({
   at: atMs * ms,
   node: 'customers',
   op: { f: 'buy', value: 'lamp' },

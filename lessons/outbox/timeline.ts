@@ -1,6 +1,5 @@
 import { defineTimeline, ms, not, now, run } from '#/course/author';
 import {
-  ANN,
   arrival,
   CUSTOMERS,
   hasExtra,
@@ -67,18 +66,3 @@ export default function createTimeline(orderNumber: number, untilMs: number) {
     ]),
   });
 }
-
-/** Shows the time between the two steps for both orders. */
-export const bothOrders = defineTimeline({
-  ...createTimeline(ANN, 2100),
-  arrows: [
-    { on: { type: 'sent', kind: 'order' }, isDeciding: true },
-    { on: { type: 'sent', kind: 'ship' }, label: 'ship', isDeciding: true },
-  ],
-  bars: CUSTOMERS.map(({ name, number }) => ({
-    from: saving(number),
-    until: [telling(number), { type: 'crashed' }],
-    label: `${name}: unsent`,
-    tone: 'waiting',
-  })),
-});

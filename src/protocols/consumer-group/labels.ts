@@ -39,4 +39,5 @@ export const groupLabels = defineLabels<GroupMessages, GroupDisk>({
     work: { noun: 'work on a refund', firedVerb: 'ends' },
     timeout: TIMEOUT,
   },
+  lanes: { call: () => 'new refunds' },
 });

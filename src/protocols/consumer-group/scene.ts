@@ -83,7 +83,7 @@ function drawConsumer(run: SceneRun, consumer: NodeView): Mark[] {
   const { batch = [], position = 0, failures = 0 } = state ?? {};
   const step = 9;
   return [
-    { type: 'text', node, at: at(node, 0, -13), text: run.getName(node), size: 15 },
+    { type: 'text', node, at: at(node, 0, -13), text: run.getName(node), size: 14 },
     {
       type: 'dots',
       node,
@@ -209,7 +209,7 @@ export const refundsScene: Scene = {
     switch (kind) {
       case 'batch':
         return {
-          text: `${body.refunds[0]?.offset}–${body.refunds.at(-1)?.offset}`,
+          text: `from #${body.refunds[0]?.offset}`,
           glyph: 'mail',
           tone: 'stored',
           size: 15,

@@ -39,4 +39,5 @@ export const jobLabels = defineLabels<JobMessages, JobDisk>({
     heartbeat: { noun: 'pause between heartbeats', firedVerb: 'ends' },
     timeout: TIMEOUT,
   },
+  lanes: { call: ({ f }) => (f === 'enqueue' ? 'new job' : null) },
 });

@@ -41,17 +41,17 @@ function drawQueue({ at, mark, history, params }: SceneRun, queue: NodeView): Ma
   const timeout = formatDuration(Number(params.visibilityTimeoutUs));
   const marks: Mark[] = [
     { ...label, at: at(node), text: 'Queue', size: 16 },
-    { ...label, at: at(node, 6, -68), text: `timeout ${timeout}`, isLight: true },
+    { ...label, at: at(node, 2, -54), text: `timeout ${timeout}`, isLight: true },
     {
       ...label,
-      at: at(node, 6, 68),
+      at: at(node, 2, 54),
       text: status && status !== 'dead letter' ? `job ${status}` : (status ?? 'empty'),
       tone,
     },
     ...drawRing(queue, VISIBILITY_TIMER),
   ];
   if (delivery > 1)
-    marks.push({ ...label, at: at(node, 6, 88), text: `sent ${delivery} times`, tone: 'waiting' });
+    marks.push({ ...label, at: at(node, 6, 73), text: `sent ${delivery} times`, tone: 'waiting' });
   return marks;
 }
 
@@ -87,7 +87,7 @@ function drawPrinter({ at, mark, history }: SceneRun): Mark[] {
       (book, i): Mark => ({
         type: 'glyph',
         node,
-        at: at(node, 32 * (i - (shown.length - 1) / 2) + 36, 64),
+        at: at(node, 32 * (i - (shown.length - 1) / 2) + 36, 76),
         glyph: 'book',
         size: 34,
         alt: '',
@@ -95,7 +95,7 @@ function drawPrinter({ at, mark, history }: SceneRun): Mark[] {
         tone: mark(book, undefined),
       }),
     ),
-    { ...label, node, at: at(node, 36, 92), text: formatCount(books.length, 'book'), tone },
+    { ...label, node, at: at(node, 36, 103), text: formatCount(books.length, 'book'), tone },
     {
       type: 'person',
       at: at(node, 66, 0),
@@ -105,14 +105,13 @@ function drawPrinter({ at, mark, history }: SceneRun): Mark[] {
     },
     {
       ...label,
-      at: at(node, 92, -110),
+      at: at(node, 94, 45),
       align: 'end',
-      size: 18,
       text: `Ann ${books.length > 0 ? 'waited' : 'waits'} ${getWaitSeconds(history)} s`,
     },
   ];
   if (getEffects(history, 'ignored').length > 0)
-    marks.push({ ...label, node, at: at(node, 36, 110), text: 'repeat ignored', isLight: true });
+    marks.push({ ...label, node, at: at(node, 36, 120), text: 'repeat ignored', isLight: true });
   return marks;
 }
 
