@@ -1,10 +1,10 @@
-import { ms } from '#/course/author';
+import { second } from '#/course/author';
 
 /** Shows that rejections begin while the total number of comments stays the same. */
 export default {
   title: 'Comments',
-  stepUs: 250 * ms,
-  max: 35,
+  stepUs: second,
+  max: 120,
   series: [
     { label: 'saved', tone: 'ok', outcomes: ['ok'] },
     { label: 'rejected', tone: 'waiting', outcomes: ['failed'] },

@@ -18,10 +18,10 @@ const shardedByTime = variants.withoutResize({ params: { shardKey: 'time' } });
 export const quiz = [
   ask.predict('neighbours', 'The hot key’s neighbours', variants.withoutResize(variants.viral), {
     question:
-      'A viral video gets 60 comments per second, and its shard can write 50. Four quiet videos on the same shard add 13 more. Which comments are rejected?',
+      'Video ★ is about to get 60 comments per second, and its shard can write 50. Four quiet videos on the same shard will add 13 more. Which comments are rejected?',
     scene: 'compact shards',
     chart,
-    pauseBefore: { type: 'sent', kind: 'comment', nth: 20 },
+    pauseBefore: { type: 'sent', kind: 'comment', nth: 70 },
     section: 'The first puzzle',
     hints: ['How many queues does a shard have?', 'Does a full queue look at the video of a comment?'],
     reason: 'When a shard is overloaded, every key on it suffers, and no key on another shard does.',

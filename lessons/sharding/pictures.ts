@@ -55,20 +55,12 @@ const describeLoad = (result: PictureRun) =>
     describeRejections(result),
   ] as const;
 
-const busiestShard = {
-  title: 'The busiest shard’s share of comments',
-  unit: '%',
-  value: (result: PictureRun) => result.number('busiestPercent'),
-  // There are 100 comments per second, so a rate is also a percentage.
-  limit: { value: WRITES_PER_SECOND, text: 'a shard’s limit' },
-};
-
 export const tenComments = picture.logs({
   ...sample,
-  controls: { hot: control.slider('Viral share', [0, 30, 60, 90], { start: 60, unit: '%' }) },
+  controls: { hot: control.slider('Comments on ★', [0, 30, 60, 90], { start: 60, unit: '%' }) },
   variant: ({ hot }) => withoutResize({ knobs: { hot } }),
   verdict: describeLoad,
-  caption: 'Drag the viral share to 0, and each shard gets a third of the run’s comments.',
+  caption: 'Drag the slider to 0, and each shard gets a third of the run’s comments.',
   checks: [
     { at: { hot: 0 }, expect: numbers({ busiestPercent: 33, rejected: 0 }) },
     { at: { hot: 60 }, expect: numbers({ busiestPercent: 73, rejected: { atLeast: 1 } }) },
@@ -76,14 +68,28 @@ export const tenComments = picture.logs({
 });
 
 export const moreShards = picture.curve({
-  x: { label: 'Shards', values: [1, 2, 3, 4, 10, 100], start: 4, isEven: true },
-  controls: { keys: control.choice('Traffic', { even: 'even keys', hot: 'hot key' }, 'hot') },
+  x: {
+    label: 'Shards',
+    values: [1, 2, 3, 4, 10, 100],
+    start: 4,
+    isEven: true,
+    format: (n) => formatCount(n, 'shard'),
+  },
+  controls: { keys: control.choice('Traffic', { even: 'no hot key', hot: 'hot key' }, 'hot') },
   formula({ x, keys }) {
     const hot = keys === 'hot' ? 60 : 0;
     const share = Math.round(hot + (100 - hot) / x);
     return { status: share > WRITES_PER_SECOND ? ('degraded' as const) : ('ok' as const), share };
   },
-  plots: [{ ...busiestShard, value: ({ share }) => share }],
+  plots: [
+    {
+      title: 'The busiest shard’s share of comments',
+      unit: '%',
+      value: ({ share }) => share,
+      // There are 100 comments per second, so a rate is also a percentage.
+      limit: { value: WRITES_PER_SECOND, text: 'a shard’s limit' },
+    },
+  ],
   verdict: ({ share }) => [
     `The busiest shard gets ${share} % of the comments.`,
     share > WRITES_PER_SECOND ? 'That is more than it can write.' : 'It can write them all.',
@@ -95,35 +101,6 @@ export const moreShards = picture.curve({
   ],
 });
 
-export const splitKey = picture.curve({
-  x: {
-    label: 'Parts of the key',
-    values: [1, 2, 3],
-    start: 2,
-    isEven: true,
-    format: (n) => formatCount(n, 'part'),
-  },
-  variant: ({ x }) => withoutResize({ knobs: { parts: x } }),
-  plots: [
-    busiestShard,
-    {
-      title: 'Shards to ask for the video’s comments',
-      format: (n) => formatCount(n, 'shard'),
-      value: (result) => result.number('viralShards'),
-    },
-  ],
-  verdict: (result) => [
-    describeRejections(result),
-    `To read the video’s comments, you ask ${formatCount(result.number('viralShards'), 'shard')}.`,
-  ],
-  caption:
-    'Two parts bring the busiest of three shards down to 43 %. Three parts even out the writes, but a read then needs every shard.',
-  checks: [
-    { at: { x: 2 }, expect: numbers({ busiestPercent: 43, rejected: 0 }) },
-    { at: { x: 3 }, expect: numbers({ busiestPercent: 33, viralShards: 3 }) },
-  ],
-});
-
 export const keyChoice = picture.logs({
   ...sample,
   controls: { key: control.choice('Shard key', { video: 'video', user: 'user', time: 'time' }, 'user') },
@@ -132,8 +109,7 @@ export const keyChoice = picture.logs({
     describeRejections(result),
     `The viral video’s comments are on ${formatCount(result.number('viralShards'), 'shard')}.`,
   ],
-  caption:
-    'By user, the viral video’s comments spread over all three shards. Choose time, and each second’s comments go to a single shard.',
+  caption: 'Choose “time”, and each second’s comments go to a single shard.',
   checks: [
     { at: { key: 'user' }, expect: numbers({ busiestPercent: 33, viralShards: 3, rejected: 0 }) },
     { at: { key: 'time' }, expect: numbers({ rejectingShards: 3 }) },

@@ -73,11 +73,7 @@ export default defineSandbox({
       say(`${BURST} Two IDs put ★ on two shards.`, ...overflowsInBurst, readsTwoShards),
       say(BURST, ...overflowsInBurst),
     ].map((reason) => ({ ...reason, keyMoment: burstArrives })),
-    say(
-      'Video ★ got no comments, so there was no hot key. Try raising its viral share.',
-      ...isAllSaved,
-      hasNoHotKey,
-    ),
+    say('Video ★ got no comments, so there was no hot key. Try the slider.', ...isAllSaved, hasNoHotKey),
     {
       ...say(
         'The busiest shard gets {busiestPercent} comments per second, and can write 50. But ★’s page must ask two shards.',

@@ -21,7 +21,7 @@ export const quiz = [
       'issue ticket   0.3 %  says "Thanks"',
       'search         0.1 %  shows an error',
     ]),
-    section: 'On Monday, begin with one call',
+    section: 'In your own system, fix one call at a time',
     hints: ['For each failure, what is still wrong the next day?'],
     reason:
       'Choose by the damage that a failure leaves behind, not by how often or how visibly the call fails.',

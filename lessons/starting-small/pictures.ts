@@ -41,7 +41,7 @@ export const releases = picture.grid({
     return [headlines[column], `In all, ${formatCount(facts.number('errors'), 'customer')} saw an error.`];
   },
   caption:
-    'Each row is one version of the shop, tested with 30 customers. Release only versions with two ticks. The retry then reduces the errors.',
+    'Each row is one version of the shop, tested with 30 customers. Release only versions that pass both checks.',
   checks: [
     { at: { row: 'timeout' }, expect: numbers({ chargedTwice: 0, missing: 4 }) },
     { at: { row: 'retry' }, expect: numbers({ chargedTwice: 3 }) },
@@ -179,7 +179,7 @@ export const perDependency = picture.timeline({
     `The shop returns ${facts.number('errors')} errors while it loses ${formatCount(facts.number('missing'), 'parcel')}.`,
     'Only the warehouse’s own line shows where, and when.',
   ],
-  caption: 'A call counts as failed if it has no reply within 1 s.',
+  caption: 'The lower chart counts calls that have no reply within 1 s.',
   checks: [
     {
       expect: [

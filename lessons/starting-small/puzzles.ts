@@ -1,10 +1,8 @@
 import {
   anyOf,
-  constantLatency,
   crash,
   definePuzzles,
   keyMoment,
-  link,
   ms,
   not,
   now,
@@ -12,7 +10,6 @@ import {
   rule,
   run,
   say,
-  sayMissed,
   sayTiming,
   second,
   set,
@@ -64,25 +61,6 @@ const threeDays = [
 const hasStoppedOnMonday = now.node('customers', { state: { answers: { 9: null } } });
 const hasRetry = now.params({ tries: 2 });
 
-/** Three customers and a slow Payments, so that the lanes can show each call. */
-const quietShop = {
-  ...liveShop.scenario,
-  // No call times out here: `timeoutUs` is only when the stage shows its worker as blocked.
-  params: {
-    ...shop.params,
-    purchases: 3,
-    purchaseIntervalUs: 1300 * ms,
-    chargeUs: 400 * ms,
-    timeoutUs: 1250 * ms,
-  },
-  links: [
-    ...shop.links.filter(({ between }) => !between.includes('payments')),
-    link('shop', 'payments', constantLatency(400 * ms)),
-  ],
-  playbackUsPerSecond: second,
-};
-const secondTap = (buyer: number) => ({ type: 'timer fired', name: `wait for order ${buyer}` }) as const;
-
 const failures = [
   say(
     'A receipt was lost, so the shop retried, and Payments charged again. What would let Payments recognise a repeat?',
@@ -110,7 +88,7 @@ export default definePuzzles(
     title: 'Stop the shop for ever',
     situation:
       'Thirty customers each buy a lamp. For each order, one of the shop’s four workers calls Payments and then the warehouse, and waits for their answers.',
-    rules: 'Stop the shop for ever. A crash or a cut lasts only 2 s.',
+    rules: 'Stop the shop for ever. A crash or a partition lasts only 2 s.',
     concept: 'A call without a timeout',
     hints: [
       'What does a worker do if its answer never comes?',
@@ -178,74 +156,6 @@ export default definePuzzles(
       ),
       say('Every worker got its answer in the end. What if an answer never comes?'),
     ],
-    harderGoal: {
-      id: 'three-customers',
-      text: 'Block all four workers with only three customers.',
-      when: [isStopped],
-      system: {
-        scenario: quietShop,
-        faultDurationUs: 3600 * ms,
-        chart: undefined,
-        timeline: {
-          lanes: { customers: 'Customers', shop: 'Shop', payments: 'Payments' },
-          untilUs: 8 * second,
-          arrows: [
-            { on: { type: 'sent', kind: 'order' }, label: '', repeats: 'full' },
-            { on: { type: 'sent', kind: 'charge' }, label: '', isDeciding: true, repeats: 'full' },
-            { on: { type: 'sent', kind: 'receipt' }, label: '', isDeciding: true, repeats: 'full' },
-          ],
-          bars: [],
-          marks: ['Ann', 'Ben', 'Eli'].flatMap(
-            (name, buyer) =>
-              [
-                { on: { type: 'sent', kind: 'order', message: buyer + 1 }, label: name },
-                { on: secondTap(buyer), label: name, tone: 'waiting' },
-              ] as const,
-          ),
-        },
-      },
-      start: ['cut shop payments from 0ms to 3600ms'],
-      prompt:
-        'Each lost call or answer (×) blocks a worker. After 4 s, a waiting customer taps “Buy” again. Drag the cut.',
-      hint: 'Your cut is too short to stop both of Ann’s calls. Can it stop her first answer, and her second call?',
-      solution: ['cut shop payments from 900ms to 4500ms'],
-      outcomes: [
-        { when: [not(hasBusyWorker)], text: 'No worker is blocked', status: 'ok' },
-        {
-          when: [not(isStopped)],
-          text: 'You blocked only {busyWorkers} of the 4 workers',
-          status: 'degraded',
-        },
-      ],
-      explanations: [
-        {
-          ...say(
-            'Ann got no answer, tapped “Buy” again, and blocked a second worker. Users retry, even if your code never does.',
-          ),
-          keyMoment: keyMoment(
-            { after: { type: 'timer fired', name: 'wait for purchase 4' } },
-            'The last worker now waits too, for Ann’s lost second call.',
-            areAllBusy,
-            run.has(secondTap(0)),
-          ),
-        },
-      ],
-      misses: [
-        sayTiming(
-          'All three had their answers before your cut, so nobody tapped “Buy” again.',
-          not(hasBusyWorker),
-        ),
-        sayMissed(
-          { on: { type: 'sent', kind: 'charge', message: 4 }, name: 'the call for Ann’s second tap' },
-          '{miss}',
-          run.has(secondTap(0)),
-        ),
-        sayMissed(
-          { on: { type: 'sent', kind: 'receipt', message: 1 }, name: 'Ann’s answer' },
-          '{miss} So she had no reason to tap again.',
-        ),
-      ],
-    },
   },
   {
     kind: 'defend',

@@ -72,7 +72,7 @@ export function drawWorkers(run: SceneRun, { involved }: Report): Mark[] {
       type: 'text',
       node,
       at: at(node, 0, 24),
-      size: 15,
+      size: 14,
       ...(blocked > 0
         ? { text: `${blocked} of ${workers} blocked`, tone }
         : { text: `${workers} workers`, isLight: true }),
@@ -126,7 +126,7 @@ const getGrid = (node: string, purchases: number) => ({
   ...(purchases > 30 ? { columns: 18, pitch: 7 } : { columns: 10, pitch: 11.5 }),
   ...(node === 'payments' ? { gridY: 26, noteY: 10 } : { gridY: 200, noteY: 243 }),
 });
-const getLowGrid = ([, y]: Point) => ({ columns: 15, pitch: 7.5, gridY: y + 33, noteY: y + 55 });
+const getLowGrid = ([, y]: Point) => ({ columns: 15, pitch: 7, gridY: y + 35, noteY: y + 56 });
 
 /** Draws what happened to each customer's money and parcel. That outlasts a crash, so it doesn't fade. */
 function drawLedgers(run: SceneRun, report: Report, isLow: boolean): Mark[] {

@@ -25,7 +25,7 @@ export default defineScenario({
   // Long enough to move every video over a slow link.
   gracePeriodUs: 12 * second,
   knobs: [
-    slider('hot', 'Viral share', param('hotPercent'), range(0, 100, 10, '%'), {
+    slider('hot', 'Comments on ★', param('hotPercent'), range(0, 100, 10, '%'), {
       help: 'The share of all comments that one video gets, from 1 s on. The total stays at 100 per second.',
       default: 60,
       healthy: 0,
