@@ -216,10 +216,10 @@ export default definePuzzles(
     variant: healthy,
     chart,
     choices: [
-      sliderChoice('Opens if', [2, 3, 4, 5, 6, 7, 8, 9, 10, NEVER], 5, (breakerFailures) =>
+      sliderChoice('Opens', [2, 3, 4, 5, 6, 7, 8, 9, 10, NEVER], 5, (breakerFailures) =>
         breakerFailures === NEVER
           ? ['never', {}]
-          : [`${breakerFailures} of 10 fail`, { knobs: { breaker: true }, params: { breakerFailures } }],
+          : [`if ${breakerFailures} of 10 fail`, { knobs: { breaker: true }, params: { breakerFailures } }],
       ),
       sliderChoice('Stays open', [1, 2, 8, 30, 60], 60, (seconds) => [`${seconds} s`, pauseFor(seconds)]),
     ],
