@@ -86,7 +86,7 @@ async function answerQuiz(page: PortablePage): Promise<void> {
   await click(page, `${QUIZ} [data-option=error]`);
   await expectTone(page, QUIZ, 'success');
   await click(page, '[data-part=next-step]');
-  for (const [i, answer] of ['yes', 'no', 'yes'].entries()) {
+  for (const [i, answer] of ['yes', 'no', 'no'].entries()) {
     if (i > 0) await click(page, `${QUIZ} button`, 'Next case');
     await click(page, `${QUIZ} [data-option=${answer}]`);
     await expectTone(page, QUIZ, 'success');

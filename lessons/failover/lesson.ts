@@ -12,10 +12,6 @@ export const claims = [
     knobs: { lag: [0, 100, 200, 300, 600], rate: [10, 50] },
     checks: [...numbers({ lost: 0, failovers: 1 }), run.hasStatus('ok')],
   }),
-  claim.run('wrong-replica', variants.promotesC, {
-    text: 'If A waits for one replica and C is promoted, a confirmed order is lost.',
-    checks: numbers({ lost: 1 }),
-  }),
   claim.run('blocked-failover', variants.failoverBlocked, {
     text: 'If a failover needs both replicas and B is down too, no replica is promoted.',
     checks: numbers({ failovers: 0, erased: 0 }),
@@ -72,8 +68,8 @@ export const quiz = [
       'replication:',
       '  replicas: [db2, db3]',
       '  wait_for: 1',
-      '  # If no replica answers in time, stop',
-      '  # waiting until a replica is back.',
+      '  # If no replica answers in time,',
+      '  # go on alone until one is back.',
       '  wait_timeout: 10s',
       'failover:',
       '  promote: most_up_to_date',

@@ -85,9 +85,10 @@ export const fiveOrders = {
   ...base,
   script: [],
   params: { ordersPerSecond: 5 },
-  knobs: adapt(base, { name: base.name, knobs: { lag: { label: 'Copy delay to B' } } }).knobs.filter(
-    ({ id }) => id !== 'rate' && id !== 'downtime',
-  ),
+  knobs: adapt(base, {
+    name: base.name,
+    knobs: { lag: { label: 'Copy delay (double for C)' } },
+  }).knobs.filter(({ id }) => id !== 'rate' && id !== 'downtime'),
 };
 
 /** Raj's copies are still on these links when the learner's faults begin, so a cut can stop them. */
@@ -107,7 +108,6 @@ export const returnsBeforeFailover: Variant = { knobs: { downtime: 0.2 } };
 export const waitsForOne: Variant = { knobs: { wait: 1 } };
 export const waitsForBoth: Variant = { knobs: { wait: 2, lag: 100 } };
 export const waitsForBothUntilRestart: Variant = { knobs: { ...waitsForBoth.knobs, downtime: 2 } };
-export const promotesC: Variant = { knobs: { wait: 1, promote: 'last listed' } };
 
 const withSecondCrash = (node: string, atMs: number): Variant => ({
   ...waitsForOne,

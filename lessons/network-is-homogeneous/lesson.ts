@@ -19,7 +19,7 @@ const expectTimeouts = (...apps: readonly string[]) =>
   );
 
 export const quiz = [
-  ask.transfer('regional-timeout', 'One timeout for three regions', {
+  ask.transfer('regional-timeout', 'Callers in three regions', {
     question:
       'Of 1,000 healthy calls, 999 finish within the time called p99.9. In each region, you want at most 1 false alarm per 1,000 calls, and to notice real failures soon. Which timeout do you choose?',
     exhibit: exhibit.log('Response times by caller', [

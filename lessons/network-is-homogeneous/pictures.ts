@@ -1,4 +1,4 @@
-import { bothWays, ms, numbers, rule, run } from '#/course/author';
+import { bothWays, ms, now, numbers, rule, run } from '#/course/author';
 import {
   control,
   findCalls,
@@ -7,6 +7,7 @@ import {
   type PictureRun,
   picture,
   type Span,
+  still,
 } from '#/course/author/pictures';
 import { getNodeState } from '#/engine/contracts/selectors';
 import { formatList } from '#/engine/text';
@@ -16,7 +17,6 @@ import * as variants from './scenario';
 const PLACES = { office: 'Office', train: 'Train', ferry: 'Ferry' };
 /** The last order before the kitchen crashes. */
 const LAST_ORDER = 3;
-const PATIENCE_MS = 50;
 /** Only false alarms count, because the crash degrades every run. */
 const properties = ['no false alarm'];
 
@@ -84,32 +84,18 @@ export const threeLinks = picture.callTree({
   checks: [{ at: { timeout: 500 }, expect: numbers({ alarms: 3 }) }],
 });
 
-export const noFit = picture.curve({
-  properties: [...properties, 'a crash is noticed within 50 ms'],
-  x: { label: 'Timeout', values: [20, 50, 100, 200, 300, 400, 500, 600, 700, 800], start: 500, unit: 'ms' },
-  variant: ({ x }) => ({ knobs: { timeout: x } }),
-  plots: [
-    { title: 'False alarms before the crash', value: (facts) => facts.number('alarms') },
-    {
-      title: 'The office notices the crash after',
-      unit: 'ms',
-      value: (facts) => facts.number('detectionMs'),
-      limit: { value: PATIENCE_MS, text: 'late above 50 ms' },
-    },
-  ],
-  verdict(facts) {
-    const [hasAlarms, isLate] = [facts.number('alarms') > 0, facts.number('detectionMs') > PATIENCE_MS];
-    const faults = [hasAlarms && 'too short for the ferry', isLate && 'too long for the office'];
-    return [
-      `This timeout is ${faults.filter(Boolean).join(', and ')}.`,
-      `It causes ${formatCount(facts.number('alarms'), 'false alarm')}, and the office waits ${facts.number('detectionMs')} ms.`,
-    ];
-  },
-  caption: 'Drag along the curves. False alarms stop only above 600 ms, and the office is late above 50 ms.',
+export const noFit = still({
   checks: [
-    { where: ({ x }) => x <= 600, expect: numbers({ alarms: { atLeast: 1 } }) },
-    { where: ({ x }) => x > 600, expect: numbers({ alarms: 0 }) },
-    { where: ({ x }) => x > PATIENCE_MS, expect: numbers({ detectionMs: { atLeast: PATIENCE_MS + 1 } }) },
+    {
+      quote: 'With 50 ms, the train and the ferry give up too soon.',
+      of: 'Sam answers',
+      expect: [now.params({ timeoutUs: 50 * ms }), run.counts('alarms', 2)],
+    },
+    {
+      quote: 'With 200 ms, the office already waits too long.',
+      of: 'Sam is down',
+      expect: numbers({ detectionMs: 200 }),
+    },
   ],
 });
 
@@ -153,7 +139,7 @@ export const margins = picture.callTree({
     facts.number('alarms') > 0
       ? [`${formatCount(facts.number('alarms'), 'false alarm')}.`, 'Not every app has 300 ms to spare.']
       : ['No false alarm.', 'Every app has room for the pause.'],
-  caption: 'The orders that meet Sam’s pause of 300 ms. Only the added 400 ms protects all three apps.',
+  caption: 'Sam pauses for 300 ms. Only the added 400 ms protects all three apps.',
   checks: [
     { at: { change: 'margin' }, expect: numbers({ alarms: 0 }) },
     { at: { change: ['minimum', 'triple'] }, expect: numbers({ alarms: { atLeast: 1 } }) },

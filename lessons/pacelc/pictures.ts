@@ -61,7 +61,7 @@ export const slowestCopy = picture.timeline({
     `Leo waits ${facts.number('writeMs')} ms.`,
     facts.number('stale') > 0 ? 'Ann and Bob then read the old $10.' : 'Ann and Bob then read $12.',
   ],
-  caption: 'New York is 250 ms from Singapore. No message is lost, and no server is down.',
+  caption: 'The link to New York is slow today: 250 ms each way. The times aren’t drawn to scale.',
   checks: [
     { at: { waits: true }, expect: numbers({ writeMs: 520, stale: 0 }) },
     { at: { waits: false }, expect: numbers({ writeMs: 20, stale: 2 }) },

@@ -82,7 +82,7 @@ export default definePuzzles(
     scenario: adapt(scenario, {
       name: scenario.name,
       playbackUsPerSecond: 70 * ms,
-      knobs: { link: { label: 'Longest link' } },
+      knobs: { link: { label: 'Delay to New York' } },
     }),
     variant: withQuorums(3, 1),
     healthy: 'Leo waits 240 ms. After that, both customers get the new price at once.',
@@ -216,7 +216,7 @@ export default definePuzzles(
     situation:
       'Three cities keep copies of a price, and a read returns the newest that it finds. Round trips: New York–Dublin 80 ms, Dublin–Singapore 180 ms, Singapore–New York 220 ms.',
     rules:
-      'Show no old price after “saved”, even if we delay messages. On a normal day, no read or write may take over 210 ms.',
+      'Show no old price after “saved”, even if we delay messages. On a normal day, no read or write may take more than 210 ms.',
     concept: 'Latency or consistency',
     hints: [
       'The written copies and the read copies must overlap. Which settings have to wait for the slowest link?',

@@ -67,7 +67,7 @@ export default defineSandbox({
   scenario: adapt(scenario, {
     script: [],
     playbackUsPerSecond: 70 * ms,
-    knobs: { link: { label: 'Longest link' } },
+    knobs: { link: { label: 'Delay to New York' } },
   }),
   variant: {
     ...writeTwoReadTwo,
@@ -229,7 +229,7 @@ export default defineSandbox({
   // Adds that a write that was never confirmed can still be read.
   harderGoal: {
     id: 'unconfirmed-price',
-    text: 'Show both customers $12, although Singapore never confirms it.',
+    text: 'Show Ann and Bob $12, but never let Singapore confirm it.',
     when: showsUnconfirmedPrice,
     hint: 'When do the other cities have the $12, and when does Singapore know that?',
     solution: ['crash singapore from 150ms'],

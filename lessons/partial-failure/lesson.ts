@@ -193,4 +193,26 @@ export const reserve = [
       ).no('Whatever you choose, a pause can be longer. Here B misses 10 answers, and is still alive.'),
     ],
   }),
+  ask.transfer('failure-class', 'Name the failure', {
+    question: 'A monitor expects server B’s answers within 0.4 s. Which class describes B’s failure best?',
+    exhibit: exhibit.log('Both logs, merged', [
+      '10.0 monitor: asks B, question 7',
+      '10.4 monitor: no answer from B',
+      '13.0 B: GC pause ends',
+      '13.0 B: answers question 7',
+      '13.1 monitor: gets answer 7',
+    ]),
+    section: 'The first puzzle',
+    hints: ['Did the answer arrive? Was anything wrong with it?'],
+    reason:
+      'A crash stops a server, an omission loses a message, and a timing failure delays it. A Byzantine server may send anything.',
+    options: [
+      answer('crash', 'A crash').wrong('B kept its memory, and went on where it had stopped.'),
+      answer('omission', 'An omission failure').wrong('Both the question and its answer arrived.'),
+      answer('timing', 'A timing failure').right(
+        'The right answer came, but too late. At 10.4 s, the monitor couldn’t tell that from a crash.',
+      ),
+      answer('byzantine', 'A Byzantine failure').wrong('B followed its program, and said nothing false.'),
+    ],
+  }),
 ];

@@ -88,7 +88,7 @@ export const patience = picture.callTree({
       : 'B is back before the limit, so there is no false alarm.',
   ],
   caption:
-    'The monitor asks every 0.5 s. Make the pause 4 s long: no limit avoids the false alarm and still finds A’s crash within 3 s.',
+    'The monitor asks every 0.5 s. With a pause of 4 s, you can’t both avoid the false alarm and find A’s crash within 3 s.',
   checks: [
     { at: { limit: 6, pause: 'short' }, expect: numbers({ falseAlarms: 0, secondsSinceCrash: 3 }) },
     { at: { limit: [3, 6, 8], pause: 'long' }, expect: numbers({ falseAlarms: 1 }) },

@@ -12,7 +12,6 @@ import {
   now,
   run,
   say,
-  sayTiming,
   sliderChoice,
   used,
   type Variant,
@@ -34,7 +33,7 @@ import {
   timeoutOf,
 } from './conditions';
 import scenario, { withOrders } from './scenario';
-import timeline, { crashTimeline, longTimeline, orderTimeline } from './timeline';
+import timeline, { longTimeline, orderTimeline } from './timeline';
 
 const isCalledDead = (server: string) =>
   now.node('monitor', { state: { peers: { [server]: { isDead: true } } } });
@@ -66,7 +65,6 @@ const falseAlarm = {
 } as const;
 
 const noFaults = { down: 0, frozen: 0, unplugged: 0 };
-const restartOfB = { type: 'restarted', node: 'B' } as const;
 const missesAtMost = (count: number) =>
   SERVERS.map((server) => run.has(timeoutOf(server), { atMost: count }));
 const findsCrash = keyMoment(
@@ -159,46 +157,6 @@ export default definePuzzles(
         'Too few answers were late enough: one that comes before the next question sets the count back to 0.',
       ),
     ],
-    harderGoal: {
-      id: 'outdated-verdict',
-      text: 'Cause a false alarm with a real crash of B.',
-      when: [hasFalseAlarm],
-      system: {
-        // A longer wait for each answer leaves room for a finger.
-        variant: { knobs: { ...noFaults, limit: 3 }, params: { timeoutUs: 450 * ms } },
-        timeline: crashTimeline,
-      },
-      start: ['crash B from 150ms'],
-      prompt: 'B stays down here, so the monitor is right. Drag the ends of the crash.',
-      hint: 'The monitor doesn’t see a question get lost. It waits for the answer first. What can B do in that time?',
-      solution: ['crash B from 150ms to 1420ms'],
-      explanations: [
-        {
-          ...say(
-            'B restarted while the monitor still waited for its third answer. A verdict is always about the past.',
-          ),
-          keyMoment: keyMoment(
-            { after: deadVerdict },
-            'B is running again, and only now is it declared dead.',
-            run.has(restartOfB),
-            hasFalseAlarm,
-          ),
-        },
-      ],
-      misses: [
-        sayTiming(
-          'B was still down at the verdict, and restarted {gap} after it.',
-          run.inOrder(deadVerdict, restartOfB),
-        ),
-        sayTiming('B never restarted, so it really was dead at the verdict.', isFound),
-        sayTiming(
-          'B was down for only 2 questions, and answered the next. So a real crash went unreported.',
-          run.has(timeoutOf('B'), 2),
-        ),
-        sayTiming('B was down for only 1 question, and “dead” takes 3 missed answers in a row.', hasMiss),
-        sayTiming('No question arrived while B was down, so the monitor noticed nothing.'),
-      ],
-    },
   },
   {
     kind: 'defend',
@@ -303,8 +261,7 @@ export default definePuzzles(
     title: 'Make both verdicts wrong',
     situation:
       'A monitor asks servers A and B three times if they are there. Two missed answers in a row mean “dead”. An answer to the latest question means “alive”.',
-    rules:
-      'Make the monitor wrong about both servers at once. You may crash A once it has been called “dead”.',
+    rules: 'Make the monitor wrong about both servers. You can crash A only while it is called “dead”.',
     concept: 'Unreliable failure detector',
     hints: [
       'The monitor never sees the servers. It sees only the answers that you deliver.',
@@ -453,7 +410,8 @@ export default definePuzzles(
             breaks(needlessRestarts),
           ),
         ],
-        success: 'B answered again before the time for a restart, so it kept its work.',
+        success:
+          'B woke up before its restart was due, so it kept its work. Its stuck orders were only late.',
         keyMoments: [raisesFalseAlarm, wakesInTime],
       },
     ],

@@ -57,7 +57,7 @@ const explainFalseAlarm = (text: string, ...when: Parameters<typeof allOf>) =>
 export default defineSandbox({
   replays: 'fool-the-monitor',
   attack: ['cut monitor B'],
-  rules: 'Try to get a living server declared dead.',
+  rules: 'Try to get a running server declared dead.',
   healthy: 'All three servers answer, so each of them gets two orders per second.',
   scenario: { ...scenario, tryStartUs: 0, playbackUsPerSecond: 800 * ms },
   variant: { ...withOrders, seed: 9, knobs: { ...withOrders.knobs, limit: 10 } },
@@ -101,12 +101,12 @@ export default defineSandbox({
   },
   reasons: [
     ...explainFalseAlarm(
-      'The monitor missed 10 answers in a row. A silence can outlast any limit.',
+      'The monitor missed 10 answers in a row. A silence can be longer than any limit.',
       restartsLate,
     ),
     ...explainFalseAlarm('With a limit of 3 missed answers, 1.5 s of silence counts as a crash.'),
     say(
-      'No living server was restarted. But while the monitor is down, no orders go out.',
+      'No running server was restarted. But while the monitor is down, no orders go out.',
       hasMonitorCrashed,
     ),
     {

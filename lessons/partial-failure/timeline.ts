@@ -15,12 +15,18 @@ const missesAnswer = (server: string) => run.has(timeoutOf(server));
 const isSuspect = (server: string) =>
   anyOf(isAccused(server), allOf(not(hasFalseAlarm), missesAnswer(server)));
 
-const drawQuestions = (to: string) =>
-  ({ on: { type: 'sent', kind: 'question', to }, repeats: 'full' }) as const;
-const drawAnswers = (from: string) =>
-  ({ on: { type: 'sent', kind: 'answer', from }, label: '♥', repeats: 'full' }) as const;
-
-const answers = SERVERS.map((server) => ({ ...drawAnswers(server), when: [isSuspect(server)] }));
+const questions = SERVERS.map(
+  (to) => ({ on: { type: 'sent', kind: 'question', to }, repeats: 'full', when: [isSuspect(to)] }) as const,
+);
+const answers = SERVERS.map(
+  (from) =>
+    ({
+      on: { type: 'sent', kind: 'answer', from },
+      label: '♥',
+      repeats: 'full',
+      when: [isSuspect(from)],
+    }) as const,
+);
 const verdicts = [
   { on: deadVerdict, label: '“{peer} is dead”', tone: 'harm', when: [not(isFound)] },
   { on: deadVerdict, label: '“{peer} is dead”' },
@@ -30,7 +36,7 @@ const verdicts = [
 const timeline = defineTimeline({
   lanes: { A: 'A', monitor: 'Monitor', B: 'B', C: 'C' },
   untilUs: 2050 * ms,
-  arrows: [...SERVERS.map((server) => ({ ...drawQuestions(server), when: [isSuspect(server)] })), ...answers],
+  arrows: [...questions, ...answers],
   bars: SERVERS.flatMap((node) =>
     (['started', 'restarted', 'resumed'] as const).map((type) => ({
       from: { type, node },
@@ -56,15 +62,6 @@ const timeline = defineTimeline({
 });
 
 export default timeline;
-
-/** Shows which of the monitor's questions find B down. */
-export const crashTimeline = defineTimeline({
-  ...timeline,
-  lanes: { monitor: 'Monitor', B: 'B' },
-  untilUs: 2090 * ms,
-  arrows: [{ ...drawQuestions('B'), isDeciding: true }, drawAnswers('B')],
-  marks: [...verdicts, { on: timeoutOf('B'), label: 'missed', tone: 'waiting' }],
-});
 
 /** For a run with too many questions to draw each. */
 export const longTimeline = defineTimeline({ ...timeline, untilUs: 5050 * ms, arrows: answers });

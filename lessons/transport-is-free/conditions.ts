@@ -4,8 +4,7 @@ import { keyMoment, not, now, run } from '#/course/author';
 
 export const shows = (text: string) => now.node('phone', { state: { current: { text } } });
 export const trackerKnows = (text: string) => now.stores('tracker', 'latest', text);
-export const trackerLearns = (text: string) =>
-  ({ type: 'persisted', key: 'latest', contains: text }) as const;
+const trackerLearns = (text: string) => ({ type: 'persisted', key: 'latest', contains: text }) as const;
 export const phoneGets = (text: string) => ({ type: 'delivered', to: 'phone', contains: text }) as const;
 export const answer = (message: number) => ({ type: 'sent', kind: 'answer', message }) as const;
 

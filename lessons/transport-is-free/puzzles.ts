@@ -26,14 +26,10 @@ import {
   pushesAtOnce,
   shows,
   trackerKnows,
-  trackerLearns,
   waitsForPoll,
 } from './conditions';
-import scenario, { shop, withPollInterval } from './scenario';
-import timeline, { everyPoll } from './timeline';
-
-const getsNearby = run.has(phoneGets('nearby'));
-const getsNearbyAfterCut = run.inOrder({ type: 'command', verb: 'heal' }, phoneGets('nearby'));
+import scenario, { shop } from './scenario';
+import timeline from './timeline';
 
 /** Longer than the run. */
 const NEVER_SECONDS = 600;
@@ -41,7 +37,7 @@ const onlyPolls = now.params({ delivery: 'poll' });
 const bill = { number: 'dollars', label: 'Bill in $', atMost: 20 };
 const usualWait = { number: 'late', label: 'Wait', unit: 's', atMost: 2 };
 const longestWait = { ...usualWait, atMost: 10 };
-const unseen = { number: 'unseen', label: 'Never seen', atMost: 0 };
+const unseen = { number: 'unseen', label: 'Lost reports', atMost: 0 };
 const phoneLinks = bothWays('phone', 'tracker');
 
 export default definePuzzles(
@@ -128,53 +124,6 @@ export default definePuzzles(
         'Nora must get no report, but she got {news}. And $50 takes 28 answers, but the tracker sent only {messages}.',
       ),
     ],
-    harderGoal: {
-      id: 'skip-nearby',
-      text: 'Make Nora miss “nearby”, but no other report.',
-      when: [not(getsNearby), run.counts('news', 2)],
-      system: { variant: withPollInterval(9), faultDurationUs: 15 * second, timeline: everyPoll },
-      start: ['cut phone tracker from 1000ms to 16000ms'],
-      prompt: 'To save money, the phone now asks only every 9 s. Drag the cut along the timeline.',
-      hint: 'The tracker sends nothing by itself. Which questions reach it while it knows “nearby”?',
-      solution: ['cut phone tracker from 33000ms to 48000ms'],
-      outcomes: [
-        { when: [not(getsNearby)], text: 'Nora never saw “nearby”', status: 'degraded' },
-        {
-          when: [not(run.has(phoneGets('on its way')))],
-          text: 'Nora missed “on its way” instead',
-          status: 'degraded',
-        },
-        { when: [getsNearby], text: 'Nora saw “nearby”', status: 'ok' },
-      ],
-      explanations: [
-        {
-          ...say(
-            'An answer has only the latest status. Asking rarely is cheap, but a status can come and go unseen.',
-          ),
-          keyMoment: keyMoment(
-            { after: trackerLearns('at the door') },
-            '“At the door” replaces “nearby”, which Nora never fetched.',
-            trackerKnows('at the door'),
-            shows('on its way'),
-          ),
-        },
-      ],
-      misses: [
-        sayTiming(
-          'The phone fetched “nearby” {gap} before your cut began.',
-          run.inOrder(phoneGets('nearby'), { type: 'command', verb: 'cut' }),
-        ),
-        sayTiming(
-          'The phone asked again, and got “nearby” {gap} after your cut ended. The tracker still had it.',
-          getsNearbyAfterCut,
-          run.has({ type: 'dropped', kind: 'question', message: 4 }),
-        ),
-        sayTiming(
-          '“Nearby” waited at the tracker until the phone fetched it, {gap} after your cut ended.',
-          getsNearbyAfterCut,
-        ),
-      ],
-    },
   },
   {
     kind: 'defend',

@@ -1,7 +1,7 @@
 import type { Bank } from './fixed';
 // ---cut---
 export function pay(bank: Bank, cents: number) {
-  return bank.primary
+  return bank.majority
     .debit(cents)
     .catch(() => bank.local.debit(cents));
 }

@@ -5,13 +5,13 @@ type Copy = {
   balance(): Promise<number>;
 };
 export type Bank = {
-  primary: Copy;
+  majority: Copy;
   local: Copy;
 };
 // ---cut---
 // Money: give no answer rather than guess.
 export function pay(bank: Bank, cents: number) {
-  return bank.primary
+  return bank.majority
     .debit(cents)
     .catch(() => 'unknown' as const);
 }
@@ -19,7 +19,7 @@ export function pay(bank: Bank, cents: number) {
 // Display: answer, and say that it may be old.
 export async function getBalance(bank: Bank) {
   try {
-    const cents = await bank.primary.balance();
+    const cents = await bank.majority.balance();
     return { cents, stale: false };
   } catch {
     const cents = await bank.local.balance();

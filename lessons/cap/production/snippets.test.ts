@@ -14,11 +14,11 @@ function createCopy(): fixed.Bank['local'] {
   };
 }
 
-/** Alice can reach the primary, and Bob can't. Each takes 60 from an account with 100. */
+/** Alice can reach the majority, and Bob can't. Each takes 60 from an account with 100. */
 async function withdrawDuringPartition(pay: typeof fixed.pay) {
   const fail = () => Promise.reject(new Error('Timed out'));
-  const alice = { primary: createCopy(), local: createCopy() };
-  const bob = { primary: { debit: fail, balance: fail }, local: createCopy() };
+  const alice = { majority: createCopy(), local: createCopy() };
+  const bob = { majority: { debit: fail, balance: fail }, local: createCopy() };
   return { alice, bob, outcomes: [await pay(alice, 60), await pay(bob, 60)] };
 }
 

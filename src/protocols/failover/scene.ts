@@ -36,8 +36,8 @@ const getHarm = ({ history, mark }: SceneRun, id: number) =>
   );
 
 /** Returns a point between a node and the nearer side of the stage. */
-const getSide = ({ at }: SceneRun, node: string, dy: number) =>
-  at(node, at(node)[0] < WIDTH / 2 ? -59 : 59, dy);
+const getSide = ({ at }: SceneRun, node: string, dy: number, distance = 59) =>
+  at(node, at(node)[0] < WIDTH / 2 ? -distance : distance, dy);
 
 /** Draws a row of orders between a node and the top or bottom of the stage. */
 function drawRow(
@@ -92,10 +92,7 @@ function drawRole(run: SceneRun, database: NodeView): Mark[] {
   if (!getNodeDisk<FailoverDisk>(database).membership?.isPrimary)
     return [{ ...label, text: 'replica', isLight: true }];
   if (database.status === 'crashed' || getPrimaryNode(run.view) !== database)
-    return [
-      { ...label, at: getSide(run, node, -8), text: 'old', isLight: true },
-      { ...label, text: 'primary', isLight: true },
-    ];
+    return [{ ...label, at: getSide(run, node, -8, 68), text: 'old primary', isLight: true }];
   return [
     { type: 'body', node, tone: 'stored' },
     { type: 'glyph', node, at: getSide(run, node, -11), glyph: 'crown', size: 24 },
@@ -174,7 +171,7 @@ function describeShop({ trigger, entries, before }: SceneEvent): string | null {
   const statuses = getNodeState<ShopState>(getRoleNodes(before, 'shop')[0])?.statuses;
   if (trigger.type === 'delivered') {
     const { kind, body } = asMessage<FailoverMessages>(trigger);
-    if (kind === 'saved') return `${trigger.from} confirms ${formatOrders(body.receipts)}.`;
+    if (kind === 'saved') return `Database ${trigger.from} confirms ${formatOrders(body.receipts)}.`;
     if (kind !== 'status') return null;
     return statuses
       ? `The shop hears that ${trigger.from} has ${formatCount(body.length, 'order')}, and waits a little before it chooses.`
@@ -261,7 +258,7 @@ export const failoverScene: Scene = {
       case 'status':
         return { text: `I have ${body.length}`, size: 15 };
       case 'promote':
-        return { glyph: 'crown', size: 28 };
+        return { glyph: 'crown', text: 'take over', size: 15 };
     }
   },
 

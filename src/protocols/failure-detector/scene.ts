@@ -132,7 +132,7 @@ export const verdictScene: Scene = {
         type: 'text',
         node,
         at: at(node, 0, -72),
-        text: 'missed answers',
+        text: 'counts misses',
         size: 15,
         tone: 'plain',
         isLight: true,
@@ -153,8 +153,7 @@ export const verdictScene: Scene = {
   },
 
   describeEvent({ trigger, before, after }) {
-    if (trigger.node !== 'monitor')
-      return trigger.type === 'delivered' ? `${trigger.to} answers the new question.` : null;
+    if (trigger.node !== 'monitor') return null;
     const [earlier, peers] = [getPeers(before), getPeers(after)];
     if (trigger.type === 'delivered') {
       const { from } = trigger;

@@ -3,6 +3,7 @@
 import type { Mark, Scene, SceneEvent, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import type { Entry } from '#/engine/sim';
+import { formatCount } from '#/engine/text';
 import type { ScreenState } from './roles';
 import { type BillFacts, formatDollars, isOverdue, measureBill } from './spec';
 import type { UpdateDisk, UpdateMessages } from './types';
@@ -15,6 +16,9 @@ const RECEIPTS = {
   news: { label: 'with news', tone: 'ok', look: 'solid' },
   missing: { label: 'missing', tone: 'waiting', look: 'solid' },
 } as const;
+
+/** The first count is wider, because it says what is counted. */
+const COUNT_OFFSETS = [0, 215, 325];
 
 const getNode = ({ view }: SceneRun, id: string) => view.nodes.find((node) => node.id === id);
 
@@ -66,7 +70,7 @@ function drawTracker(run: SceneRun, { dollars }: BillFacts): Mark[] {
     {
       type: 'text',
       at: at('tracker', 0, 25),
-      text: 'its bill',
+      text: 'bill',
       size: 15,
       isLight: true,
     },
@@ -111,14 +115,18 @@ function drawReceipts(_run: SceneRun, { receipts }: BillFacts): Mark[] {
   const [left, top] = [16, 204];
   const counts = Object.entries(RECEIPTS).flatMap(([kind, { label, tone }]) => {
     const count = receipts.filter((other) => other === kind).length;
-    return count > 0 ? { text: `${count} ${label}`, tone } : [];
+    return count > 0 ? { count, label, tone } : [];
   });
   return [
-    ...(counts.length > 0 ? counts : [{ text: '0 messages to Nora', isLight: true }]).map(
-      (count, i): Mark => {
-        const at = [left - step / 2 + 140 * i, top - 23] as const;
-        return { type: 'text', at, align: 'start', size: 15, ...count };
-      },
+    ...counts.map(
+      ({ count, label, tone }, i): Mark => ({
+        type: 'text',
+        at: [left - step / 2 + (COUNT_OFFSETS[i] ?? 0), top - 23],
+        align: 'start',
+        size: 15,
+        text: `${i === 0 ? formatCount(count, 'message') : count} ${label}`,
+        tone,
+      }),
     ),
     {
       type: 'dots',

@@ -52,6 +52,7 @@ const CAST: ReadonlyMap<string, Look> = new Map([
   ['Kim', { skin: SKINS.light, hair: HAIRS.black, haircut: HAIRCUTS.bob, shirt: SHIRTS.pink }],
   ['Leo', { skin: SKINS.light, hair: HAIRS.fair, haircut: HAIRCUTS.curls, shirt: SHIRTS.olive }],
   ['Ivy', { skin: SKINS.tan, hair: HAIRS.brown, haircut: HAIRCUTS.bun, shirt: SHIRTS.gold }],
+  ['Raj', { skin: SKINS.brown, hair: HAIRS.black, haircut: HAIRCUTS.crop, shirt: SHIRTS.sky }],
   ['Sam', { skin: SKINS.tan, hair: WHITE, haircut: CHEF_HAT, shirt: SHIRTS.grey }],
 ]);
 

@@ -77,7 +77,7 @@ export const alarmsScene: Scene = {
       person([0, -9], 'Sam', 'calm', 36),
       text([0, 17], run.getName('kitchen'), { size: 15 }),
       text([30, -106], pause, { align: 'end', size: 15, tone: 'waiting' }),
-      glyph([-6, 70], 'pizza', 34, { count: Math.min(1, pizzas.length), alt: '' }),
+      glyph([-6, 70], 'pizza', 34, { count: Math.min(2, pizzas.length), alt: '' }),
       text([-6, 102], formatCount(pizzas.length, 'pizza'), { tone: mark(pizzas, 'stored'), size: 15 }),
     ];
   },

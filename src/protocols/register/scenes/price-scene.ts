@@ -109,8 +109,12 @@ export const createPriceScene = (initial: Json, height: number): Scene => ({
   maxBend: 12,
 
   place() {
-    const replica = (at: Point): NodePlace => ({ at, shape: 'database', size: [80, 60] });
-    return { york: replica([42, 114]), dublin: replica([318, 114]), singapore: replica([180, height - 31]) };
+    const replica = (at: Point, width = 80): NodePlace => ({ at, shape: 'database', size: [width, 60] });
+    return {
+      york: replica([42, 114]),
+      dublin: replica([318, 114]),
+      singapore: replica([180, height - 31], 86),
+    };
   },
 
   draw: (run) => [

@@ -286,6 +286,7 @@ export const RETIRED_KEYS: Readonly<Record<string, readonly string[]>> = {
   'bulkheads/counter': ['yes', 'no'],
   'byzantine/shared-key': ['forge'],
   'byzantine/who-lied': ['yes', 'no'],
+  'cap/zone-requests': ['yes', 'no', 'yes'],
   'causal/unrelated-greeting': ['at-once'],
   'circuit-breaker/double-charge': ['yes', 'no'],
   'clocks/fast-clocks': ['kept'],

@@ -61,6 +61,7 @@ it.each([
   ['dual write', 'outbox'],
   // Topics and glossary entries
   ['CAP', 'cap'],
+  ['why is RDBMS CA', 'cap'],
   ['raft election', 'raft'],
   ['quorum', 'pacelc'],
   ['2PC', 'two-phase-commit'],
