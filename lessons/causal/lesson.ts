@@ -21,7 +21,7 @@ export const quiz = [
     {
       replaces: ['unrelated-greeting'],
       question:
-        'The phones keep causal order. Ann has asked “Still used?”. Bob writes “Hi, all.”, then sees her question, then writes “Lunch?”. Both reach Cem before her question. Which does he see above it?',
+        'The phones keep causal order. Bob writes “Hi, all.”, then sees Ann’s question, then writes “Lunch?”. Both reach Cem before her question. Which does Cem’s screen show above her question?',
       pauseBefore: { type: 'invoked', node: 'Bob' },
       section: 'What counts as a cause?',
       hints: ['What was on Bob’s screen when he wrote each message?'],
@@ -49,7 +49,7 @@ export const quiz = [
         difference: 'Bob writes about the table first, and greets later',
         variant: withBobsPosts({ [WARNING]: 2000, [GREETING]: 3000 }),
         question:
-          'The phones keep causal order. Ann has asked “Still used?”. Bob writes “We use it.”, then sees her question, then writes “Hi, all.” Both reach Cem before her question. Which does he see above it?',
+          'The phones keep causal order. Bob writes “We use it.”, then sees Ann’s question, then writes “Hi, all.” Both reach Cem before her question. Which does Cem’s screen show above her question?',
         options: [
           option('both', 'Both of Bob’s messages', [expectShown(WARNING), expectShown(GREETING)]),
           option('greeting', 'Only “Hi, all.”', [expectHeld(WARNING), expectShown(GREETING)]),
@@ -64,17 +64,17 @@ export const quiz = [
   ),
   ask.transfer('two-topics', 'A refund before its payment', {
     question:
-      'Each topic delivers its own messages in order, but either topic can be delayed for any time. Refunds is a service that reads `payments`. Which change makes sure that Ledger applies a payment before its refund?',
+      'Services send messages through two channels, A and B. Each channel keeps its own messages in order, but can be delayed for any time. Which change makes sure that Ledger applies a payment before its refund?',
     exhibit: exhibit.log('Merged log, in real order', [
-      'Billing  sends "paid 7" to payments',
-      'Refunds  reads "paid 7"',
-      'Refunds  sends "refund 7" to refunds',
+      'Billing  sends "paid 7" on A',
+      'Support  reads "paid 7"',
+      'Support  sends "refund 7" on B',
       'Ledger   reads "refund 7"',
       'Ledger   error: payment 7 is unknown',
       'Ledger   reads "paid 7"',
     ]),
     section: 'Save the table',
-    hints: ['Did either topic break its order? What does Ledger need to know about a refund?'],
+    hints: ['Did either channel break its order? What does Ledger need to know about a refund?'],
     reason:
       'Order within each channel isn’t causal order. A message must name what it depends on, and the receiver must wait for that.',
     options: [
@@ -84,8 +84,8 @@ export const quiz = [
       answer('delay', 'Ledger holds each refund for 5 s before it applies it.').wrong(
         'That makes the error rarer. A payment that is delayed for longer still comes second.',
       ),
-      answer('numbers', 'Each topic numbers its messages, and Ledger follows the numbers.').wrong(
-        'Each topic is already in order. Its numbers say nothing about the other topic.',
+      answer('numbers', 'Each channel numbers its messages, and Ledger follows the numbers.').wrong(
+        'Each channel is already in order. Its numbers say nothing about the other channel.',
       ),
       answer('priority', 'Ledger reads waiting payments before waiting refunds.').wrong(
         'A payment that is still on its way isn’t waiting at Ledger. The refund would be applied first.',

@@ -2,7 +2,6 @@ import { invoke, ms, now, numbers, run } from '#/course/author';
 import { control, type PictureRun, picture, still } from '#/course/author/pictures';
 import type { EntryOf } from '#/engine/sim';
 import { formatList } from '#/engine/text';
-import { getNodePosts } from '#/protocols/ordered-broadcast/posts';
 import type { Post } from '#/protocols/ordered-broadcast/types';
 import * as variants from './scenario';
 
@@ -102,7 +101,7 @@ export const held = picture.causality({
   },
   messages: { post: (sent) => (isOnPathToCem(sent) ? '' : null) },
   past: { of: ANSWER, label: 'What Bob had seen when he wrote “Yes.”' },
-  waits: [{ text: 'held back', from: postDelivery(ANSWER), until: screenUpdate(ANSWER) }],
+  waits: [{ text: 'held', from: postDelivery(ANSWER), until: screenUpdate(ANSWER) }],
   outcomes: {
     label: 'In the end',
     get(node, facts) {
@@ -128,47 +127,6 @@ export const held = picture.causality({
     { at: { isCausal: true }, expect: [variants.questionFirst, run.counts('acted', 0)] },
     { at: { isCausal: false, seconds: BEFORE_ANSWER }, expect: [run.hasStatus('ok')] },
     { at: { isCausal: false, seconds: AFTER_DELETION }, expect: [run.counts('acted', 1)] },
-  ],
-});
-
-const shows = (node: string, text: string) =>
-  ({ type: 'persisted', node, key: 'screen', contains: text }) as const;
-
-export const concurrent = picture.causality({
-  variant: {
-    ...variants.causalAndFast,
-    workload: [
-      { at: 0, node: 'Ann', op: { f: 'post', value: 'Pizza?' } },
-      { at: 300 * ms, node: 'Bob', op: { f: 'post', value: 'Sushi?' } },
-    ],
-  },
-  properties: ['every message reaches every screen'],
-  lanes: ['Ann', 'Bob'],
-  events: { 'Pizza?': { at: writes('Ann', 'Pizza?') }, 'Sushi?': { at: writes('Bob', 'Sushi?') } },
-  messages: { post: '' },
-  outcomes: {
-    label: 'The screen shows',
-    get: (node, { finished }) => ({
-      text: finished.view.nodes
-        .filter(({ id }) => id === node)
-        .flatMap((phone) => getNodePosts(phone).map(({ text }) => text))
-        .join(' '),
-      tone: 'stored',
-    }),
-  },
-  verdict: () => [
-    'No message has to wait.',
-    'Neither author had seen the other’s message, so both orders are allowed.',
-  ],
-  caption:
-    'Causal order is switched on. Each phone shows its own message at once, and the other when it arrives.',
-  checks: [
-    {
-      expect: [
-        run.inOrder(shows('Ann', 'Pizza?'), shows('Ann', 'Sushi?')),
-        run.inOrder(shows('Bob', 'Sushi?'), shows('Bob', 'Pizza?')),
-      ],
-    },
   ],
 });
 

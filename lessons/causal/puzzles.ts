@@ -178,7 +178,7 @@ export default definePuzzles(
         options: [
           // The scenario's links already keep their order.
           { id: 'sender', label: 'Keep sender’s order', variant: {} },
-          { id: 'seen', label: 'Wait for what was seen', variant: causalOrder },
+          { id: 'seen', label: 'Wait for what Bob saw', variant: causalOrder },
           { id: 'pause', label: 'Wait 3 s to reply', variant: { knobs: { reply: 4 } } },
           { id: 'resend', label: 'Resend sooner', variant: { params: { resendUs: 1800 * ms } } },
         ],
@@ -228,7 +228,7 @@ export default definePuzzles(
     situation:
       'In a chat with Bob, Ann and Cem each write a question before seeing the other’s. A phone holds a message back until it has all that the author had seen.',
     rules:
-      'Make Ann’s and Cem’s phones both hold back Bob’s “Yes.” He writes it one second after he sees “Still used?”',
+      'Bob answers 1 s after he sees Ann’s question. Make Ann’s and Cem’s phones both hold back his answer.',
     concept: 'Causal dependencies',
     hints: [
       'Ann already has her own question. What else could Bob have seen that she hasn’t?',

@@ -7,7 +7,6 @@ import {
   isLost,
   kimAdds,
   kimDeletes,
-  kimGetsHam,
   kimProtests,
   lostOutcomes,
   oldCheeseArrives,
@@ -16,7 +15,7 @@ import {
   tombstoneArrives,
   warnsSam,
 } from './conditions';
-import scenario, { cheeseAgain, editsInTurn, observedRemove, phones, spacedEdits } from './scenario';
+import scenario, { cheeseAgain, editsInTurn, observedRemove, phones } from './scenario';
 import timeline from './timeline';
 
 const hasEverything = endsWith('cheese', 'ham', 'tea');
@@ -25,10 +24,6 @@ const unionFails = say(
   'Kim’s list has no cheese and no ham. So both look new to her phone, and it adds both.',
   isBack,
   now.params({ merge: 'grow-only set' }),
-);
-const deletionIsInTime = say(
-  'Kim’s deletion reached Sam {gap} before he added ham, so his list had no cheese to bring back.',
-  warnsSam,
 );
 
 export default definePuzzles(
@@ -97,59 +92,11 @@ export default definePuzzles(
         run.has({ type: 'crashed' }),
         run.has({ type: 'invoked' }, { atMost: 2 }),
       ),
-      deletionIsInTime,
+      say(
+        'Kim’s deletion reached Sam {gap} before he added ham, so his list had no cheese to bring back.',
+        warnsSam,
+      ),
     ],
-    harderGoal: {
-      id: 'timed-ham',
-      text: 'Bring the cheese back by timing Sam’s edit.',
-      when: [hasEverything],
-      system: {
-        variant: {
-          knobs: { offline: 0, latency: 0.6, sam: 5, merge: 'last writer wins' },
-          params: { resendUs: 0 },
-          workload: spacedEdits,
-        },
-        slider: 'sam',
-        timeline: {
-          ...timeline,
-          untilUs: 6000 * ms,
-          arrows: [{ on: { type: 'sent', kind: 'list' }, label: '', isDeciding: true }],
-        },
-      },
-      start: ['slider 5'],
-      prompt: 'No message is lost. Choose when Sam adds ham, so that the cheese comes back.',
-      hint: 'Sam’s list must still have the cheese, and it must also be later than Kim’s.',
-      solution: ['slider 1.8'],
-      explanations: [
-        {
-          ...say(
-            'Sam edited after Kim’s deletion, but before it reached him. Whenever two lists cross, the earlier edit is undone.',
-          ),
-          keyMoment: keyMoment(
-            { after: samAdds },
-            'The deletion is on its way, but Sam’s list is now the later one.',
-            now.waiting({ kind: 'list', from: 'kim' }),
-            hasTags('sam', 'cheese 0', 'ham sam1'),
-          ),
-        },
-      ],
-      misses: [
-        say(
-          'The ham reached Kim {gap} before she deleted the cheese, so her list had both edits.',
-          run.inOrder(kimGetsHam, kimDeletes),
-        ),
-        say(
-          'Sam’s list had the cheese, but Kim deleted it {gap} after his edit, so her empty list won.',
-          run.inOrder(samAdds, kimDeletes),
-        ),
-        say(
-          'Kim’s deletion reached Sam {gap} before his edit. So his ham competed with her tea instead.',
-          run.counts('items lost', 1),
-          warnsSam,
-        ),
-        deletionIsInTime,
-      ],
-    },
   },
   {
     kind: 'defend',

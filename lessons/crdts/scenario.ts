@@ -55,13 +55,6 @@ export const editsInTurn = [
   createEdit(2900, 'kim', 'add', 'tea'),
 ];
 
-/** The same edits, with room for Sam's before, between and after Kim's. No stop of his slider ties with an event. */
-export const spacedEdits = [
-  createEdit(1500, 'kim', 'remove', 'cheese'),
-  createEdit(3900, 'kim', 'add', 'tea'),
-  { ...createEdit(5000, 'sam', 'add', 'ham'), id: 'sam-adds' },
-];
-
 /** Online, Kim deletes the cheese. After that has reached Sam, he adds cheese again. */
 export const cheeseAgain: Variant = {
   workload: [createEdit(500, 'kim', 'remove', 'cheese'), createEdit(1600, 'sam', 'add', 'cheese')],

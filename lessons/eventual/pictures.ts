@@ -5,6 +5,7 @@ import { createCell } from '#/protocols/register/cell';
 import { unionItems } from '#/protocols/register/edits';
 import { add, phoneLinks } from '#/protocols/register/scenarios/eventual';
 import { getCells } from '#/protocols/register/stored-cells';
+import { hasEverything } from './moments';
 
 const PHONES = { K: 'Kim', S: 'Sam' } as const;
 
@@ -56,80 +57,62 @@ const getItems = ({ nodes }: View, phone: string): readonly string[] =>
 /** A message must be quicker than a step. */
 const fastLinks = phoneLinks.map((link) => ({ ...link, rules: constantLatency(50 * ms) }));
 
-const createSync = (merge: string, caption: string, lossCount: number) =>
-  picture.interleaving({
-    actors: [
-      { label: 'Kim’s phone', icon: 'phone' },
-      { label: 'Sam’s phone', icon: 'phone' },
+export const lastWriterWins = picture.interleaving({
+  actors: [
+    { label: 'Kim’s phone', icon: 'phone' },
+    { label: 'Sam’s phone', icon: 'phone' },
+  ],
+  steps: {
+    K1: { actor: 0, label: 'Kim adds cheese', word: 'add' },
+    S1: { actor: 1, label: 'Sam adds ham', word: 'add', after: ['K1'] },
+    S2: { actor: 1, label: 'Kim’s list arrives', word: 'sync', after: ['K1'] },
+    K2: { actor: 0, label: 'Sam’s list arrives', word: 'sync', after: ['S1'] },
+  },
+  start: 'K1 S1 S2 K2',
+  stepUs: 200 * ms,
+  variant: (at) => ({
+    knobs: { merge: 'last writer wins', offline: 0 },
+    rules: fastLinks,
+    workload: [
+      { at: at.K1, node: 'kim', op: add('cheese') },
+      { at: at.S1, node: 'sam', op: add('ham') },
     ],
-    steps: {
-      K1: { actor: 0, label: 'Kim adds cheese', word: 'cheese' },
-      S1: { actor: 1, label: 'Sam adds ham', word: 'ham', after: ['K1'] },
-      S2: { actor: 1, label: 'Kim’s list arrives', word: 'to Sam', after: ['K1'] },
-      K2: { actor: 0, label: 'Sam’s list arrives', word: 'to Kim', after: ['S1'] },
-    },
-    start: 'K1 S1 S2 K2',
-    stepUs: 200 * ms,
-    variant: (at) => ({
-      knobs: { merge, offline: 0 },
-      rules: fastLinks,
-      workload: [
-        { at: at.K1, node: 'kim', op: add('cheese') },
-        { at: at.S1, node: 'sam', op: add('ham') },
-      ],
-      script: [
-        inFlight(delay(message('K', 'S', 'replicate'), at.S2 - at.K1)),
-        inFlight(delay(message('S', 'K', 'replicate'), at.K2 - at.S1)),
-      ],
-    }),
-    describe({ tag, before, after }) {
-      const phone = tag === 'K1' || tag === 'K2' ? 'K' : 'S';
-      const [old, next] = [getItems(before, phone), getItems(after, phone)];
-      if (tag === 'K1') return { text: 'saved on her phone' };
-      if (tag === 'S1')
-        return { text: old.length > 0 ? 'he has seen the cheese' : 'he hasn’t seen the cheese' };
-      if (old.some((item) => !next.includes(item))) return { text: 'it’s later, so it wins', tone: 'harm' };
-      const added = next.find((item) => !old.includes(item));
-      return added
-        ? { text: `the phone gains ${added}`, tone: 'ok' }
-        : { text: 'it is older, and is ignored', tone: 'waiting' };
-    },
-    state: {
-      label: 'New items',
-      read: ({ after }) =>
-        Object.entries(PHONES).map(([phone, owner]) => {
-          const [first = 'none', another] = getItems(after, phone);
-          return { text: `${owner}: ${another ? 'both' : first}` };
-        }),
-    },
-    harm: 'Cheese lost',
-    verdict: (facts) =>
-      facts.number('lostCount') > 0
-        ? ['The lists agree, and the cheese is lost.', 'Sam wrote last, without having seen it.']
-        : [
-            'The lists agree, and have both items.',
-            merge === 'siblings'
-              ? 'A union never drops an item.'
-              : 'Sam had seen the cheese, so his list includes it.',
-          ],
-    caption,
-    checks: [
-      { expect: [run.satisfies('the lists agree')], count: 3 },
-      { expect: numbers({ lostCount: 0 }), count: 3 - lossCount },
+    script: [
+      inFlight(delay(message('K', 'S', 'replicate'), at.S2 - at.K1)),
+      inFlight(delay(message('S', 'K', 'replicate'), at.K2 - at.S1)),
     ],
-  });
-
-export const lastWriterWins = createSync(
-  'last writer wins',
-  'The cheese survives only if it reaches Sam before he adds ham. You can reorder the steps.',
-  2,
-);
-
-export const union = createSync(
-  'siblings',
-  'With a union, both items survive in every order of the steps.',
-  0,
-);
+  }),
+  describe({ tag, before, after }) {
+    const phone = tag === 'K1' || tag === 'K2' ? 'K' : 'S';
+    const [old, next] = [getItems(before, phone), getItems(after, phone)];
+    if (tag === 'K1') return { text: 'saved on her phone' };
+    if (tag === 'S1')
+      return { text: old.length > 0 ? 'he has seen the cheese' : 'he hasn’t seen the cheese' };
+    if (old.some((item) => !next.includes(item))) return { text: 'it’s later, so it wins', tone: 'harm' };
+    const added = next.find((item) => !old.includes(item));
+    return added
+      ? { text: `the phone gains ${added}`, tone: 'ok' }
+      : { text: 'it is older, and is ignored', tone: 'waiting' };
+  },
+  state: {
+    label: 'New items',
+    read: ({ after }) =>
+      Object.entries(PHONES).map(([phone, owner]) => {
+        const [first = 'none', another] = getItems(after, phone);
+        return { text: `${owner}: ${another ? 'both' : first}` };
+      }),
+  },
+  harm: 'Cheese lost',
+  verdict: (facts) =>
+    facts.number('lostCount') > 0
+      ? ['The lists agree, and the cheese is lost.', 'Sam wrote last, without having seen it.']
+      : ['The lists agree, and have both items.', 'Sam had seen the cheese, so his list includes it.'],
+  caption: 'The cheese survives only if it reaches Sam before he adds ham. You can reorder the steps.',
+  checks: [
+    { expect: [run.satisfies('the lists agree')], count: 3 },
+    { expect: numbers({ lostCount: 0 }), count: 1 },
+  ],
+});
 
 /** The versions of the status, in their order of arrival. The first update is sent twice. */
 const ARRIVALS = [1, 2, 1];
@@ -193,4 +176,8 @@ export const higherVersion = still({
       ],
     },
   ],
+});
+
+export const union = still({
+  checks: [{ quote: 'Both lists end with the cheese and the ham.', expect: [hasEverything] }],
 });

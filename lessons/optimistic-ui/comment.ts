@@ -17,23 +17,17 @@ import {
 } from '#/course/author';
 import scenario from './scenario';
 
-export const withTravelTime = (minMs: number, maxMs: number) => ({
+export const withTravelTime = {
   ...scenario,
   playbackUsPerSecond: 150 * ms,
   knobs: [
     ...scenario.knobs,
-    slider(
-      'travel-time',
-      'Travel time',
-      latency(bothWays('phone', 'server')),
-      range(minMs, maxMs, 100, 'ms'),
-      {
-        default: minMs,
-        healthy: minMs,
-      },
-    ),
+    slider('travel-time', 'Travel time', latency(bothWays('phone', 'server')), range(150, 750, 100, 'ms'), {
+      default: 150,
+      healthy: 150,
+    }),
   ],
-});
+};
 
 export const posted = { type: 'persisted', key: 'ledger' } as const;
 export const givesUp = { type: 'completed', node: 'phone', observation: 'timeout' } as const;
@@ -62,13 +56,6 @@ export const falseLabel = {
   reaction: { person: 'Nora', mood: 'calm', says: 'But I can read it!' },
 } as const;
 
-export const commentIsLate = keyMoment(
-  { after: givesUp },
-  'The phone says “not sent”, but the comment is still on its way.',
-  saysNotSent,
-  now.waiting('order'),
-);
-
 /** The three ways in which “not sent” can be false. */
 export const wrongGuesses = [
   {
@@ -77,7 +64,12 @@ export const wrongGuesses = [
       hasLied,
       run.inOrder(givesUp, posted),
     ),
-    keyMoment: commentIsLate,
+    keyMoment: keyMoment(
+      { after: givesUp },
+      'The phone says “not sent”, but the comment is still on its way.',
+      saysNotSent,
+      now.waiting('order'),
+    ),
   },
   {
     ...say(

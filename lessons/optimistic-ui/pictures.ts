@@ -1,6 +1,6 @@
 import { delay, inFlight, invoke, message, ms, numbers, run } from '#/course/author';
-import { type PictureRun, picture } from '#/course/author/pictures';
-import { retryArrives } from './comment';
+import { type PictureRun, picture, still } from '#/course/author/pictures';
+import { isPostedOnce, retryArrives, saysNotSent } from './comment';
 import * as variants from './scenario';
 
 const PHONE = { node: 'phone', label: 'Your phone' };
@@ -38,22 +38,10 @@ function getBands(facts: PictureRun) {
   ];
 }
 
-const [COMMENT_LOST, ANSWER_LOST] = ['The comment is lost', 'The answer is lost'];
-
-export const label = picture.twoWorlds({
-  viewer: 'your phone',
-  visible: [PHONE],
-  hidden: [SERVER],
-  runs: { [COMMENT_LOST]: variants.commentDropped, [ANSWER_LOST]: variants.answerDropped },
-  until: 1500 * ms,
-  messages: MESSAGES,
-  bands: getBands,
-  outcome: (facts) => (facts.number('mislabelled') > 0 ? 'The label is false.' : 'The label is true.'),
-  verdict: () => ['“Not sent” is a guess.', 'Your phone sees the same in both runs, and is wrong in one.'],
-  caption: 'Your phone hears nothing, whether your friends see the comment or not.',
+export const label = still({
   checks: [
-    { of: COMMENT_LOST, expect: numbers({ shown: 0, unsent: 1 }) },
-    { of: ANSWER_LOST, expect: numbers({ mislabelled: 1 }) },
+    { quote: 'Your phone says “not sent”,', expect: [saysNotSent] },
+    { quote: 'but your friends see the comment.', expect: [isPostedOnce] },
   ],
 });
 

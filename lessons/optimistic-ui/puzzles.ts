@@ -13,19 +13,16 @@ import {
   used,
 } from '#/course/author';
 import {
-  commentIsLate,
   falseLabel,
   givesUp,
   hasForgotten,
   hasLied,
   hasSentNothing,
-  isPostedOnce,
   isPostedTwice,
   isSent,
   isStillSending,
   isUndisturbed,
   isUnposted,
-  posted,
   saysNotSent,
   saysRefused,
   withTravelTime,
@@ -39,12 +36,6 @@ const bothWorldsWork =
 const detectsRepeats = { knobs: { deduplication: 'with the work' } };
 
 const answer = { on: { type: 'sent', kind: 'confirmation' }, name: 'the answer' } as const;
-const answerIsInTime = say(
-  'The answer came {gap} after the comment had left, and your phone waits for 1 s.',
-  run.inOrder({ type: 'sent', kind: 'order' }, { type: 'delivered', kind: 'confirmation' }),
-  not(run.has(givesUp)),
-);
-const commentIsCut = run.has({ type: 'dropped', kind: 'order', reason: 'cut' });
 
 export default definePuzzles(
   {
@@ -59,7 +50,7 @@ export default definePuzzles(
       'What does the label say if no answer comes? When is that false?',
       'Let the comment reach the server, and then lose the answer.',
     ],
-    scenario: withTravelTime(150, 750),
+    scenario: withTravelTime,
     timeline,
     settleUs: 8 * second,
     variant: faultFree,
@@ -82,7 +73,7 @@ export default definePuzzles(
       ),
       sayTiming(
         'The cut stopped the comment itself, so your phone guessed right. Can the cut begin later?',
-        commentIsCut,
+        run.has({ type: 'dropped', kind: 'order', reason: 'cut' }),
       ),
       say(
         'The server never got the comment, so your phone guessed right. Let the comment arrive.',
@@ -90,41 +81,12 @@ export default definePuzzles(
       ),
       sayMissed(answer, '{miss}', not(used('crash'))),
       say('Your fault hit neither the comment nor its answer.', ...isUndisturbed),
-      answerIsInTime,
+      say(
+        'The answer came {gap} after the comment had left, and your phone waits for 1 s.',
+        run.inOrder({ type: 'sent', kind: 'order' }, { type: 'delivered', kind: 'confirmation' }),
+        not(run.has(givesUp)),
+      ),
     ],
-    harderGoal: {
-      id: 'true-then-false',
-      text: 'Make “not sent” true at first, then false for ever.',
-      when: [run.inOrder(givesUp, posted), saysNotSent, isPostedOnce],
-      system: {
-        scenario: { ...withTravelTime(250, 1450), playbackUsPerSecond: 400 * ms },
-        timeline: { ...timeline, untilUs: 3450 * ms },
-        faultDurationUs: 400 * ms,
-      },
-      start: ['slider 350', 'cut phone server from 550ms to 950ms'],
-      prompt: 'Here, “not sent” is false as soon as it appears. Drag the cut, and set the travel time.',
-      hint: 'Where must the comment be when your phone gives up? And which message would correct the label later?',
-      solution: ['slider 1350', 'cut phone server from 1900ms to 2300ms'],
-      outcomes: [
-        { when: [run.inOrder(posted, givesUp)], text: '“Not sent” was never true', status: 'violated' },
-        { when: [hasLied, isSent], text: 'The answer corrected the label', status: 'violated' },
-        { when: [hasLied], text: '“Not sent” became false', status: 'violated' },
-      ],
-      explanations: [
-        {
-          ...say(
-            'Giving up doesn’t stop a comment that is on its way, and only an answer could have corrected the label.',
-          ),
-          keyMoment: commentIsLate,
-        },
-      ],
-      misses: [
-        sayTiming('Your cut stopped the comment itself, so the label never became false.', commentIsCut),
-        say('The server posted the comment {gap} before your phone gave up.', run.inOrder(posted, givesUp)),
-        answerIsInTime,
-        sayMissed(answer, '{miss}'),
-      ],
-    },
   },
   {
     kind: 'defend',
@@ -206,8 +168,8 @@ export default definePuzzles(
     id: 'false-refusal',
     title: 'Make “refused” a lie',
     situation:
-      'Your phone posts a comment, and believes the first answer. The server only confirms a repeat. But once comments are closed, it refuses every request.',
-    rules: 'Make your phone say “refused” for a posted comment. It has time for two tries.',
+      'Your phone posts a comment, and believes the first answer. The server confirms a repeat without posting it. But once comments are closed, it refuses every request.',
+    rules: 'Make your phone say “refused” for a posted comment. The phone tries at most twice.',
     concept: 'Same key, same answer',
     hints: [
       'Two tries of the same comment can get different answers.',

@@ -35,7 +35,7 @@ export default defineSandbox({
   rules: 'Try to get a false label, or two posts.',
   healthy: 'All is well: the label says “sending” until the server answers.',
   scenario: {
-    ...withTravelTime(150, 750),
+    ...withTravelTime,
     playbackUsPerSecond: 240 * ms,
     // A phone that is cut off retries until the end. Even the slowest answer arrives before then.
     stop: { atUs: 5 * second },

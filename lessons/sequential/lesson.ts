@@ -54,7 +54,7 @@ export const quiz = [
       '10:00:01 Ann writes limit = 500',
       '10:00:02 Ben reads  limit: 500',
     ]),
-    section: 'A replica may be late, but it may not show another order',
+    section: 'A replica may be late, but it must keep the order',
     hints: [
       'Can you move the read before Ann’s write, without changing the order of that client’s own steps?',
     ],
@@ -109,9 +109,9 @@ export const reserve = [
       'received 42: set limit = 500',
       'waiting reads: 3',
     ]),
-    section: 'A replica may be late, but it may not show another order',
+    section: 'A replica may be late, but it must keep the order',
     hints: ['You don’t know what 41 changes. Which states will the other replicas show?'],
-    reason: 'With sequential consistency, a replica may be late, but it may not show another order.',
+    reason: 'With sequential consistency, a replica may be late, but it must keep the order.',
     options: [
       answer('hold', 'Keep it, and apply it only after 41.').right(
         'The replica shows an older state for a while, which is allowed. It then goes through the same states as the others.',
@@ -130,7 +130,7 @@ export const reserve = [
   ask.possibilities('two-variables', 'Two variables, one order', {
     question:
       'x and y start as 0. `W(x)1` writes 1 to x, and `R(y)0` reads 0 from y. Each line shows one client’s operations in order.',
-    section: 'A replica may be late, but it may not show another order',
+    section: 'A replica may be late, but it must keep the order',
     hints: [
       'A read of 0 must come before the write of that variable. Follow these rules and each client’s order: do they form a circle?',
     ],

@@ -28,8 +28,8 @@ export const twoWinners = picture.causality({
   events: {
     'Ann buzzes': { at: shows('Oslo', 'Ann') },
     'Ben buzzes': { at: shows('Lisbon', 'Ben') },
-    'Ann is second': { at: shows('Lisbon', 'Ann'), tone: 'plain' },
-    'Ben is second': { at: shows('Oslo', 'Ben'), tone: 'plain' },
+    'Ann is 2nd': { at: shows('Lisbon', 'Ann'), tone: 'plain' },
+    'Ben is 2nd': { at: shows('Oslo', 'Ben'), tone: 'plain' },
   },
   messages: { post: '' },
   outcomes,

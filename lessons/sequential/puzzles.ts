@@ -59,7 +59,7 @@ export default definePuzzles(
     id: 'two-winners',
     title: 'Give the quiz two winners',
     situation:
-      'In a quiz, Ann presses her buzzer in Oslo, and Ben 30 ms later in Lisbon. On each city’s screen, the player at the top wins.',
+      'In a quiz show, Ann presses her button in Oslo, and Ben 30 ms later in Lisbon. On each screen, the first press (“buzz”) wins.',
     rules: 'Get two winners, with both players on each screen.',
     concept: 'Order of arrival',
     hints: ['What does Lisbon know at the moment when Ben presses?'],

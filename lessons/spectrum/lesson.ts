@@ -55,7 +55,7 @@ export const quiz = [
       'Ann reads  "Sushi?"',
       'Bob reads  "Pizza?"',
     ]),
-    section: 'A stronger model rules out more',
+    section: 'A stronger model forbids more',
     isScale: true,
     hints: [
       'In which order does Ann see the two writes? And Bob?',
@@ -144,7 +144,7 @@ export const reserve = [
       'Bob reads  "Pizza?"',
       'Cem reads  ""',
     ]),
-    section: 'A stronger model rules out more',
+    section: 'A stronger model forbids more',
     isScale: true,
     hints: ['Is there one order that explains all answers, if times don’t matter?'],
     reason:

@@ -31,7 +31,7 @@ const pickCalls = (...ids: string[]) => scenario.workload?.filter(({ id = '' }) 
 const EXAMPLES = {
   cause: {
     variant: { workload: pickCalls('bob-writes', 'ann-looks', 'cem-looks') },
-    reason: 'Cem reads “OK.” without its question. Causal consistency rules that out.',
+    reason: 'Cem reads “OK.” without its question. Causal consistency forbids that.',
   },
   order: {
     variant: {
@@ -39,11 +39,11 @@ const EXAMPLES = {
       workload: [variants.question, ...pickCalls('ann-writes', 'ann-looks', 'bob-looks')],
       knobs: variants.fastLink,
     },
-    reason: 'Ann and Bob each read their own suggestion first. Sequential consistency rules that out.',
+    reason: 'Ann and Bob each read their own suggestion first. Sequential consistency forbids that.',
   },
   fresh: {
     variant: { workload: pickCalls('bob-writes', 'cem-looks') },
-    reason: 'Cem misses “Sushi?”, although it was already saved. Linearizability rules that out.',
+    reason: 'Cem misses “Sushi?”, although it was already saved. Linearizability forbids that.',
   },
 } as const;
 
@@ -56,6 +56,7 @@ export const anomalies = picture.causality({
     ),
   },
   variant: ({ anomaly }) => EXAMPLES[anomaly].variant,
+  properties: ['linearizable'],
   lanes: ['Ann', 'Bob', 'Cem'],
   events: {
     ...writes,
@@ -71,7 +72,7 @@ export const anomalies = picture.causality({
         ? { text: getRead(facts, name).join(' ') || 'nothing', tone: 'waiting' }
         : null,
   },
-  verdict: (_, { anomaly }) => ['Allowed without a consistency model.', EXAMPLES[anomaly].reason],
+  verdict: (_, { anomaly }) => ['One copy would never show this.', EXAMPLES[anomaly].reason],
   caption: 'Pick an anomaly. No message is lost, and each server shows messages as they arrive.',
   checks: [
     { expect: [run.has({ type: 'dropped' }, 0)] },
@@ -187,7 +188,7 @@ export const waiting = picture.callTree({
   runs: readAndWrite,
   timeline: waits,
   verdict: () => [
-    'Causal is as fast as no model at all.',
+    'Causal reads and writes don’t wait.',
     'Only the two stronger models wait for another server.',
   ],
   caption: 'Ann reads and Cem writes under each model. A round trip to Bob’s server takes 60 ms.',
@@ -208,7 +209,7 @@ export const twoRestaurants = still({
         ...['Ann', 'Cem'].map((node) => run.has({ type: 'persisted', node, key: 'screen' }, 0)),
       ],
     },
-    { quote: 'and no anomaly,', expect: [run.hasFacts({ anomaly: null }), run.satisfies('linearizable')] },
+    { quote: 'and no anomaly,', expect: [run.satisfies('linearizable')] },
     {
       quote: 'and still they go to two restaurants.',
       expect: [run.hasFacts({ plans: { Ann: 'Sushi?', Bob: 'Pizza?' } })],

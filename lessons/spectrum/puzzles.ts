@@ -47,7 +47,7 @@ export default definePuzzles(
     replaces: ['eat-alone'],
     title: 'Split three friends for dinner',
     situation:
-      'Ann suggests pizza, Bob sushi, and Ann writes “OK.” Each friend reads their own copy of the chat, and picks the food just above “OK.”',
+      'Ann writes “Pizza?”, Bob “Sushi?”, and Ann “OK.” Each friend has a copy of the chat, and picks the food just above “OK.”',
     rules: 'Send the friends to different restaurants.',
     concept: 'Anomalies',
     hints: ['What does “OK.” mean to a friend who doesn’t have “Sushi?” yet?'],

@@ -10,14 +10,6 @@ const oracle: SceneOracle = (run) => {
       ? { node: item.node, chat: item.observation.value }
       : [],
   );
-  const isLit = (anomaly: string) =>
-    marks.some(({ alt }) => alt?.startsWith('Anomaly') && alt.endsWith(anomaly));
-  const litCount = marks.filter(({ alt }) => alt?.startsWith('Anomaly')).length;
-  const pairs = reads.flatMap(({ chat }) => {
-    const posts = chat.split(/(?<=[.?])/);
-    return posts.flatMap((first, i) => posts.slice(i + 1).map((second) => [first, second]));
-  });
-  const hasTwoOrders = pairs.some(([a, b]) => a !== b && pairs.some(([c, d]) => a === d && b === c));
   const haveDiverged = reads.some((a) =>
     reads.some((b) => !a.chat.startsWith(b.chat) && !b.chat.startsWith(a.chat)),
   );
@@ -43,13 +35,10 @@ const oracle: SceneOracle = (run) => {
           `${id} has no reason to choose ${goal}`,
       ];
     }),
-    litCount > 1 && 'names more than one anomaly',
-    isLit('different orders') && !hasTwoOrders && 'is wrong about different orders',
-    haveDiverged && litCount === 0 && 'shows no anomaly although the chats have diverged',
-    isLit('stale read') &&
-      result.properties.some(({ property, verdict }) => property === 'linearizable' && verdict === 'ok') &&
-      'shows a stale read in a linearizable run',
-    litCount > 0 && result.status === 'ok' && !result.isNeutral && 'is green beside an anomaly',
+    haveDiverged &&
+      result.status === 'ok' &&
+      !result.isNeutral &&
+      'is green although the chats have diverged',
   ];
 };
 

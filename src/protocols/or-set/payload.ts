@@ -40,11 +40,11 @@ export const formatPayload = (payload: Payload): string => getItems(payload).joi
 export const usesTombstones = (rule: unknown): boolean =>
   rule === 'observed-remove set' || rule === 'two-phase set';
 
-/** Formats what a merge rule reads of a payload: "cheese, ham", or with tombstones "+ham −cheese". */
+/** Formats what a merge rule reads of a payload: "cheese, ham", or with tombstones "+ham, −cheese". */
 export function formatUpdate(rule: unknown, payload: Payload): string {
   const items = getItems(payload);
   const changes = [...items.map((item) => `+${item}`), ...payload.removed.map((tag) => `−${getItem(tag)}`)];
-  return (usesTombstones(rule) ? changes.join(' ') : items.join(', ')) || 'empty list';
+  return (usesTombstones(rule) ? changes : items).join(', ') || 'empty list';
 }
 
 const union = (a: readonly string[], b: readonly string[]): readonly string[] =>

@@ -78,16 +78,6 @@ export function findOrderConflict(
   return null;
 }
 
-/** Whether two reads have the same two posts in opposite orders. A post that is only skipped doesn't count. */
-function hasSwappedPosts(operations: Operations): boolean {
-  const chats = getReads(operations).map(({ posts }) => posts);
-  const isSwapped = (a: readonly string[], b: readonly string[]) => {
-    const shared = a.filter((text) => b.includes(text));
-    return b.filter((text) => a.includes(text)).some((text, i) => text !== shared[i]);
-  };
-  return chats.some((a) => chats.some((b) => isSwapped(a, b)));
-}
-
 /** Finds a read in which a post is not preceded by everything its author had read or written. */
 export function findMissingCause(
   operations: Operations,
@@ -120,29 +110,6 @@ export function findMissingCause(
       if (missing !== undefined)
         return { read: operation, reader: operation.node, answer, missing, isLate: posts.includes(missing) };
     }
-  }
-  return null;
-}
-
-/** Names the anomaly that the weakest model forbids. A reply that comes first is often a stale read too. */
-function nameAnomaly(operations: Operations) {
-  if (findMissingCause(operations)) return 'reply first';
-  if (hasSwappedPosts(operations)) return 'different orders';
-  if (findStaleRead(operations)) return 'stale read';
-  // A new post above ones that others have already read is none of the three, but one copy would never show it.
-  return findOrderConflict(operations) ? 'chats differ' : null;
-}
-
-/** Finds the earliest read that a single copy could not have answered. */
-export function findFirstAnomaly(
-  operations: Operations,
-): { readonly reader: string; readonly name: string } | null {
-  const reads = getReads(operations)
-    .map(({ operation }) => operation)
-    .sort((a, b) => Number(a.completedEntry) - Number(b.completedEntry));
-  for (const [i, { node }] of reads.entries()) {
-    const name = nameAnomaly([...getWrites(operations), ...reads.slice(0, i + 1)]);
-    if (name) return { reader: node, name };
   }
   return null;
 }

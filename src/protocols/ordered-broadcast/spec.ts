@@ -11,7 +11,7 @@ import {
 import type { Effect, FaultPeriod, NodeView, OperationRecord, RequestRecord } from '#/engine/sim';
 import { formatList } from '#/engine/text';
 import { second } from '#/engine/units';
-import { findFirstAnomaly, findMissingCause, findOrderConflict, findStaleRead } from './anomalies';
+import { findMissingCause, findOrderConflict, findStaleRead } from './anomalies';
 import { getPlan } from './dinner-plans';
 import { getCoordinator, getHeldPosts, getNodePosts } from './posts';
 import type { BroadcastDisk, BroadcastParams, Post, WrittenPost } from './types';
@@ -442,7 +442,6 @@ export const chatSpec = defineSpec({
     return {
       missingCause,
       orderConflict,
-      anomaly: findFirstAnomaly(operations),
       /** How many posts were held back, and then shown. */
       released: findReleases(run).length,
       /** By person: the idea that they take as agreed, or null. */

@@ -98,7 +98,7 @@ function drawServer(run: SceneRun, node: NodeView, hasLabel: boolean): Mark[] {
   const title = entries.length > MAX_COMMENTS ? `friends see ${entries.length}` : 'friends see';
   const isClosed = getNodeDisk<OrdersDisk>(node)['moved at'] !== undefined;
   const repeatRule = params.deduplication === 'never' ? '' : 'detects repeats';
-  const rule = isClosed ? 'closed' : repeatRule;
+  const rule = isClosed ? 'comments closed' : repeatRule;
   const marks: Mark[] = [
     { type: 'text', at: at('server'), text: 'Server', size: 16 },
     { type: 'text', at: at('server', 32, -40), align: 'end', text: rule, size: 16, isLight: true },
@@ -111,7 +111,7 @@ export const commentScene: Scene = {
   size: [420, 198],
   maxBend: 24,
   place: () => ({
-    phone: { at: [38, 50], shape: 'circle', size: [60, 60] },
+    phone: { at: [42, 50], shape: 'circle', size: [60, 60] },
     server: { at: [384, 50], shape: 'circle', size: [60, 60] },
   }),
 

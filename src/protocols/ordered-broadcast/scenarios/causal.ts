@@ -53,7 +53,7 @@ export default defineScenario({
   faultDefaults: { atUs: 3 * second, downtimeUs: 3 * second, delayUs: 4 * second },
   primaryKnobs: ['ann-to-cem', 'reply', 'hold'],
   knobs: [
-    slider('ann-to-cem', 'Ann to Cem takes', latency([{ from: 'Ann', to: 'Cem' }]), range(1, 6, 0.5, 's'), {
+    slider('ann-to-cem', 'Ann-to-Cem delay', latency([{ from: 'Ann', to: 'Cem' }]), range(1, 6, 0.5, 's'), {
       help: 'How long Ann’s messages to Cem take. All other messages take 1 s.',
       default: 5,
       healthy: 1,

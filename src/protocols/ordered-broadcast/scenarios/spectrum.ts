@@ -66,7 +66,7 @@ export default defineScenario({
     }),
     slider(
       'bob-to-cem',
-      'Bob to Cem takes',
+      'Bob-to-Cem delay',
       latency([{ from: 'Bob', to: 'Cem' }]),
       range(10, 300, 10, 'ms'),
       {

@@ -1,10 +1,9 @@
-/** The scene of the dinner plans: three chats, the restaurant that each reader goes to, and the first anomaly. */
+/** The scene of the dinner plans: three chats, and the restaurant that each reader goes to. */
 
 import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Scene, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
-import { findFirstAnomaly } from '../anomalies';
 import { getLastRead, getPlan } from '../dinner-plans';
 import { formatPost, getCoordinator, getHeldPosts, getNodePosts } from '../posts';
 import { findMissingPosts } from '../spec';
@@ -79,17 +78,6 @@ function drawPerson(run: SceneRun, { id: node }: NodeView): Mark[] {
   ];
 }
 
-function drawAnomaly({ history, getName }: SceneRun): Mark[] {
-  const anomaly = findFirstAnomaly(history.operations);
-  if (!anomaly) return [];
-  const { reader, name } = anomaly;
-  const title = `Anomaly at ${getName(reader)}`;
-  return [
-    { type: 'text', at: [356, 204], text: title, size: 15, isLight: true, alt: '' },
-    { type: 'token', at: [356, 228], text: name, alt: `${title}: ${name}`, size: 15, tone: 'waiting' },
-  ];
-}
-
 export const dinnerScene: Scene = {
   size: CHAT_SCENE_SIZE,
   maxBend: 10,
@@ -98,10 +86,7 @@ export const dinnerScene: Scene = {
 
   draw(run) {
     const { view, at } = run;
-    const marks = [
-      ...view.nodes.flatMap((phone) => [...drawPerson(run, phone), ...drawChat(run, phone)]),
-      ...drawAnomaly(run),
-    ];
+    const marks = view.nodes.flatMap((phone) => [...drawPerson(run, phone), ...drawChat(run, phone)]);
     const node = getCoordinator(view)?.id;
     if (!node) return marks;
     const text = view.params.order === 'one copy' ? 'only copy' : 'sequencer';

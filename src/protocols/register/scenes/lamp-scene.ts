@@ -51,22 +51,9 @@ function drawReplica(run: SceneRun, replica: NodeView, initial: Json): Mark[] {
   const { value } = getCopy(run, replica, initial);
   return [
     { type: 'body', node, tone: 'stored' },
-    {
-      type: 'text',
-      node,
-      at: at(node, -27, 5),
-      text: run.getName(node),
-      size: 16,
-    },
-    { type: 'glyph', node, at: at(node, 0, 2), glyph: getLamp(value), size: 38 },
-    {
-      type: 'text',
-      node,
-      at: at(node, 27, 5),
-      text: formatShort(value),
-      size: 20,
-      tone: 'stored',
-    },
+    { type: 'text', node, at: at(node, -27, 7), text: run.getName(node), size: 16 },
+    { type: 'glyph', node, at: at(node, 0, 8), glyph: getLamp(value), size: 32 },
+    { type: 'text', node, at: at(node, 27, 7), text: formatShort(value), size: 20, tone: 'stored' },
   ];
 }
 
@@ -237,7 +224,7 @@ export const createLampScene = (initial: Json, showsHistory = false): Scene => (
 
   place() {
     const person = (at: Point): NodePlace => ({ at, shape: 'none', size: [42, 42] });
-    const replica = (at: Point): NodePlace => ({ at, shape: 'database', size: [80, 46] });
+    const replica = (at: Point): NodePlace => ({ at, shape: 'database', size: [80, 52] });
     return {
       alice: person([66, 28]),
       A: replica([66, 156]),
