@@ -157,7 +157,7 @@ function judgeProperties(result: Result, names: readonly string[]): Status {
     const known = result.properties.map(({ property }) => property);
     throw new Error(`There is no property "${name}".${formatSuggestion(name, known)}`);
   });
-  if (verdicts.some(({ harm }) => harm !== null)) return 'violated';
+  if (verdicts.some(({ harm, verdict }) => harm !== null || verdict === 'allowed')) return 'violated';
   if (verdicts.some(({ verdict }) => verdict === 'violated'))
     return result.status === 'untested' ? 'untested' : 'degraded';
   return verdicts.some(({ verdict }) => verdict !== 'unchecked') ? 'ok' : 'untested';
