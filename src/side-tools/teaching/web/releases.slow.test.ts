@@ -57,7 +57,10 @@ it.each([
     expect(lost).toEqual([]);
     for (const [column, cell] of Object.entries(cells)) {
       const id = /^puzzle (.*): solved$/.exec(column)?.[1];
-      if (id) expect(cell, id).toBe(courseItems.puzzles.includes(id) ? 'yes' : 'yes (unverified)');
+      if (!id) continue;
+      // A retired puzzle is verified too, if the release already had its successor.
+      const current = (await browserGrader.loadPuzzle(id))?.puzzle.id;
+      expect(cell, id).toBe(`puzzle ${current}: solved` in cells ? 'yes' : 'yes (unverified)');
     }
     expect(cells).toMatchObject({
       ...expected,
