@@ -176,7 +176,9 @@ function scanTruncatedLabels(root: Element): string[] {
     );
     // A speech and the tag of a waiting message may use the room around their drawing.
     const frame = label.closest('[data-part=speech], [data-move]')?.closest('[data-part=panel]');
-    const bounds = (frame ?? (label.ownerSVGElement as Element)).getBoundingClientRect();
+    // A run's chart has the numbers of its axis in the timeline's gutter.
+    const timeline = label.closest('[data-part=run-chart] text[x^="-"]')?.closest('[data-part=timeline]');
+    const bounds = (frame ?? timeline ?? (label.ownerSVGElement as Element)).getBoundingClientRect();
     if (width === 0) continue;
     if (Math.max(bounds.left - left, right - bounds.right) > TOLERANCE_PX)
       problems.push(`overflows: ${text}`);
