@@ -187,6 +187,7 @@ export default definePuzzles(
   {
     kind: 'break',
     id: 'count-to-six',
+    replaces: ['door-four'],
     title: 'Make Kitchen count to 6',
     situation:
       'Two orders go from Shop to Payment to Kitchen, carrying the sender’s counter. The receiver takes the larger of that and its own counter, adds 1, and logs the result.',

@@ -131,6 +131,7 @@ export default definePuzzles(
   {
     kind: 'defend',
     id: 'store-every-order',
+    replaces: ['ids-on-any-device'],
     title: 'Store every order',
     situation:
       'Two checkouts use the current millisecond as an order’s ID, so some orders overwrite others. The IDs must stay short, and a checkout must make them by itself.',
