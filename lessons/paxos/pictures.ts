@@ -103,7 +103,7 @@ function describeRace(facts: PictureRun, keepsPromises: boolean): Wording {
   if (facts.status === 'violated')
     return [
       'The seat is sold twice.',
-      'Ann’s accept came after Bob’s prepare, so his answer was out of date.',
+      'Ann’s accept came after Bob’s prepare, so the answer that he got was out of date.',
     ];
   if (getProposedValue(facts, 2) === 'Ann')
     return [

@@ -34,7 +34,7 @@ import {
   soldTwice,
   unsold,
 } from './conditions';
-import scenario, { backToBack, distantAnn, workload } from './scenario';
+import scenario, { backToBack, workload } from './scenario';
 import timeline from './timeline';
 
 const tallScenario = { ...scenario, scene: 'tall-seat' };
@@ -84,7 +84,7 @@ const guardedBy = (guard: string) => ({ params: { mutant: 'none', guard } });
 const delayAccept = (to: string) => inFlight(delay(message('ann', to, 'accept'), 150 * ms));
 const soldOnce = { when: [not(isUnsold)], text: 'Sold to {owner}', status: 'ok' } as const;
 const reportOfAnn = { type: 'sent', kind: 'promise', to: 'bob', contains: 'Ann' } as const;
-const annsNameArrives = { type: 'delivered', kind: 'accept', from: 'ann' } as const;
+const _annsNameArrives = { type: 'delivered', kind: 'accept', from: 'ann' } as const;
 const bobsNameArrives = { type: 'delivered', kind: 'accept', from: 'bob', to: 'S2' } as const;
 const ignoresBob = keyMoment(
   { before: { ...bobsNameArrives, kind: 'prepare' } },
@@ -109,7 +109,7 @@ export default definePuzzles(
     scenario: backToBack,
     variant: withoutPromises,
     healthy:
-      'Attempt #1: Ann asks, and stores her name. Attempt #2: Bob finds her name, and stores it again.',
+      'Ann asks, and stores her name (attempt #1). Bob finds it, so he confirms her booking (#2).',
     slider: 'latency',
     timeline,
     settleUs: 1600 * ms,
@@ -164,38 +164,6 @@ export default definePuzzles(
         run.has(proposal('ann', 'Bob')),
       ),
     ],
-    harderGoal: {
-      id: 'time-bob',
-      text: 'Sell it twice by timing Bob’s question.',
-      when: [isSoldTwice],
-      system: {
-        scenario: distantAnn,
-        slider: 'bob-starts',
-        timeline: { ...timeline, untilUs: 620 * ms, bars: [] },
-      },
-      start: ['slider 0'],
-      prompt: 'Ann is far away now. If both ask at once, only Bob gets the seat. Drag the slider.',
-      hint: 'Bob reaches the servers twice: with his question, and with his name. When must Ann’s name arrive?',
-      solution: ['slider 260'],
-      explanations: [
-        {
-          ...say(
-            'Ann’s name arrived in the gap between Bob’s question and his name: too late to be found, too early to be rejected.',
-          ),
-          keyMoment: answersTooEarly,
-        },
-      ],
-      misses: [
-        say(
-          'Bob’s #2 arrived {gap} before Ann’s #1, and a server never goes back to a lower number.',
-          run.inOrder(acceptance('Bob'), annsNameArrives),
-        ),
-        say(
-          'Bob’s question arrived {gap} after Ann’s name, so he found her name and kept it.',
-          run.inOrder(acceptance('Ann'), reportOfAnn),
-        ),
-      ],
-    },
   },
   {
     kind: 'defend',
@@ -289,7 +257,7 @@ export default definePuzzles(
     ],
     outcomes: [{ ...soldTwice, unreached: 'It is the result before the fix.' }, unsold, soldOnce],
     explanation:
-      'An acceptor that answers Bob’s #2 promises to reject lower ballots. So his answer stays true, and no acceptor has to wait for Ann.',
+      'An acceptor that answers Bob’s #2 promises to reject lower ballots. So the answer stays true, and no acceptor has to wait for Ann.',
   },
   {
     kind: 'break',

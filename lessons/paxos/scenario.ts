@@ -3,7 +3,6 @@
 import {
   adapt,
   bothWays,
-  constantLatency,
   crash,
   cut,
   drop,
@@ -13,8 +12,6 @@ import {
   range,
   type ScriptItem,
   second,
-  slider,
-  startOf,
   type Variant,
 } from '#/course/author';
 import paxos from '#/protocols/paxos/scenarios/paxos-crash';
@@ -41,17 +38,6 @@ export const backToBack = adapt(scenario, {
   stop: { atUs: 2 * second },
   playbackUsPerSecond: 60 * ms,
   faultDefaults: { atUs: 120 * ms, downtimeUs: 200 * ms, delayUs: 50 * ms },
-});
-
-/** Ann is far from the acceptors, and a slider says when Bob starts. */
-export const distantAnn = adapt(backToBack, {
-  links: scenario.links.map((link) =>
-    link.between.includes('ann') ? { ...link, rules: constantLatency(120 * ms) } : link,
-  ),
-  stop: { atUs: 620 * ms },
-  knobs: [slider('bob-starts', 'Bob asks at', startOf('bob-books'), range(0, 400, 20, 'ms'), { default: 0 })],
-  primaryKnobs: ['bob-starts'],
-  playbackUsPerSecond: 80 * ms,
 });
 
 /** Cuts the link in both directions from the start. */

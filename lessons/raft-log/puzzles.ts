@@ -49,7 +49,8 @@ export default definePuzzles(
     title: 'Lose an order that has two copies',
     situation:
       'These leaders say “saved” once two logs have an order. Voters refuse a log that ends in a lower term.',
-    rules: 'Get an order saved, and then overwritten. That works for only one: pizza or sushi?',
+    rules:
+      'Let one leader save its order, and the next leader overwrite it. Compare the logs: which server must lead first?',
     concept: 'Raft’s Figure 8',
     hints: [
       'Suppose S2 has the pizza: would it vote for S3? Suppose it has the sushi: would it vote for S1?',

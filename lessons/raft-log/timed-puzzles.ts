@@ -13,7 +13,7 @@ import {
   say,
   sayTiming,
 } from '#/course/author';
-import { createShopWithRaj, shopInSecondTerm, shopWithCook } from '#/protocols/raft/scenarios/puzzles/shop';
+import { shopInSecondTerm, shopWithCook, shopWithRaj } from '#/protocols/raft/scenarios/puzzles/shop';
 import {
   aliceIsUpset,
   answersFromOldLog,
@@ -26,16 +26,14 @@ import {
   isBobAnswered,
   isSaved,
   isStale,
-  isSushiSaved,
   leaderLacksPizza,
-  leads,
   losesPizza,
   seesNoOrder,
   seesPizza,
   storesPizza,
   voteArrives,
 } from './conditions';
-import { leaderTimeline, pizzaTimeline, takeoverTimeline } from './timeline';
+import { leaderTimeline, pizzaTimeline, voteTimeline } from './timeline';
 
 /** S3 is down until Alice has heard “saved”, and then S1 crashes. */
 const failOver = (s3CrashUs: number) => ({
@@ -51,8 +49,12 @@ const isDown = (node: string) => now.node(node, { status: 'crashed' });
 const isStored = run.has({ type: 'persisted', key: 'log', contains: 'pizza' });
 const losesSushi = run.hasFacts({ missingWrite: 'sushi' });
 const resendsPizza = (to: string) => ({ type: 'sent', from: 'S1', to, contains: 'pizza', nth: 2 }) as const;
-const s3Wins = { type: 'persisted', node: 'S3', key: 'leaderships' } as const;
-const rajAsks = { type: 'delivered', kind: 'request', from: 'raj' } as const;
+const winsWithoutPizza = (node?: string) =>
+  keyMoment(
+    { after: { type: 'persisted', key: 'leaderships', ...(node && { node }) } },
+    `${node ?? 'A server'} wins the election, although it lacks the pizza.`,
+    run.hasFacts({ missingWrite: 'pizza' }),
+  );
 const aliceCrashed = say(
   'Alice crashed before she heard “saved”. Let her run.',
   not(isSaved),
@@ -78,7 +80,7 @@ export const timedPuzzles = definePuzzles(
       'Two copies are enough for “saved”. What could the third server do meanwhile?',
       'Stop the messages between S1 and S3, but let S3 talk to S2.',
     ],
-    scenario: createShopWithRaj(570 * ms),
+    scenario: shopWithRaj,
     variant: anyLog,
     healthy: 'The leader, S1, copies each order to every log. With two copies, it is saved (✓).',
     slider: 'cut',
@@ -95,17 +97,14 @@ export const timedPuzzles = definePuzzles(
     explanations: [
       ...FOLLOWER_PAIRS.map(([voter, candidate]) => ({
         text: `${candidate} missed the pizza, and still got ${voter}’s vote. A leader’s log overwrites those of its followers.`,
-        ...describeVote(voter, candidate, true),
+        when: describeVote(voter, candidate, true).when,
+        keyMoment: winsWithoutPizza(candidate),
       })),
       {
         ...say(
           'A server missed the pizza, and still won an election. A leader’s log overwrites those of its followers.',
         ),
-        keyMoment: keyMoment(
-          { after: { type: 'persisted', key: 'leaderships' } },
-          'A server wins the election, although it lacks the pizza.',
-          run.hasFacts({ missingWrite: 'pizza' }),
-        ),
+        keyMoment: winsWithoutPizza(),
       },
     ],
     misses: [
@@ -169,53 +168,6 @@ export const timedPuzzles = definePuzzles(
         not(hasNewLeader),
       ),
     ],
-    harderGoal: {
-      id: 'harmless-takeover',
-      text: 'Elect S3 before Raj’s order arrives. Keep the pizza.',
-      when: [isSushiSaved, run.inOrder(s3Wins, rajAsks), hasPizza('S3'), not(leaderLacksPizza)],
-      system: {
-        scenario: createShopWithRaj(670 * ms),
-        timeline: takeoverTimeline,
-        faultDurationUs: 210 * ms,
-        // Enough for S3 to win, wherever the cut falls between two heartbeats.
-        settleUs: 45 * ms,
-      },
-      start: ['cut S1 S3 from 610ms to 820ms'],
-      prompt: 'With this cut, S3 wins too late for Raj’s sushi. Drag the cut along the timeline.',
-      hint: 'S3 must get the pizza first. Then it needs a whole timeout and a vote before Raj’s order arrives.',
-      solution: ['cut S1 S3 from 415ms to 625ms'],
-      outcomes: [
-        { when: [run.inOrder(s3Wins, rajAsks), hasPizza('S3')], text: 'Both orders are safe', status: 'ok' },
-        {
-          when: [not(run.inOrder(s3Wins, rajAsks)), not(leaderLacksPizza)],
-          text: 'S3 leads too late',
-          status: 'degraded',
-        },
-      ],
-      explanations: [
-        {
-          ...say(
-            'S3 had the pizza when it won, so it added the sushi after it. Entries in the new leader’s log survive.',
-          ),
-          keyMoment: keyMoment(
-            { before: rajAsks },
-            'S3 has the pizza, and leads before Raj’s order arrives.',
-            leads('S3'),
-            hasPizza('S3'),
-          ),
-        },
-      ],
-      misses: [
-        sayTiming(
-          'Your cut began before the pizza had reached S3, so the sushi took its place in the log.',
-          ...losesPizza,
-        ),
-        sayTiming(
-          'S3 won {gap} after Raj’s order had come. Its timeout and the vote both take time.',
-          run.inOrder(rajAsks, s3Wins),
-        ),
-      ],
-    },
   },
   {
     kind: 'defend',
@@ -231,7 +183,7 @@ export const timedPuzzles = definePuzzles(
     ],
     scenario: shopInSecondTerm,
     variant: anyLog,
-    timeline: { ...pizzaTimeline, lanes: { S1: 'S1', S2: 'S2', S3: 'S3' } },
+    timeline: voteTimeline,
     choices: [
       {
         label: 'Compare logs by',

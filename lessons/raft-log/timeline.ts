@@ -1,7 +1,8 @@
 import { defineTimeline, ms } from '#/course/author';
-import { isStale, storesPizza } from './conditions';
+import { isStale } from './conditions';
 
 const wins = { type: 'persisted', key: 'leaderships' } as const;
+const winMark = { on: wins, label: 'wins term {term}' } as const;
 const hearsSaved = {
   on: { type: 'completed', op: 'alice-writes', outcome: 'ok' },
   label: 'hears “saved”',
@@ -45,30 +46,19 @@ export const pizzaTimeline = defineTimeline({
     { from: { ...writesLog, append: false }, ...noPizza },
     { from: { type: 'started', node: 'S3' }, ...noPizza },
   ],
-  marks: [hearsSaved, { on: wins, label: 'wins term {term}' }],
+  marks: [hearsSaved, winMark],
 });
 
-/** Shows whether the pizza reaches S3, and whether S3 leads by the time that Raj asks it. */
-export const takeoverTimeline = defineTimeline({
-  lanes: { S1: 'S1', S2: 'S2', S3: 'S3', raj: 'Raj' },
-  untilUs: 920 * ms,
-  arrows: [
-    { on: { ...copiesPizza, to: 'S3' }, isDeciding: true },
-    { on: { type: 'sent', kind: 'request', to: 'S3' }, isDeciding: true },
-    { on: { type: 'sent', kind: 'redirect' } },
-    { on: { type: 'sent', kind: 'RequestVote', to: 'S2' } },
-    { on: { type: 'sent', kind: 'Vote', from: 'S2' }, label: '' },
-  ],
-  bars: [leadsBar],
-  marks: [
-    { on: storesPizza('S3'), label: 'has pizza' },
-    { on: { type: 'timer fired', name: 'election' }, label: 'times out', tone: 'waiting' },
-  ],
+/** The same without Alice, who isn't on the stage. */
+export const voteTimeline = defineTimeline({
+  ...pizzaTimeline,
+  lanes: { S1: 'S1', S2: 'S2', S3: 'S3' },
+  marks: [winMark],
 });
 
 /** Shows whether S1 still believes that it leads when Bob asks, and which leader has saved the order. */
 export const leaderTimeline = defineTimeline({
-  lanes: { bob: 'Bob', S1: 'S1', S3: 'S3', S2: 'S2', alice: 'Alice' },
+  lanes: { bob: 'Bob', S1: 'S1', S2: 'S2', S3: 'S3', alice: 'Alice' },
   untilUs: 810 * ms,
   arrows: [
     { on: { type: 'sent', kind: 'request' } },

@@ -34,7 +34,7 @@ export const quiz = [
   ask.predict('follower-returns', 'A follower comes back', variants.followerReturns, {
     replaces: ['survivor'],
     question:
-      'S1 leads term 1, and S2 follows it. S3 was cut off, and has reached a higher term without winning. Now the network is repaired. What does S1 do when it hears from S3?',
+      'S1 leads term 1, and S2 follows it. S3 is cut off, and has reached a higher term without winning. The cut is about to end. What does S1 do when it hears from S3?',
     section: 'An old leader steps down when it sees a higher term',
     hints: ['Every message carries its sender’s term. Compare the terms of S1 and S3.'],
     reason: 'Any higher term makes a leader step down, even if no server has won that term.',
@@ -58,7 +58,7 @@ export const quiz = [
       difference: 'S3 can reach only S2',
       variant: variants.followerReachesS2,
       question:
-        'S1 leads term 1, and S2 follows it. S3 was cut off, and has reached a higher term without winning. Now only the link between S3 and S2 is repaired. What happens to S1 and S2?',
+        'S1 leads term 1, and S2 follows it. S3 is cut off, and has reached a higher term without winning. Only its link to S2 will be repaired. What happens to S1 and S2?',
       options: [
         option('neither', 'Both stay in term 1', [keepsTerm('S1'), keepsTerm('S2')]),
         option('follower', 'Only S2 leaves term 1', [keepsTerm('S1'), leavesTerm('S2')]),
@@ -144,7 +144,7 @@ export const reserve = [
         'A vote returns after 0.6 s, before the candidate’s timeout ends.',
       ),
       possibility('two', 'The delays vary widely. Can two servers win the same term?').no(
-        'Delays give no server a second vote. Two winners need four votes in one term, and there are only three.',
+        'Delays let no server vote twice. Two winners need four votes in one term, and there are only three.',
       ),
     ],
   }),

@@ -46,6 +46,15 @@ const askedTooSoon = (name: string, server: string) =>
     wasRefused(name.toLowerCase()),
   );
 
+const refused = (name: string) =>
+  ({
+    when: [wasRefused(name.toLowerCase())],
+    text: `${name} asked too soon`,
+    status: 'degraded',
+    reaction: { person: name, mood: 'annoyed', says: 'Who is in charge here?' },
+    isFinal: true,
+  }) as const;
+
 const paidOnly = (name: string, other: string) =>
   ({
     when: [isPaid(name.toLowerCase()), not(isPaid(other.toLowerCase()))],
@@ -71,11 +80,11 @@ export default definePuzzles(
     situation:
       'This bank uses <Term>Raft</Term>: its three servers elect a leader, and only the leader pays. A server asks for votes when its timer ends.',
     rules:
-      'Get S3 elected and Bob paid. Each server votes once per election, or <Term name="election term">term</Term>, and two votes win. You deliver the requests and the votes.',
+      'Wait until S3 asks for votes too. Then get S3 elected, and Bob paid. Each server votes once per <Term name="election term">term</Term>, and two votes win.',
     concept: 'Leader election',
     hints: [
       'S2 asked first, but you decide whose request arrives first.',
-      'Deliver nothing until S3 asks for votes too. Keep Bob’s request until S3 has won.',
+      'Deliver S3’s request to S1 before S2’s. Keep Bob’s request until S3 has won.',
     ],
     scenario,
     variant: withWithdrawals('bob'),
@@ -93,25 +102,12 @@ export default definePuzzles(
         reaction: { person: 'Bob', mood: 'pleased', says: 'I got my $60!' },
       },
       {
-        when: [leads('S2'), isPaid('bob')],
-        decidedBy: [{ type: 'persisted', key: 'term and vote', contains: 'S2', nth: 1 }],
-        text: 'S2 won instead, and paid Bob',
-        status: 'ok',
-        reaction: { person: 'Bob', mood: 'pleased', says: 'Any leader is fine with me.' },
-      },
-      {
-        when: [leads('S2')],
-        decidedBy: [{ type: 'persisted', key: 'term and vote', contains: 'S2', nth: 1 }],
-        text: 'S2 got two votes first',
+        when: [anyOf(hasVoted('S1', 'S2'), hasVoted('S3', 'S2'))],
+        text: 'The deciding vote went to S2',
         status: 'degraded',
+        isFinal: true,
       },
-      {
-        when: [wasRefused('bob'), now.node('bob', { state: { wasRedirected: false } })],
-        decidedBy: [{ type: 'delivered', kind: 'request' }],
-        text: 'Bob asked before there was a leader',
-        status: 'degraded',
-        reaction: { person: 'Bob', mood: 'annoyed', says: 'Who is in charge here?' },
-      },
+      refused('Bob'),
       {
         when: [leads('S3')],
         text: 'Bob’s request hasn’t reached the leader',
@@ -143,10 +139,11 @@ export default definePuzzles(
     title: 'Crown a second leader, in secret',
     situation:
       'S3 leads a bank until it hears of a later <Term name="election term">term</Term>. A leader pays once a second server has the payout. That server then votes only for servers that have it.',
-    rules: 'Get S2 elected and Alice paid, while S3 keeps its crown. Make S1 refuse Bob’s payout.',
+    rules:
+      'Wait for S2’s next election, and make S2 win it while S3 keeps its crown. Then get Alice paid, and make S1 refuse Bob’s payout.',
     concept: 'Stale leader',
     hints: [
-      'A server that hears nothing from S3 starts term 2. What must S3 never find out?',
+      'S3 keeps its crown only until it hears of term 2. Which other server can vote for S2?',
       'Elect S2 with S1’s vote. Only then deliver Alice’s request, and both payouts to S1.',
     ],
     scenario,
@@ -168,7 +165,7 @@ export default definePuzzles(
     },
     goals: [
       goal('Two leaders', 'S2 and S3 don’t both lead', leads('S2'), leads('S3')),
-      goal('S2 pays', 'S2 didn’t pay Alice', isPaid('alice')),
+      goal('Alice gets $60', 'S2 didn’t pay Alice', isPaid('alice')),
       goal(
         'S1 refuses S3',
         'S1 didn’t refuse S3',
@@ -184,8 +181,9 @@ export default definePuzzles(
         status: 'ok',
         reaction: { person: 'Bob', mood: 'waiting', says: 'My payout is still pending…' },
       },
+      { when: [hasCopiedBobsPayout], text: 'S1 accepted Bob’s payout', status: 'ok', isFinal: true },
+      refused('Alice'),
       paidOnly('Alice', 'Bob'),
-      paidOnly('Bob', 'Alice'),
       paidNobody,
     ],
     explanations: [
@@ -227,7 +225,7 @@ export default definePuzzles(
     },
     goals: [
       goal('Two leaders in term 1', 'Term 1 didn’t get two leaders', hasTwoLeadersInOneTerm),
-      goal('Both pay $60', 'The bank didn’t pay out $120', isPaid('alice'), isPaid('bob')),
+      goal('Both get $60', 'The bank didn’t pay out $120', isPaid('alice'), isPaid('bob')),
     ],
     oldTrick: {
       moves: [...electS3, 'deliver RequestVote 1 S2>S1'],

@@ -63,7 +63,7 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'At most one leader per term, with all data',
+    text: 'One leader per term, never with old data',
     keptIf: not(anyOf(hasTwoLeaders, hasOutdatedLeader)),
     failures: [say('One term had several leaders', hasTwoLeaders), say('A server with old data was elected')],
   },

@@ -234,7 +234,7 @@ export const timedPuzzles = definePuzzles(
         hasHappened('restarted', 'S1'),
       ),
       say(
-        'Two votes of three were enough. Leave S1 down, and stop the second vote before it arrives.',
+        '{leader} won with its own vote and one “yes”. Leave S1 down, and stop that “yes”.',
         hasHappened('crashed', 'S1'),
       ),
       say(
@@ -278,7 +278,7 @@ export const timedPuzzles = definePuzzles(
         settleUs: 100 * ms,
       },
       start: ['cut S1 S3 from 5000ms'],
-      prompt: 'S2 times out first, and gets S3’s vote. Drag the start of the cut.',
+      prompt: 'S2 has a shorter timeout than S3, so it asks first and wins. Drag the start of the cut.',
       hint: 'A timeout counts from the last heartbeat. S3’s is about 0.5 s longer than S2’s, and heartbeats come 0.5 s apart.',
       solution: ['cut S1 S3 from 3700ms'],
       outcomes: [{ when: [...isSplit(2), crowns(0)], text: 'A split vote', status: 'degraded' }],

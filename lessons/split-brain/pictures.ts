@@ -79,7 +79,7 @@ export const majority = picture.timeline({
       at: { type: 'dropped', from: 'A', to: 'C', kind: 'store' },
       row: 'A',
       title: 'One of three.',
-      text: 'A may not confirm.',
+      text: 'A must not confirm.',
       tone: 'waiting',
     },
     {
@@ -203,7 +203,7 @@ export const reads = picture.timeline({
   extraScenario: 'frozen-lease',
   controls: {
     checks: control.choice(
-      'Raise the token on',
+      'Storage saves tokens of',
       { 'write tokens': 'writes only', 'all tokens': 'reads too' },
       'write tokens',
     ),
@@ -214,7 +214,7 @@ export const reads = picture.timeline({
   messages: { read: 'free? token 2', table: true, write: true, rejected: 'refused' },
   verdict: (facts) =>
     wasRefused(facts)
-      ? ['Only Bob gets the table.', 'B’s read has raised the token to 2, so A is refused.']
+      ? ['Only Bob gets the table.', 'The storage saved token 2 from B’s read, so it refuses A.']
       : [
           'The table is booked twice.',
           'The read’s token isn’t saved, so the storage accepts write 1, and then write 2.',
@@ -229,7 +229,7 @@ export const reads = picture.timeline({
 export const refusedToken = still({
   checks: [
     {
-      quote: 'A wakes up and writes with token 1.',
+      quote: 'A wakes up and writes,',
       expect: [
         run.inOrder(
           { type: 'resumed', node: 'A' },
@@ -238,7 +238,7 @@ export const refusedToken = still({
       ],
     },
     {
-      quote: 'The storage has already seen token 2.',
+      quote: 'but its token is too old.',
       expect: [now.stores('storage', 'highest lock number', 2), now.waiting({ kind: 'write', from: 'A' })],
     },
   ],

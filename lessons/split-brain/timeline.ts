@@ -77,22 +77,6 @@ export const quorumTimeline = defineTimeline({
   ],
 });
 
-/** Shows each of A's heartbeats, because the last that arrives starts B's timer. */
-export const takeoverTimeline = defineTimeline({
-  ...replicasTimeline,
-  lanes: { A: 'A', B: 'B' },
-  untilUs: 4200 * ms,
-  arrows: [
-    { on: { ...heartbeat, contains: null }, label: '♥', repeats: 'full' },
-    {
-      on: { ...heartbeat, from: 'B', to: 'A', contains: null },
-      label: 'I lead',
-      isDeciding: true,
-    },
-    { on: heartbeat, label: '', repeats: 'full' },
-  ],
-});
-
 const SERVERS = ['A', 'B'];
 
 /** A server's first timer is its check. An error without a write can then only mean that the check failed. */

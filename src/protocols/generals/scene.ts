@@ -48,10 +48,8 @@ function getReason(state: LieutenantState | null, count: number, params: General
   const votes = heard.filter(({ pays }) => pays).length;
   if (2 * votes > count) return `${votes} of ${count} say pay`;
   if (2 * votes < count) return votes === 0 ? `0 of ${count} say pay` : 'Only 1 says pay';
-  if (params.tieBreak === 'pay') return 'A tie, so I pay';
-  return state.order && params.tieBreak === 'follow the commander'
-    ? 'A tie, so I obey A'
-    : 'A tie, so I don’t';
+  if (params.tieBreak === 'pay') return 'Tie, so I pay';
+  return state.order && params.tieBreak === 'follow the commander' ? 'Tie, so I obey A' : 'Tie, so I don’t';
 }
 
 /** Names the server that a liar lies to, which only the learner can see. */

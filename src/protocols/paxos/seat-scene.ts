@@ -83,6 +83,7 @@ function drawProposer(run: SceneRun, proposer: NodeView): Mark[] {
   const text = owner === null ? describeBallot(run, state)?.[0] : answer;
   const proposed = state?.phase === 'accept' && state.proposal ? getNameTone(state.proposal.value) : 'plain';
   const tone = mark(request, owner === null ? proposed : getNameTone(owner));
+  const isWaiting = state?.phase === 'prepare' || state?.phase === 'accept';
   const isLeft = node === 'ann';
   const marks: (Mark | false)[] = [
     {
@@ -93,20 +94,29 @@ function drawProposer(run: SceneRun, proposer: NodeView): Mark[] {
       mood: tone === 'wrong' ? 'upset' : getMood(owner === null || isOwner ? request : undefined),
       size: 54,
     },
-    { type: 'text', node, at: at(node, 0, -40), text: name, tone: getNameTone(name) },
-    (state?.phase === 'prepare' || state?.phase === 'accept') && {
+    { type: 'text', node, at: at(node, 0, 39), text: name, tone: getNameTone(name) },
+    isWaiting && {
+      type: 'text',
+      node,
+      at: at(node, 0, 77),
+      text: 'replies',
+      size: 14,
+      isLight: true,
+      alt: '',
+    },
+    isWaiting && {
       type: 'dots',
       node,
       size: 15,
       step: [18, 0],
-      at: at(node, -18, 42),
+      at: at(node, -18, 59),
       items: getRoleNodes(view, 'acceptor').map(({ id }) =>
         state.responders.includes(id) ? { tone: proposed } : { look: 'outline' },
       ),
       alt: `ballot ${state.ballot}: ${state.responders.length} of 3 replies`,
     },
     // The customer keeps the seat if the server crashes, so it doesn't fade.
-    isOwner && { type: 'glyph', at: at(node, 0, 50), glyph: 'seat', size: 44 },
+    isOwner && { type: 'glyph', at: at(node, 0, 72), glyph: 'seat', size: 44 },
     text !== undefined && {
       type: 'token',
       node,

@@ -159,7 +159,9 @@ const createScene = (layout: Layout): Scene => ({
     Object.fromEntries(
       Object.entries(layout.places).map(([node, at]) => [
         node,
-        isServer(node) ? { at, shape: 'circle', size: [54, 54] } : { at, shape: 'none', size: [40, 40] },
+        isServer(node)
+          ? { at, shape: 'circle', size: layout.isPacked ? [54, 54] : [58, 58] }
+          : { at, shape: 'none', size: [40, 40] },
       ]),
     ),
   isQuietLink: (a, b) =>
@@ -198,21 +200,21 @@ const createScene = (layout: Layout): Scene => ({
 /** For two orders that play in time. */
 export const shopScene = createScene({
   height: 246,
-  places: { S1: [181, 43], S2: [36, 125], S3: [181, 207], alice: [24, 61], raj: [46, 185] },
+  places: { S1: [174, 43], S2: [38, 126], S3: [174, 207], alice: [24, 61], raj: [40, 199] },
   contacts: { alice: ['S1'], raj: ['S3'] },
 });
 
 /** The same, with Bob beside S1 and Alice beside S2. */
 export const cookScene = createScene({
   height: 310,
-  places: { S1: [181, 44], S3: [38, 156], S2: [181, 268], bob: [24, 57], alice: [50, 253] },
+  places: { S1: [174, 44], S2: [38, 146], S3: [174, 268], bob: [24, 57], alice: [38, 253] },
   contacts: { bob: ['S1'], alice: ['S1', 'S2'] },
 });
 
 export const longLogsScene = createScene({
   height: 290,
   columns: 3,
-  places: { S1: [181, 44], S2: [38, 146], S3: [181, 248], alice: [24, 61], bob: [44, 228] },
+  places: { S1: [174, 44], S2: [38, 146], S3: [174, 248], alice: [24, 61], bob: [44, 228] },
   contacts: { alice: ['S1'], bob: ['S1'] },
 });
 
@@ -235,7 +237,7 @@ const measuredLogsScene = createScene({
   height: 270,
   columns: 3,
   left: 160,
-  places: { S1: [36, 45], S2: [119, 136], S3: [36, 227] },
+  places: { S1: [117, 45], S2: [38, 136], S3: [117, 227] },
   getTitle: (run, server) => ({
     text: `${server.id}: length ${getLog(server).length}, last term ${getLog(server).at(-1)?.term ?? 0}`,
     tone: getLogTitle(run, server).tone,

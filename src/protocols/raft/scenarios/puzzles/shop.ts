@@ -57,7 +57,7 @@ const shop = adapt(fiveServers, {
   },
   workload: [orderAt(320 * ms)],
   script: [timedFault('cut', 310 * ms, 300 * ms, cut(bothWays('S1', 'S3')))],
-  knobs: [slider('cut', 'Extra cut for', durationOf('cut'), range(0, 300, 30, 'ms'), { default: 0 })],
+  knobs: [slider('cut', 'Cut S1–S3 for', durationOf('cut'), range(0, 300, 30, 'ms'), { default: 0 })],
   primaryKnobs: ['cut'],
   tryStartUs: 310 * ms,
   stop: { atUs: 700 * ms },
@@ -66,20 +66,19 @@ const shop = adapt(fiveServers, {
 });
 
 /** Raj orders sushi after Alice, and asks S3 first. The logs hold nothing but orders. */
-export const createShopWithRaj = (sushiUs: number) =>
-  adapt(shop, {
-    scene: 'shop',
-    nodes: [...shop.nodes, { id: 'raj', role: 'client', label: 'Raj' }],
-    links: [...shop.links, ...connect('raj', 'S1', 'S2', 'S3')],
-    params: { ...shop.params, writesNoOp: false },
-    durable: { alice: { home: 'S1' }, raj: { home: 'S3' } },
-    workload: [orderAt(320 * ms), sushiAt(sushiUs, 'raj')],
-    stop: { atUs: sushiUs + 190 * ms },
-    playbackUsPerSecond: 50 * ms,
-  });
+export const shopWithRaj = adapt(shop, {
+  scene: 'shop',
+  nodes: [...shop.nodes, { id: 'raj', role: 'client', label: 'Raj' }],
+  links: [...shop.links, ...connect('raj', 'S1', 'S2', 'S3')],
+  params: { ...shop.params, writesNoOp: false },
+  durable: { alice: { home: 'S1' }, raj: { home: 'S3' } },
+  workload: [orderAt(320 * ms), sushiAt(570 * ms, 'raj')],
+  stop: { atUs: 760 * ms },
+  playbackUsPerSecond: 50 * ms,
+});
 
 /** S1 took Alice's order in term 1, and S3 took Raj's in term 2. Neither was copied, and both customers still wait. */
-export const shopWithRivals = adapt(createShopWithRaj(0), {
+export const shopWithRivals = adapt(shopWithRaj, {
   scene: 'entry',
   // S3 and S1 each time out twice before S2 does.
   seed: 743,
