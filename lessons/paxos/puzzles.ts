@@ -84,7 +84,6 @@ const guardedBy = (guard: string) => ({ params: { mutant: 'none', guard } });
 const delayAccept = (to: string) => inFlight(delay(message('ann', to, 'accept'), 150 * ms));
 const soldOnce = { when: [not(isUnsold)], text: 'Sold to {owner}', status: 'ok' } as const;
 const reportOfAnn = { type: 'sent', kind: 'promise', to: 'bob', contains: 'Ann' } as const;
-const _annsNameArrives = { type: 'delivered', kind: 'accept', from: 'ann' } as const;
 const bobsNameArrives = { type: 'delivered', kind: 'accept', from: 'bob', to: 'S2' } as const;
 const ignoresBob = keyMoment(
   { before: { ...bobsNameArrives, kind: 'prepare' } },
