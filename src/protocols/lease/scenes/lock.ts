@@ -68,8 +68,8 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
     marks.push({
       type: 'text',
       node,
-      at: [x + 28 * inward, y + 64],
-      text: `${name} was frozen`,
+      at: [x + 18 * inward, y + 64],
+      text: 'was frozen',
       size: 14,
       tone: 'plain',
     });

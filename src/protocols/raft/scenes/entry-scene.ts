@@ -159,9 +159,7 @@ const createScene = (layout: Layout): Scene => ({
     Object.fromEntries(
       Object.entries(layout.places).map(([node, at]) => [
         node,
-        isServer(node)
-          ? { at, shape: 'circle', size: layout.isPacked ? [54, 54] : [58, 58] }
-          : { at, shape: 'none', size: [40, 40] },
+        isServer(node) ? { at, shape: 'circle', size: [54, 54] } : { at, shape: 'none', size: [40, 40] },
       ]),
     ),
   isQuietLink: (a, b) =>
@@ -207,7 +205,7 @@ export const shopScene = createScene({
 /** The same, with Bob beside S1 and Alice beside S2. */
 export const cookScene = createScene({
   height: 310,
-  places: { S1: [174, 44], S2: [38, 146], S3: [174, 268], bob: [24, 57], alice: [38, 253] },
+  places: { S1: [181, 44], S2: [38, 156], S3: [181, 268], bob: [24, 57], alice: [50, 253] },
   contacts: { bob: ['S1'], alice: ['S1', 'S2'] },
 });
 
