@@ -107,8 +107,7 @@ export default definePuzzles(
     ],
     scenario: backToBack,
     variant: withoutPromises,
-    healthy:
-      'Ann asks, and stores her name (attempt #1). Bob finds it, so he confirms her booking (#2).',
+    healthy: 'Ann asks, and stores her name (attempt #1). Bob finds it, so he confirms her booking (#2).',
     slider: 'latency',
     timeline,
     settleUs: 1600 * ms,
