@@ -146,7 +146,7 @@ export const reserve = [
       '   65   75  read 4: off',
       '   95   99  read 5: off',
     ]),
-    section: 'Once a read sees a write, all later reads must see it',
+    section: 'Once a read sees a write, no later read sees an older value',
     hints: ['By when must the write have taken effect? Which reads start after that?'],
     reason:
       'Once a read has returned the new value, every read that starts later must return it or a newer one, even while the write is still running.',
