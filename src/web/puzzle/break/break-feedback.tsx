@@ -73,6 +73,5 @@ export function formatInstruction(start: Play, win: Play): string {
     .slice(start.trace.length)
     .some((entry) => entry.type === 'sent' && !isHeld(entry) && getToken(win, entry));
   if (waiting.length === 0) return 'Your move.';
-  if (hasAutomatic) return 'Tap a circled message to deliver it.';
-  return canWait ? 'Tap a message to deliver it, or wait.' : 'Tap a message to deliver it.';
+  return `Tap a ${hasAutomatic ? 'circled ' : ''}message to deliver it${canWait ? ', or wait' : ''}.`;
 }
