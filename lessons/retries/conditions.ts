@@ -16,7 +16,7 @@ export const callArrives = { type: 'delivered', kind: 'request' } as const;
 
 export const waveIsRejected = keyMoment(
   { after: { type: 'sent', kind: 'answer', nth: 5 } },
-  'The calls came in one wave, so the service rejects most.',
+  'The wave was too large, so most calls were rejected.',
   isFlooded,
   not(hasJitter),
 );
