@@ -5,7 +5,7 @@ import { expect, type Page, test } from './support/fixtures';
 import { feedback, puzzleSlider, skipToResult } from './support/frame';
 import { openArticle } from './support/lesson-puzzles';
 import { dragAndHold, getBox, getCentre, move, nodeTarget, stageText } from './support/stage';
-import { SWIPE_UP, touch } from './support/touch';
+import { SWIPE_UP, touch, touchAt } from './support/touch';
 
 const timeline = (frame: Locator) => getByPart(frame, 'timeline');
 const handle = (frame: Locator, end: 'from' | 'to') => frame.locator(`[data-handle=${end}]`);
@@ -118,6 +118,18 @@ test.describe('on a phone', () => {
     // A drag that the browser cancels shows its result too, for a moment.
     expect(Number.parseFloat(time ?? ''), 'ms after the finger has left').toBeGreaterThan(90);
     expect(await touch(handle(frame, 'from'), 0.5, SWIPE_UP)).toBeGreaterThan(50);
+    await expect(start).toHaveAttribute('aria-valuetext', time ?? '');
+  });
+
+  test('a finger on the axis, just below a fault’s handle, leaves the fault alone', async ({ page }) => {
+    const frame = await robTheBank(page);
+    const start = frame.getByRole('slider', { name: 'B cut off: start' });
+    const time = await start.getAttribute('aria-valuetext');
+    const playhead = frame.getByRole('slider', { name: 'Playhead' });
+    const end = await playhead.inputValue();
+    const { x, y, width, height } = await getBox(handle(frame, 'from'));
+    await touchAt(page, { x: x + width / 2, y: y + height + 3 }, { x: 150, y: 0 });
+    await expect(playhead).not.toHaveValue(end);
     await expect(start).toHaveAttribute('aria-valuetext', time ?? '');
   });
 
