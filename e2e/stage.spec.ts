@@ -368,7 +368,7 @@ test('a Break among many servers gives its stage the room of the lanes, until th
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
-  await page.goto('/play/pizza-or-sushi/');
+  await page.goto('play/pizza-or-sushi/');
   const getHeight = async () => (await getByPart(page, 'stage-area').boundingBox())?.height ?? 0;
   await expect.poll(getHeight).toBeGreaterThan(380);
   await button(page, 'Diagram').click();
