@@ -205,7 +205,7 @@ export const shopScene = createScene({
 /** The same, with Bob beside S1 and Alice beside S2. */
 export const cookScene = createScene({
   height: 310,
-  places: { S1: [181, 44], S2: [38, 156], S3: [181, 268], bob: [24, 57], alice: [50, 253] },
+  places: { S1: [181, 44], S3: [38, 156], S2: [181, 268], bob: [24, 57], alice: [50, 253] },
   contacts: { bob: ['S1'], alice: ['S1', 'S2'] },
 });
 
