@@ -125,11 +125,11 @@ test.describe('on a phone', () => {
     const frame = await robTheBank(page);
     const start = frame.getByRole('slider', { name: 'B cut off: start' });
     const time = await start.getAttribute('aria-valuetext');
-    const playhead = frame.getByRole('slider', { name: 'Playhead' });
-    const end = await playhead.inputValue();
+    await expect(feedback(frame)).toContainText('$120 paid');
     const { x, y, width, height } = await getBox(handle(frame, 'from'));
     await touchAt(page, { x: x + width / 2, y: y + height + 3 }, { x: 150, y: 0 });
-    await expect(playhead).not.toHaveValue(end);
+    // The headline shows only while the playhead is at the end.
+    await expect(feedback(frame)).not.toContainText('$120 paid');
     await expect(start).toHaveAttribute('aria-valuetext', time ?? '');
   });
 
