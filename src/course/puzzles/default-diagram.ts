@@ -3,8 +3,8 @@
 import type { Labels } from '#/engine/contracts';
 import { formatNode, getLabels } from '#/engine/presentation/labels';
 import { readSpans } from '#/engine/presentation/read-trace';
-import type { Entry, EntryOf, Json, Observation } from '#/engine/sim';
-import { capitalize, formatValue } from '#/engine/text';
+import type { Entry, EntryOf } from '#/engine/sim';
+import { capitalize } from '#/engine/text';
 import {
   type DiagramSource,
   type LaneArrow,
@@ -19,37 +19,23 @@ const MAX_LABELLED_ARROWS = 30;
 /** More arrows or marks than these are only texture, and slow to draw, so the lanes show none. */
 const MAX_ARROWS = 2_000;
 const MAX_MARKS = 100;
-const MAX_VALUE_LENGTH = 12;
 
-function formatObservation(observation: Observation, sent: Json | undefined): string {
-  if (observation.as !== 'value') return observation.as;
-  const { value } = observation;
-  const isShort = ['string', 'number'].includes(typeof value) && String(value).length <= MAX_VALUE_LENGTH;
-  if (!isShort) return 'done';
-  // A write's answer repeats its value.
-  return value === sent ? `${formatValue(value)} done` : `gets ${formatValue(value)}`;
-}
-
+/** Marks a failed call, or an answer for which the protocol has words. A raw value means nothing to a learner. */
 function markAnswer(
   labels: Labels,
   { at, request, observation }: EntryOf<'completed'>,
   lane: number,
-): LaneMark {
-  // Without a value, a protocol's label says what was asked for.
-  const own = request && observation.as === 'value' ? labels.lanes.call?.(request, observation) : null;
-  return {
-    lane,
-    at,
-    label: own ?? formatObservation(observation, request?.value),
-    tone: observation.as === 'value' ? 'plain' : 'waiting',
-  };
+): LaneMark[] {
+  if (observation.as !== 'value') return [{ lane, at, label: observation.as, tone: 'waiting' }];
+  const label = request && labels.lanes.call?.(request, observation);
+  return label ? [{ lane, at, label, tone: 'plain' }] : [];
 }
 
 const isLostRetry = ({ weight, fate }: LaneArrow) =>
   weight === 'repeat' && (fate === 'lost' || fate === 'receiver down');
 
 /**
- * Gives each machine a lane, with every message that isn't routine, each answer to a call, and who leads.
+ * Gives each machine a lane, with every message that isn't routine, how calls ended, and who leads.
  * @param isRoutine Defaults to the protocol's rule.
  */
 export function readDefaultDiagram(source: DiagramSource, isRoutine = source.module.isRoutine): LaneDiagram {
@@ -80,7 +66,7 @@ export function readDefaultDiagram(source: DiagramSource, isRoutine = source.mod
   function describeOmission(): string | undefined {
     if (count > MAX_ARROWS) return 'Too many messages to draw';
     if (trace.length < source.trace.length) return 'Routine messages aren’t drawn';
-    return arrows.length < diagram.arrows.length ? 'Lost retries aren’t drawn' : undefined;
+    return arrows.length < diagram.arrows.length ? 'Repeated losses aren’t drawn' : undefined;
   }
   return {
     ...diagram,
@@ -99,6 +85,6 @@ export function readDefaultDiagram(source: DiagramSource, isRoutine = source.mod
         tone,
       })),
     marks:
-      answers.length > MAX_MARKS ? [] : answers.map((entry) => markAnswer(labels, entry, getLane(entry))),
+      answers.length > MAX_MARKS ? [] : answers.flatMap((entry) => markAnswer(labels, entry, getLane(entry))),
   };
 }

@@ -58,3 +58,11 @@ test('draws a dropped message as lost, and a retry in full', async () => {
   expect(arrows.map(({ fate }) => fate)).toEqual(['delivered', 'lost', 'delivered', 'held']);
   expect(arrows.map(({ weight }) => weight)).not.toContain('repeat');
 });
+
+test('marks a write on a phone no later than the update that carries it leaves', async () => {
+  const { puzzle, module, solution } = await loadCoursePuzzle<BreakPuzzle>('eventual', 'lose-the-newest');
+  const { arrows, marks } = readPlayDiagram(startBreak(puzzle, module).replay(solution.moves));
+  expect(arrows.length).toBeGreaterThan(1);
+  for (const { sender, from } of arrows)
+    expect(marks).toContainEqual(expect.objectContaining({ lane: sender, at: from }));
+});

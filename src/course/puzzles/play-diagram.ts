@@ -1,5 +1,6 @@
 /** What the timeline shows of a play. Moves have no durations, so its times count steps: moves and drops. */
 
+import { bisectRight } from 'd3-array';
 import { readMessages } from '#/engine/presentation/read-trace';
 import type { Entry } from '#/engine/sim';
 import type { TimelineSpec } from '../schema/puzzle';
@@ -11,12 +12,21 @@ import type { Play } from './play';
 export const PENDING_STEPS = 0.4;
 
 /** Returns a play's trace with steps for times. The events of a move share the step that leads to its number. */
-export function getStepTrace({ trace, path }: Play): readonly Entry[] {
+export function getStepTrace({ trace, path, network }: Play): readonly Entry[] {
+  const getMachine = (node: string) => network.scenario.nodes.find(({ id }) => id === node)?.host ?? node;
   const ends = path.map(({ view }) => view.index);
+  // If these took time, a write would be marked after the update that carries it has left.
+  const isInstant = (entry: Entry) =>
+    (entry.type === 'delivered' && getMachine(entry.from) === getMachine(entry.to)) ||
+    (entry.type === 'command' && (entry.command.verb === 'hold' || entry.command.verb === 'drop'));
+  const instantEvents = trace.filter(isInstant).map(({ event }) => event);
+  const getRank = (event: number) => event - bisectRight(instantEvents, event);
   return trace.map((entry) => {
     const move = ends.findIndex((end) => entry.event <= end);
-    const [before = 0, last = 0] = [ends[move - 1], ends[move]];
-    return { ...entry, at: move === 0 ? 0 : move - (last - entry.event) / (last - before) };
+    if (move === 0) return { ...entry, at: 0 };
+    const last = getRank(ends[move] ?? 0);
+    const length = Math.max(1, last - getRank(ends[move - 1] ?? 0));
+    return { ...entry, at: move - (last - getRank(entry.event)) / length };
   });
 }
 
