@@ -59,7 +59,7 @@ function CardLabel(props: CardProps) {
     <>
       <CardGlyph glyph={glyph} />
       <span className={styles.text}>
-        {getCard(props.flow, props.id).text} {props.flow.slots !== undefined && <small>{part}</small>}
+        {getCard(props.flow, props.id).text} {props.flow.slots !== undefined && part && <small>{part}</small>}
       </span>
     </>
   );

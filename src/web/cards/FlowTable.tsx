@@ -75,15 +75,19 @@ function renderNotes(
   );
 }
 
-/** Says when a card ran. Steps that follow each other directly share the number of the first. */
+/** Says when a card ran. It has a number for each of its steps, so that the count has no gaps. */
 const renderNumbers = (indexes: readonly number[], staleIndex: number | undefined) =>
-  indexes
-    .filter((index) => index === staleIndex || !indexes.includes(index - 1))
-    .map((index) => (
-      <span key={index} className={styles.number} data-stale={index === staleIndex} aria-hidden="true">
-        {index + 1}
-      </span>
-    ));
+  indexes.map((index) => (
+    <span
+      key={index}
+      className={styles.number}
+      data-part="step-number"
+      data-stale={index === staleIndex}
+      aria-hidden="true"
+    >
+      {index + 1}
+    </span>
+  ));
 
 /** Returns the contents of a lane's heading, and of its cell in each row. */
 function renderLane(
@@ -101,11 +105,7 @@ function renderLane(
   const markerRow = reached.findLastIndex(({ indexes }) => indexes.length > 0);
   const isRace = keyStep?.overtakenBy || run.events.some(({ state }) => state.executions.length > 1);
   const isNumbered = source.brief && isRace;
-  const marker = (
-    <span className={styles.marker} data-part="marker">
-      {renderFace(source, execution)}
-    </span>
-  );
+  const marker = <span className={styles.marker}>{renderFace(source, execution)}</span>;
   const { name, inputs } = describeLane(source, run, execution);
 
   const firstStop = markerRow < 0 ? marker : <span className={styles.dot} />;

@@ -167,7 +167,7 @@ it('stops on the write that comes last, if the other order does no harm', () => 
     { ...TWO_USERS, promises },
     'request.1 rest',
   );
-  expect(keyStep).toContain('(Ann) sets x to 1. Bob got there first.');
+  expect(keyStep).toContain('(Ann) sets x to 1. Bob had already written this data.');
 });
 
 const SAVE_IF_UNCHANGED: Card = { write: 'y', value: { read: 'y', plus: 1 }, only: 'unchanged' };

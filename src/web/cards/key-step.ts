@@ -23,7 +23,8 @@ function describeCause(
   { staleRead, overtakenBy, falseAnswer }: FatalStep,
 ): string {
   if (falseAnswer) return FALSE_ANSWER_TEXTS[falseAnswer];
-  if (overtakenBy) return `${capitalize(describeLane(source, run, overtakenBy).name)} got there first.`;
+  if (overtakenBy)
+    return `${capitalize(describeLane(source, run, overtakenBy).name)} had already written this data.`;
   if (!staleRead) return '';
   if (source.brief) return `What it saw in step ${staleRead.index + 1} is no longer true.`;
   const { item } = source.program.slots[staleRead.slot] as Slot;

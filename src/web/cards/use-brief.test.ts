@@ -43,6 +43,15 @@ test('a card moves as far as either end of its flow', () => {
   expect(brief.run(({ editor }) => editor.toggle(getCard('look-up'))).editor.selected).toBeNull();
 });
 
+test('a new card takes the place of the one just removed, and the next goes last', () => {
+  const brief = open();
+  brief.run(({ editor }) => editor.remove(getCard('look-up')));
+  brief.run(({ editor }) => editor.add(getCard('lock')));
+  expect(brief.run(({ editor }) => editor.add(getCard('cache'))).design).toBe(
+    'lock charge save receipt cache',
+  );
+});
+
 test('a drop that changes nothing, or puts Commit first, is no edit', () => {
   const brief = open({ moves: [`draft:begin commit ${START}`] });
   brief.run(({ editor }) => editor.drop(getCard('charge'), 3));

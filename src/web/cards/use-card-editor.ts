@@ -22,6 +22,8 @@ export type Direction = 'up' | 'down';
 
 export function useCardEditor(brief: Brief, arrangement: Arrangement, onEdit: (next: Arrangement) => void) {
   const [active, setActive] = useState<FlowCard | null>(null);
+  /** The gap that the last removed card has left, and its flow's order just after that. */
+  const [vacancy, setVacancy] = useState<{ gap: number; order: string } | null>(null);
   const getOrder = (flow: BriefFlow) => arrangement[brief.flows.indexOf(flow)] ?? [];
   const selected = active && getOrder(active.flow).includes(active.id) ? active : null;
   const incoming = selected ? null : active;
@@ -50,9 +52,12 @@ export function useCardEditor(brief: Brief, arrangement: Arrangement, onEdit: (n
     getOrder,
     clear: () => setActive(null),
     toggle: (card: FlowCard) => setActive(card.id === active?.id ? null : card),
+    /** Puts a card where another was just removed, or else as in `addCard`. */
     add(card: FlowCard) {
       setActive(card);
-      save(card, addCard(getOrder(card.flow), card.id));
+      const ids = getOrder(card.flow);
+      const fillsVacancy = vacancy?.order === ids.join();
+      save(card, fillsVacancy ? placeCard(ids, card.id, vacancy.gap) : addCard(ids, card.id));
     },
     /** @param gap As in `placeCard`. */
     drop(card: FlowCard, gap: number) {
@@ -62,7 +67,10 @@ export function useCardEditor(brief: Brief, arrangement: Arrangement, onEdit: (n
     },
     remove(card: FlowCard) {
       setActive(null);
-      save(card, removeCard(getOrder(card.flow), card.id));
+      const ids = getOrder(card.flow);
+      const order = removeCard(ids, card.id);
+      setVacancy({ gap: ids.findIndex((id) => !order.includes(id)), order: order.join() });
+      save(card, order);
     },
     /** Puts the incoming card in this one's place. A transaction may have to wait for a second slot. */
     replace(card: FlowCard) {
