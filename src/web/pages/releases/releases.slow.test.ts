@@ -24,6 +24,7 @@ import { FakeBrowser } from '#/web/progress/fake-browser.fixture';
 import { parseProgress } from '#/web/progress/parse-progress';
 import { matchRoute } from '#/web/router';
 import { openDareLink } from '../dares/open-dare-link';
+import { RETIRED_PICTURES } from '../embed/retired-pictures';
 import { loadScenario } from '../lab/load-content';
 import { readLinkedCode } from '../retired/read-linked-code';
 import { listReleaseLinks, readReleaseFiles } from './releases.fixture';
@@ -74,6 +75,13 @@ it.each(links)('opens $path of $release', async ({ path, hash }) => {
   if (route.page === 'retired') return expect(readLinkedCode(hash)).toContain('node.on');
   throw new Error(`No test opens a link to the page “${route.page}”.`);
 });
+
+it.each([...RETIRED_PICTURES])(
+  'has a puzzle of the same lesson for the retired picture %s',
+  (picture, id) => {
+    expect(findCurrent(puzzles, id)?.lesson).toBe(parseEmbedHash(`#${picture}`).slug);
+  },
+);
 
 it('replays each linked or saved run exactly, or says what is left out', async () => {
   const runs = links.filter(({ hash }) => hash.startsWith('#s='));
