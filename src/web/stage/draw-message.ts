@@ -84,7 +84,8 @@ const CROSS = 'M-8-8L8 8M8-8L-8 8';
 export function drawLostMessage(token: Token): MessageDrawing {
   const { body, label, compactLabel } = drawMessage(token, 'lost');
   const shapes = [
-    group([0, 0], body.shapes, { opacity: 0.8 }),
+    // A crossed envelope in full colour looks like a flag.
+    group([0, 0], body.shapes, { opacity: token.text && !token.glyph ? 0.35 : 0.8 }),
     path(CROSS, { stroke: '--well', width: 4 }),
     path(CROSS, { stroke: '--plum-text', width: 2.4 }),
   ];

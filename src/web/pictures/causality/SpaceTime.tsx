@@ -26,6 +26,8 @@ const [WIDE_WIDTH, NARROW_WIDTH] = [500, 326];
 const CUT_FLAT = 0.22;
 /** How far a label may reach into the panel's padding, left and right. */
 const OVERHANG = 13;
+/** How far a label may reach past the ends of upright lanes. `Causality.module.css` leaves that room. */
+const END_OVERHANG = 22;
 const BOX = { width: 240, height: 60 };
 
 export interface Geometry {
@@ -272,8 +274,9 @@ function placeTexts(
     });
     return { places };
   });
+  const endOverhang = isNarrow ? END_OVERHANG : 0;
   return placeLabels(labels, {
-    bounds: toBox([-OVERHANG, 0], [width + OVERHANG, height]),
+    bounds: toBox([-OVERHANG, -endOverhang], [width + OVERHANG, height + endOverhang]),
     boxes: dots.map((dot) => ({ at: toPixels(dot), size: [10, 10] })),
     lines: [...arrows, ...lanes].map(({ start, end }) => [toPixels(start), toPixels(end)]),
   });
