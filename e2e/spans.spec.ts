@@ -98,7 +98,7 @@ test('the sandbox replays the learner’s own attack, and a switch breaks it aga
   const sandbox = getByPart(page, 'sandbox');
   await sandbox.scrollIntoViewIfNeeded();
   const frame = getByPart(sandbox, 'panel');
-  await expect(feedback(frame)).toContainText('your attack from above');
+  await expect(feedback(frame)).toContainText('You used this attack');
   await skipToResult(frame);
   await expect(feedback(frame)).toContainText('Cost: Bob got an error');
   await frame.getByRole('switch').first().click();

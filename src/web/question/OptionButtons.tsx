@@ -5,8 +5,8 @@ import { AnswerMark } from './AnswerMark';
 import styles from './OptionButtons.module.css';
 import { shuffle, useShuffleSeed } from './shuffle';
 
-/** The longest option, in characters, that fits a third of a phone's width. */
-const MAX_ROW_OPTION_LENGTH = 6;
+/** The longest options, in characters, that fit a third and a half of a phone's width. */
+const MAX_OPTION_LENGTH = { third: 6, half: 12 };
 
 interface OptionButtonsProps {
   prompt: Prompt;
@@ -23,7 +23,9 @@ interface OptionButtonsProps {
 export function OptionButtons({ prompt, shuffleScope, chosenId, keyId, onChoose }: OptionButtonsProps) {
   const { options, isScale } = prompt;
   const seed = useShuffleSeed();
-  const isRow = options.length <= 3 && options.every(({ text }) => text.length <= MAX_ROW_OPTION_LENGTH);
+  const longest = Math.max(...options.map(({ text }) => text.length));
+  const isRow = options.length <= 3 && longest <= MAX_OPTION_LENGTH.third;
+  const isPaired = options.length === 4 && longest <= MAX_OPTION_LENGTH.half;
 
   function getState({ id, isStruck }: Prompt['options'][number]) {
     if (id === keyId) return 'right';
@@ -34,7 +36,7 @@ export function OptionButtons({ prompt, shuffleScope, chosenId, keyId, onChoose 
 
   return (
     <fieldset
-      className={cx(styles.options, isRow && styles.row)}
+      className={cx(styles.options, isRow && styles.row, isPaired && styles.pairs)}
       aria-label={prompt.text.replaceAll('`', '')}
     >
       {shuffle(options, ({ id }) => `${shuffleScope}/${id}`, isScale ? null : seed).map((option) => {

@@ -73,5 +73,5 @@ export function formatInstruction(start: Play, win: Play): string {
     .slice(start.trace.length)
     .some((entry) => entry.type === 'sent' && !isHeld(entry) && getToken(win, entry));
   if (waiting.length === 0) return 'Your move.';
-  return `Tap a ${hasAutomatic ? 'circled ' : ''}message to deliver it${canWait ? ', or wait' : ''}.`;
+  return `Tap a ${hasAutomatic ? 'circled ' : ''}message to deliver it${canWait ? ', or press Wait' : ''}.`;
 }

@@ -35,7 +35,7 @@ function press(name: string): void {
 }
 
 test.each([
-  [['cut A B'], 'your attack from above', 'A–B cut'],
+  [['cut A B'], 'You used this attack', 'A–B cut'],
   [null, 'is an example attack', 'B cut off'],
   // The safe bank sends no such message.
   [['drop replicate 1 A>B'], 'Your attack doesn’t fit', 'B cut off'],
