@@ -9,8 +9,8 @@ import { fileURLToPath } from 'node:url';
 import { chromium, expect, type Locator, type Page } from '@playwright/test';
 import { ensureBrowser } from '../src/tooling/scripts/browsers.mjs';
 import { serve } from '../src/tooling/scripts/serve.mjs';
-import { button, getByPart, waitForPage } from './support/actions';
-import { feedback, puzzleSlider, skipToResult } from './support/frame';
+import { getByPart, waitForPage } from './support/actions';
+import { feedback } from './support/frame';
 import { openArticle } from './support/lesson-puzzles';
 import { getBox, getCentre, move, type Point } from './support/stage';
 
@@ -79,23 +79,22 @@ async function createRecorder(panel: Locator) {
   return { frames, captureFrame, moveTo, wait: (durationMs: number) => moveTo(position, durationMs) };
 }
 
-/** Plays the harder goal of the CAP lesson: a cut that misses, its correction, and the win. */
+/** Plays the opening of the CAP lesson: an update is dragged a little late, and then late enough to win. */
 async function recordLesson(page: Page): Promise<Buffer[]> {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.clock.install({ time: 0 });
   const panel = await openArticle(page, 'cap');
-  await puzzleSlider(panel).press('End');
-  await skipToResult(panel);
-  await button(panel, 'Harder goal').click();
+  const head = panel.locator('[data-head="replicate 1 A>B"]');
+  await head.waitFor({ state: 'attached' });
   await page.clock.pauseAt(3_600_000);
   await page.evaluate(drawPointer);
   const { frames, captureFrame, moveTo, wait } = await createRecorder(panel);
 
-  async function dragFault(barWidths: number, verdict: string): Promise<void> {
-    const bar = getByPart(panel, 'fault-bar');
-    const start = await getCentre(bar);
-    const distancePx = barWidths * (await getBox(bar)).width;
+  async function dragHead(distancePx: number, verdict: string): Promise<void> {
+    const start = await getCentre(head);
     await moveTo(start, 640);
+    while (!(await getByPart(panel, 'lane-hint').isVisible())) await captureFrame();
+    await wait(640);
     await page.mouse.down();
     await moveTo(move(start, distancePx, 0), 960);
     await page.mouse.up();
@@ -106,8 +105,8 @@ async function recordLesson(page: Page): Promise<Buffer[]> {
   }
 
   await wait(1200);
-  await dragFault(-2.75, 'Not yet');
-  await dragFault(-4, 'You win');
+  await dragHead(40, 'Not yet');
+  await dragHead(150, 'You win');
   return frames;
 }
 
