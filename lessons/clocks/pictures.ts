@@ -133,7 +133,7 @@ export const lateWrite = picture.causality({
   }),
   verdict: ({ run: facts }) =>
     isOnRejected(facts)
-      ? ['The lamp stays off.', 'The late “on” is based on v0, but the lamp is at v1, so A rejects it.']
+      ? ['The late “on” is rejected.', 'It is based on v0, but the lamp is at v1, and stays off.']
       : ['The lamp goes on.', 'The late “on” becomes v2, and replaces Ann’s newer “off”.'],
   caption: 'Ann’s “on” is delayed, so she stops waiting, and sends “off”. Only the check keeps the lamp off.',
   checks: [
