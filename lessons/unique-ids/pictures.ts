@@ -104,11 +104,11 @@ export const randomBits = picture.curve({
     },
   ],
   verdict: ({ count }, { x }) => [
-    `With ${x} bits, expect a collision by ${formatPower(Math.log10(count))} IDs.`,
+    `With ${x} bits, expect a collision after ${formatPower(Math.log10(count))} IDs.`,
     `Yet there are about ${formatPower(x * Math.log10(2))} possible values.`,
   ],
   caption:
-    'Drag along the line. Each step adds 8 bits, which gives 256 times the values, but only 16 times the IDs. This is a formula, on a logarithmic scale.',
+    'Drag along the line. Adding 8 bits gives 256 times more values, but a collision comes only 16 times later. This is a formula, on a logarithmic scale.',
   checks: [
     { at: { x: 32 }, expect: numbers({ count: { atLeast: 77_000, atMost: 77_200 } }) },
     { at: { x: 40 }, expect: numbers({ count: { atLeast: 16 * 77_000, atMost: 16 * 77_200 } }) },

@@ -121,6 +121,13 @@ export default defineSandbox({
       not(isAllConfirmed),
     ),
     say(
+      'No order came while A’s clock was before its last ID. Drag “Clock back” to start while A is busy.',
+      isSnowflake,
+      isAllAccepted,
+      run.has({ type: 'clock changed' }),
+      not(hasCheckoutCrashed),
+    ),
+    say(
       'No two orders read the same millisecond, so the time alone kept their IDs apart. Try more orders.',
       ...isUntested,
     ),
