@@ -10,7 +10,7 @@ export const claims = [
   }),
   // If Payment stamped first, its only line would get a 1, like the order that caused it.
   claim.run('maximum-before-stamp', variants.tacoLost, {
-    text: 'Before it stamps anything, the receiver takes the larger of that value and its own.',
+    text: 'To receive, first set your counter to the message’s timestamp, if that is larger.',
     checks: [
       run.has({ type: 'persisted', node: 'payment', key: 'log' }, 1),
       run.counts('number of payment', 2),

@@ -127,7 +127,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'Each server counted only its own lines. An effect needs a larger number than its cause: equal isn’t enough.',
+        'Each server counted only its own lines. Without a larger number, an effect could sort before its cause.',
         ignoresMessages,
         isNotAboveCause,
       ),
