@@ -53,7 +53,7 @@ export default definePuzzles(
     title: 'Erase a plan that Bob never saw',
     situation:
       'Three phones share a dinner plan. Each change gets the next version number. The highest wins. Names break ties. Ann picks pizza, then Bob sushi.',
-    rules: 'Erase pizza on all phones, although Bob never saw pizza.',
+    rules: 'Make Bob erase pizza on all phones without seeing it.',
     concept: 'A hidden conflict',
     hints: [
       'Which number does sushi get if pizza hasn’t reached Bob? His own updates must still get through.',
@@ -76,7 +76,7 @@ export default definePuzzles(
     explanations: [
       {
         ...say(
-          'Both plans got v1, and the phones break a tie by name. Ann thinks that Bob rejected her pizza.',
+          'Both plans got v1, and “Bob” sorts after “Ann”, so he wins. Ann thinks that he rejected her pizza.',
         ),
         keyMoment: getsFirstNumber,
       },

@@ -110,7 +110,13 @@ export default defineSandbox({
       'Every plan reached the other phones on time, so there was no conflict. Try delaying a plan.',
       isUntested,
     ),
-    ...['sushi', 'pizza'].map((plan) => explainUnseen('Cem', plan, OPEN_CONFLICT, endsWith(plan, 'tacos'))),
+    explainUnseen(
+      'Cem',
+      'sushi',
+      'So sushi and tacos both stay. Pizza was seen, and then replaced.',
+      endsWith('sushi', 'tacos'),
+    ),
+    explainUnseen('Cem', 'pizza', OPEN_CONFLICT, endsWith('pizza', 'tacos')),
     say(
       'These plans are concurrent: no version dominates another, so all stay. Somebody still has to choose.',
       hasConflict,

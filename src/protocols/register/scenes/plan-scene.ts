@@ -34,7 +34,7 @@ function getSpeech(run: SceneRun, phone: NodeView): string | null {
   if (!own || !incoming || run.params.merge === 'keep all') return null;
   if (incoming.vector) {
     if (dominates(own, incoming)) return 'Nothing new';
-    return dominates(incoming, own) ? `${formatStamp(incoming)} dominates` : 'A conflict';
+    return dominates(incoming, own) ? `${formatStamp(incoming)} dominates` : 'Conflict';
   }
   const [winner, loser] = mergeLatest(own, incoming) === own ? [own, incoming] : [incoming, own];
   const survivors =
