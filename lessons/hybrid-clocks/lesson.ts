@@ -101,7 +101,7 @@ export const quiz = [
     section: 'Take the later time, and add a counter',
     hints: ['Along which ways does a timestamp travel? Is a hybrid timestamp the real time?'],
     reason:
-      'Hybrid timestamps order causes and effects along messages that carry them. They are only close to the real time.',
+      'Hybrid timestamps put causes before effects, along messages that carry them. They are only close to the real time.',
     items: [
       possibility('shipment', 'If the export has a shipment, must it have that shipment’s order?').yes(
         'The message carried the order’s timestamp, so the shipment’s timestamp is later.',

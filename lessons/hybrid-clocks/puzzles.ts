@@ -54,7 +54,7 @@ export default definePuzzles(
     replaces: ['back-up-a-payment'],
     title: 'Back up a payment with no order',
     situation:
-      'Nora orders a pizza at 1,100 ms. Three servers stamp its steps, each by its own clock. A backup takes everything stamped up to 1,000 ms.',
+      'Nora orders a pizza at 1,100 ms. Each server stamps a step with its own clock. A backup has all steps stamped up to 1,000 ms.',
     rules: 'Back up Nora’s payment, but not her order.',
     concept: 'Inconsistent snapshot',
     hints: ['The backup sees only timestamps. What must Payment’s clock show when Nora pays?'],
@@ -74,9 +74,7 @@ export default definePuzzles(
     ],
     explanations: [
       {
-        ...say(
-          'Payment’s slow clock stamped the payment before its order, and the backup ends between the two.',
-        ),
+        ...say('A slow clock stamped “paid” before “ordered”. The backup ends between them.'),
         keyMoment: backsUpPayment,
       },
     ],
@@ -113,7 +111,7 @@ export default definePuzzles(
       },
       start: ['slider 1020'],
       prompt:
-        'Payment’s clock is now 120 ms fast. Move the backup’s edge until it has a step without its cause.',
+        'Payment’s clock is now 120 ms fast. Move the slider until the backup has a step without its cause.',
       hint: 'Each arrow leads from a cause to its effect. Which arrow points backwards now?',
       solution: ['slider 1220'],
       outcomes: [
@@ -160,7 +158,7 @@ export default definePuzzles(
         label: 'Your fix',
         options: [
           { id: 'move', label: 'Backup as of 1,100 ms', variant: { knobs: { backup: 1100 } } },
-          { id: 'later', label: 'Use the later time', variant: { params: { timestamps: 'hybrid' } } },
+          { id: 'later', label: 'Later of the two times', variant: { params: { timestamps: 'hybrid' } } },
           { id: 'sender', label: 'Use the sender’s time', variant: { params: { timestamps: 'copied' } } },
         ],
       },
