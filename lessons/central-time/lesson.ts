@@ -45,7 +45,7 @@ export const quiz = [
   }),
   ask.predict('worse-than-promised', 'Clocks that are worse than promised', variants.commitWaitLargeError, {
     question:
-      'Commit wait is 14 ms, but today A’s clock is 13 ms fast, and B’s is 13 ms slow. A saves “ordered”, and B saves “cancelled” 21 ms later. The later timestamp wins. What happens?',
+      'Commit wait is 14 ms, but today A’s clock is 13 ms fast, and B’s is 13 ms slow. B stamps “cancelled” 21 ms after A stamps “ordered”. The later timestamp wins. What happens?',
     pauseBefore: { type: 'persisted' },
     section: 'The error bound must always be true',
     hints: [

@@ -40,7 +40,7 @@ import scenario from './scenario';
 import timeline from './timeline';
 
 const lostWrites = { number: 'discarded', label: 'Lost writes', atMost: 0 };
-const saveTime = { number: 'writeMs', label: 'Save time', unit: 'ms', atMost: 50 };
+const saveTime = { number: 'writeMs', label: 'Slowest save', unit: 'ms', atMost: 50 };
 
 const outcomes = [baked, unconfirmed, disagreeing, cancelled];
 const blockedMisses = [
@@ -119,7 +119,7 @@ export default definePuzzles(
     ],
     scenario: withoutTimestampServer,
     variant: { knobs: healthy },
-    healthy: 'B hears of A’s 48 in time. “Cancelled” gets time 48 and counter 2, so it wins.',
+    healthy: 'A’s timestamp, 48, reaches B first. So “cancelled” gets a later one, and wins.',
     slider: 'replication-delay',
     timeline: openingTimeline,
     settleUs: 600 * ms,
@@ -231,7 +231,7 @@ export default definePuzzles(
     ],
     trials: [
       {
-        title: 'Slow update',
+        title: 'The test',
         limits: [lostWrites, saveTime],
         failures: [
           say(
@@ -276,7 +276,7 @@ export default definePuzzles(
     situation:
       'A pizza shop saves “ordered” at server A, and then Billing saves “cancelled” at B. The later timestamp wins. The servers have hybrid clocks, and wait 40 ms before they say “done”.',
     rules:
-      'Get the cancelled pizza baked again: Billing hears “done”, and both servers keep “ordered”. One fault isn’t enough.',
+      'Get the cancelled pizza baked again: Billing hears “done”, and both servers keep “ordered”. It takes two changes.',
     concept: 'The error bound must be true',
     hints: [
       'Two things protect the cancellation: A’s update, and the wait. What does each of them rely on?',

@@ -56,7 +56,7 @@ export default defineSandbox({
       say('The shop’s pizza order got no “done”', not(isOrderDone)),
       say('Billing’s request to cancel got no “done”', not(isCancelDone)),
       say('One server’s copy was still out of date', not(serversAgree)),
-      say('One save took {writeMs} ms, over the 30 ms limit'),
+      say('A save took {writeMs} ms, over the 30 ms limit'),
     ],
   },
   reasons: [
