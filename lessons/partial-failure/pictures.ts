@@ -88,7 +88,7 @@ export const patience = picture.callTree({
       : 'B is back before the limit, so there is no false alarm.',
   ],
   caption:
-    'The monitor asks every 0.5 s. With a pause of 4 s, you can’t both avoid the false alarm and find A’s crash within 3 s.',
+    'The monitor asks every 0.5 s, so B’s silence is a little longer than its pause. With a pause of 4 s, you can’t both avoid the false alarm and find A’s crash within 3 s.',
   checks: [
     { at: { limit: 6, pause: 'short' }, expect: numbers({ falseAlarms: 0, secondsSinceCrash: 3 }) },
     { at: { limit: [3, 6, 8], pause: 'long' }, expect: numbers({ falseAlarms: 1 }) },
@@ -142,7 +142,7 @@ export const twoLimits = picture.callTree({
         spans: getResponses(facts, label),
       })),
   },
-  verdict: () => ['Orders stop for both, but only A is restarted.', 'B answers first, and keeps its work.'],
+  verdict: () => ['Orders stop for both, but only A is restarted.', 'B answers in time, and keeps its work.'],
   caption:
     'Both servers go silent at 1 s. Their orders stop 1 s later, and a restart follows after 5 s of silence.',
   checks: [{ expect: [...numbers({ falseAlarms: 0, stuckOrders: 6 }), run.has({ type: 'restarted' }, 1)] }],

@@ -261,7 +261,7 @@ export default definePuzzles(
     title: 'Make both verdicts wrong',
     situation:
       'A monitor asks servers A and B three times if they are there. Two missed answers in a row mean “dead”. An answer to the latest question means “alive”.',
-    rules: 'Make the monitor wrong about both servers. You can crash A only while it is called “dead”.',
+    rules: 'Make the monitor wrong about both servers. To crash A, first get it declared dead.',
     concept: 'Unreliable failure detector',
     hints: [
       'The monitor never sees the servers. It sees only the answers that you deliver.',

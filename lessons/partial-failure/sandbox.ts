@@ -44,7 +44,7 @@ const restartsNeedlessly = anyOf(
   ),
 );
 const isStuckUnnoticed = [hasStuckOrder, not(hasMiss), not(hasMonitorCrashed)];
-const STUCK = 'An order that meets a fault gets stuck.';
+const STUCK = 'During a fault, orders can get stuck.';
 
 /** Returns a reason for each way in which the orders can fare beside a false alarm. */
 const explainFalseAlarm = (text: string, ...when: Parameters<typeof allOf>) =>
@@ -123,11 +123,11 @@ export default defineSandbox({
     say(`The monitor found a real crash after {limit} missed answers. ${STUCK}`, isFound),
     ...[
       say(
-        `After 2 missed answers, a server got no more orders, but wasn’t restarted. ${STUCK}`,
+        `A server’s orders stopped at its second missed answer. It wasn’t restarted. ${STUCK}`,
         hasStopped,
         hasStuckOrder,
       ),
-      say('After 2 missed answers, a server got no more orders, but wasn’t restarted.', hasStopped),
+      say('A server’s orders stopped at its second missed answer. It wasn’t restarted.', hasStopped),
     ].map((reason) => ({ ...reason, keyMoment: stopsOrders })),
     say(
       'The monitor kept sending orders despite the missed answers, because only “dead” stops them now.',
