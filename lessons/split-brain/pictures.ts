@@ -52,7 +52,7 @@ export const sides = picture.quorums({
       ];
     return [`Only ${first.isQuorum ? 'Nora' : 'Bob'}’s side may book.`, 'The other side has less than half.'];
   },
-  caption: 'Press + to move a server across the partition. Then try two servers.',
+  caption: 'Press + to move a server across the partition. Then set the slider to 2.',
   checks: [
     { expect: [run.counts('quorums', 2)], count: 0 },
     { where: ({ size }) => size === 2, expect: [run.counts('quorums', 0)] },
