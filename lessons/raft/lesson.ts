@@ -41,7 +41,7 @@ export const quiz = [
     pauseBefore: returnOfS3,
     options: [
       option('stays', 'It keeps leading term 1', [keepsTerm('S1')])
-        .because('S1 doesn’t ask whether S3 has won. For all that S1 knows, the higher term has a leader.')
+        .because('S1 doesn’t ask whether S3 has won. The higher term might already have a leader.')
         .rightIf('S3 is back before its first timeout', variants.followerReturnsSoon),
       option('steps-down', 'It becomes a follower', [leavesTerm('S1')]).because(
         'S1 adopts the higher term and steps down. The bank has no leader until the next election is won.',

@@ -36,6 +36,7 @@ const hasTwoLeadersInOneTerm = run.violates('election safety');
 const replacements = ['S1', 'S2', 'S3'].map((server) => ({
   id: `${server.toLowerCase()}-disk-lost`,
   label: `Replace ${server}`,
+  menu: 'Replace a server',
   commands: [crash(server, { disk: 'lost' }), restart(server)],
   when: [not(run.has({ type: 'crashed' }))],
 }));
@@ -80,7 +81,7 @@ export default definePuzzles(
     situation:
       'This bank uses <Term>Raft</Term>: its three servers elect a leader, and only the leader pays. A server asks for votes when its timer ends.',
     rules:
-      'Wait until S3 asks for votes too. Then get S3 elected, and Bob paid. Each server votes once per <Term name="election term">term</Term>, and two votes win.',
+      'Wait until S3 asks for votes too. Then make S3 win and pay Bob. Each server votes once per <Term name="election term">term</Term>, and two votes win.',
     concept: 'Leader election',
     hints: [
       'S2 asked first, but you decide whose request arrives first.',
@@ -247,6 +248,8 @@ export default definePuzzles(
       },
       paidOnly('Alice', 'Bob'),
       paidOnly('Bob', 'Alice'),
+      refused('Alice'),
+      refused('Bob'),
       paidNobody,
     ],
     explanations: [

@@ -265,7 +265,7 @@ export const timedPuzzles = definePuzzles(
     ],
     harderGoal: {
       id: 'split-the-vote',
-      text: 'S1 will crash. Make the election end in a tie.',
+      text: 'S1 crashes at 2 s. Cause a tied election.',
       when: [...isSplit(2), run.counts('elections won', 1)],
       system: {
         scenario: {
