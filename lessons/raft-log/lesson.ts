@@ -197,7 +197,7 @@ export const reserve = [
     question:
       'These Raft logs have entries of two terms. S1 has crashed, and now the other four lose power. All keep their logs, and some restart.',
     section: 'A voter refuses an older log',
-    hints: ['A voter compares the terms of the last entries. Length counts only if those are equal.'],
+    hints: ['A voter compares the terms of the last entries. Length counts only if the terms are equal.'],
     reason: 'A winner’s log must be at least as up-to-date as the logs of a majority, not of all servers.',
     variant: variants.mixedTerms('S2', 'S3', 'S5'),
     scene: 'five logs',

@@ -82,7 +82,7 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'New leaders and reads have all saved data',
+    text: 'No new leader or read misses saved data',
     keptIf: not(anyOf(leaderLacksPizza, isStale)),
     failures: [
       {
