@@ -26,7 +26,7 @@ export const quiz = [
     variant: variants.twoStored,
     pauseBefore: { type: 'delivered', to: 'ann', kind: 'promise' },
     question:
-      'Ann is about to send her accept. You are Bob’s server, and prepare later. S1 then reports no value, and S2 reports “Ann”. You can’t reach S3 or Ann’s server.',
+      'Ann’s accept comes next. Later you, Bob’s server, send a prepare. S1 will report no value, and S2 will report “Ann”. You can’t reach S3 or Ann’s server.',
     section: 'Accepted isn’t chosen',
     hints: ['You don’t know what S3 has accepted, or which replies Ann’s server got.'],
     reason:
@@ -53,7 +53,7 @@ export const quiz = [
       'S4  no reply',
       'S5  no reply',
     ]),
-    section: 'Of several values, adopt the highest ballot’s',
+    section: 'Adopt the value with the highest ballot',
     hints: ['What might S4 and S5 have accepted in ballot #8?'],
     reason:
       'With promises from a majority, propose the value that was accepted with the highest ballot. Use your own value only if there is none.',

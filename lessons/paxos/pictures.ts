@@ -227,14 +227,15 @@ export const highestBallot = picture.quorums({
     const proposal = facts && getDisk(facts.viewAt(BEFORE_RETRY_US), server).accepted?.at(-1);
     return proposal ? { text: formatProposal(proposal) } : null;
   },
-  verdict({ second }, facts) {
+  verdict({ mutant, second }, facts) {
     if (facts?.status === 'violated')
       return ['The seat is sold twice.', 'S1 replied last, with a value that was never chosen.'];
+    if (mutant !== 'none') return ['Ballot #3 proposes “Bob”, by luck.', 'What if S1 answers?'];
     return second.members.includes('S1')
       ? ['Ballot #3 proposes “Bob”.', 'It hears of both values, and #2 is higher than #1.']
       : ['Ballot #3 proposes “Bob”.', 'Both acceptors report that value.'];
   },
-  caption: 'Press + to change who answers. Then let Ann adopt the last reply instead.',
+  caption: 'Let Ann adopt the last reply instead. Then press + to change who answers.',
   checks: [
     {
       where: ({ mutant }) => mutant === 'none',

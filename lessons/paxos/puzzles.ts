@@ -186,7 +186,7 @@ export default definePuzzles(
       {
         label: 'The acceptors’ rule',
         options: [
-          { id: 'lock', label: 'Wait for the first to ask', variant: guardedBy('lock') },
+          { id: 'lock', label: 'First proposer only', variant: guardedBy('lock') },
           { id: 'promise', label: 'Highest ballot only', variant: guardedBy('promise') },
           {
             id: 'first-value',
