@@ -194,9 +194,9 @@ export const burst = picture.timeline({
           'The buffer empties again.',
           `After the burst, the link has ${BANDWIDTH_KB - size} kB per second to spare.`,
         ]
-      : ['The buffer never empties.', 'The link has nothing to spare, so it can’t catch up.'],
+      : ['No picture is lost.', 'But the link has nothing to spare, so the buffer never empties.'],
   caption:
-    'No picture is lost, and spare capacity makes the delay go away. Drag to 125 kB, which fills the link exactly: long after the burst, Sam is still 5 s late.',
+    'Spare capacity makes the delay go away. Drag to 125 kB, which fills the link exactly: long after the burst, each picture still has to wait.',
   checks: [
     { at: { size: [50, 75, 100] }, expect: numbers({ late: { atMost: 1 }, missing: 0 }) },
     { at: { size: 125 }, expect: numbers({ late: 5, missing: 0 }) },

@@ -42,7 +42,7 @@ const picture = { type: 'sent', kind: 'picture' } as const;
 /** The four large pictures, and those that queue directly after them. */
 const BURST_PICTURES = [21, 22, 23, 24, 25, 26, 27, 28];
 
-const late = { number: 'late', label: 'Late by', unit: 's', atMost: 9 };
+const late = { number: 'late', label: '“Done” late', unit: 's', atMost: 9 };
 const dropped = { number: 'missing', label: 'Dropped', atMost: 0 };
 
 export default definePuzzles(
@@ -67,7 +67,13 @@ export default definePuzzles(
     settleUs: 17 * second,
     goal: [isBurnt, isOverloaded, not(hasLoss), not(hasCrash)],
     solution: ['slider 150'],
-    outcomes: [...burntOutcomes, burnt, willBurn, saved],
+    outcomes: [
+      { ...burnt, when: [isBurnt, not(isOverloaded), not(isBurst)], text: 'Burnt, but for another reason' },
+      ...burntOutcomes,
+      burnt,
+      willBurn,
+      saved,
+    ],
     explanations: [
       {
         ...say(
@@ -97,18 +103,18 @@ export default definePuzzles(
         hasCrash,
         ...isSaved,
       ),
-      say('But your crash stopped the video. Can it keep running, and still fall behind?', hasCrash),
+      say('Your crash stopped the video. Can it keep running, and still fall behind?', hasCrash),
       say(
         'Sam doesn’t need every picture: one that showed “done” was enough. Can they all arrive, but late?',
         hasLoss,
         ...isSaved,
       ),
       say(
-        'But your cut lost pictures. Can the pizza burn while every picture arrives?',
+        'Your cut lost pictures. Can the pizza burn while every picture arrives?',
         run.has({ type: 'dropped', kind: 'picture', reason: 'cut' }),
       ),
-      say('But Sam’s “take it out” was lost. Can the pizza burn while every message arrives?', losesTakeOut),
-      say('But you lost {missing} of the pictures. Can the pizza burn while they all arrive?', hasLoss),
+      say('Sam’s “take it out” was lost. Can the pizza burn while every message arrives?', losesTakeOut),
+      say('You lost {missing} of the pictures. Can the pizza burn while they all arrive?', hasLoss),
       {
         ...say(
           'The video fell behind, but not far enough: the pizza was out at {takenOutSecond} s, and it burns at 90 s.',
@@ -117,7 +123,7 @@ export default definePuzzles(
         unreached: 'The sweep skips 130 kB and 135 kB.',
       },
       say(
-        'But your delay adds a fixed time, so the video doesn’t fall further behind. What would make pictures queue?',
+        'Your delay adds a fixed time, so the video doesn’t fall further behind. What would make pictures queue?',
         isBurnt,
       ),
       say(
@@ -195,7 +201,7 @@ export default definePuzzles(
       ...timeline,
       arrows: [
         ...timeline.arrows,
-        ...BURST_PICTURES.map((message) => ({ on: { ...picture, message }, label: '' })),
+        ...BURST_PICTURES.map((message) => ({ on: { ...picture, message }, label: '', when: [isBurst] })),
       ],
       marks: [
         { on: { ...picture, message: 20 }, label: 'burst begins', tone: 'waiting', when: [isBurst] },

@@ -14,14 +14,7 @@ export default defineTimeline({
     { on: picture(1), label: 'pictures' },
     ...SAMPLES.map((on) => ({ on, label: '' })),
   ],
-  bars: [
-    {
-      from: doneIsSent,
-      until: [{ type: 'sent', kind: 'picture' }, { type: 'crashed' }],
-      label: 'still good',
-      tone: 'ok',
-    },
-  ],
+  bars: [],
   marks: [
     ...SAMPLES.map((on) => ({ on, label: String(on.message) })),
     { on: { ...doneIsSent, nth: 1 }, label: 'done', tone: 'ok' },
