@@ -76,7 +76,7 @@ export const quiz = [
     isScale: true,
     options: [
       option('nothing', 'No pizza', expectPizzas(0)).because(
-        'You could read Nora’s card number, but a matching MAC takes the key. Sam rejected the changed order.',
+        'You could read Nora’s card number, but had no key to compute a new MAC. Sam rejected the changed order.',
       ),
       option('one', 'One pizza', expectPizzas(1))
         .because(

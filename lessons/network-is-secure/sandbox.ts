@@ -66,6 +66,24 @@ export default defineSandbox({
   },
   reasons: [
     {
+      ...say(
+        'Without a MAC, Sam couldn’t notice your flipped bit. Another fault stopped or delayed the receipt.',
+        isForged,
+        ...flipsBit,
+        not(isConfirmed),
+      ),
+      keyMoment: flipsWithoutKey,
+    },
+    {
+      ...say(
+        'Nora trusted your key, so you could read her order. Another fault stopped or delayed the order or its receipt.',
+        ...trustsRouter,
+        hasCard,
+        not(isConfirmed),
+      ),
+      keyMoment: encryptsForRouter,
+    },
+    {
       ...say('Without a MAC, Sam couldn’t tell that you had flipped a bit.', isForged, ...flipsBit),
       keyMoment: flipsWithoutKey,
     },
@@ -85,11 +103,7 @@ export default defineSandbox({
       keyMoment: offersFalseKey,
     },
     {
-      ...say(
-        'Without the key, you couldn’t make the MAC fit your change. Sam can reject the order, but not repair it.',
-        isRejected,
-        usesMac,
-      ),
+      ...say('Sam noticed that you had changed the encrypted order, so he rejected it.', isRejected, usesMac),
       keyMoment: findsWrongMac,
     },
     say(

@@ -10,7 +10,7 @@ export const withBitSlider = {
   playbackUsPerSecond: 60 * ms,
   knobs: [
     ...scenario.knobs,
-    slider('bit', 'Bit to flip', param('flippedBit'), range(0, 8, 1), {
+    slider('bit', 'Flip bit 1–8', param('flippedBit'), range(0, 8, 1), {
       default: 0,
       help: 'Counted from the left. At 0, no bit is flipped.',
     }),

@@ -206,7 +206,7 @@ export const attackScene: Scene = {
         ([node]) => getPublicKey(getPrivateKey(node)) === body.key,
       );
       return {
-        glyph: 'key',
+        // An envelope, because a drawn key stands for a secret one.
         text: owner && `${owner[1]} key`,
         size: 15,
         tone: owner?.[0] === 'router' ? 'waiting' : undefined,
