@@ -131,7 +131,7 @@ export default defineSandbox({
   // Adds that a long TTL outlasts an outage of the address book.
   harderGoal: {
     id: 'sandbox-2',
-    text: 'Keep the book down from before order 2, but get 3 pizzas.',
+    text: 'Crash the book before 4 s, leave it down, get 3 pizzas.',
     when: outlivesBook,
     hint: 'How long can the phone manage with its first answer?',
     solution: ['slider 7', 'crash book from 2000ms'],

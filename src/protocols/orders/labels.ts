@@ -80,7 +80,16 @@ const orderTables: LabelTables<OrdersMessages, OrdersDisk> = {
   },
 };
 
-export const orderLabels = defineLabels(orderTables);
+const CHANGES: Readonly<Record<string, string>> = {
+  deploy: 'new code',
+  move: 'updated',
+  'move out': 'Sam moves',
+};
+
+export const orderLabels = defineLabels<OrdersMessages, OrdersDisk>({
+  ...orderTables,
+  lanes: { call: ({ f }) => CHANGES[f] ?? null },
+});
 
 export const commentLabels = defineLabels<OrdersMessages, OrdersDisk>({
   ...orderTables,

@@ -104,7 +104,7 @@ function drawStreet(run: SceneRun, node: string): Mark[] {
     // A result counts the pizzas of both kitchens, so those of the closed one stay in sight.
     ...(isClosed && pizzas.length > 0
       ? [
-          text([-50, -46], `before: ${formatCount(pizzas.length, 'pizza')}`, {
+          text([-50, -46], `${pizzas.length} baked here`, {
             size: 14,
             align: 'end',
             isLight: true,
