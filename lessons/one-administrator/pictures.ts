@@ -1,5 +1,6 @@
 import { bothWays, constantLatency, ms, numbers, rule, run, second } from '#/course/author';
 import { control, formatCount, type PictureRun, picture, type Span } from '#/course/author/pictures';
+import type { LedgerEntry } from '#/protocols/orders/types';
 import { fiveOrders, withDeployTimes } from './scenario';
 
 const END_US = 7 * second;
@@ -33,17 +34,22 @@ const deployments = {
   untilUs: END_US,
   rows(facts: PictureRun) {
     const getWrites = (app: string) => getNames(facts.effects('field').filter(({ node }) => node === app));
-    const pizzas = facts.effects<{ to: string | null }>('ledger').map(
-      ({ at, value }): Span<Part> => ({
-        fromUs: at,
-        parts: [[value.to === null ? 'lost' : 'delivered', at + PIZZA_US]],
-      }),
-    );
+    const getPizzas = (app: string) =>
+      facts
+        .effects<LedgerEntry>('ledger')
+        .filter(({ value }) => value.from === app)
+        .map(
+          ({ at, value }): Span<Part> => ({
+            fromUs: at,
+            parts: [[value.to === null ? 'lost' : 'delivered', at + PIZZA_US]],
+          }),
+        );
     return [
       { label: 'Phone writes', spans: getWrites('phone') },
       { label: 'Web writes', spans: getWrites('web') },
       { label: 'Sam reads', spans: getNames(facts.effects('reads')) },
-      { label: 'Pizzas', spans: pizzas },
+      { label: 'Phone pizzas', spans: getPizzas('phone') },
+      { label: 'Web pizzas', spans: getPizzas('web') },
     ];
   },
 };

@@ -20,7 +20,6 @@ export default defineTimeline({
     { from: { type: 'persisted', key: 'reads' }, until: [], label: 'both', tone: 'ok' },
   ],
   marks: [
-    { on: { type: 'persisted', key: 'dual read ends at', nth: 1 }, label: 'reads both', tone: 'ok' },
     { on: { ...baked, contains: null }, label: 'can’t read it', tone: 'harm' },
     // Marking the orders around the change keeps their arrows whole. A tick must not hide a lost address.
     { on: { ...baked, contains: 3 }, label: '✓', tone: 'ok', when: [run.counts('lost', 0)] },
