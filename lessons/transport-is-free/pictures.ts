@@ -35,8 +35,8 @@ export const blocks = picture.callTree({
   runs: { 'No report': variants.silentCourier, 'Three reports': variants.pollEverySecond },
   timeline: oneMinute,
   verdict: (facts) => [
-    `With or without news, the shop pays ${formatBill(facts)}.`,
-    'Each block is one answer of 20 kB.',
+    'Every poll gets an answer.',
+    `But each has 20 kB, so with or without news, the shop pays ${formatBill(facts)}.`,
   ],
   caption:
     'One minute, billed for a million customers. Even with three reports, 57 of the 60 answers bring nothing new.',

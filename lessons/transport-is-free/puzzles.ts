@@ -37,7 +37,7 @@ const onlyPolls = now.params({ delivery: 'poll' });
 const bill = { number: 'dollars', label: 'Bill in $', atMost: 20 };
 const usualWait = { number: 'late', label: 'Wait', unit: 's', atMost: 2 };
 const longestWait = { ...usualWait, atMost: 10 };
-const unseen = { number: 'unseen', label: 'Lost reports', atMost: 0 };
+const unseen = { number: 'unseen', label: 'News unseen', atMost: 0 };
 const phoneLinks = bothWays('phone', 'tracker');
 
 export default definePuzzles(

@@ -26,6 +26,8 @@ const sendsAllReports = run.has({ type: 'sent', kind: 'report' }, 3);
 const isInformed = allOf(getsAllNews, not(isLate));
 const isSilent = run.counts('messages', 0);
 const isPollDisturbed = anyOf(...['question', 'answer', 'not modified'].map(disturbed));
+/** At these intervals, one minute costs under $50, even if every answer is a whole page. */
+const pollsRarely = not(anyOf(...[1, 2].map((seconds) => now.params({ pollIntervalUs: seconds * second }))));
 const isUntested = [
   not(isLate),
   getsAllNews,
@@ -37,7 +39,7 @@ const isUntested = [
 export default defineSandbox({
   replays: 'pay-for-nothing',
   attack: ['crash courier', 'slider 1'],
-  rules: 'Try to raise the bill above $50, or show Nora an old status.',
+  rules: 'Try to raise the bill above $50, or make a status go back.',
   healthy: 'Each report is pushed at once, and a poll without news gets only a short “304”.',
   scenario: shop,
   variant: { knobs: { delivery: 'both' }, params: { hasConditionalPolls: true } },
@@ -87,7 +89,20 @@ export default defineSandbox({
     failures: [say('Nora got {news} of 3 reports', not(getsAllNews)), say('News came {late} s late')],
   },
   reasons: [
+    say(
+      'News was held up on its way to Nora. An older update arrived after a newer one, and the phone showed what came last.',
+      hasGoneBack,
+      not(isInformed),
+    ),
     say('A newer update overtook an older one, and the phone showed what came last.', hasGoneBack),
+    {
+      ...say(
+        'Your fault held things up, so the run lasted over a minute. The phone kept polling, and each answer is on the bill.',
+        isExpensive,
+        pollsRarely,
+      ),
+      unreached: 'The sample lacks it: off conditional, slider 3, late change 3 tracker>phone 60000ms.',
+    },
     ...[
       say(
         'No report reached the tracker, but each of its {messages} answers was still a whole page of 20 kB.',

@@ -38,7 +38,7 @@ function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten, news, late
       mood: text === 'at the door' ? 'pleased' : 'waiting',
       size: 56,
     },
-    { type: 'text', at: at('phone', 0, -25), text: 'Nora' },
+    { type: 'text', at: at('phone', 0, -25), text: 'Nora sees' },
     { type: 'glyph', at: at('phone'), glyph: 'phone', size: 26, tone: tone ?? 'stored' },
     { type: 'text', at: at('phone', 0, 25), text, size: 15, tone },
   ];
@@ -189,8 +189,8 @@ export const billScene: Scene = {
     if (kind === 'question') return { text: 'news?', size: 15 };
     if (body === null) return { text: '304', size: 15, tone: 'plain' };
     if (!('isNew' in body)) return { text: String(body.text), size: 15, tone: 'ok' };
-    // A whole page is a parcel. A repeated update keeps its text, because it is news to a phone that missed it.
-    return { glyph: 'parcel', text: body.text ?? 'not yet', size: 15, tone: body.isNew ? 'ok' : 'plain' };
+    // A whole page is a document. A repeated update keeps its text, because it is news to a phone that missed it.
+    return { glyph: 'document', text: body.text ?? 'not yet', size: 15, tone: body.isNew ? 'ok' : 'plain' };
   },
 
   describeEvent,

@@ -26,6 +26,7 @@ export const updateLabels = defineLabels<UpdateMessages, UpdateDisk>({
     report: { noun: 'report', text: ({ text }) => text },
   },
   operations: { report: withOperand('report') },
+  lanes: { call: () => 'sends' },
   writes: {
     latest: ({ text }) => `stores the report ${formatOperand(text)}`,
     seen: 'sees that the pizza is done',
