@@ -39,9 +39,9 @@ export const quiz = [
       ),
     ],
   }),
-  ask.predict('guarded-cooks', 'Two cooks sign off', variants.versionedCooks, {
+  ask.predict('guarded-cooks', 'Two cooks want to go home', variants.versionedCooks, {
     question:
-      'A cook counts who is on duty, and signs off if both are. Each cook’s row has a version column, which its UPDATE checks. Ann and Ben overlap, at Read Committed. What happens?',
+      'A cook goes home if the database shows two on duty. Each cook’s row has a version column, which its UPDATE checks. Ann and Ben overlap, at Read Committed. What happens?',
     pauseBefore: { type: 'delivered', kind: 'select' },
     section: 'Writes to different rows can still conflict',
     hints: ['Which rows does each cook rely on, and which of them are guarded?'],
@@ -57,7 +57,7 @@ export const quiz = [
           'A plain read locks nothing, and each UPDATE locks only its own row. A cook waits only if both lock the same row.',
         )
         .rightIf('they count with FOR UPDATE instead', variants.lockedCooks),
-      option('none', 'Both cooks sign off, with no error', numbers({ onDuty: 0 })).because(
+      option('none', 'Both cooks go home, with no error', numbers({ onDuty: 0 })).because(
         'Each cook’s own version is unchanged, so both transactions commit.',
       ),
     ],
@@ -66,11 +66,11 @@ export const quiz = [
       variant: variants.cooksLockOwnRows,
       changes: ['fix', 'level'],
       question:
-        'A cook counts who is on duty, and signs off if both are. Each reads their own row FOR UPDATE, and the other row plainly. Ann and Ben overlap, at Repeatable Read. What happens to Ben, who is second?',
+        'A cook goes home if the database shows two on duty. Each reads their own row FOR UPDATE, and the other row plainly. Ann and Ben overlap, at Repeatable Read. What happens to Ben, who is second?',
       options: [
         option('retries', 'He gets error 40001, and stays', numbers({ onDuty: 1, aborts: 1 })),
         option('waits', 'He waits for Ann, and stays', numbers({ onDuty: 1, aborts: 0 })),
-        option('none', 'He signs off, and so does Ann', numbers({ onDuty: 0 })),
+        option('none', 'He goes home, and so does Ann', numbers({ onDuty: 0 })),
       ],
       key: 'none',
       because:

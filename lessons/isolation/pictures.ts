@@ -65,7 +65,7 @@ function describeStep({ tag, run: facts }: StepFacts, order: string, { job, fix 
   const isLate = results.length === 0;
   if (job === 'sign off' && !commit) return { text: 'stays on duty', tone: 'ok' } as const;
   if (!commit) return { text: 'writes 1' };
-  const write = job === 'sell' ? `writes ${commit.value.value}` : 'signs off';
+  const write = job === 'sell' ? `writes ${commit.value.value}` : 'goes home';
   const isLast = facts.effects('commits').at(-1)?.index === commit.index;
   const isHarm = facts.status === 'violated' && isLast;
   if (isHarm) return { text: job === 'sell' ? `${write} again` : `${write} too`, tone: 'harm' } as const;

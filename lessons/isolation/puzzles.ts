@@ -147,7 +147,7 @@ export default definePuzzles(
     replaces: ['count-each-sale'],
     title: 'Keep a cook in the kitchen',
     situation:
-      'In a PostgreSQL transaction, Ann and Ben each count the cooks on duty, and sign off in their own row if there are two. The app doesn’t retry yet.',
+      'In a PostgreSQL transaction, Ann and Ben each count the cooks on duty, and set their own row to “off” if there are two. The app doesn’t retry yet.',
     rules:
       'Keep a cook on duty, and show no error. Use <Term>Read Committed</Term>, <Term>Repeatable Read</Term> or <Term>Serializable</Term>.',
     concept: 'Write skew',
@@ -182,7 +182,7 @@ export default definePuzzles(
     ],
     trials: [
       {
-        title: 'Always safe',
+        title: 'A cook stays',
         variant: {
           params: { backoffUs: 0 },
           workload: ['ann', 'ben'].map((node) => ({ at: 0, node, op: { f: 'run' } })),
@@ -207,7 +207,7 @@ export default definePuzzles(
         success: 'We tried every order and loss of both transactions’ statements, and a cook always stayed.',
       },
       {
-        title: 'Safe, no error',
+        title: 'And no error',
         failures: [
           say(
             'Ben waited for the locks, and was aborted: Ann’s row was newer than his snapshot. Which level lets him read the new row?',
@@ -218,13 +218,13 @@ export default definePuzzles(
             'Serializable is a right fix: it saved the kitchen by aborting Ben’s transaction. Now the app must run that transaction again.',
             isAborted,
           ),
-          say('Both counted two cooks, and both signed off.', isKitchenEmpty),
+          say('Both counted two cooks, and both went home.', isKitchenEmpty),
         ],
         success: 'Ben’s final count came after Ann’s commit, so he saw one cook, and stayed.',
         keyMoments: [
           keyMoment(
             { before: { type: 'delivered', kind: 'error' } },
-            'Ann has signed off, so the database aborts Ben’s transaction.',
+            'Ann has gone home, so the database aborts Ben’s transaction.',
             run.has(commitOf('ann')),
             now.waiting({ kind: 'error', to: 'ben' }),
           ),

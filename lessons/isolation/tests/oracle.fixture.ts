@@ -53,7 +53,7 @@ const oracle: SceneOracle = (run) => {
     ...['Ann', 'Ben'].flatMap((name) => {
       const own = commits.filter(({ client }) => client === name.toLowerCase());
       return [
-        getTexts(name.toLowerCase()).some((text) => /^(Sold|Signed off)$/.test(text)) &&
+        getTexts(name.toLowerCase()).some((text) => /^(Sold|Off duty)$/.test(text)) &&
           own.length === 0 &&
           `${name} didn’t commit`,
       ];

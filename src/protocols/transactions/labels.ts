@@ -15,7 +15,7 @@ export const formatRows = ({ rows }: TransactionMessages['rows']) =>
   `${sumRows(rows)} ${rows[0]?.key === COUNTER ? 'sold' : 'on duty'}`;
 
 function formatUpdate({ key, value }: TransactionMessages['update']): string {
-  if (key !== COUNTER) return 'sign off';
+  if (key !== COUNTER) return 'set “off”';
   return value === 'increment' ? 'add 1' : `set to ${value}`;
 }
 

@@ -24,7 +24,7 @@ function describeAttempt(attempt: Attempt, request: RequestRecord | undefined): 
   if (failure)
     return [failure.reason === 'timeout' ? 'No answer' : `Error: ${FAILURES[failure.reason]}`, 'waiting'];
   if (request?.outcome === 'ok')
-    return [{ sold: 'Sold', 'signed off': 'Signed off', stays: 'I stay' }[result], 'plain'];
+    return [{ sold: 'Sold', 'signed off': 'Off duty', stays: 'I stay' }[result], 'plain'];
   if (read === null) return [design.job === 'sell' ? 'How many sold?' : 'Who is on duty?', 'plain'];
   if (design.fix === 'atomic') {
     if (awaited === 'commit') return ['Commit', 'stored'];
