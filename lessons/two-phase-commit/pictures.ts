@@ -60,7 +60,7 @@ export const protocol = picture.timeline({
   verdict: (facts) =>
     read(facts, 'site', 'log') === 'commit'
       ? ['Nora has a room and a seat.', 'Both voted yes, so both commit.']
-      : ['Nothing is half booked.', 'One no vote aborts the whole trip.'],
+      : ['Nothing is half booked.', 'A single “no” aborts the whole trip.'],
   caption: 'Make the hotel full, and watch the airline’s seat.',
   checks: [
     { at: { isFull: false }, expect: [ends('committed', 'committed')] },
@@ -155,7 +155,7 @@ export const limits = picture.curve({
   variant: ({ x, limit }) => ({
     knobs: { downtime: x, ...(limit === 'never' ? { 'gives-up': false } : { limit: LIMITS[limit] }) },
   }),
-  plots: [{ title: 'Time that the seat is locked', unit: 's', value: getLockedSeconds }],
+  plots: [{ title: 'How long the seat stays locked', unit: 's', value: getLockedSeconds }],
   verdict: (facts) =>
     facts.status === 'violated'
       ? [
@@ -164,7 +164,7 @@ export const limits = picture.curve({
         ]
       : ['Nora has a room and a seat.', `The airline waited ${getLockedSeconds(facts)} s for the decision.`],
   caption:
-    'Drag the outage. Wherever a line is flat, the limit has cut the lock short and split the trip. Only “never” keeps every trip whole.',
+    'Drag the outage. Wherever a line is flat, the airline gave up, and Nora lost her seat. Only never giving up is always safe.',
   checks: [
     {
       where: ({ x, limit }) => limit !== 'never' && x >= LIMITS[limit],

@@ -207,6 +207,11 @@ export default defineSandbox({
       ),
     },
     say(
+      'That was luck: both voters gave up, and the site hadn’t committed. Nothing is booked for Nora.',
+      ...VOTERS.map((node) => run.has(givesUp(node))),
+      not(hasLogged('commit')),
+    ),
+    say(
       'The site didn’t get two yes votes within 1 s, so it didn’t commit. Nothing is booked for Nora.',
       not(hasLogged('commit')),
     ),
