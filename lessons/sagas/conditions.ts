@@ -21,7 +21,7 @@ export const onlyFlight = {
   when: [keeps('flight')],
   text: 'A flight, but no hotel',
   status: 'violated',
-  reaction: { person: 'Nora', mood: 'upset', says: 'Why do I have only a flight?' },
+  reaction: { person: 'Nora', mood: 'upset', says: 'Only a flight?' },
 } as const;
 export const onlyHotel = {
   when: [keeps('hotel')],

@@ -181,10 +181,10 @@ export default definePuzzles(
     timeline: { ...timeline, untilUs: 1900 * ms },
     choices: [
       {
-        label: 'Cancel steps whose answer was',
+        label: 'Steps to cancel',
         options: [
-          { id: 'confirmed', label: '“booked”', variant: { params: { compensatesInDoubt: false } } },
-          { id: 'sent', label: '“booked” or silence', variant: {} },
+          { id: 'confirmed', label: 'confirmed', variant: { params: { compensatesInDoubt: false } } },
+          { id: 'sent', label: 'also unanswered', variant: {} },
         ],
       },
       {
@@ -292,7 +292,7 @@ export default definePuzzles(
         when: [isUndone, run.hasFacts({ bookedServices: ['flight'] })],
         text: 'The flight stayed booked, not the hotel',
         status: 'violated',
-        reaction: { person: 'Nora', mood: 'annoyed', says: 'Why do I have only a flight?' },
+        reaction: { person: 'Nora', mood: 'annoyed', says: 'Only a flight?' },
       },
       {
         when: [isUndone, run.counts('booked', 0)],

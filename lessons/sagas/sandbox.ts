@@ -89,7 +89,7 @@ export default defineSandbox({
     ),
     ...COMPANIES.map(([to, name]) => ({
       ...say(
-        `“Cancel” came first, and left no tombstone. So the ${name} took the late “book” for a new trip.`,
+        `“Cancel” came first, and left no tombstone. So the ${name} treated the late “book” as a new trip.`,
         isBroken,
         cancelsFirst(to),
         not(hasTombstones),
@@ -161,7 +161,7 @@ export default defineSandbox({
     },
     {
       ...sayTiming(
-        'A saga needs its site to come back. End the crash, and the site undoes the trip from its log.',
+        'A saga needs its site to come back. To restart the site, drag its bar’s end left.',
         hasSiteCrashed,
         run.hasFacts({ isSiteDown: true }),
       ),
