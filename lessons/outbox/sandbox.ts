@@ -117,7 +117,7 @@ export default defineSandbox({
     })),
     {
       ...say(
-        'Ann’s #1 arrived after Ben’s #2. The warehouse keeps only its highest number, so it took #1 for a repeat.',
+        'Ann’s #1 arrived after Ben’s #2. The warehouse keeps only its highest number, so it ignored #1 as a repeat.',
         ...isAnnIgnored,
       ),
       keyMoment: keyMoment(
@@ -128,7 +128,7 @@ export default defineSandbox({
       ),
     },
     say(
-      'Once your fault ends, Ben’s #2 will arrive first, and the warehouse will take Ann’s #1 for a repeat.',
+      'Once your fault ends, Ben’s #2 will arrive first, and the warehouse will ignore Ann’s #1 as a repeat.',
       isLost,
       hasOutbox,
     ),
