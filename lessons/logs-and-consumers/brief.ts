@@ -11,7 +11,7 @@ export default defineBrief({
   replaces: ['never-ship-twice'],
   title: 'Never pay it twice',
   situation:
-    'Nora’s $10 refund waits in a list, the log. Your consumer pays it by saving a payment. If the consumer is slow to report “done”, a second try starts beside the first.',
+    'Nora’s $10 refund waits in a log’s unfinished part, the backlog. Your consumer pays it by saving a payment. If the consumer is slow to report “done”, a second try starts beside the first.',
   rules: 'Nora must be paid exactly once, even if two tries run at the same time.',
   concept: 'Idempotent consumer',
   hints: [
@@ -19,7 +19,7 @@ export default defineBrief({
     'Let the database check for a payment in the same step as it saves one. Report “done” after that.',
   ],
   system: {
-    parts: { Shop: 'service', Consumer: 'service', Log: 'queue', Database: 'database', Cache: 'cache' },
+    parts: { Shop: 'service', Consumer: 'service', Backlog: 'queue', Database: 'database', Cache: 'cache' },
     items: {
       [PAYMENT]: { in: 'Database' },
       [STARTED]: { in: 'Database' },
@@ -36,8 +36,8 @@ export default defineBrief({
     {
       name: 'consume',
       service: 'Consumer',
-      on: 'Log',
-      trigger: 'For each refund in the log',
+      on: 'Backlog',
+      trigger: 'For each waiting refund',
       words: { actor: 'the consumer', start: 'get Nora’s refund from the log' },
       slots: 4,
       start: ['check', 'pay', 'ack'],
@@ -104,7 +104,7 @@ export default defineBrief({
           id: 'append',
           text: 'Append the refund, and tell Nora',
           code: 'log.append(refund)\nreply("ok")',
-          steps: [{ publish: 'Log' }, { reply: 'ok' }],
+          steps: [{ publish: 'Backlog' }, { reply: 'ok' }],
           words: [{ action: 'add the refund to the log' }, { action: 'promise Nora her refund' }],
         },
       ],

@@ -57,7 +57,7 @@ export const quiz = [
   }),
   ask.transfer('email', 'An email in a Kafka transaction', {
     question:
-      'The consumer crashes after it has sent an email, and before the transaction commits. It restarts and catches up. What is the total for this order?',
+      'The consumer crashes after it has sent an email, and before the transaction commits. It restarts and catches up. What happens for this order?',
     exhibit: exhibit.proposal('Proposal: exactly-once emails', [
       'For each order, the consumer opens a Kafka transaction, sends the email through our mail provider, and writes an “email sent” event back to Kafka.',
       'It commits its offset in the same transaction. Readers see only committed events.',
@@ -97,7 +97,7 @@ export const quiz = [
     reason:
       'Commit an offset only when the work on every earlier message has finished, and not when it has been started.',
     items: [
-      possibility('skip', 'Can the group skip a message?').yes(
+      possibility('skip', 'Can a message be skipped?').yes(
         'The commit can come before the job runs, and the queue dies with the process.',
       ),
       possibility('repeat', 'Can a message be handled twice?').yes(
