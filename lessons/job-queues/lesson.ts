@@ -94,7 +94,7 @@ export const quiz = [
   }),
   ask.transfer('old-address', 'A job reads the old value', {
     question:
-      'The queue is in Redis, and the job reads the user’s address from the database. Now and then the email goes to the old address, and no job fails. Which change fixes that?',
+      'The queue is in Redis, and the job reads the user’s address from the database. Sometimes the email goes to the old address, and no job fails. Which change fixes that?',
     exhibit: exhibit.code('change-email.ts', [
       'await db.transaction(async (tx) => {',
       '  await tx.users.update(id, { email });',

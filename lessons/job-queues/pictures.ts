@@ -140,9 +140,9 @@ export const commitRace = picture.interleaving({
     { label: 'Worker', icon: 'server' },
   ],
   steps: {
-    IN: { actor: 0, label: 'INSERT the order', word: 'ins' },
-    EN: { actor: 0, label: 'enqueue the job', word: 'enq' },
-    CO: { actor: 0, label: 'COMMIT', word: 'com', after: ['IN'] },
+    IN: { actor: 0, label: 'INSERT the order', word: 'order' },
+    EN: { actor: 0, label: 'enqueue the job', word: 'job' },
+    CO: { actor: 0, label: 'COMMIT', word: 'commit', after: ['IN'] },
     RE: { actor: 1, label: 'read the order', word: 'read', after: ['EN'] },
   },
   start: 'IN EN RE CO',

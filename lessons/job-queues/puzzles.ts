@@ -281,8 +281,8 @@ export default definePuzzles(
       {
         when: [hasExtraBook, hasNoOverlap],
         decidedBy: [
-          { type: 'sent', kind: 'delete' },
-          { type: 'delivered', kind: 'delete' },
+          { type: 'sent', kind: 'delete', from: 'A', nth: 1 },
+          { type: 'delivered', kind: 'delete', from: 'A', nth: 1 },
         ],
         text: 'The finished job ran again: {books} books',
         status: 'violated',
