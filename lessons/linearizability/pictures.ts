@@ -25,10 +25,7 @@ export const oneMoment = picture.history({
   verdict: ({ isAllowed, explanation }) =>
     isAllowed
       ? ['Linearizable.', explanation]
-      : [
-          'Not linearizable.',
-          'Wherever you put the points, Bob’s comes after Alice’s, where one copy holds 1.',
-        ],
+      : ['Not linearizable.', 'Bob’s point is always after Alice’s point, so a single lamp would say 1.'],
   caption:
     'While the bars overlap, Bob’s point can come first. Drag his bar by its label past the end of Alice’s, and his 0 becomes impossible.',
   checks: [

@@ -12,7 +12,8 @@ export default defineTimeline({
     { on: { type: 'sent', kind: 'replicate' }, label: 'update', isDeciding: true },
     { on: { type: 'sent', kind: 'read' }, label: '', isDeciding: true },
     { on: { type: 'sent', kind: 'forward' }, label: 'asks A', isDeciding: true },
-    ...['write', 'answer', 'rejection', 'query', 'value', 'store', 'stored'].map(
+    { on: { type: 'sent', kind: 'query' } },
+    ...['write', 'answer', 'rejection', 'value', 'store', 'stored'].map(
       (kind) => ({ on: { type: 'sent', kind }, label: '' }) as const,
     ),
   ],

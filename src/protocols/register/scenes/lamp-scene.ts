@@ -40,8 +40,10 @@ function getSpeech(run: SceneRun, replica: NodeView): Phrase | null {
   const isRelayed = run.params.policy === 'leader' && replica.id !== 'A';
   if (isRelayed && read.observation?.as === 'error') return ['A answered too late', 'waiting'];
   const copy = getCopy(run, replica, body.value).value;
-  if (!isRelayed && run.mark(read, false) && !isEqual(copy, body.value))
-    return [`I got the ${formatShort(copy)} too late`, run.mark(read, 'plain')];
+  if (!isRelayed && !isEqual(copy, body.value)) {
+    const when = run.mark(read, false) ? 'too late' : 'later';
+    return [`I got the ${formatShort(copy)} ${when}`, run.mark(read, 'plain')];
+  }
   return [`${isRelayed ? 'A' : 'My copy'} said ${formatShort(body.value)}`, run.mark(read, 'plain')];
 }
 
@@ -81,6 +83,13 @@ function drawSpeech(run: SceneRun, replica: NodeView): Mark[] {
 /** A write without an answer may still take effect, so it never ends. */
 const getEnd = ({ f, outcome, completedEntry }: OperationRecord) =>
   f === 'write' && outcome === 'unknown' ? null : completedEntry;
+
+/** Tells whether a call returned the only write's value. That is allowed, even if a later read contradicts it. */
+function returnsOnlyWrite({ history }: SceneRun, call: OperationRecord): boolean {
+  const [write, ...others] = history.operations.filter(({ f }) => f === 'write');
+  if (!write || others.length > 0 || call.f !== 'read' || call.outcome !== 'ok') return false;
+  return isEqual(call.observation?.value ?? null, write.value);
+}
 
 /**
  * Draws a bar for each of the latest calls, and below them what a single copy could hold meanwhile. Only the order
@@ -124,7 +133,8 @@ function drawHistory(run: SceneRun, initial: Json): Mark[] {
     const readValue = call.outcome === 'ok' ? call.observation?.value : '?';
     const value = call.f === 'read' ? readValue : call.value;
     const text = `${call.f} ${formatShort(value ?? null)}`;
-    const tone = mark(call, call.outcome === 'ok' ? 'ok' : 'waiting');
+    const ownTone = call.outcome === 'ok' ? 'ok' : 'waiting';
+    const tone = returnsOnlyWrite(run, call) ? ownTone : mark(call, ownTone);
     const unansweredLook = isRunning ? 'outline' : 'ghost';
     const look = call.outcome === 'ok' ? 'solid' : unansweredLook;
     return [
@@ -206,8 +216,10 @@ const removeCheer = (mark: Mark): Mark =>
 /** @param side Points away from the middle of the stage. */
 function drawPerson(run: SceneRun, node: string, side: -1 | 1): Mark[] {
   const caption = { x: run.at(node, -28 * side)[0], align: side < 0 ? 'start' : 'end' } as const;
-  const marks = drawCaller(run, node, run.at(node), caption).map(removeCheer);
   const call = findShownCall(run, node);
+  const mark: SceneRun['mark'] = (subjects, otherwise) =>
+    call && returnsOnlyWrite(run, call) ? otherwise : run.mark(subjects, otherwise);
+  const marks = drawCaller({ ...run, mark }, node, run.at(node), caption).map(removeCheer);
   if (call?.outcome !== 'ok') return marks;
   const glyph = getLamp(call.observation?.value ?? null);
   const balloon = { at: run.at(node, 48 * side, -6), tail: run.at(node), width: 34, height: 36, size: 20 };
