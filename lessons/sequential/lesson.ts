@@ -58,7 +58,7 @@ export const quiz = [
     hints: [
       'Can you move the read before Ann’s write, without changing the order of that client’s own steps?',
     ],
-    reason: 'The order needn’t match the clock, but it must keep each client’s own steps in order.',
+    reason: 'The order may differ from real time, but it must keep each client’s own steps in order.',
     items: [
       possibility('ben', 'May Ben read 100?').no(
         'Ben has already read 500, so his next read also comes after Ann’s write.',

@@ -54,7 +54,7 @@ export const late = picture.history({
     isAllowed
       ? ['Sequentially consistent.', explanation]
       : ['Not linearizable.', 'Inside its bar, Oslo’s read always comes after the write.'],
-  caption: 'Each bar is a write or a read of the winner. Drag its point to choose its place in the order.',
+  caption: 'Each bar writes or reads the winner. Drag its point: under “Sequential”, it may leave its bar.',
   checks: [
     { at: { model: 'sequential' }, expect: [run.hasStatus('ok')] },
     { at: { model: 'linearizable' }, expect: [run.hasStatus('violated')] },
@@ -105,7 +105,7 @@ export const sequencer = picture.timeline({
       },
     ];
   },
-  caption: 'A screen shows a buzz only once it has a number, even its own player’s buzz.',
+  caption: 'A screen shows a buzz only after it gets a number, even its own player’s buzz.',
   checks: [
     { expect: [run.hasStatus('ok'), ...numbers({ winners: 1, waited: 80 })] },
     { of: 'Oslo is the sequencer', expect: [variants.expectShownFirst('Lisbon', 'Ann')] },
