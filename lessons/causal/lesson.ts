@@ -21,7 +21,7 @@ export const quiz = [
     {
       replaces: ['unrelated-greeting'],
       question:
-        'The phones keep causal order. Bob writes “Hi, all.”, then sees Ann’s question, then writes “Lunch?”. Both reach Cem before her question. Which does Cem’s screen show above her question?',
+        'The phones keep causal order. Bob writes “Hi, all.”, then sees Ann’s question, then writes “Lunch?”. Both reach Cem before Ann’s question. Which does his screen show above it?',
       pauseBefore: { type: 'invoked', node: 'Bob' },
       section: 'What counts as a cause?',
       hints: ['What was on Bob’s screen when he wrote each message?'],
@@ -49,7 +49,7 @@ export const quiz = [
         difference: 'Bob writes about the table first, and greets later',
         variant: withBobsPosts({ [WARNING]: 2000, [GREETING]: 3000 }),
         question:
-          'The phones keep causal order. Bob writes “We use it.”, then sees Ann’s question, then writes “Hi, all.” Both reach Cem before her question. Which does Cem’s screen show above her question?',
+          'The phones keep causal order. Bob writes “We use it.”, then sees Ann’s question, then writes “Hi, all.” Both reach Cem before Ann’s question. Which does his screen show above it?',
         options: [
           option('both', 'Both of Bob’s messages', [expectShown(WARNING), expectShown(GREETING)]),
           option('greeting', 'Only “Hi, all.”', [expectHeld(WARNING), expectShown(GREETING)]),
@@ -87,7 +87,7 @@ export const quiz = [
       answer('numbers', 'Each channel numbers its messages, and Ledger follows the numbers.').wrong(
         'Each channel is already in order. Its numbers say nothing about the other channel.',
       ),
-      answer('priority', 'Ledger reads waiting payments before waiting refunds.').wrong(
+      answer('priority', 'If both are waiting, Ledger reads the payment first.').wrong(
         'A payment that is still on its way isn’t waiting at Ledger. The refund would be applied first.',
       ),
     ],

@@ -217,7 +217,7 @@ export default defineSandbox({
   // Adds that causal order isn't a total order.
   harderGoal: {
     id: 'sandbox-2',
-    text: 'Keep causal order. Give Ann and Cem full chats that differ.',
+    text: 'Stay causal. Show Ann and Cem the full chat in two orders.',
     when: [...hasTwoOrders, not(isIncomplete)],
     hint: 'Which two messages could be written without either author seeing the other?',
     solution: ['delay Ann Cem 1000ms'],

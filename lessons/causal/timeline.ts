@@ -14,7 +14,7 @@ export default defineTimeline({
     { on: { ...post(ANSWER), to: 'Cem' }, isDeciding: true },
     ...[PROPOSAL, QUESTION, ANSWER].map((text) => ({ on: post(text) })),
   ],
-  bars: [{ from: screenUpdate(QUESTION), until: [], label: 'has the question', tone: 'ok' }],
+  bars: [{ from: screenUpdate(QUESTION), until: [], label: 'has “Still used?”', tone: 'ok' }],
   marks: [
     { on: shows('Ann', QUESTION), label: 'asks' },
     { on: shows('Bob', ANSWER), label: 'answers' },
