@@ -88,7 +88,7 @@ export const lastWriterWins = picture.interleaving({
     if (tag === 'K1') return { text: 'saved on her phone' };
     if (tag === 'S1')
       return { text: old.length > 0 ? 'he has seen the cheese' : 'he hasn’t seen the cheese' };
-    if (old.some((item) => !next.includes(item))) return { text: 'it’s later, so it wins', tone: 'harm' };
+    if (old.some((item) => !next.includes(item))) return { text: 'it’s newer, so it wins', tone: 'harm' };
     const added = next.find((item) => !old.includes(item));
     return added
       ? { text: `the phone gains ${added}`, tone: 'ok' }

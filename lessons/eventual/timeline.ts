@@ -1,4 +1,4 @@
-import { defineTimeline, now, run, second } from '#/course/author';
+import { defineTimeline, not, now, run, second } from '#/course/author';
 
 const list = { type: 'sent', kind: 'replicate' } as const;
 const kimAdds = { type: 'delivered', kind: 'add', to: 'K' } as const;
@@ -14,7 +14,9 @@ const samStoresOnlyCheese = { type: 'persisted', node: 'S', contains: ONLY_CHEES
 const storesAll = COMPLETE_LISTS.map((contains) => ({ type: 'persisted', contains }) as const);
 const noCheese = { until: [], label: 'no cheese', tone: 'plain' } as const;
 const losesCheese = [run.has(kimAdds), run.hasFacts({ items: ['flour', 'ham'] })];
-const losesHam = [run.has(samAdds), run.hasFacts({ items: ['cheese', 'flour'] })];
+const hasLeader = now.params({ policy: 'leader' });
+/** With a leader, missing ham was never saved, so no list has replaced it. */
+const losesHam = [not(hasLeader), run.has(samAdds), run.hasFacts({ items: ['cheese', 'flour'] })];
 
 /** Shows whether the cheese reaches Sam's phone before he adds the ham, and what becomes of it if not. */
 export default defineTimeline({
@@ -35,7 +37,7 @@ export default defineTimeline({
   ],
   marks: [
     { on: kimAdds, label: 'adds cheese' },
-    { on: samAdds, label: 'wants ham', when: [now.params({ policy: 'leader' })] },
+    { on: samAdds, label: 'wants ham', when: [hasLeader] },
     { on: samAdds, label: 'adds ham' },
     { on: { type: 'delivered', kind: 'forward' }, label: 'adds ham' },
     { on: { type: 'sent', kind: 'rejection' }, label: 'error', tone: 'waiting' },
