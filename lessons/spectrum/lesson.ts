@@ -9,7 +9,7 @@ const cemIsAnswered = { type: 'completed', op: 'cem-looks', outcome: 'ok' } as c
 export const quiz = [
   ask.predict('read-during-cut', 'A read during a partition', variants.sequentialCutOff, {
     question:
-      'The chat is sequentially consistent: Bob’s server numbers the messages, and writes, but not reads, go through it. Cem’s server is cut off. Ann and Bob write, and later Cem reads. What does he get?',
+      'The chat is sequentially consistent: Bob’s server numbers every write. Reads don’t go through it. Cem’s server is cut off. Ann and Bob write, and later Cem reads. What does he get?',
     pauseBefore: { type: 'invoked', op: 'cem-looks' },
     section: 'Choose a design for the chat',
     hints: ['Does this model allow a stale read? If not, what must Cem’s server do before it answers?'],

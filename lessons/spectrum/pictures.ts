@@ -116,7 +116,7 @@ export const staircase = picture.grid({
   messages: {},
   bands: (facts, { column }) =>
     ['Ann', 'Bob', 'Cem'].map((name) => ({
-      text: `reads ${quoteRead(facts, name)}`,
+      text: `saw ${quoteRead(facts, name)}`,
       tone: READERS[column].includes(name) ? 'stored' : 'plain',
       from: reads(`${name.toLowerCase()}-looks`),
     })),
@@ -134,7 +134,8 @@ export const staircase = picture.grid({
         return ['A reply can come first.', `Cem reads ${quoteRead(facts, 'Cem')} without “Sushi?”`];
     }
   },
-  caption: 'Pick a cell to see an example. A tick means that the promise holds in every order of events.',
+  caption:
+    'Pick a cell. Each bar begins when a friend has read. A tick means that the promise holds in every order of events.',
   checks: [
     { at: { row: 'one copy' }, expect: [run.hasStatus('ok')] },
     { at: { row: 'first is sequencer' }, expect: [run.hasStatus('ok')], count: 2 },

@@ -47,7 +47,7 @@ export default definePuzzles(
     replaces: ['eat-alone'],
     title: 'Split three friends for dinner',
     situation:
-      'Ann writes “Pizza?”, Bob “Sushi?”, and Ann “OK.” Each friend has a copy of the chat, and picks the food just above “OK.”',
+      'Ann writes “Pizza?”, Bob “Sushi?”, and Ann “OK.” Each friend has their own server, and picks the food just above “OK.”',
     rules: 'Send the friends to different restaurants.',
     concept: 'Anomalies',
     hints: ['What does “OK.” mean to a friend who doesn’t have “Sushi?” yet?'],
@@ -122,7 +122,7 @@ export default definePuzzles(
       when: [eatsAlone('Bob')],
       system: { scenario: timedDinner, slider: 'bob-writes', timeline: orderTimeline },
       start: ['slider 80'],
-      prompt: 'Every message takes 30 ms. Choose when Bob writes “Sushi?”, and watch each friend’s order.',
+      prompt: 'Every message takes 30 ms. Choose when Bob writes “Sushi?”, and watch the three chats.',
       hint: 'Bob sees his own message at once. Cem gets both suggestions in the order in which they were written.',
       solution: ['slider 35'],
       explanations: [

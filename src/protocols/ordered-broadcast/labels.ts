@@ -53,7 +53,7 @@ export const chatLabels = defineLabels<BroadcastMessages, BroadcastDisk>({
   operations: { append: formatPostCall, get: 'read' },
   lanes: {
     call({ f, value }, observation) {
-      if (f !== 'get') return `writes ${String(value)}`;
+      if (f !== 'get') return `${observation?.as === 'value' ? 'wrote' : 'writes'} ${String(value)}`;
       if (observation?.as !== 'value') return 'reads';
       return `sees ${addSpacesBetweenPosts(String(observation.value ?? 'nothing'))}`;
     },
