@@ -16,7 +16,7 @@ export const quiz = [
       'Which tags does the deleting phone know?',
       'Each addition has a tag of its own, even if the item is already on the list.',
     ],
-    reason: 'In an OR-set, a deletion removes only the additions that it has seen, whichever came later.',
+    reason: 'In an OR-set, a deletion removes only the additions that it has seen. Clocks don’t matter.',
     options: [
       option('nothing', 'Nothing', expectBothLists())
         .because(

@@ -58,7 +58,7 @@ export default definePuzzles(
     explanations: [
       {
         ...say(
-          'Sam added ham to a list that still had the cheese. His list was the later one, so it replaced Kim’s.',
+          'Sam added ham to a list that still had the cheese. Kim took that later list, and added tea to it.',
         ),
         keyMoment: oldCheeseArrives,
       },

@@ -36,7 +36,11 @@ function getSpeech({ history, params, getName }: SceneRun, phone: NodeView): str
         : null;
     const before = findPreviousWrite(history, writes, write)?.value;
     if (!before) return null;
-    if (write.value.removed.length < before.removed.length) return 'Tombstone erased';
+    // A late message can bring an erased tombstone back.
+    if (write.value.removed.length < before.removed.length)
+      return getPayload(getNodeDisk(phone)).removed.length > write.value.removed.length
+        ? null
+        : 'Tombstone erased';
     const [had, has] = [getItems(before), getItems(write.value)];
     const [dropped, gained] = [
       had.filter((item) => !has.includes(item)),
