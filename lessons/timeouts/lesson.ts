@@ -42,7 +42,7 @@ export const quiz = [
   }),
   ask.predict('a-little-too-slow', 'How an overload builds up', variants.twiceAsSlow, {
     question:
-      '50 users come per second, and each waits 1 s. The database slows to 42 requests per second. It queues up to 100, and takes the oldest first. How many users get an answer in time?',
+      '50 users come per second, and each waits 1 s. The database will slow to 42 requests per second. It queues up to 100, and takes the oldest first. How many users get an answer in time?',
     section: 'Why zero, and not 28?',
     hints: ['Does the queue grow? If so, when does it hold more than 1 s of work?'],
     reason:
@@ -50,22 +50,18 @@ export const quiz = [
     pauseBefore: { type: 'command', verb: 'set' },
     chart,
     options: [
-      option('never', 'Most, for as long as it lasts', run.measures('goodput', [11, 13], { atLeast: 35 }))
+      option('never', 'Most, the whole time', run.measures('goodput', [11, 13], { atLeast: 35 }))
         .because(
           'More requests arrive than the database can handle, so the queue grows every second. In the end, the wait exceeds 1 s.',
         )
         .rightIf('the database can handle 55 requests per second', variants.slightlySlow),
-      option('later', 'Most for several seconds, then few', [
+      option('later', 'Most, but only for 4 to 8 s', [
         run.measures('goodput', [5, 7], { atLeast: 30 }),
         run.measures('goodput', [11, 13], { atMost: 15 }),
       ]).because(
         'The queue grows by about 8 requests per second. Once it holds more than 42, answers come too late.',
       ),
-      option(
-        'at-once',
-        'Most for under two seconds, then few',
-        run.measures('goodput', [5, 7], { atMost: 15 }),
-      )
+      option('at-once', 'Most, but for less than 2 s', run.measures('goodput', [5, 7], { atMost: 15 }))
         .because(
           'Only the excess piles up: 8 requests per second. It takes several seconds until the queue holds 1 s of work.',
         )
@@ -106,7 +102,7 @@ export const quiz = [
         'The work takes only 40 ms. The time is lost in the queue, before this limit starts to count.',
       ),
       possibility('client-timeout', 'Does it help to raise the clients’ timeout to 5 s?').no(
-        'A request waits for almost 10 s, so its client has still left.',
+        'A request waits for almost 10 s, so the answer is still too late.',
       ),
       possibility('newest-first', 'Does it help to take the newest request first?').yes(
         'The newest request has hardly waited, so its client is still there. Nearly 100 clients per second get an answer in time.',

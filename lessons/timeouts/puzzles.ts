@@ -35,7 +35,8 @@ import {
 import { chart } from './timeline';
 
 const served = { ...run.measures('goodput', END, { atLeast: 25 }), label: 'Served' };
-const failed = { ...hasNoFailure, label: 'Not served' };
+/** Covers the crowd, and the same 2 s as the stage's last share. */
+const failed = { ...servesAll, label: 'Not served' };
 
 const slowDay = {
   title: 'A slow day',
@@ -83,7 +84,7 @@ export default definePuzzles(
         status: 'degraded',
         reaction: givesUp,
       },
-      { when: [servesNobody], text: 'No user is served.', status: 'degraded', reaction: givesUp },
+      { when: [servesNobody], text: 'The database isn’t fully busy.', status: 'degraded', reaction: givesUp },
       { when: [hasNoFailure], text: 'Every user is served.', status: 'ok' },
       { when: [servesAll], text: 'Every user is served again.', status: 'degraded' },
       { when: [not(servesNobody)], text: 'Some users are still served.', status: 'degraded' },
@@ -200,8 +201,8 @@ export default definePuzzles(
     chart,
     choices: [
       queueSize([10, 20, 30, 60, 100], 20),
-      sliderChoice('Skip if time left', [NEVER, 0, 10, 20, 100, 300, 700, 900], NEVER, (marginMs) =>
-        marginMs === NEVER ? ['never', {}] : [`≤ ${marginMs} ms`, withMargin(marginMs * ms)],
+      sliderChoice('Skip a request', [NEVER, 0, 10, 20, 100, 300, 700, 900], NEVER, (marginMs) =>
+        marginMs === NEVER ? ['never', {}] : [`≤ ${marginMs} ms left`, withMargin(marginMs * ms)],
       ),
     ],
     trials: [
