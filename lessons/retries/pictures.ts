@@ -10,7 +10,7 @@ const parts = {
   rejected: { label: 'a failed call', tone: 'waiting' },
   waiting: { label: 'the phone waits', tone: 'plain', look: 'tint' },
   accepted: { label: 'an accepted call', tone: 'ok' },
-  working: { label: 'the service works', tone: 'stored' },
+  working: { label: 'the service is busy', tone: 'stored' },
 } as const;
 
 type Part = keyof typeof parts;
@@ -60,7 +60,7 @@ export const together = picture.callTree({
   timeline: showFivePhones('call', 9 * second),
   verdict: (facts) => [
     'The service is either flooded or idle.',
-    `It rejects most calls, and yet works only ${getBusyPercent(facts)} % of the time.`,
+    `It rejects most calls, and yet is busy only ${getBusyPercent(facts)} % of the time.`,
   ],
   caption: 'These five phones get in with the last wave, after 8.3 s.',
   checks: [{ expect: numbers({ back: 100, seconds: 8.3 }) }],

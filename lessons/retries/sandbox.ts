@@ -35,7 +35,7 @@ export default defineSandbox({
     knobs: { wait: 'full jitter', 'first-wait': 2, growth: 100, 'longest-wait': 8 },
     params: { firstCallJitterUs: 2 * second },
   },
-  chart: { ...longChart, stepUs: second, max: 50 },
+  chart: { ...longChart, title: 'Arrivals/s', stepUs: second, max: 50 },
   slider: 'down',
   faultDurationUs: second,
   canResizeFaults: true,
@@ -144,6 +144,12 @@ export default defineSandbox({
       'Calls kept failing, so the phones called less and less often. The service was never full.',
       isAllBack,
       hasManyRetries,
+    ),
+    say(
+      'Some calls never arrived, so the chart leaves them out. The retries came at random times, and found room.',
+      isAllBack,
+      hasJitter,
+      run.has({ type: 'dropped', kind: 'request' }),
     ),
     say(
       'Some calls had to be repeated. The retries came at random times, so the service was never full.',
