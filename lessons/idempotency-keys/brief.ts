@@ -115,7 +115,7 @@ export default defineBrief({
     {
       promise: { never: [{ item: TOTAL, is: 2 }] },
       harm: 'Nora pays twice',
-      reaction: { says: 'It only cost $10!' },
+      reaction: { says: 'I paid twice!' },
       reason:
         'Both tries charged. The second must find the first one’s key, and stop before its own charge is saved.',
       cases: [

@@ -101,7 +101,7 @@ export const quiz = [
         'The 409 says that an earlier try was still running. A new key would be a second purchase.',
       ),
       possibility('expired', 'Is it safe to resend 73 with the same key?').no(
-        'The provider has forgotten the key, and may already have charged. Look the purchase up there instead.',
+        'The provider has forgotten the key, and may already have charged. Ask it for the purchase’s status instead.',
       ),
     ],
   }),

@@ -82,7 +82,7 @@ export default definePuzzles(
     ],
     scenario: liveScenario,
     variant: { knobs: { crashes: false, retries: 1 }, params: { timeoutUs: 200 * ms }, script: [pressAgain] },
-    healthy: 'Payments charges only for a key that it hasn’t saved yet.',
+    healthy: 'The service charges only for a key that it hasn’t saved.',
     slider: 'travel-time',
     timeline,
     settleUs: 2 * second,
@@ -274,7 +274,7 @@ export default definePuzzles(
     network: { ...network, actions: [crashNow] },
     goals: [
       goal('Nora has a receipt', 'Nora has no receipt', hasReceipt),
-      goal('Nora will pay nothing', 'The pizza isn’t free', ...isUnpaid),
+      goal('Nora isn’t charged', 'The pizza isn’t free', ...isUnpaid),
     ],
     oldTrick: {
       moves: ['wait', 'deliver order 1 phone>till', 'deliver order 2 phone>till', 'wait'],

@@ -165,5 +165,5 @@ export default defineBrief({
   explanation:
     'The order’s ID outlives a reload, so every try has the same key, and the provider charges once. The receipt comes after the charge and its record, so Nora’s retry finishes what a failure has left.',
   production:
-    'Providers remember a decline too, so add an attempt number to the key, and raise it only after a declined charge. If Nora gives up, her order may stay unpaid, so compare the provider’s records with yours.',
+    'Providers remember a decline too, so add a payment number to the key, and raise it only after a declined charge. If Nora gives up, her order may stay unpaid, so compare the provider’s records with yours.',
 });

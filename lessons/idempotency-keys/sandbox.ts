@@ -79,7 +79,7 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'Nora never pays twice, or eats for free',
+    text: 'No double charge, and no free pizza',
     keptIf: not(anyOf(...overcharged.when, hasFalseReceipt)),
     failures: [
       { ...say('One pizza cost {paid} dollars', ...overcharged.when), reaction: overcharged.reaction },

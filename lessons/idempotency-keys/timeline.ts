@@ -14,7 +14,7 @@ const timeline = defineTimeline({
   ],
   marks: [
     { on: { type: 'invoked', nth: 1 }, label: 'pays' },
-    { on: { type: 'invoked' }, label: 'pays again', tone: 'waiting' },
+    { on: { type: 'invoked' }, label: '2nd press', tone: 'waiting' },
     { on: { type: 'sent', kind: 'order', contains: 1, message: 2 }, label: 'retry' },
     { on: { type: 'completed', observation: 'timeout' }, label: 'gives up', tone: 'waiting' },
     { on: { type: 'completed', outcome: 'ok' }, label: 'has a receipt', tone: 'ok' },
@@ -36,7 +36,7 @@ export const overtaking = defineTimeline({
   bars: [],
   marks: [
     { on: { type: 'invoked', nth: 1 }, label: 'pays' },
-    { on: { type: 'invoked' }, label: 'pays again', tone: 'waiting' },
+    { on: { type: 'invoked' }, label: '2nd press', tone: 'waiting' },
     { on: { type: 'sent', kind: 'order', message: 2 }, label: 'retry' },
     { on: chargeOf(1), label: '$10, key 1', tone: 'stored' },
     { on: chargeOf(2), label: '$10, key 2', tone: 'waiting' },
