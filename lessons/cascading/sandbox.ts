@@ -63,6 +63,13 @@ export default defineSandbox({
       'Users who are down can’t make their calls. Try slowing the database while they are calling.',
       anyOf(areUsersOffline, allOf(hasNoRetry, haveUsersCrashed)),
     ),
+    say(
+      'Retries still overload the database. Keep the shop closed for longer, until your fault is over and the queues are empty.',
+      ...isInStorm,
+      not(hasBudget),
+      not(hasActiveFault),
+      hasClosed,
+    ),
     {
       ...say(
         'Without the budget, retries turn 10 calls into over 20 requests per second. The database can handle 17 per second.',
@@ -81,7 +88,7 @@ export default defineSandbox({
       not(isBack),
     ),
     say(
-      'Calls to a closed shop fail, but users don’t retry them. Try slowing the database while the shop is open.',
+      'Calls to a closed shop fail, but users don’t retry them. A storm needs a fault while the shop is open.',
       hasNoRetry,
       hasClosed,
     ),
@@ -96,7 +103,7 @@ export default defineSandbox({
     ),
     {
       ...say(
-        'Calls failed while the queue was full. But the budget allowed few retries, so it emptied again.',
+        'Calls failed while the queue was full. But the budget allowed few retries, so the queue emptied.',
         isBack,
         hasOverflowed,
         hasBudget,
@@ -127,7 +134,7 @@ export default defineSandbox({
   // Adds that a storm ends once new calls are kept out.
   harderGoal: {
     id: 'sandbox-1',
-    text: 'With no budget, overflow the queue, then recover.',
+    text: 'Turn the budget off, overflow the queue, recover.',
     when: [not(hasBudget), hasOverflowed, isBack],
     hint: 'What keeps the queue full after the slowdown has ended?',
     solution: ['off budget', 'slider 3', 'action from 4000ms to 8000ms'],
