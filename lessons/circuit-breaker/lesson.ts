@@ -73,10 +73,10 @@ export const quiz = [
       '}',
     ]),
     items: [
-      possibility('open', 'An order’s only try gets `BreakerOpen`. Can it be charged twice?').no(
+      possibility('open', 'An order is tried once, and gets `BreakerOpen`. Can it be charged twice?').no(
         'The open breaker sent nothing to the main provider, so only the backup charges the card.',
       ),
-      possibility('timeout', 'An order’s only try gets `Timeout`. Can it be charged twice?').yes(
+      possibility('timeout', 'An order is tried once, and gets `Timeout`. Can it be charged twice?').yes(
         'The main provider may have charged the card without replying in time. Then the backup charges it again.',
       ),
       possibility(

@@ -63,7 +63,7 @@ export default definePuzzles(
     title: 'Make customers wait for nothing',
     situation:
       'In Sam’s pizza shop, 20 customers per second pay by card. For each, the shop calls Payments, and waits at most 0.5 s for the reply.',
-    rules: 'Your fault lasts 5 s. Make 50 customers wait, only to get an error.',
+    rules: 'Make 50 customers wait and then get an error.',
     concept: 'Silent failure',
     hints: [
       'The shop waits as long as it hears nothing.',

@@ -75,12 +75,15 @@ export default defineSandbox({
     text: 'Every customer can pay',
     keptIf: allPay,
     failures: [
-      { ...say('Payments ran, but the breaker stayed open', ...staysOpen), reaction: lostSales },
+      { ...say('The breaker blocked a running service', ...staysOpen), reaction: lostSales },
       say('Only {share} % of payments were confirmed'),
     ],
   },
   reasons: [
-    say('Every reply came within 0.5 s, so there was no failure to count. Try stopping the replies.', allPay),
+    say(
+      'Every reply came within 0.5 s, so there was no failure to count. What if replies took longer?',
+      allPay,
+    ),
     {
       ...say(
         'Call after call timed out. Without a breaker, the shop kept sending, and each blocked a thread for 0.5 s.',
