@@ -97,8 +97,7 @@ export const shared = picture.callTree({
     rows: getSharedRows,
   },
   verdict: (facts, { slower }) => describeDemand(facts, slower),
-  caption:
-    'Four of the run’s twelve seconds. Drag the average review time down until the orders get through.',
+  caption: 'This is part of a longer run. Drag the average review time down until the orders get through.',
   checks: [
     { at: { slower: [1, 2] }, expect: numbers({ 'failed orders': 0 }) },
     { at: { slower: 10 }, expect: numbers({ 'failed orders': { atLeast: 1 } }) },
@@ -111,8 +110,8 @@ export const separate = picture.callTree({
   variant: ({ slower }) => ({ knobs: { ...variants.separatePools.knobs, slower } }),
   timeline: { ...aroundSlowdown, rows: (facts) => getSplitRows(facts, 3, 3) },
   verdict: (facts) => [
-    describeOrders(facts),
-    `Reviews can take only their own three workers. ${facts.number('visitors without reviews')} visitors see no reviews.`,
+    `${describeOrders(facts)} ${facts.number('visitors without reviews')} visitors see no reviews.`,
+    'Reviews can take only their own three workers.',
   ],
   caption:
     'The same six workers and the same requests. Drag the review time: no setting makes an order fail.',

@@ -62,7 +62,7 @@ export default definePuzzles(
       { when: [noOrderFails], text: 'No order failed.', status: 'degraded' },
       {
         when: [not(noOrderFails)],
-        text: '{failed orders} of {orders} orders failed.',
+        text: '{failed orders} of the orders failed.',
         status: 'degraded',
         reaction: noPizza,
       },
