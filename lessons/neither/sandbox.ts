@@ -182,7 +182,7 @@ export default defineSandbox({
   // Adds that a retry doesn't remove the unknown outcome.
   harderGoal: {
     id: 'retry-in-silence',
-    text: 'Ask twice, and make Nora pay once without knowing it.',
+    text: 'Allow a retry. Make Nora pay once without knowing it.',
     when: [hasRetried, paysOnce, hasGivenUp],
     hint: 'The browser must be allowed to ask again. Which one message has to arrive?',
     solution: ['off once', 'cut browser payment from 85ms'],
