@@ -72,7 +72,7 @@ export default definePuzzles(
         (person, i) =>
           ({
             when: [isOneHungry, hasPizzas(i + 1, 0)],
-            text: `Only customer #${i + 1} stays hungry`,
+            text: `Customer #${i + 1} stays hungry`,
             status: 'degraded',
             reaction: { person, mood: 'annoyed', says: 'My pizza?' },
           }) as const,
@@ -160,7 +160,7 @@ export default definePuzzles(
         },
       },
       start: ['slider 60', 'cut app kitchen from 30ms to 130ms'],
-      prompt: 'The app repeats every 150 ms, until it hears “OK”. Drag the cut, and set the delay.',
+      prompt: 'The app repeats every 150 ms, until it hears “OK”. Drag “Link cut”, and set the delay.',
       hint: 'Two “OK”s must fail, and the cut can stop only one. How else can an “OK” fail?',
       solution: ['slider 100', 'cut app kitchen from 140ms to 240ms'],
       outcomes: [

@@ -121,7 +121,7 @@ export default defineSandbox({
       ),
     },
     say(
-      'No order was lost or baked twice. But a crashed app takes no orders.',
+      'No order was lost or baked twice. The app was down when a customer came, so it never took that order.',
       run.counts('orders', { atMost: 3 }),
     ),
     say(
