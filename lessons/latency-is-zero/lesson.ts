@@ -87,7 +87,7 @@ export const quiz = [
   }),
   ask.transfer('slow-tiles', 'A page of parallel calls', {
     question:
-      'Each call has a 5 % chance of taking a second, independently of the others. Otherwise it takes 10 ms. About how many page loads take a second?',
+      'Each call has a 5 % chance of taking 1 s, independently of the others. Otherwise it takes 10 ms. About how many page loads take 1 s?',
     section: 'Parallel requests wait for the slowest answer',
     hints: [
       'The page is fast only if all 20 calls are fast.',

@@ -55,7 +55,7 @@ export const staircase = picture.callTree({
     ];
   },
   caption:
-    'The same code takes 2.1 s in Sydney, and 61 ms at 10 km from the server. Shorten the distance to see the server’s work.',
+    'The same code takes 2.1 s in Sydney, and 61 ms at 10 km from the server. The server’s work, 5 ms per dish, is almost too short to see.',
   checks: [
     { at: { distance: 17_000 }, expect: numbers({ ms: 2100 }) },
     { at: { distance: 10 }, expect: numbers({ ms: 61 }) },
@@ -128,7 +128,7 @@ export const tail = picture.curve({
   ],
   verdict: ({ slow }) => [`${slow} % of menus are slow.`, 'Yet 99 % of the server’s answers are fast.'],
   caption:
-    'In this formula, each answer has a 1 % chance of being slow, independently of the others. With 12 requests, 11 % of menus are slow, and with 100 requests, 63 %.',
+    'Calculated with a formula: each answer has a 1 % chance of being slow, independently of the others. With 12 requests, 11 % of menus are slow, and with 100 requests, 63 %.',
   checks: [
     { at: { x: 12 }, expect: numbers({ slow: 11 }) },
     { at: { x: 100 }, expect: numbers({ slow: 63 }) },

@@ -76,7 +76,7 @@ export default definePuzzles(
     explanations: [
       {
         ...say(
-          'No message took over {slowestMs} ms. But there were {crossings}, and each waited for the one before.',
+          'No message took over {slowestMs} ms. But {crossings} requests and answers travelled one after another.',
         ),
         keyMoment: waitsForLastDish,
       },
