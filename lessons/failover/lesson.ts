@@ -35,7 +35,7 @@ export const quiz = [
       section: 'A failover loses what wasn’t copied yet',
       isScale: true,
       hints: ['Which replica takes over?', 'Count the orders that A confirms during that replica’s lag.'],
-      reason: 'A failover loses the write rate times the lag of the promoted replica.',
+      reason: 'A failover loses the write rate × the lag of the promoted replica.',
       options: [
         option('ten', '10 orders', numbers({ lost: 10 })).because(
           'B takes over, and lacks the last 0.2 s. At 50 orders per second, that is 10 orders. Another 4 were already on their way, and still reach B.',

@@ -82,7 +82,7 @@ function drawLogTitle(run: SceneRun): Mark {
   const log = run.view.nodes.filter(({ id }) => id === 'A').flatMap(getLog);
   const uncopied = log.filter(({ id }) => hasOneCopy(run, id));
   return uncopied.length > 0
-    ? { ...label, text: `${uncopied.length} of ${log.length} only on A`, tone: 'waiting', alt: '' }
+    ? { ...label, text: `${uncopied.length} only on A`, tone: 'waiting', alt: '' }
     : { ...label, text: 'Orders on disk', isLight: true, alt: '' };
 }
 
