@@ -54,14 +54,14 @@ const readBand = () => [
 
 test('judges the promises once the run has played, and a switch moves the cross', () => {
   open(null);
-  expect(readBand()).toEqual(['Sandbox', 'At most $100 is paid?', 'Everyone is served?']);
+  expect(readBand()).toEqual(['Sandbox', 'At most $100 is paid?', 'Both get a yes or no?']);
   press('Skip');
   expect(readBand()).toEqual(['Not broken', 'Kept: At most $100 is paid', 'Failed: Cost: Bob got an error']);
   click(page.get('[role=switch]'));
   expect(readBand()).toEqual([
     'You broke it',
     'Failed: The bank paid $120, but had only $100',
-    'Kept: Everyone is served',
+    'Kept: Both get a yes or no',
   ]);
   expect(read('rules')).toBe(bank.sandbox.rules);
 });
