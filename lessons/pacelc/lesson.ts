@@ -101,7 +101,7 @@ export const quiz = [
   }),
   ask.transfer('fast-and-fresh', 'Fast and fresh on two continents', {
     question:
-      'A colleague asks you to review this proposal. Suppose that the link never fails. Which statement is true?',
+      'A colleague asks you to review this proposal. Suppose that the link never fails. Does the proposal work?',
     exhibit: exhibit.proposal('Proposal: stock levels in two regions', [
       'Frankfurt and Sydney each keep a copy of the stock. A message between them takes 140 ms.',
       'Both regions will answer reads and writes within 10 ms. Every read will see all writes that finished before it started, in either region.',

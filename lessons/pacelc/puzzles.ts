@@ -176,7 +176,7 @@ export default definePuzzles(
         },
       },
       start: ['slider 110', 'action from 60ms to 80ms'],
-      prompt: 'Leo now waits for only two copies. Drag “Ann asks” along the timeline, and set the delay.',
+      prompt: 'Leo now waits for two copies, and Ann asks too early. Drag “Ann asks”, and set the delay.',
       hint: 'Leo waits for Dublin, there and back. Can the $12 still be on its way to New York after that?',
       solution: ['slider 310', 'action from 250ms to 270ms'],
       outcomes: [

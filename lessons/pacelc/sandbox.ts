@@ -113,7 +113,7 @@ export default defineSandbox({
     ],
   },
   price: {
-    text: 'Saving takes up to 500 ms, reading 300 ms',
+    text: 'Save within 500 ms, read within 300 ms',
     keptIf: allOf(isSaved, areBothServed, not(isLeoKeptWaiting), not(isReadSlow)),
     failures: [
       { ...say('Leo never heard “saved”', not(isSaved)), reaction: neverSaved.reaction },
@@ -229,7 +229,7 @@ export default defineSandbox({
   // Adds that a write that was never confirmed can still be read.
   harderGoal: {
     id: 'unconfirmed-price',
-    text: 'Show Ann and Bob $12, but never let Singapore confirm it.',
+    text: 'Show Ann and Bob $12, but never let Singapore say “saved”.',
     when: showsUnconfirmedPrice,
     hint: 'When do the other cities have the $12, and when does Singapore know that?',
     solution: ['crash singapore from 150ms'],
