@@ -98,13 +98,13 @@ export const quiz = [
     reason:
       'A checksum catches accidental damage after it was computed. It doesn’t catch data that was already wrong, or a deliberate lie.',
     items: [
-      possibility('disk', 'Does that catch a bit of `body` that flips on the queue’s disk?').yes(
+      possibility('disk', 'One bit in `body` flips on the queue’s disk. Is that caught?').yes(
         'The checksum travels with the body from sender to receiver, so it also covers the time in the queue.',
       ),
-      possibility('memory', 'Does it catch a bit of `balance` that flips before line 2?').no(
+      possibility('memory', 'One bit in `balance` flips before line 2. Is that caught?').no(
         'If `balance` flips first, the sender computes a valid checksum of the wrong balance.',
       ),
-      possibility('attacker', 'Does it catch a message that the queue’s operator has forged?').no(
+      possibility('attacker', 'The queue’s operator forges a message. Is that caught?').no(
         'The operator can compute a matching checksum too. Detecting that takes a secret key.',
       ),
     ],

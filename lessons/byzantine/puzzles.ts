@@ -54,8 +54,8 @@ const threeServers = {
 
 const tieOutcomes = [
   { when: [isSplit], text: 'B and C disagree', status: 'violated', reaction: twoBalances },
-  { when: [isDisobeyed], text: 'Disobeys A', status: 'violated' },
-  { when: [run.hasFacts({ isCommanderHonest: true })], text: 'Obeys A', status: 'ok' },
+  { when: [isDisobeyed], text: 'B disobeys', status: 'violated' },
+  { when: [run.hasFacts({ isCommanderHonest: true })], text: 'B obeys', status: 'ok' },
   { when: [not(isSplit)], text: 'They agree', status: 'ok' },
 ] as const;
 
@@ -109,12 +109,17 @@ export default definePuzzles(
     solution: ['action'],
     outcomes: [
       {
+        when: [isSplit, isMessageMissing],
+        text: 'A split, but a message is missing',
+        status: 'violated',
+        reaction: twoBalances,
+      },
+      {
         when: [isSplit, decides('B', true)],
         text: 'B pays, and C doesn’t',
         status: 'violated',
         reaction: twoBalances,
       },
-      { when: [isSplit], text: 'C pays, and B doesn’t', status: 'violated', reaction: twoBalances },
       { when: [run.counts('paying', 2)], text: 'Both pay', status: 'ok' },
       { when: [decides('B', false), decides('C', false)], text: 'Neither pays', status: 'degraded' },
       { when: [isUndecided], text: 'Not every server decides', status: 'degraded' },
@@ -137,7 +142,7 @@ export default definePuzzles(
       ),
       ...['B', 'C'].map((node) =>
         say(
-          `But A’s order didn’t reach ${node} in time, and your goal needs every message on time. What is worse than silence?`,
+          `They disagree, but only because A’s order didn’t reach ${node} in time. What is worse than silence?`,
           isSplit,
           missesOrder(node),
         ),
