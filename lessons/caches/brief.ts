@@ -21,7 +21,7 @@ export default defineBrief({
   title: 'Keep the old price out of the cache',
   situation: 'Sam raises a price from $10 to $12, just as Ann and Bob miss the cache.',
   rules:
-    'Readers must still fill the cache. But once Sam gets “ok” and all requests have finished, the cache must not hold $10.',
+    'Readers must still fill the cache. But once Sam gets “ok” and all requests have finished, the cache must not have $10.',
   concept: 'Cache lease',
   hints: [
     'A slow reader can’t tell that Sam’s delete came after its read. What could it leave in the cache for the delete to remove?',

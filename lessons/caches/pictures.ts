@@ -163,7 +163,7 @@ export const expiry = picture.callTree({
     `${result.number('staleReads')} of 11 later reads saw the old price.`,
     ttl ? `The stale entry expired after ${ttl} s.` : 'The stale entry never expires.',
   ],
-  caption: 'A stale set lasts until its entry expires. You can drag the TTL.',
+  caption: 'A stale set lasts until its entry expires. Drag the TTL. A wide read is a miss.',
   checks: [
     { at: { ttl: 2 }, expect: numbers({ staleReads: 3, answeredReads: 12 }) },
     { at: { ttl: [1, 2, 4] }, expect: [run.hasStatus('degraded'), run.satisfies('the cache catches up')] },

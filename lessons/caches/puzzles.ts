@@ -124,7 +124,7 @@ export default definePuzzles(
     ],
     harderGoal: {
       id: 'place-the-pause',
-      text: 'Time Web’s pause so that $10 stays cached.',
+      text: 'Move Web’s pause so that $10 stays cached.',
       when: [isCacheStale, hasLateSet],
       system: {
         // Admin no longer waits for Web's query, so a pause can also come too early.

@@ -86,7 +86,7 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'An old price never returns or stays cached',
+    text: 'No old price comes back or stays for ever',
     keptIf: not(anyOf(isCacheStale, hasLateSet)),
     failures: [
       { ...say('The cache kept the old $10', isCacheStale), reaction: keepsOldPrice.reaction },
