@@ -51,7 +51,7 @@ const describeRejections = (result: PictureRun) =>
     : `Of all ${result.history.requests.length} comments in the run, ${formatCount(result.number('rejected'), 'is', 'are')} rejected.`;
 const describeLoad = (result: PictureRun) =>
   [
-    `The busiest shard gets ${result.number('busiestPercent')} % of the comments.`,
+    `Over time, the busiest shard gets ${result.number('busiestPercent')} %.`,
     describeRejections(result),
   ] as const;
 
@@ -94,7 +94,7 @@ export const moreShards = picture.curve({
     `The busiest shard gets ${share} % of the comments.`,
     share > WRITES_PER_SECOND ? 'That is more than it can write.' : 'It can write them all.',
   ],
-  caption: 'The hot key has 60 % of the comments. Calculated by formula.',
+  caption: 'From 1 to 100 shards. The hot key has 60 % of the comments. Calculated by formula.',
   checks: [
     { at: { keys: 'even', x: 3 }, expect: numbers({ share: 33 }) },
     { at: { keys: 'hot' }, expect: numbers({ share: { atLeast: 60 } }) },
@@ -107,7 +107,7 @@ export const keyChoice = picture.logs({
   variant: ({ key }) => withoutResize({ params: { shardKey: key } }),
   verdict: (result) => [
     describeRejections(result),
-    `The viral video’s comments are on ${formatCount(result.number('viralShards'), 'shard')}.`,
+    `Over time, ★’s comments land on ${formatCount(result.number('viralShards'), 'shard')}.`,
   ],
   caption: 'Choose “time”, and each second’s comments go to a single shard.',
   checks: [

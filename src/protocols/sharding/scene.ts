@@ -284,7 +284,7 @@ function drawRow(run: SceneRun, node: string, index: number, rate: number): Mark
           height: 18,
           size: 14,
         }))
-      : [drawNote(node, at(node, 65, -14), 'all of them', line)]),
+      : [drawNote(node, at(node, 65, -14), 'any video', line)]),
     drawText(node, at(node, 65, 3), `gets ${rate}/s, max ${WRITES_PER_SECOND}`, {
       ...line,
       tone: isOverloaded ? 'waiting' : 'plain',
