@@ -71,7 +71,13 @@ export const again = picture.timeline({
 });
 
 export const refusedRepeat = picture.timeline({
-  variant: { ...variants.deduplicated, script: [{ at: 700 * ms, command: invoke('server', 'move out') }] },
+  variant: {
+    ...variants.firstConfirmationLost,
+    script: [
+      ...(variants.firstConfirmationLost.script ?? []),
+      { at: 700 * ms, command: invoke('server', 'move out') },
+    ],
+  },
   lanes: [PHONE, SERVER],
   messages: { ...MESSAGES, order: 'comment, key 1', 'wrong address': 'refused' },
   bands: getBands,

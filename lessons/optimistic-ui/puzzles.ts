@@ -59,6 +59,7 @@ export default definePuzzles(
     goal: [hasLied],
     solution: ['drop confirmation 1 server>phone'],
     outcomes: [
+      { ...falseLabel, when: [hasLied, isSent], text: 'For a while, it said “not sent”' },
       falseLabel,
       { when: [isSent], text: '“Sent” is true', status: 'ok' },
       { when: [saysNotSent], text: '“Not sent” is true', status: 'degraded' },

@@ -64,7 +64,7 @@ export default defineSandbox({
     },
     {
       id: 'key-first',
-      label: 'Check the key first',
+      label: 'Detect after closing',
       off: { params: { duplicateReply: 'confirmation' } },
       attack: ['off key-first', 'cut phone server from 300ms to 800ms', 'action from 900ms'],
     },

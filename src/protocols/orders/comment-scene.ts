@@ -58,7 +58,9 @@ function drawPhone(run: SceneRun, node: NodeView, comment: Comment | undefined):
   if (comment) {
     const { label, request, shown, falseStatus } = comment;
     const isFalse = label !== 'sending' && (label === 'sent') !== shown > 0;
-    const tone = isFalse ? mark(request, LABEL_TONES[label]) : LABEL_TONES[label];
+    // A corrected label isn't green, so that the false one below it stands out.
+    const trueTone = falseStatus ? 'plain' : LABEL_TONES[label];
+    const tone = isFalse ? mark(request, LABEL_TONES[label]) : trueTone;
     marks.push({
       type: 'token',
       at: onScreen('phone', 2.1),
@@ -69,7 +71,7 @@ function drawPhone(run: SceneRun, node: NodeView, comment: Comment | undefined):
       tone,
     });
     if (falseStatus && !isFalse) {
-      const text = `was “${getStatusLabel(falseStatus)}”`;
+      const text = `said “${getStatusLabel(falseStatus)}”`;
       marks.push({
         type: 'text',
         at: onScreen('phone', 3.1),
