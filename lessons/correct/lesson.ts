@@ -19,16 +19,16 @@ export const quiz = [
       '“Never twice” is safety, and “ships in the end” is liveness. Repeating a message helps liveness, and puts safety at risk.',
     options: [
       option('safety', 'Only safety', numbers({ missing: 0, doubleParcels: { atLeast: 1 } })).because(
-        'The outbox gets every order through in the end. But it also repeats late orders, and those ship twice.',
+        'The outbox gets every order through in the end. But it also repeats late orders, and those ship again.',
       ),
       option('liveness', 'Only liveness', numbers({ missing: { atLeast: 1 }, doubleParcels: 0 }))
         .because(
-          'Liveness allows a late parcel, and the outbox gets every order through. But its repeats ship twice, which violates safety.',
+          'Liveness allows a late parcel, and the outbox gets every order through. But its repeats ship too, which violates safety.',
         )
         .rightIf('the shop has no outbox', variants.noOutboxOrKeys),
       option('neither', 'Neither', numbers({ missing: 0, doubleParcels: 0 }))
         .because(
-          'The outbox keeps liveness by repeating orders. Without keys, some of them ship twice, which violates safety.',
+          'The outbox keeps liveness by repeating orders. Without keys, some of them ship again, which violates safety.',
         )
         .rightIf('the shop has idempotency keys', variants.outbox),
     ],

@@ -31,7 +31,7 @@ export const silentLoss = picture.timeline({
       { at: 4 * second, command: restart(node) },
     ],
   }),
-  bands: [{ text: 'down', from: 2 * second, until: 4 * second }],
+  bands: [{ text: 'down', tone: 'plain', from: 2 * second, until: 4 * second }],
   stepUs: 500 * ms,
   until: 12 * second,
   charts: [

@@ -45,7 +45,7 @@ function drawCrowd(run: SceneRun, node: string, { involved }: Report): Mark[] {
   if (unanswered.length > 0)
     return drawLabels(run, node, [`${unanswered.length} no answer`, run.mark(unanswered, 'waiting')]);
   if (count('failed') > 0) return drawLabels(run, node, [formatCount(count('failed'), 'error'), 'waiting']);
-  return drawLabels(run, node, [`${count('ok')} thanked`, 'ok']);
+  return drawLabels(run, node, [`${count('ok')} got “ok”`, 'ok']);
 }
 
 /** Draws the shop's name and its workers, of which some may be blocked. */
