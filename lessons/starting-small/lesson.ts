@@ -15,7 +15,7 @@ export const quiz = [
     question:
       'A concert site makes these four calls, each with a timeout. You have time to improve one of them. Which comes first?',
     exhibit: exhibit.log('Calls that failed last week', [
-      'call          failed  the site then',
+      'CALL          FAILED  REACTION',
       'load photos    9.0 %  shows no photo',
       'charge card    2.0 %  retries safely',
       'issue ticket   0.3 %  says "Thanks"',
@@ -42,7 +42,7 @@ export const quiz = [
   }),
   ask.predict('impatient-customers', 'Customers on a train', variants.slowPhonesNoSafeguards, {
     question:
-      'On a train, each message takes 2.5 s, so customers tap “Buy” again after 4 s. Nothing is lost. The shop never retries, and has no idempotency keys. What do these customers get?',
+      'On a train, messages sometimes take 2.5 s, so a few customers tap “Buy” again after 4 s. Nothing is lost. The shop never retries, and has no idempotency keys. What do these customers get?',
     pauseBefore: { type: 'command' },
     section: 'Each release must be safe by itself',
     isScale: true,

@@ -38,6 +38,7 @@ export const releases = picture.grid({
       open: `${facts.number('paid')} of ${facts.number('customers')} customers could pay.`,
       paid: `${formatCount(facts.number('chargedTwice'), 'customer')} paid twice.`,
     };
+    if (facts.number('busyWorkers') === 4) return [headlines[column], 'All four workers wait for ever.'];
     return [headlines[column], `In all, ${formatCount(facts.number('errors'), 'customer')} saw an error.`];
   },
   caption:

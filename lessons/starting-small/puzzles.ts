@@ -124,7 +124,8 @@ export default definePuzzles(
         ),
         keyMoment: keyMoment(
           { after: { type: 'restarted', node } },
-          `${name} is back, but all four workers are still waiting.`,
+          `${name} is back, but never answers the four lost calls.`,
+          run.has({ type: 'dropped', to: node, reason: 'receiver down' }, 4),
           areAllBusy,
         ),
       })),
