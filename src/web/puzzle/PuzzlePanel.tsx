@@ -1,18 +1,19 @@
+import type { BreakPuzzle, DefendPuzzle, LivePuzzle } from '#/course/schema/puzzle';
 import { BreakPanel } from './break/BreakPanel';
 import { DefendPanel } from './defend/DefendPanel';
 import { ActiveRegion } from './frame/ActiveRegion';
 import { LivePanel } from './live/LivePanel';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 
+/** Passes `loaded` on unchanged, because a copy would make a harder goal play its run again after each save. */
 function renderPanel(props: PuzzlePanelProps) {
-  const { puzzle } = props.loaded;
-  switch (puzzle.kind) {
+  switch (props.loaded.puzzle.kind) {
     case 'live':
-      return <LivePanel {...props} loaded={{ ...props.loaded, puzzle }} />;
+      return <LivePanel {...(props as PuzzlePanelProps<LivePuzzle>)} />;
     case 'break':
-      return <BreakPanel {...props} loaded={{ ...props.loaded, puzzle }} />;
+      return <BreakPanel {...(props as PuzzlePanelProps<BreakPuzzle>)} />;
     case 'defend':
-      return <DefendPanel {...props} loaded={{ ...props.loaded, puzzle }} />;
+      return <DefendPanel {...(props as PuzzlePanelProps<DefendPuzzle>)} />;
   }
 }
 
