@@ -65,7 +65,7 @@ test('compares with the last finished try, and not with a stop of a held slider'
   show(createTry(8, { isPreview: true }));
   show(createTry(0));
   expect(readChart()).toContain('The previous try had 350');
-  expect(page.get('[data-part=run-chart] [aria-hidden] > :last-child').textContent).toBe('last run');
+  expect(page.get('[data-part=run-chart] [aria-hidden] > :last-child').textContent).toBe('previous');
   show(createTry(2));
   expect(readChart()).toContain('The previous try had 450');
 });

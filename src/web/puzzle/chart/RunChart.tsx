@@ -90,7 +90,7 @@ export const RunChart = memo(function RunChart(props: RunChartProps) {
           </span>
         ))}
         {chart.line?.capacity && <span className={styles.capacity}>capacity</span>}
-        <span className={cx(styles.previous, previous.length === 0 && styles.unused)}>last run</span>
+        <span className={cx(styles.previous, previous.length === 0 && styles.unused)}>previous</span>
       </div>
       {ChartDrawing && (
         <ChartDrawing
