@@ -100,8 +100,10 @@ test('a mouse crashes a node, draws a cut, and delays a link, which sags', {
   await expect(getByPart(frame, 'feedback')).toHaveText(HELD);
   await page.mouse.up();
   await expect(feedback(frame)).toHaveText(LATE);
+  // The page may have scrolled.
+  const straight = await getLinkCentre(frame);
   const sagging = await getBox(linkTarget(frame, 'browser', 'payment'));
-  expect(Math.abs(sagging.y + sagging.height / 2 - link.y), 'sag').toBeGreaterThan(30);
+  expect(Math.abs(sagging.y + sagging.height / 2 - straight.y), 'sag').toBeGreaterThan(30);
 });
 
 test('a mouse drags an arrow’s head, and the keys go on from there', { tag: '@firefox' }, async ({

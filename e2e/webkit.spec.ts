@@ -28,10 +28,10 @@ test.describe('WebKit', { tag: '@webkit' }, () => {
     withWebKitPage(async (page) => {
       await page.goto(`${baseURL}embed/network-is-reliable/`);
       await click(page, `${LAB} [aria-label="Skip to the result"]`);
-      await expectText(page, `${LAB} [data-part=head]`, '8 pizzas');
+      await expectText(page, `${LAB} [data-part=promises]`, '8 pizzas');
       await click(page, `${LAB} [data-part=controls] input[type=range]`);
       await page.keyboard.press('Home');
-      await expectText(page, `${LAB} [data-part=ending]`, '6 pizzas');
+      await expectText(page, `${LAB} [data-part=feedback]`, '6 pizzas');
     }));
 
   test('computes the same digests as Node', () =>
