@@ -1,5 +1,4 @@
 import {
-  adapt,
   allOf,
   anyOf,
   definePuzzles,
@@ -9,7 +8,6 @@ import {
   ms,
   not,
   now,
-  range,
   run,
   say,
   sayMissed,
@@ -48,8 +46,8 @@ const givesUpOnBoth = (last: number) => {
 export default definePuzzles(
   {
     kind: 'live',
-    id: 'leave-one-hungry',
-    replaces: ['one-hungry-customer'],
+    id: 'lose-one-order',
+    replaces: ['one-hungry-customer', 'leave-one-hungry'],
     title: 'Leave one customer hungry',
     situation:
       'Four customers order a pizza each. The app sends each order to Sam once, and gives up if his “OK” hasn’t come after 150 ms.',
@@ -62,7 +60,7 @@ export default definePuzzles(
     scenario: liveScenario,
     variant: { knobs: { lost: 0, sends: 'once' } },
     healthy: 'All is well: Sam bakes and confirms all four orders.',
-    slider: 'travel-time',
+    slider: 'lost',
     timeline,
     settleUs: 1150 * ms,
     goal: [isOneHungry, run.counts('givenUp', { atLeast: 2 })],
@@ -137,8 +135,9 @@ export default definePuzzles(
       ),
       say(
         'Your delay lost no order, and each “OK” still came within 150 ms.',
-        anyOf(used('slider'), disturbed('order'), disturbed('confirmation')),
+        anyOf(disturbed('order'), disturbed('confirmation')),
       ),
+      say('By luck, no message was lost this time. Try more loss.', used('slider')),
       sayTiming('Your fault stopped no order and no “OK”.'),
     ],
     harderGoal: {
@@ -146,7 +145,7 @@ export default definePuzzles(
       text: 'The app now repeats. Get 3 pizzas for one order.',
       when: [hasPizzas(1, 3)],
       system: {
-        scenario: adapt(liveScenario, { knobs: { 'travel-time': { kind: range(50, 120, 10, 'ms') } } }),
+        slider: 'travel-time',
         variant: { knobs: { lost: 0 }, params: { orders: 1 } },
         faultDurationUs: 100 * ms,
         timeline: {

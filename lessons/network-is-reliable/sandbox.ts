@@ -38,13 +38,13 @@ const isAllConfirmed = allOf(
 );
 
 export default defineSandbox({
-  replays: 'leave-one-hungry',
+  replays: 'lose-one-order',
   attack: ['drop confirmation 1 kitchen>app', 'drop order 3 app>kitchen'],
   rules: 'Try to lose or double an order.',
   healthy: 'All is well: Sam bakes and confirms all four orders.',
   scenario: { ...liveScenario, stop: { atUs: 1450 * ms } },
   variant: { knobs: { lost: 0, deduplication: 'with the work' } },
-  slider: 'travel-time',
+  slider: 'lost',
   timeline,
   settleUs: 1350 * ms,
   switches: [
@@ -81,14 +81,11 @@ export default defineSandbox({
     ],
   },
   reasons: [
-    {
-      ...say(
-        'Without IDs, Sam baked every copy of a repeated order. Your faults also stopped an order, or its “OK”.',
-        hasExtraPizza,
-        not(isAllConfirmed),
-      ),
-      unreached: 'The sample lacks it: off ids, drop confirmation 1 kitchen>app, crash kitchen from 400ms.',
-    },
+    say(
+      'Without IDs, Sam baked every copy of a repeated order. Your faults also stopped an order, or its “OK”.',
+      hasExtraPizza,
+      not(isAllConfirmed),
+    ),
     ...ORDER_NUMBERS.map((number) => ({
       ...say(
         `No “OK” for #${number} came in time, so the app repeated it. Without IDs, Sam baked every copy that arrived.`,

@@ -19,7 +19,7 @@ const travelTime = slider(
   'travel-time',
   'Network delay',
   latency(bothWays('app', 'kitchen')),
-  range(50, 150, 10, 'ms'),
+  range(50, 120, 10, 'ms'),
   { default: 50 },
 );
 

@@ -27,7 +27,7 @@ const expectCharges = (count: number) => ({ quote: 'Paid.', expect: [run.counts(
 
 it('fails each claim of a caption that names the wrong orders', async () => {
   const order = (orderNumber: number) => ({ from: 'app', orderNumber, amount: 1 });
-  const result = await verify('network-is-reliable', 'leave-one-hungry', [
+  const result = await verify('network-is-reliable', 'lose-one-order', [
     {
       quote: 'Sam never saw #2,',
       expect: [run.has({ type: 'delivered', to: 'kitchen', contains: order(2) }, 0)],

@@ -182,6 +182,7 @@ export const RETIRED_PUZZLES: Readonly<Record<string, RetiredPuzzle>> = {
     nodes: ['ann', 'york', 'dublin', 'bob', 'singapore', 'leo'],
     otherMoves: ['do ann-reads'],
   },
+  'leave-one-hungry': { kind: 'live', nodes: ['app', 'kitchen'], slider: [50, 150] },
   'one-hungry-customer': { kind: 'live', nodes: ['app', 'kitchen'], slider: [50, 150] },
   'one-pizza': { kind: 'design', wins: ['after-300 number'] },
   'one-pizza-each': { kind: 'design', wins: ['after-150 number received', 'after-300 number received'] },
