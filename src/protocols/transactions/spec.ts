@@ -130,7 +130,7 @@ export const transactionsSpec = defineSpec({
     'a cook stays on duty': {
       findViolation: ({ involved }) =>
         involved.skewed.length > 0
-          ? { text: 'Both cooks signed off, and left the kitchen empty.', involved: involved.skewed }
+          ? { text: 'Both cooks went home, and left the kitchen empty.', involved: involved.skewed }
           : null,
       isExercised: ({ signOffs }) => signOffs > 0,
     },

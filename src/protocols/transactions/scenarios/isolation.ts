@@ -64,8 +64,8 @@ export default defineScenario({
       default: 'none',
     }),
     choice('job', 'Ann and Ben', param('job'), {
-      options: { sell: 'sell a pizza', 'sign off': 'sign off' },
-      help: 'A cook may sign off only if both are on duty, because one must stay in the kitchen.',
+      options: { sell: 'sell a pizza', 'sign off': 'go home' },
+      help: 'A cook may go home only if both are on duty, because one must stay in the kitchen.',
       default: 'sell',
     }),
     slider('lost', 'Messages lost', loss(bothWays('database', 'ann', 'ben')), range(0, 50, 10, '%'), {
