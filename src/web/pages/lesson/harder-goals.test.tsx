@@ -11,7 +11,7 @@ import type { HarderGoal, LivePuzzle, OpeningGoal } from '#/course/schema/puzzle
 import { SavedPuzzle } from '#/web/pages/puzzles/SavedPuzzle';
 import { saveUngradedPlay } from '#/web/pages/puzzles/use-goal-play';
 import { getProgressStore } from '#/web/progress/use-progress';
-import { stopClock, stubBrowser } from '#/web/ui/browser.fixture';
+import { stubBrowser } from '#/web/ui/browser.fixture';
 import { clickButtons, type Rendered, readParts, render } from '#/web/ui/render.fixture';
 import { Sandbox } from './article/Sandbox';
 import { LessonProvider } from './LessonContext';
@@ -94,10 +94,10 @@ describe.each([
 });
 
 test('saving a harder goal’s first win keeps its verdict, and doesn’t play the run again', async () => {
+  stubBrowser({ prefersReducedMotion: false });
   const key = getGoalKey(opening.puzzle.id, openingGoal);
   saveUngradedPlay(key, { moves: openingGoal.solution, hints: 0, best: null });
   await visit(openingFrame, `?goal=${openingGoal.id}`);
-  stopClock();
   // Without the saved win, Undo plays the solution as a first try.
   clickButtons('Reset');
   act(() => getProgressStore().reset());
