@@ -65,8 +65,8 @@ export const lastWriterWins = picture.interleaving({
   steps: {
     K1: { actor: 0, label: 'Kim adds cheese', word: 'add' },
     S1: { actor: 1, label: 'Sam adds ham', word: 'add', after: ['K1'] },
-    S2: { actor: 1, label: 'Kim’s list arrives', word: 'sync', after: ['K1'] },
-    K2: { actor: 0, label: 'Sam’s list arrives', word: 'sync', after: ['S1'] },
+    S2: { actor: 1, label: 'Kim’s list arrives', word: 'Kim’s', after: ['K1'] },
+    K2: { actor: 0, label: 'Sam’s list arrives', word: 'Sam’s', after: ['S1'] },
   },
   start: 'K1 S1 S2 K2',
   stepUs: 200 * ms,
@@ -107,7 +107,7 @@ export const lastWriterWins = picture.interleaving({
     facts.number('lostCount') > 0
       ? ['The lists agree, and the cheese is lost.', 'Sam wrote last, without having seen it.']
       : ['The lists agree, and have both items.', 'Sam had seen the cheese, so his list includes it.'],
-  caption: 'The cheese survives only if it reaches Sam before he adds ham. You can reorder the steps.',
+  caption: 'The cheese survives only if it reaches Sam before he adds ham. Move “Kim’s list arrives”.',
   checks: [
     { expect: [run.satisfies('the lists agree')], count: 3 },
     { expect: numbers({ lostCount: 0 }), count: 1 },
