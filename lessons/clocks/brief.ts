@@ -14,7 +14,7 @@ export default defineBrief({
   replaces: ['order-the-writes', 'keep-the-last-write'],
   title: 'Make every press count',
   situation:
-    'A lamp is dim, at version 1 (v1). Ann and Ben each press “brighter” once. Ann’s phone stamps her press with 420, and Ben’s slow phone stamps his with 380. You may refuse a press.',
+    'A lamp is dim, at version 1 (v1). Ann and Ben each press “brighter” once. Ann’s phone stamps her press with 420, and Ben’s stamps his with 380. You may refuse a press.',
   rules: 'Each confirmed press must make the lamp brighter.',
   concept: 'Version check',
   hints: [
@@ -115,7 +115,7 @@ export default defineBrief({
         ],
         { item: LAMP, is: 3 },
       ),
-      harm: 'Two presses, but the lamp isn’t bright',
+      harm: 'Both got “ok”, but only one counted',
       reaction: { says: 'But we both pressed!' },
       reason: 'The server confirmed a press without knowing that it had made the lamp brighter.',
       cases: [
@@ -127,7 +127,7 @@ export default defineBrief({
         {
           cards: ['later', 'refuse', 'confirm'],
           reason:
-            'Both presses read “dim”, passed the timestamp check, and saved “medium”. A timestamp doesn’t say what the writer had seen.',
+            'Ben’s 380 was checked before Ann’s 420, so both passed. But both had read “dim”, and a timestamp doesn’t show that.',
         },
         {
           cards: ['later', 'confirm'],

@@ -84,7 +84,7 @@ export const quiz = [
     section: 'What counts is how far apart the clocks are',
     hints: ['Work out the timestamp that each write gets.'],
     reason:
-      'A write with a timestamp from the future hides later writes until the other clocks have caught up. Each of them still gets “ok”.',
+      'A write with a timestamp from the future beats other servers’ writes until their clocks catch up. Those writes get “ok”, but are lost.',
     isScale: true,
     options: [
       answer('paid', '`paid`').right(

@@ -98,9 +98,10 @@ export const betterClocks = picture.curve({
   ],
   verdict: ({ percent }, { skewMs }) => [
     `About 1 write in ${formatNumber(Math.round(100 / percent))} is lost.`,
-    `It reaches the slow replica less than ${skewMs} ms after a write at the other replica.`,
+    `The slow clock stamps it less than ${skewMs} ms after a write at the other replica.`,
   ],
-  caption: 'Drag along a line. This is a formula for two replicas, and writes at random times.',
+  caption:
+    'Drag along a line. The numbers come from a formula for two replicas, with writes at random times.',
   checks: [
     { at: { skewMs: '1', x: 100 }, expect: numbers({ percent: { atLeast: 2.43, atMost: 2.44 } }) },
     { at: { skewMs: '10', x: 10 }, expect: numbers({ percent: { atLeast: 2.43, atMost: 2.44 } }) },

@@ -103,11 +103,7 @@ export default defineSandbox({
   },
   reasons: [
     {
-      ...say(
-        'B’s slow clock gave “off” the earlier timestamp, so “on” replaced it.',
-        isOffDiscarded,
-        not(counts),
-      ),
+      ...say('B’s slow clock gave “off” the earlier timestamp, so “on” won.', isOffDiscarded, not(counts)),
       keyMoment: stampsOffEarlier,
     },
     {
