@@ -25,7 +25,7 @@ const kitchenEndsAt = (counter: number) => run.counts('number of kitchen', count
 export const quiz = [
   ask.predict('lost-order', 'Counting after a lost message', variants.pizzaLost, {
     question:
-      'Shop sends a pizza order with timestamp 1, then a taco order with 2. The pizza order is lost. Payment starts at 0, and logs each order that arrives. Where does Payment’s counter end?',
+      'Shop sends a pizza order with timestamp 1, then a taco order with 2. The pizza order is lost. Payment starts at 0, and logs each order that arrives. What is the last timestamp in Payment’s log?',
     section: 'Add 1 to the largest number that you have seen',
     pauseBefore: { type: 'delivered', to: 'payment' },
     hints: [
@@ -81,6 +81,7 @@ export const quiz = [
       '  write(counter, text);',
       '}',
       'function send(to, body) {',
+      '  log("sent " + body);',
       '  post(to, { body, n: counter });',
       '}',
       'function onMessage(m) {',

@@ -133,10 +133,7 @@ export default defineSandbox({
       ),
       keyMoment: ignoresShop,
     },
-    say(
-      'An order was lost on its way, and no counter can bring it back. But no line is above its cause.',
-      losesMessage,
-    ),
+    say('No counter can bring back a lost message. But no line is above its cause.', losesMessage),
     say('Shop took no orders while it was down. But no line is above its cause.', missesOrder),
     say(
       'No clock was wrong, and no message was late. Try the slider, or let the taco overtake the pizza.',
@@ -155,7 +152,7 @@ export default defineSandbox({
         isInOrder,
       ),
     },
-    say('By luck, neither order overtook the other, so no server got an old number.', copiesNumbers),
+    say('By luck, neither message overtook the other, so no server got an old number.', copiesNumbers),
     {
       ...say(
         'Each line got a larger number than its cause, and than its server’s last line. No wall clock took part.',
