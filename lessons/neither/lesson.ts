@@ -45,7 +45,7 @@ export const quiz = [
       difference: 'the browser retries twice',
       variant: variants.slowRequestRetriedTwice,
       question:
-        'A request needs 300 ms to reach the service. The browser gives up on each request after 200 ms, and retries twice. How many times is the card charged?',
+        'A request needs 300 ms to reach the service. The browser’s timeout is 200 ms, and it retries twice. How many times is the card charged?',
       isScale: true,
       options: [
         option('zero', 'Not at all', expectCharges(0)),

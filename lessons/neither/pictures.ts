@@ -127,7 +127,11 @@ export const patience = picture.callTree({
       const ending = facts.find({ ...ended, outcome: 'ok' }) ? 'receipt' : 'timeout';
       const spans: Span<'waits' | 'receipt' | 'timeout'>[] = [
         { fromUs: 0, parts: [['waits', endedUs]], text: 'waits' },
-        { fromUs: endedUs, parts: [[ending, PATIENCE_END_US]], text: ending },
+        {
+          fromUs: endedUs,
+          parts: [[ending, PATIENCE_END_US]],
+          text: ending === 'receipt' ? 'receipt' : 'gave up',
+        },
       ];
       return [{ label: facts.label, spans }];
     },

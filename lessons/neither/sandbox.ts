@@ -153,7 +153,7 @@ export default defineSandbox({
     ),
     {
       ...say(
-        'The receipt came after the browser had given up. Any timeout can be too short.',
+        'The receipt came after the browser had given up. Waiting longer helps, but any timeout can be too short.',
         run.has({ type: 'delivered', kind: 'receipt' }),
       ),
       keyMoment: receiptIsLate,
