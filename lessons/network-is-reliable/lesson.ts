@@ -49,7 +49,7 @@ export const quiz = [
       because: 'The app sent the order 4 times. Sam never saw the first copy, and baked the other 3.',
     },
   }),
-  ask.possibilities('handled-twice', 'Messages that are safe to repeat', {
+  ask.possibilities('handled-twice', 'A message arrives twice', {
     replaces: ['repeated-handlers'],
     question:
       'A queue delivers a message twice in a row. The consumer keeps no message IDs, and runs the matching handler both times.',

@@ -179,7 +179,7 @@ export default definePuzzles(
       ],
       misses: [
         sayTiming(
-          'A late “OK” cost an extra pizza. Your cut added none: Sam never saw the order that it stopped.',
+          'A late “OK” cost an extra pizza. Your cut stopped an order, and a lost order adds no pizza.',
           losesFirst('order'),
           hasExtraPizza,
         ),

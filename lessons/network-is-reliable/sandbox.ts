@@ -122,7 +122,7 @@ export default defineSandbox({
       run.counts('orders', { atMost: 3 }),
     ),
     say(
-      'Nothing is lost for ever, because the app still repeats. But a copy must reach Sam in the end.',
+      'Nothing is lost for ever, because the app will try again. But Sam can’t bake until a copy reaches him.',
       not(isAllBaked),
       isStillRepeating,
     ),
