@@ -79,7 +79,7 @@ export const strategies = picture.callTree({
     'A server that is 10× faster saves 54 ms.',
   ],
   caption:
-    'The batch takes 230 ms, because this server prepares its dishes one after another. Parallel requests take 175 ms, because the server works on them all at once.',
+    'Within a request, this server handles one dish at a time, so the batch takes 230 ms. It handles separate requests at the same time, so those take 175 ms.',
   checks: [
     { of: 'Sequential', expect: numbers({ ms: 2100, trips: 12 }) },
     { of: 'Faster server', expect: numbers({ ms: 2046, trips: 12 }) },
@@ -128,7 +128,7 @@ export const tail = picture.curve({
   ],
   verdict: ({ slow }) => [`${slow} % of menus are slow.`, 'Yet 99 % of the server’s answers are fast.'],
   caption:
-    'Calculated with a formula: each answer has a 1 % chance of being slow, independently of the others. With 12 requests, 11 % of menus are slow, and with 100 requests, 63 %.',
+    'The formula for n requests is 1 − 0.99^n: each answer has a 1 % chance of being slow, independently of the others. With 12 requests, 11 % of menus are slow, and with 100 requests, 63 %.',
   checks: [
     { at: { x: 12 }, expect: numbers({ slow: 11 }) },
     { at: { x: 100 }, expect: numbers({ slow: 63 }) },

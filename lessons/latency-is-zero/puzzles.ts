@@ -76,7 +76,7 @@ export default definePuzzles(
     explanations: [
       {
         ...say(
-          'No message took over {slowestMs} ms. But {crossings} requests and answers travelled one after another.',
+          'Each message took at most {slowestMs} ms. But {crossings} messages travelled one after another.',
         ),
         keyMoment: waitsForLastDish,
       },
