@@ -66,7 +66,7 @@ export function readDefaultDiagram(source: DiagramSource, isRoutine = source.mod
   function describeOmission(): string | undefined {
     if (count > MAX_ARROWS) return 'Too many messages to draw';
     if (trace.length < source.trace.length) return 'Routine messages aren’t drawn';
-    return arrows.length < diagram.arrows.length ? 'Repeated losses aren’t drawn' : undefined;
+    return arrows.length < diagram.arrows.length ? 'Some lost messages aren’t drawn' : undefined;
   }
   return {
     ...diagram,

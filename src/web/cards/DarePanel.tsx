@@ -153,7 +153,7 @@ function renderAttack(view: View, position: Position): Content {
           </Button>
         )}
         {canRetry ? (
-          <Button variant="primary" onClick={() => view.rewind(rewindTo ?? 0)}>
+          <Button onClick={() => view.rewind(rewindTo ?? 0)}>
             {rewindTo === undefined ? 'Try again' : 'Go back'}
           </Button>
         ) : (

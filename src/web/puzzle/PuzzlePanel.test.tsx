@@ -528,7 +528,7 @@ describe('a Defend', () => {
     const loaded = await loadCoursePuzzle('cascading', 'recover-without-help');
     open(loaded, { moves: loaded.solution.moves });
     const texts = readAll('test');
-    expect(texts[0]).toMatch(/Errors after 6\ss: 0\s% \(max 2\s%\), met/);
+    expect(texts[0]).toMatch(/Errors after 6\ss: 0\s% \(limit 2\s%\), met/);
     click(page.get('[data-part=test]'));
     expect(readAll('test')).toEqual(texts);
   });
@@ -537,6 +537,6 @@ describe('a Defend', () => {
     open(limited);
     press('Newest first');
     expect(readHeadline()).toContain('Not yet');
-    expect(page.get('[data-part=meter]').textContent).toMatch(/\(max 5\), missed/);
+    expect(page.get('[data-part=meter]').textContent).toMatch(/\(limit 5\), missed/);
   });
 });

@@ -18,7 +18,7 @@ const formatValue = (limit: Limit, value: number) =>
     ? formatMeasure(limit.measure, value).replace(' per second', '/s').replace(' ', '\u00a0')
     : [formatNumber(value), limit.unit].join('\u00a0').trimEnd();
 const formatBound = (limit: Limit) =>
-  `${'atMost' in limit ? 'max' : 'min'} ${formatValue(limit, getBound(limit))}`;
+  `${'atMost' in limit ? 'limit' : 'min'} ${formatValue(limit, getBound(limit))}`;
 
 interface LimitMeterProps {
   limit: Limit;

@@ -46,10 +46,10 @@ test('shows nothing after the cursor, and judges no limit early', async () => {
   page = render(<Host first={first} />);
   await act(vi.dynamicImportSettled);
   expect(readChart()).toContain('got in: 25, rejected: 75, no service: 100');
-  expect(readCalls()).toBe('Calls: 200 (max 225)');
+  expect(readCalls()).toBe('Calls: 200 (limit 225)');
   act(() => first.player.seek(5_500_000));
   expect(readChart()).toContain('got in: 50');
-  expect(readCalls()).toBe('Calls: 275 (max 225), missed');
+  expect(readCalls()).toBe('Calls: 275 (limit 225), missed');
 });
 
 test('has a count beside its axis, even before there are bars', async () => {
@@ -78,7 +78,7 @@ test('shows a load measure once its interval has begun, and doesn’t judge it e
       <LimitMeters limits={[limit]} hasEnded={false} />
     </PlayerProvider>,
   );
-  expect(readCalls()).toBe('Served: – (max 1/s)');
+  expect(readCalls()).toBe('Served: – (limit 1/s)');
   act(() => player.seek(7_000_000));
-  expect(readCalls()).toBe('Served: 10/s (max 1/s)');
+  expect(readCalls()).toBe('Served: 10/s (limit 1/s)');
 });
