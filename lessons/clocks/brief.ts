@@ -53,8 +53,8 @@ export default defineBrief({
         },
         {
           id: 'later',
-          text: 'Save the next level, if this press has the latest timestamp',
-          code: `${SAVE},\n  changed_ms = :ms\nWHERE id = :id AND changed_ms < :ms;`,
+          text: 'Accept only the latest timestamp. Then save the next level',
+          code: `UPDATE lamps SET changed_ms = :ms\nWHERE id = :id AND changed_ms < :ms;\n-- If a row changed:\n${SAVE}\nWHERE id = :id;`,
           steps: [{ write: STAMP, value: { request: true }, only: 'higher' }, when('last', 'ok', save)],
           words: [
             { action: 'accept {user}’s press ({value})', otherwise: 'it already has a press with {value}' },

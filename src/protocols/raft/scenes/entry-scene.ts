@@ -204,8 +204,8 @@ export const shopScene = createScene({
 
 /** The same, with Bob beside S1 and Alice beside S2. */
 export const cookScene = createScene({
-  height: 334,
-  places: { S1: [181, 44], S2: [38, 150], S3: [181, 290], bob: [24, 57], alice: [66, 278] },
+  height: 344,
+  places: { S1: [181, 44], S2: [38, 156], S3: [181, 296], bob: [24, 57], alice: [44, 288] },
   contacts: { bob: ['S1'], alice: ['S1', 'S2'] },
 });
 
