@@ -26,17 +26,26 @@ export function followOrder(name: keyof typeof ORDER_IDS, untilUs: number, { sho
   const entries = EPOCHS.map((epoch) => ({ id, epoch }));
   const receipts = entries.flatMap((entry) => NUMBERS.map((number) => ({ ...entry, number })));
   const original = { id, epoch: 1 };
+  // After a failover, the shop sends all unconfirmed orders in one message.
+  const batches = NUMBERS.flatMap((first) => NUMBERS.map((last) => NUMBERS.slice(first - 1, last))).filter(
+    (ids) => ids.length > 1 && ids.includes(id),
+  );
   const onDisk = {
     until: [{ type: 'persisted', key: 'log', append: false }],
     label: `${name}’s order`,
     tone: 'stored',
-    endLabel: 'deletes it',
+    endLabel: 'deleted',
   } as const;
   return defineTimeline({
     lanes: { shop: 'Shop', A: 'A', B: 'B', C: 'C' },
     untilUs,
     arrows: [
       { on: { type: 'sent', kind: 'order', contains: [id] }, label: 'order' },
+      ...batches.flatMap((contains) =>
+        ['B', 'C'].map(
+          (to) => ({ on: { type: 'sent', kind: 'order', to, contains }, label: 'order' }) as const,
+        ),
+      ),
       ...receipts.map(
         (contains) =>
           ({ on: { type: 'sent', kind: 'saved', contains }, label: '', isDeciding: true }) as const,
