@@ -148,7 +148,7 @@ export default definePuzzles(
       ),
       say('Every answer came in time. The monitor must miss 3 in a row from one server.', not(hasMiss)),
       say('No server missed more than 1 answer, and “dead” takes 3 in a row.', ...missesAtMost(1)),
-      say('A server missed 2 answers, but “dead” takes 3 in a row.', ...missesAtMost(2)),
+      say('No server missed more than 2 answers in total, and “dead” takes 3 in a row.', ...missesAtMost(2)),
       say(
         'Messages were lost, but an answer always got through in time to set the count back to 0.',
         run.has({ type: 'dropped' }),
@@ -261,7 +261,7 @@ export default definePuzzles(
     title: 'Make both verdicts wrong',
     situation:
       'A monitor asks servers A and B three times if they are there. Two missed answers in a row mean “dead”. An answer to the latest question means “alive”.',
-    rules: 'Make the monitor wrong about both servers. To crash A, first get it declared dead.',
+    rules: 'Make the monitor wrong about both servers. “Crash A” appears when A is “dead”.',
     concept: 'Unreliable failure detector',
     hints: [
       'The monitor never sees the servers. It sees only the answers that you deliver.',

@@ -123,11 +123,11 @@ export default defineSandbox({
     say(`The monitor found a real crash after {limit} missed answers. ${STUCK}`, isFound),
     ...[
       say(
-        `A server’s orders stopped at its second missed answer. It wasn’t restarted. ${STUCK}`,
+        `The monitor skipped a server after 2 missed answers, but didn’t restart it. ${STUCK}`,
         hasStopped,
         hasStuckOrder,
       ),
-      say('A server’s orders stopped at its second missed answer. It wasn’t restarted.', hasStopped),
+      say('The monitor skipped a server after 2 missed answers, but didn’t restart it.', hasStopped),
     ].map((reason) => ({ ...reason, keyMoment: stopsOrders })),
     say(
       'The monitor kept sending orders despite the missed answers, because only “dead” stops them now.',
