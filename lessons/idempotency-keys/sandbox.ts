@@ -133,10 +133,7 @@ export default defineSandbox({
       keyMoment: bringsNewKey,
     },
     {
-      ...say(
-        'Her second press made key 2. Nothing in Payments can tell that from a second pizza.',
-        ...chargesBothKeys,
-      ),
+      ...say('Her second press made key 2. To Payments, that looks like a second pizza.', ...chargesBothKeys),
       keyMoment: bringsNewKey,
     },
     {
