@@ -50,7 +50,7 @@ export const quiz = [
       'All of the database’s answers get lost. Web, Orders and Stock each try 3 times for every request that they get. A user tries one call twice. How many requests reach the database?',
     section: 'Retries multiply',
     hints: ['Orders calls Stock a second time. What does Stock do with that request?'],
-    reason: 'Tries multiply at every layer, and all of them reach the last service.',
+    reason: 'Tries multiply at every layer, and all of them can reach the last service.',
     pauseBefore: { type: 'delivered', kind: 'request', to: 'database' },
     isScale: true,
     options: [

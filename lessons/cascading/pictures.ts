@@ -65,8 +65,7 @@ export const shedding = picture.timeline({
   ...overload,
   variant: variants.rejectCalls(5 * second, 3 * second),
   bands: [SLOWDOWN, { text: 'closed', tone: 'stored', from: 5 * second, until: 8 * second }],
-  caption:
-    'The whole outage, from the slowdown on. Web rejects every call for 3 s, and nothing else changes.',
+  caption: 'This is the whole outage. Web rejects every call for 3 s, and nothing else changes.',
   checks: [{ expect: [isDown([3, 5]), isUp(END)] }],
 });
 
