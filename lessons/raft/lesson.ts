@@ -109,7 +109,7 @@ export const quiz = [
       'Raft allows one leader per term, not one at a time. It protects what goes through a majority, and nothing else.',
     options: [
       answer('old-term', 'Yes, if they lead different terms.').right(
-        'A leader that is cut off or paused keeps its role while the others elect a new one. The mailer asks no majority.',
+        'A leader that is cut off or paused keeps its role while the others elect a new one. Sending mail needs no majority.',
       ),
       answer('split', 'Yes, if they split the vote in one term.').wrong(
         'After a split vote, neither candidate leads.',

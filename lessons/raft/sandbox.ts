@@ -101,7 +101,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'A server voted for two candidates in one term, so each of them counted two votes.',
+        'Servers could vote twice in one term, so two candidates each got two votes.',
         hasTwoLeaders,
         run.counts('highest term', 2),
         run.counts('elections won', 3),
