@@ -82,7 +82,7 @@ export default defineSandbox({
     },
   ],
   guarantee: {
-    text: 'No new leader or read misses saved data',
+    text: 'Saved data is never lost or hidden',
     keptIf: not(anyOf(leaderLacksPizza, isStale)),
     failures: [
       {
@@ -123,7 +123,7 @@ export default defineSandbox({
     say('No voter compared logs, so a server won although it lacked a committed entry.', leaderLacksPizza),
     {
       ...say(
-        'S1 asked no other server, so it didn’t know that a newer leader had saved the order.',
+        'S1 had no pizza with a ✓ when Bob read, and didn’t check for a newer leader.',
         isStale,
         ...answersFromOldLog.when,
         run.has(answer('bob'), 1),
