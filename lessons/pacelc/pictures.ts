@@ -47,7 +47,8 @@ export const slowestCopy = picture.timeline({
   controls: { waits: control.toggle('Wait for every copy', true) },
   variant: ({ waits }) => ({ knobs: { 'write-quorum': waits ? 3 : 1, link: 250 } }),
   lanes: ['dublin', 'singapore', 'york'],
-  messages: { store: '$12', stored: 'stored' },
+  // Like the stage, it leaves out the replies that nobody waits for.
+  messages: ({ waits }) => ({ store: '$12', ...(waits && { stored: 'stored' }) }),
   bands: [
     {
       text: 'Leo waits',

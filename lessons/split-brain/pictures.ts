@@ -67,7 +67,7 @@ export const majority = picture.timeline({
   until: 4600 * ms,
   messages: {
     elect: ({ to }) => (to === 'C' ? 'may I lead?' : null),
-    vote: true,
+    vote: 'vote',
     book: 'table?',
     store: ({ to }) => (to === 'C' ? 'store' : null),
     stored: 'ok',

@@ -112,7 +112,7 @@ interface LanesOptions<V> {
   /** Two to five nodes. Crashes and pauses get a band by themselves, and partitions a line. */
   readonly lanes: readonly LaneOptions[];
   /** Defaults to every message between the lanes. */
-  readonly messages?: MessageOptions;
+  readonly messages?: Dynamic<MessageOptions, [values: V]>;
   readonly marks?: Annotations<MarkOptions, V>;
   /** Draws time to scale, with ticks. By default only the order of events is kept, and every label gets room. */
   readonly isToScale?: boolean;
@@ -292,8 +292,8 @@ function readRun(options: AnyOptions, run: PictureRun, values: Values<Controls>,
   const [startUs, endUs] = [findTime(options.from), findTime(options.until)];
   const isInside = ({ at }: Moment) => at >= (startUs ?? 0) && at <= (endUs ?? at);
 
-  const messages = (lanes ? findMessages(run, nodes, lanes.messages) : []).filter(({ start }) =>
-    isInside(start),
+  const messages = (lanes ? findMessages(run, nodes, resolve(lanes.messages, values)) : []).filter(
+    ({ start }) => isInside(start),
   );
   if (messages.length > MAX_MESSAGES)
     throw new Error(`${messages.length} messages are too many. Select some with from, until or messages.`);
