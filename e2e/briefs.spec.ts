@@ -87,7 +87,7 @@ test.describe('on a phone', () => {
     await expect(button(page, 'Continue')).toBeInViewport();
     await expect(page.locator('[data-key-step=fatal]')).toContainText('Save the stock that you read');
     await expect(getByPart(page, 'design-stage')).toBeInViewport({ ratio: 0.99 });
-    await expect(getByPart(page, 'step-number').filter({ visible: true })).toHaveCount(8);
+    await expect(getByPart(page, 'step-number').filter({ visible: true })).toHaveCount(9);
     await expect(getByPart(page, 'headline')).toHaveCount(0);
     await button(page, 'Continue').tap();
     await expect(page.getByText('Hey, that’s my pizza')).toBeInViewport();
