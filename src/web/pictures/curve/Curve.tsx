@@ -69,7 +69,7 @@ function CurvePlot({ shared, state, index }: CurvePlotProps) {
   const createLabel = (i: number, isReadout: boolean): readonly Label[] => {
     const point = points[i];
     if (!point) return [];
-    const text = `${handle.options[i]} → ${point.label}`;
+    const text = `${point.label} at ${handle.options[i]}`;
     const anchors = [[point.x, toY(point.y, height)] as const];
     return [{ text, anchors, isReadout, className: isReadout ? styles.readout : styles.primary }];
   };

@@ -23,6 +23,8 @@ const TEXT_ANCHORS = ['end', 'middle', 'start'] as const;
 /** To the left or right, and above or below, best first. */
 // biome-ignore format: a table.
 const SIDES = [[-1, -1], [1, -1], [1, 1], [-1, 1], [0, -1], [-1, 0], [1, 0], [0, 1]] as const;
+/** How far a label may reach past the right end of the plot, in pixels. */
+const OVERHANG = 8;
 const HANDLE_SIZE = 30;
 /** In pixels. Closer lines look like one. */
 const MIN_LINE_GAP = 8;
@@ -84,7 +86,7 @@ function placeTexts(
     );
   };
   const obstacles = {
-    bounds: toBox([0, -6], [width + 8, height]),
+    bounds: toBox([0, -6], [width + OVERHANG, height]),
     lines: segments.map(([start, end]) => [toPixels(start), toPixels(end)] as const),
   };
   const fixed = labels
@@ -95,7 +97,9 @@ function placeTexts(
   if (!readout) return placed;
   const handle: Box = { at: toPixels(readout.anchors[0] as Point), size: [HANDLE_SIZE, HANDLE_SIZE] };
   const boxes = placed.filter((place) => getOverlap(place, handle) === 0);
-  const [place] = placeLabels([{ places: listPlaces(readout) }], { ...obstacles, boxes });
+  // It may hide another label, so it need not pass the right edge, where the panel would cut it off.
+  const places = listPlaces(readout).filter(({ at, size }) => at[0] + size[0] / 2 <= width + OVERHANG);
+  const [place] = placeLabels([{ places }], { ...obstacles, boxes });
   return place ? [...boxes.filter((other) => getOverlap(other, place) === 0), place] : boxes;
 }
 
