@@ -2,8 +2,9 @@
 
 import type { Mark, Point, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
+import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView } from '#/engine/sim';
-import { getTermAndVote } from '../disk';
+import { getTermAndVote, TERM_AND_VOTE } from '../disk';
 import type { ServerState } from '../state';
 import { ELECTION_TIMER } from '../term-and-timers';
 import type { RaftDisk } from '../types';
@@ -70,7 +71,11 @@ export function drawSmallServer(
   const node = server.id;
   const state = getNodeState<ServerState>(server);
   const { currentTerm } = getTermAndVote(getNodeDisk<RaftDisk>(server));
-  const ink = state?.role === 'leader' ? { tone: leaderTone, isInverse: true } : {};
+  const votes = getEffects(run.history, TERM_AND_VOTE).filter((vote) => vote.node === node);
+  // When every election fails, the result blames the votes.
+  const tone = run.mark(votes, 'plain' as const);
+  const plainInk = tone === 'wrong' ? { tone } : {};
+  const ink = state?.role === 'leader' ? { tone: leaderTone, isInverse: true } : plainInk;
   const secondLine = at(node, 0, pick(12, 9));
   return [
     ...drawRole(run, server, state, pick({ dy: -46, size: 36 }, { dy: -27, size: 22 }), leaderTone),
