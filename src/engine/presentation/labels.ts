@@ -27,6 +27,13 @@ export function formatNode(scenario: Scenario, id: string): string {
   return scenario.nodes.find((n) => n.id === id)?.label ?? id;
 }
 
+/** Returns `order “#2”`, or only the noun if the message's text is empty or just repeats it. */
+export function formatMessageName(noun: string, text = ''): string {
+  const quoted = `“${text}”`;
+  const isRepeated = noun.toLowerCase() === text.toLowerCase() || noun.includes(quoted);
+  return text === '' || isRepeated ? noun : `${noun} ${quoted}`;
+}
+
 /** Returns "1", or "1, copy 2" for the first duplicate. */
 export function formatMessageNumber({ nth, copy }: Pick<MessageRef, 'nth' | 'copy'>): string {
   return `${nth}${copy ? `, copy ${copy + 1}` : ''}`;

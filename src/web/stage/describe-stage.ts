@@ -1,7 +1,7 @@
 /** The stage's text alternative. */
 
 import { rollups } from 'd3-array';
-import { formatNode } from '#/engine/presentation/labels';
+import { formatMessageName, formatNode } from '#/engine/presentation/labels';
 import type { MessageView } from '#/engine/sim';
 import { formatPercent } from '#/engine/text';
 import type { Player } from '#/web/player';
@@ -33,7 +33,7 @@ function describeMessages(player: Player, model: StageModel): readonly string[] 
     const [from, to] = [message.from, message.to].map((id) => formatNode(player.scenario, id));
     return {
       status,
-      text: `${player.labels.getMessage(kind).noun}${token.text ? ` “${token.text}”` : ''} from ${from} to ${to}${isMadeLate(player, message) ? ' (late)' : ''}`,
+      text: `${formatMessageName(player.labels.getMessage(kind).noun, token.text)} from ${from} to ${to}${isMadeLate(player, message) ? ' (late)' : ''}`,
     };
   });
   return rollups(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LaneArrow, LaneDiagram } from '#/course/puzzles/lane-diagram';
 import { ms } from '#/engine/units';
-import { describeLanes, describeMoment } from './describe-lanes';
+import { describeLanes, describeMoment, formatArrow } from './describe-lanes';
 import { listStops } from './timeline-range';
 
 const axis = { from: 100 * ms, to: 300 * ms, unit: 'time' } as const;
@@ -36,6 +36,15 @@ test('lists the events of the try in order, from its start and without repeats',
     'At 30 ms, the vote from A to B is lost.',
     'Heartbeats are left out.',
   ]);
+});
+
+test.each([
+  ['vote', 'yes', 'the vote “yes” from A to B'],
+  ['vote', 'Vote', 'the vote from A to B'],
+  ['“OK”', 'OK', 'the “OK” from A to B'],
+  ['“moved” error', 'moved', 'the “moved” error from A to B'],
+])('names the %s with the text %s without repeating itself', (noun, text, expected) => {
+  expect(formatArrow({ ...vote, noun, token: { ...vote.token, text } }, diagram.lanes)).toBe(expected);
 });
 
 test.each([

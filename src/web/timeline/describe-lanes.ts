@@ -1,6 +1,7 @@
 import { sort } from 'd3-array';
 import type { FaultBar } from '#/course/puzzles/fault-bars';
 import type { LaneArrow, LaneDiagram } from '#/course/puzzles/lane-diagram';
+import { formatMessageName } from '#/engine/presentation/labels';
 import { formatValue, type TimelineRange } from './timeline-range';
 
 const MAX_SPOKEN_EVENTS = 5;
@@ -14,7 +15,7 @@ const FATES: Readonly<Record<LaneArrow['fate'], string>> = {
 };
 
 export const formatArrow = ({ noun, token, sender, receiver }: LaneArrow, lanes: readonly string[]): string =>
-  `the ${noun}${token.text ? ` “${token.text}”` : ''} from ${lanes[sender]} to ${lanes[receiver]}`;
+  `the ${formatMessageName(noun, token.text)} from ${lanes[sender]} to ${lanes[receiver]}`;
 
 function listEvents({ lanes, arrows, bars, marks }: LaneDiagram, axis: TimelineRange, end: number) {
   const events = [
