@@ -49,7 +49,7 @@ export const viewOfB = picture.twoWorlds({
   hidden: ['A', 'C'],
   runs: { [A_LIES]: variants.aLies, [C_LIES]: variants.cLies },
   outcome: (facts) => (facts.status === 'ok' ? 'B pays, as honest A said.' : 'B pays, but honest C doesn’t.'),
-  verdict: () => ['B hears the same in both runs.', 'So it does the same in both.'],
+  verdict: () => ['B hears the same in both worlds.', 'So it does the same in both.'],
   caption: 'In a tie, B and C obey A here. Switch to what B sees, and try to find the liar.',
   checks: [
     { expect: numbers({ paying: 1 }) },

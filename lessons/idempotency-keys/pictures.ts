@@ -195,10 +195,10 @@ export const passItOn = picture.twoWorlds({
   ],
   outcome: (facts) => `Nora pays $${facts.number('paid')}.`,
   verdict: () => [
-    'One charge in both runs.',
+    'One charge in both worlds.',
     'Your service never learns which try made it, and doesn’t need to.',
   ],
   caption:
-    'The key doesn’t tell you what happened to the first try. It makes the same retry right in both cases.',
+    'The key doesn’t tell you what happened to the first try. It makes the same retry right in both worlds.',
   checks: [{ expect: [run.hasStatus('ok'), ...numbers({ paid: 10, receipts: 1 })] }],
 });

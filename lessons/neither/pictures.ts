@@ -93,7 +93,7 @@ export const silence = picture.twoWorlds({
     'The same timeout, with and without a charge.',
     `The browser can’t see ${fault === 'loss' ? 'which message was lost' : 'when the service crashed'}.`,
   ],
-  caption: 'In both runs, the browser sends the same request, waits equally long, and hears nothing.',
+  caption: 'In both worlds, the browser sends the same request, waits equally long, and hears nothing.',
   checks: [
     { expect: [run.hasFacts({ response: 'timeout' })] },
     { at: { fault: 'loss' }, of: REQUEST_LOST, expect: numbers({ charges: 0 }) },

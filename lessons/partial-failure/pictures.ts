@@ -32,8 +32,8 @@ export const silence = picture.twoWorlds({
   ],
   outcome: (facts) => (facts.number('falseAlarms') > 0 ? 'B is alive: a false alarm.' : 'B is really dead.'),
   properties: ['only crashed servers are declared dead'],
-  verdict: () => ['The same silence, and the same verdict.', 'It is right in only one of the two runs.'],
-  caption: 'Each “?” asks: are you there? Switch to what the monitor sees, and try to tell the runs apart.',
+  verdict: () => ['The same silence, and the same verdict.', 'It is right in only one of the two worlds.'],
+  caption: 'Each “?” asks: are you there? Switch to what the monitor sees, and try to tell the worlds apart.',
   checks: [
     { of: CRASHED, expect: numbers({ dead: 1, falseAlarms: 0 }) },
     { at: { cause: 'pause' }, of: PAUSED, expect: numbers({ dead: 0, falseAlarms: 1 }) },

@@ -35,7 +35,7 @@ describe('a two-worlds picture', () => {
     expect(verdict).toBe('passed');
     expect(picture.frames.map((frame) => [frame.verdict.status, frame.verdict.headline])).toEqual([
       ['degraded', '0 and 1'],
-      ['running', 'Which run is which?'],
+      ['running', 'Which world is which?'],
     ]);
   });
 

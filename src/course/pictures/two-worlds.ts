@@ -84,7 +84,7 @@ export function twoWorlds<C extends Controls = NoControls>(typedOptions: TwoWorl
               },
               verdict: isCovered
                 ? toVerdict('running', [
-                    'Which run is which?',
+                    'Which world is which?',
                     `To ${viewer}, every event is the same in both.`,
                   ])
                 : toVerdict(status, options.verdict(runs, values)),

@@ -63,7 +63,7 @@ export function TwoWorlds({ picture }: { readonly picture: TwoWorldsPicture }) {
   const renderRun = (run: LaneRun, i: number) => (
     <div className={styles.world} data-covered={isCovered}>
       <p className={styles.heading}>
-        Run {i + 1}
+        World {i + 1}
         <span>: {run.label}</span>
       </p>
       <div className={styles.stage}>
