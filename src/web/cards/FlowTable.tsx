@@ -55,13 +55,16 @@ function renderFace({ program, looks }: StageSource, execution: Execution) {
 
 function renderNotes(
   { brief }: StageSource,
-  { indexes, value, incident, failure, hasLock }: Cell,
+  { indexes, value, incident, failure, runsAfterFailure, hasLock }: Cell,
   staleIndex: number | undefined,
 ) {
   const isStale = indexes.some((index) => index === staleIndex);
   const labels = brief ? BRIEF_FAILURE_LABELS : FAILURE_LABELS;
+  // The notes stand beside the steps' numbers, so they keep the steps' order.
+  const flag = failure && <span className={styles.flag}>{labels[failure]}</span>;
   return (
     <span className={styles.notes}>
+      {runsAfterFailure && flag}{' '}
       {value && (
         <span className={cx(styles.value, isStale && styles.stale)}>
           {hasLock && renderIcon(drawGlyph('lock', [0, 0], 26, '--amber'), styles.lock)}
@@ -70,7 +73,7 @@ function renderNotes(
       )}{' '}
       {brief && isStale && <span className={styles.incident}>outdated</span>}{' '}
       {incident && <span className={styles.incident}>{incident}</span>}{' '}
-      {failure && <span className={styles.flag}>{labels[failure]}</span>}
+      {!runsAfterFailure && flag}
     </span>
   );
 }

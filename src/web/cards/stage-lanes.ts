@@ -28,6 +28,8 @@ export interface Cell {
   /** Why the card had no effect, or has none yet. */
   readonly incident: string | undefined;
   readonly failure: FailureKind | undefined;
+  /** Whether the card ran only after that failure, as a slow execution's does. */
+  readonly runsAfterFailure: boolean;
   readonly hasLock: boolean;
   /** The execution or its late request, if it goes on here. */
   readonly pending: readonly Execution[];
@@ -118,6 +120,7 @@ export function listCells(
         read?.step?.kind === 'statement' ? formatRow(wording, read.step.item.name, read.value) : undefined,
       incident: incidents.findLast(Boolean),
       failure: own.flatMap(({ failure }) => failure ?? []).at(-1),
+      runsAfterFailure: Boolean(own[0]?.failure) && !own.at(-1)?.failure,
       hasLock: hasTakenLock === true && copies.some(({ locks }) => locks.length > 0),
       pending,
     };
