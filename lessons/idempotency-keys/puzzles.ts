@@ -43,6 +43,12 @@ const crashNow = { id: 'crash', label: 'Crash Payments', commands: [crash('till'
 
 const hasReceipt = run.counts('receipts', 1);
 const isPaidTwice = run.counts('paid', 20);
+const arrivalOf = (message: number) => ({ ...tryArrives, message });
+const chargesNewKeyFirst = keyMoment(
+  { after: chargeOf(2) },
+  'Key 2 is charged, but key 1 is still to come.',
+  paysOnce,
+);
 const isUnpaid = [paysNothing, now.node('till', { timers: [] })];
 
 const chargedOutcomes = [
@@ -153,48 +159,48 @@ export default definePuzzles(
       say('The receipt still came within 200 ms, so the phone didn’t even retry.'),
     ],
     harderGoal: {
-      id: 'key-2-first',
+      id: 'overtake-both-tries',
       text: 'Make Payments charge for key 2 before key 1.',
       when: [run.inOrder(chargeOf(2), chargeOf(1))],
       system: {
         scenario: adapt(liveScenario, {
           workload: [{ at: 100 * ms, node: 'phone', op: { f: 'pay', value: 10 } }],
           playbackUsPerSecond: 83 * ms,
-          faultDefaults: { atUs: 100 * ms, downtimeUs: 200 * ms, delayUs: 550 * ms },
         }),
         timeline: overtaking,
       },
-      start: ['delay phone till 550ms from 200ms to 800ms'],
-      prompt:
-        'Here key 1 comes first. Messages that leave during the purple bar are delayed. Drag its two ends.',
+      start: ['late order 1 phone>till 120ms', 'late order 2 phone>till 100ms'],
+      prompt: 'Here Nora gets a receipt in time. Drag an arrow’s head along the timeline to make it later.',
       hint: 'Two tries carry key 1, and either can be charged. Key 2 must overtake both.',
-      solution: ['delay phone till 550ms from 70ms to 420ms'],
+      solution: ['late order 1 phone>till 600ms', 'late order 2 phone>till 550ms'],
       outcomes: [
-        { ...overcharged, when: [run.inOrder(chargeOf(1), chargeOf(2))], text: '$20, but key 1 came first' },
+        { ...overcharged, when: [run.inOrder(chargeOf(1), chargeOf(2))], text: 'Key 1 was charged first' },
         { when: [paysOnce], text: 'Only key 1 was charged', status: 'ok' },
       ],
       explanations: [
         {
           ...say(
+            'Giving up cancels no try. Both came late, and so close together that each found key 1 unsaved.',
+            chargesOneKeyTwice,
+          ),
+          keyMoment: chargesNewKeyFirst,
+        },
+        {
+          ...say(
             'Nothing was charged yet when Nora pressed again. But giving up doesn’t cancel a try that is on its way.',
           ),
-          keyMoment: keyMoment(
-            { before: { ...tryArrives, message: 1 } },
-            'Key 2 is charged, while key 1 is still on its way.',
-            run.has(chargeOf(2)),
-            paysOnce,
-          ),
+          keyMoment: chargesNewKeyFirst,
         },
       ],
       misses: [
-        sayMissed({ on: { type: 'sent', kind: 'order' }, name: 'the first try' }, '{miss}'),
+        sayTiming('A receipt came before the phone gave up, so Nora never pressed again.', not(hasGivenUp)),
         sayTiming(
-          'Your delay ended before the retry left. The retry got a receipt, so Nora never pressed again.',
-          run.inOrder({ ...tryArrives, message: 2 }, { ...tryArrives, message: 1 }),
+          'The retry carries key 1 too, and it reached Payments {gap} before key 2.',
+          run.inOrder(arrivalOf(2), arrivalOf(3)),
         ),
         sayTiming(
-          'Your delay held key 2 back too, so it was charged {gap} after key 1.',
-          run.inOrder(chargeOf(1), chargeOf(2)),
+          'The first try reached Payments {gap} before key 2.',
+          run.inOrder(arrivalOf(1), arrivalOf(3)),
         ),
       ],
     },

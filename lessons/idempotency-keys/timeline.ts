@@ -28,7 +28,7 @@ export default timeline;
 /** Shows which try overtakes which. */
 export const overtaking = defineTimeline({
   ...timeline,
-  untilUs: 1250 * ms,
+  untilUs: 1000 * ms,
   arrows: [
     { on: { type: 'sent', kind: 'order' }, label: 'key {orderNumber}', isDeciding: true },
     { on: { type: 'sent', kind: 'confirmation' }, label: '' },
