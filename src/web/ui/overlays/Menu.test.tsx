@@ -78,6 +78,17 @@ describe('Menu', () => {
     expect(view.get('[role=menuitemcheckbox]').getAttribute('aria-checked')).toBe('false');
   });
 
+  test.each([
+    [-20, 'true'],
+    [-50, 'false'],
+    [5000, 'false'],
+  ])('stays open only while its button is in sight, which scrolls to %i px', (top, isExpanded) => {
+    const button = openMenu().view.get('button');
+    vi.spyOn(button, 'getBoundingClientRect').mockReturnValue(new DOMRect(0, top, 80, 44));
+    act(() => void dispatchEvent(new Event('scroll')));
+    expect(button.getAttribute('aria-expanded')).toBe(isExpanded);
+  });
+
   test('closes on Tab', () => {
     const { view } = openMenu();
     act(() => void press('Tab'));

@@ -1,4 +1,4 @@
-/** Tracks a native popover's open state, and keeps it positioned on scroll and resize. */
+/** Tracks a native popover's open state, and keeps it beside its anchor until that is scrolled out of sight. */
 import { type RefObject, useEffect, useEffectEvent, useId, useRef, useState } from 'react';
 
 const GAP_PX = 6;
@@ -25,6 +25,11 @@ function setPosition(panel: HTMLElement, left: number, top: number): void {
   const { width, height } = panel.getBoundingClientRect();
   panel.style.setProperty('left', `${clamp(left, width, innerWidth) / getZoom(panel)}px`);
   panel.style.setProperty('top', `${clamp(top, height, innerHeight) / getZoom(panel)}px`);
+}
+
+function isInViewport(element: Element): boolean {
+  const { top, bottom } = element.getBoundingClientRect();
+  return bottom >= 0 && top <= innerHeight;
 }
 
 export interface PopoverControls {
@@ -70,18 +75,26 @@ export function usePopover({ align, onOpen }: PopoverOptions): PopoverControls {
     const reposition = () => positionAtAnchor(element, anchorElement, align);
     reposition();
     element.dataset.placed = '';
+    // An anchor that has just got the focus may still be scrolling into sight.
+    let wasInViewport = isInViewport(anchorElement);
+    const handleScroll = () => {
+      const isVisible = isInViewport(anchorElement);
+      if (wasInViewport && !isVisible) element.hidePopover();
+      else reposition();
+      wasInViewport = isVisible;
+    };
     // Lazy content changes the panel's size.
     const observer = new ResizeObserver(reposition);
     observer.observe(element);
     addEventListener('resize', reposition);
-    addEventListener('scroll', reposition, { capture: true, passive: true });
+    addEventListener('scroll', handleScroll, { capture: true, passive: true });
     notifyOpen();
     return () => {
       delete element.dataset.placed;
       anchor.current = null;
       observer.disconnect();
       removeEventListener('resize', reposition);
-      removeEventListener('scroll', reposition, { capture: true });
+      removeEventListener('scroll', handleScroll, { capture: true });
     };
   }, [open, align]);
 
