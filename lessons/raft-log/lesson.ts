@@ -23,7 +23,7 @@ const s4Restarts = { type: 'restarted', node: 'S4' } as const;
 export const quiz = [
   ask.predict('three-down', 'Several servers crash', variants.threeDown, {
     question:
-      'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it. S1, S2 and S3 are about to crash, and will stay down. What does Bob get when he reads?',
+      'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it while their links were cut. S1, S2 and S3 are about to crash, and will stay down. What does Bob get when he reads?',
     section: 'A read needs a majority too',
     hints: ['Only a leader answers. How many running servers does it take to elect one?'],
     reason:
@@ -49,7 +49,7 @@ export const quiz = [
       difference: 'S1, S2 and S4 crash, and S4 comes back',
       variant: variants.majorityReturns,
       question:
-        'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it. S1, S2 and S4 are about to crash. Bob asks S3, and keeps trying. Soon after, S4 restarts. What does Bob get?',
+        'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it while their links were cut. S1, S2 and S4 are about to crash. Bob asks S3, and keeps trying. Soon after, S4 restarts. What does Bob get?',
       options: [
         option('at-once', '“pizza”, before S4 is back', [
           run.returns('bob-reads', 'pizza'),

@@ -72,8 +72,7 @@ function renderNotes(
         </span>
       )}{' '}
       {brief && isStale && <span className={styles.incident}>outdated</span>}{' '}
-      {incident && <span className={styles.incident}>{incident}</span>}{' '}
-      {!runsAfterFailure && flag}
+      {incident && <span className={styles.incident}>{incident}</span>} {!runsAfterFailure && flag}
     </span>
   );
 }
