@@ -38,6 +38,7 @@ it.each([
   ['v2-0-0-everything', 140, 169],
   ['v3-0-0-everything', 140, 169],
   ['v3-1-0-everything', 140, 169],
+  ['v3-2-0-everything', 140, 166],
 ])('keeps the full score of %s, from a hand-in and from progress', async (release, questions, puzzles) => {
   // If this fails, a goal or key has changed. Give that item a new id, and list the old one in its `replaces`
   // and in `retired-work.ts`.

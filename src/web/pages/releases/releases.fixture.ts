@@ -18,8 +18,8 @@ const links = Object.entries(readReleaseFiles('links.txt')).flatMap(([release, t
     .trimEnd()
     .split('\n')
     .map((link) => {
-      const { pathname, hash } = new URL(link, 'https://example.org/');
-      return { release, path: pathname.slice(1), hash };
+      const { pathname, search, hash } = new URL(link, 'https://example.org/');
+      return { release, path: pathname.slice(1), search, hash };
     }),
 );
 

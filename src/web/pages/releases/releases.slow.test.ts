@@ -1,11 +1,13 @@
 /** Opens the links and progress files of earlier releases. A link must open its scenario, but need not replay. */
 
 import { lessonLoaders } from 'virtual:lesson-loaders';
-import { puzzles } from 'virtual:lesson-puzzle-index';
+import { finalBreaks, puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { assert, expect, it } from 'vitest';
 import { loadDesignDare } from '#/course/dares/design-dare';
 import { decodeDesign } from '#/course/designs/design-link';
+import { parseCaseCode } from '#/course/drills/case-code';
+import { generators } from '#/course/drills/generators';
 import { findCurrent } from '#/course/grading/successors';
 import { createLabSystem } from '#/course/lab/lab-system';
 import { linkSavedRun } from '#/course/lab/link-saved-run';
@@ -65,13 +67,19 @@ async function expectPictureToOpen(hash: string): Promise<void> {
   expect(await lesson?.loadPictures()).toHaveProperty([name]);
 }
 
-it.each(links)('opens $path of $release', async ({ path, hash }) => {
+function expectCaseToOpen(drill: string, search: string): void {
+  expect(generators).toHaveProperty([drill]);
+  expect(parseCaseCode(new URLSearchParams(search).get('case') ?? '')).toHaveProperty('seed');
+}
+
+it.each(links)('opens $path of $release', async ({ path, search, hash }) => {
   const route = matchRoute(path);
   if (route.page === 'lab' || route.page === 'embed') return expectScenarioToOpen(hash);
   if (route.page === 'picture') return expectPictureToOpen(hash);
   if (route.page === 'puzzle') return expect(findCurrent(puzzles, route.id)).toBeDefined();
   if (route.page === 'embeddedPuzzle') return expect(findCurrent(puzzles, hash.slice(1))).toBeDefined();
   if (route.page === 'lesson') return expect(lessons.map(({ slug }) => slug)).toContain(route.slug);
+  if (route.page === 'drill') return expectCaseToOpen(route.id, search);
   if (route.page === 'retired') return expect(readLinkedCode(hash)).toContain('node.on');
   throw new Error(`No test opens a link to the page “${route.page}”.`);
 });
@@ -94,7 +102,7 @@ it('replays each linked or saved run exactly, or says what is left out', async (
       for (const run of saved) {
         const hash = linkSavedRun(scenario, await loadProtocol(scenario.protocol), run) ?? '';
         expect(decodeLink(hash).payload?.steps).toEqual(run.steps);
-        runs.push({ release, path: 'saved', hash });
+        runs.push({ release, path: 'saved', search: '', hash });
       }
     }
   }
@@ -112,6 +120,7 @@ it('replays each linked or saved run exactly, or says what is left out', async (
       "v3-0-0 embed/raft-5/ raft-5, 1 of 1 steps, exact",
       "v3-1-0-everything lab/ puzzle-rob-the-bank, 2 of 2 steps, exact",
       "v3-1-0-everything lab/ puzzle-stop-every-election, 2 of 2 steps, exact",
+      "v3-2-0-everything lab/ puzzle-pay-in-silence, 1 of 1 steps, exact",
       "v1-0-0 saved cap, 2 of 2 steps, exact",
     ]
   `);
@@ -197,7 +206,7 @@ it.each(Object.entries(progressFiles))(
     const ids = Object.keys(JSON.parse(text).puzzles).map((key) =>
       key.replace(/^(?:dare\/)?([^/]+)\/.*/, '$1'),
     );
-    expect(ids.filter((id) => !findCurrent(puzzles, id))).toEqual([]);
+    expect(ids.filter((id) => !findCurrent([...puzzles, ...finalBreaks], id))).toEqual([]);
   },
 );
 
