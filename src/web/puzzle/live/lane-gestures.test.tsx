@@ -281,7 +281,14 @@ describe('a harder goal', () => {
     openGoal([`late ${REQUEST} 20ms`]);
     expect(getLanes().querySelectorAll('[data-head]')).toHaveLength(1);
     drag(getLanes(), locate(REQUEST), locate(REQUEST, -300), FINGER);
-    expect(readParts('fault-bar')).toEqual([expect.stringMatching(/ 1\sms late$/)]);
+    expect(getHeadInput(REQUEST).getAttribute('aria-valuetext')).toMatch(/ 1\sms late$/);
+  });
+
+  test('starts with its lanes open and without rows, if it has only late messages', () => {
+    openGoal([`late ${REQUEST} 20ms`]);
+    expect([isExpanded(), readParts('fault-bar'), findSlider()]).toEqual([true, [], null]);
+    clickButtons('Stage');
+    expect(isExpanded()).toBe(false);
   });
 });
 
