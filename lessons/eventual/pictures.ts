@@ -65,8 +65,8 @@ export const lastWriterWins = picture.interleaving({
   steps: {
     K1: { actor: 0, label: 'Kim adds cheese', word: 'cheese' },
     S1: { actor: 1, label: 'Sam adds ham', word: 'ham', after: ['K1'] },
-    S2: { actor: 1, label: 'Kim’s list arrives', word: 'to Sam', after: ['K1'] },
-    K2: { actor: 0, label: 'Sam’s list arrives', word: 'to Kim', after: ['S1'] },
+    S2: { actor: 1, label: 'Kim’s list arrives', word: 'at Sam', after: ['K1'] },
+    K2: { actor: 0, label: 'Sam’s list arrives', word: 'at Kim', after: ['S1'] },
   },
   start: 'K1 S1 S2 K2',
   stepUs: 200 * ms,
