@@ -1,6 +1,6 @@
 // The timeline below a puzzle's stage and the sandbox, with a real pointer and a real finger.
 import type { Locator } from '@playwright/test';
-import { button, getByPart, selectInMenu } from './support/actions';
+import { button, getByPart, selectInMenu, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { feedback, puzzleSlider, skipToResult } from './support/frame';
 import { openArticle } from './support/lesson-puzzles';
@@ -131,6 +131,21 @@ test.describe('on a phone', () => {
     // The headline shows only while the playhead is at the end.
     await expect(feedback(frame)).not.toContainText('$120 paid');
     await expect(start).toHaveAttribute('aria-valuetext', time ?? '');
+  });
+
+  test('a finger wins a linked goal by dragging two arrows, and the stage comes back', async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto('learn/idempotency-keys/?goal=overtake-both-tries');
+    await waitForPage(page);
+    const frame = getByPart(getByPart(page, 'opening'), 'panel');
+    const dragTry = async (nth: number, x: number) =>
+      touchAt(page, await getCentre(frame.locator(`[data-head^="order ${nth}"]`)), { x, y: 0 });
+    await dragTry(1, 170);
+    await expect(feedback(frame)).toContainText('The retry carries key 1 too');
+    await expect(getByPart(frame, 'stage')).toBeHidden();
+    await dragTry(2, 80);
+    await expect(feedback(frame)).toContainText('You win');
+    await expect(getByPart(frame, 'stage')).toBeVisible();
   });
 
   test('the lanes take the stage’s place, until a tool needs the stage', async ({ page }) => {

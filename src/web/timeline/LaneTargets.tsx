@@ -197,7 +197,10 @@ export function LaneTargets(props: LaneTargetsProps) {
     setIsHeld(isDragging);
     if (!isDragging) {
       delay.change(delayUs);
-      ref.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus({ preventScroll: true });
+      // After a page's first touch, the browser would take this for keyboard focus, which keeps the lanes open.
+      ref.current
+        ?.querySelector<HTMLElement>('[tabindex="0"]')
+        ?.focus({ preventScroll: true, focusVisible: false });
     } else if (!isHeld || delayUs !== delay.delayUs) delay.preview(delayUs);
   }
 
