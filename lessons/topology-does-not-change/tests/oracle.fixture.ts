@@ -14,6 +14,7 @@ const oracle: SceneOracle = (run) => {
     'Phones kept the old address after the move, and the kitchen there was down.':
       hasCrashed('old') && getEffects('address').length > 0,
     ...getOrderReasons(run),
+    '* was down for a while, and placed no orders then.': hasCrashed,
     'The address book lost its disk, and lists the old address.': hasLostDisk('book') && listed === 'Elm St',
     'The address book was down, and a phone without a copy can’t order.': hasCrashed('book'),
     'The address book learned of the move late.':

@@ -44,6 +44,15 @@ export function findStoppedApp(run: RunSnapshot): string | null {
     : `${run.getName(app.id)} is down. It has forgotten its orders, and places no more.`;
 }
 
+/** Names an app that has been down. One that orders until the time limit never makes up for that time. */
+export function findInterruptedApp(run: RunSnapshot): string | null {
+  const app = getRoleNodes(run.view, 'app').find(({ id }) => run.outages.some(({ node }) => node === id));
+  return (
+    explainAbandoned(run) ??
+    (app ? `${run.getName(app.id)} was down for a while, and placed no orders then.` : null)
+  );
+}
+
 /** Says why some orders have no result in their app. */
 function explainAbandoned(run: RunSnapshot): string | null {
   const [order] = run.abandoned;

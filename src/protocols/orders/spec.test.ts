@@ -85,6 +85,7 @@ const REASONS: readonly (readonly [scenario: string, Knobs, readonly CommandBuil
   ['network-is-secure', { attack: 'none' }, [fault('crash', 'router', 240)], 'No answer came in time: Router is down.'],
   ['topology-does-not-change', { 'book-down': 5 }, [], 'The address book was down, and a phone without a copy can’t order.'],
   ['topology-does-not-change', { 'grace-period': 12 }, [fault('partition', 'new', 9000), fault('crash', 'old', 19_000)], 'No answer came in time: Oak St is cut off.'],
+  ['topology-does-not-change', { 'grace-period': 15 }, [() => [{ at: 22_800_001, command: { verb: 'crash', node: nodeId('ben'), disk: 'kept' } }, { at: 26_800_001, command: { verb: 'restart', node: nodeId('ben') } }]], 'Ben was down for a while, and placed no orders then.'],
   ['one-administrator', { 'kitchen-deploys': 6 }, [], 'An old order was still on its way when Sam stopped reading “address”.'],
   ['one-administrator', { 'kitchen-deploys': 8 }, [], 'An app wrote “deliverTo” before Sam could read it.'],
   ['network-is-homogeneous', { timeout: 200 }, [], 'An answer to the train took 380 ms, but its app gave up after 200 ms.'],

@@ -20,6 +20,7 @@ import {
   explainPizzas,
   explainRename,
   explainSilence,
+  findInterruptedApp,
   findStoppedApp,
   getStoppedApps,
 } from './explain';
@@ -322,7 +323,7 @@ export const moveSpec = defineSpec<ReturnType<typeof measureMove>>({
       ? `No order was misdirected. It took ${formatCount(lookups, 'lookup')}.`
       : `${formatCount(pizzas, 'pizza')} baked. The kitchen is where it was.`,
   explain: ({ run }) => explainMove(run),
-  findCaveat: ({ run }) => findStoppedApp(run),
+  findCaveat: ({ run }) => findInterruptedApp(run),
 });
 
 const getUnaddressed = (run: RunSnapshot) =>
