@@ -93,7 +93,7 @@ export interface ProtocolModule {
   readonly choices: Readonly<Record<string, readonly string[]>>;
   /** Lower bounds of numeric parameters for which 0 makes no sense, such as a polling interval. */
   readonly minimums?: Readonly<Record<string, number>>;
-  /** Upper bounds of numeric parameters, where `getParamRange`'s default is too low for a lesson. */
+  /** Upper bounds of numeric parameters, where `getParamRange`'s default is too low for a lesson, or too high to run. */
   readonly maximums?: Readonly<Record<string, number>>;
   /**
    * Describes the shared object, such as a register, for the consistency checkers. Each operation's `value`

@@ -62,6 +62,8 @@ export const paxos: ProtocolModule = {
     'A proposer that crashes forgets whom it was working for.',
     'A crash leaves the disk as it was: with a lost disk it breaks.',
   ],
+  // The delay is drawn in milliseconds, and a draw has at most 2^20 values.
+  maximums: { backoffUs: 1_000_000_000 },
   choices: { mutant: ['none', ...Object.keys(mutants)], guard: ['promise', 'lock', 'first value'] },
   mutants,
 };

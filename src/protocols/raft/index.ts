@@ -96,6 +96,8 @@ export const raft: ProtocolModule = {
     'The log is for one register, and a client’s session never ends.',
     'Disks are reliable: there are no torn writes and no corruption.',
   ],
+  // The timeout is drawn in milliseconds, and a draw has at most 2^20 values.
+  maximums: { electionMaxUs: 1_000_000_000 },
   choices: {
     mutant: ['none', ...Object.keys(mutants)],
     reads: ['read index', 'lease', 'log'],

@@ -174,6 +174,16 @@ describe.each(Object.entries(ROUTES))('%s', (name, route) => {
   });
 });
 
+it.each([
+  ['raft-3', 'electionMaxUs'],
+  ['paxos', 'backoffUs'],
+])('runs %s with the largest %s, which is the range of a draw', (name, param) => {
+  const target = getTarget(name);
+  const { scenario, module } = target;
+  const params = { [param]: getParamRange(scenario, module, param).max };
+  expect(show(target, { scenario, variant: { params }, commands: [] })).toBeNull();
+});
+
 it('stops a run that values within their ranges make huge, and says why', () => {
   const target = getTarget('network-is-reliable');
   const ids = [set('orders', 100), set('intervalUs', 1000), set('retries', 100), set('timeoutUs', 1000)];
