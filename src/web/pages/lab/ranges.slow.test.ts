@@ -176,7 +176,7 @@ describe.each(Object.entries(ROUTES))('%s', (name, route) => {
 
 it.each([
   ['raft-3', 'electionMaxUs'],
-  ['paxos', 'backoffUs'],
+  ['paxos-row', 'backoffUs'],
 ])('runs %s with the largest %s, which is the range of a draw', (name, param) => {
   const target = getTarget(name);
   const { scenario, module } = target;
