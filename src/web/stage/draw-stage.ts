@@ -13,6 +13,7 @@ import {
   type Shape,
 } from '#/web/drawing/shapes';
 import { drawBody, drawFlag, drawMark, drawTag, type PlacedMark } from './draw-marks';
+import { drawTimerTrack } from './draw-timers-and-dials';
 import { listTextBoxes } from './mark-boxes';
 import { placeTags } from './place-tags';
 import { joins, type StageLink, type StageModel } from './stage-model';
@@ -72,9 +73,14 @@ export function drawCracks({ cracks, marks }: StageModel): readonly Shape[] {
 }
 
 export const drawBodies = ({ nodes, marks }: StageModel): readonly Shape[] =>
-  nodes.flatMap(({ id, place, status }) => {
+  nodes.flatMap((node) => {
+    const { id, place, status } = node;
     const body = marks.findLast((mark) => mark.type === 'body' && mark.node === id);
-    return drawBody(place, body?.type === 'body' ? body : {}, status !== 'running');
+    const hasTimer = status === 'running' && marks.some((mark) => mark.type === 'timer' && mark.node === id);
+    return [
+      ...drawBody(place, body?.type === 'body' ? body : {}, status !== 'running'),
+      ...(hasTimer ? [drawTimerTrack(node)] : []),
+    ];
   });
 
 export interface StyledMark {

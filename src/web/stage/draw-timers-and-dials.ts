@@ -11,12 +11,26 @@ import {
   polylinePath,
   type Shape,
 } from '#/web/drawing/shapes';
-import type { StageModel } from './stage-model';
+import type { StageModel, StageNode } from './stage-model';
 
 /** A timer's arc turns amber below this share. */
 const TIMER_WARNING = 0.3;
+const TIMER_WIDTH = 6;
 /** The length of a clock's hand, as a share of its dial's size. */
 const HAND_LENGTH = 0.33;
+
+const getTimerRadius = ({ place }: StageNode) => place.size[0] / 2 + TIMER_WIDTH;
+
+/**
+ * Draws the ring on which a timer's arc runs. Without it, an arc that has nearly run out is a stray blob. It belongs to
+ * the still drawing, because stroking it on every frame makes frames late.
+ */
+export const drawTimerTrack = (node: StageNode): Shape =>
+  path(circlePath(node.place.at, getTimerRadius(node)), {
+    stroke: '--ink-3',
+    width: TIMER_WIDTH,
+    opacity: 0.15,
+  });
 
 /** Returns the tip of each clock's hand, by node. */
 export const placeHands = ({ marks, view }: StageModel, now: Micros) =>
@@ -45,10 +59,8 @@ export function drawTimersAndDials(
     if (mark.type === 'timer' && node.status === 'running') {
       const left = clamp((mark.dueAt - now) / mark.fullUs);
       const stroke = left < TIMER_WARNING ? '--amber' : '--ink-3';
-      const [centre, radius] = [node.place.at, node.place.size[0] / 2 + 6];
-      // Without its track, a timer that has nearly run out is a stray blob.
-      const track = path(circlePath(centre, radius), { stroke, width: 6, opacity: 0.15 });
-      return left > 0.004 ? [track, path(arcPath(centre, radius, 0, left), { stroke, width: 6 })] : [];
+      const d = arcPath(node.place.at, getTimerRadius(node), 0, left);
+      return left > 0.004 ? [path(d, { stroke, width: TIMER_WIDTH })] : [];
     }
     const nodeView = view.nodes.find(({ id }) => id === mark.node);
     if (mark.type !== 'dial' || !nodeView) return [];
