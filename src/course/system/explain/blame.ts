@@ -1,0 +1,54 @@
+/** Follows a request's spans to where it was refused, or where it lost most of its time. */
+
+import { greatest } from 'd3-array';
+import { LATENCY_US } from '../protocol';
+import { getOverlapUs } from '../run/load';
+import { isAnswered, listSegments, type Span, type UserRequest } from '../run/spans';
+import type { Call } from '../system';
+
+export interface Cause {
+  /** `silent`: nothing came back. `queue`: it waited for a worker, or found the queue full. `work`: the part's own. */
+  readonly type: 'silent' | 'refusal' | 'breaker' | 'bulkhead' | 'queue' | 'work';
+  /** The id of the part that was called. */
+  readonly part: string;
+  /** The calls that led there, from the first that was asked about. */
+  readonly path: readonly Call[];
+}
+
+/** Says why an attempt failed, or where its time went before `untilUs`. */
+export function blameAttempt(span: Span, untilUs: number, outerPath: readonly Call[] = []): Cause {
+  const { part, ending } = span;
+  const path = span.call ? [...outerPath, span.call] : outerPath;
+  const endUs = Math.min(span.endedUs, untilUs);
+  const hasEnded = span.endedUs <= untilUs;
+  if (ending === 'breaker' || ending === 'bulkhead' || ending === 'refusal')
+    return { type: ending, part, path };
+  if (ending === 'rejection') return { type: 'queue', part, path };
+  const isReplyLost = span.doneUs + LATENCY_US < endUs || (span.reply === 'crash' && span.doneUs <= endUs);
+  if (span.node === null || isReplyLost) return { type: 'silent', part, path };
+  if (ending === 'failure' && hasEnded) return blameAttempt(span.children.at(-1) as Span, endUs, path);
+  const waited = { fromUs: span.sentUs, toUs: endUs };
+  const getTime = ({ fromUs, toUs }: { fromUs: number; toUs: number }) => getOverlapUs(fromUs, toUs, waited);
+  const longest = greatest(listSegments(span), getTime);
+  if (!longest || getTime({ fromUs: span.sentUs + LATENCY_US, toUs: span.startedUs }) > getTime(longest))
+    return { type: 'queue', part, path };
+  return longest.call ? blameAttempts(longest.attempts, endUs, path) : { type: 'work', part, path };
+}
+
+/** Blames the attempt that took longest. One that failed counts before the answer that followed it. */
+export function blameAttempts(
+  attempts: readonly Span[],
+  untilUs: number,
+  outerPath: readonly Call[] = [],
+): Cause {
+  const begun = attempts.filter(({ sentUs }, index) => index === 0 || sentUs < untilUs);
+  const failed = begun.filter((span) => !isAnswered(span));
+  const longest = greatest(
+    failed.length > 0 ? failed : begun,
+    (s) => Math.min(s.endedUs, untilUs) - s.sentUs,
+  );
+  return blameAttempt(longest as Span, untilUs, outerPath);
+}
+
+export const blameRequest = ({ tries, endedUs }: UserRequest, nowUs: number): Cause =>
+  blameAttempts(tries, Math.min(endedUs, nowUs));

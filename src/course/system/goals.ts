@@ -1,0 +1,93 @@
+/** The examples' goals. A learner may change how calls are made and how long queues get, but not the machines. */
+
+import { EXAMPLES, type ExampleId } from './examples';
+import { type Fault, getFailedPart } from './fault';
+import type { Measures } from './run/measure';
+import type { Shares } from './run/shares';
+import type { System } from './system';
+import type { Row } from './table';
+import { isWorking } from './verdict';
+
+export interface Goal {
+  readonly text: string;
+  readonly hint: string;
+  /** The slugs of the lessons that help. */
+  readonly lessons: readonly string[];
+  /** What every win shows. */
+  readonly conclusion: string;
+  isCase(fault: Fault): boolean;
+  isMet(measures: Measures): boolean;
+}
+
+const recoversWithin = ({ recovery }: Measures, seconds: number) =>
+  recovery?.type === 'recovered' && recovery.seconds <= seconds;
+
+/** Whether a kind of request works all through the fault. */
+const keepsWorking = ({ shares, onset, trend }: Measures, kind: number) =>
+  isWorking(shares[kind] as Shares) && trend === null && (onset === null || onset.seconds <= 10);
+
+export const GOALS: Readonly<Record<ExampleId, Goal>> = {
+  shop: {
+    text: 'Keep Check out working when an optional service fails.',
+    hint: 'A call can be optional and still hold a worker. How long may App and Orders wait for one, and how many of their workers may wait at once?',
+    lessons: ['timeouts', 'bulkheads'],
+    conclusion: 'A call is optional only if waiting for it is cheap, too.',
+    isCase: (fault) => ['recs', 'email'].includes(getFailedPart(fault) ?? ''),
+    isMet: (measures) => keepsWorking(measures, 1),
+  },
+  taxi: {
+    text: 'Make every outage end within 10 s of its repair.',
+    hint: 'After its repair, Database gets far more requests than users send. Where do they come from, and what could limit them?',
+    lessons: ['cascading', 'retries'],
+    conclusion:
+      'An outage ends only when the load, retries included, falls below what the system can handle.',
+    isCase: () => true,
+    isMet: (measures) => recoversWithin(measures, 10),
+  },
+  news: {
+    text: 'Keep Comment working while Cache is down, and recover within 2 min.',
+    hint: 'Without Cache, every read goes to Database, which Comment needs too. Could Pages send only as many as Database can handle?',
+    lessons: ['caches', 'bulkheads'],
+    conclusion:
+      'A database behind a cache needs a limit on the misses that reach it. Only reads that succeed fill the cache again.',
+    isCase: (fault) => getFailedPart(fault) === 'cache',
+    isMet: (measures) => keepsWorking(measures, 1) && recoversWithin(measures, 120),
+  },
+};
+
+/** With no fault, at most this share of a kind's answers may lack an optional call. */
+const MAX_INCOMPLETE_SHARE = 0.02;
+
+/** Takes from `edited` only what a goal allows to change, so that saved or shared work can't bend the rules. */
+export function restrictToExample(id: ExampleId, edited: System): System {
+  const example = EXAMPLES[id];
+  return {
+    ...example,
+    parts: example.parts.map((part) => {
+      const { queueLimit } = edited.parts.find((other) => other.id === part.id) ?? part;
+      return { ...part, queueLimit };
+    }),
+    calls: example.calls.map((call) => {
+      const { timeoutMs, retries, hasBudget, hasBreaker, bulkhead } =
+        edited.calls.find((c) => c.id === call.id) ?? call;
+      return { ...call, timeoutMs, retries, hasBudget, hasBreaker, bulkhead };
+    }),
+  };
+}
+
+/** Returns the rows that a goal is about, and those of them that miss it. The first is the row without a fault. */
+export function judgeGoal(
+  id: ExampleId,
+  rows: readonly Row[],
+): { readonly cases: Row[]; readonly missed: Row[] } {
+  const goal = GOALS[id];
+  const cases = rows.filter(({ fault }) => fault === null || goal.isCase(fault));
+  const missed = cases.filter(({ fault, measures, verdict }) => {
+    if (!measures) return true;
+    if (fault) return !goal.isMet(measures);
+    return (
+      verdict.tone !== 'fine' || measures.shares.some(({ incomplete }) => incomplete > MAX_INCOMPLETE_SHARE)
+    );
+  });
+  return { cases, missed };
+}

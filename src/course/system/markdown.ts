@@ -1,0 +1,85 @@
+/** A system and its table as Markdown, for a design document. */
+
+import { formatCount, formatDuration, formatList, formatNumber } from '#/engine/text';
+import { ms } from '#/engine/units';
+import { ASSUMPTIONS } from './assumptions';
+import { createReport, describeShares } from './report';
+import { type Call, getPart, hasWorkers, type Part, type System } from './system';
+import type { Row } from './table';
+
+export const PART_TYPE_NAMES = {
+  threads: 'service with threads',
+  loop: 'service with an event loop',
+  database: 'database',
+  cache: 'cache',
+  queue: 'queue',
+} as const;
+
+/** Names are the learner's, or a stranger's, and must not become markup. */
+const escapeMarkup = (text: string) => text.replace(/[\\`*_[\]<>|#&~]/g, '\\$&');
+const formatMs = (value: number) => formatDuration(value * ms);
+
+function describePart(part: Part): string {
+  const settings = [
+    PART_TYPE_NAMES[part.type],
+    hasWorkers(part) && formatCount(part.workers, 'worker'),
+    `${formatMs(part.workMs)} of work`,
+    part.type !== 'cache' && `queue limit ${formatNumber(part.queueLimit)}`,
+    part.replicas > 1 && `${part.replicas} replicas, failover after ${formatMs(part.failoverMs)}`,
+    part.type === 'cache' && `${part.hitPercent} % hits, time to live ${formatMs(part.ttlMs)}`,
+  ];
+  return `${part.name}: ${settings.filter(Boolean).join(', ')}`;
+}
+
+function describeCall(system: System, call: Call): string {
+  const kinds = system.kinds.filter(({ id }) => !call.skips.includes(id));
+  const isDelivery = getPart(system, call.from).type === 'queue';
+  const settings = [
+    !isDelivery && (call.isOptional ? 'optional' : 'required'),
+    kinds.length < system.kinds.length &&
+      `only for ${formatList(kinds.map(({ name }) => name)) || 'no request'}`,
+    call.effect !== 'reads' &&
+      `changes data ${call.effect === 'keyed' ? 'with' : 'without'} an idempotency key`,
+    `timeout ${formatMs(call.timeoutMs)}`,
+    call.retries > 0 && formatCount(call.retries, 'retry', 'retries'),
+    call.retries > 0 && call.hasBudget && 'retry budget',
+    call.hasBreaker && 'circuit breaker',
+    call.bulkhead > 0 && `at most ${formatNumber(call.bulkhead)} at a time`,
+  ];
+  return `${getPart(system, call.from).name} → ${getPart(system, call.to).name}: ${settings.filter(Boolean).join(', ')}`;
+}
+
+/** Lists the rows worst first, after the one without a fault. */
+export const sortRows = (rows: readonly Row[]): Row[] =>
+  rows.toSorted(
+    (a, b) => Number(b.fault === null) - Number(a.fault === null) || b.verdict.severity - a.verdict.severity,
+  );
+
+export function formatMarkdown(system: System, rows: readonly Row[]): string {
+  const { name, kinds, users, parts, calls } = system;
+  const formatLine = (cells: readonly string[]) => `| ${cells.map(escapeMarkup).join(' | ')} |`;
+  const formatItems = (items: readonly string[]) => items.map((item) => `- ${escapeMarkup(item)}`).join('\n');
+  const header = ['Fault', 'Verdict', ...kinds.map((kind) => kind.name), 'After the repair', 'Why'];
+  const lines = sortRows(rows).map((row) => {
+    const { title, reasons, findings, recovery, assumptions } = createReport(system, row);
+    const why = [...reasons.map(({ lead, text }) => (lead ? `${lead}: ${text}` : text)), ...findings];
+    if (assumptions.length > 0) why.push(`Assumes: ${assumptions.join(' ')}`);
+    const shares = row.measures?.shares.map(describeShares) ?? kinds.map(() => '');
+    return formatLine([title, row.verdict.label, ...shares, recovery ?? '', why.join(' ')]);
+  });
+  return `${[
+    `## ${escapeMarkup(name)}: what happens when each part fails`,
+    [formatLine(header), `|${' --- |'.repeat(header.length)}`, ...lines].join('\n'),
+    '### The system',
+    formatItems([
+      ...kinds.map(
+        (kind) => `${kind.name}: ${kind.perSecond} per second, to ${getPart(system, kind.entry).name}`,
+      ),
+      `Users: slow after ${formatMs(users.slowMs)}, give up after ${formatMs(users.patienceMs)}, ${formatCount(users.retries, 'retry', 'retries')}`,
+      ...parts.map(describePart),
+      ...calls.map((call) => describeCall(system, call)),
+    ]),
+    '### What the model assumes',
+    formatItems(ASSUMPTIONS),
+  ].join('\n\n')}\n`;
+}

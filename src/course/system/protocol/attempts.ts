@@ -1,0 +1,110 @@
+/** What all roles share: numbering, sending and answering attempts, their timeouts, and work times. */
+
+import type { Json, NodeId } from '#/engine/sim';
+import { ms } from '#/engine/units';
+import { sampleDurationUs } from '#/protocols/service/workload';
+import type { Part } from '../system';
+import type { Reply, Request, SystemContext, SystemRecords } from './types';
+
+/** Each start of a node numbers its attempts in a series of its own: 128 nodes can start 4 times. */
+export const REF_SERIES = 512;
+const MAX_STARTS = 4;
+
+export interface RefCounter {
+  lastRef: number;
+}
+
+/** Returns the value from which this start of the node counts its attempts. */
+export function startRefs(ctx: SystemContext): number {
+  const restarts = (ctx.durable('restarts') ?? -1) + 1;
+  ctx.persist('restarts', restarts);
+  return ctx.nodes().indexOf(ctx.self) * MAX_STARTS + restarts;
+}
+
+export function record<Name extends keyof SystemRecords>(
+  ctx: SystemContext,
+  name: Name,
+  value: SystemRecords[Name],
+): void {
+  ctx.record({ kind: 'effect', name, value });
+}
+
+/** Numbers and records an attempt. The caller sends it, unless a policy forbids that. */
+export function createAttempt(
+  ctx: SystemContext,
+  counter: RefCounter,
+  { ref: parent, kind, key }: Pick<Request, 'ref' | 'kind' | 'key'>,
+  call: number,
+  attempt: number,
+): Request {
+  counter.lastRef += REF_SERIES;
+  const ref = counter.lastRef;
+  record(ctx, 'sent', [ref, parent, call, kind, attempt]);
+  return { ref, parent, call, kind, key };
+}
+
+export function sendReply(ctx: SystemContext, to: NodeId, ref: number, reply: Reply): void {
+  record(ctx, 'replied', [ref, reply]);
+  ctx.send(to, reply, { ref });
+}
+
+export const listReplicas = ({ id, replicas }: Part): NodeId[] =>
+  Array.from({ length: replicas }, (_, index) => `${id}.${index + 1}` as NodeId);
+
+/** Returns a function that picks a part's replica. Replicas take turns, but a database uses only its primary. */
+export function createBalancer(part: Part): (ctx: SystemContext, turn: number) => NodeId {
+  const replicas = listReplicas(part);
+  return (ctx, turn) => {
+    // Only the first replica ever fails alone.
+    const first = ctx.params.removedNode === replicas[0] ? 1 : 0;
+    const offset = part.type === 'database' ? 0 : turn % (replicas.length - first);
+    return replicas[first + offset] as NodeId;
+  };
+}
+
+/**
+ * Draws the time of one job's own work. Half of the mean is fixed, and the rest is hyperexponential, so that
+ * about 1 job in 100 takes more than four times the mean.
+ */
+export function drawWorkUs(ctx: SystemContext, part: Part, ref: number): number {
+  const meanUs = part.workMs * ms * (ctx.params.slowPart === part.id ? ctx.params.slowdown : 1);
+  const tailUs = meanUs * (ctx.choose(20) === 0 ? 2.4 : 0.4);
+  return sampleDurationUs(ctx, { profile: 'exponential', minUs: meanUs / 2, meanUs: tailUs }, ref);
+}
+
+/**
+ * The attempts of one call, oldest first. They all have the same timeout, so one timer serves them. A timer for
+ * each would stay in the simulator's queue until it is due, and long timeouts under load would overflow that.
+ */
+export interface Timeouts {
+  readonly timer: string;
+  readonly data: Json;
+  readonly timeoutUs: number;
+  readonly pending: { readonly ref: number; readonly dueUs: number }[];
+}
+
+/** @param index Comes back as the timer's data, as `{ timeouts: index }`. */
+export const createTimeouts = (index: number, timeoutMs: number): Timeouts => ({
+  timer: `timeout ${index}`,
+  data: { timeouts: index },
+  timeoutUs: timeoutMs * ms,
+  pending: [],
+});
+
+export function startTimeout(ctx: SystemContext, timeouts: Timeouts, ref: number): void {
+  const { timer, data, timeoutUs, pending } = timeouts;
+  if (pending.push({ ref, dueUs: ctx.monotonic() + timeoutUs }) === 1) ctx.after(timer, timeoutUs, data);
+}
+
+/** Call when the timer fires. Returns the attempts that are in `open` and have timed out, and sets the timer again. */
+export function takeExpired(
+  ctx: SystemContext,
+  { timer, data, pending }: Timeouts,
+  open: Readonly<Record<number, unknown>>,
+): number[] {
+  const nowUs = ctx.monotonic();
+  const next = pending.findIndex(({ ref, dueUs }) => dueUs > nowUs && ref in open);
+  const taken = pending.splice(0, next < 0 ? pending.length : next);
+  if (pending[0]) ctx.after(timer, pending[0].dueUs - nowUs, data);
+  return taken.map(({ ref }) => ref).filter((ref) => ref in open);
+}

@@ -1,0 +1,54 @@
+/**
+ * A cache that its callers fill after a miss (cache-aside). All entries are equally popular, and expire after the
+ * time to live. An entry that is read λ times per second then has the hit rate λT / (1 + λT), which gives the number
+ * of entries. So a cache whose source is down runs empty, and one that has restarted must fill again.
+ */
+
+import type { NodeId } from '#/engine/sim';
+import { ms, second } from '#/engine/units';
+import { getHealthyPerSecond, listFallbacks, type Part, type System } from '../system';
+import { drawWorkUs, record, sendReply } from './attempts';
+import type { SystemRole } from './types';
+
+interface CacheState {
+  /** When each entry expires, for those that were filled since the start. */
+  readonly expiries: Record<number, number>;
+  readonly hasRestarted: boolean;
+}
+
+type Read = { readonly from: NodeId; readonly ref: number; readonly key: number };
+
+export function createCache(system: System, part: Part): SystemRole<CacheState> {
+  const hitRate = part.hitPercent / 100;
+  const missesPerSecond = getHealthyPerSecond(system, part.id) * (1 - hitRate);
+  const entryCount = Math.max(1, Math.round((missesPerSecond * part.ttlMs) / 1000 / hitRate));
+  // Makes up for the rounding, so that the hit rate is the one that was set.
+  const ttlUs = missesPerSecond > 0 ? (entryCount * hitRate * second) / missesPerSecond : part.ttlMs * ms;
+  // With nothing behind it, it is a plain store, which always answers.
+  const canMiss = listFallbacks(system, part.id).length > 0;
+
+  /** The run starts in the steady state: the hit rate's share of the entries is there, with ages spread evenly. */
+  function getInitialExpiryUs(entry: number): number {
+    const position = (entry + 0.5) / entryCount;
+    return position < hitRate ? (position / hitRate) * ttlUs : 0;
+  }
+
+  return {
+    init: () => ({ expiries: {}, hasRestarted: false }),
+    onRecover: () => ({ expiries: {}, hasRestarted: true }),
+    onMessage(ctx, state, { from, kind, body }) {
+      if (kind === 'fill') state.expiries[body.key % entryCount] = ctx.monotonic() + ttlUs;
+      if (kind !== 'request') return;
+      const { ref, key } = body;
+      if (ctx.params.refusingPart === part.id) return sendReply(ctx, from, ref, 'refusal');
+      record(ctx, 'started', ref);
+      ctx.after(`${ref}`, drawWorkUs(ctx, part, ref), { from, ref, key });
+    },
+    onTimer(ctx, state, { data }) {
+      const { from, ref, key } = data as Read;
+      const entry = key % entryCount;
+      const expiryUs = state.expiries[entry] ?? (state.hasRestarted ? 0 : getInitialExpiryUs(entry));
+      sendReply(ctx, from, ref, canMiss && expiryUs <= ctx.monotonic() ? 'miss' : 'answer');
+    },
+  };
+}

@@ -1,0 +1,57 @@
+import type { Context, Role } from '#/engine/sim';
+
+export interface Request {
+  /** Identifies one attempt in the whole run, and the job that it starts. */
+  readonly ref: number;
+  /** The attempt for which this one is made. For a user's attempt, the number of the user's request. */
+  readonly parent: number;
+  /** An index into the system's calls, or `USER_CALL`. */
+  readonly call: number;
+  /** An index into the system's kinds. */
+  readonly kind: number;
+  /** What the user asks for. It selects a cache's entry, so a request keeps its miss across retries. */
+  readonly key: number;
+}
+
+export const USER_CALL = -1;
+
+/** `failure`: a required call failed. `rejection`: the queue is full. `refusal`: the part refuses connections. */
+export type Reply = 'answer' | 'miss' | 'failure' | 'rejection' | 'refusal';
+
+/** How an attempt ended for its caller. A `breaker` or a `bulkhead` ends it before it is sent. */
+export type Ending = Reply | 'timeout' | 'breaker' | 'bulkhead';
+
+export type SystemMessages = Record<Reply, { readonly ref: number }> & {
+  request: Request;
+  /** Stores what a caller has read after a miss. */
+  fill: { readonly key: number };
+};
+
+/** The faults that the simulator has no command for. Each text is an id, or empty. */
+export interface SystemParams {
+  readonly slowPart: string;
+  readonly slowdown: number;
+  readonly refusingPart: string;
+  /** The replica that callers no longer use, after a failover. */
+  readonly removedNode: string;
+}
+
+export interface SystemDisk {
+  restarts: number;
+  /** A queue's messages, by offset. */
+  messages: readonly Request[];
+  confirmed: readonly (readonly [consumer: number, offset: number])[];
+}
+
+/** What the roles add to the history. */
+export interface SystemRecords {
+  /** `attempt` counts from 1. */
+  sent: [ref: number, parent: number, call: number, kind: number, attempt: number];
+  queued: number;
+  started: number;
+  replied: [ref: number, reply: Reply];
+  ended: [ref: number, ending: Ending];
+}
+
+export type SystemContext = Context<SystemMessages, SystemParams, SystemDisk>;
+export type SystemRole<State> = Role<State, SystemMessages, SystemParams, SystemDisk>;

@@ -1,0 +1,187 @@
+/** The words for a row of the table, which the page, its Markdown and the command line share. */
+
+import { capitalize, formatList, formatNumber } from '#/engine/text';
+import { ms } from '#/engine/units';
+import type { Reason } from './explain/explain-run';
+import { describeFact } from './explain/sentences';
+import { describeFault, getFailedPart } from './fault';
+import { formatRounded, formatSeconds, formatShare, formatWait } from './format';
+import type { Damage } from './run/damage';
+import type { Backlog, Measures } from './run/measure';
+import type { Trend } from './run/run-fault';
+import type { Shares } from './run/shares';
+import { getPart, getTotalPerSecond, listFallbacks, MAX_SIMULATED_PER_SECOND, type System } from './system';
+import type { Row } from './table';
+import { isStuck } from './verdict';
+
+/** Says what became of one kind of request, as in "80 % failed, 20 % slow". */
+export function describeShares({ count, served, slow, failed, incomplete }: Shares): string {
+  if (count === 0) return 'no requests';
+  const parts = [
+    [failed, 'failed'],
+    [slow, 'slow'],
+    [served, 'served'],
+  ] as const;
+  const text = parts
+    .flatMap(([share, word]) => (share > 0 ? `${formatShare(share)} ${word}` : []))
+    .join(', ');
+  return incomplete >= 0.01 ? `${text} (${formatShare(incomplete)} without an optional call)` : text;
+}
+
+/** Says what happens after the repair, as in "recovers after about 7 s". Null if there is nothing to say. */
+export function describeRecovery(measures: Measures): string | null {
+  const { recovery, laterHarmS } = measures;
+  if (!recovery) return null;
+  const time = formatSeconds(recovery.seconds);
+  switch (recovery.type) {
+    case 'recovered':
+      if (recovery.seconds <= 1) return 'recovers at once';
+      return laterHarmS <= 1
+        ? `optional calls work again after about ${time}`
+        : `recovers after about ${time}`;
+    case 'recovering':
+      return `still recovering after ${time}`;
+    case 'stuck':
+      return isStuck(measures)
+        ? `the outage goes on, and isn’t shrinking after ${time}`
+        : `optional calls still fail after ${time}`;
+    case 'unknown':
+      return 'too large to simulate until it recovers';
+  }
+}
+
+function describeDamage(system: System, { type, kind, count, total, parts, laterCount }: Damage): string {
+  const names = formatList(parts.map((id) => getPart(system, id).name));
+  const subject = `${formatNumber(count)} of ${formatNumber(total)} ${system.kinds[kind]?.name} requests`;
+  const were = count === 1 ? 'was' : 'were';
+  const later = laterCount === count ? '' : ` ${formatNumber(laterCount)} of them`;
+  const when = laterCount > 0 ? `,${later} after the repair` : '';
+  switch (type) {
+    case 'done twice':
+      return `${subject} ${were} done more than once by ${names}${when}.`;
+    case 'failed but done':
+      return `${subject} failed, but ${were} done by ${names}${when}.`;
+    case 'lost':
+      return `${subject} ${were} answered, but never done by ${names}.`;
+  }
+}
+
+function describeBacklog(system: System, row: Row, backlog: Backlog): string {
+  const { length, growthPerSecond, drainS, isEstimate } = backlog;
+  const { name, queueLimit } = getPart(system, backlog.part);
+  const sentences = [
+    `About ${formatRounded(length)} messages wait in ${name} after ${formatSeconds(row.measures?.faultS ?? 0)}.`,
+  ];
+  if (growthPerSecond > 0 && length < queueLimit)
+    sentences.push(
+      `At this rate, it is full in ${formatSeconds((queueLimit - length) / growthPerSecond)}, and rejects messages.`,
+    );
+  if (drainS !== null)
+    sentences.push(`They drain in about ${formatSeconds(drainS)}${isEstimate ? ' (extrapolated)' : ''}.`);
+  else if (isEstimate) sentences.push('The backlog doesn’t shrink after the repair.');
+  return sentences.join(' ');
+}
+
+function describeTrend(system: System, { type, part }: Trend, faultS: number): string {
+  const { name, ttlMs } = getPart(system, part);
+  const start = `It is still getting worse after ${formatSeconds(faultS)}:`;
+  switch (type) {
+    case 'queue':
+      return `${start} the queue of ${name} keeps growing.`;
+    case 'waits':
+      return `${start} requests at ${name} are still piling up while they wait for calls.`;
+    case 'cache':
+      return `${start} ${name} loses its entries, and the last from before the fault expires after ${formatSeconds(ttlMs / 1000)}.`;
+  }
+}
+
+/** Lists the settings and assumptions that decide this row, so that no protection is hidden. */
+function listAssumptions(system: System, { fault, reasons }: Row): string[] {
+  const facts = reasons.flatMap((reason) => reason.facts);
+  const notes: string[] = [];
+  const failedPart = getFailedPart(fault);
+  if (fault?.type === 'replica') {
+    const { type, failoverMs } = getPart(system, fault.part);
+    const time = formatWait(failoverMs * ms);
+    notes.push(
+      type === 'database'
+        ? `A standby takes over after ${time}, and has every write.`
+        : `Callers keep using the dead replica for ${time}.`,
+    );
+  }
+  if (failedPart && fault?.type !== 'slow' && listFallbacks(system, failedPart).length > 0)
+    notes.push(
+      'The cache restarts empty. Its entries are equally popular; with a few hot keys it would fill sooner.',
+    );
+  if (failedPart && fault?.type !== 'slow' && getPart(system, failedPart).type === 'queue')
+    notes.push('The queue keeps the messages that it has stored.');
+  for (const fact of facts) {
+    if (fact.type === 'held')
+      notes.push(`${getPart(system, fact.part).name} holds a worker for as long as it waits for a call.`);
+    if (fact.type === 'queue' && fact.rejectedShare > 0) {
+      const { name, queueLimit } = getPart(system, fact.part);
+      notes.push(
+        `${name} rejects requests at once when ${formatNumber(queueLimit)} are waiting. That spares its callers a longer wait.`,
+      );
+    }
+  }
+  return [...new Set(notes)];
+}
+
+function describeOtherRuns({ runs, verdict }: Row): string | null {
+  const others = runs.filter((run) => run.verdict.label !== verdict.label);
+  if (others.length === 0) return null;
+  const labels = [...new Set(others.map((run) => `“${run.verdict.label}”`))];
+  return `Chance decides this: it is the worst of ${runs.length} runs, and ${others.length} ended as ${formatList(labels)}.`;
+}
+
+export interface Report {
+  /** The fault's name. */
+  readonly title: string;
+  /** Why it ended so: one paragraph for each phase that needs one. */
+  readonly reasons: readonly {
+    readonly phase: Reason['phase'];
+    readonly lead: string | null;
+    readonly text: string;
+  }[];
+  /** Wrong data, backlogs, and doubts about the verdict. */
+  readonly findings: readonly string[];
+  readonly recovery: string | null;
+  readonly assumptions: readonly string[];
+}
+
+function getLead({ phase }: Reason, row: Row): string | null {
+  if (phase === 'onset') return `For the first ${formatSeconds(row.measures?.onset?.seconds ?? 0)}`;
+  if (phase === 'afterwards') return 'After the repair';
+  return row.reasons.some((reason) => reason.phase === 'onset') ? 'Then' : null;
+}
+
+export function createReport(system: System, row: Row): Report {
+  const title = describeFault(system, row.fault);
+  const { measures } = row;
+  if (!measures) {
+    const finding =
+      getTotalPerSecond(system) > MAX_SIMULATED_PER_SECOND
+        ? `Users send more than ${MAX_SIMULATED_PER_SECOND} requests per second, which is the most that is simulated.`
+        : 'This run has too many calls to simulate. Lower the request rates, the retries or the number of calls.';
+    return { title, reasons: [], findings: [finding], recovery: null, assumptions: [] };
+  }
+  const recovery = describeRecovery(measures);
+  const findings = [
+    measures.trend && describeTrend(system, measures.trend, measures.faultS),
+    ...measures.damage.map((damage) => describeDamage(system, damage)),
+    ...measures.backlogs.map((backlog) => describeBacklog(system, row, backlog)),
+    describeOtherRuns(row),
+  ];
+  return {
+    title,
+    reasons: row.reasons.map((reason) => ({
+      phase: reason.phase,
+      lead: getLead(reason, row),
+      text: reason.facts.map((fact) => describeFact(system, fact)).join(' '),
+    })),
+    findings: findings.filter((text) => text !== null),
+    recovery: recovery && capitalize(recovery),
+    assumptions: listAssumptions(system, row),
+  };
+}

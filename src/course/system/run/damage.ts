@@ -1,0 +1,105 @@
+/** Counts the requests that left wrong data behind. */
+
+import { group, max } from 'd3-array';
+import type { Call } from '../system';
+import { groupRequests } from './shares';
+import { NEVER, type Period, type Run, type Span, type UserRequest } from './spans';
+
+export const DAMAGE_TYPES = ['done twice', 'failed but done', 'lost'] as const;
+
+export interface Damage {
+  /** `lost`: the user got an answer, but an optional call never made its change. */
+  readonly type: (typeof DAMAGE_TYPES)[number];
+  /** An index into the system's kinds. */
+  readonly kind: number;
+  readonly count: number;
+  /** The number of that kind's requests in the period. */
+  readonly total: number;
+  /** The ids of the parts whose data it concerns. */
+  readonly parts: readonly string[];
+  /** How many of `count` came about only after the period, from work that was still waiting. */
+  readonly laterCount: number;
+}
+
+/** A job that changed data, and the jobs that made the same change again. */
+type Change = readonly Span[];
+
+/**
+ * Keeps the attempts that an idempotency key lets through. The receiver works on a key again only if all earlier
+ * work on it has failed, and then repeats its own calls.
+ */
+function deduplicate(attempts: readonly Span[]): Span[] {
+  const jobs = attempts
+    .filter(({ startedUs }) => startedUs !== NEVER)
+    .sort((a, b) => a.startedUs - b.startedUs);
+  const kept: Span[] = [];
+  for (const job of jobs)
+    if (kept.every(({ reply, doneUs }) => reply !== 'answer' && doneUs <= job.startedUs)) kept.push(job);
+  return kept;
+}
+
+/** Lists the changes below some attempts of the same call. Each path of calls is one change. */
+function listChanges(attempts: readonly Span[]): Change[] {
+  const children = attempts.flatMap((attempt) => attempt.children);
+  return [...group(children, ({ call }) => call as Call)].flatMap(([{ effect }, all]) => {
+    const jobs = effect === 'keyed' ? deduplicate(all) : all;
+    const done = effect === 'reads' ? [] : jobs.filter(({ reply }) => reply === 'answer');
+    return [...(done.length > 0 ? [done] : []), ...listChanges(jobs)];
+  });
+}
+
+interface Finding {
+  readonly type: Damage['type'];
+  readonly part: string;
+  /** When it came about. */
+  readonly atUs: number;
+}
+
+function inspectRequest(request: UserRequest): Finding[] {
+  const changes = listChanges(request.tries);
+  const findings: Finding[] = [];
+  for (const jobs of changes) {
+    const { part } = jobs[0] as Span;
+    const [firstUs, secondUs] = jobs.map(({ doneUs }) => doneUs).sort((a, b) => a - b);
+    if (secondUs !== undefined) findings.push({ type: 'done twice', part, atUs: secondUs });
+    if (!request.isAnswered) findings.push({ type: 'failed but done', part, atUs: firstUs as number });
+  }
+  for (const call of request.missing) {
+    if (call.effect === 'reads' || changes.some(([job]) => job?.call === call)) continue;
+    if (!isStillWaiting(request.tries, call)) findings.push({ type: 'lost', part: call.to, atUs: 0 });
+  }
+  return findings;
+}
+
+/** Whether a job of that call had arrived, and wasn't done when the run ended. */
+const isStillWaiting = (spans: readonly Span[], call: Call): boolean =>
+  spans.some((span) =>
+    span.call === call ? span.node !== null && span.reply === null : isStillWaiting(span.children, call),
+  );
+
+/** Inspects the requests that were under way in a period and have ended, with all that they did up to the run's end. */
+export function findDamage(run: Run, period: Period): Damage[] {
+  if (run.system.calls.every(({ effect }) => effect === 'reads')) return [];
+  return groupRequests(run, { fromUs: 0, toUs: period.toUs }).flatMap((all, kind) => {
+    const requests = all.filter(({ endedUs }) => endedUs >= period.fromUs && endedUs !== NEVER);
+    const inspected = requests.map(inspectRequest).filter((findings) => findings.length > 0);
+    return DAMAGE_TYPES.flatMap((type) => {
+      const damaged = inspected
+        .map((list) => list.filter((f) => f.type === type))
+        .filter((list) => list.length > 0);
+      if (damaged.length === 0) return [];
+      return {
+        type,
+        kind,
+        count: damaged.length,
+        total: requests.length,
+        parts: [...new Set(damaged.flatMap((findings) => findings.map(({ part }) => part)))],
+        laterCount: damaged.filter((findings) => findings.every(({ atUs }) => atUs >= period.toUs)).length,
+      };
+    });
+  });
+}
+
+/** Returns the largest share of any kind's requests that has this type of damage. */
+export const getDamageShare = (damage: readonly Damage[], type: Damage['type']): number =>
+  max(damage, (entry) => (entry.type === type ? entry.count / entry.total : 0)) ?? 0;

@@ -1,0 +1,118 @@
+/** Reduces a run to the numbers on which its verdict rests. */
+
+import { max } from 'd3-array';
+import { second } from '#/engine/units';
+import { FAULT_START_S } from '../protocol';
+import { hasWorkers, type Part } from '../system';
+import { type Damage, findDamage } from './damage';
+import { measureUsage } from './load';
+import {
+  type Baseline,
+  type FaultRun,
+  getBacklogThreshold,
+  isQueueGrowing,
+  type Recovery,
+  type Trend,
+} from './run-fault';
+import { findSpellS, isHarmed, isImpaired, measureRates, measureShares, type Shares } from './shares';
+import { createPeriod } from './spans';
+
+/** A pool that is this busy can't be told from one whose queue grows slowly. */
+const SATURATED_SHARE = 0.95;
+
+export interface Backlog {
+  /** The queue's id. */
+  readonly part: string;
+  /** Its unconfirmed messages when the fault ended, and how fast they were increasing. */
+  readonly length: number;
+  readonly growthPerSecond: number;
+  /** Seconds from the repair until it is gone. Null if it wasn't shrinking, or if there was no repair. */
+  readonly drainS: number | null;
+  /** Whether `drainS` continues a trend beyond the run's end. */
+  readonly isEstimate: boolean;
+}
+
+export interface Measures {
+  /** How long the fault lasted, and the whole run. */
+  readonly faultS: number;
+  readonly runS: number;
+  /** For each kind, once the system had settled. */
+  readonly shares: readonly Shares[];
+  /** A spell at the fault's start that was worse than the settled state, as before a failover. */
+  readonly onset: { readonly seconds: number; readonly shares: readonly Shares[] } | null;
+  readonly trend: Trend | null;
+  /** The id of a part that users need, and whose workers were nearly always busy. */
+  readonly saturatedPart: string | null;
+  readonly damage: readonly Damage[];
+  readonly backlogs: readonly Backlog[];
+  readonly recovery: Recovery | null;
+  readonly laterHarmS: number;
+}
+
+function findBacklog(faultRun: FaultRun, { id }: Part, baseline: Baseline | null): Backlog | null {
+  const { run, repairS, counted } = faultRun;
+  const lengths = run.queueLengths.get(id) ?? [];
+  const getSlope = (fromS: number, toS: number) =>
+    ((lengths[toS] ?? 0) - (lengths[fromS] ?? 0)) / (toS - fromS);
+  const fromS = counted.fromUs / second;
+  const length = lengths[repairS] ?? 0;
+  const threshold = baseline ? getBacklogThreshold(run.system, id, baseline) : Number.POSITIVE_INFINITY;
+  const isGrowing = length > 10 && isQueueGrowing(run, id, FAULT_START_S, repairS);
+  if (length <= threshold && !(isGrowing && !baseline?.isStable)) return null;
+  const backlog = { part: id, length, growthPerSecond: getSlope(fromS, repairS) };
+  if (run.nowS === repairS) return { ...backlog, drainS: null, isEstimate: false };
+  const afterwards = lengths.slice(repairS);
+  const peakS = afterwards.indexOf(max(afterwards) ?? 0);
+  const goneS = afterwards.findIndex((left, s) => s >= peakS && left <= threshold);
+  if (goneS >= 0) return { ...backlog, drainS: goneS, isEstimate: false };
+  const slope = run.nowS - repairS - peakS >= 10 ? getSlope(repairS + peakS, run.nowS) : 0;
+  const drainS = slope < 0 ? run.nowS - repairS - (afterwards.at(-1) ?? 0) / slope : null;
+  return { ...backlog, drainS, isEstimate: true };
+}
+
+function findOnset({ run, counted }: FaultRun): Measures['onset'] {
+  if (!run.fault) return null;
+  const early = { fromUs: FAULT_START_S * second, toUs: counted.fromUs };
+  const seconds = findSpellS(run, early, isHarmed, measureRates(run, counted, isHarmed));
+  if (seconds === 0) return null;
+  return { seconds, shares: measureShares(run, createPeriod(FAULT_START_S, FAULT_START_S + seconds)) };
+}
+
+/** @param baseline Null only for the run without a fault. */
+export function measureRun(faultRun: FaultRun, baseline: Baseline | null): Measures {
+  const { run, repairS, counted, trend, recovery, laterHarmS } = faultRun;
+  const { parts } = run.system;
+  const saturated = parts.filter(hasWorkers).find(({ id }) => {
+    const { busy, workers, isNeeded } = measureUsage(run, id, counted);
+    return isNeeded && busy >= workers * SATURATED_SHARE;
+  });
+  return {
+    faultS: repairS - FAULT_START_S,
+    runS: run.nowS,
+    shares: measureShares(run, counted),
+    onset: findOnset(faultRun),
+    trend,
+    saturatedPart: saturated?.id ?? null,
+    damage: findDamage(run, createPeriod(FAULT_START_S, repairS)),
+    backlogs: parts.flatMap((part) => (part.type === 'queue' && findBacklog(faultRun, part, baseline)) || []),
+    recovery,
+    laterHarmS,
+  };
+}
+
+/** Takes what is normal from a run without a fault. */
+export function createBaseline({ run, counted }: FaultRun, measures: Measures): Baseline {
+  const whole = { fromUs: 0, toUs: counted.toUs };
+  const harmed = measureRates(run, whole, isHarmed);
+  const queues = run.system.parts.filter(({ type }) => type === 'queue');
+  return {
+    harmed,
+    impaired: measureRates(run, whole, isImpaired),
+    backlogs: Object.fromEntries(queues.map(({ id }) => [id, max(run.queueLengths.get(id) ?? []) ?? 0])),
+    isStable:
+      !measures.trend &&
+      !measures.saturatedPart &&
+      measures.backlogs.length === 0 &&
+      harmed.every((s) => s < 0.5),
+  };
+}

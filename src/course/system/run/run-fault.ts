@@ -1,0 +1,230 @@
+/**
+ * Decides how long to simulate. A fault goes on until the system has settled, so that no verdict is good only because
+ * the fault was short. After the repair, the run goes on until the system has recovered, or is seen not to.
+ */
+
+import { max, mean, min, sum } from 'd3-array';
+import { ms, second } from '#/engine/units';
+import { type Fault, getFailedPart } from '../fault';
+import { FAULT_START_S } from '../protocol';
+import { USER_PAUSE_MS } from '../protocol/users';
+import { getHealthyPerSecond, getPart, hasWorkers, isService, listFallbacks, type System } from '../system';
+import { getWorkEndUs } from './load';
+import { Recorder } from './recorder';
+import { findSpellS, isHarmed, isImpaired } from './shares';
+import { createPeriod, isAnswered, listAttempts, NEVER, type Period, type Run, sliceSent } from './spans';
+
+export const MIN_FAULT_S = 60;
+export const MAX_FAULT_S = 300;
+/** The length of the period whose requests are counted. */
+export const COUNTED_S = 30;
+/** A fault is not prolonged beyond this share of the run's budget, which leaves room for the recovery. */
+const FAULT_BUDGET = 0.5;
+/** A system has recovered once it has been well for this long. */
+const CALM_S = 10;
+/** An outage isn't said to go on before this long after the repair. */
+const MIN_STUCK_S = 60;
+export const MAX_RECOVERY_S = 180;
+
+/** What is normal for a system, from its run without a fault. */
+export interface Baseline {
+  /** For each kind, the share of requests that are slow or fail. */
+  readonly harmed: readonly number[];
+  /** The same, with those that lack an optional call. */
+  readonly impaired: readonly number[];
+  /** By id, the most unconfirmed messages that a queue held. */
+  readonly backlogs: Readonly<Record<string, number>>;
+  /** False if the system is overloaded even without a fault, so that there is nothing to recover to. */
+  readonly isStable: boolean;
+}
+
+/** What hadn't settled: a queue for workers grew, waits for calls hadn't reached their end, or a cache ran empty. */
+export interface Trend {
+  readonly type: 'queue' | 'waits' | 'cache';
+  readonly part: string;
+}
+
+export type Recovery =
+  | { readonly type: 'recovered'; readonly seconds: number }
+  /** After `seconds` of watching, it was still improving, it was not, or the run was too large to go on. */
+  | { readonly type: 'recovering' | 'stuck' | 'unknown'; readonly seconds: number };
+
+export interface FaultRun {
+  readonly run: Run;
+  /** The second at which the fault ended. */
+  readonly repairS: number;
+  /** The last requests that had to end before the repair, so that it saved none of them. */
+  readonly counted: Period;
+  /** Set if the system hadn't settled when the fault had to end. */
+  readonly trend: Trend | null;
+  /** Null without a fault, or if the system is never well. */
+  readonly recovery: Recovery | null;
+  /** For how long after the repair users' requests were slow or failed. */
+  readonly laterHarmS: number;
+}
+
+/** Returns the longest that a user can wait, with all retries, in whole seconds. */
+const getLongestWaitS = ({ users }: System): number =>
+  Math.ceil((users.patienceMs + users.retries * (USER_PAUSE_MS + users.patienceMs)) / 1000);
+
+function getShortestFaultS(system: System, fault: Fault | null): number {
+  const failoverS = fault?.type === 'replica' ? getPart(system, fault.part).failoverMs / 1000 : 0;
+  const neededS = failoverS + 15 + COUNTED_S + getLongestWaitS(system);
+  return Math.max(MIN_FAULT_S, Math.ceil(neededS / 10) * 10);
+}
+
+const sliceLengths = (run: Run, part: string, fromS: number, toS: number) =>
+  (run.queueLengths.get(part) ?? []).slice(fromS + 1, toS + 1);
+
+/** Whether a part's queue is longer in the last third of a period than in the first, and no longer runs empty. */
+export function isQueueGrowing(run: Run, part: string, fromS: number, toS: number): boolean {
+  const thirdS = Math.floor((toS - fromS) / 3);
+  const first = mean(sliceLengths(run, part, fromS, fromS + thirdS)) ?? 0;
+  const last = sliceLengths(run, part, toS - thirdS, toS);
+  return (min(last) ?? 0) > 0 && (mean(last) ?? 0) > first * 1.02 + 3;
+}
+
+/** Whether a job has waited for its calls so long that such waits were still piling up when the count began. */
+function hasLongWaits(run: Run, part: string, counted: Period): boolean {
+  const nowUs = run.nowS * second;
+  const settlingUs = counted.fromUs - FAULT_START_S * second;
+  return listAttempts(run, part).some((job) => Math.min(job.doneUs, nowUs) - getWorkEndUs(job) > settlingUs);
+}
+
+/** Whether entries still expire that were stored before the fault, while many misses are not filled. */
+function isCacheEmptying(run: Run, part: string, counted: Period): boolean {
+  const { system, fault } = run;
+  const fallbacks = listFallbacks(system, part);
+  const hasOldEntries = counted.fromUs < FAULT_START_S * second + getPart(system, part).ttlMs * ms;
+  if (!hasOldEntries || fallbacks.length === 0 || getFailedPart(fault) === part) return false;
+  const misses = sliceSent(listAttempts(run, part), counted).filter(({ ending }) => ending === 'miss');
+  const unfilled = misses.filter(({ parent }) =>
+    fallbacks.some((call) => {
+      const last = parent?.children.findLast((child) => child.call === call);
+      return last !== undefined && !isAnswered(last);
+    }),
+  );
+  return unfilled.length > misses.length / 5;
+}
+
+function findTrend(run: Run, counted: Period): Trend | null {
+  for (const part of run.system.parts) {
+    const { id } = part;
+    if (hasWorkers(part) && isQueueGrowing(run, id, counted.fromUs / second, run.nowS))
+      return { type: 'queue', part: id };
+    if (isService(part) && hasLongWaits(run, id, counted)) return { type: 'waits', part: id };
+  }
+  const cache = run.system.parts.find(
+    ({ id, type }) => type === 'cache' && isCacheEmptying(run, id, counted),
+  );
+  return cache ? { type: 'cache', part: cache.id } : null;
+}
+
+/** Returns the time before which every request has ended, or is at least known to be slow. */
+export function getKnownUs(run: Run): number {
+  const nowUs = run.nowS * second;
+  const recent = sliceSent(run.requests, { fromUs: nowUs - run.system.users.slowMs * ms, toUs: nowUs });
+  return recent.find(({ endedUs }) => endedUs === NEVER)?.sentUs ?? nowUs;
+}
+
+/** Whether fewer requests wait for workers, or fewer reads miss a cache, than in the period before. */
+function isImproving(run: Run, periodS: number): boolean {
+  const { system, nowS } = run;
+  const countWaiting = (fromS: number) =>
+    sum(system.parts.filter(hasWorkers), ({ id }) => mean(sliceLengths(run, id, fromS, fromS + periodS)));
+  const getMissRate = (id: string, fromS: number) =>
+    mean(sliceSent(listAttempts(run, id), createPeriod(fromS, fromS + periodS)), (s) =>
+      Number(s.reply === 'miss'),
+    ) ?? 0;
+  const earlierS = nowS - 2 * periodS;
+  const laterS = nowS - periodS;
+  return (
+    countWaiting(laterS) < countWaiting(earlierS) - 5 ||
+    system.parts.some(
+      ({ id, type }) => type === 'cache' && getMissRate(id, laterS) < getMissRate(id, earlierS) - 0.03,
+    )
+  );
+}
+
+/** Returns the length above which a queue's messages count as a backlog. */
+export const getBacklogThreshold = (system: System, part: string, baseline: Baseline): number =>
+  (baseline.backlogs[part] ?? 0) + Math.max(10, getHealthyPerSecond(system, part));
+
+/** Whether a backlog is left that hasn't been watched for long enough to tell how it drains. */
+function needsDrainTime(run: Run, repairS: number, baseline: Baseline): boolean {
+  return run.system.parts.some(({ id, type }) => {
+    const lengths = sliceLengths(run, id, repairS - 1, run.nowS);
+    const left = lengths.at(-1) ?? 0;
+    if (type !== 'queue' || left <= getBacklogThreshold(run.system, id, baseline)) return false;
+    const isFalling = left < (lengths.at(-20) ?? 0) && left < (max(lengths) ?? 0) * 0.98;
+    return run.nowS - repairS < (isFalling ? 40 : MAX_RECOVERY_S);
+  });
+}
+
+function watchRecovery(recorder: Recorder, baseline: Baseline): Recovery {
+  const { system, nowS: repairS } = recorder;
+  for (let watchedS = CALM_S + 2; ; watchedS += 4) {
+    recorder.advance(repairS + watchedS);
+    if (recorder.isTooLarge) return { type: 'unknown', seconds: recorder.nowS - repairS };
+    const known = { fromUs: repairS * second, toUs: getKnownUs(recorder) };
+    const spellS = findSpellS(recorder, known, isImpaired, baseline.impaired);
+    const calmS = known.toUs / second - repairS - spellS;
+    const isLast = watchedS >= MAX_RECOVERY_S;
+    if (calmS >= CALM_S) {
+      const isSettled =
+        !needsDrainTime(recorder, repairS, baseline) &&
+        !system.parts.some(
+          (p) => hasWorkers(p) && isQueueGrowing(recorder, p.id, recorder.nowS - 12, recorder.nowS),
+        );
+      if (isSettled || isLast) return { type: 'recovered', seconds: spellS };
+    } else if (
+      watchedS >= MIN_STUCK_S &&
+      calmS < 2 &&
+      !isImproving(recorder, 30) &&
+      !isImproving(recorder, 10)
+    )
+      return { type: 'stuck', seconds: watchedS };
+    else if (isLast) return { type: 'recovering', seconds: watchedS };
+  }
+}
+
+/**
+ * Simulates one fault and the recovery from it.
+ * @param baseline Null only for the run without a fault.
+ * @param minFaultS Makes the fault last at least this long.
+ * @returns Null if the run is too large to reach even the shortest fault's end.
+ */
+export function runFault(
+  system: System,
+  fault: Fault | null,
+  seed: number,
+  baseline: Baseline | null,
+  minFaultS = 0,
+): FaultRun | null {
+  const recorder = new Recorder(system, fault, seed);
+  const getCounted = () => {
+    const toS = recorder.nowS - getLongestWaitS(system);
+    return createPeriod(toS - COUNTED_S, toS);
+  };
+  recorder.advance(FAULT_START_S + Math.max(minFaultS, getShortestFaultS(system, fault)));
+  if (recorder.isTooLarge) return null;
+  let trend = findTrend(recorder, getCounted());
+  // A cache whose entries outlive the longest fault can't settle either.
+  const canSettle = ({ type, part }: Trend) =>
+    type !== 'cache' || getPart(system, part).ttlMs < MAX_FAULT_S * 1000;
+  while (
+    trend &&
+    canSettle(trend) &&
+    recorder.nowS < FAULT_START_S + MAX_FAULT_S &&
+    recorder.usedBudget < FAULT_BUDGET
+  ) {
+    recorder.advance(recorder.nowS + 20);
+    trend = findTrend(recorder, getCounted());
+  }
+  const repairS = recorder.nowS;
+  const settled = { run: recorder, repairS, counted: getCounted(), trend };
+  if (!fault || !baseline?.isStable) return { ...settled, recovery: null, laterHarmS: 0 };
+  const recovery = watchRecovery(recorder.repair(), baseline);
+  const afterwards = { fromUs: repairS * second, toUs: getKnownUs(recorder) };
+  return { ...settled, recovery, laterHarmS: findSpellS(recorder, afterwards, isHarmed, baseline.harmed) };
+}
