@@ -9,6 +9,8 @@ import type { Row } from './table';
 import { isWorking } from './verdict';
 
 export interface Goal {
+  /** Shown with the first question, so it gives nothing away. */
+  readonly situation: string;
   readonly text: string;
   readonly hint: string;
   /** The slugs of the lessons that help. */
@@ -28,6 +30,7 @@ const keepsWorking = ({ shares, onset, trend }: Measures, kind: number) =>
 
 export const GOALS: Readonly<Record<ExampleId, Goal>> = {
   shop: {
+    situation: 'A shop’s users browse and check out. It can do without Recommendations and Email.',
     text: 'Keep Check out working when an optional service fails.',
     hint: 'A call can be optional and still hold a worker. How long may App and Orders wait for one, and how many of their workers may wait at once?',
     lessons: ['timeouts', 'bulkheads'],
@@ -36,6 +39,8 @@ export const GOALS: Readonly<Record<ExampleId, Goal>> = {
     isMet: (measures) => keepsWorking(measures, 1),
   },
   taxi: {
+    situation:
+      'A taxi app’s users ask for prices and book rides. Its services retry their calls, and mail goes through a queue.',
     text: 'Make every outage end within 10 s of its repair.',
     hint: 'After its repair, Database gets far more requests than users send. Where do they come from, and what could limit them?',
     lessons: ['cascading', 'retries'],
@@ -45,6 +50,7 @@ export const GOALS: Readonly<Record<ExampleId, Goal>> = {
     isMet: (measures) => recoversWithin(measures, 10),
   },
   news: {
+    situation: 'Most users of this news site read articles, which come from a cache. A few write comments.',
     text: 'Keep Comment working while Cache is down, and recover within 2 min.',
     hint: 'Without Cache, every read goes to Database, which Comment needs too. Could Pages send only as many as Database can handle?',
     lessons: ['caches', 'bulkheads'],
@@ -75,11 +81,14 @@ export function restrictToExample(id: ExampleId, edited: System): System {
   };
 }
 
-/** Returns the rows that a goal is about, and those of them that miss it. The first is the row without a fault. */
-export function judgeGoal(
-  id: ExampleId,
-  rows: readonly Row[],
-): { readonly cases: Row[]; readonly missed: Row[] } {
+export interface GoalResult {
+  /** The rows that the goal is about. The first is the one without a fault. */
+  readonly cases: readonly Row[];
+  readonly missed: readonly Row[];
+}
+
+/** Judges an example's goal by its whole table. */
+export function judgeGoal(id: ExampleId, rows: readonly Row[]): GoalResult {
   const goal = GOALS[id];
   const cases = rows.filter(({ fault }) => fault === null || goal.isCase(fault));
   const missed = cases.filter(({ fault, measures, verdict }) => {

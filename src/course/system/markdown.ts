@@ -31,7 +31,7 @@ function describePart(part: Part): string {
   return `${part.name}: ${settings.filter(Boolean).join(', ')}`;
 }
 
-function describeCall(system: System, call: Call): string {
+export function describeCall(system: System, call: Call): string {
   const kinds = system.kinds.filter(({ id }) => !call.skips.includes(id));
   const isDelivery = getPart(system, call.from).type === 'queue';
   const settings = [

@@ -24,6 +24,9 @@ import {
 /** Its message says what is wrong, and what to do. */
 export class SystemError extends Error {}
 
+/** In a link, this precedes the text of `encodeSystem`. */
+export const LINK_PREFIX = '#system=';
+
 const FORMAT = 1;
 /** The largest system takes about a third of each. */
 const MAX_ENCODED_LENGTH = 8000;

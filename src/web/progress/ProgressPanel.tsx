@@ -97,8 +97,8 @@ export function ProgressPanel() {
       >
         <p>
           Answers, puzzles, practice and saved runs of every lesson go, and your checklist, your review
-          schedule, your designs and any code that you have saved. It can’t be undone. Save your progress as a
-          file first if you may want it back.
+          schedule, your systems, your designs and any code that you have saved. It can’t be undone. Save your
+          progress as a file first if you may want it back.
         </p>
       </Dialog>
     </section>

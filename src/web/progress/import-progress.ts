@@ -41,6 +41,7 @@ const ITEM_NAMES = {
   run: ['1 run', '# runs'],
   draft: ['1 draft', '# drafts'],
   design: ['1 design', '# designs'],
+  system: ['1 system', '# systems'],
   exercise: ['the hints or result of 1 exercise', 'the hints or results of # exercises'],
   puzzle: ['progress in 1 puzzle', 'progress in # puzzles'],
   drill: ['practice in 1 exercise', 'practice in # exercises'],
@@ -124,9 +125,9 @@ class Importer {
     return mergeExercises(own, { ...file, drafts, removed: [] });
   }
 
-  importDesigns(own: StoredDesigns, file: StoredDesigns): StoredDesigns {
+  importDesigns(kind: 'design' | 'system', own: StoredDesigns, file: StoredDesigns): StoredDesigns {
     const ownCount = own.filter(({ source }) => source !== null).length;
-    const designs = this.admit('design', listMissingDesigns(file, own), ownCount);
+    const designs = this.admit(kind, listMissingDesigns(file, own), ownCount);
     // Like a draft, each needs a new id.
     return mergeDesigns(
       own,
@@ -211,7 +212,8 @@ export function importProgress(
     exercises: importRecord(own.exercises, file.exercises, emptyExerciseProgress, (a, b) =>
       importer.importExercise(a, b),
     ),
-    designs: importer.importDesigns(own.designs, file.designs),
+    designs: importer.importDesigns('design', own.designs, file.designs),
+    systems: importer.importDesigns('system', own.systems, file.systems),
     puzzles: importRecord(own.puzzles, file.puzzles, emptyPuzzleProgress, (a, b) =>
       importer.importPuzzle(a, b),
     ),

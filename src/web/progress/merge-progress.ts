@@ -136,6 +136,7 @@ export function mergeProgress(first: Progress, second: Progress): Progress {
     practice: mergeRecords(first.practice, second.practice, mergePracticeAnswers),
     exercises: mergeRecords(first.exercises, second.exercises, mergeExercises),
     designs: mergeDesigns(first.designs, second.designs),
+    systems: mergeDesigns(first.systems, second.systems),
     puzzles: mergeRecords(first.puzzles, second.puzzles, mergePuzzles),
     drills: mergeRecords(first.drills, second.drills, mergeDrills),
     resetAtMs: first.resetAtMs,

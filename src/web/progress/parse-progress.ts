@@ -226,10 +226,10 @@ class FieldParser {
     return [exercise];
   }
 
-  parseDesigns(value: unknown): StoredDesigns {
-    const parsed = this.parseList(storedDesignSchema, value, 'designs');
+  parseDesigns(value: unknown, path: string): StoredDesigns {
+    const parsed = this.parseList(storedDesignSchema, value, path);
     const designs = mergeDesigns(parsed, []);
-    if (listMissingDesigns(parsed, designs).length > 0) this.invalidPaths.push('designs');
+    if (listMissingDesigns(parsed, designs).length > 0) this.invalidPaths.push(path);
     return designs;
   }
 
@@ -346,7 +346,8 @@ function parseFields(value: JsonObject, maxKeys: number): ParseResult {
     exercises: parser.parseRecord(value.exercises, 'exercises', (item, path) =>
       parser.parseExercise(item, path),
     ),
-    designs: parser.parseDesigns(value.designs),
+    designs: parser.parseDesigns(value.designs, 'designs'),
+    systems: parser.parseDesigns(value.systems, 'systems'),
     puzzles: parser.parseRecord(value.puzzles, 'puzzles', (item, path) => parser.parsePuzzle(item, path)),
     drills: parser.parseRecord(value.drills, 'drills', (item, path) => parser.parseDrill(item, path)),
     resetAtMs: parseTimestamp(value.resetAtMs, 'resetAtMs'),

@@ -53,9 +53,11 @@ export const initialState: ProgressState = {
   notice: null,
 };
 
-/** Returns true if closing the page would lose a design. @sideTools */
+/** Returns true if closing the page would lose a design or a system. @sideTools */
 export const hasUnsavedWork = (state: ProgressState): boolean =>
-  listMissingDesigns(state.progress.designs, state.savedProgress.designs).length > 0;
+  (['designs', 'systems'] as const).some(
+    (field) => listMissingDesigns(state.progress[field], state.savedProgress[field]).length > 0,
+  );
 
 export interface ProgressStore {
   readonly store: StoreApi<ProgressState>;
@@ -67,6 +69,8 @@ export interface ProgressStore {
   updateChecklist(update: (checklist: Checklist) => Checklist): void;
   /** Applies `update` to the latest designs, which are all dated before `nowMs`. */
   updateDesigns(update: (designs: StoredDesigns, nowMs: number) => StoredDesigns): void;
+  /** Like `updateDesigns`. */
+  updateSystems(update: (systems: StoredDesigns, nowMs: number) => StoredDesigns): void;
   /** Stores an answer with the current time. `key` is `<lesson slug>/<question id>`. */
   addPracticeAnswer(key: string, answer: Omit<PracticeAnswer, 'answeredAtMs'>): void;
   /**
@@ -170,6 +174,8 @@ export function createProgressStore(
       }),
     updateDesigns: (update) =>
       updateProgress((progress, nowMs) => ({ ...progress, designs: update(progress.designs, nowMs) })),
+    updateSystems: (update) =>
+      updateProgress((progress, nowMs) => ({ ...progress, systems: update(progress.systems, nowMs) })),
     addPracticeAnswer: (key, answer) =>
       updateProgress((progress, answeredAtMs) => {
         const answers = [...(getOwn(progress.practice, key) ?? []), { answeredAtMs, ...answer }];

@@ -76,6 +76,8 @@ export interface Progress {
   readonly exercises: Readonly<Record<string, ExerciseProgress>>;
   /** The learner's designs of cards, oldest first. */
   readonly designs: StoredDesigns;
+  /** What the learner has made and won in “Your system”, oldest first. */
+  readonly systems: StoredDesigns;
   /** Keyed by the puzzle's id, wherever it was played. Plays of removed puzzles are retained. */
   readonly puzzles: Readonly<Record<string, PuzzleProgress>>;
   /** Keyed by the drill's id. */
@@ -96,6 +98,7 @@ export const emptyProgress: Progress = {
   practice: {},
   exercises: {},
   designs: [],
+  systems: [],
   puzzles: {},
   drills: {},
   resetAtMs: 0,

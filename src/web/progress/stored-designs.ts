@@ -1,4 +1,4 @@
-/** The learner's designs, as stored in their progress. Each is an opaque text, so progress needs no editor. */
+/** The learner's designs and systems, as stored in their progress. Each is an opaque text, so progress needs no editor. */
 
 import { compareText } from './exercise-progress';
 
@@ -26,7 +26,7 @@ export function mergeDesigns(first: StoredDesigns, second: StoredDesigns): Store
   return [...latestById.values()].sort((a, b) => a.updatedAtMs - b.updatedAtMs || compareText(a.id, b.id));
 }
 
-/** Stores the next revision of an id. @sideTools */
+/** Stores the next revision of an id. */
 export function writeDesign(
   designs: StoredDesigns,
   { id, source, updatedAtMs }: Omit<StoredDesign, 'revision'>,

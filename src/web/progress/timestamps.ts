@@ -39,6 +39,13 @@ export function clampTimestamps(progress: Progress, nowMs: number): Progress {
   const today = formatLocalDate(nowMs);
   const clampCredit = (credit: Credit): Credit =>
     credit.aidedOn !== null && credit.aidedOn > today ? { ...credit, aidedOn: today } : credit;
+  const clampDesigns = (designs: Progress['designs']) =>
+    clampList(
+      designs,
+      nowMs,
+      (design) => design.updatedAtMs,
+      (design, updatedAtMs) => ({ ...design, updatedAtMs }),
+    );
   return {
     ...progress,
     lessons: mapValuesStable(progress.lessons, (lesson) => {
@@ -72,12 +79,8 @@ export function clampTimestamps(progress: Progress, nowMs: number): Progress {
         },
       ),
     ),
-    designs: clampList(
-      progress.designs,
-      nowMs,
-      (design) => design.updatedAtMs,
-      (design, updatedAtMs) => ({ ...design, updatedAtMs }),
-    ),
+    designs: clampDesigns(progress.designs),
+    systems: clampDesigns(progress.systems),
     exercises: mapValuesStable(progress.exercises, (exercise) => {
       const drafts = clampList(
         exercise.drafts,

@@ -76,6 +76,7 @@ export const CrashIcon = fromLucide(lucide.Power);
 export const PartitionIcon = fromLucide(lucide.Scissors);
 export const DropIcon = fromLucide(lucide.MailX);
 export const ArrowRightIcon = fromLucide(lucide.ArrowRight);
+export const MoveUpIcon = fromLucide(lucide.ArrowUp);
 export const DelayIcon = fromLucide(lucide.Snail);
 
 /** Stands for a timer. */

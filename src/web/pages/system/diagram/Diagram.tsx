@@ -1,0 +1,184 @@
+/** Draws a system. Each box says what happens if its part fails, and each arrow has its call's order and timeout. */
+
+import { useMemo, useRef } from 'react';
+import { useStore } from 'zustand';
+import { DEFAULT_SLOWDOWN } from '#/course/system/fault';
+import { describeCall } from '#/course/system/markdown';
+import { type Call, getPart, listCallsFrom, type Part, type System, USERS } from '#/course/system/system';
+import type { Row } from '#/course/system/table';
+import { formatDuration, formatNumber } from '#/engine/text';
+import { ms } from '#/engine/units';
+import { CutIcon, cx } from '#/web/ui';
+import { useElementSize } from '#/web/ui/use-element-size';
+import type { PlayedFault } from '#/web/workers/system-jobs';
+import type { Selection } from '../selection';
+import type { Playhead } from '../use-playhead';
+import { findRow } from '../use-table';
+import { VerdictText } from '../VerdictText';
+import styles from './Diagram.module.css';
+import { Dots } from './Dots';
+import { type Arrow, type Box, layoutDiagram, type Point } from './layout-diagram';
+import { PartMeter } from './PartMeter';
+
+interface DiagramProps {
+  system: System;
+  /** Null hides the verdicts. */
+  rows: readonly Row[] | null;
+  selection: Selection | null;
+  played: PlayedFault | null;
+  playhead: Playhead;
+  onSelect: (selection: Selection) => void;
+}
+
+/** Returns a ref that sets styles, which the Content Security Policy forbids as an attribute. */
+const setStyle = (style: Partial<CSSStyleDeclaration>) => (element: HTMLElement | null) => {
+  if (element) Object.assign(element.style, style);
+};
+const placeAt = ({ x, y }: Point) => ({ left: `${x}px`, top: `${y}px` });
+const placeBox = (box: Box) =>
+  setStyle({ ...placeAt(box), width: `${box.width}px`, height: `${box.height}px` });
+
+/** Of the two ways to be down, shows the worse, and names it if the other ends differently. */
+function PartVerdicts({ part, rows }: { part: Part; rows: readonly Row[] }) {
+  const hangs = findRow(rows, { type: 'hangs', part: part.id })?.verdict;
+  const refuses = findRow(rows, { type: 'refuses', part: part.id })?.verdict;
+  const slow = findRow(rows, { type: 'slow', part: part.id, factor: DEFAULT_SLOWDOWN })?.verdict;
+  const differ = hangs && refuses && hangs.label !== refuses.label;
+  const isRefusalWorse = differ && refuses.severity > hangs.severity;
+  const way = isRefusalWorse ? 'If it refuses:' : 'If it hangs:';
+  return (
+    <>
+      <VerdictText
+        className={styles.verdict}
+        condition={differ ? way : 'If down:'}
+        verdict={isRefusalWorse ? refuses : refuses && hangs}
+      />{' '}
+      <VerdictText className={styles.verdict} condition={`If ${DEFAULT_SLOWDOWN}× slower:`} verdict={slow} />
+    </>
+  );
+}
+
+function CallLabel({
+  system,
+  call,
+  played,
+  playhead,
+}: Pick<DiagramProps, 'system' | 'played' | 'playhead'> & { call: Call }) {
+  const [fromS, toS] = played?.replay?.faultSpan ?? [0, 0];
+  const fault = played?.row.fault;
+  const isCut = useStore(
+    playhead,
+    ({ timeS }) => fault?.type === 'cut' && fault.call === call.id && timeS >= fromS && timeS < toS,
+  );
+  const siblings = listCallsFrom(system, call.from);
+  const isOrdered = siblings.length > 1 && getPart(system, call.from).type !== 'queue';
+  if (isCut) return <CutIcon size={18} />;
+  return (
+    <>
+      {isOrdered && <span className={styles.order}>{siblings.indexOf(call) + 1}</span>}
+      {formatDuration(call.timeoutMs * ms)}
+      {call.retries > 0 && <span className={styles.retries}>×{call.retries + 1}</span>}
+    </>
+  );
+}
+
+function getArrowPaths({ points }: Arrow, isVertical: boolean) {
+  const { x, y } = points.at(-1) as Point;
+  return {
+    line: `M${points.map((point) => `${point.x.toFixed(1)} ${point.y.toFixed(1)}`).join('L')}`,
+    head: `M${x} ${y}${isVertical ? 'l-5 -8h10z' : 'l-8 -5v10z'}`,
+  };
+}
+
+export function Diagram({ system, rows, selection, played, playhead, onSelect }: DiagramProps) {
+  const viewport = useRef<HTMLDivElement>(null);
+  const availableWidth = useElementSize(viewport, 'clientWidth') || 960;
+  const { width, height, scale, boxes, arrows, isVertical } = useMemo(
+    () => layoutDiagram(system, availableWidth),
+    [system, availableWidth],
+  );
+  const isSelected = (type: Selection['type'], id?: string) =>
+    selection?.type === type && (selection.type === 'users' || selection.id === id);
+  const size = (factor: number) => ({ width: `${width * factor}px`, height: `${height * factor}px` });
+  const getPosition = ({ id }: Part) => (isVertical ? boxes.get(id)?.y : boxes.get(id)?.x) ?? 0;
+
+  return (
+    <div ref={viewport} data-part="diagram" className={cx(styles.viewport, isVertical && styles.vertical)}>
+      <div ref={setStyle(size(scale))} className={styles.sizer}>
+        <div ref={setStyle({ ...size(1), scale: String(scale) })} className={styles.diagram}>
+          <svg className={styles.arrows} aria-hidden="true">
+            {arrows.map((arrow) => {
+              const { line, head } = getArrowPaths(arrow, isVertical);
+              const isDashed = arrow.call?.isOptional;
+              return (
+                <g key={arrow.id} className={cx(isSelected('call', arrow.id) && styles.selectedArrow)}>
+                  <path className={cx(styles.line, isDashed && styles.optional)} d={line} />
+                  <path className={styles.head} d={head} />
+                </g>
+              );
+            })}
+          </svg>
+          {played?.replay && <Dots arrows={arrows} replay={played.replay} playhead={playhead} />}
+          <button
+            type="button"
+            ref={placeBox(boxes.get(USERS) as Box)}
+            className={cx(styles.box, styles.users)}
+            aria-pressed={isSelected('users')}
+            disabled={rows === null}
+            onClick={() => onSelect({ type: 'users' })}
+          >
+            <b className={styles.name}>Users</b>{' '}
+            {system.kinds.map(({ id, name, perSecond }) => (
+              <span key={id} className={styles.kind}>
+                <span>{name}</span> <span>{formatNumber(perSecond)} per s</span>{' '}
+              </span>
+            ))}
+          </button>
+          {/* Each part is followed by its calls, so that the focus takes the way of a request. */}
+          {system.parts
+            .toSorted((a, b) => getPosition(a) - getPosition(b))
+            .flatMap((part) => [
+              <button
+                key={`part ${part.id}`}
+                type="button"
+                ref={placeBox(boxes.get(part.id) as Box)}
+                className={cx(styles.box, styles[part.type])}
+                aria-pressed={isSelected('part', part.id)}
+                onClick={() => onSelect({ type: 'part', id: part.id })}
+              >
+                <b className={styles.name} translate="no">
+                  {part.name}
+                </b>{' '}
+                <PartMeter part={part} played={played} playhead={playhead} />{' '}
+                {rows ? (
+                  <PartVerdicts part={part} rows={rows} />
+                ) : (
+                  <span className={styles.unknown} aria-hidden="true">
+                    ?
+                  </span>
+                )}
+              </button>,
+              ...arrows.flatMap(({ call, label }) =>
+                call?.from === part.id ? (
+                  <button
+                    key={`call ${call.id}`}
+                    type="button"
+                    ref={setStyle(placeAt(label))}
+                    className={styles.label}
+                    aria-label={describeCall(system, call)}
+                    aria-pressed={isSelected('call', call.id)}
+                    disabled={rows === null}
+                    onClick={() => onSelect({ type: 'call', id: call.id })}
+                  >
+                    <CallLabel system={system} call={call} played={played} playhead={playhead} />
+                  </button>
+                ) : (
+                  []
+                ),
+              ),
+            ])}
+        </div>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,56 @@
+/** What one fault does, and why. */
+
+import type { Replay } from '#/course/system/replay';
+import { createReport } from '#/course/system/report';
+import type { System } from '#/course/system/system';
+import type { Row } from '#/course/system/table';
+import { attachUnits, useAnnouncement } from '#/web/ui';
+import type { Playhead } from '../use-playhead';
+import styles from './Rail.module.css';
+import { RunTimeline } from './RunTimeline';
+
+interface FaultReportProps {
+  system: System;
+  row: Row;
+  replay: Replay | null;
+  playhead: Playhead;
+}
+
+export function FaultReport({ system, row, replay, playhead }: FaultReportProps) {
+  const { reasons, findings, recovery, assumptions } = createReport(system, row);
+  const ref = useAnnouncement<HTMLDivElement>();
+  return (
+    <>
+      {row.measures && (
+        <RunTimeline system={system} shares={row.measures.shares} replay={replay} playhead={playhead} />
+      )}
+      <div ref={ref} className={styles.report} data-part="report">
+        {reasons.map(({ phase, lead, text }) => (
+          <p key={phase}>
+            {lead && <b>{lead}: </b>}
+            {attachUnits(text)}
+          </p>
+        ))}
+        {findings.map((text) => (
+          <p key={text} className={styles.finding}>
+            {attachUnits(text)}
+          </p>
+        ))}
+        {recovery && (
+          <p>
+            <b>{attachUnits(recovery)}.</b>
+          </p>
+        )}
+        {assumptions.length > 0 && (
+          <p className={styles.note}>This rests on: {attachUnits(assumptions.join(' '))}</p>
+        )}
+      </div>
+      {replay && (
+        <p className={styles.note}>
+          In the diagram, blue dots are calls, rings are retries, and red squares are calls that fail. A box’s
+          bar is its workers: blue ones work, and yellow ones wait for a call.
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,230 @@
+/** The rail while a part, a call or the users are selected: their faults, or their settings. */
+
+import { type KeyboardEvent, useEffect, useId, useRef } from 'react';
+import { DEFAULT_SLOWDOWN, describeFault, type Fault, listPartFaults } from '#/course/system/fault';
+import { getCall, getPart, type System } from '#/course/system/system';
+import type { Row } from '#/course/system/table';
+import { CompactSlider } from '#/web/puzzle/controls/CompactSlider';
+import { CloseIcon, getPanelProps, IconButton, Tabs } from '#/web/ui';
+import type { PlayedFault } from '#/web/workers/system-jobs';
+import type { Selection } from '../selection';
+import type { Playhead } from '../use-playhead';
+import { findRow } from '../use-table';
+import { VerdictText } from '../VerdictText';
+import { CallSettings } from './CallSettings';
+import { FaultReport } from './FaultReport';
+import { PartSettings } from './PartSettings';
+import styles from './Rail.module.css';
+import { UserSettings } from './UserSettings';
+
+export type PanelTab = 'faults' | 'settings';
+
+interface SelectionPanelProps {
+  system: System;
+  isExample: boolean;
+  selection: Selection;
+  tab: PanelTab;
+  rows: readonly Row[];
+  /** The fault that is played. Null is the run without one. */
+  fault: Fault | null | undefined;
+  played: PlayedFault | null;
+  playhead: Playhead;
+  onTab: (tab: PanelTab) => void;
+  onPlay: (fault: Fault) => void;
+  onSelect: (selection: Selection) => void;
+  onEdit: (system: System) => void;
+  onClose: () => void;
+}
+
+const SLOWDOWNS = [2, 3, 5, DEFAULT_SLOWDOWN, 20, 30, 50, 100];
+
+function getChoiceLabel(system: System, fault: Fault): string {
+  switch (fault.type) {
+    case 'hangs':
+      return 'Down, and hangs';
+    case 'refuses':
+      return 'Down, and refuses calls';
+    case 'replica':
+      return getPart(system, fault.part).type === 'database'
+        ? 'Only the primary is down'
+        : 'Only one replica is down';
+    case 'slow':
+      return `${fault.factor}× slower`;
+    case 'cut':
+      return 'Cut';
+  }
+}
+
+function FaultChoices({ system, part, rows, fault, played, onPlay }: SelectionPanelProps & { part: string }) {
+  const faults = listPartFaults(system, part).sort(
+    (a, b) => Number(a.type === 'slow') - Number(b.type === 'slow'),
+  );
+  return (
+    <div className={styles.rows}>
+      {faults.map((listed) => {
+        const isChosen = listed.type === fault?.type;
+        const choice = isChosen ? fault : listed;
+        const row = findRow(rows, choice) ?? (isChosen ? played?.row : undefined);
+        return (
+          <button
+            key={listed.type}
+            type="button"
+            className={styles.row}
+            aria-pressed={isChosen}
+            onClick={() => onPlay(choice)}
+          >
+            <span>{getChoiceLabel(system, choice)}</span> <VerdictText verdict={row?.verdict} />
+          </button>
+        );
+      })}
+      {fault?.type === 'slow' && (
+        <CompactSlider
+          label="Slowdown"
+          min={0}
+          max={SLOWDOWNS.length - 1}
+          step={1}
+          value={SLOWDOWNS.indexOf(fault.factor)}
+          format={(index) => `${SLOWDOWNS[index]}×`}
+          onDrag={() => {}}
+          onCancel={() => {}}
+          onRelease={(index) => onPlay({ ...fault, factor: SLOWDOWNS[index] ?? DEFAULT_SLOWDOWN })}
+        />
+      )}
+    </div>
+  );
+}
+
+function PlayedRun({
+  system,
+  rows,
+  fault,
+  played,
+  playhead,
+  hasTitle,
+}: SelectionPanelProps & { hasTitle: boolean }) {
+  if (fault === undefined) return null;
+  const row = played?.row ?? findRow(rows, fault);
+  return (
+    <>
+      {hasTitle && (
+        <h3 className={styles.runTitle}>
+          {describeFault(system, fault)} <VerdictText verdict={row?.verdict} />
+        </h3>
+      )}
+      {row ? (
+        <FaultReport system={system} row={row} replay={played?.replay ?? null} playhead={playhead} />
+      ) : (
+        <p className={styles.note}>Simulating this run…</p>
+      )}
+    </>
+  );
+}
+
+function getTitle(system: System, selection: Selection): string {
+  if (selection.type === 'users') return 'Users';
+  if (selection.type === 'part') return getPart(system, selection.id).name;
+  const { from, to } = getCall(system, selection.id);
+  return `${getPart(system, from).name} → ${getPart(system, to).name}`;
+}
+
+function PanelBody(props: SelectionPanelProps) {
+  const { system, selection, tab, isExample, fault, onEdit, onSelect, onPlay } = props;
+  if (selection.type === 'call') {
+    const settings = (
+      <CallSettings
+        system={system}
+        call={getCall(system, selection.id)}
+        isExample={isExample}
+        onEdit={onEdit}
+        onCut={() => onPlay({ type: 'cut', call: selection.id })}
+      />
+    );
+    return (
+      <>
+        {settings}
+        {fault !== undefined && <PlayedRun {...props} hasTitle />}
+      </>
+    );
+  }
+  if (selection.type === 'users')
+    return tab === 'settings' && !isExample ? (
+      <UserSettings system={system} onEdit={onEdit} />
+    ) : (
+      <PlayedRun {...props} hasTitle />
+    );
+  if (tab === 'settings')
+    return (
+      <PartSettings
+        system={system}
+        part={getPart(system, selection.id)}
+        isExample={isExample}
+        onEdit={onEdit}
+        onSelect={onSelect}
+      />
+    );
+  return (
+    <>
+      <FaultChoices {...props} part={selection.id} />
+      <PlayedRun {...props} hasTitle={false} />
+    </>
+  );
+}
+
+export function SelectionPanel(props: SelectionPanelProps) {
+  const { system, selection, tab, isExample, onTab, onClose } = props;
+  const id = useId();
+  const heading = useRef<HTMLHeadingElement>(null);
+  const selectionKey = JSON.stringify(selection);
+  const hasTabs = selection.type === 'part' || (selection.type === 'users' && !isExample);
+  const findSelected = () =>
+    heading.current
+      ?.closest('[data-part=system]')
+      ?.querySelector<HTMLElement>('[data-part=diagram] [aria-pressed=true]');
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs for each new selection.
+  useEffect(() => {
+    heading.current?.focus({ preventScroll: true });
+    findSelected()?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [selectionKey]);
+
+  function close(): void {
+    findSelected()?.focus({ preventScroll: true });
+    onClose();
+  }
+
+  function handleKeyDown({ key, currentTarget }: KeyboardEvent): void {
+    if (key === 'Escape' && !currentTarget.querySelector('[aria-expanded=true]')) close();
+  }
+
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: handles Escape for the controls inside.
+    <div className={styles.panel} onKeyDown={handleKeyDown}>
+      <div className={styles.header}>
+        <h2 ref={heading} tabIndex={-1}>
+          {getTitle(system, selection)}
+        </h2>
+        <IconButton label="Close" icon={<CloseIcon />} onClick={close} />
+      </div>
+      {hasTabs && (
+        <Tabs
+          id={id}
+          label="View"
+          className={styles.tabs}
+          tabs={[
+            { value: 'faults', label: selection.type === 'users' ? 'With no fault' : 'If it fails' },
+            { value: 'settings', label: 'Settings' },
+          ]}
+          value={tab}
+          onChange={onTab}
+        />
+      )}
+      <div
+        key={`${selectionKey} ${hasTabs && tab}`}
+        {...(hasTabs && getPanelProps(id, tab, tab))}
+        className={styles.body}
+      >
+        <PanelBody {...props} />
+      </div>
+    </div>
+  );
+}

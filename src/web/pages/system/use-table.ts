@@ -1,0 +1,96 @@
+/** Computes a system's table and the playback of one fault, each in a worker. An edit cancels what is stale. */
+
+import { useEffect, useEffectEvent, useState } from 'react';
+import type { Table } from '#/course/system/compare';
+import { type Fault, getFaultKey, listFaults } from '#/course/system/fault';
+import type { System } from '#/course/system/system';
+import type { Row } from '#/course/system/table';
+import type { PlayedFault } from '#/web/workers/system-jobs';
+import { createSystemClient } from './create-system-client';
+
+const tableClient = createSystemClient();
+const playClient = createSystemClient();
+
+/** Finished tables, so that Undo and a return to a system need no new runs. The oldest is first. */
+const finishedRows = new Map<string, readonly Row[]>();
+const MAX_FINISHED = 20;
+
+/** Identifies what a table depends on. Rows refer to parts by id, so renaming one changes nothing. */
+const getTableKey = ({ parts, calls, kinds, users }: System): string =>
+  JSON.stringify([parts.map((part) => ({ ...part, name: '' })), calls, kinds, users]);
+
+export interface TableState {
+  /** Those that are known so far. The first is the row without a fault. */
+  readonly rows: readonly Row[];
+  readonly rowCount: number;
+  readonly isDone: boolean;
+  readonly hasFailed: boolean;
+  /** The last finished table before the latest edit. */
+  readonly previous: Table | null;
+}
+
+export const findRow = (rows: readonly Row[], fault: Fault | null): Row | undefined =>
+  rows.find((row) => getFaultKey(row.fault) === getFaultKey(fault));
+
+export function useTable(system: System): TableState {
+  const key = getTableKey(system);
+  const [job, setJob] = useState({ key, rows: [] as readonly Row[], hasFailed: false });
+  const [finished, setFinished] = useState<readonly (Table & { readonly key: string })[]>([]);
+  const getSystem = useEffectEvent(() => system);
+
+  useEffect(() => {
+    if (finishedRows.has(key)) return;
+    const controller = new AbortController();
+    let rows: readonly Row[] = [];
+    const onProgress = (row: Row) => {
+      rows = [...rows, row];
+      setJob({ key, rows, hasFailed: false });
+    };
+    tableClient.run('reportRows', getSystem(), { signal: controller.signal, onProgress }).then(
+      () => {
+        finishedRows.set(key, rows);
+        for (const oldKey of [...finishedRows.keys()].slice(0, -MAX_FINISHED)) finishedRows.delete(oldKey);
+      },
+      () => controller.signal.aborted || setJob({ key, rows, hasFailed: true }),
+    );
+    return () => controller.abort();
+  }, [key]);
+
+  const rows = finishedRows.get(key) ?? (job.key === key ? job.rows : []);
+  const rowCount = 1 + listFaults(system).length;
+  const isDone = rows.length === rowCount;
+  if (isDone && finished[0]?.key !== key) setFinished([{ key, system, rows }, ...finished.slice(0, 1)]);
+  const previous = finished.find((table) => table.key !== key) ?? null;
+  return { rows, rowCount, isDone, hasFailed: job.key === key && job.hasFailed, previous };
+}
+
+/**
+ * Prepares a fault for playback. Returns null while that takes, if it fails, or if nothing is played.
+ * @param fault Null is the run without a fault, and undefined plays nothing.
+ */
+export function usePlayedFault(
+  system: System,
+  fault: Fault | null | undefined,
+  rows: readonly Row[],
+): PlayedFault | null {
+  const key = fault === undefined ? null : `${getFaultKey(fault)} ${getTableKey(system)}`;
+  const [played, setPlayed] = useState<{ key: string; value: PlayedFault } | null>(null);
+  const getInput = useEffectEvent(() => ({
+    system,
+    fault: fault ?? null,
+    row: findRow(rows, fault ?? null),
+  }));
+
+  useEffect(() => {
+    if (key === null) return;
+    const controller = new AbortController();
+    playClient.run('playFault', getInput(), { signal: controller.signal }).then(
+      (value) => setPlayed({ key, value }),
+      // The table's worker fails for the same reasons, and the page reports that.
+      () => {},
+    );
+    return () => controller.abort();
+  }, [key]);
+
+  return played?.key === key ? played.value : null;
+}

@@ -1,0 +1,4 @@
+import { exposeJobs } from './jobs';
+import * as jobs from './system-jobs';
+
+exposeJobs(jobs);
