@@ -16,7 +16,7 @@ export const claims = [
     checks: expectSameLog(0),
   }),
   claim.run('last-step-reached', lateCrashWithLog, {
-    text: 'a step without a compensation comes last, is logged beforehand, and is repeated, even after a crash',
+    text: 'a step without a compensation comes last, is logged beforehand, and is repeated',
     checks: expectSameLog(1),
   }),
 ];
