@@ -156,7 +156,7 @@ export const examples: readonly Example[] = [
   ),
   createExample(
     'read-your-writes',
-    'causal-convergence',
+    'weak-causal',
     messagePassing,
     'P1 sees the flag and not the data written before it, though everybody sees what they wrote themselves.',
   ),
@@ -165,6 +165,18 @@ export const examples: readonly Example[] = [
     'causal-convergence',
     forgottenWrite,
     'P0 does not find its own write; with a single read nothing goes backwards.',
+  ),
+  createExample(
+    'read-your-writes',
+    'pram',
+    readingBackwards,
+    'P1 sees the write and then does not; it has written nothing that it could miss.',
+  ),
+  createExample(
+    'monotonic-reads',
+    'pram',
+    messagePassing,
+    'P1 sees the flag and not the data written before it; it reads each key once, so no key goes backwards.',
   ),
   createExample(
     'monotonic-writes',

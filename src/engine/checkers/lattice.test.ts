@@ -4,6 +4,7 @@ import { anomalies, examples } from './examples';
 import { getConditions, getImpliedModels, implications } from './lattice';
 import { type ModelName, modelNames } from './names';
 import type { History } from './operation-history';
+import { randomReadWriteHistory } from './weak-models/random-read-write-history.fixture';
 
 const satisfies = (history: History, model: ModelName): boolean => {
   const { verdict } = checkHistory(history, 'register', model);
@@ -46,6 +47,27 @@ it.each(anomalies)(
     expect(sessionGuarantees.filter((model) => !satisfies(history, model))).toEqual([violatedModel]);
   },
 );
+
+/** Written out apart from `implications`, so that a missing edge there can't excuse a verdict. */
+const USUAL_HIERARCHY: readonly (readonly [stronger: ModelName, weaker: ModelName])[] = [
+  ['linearizable', 'sequential'],
+  ['sequential', 'causal'],
+  ['causal', 'writes-follow-reads'],
+  ['causal', 'pram'],
+  ['pram', 'monotonic-reads'],
+  ['pram', 'monotonic-writes'],
+  ['pram', 'read-your-writes'],
+];
+
+describe('the usual hierarchy', () => {
+  const histories = Array.from({ length: 1_000 }, (_, seed) => randomReadWriteHistory(seed));
+  it.each(USUAL_HIERARCHY)('has no history that is %s and violates %s', (stronger, weaker) => {
+    const strongHistories = histories.filter((history) => satisfies(history, stronger));
+    expect(strongHistories.length).toBeGreaterThan(100);
+    expect(strongHistories.find((history) => !satisfies(history, weaker))).toBeUndefined();
+    expect(getImpliedModels(stronger)).toContain(weaker);
+  });
+});
 
 describe('getImpliedModels', () => {
   it('derives every model except convergence from linearizability', () => {

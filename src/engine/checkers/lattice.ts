@@ -2,10 +2,6 @@
  * The implications between consistency models: a history that satisfies the stronger model also satisfies the
  * weaker. Only direct edges are listed. `convergent` has none, because it constrains final replica states and
  * not reads.
- *
- * The session guarantees assume one global order of the writes to a key (Viotti and Vukolić 2016), whereas
- * causal memory and PRAM allow one order per process. So if two processes write the same key, neither implies
- * read-your-writes or monotonic reads.
  */
 
 import { type ModelName, modelNames } from './names';
@@ -43,16 +39,16 @@ export const implications: readonly Implication[] = [
   createImplication('causal', 'pram'),
   createImplication('causal', 'weak-causal'),
   createImplication('causal-convergence', 'weak-causal'),
-  createImplication('causal-convergence', 'read-your-writes'),
   createImplication('causal-convergence', 'monotonic-reads'),
+  createImplication('pram', 'read-your-writes'),
+  createImplication('pram', 'monotonic-reads'),
   createImplication('pram', 'monotonic-writes'),
+  createImplication('weak-causal', 'read-your-writes'),
   createImplication('weak-causal', 'monotonic-writes'),
   createImplication('weak-causal', 'writes-follow-reads'),
   // With one writer, processes cannot disagree on the write order, so the three causal models coincide.
   createOneWriterImplication('weak-causal', 'causal'),
   createOneWriterImplication('weak-causal', 'causal-convergence'),
-  createOneWriterImplication('pram', 'read-your-writes'),
-  createOneWriterImplication('pram', 'monotonic-reads'),
 ];
 
 /** Returns the model and all models that it implies under the given conditions, from strong to weak. */

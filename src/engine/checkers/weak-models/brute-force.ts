@@ -331,6 +331,19 @@ const hasMonotonicWrites = (history: History): boolean =>
     ),
   );
 
+/** Applies a checker to each process alone: to its reads, and the writes of all processes. */
+const forEachReader =
+  (check: (history: History) => boolean) =>
+  (history: History): boolean => {
+    const ops = history.operations.map((op, index) => ({ op, index }));
+    return getProcesses(ops).every((process) =>
+      check({
+        ...history,
+        operations: ops.filter((entry) => isWrite(entry) || entry.op.process === process).map(({ op }) => op),
+      }),
+    );
+  };
+
 export const bruteForceCheckers: Readonly<
   Record<Exclude<ModelName, 'linearizable' | 'sequential' | 'convergent'>, (history: History) => boolean>
 > = {
@@ -338,8 +351,8 @@ export const bruteForceCheckers: Readonly<
   'causal-convergence': isCausallyConvergent,
   'weak-causal': isWeaklyCausal,
   pram: isPram,
-  'read-your-writes': hasReadYourWrites,
-  'monotonic-reads': hasMonotonicReads,
+  'read-your-writes': forEachReader(hasReadYourWrites),
+  'monotonic-reads': forEachReader(hasMonotonicReads),
   'monotonic-writes': hasMonotonicWrites,
   'writes-follow-reads': hasWritesFollowReads,
 };

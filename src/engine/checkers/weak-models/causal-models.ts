@@ -216,7 +216,7 @@ export const splitBySession = (execution: Execution): readonly Execution[] =>
     });
 
 /** Returns the reading process of a sub-execution from `splitBySession`. */
-function getReader(subExecution: Execution): string {
+export function getReader(subExecution: Execution): string {
   const read = at(subExecution.ops, at(subExecution.reads, 0));
   return at(subExecution.history.operations, read.index).process;
 }

@@ -128,23 +128,36 @@ describe('witness', () => {
     }
   });
 
-  it.each([
-    'causal-convergence',
-    'read-your-writes',
-    'monotonic-reads',
-    'monotonic-writes',
-    'writes-follow-reads',
-  ] as const)('%s: is one order of all writes', (model) => {
-    for (const { history, witness } of getWitnesses(model)) {
-      expect(witness).toHaveLength(1);
-      const order = witness[0]?.order ?? [];
-      const writes = history.operations.flatMap((op, index) =>
-        op.type === 'write' && isCompleted(op) ? [index] : [],
-      );
-      expect(order).toEqual(expect.arrayContaining(writes));
-      expect(new Set(order).size).toBe(order.length);
-    }
-  });
+  it.each(['read-your-writes', 'monotonic-reads'] as const)(
+    '%s: orders, for each process that reads, all writes of the keys that it reads',
+    (model) => {
+      for (const { history, witness } of getWitnesses(model)) {
+        for (const read of history.operations.filter((op) => op.type === 'read' && isCompleted(op))) {
+          const order = witness.find(({ process }) => process === read.process)?.order ?? [];
+          const writes = history.operations.flatMap((op, index) =>
+            op.type === 'write' && op.key === read.key && isCompleted(op) ? [index] : [],
+          );
+          expect(order).toEqual(expect.arrayContaining(writes));
+          expect(new Set(order).size).toBe(order.length);
+        }
+      }
+    },
+  );
+
+  it.each(['causal-convergence', 'monotonic-writes', 'writes-follow-reads'] as const)(
+    '%s: is one order of all writes',
+    (model) => {
+      for (const { history, witness } of getWitnesses(model)) {
+        expect(witness).toHaveLength(1);
+        const order = witness[0]?.order ?? [];
+        const writes = history.operations.flatMap((op, index) =>
+          op.type === 'write' && isCompleted(op) ? [index] : [],
+        );
+        expect(order).toEqual(expect.arrayContaining(writes));
+        expect(new Set(order).size).toBe(order.length);
+      }
+    },
+  );
 });
 
 /** Runs only the interleaving search, skipping the attempt to linearize. */

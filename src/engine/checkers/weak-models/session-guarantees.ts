@@ -1,14 +1,14 @@
 /**
- * The four session guarantees of Terry and others (1994), as formalized by Viotti and Vukolić (2016).
+ * The four session guarantees of Terry and others (1994), after the formalization of Viotti and Vukolić (2016).
  *
- * Read-your-writes and monotonic reads assume one arbitration order per key, shared by all processes: a read
- * returns the last write in that order among those visible to it. The order respects each process's own
- * writes to the key; otherwise, a read of a value that the client itself had overwritten could be explained
- * by swapping its writes. For the same reason, read-your-writes also puts a write after the writes to its key
- * that its process had read.
+ * For read-your-writes and monotonic reads, a read returns the last write, in an arbitration order, among those
+ * visible to it. Each process has an order of its own for each key, as in PRAM, which therefore implies both.
+ * The order respects each writer's program order; otherwise, a read of a value that the client itself had
+ * overwritten could be explained by swapping its writes. For the same reason, read-your-writes also puts the
+ * process's write after the writes to its key that it had read.
  */
 
-import { buildCausalOrder, formatReader, getReaderSession, splitBySession } from './causal-models';
+import { buildCausalOrder, formatReader, getReader, getReaderSession, splitBySession } from './causal-models';
 import { at, type Execution, INITIAL, restrict, UNDECIDED } from './execution';
 import {
   type Assignment,
@@ -20,32 +20,31 @@ import {
 } from './model-definition';
 import { type OrderEdge, PartialOrder } from './partial-order';
 
-const splitByKey = (execution: Execution): readonly Execution[] =>
-  execution.writes.map((_, key) => restrict(execution, (op) => at(execution.ops, op).key === key));
+/** Returns, for each key and each process that reads it, that process's reads and all writes of the key. */
+const splitByKeyAndSession = (execution: Execution): readonly Execution[] =>
+  execution.writes.flatMap((_, key) =>
+    splitBySession(restrict(execution, (op) => at(execution.ops, op).key === key)),
+  );
 
 /** Builds program order, without reads-from edges. */
 const buildProgramOrder = (subExecution: Execution, readsFrom: Int32Array): PartialOrder =>
   new PartialOrder(subExecution, readsFrom, () => false);
 
-/** Merges the per-key write orders by start time into one witness. */
+/** Returns, for each process that reads, its order of the writes to the keys that it reads, key after key. */
 function buildArbitrationWitness(
   assignments: readonly Assignment[],
-  buildOrder: (assignment: Assignment) => PartialOrder,
+  buildOrder: (subExecution: Execution, readsFrom: Int32Array) => PartialOrder,
 ): Witness {
-  const writesByKey = assignments.map((assignment) =>
-    buildOrder(assignment)
-      .sortTopologically(getEffectiveOps(assignment, 'writes'))
-      .map((op) => at(assignment.subExecution.ops, op)),
-  );
-  const merged: number[] = [];
-  for (;;) {
-    const next = writesByKey
-      .filter((list) => list.length > 0)
-      .sort((x, y) => at(x, 0).start - at(y, 0).start)[0];
-    if (next === undefined) return [{ process: null, order: merged }];
-    merged.push(at(next, 0).index);
-    next.shift();
+  const orders = new Map<string, number[]>();
+  for (const assignment of assignments) {
+    const { subExecution, readsFrom } = assignment;
+    const process = getReader(subExecution);
+    const writes = buildOrder(subExecution, readsFrom).sortTopologically(
+      getEffectiveOps(assignment, 'writes'),
+    );
+    orders.set(process, [...(orders.get(process) ?? []), ...toHistoryIndices(subExecution, writes)]);
   }
+  return [...orders].map(([process, order]) => ({ process, order }));
 }
 
 function buildMonotonicReadsOrder(subExecution: Execution, readsFrom: Int32Array): PartialOrder {
@@ -72,17 +71,14 @@ function buildMonotonicReadsOrder(subExecution: Execution, readsFrom: Int32Array
   return order;
 }
 
-/** Monotonic reads: a process's reads of a key never go backwards in the arbitration order. */
+/** Monotonic reads: a process's reads of a key never go backwards in its arbitration order. */
 export const monotonicReads: ModelDefinition = {
   model: 'monotonic-reads',
-  okReason: 'The reads of a process never go back, with one order of the writes of each key for all.',
-  formatViolation: () => 'This is against monotonic reads (with one order of the writes of a key for all)',
-  split: splitByKey,
+  okReason: 'The reads of a process never go back. Each process may order concurrent writes in its own way.',
+  formatViolation: () => 'This is against monotonic reads',
+  split: splitByKeyAndSession,
   check: (subExecution, readsFrom) => buildMonotonicReadsOrder(subExecution, readsFrom).conflict,
-  buildWitness: (_, assignments) =>
-    buildArbitrationWitness(assignments, (assignment) =>
-      buildMonotonicReadsOrder(assignment.subExecution, assignment.readsFrom),
-    ),
+  buildWitness: (_, assignments) => buildArbitrationWitness(assignments, buildMonotonicReadsOrder),
 };
 
 /** For each writer session, the read that observed its latest write so far. */
@@ -204,20 +200,17 @@ function buildReadYourWritesOrder(subExecution: Execution, readsFrom: Int32Array
 }
 
 /**
- * Read your writes: a read returns the process's own last write to the key, or a later one in arbitration
- * order.
+ * Read your writes: a read returns the process's own last write to the key, or a later one in its
+ * arbitration order.
  */
 export const readYourWrites: ModelDefinition = {
   model: 'read-your-writes',
   okReason:
-    'Every process sees what it has written itself, with one order of the writes of each key for all.',
-  formatViolation: () => 'This is against read your writes (with one order of the writes of a key for all)',
-  split: splitByKey,
+    'Every process sees what it has written itself, or a later write. Each process may order concurrent writes in its own way.',
+  formatViolation: () => 'This is against read your writes',
+  split: splitByKeyAndSession,
   check: (subExecution, readsFrom) => buildReadYourWritesOrder(subExecution, readsFrom).conflict,
-  buildWitness: (_, assignments) =>
-    buildArbitrationWitness(assignments, (assignment) =>
-      buildReadYourWritesOrder(assignment.subExecution, assignment.readsFrom),
-    ),
+  buildWitness: (_, assignments) => buildArbitrationWitness(assignments, buildReadYourWritesOrder),
 };
 
 /**

@@ -54,7 +54,7 @@ const textbookCases: readonly TextbookCase[] = [
   ),
   createCase(
     'MIT 6.824, example 4: two readers see two writes in different orders',
-    [...strongModels, 'causal-convergence', 'monotonic-reads'],
+    [...strongModels, 'causal-convergence'],
     createHistory(
       null,
       'C0 x=0 0-8',
@@ -73,7 +73,7 @@ const textbookCases: readonly TextbookCase[] = [
   ),
   createCase(
     'POPL 2017, figure 2a',
-    [...strongModels, 'causal-convergence', 'read-your-writes'],
+    [...strongModels, 'causal-convergence'],
     createHistory(0, 'a x=1 0-8', 'a x?2 10-18', 'b x=2 0-8', 'b x?1 10-18'),
   ),
   createCase(
@@ -83,7 +83,7 @@ const textbookCases: readonly TextbookCase[] = [
   ),
   createCase(
     'PRAM, as in Wikipedia',
-    [...strongModels, ...allCausal, 'monotonic-reads'],
+    [...strongModels, ...allCausal],
     createHistory(
       null,
       'P1 x=1 0-5',
@@ -162,6 +162,10 @@ describe('named anomalies', () => {
     );
     expect(getReason(reversed, 'monotonic-reads')).toContain('P1 read x = 2 and then read x = 1');
     expect(getReason(reversed, 'monotonic-writes')).toContain('Terry');
+  });
+  it('returning to a value after a concurrent write violates monotonic reads', () => {
+    const history = createHistory(0, 'A x=1 0-1', 'B x=2 0-1', 'C x?1 2-3', 'C x?2 4-5', 'C x?1 6-7');
+    expect(getViolatedModels(history)).toContain('monotonic-reads');
   });
   it('single reads do not violate monotonic writes', () => {
     expect(

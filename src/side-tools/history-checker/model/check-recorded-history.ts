@@ -36,9 +36,6 @@ function getInitialContents(history: History, object: ObjectName, key: string | 
   return ['set', 'queue', 'stack'].includes(object) ? toArray(initial) : [initial];
 }
 
-const DEFINITIONS_DIFFER =
-  'Definitions differ: if each client may order concurrent writes in its own way, every causal or PRAM history has this guarantee, and so has this one.';
-
 const PRAM_GUARANTEES = ['read-your-writes', 'monotonic-reads', 'monotonic-writes'] as const;
 
 /** Textbooks equate these models with session guarantees, which holds only if one execution meets them all. */
@@ -152,8 +149,6 @@ export function checkRecordedHistory(
         : eventualConsistencyHints[object];
     if (weakerModelHint) sentences.push(weakerModelHint);
   }
-  const assumesOneOrder = model === 'monotonic-reads' || model === 'read-your-writes';
-  if (assumesOneOrder && holds('pram')) sentences.push(DEFINITIONS_DIFFER);
   if (GUARANTEES_BY_MODEL[model]?.every(holds)) sentences.push(CHECKED_ALONE);
   if (initialHint !== null) sentences.push(initialHint);
   return { ...checkResult, reason: sentences.join(' ') };

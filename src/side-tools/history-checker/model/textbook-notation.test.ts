@@ -15,13 +15,11 @@ function check(text: string, model: ModelName) {
   return checkRecordedHistory(history, object, model);
 }
 
-it('finds two orders of concurrent writes causal but not sequential, and says that definitions differ', () => {
+it('finds two orders of concurrent writes causal but not sequential, with monotonic reads', () => {
   const text = 'P1: W(y)5\nP2: W(y)6\nP3: R(y)6 R(y)5\nP4: R(y)5 R(y)6\n';
   expect([check(text, 'causal').verdict, check(text, 'sequential').verdict]).toEqual(['ok', 'violated']);
-  expect(check(text, 'monotonic-reads').reason).toContain('Definitions differ');
-  expect(check('P1: W(x)1 W(x)2\nP2: R(x)2 R(x)1', 'monotonic-reads').reason).not.toContain(
-    'Definitions differ',
-  );
+  expect(check(text, 'monotonic-reads').verdict).toBe('ok');
+  expect(check('P1: W(x)1 W(x)2\nP2: R(x)2 R(x)1', 'monotonic-reads').verdict).toBe('violated');
 });
 
 it.each([

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { modelNames } from '#/engine/checkers';
-import { edges, findStrongest, modelsInReadingOrder, positions } from './lattice-layout';
+import { edges, findStrongest, modelsInReadingOrder, type Position, positions } from './lattice-layout';
 
 describe('the lattice layout', () => {
   it('has every model once, with stronger models above weaker ones', () => {
@@ -13,22 +13,18 @@ describe('the lattice layout', () => {
       modelNames.length,
     );
   });
-  it('has no crossing edges', () => {
-    const lines = edges.map(([a, b]) => [positions[a], positions[b]] as const);
-    const getOrientation = (
-      p: { x: number; y: number },
-      q: { x: number; y: number },
-      r: { x: number; y: number },
-    ) => Math.sign((q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x));
-    for (const [i, [a, b]] of lines.entries()) {
-      for (const [c, d] of lines.slice(i + 1)) {
-        if (a === c || a === d || b === c || b === d) continue;
-        const isCrossing =
-          getOrientation(a, b, c) * getOrientation(a, b, d) < 0 &&
-          getOrientation(c, d, a) * getOrientation(c, d, b) < 0;
-        expect(isCrossing).toBe(false);
-      }
-    }
+  it.each(edges)('passes behind no other model from %s to %s', (stronger, weaker) => {
+    const [from, to] = [positions[stronger], positions[weaker]];
+    const points = Array.from({ length: 21 }, (_, step) => ({
+      x: from.x + ((to.x - from.x) * step) / 20,
+      y: from.y + ((to.y - from.y) * step) / 20,
+    }));
+    // A button is at least one column wide, and fills most of its row.
+    const isOnEdge = ({ x, y }: Position) =>
+      points.some((point) => Math.abs(point.x - x) < 0.5 && Math.abs(point.y - y) < 0.4);
+    expect(modelNames.filter((model) => isOnEdge(positions[model])).sort()).toEqual(
+      [stronger, weaker].sort(),
+    );
   });
 });
 

@@ -14,10 +14,10 @@ export interface Position {
   readonly y: number;
 }
 
-export const ROWS = 6;
+export const ROWS = 7;
 export const COLUMNS = 4;
 
-/** Chosen so that no edge crosses another or passes behind a model. */
+/** Chosen so that no edge passes behind a model. Row 4 is empty, because edges cross there. */
 export const positions: Readonly<Record<ModelName, Position>> = {
   linearizable: { x: 2, y: 0 },
   sequential: { x: 2, y: 1 },
@@ -25,11 +25,11 @@ export const positions: Readonly<Record<ModelName, Position>> = {
   causal: { x: 3, y: 2 },
   'weak-causal': { x: 2.25, y: 3 },
   pram: { x: 3.5, y: 3 },
-  'read-your-writes': { x: 0.5, y: 4 },
-  'monotonic-reads': { x: 1.5, y: 4 },
-  'writes-follow-reads': { x: 2.5, y: 4 },
-  'monotonic-writes': { x: 3.5, y: 4 },
-  convergent: { x: 2, y: 5 },
+  'writes-follow-reads': { x: 0.5, y: 5 },
+  'monotonic-reads': { x: 1.5, y: 5 },
+  'read-your-writes': { x: 2.5, y: 5 },
+  'monotonic-writes': { x: 3.5, y: 5 },
+  convergent: { x: 2, y: 6 },
 };
 
 export const modelsInReadingOrder: readonly ModelName[] = [...modelNames].sort(
