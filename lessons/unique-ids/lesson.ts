@@ -74,8 +74,8 @@ export const quiz = [
     reason:
       'Separate ranges work only if something makes sure that they are separate. Ten bits are too few to leave that to chance.',
     options: [
-      answer('assigned', 'Assign each instance an unused machine ID.').right(
-        'If no two running instances have the same machine ID, no two can generate the same ID.',
+      answer('assigned', 'Assign machine IDs that were never used.').right(
+        'Then no two instances can generate the same ID. A machine ID that is only free again isn’t enough: on a slower clock, it repeats its earlier IDs.',
       ),
       answer('random', 'Pick a random machine ID at each start.').wrong(
         'Random machine IDs run into the birthday problem. With 60 instances and 1,024 values, the chance that two pick the same value is over 80 %.',

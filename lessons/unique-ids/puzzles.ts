@@ -224,7 +224,7 @@ export default definePuzzles(
     ],
     explanations: [
       say(
-        'A’s clock showed 400 ms twice, and the restart erased the last ID, so Nora got Ben’s ID. His late order then replaced hers. To prevent it, save each ID before you use it, or take an unused machine ID. A unique constraint would have kept her row.',
+        'A’s clock showed 400 ms twice, and the restart erased the last ID, so Nora got Ben’s ID. His late order then replaced hers. To prevent it, save each ID before you use it, or take a never-used machine ID. A unique constraint would have kept her row.',
       ),
     ],
     deadEnds: [

@@ -72,7 +72,7 @@ export const quiz = [
   ask.possibilities('versions-to-keep', 'Versions that a store must keep', {
     replaces: ['siblings-to-keep'],
     question:
-      'After a partition, a store collects four versions of one document, which servers A, B and C have changed. The store keeps conflicting versions side by side, as siblings.',
+      'After a partition, a store collects four versions of one document, which laptops A, B and C have changed. The store keeps conflicting versions side by side, as siblings.',
     exhibit: exhibit.log('Versions of one document', [
       'title    vector    saved at',
       'Lunch    A2 B1     10:04',
@@ -100,7 +100,7 @@ export const quiz = [
   }),
   ask.transfer('merged-version', 'The version of a merged cart', {
     question:
-      'Server B merges these two siblings into one cart, and saves it as a new change of its own. By the rule for version vectors, which version does the merged cart get?',
+      'Phone B merges these two siblings into one cart, and saves it as a new change of its own. By the rule for version vectors, which version does the merged cart get?',
     exhibit: exhibit.log('Siblings of one cart', ['A4 B1     [book, lamp]', 'A2 B2 C1  [book, mug]']),
     section: 'A change replaces exactly what its author had seen',
     hints: ['The new version must dominate both siblings, and must not claim changes that never happened.'],

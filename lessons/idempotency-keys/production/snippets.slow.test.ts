@@ -51,13 +51,14 @@ it.each([
   expect(await getBalance()).toBe(5000);
 });
 
-it('the recovery job skips purchases that are running, declined or too old to resend', async () => {
+it('the recovery job skips purchases that are running, declined, too old to resend, or got a 500', async () => {
   await db.query(`
     CREATE TABLE purchases (key text, status text, created_at timestamptz);
     INSERT INTO purchases VALUES
       ('running', 'started', now()),
       ('stuck', 'started', now() - interval '5 minutes'),
       ('declined', 'failed', now() - interval '5 minutes'),
+      ('server error', 'unknown', now() - interval '5 minutes'),
       ('expired', 'started', now() - interval '25 hours')`);
   expect((await db.query(stuck.select)).rows).toEqual([{ key: 'stuck' }]);
 });

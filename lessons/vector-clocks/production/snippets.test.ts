@@ -13,6 +13,12 @@ it('only the broken version drops one of two concurrent changes', () => {
   expect(fixed.merge([sushi], pizza)).toEqual([sushi, pizza]);
 });
 
+it('the fixed version loses a change if two clients share the counter of their server', () => {
+  const fromFirstClient = { value: 'pizza', vector: { server: 1 } };
+  const fromSecondClient = { value: 'sushi', vector: { server: 2 } };
+  expect(fixed.merge([fromFirstClient], fromSecondClient)).toEqual([fromSecondClient]);
+});
+
 it('the fixed version ignores old and repeated versions', () => {
   expect(fixed.merge([tacos], pizza)).toEqual([tacos]);
   expect(fixed.merge([pizza, sushi], { ...sushi })).toEqual([pizza, sushi]);
