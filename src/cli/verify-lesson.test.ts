@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parseOutline, verifyRawLesson } from './verify-lesson';
 
@@ -37,6 +38,19 @@ it.each([
 it('says where to register an unknown protocol', async () => {
   const [verdict] = await verifyRawLesson({ slug: 'new', data: { scenario: { protocol: 'unregistered' } } });
   expect(verdict?.detail).toMatch(/no protocol called unregistered\..* in src\/protocols\/index\.ts\.$/s);
+});
+
+it.each([
+  ['a missing field', /^teaser: .*\n/m, '', 'invalid front matter. teaser'],
+  ['a main statement that is not a term', 'name="Saga"', 'name="Epic"', 'add "Epic" to the terms'],
+])('reports front matter that would break the build: %s', async (_, from, to, expected) => {
+  const page = readFileSync('lessons/sagas/lesson.mdx', 'utf8').replace(from, to);
+  const [verdict] = await verifyRawLesson({ slug: 'new', data: {}, files: { 'lesson.mdx': page } });
+  expect(verdict).toMatchObject({
+    kind: 'page',
+    verdict: 'failed',
+    detail: expect.stringContaining(expected),
+  });
 });
 
 it('reports a syntax error in the page together with an error in the data', async () => {

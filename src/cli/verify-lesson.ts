@@ -1,6 +1,7 @@
 /** Verifies one lesson's source files. Changing this file invalidates the verification cache. */
 
 import type { RawLesson } from '#/course/parse-content';
+import { parseStatements } from '#/course/statement';
 import { verifyArticle } from '#/course/verify/article';
 import type { ComponentUsage } from '#/course/verify/component-usage';
 import { verifyLesson } from '#/course/verify/lesson';
@@ -8,6 +9,7 @@ import { verifyLessonPuzzles } from '#/course/verify/lesson-puzzles';
 import type { PageOutline } from '#/course/verify/page-components';
 import { failed, type ItemResult } from '#/course/verify/verification-result';
 import { getErrorMessage } from './command';
+import { findMainStatement, parseFrontMatter } from './front-matter';
 import { getProtocol } from './scenario-options';
 
 /**
@@ -25,7 +27,11 @@ export async function verifyRawLesson(
   try {
     let outline: PageOutline | undefined;
     try {
-      if (page !== undefined) outline = await parseOutline(page);
+      if (page !== undefined) {
+        outline = await parseOutline(page);
+        const { terms } = parseFrontMatter(page, 'lesson.mdx');
+        findMainStatement(parseStatements(page, 'lesson.mdx'), 'lesson.mdx', terms);
+      }
     } catch (error) {
       results.push({ lesson: slug, kind: 'page', id: 'lesson.mdx', ...failed(getErrorMessage(error)) });
     }

@@ -113,7 +113,7 @@ it('keeps lessons/DATA.md up to date', async () => {
         .filter((file) => file.endsWith('.ts'))
         .map((file) => join(folder, file)),
     ),
-    join(import.meta.dirname, '../tooling/vite/read-lessons.ts'),
+    join(import.meta.dirname, '../cli/front-matter.ts'),
   ].map((path) => readFileSync(path, 'utf8'));
   const text = generateSchemaReference(
     sources,

@@ -2,8 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { findMainStatement, parseFrontMatter } from '#/cli/front-matter';
 import { parseStatements } from '#/course/statement';
-import { dataFiles, findMainStatement, parseFrontMatter, readLessons } from './read-lessons';
+import { dataFiles, readLessons } from './read-lessons';
 
 const validLines = [
   'title: T',
