@@ -7,7 +7,7 @@ import { listArrangements, solveBrief } from '#/course/briefs/solve-brief';
 import { SANDBOX_ID } from '#/course/heading-id';
 import { formatBrief } from '#/course/node/golden/format-brief';
 import { formatLive, formatSandbox } from '#/course/node/golden/format-puzzle';
-import { recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
+import { readPlays, recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
 import { readCourse } from '#/course/node/read-course';
 import { getSolutionsPath, readPuzzles, readSandbox } from '#/course/node/read-puzzles';
 import { auditBreak, type CasePlays, measureRandomPlay } from '#/course/puzzles/audit-break';
@@ -107,15 +107,19 @@ function reportSweep(
   return { lines: [summary, ...lines].map((line) => `  ${line}`), problems, plays };
 }
 
-function reportLive(loaded: LoadedPuzzle<LivePuzzle>, sweep: Sweep): Report {
-  const audit = auditLive(loaded, sweep);
+function reportLive(loaded: LoadedPuzzle<LivePuzzle>, sweep: Sweep, recorded?: CasePlays): Report {
+  const audit = auditLive(loaded, sweep, recorded);
   return reportSweep(audit, formatLive(loaded, audit.plays));
 }
 
-function reportAudit({ puzzle, module, solution }: LoadedPuzzle<SimulatedPuzzle>, sweep: Sweep): Report {
+function reportAudit(
+  { puzzle, module, solution }: LoadedPuzzle<SimulatedPuzzle>,
+  sweep: Sweep,
+  recorded?: CasePlays,
+): Report {
   switch (puzzle.kind) {
     case 'live':
-      return reportLive({ puzzle, module, solution }, sweep);
+      return reportLive({ puzzle, module, solution }, sweep, recorded);
     case 'break':
       return reportBreak({ puzzle, module, solution });
     case 'defend':
@@ -140,7 +144,7 @@ function reportBrief(brief: Brief): Report {
   };
 }
 
-async function reportPuzzle(puzzle: Puzzle, sweep: Sweep): Promise<Report> {
+async function reportPuzzle(puzzle: Puzzle, sweep: Sweep, recorded?: CasePlays): Promise<Report> {
   if (puzzle.kind === 'brief') return reportBrief(puzzle);
   const module = await loadProtocol(puzzle.scenario.protocol);
   const rules = verifyPuzzleRules(puzzle, module);
@@ -148,7 +152,7 @@ async function reportPuzzle(puzzle: Puzzle, sweep: Sweep): Promise<Report> {
   try {
     const solution = computeSolution(puzzle, module);
     const { verdict, detail } = verifyPuzzle(puzzle, module, solution);
-    const { lines, problems, plays } = reportAudit({ puzzle, module, solution }, sweep);
+    const { lines, problems, plays } = reportAudit({ puzzle, module, solution }, sweep, recorded);
     return { lines, solution, plays, problems: verdict === 'passed' ? problems : [detail, ...problems] };
   } catch (error) {
     if (error instanceof SimulationError) return { lines: [], problems: [error.message] };
@@ -183,12 +187,13 @@ async function reportSandbox(
   sandbox: Sandbox,
   puzzles: readonly Puzzle[],
   { moves, all }: Options,
+  recorded?: CasePlays,
 ): Promise<Report> {
   if (moves !== undefined) return reportTry(sandbox, moves, (judge) => getSandboxResult(sandbox, judge));
   const { verdict, detail } = await verifySandbox(sandbox, puzzles);
   if (verdict !== 'passed') return { lines: [], problems: [detail] };
   const loaded = await loadSandboxModule(sandbox);
-  const audit = auditSandbox(loaded, all ? 'all' : 'sample');
+  const audit = auditSandbox(loaded, all ? 'all' : 'sample', recorded);
   return reportSweep(audit, formatSandbox(loaded, audit.plays));
 }
 
@@ -235,12 +240,13 @@ export const configure: ConfigureCommand = (command, context) => {
       const ids = [...Object.keys(solutions), SANDBOX_ID];
       if (id !== undefined && !ids.includes(id)) throw createNotFoundError('puzzle', id, ids);
 
+      const recorded = readPlays(projectRoot, lesson);
       const plays: Record<string, CasePlays | undefined> = {};
       const reports: (Report & { readonly id: string })[] = [];
       let hasInvalidPuzzle = false;
       for (const { puzzle, solution } of all.filter((entry) => (id ?? entry.puzzle.id) === entry.puzzle.id)) {
         const report = await (options.moves === undefined
-          ? reportPuzzle(puzzle, options.all ? 'all' : 'sample')
+          ? reportPuzzle(puzzle, options.all ? 'all' : 'sample', recorded[puzzle.id])
           : reportPosition(puzzle, options.moves));
         solutions[puzzle.id] = report.solution ?? solution;
         hasInvalidPuzzle ||= !report.solution && report.problems.length > 0;
@@ -257,6 +263,7 @@ export const configure: ConfigureCommand = (command, context) => {
           sandbox,
           all.map(({ puzzle }) => puzzle),
           options,
+          recorded[SANDBOX_ID],
         );
         hasInvalidPuzzle ||= !report.plays && report.problems.length > 0;
         plays[SANDBOX_ID] = report.plays;

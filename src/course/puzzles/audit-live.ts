@@ -48,7 +48,7 @@ export interface LiveAudit {
   readonly wins: number;
   /** How many tries get no reason. */
   readonly unexplained: number;
-  /** The first tries that give each sentence, whatever its numbers. */
+  /** The first tries that give each sentence, whatever its numbers. Recorded tries come first. */
   readonly plays: CasePlays;
 }
 
@@ -69,6 +69,28 @@ const maskNumbers = (text: string) => text.replace(/(?<![$\d])\d+([,.]\d+)*/g, '
 
 const validateLength = (text: string, maxLength: number) =>
   text.length > maxLength && `Shorten “${maskNumbers(text)}” to ${maxLength} characters.`;
+
+/**
+ * Puts the recorded tries that are still on offer before the swept ones. Any new switch or tool changes the sweep's
+ * random sample, which would otherwise replace unrelated tries in the golden file.
+ */
+function prependRecorded(
+  system: LiveSystem,
+  module: ProtocolModule,
+  swept: SweptTries,
+  recorded: CasePlays,
+): SweptTries {
+  const getName = (moves: Try) => moves.map(getLiveMoveId).join(', ');
+  const names = Object.entries(recorded).flatMap(([key, tries]) =>
+    key.startsWith(HARDER_GOAL_PREFIX) ? [] : tries.split(TRY_SEPARATOR),
+  );
+  // `basic` holds the swept tries by identity.
+  const sweptByName = new Map(swept.all.map((moves) => [getName(moves), moves]));
+  const first = names
+    .map((name) => sweptByName.get(name) ?? parseTry(system, module, name.split(', ')))
+    .filter((moves) => moves !== null);
+  return { ...swept, all: [...first, ...swept.all.filter((moves) => !names.includes(getName(moves)))] };
+}
 
 function audit<Result extends TryResult>(subject: AuditSubject<Result>, sweep: Sweep): LiveAudit {
   const { system, module, tries, cases } = subject;
@@ -121,12 +143,16 @@ const validateOutcome = ({ outcome, reason }: LiveResult, judge: Judge) => [
     `The outcome “${outcome.text}” has the status ok, although a safety property is violated.`,
 ];
 
-const auditFirstGoal = ({ puzzle, module }: LoadedPuzzle<LivePuzzle>, sweep: Sweep): LiveAudit =>
+const auditFirstGoal = (
+  { puzzle, module }: LoadedPuzzle<LivePuzzle>,
+  sweep: Sweep,
+  recorded: CasePlays,
+): LiveAudit =>
   audit(
     {
       system: puzzle,
       module,
-      tries: listAuditedTries(puzzle, module, sweep),
+      tries: prependRecorded(puzzle, module, listAuditedTries(puzzle, module, sweep), recorded),
       cases: [...puzzle.explanations, ...puzzle.misses, ...(puzzle.outcomes ?? [])],
       getResult: (judge) => getLiveResult(puzzle, judge),
       listShown: (_, judge) => [judge.findCase(puzzle.outcomes ?? [])],
@@ -206,9 +232,13 @@ export function auditHarderGoal(
 }
 
 /** Audits both goals of a puzzle. The counts are those of the first. */
-export function auditLive(loaded: LoadedPuzzle<LivePuzzle>, sweep: Sweep = 'sample'): LiveAudit {
+export function auditLive(
+  loaded: LoadedPuzzle<LivePuzzle>,
+  sweep: Sweep = 'sample',
+  recorded: CasePlays = {},
+): LiveAudit {
   const { puzzle, module } = loaded;
-  const first = auditFirstGoal(loaded, sweep);
+  const first = auditFirstGoal(loaded, sweep, recorded);
   if (!puzzle.harderGoal) return first;
   const { problems, plays } = auditHarderGoal(puzzle, puzzle.harderGoal, module, sweep);
   const entries = Object.entries(plays).map(([wording, tries]) => [HARDER_GOAL_PREFIX + wording, tries]);
@@ -236,13 +266,17 @@ function validatePromises({ isWon, promises, outcome, source }: SandboxResult, j
 }
 
 /** Also proves that each promise can fail, because some try must show its failures. */
-export function auditSandbox({ sandbox, module }: LoadedSandbox, sweep: Sweep = 'sample'): LiveAudit {
+export function auditSandbox(
+  { sandbox, module }: LoadedSandbox,
+  sweep: Sweep = 'sample',
+  recorded: CasePlays = {},
+): LiveAudit {
   const { reasons, vacuous } = sandbox;
   return audit(
     {
       system: sandbox,
       module,
-      tries: listSandboxTries(sandbox, module, sweep),
+      tries: prependRecorded(sandbox, module, listSandboxTries(sandbox, module, sweep), recorded),
       cases: [
         ...reasons,
         ...listPromises(sandbox).flatMap(({ failures }) => failures),

@@ -53,7 +53,11 @@ describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module,
   });
   if (module && puzzle.kind === 'live')
     test('has wins and misses, and shows each of its texts for the recorded tries', () => {
-      const { problems, plays } = auditLive({ puzzle, module, solution });
+      const { problems, plays } = auditLive(
+        { puzzle, module, solution },
+        'sample',
+        recordedPlays.get(puzzle.id),
+      );
       expect(problems).toEqual([]);
       expect(plays, 'Record the puzzle again').toEqual(recordedPlays.get(puzzle.id));
     });
@@ -90,8 +94,9 @@ describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module,
 test.each(await loadSandboxes())(
   'the sandbox of $lesson shows each of its texts for the recorded tries',
   (loaded) => {
-    const { problems, plays } = auditSandbox(loaded);
+    const recorded = readPlays('.', loaded.lesson)[SANDBOX_ID];
+    const { problems, plays } = auditSandbox(loaded, 'sample', recorded);
     expect(problems).toEqual([]);
-    expect(plays, 'Record the sandbox again').toEqual(readPlays('.', loaded.lesson)[SANDBOX_ID]);
+    expect(plays, 'Record the sandbox again').toEqual(recorded);
   },
 );

@@ -104,6 +104,17 @@ test.each<[Partial<LivePuzzle>, string]>([
   expect(auditLive({ ...loaded, puzzle: { ...puzzle, ...change } }).problems.join()).toContain(problem);
 });
 
+test('the audit keeps a recorded try under the sentence that it shows, and drops one that isn’t on offer', () => {
+  const unsampled = 'crash payment from 1ms to 99ms';
+  const { plays: fresh } = auditLive(loaded);
+  expect(Object.values(fresh).join()).not.toContain(unsampled);
+  const { plays } = auditLive(loaded, 'sample', { 'an old sentence': `crash nobody | ${unsampled}` });
+  expect(Object.keys(plays).sort()).toEqual(Object.keys(fresh).sort());
+  expect(Object.values(plays).filter((tries) => tries.startsWith(unsampled))).toHaveLength(1);
+  expect(Object.values(plays).join()).not.toContain('nobody');
+  expect(auditLive(loaded, 'sample', plays).plays).toEqual(plays);
+});
+
 const createRetrySlider = (stops: number[]) =>
   sliderChoice('Retries', stops, 0, (count) => [`${count}`, { knobs: { retries: count } }]);
 const answered = { title: 'Answered', failures: [say('Fails.')], success: 'Passes.' };
