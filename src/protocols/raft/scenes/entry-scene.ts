@@ -229,6 +229,7 @@ export const fiveLogsScene = createScene({
     alice: [24, 58],
     bob: [24, 282],
   },
+  contacts: { alice: ['S1'], bob: ['S3'] },
 });
 
 const measuredLogsScene = createScene({
