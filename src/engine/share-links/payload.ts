@@ -5,7 +5,7 @@ import { buildConfig } from '#/engine/scenario/build-config';
 import { step } from '#/engine/scenario/schema/command';
 import { type Scenario, type Variant, variant } from '#/engine/scenario/schema/scenario';
 import { micros, name, z } from '#/engine/scenario/schema/zod';
-import { canonicalJson, formatDigest, type Recording } from '#/engine/sim';
+import { canonicalJson, formatDigest, hashCodeUnits, type Recording } from '#/engine/sim';
 import { ENGINE_VERSION, LINK_VERSION, MAX_INPUTS } from './constants';
 
 const hex32 = z.string().check(z.regex(/^[0-9a-f]{8}$/));
@@ -42,9 +42,7 @@ export function hashScenario(scenario: Scenario, module: ProtocolModule): string
   const config = buildConfig(scenario, module);
   const workload = config.workload?.map(({ id, ...call }) => call);
   const text = canonicalJson([module.protocol.name, { ...config, workload }]);
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 16777619);
-  return formatDigest(hash);
+  return formatDigest(hashCodeUnits(text));
 }
 
 export interface RunPosition {

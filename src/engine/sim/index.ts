@@ -25,7 +25,7 @@ export { Recording, type RunInput } from './replay/recording';
 export { createLiveView } from './runtime/live-view';
 export { type RunCheckpoint, Simulation } from './runtime/simulation';
 export { findPredecessors } from './trace/causality';
-export { formatDigest } from './trace/digest';
+export { formatDigest, hashCodeUnits } from './trace/digest';
 export type {
   Entry,
   EntryOf,

@@ -154,6 +154,9 @@ export interface Role<State = unknown, Messages = JsonRecord, P = Params, Disk =
   describeDisk?(durable: Partial<Disk>): Pick<Description, 'log'>;
 }
 
+/** The longest duration that a handler can draw in milliseconds, because `choose` has at most 2^20 values. */
+export const MAX_RANDOM_DURATION_US = 1_000_000_000;
+
 export interface Protocol<Messages = JsonRecord, P = Params, Disk = JsonRecord> {
   readonly name: string;
   readonly roles: Readonly<Record<string, Role<unknown, Messages, P, Disk>>>;

@@ -3,6 +3,8 @@
  * an extra message does not change other draws, and two runs differ only in what was changed.
  */
 
+import { hashCodeUnits } from './trace/digest';
+
 /** What a draw is used for. These numbers affect every digest: append, never renumber. */
 export const Purpose = {
   latency: 1,
@@ -24,11 +26,7 @@ function mixBits(word: number): number {
 }
 
 /** Hashes the name of a node or link direction to a 32-bit stream id, which stays stable when nodes are added. */
-export function hashStreamName(name: string): number {
-  let h = 0x811c9dc5 | 0;
-  for (let i = 0; i < name.length; i++) h = Math.imul(h ^ name.charCodeAt(i), 16777619);
-  return mixBits(h);
-}
+export const hashStreamName = (name: string): number => mixBits(hashCodeUnits(name));
 
 /** Returns a uniform integer from 0 to 2^32 − 1. */
 export function draw(seed: number, purpose: number, stream: number, count: number): number {

@@ -1,7 +1,7 @@
 /** The `cache-aside` protocol: readers fill a cache from a database, and a writer invalidates it. */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { cache } from './cache';
 import { database } from './database';
 import { cacheLabels } from './labels';
@@ -16,7 +16,7 @@ export const cacheAside: ProtocolModule = {
     name: 'cache-aside',
     roles: { reader, writer, cache, database },
     // No crashes: a writer that crashes between its two steps can leave the cache stale in every design.
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'pause', 'resume'],
+    assumes: [...NETWORK_VERBS, 'pause', 'resume'],
     params: {
       design: 'write first',
       coalesces: false,

@@ -6,7 +6,7 @@
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { QUEUE_ORDERS } from '#/engine/policies/pool';
 import { BACKOFF_KINDS } from '#/engine/policies/retry';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { ARRIVAL_MODES, DISTRIBUTIONS, isPollTimer } from '../service/workload';
 import { client } from './client';
 import { deadlinesScene } from './deadlines-scene';
@@ -21,22 +21,7 @@ export const cascade: ProtocolModule = {
   protocol: defineProtocol<CascadeMessages, CascadeParams>({
     name: 'cascade',
     roles: { client, tier },
-    assumes: [
-      'drop',
-      'hold',
-      'release',
-      'delay',
-      'duplicate',
-      'cut',
-      'heal',
-      'rule',
-      'crash',
-      'restart',
-      'pause',
-      'resume',
-      'slow',
-      'clock',
-    ],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart', 'pause', 'resume', 'slow', 'clock'],
     params: DEFAULT_PARAMS,
   }),
   specs: { goodput: goodputSpec, utilization: utilizationSpec },

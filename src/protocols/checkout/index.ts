@@ -1,7 +1,7 @@
 /** An online shop: customers buy, the shop saves their orders, and a warehouse ships parcels. */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { busyShop } from './busy-shop';
 import { dashboardScene, incidentScene, lowDashboardScene, lowIncidentScene } from './busy-shop-scene';
 import { dashboardSpec, incidentSpec } from './busy-shop-spec';
@@ -22,7 +22,7 @@ export const checkout: ProtocolModule = {
   protocol: defineProtocol<CheckoutMessages, CheckoutParams, CheckoutDisk>({
     name: 'checkout',
     roles: { customer, crowd, shop: smallShop, store: busyShop, payments, warehouse },
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart'],
     params: DEFAULT_PARAMS,
   }),
   specs: { parcels: parcelsSpec, incident: incidentSpec, dashboard: dashboardSpec },

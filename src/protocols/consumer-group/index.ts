@@ -1,7 +1,7 @@
 /** A consumer group: a broker with a log of refunds, consumers that take turns on it, and a database. */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { broker, OWNER_TIMER } from './broker';
 import { consumer, POLL_TIMER } from './consumer';
 import { database } from './database';
@@ -14,20 +14,7 @@ export const consumerGroup: ProtocolModule = {
   protocol: defineProtocol<GroupMessages, GroupParams, GroupDisk>({
     name: 'consumer-group',
     roles: { broker, consumer, database },
-    assumes: [
-      'drop',
-      'hold',
-      'release',
-      'delay',
-      'duplicate',
-      'cut',
-      'heal',
-      'rule',
-      'crash',
-      'restart',
-      'pause',
-      'resume',
-    ],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart', 'pause', 'resume'],
     params: {
       commit: 'after',
       batchSize: 10,

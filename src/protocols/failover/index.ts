@@ -1,7 +1,7 @@
 /** Single-leader replication with failover: a shop, a primary database and its replicas. */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { database, RESEND_TIMER } from './database';
 import { failoverLabels } from './labels';
 import { failoverScene } from './scene';
@@ -13,21 +13,7 @@ export const failover: ProtocolModule = {
   protocol: defineProtocol<FailoverMessages, FailoverParams, FailoverDisk>({
     name: 'failover',
     roles: { shop, database },
-    assumes: [
-      'drop',
-      'hold',
-      'release',
-      'delay',
-      'duplicate',
-      'cut',
-      'heal',
-      'rule',
-      'crash',
-      'restart',
-      'pause',
-      'resume',
-      'slow',
-    ],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart', 'pause', 'resume', 'slow'],
     params: {
       ordersPerSecond: 10,
       lagUs: 300_000,

@@ -4,7 +4,7 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol, type NodeId } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS, type NodeId } from '#/engine/sim';
 import { homeScene } from './home-scene';
 import { detectorLabels } from './labels';
 import { isReady } from './peer';
@@ -162,7 +162,7 @@ export const failureDetector: ProtocolModule = {
   protocol: defineProtocol<DetectorMessages, DetectorParams, DetectorDisk>({
     name: 'failure-detector',
     roles: { monitor, responder },
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart'],
     params: {
       intervalUs: 400_000,
       timeoutUs: 300_000,

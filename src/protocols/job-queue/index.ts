@@ -1,7 +1,7 @@
 /** A job queue with a visibility timeout, its workers, and a printer for their photo books. */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { jobLabels } from './labels';
 import { queue } from './queue';
 import { bookScene } from './scene';
@@ -14,20 +14,7 @@ export const jobQueue: ProtocolModule = {
   protocol: defineProtocol<JobMessages, JobParams, JobDisk>({
     name: 'job-queue',
     roles: { queue, worker, printer, database },
-    assumes: [
-      'drop',
-      'hold',
-      'release',
-      'delay',
-      'duplicate',
-      'cut',
-      'heal',
-      'rule',
-      'crash',
-      'restart',
-      'pause',
-      'resume',
-    ],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart', 'pause', 'resume'],
     params: {
       visibilityTimeoutUs: 3_000_000,
       workUs: 4_000_000,

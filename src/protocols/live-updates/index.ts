@@ -5,7 +5,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { asMessage } from '#/engine/contracts/selectors';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { billScene } from './bill-scene';
 import { updateLabels } from './labels';
 import { ovenScene } from './oven-scene';
@@ -23,7 +23,7 @@ export const liveUpdates: ProtocolModule = {
   protocol: defineProtocol<UpdateMessages, UpdateParams, UpdateDisk>({
     name: 'live-updates',
     roles: { source, tracker, screen },
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart'],
     params: {
       pictureIntervalUs: 0,
       pictureBytes: 120_000,

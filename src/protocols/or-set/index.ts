@@ -4,7 +4,7 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { listLabels } from './labels';
 import { CORRECT_PARAMS, MUTANTS } from './mutants';
 import { MERGE_RULES } from './payload';
@@ -17,21 +17,7 @@ export const orSet: ProtocolModule = {
     name: 'or-set',
     roles: { replica },
     // Crashes may interrupt a handler, but disks survive.
-    assumes: [
-      'drop',
-      'hold',
-      'release',
-      'delay',
-      'duplicate',
-      'cut',
-      'heal',
-      'rule',
-      'crash',
-      'restart',
-      'pause',
-      'resume',
-      'slow',
-    ],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart', 'pause', 'resume', 'slow'],
     params: { ...CORRECT_PARAMS, versions: 'counter', resendUs: 200_000, mutant: 'none' },
   }),
   specs: { merge: mergeSpec },

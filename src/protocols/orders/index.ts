@@ -1,7 +1,7 @@
 /** A pizza shop: apps send numbered orders, and a kitchen bakes and confirms them. */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol, type Protocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS, type Protocol } from '#/engine/sim';
 import { addressBook } from './address-book';
 import { app } from './app';
 import { orderLabels } from './labels';
@@ -19,7 +19,7 @@ import { type OrdersDisk, type OrdersMessages, SERVER_ROLE } from './types';
 export const ordersProtocol: Protocol<OrdersMessages, OrdersParams, OrdersDisk> = {
   name: 'orders',
   roles: { app, [SERVER_ROLE]: server, 'address book': addressBook, router },
-  assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
+  assumes: [...NETWORK_VERBS, 'crash', 'restart'],
   params: DEFAULT_PARAMS,
 };
 

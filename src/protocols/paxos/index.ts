@@ -2,7 +2,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { CLUSTER_SIZES } from '#/engine/scenario/builders/cluster';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, MAX_RANDOM_DURATION_US, NETWORK_VERBS } from '#/engine/sim';
 import { acceptor } from './acceptor';
 import { invariants } from './invariants';
 import { paxosLabels } from './labels';
@@ -19,21 +19,7 @@ export const paxos: ProtocolModule = {
     name: 'paxos',
     roles: { proposer, acceptor },
     // Crashes may interrupt a handler, but disks survive.
-    assumes: [
-      'drop',
-      'hold',
-      'release',
-      'delay',
-      'duplicate',
-      'cut',
-      'heal',
-      'rule',
-      'crash',
-      'restart',
-      'pause',
-      'resume',
-      'slow',
-    ],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart', 'pause', 'resume', 'slow'],
     params: {
       diskWriteUs: 50_000,
       timeoutUs: 1_000_000,
@@ -62,8 +48,7 @@ export const paxos: ProtocolModule = {
     'A proposer that crashes forgets whom it was working for.',
     'A crash leaves the disk as it was: with a lost disk it breaks.',
   ],
-  // The delay is drawn in milliseconds, and a draw has at most 2^20 values.
-  maximums: { backoffUs: 1_000_000_000 },
+  maximums: { backoffUs: MAX_RANDOM_DURATION_US },
   choices: { mutant: ['none', ...Object.keys(mutants)], guard: ['promise', 'lock', 'first value'] },
   mutants,
 };

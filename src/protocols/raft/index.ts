@@ -5,7 +5,7 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, MAX_RANDOM_DURATION_US, NETWORK_VERBS } from '#/engine/sim';
 import { client } from './client';
 import { isRoutine } from './describe';
 import { electionSpec } from './election-spec';
@@ -35,22 +35,7 @@ export const raft: ProtocolModule = {
     name: 'raft',
     roles: { client, server },
     // Disk loss is not tolerated. Clock faults are, except with lease reads.
-    assumes: [
-      'drop',
-      'hold',
-      'release',
-      'delay',
-      'duplicate',
-      'cut',
-      'heal',
-      'rule',
-      'crash',
-      'restart',
-      'pause',
-      'resume',
-      'slow',
-      'clock',
-    ],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart', 'pause', 'resume', 'slow', 'clock'],
     params: {
       mutant: 'none',
       electionMinUs: 150_000,
@@ -96,8 +81,7 @@ export const raft: ProtocolModule = {
     'The log is for one register, and a client’s session never ends.',
     'Disks are reliable: there are no torn writes and no corruption.',
   ],
-  // The timeout is drawn in milliseconds, and a draw has at most 2^20 values.
-  maximums: { electionMaxUs: 1_000_000_000 },
+  maximums: { electionMaxUs: MAX_RANDOM_DURATION_US },
   choices: {
     mutant: ['none', ...Object.keys(mutants)],
     reads: ['read index', 'lease', 'log'],

@@ -1,7 +1,7 @@
 /** A phone loads a menu from a distant server. Shows the cost of sequential round trips. */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { menuLabels } from './labels';
 import { type MenuMessages, type MenuParams, phone, REQUEST_STRATEGIES, server } from './roles';
 import { menuScene, shortMenuScene } from './scene';
@@ -11,7 +11,7 @@ export const roundTrips: ProtocolModule = {
   protocol: defineProtocol<MenuMessages, MenuParams>({
     name: 'round-trips',
     roles: { phone, server },
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart'],
     params: { dishes: 12, workUs: 5_000, strategy: 'sequential', batchSize: 1, hedgeUs: 0 },
   }),
   specs: { menu: menuSpec },

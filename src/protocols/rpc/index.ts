@@ -2,7 +2,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { BACKOFF_KINDS } from '#/engine/policies/retry';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { client } from './client';
 import { rpcLabels } from './labels';
 import { chargeScene, compactChargeScene } from './scene';
@@ -14,7 +14,7 @@ export const rpc: ProtocolModule = {
   protocol: defineProtocol<RpcMessages, RpcParams, RpcDisk>({
     name: 'rpc',
     roles: { client, server },
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart'],
     params: {
       timeoutUs: 200_000,
       retries: 0,

@@ -5,7 +5,7 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { type CoordinatorDisk, coordinator } from './coordinator';
 import { sagaLabels } from './labels';
 import { MUTANTS } from './mutants';
@@ -19,21 +19,7 @@ export const sagas: ProtocolModule = {
     name: 'sagas',
     roles: { coordinator, service },
     // A crash may interrupt a handler, but the disk survives.
-    assumes: [
-      'drop',
-      'hold',
-      'release',
-      'delay',
-      'duplicate',
-      'cut',
-      'heal',
-      'rule',
-      'crash',
-      'restart',
-      'pause',
-      'resume',
-      'slow',
-    ],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart', 'pause', 'resume', 'slow'],
     params: {
       ...SAFEGUARDS,
       timeoutUs: 1_000_000,

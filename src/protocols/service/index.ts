@@ -7,7 +7,7 @@ import type { ProtocolModule } from '#/engine/contracts/module';
 import { LAYOUTS } from '#/engine/policies/bulkhead';
 import { QUEUE_ORDERS } from '#/engine/policies/pool';
 import { BACKOFF_KINDS } from '#/engine/policies/retry';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { client } from './client';
 import { dependency } from './dependency';
 import { serviceLabels } from './labels';
@@ -28,22 +28,7 @@ export const service: ProtocolModule = {
   protocol: defineProtocol<ServiceMessages, ServiceParams, ServiceDisk>({
     name: 'service',
     roles: { client, service: server, dependency, phones, 'score-service': scoreService },
-    assumes: [
-      'drop',
-      'hold',
-      'release',
-      'delay',
-      'duplicate',
-      'cut',
-      'heal',
-      'rule',
-      'crash',
-      'restart',
-      'pause',
-      'resume',
-      'slow',
-      'clock',
-    ],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart', 'pause', 'resume', 'slow', 'clock'],
     params: DEFAULT_PARAMS,
   }),
   specs: {

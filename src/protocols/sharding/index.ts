@@ -1,7 +1,7 @@
 /** The `sharding` protocol: an app spreads the comments on videos over shards, and one video goes viral. */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { app } from './app';
 import { shardingLabels } from './labels';
 import { moveScene } from './move-scene';
@@ -15,7 +15,7 @@ export const sharding: ProtocolModule = {
   protocol: defineProtocol<ShardingMessages, ShardingParams, ShardingDisk>({
     name: 'sharding',
     roles: { app, shard },
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart'],
     params: {
       comments: 400,
       shards: 3,

@@ -5,7 +5,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { asMessage } from '#/engine/contracts/selectors';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { client } from './client';
 import { DEFAULT_DISCIPLINE_PARAMS, DISCIPLINE_CHOICES, POLL_TIMER } from './discipline';
 import { storeLabels } from './labels';
@@ -22,19 +22,7 @@ export const clockStore: ProtocolModule = {
     roles: { client, replica, time: timeServer },
     // Clock faults are not tolerated, except with hybrid timestamps. Neither are crashes, because a replica
     // keeps its cache of replies only in memory.
-    assumes: [
-      'drop',
-      'hold',
-      'release',
-      'delay',
-      'duplicate',
-      'cut',
-      'heal',
-      'rule',
-      'pause',
-      'resume',
-      'slow',
-    ],
+    assumes: [...NETWORK_VERBS, 'pause', 'resume', 'slow'],
     params: {
       ...DEFAULT_DISCIPLINE_PARAMS,
       timestamps: 'wall clock',

@@ -1,7 +1,7 @@
 /** The `ntp` protocol: nodes with skewed clocks synchronize with a time server. */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import {
   createDiscipline,
   DEFAULT_DISCIPLINE_PARAMS,
@@ -53,21 +53,7 @@ export const ntp: ProtocolModule = {
     name: 'ntp',
     roles: { time: timeServer, client },
     // An external clock change invalidates the error bound until the next exchange.
-    assumes: [
-      'drop',
-      'hold',
-      'release',
-      'delay',
-      'duplicate',
-      'cut',
-      'heal',
-      'rule',
-      'crash',
-      'restart',
-      'pause',
-      'resume',
-      'slow',
-    ],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart', 'pause', 'resume', 'slow'],
     params: DEFAULT_DISCIPLINE_PARAMS,
   }),
   labels: ntpLabels,

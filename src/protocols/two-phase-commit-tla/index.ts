@@ -4,7 +4,7 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { commitLabels } from './labels';
 import { MUTANTS } from './mutants';
 import { getResourceStates, resourceManager } from './resource-manager';
@@ -17,21 +17,7 @@ export const twoPhaseCommitTla: ProtocolModule = {
     name: 'two-phase-commit-tla',
     roles: { manager: transactionManager, resource: resourceManager },
     // Crashes may interrupt a handler, but disks survive.
-    assumes: [
-      'drop',
-      'hold',
-      'release',
-      'delay',
-      'duplicate',
-      'cut',
-      'heal',
-      'rule',
-      'crash',
-      'restart',
-      'pause',
-      'resume',
-      'slow',
-    ],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart', 'pause', 'resume', 'slow'],
     params: {
       resourceManagers: 3,
       prepareUs: 50_000,

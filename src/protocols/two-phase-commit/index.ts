@@ -5,7 +5,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { getNodeDisk, getRoleNodes } from '#/engine/contracts/selectors';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { coordinator } from './coordinator';
 import { customer } from './customer';
 import { bookingLabels } from './labels';
@@ -19,21 +19,7 @@ export const twoPhaseCommit: ProtocolModule = {
     name: 'two-phase-commit',
     roles: { coordinator, participant, customer },
     // A crash may interrupt a handler, but the disk survives.
-    assumes: [
-      'drop',
-      'hold',
-      'release',
-      'delay',
-      'duplicate',
-      'cut',
-      'heal',
-      'rule',
-      'crash',
-      'restart',
-      'pause',
-      'resume',
-      'slow',
-    ],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart', 'pause', 'resume', 'slow'],
     params: {
       voteTimeoutUs: 1_000_000,
       sendIntervalUs: 200_000,

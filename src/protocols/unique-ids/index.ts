@@ -1,7 +1,7 @@
 /** The `unique-ids` protocol: checkouts generate order IDs without coordination, and a database stores the orders. */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { defineProtocol } from '#/engine/sim';
+import { defineProtocol, NETWORK_VERBS } from '#/engine/sim';
 import { database } from './database';
 import { idLabels } from './labels';
 import { namedOrdersScene, ordersScene } from './scene';
@@ -14,7 +14,7 @@ export const uniqueIds: ProtocolModule = {
     name: 'unique-ids',
     roles: { till, database },
     // No clock faults: Snowflake tolerates a restart or a clock that goes back, but not both.
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
+    assumes: [...NETWORK_VERBS, 'crash', 'restart'],
     params: {
       orders: 40,
       scheme: 'timestamp',

@@ -240,6 +240,18 @@ const DEFINITIONS = FAULT_TABLE as Readonly<Record<Verb, Definition<Command>>>;
 /** All command verbs. A protocol's `assumes` and a scenario's `faults` are subsets. */
 export const VERBS = Object.keys(FAULT_TABLE) as readonly Verb[];
 
+/** The verbs of an unreliable network, which loses, delays and duplicates messages. Most protocols assume them all. */
+export const NETWORK_VERBS: readonly Verb[] = [
+  'drop',
+  'hold',
+  'release',
+  'delay',
+  'duplicate',
+  'cut',
+  'heal',
+  'rule',
+];
+
 type VerbWithRole<Role> = { [V in Verb]: (typeof FAULT_TABLE)[V]['role'] extends Role ? V : never }[Verb];
 
 /** The verbs that begin a fault of a node, of links or of a message. */

@@ -13,11 +13,16 @@ const FNV_PRIME = 16777619;
 /** Mixes a 32-bit integer into a digest. */
 export const hashInt = (digest: number, word: number): number => Math.imul(digest ^ word, FNV_PRIME);
 
-export function hashString(digest: number, text: string): number {
-  let hash = hashInt(digest, text.length);
+/** Returns the FNV-1a hash of a text's UTF-16 code units, as a signed 32-bit integer, continuing from `digest`. */
+export function hashCodeUnits(text: string, digest = DIGEST_START): number {
+  let hash = digest;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), FNV_PRIME);
   return hash;
 }
+
+/** Mixes in the length first, so that two strings in a row can't be split in another place. */
+export const hashString = (digest: number, text: string): number =>
+  hashCodeUnits(text, hashInt(digest, text.length));
 
 const float = new Float64Array(1);
 const floatWords = new Uint32Array(float.buffer);
