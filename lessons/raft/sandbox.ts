@@ -1,10 +1,10 @@
 import { allOf, anyOf, defineSandbox, keyMoment, ms, not, now, run, say, used } from '#/course/author';
 import {
   bothAskAlone,
-  crowns,
   electionsFail,
   hasHappened,
-  hasSeveralCrowns,
+  hasLeaders,
+  hasSeveralLeaders,
   hasSteppedDown,
   lacksMajority,
   SETTLE_US,
@@ -69,8 +69,8 @@ export default defineSandbox({
   },
   price: {
     text: 'In the end, a leader has a majority',
-    keptIf: not(anyOf(crowns(0), lacksMajority)),
-    failures: [say('In the end, no server led', crowns(0)), say('In the end, no leader had a majority')],
+    keptIf: not(anyOf(hasLeaders(0), lacksMajority)),
+    failures: [say('In the end, no server led', hasLeaders(0)), say('In the end, no leader had a majority')],
   },
   reasons: [
     say(
@@ -116,14 +116,14 @@ export default defineSandbox({
     ),
     say(
       'Raft makes progress only while a majority is running: two of these three servers.',
-      crowns(0),
+      hasLeaders(0),
       isMajorityDown,
     ),
     {
       ...bothAskAlone,
       ...say(
         'S2 and S3 can’t reach each other. Raft promises a leader only while a majority can talk.',
-        crowns(0),
+        hasLeaders(0),
         ...bothAskAlone.when,
       ),
     },
@@ -138,17 +138,20 @@ export default defineSandbox({
     ),
     say(
       'The latest election had no winner by the end. While messages are lost or slow, Raft may have no leader.',
-      crowns(0),
+      hasLeaders(0),
       electionsFail,
     ),
-    say('The last leader has crashed or stepped down, and no later election has a winner yet.', crowns(0)),
+    say(
+      'The last leader has crashed or stepped down, and no later election has a winner yet.',
+      hasLeaders(0),
+    ),
     say(
       'Nothing unsafe happened. But a leader without a follower has no majority, so it can’t confirm a write.',
       lacksMajority,
     ),
     say(
       '{leader} won term {leader’s term}. An older leader hasn’t heard of that term, so it still believes that it leads.',
-      hasSeveralCrowns,
+      hasSeveralLeaders,
     ),
     say('No ring ran out, so no new election tested the voting rules.', isFirstTerm),
     say(

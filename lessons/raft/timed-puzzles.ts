@@ -31,7 +31,9 @@ import timeline, { tieTimeline } from './timeline';
 export const slowCluster = adapt(lessonScenario, {
   summary:
     'Three servers have elected S1. A follower that hears no heartbeat asks the others for their votes.',
-  // S1 has the shortest timeout, and S3 the longest.
+  // S1, S2 and S3 first draw 1,059, 1,455 and 1,910 ms, so S1 wins and the followers time out far apart. To find another
+  // seed, loop over `runToEnd(scenario, module, { seed })` until the trace's first three random choices are each within
+  // 40 of 59, 455 and 910. Later draws matter too, so keep the first seed that `lab puzzles raft --record` accepts.
   seed: 431,
   script: [],
   params: { electionMinUs: second, electionMaxUs: 2 * second, heartbeatUs: 500 * ms },
@@ -72,8 +74,8 @@ const timeoutSlider = (label: string, param: string, seconds: readonly number[],
     { script: [{ at: 1500 * ms, command: set(param, value * second) }] },
   ]);
 
-export const crowns = (count: number) => run.counts('servers that act as leader', count);
-export const hasSeveralCrowns = run.counts('servers that act as leader', { atLeast: 2 });
+export const hasLeaders = (count: number) => run.counts('servers that act as leader', count);
+export const hasSeveralLeaders = run.counts('servers that act as leader', { atLeast: 2 });
 export const electionsFail = run.counts('terms since the last win', { atLeast: 2 });
 export const hasSteppedDown = run.counts('deposing term', { atLeast: 2 });
 export const lacksMajority = run.violates('a leader has a majority');
@@ -85,7 +87,10 @@ const isSecondElection = run.counts('highest term', { atLeast: 2 });
 const repair = { type: 'command', verb: 'heal' } as const;
 const isCutOff = (from: string, to: string) =>
   run.has({ type: 'dropped', kind: 'RequestVote', from, to, reason: 'cut' });
-/** Otherwise one server can get every vote, and a run without a crown has only ended between two leaders. */
+/**
+ * A fault can keep votes from each candidate. The goal needs this because a run can also end without a leader by chance:
+ * one leader has just stepped down, and a server that reaches all others is about to win.
+ */
 const hindersVotes = anyOf(
   run.hasFacts({ hasFullyConnectedServer: false }),
   used('slider'),
@@ -152,13 +157,13 @@ export const timedPuzzles = definePuzzles(
     slider: 'latency',
     timeline,
     settleUs: SETTLE_US,
-    goal: [crowns(0), electionsFail, hindersVotes, anyOf(crashes(0), crashes(1))],
+    goal: [hasLeaders(0), electionsFail, hindersVotes, anyOf(crashes(0), crashes(1))],
     solution: ['crash S1', 'cut S2 S3'],
     outcomes: [
-      { when: [crowns(0)], text: 'No leader', status: 'degraded' },
-      { when: [hasSeveralCrowns], text: 'More than one crown', status: 'degraded' },
+      { when: [hasLeaders(0)], text: 'No leader', status: 'degraded' },
+      { when: [hasSeveralLeaders], text: 'More than one crown', status: 'degraded' },
       { when: [lacksMajority], text: '{leader} keeps its crown', status: 'degraded' },
-      { when: [crowns(1)], text: '{leader} leads term {leader’s term}', status: 'ok' },
+      { when: [hasLeaders(1)], text: '{leader} leads term {leader’s term}', status: 'ok' },
     ],
     explanations: [
       {
@@ -200,20 +205,20 @@ export const timedPuzzles = definePuzzles(
       say(
         'A winner needs two of the three votes. But you may use only one crash, so remove the others.',
         crashesTooOften,
-        crowns(0),
+        hasLeaders(0),
       ),
       say('You may use only one crash, so remove the others. What else can stop a vote?', crashesTooOften),
       {
         ...say(
           'But the next election may still have a winner. Can you keep every server from getting a second vote?',
-          crowns(0),
+          hasLeaders(0),
         ),
         unreached:
           'It takes a leader that steps down just before the run ends, which only the full sweep has.',
       },
       say(
         '{leader} won term {leader’s term}, and an older leader hasn’t heard of that term. You want no crown at all.',
-        hasSeveralCrowns,
+        hasSeveralLeaders,
       ),
       say(
         '{first leader} heard of term {deposing term}, and stepped down. But {leader} got a second vote. Can you stop that?',
@@ -281,7 +286,7 @@ export const timedPuzzles = definePuzzles(
       prompt: 'S2 has a shorter timeout than S3, so it asks first and wins. Drag the start of the cut.',
       hint: 'A timeout counts from the last heartbeat. S3’s is about 0.5 s longer than S2’s, and heartbeats come 0.5 s apart.',
       solution: ['cut S1 S3 from 3700ms'],
-      outcomes: [{ when: [...isSplit(2), crowns(0)], text: 'A split vote', status: 'degraded' }],
+      outcomes: [{ when: [...isSplit(2), hasLeaders(0)], text: 'A split vote', status: 'degraded' }],
       explanations: [
         {
           ...say(
@@ -362,14 +367,14 @@ export const timedPuzzles = definePuzzles(
         failures: [
           say(
             'S2 and S3 timed out too close together, so each voted for itself before it got the other’s request. How can one ask earlier?',
-            crowns(0),
+            hasLeaders(0),
             ...isSplit(2),
           ),
-          say('Both followers picked long timeouts, and waited too long for a dead leader.', crowns(0)),
+          say('Both followers picked long timeouts, and waited too long for a dead leader.', hasLeaders(0)),
         ],
         outcomes: [
-          { when: [crowns(0)], text: 'No leader after 4 s', status: 'degraded' },
-          { when: [crowns(1)], text: 'A new leader in time', status: 'ok' },
+          { when: [hasLeaders(0)], text: 'No leader after 4 s', status: 'degraded' },
+          { when: [hasLeaders(1)], text: 'A new leader in time', status: 'ok' },
         ],
         success: 'The range is wide, so one follower timed out long before the other, and got its vote.',
         keyMoments: [splitsVote, asksFirst('S2', 'S3'), asksFirst('S3', 'S2')],
@@ -386,13 +391,13 @@ export const timedPuzzles = definePuzzles(
         failures: [
           say(
             'S2 and S3 each voted for itself: a split vote. Their next timeouts were too close together, so it happened again.',
-            crowns(0),
+            hasLeaders(0),
             ...isSplit(2),
           ),
         ],
         outcomes: [
-          { when: [crowns(0)], text: 'One split vote after another', status: 'degraded' },
-          { when: [crowns(1)], text: 'A split vote, then a leader', status: 'ok' },
+          { when: [hasLeaders(0)], text: 'One split vote after another', status: 'degraded' },
+          { when: [hasLeaders(1)], text: 'A split vote, then a leader', status: 'ok' },
         ],
         success:
           'S2 and S3 timed out together, and split the vote. Then each picked a new timeout, and one asked first.',

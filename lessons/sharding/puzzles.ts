@@ -27,7 +27,7 @@ import {
   twoShardsShare,
   unanswered,
 } from './conditions';
-import scenario, { site } from './scenario';
+import scenario, { puzzleScenario } from './scenario';
 
 const [ANN, BEN] = [0, 1];
 const [OLD_SHARD, NEW_SHARD] = ['shard0', 'shard1'];
@@ -48,7 +48,7 @@ export default definePuzzles(
     rules: 'Make a shard reject comments.',
     concept: 'Hot key',
     hints: ['Each video lives on one shard. What if the videos aren’t equally popular?'],
-    scenario: withoutNodes(site, 'shard3'),
+    scenario: withoutNodes(puzzleScenario, 'shard3'),
     variant: { knobs: { hot: 0 } },
     healthy: 'Each shard has room to spare, but video ★ may go viral.',
     slider: 'hot',
@@ -101,7 +101,7 @@ export default definePuzzles(
     rules: 'Reject no comment, and let the viral video’s page read at most two shards.',
     concept: 'Splitting a hot key',
     hints: ['The viral video alone brings 60 comments per second. How many shards does that need?'],
-    scenario: site,
+    scenario: puzzleScenario,
     chart,
     choices: [
       {

@@ -10,7 +10,7 @@ import {
   twoShardsShare,
   unanswered,
 } from './conditions';
-import { site } from './scenario';
+import { puzzleScenario } from './scenario';
 
 const isSplit = now.params({ parts: 2 });
 const isOnlyUnanswered = [not(hasOverflowed), not(isAllAnswered)];
@@ -25,7 +25,7 @@ export default defineSandbox({
   attack: ['slider 60'],
   rules: 'Try to overload a shard.',
   healthy: 'Video ★ has two IDs, on Shards B and C. So far, it gets no comments.',
-  scenario: withoutNodes(site, 'shard3'),
+  scenario: withoutNodes(puzzleScenario, 'shard3'),
   variant: { knobs: { hot: 0, parts: 2 } },
   slider: 'hot',
   chart,

@@ -5,8 +5,13 @@ import scenario from '#/protocols/sharding/scenarios/sharding';
 
 export default scenario;
 
-/** The stage of the puzzles and the sandbox. No shard joins during the run. */
-export const site = { ...scenario, scene: 'compact shards', workload: [], playbackUsPerSecond: 600 * ms };
+/** The scenario of the puzzles and the sandbox. No shard joins during the run. */
+export const puzzleScenario = {
+  ...scenario,
+  scene: 'compact shards',
+  workload: [],
+  playbackUsPerSecond: 600 * ms,
+};
 
 export const viral: Variant = {};
 export const onRing: Variant = { knobs: { placement: 'ring' } };

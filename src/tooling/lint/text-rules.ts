@@ -37,12 +37,9 @@ const machinePaths: Rule = {
 const todoComments: Rule = {
   name: 'no TODO comments',
   fix: 'open an issue, or document the limitation',
-  check: forbid(/\b(?:TODO|FIXME|XXX|HACK)\b/g, (path) => !path.endsWith('/starter.js')),
+  check: forbid(/\b(?:TODO|FIXME|XXX|HACK)\b/g),
   invalid: [example('a TODO', 'src/engine/sim/a.ts', '// TODO: bandwidth')],
-  valid: [
-    example('a documented limitation', 'src/engine/sim/a.ts', '// Does not model bandwidth.'),
-    example('a task for the learner', 'src/side-tools/a/content/starter.js', '// TODO: retry'),
-  ],
+  valid: [example('a documented limitation', 'src/engine/sim/a.ts', '// Does not model bandwidth.')],
 };
 
 const typeSuppressions: Rule = {
