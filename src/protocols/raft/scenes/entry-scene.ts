@@ -229,7 +229,7 @@ export const fiveLogsScene = createScene({
     alice: [24, 58],
     bob: [24, 282],
   },
-  contacts: { alice: ['S1'], bob: ['S3'] },
+  contacts: { alice: ['S1'], bob: ['S3', 'S4'] },
 });
 
 const measuredLogsScene = createScene({
