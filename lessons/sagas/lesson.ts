@@ -16,7 +16,7 @@ export const claims = [
     checks: expectSameLog(0),
   }),
   claim.run('last-step-reached', lateCrashWithLog, {
-    text: 'a step without a compensation comes last, is logged beforehand, and is repeated',
+    text: 'a step without a compensation comes last. The saga logs that it got there',
     checks: expectSameLog(1),
   }),
 ];

@@ -54,7 +54,7 @@ const firstWriteCopy = { ...firstWrite, copy: 1 };
 const COUNTEREXAMPLES: readonly Counterexample[] = [
   {
     lesson: 'sagas',
-    condition: 'Otherwise it undoes the unfinished saga',
+    condition: 'a restart undoes every other unfinished saga',
     scenario: trip,
     // The site times out, cancels the flight and restarts. Then the airline's “booked” arrives.
     variant: {
@@ -135,7 +135,7 @@ const COUNTEREXAMPLES: readonly Counterexample[] = [
   },
   {
     lesson: 'unique-ids',
-    condition: 'a machine ID that was never used',
+    condition: 'a machine ID that no other machine has used',
     scenario: checkouts,
     // B starts only once A has stopped, and its clock is slower.
     variant: {
