@@ -1,12 +1,13 @@
 // Runs `npm start` on a copy of the project, as a learner does over several days.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { PROXY_PREFIX, startProxy } from '../src/tooling/scripts/proxy.fixture';
 import { button, waitForPage } from './support/actions';
 import { expect } from './support/fixtures';
 import { projectCopyTest as test } from './support/project-copy';
 import { startLocalSite } from './support/servers';
 
-test('npm start builds once, works offline, avoids a busy port, and offers an update after an edit', {
+test('npm start builds once, works offline, avoids a busy port, works behind a proxy, and offers an update after an edit', {
   tag: '@slow',
 }, async ({ browser, copy }) => {
   // Use an unmonitored page, because this test stops its server.
@@ -26,6 +27,21 @@ test('npm start builds once, works offline, avoids a busy port, and offers an up
     expect(second.url).not.toBe(server.url);
     expect(second.getOutput()).toContain(`Port ${port} is busy`);
     expect(second.getOutput()).not.toContain('Building');
+
+    for (const stripsPrefix of [true, false]) {
+      const hosted = await startLocalSite(copy, '0', stripsPrefix ? [] : ['--prefix', `${PROXY_PREFIX}/`]);
+      const proxy = await startProxy(hosted.url, stripsPrefix);
+      const tab = await browser.newPage();
+      try {
+        await tab.goto(`${proxy.url}learn/Neither.html#the-quiz).`);
+        await expect(tab, 'behind a proxy').toHaveURL(`${proxy.url}faultline/learn/neither/#the-quiz`);
+        await expect(tab.locator('#the-quiz')).toBeInViewport();
+      } finally {
+        await tab.close();
+        proxy.close();
+        await hosted.stop();
+      }
+    }
 
     await server.stop();
     const sources = page.getByRole('heading', { name: 'Sources' });

@@ -38,8 +38,11 @@ export const startDevServer = (cwd: string) =>
   startServer(['node_modules/vite/bin/vite.js', '--host', '127.0.0.1'], cwd);
 
 /** Does what `npm start` does in the project `cwd`. Port 0 picks a free one. */
-export const startLocalSite = (cwd = fileURLToPath(new URL('../../', import.meta.url)), port = '0') =>
-  startServer(['src/tooling/scripts/start.mjs', '--port', port], cwd);
+export const startLocalSite = (
+  cwd = fileURLToPath(new URL('../../', import.meta.url)),
+  port = '0',
+  options: readonly string[] = [],
+) => startServer(['src/tooling/scripts/start.mjs', '--port', port, ...options], cwd);
 
 /** Waits until Vite serves the app instead of its placeholder page. */
 export function waitForFirstBundle(request: APIRequestContext): Promise<void> {

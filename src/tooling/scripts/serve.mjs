@@ -13,8 +13,12 @@ import { gzipSync } from 'node:zlib';
 
 const DEFAULT_BASE = '/some/deep/base/';
 const DEFAULT_PORT = 4179;
-/** The address of a page, and not of a file: its last part has no extension, or is `index.html`. */
-const PAGE_PATH = /\/(?:[^/.]*|index\.html)$/;
+/** The address of a file, and not of a page: it has an extension other than `.html`. */
+const FILE_PATH = /\.(?!html?$)[a-z][a-z0-9]*$/i;
+/** The shells of `npm start`, by the number of folders between a page and the base. `404.html` works at any depth. */
+const SHELLS = ['index.html', 'top-shell.html', 'shell.html'];
+
+const countFolders = (/** @type {string} */ path) => path.split('/').length - 2;
 
 /** @type {Record<string, string>} */
 const CONTENT_TYPES = {
@@ -58,8 +62,9 @@ export function encodeResponseBody(/** @type {string} */ file) {
  * @property {number} [port] 0, the default, picks a free one.
  * @property {string} [host] The address to listen on. The default is loopback.
  * @property {Record<string, string>} [headers] Sent with every file.
- * @property {boolean} [isSinglePage] Answers every page's address with the root's `index.html`, after a redirect if
- * it lacks the base. A missing file is still a 404.
+ * @property {boolean} [isSinglePage] Answers every page's address with a shell, after a redirect if it lacks the base.
+ * A missing file is still a 404.
+ * @property {string} [prefix] What a proxy leaves before each path, such as `/proxy/5173`. Paths without it work too.
  */
 
 /**
@@ -74,31 +79,42 @@ export async function serve({
   host = '127.0.0.1',
   headers = {},
   isSinglePage = false,
+  prefix = '',
 }) {
   const server = createServer((request, response) => {
     const sendError = (/** @type {number} */ status, /** @type {string} */ text) => {
       response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${text}\n`);
     };
-    // Temporary, because a browser would remember a permanent one for whatever uses this port next.
-    const redirect = (/** @type {string} */ location) => response.writeHead(302, { location }).end();
     let url;
+    let pathname;
     let path;
     try {
       url = new URL(`http://host${request.url}`);
-      path = decodeURIComponent(url.pathname);
+      pathname = `${url.pathname}/`.startsWith(`${prefix}/`)
+        ? url.pathname.slice(prefix.length)
+        : url.pathname;
+      path = decodeURIComponent(pathname);
     } catch {
       return sendError(400, 'bad address');
     }
     if (request.method !== 'GET' && request.method !== 'HEAD') return sendError(405, 'only GET and HEAD');
-    if (`${path}/` === base) return redirect(base + url.search);
-    const isPage = isSinglePage && PAGE_PATH.test(path);
+    // Relative, so that it stays below the path that a proxy adds.
+    const toRoot =
+      pathname === '' ? `./${prefix.split('/').at(-1)}` : `.${'/..'.repeat(countFolders(pathname))}`;
+    // Temporary, because a browser would remember a permanent one for whatever uses this port next.
+    const redirect = (/** @type {string} */ to) =>
+      response.writeHead(302, { location: toRoot + to + url.search }).end();
+    if (`${path}/` === base) return redirect(base);
+    const isPage = isSinglePage && !FILE_PATH.test(path);
     if (!path.startsWith(base))
-      return isPage
-        ? redirect(base + url.pathname.slice(1) + url.search)
-        : sendError(404, 'not found: outside the base path');
-    const file = isPage ? join(root, 'index.html') : join(root, path.slice(base.length));
+      return isPage ? redirect(base + pathname.slice(1)) : sendError(404, 'not found: outside the base path');
+    const name = path.slice(base.length);
+    // The service worker fetches the shells by their names.
+    const isShell = [...SHELLS, '404.html'].includes(name);
+    const shell = SHELLS[countFolders(pathname) - countFolders(base)] ?? '404.html';
+    const file = join(root, isPage && !isShell ? shell : name);
     if (!(file + sep).startsWith(join(root, sep)) || !existsSync(file)) return sendError(404, 'not found');
-    if (statSync(file).isDirectory() && !path.endsWith('/')) return redirect(`${url.pathname}/${url.search}`);
+    if (statSync(file).isDirectory() && !path.endsWith('/')) return redirect(`${pathname}/`);
     const target = statSync(file).isDirectory() ? join(file, 'index.html') : file;
     if (!existsSync(target)) return sendError(404, 'not found');
     const { body, encoding } = encodeResponseBody(target);

@@ -24,6 +24,12 @@ function parsePort(/** @type {string} */ text) {
   return Number(text);
 }
 
+/** Returns the path with a leading slash, and without a trailing one. */
+function parsePrefix(/** @type {string} */ text) {
+  if (/[:?#\s]/.test(text)) throw new InvalidArgumentError('Give only a path, such as /proxy/5173/.');
+  return `/${text}/`.replace(/\/+/g, '/').slice(0, -1);
+}
+
 /** Builds in a process of its own, which gives its memory back. It reports its steps; see `build-progress.ts`. */
 async function build() {
   console.log(
@@ -53,13 +59,13 @@ async function isAnswering(/** @type {number} */ port) {
 }
 
 /** Serves on the first free port from `firstPort`, and returns the address. */
-async function listen(/** @type {string} */ host, /** @type {number} */ firstPort) {
+async function listen(/** @type {string} */ host, /** @type {number} */ firstPort, prefix = '') {
   const options = { root: join(root, LOCAL_SITE.folder), base: LOCAL_SITE.base, host, isSinglePage: true };
   const lastPort = Math.min(firstPort + PORTS_TO_TRY - 1, MAX_PORT);
   for (let port = firstPort; port <= lastPort; port++) {
     if (await isAnswering(port)) continue;
     try {
-      return new URL((await serve({ ...options, port })).url);
+      return new URL((await serve({ ...options, prefix, port })).url);
     } catch (error) {
       // Windows refuses the ports that it has reserved with `EACCES`.
       const { code } = /** @type {NodeJS.ErrnoException} */ (error);
@@ -90,16 +96,17 @@ function printAddresses(/** @type {URL} */ url, /** @type {number} */ wantedPort
   console.log('Press Ctrl+C to stop.');
 }
 
-const { host, port } = program
+const { host, port, prefix } = program
   .name('npm start --')
   .option('--host [address]', 'listen on this address, or on all, so that a phone can connect', 'localhost')
   .option('--port <number>', 'the first port to try', parsePort, DEFAULT_PORT)
+  .option('--prefix <path>', 'what a proxy leaves before each path, such as /proxy/5173/', parsePrefix)
   .parse()
   .opts();
 
 try {
   await buildIfChanged(root, build);
-  printAddresses(await listen(host === true ? ALL_ADDRESSES : host, port), port);
+  printAddresses(await listen(host === true ? ALL_ADDRESSES : host, port, prefix), port);
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exitCode = 1;

@@ -67,3 +67,12 @@ it('a shell finds its files from the base, and has no page content', () => {
   expect(html).toContain('data-path="-/"');
   expect(html).not.toContain('words');
 });
+
+it('promises text without scripts only where the document has some', () => {
+  expect(renderDocument(template, page)).toContain('You can read the text');
+  for (const toBase of ['../../', null]) {
+    const html = renderShellDocument(template, page, toBase);
+    expect(html).toContain('shows nothing without JavaScript');
+    expect(html).not.toMatch(/You can read the text|Opening/);
+  }
+});

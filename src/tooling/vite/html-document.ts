@@ -24,9 +24,17 @@ export interface PageData extends PageFiles {
   site?: string | undefined;
 }
 
+/** The path of a document that has no page of its own. */
+const SHELL_PATH = '-/';
+
 /** Hidden by `page.css` once the boot script has run. */
-const NO_SCRIPTS_MESSAGE =
-  '<aside id="no-scripts" aria-label="Scripts">This page’s scripts are switched off or didn’t load. You can read the text, but figures, puzzles, quizzes and the search need JavaScript. Allow it, and reload the page.</aside>';
+function renderNoScriptsMessage({ path }: PageData): string {
+  const consequence =
+    path === SHELL_PATH
+      ? 'This copy of the course shows nothing without JavaScript.'
+      : 'You can read the text, but figures, puzzles, quizzes and the search need JavaScript.';
+  return `<aside id="no-scripts" aria-label="Scripts">This page’s scripts are switched off or didn’t load. ${consequence} Allow it, and reload the page.</aside>`;
+}
 
 /** Reads a script without its line comments and indentation. */
 function readScript(file: URL): string {
@@ -62,7 +70,7 @@ export function renderDocument(
 ): string {
   const attributes = `data-entry="${toBase}${page.entry}" data-chunks="${page.chunks.map((file) => toBase + file).join(' ')}"`;
   return fillTemplate(
-    template.replace('<body>', `<body>${NO_SCRIPTS_MESSAGE}`),
+    template.replace('<body>', `<body>${renderNoScriptsMessage(page)}`),
     page,
     toBase,
     [],
@@ -100,12 +108,14 @@ export function renderNotFoundDocument(template: string, page: PageData): string
 /**
  * Returns a shell: an empty document, in which the client renders the page that the URL names. The service worker
  * serves one for the pages that it doesn't keep, and `npm start` for every page.
- * @param toBase Leads from the addresses of those pages to the base, such as `../../`.
+ * @param toBase Leads from the addresses of those pages to the base, such as `../../`. Null stands for any depth.
  */
-export function renderShellDocument(template: string, files: PageFiles, toBase: string): string {
-  const html = '<p class="text">Opening the page…</p>';
-  const page = { ...files, path: '-/', title: 'Faultline', description: '', preview: null, html };
-  return renderDocument(template, page, toBase);
+export function renderShellDocument(template: string, files: PageFiles, toBase: string | null): string {
+  // `page.css` gives it its words, for as long as they are true.
+  const html = '<p id="opening" class="text"></p>';
+  const page = { ...files, path: SHELL_PATH, title: 'Faultline', description: '', preview: null, html };
+  if (toBase !== null) return renderDocument(template, page, toBase);
+  return renderNotFoundDocument(template.replace('<body>', `<body>${renderNoScriptsMessage(page)}`), page);
 }
 
 function fillTemplate(

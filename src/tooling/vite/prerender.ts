@@ -3,7 +3,7 @@
  * Lessons are therefore readable without JavaScript, and deep links work on a static server.
  *
  * Static pages and link previews serve slow networks, crawlers and chat apps. The build of `npm start` has none of
- * those, so it writes one empty page instead.
+ * those, so it writes only empty shells.
  */
 
 import { createHash } from 'node:crypto';
@@ -148,11 +148,14 @@ function writePages(): Plugin {
           styles: [`assets/${styleSheet}`],
           fonts: [],
         };
-        if (isLocalSite)
-          return writeFile(
-            join(dist, 'index.html'),
-            renderShellDocument(template, shellFiles, LOCAL_SITE.base),
-          );
+        const writeShell = (file: string, toBase: string | null) =>
+          writeFile(join(dist, file), renderShellDocument(template, shellFiles, toBase));
+        await writeShell('top-shell.html', '../');
+        await writeShell('shell.html', '../../');
+        if (isLocalSite) {
+          await writeShell('index.html', './');
+          return writeShell('404.html', null);
+        }
 
         await builder.build(ssr);
         const app: PrerenderModule = await import(
@@ -204,9 +207,7 @@ async function writeHtmlFiles(
     );
   const notFound = await getPageData('404.html');
   await writeFile(join(dist, '404.html'), renderNotFoundDocument(template, notFound));
-  await writeFile(join(dist, 'shell.html'), renderShellDocument(template, notFound, '../../'));
-  await writeFile(join(dist, 'top-shell.html'), renderShellDocument(template, notFound, '../'));
-  return paths.length + 3;
+  return paths.length + 1;
 }
 
 /** Writes the images of link previews. */

@@ -3,22 +3,17 @@ import { clientsClaim } from 'workbox-core';
 import {
   addPlugins,
   cleanupOutdatedCaches,
-  getCacheKeyForURL,
   PrecacheFallbackPlugin,
   precacheAndRoute,
 } from 'workbox-precaching';
 import { registerRoute } from 'workbox-routing';
 import { CacheFirst, NetworkOnly } from 'workbox-strategies';
 
-/**
- * The document that renders each address offline. The first match among those in the build counts. The build of
- * `npm start` has only the last.
- */
+/** The document that renders each address offline. The first match counts. */
 const FALLBACKS = {
   'top-shell.html': /\/(glossary|theory|puzzles|teach)\/$/,
   'shell.html': /\/((learn|play|dare|practice|exercises|embed)\/[^/]+|course\/summary)\/$/,
   '404.html': /./,
-  'index.html': /./,
 };
 
 /** Keeps a page out of the cache if a network's filter has sent it, with status 200, in place of another file. */
@@ -48,7 +43,6 @@ registerRoute(
 
 // For a page that is not precached, try the network first, since it may be newer than this version.
 for (const [fallbackURL, pattern] of Object.entries(FALLBACKS)) {
-  if (!getCacheKeyForURL(fallbackURL)) continue;
   registerRoute(
     ({ request, url }) => request.mode === 'navigate' && pattern.test(url.pathname),
     new NetworkOnly({ plugins: [new PrecacheFallbackPlugin({ fallbackURL })] }),
