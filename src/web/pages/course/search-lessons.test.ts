@@ -111,11 +111,25 @@ it.each([
   ['tools', '/tools/'],
   ['theory', '/theory/'],
   ['cheat sheet', '/theory/'],
+  ['final test', '/course/summary/'],
+  ['Name the strongest model', '/practice/strongest-model/'],
   ['odd number of nodes', '/learn/raft/#run-three-or-five-servers'],
   ['why 3 or 5 servers', '/learn/raft/#run-three-or-five-servers'],
   ...SIDE_TOOLS.map(({ name, address }) => [name, address]),
 ])('ranks the right page first for "%s"', (query, path) => {
   expect(search(query).matches[0]?.path).toBe(path);
+});
+
+it.each([
+  ['vector clock exercises', '/practice/vector-stamps/'],
+  ['practice lamport timestamps', '/practice/lamport-stamps/'],
+  ['linearizability exercise', '/practice/linearizable-order/'],
+])('lists an exercise among the first three results for "%s"', (query, path) => {
+  expect(
+    search(query)
+      .matches.slice(0, 3)
+      .map((match) => match.path),
+  ).toContain(path);
 });
 
 it('reads only the start of a huge query', () => {

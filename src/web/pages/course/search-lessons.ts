@@ -3,9 +3,12 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lesson-search';
 import { loadSections } from 'virtual:search-passages';
+import { PREPARED_DARES } from '#/course/dares/prepared-dares';
+import { DRILLS, getDrillPath } from '#/course/drills/drills';
 import { getExplanationAnchor, getPuzzleAnchor } from '#/course/heading-id';
 import type { Passage, Section } from '#/course/passage';
 import { SIDE_TOOLS } from '#/course/side-tools';
+import { formatList } from '#/engine/text';
 import { type GlossaryEntry, glossaryEntries } from '#/web/pages/glossary/glossary-entries';
 import type { SearchableLesson } from '#/web/pages/lesson/lesson-module';
 import { PAGE_PATHS } from '#/web/router/route';
@@ -85,6 +88,17 @@ const listedPages = [
     path: `/${PAGE_PATHS[page as keyof typeof sitePages]}`,
   })),
   ...SIDE_TOOLS.map(({ name, description, address }) => ({ title: name, description, path: address })),
+  ...DRILLS.map((drill) => ({
+    title: `Exercise: ${drill.title}`,
+    description: `Practise with generated exercises: ${formatList(drill.lessons.map((slug) => topics.get(slug) ?? slug))}.`,
+    path: `/${getDrillPath(drill)}`,
+  })),
+  // Without its situation, whose words would compete with the lessons' symptoms.
+  ...PREPARED_DARES.map(({ id, title }) => ({
+    title,
+    description: sitePages.sharedDare.title,
+    path: `/dare/${id}/`,
+  })),
 ];
 
 const pageEntries = listedPages.flatMap(({ title, description, path }) => {
