@@ -2,7 +2,7 @@
 
 import { type ReactElement, startTransition } from 'react';
 import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
-import { canonicalPath, restoreScrollAfterLoad, startRouter } from '#/web/router';
+import { correctAddress, restoreScrollAfterLoad, startRouter } from '#/web/router';
 import { installAnnouncer } from '#/web/ui';
 import { App } from './App';
 import { installCompositionGuard } from './composition-guard';
@@ -19,13 +19,8 @@ import './styles';
 const base = import.meta.env.DEV ? '/' : new URL(/* @vite-ignore */ '../', import.meta.url).pathname;
 
 async function start(): Promise<void> {
-  // Strip leading slashes, or redirecting //other.example/ would lead to another host.
-  const path = location.pathname.slice(base.length).replace(/^\/+/, '');
-  const canonical = canonicalPath(path);
-  if (canonical !== path) {
-    location.replace(base + canonical + location.search + location.hash);
-    return;
-  }
+  if (correctAddress(base)) return;
+  const path = location.pathname.slice(base.length);
   // Make icon and manifest links absolute, since client-side navigation would change what they resolve to.
   // Style sheets are left alone, because changing their href would refetch them.
   for (const link of document.querySelectorAll<HTMLLinkElement>(

@@ -1,4 +1,4 @@
-export { canonicalPath, hrefTo, matchRoute, type Route } from './route';
+export { hrefTo, matchRoute, type Route } from './route';
 export {
   Link,
   RouteContext,
@@ -8,5 +8,5 @@ export {
   useRouteContext,
   useSearch,
 } from './route-context';
-export { isPlainClick, startRouter } from './router';
+export { correctAddress, isPlainClick, startRouter } from './router';
 export { restoreScrollAfterLoad } from './scroll-restoration';

@@ -1,7 +1,7 @@
 import { lessons } from 'virtual:lessons';
 import { expect, it } from 'vitest';
 import { RETIRED_PAGES } from './retired-pages';
-import { canonicalPath, matchRoute } from './route';
+import { canonicalAddress, matchRoute } from './route';
 
 it.each([
   ['chaos', 'correct'],
@@ -9,7 +9,7 @@ it.each([
   ['exercises/raft-election/index.html', 'raft'],
   ['exercises/raft-reads/', 'raft-log'],
 ])('leads from %s to the lesson %s', (path, lesson) => {
-  expect(matchRoute(canonicalPath(path))).toMatchObject({ page: 'retired', retired: { lesson } });
+  expect(matchRoute(canonicalAddress(path))).toMatchObject({ page: 'retired', retired: { lesson } });
 });
 
 it('leads only to lessons that exist', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { canonicalPath, hrefTo, matchRoute } from './route';
+import { canonicalAddress, hrefTo, matchRoute } from './route';
 
 describe('matchRoute', () => {
   it('matches each kind of page', () => {
@@ -18,16 +18,36 @@ describe('matchRoute', () => {
   );
 });
 
-describe('canonicalPath', () => {
-  it('adds a trailing slash and removes index.html', () => {
-    expect(canonicalPath('learn/neither')).toBe('learn/neither/');
-    expect(canonicalPath('lab/index.html')).toBe('lab/');
-    expect(canonicalPath('index.html')).toBe('');
+describe('canonicalAddress', () => {
+  it.each([
+    ['learn/neither', 'learn/neither/'],
+    ['lab/index.html', 'lab/'],
+    ['index.html', ''],
+    ['learn/cap.', 'learn/cap/'],
+    ['learn/cap./', 'learn/cap/'],
+    ['learn/cap/).', 'learn/cap/'],
+    ['learn/cap/%E2%80%9D,', 'learn/cap/'],
+    ['learn/cap//', 'learn/cap/'],
+    ['learn/cap.html.', 'learn/cap/'],
+    ['Learn/CAP.HTM#the-quiz', 'learn/cap/#the-quiz'],
+    ['practice/Lamport-Stamps/?case=1.2.7.', 'practice/lamport-stamps/?case=1.2.7'],
+    ['learn/cap/?goal=short-cut%3E', 'learn/cap/?goal=short-cut'],
+    ['embed/puzzle/#pay-twice!', 'embed/puzzle/#pay-twice'],
+    ['learn', 'course/'],
+    ['learn/?a=1', 'course/?a=1'],
+    ['//other.example/', 'other.example/'],
+  ])('takes %s for %s, and then leaves it', (address, meant) => {
+    expect([canonicalAddress(address), canonicalAddress(meant)]).toEqual([meant, meant]);
   });
 
-  it('leaves unknown paths unchanged', () => {
-    expect(canonicalPath('missing')).toBe('missing');
-    expect(canonicalPath('learn/a/b')).toBe('learn/a/b');
+  it.each([
+    'missing',
+    'learn/a/B',
+    'lab/#s=v2.aB-_',
+    'lab/#scenario=a&move=setting+order+%22lifo%22',
+    'assignment/#lessons=cap&title=Why%20(not)?',
+  ])('leaves %s unchanged', (address) => {
+    expect(canonicalAddress(address)).toBe(address);
   });
 });
 

@@ -33,6 +33,15 @@ function start() {
   return { navigate, shown, loads, finishLoad };
 }
 
+test('corrects a pasted address that differs from the page’s only in its fragment', () => {
+  start();
+  const replace = vi.spyOn(location, 'replace').mockReturnValue();
+  history.pushState(null, '', '#clocks).');
+  dispatchEvent(new PopStateEvent('popstate'));
+  expect(replace.mock.calls.join()).toBe(`${location.origin}/site/course/#clocks`);
+  replace.mockRestore();
+});
+
 /** Returns true if the router has taken the click from the browser. */
 function clickLink(attributes: Record<string, string>, init: MouseEventInit = {}): boolean {
   const link = document.body.appendChild(document.createElement('a'));

@@ -3,7 +3,7 @@
  * Modified clicks, downloads, external links and failed loads are left to the browser.
  */
 import { confirmLeave, pushEntry } from '#/web/ui';
-import { matchRoute } from './route';
+import { canonicalAddress, matchRoute } from './route';
 import { findAnchor, restoreScroll, scrollToElement, watchScroll } from './scroll-restoration';
 
 interface Options<Page> {
@@ -17,6 +17,20 @@ interface Options<Page> {
 
 /** Navigates to a path such as '/lab/', and calls `onShown` once that page is in the DOM. */
 export type Navigate = (to: string, onShown?: () => void) => void;
+
+/**
+ * Replaces a typed or pasted address with the one that it means, so that no page has to.
+ * @returns True if the browser now loads another document. It doesn't for a new fragment.
+ */
+export function correctAddress(base: string): boolean {
+  const { pathname, search, hash } = location;
+  const url = new URL(base + canonicalAddress(pathname.slice(base.length) + search + hash), location.href);
+  const isOtherDocument = url.pathname + url.search !== pathname + search;
+  if (isOtherDocument || (url.hash !== '' && url.hash !== hash)) location.replace(url);
+  // Navigating to an address without a fragment would reload the page.
+  else if (url.hash !== hash) history.replaceState(history.state, '', url);
+  return isOtherDocument;
+}
 
 /** Starts the router. */
 export function startRouter<Page>({ base, load, show }: Options<Page>): Navigate {
@@ -68,6 +82,8 @@ export function startRouter<Page>({ base, load, show }: Options<Page>): Navigate
   });
 
   addEventListener('popstate', () => {
+    // A pasted address that differs only in its fragment loads no new document.
+    if (correctAddress(base)) return;
     const url = new URL(location.href);
     if (url.pathname + url.search === currentUrl) restoreScroll();
     else void navigate(url, false);

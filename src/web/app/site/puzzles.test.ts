@@ -93,3 +93,20 @@ test('a presentation ignores a held key and the browser’s shortcuts, and stays
   for (let i = 0; i < 4; i++) press('PageDown');
   expect(getElement('[aria-label=Steps] [aria-current]').textContent).toBe('Explanation');
 });
+
+test.each([
+  ['/learn/cap/?goal=sandbox-2#sandbox', true],
+  ['/play/rob-the-bank/?goal=gone', true],
+  ['/embed/puzzle/?goal=gone#rob-the-bank', true],
+  ['/learn/cap/?goal=short-cut.', false],
+])('says whether the goal of %s has been removed: %s', async (address, isRemoved) => {
+  await openSite(address);
+  await expect.poll(() => readParts('panel')).not.toEqual([]);
+  expect(
+    readParts('toasts')
+      .join()
+      .match(/goal has been removed/g) ?? [],
+  ).toHaveLength(Number(isRemoved));
+  if (isRemoved) clickButtons('OK');
+  expect(location.search).toBe(isRemoved ? '' : '?goal=short-cut');
+});

@@ -168,3 +168,12 @@ describe('search', () => {
     expect(listTerms()).toEqual(terms);
   });
 });
+
+test.each([
+  ['/learn/2pc/', '2pc'],
+  ['/learn/2PC.html', '2pc'],
+  ['/old/Raft%20Figure-8.html', 'Raft Figure 8'],
+])('an unknown address such as %s offers a search for “%s”', async (address, query) => {
+  await openSite(address);
+  expect(findButton(`Search for “${query}”`)).toBeDefined();
+});

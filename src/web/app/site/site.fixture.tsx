@@ -3,6 +3,7 @@ import { act } from 'react';
 import { vi } from 'vitest';
 import { getProgressStore } from '#/web/progress/use-progress';
 import { startRouter } from '#/web/router';
+import { canonicalAddress } from '#/web/router/route';
 import { stubBrowser, trackListeners } from '#/web/ui/browser.fixture';
 import { getElement, render } from '#/web/ui/render.fixture';
 import { App } from '../App';
@@ -21,7 +22,7 @@ export async function openSite(address: string): Promise<void> {
 /** Loads an address in a new history entry. Progress stays. */
 export async function visit(address: string): Promise<void> {
   close();
-  history.pushState(null, '', address);
+  history.pushState(null, '', `/${canonicalAddress(address.replace(location.origin, ''))}`);
   await load();
 }
 

@@ -4,9 +4,11 @@ import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { useEffect, useState } from 'react';
 import { findCurrent } from '#/course/grading/successors';
+import { getHarderGoal } from '#/course/puzzles/harder-goal';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import { loadPuzzle } from '#/web/pages/puzzles/load-puzzles';
 import { UnsavedPuzzle } from '#/web/pages/puzzles/UnsavedPuzzle';
+import { useRemovedGoalNotice } from '#/web/pages/puzzles/use-goal-selection';
 import { usePuzzleTools } from '#/web/pages/puzzles/use-puzzle-tools';
 import { Link, useHash } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
@@ -15,6 +17,7 @@ import styles from './Embed.module.css';
 
 function EmbeddedPuzzle({ loaded }: { loaded: LoadedPuzzle }) {
   const { presentation, ...tools } = usePuzzleTools(loaded, { isEmbedded: true });
+  useRemovedGoalNotice([getHarderGoal(loaded.puzzle)]);
   return (
     <>
       <UnsavedPuzzle loaded={loaded} {...tools} renderTitle={(title) => <PageTitle>{title}</PageTitle>} />

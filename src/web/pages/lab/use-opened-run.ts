@@ -15,8 +15,7 @@ const LOAD_FAILURE = {
 };
 
 async function openHash(hash: string, content: Content): Promise<OpenedRun | OpenFailure> {
-  // A link in a sentence often takes the closing punctuation with it.
-  const [, name] = /^#scenario=([a-z0-9-]{1,60})[).,;:!?]*$/.exec(hash) ?? [];
+  const [, name] = /^#scenario=([a-z0-9-]{1,60})$/.exec(hash) ?? [];
   if (name) {
     const scenario = findScenario(content, name) ?? (await loadPuzzleScenario(name));
     return scenario

@@ -1,6 +1,8 @@
 /** Renders a lesson's MDX page with its components and its footer. */
 
 import type { ListedLesson } from 'virtual:lessons';
+import { getHarderGoal } from '#/course/puzzles/harder-goal';
+import { useRemovedGoalNotice } from '#/web/pages/puzzles/use-goal-selection';
 import { useRestartKey } from '#/web/progress/use-progress';
 import { ErrorMessagesContext } from './components/InProduction';
 import { ProseLink } from './components/ProseLink';
@@ -20,6 +22,12 @@ interface Props extends Pick<LessonModule, 'Body' | 'takeaways' | 'errors'> {
   pictures: LessonPictures;
 }
 
+/** A component of its own, so that a change of the address doesn't render the article again. */
+function RemovedGoalNotice({ lesson: { puzzles, sandbox } }: { lesson: PreparedLesson }) {
+  useRemovedGoalNotice([...puzzles.map(({ puzzle }) => getHarderGoal(puzzle)), sandbox.sandbox.harderGoal]);
+  return null;
+}
+
 const components = { ...mdxComponents, a: ProseLink };
 
 export function LessonBody({ frontMatter, Body, takeaways, errors, prepared, pictures }: Props) {
@@ -37,6 +45,7 @@ export function LessonBody({ frontMatter, Body, takeaways, errors, prepared, pic
           </RecapContext>
         </ErrorMessagesContext>
       </PicturesContext>
+      <RemovedGoalNotice lesson={prepared} />
       {import.meta.hot && <LiveVerification key={frontMatter.slug} slug={frontMatter.slug} />}
     </LessonProvider>
   );

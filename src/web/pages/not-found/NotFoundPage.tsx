@@ -6,7 +6,8 @@ import { PageTitle } from '#/web/router/PageTitle';
 export function NotFoundPage() {
   const { path } = useRouteContext();
   // The prerendered page stands for every address, and is never hydrated.
-  const name = /([a-z][a-z0-9-]*)\/?$/.exec(path.includes('.') ? '' : path)?.[1];
+  const lastPart = path === '404.html' ? undefined : path.split('/').findLast(Boolean);
+  const name = lastPart?.replace(/\.html?$|%[0-9a-f]{2}/gi, ' ');
   return (
     <>
       <PageTitle>There is no page at this address</PageTitle>

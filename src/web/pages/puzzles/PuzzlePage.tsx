@@ -2,6 +2,7 @@
 
 import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
 import { useState } from 'react';
+import { getHarderGoal } from '#/course/puzzles/harder-goal';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import { Link, useHash, useSearch } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
@@ -11,6 +12,7 @@ import { GameFrame } from './GameFrame';
 import { NextButton } from './NextButton';
 import { findActiveFilter, findNext, hasUnreadableSuffix } from './puzzle-order';
 import { SavedPuzzle } from './SavedPuzzle';
+import { useRemovedGoalNotice } from './use-goal-selection';
 
 interface Props {
   listed: ListedPuzzle;
@@ -22,6 +24,7 @@ interface Props {
 export function PuzzlePage({ listed, loaded, isGuess }: Props) {
   const search = useSearch();
   const isDamaged = hasUnreadableSuffix(search, useHash()) || isGuess;
+  useRemovedGoalNotice([getHarderGoal(loaded.puzzle)]);
   const [isResultPending, setIsResultPending] = useState(false);
   const filter = findActiveFilter(listed, search);
   const next = findNext(listed, filter);

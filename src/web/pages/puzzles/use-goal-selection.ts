@@ -1,8 +1,10 @@
 /** Keeps the harder goal that a frame shows in the page's address, so that Back, a reload and a link return to it. */
 
+import { useEffect, useRef } from 'react';
 import type { HarderGoal } from '#/course/schema/puzzle';
 import type { GoalSelection } from '#/web/puzzle/puzzle-panel-props';
 import { replaceSearch, useSearch } from '#/web/router';
+import { useToast } from '#/web/ui';
 
 /** A lesson's address may have it twice: for its opening, and for its sandbox. */
 const PARAMETER = 'goal';
@@ -14,17 +16,40 @@ const PARAMETER = 'goal';
 export const formatGoalQuery = (goalId: string | undefined, others: Record<string, string> = {}): string =>
   goalId === undefined ? '' : `?${new URLSearchParams({ ...others, [PARAMETER]: goalId })}`;
 
+/** Removes goals from the address, and adds one. */
+function replaceGoals(removedIds: readonly (string | undefined)[], addedId?: string): void {
+  const others = [...new URLSearchParams(location.search)].filter(
+    ([name, value]) => name !== PARAMETER || !removedIds.includes(value),
+  );
+  const query = new URLSearchParams(addedId === undefined ? others : [...others, [PARAMETER, addedId]]);
+  replaceSearch(`?${query}`.replace(/^\?$/, ''));
+}
+
+/**
+ * Tells the reader if the address names a goal that the page doesn't have. It is a toast, because the link may lead to
+ * the middle of a lesson.
+ * @param goals Those of all the page's frames.
+ */
+export function useRemovedGoalNotice(goals: readonly (HarderGoal | undefined)[]): void {
+  const toast = useToast();
+  const linkedIds = new URLSearchParams(useSearch()).getAll(PARAMETER);
+  const removedIds = linkedIds.filter((id) => goals.every((goal) => goal?.id !== id));
+  const isShown = useRef(false);
+  useEffect(() => {
+    if (removedIds.length === 0 || isShown.current) return;
+    isShown.current = true;
+    toast({
+      text: 'This link’s harder goal has been removed from the course, or its name is damaged. The page opens without it.',
+      action: { label: 'OK', onSelect: () => replaceGoals(removedIds) },
+    });
+  }, [removedIds, toast]);
+}
+
 /** @param goal That of one frame. It ignores and keeps the address's other goals. */
 export function useGoalSelection(goal: HarderGoal | undefined): GoalSelection {
   const linkedIds = new URLSearchParams(useSearch()).getAll(PARAMETER);
   return {
     goalId: linkedIds.find((id) => id === goal?.id),
-    select(goalId) {
-      const others = [...new URLSearchParams(location.search)].filter(
-        ([name, value]) => name !== PARAMETER || value !== goal?.id,
-      );
-      const query = new URLSearchParams(goalId === undefined ? others : [...others, [PARAMETER, goalId]]);
-      replaceSearch(`?${query}`.replace(/^\?$/, ''));
-    },
+    select: (goalId) => replaceGoals([goal?.id], goalId),
   };
 }
