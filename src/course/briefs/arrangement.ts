@@ -1,5 +1,6 @@
 /** A learner's design for a brief: which cards stand in each flow, and in what order. This module needs no interpreter. */
 
+import type { Card } from '#/engine/designs/schema';
 import type { Brief, BriefCard, BriefFlow } from '../schema/puzzle';
 
 /** The two ends of a transaction. They are added and removed together. */
@@ -72,10 +73,41 @@ export function placeCard(ids: readonly string[], id: string, gap: number): read
   return ids.toSpliced(gap, 0, id).filter((other, i) => other !== id || i === gap);
 }
 
-/** Adds a card inside an empty transaction, or else at the end. */
-export function addCard(ids: readonly string[], id: string): readonly string[] {
+/** Lists the answers that cards may give, on any branch. */
+const listReplies = (cards: readonly Card[]): string[] =>
+  cards.flatMap((card) => {
+    if ('if' in card) return listReplies([...card.then, ...(card.else ?? [])]);
+    return 'reply' in card ? [card.reply] : [];
+  });
+
+/** Finds a card that may give another answer, such as a refusal, below a card that always answers the request. */
+function findLateReply(
+  flow: BriefFlow,
+  ids: readonly string[],
+): { first: BriefCard; late: BriefCard } | undefined {
+  const cards = ids.map((id) => getCard(flow, id));
+  const first = cards.find(({ steps }) => steps.some((step) => 'reply' in step));
+  if (!first) return undefined;
+  const replies = listReplies(first.steps);
+  const late = cards
+    .slice(cards.indexOf(first) + 1)
+    .find(({ steps }) => listReplies(steps).some((reply) => !replies.includes(reply)));
+  return late && { first, late };
+}
+
+/** Says which card's answer can never reach a user, or returns null. */
+export function describeLateReply({ flows }: Brief, arrangement: Arrangement): string | null {
+  const [found] = flows.flatMap((flow, i) => findLateReply(flow, arrangement[i] ?? []) ?? []);
+  if (!found) return null;
+  return `“${found.late.text}” can’t change the answer, because “${found.first.text}” above it has already answered.`;
+}
+
+/** Adds a card inside an empty transaction, or else at the end. If its answer would come too late there, it goes higher. */
+export function addCard(flow: BriefFlow, ids: readonly string[], id: string): readonly string[] {
   const commit = ids.indexOf(COMMIT);
-  return placeCard(ids, id, ids[commit - 1] === BEGIN ? commit : ids.length);
+  const added = placeCard(ids, id, ids[commit - 1] === BEGIN ? commit : ids.length);
+  const found = findLateReply(flow, added);
+  return found?.late.id === id ? placeCard(ids, id, ids.indexOf(found.first.id)) : added;
 }
 
 /** Returns the id under which an arrangement is saved and graded: "begin lock take commit reply". */

@@ -3,10 +3,12 @@ import type { Program } from '#/engine/designs/program';
 import { checkDesign } from '#/engine/designs/search/check-design';
 import { loadCoursePuzzle } from '../puzzles/course-puzzles.fixture';
 import { isSolvedBy, type LoadedBrief } from '../puzzles/solution';
+import type { BriefFlow } from '../schema/puzzle';
 import { verifyBrief } from '../verify/brief';
 import {
   type Arrangement,
   addCard,
+  describeLateReply,
   listNeedlessCards,
   parseArrangement,
   placeCard,
@@ -53,9 +55,23 @@ it.each([
 });
 
 it('adds a card inside an empty transaction, and otherwise at the end', () => {
-  expect(addCard(['begin', 'commit', 'a'], 'b')).toEqual(['begin', 'b', 'commit', 'a']);
-  expect(addCard(['begin', 'a', 'commit'], 'b')).toEqual(['begin', 'a', 'commit', 'b']);
-  expect(addCard(['a'], 'begin')).toEqual(['a', 'begin', 'commit']);
+  const add = (ids: string, id: string) => addCard(brief.flows[0] as BriefFlow, ids.split(' '), id).join(' ');
+  expect(add('begin commit thank', 'ticket')).toBe('begin ticket commit thank');
+  expect(add('begin set commit thank', 'ticket')).toBe('begin set commit thank ticket');
+  expect(add('ticket', 'begin')).toBe('ticket begin commit');
+});
+
+it('adds a card that may refuse above the card that confirms, and says so if it stands below', async () => {
+  const { puzzle } = (await loadCoursePuzzle<LoadedBrief['puzzle']>(
+    'clocks',
+    'count-every-press',
+  )) as LoadedBrief;
+  const added = addCard(puzzle.flows[0] as BriefFlow, ['read', 'unchanged', 'confirm'], 'refuse');
+  expect(added).toEqual(['read', 'unchanged', 'refuse', 'confirm']);
+  expect(describeLateReply(puzzle, [added])).toBeNull();
+  expect(describeLateReply(puzzle, [['read', 'unchanged', 'confirm', 'refuse']])).toMatch(
+    /refuse the press” can’t change the answer, because “Confirm the press”/,
+  );
 });
 
 it('finds the card of each step', () => {

@@ -57,7 +57,7 @@ export function useCardEditor(brief: Brief, arrangement: Arrangement, onEdit: (n
       setActive(card);
       const ids = getOrder(card.flow);
       const fillsVacancy = vacancy?.order === ids.join();
-      save(card, fillsVacancy ? placeCard(ids, card.id, vacancy.gap) : addCard(ids, card.id));
+      save(card, fillsVacancy ? placeCard(ids, card.id, vacancy.gap) : addCard(card.flow, ids, card.id));
     },
     /** @param gap As in `placeCard`. */
     drop(card: FlowCard, gap: number) {
