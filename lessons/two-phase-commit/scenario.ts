@@ -27,7 +27,7 @@ export const healthyTrip = adapt(scenario, {
     'A travel site books a room and the last seat for Nora with two-phase commit. Ben asks the airline for the same seat.',
   script: [timedFault('outage', 300 * ms, second, crash('site'))],
   knobs: [
-    slider('downtime', 'Extra site crash', durationOf('outage'), range(0, 2.5, 0.5, 's'), { default: 0 }),
+    slider('downtime', 'Extra site downtime', durationOf('outage'), range(0, 2.5, 0.5, 's'), { default: 0 }),
   ],
   primaryKnobs: ['downtime'],
   stop: { atUs: 2750 * ms },

@@ -69,7 +69,7 @@ export default defineScenario({
       help: 'How often the phone tries again if no receipt has come.',
       default: 2,
     }),
-    slider('no-receipts', 'Lose receipts', durationOf('receipts-lost'), range(0, 1, 0.1, 's'), {
+    slider('no-receipts', 'Lose receipts for', durationOf('receipts-lost'), range(0, 1, 0.1, 's'), {
       help: 'How long all receipts get lost, from the start.',
       default: 0,
     }),

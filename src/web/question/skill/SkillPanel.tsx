@@ -136,6 +136,9 @@ export function SkillPanel(props: SkillPanelProps) {
     );
   }
 
+  // Other pictures can be explored, so a learner may take a tap for free.
+  const warning =
+    skillCase.kind === 'linearization-points' && !last ? ' Each choice counts as an answer.' : '';
   const stepTone = struck.length > 0 ? 'failure' : undefined;
   return (
     <QuestionFrame
@@ -153,7 +156,9 @@ export function SkillPanel(props: SkillPanelProps) {
       situation={props.situation}
       question={
         step && (
-          <span className={skillCase.kind === 'fill-clocks' ? styles.step : undefined}>{step.text}</span>
+          <span className={skillCase.kind === 'fill-clocks' ? styles.step : undefined}>
+            {step.text + warning}
+          </span>
         )
       }
       answers={

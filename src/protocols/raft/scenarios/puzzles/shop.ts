@@ -57,7 +57,7 @@ const shop = adapt(fiveServers, {
   },
   workload: [orderAt(320 * ms)],
   script: [timedFault('cut', 310 * ms, 300 * ms, cut(bothWays('S1', 'S3')))],
-  knobs: [slider('cut', 'Add S1–S3 cut', durationOf('cut'), range(0, 300, 30, 'ms'), { default: 0 })],
+  knobs: [slider('cut', 'Cut S1–S3 for', durationOf('cut'), range(0, 300, 30, 'ms'), { default: 0 })],
   primaryKnobs: ['cut'],
   tryStartUs: 310 * ms,
   stop: { atUs: 700 * ms },
