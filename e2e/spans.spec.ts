@@ -81,6 +81,8 @@ test('a first win holds at its key moment, and a harder goal follows and outlast
   await expect(frame, 'the verdict waits').not.toHaveAttribute('data-tone');
   await expect(stageText(frame)).toContainText('waiting');
   expect((await getBox(timeline(frame))).width, 'the hold keeps the layout').toBe(width);
+  // A trial checks that nothing covers the control.
+  await button(frame, 'Crash').click({ trial: true });
   await page.clock.resume();
   await button(frame, 'Harder goal').press('Enter');
   await expect(getByPart(frame, 'goal')).toBeFocused();

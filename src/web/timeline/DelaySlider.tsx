@@ -30,7 +30,7 @@ export function DelaySlider({ editor, name }: { editor: DelayEditor; name: strin
   const delayUs = dragValue ?? editor.delayUs;
   const stepMs = Math.max(1, tickStep(0, editor.maxUs / ms, STOPS));
   return (
-    <div className={styles.amount} onPointerDown={(event) => event.stopPropagation()}>
+    <div className={styles.amount} data-above-hold="" onPointerDown={(event) => event.stopPropagation()}>
       <span aria-hidden="true">Delay by</span>
       <Range
         {...inputProps}

@@ -140,3 +140,14 @@ test('a sandbox keeps the learner’s attack, until the lesson starts again', as
   await visit(<Sandbox />);
   expect(readParts('fault-bar')).toEqual(firstAttack);
 });
+
+test('a sandbox that was only reset reopens without faults, until the lesson starts again', async () => {
+  await visit(<Sandbox />);
+  clickButtons('Reset');
+  await visit(<Sandbox />);
+  expect(readParts('fault-bar')).toEqual([]);
+  expect(readParts('feedback').join()).not.toContain('doesn’t fit');
+  clickButtons('Start this lesson again', 'Start again');
+  await visit(<Sandbox />);
+  expect(readParts('fault-bar')).not.toEqual([]);
+});

@@ -280,13 +280,40 @@ describe('playback', () => {
     clickButtons('Partition', 'Cut A–B');
     playUntil(() => isPressed('Show the key moment'));
     playFor(2_800);
-    findButton('Crash')?.focus();
+    getElement('[data-target]').focus();
     press('Shift');
     expect(isPressed('Show the key moment')).toBe(true);
     goOn();
     expect([isPressed('Show the key moment'), isPressed('Crash')]).toEqual([false, false]);
     expect([readParts('hold'), readHeadline(), saved.moves]).toEqual([[], undefined, ['cut A B']]);
     playUntil(readHeadline);
+  });
+
+  test.each([
+    ['a tap', () => clickButtons('Crash')],
+    // A browser clicks a button at Enter, unless the key was cancelled.
+    ['a key', () => press('Enter') && clickButtons('Crash')],
+  ])('%s on a tool ends a hold, and picks that tool', (_, pick) => {
+    open(bank);
+    clickButtons('Partition', 'Cut A–B');
+    playUntil(() => isPressed('Show the key moment'));
+    const held = readStage();
+    findButton('Crash')?.focus();
+    pick();
+    expect([isPressed('Crash'), saved.moves]).toEqual([true, ['cut A B']]);
+    playFor(2_800);
+    expect(readStage()).not.toBe(held);
+  });
+
+  test('while paused, a link’s menu leaves out the messages that have arrived', () => {
+    open(shop);
+    const listDrops = () =>
+      Array.from(document.querySelectorAll('[role=menuitem]'), (item) => item.textContent).filter((text) =>
+        text.startsWith('Drop'),
+      );
+    playUntil(() => readStage().includes('$10 charged'));
+    clickButtons('Pause', 'Drop', 'Faults of link');
+    expect(listDrops()).toEqual([expect.stringContaining('the receipt')]);
   });
 
   test('plays another puzzle at the speed that was chosen in one, and stores it', () => {

@@ -121,3 +121,15 @@ test('offers the attack of a fix that is off while the run holds, and judges it 
   expect(readTone()).toBe('broken');
   expect(read('feedback')).not.toContain('Watch it');
 });
+
+test('Reset clears the faults, and leaves the switches as they are', () => {
+  open(null);
+  click(page.get('[role=switch]'));
+  press('Reset');
+  expect(page.container.querySelector('[data-part=fault-bar]')).toBeNull();
+  expect(
+    [...page.container.querySelectorAll('[role=switch]')].map((input) =>
+      input.matches(':checked, [aria-checked=true]'),
+    ),
+  ).toEqual([false, true]);
+});

@@ -102,7 +102,7 @@ export function createMoveEditor(edited: EditedTry): FaultEditor {
   }
 
   function listDrops(model: StageModel, link: StageLink): StageAction[] {
-    const resumeUs = system.editsAtPlayhead && timing.beginsNow() ? timing.getNow() : undefined;
+    const resumeUs = timing.beginsNow() ? timing.getNow() : undefined;
     const messages = listLinkMessages(player, model, link, resumeUs ?? 0);
     const names = messages.map((sent) => formatSent(player, model, sent));
     return messages.map(({ from, to, kind, nth }, i) => {

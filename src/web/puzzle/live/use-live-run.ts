@@ -66,9 +66,12 @@ export function useLiveRun(options: LiveRunOptions) {
     undo(): void {
       if (edits.undoIds) edits.undo(getRemovalCue(edits.undoIds));
     },
+    /** Clears the faults. A sandbox's switches stay, because they describe the system. */
     reset(): void {
+      const switchIds = edits.committedMoves.filter(({ type }) => type === 'off').map(getLiveMoveId);
+      const ids = [...startIds, ...switchIds];
       send({ type: 'drop tool' });
-      edits.commit(startIds, getCue(startIds, undefined));
+      edits.commit(ids, getCue(ids, undefined));
     },
   };
   /** Null while the verdict waits. */
