@@ -35,7 +35,7 @@ describe('canonicalAddress', () => {
     ['embed/puzzle/#pay-twice!', 'embed/puzzle/#pay-twice'],
     ['learn', 'course/'],
     ['learn/?a=1', 'course/?a=1'],
-    ['//other.example/', 'other.example/'],
+    ['//other.example/index.html', 'other.example/'],
   ])('takes %s for %s, and then leaves it', (address, meant) => {
     expect([canonicalAddress(address), canonicalAddress(meant)]).toEqual([meant, meant]);
   });

@@ -36,7 +36,9 @@ const getText = (selector = '[data-part=feedback]') => document.querySelector(se
 
 it('places a point for each accepted bar, and then leads on', () => {
   open(pointsQuestion);
+  expect(getText('body')).toContain('Each choice counts as an answer.');
   click(getOption('2'));
+  expect(getText('body')).not.toContain('Each choice');
   expect(getText()).toMatch(/Not quite\. +C read 2/);
   expect(getOption('2').getAttribute('aria-label')).toBe('C’s read of 2, from time 20 to 50 (wrong)');
   expect(getText('body')).toContain('Onwards');
