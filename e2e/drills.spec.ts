@@ -25,7 +25,7 @@ test('a quiz’s result leads to a drill and back, and a copied link gives the s
 });
 
 test('a read can be blamed by keyboard, and the feedback is announced', async ({ page }) => {
-  await page.goto(`practice/linearizable-order/?case=${formatCaseCode({ level: 1, seed: 6 })}`);
+  await page.goto(`practice/linearizable-order/?case=${formatCaseCode({ version: 1, level: 1, seed: 6 })}`);
   const write = button(page, /^Cem’s write of 1/);
   await write.press('Enter');
   await expect(write).toBeFocused();
@@ -44,7 +44,9 @@ for (const drill of DRILLS) {
     axe,
   }) => {
     await page.setViewportSize({ width: 320, height: 664 });
-    await page.goto(`${getDrillPath(drill)}?case=${formatCaseCode({ level: 3, seed: 1 })}`);
+    await page.goto(
+      `${getDrillPath(drill)}?case=${formatCaseCode({ version: drill.version, level: 3, seed: 1 })}`,
+    );
     await page.locator('[data-option]:visible').last().click();
     await axe(drill.id);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);

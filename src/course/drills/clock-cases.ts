@@ -11,7 +11,7 @@ import {
 } from '../grading/clock-script';
 import { CONCURRENCY_MISTAKES, type ConcurrentCase, concurrentEvents } from '../grading/concurrent-events';
 import { canEnter, listWrongRules, type StampCase } from '../grading/fill-clocks';
-import type { Level } from './case-code';
+import type { CaseId, Level } from './case-code';
 import { drawUntil } from './draw-until';
 
 type Clock = 'lamport' | 'vector';
@@ -56,14 +56,15 @@ const STAMP_TRAPS = {
   vector: { 1: ['ignoresMessage'], 2: ['ignoresOwn', 'readsSender'], 3: ['takesOneCounter', 'readsSender'] },
 } as const;
 
-/** Asks for three events: the receives, and at level 1 one other. The rest would only be counting. */
-export function generateStampCase(clock: Clock, rng: Rng, level: Level): StampCase {
+/** Asks for three events: the receives, and at level 1 one other. Since version 2, level 3 asks for all events. */
+export function generateStampCase(clock: Clock, rng: Rng, { version, level }: CaseId): StampCase {
+  const asksAll = version > 1 && level === 3;
   return drawUntil(() => {
     const script = drawScript(rng, clock, level);
     if (!script) return null;
     const events = stampEvents(script);
     const lastOther = events.findLast(({ send }) => !send);
-    const asked = events.filter((event) => event.send || (level === 1 && event === lastOther));
+    const asked = events.filter((event) => asksAll || event.send || (level === 1 && event === lastOther));
     const exposed = asked.flatMap((event) => {
       const rules = listWrongRules(script, events, event);
       const stamps = rules.map(([, row]) => row.join());
@@ -81,23 +82,27 @@ export function generateStampCase(clock: Clock, rng: Rng, level: Level): StampCa
   });
 }
 
-export function generateConcurrentCase(clock: Clock, rng: Rng, level: Level): ConcurrentCase {
-  const concurrentCount = 2 + rng(level === 3 ? 3 : 2);
+export function generateConcurrentCase(clock: Clock, rng: Rng, { version, level }: CaseId): ConcurrentCase {
+  // Neighbours in time are on different lanes, so only the first or last event can be concurrent with none.
+  // Half of these cases have concurrent events all the same, or the ring's place would give the answer away.
+  const marksEdge = version > 1 && rng(3) === 0;
+  const concurrentCount = marksEdge ? pickOne(rng, [0, 0, 1, 2]) : 2 + rng(level === 3 ? 3 : 2);
   const { trustsNumbers, ignoresMessages, missesChain } = CONCURRENCY_MISTAKES;
-  const traps =
-    level === 1 ? [trustsNumbers, ignoresMessages] : [trustsNumbers, ignoresMessages, missesChain];
+  const traps: string[] = [ignoresMessages];
+  if (concurrentCount > 0) traps.push(trustsNumbers);
+  if (level > 1) traps.push(missesChain);
   return drawUntil(() => {
     const script = drawScript(rng, clock, level);
     if (!script) return null;
     const events = stampEvents(script);
-    const candidates = events.filter((marked) => {
+    const candidates = (marksEdge ? events.toSpliced(1, events.length - 2) : events).filter((marked) => {
       const chains = events.map(
         (event) => findChain(events, event, marked) ?? findChain(events, marked, event),
       );
       const hasLongChain = chains.some((chain) => chain && countMessages(chain) > 1);
       const hasPastAndFuture =
         chains.slice(0, marked.index).some(Boolean) && chains.slice(marked.index + 1).some(Boolean);
-      const fitsLevel = level === 1 ? hasPastAndFuture && !hasLongChain : hasLongChain;
+      const fitsLevel = level === 1 ? (marksEdge || hasPastAndFuture) && !hasLongChain : hasLongChain;
       return chains.filter((chain) => !chain).length === concurrentCount && fitsLevel;
     });
     if (candidates.length === 0) return null;

@@ -1,23 +1,58 @@
 import { createHash } from 'node:crypto';
+import { range } from 'd3-array';
 import { expect, it } from 'vitest';
 import { getSkillState, getSolution, solveCase } from '../grading/skill-grader';
-import { formatCaseCode, GENERATOR_VERSION, LEVELS, parseCaseCode } from './case-code';
+import { formatCaseCode, LEVELS, parseCaseCode } from './case-code';
 import { drawUntil } from './draw-until';
 import { DRILLS } from './drills';
-import { generateCase, generateSheet, generators, getNextLevel } from './generators';
+import { generateCase, generateExample, getNextLevel } from './generators';
 
-it('gives a link the same case until GENERATOR_VERSION is raised', () => {
-  const cases = DRILLS.flatMap(({ id }) => LEVELS.map((level) => generateSheet(id, { level, seed: 0 })));
-  // The checkers' wording may change freely.
-  const json = JSON.stringify(cases, (key, value) => (key === 'results' ? undefined : value));
-  const digest = createHash('sha256').update(json).digest('hex').slice(0, 12);
-  expect(`version ${GENERATOR_VERSION}: ${digest}`).toMatchInlineSnapshot(`"version 1: 73447701d3a3"`);
+it('gives a code the same case for ever, so that links open and hand-ins stay gradable', () => {
+  const digests = DRILLS.flatMap(({ id, version: latest }) =>
+    range(1, latest + 1).map((version) => {
+      const cases = LEVELS.flatMap((level) =>
+        range(20).map((seed) => generateCase(id, { version, level, seed })),
+      );
+      // The checkers' wording may change freely.
+      const json = JSON.stringify(cases, (key, value) => (key === 'results' ? undefined : value));
+      return `${id} ${version}: ${createHash('sha256').update(json).digest('hex').slice(0, 12)}`;
+    }),
+  );
+  // Only ever add a line. If one changes, make the change in a new version of that drill.
+  expect(digests).toMatchInlineSnapshot(`
+    [
+      "linearizable-order 1: 3b5a8ef7455b",
+      "linearizable-order 2: e265419b522f",
+      "sequential-order 1: 8bd0d16867b4",
+      "sequential-order 2: a2d251db8173",
+      "strongest-model 1: 287267a14171",
+      "strongest-model 2: 416fa095a201",
+      "lamport-stamps 1: 98b56cd70d79",
+      "lamport-stamps 2: 40de638c3495",
+      "lamport-concurrent 1: 99e910bce0c3",
+      "lamport-concurrent 2: 20baf70ff007",
+      "vector-stamps 1: 25a3a2a735e5",
+      "vector-stamps 2: 9fb54d729297",
+      "vector-concurrent 1: 7798b0ff955b",
+      "vector-concurrent 2: 9568c6fcc138",
+    ]
+  `);
+});
+
+it('says so when no event is concurrent, and takes that as an answer only then', () => {
+  const cases = range(30).map((seed) => generateCase('lamport-concurrent', { version: 2, level: 1, seed }));
+  const texts = cases.map((skillCase) => {
+    const { headline, proofs } = getSolution(skillCase);
+    const [answer] = getSkillState(skillCase, ['none']).answers;
+    expect(answer?.isCorrect).toBe(headline.endsWith(': no event'));
+    return answer?.isCorrect ? proofs[0]?.text : answer?.because;
+  });
+  expect(texts).toContainEqual(expect.stringMatching(/^A path connects every other event/));
+  expect(texts).toContainEqual(expect.stringMatching(/^You left out/));
 });
 
 it('has worked cases that show their methods', () => {
-  const keys = DRILLS.map(({ id }) =>
-    getSolution(generateCase(id, { level: 1, seed: generators[id].exampleSeed })).key.join('; '),
-  );
+  const keys = DRILLS.map(({ id }) => getSolution(generateExample(id)).key.join('; '));
   expect(keys).toMatchInlineSnapshot(`
     [
       "An order that works: Cem reads 0, Ann writes 1, Bob reads 1, Bob writes 2.",
@@ -36,15 +71,16 @@ it('gives up after a fixed number of draws', () => {
 });
 
 it.each([
-  [formatCaseCode({ level: 3, seed: 999_999 }), { level: 3, seed: 999_999 }],
-  [`${GENERATOR_VERSION - 1}.1.5`, 'older'],
-  [`${GENERATOR_VERSION + 1}.7.5`, 'newer'],
+  [formatCaseCode({ version: 4, level: 3, seed: 999_999 }), { version: 4, level: 3, seed: 999_999 }],
+  ['1.1.5', { version: 1, level: 1, seed: 5 }],
+  ['0.1.5', 'malformed'],
+  ['5.7.5', 'newer'],
   ...['', '.1', '.4.5', '.1.-5', '.1.1e3', '.1.1000000', '.1.5.5'].map((rest): [string, string] => [
-    GENERATOR_VERSION + rest,
+    `4${rest}`,
     'malformed',
   ]),
-])('parses the code %s as %j', (code, result) => {
-  expect(parseCaseCode(code)).toEqual(result);
+])('parses the code %s of a drill at version 4 as %j', (code, result) => {
+  expect(parseCaseCode({ ...DRILLS[0], version: 4 }, code)).toEqual(result);
 });
 
 it.each([
@@ -55,7 +91,7 @@ it.each([
   [2, 2, 0, 1],
   [1, 2, 0, 1],
 ] as const)('follows level %i with %i misses and %i hints by level %i', (level, missCount, hints, next) => {
-  const skillCase = generateCase('strongest-model', { level, seed: 0 });
+  const skillCase = generateCase('strongest-model', { version: 2, level, seed: 0 });
   const { accepted } = solveCase(skillCase);
   const misses = ['none', 'causal', 'sequential'].filter((id) => !accepted.includes(id)).slice(0, missCount);
   expect(getNextLevel(level, getSkillState(skillCase, [...misses, ...accepted]), hints)).toBe(next);

@@ -9,24 +9,24 @@ import type { DrillId } from './drills';
 import { generateModelCase, generateOrderCase } from './history-cases';
 
 interface Generator {
-  readonly generate: (rng: Rng, level: Level) => SkillCase;
+  readonly generate: (rng: Rng, id: CaseId) => SkillCase;
   /** Stands above every case. */
   readonly situation: string;
   /** What to do on paper. */
   readonly task: string;
   /** Opens the worked case, and is the hint. */
   readonly method: string;
-  /** The worked case is this seed at level 1. */
+  /** The worked case is this seed at level 1 of version 1. */
   readonly exampleSeed: number;
 }
 
 const STAMP_TASK = 'Give each event with a question mark its timestamp.';
-const CONCURRENT_TASK = 'Circle every event that is concurrent with the ringed one.';
+const CONCURRENT_TASK = 'Circle every event that is concurrent with the ringed one, or write “none”.';
 const ORDER_TASK = 'Number the bars in such an order, or cross out a read without which there would be one.';
 
 export const generators: Readonly<Record<DrillId, Generator>> = {
   'linearizable-order': {
-    generate: (rng, level) => generateOrderCase('linearizable', rng, level),
+    generate: (rng, id) => generateOrderCase('linearizable', rng, id),
     situation: 'The value starts at 0. Is there an order that explains every read, and keeps to real time?',
     task: ORDER_TASK,
     method:
@@ -34,7 +34,7 @@ export const generators: Readonly<Record<DrillId, Generator>> = {
     exampleSeed: 4,
   },
   'sequential-order': {
-    generate: (rng, level) => generateOrderCase('sequential', rng, level),
+    generate: (rng, id) => generateOrderCase('sequential', rng, id),
     situation:
       'The value starts at 0. Is there an order that explains every read, and keeps each client’s own order?',
     task: ORDER_TASK,
@@ -51,7 +51,7 @@ export const generators: Readonly<Record<DrillId, Generator>> = {
     exampleSeed: 3,
   },
   'lamport-stamps': {
-    generate: (rng, level) => generateStampCase('lamport', rng, level),
+    generate: (rng, id) => generateStampCase('lamport', rng, id),
     situation: 'Every counter starts at 0. Sends and receives count as events.',
     task: STAMP_TASK,
     method:
@@ -59,7 +59,7 @@ export const generators: Readonly<Record<DrillId, Generator>> = {
     exampleSeed: 3,
   },
   'lamport-concurrent': {
-    generate: (rng, level) => generateConcurrentCase('lamport', rng, level),
+    generate: (rng, id) => generateConcurrentCase('lamport', rng, id),
     situation: 'Each event shows its Lamport timestamp, and each arrow is a message.',
     task: CONCURRENT_TASK,
     method:
@@ -67,7 +67,7 @@ export const generators: Readonly<Record<DrillId, Generator>> = {
     exampleSeed: 198,
   },
   'vector-stamps': {
-    generate: (rng, level) => generateStampCase('vector', rng, level),
+    generate: (rng, id) => generateStampCase('vector', rng, id),
     situation: 'Sends and receives count as events. A missing counter is 0.',
     task: STAMP_TASK,
     method:
@@ -75,7 +75,7 @@ export const generators: Readonly<Record<DrillId, Generator>> = {
     exampleSeed: 3,
   },
   'vector-concurrent': {
-    generate: (rng, level) => generateConcurrentCase('vector', rng, level),
+    generate: (rng, id) => generateConcurrentCase('vector', rng, id),
     situation: 'Each event shows its vector timestamp. A missing counter is 0.',
     task: CONCURRENT_TASK,
     method:
@@ -85,8 +85,11 @@ export const generators: Readonly<Record<DrillId, Generator>> = {
 };
 
 /** Returns the same case for the same arguments, on every machine. */
-export const generateCase = (drill: DrillId, { level, seed }: CaseId): SkillCase =>
-  generators[drill].generate(createRng(seed, level), level);
+export const generateCase = (drill: DrillId, id: CaseId): SkillCase =>
+  generators[drill].generate(createRng(id.seed, id.level), id);
+
+export const generateExample = (drill: DrillId): SkillCase =>
+  generateCase(drill, { version: 1, level: 1, seed: generators[drill].exampleSeed });
 
 /** Returns the words above an unsolved case. */
 export function describeCase(drill: DrillId, skillCase: SkillCase): string {
@@ -97,11 +100,11 @@ export function describeCase(drill: DrillId, skillCase: SkillCase): string {
 const SHEET_SIZE = 6;
 
 /** Returns the different cases that follow a case, so that its link also names the sheet. */
-export function generateSheet(drill: DrillId, { level, seed }: CaseId): readonly SkillCase[] {
+export function generateSheet(drill: DrillId, id: CaseId): readonly SkillCase[] {
   const cases = new Map<string, SkillCase>();
-  let nextSeed = seed;
+  let nextSeed = id.seed;
   return drawUntil(() => {
-    const drawn = generateCase(drill, { level, seed: ++nextSeed });
+    const drawn = generateCase(drill, { ...id, seed: ++nextSeed });
     cases.set(JSON.stringify(drawn), drawn);
     return cases.size === SHEET_SIZE ? [...cases.values()] : null;
   });

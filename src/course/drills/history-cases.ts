@@ -17,7 +17,7 @@ import {
   worksByEdge,
 } from '../grading/operation-order';
 import { findMissedCause, MODELS, type Model, type ModelCase } from '../grading/strongest-model';
-import type { Level } from './case-code';
+import type { CaseId, Level } from './case-code';
 import { drawUntil } from './draw-until';
 
 const CLIENTS = ['Ann', 'Bob', 'Cem'];
@@ -40,16 +40,43 @@ function drawBars(rng: Rng, process: string, count: number): Operation[] {
   }));
 }
 
-/**
- * @param counts How many operations each client has.
- * @param hasKeys If true, each client uses both x and y, which is where two keys can surprise.
- */
-function drawHistory(
-  rng: Rng,
-  counts: readonly number[],
-  writeCount: number,
-  hasKeys = false,
-): RegisterHistory {
+/** The size of a history. It is chosen apart from the verdict, so that it gives nothing away. */
+interface Layout {
+  /** How many operations each client has. */
+  readonly counts: readonly number[];
+  /** The possible numbers of writes. */
+  readonly writeCounts: readonly number[];
+  /** If true, a client's operations are on different keys, x and y, which is where two keys can surprise. */
+  readonly hasKeys?: boolean;
+}
+
+const FOUR: Layout = { counts: [1, 1, 2], writeCounts: [1, 2] };
+const TWO_PAIRS: Layout = { counts: [2, 2], writeCounts: [2] };
+const FIVE: Layout = { counts: [1, 2, 2], writeCounts: [2] };
+const THREE_PAIRS: Layout = { counts: [2, 2, 2], writeCounts: [2] };
+const SIX: Layout = { counts: [2, 2, 2], writeCounts: [2, 3] };
+const addKeys = (layout: Layout): Layout => ({ ...layout, hasKeys: true });
+
+/** The layouts of each level. A small layout has few ways to fail, so some levels mix several. */
+type Layouts = Readonly<Record<Level, readonly [Layout, ...Layout[]]>>;
+
+const ORDER_LAYOUTS: Readonly<Record<OrderModel, Layouts>> = {
+  linearizable: { 1: [FOUR], 2: [FIVE, FIVE, THREE_PAIRS], 3: [SIX] },
+  // With four operations, a sequential order fails only if a client goes back to the initial value.
+  sequential: { 1: [FOUR, FIVE, FIVE, FIVE], 2: [FIVE, FIVE, THREE_PAIRS], 3: [SIX] },
+};
+
+const MODEL_LAYOUTS: Layouts = {
+  1: [TWO_PAIRS, addKeys(TWO_PAIRS), FIVE, FIVE, addKeys(FIVE), addKeys(FIVE)],
+  2: [FIVE, addKeys(FIVE), THREE_PAIRS],
+  3: [addKeys(SIX)],
+};
+
+/** Version 1 has only the first layout of each level. */
+const pickLayout = (rng: Rng, layouts: Layouts, { version, level }: CaseId): Layout =>
+  version > 1 ? pickOne(rng, layouts[level]) : layouts[level][0];
+
+function drawHistory(rng: Rng, { counts, hasKeys }: Layout, writeCount: number): RegisterHistory {
   const shift = rng(counts.length);
   const operations = counts.flatMap((_, lane) => {
     const bars = drawBars(rng, CLIENTS[lane] as string, counts[(lane + shift) % counts.length] as number);
@@ -107,18 +134,31 @@ const isEachReadFine = (history: RegisterHistory, model: OrderModel) =>
     ),
   );
 
-export function generateOrderCase(model: OrderModel, rng: Rng, level: Level): OrderCase {
+/** Chooses why an impossible history has no order, and returns the test for that reason. */
+function pickViolation(rng: Rng, model: OrderModel, layout: Layout): (history: RegisterHistory) => boolean {
+  // Only real time forbids the order.
+  if (model === 'linearizable') return (history) => hasOrder(history, 'sequential');
+  // A read misses one of its causes, or else the clients disagree on the order of concurrent writes.
+  const missesCause = layout === FOUR || rng(2) === 0;
+  return (history) => (findMissedCause(history) !== null) === missesCause;
+}
+
+export function generateOrderCase(model: OrderModel, rng: Rng, id: CaseId): OrderCase {
   const isPossible = rng(5) < 3;
-  const counts = { 1: [1, 1, 2], 2: [1, 2, 2], 3: [2, 2, 2] }[level];
+  const layout = pickLayout(rng, ORDER_LAYOUTS[model], id);
+  const hasWantedViolation = id.version > 1 ? pickViolation(rng, model, layout) : () => true;
   // An order must need the freedom that its model gives.
   const needsFreedom = (history: RegisterHistory) =>
-    model === 'sequential' ? !hasOrder(history, 'linearizable') : level === 1 || !worksByEdge(history, 'end');
+    model === 'sequential'
+      ? !hasOrder(history, 'linearizable')
+      : id.level === 1 || !worksByEdge(history, 'end');
   const hasGoodConflict = (history: RegisterHistory) =>
-    (level === 1 || (!hasObviousViolation(history) && isEachReadFine(history, model))) &&
+    hasWantedViolation(history) &&
+    (layout === FOUR || (!hasObviousViolation(history) && isEachReadFine(history, model))) &&
     findConflict(history, model) !== null &&
     getBlameStep(history, model) !== null;
   return drawUntil(() => {
-    const subject = drawHistory(rng, counts, pickOne(rng, { 1: [1, 2], 2: [2], 3: [2, 3] }[level]));
+    const subject = drawHistory(rng, layout, pickOne(rng, layout.writeCounts));
     if (hasRepeat(subject) || worksByEdge(subject, 'start') || hasOrder(subject, model) !== isPossible)
       return null;
     if (!(isPossible ? needsFreedom(subject) : hasGoodConflict(subject))) return null;
@@ -134,18 +174,21 @@ function guessStrongest(history: RegisterHistory): Model | undefined {
   return findMissedCause(history) ? undefined : 'causal';
 }
 
-export function generateModelCase(rng: Rng, level: Level): ModelCase {
+export function generateModelCase(rng: Rng, id: CaseId): ModelCase {
   const wanted = pickOne(rng, [...MODELS, undefined]);
+  const layout = pickLayout(rng, MODEL_LAYOUTS, id);
   return drawUntil(() => {
-    const subject =
-      level === 3
-        ? drawHistory(rng, [2, 2, 2], 2 + rng(2), true)
-        : drawHistory(rng, level === 1 ? [2, 2] : [1, 2, 2], 2);
+    // Unlike `pickOne`, this uses no random number where there is no choice. Every seed's case depends on that.
+    const subject = drawHistory(
+      rng,
+      layout,
+      layout.writeCounts.length > 1 ? pickOne(rng, layout.writeCounts) : 2,
+    );
     const writtenKeys = new Set(
       subject.operations.filter(({ type }) => type === 'write').map(({ key }) => key),
     );
-    if (level === 3 && writtenKeys.size < 2) return null;
-    if (hasRepeat(subject) || (level > 1 && hasObviousViolation(subject))) return null;
+    if (layout.hasKeys && writtenKeys.size < 2) return null;
+    if (hasRepeat(subject) || (id.level > 1 && hasObviousViolation(subject))) return null;
     if (worksByEdge(subject, 'start') || guessStrongest(subject) !== wanted) return null;
     const results = {
       linearizable: check(subject, 'linearizable'),

@@ -29,7 +29,7 @@ export function analyseEvents({ clock, nodes, events }: ClockScript) {
   };
 }
 
-const permute = (items: Order): Order[] =>
+const permute = <T>(items: readonly T[]): T[][] =>
   items.length === 0
     ? [[]]
     : items.flatMap((item, i) => permute(items.toSpliced(i, 1)).map((rest) => [item, ...rest]));
@@ -70,4 +70,23 @@ export function meets(history: Order, model: Model): boolean {
         history.filter(({ type, process }) => type === 'write' || process === client),
       ).length > 0,
   );
+}
+
+/** Returns a text that is equal for histories that differ only in times, and in the names of clients, keys and values. */
+export function getShape(history: Order): string {
+  const clients = [...new Set(history.map(({ process }) => process))];
+  const lanes = clients.map((client) =>
+    history.filter(({ process }) => process === client).sort((a, b) => a.start - b.start),
+  );
+  const texts = permute(lanes).map((ordered) => {
+    const operations = ordered.flat();
+    const format = ({ type, key, value }: Operation) => {
+      const keyName = operations.findIndex((op) => op.key === key);
+      const valueName =
+        value === 0 ? 'initial' : operations.findIndex((op) => op.key === key && op.value === value);
+      return `${type} ${keyName}=${valueName}`;
+    };
+    return ordered.map((lane) => lane.map(format).join(', ')).join(' | ');
+  });
+  return texts.sort()[0] as string;
 }

@@ -1,4 +1,4 @@
-/** Find all events that are concurrent with one. A response is their ids in time order: "q,t". */
+/** Find all events that are concurrent with one. A response is their ids in time order, such as "q,t", or "none". */
 
 import { sum } from 'd3-array';
 import { formatList } from '#/engine/text';
@@ -34,6 +34,8 @@ function relateEvents(concurrentCase: ConcurrentCase) {
 
 type RelatedEvent = ReturnType<typeof relateEvents>['others'][number];
 
+export const formatConcurrentResponse = (eventIds: readonly string[]): string => eventIds.join() || 'none';
+
 const getIds = (events: readonly StampedEvent[]) => events.map(({ id }) => id);
 
 function explainMiss(
@@ -60,7 +62,7 @@ function getStep(concurrentCase: ConcurrentCase, accepted: readonly string[]): S
   const { marked, others } = relateEvents(concurrentCase);
   const grade = (isChosen: (event: RelatedEvent) => boolean, mistake?: string): SkillAnswer => {
     const ids = getIds(others.filter(isChosen));
-    const answer = { id: ids.join(), text: formatList(ids) };
+    const answer = { id: formatConcurrentResponse(ids), text: formatList(ids) || 'no event' };
     const wrong =
       others.find((event) => isChosen(event) && event.chain) ??
       others.find((event) => !isChosen(event) && !event.chain);
@@ -98,7 +100,10 @@ function getSolution(concurrentCase: ConcurrentCase): Solution {
   const past = list(({ chain, index }) => chain && index < marked.index);
   const future = list(({ chain, index }) => chain && index > marked.index);
   const headline = `Concurrent with ${marked.id}: ${list(({ chain }) => !chain)}`;
-  const text = `No path connects them with ${marked.id}. The shaded past of ${marked.id} holds ${past}, and its future holds ${future}.`;
+  const reason = others.every(({ chain }) => chain)
+    ? 'A path connects every other event'
+    : 'No path connects them';
+  const text = `${reason} with ${marked.id}. The shaded past of ${marked.id} holds ${past}, and its future holds ${future}.`;
   return { headline, proofs: [{ text }], key: [headline] };
 }
 

@@ -16,10 +16,10 @@ function measureCpuMs(work: () => unknown): number {
 }
 
 export function run(): ReportRow[] {
-  return DRILLS.flatMap(({ id }) =>
+  return DRILLS.flatMap(({ id, version }) =>
     LEVELS.map((level) => {
       const timesMs = Array.from({ length: SEEDS }, (_, seed) =>
-        measureCpuMs(() => generateCase(id, { level, seed })),
+        measureCpuMs(() => generateCase(id, { version, level, seed })),
       );
       const maxMs = Math.max(...timesMs);
       return {

@@ -20,3 +20,9 @@ export interface Attempt {
 
 /** The result of the first attempt. Hinted answers and later attempts count as practice. */
 export type FirstAttemptResult = 'right' | 'hinted' | 'wrong';
+
+type Responded = { readonly responses: readonly string[] };
+
+/** Returns true if the responses of `longer` equal or continue those of `other`. */
+export const extendsResponses = (longer: Responded, other: Responded): boolean =>
+  other.responses.every((response, i) => response === longer.responses[i]);

@@ -41,7 +41,12 @@ const validProgress = {
     { id: 'c', revision: 1, source: null, updatedAtMs: 2 },
     { id: 'd', revision: 2, source: 'cards', updatedAtMs: 3 },
   ],
-  drills: { order: { code: '1.2.3', responses: ['0'], hints: 1, level: 2, solvedCount: 3, updatedAtMs: 4 } },
+  drills: {
+    order: {
+      cases: [{ code: '1.2.3', responses: ['0'], hints: 1, level: 2, updatedAtMs: 4 }],
+      solvedCount: 3,
+    },
+  },
   puzzles: {
     'pay-twice': {
       moves: ['wait'],

@@ -4,8 +4,9 @@
  */
 
 import { countMoves } from '#/course/puzzles/count-moves';
+import { extendsResponses } from './answer';
 import { type Call, type Checklist, MAX_CALLS } from './checklist';
-import { type DrillProgress, emptyDrillProgress, mergeDrills } from './drill-progress';
+import { type DrillProgress, emptyDrillProgress, getCaseProgress, mergeDrills } from './drill-progress';
 import {
   createDraftId,
   type ExerciseProgress,
@@ -31,7 +32,6 @@ import {
   type StoredRun,
 } from './progress';
 import { emptyPuzzleProgress, hasSameMoves, mergePuzzles, type PuzzleProgress } from './puzzle-progress';
-import { extendsResponses } from './question-progress';
 import { listMissingDesigns, mergeDesigns, type StoredDesigns } from './stored-designs';
 
 /** The singular and plural of everything that an import counts. */
@@ -157,10 +157,17 @@ class Importer {
   }
 
   importDrill(own: DrillProgress, file: DrillProgress): DrillProgress {
-    const drill = own === emptyDrillProgress ? file : mergeDrills(own, { ...file, updatedAtMs: 0 });
-    const isCaseKept = drill.code === file.code && extendsResponses(drill, file);
+    // The learner's cases keep their order, and the present one stays the latest.
+    const ownCodes = new Set(own.cases.map(({ code }) => code));
+    const latestMs = Math.max(0, (own.cases.at(-1)?.updatedAtMs ?? Infinity) - 1);
+    const cases = file.cases.map((work) => ({
+      ...work,
+      updatedAtMs: ownCodes.has(work.code) ? 0 : Math.min(work.updatedAtMs, latestMs),
+    }));
+    const drill = mergeDrills(own, { ...file, cases });
+    const conflicts = cases.filter((work) => !extendsResponses(getCaseProgress(drill, work.code), work));
     if (!isEqual(drill, own)) this.count(this.added, 'drill');
-    if (file.responses.length > 0 && !isCaseKept) this.count(this.skipped, 'answer');
+    this.count(this.skipped, 'answer', conflicts.length);
     return drill;
   }
 

@@ -92,7 +92,7 @@ describe('export and import', () => {
     ['other JSON', '{"name":"faultline"}', /not progress/],
     ['a list', '[]', /not progress/],
     ['an earlier version', '{"version":4,"lessons":{}}', /format that Faultline can’t read/],
-    ['a later version', '{"version":9,"lessons":{}}', /newer version of Faultline/],
+    ['a later version', '{"version":99,"lessons":{}}', /newer version of Faultline/],
     ['an oversized file', ' '.repeat(10_000_001), /too large/],
   ])('rejects %s with a message and changes nothing', async (_title, text, message) => {
     const page = await new FakeBrowser().open();

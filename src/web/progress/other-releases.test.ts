@@ -58,6 +58,7 @@ const earlierReleases: Record<string, Release> = {
   '1.2': { version: 6, toStored: toFirstFormats },
   '2.0': { version: 7, toStored: (progress) => ({ ...progress, route }) },
   '3.0.0': { version: 7, toStored: (progress) => progress },
+  '3.2.0': { version: 8, toStored: (progress) => progress },
 };
 
 const releases: Record<string, Release> = {

@@ -5,7 +5,13 @@
 
 import type * as z from 'zod/mini';
 import { type Checklist, MAX_CALLS } from './checklist';
-import { type DrillProgress, emptyDrillProgress } from './drill-progress';
+import {
+  type CaseProgress,
+  type DrillProgress,
+  emptyCaseProgress,
+  emptyDrillProgress,
+  mergeDrills,
+} from './drill-progress';
 import { type ExerciseProgress, emptyExerciseProgress, mergeExercises } from './exercise-progress';
 import { isRunTooLong, MAX_CHARACTERS, MAX_KEYS, trimRun } from './limits';
 import { mergePracticeAnswers } from './merge-progress';
@@ -34,6 +40,7 @@ import {
   givenUpSchema,
   levelSchema,
   movesSchema,
+  objectSchema,
   practiceAnswerSchema,
   questionProgressSchema,
   storedDesignSchema,
@@ -258,24 +265,39 @@ class FieldParser {
     return [puzzle];
   }
 
+  private parseCase(value: JsonObject, path: string): CaseProgress {
+    const parseCaseField = <K extends keyof CaseProgress>(key: K, schema: z.ZodMiniType<CaseProgress[K]>) =>
+      this.parseField(schema, value[key], emptyCaseProgress[key], `${path}.${key}`);
+    const work: CaseProgress = {
+      code: parseCaseField('code', stringSchema),
+      responses: parseCaseField('responses', stringList),
+      hints: parseCaseField('hints', countSchema),
+      level: parseCaseField('level', levelSchema),
+      updatedAtMs: parseCaseField('updatedAtMs', timestampSchema),
+    };
+    this.reportUnknownKeys(value, work, `${path}.`);
+    return work;
+  }
+
   parseDrill(value: unknown, path: string): DrillProgress[] {
     if (!isJsonObject(value)) {
       this.invalidPaths.push(path);
       return [];
     }
-    const parseDrillField = <K extends keyof DrillProgress>(
-      key: K,
-      schema: z.ZodMiniType<DrillProgress[K]>,
-    ) => this.parseField(schema, value[key], emptyDrillProgress[key], `${path}.${key}`);
-    const drill: DrillProgress = {
-      code: parseDrillField('code', stringSchema),
-      responses: parseDrillField('responses', stringList),
-      hints: parseDrillField('hints', countSchema),
-      level: parseDrillField('level', levelSchema),
-      solvedCount: parseDrillField('solvedCount', countSchema),
-      updatedAtMs: parseDrillField('updatedAtMs', timestampSchema),
+    const { cases, solvedCount, ...rest } = value;
+    const parsed: DrillProgress = {
+      // 3.2.0 saves one case, in the drill's own fields.
+      cases:
+        cases === undefined
+          ? [this.parseCase(rest, path)]
+          : this.parseList(objectSchema, cases, `${path}.cases`).map((work, i) =>
+              this.parseCase(work, `${path}.cases.${i}`),
+            ),
+      solvedCount: this.parseField(countSchema, solvedCount, 0, `${path}.solvedCount`),
     };
-    this.reportUnknownKeys(value, drill, `${path}.`);
+    if (cases !== undefined) this.reportUnknownKeys(value, parsed, `${path}.`);
+    const drill = mergeDrills(parsed, emptyDrillProgress);
+    if (drill.cases.length < parsed.cases.length) this.invalidPaths.push(`${path}.cases`);
     return [drill];
   }
 

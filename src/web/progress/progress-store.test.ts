@@ -160,7 +160,7 @@ describe('unreadable progress', () => {
 
   it('is deleted from all keys at once, and its readable part stays', async () => {
     const browser = createBrowserWith(PROGRESS_KEY, {
-      version: 8,
+      version: 9,
       lessons: { cap: { isDone: true }, raft: 1 },
     });
     browser.storage.setItem(QUARANTINE_KEY, '{');

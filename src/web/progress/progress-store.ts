@@ -8,7 +8,7 @@ import { MAX_MOVES } from '#/course/puzzles/play-limits';
 import type { SavedPlay } from '#/course/puzzles/solution';
 import type { SafeStorage } from '#/web/ui/safe-storage';
 import type { Checklist } from './checklist';
-import { type DrillProgress, emptyDrillProgress } from './drill-progress';
+import { type CaseProgress, emptyDrillProgress, mergeDrills } from './drill-progress';
 import { type ImportResult, importProgress } from './import-progress';
 import { MAX_KEYS } from './limits';
 import {
@@ -76,12 +76,8 @@ export interface ProgressStore {
   savePlay(id: string, play: SavedPlay, grader: PlayGrader): void;
   /** Starts a new attempt at each puzzle. Wins, marks and first attempts stay. */
   restartPuzzles(ids: readonly string[]): void;
-  /** Saves a drill's present case. `isNewlySolved` adds it to the count. */
-  saveDrill(
-    id: string,
-    work: Omit<DrillProgress, 'solvedCount' | 'updatedAtMs'>,
-    isNewlySolved: boolean,
-  ): void;
+  /** Saves the work on a case, which becomes its drill's present one. `isNewlySolved` adds it to the count. */
+  saveDrill(id: string, work: Omit<CaseProgress, 'updatedAtMs'>, isNewlySolved: boolean): void;
   /** Deletes saved runs to free space. Answers are kept. */
   deleteRuns(): void;
   exportJson(): string;
@@ -186,8 +182,11 @@ export function createProgressStore(
       updateProgress((progress, nowMs) => {
         const before = getOwn(progress.drills, id) ?? emptyDrillProgress;
         const solvedCount = before.solvedCount + Number(isNewlySolved);
-        const updatedAtMs = nextLogicalTime(before.updatedAtMs, nowMs);
-        const drill = { code, responses, hints, level, solvedCount, updatedAtMs };
+        const updatedAtMs = nextLogicalTime(before.cases.at(-1)?.updatedAtMs ?? 0, nowMs);
+        const drill = mergeDrills(
+          { cases: [{ code, responses, hints, level, updatedAtMs }], solvedCount },
+          before,
+        );
         return { ...progress, drills: { ...progress.drills, [id]: drill } };
       }),
     deleteRuns: () =>

@@ -13,7 +13,7 @@ import { emptyPuzzleProgress, type PuzzleProgress } from './puzzle-progress';
 import type { StoredDesigns } from './stored-designs';
 
 /** Raise it with each release that changes the format, or a tab of the release before would undo the change. */
-export const VERSION = 8;
+export const VERSION = 9;
 /** The format of 1.0.0. */
 export const MIN_VERSION = 5;
 
@@ -78,7 +78,7 @@ export interface Progress {
   readonly designs: StoredDesigns;
   /** Keyed by the puzzle's id, wherever it was played. Plays of removed puzzles are retained. */
   readonly puzzles: Readonly<Record<string, PuzzleProgress>>;
-  /** Keyed by the drill's id. */
+  /** Keyed by the drill's id, or by `<drill's id>/assigned` for the cases of assignments. */
   readonly drills: Readonly<Record<string, DrillProgress>>;
   /**
    * Logical timestamps of the last reset and of the last deletion of runs. A copy that hasn't seen the latest

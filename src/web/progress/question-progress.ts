@@ -1,6 +1,7 @@
 /** Reads, saves and merges a learner's work on the questions of a lesson. */
 
 import type { QuestionState } from '#/course/grading/question-state';
+import { extendsResponses } from './answer';
 import { creditAttempt, emptyCredit } from './credit';
 import { getOwn, type LessonProgress, type QuestionProgress } from './progress';
 
@@ -34,12 +35,6 @@ export function saveResponses(
   const first = { answer: { kind: 'responses', responses }, isCorrect, hints } as const;
   return { ...lesson, questions, credits, firstAnswers: { ...lesson.firstAnswers, [id]: first } };
 }
-
-/** Returns true if the responses of `longer` equal or continue those of `other`. */
-export const extendsResponses = (
-  longer: Pick<QuestionProgress, 'responses'>,
-  other: Pick<QuestionProgress, 'responses'>,
-): boolean => other.responses.every((response, i) => response === longer.responses[i]);
 
 /** Keeps the responses of `first`, unless `second` continues them. */
 export const mergeQuestions = (first: QuestionProgress, second: QuestionProgress): QuestionProgress => ({

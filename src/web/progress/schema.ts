@@ -91,6 +91,7 @@ export const callSchema: z.ZodMiniType<Call> = z.strictObject({
 });
 export const customItemSchema = z.string().check(z.maxLength(MAX_CUSTOM_ITEM_LENGTH));
 
+export const objectSchema = z.record(stringSchema, z.unknown());
 export const levelSchema = z.literal(LEVELS);
 
 export const booleanSchema = z.boolean();

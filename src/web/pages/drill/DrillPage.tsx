@@ -3,7 +3,7 @@
 import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { LEVELS, type Level } from '#/course/drills/case-code';
-import { DRILLS, type ListedDrill } from '#/course/drills/drills';
+import type { ListedDrill } from '#/course/drills/drills';
 import { describeCase, generators } from '#/course/drills/generators';
 import { ProgressWarning, useAllProgress } from '#/web/progress';
 import type { DrillProgress } from '#/web/progress/drill-progress';
@@ -23,8 +23,9 @@ const LEVEL_OPTIONS = LEVELS.map((level) => ({ value: String(level), label: `Lev
 const renderTitle = (title: string) => <h2 tabIndex={-1}>{title}</h2>;
 
 function Practice({ drill, stored }: { drill: ListedDrill; stored: DrillProgress | undefined }) {
-  const session = useDrill(drill.id, stored);
-  const { code, level, seed, skillCase, isFirstVisit, notice } = session;
+  const session = useDrill(drill, stored);
+  const { caseId, code, skillCase, isFirstVisit, notice } = session;
+  const { level } = caseId;
   const [view, setView] = useState<View>(isFirstVisit ? 'worked' : 'case');
   const ref = useRef<HTMLDivElement>(null);
   const { situation, method } = generators[drill.id];
@@ -42,7 +43,7 @@ function Practice({ drill, stored }: { drill: ListedDrill; stored: DrillProgress
   return (
     <div ref={ref} className={styles.practice}>
       {view === 'sheet' && (
-        <DrillSheet drill={drill} level={level} seed={seed} onClose={() => show('case')} />
+        <DrillSheet drill={drill} caseId={caseId} link={session.getLink()} onClose={() => show('case')} />
       )}
       {view === 'worked' && (
         <WorkedCase
@@ -65,6 +66,7 @@ function Practice({ drill, stored }: { drill: ListedDrill; stored: DrillProgress
             renderTitle={renderTitle}
             situation={session.isSolved ? situation : describeCase(drill.id, skillCase)}
             hints={[method]}
+            canSkip
             saved={session.saved}
             onChange={session.save}
             renderNext={(variant) => (
@@ -98,8 +100,6 @@ function Practice({ drill, stored }: { drill: ListedDrill; stored: DrillProgress
     </div>
   );
 }
-
-export const findDrill = (id: string) => DRILLS.find((drill) => drill.id === id);
 
 export function DrillPage({ drill }: { drill: ListedDrill }) {
   const progress = useAllProgress();

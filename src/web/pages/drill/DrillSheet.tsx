@@ -7,19 +7,22 @@ import { SkillPicture } from '#/web/question/skill/SkillPicture';
 import { Button, ButtonRow, Checkbox, joinSentences } from '#/web/ui';
 import styles from './DrillPage.module.css';
 
+interface DrillSheetProps {
+  drill: ListedDrill;
+  caseId: CaseId;
+  /** The full address of that case. */
+  link: string;
+  onClose: () => void;
+}
+
 /** Six cases for paper. Their answers get a page of their own. */
-export function DrillSheet({
-  drill: { id },
-  level,
-  seed,
-  onClose,
-}: CaseId & { drill: ListedDrill; onClose: () => void }) {
+export function DrillSheet({ drill: { id }, caseId, link, onClose }: DrillSheetProps) {
   const [hasAnswers, setHasAnswers] = useState(false);
-  const cases = useMemo(() => generateSheet(id, { level, seed }), [id, level, seed]);
-  const code = formatCaseCode({ level, seed });
+  const cases = useMemo(() => generateSheet(id, caseId), [id, caseId]);
+  const code = formatCaseCode(caseId);
   return (
     <div className={styles.sheet} data-part="sheet">
-      <h2 tabIndex={-1}>{`Level ${level}, sheet ${code}`}</h2>
+      <h2 tabIndex={-1}>{`Level ${caseId.level}, sheet ${code}`}</h2>
       <ButtonRow className={styles.sheetTools}>
         <Button variant="primary" onClick={() => print()}>
           Print
@@ -35,6 +38,9 @@ export function DrillSheet({
           </li>
         ))}
       </ol>
+      <p className={styles.address}>
+        Practise online, or print this sheet again: <span translate="no">{link}</span>
+      </p>
       {hasAnswers && (
         <section className={styles.key}>
           <h2>{`Answers to sheet ${code}`}</h2>

@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo } from 'react';
 import type { ListedDrill } from '#/course/drills/drills';
-import { generateCase, generators } from '#/course/drills/generators';
+import { generateExample, generators } from '#/course/drills/generators';
 import { getSolution, solveCase } from '#/course/grading/skill-grader';
 import { FeedbackLine, QuestionFrame } from '#/web/question/QuestionFrame';
 import { SkillPicture } from '#/web/question/skill/SkillPicture';
@@ -14,8 +14,8 @@ interface WorkedCaseProps {
 
 /** Shows a drill's method on a solved case, in the words of its grader. */
 export function WorkedCase({ drill: { id }, renderTitle, next }: WorkedCaseProps) {
-  const { situation, method, exampleSeed } = generators[id];
-  const skillCase = useMemo(() => generateCase(id, { level: 1, seed: exampleSeed }), [id, exampleSeed]);
+  const { situation, method } = generators[id];
+  const skillCase = useMemo(() => generateExample(id), [id]);
   const state = solveCase(skillCase);
   const { headline, proofs } = getSolution(skillCase);
   const { proof, picker } = useProof(proofs);

@@ -1,44 +1,56 @@
-/** Chooses a drill's case from the link and the saved progress, and saves the work on it. */
+/** Chooses a drill's case from the address and the saved progress, and saves the work on it. */
 
-import { useMemo, useState } from 'react';
+import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import {
+  type CaseId,
   type CodeError,
   formatCaseCode,
   type Level,
   parseCaseCode,
-  SEED_COUNT,
 } from '#/course/drills/case-code';
-import type { DrillId } from '#/course/drills/drills';
+import type { ListedDrill } from '#/course/drills/drills';
 import { generateCase, getNextLevel } from '#/course/drills/generators';
 import { getSkillState } from '#/course/grading/skill-grader';
 import { getProgressStore } from '#/web/progress';
-import type { DrillProgress } from '#/web/progress/drill-progress';
+import { type DrillProgress, getCaseProgress } from '#/web/progress/drill-progress';
 import type { SavedResponses } from '#/web/question/question-panel-props';
 import { replaceSearch, useSearch } from '#/web/router';
+import { drawCaseId } from './draw-case-id';
 
 const CASE_PARAMETER = 'case';
-const NO_RESPONSES: SavedResponses = { responses: [], hints: 0 };
 const ERROR_TEXTS: Readonly<Record<CodeError, string>> = {
   malformed: 'is damaged',
-  older: 'is from an older version of this exercise',
   newer: 'is from a newer version of this exercise',
 };
 
-const drawSeed = () => Math.floor(Math.random() * SEED_COUNT);
+function putInAddress(code: string): void {
+  const query = new URLSearchParams(location.search);
+  query.set(CASE_PARAMETER, code);
+  replaceSearch(`?${query}`);
+}
 
-/** A link only shows its case. The first answer makes it the saved one. */
-export function useDrill(id: DrillId, stored: DrillProgress | undefined) {
-  const query = new URLSearchParams(useSearch());
-  const linked = query.get(CASE_PARAMETER);
-  const wanted = linked ?? stored?.code;
-  const [freshSeed] = useState(drawSeed);
-  const parsed = wanted === undefined ? undefined : parseCaseCode(wanted);
-  const { level, seed } =
-    typeof parsed === 'object' ? parsed : { level: stored?.level ?? 1, seed: freshSeed };
-  const code = formatCaseCode({ level, seed });
-  const skillCase = useMemo(() => generateCase(id, { level, seed }), [id, level, seed]);
-  const saved = stored?.code === code ? stored : NO_RESPONSES;
+/** Returns the case that the learner last had at a level, unless it is solved. */
+function findOpenCase(drill: ListedDrill, stored: DrillProgress | undefined, level: Level): CaseId | null {
+  const last = stored?.cases.findLast((other) => other.level === level);
+  if (!last) return null;
+  const id = parseCaseCode(drill, last.code);
+  return typeof id === 'object' && getSkillState(generateCase(drill.id, id), last.responses).step ? id : null;
+}
+
+/** The address names the tab's case, so that another tab can't change it. Opening a case saves nothing. */
+export function useDrill(drill: ListedDrill, stored: DrillProgress | undefined) {
+  const linked = new URLSearchParams(useSearch()).get(CASE_PARAMETER);
+  const [resumed] = useState(stored?.cases.at(-1));
+  const [freshId] = useState(() => drawCaseId(drill, resumed?.level ?? 1));
+  const wanted = linked ?? resumed?.code;
+  const parsed = wanted === undefined ? undefined : parseCaseCode(drill, wanted);
+  const { version, level, seed } = typeof parsed === 'object' ? parsed : freshId;
+  const caseId = useMemo(() => ({ version, level, seed }), [version, level, seed]);
+  const code = formatCaseCode(caseId);
+  const skillCase = useMemo(() => generateCase(drill.id, caseId), [drill, caseId]);
+  const saved = getCaseProgress(stored, code);
   const state = getSkillState(skillCase, saved.responses);
+  const isFirstVisit = wanted === undefined;
 
   // It stays for the whole case, so that the first answer moves nothing.
   const [notice, setNotice] = useState<{ code: string; text: string }>();
@@ -47,32 +59,34 @@ export function useDrill(id: DrillId, stored: DrillProgress | undefined) {
     setNotice({ code, text: `${source} ${ERROR_TEXTS[parsed]}, so here is a fresh case.` });
   }
 
-  function dropLink(): void {
-    if (linked === null) return;
-    query.delete(CASE_PARAMETER);
-    replaceSearch(String(query) && `?${query}`);
-  }
+  // Only on opening: after Back, the address is already that of the next page.
+  const nameCase = useEffectEvent(() => {
+    if (!isFirstVisit) putInAddress(code);
+  });
+  useEffect(() => nameCase(), []);
 
   return {
+    caseId,
     code,
-    level,
-    seed,
     skillCase,
     saved,
     isSolved: !state.step,
-    isFirstVisit: wanted === undefined,
+    isFirstVisit,
     notice: notice?.code === code ? notice.text : null,
     getLink: () => `${location.origin}${location.pathname}?${CASE_PARAMETER}=${code}`,
     save(work: SavedResponses): void {
       const isNewlySolved = state.step !== null && !getSkillState(skillCase, work.responses).step;
-      getProgressStore().saveDrill(id, { ...work, code, level }, isNewlySolved);
-      dropLink();
+      getProgressStore().saveDrill(drill.id, { ...work, code, level }, isNewlySolved);
+      putInAddress(code);
     },
-    /** By default, the level follows the answers to this case. */
+    /** Another level goes on with its open case. By default, the level follows the answers to this case. */
     startCase(next: Level = getNextLevel(level, state, saved.hints)): void {
-      const nextCode = formatCaseCode({ level: next, seed: drawSeed() });
-      getProgressStore().saveDrill(id, { ...NO_RESPONSES, code: nextCode, level: next }, false);
-      dropLink();
+      const nextCode = formatCaseCode(
+        (next !== level && findOpenCase(drill, stored, next)) || drawCaseId(drill, next),
+      );
+      const work = { ...getCaseProgress(stored, nextCode), code: nextCode, level: next };
+      getProgressStore().saveDrill(drill.id, work, false);
+      putInAddress(nextCode);
     },
   };
 }

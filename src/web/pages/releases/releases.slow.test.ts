@@ -7,7 +7,7 @@ import { assert, expect, it } from 'vitest';
 import { loadDesignDare } from '#/course/dares/design-dare';
 import { decodeDesign } from '#/course/designs/design-link';
 import { parseCaseCode } from '#/course/drills/case-code';
-import { generators } from '#/course/drills/generators';
+import { findDrill } from '#/course/drills/drills';
 import { findCurrent } from '#/course/grading/successors';
 import { createLabSystem } from '#/course/lab/lab-system';
 import { linkSavedRun } from '#/course/lab/link-saved-run';
@@ -67,9 +67,10 @@ async function expectPictureToOpen(hash: string): Promise<void> {
   expect(await lesson?.loadPictures()).toHaveProperty([name]);
 }
 
-function expectCaseToOpen(drill: string, search: string): void {
-  expect(generators).toHaveProperty([drill]);
-  expect(parseCaseCode(new URLSearchParams(search).get('case') ?? '')).toHaveProperty('seed');
+function expectCaseToOpen(id: string, search: string): void {
+  const drill = findDrill(id);
+  assert(drill);
+  expect(parseCaseCode(drill, new URLSearchParams(search).get('case') ?? '')).toHaveProperty('seed');
 }
 
 it.each(links)('opens $path of $release', async ({ path, search, hash }) => {
@@ -179,6 +180,9 @@ it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
     source,
   }));
   delete work.exercises['card-designs'];
+  // 3.2.0 saves one case of each drill.
+  for (const [id, { solvedCount, ...rest }] of Object.entries<Record<string, unknown>>(work.drills ?? {}))
+    if (version === 8) work.drills[id] = { cases: [rest], solvedCount };
   expect(parseProgress(text)).toMatchObject({ ok: true, invalidPaths: [], progress: work });
 });
 

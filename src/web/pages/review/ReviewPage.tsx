@@ -76,13 +76,14 @@ function Drills() {
         {DRILLS.map((drill) => {
           const [slug] = drill.lessons;
           const stored = progress?.drills[drill.id];
+          const level = stored?.cases.at(-1)?.level ?? 1;
           return (
             <Tile
               key={drill.id}
               to={`/${getDrillPath(drill)}`}
               slug={slug}
               title={drill.title}
-              note={stored ? `Level ${stored.level}, ${stored.solvedCount} solved` : 'Not started'}
+              note={stored ? `Level ${level}, ${stored.solvedCount} solved` : 'Not started'}
             />
           );
         })}

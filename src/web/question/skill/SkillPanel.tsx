@@ -1,6 +1,7 @@
 /** Asks one case of a skill, for a quiz or a drill. Give each case a React key of its own. */
 
 import { type ReactElement, type ReactNode, useMemo, useState } from 'react';
+import { formatConcurrentResponse } from '#/course/grading/concurrent-events';
 import { NO_ORDER } from '#/course/grading/linearization-points';
 import {
   getKey,
@@ -38,13 +39,14 @@ function Controls({ skillCase, state, step, selected, onRespond }: ControlsProps
       return <StampKeypad stampCase={skillCase} state={state} onRespond={onRespond} />;
     case 'concurrent-events': {
       const ids = skillCase.events.map(({ id }) => id).filter((id) => selected.includes(id));
+      const response = formatConcurrentResponse(ids);
       return (
         <Button
           className={styles.answer}
-          unavailable={ids.length === 0 || state.struck.includes(ids.join())}
-          onClick={() => onRespond(ids.join())}
+          unavailable={state.struck.includes(response)}
+          onClick={() => onRespond(response)}
         >
-          {`Check ${formatList(ids) || 'your choice'}`}
+          {ids.length > 0 ? `Check ${formatList(ids)}` : 'No event is concurrent'}
         </Button>
       );
     }
@@ -81,6 +83,8 @@ interface SkillPanelProps
   hints: readonly string[];
   /** What to remember, once the case is solved. */
   reason?: string;
+  /** If true, the way on is offered before any answer. */
+  canSkip?: boolean;
 }
 
 export function SkillPanel(props: SkillPanelProps) {
@@ -179,7 +183,7 @@ export function SkillPanel(props: SkillPanelProps) {
           </>
         )
       }
-      next={(!step || hasMissed) && props.renderNext(step ? 'plain' : 'primary')}
+      next={(!step || hasMissed || props.canSkip) && props.renderNext(step ? 'plain' : 'primary')}
     />
   );
 }
