@@ -4,6 +4,8 @@ import { core, finalBreaks } from '../lessons/course';
 import { button, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
 
+const CASE_COUNT = 2;
+
 test('the final test shows all answers on a phone, survives a reload, and names the section to reread', async ({
   page,
 }) => {
@@ -22,7 +24,7 @@ test('the final test shows all answers on a phone, survives a reload, and names 
   );
   await button(page, 'Continue the test').click();
   await expect(
-    page.getByRole('heading', { name: `Test: 1 of ${core.length - 1 + finalBreaks.length}` }),
+    page.getByRole('heading', { name: `Test: 1 of ${core.length - 1 + CASE_COUNT + finalBreaks.length}` }),
   ).toBeVisible();
 });
 
@@ -31,7 +33,7 @@ test('the final test ends with Breaks that have no hints, and can be given up', 
   await page.goto('course/summary/');
   await waitForPage(page);
   await button(page, 'Start the test').click();
-  for (const _ of core) await button(page, 'Skip').press('Enter');
+  for (let i = 0; i < core.length + CASE_COUNT; i++) await button(page, 'Skip').press('Enter');
   for (const _ of finalBreaks) {
     await expect(button(page, 'Give up')).toBeInViewport({ ratio: 1 });
     await expect(button(page, 'Hint')).toHaveCount(0);

@@ -54,6 +54,12 @@ export function getSkillState(skillCase: SkillCase, responses: readonly string[]
   return { step, answers, accepted, struck };
 }
 
+/** Returns false from the first miss on, true if the case was solved without one, and null until then. */
+export function gradeFirstAttempt({ step, answers, accepted }: SkillState): boolean | null {
+  if (answers.length > accepted.length) return false;
+  return step ? null : true;
+}
+
 /** Returns a right response. It is the last, because "No order works" ends a case sooner than a legal try. */
 export const getKey = ({ options }: SkillStep): string =>
   (options.findLast(({ isCorrect }) => isCorrect) as SkillAnswer).id;

@@ -58,7 +58,9 @@ export interface PracticeAnswer {
   /** The recorded time, if it was in the future and had to be corrected. It then identifies the answer. */
   readonly originalAtMs?: number | undefined;
   readonly mode: 'review' | 'final-test';
-  /** The question that was asked. By default, the one that its key names. */
+  /** Of the final test that asked it. By default 1, which had no generated cases. */
+  readonly testVersion?: number | undefined;
+  /** The question that was asked, or a generated case's code. By default, the question that its key names. */
   readonly questionId?: string | undefined;
   readonly isCorrect: boolean;
   readonly hints?: number | undefined;
@@ -70,7 +72,7 @@ export interface Progress {
   /** Runs that earlier releases saved, keyed by scenario name, oldest first. */
   readonly runs: Readonly<Record<string, readonly StoredRun[]>>;
   readonly checklist: Checklist;
-  /** Keyed by `<lesson slug>/<question id>`, oldest first. Answers to removed questions are retained. */
+  /** Keyed by `<lesson slug>/<question id>` or `drill/<drill's id>`, oldest first. Answers to removed questions are retained. */
   readonly practice: Readonly<Record<string, readonly PracticeAnswer[]>>;
   /** Keyed by the retired exercise's slug. The learner's own design in JavaScript is under `design`. */
   readonly exercises: Readonly<Record<string, ExerciseProgress>>;

@@ -46,6 +46,7 @@ export const practiceAnswerSchema: z.ZodMiniType<PracticeAnswer> = z.strictObjec
   answeredAtMs: timestampSchema,
   originalAtMs: z.optional(timestampSchema),
   mode: z.enum(['review', 'final-test']),
+  testVersion: z.optional(countSchema),
   questionId: z.optional(stringSchema),
   isCorrect: z.boolean(),
   hints: z.optional(countSchema),

@@ -3,8 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { runCli } from '#/cli/run-cli';
+import { generateCase } from '#/course/drills/generators';
+import { solveCase } from '#/course/grading/skill-grader';
 import { readPuzzles } from '#/course/node/read-puzzles';
 import { quiz } from '../../../../lessons/outbox/lesson';
+import { listAssignedCases } from '../model/assigned-cases';
 import { SUBMISSION_FORMAT, type Submission } from '../model/submission';
 import { commands } from './commands';
 import { gradeOutput } from './grade-output';
@@ -67,6 +70,26 @@ it('checks answers against the key, and goes on after a damaged file', async () 
   const rows = readFileSync(csv, 'utf8').trimEnd().split('\r\n');
   expect(rows).toHaveLength(4);
   expect(rows[3]).toMatch(/^"'=HYPERLINK/);
+});
+
+it('replays each student’s own cases, and gives nothing for a classmate’s', async () => {
+  const drill = { id: 'strongest-model', version: 2, level: 2, count: 2 } as const;
+  const ann = JSON.parse(submit('Ann'));
+  const cases = listAssignedCases(drill, ann).map((caseId) => ({
+    seed: caseId.seed,
+    responses: solveCase(generateCase(drill.id, caseId)).accepted,
+    hints: 0,
+  }));
+  const drills = [{ slug: drill.id, version: 2, level: 2, cases }];
+  const folder = createFolder('cases', {
+    'a.json': JSON.stringify({ ...ann, drills }),
+    'b.json': JSON.stringify({ ...ann, drills, student: 'Bob' }),
+  });
+  const link = '#v=2&title=Week%201&drills=strongest-model-v2-level2-x2&end=1';
+  expect((await grade(folder, '--assignment', link)).files).toMatchObject([
+    { summary: '2 of 2 cases right', warnings: [] },
+    { summary: '0 of 2 cases right', warnings: [expect.stringContaining('doesn’t give to this name')] },
+  ]);
 });
 
 it('confines a hostile name to its own row and its own line of output', async () => {

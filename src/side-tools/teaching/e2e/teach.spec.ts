@@ -1,6 +1,8 @@
 // From the teachers' page to a table of grades.
 
 import { readFileSync } from 'node:fs';
+import { generateCase } from '#/course/drills/generators';
+import { solveCase } from '#/course/grading/skill-grader';
 import { button, openLesson, waitForPage } from '#e2e/support/actions';
 import { expect, type Page, test } from '#e2e/support/fixtures';
 import { pointerDriver } from '#e2e/support/input-driver';
@@ -8,6 +10,7 @@ import { solveFirstLessonPuzzles } from '#e2e/support/lesson-puzzles';
 import { openFramed } from '#e2e/support/open-framed';
 import { quiz } from '../../../../lessons/outbox/lesson';
 import puzzles from '../../../../lessons/outbox/puzzles';
+import { listAssignedCases } from '../model/assigned-cases';
 
 async function download(page: Page, name: string) {
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
@@ -71,6 +74,54 @@ test('a teacher assigns work, and grades three files of which one is damaged', a
     expect.stringMatching(/^"","","1.json","The file is damaged/),
     expect.stringMatching(/^"Bob".*exercises are retired: outbox\./),
   ]);
+});
+
+test('a student answers their own cases on a phone, and the teacher’s page replays them', async ({
+  page,
+  axe,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('teach/');
+  await waitForPage(page);
+  await page.getByLabel('Title').fill('Week 1');
+  await page.getByText(/^Choose exercises/).click();
+  await page.getByRole('checkbox', { name: 'Name the strongest model' }).check();
+  await page.getByLabel('Cases', { exact: true }).fill('2');
+  await page.getByLabel('Level', { exact: true }).selectOption('Level 1');
+  await page.getByLabel('Title').focus();
+  const link = await page.getByLabel('The link, with 2 exercise cases').inputValue();
+  await axe('an assignment’s exercises');
+
+  await page.getByRole('link', { name: 'See it as a student' }).click();
+  await page.getByRole('link', { name: /^Exercise, level 1 .* 2 of 2 cases$/ }).click();
+  await page.getByLabel('Your name').fill('Ann Lee');
+  await button(page, 'Show my cases').click();
+  const drill = { id: 'strongest-model', version: 2, level: 1, count: 2 } as const;
+  const [firstKey, secondKey] = listAssignedCases(drill, { student: 'Ann Lee', assignment: 'Week 1' }).map(
+    (caseId) => solveCase(generateCase(drill.id, caseId)).accepted[0],
+  );
+  await page.locator(`[data-option=${firstKey}]`).click();
+  await page.reload();
+  await button(page, 'Next case').click();
+  await expect(page.getByRole('heading', { name: 'Case 2 of 2' })).toBeFocused();
+  await page.locator(`[data-option=${secondKey === 'none' ? 'causal' : 'none'}]`).click();
+  await axe('an assigned case');
+  await button(page, 'Back to your assignment').click();
+  await expect(page.getByText('1 of 1 done.')).toBeVisible();
+  await page.getByLabel('Your name').fill('Ann');
+  await button(page, 'Download my work').click();
+  await expect(page.getByText('Your cases were made for “Ann Lee”')).toBeVisible();
+  await page.getByLabel('Your name').fill('Lee, Ann');
+  const { name, text } = await download(page, 'Download my work');
+
+  await page.goto('teach/');
+  await waitForPage(page);
+  await page.getByLabel('The assignment’s link').fill(link);
+  await page
+    .locator('main input[type=file]')
+    .setInputFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
+  await expect(page.getByText('1 of 2 cases right')).toBeVisible();
+  await expect(page.getByText('0 with a warning')).toBeVisible();
 });
 
 test('a cut-off link says so, and a title without spaces fits a phone', async ({ page }) => {

@@ -56,6 +56,31 @@ it('grades only against a whole link whose work is in the course', () => {
   expect(parseGradingLink('#v=2&lessons=cap.gone&end=1', assignment)).toMatch(/nothing called gone\./);
 });
 
+it('keeps each drill’s version, level and number of cases, also in a link with nothing else', () => {
+  const drills = [
+    { id: 'lamport-stamps', version: 1, level: 2, count: 5 },
+    { id: 'strongest-model', version: 2, level: 3, count: 20 },
+  ] as const;
+  const drillsOnly = { title: 'Week 1', lessons: [], puzzles: [], drills };
+  expect(parseGradingLink(encodeAssignment(drillsOnly), assignment)).toEqual({
+    ...drillsOnly,
+    isDamaged: false,
+  });
+});
+
+it.each([
+  ['lamport-stamps', /damaged/],
+  ['lamport-stamps-v0-level1-x5', /damaged/],
+  ['lamport-stamps-v1-level4-x5', /damaged/],
+  ['lamport-stamps-v1-level1-x0', /damaged/],
+  ['lamport-stamps-v1-level1-x21', /damaged/],
+  ['lamport-stamps-v1-level1-x5.lamport-stamps-v1-level2-x5', /damaged/],
+  ['lamport-stamps-v99-level1-x5', /nothing called lamport-stamps-v99/],
+  ['constructor-v1-level1-x5', /nothing called constructor/],
+])('refuses to grade against the drills %s', (drills, message) => {
+  expect(parseGradingLink(`#v=2&lessons=cap&drills=${drills}&end=1`, assignment)).toMatch(message);
+});
+
 const week3 = {
   title: 'Week 3: CAP & retries',
   lessons: ['cap', 'retries'],

@@ -5,6 +5,7 @@ import { formatCount } from '#/engine/text';
 import { escapeInvisible } from '#/engine/text-input/escape-invisible';
 import { type Assignment, ITEM_KINDS, type ItemKind } from './assignment';
 import { type Grader, gradeWork } from './grade-work';
+import { normalizeName } from './normalize-name';
 import { parseSubmission, type Submission } from './submission';
 
 export interface SubmittedFile {
@@ -50,6 +51,11 @@ async function listWorkWarnings(
       else if (!work.some(hasWork)) untouched.push(formatItem(kind, slug));
     }
   }
+  for (const { id } of assignment.drills ?? []) {
+    const work = submission.drills?.find(({ slug }) => slug === id);
+    if (!work) missing.push(`exercise ${id}`);
+    else if (work.cases.every(({ responses }) => responses.length === 0)) untouched.push(`exercise ${id}`);
+  }
   const retired = new Set([
     ...(assignment.retiredExercises ?? []),
     ...submission.exercises.map(({ slug }) => slug),
@@ -64,15 +70,6 @@ async function listWorkWarnings(
 }
 
 const formatItem = (kind: ItemKind, slug: string) => `${kind.slice(0, -1)} ${slug}`;
-
-/** Equal for names that differ only in case, accents, punctuation, invisible characters or the order of their words. */
-function normalizeName(name: string): string {
-  const text = name
-    .normalize('NFKD')
-    .toLowerCase()
-    .replace(/[\u0300-\u036f\p{Default_Ignorable_Code_Point}]/gu, '');
-  return (text.match(/[\p{L}\p{M}\p{N}]+/gu) ?? []).sort().join(' ');
-}
 
 const normalizeId = (id: string) =>
   id

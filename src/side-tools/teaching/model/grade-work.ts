@@ -4,16 +4,21 @@
  * counts towards the maximum only if it has a successor.
  */
 
+import { type CaseId, formatCaseCode } from '#/course/drills/case-code';
+import type { DrillId } from '#/course/drills/drills';
+import { generateCase } from '#/course/drills/generators';
 import { wasUnaidedInFirstRelease } from '#/course/grading/first-release';
 import { getQuestionState } from '#/course/grading/question-state';
+import { getSkillState, gradeFirstAttempt } from '#/course/grading/skill-grader';
 import { listIds } from '#/course/grading/successors';
 import { isSolvedBy, type LoadedPuzzle } from '#/course/puzzles/solution';
 import type { Question } from '#/course/schema/quiz';
 import { formatCount } from '#/engine/text';
-import type { Assignment } from './assignment';
+import { listAssignedCases } from './assigned-cases';
+import { type AssignedDrill, type Assignment, findAssignedDrill } from './assignment';
 import { couldHaveWon } from './could-have-won';
 import { RETIRED_KEYS } from './retired-work';
-import type { FirstAnswer, Submission } from './submission';
+import type { DrillWork, FirstAnswer, Submission } from './submission';
 
 /** The course, as the browser or Node provides it. */
 export interface Grader {
@@ -24,7 +29,7 @@ export interface Grader {
 
 /** The result of one item. */
 interface Grade {
-  readonly kind: 'question' | 'puzzle';
+  readonly kind: 'question' | 'puzzle' | 'case';
   readonly isEarned: boolean;
   /** True if it was earned at the first attempt: without a question's hint, or Show me. */
   readonly isUnaided?: boolean;
@@ -152,6 +157,66 @@ async function gradePuzzle(id: string, { puzzles }: Submission, grader: Grader):
   };
 }
 
+/** Replays the first attempt at one of the student's own cases. Its cell ends with the code that opens the case. */
+function gradeCase(
+  drill: DrillId,
+  caseId: CaseId,
+  work: DrillWork['cases'][number] | undefined,
+  name: string,
+): Grade {
+  const { responses = [], hints = 0 } = work ?? {};
+  const state = getSkillState(generateCase(drill, caseId), responses);
+  const isAltered = state.answers.length < responses.length;
+  const isCorrect = isAltered ? null : gradeFirstAttempt(state);
+  const right = hints > 0 ? 'right with a hint' : 'right';
+  const open = responses.length > 0 && !isAltered ? 'not finished' : 'not answered';
+  const answered = isCorrect ? right : 'wrong';
+  return {
+    kind: 'case',
+    name,
+    isEarned: isCorrect === true,
+    isUnaided: isCorrect === true && hints === 0,
+    cells: { [name]: `${isCorrect === null ? open : answered} | case ${formatCaseCode(caseId)}` },
+    warning: isAltered
+      ? `Not counted: the answers to ${name} don’t fit that case. The file has been changed.`
+      : undefined,
+  };
+}
+
+/** Says why some of a file's cases don't count, if they aren't those that the link gives this student. */
+function findForeignCases(
+  assigned: AssignedDrill,
+  caseIds: readonly CaseId[],
+  work: DrillWork,
+): string | undefined {
+  const { id, version, level } = assigned;
+  if (work.version !== version || work.level !== level)
+    return `Not counted: exercise ${id}. The file has level ${work.level} of version ${work.version}, but your link asks for level ${level} of version ${version}. Check that the student got this link.`;
+  const foreignCount =
+    work.cases.length - caseIds.filter(({ seed }) => work.cases.some((other) => other.seed === seed)).length;
+  if (foreignCount === 0) return undefined;
+  return `Not counted: ${formatCount(foreignCount, 'case')} of exercise ${id} that your link doesn’t give to this name. The name or the cases in the file have been changed, or the student got another link.`;
+}
+
+function gradeDrill(assigned: AssignedDrill, submission: Submission): Grade[] {
+  const drill = findAssignedDrill(assigned);
+  if (!drill) throw new Error(`This version of Faultline can’t grade the exercise ${assigned.id}.`);
+  const caseIds = listAssignedCases(assigned, submission);
+  const work = submission.drills?.find(({ slug }) => slug === drill.id);
+  const cases = work?.version === assigned.version && work.level === assigned.level ? work.cases : [];
+  const grades = caseIds.map((caseId, i) =>
+    gradeCase(
+      drill.id,
+      caseId,
+      cases.find(({ seed }) => seed === caseId.seed),
+      `exercise ${drill.id}: case ${i + 1}`,
+    ),
+  );
+  const warning = work && findForeignCases(assigned, caseIds, work);
+  if (warning) grades.push({ kind: 'case', isEarned: false, isRemoved: true, cells: {}, warning });
+  return grades;
+}
+
 const countVerified = (grades: readonly Grade[]): number =>
   grades.filter(({ isEarned, unverifiedName }) => isEarned && !unverifiedName).length;
 
@@ -160,6 +225,7 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
   const grades: Grade[] = [];
   for (const slug of assignment.lessons) grades.push(...(await gradeLesson(slug, submission, grader)));
   for (const id of assignment.puzzles) grades.push(await gradePuzzle(id, submission, grader));
+  for (const drill of assignment.drills ?? []) grades.push(...gradeDrill(drill, submission));
 
   const counted = grades.filter(({ isEarned, isRemoved }) => isEarned || !isRemoved);
   const unverified = counted.flatMap(({ unverifiedName }) => unverifiedName ?? []);
@@ -174,6 +240,7 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
     };
   }
   const totals = [total('question', 'first answers right'), total('puzzle', 'puzzles solved')];
+  if (assignment.drills) totals.push(total('case', 'cases right'));
   const warnings = grades.flatMap(({ warning }) => warning ?? []);
   if (unverified.length > 0)
     warnings.push(

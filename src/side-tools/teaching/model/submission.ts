@@ -36,6 +36,15 @@ const play = z.object({
   designsTried: z.optional(count),
 });
 
+const drillWork = z.object({
+  /** The drill's id. */
+  slug,
+  version: count,
+  level: count,
+  /** Grading derives the seeds again from the name. The responses are those up to the first miss. */
+  cases: listOf(z.object({ seed: z.int(), responses: listOf(name), hints: count })),
+});
+
 const submission = z.object({
   format: z.literal(SUBMISSION_FORMAT),
   student: z.string().check(z.minLength(1), z.maxLength(MAX_NAME_LENGTH)),
@@ -43,11 +52,14 @@ const submission = z.object({
   assignment: z.string().check(z.maxLength(MAX_TITLE_LENGTH)),
   lessons: listOf(z.object({ slug, firstAnswers: listOf(firstAnswer) })),
   puzzles: z.array(play).check(z.maxLength(MAX_PLAYS)),
+  /** Only if the assignment has any. */
+  drills: z.optional(listOf(drillWork)),
   /** Retired, so only files from 2.0.0 and earlier list any. */
   exercises: listOf(z.object({ slug })),
 });
 
 export type Submission = z.infer<typeof submission>;
+export type DrillWork = z.infer<typeof drillWork>;
 export type FirstAnswer = z.infer<typeof firstAnswer>;
 
 const ADVICE = 'Ask the student to download it again from the assignment’s link.';

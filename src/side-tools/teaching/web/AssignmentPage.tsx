@@ -6,35 +6,75 @@ import { type ReactNode, type SyntheticEvent, useEffect, useEffectEvent, useStat
 import { findCurrent, listIds, type Replaceable } from '#/course/grading/successors';
 import { rememberAssignment } from '#/web/pages/course/AssignmentLink';
 import { getLessonProgress, type Progress, ProgressWarning, useAllProgress } from '#/web/progress';
-import { Link, useHash } from '#/web/router';
+import { Link, useHash, useRouteContext, useSearch } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
 import { Button, CheckIcon, describeDownload, downloadText, Notice, Status, TextField } from '#/web/ui';
+import { createSafeStorage } from '#/web/ui/safe-storage';
 import {
   type Assignment,
   type DecodedAssignment,
   decodeAssignment,
+  findAssignedDrill,
   listUnknownItems,
 } from '../model/assignment';
+import { normalizeName } from '../model/normalize-name';
 import { MAX_NAME_LENGTH } from '../model/submission';
-import { getLessonItemStatus, getPuzzleItemStatus } from './assignment-status';
+import { AssignedCases, DRILL_PARAMETER } from './AssignedCases';
+import { listAssignedWork } from './assigned-work';
+import { getDrillItemStatus, getLessonItemStatus, getPuzzleItemStatus } from './assignment-status';
 import { courseItems } from './course-items';
 import { createSubmission, getFileName } from './create-submission';
 import styles from './Teach.module.css';
 
+/** Holds the name that the student's cases are made from. */
+const STUDENT_KEY = 'faultline.student';
+const storage = createSafeStorage(() => window.localStorage);
+
 export function AssignmentPage() {
+  const { navigate } = useRouteContext();
   const hash = useHash();
   const assignment = decodeAssignment(hash);
   useEffect(() => {
     if (decodeAssignment(hash)) rememberAssignment(hash);
   }, [hash]);
   const progress = useAllProgress();
+  const [student, setStudent] = useState('');
+  useEffect(() => setStudent(storage.read(STUDENT_KEY)?.slice(0, MAX_NAME_LENGTH) ?? ''), []);
+  const drillId = new URLSearchParams(useSearch()).get(DRILL_PARAMETER);
+  const assigned = assignment?.drills?.find(({ id }) => id === drillId);
+  const drill = assigned && findAssignedDrill(assigned);
+  if (assignment && assigned && drill)
+    return (
+      <div className={styles.page}>
+        <PageHeader title={drill.title} parent={[`/assignment/${hash}`, assignment.title]}>
+          A case earns its point if you solve it without a wrong answer.
+        </PageHeader>
+        <ProgressWarning isAnnounced />
+        {progress && (
+          <AssignedCases
+            assigned={assigned}
+            drill={drill.id}
+            title={assignment.title}
+            student={student}
+            progress={progress}
+            onStudentChange={(name) => {
+              storage.write(STUDENT_KEY, name);
+              setStudent(name);
+            }}
+            onFinish={() => navigate(`/assignment/${hash}`)}
+          />
+        )}
+      </div>
+    );
   return (
     <div className={styles.page}>
       <PageHeader title={assignment?.title ?? 'Assignment'}>
         Do the work below, and then open this link again to download the file that you hand in.
       </PageHeader>
       <ProgressWarning isAnnounced />
-      {progress && assignment && <Work key={hash} assignment={assignment} progress={progress} />}
+      {progress && assignment && (
+        <Work key={hash} hash={hash} assignment={assignment} student={student} progress={progress} />
+      )}
       {progress && !assignment && (
         <Notice tone="warning" title="This link lists no work">
           <p>
@@ -75,7 +115,16 @@ function useWorkDetails(assignment: Assignment) {
   return { quizzes, winChecks };
 }
 
-function Work({ assignment, progress }: { assignment: DecodedAssignment; progress: Progress }) {
+interface WorkProps {
+  /** The fragment that `assignment` is from. */
+  hash: string;
+  assignment: DecodedAssignment;
+  /** The name that the cases are made from. Empty until the student has opened an exercise. */
+  student: string;
+  progress: Progress;
+}
+
+function Work({ hash, assignment, student, progress }: WorkProps) {
   // Removed puzzles stay in the file, because a win keeps its credit.
   const known = {
     ...assignment,
@@ -100,14 +149,26 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
         ...getPuzzleItemStatus(progress, puzzle, winChecks.get(id)),
       };
     }),
+    ...(assignment.drills ?? []).flatMap((assigned) => {
+      const drill = findAssignedDrill(assigned);
+      if (!drill) return [];
+      return {
+        path: `/assignment/?${DRILL_PARAMETER}=${drill.id}${hash}`,
+        title: drill.title,
+        kind: `Exercise, level ${assigned.level}`,
+        ...getDrillItemStatus(
+          listAssignedWork(progress, assigned, { student, assignment: assignment.title }),
+        ),
+      };
+    }),
   ];
   const doneCount = items.filter(({ isDone }) => isDone).length;
   return (
     <>
       <p>
-        Your work is saved only in this browser, so use the same one throughout. In a quiz, your teacher sees
-        your first answer, and how many hints you took. A puzzle counts once you solve it yourself, and your
-        teacher sees whether you pressed Show me first.
+        Your work is saved only in this browser, so use the same one throughout. In a quiz or an exercise,
+        your teacher sees your first answer, and how many hints you took. A puzzle counts once you solve it
+        yourself, and your teacher sees whether you pressed Show me first.
       </p>
       {assignment.isDamaged && (
         <Notice tone="warning" title="This link is damaged">
@@ -140,7 +201,7 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
           </li>
         ))}
       </ol>
-      <HandIn assignment={known} progress={progress}>
+      <HandIn assignment={known} caseOwner={assignment.drills ? student : ''} progress={progress}>
         <b>{`${doneCount} of ${items.length} done.`}</b>{' '}
         {doneCount < items.length &&
           'The list above shows what is left. If you hand in now, your teacher sees that work as unfinished.'}
@@ -151,13 +212,15 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
 
 interface HandInProps {
   assignment: Assignment;
+  /** The name that the assignment's cases were made from, or empty. Under any other, their answers would be lost. */
+  caseOwner: string;
   progress: Progress;
   /** How much of the work is done. */
   children: ReactNode;
 }
 
-function HandIn({ assignment, progress, children }: HandInProps) {
-  const [name, setName] = useState('');
+function HandIn({ assignment, caseOwner, progress, children }: HandInProps) {
+  const [name, setName] = useState(caseOwner);
   const [studentId, setStudentId] = useState('');
   const [error, setError] = useState<string>();
   const [file, setFile] = useState<{ name: string; text: string }>();
@@ -166,6 +229,12 @@ function HandIn({ assignment, progress, children }: HandInProps) {
     event.preventDefault();
     if (name.trim() === '') {
       setError('Enter your name, so that your teacher knows whose file this is.');
+      return;
+    }
+    if (caseOwner && normalizeName(name) !== normalizeName(caseOwner)) {
+      setError(
+        `Your cases were made for “${caseOwner}”, so enter that name. To get cases for another name, open an exercise and change it there.`,
+      );
       return;
     }
     const identity = { student: name.trim(), ...(studentId.trim() && { studentId: studentId.trim() }) };

@@ -9,7 +9,7 @@ import { Gradebook } from './Gradebook';
 import styles from './Teach.module.css';
 
 const SECTIONS = [
-  ['assign', 'Assign', 'One link with lessons and puzzles'],
+  ['assign', 'Assign', 'One link with lessons, puzzles and exercises'],
   ['grade', 'Grade', 'From the students’ files to a spreadsheet'],
   ['present', 'Present', 'Full screen, with a clicker'],
   ['share', 'Link and embed', 'A run, a puzzle or a picture'],
@@ -40,6 +40,12 @@ export function TeachPage() {
         it for grading.
       </p>
       <p>
+        Quizzes and puzzles are the same for everyone. The <Link to="/practice/#exercises">exercises</Link> on
+        clocks and consistency models are generated, so you can ask for, say, five cases at level 2, and each
+        student gets their own. The cases depend on the student’s name and the assignment’s title, so give
+        each assignment a new title.
+      </p>
+      <p>
         On a course platform, set the link to open in a new tab. Inside the platform’s frame, a browser may
         keep the work apart from a normal tab’s, and may block the download. Students get a warning there, and
         can copy their file as text.
@@ -59,6 +65,11 @@ export function TeachPage() {
         the course, a student who got it right keeps that credit, marked as unverified, and the row also has
         their score without it. The others get the one that has replaced it. If there is none, it doesn’t
         count towards their maximum.
+      </p>
+      <p>
+        Each student’s cases are generated again from their name, and their answers are replayed. A case earns
+        one point if it was solved without a wrong answer. Cases that were made for another name earn nothing,
+        and are flagged.
       </p>
       <Gradebook link={link} onLinkChange={setLink} />
       <p>
@@ -104,6 +115,9 @@ export function TeachPage() {
         At the end of a lesson, choose <b>Print</b> or <b>Print with the answer key</b>. The handout has the
         text, the pictures, the puzzles and the quiz. The key starts on a page of its own. Where a puzzle
         stands in the article, the text after it explains its solution, with or without the key.
+      </p>
+      <p>
+        Each exercise has <b>Print a sheet</b>, with six cases and, if you like, their answers.
       </p>
 
       <h2 id="host">Host a fixed copy</h2>

@@ -4,6 +4,7 @@ import { listIds, type Replaceable } from '#/course/grading/successors';
 import { formatCount } from '#/engine/text';
 import { getPuzzleProgress, type Progress } from '#/web/progress';
 import type { LessonProgress } from '#/web/progress/progress';
+import type { AssignedCase } from './assigned-work';
 
 export interface ItemStatus {
   readonly isDone: boolean;
@@ -46,4 +47,12 @@ export function getPuzzleItemStatus(
   if (isWin && !isWin(best))
     return { isDone: false, text: 'This puzzle has changed since you solved it. Solve it again.' };
   return { isDone: true, text: 'Solved' };
+}
+
+export function getDrillItemStatus(cases: readonly AssignedCase[]): ItemStatus {
+  const openCount = cases.filter(({ isAnswered }) => !isAnswered).length;
+  return {
+    isDone: openCount === 0,
+    text: openCount === 0 ? 'Done' : `Left to do: ${openCount} of ${formatCount(cases.length, 'case')}`,
+  };
 }

@@ -4,6 +4,7 @@ import { findCurrent, listIds } from '#/course/grading/successors';
 import { getLessonProgress, getPuzzleProgress, type Progress } from '#/web/progress';
 import type { Assignment } from '../model/assignment';
 import { SUBMISSION_FORMAT, type Submission } from '../model/submission';
+import { listAssignedWork } from './assigned-work';
 
 /** Collects a student's work on an assignment, and nothing else from their progress. */
 export function createSubmission(
@@ -12,10 +13,10 @@ export function createSubmission(
   progress: Progress,
 ): Submission {
   const puzzleIds = new Set(assignment.puzzles.flatMap((id) => listIds(findCurrent(puzzles, id) ?? { id })));
+  const owner = { ...identity, assignment: assignment.title };
   return {
     format: SUBMISSION_FORMAT,
-    ...identity,
-    assignment: assignment.title,
+    ...owner,
     lessons: assignment.lessons.map((slug) => {
       const lesson = getLessonProgress(progress, slug);
       const firstAnswers = Object.entries(lesson.firstAnswers).map(([question, first]) => {
@@ -36,6 +37,16 @@ export function createSubmission(
       const designsTried = hasDesigns ? listTriedDesigns(best ?? moves).length : undefined;
       return { slug, moves: best && [...best], ...firstAttempt, designsTried };
     }),
+    drills: assignment.drills?.map((assigned) => ({
+      slug: assigned.id,
+      version: assigned.version,
+      level: assigned.level,
+      cases: listAssignedWork(progress, assigned, owner).map(({ caseId, saved, firstResponses }) => ({
+        seed: caseId.seed,
+        responses: [...firstResponses],
+        hints: saved.hints,
+      })),
+    })),
     exercises: [],
   };
 }

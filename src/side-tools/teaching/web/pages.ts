@@ -10,7 +10,7 @@ export const pages: ToolPages = {
     const { AssignmentPage } = await import('./AssignmentPage');
     return {
       title: 'Assignment',
-      description: 'Lessons and puzzles on distributed systems, chosen by your teacher.',
+      description: 'Lessons, puzzles and exercises on distributed systems, chosen by your teacher.',
       element: createElement(AssignmentPage),
     };
   },

@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { act } from 'react';
 import { expect, test } from 'vitest';
+import { coreLessons } from '#/web/pages/course/course-outline';
 import { getProgressStore } from '#/web/progress/use-progress';
 import { clickButtons, clickWhenReady, readParts } from '#/web/ui/render.fixture';
 import { getProgress, openSite, readMain, readTitle, reload } from './site.fixture';
@@ -31,9 +32,35 @@ test('the final test records an answer, and then goes on with the other lessons'
   await clickWhenReady('Start the test', 'Not at all');
   const total = Number(readTitle()?.replace('Test: 1 of ', ''));
   expect(readParts('feedback')[0]).toContain('Not quite');
-  expect(listAnswers()).toMatchObject([{ mode: 'final-test', isCorrect: false }]);
+  expect(listAnswers()).toMatchObject([{ mode: 'final-test', testVersion: 2, isCorrect: false }]);
   clickButtons('Stop');
   await expect.poll(readMain).toContain('A retry can repeat the work');
   await clickWhenReady('Continue the test');
   await expect.poll(readTitle).toBe(`Test: 1 of ${total - 1}`);
+});
+
+test('the final test asks two generated cases, which outlast a reload, and records a first attempt once', async () => {
+  await openSite('/course/summary/');
+  act(() => {
+    for (const { slug } of coreLessons)
+      getProgressStore().addPracticeAnswer(`${slug}/q`, {
+        mode: 'final-test',
+        testVersion: 2,
+        isCorrect: true,
+      });
+  });
+  await clickWhenReady('Continue the test');
+  await expect.poll(readMain).toContain('Find a linearizable order');
+  // The first event that is asked is a receive, so its timestamp is above 1.
+  await clickWhenReady('Skip', '1');
+  const rules = readParts('rules');
+  await reload();
+  await expect.poll(() => readParts('feedback')[0]).toContain('Not quite');
+  expect(readParts('rules')).toEqual(rules);
+  clickButtons('2');
+  expect(getProgress().practice['drill/lamport-stamps']).toMatchObject([{ isCorrect: false }]);
+  await clickWhenReady('Stop');
+  expect(readMain()).toContain(
+    'You got 0 of 1 exercise right without help. You have 1 exercise and 2 puzzles left.',
+  );
 });

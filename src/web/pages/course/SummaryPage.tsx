@@ -1,6 +1,8 @@
 /** The end of the core course: its final test, and then what the learner can do, should revisit, and can do next. */
 
 import { useEffect, useState } from 'react';
+import { getDrillPath } from '#/course/drills/drills';
+import { drawCaseId } from '#/web/pages/drill/draw-case-id';
 import { listFinished } from '#/web/pages/review/list-finished';
 import { loadPool, loadPools } from '#/web/pages/review/load-pools';
 import { MissingLessons } from '#/web/pages/review/MissingLessons';
@@ -12,6 +14,7 @@ import { MarkIcon } from '#/web/progress/MarkIcon';
 import { Link } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { Button } from '#/web/ui';
+import { type CaseResult, listCaseResults, TEST_LEVEL } from './case-results';
 import {
   type BreakResult,
   type CoreResult,
@@ -74,11 +77,28 @@ function RevisitTile({ result: { slug, term, test, isFinished } }: { result: Cor
   );
 }
 
-function BreakList({ breaks }: { breaks: readonly BreakResult[] }) {
+function TaskList({ cases, breaks }: { cases: readonly CaseResult[]; breaks: readonly BreakResult[] }) {
+  const answered = cases.filter(({ test }) => test);
   const played = breaks.filter(({ mark }) => mark !== 'open');
-  if (played.length === 0) return null;
+  if (answered.length + played.length === 0) return null;
   return (
-    <ul className={styles.breaks} aria-label="The test’s puzzles">
+    <ul className={styles.breaks} aria-label="The test’s exercises and puzzles">
+      {answered.map((result) => (
+        <li key={result.drill.id}>
+          <MarkIcon mark={isPassed(result) ? 'unaided' : 'revisit'} />
+          <span>
+            <b>{result.drill.title}</b>{' '}
+            {isPassed(result) ? (
+              'Done unaided.'
+            ) : (
+              <>
+                To revisit: <Link to={`/${getDrillPath(result.drill)}`}>practise it</Link>. The retest has a
+                new case.
+              </>
+            )}
+          </span>
+        </li>
+      ))}
       {played.map(({ puzzle, mark, canRetest }) => (
         <li key={puzzle.id}>
           <MarkIcon mark={mark} />
@@ -176,9 +196,10 @@ export function SummaryPage() {
 
   const progress = loadedProgress ?? emptyProgress;
   const results = listCoreResults(progress);
+  const cases = listCaseResults(progress);
   const breaks = listBreakResults(progress, Date.now());
-  const plan = planTest(results, breaks);
-  const { title, text, action } = describeResults(results, breaks);
+  const plan = planTest(results, cases, breaks);
+  const { title, text, action } = describeResults(results, cases, breaks);
   const finishedCount = results.filter(({ isFinished }) => isFinished).length;
 
   async function startTest(): Promise<void> {
@@ -188,7 +209,8 @@ export function SummaryPage() {
     setMissingCount(loaded.missingCount);
     const puzzles = plan.breaks.map(({ puzzle }) => puzzle);
     if (plan.isRetest) getProgressStore().restartPuzzles(puzzles.map(({ id }) => id));
-    start(selectTest(loaded.pools, progress), puzzles);
+    const drawn = plan.cases.map(({ drill }) => ({ drill, caseId: drawCaseId(drill, TEST_LEVEL) }));
+    start(selectTest(loaded.pools, progress), drawn, puzzles);
   }
 
   return (
@@ -200,7 +222,7 @@ export function SummaryPage() {
           >{`${finishedCount} of ${results.length} essential lessons finished`}</p>
           <PageTitle>{title}</PageTitle>
           <p>{text}</p>
-          <BreakList breaks={breaks} />
+          <TaskList cases={cases} breaks={breaks} />
           <div className={styles.actions}>
             {plan.isRetest && plan.lessons.length > 0 && <a href="#revisit">See what to reread</a>}
             {action && (

@@ -4,13 +4,12 @@ import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { LEVELS, type Level } from '#/course/drills/case-code';
 import type { ListedDrill } from '#/course/drills/drills';
-import { describeCase, generators } from '#/course/drills/generators';
 import { ProgressWarning, useAllProgress } from '#/web/progress';
 import type { DrillProgress } from '#/web/progress/drill-progress';
-import { SkillPanel } from '#/web/question/skill/SkillPanel';
 import { Link, useSearch } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { Button, CopyButton, Notice, RadioGroup } from '#/web/ui';
+import { DrillCase } from './DrillCase';
 import styles from './DrillPage.module.css';
 import { DrillSheet } from './DrillSheet';
 import { useDrill } from './use-drill';
@@ -24,11 +23,10 @@ const renderTitle = (title: string) => <h2 tabIndex={-1}>{title}</h2>;
 
 function Practice({ drill, stored }: { drill: ListedDrill; stored: DrillProgress | undefined }) {
   const session = useDrill(drill, stored);
-  const { caseId, code, skillCase, isFirstVisit, notice } = session;
+  const { caseId, code, isFirstVisit, notice } = session;
   const { level } = caseId;
   const [view, setView] = useState<View>(isFirstVisit ? 'worked' : 'case');
   const ref = useRef<HTMLDivElement>(null);
-  const { situation, method } = generators[drill.id];
 
   /** Replaces the panel, and starts the reader at its heading. */
   function show(next: View, startsCase = false): void {
@@ -59,13 +57,12 @@ function Practice({ drill, stored }: { drill: ListedDrill; stored: DrillProgress
       {view === 'case' && (
         <>
           {notice && <Notice isAnnounced>{notice}</Notice>}
-          <SkillPanel
+          <DrillCase
             key={code}
-            skillCase={skillCase}
+            drill={drill.id}
+            caseId={caseId}
             title={`Level ${level} of ${LEVELS.length}${stored?.solvedCount ? ` · ${stored.solvedCount} solved` : ''}`}
             renderTitle={renderTitle}
-            situation={session.isSolved ? situation : describeCase(drill.id, skillCase)}
-            hints={[method]}
             canSkip
             saved={session.saved}
             onChange={session.save}

@@ -68,9 +68,7 @@ export function useDrill(drill: ListedDrill, stored: DrillProgress | undefined) 
   return {
     caseId,
     code,
-    skillCase,
     saved,
-    isSolved: !state.step,
     isFirstVisit,
     notice: notice?.code === code ? notice.text : null,
     getLink: () => `${location.origin}${location.pathname}?${CASE_PARAMETER}=${code}`,

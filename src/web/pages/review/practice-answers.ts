@@ -9,6 +9,9 @@ export interface Card {
   readonly cardId: string;
 }
 
+/** Stands for the lesson in the cards of generated cases. Their `cardId` is the drill's id. */
+export const DRILL_SLUG = 'drill';
+
 export const getCardKey = ({ slug, cardId }: Card): string => `${slug}/${cardId}`;
 
 /** Returns the answers about a lesson, oldest first, each with its card and the question that was asked. */
@@ -30,4 +33,15 @@ export function getResult({
 }: Pick<PracticeAnswer, 'isCorrect' | 'hints'>): FirstAttemptResult {
   if (!isCorrect) return 'wrong';
   return hints > 0 ? 'hinted' : 'right';
+}
+
+/**
+ * Returns the one of these answers that counts in the final test: the first that passed, or else the latest. So a miss
+ * in another tab or an imported file takes no pass away.
+ */
+export function findTestAnswer(answers: ReturnType<typeof listTestAnswers>) {
+  const answer = answers.find((other) => getResult(other) === 'right') ?? answers.at(-1);
+  return (
+    answer && { result: getResult(answer), questionId: answer.questionId, isRetake: answer !== answers[0] }
+  );
 }

@@ -3,28 +3,41 @@
 import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
 import { useLayoutEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
+import type { CaseId } from '#/course/drills/case-code';
+import type { ListedDrill } from '#/course/drills/drills';
 import { getHeadingId } from '#/course/heading-id';
 import type { FirstAttemptResult } from '#/web/progress/answer';
 import type { SavedResponses } from '#/web/question';
 import { useEntrySnapshot } from '#/web/ui';
 import type { SelectedQuestion } from './select-questions';
 
-export interface SessionQuestion extends SelectedQuestion {
+export interface SessionWork {
   readonly saved: SavedResponses;
   readonly result: FirstAttemptResult | null;
 }
 
+interface SelectedCase {
+  readonly drill: ListedDrill;
+  readonly caseId: CaseId;
+}
+
+export type SessionQuestion = SelectedQuestion & SessionWork;
+export type SessionCase = SelectedCase & SessionWork;
+
 export interface Session {
   readonly steps: readonly SessionQuestion[];
-  /** In the final test, these follow the questions. Their plays are in the progress. */
+  /** In the final test, these follow the questions. */
+  readonly cases?: readonly SessionCase[];
+  /** In the final test, these come last. Their plays are in the progress. */
   readonly breaks?: readonly ListedPuzzle[];
-  /** The current question or Break, or their total once the session is over. */
+  /** The current question, case or Break, or their total once the session is over. */
   readonly index: number;
 }
 
 const NO_SESSION: Session = { steps: [], index: 0 };
 
-export const countSteps = ({ steps, breaks = [] }: Session): number => steps.length + breaks.length;
+export const countSteps = ({ steps, cases = [], breaks = [] }: Session): number =>
+  steps.length + cases.length + breaks.length;
 
 export const getSectionPath = (slug: string, section: string): string =>
   `/learn/${slug}/#${getHeadingId(section)}`;
@@ -39,10 +52,15 @@ export function useSession() {
   return {
     session,
     isActive: session.index < countSteps(session),
-    start(questions: readonly SelectedQuestion[], breaks: readonly ListedPuzzle[] = []): void {
+    start(
+      questions: readonly SelectedQuestion[],
+      cases: readonly SelectedCase[] = [],
+      breaks: readonly ListedPuzzle[] = [],
+    ): void {
       const saved = { responses: [], hints: 0 };
       setSession({
         steps: questions.map((question) => ({ ...question, saved, result: null })),
+        cases: cases.map((selected) => ({ ...selected, saved, result: null })),
         breaks,
         index: 0,
       });

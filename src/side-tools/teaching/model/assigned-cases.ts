@@ -1,0 +1,22 @@
+/** Each student's own cases of an assigned drill. The student's page and the grader both derive them. */
+
+import { type CaseId, SEED_COUNT } from '#/course/drills/case-code';
+import { createRng } from '#/engine/search/fuzz/rng';
+import { hashString } from '#/engine/sim/trace/digest';
+import type { AssignedDrill } from './assignment';
+import { normalizeName } from './normalize-name';
+import type { Submission } from './submission';
+
+/**
+ * Returns `count` cases with different seeds. They depend on the name, so that a classmate's file earns nothing under
+ * another name, and on the assignment's title, so that next week's cases are new.
+ */
+export function listAssignedCases(
+  { id, version, level, count }: AssignedDrill,
+  { student, assignment }: Pick<Submission, 'student' | 'assignment'>,
+): CaseId[] {
+  const rng = createRng([id, assignment, normalizeName(student)].reduce(hashString, 0), level);
+  const seeds = new Set<number>();
+  while (seeds.size < count) seeds.add(rng(SEED_COUNT));
+  return Array.from(seeds, (seed) => ({ version, level, seed }));
+}
