@@ -94,6 +94,8 @@ test('a student answers their own cases on a phone, and the teacher’s page rep
 
   await page.getByRole('link', { name: 'See it as a student' }).click();
   await page.getByRole('link', { name: /^Exercise, level 1 .* 2 of 2 cases$/ }).click();
+  await button(page, 'Show my cases').click();
+  await expect(page.getByText('Enter your name')).toBeVisible();
   await page.getByLabel('Your name').fill('Ann Lee');
   await button(page, 'Show my cases').click();
   const drill = { id: 'strongest-model', version: 2, level: 1, count: 2 } as const;
