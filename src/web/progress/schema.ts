@@ -46,6 +46,7 @@ export const practiceAnswerSchema: z.ZodMiniType<PracticeAnswer> = z.strictObjec
   answeredAtMs: timestampSchema,
   originalAtMs: z.optional(timestampSchema),
   mode: z.enum(['review', 'final-test']),
+  testVersion: z.optional(countSchema),
   questionId: z.optional(stringSchema),
   isCorrect: z.boolean(),
   hints: z.optional(countSchema),
@@ -91,6 +92,7 @@ export const callSchema: z.ZodMiniType<Call> = z.strictObject({
 });
 export const customItemSchema = z.string().check(z.maxLength(MAX_CUSTOM_ITEM_LENGTH));
 
+export const objectSchema = z.record(stringSchema, z.unknown());
 export const levelSchema = z.literal(LEVELS);
 
 export const booleanSchema = z.boolean();
