@@ -79,7 +79,7 @@ export default definePuzzles(
       },
     ],
     misses: [
-      say('That is a real risk too. But let the delete through: can $10 survive it?', isCacheStale),
+      say('A missing delete is a real risk too. But let it through: can $10 survive it?', isCacheStale),
       say(
         'Admin starts only after the database has answered Web’s query. Let that query through.',
         run.has({ type: 'sent', kind: 'row' }, 0),

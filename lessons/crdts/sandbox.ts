@@ -121,7 +121,7 @@ export default defineSandbox({
     ),
     say('A phone was down, so its owner couldn’t edit. No saved edit is lost.', not(hasAllEdits)),
     say(
-      'Each edit reached the other phone before the next was made. Try stopping Kim’s deletion.',
+      'Sam’s list had the deletion when he added ham, and Kim’s had the ham when she added tea. Try stopping the deletion.',
       ...hasNoConflict,
     ),
     say('Kim added tea before the ham reached her, and the merge kept both additions.', warnsSam),

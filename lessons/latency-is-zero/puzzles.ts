@@ -102,7 +102,7 @@ export default definePuzzles(
       ),
       say('A message was lost, and this phone never asks again.', run.has({ type: 'dropped' })),
       say(
-        'That is long enough, but a message took {slowestMs} ms. Can you do it with 100 ms or less?',
+        'She waited long enough, but a message took {slowestMs} ms. Can you do it with 100 ms or less?',
         isLoaded,
         isSlow,
       ),

@@ -161,7 +161,7 @@ export default defineSandbox({
     },
     {
       ...say(
-        'An answer was only slow, so asking again made the server repeat its work.',
+        'A message was only slow, so asking again made the server repeat its work.',
         asksAgain,
         ...losesNothing,
       ),

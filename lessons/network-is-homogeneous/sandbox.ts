@@ -120,14 +120,16 @@ export default defineSandbox({
         app,
         2,
         say(
-          `The ${app}’s answer was suddenly slower than measured. Even the extra 400 ms didn’t cover that.`,
+          `The ${app}’s round trip was suddenly slower than measured. Even the extra 400 ms didn’t cover that.`,
           hasMargin,
         ),
       ),
       sayLate(
         app,
         2,
-        say(`The ${app}’s answer was suddenly slower than measured, and its timeout had no extra margin.`),
+        say(
+          `The ${app}’s round trip was suddenly slower than measured, and its timeout had no extra margin.`,
+        ),
       ),
     ]),
     say('Sam’s “OK” was lost. No timeout can tell a lost answer from a crash.', hasAlarm),

@@ -143,7 +143,7 @@ export default definePuzzles(
         'Dublin’s reply still came no later than New York’s, and only the slowest reply counts.',
         anyOf(disturbed('store'), disturbed('stored')),
       ),
-      say('That is his usual wait: you slowed neither Singapore’s updates nor the replies to them.'),
+      say('Leo waited as long as usual: you slowed neither Singapore’s updates nor the replies to them.'),
     ],
     harderGoal: {
       id: 'fast-but-stale',

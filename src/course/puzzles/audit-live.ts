@@ -80,7 +80,7 @@ function audit<Result extends TryResult>(subject: AuditSubject<Result>, sweep: S
     const name = moves.map(getLiveMoveId).join(', ');
     const judge = judgeTry(system, module, moves);
     const result = subject.getResult(judge);
-    const { isWon, outcome, reason, source } = result;
+    const { isWon, outcome, caseReason: reason, source } = result;
     for (const item of [source, ...subject.listShown(result, judge)]) shown.add(item);
     const wording = `${isWon ? 'win' : 'miss'}: ${maskNumbers(`${outcome.text} ${reason}`)}`;
     groups.set(wording, [...(groups.get(wording) ?? []), name]);
@@ -114,8 +114,8 @@ function audit<Result extends TryResult>(subject: AuditSubject<Result>, sweep: S
   };
 }
 
-const validateOutcome = ({ outcome, reason }: LiveResult, judge: Judge) => [
-  validateLength(`${outcome.text} ${reason}`, MAX_RESULT_LENGTH),
+const validateOutcome = ({ outcome, caseReason }: LiveResult, judge: Judge) => [
+  validateLength(`${outcome.text} ${caseReason}`, MAX_RESULT_LENGTH),
   outcome.status === 'ok' &&
     judge.getResult().status === 'violated' &&
     `The outcome “${outcome.text}” has the status ok, although a safety property is violated.`,

@@ -39,6 +39,24 @@ test.each([
   ],
   ['partial-failure', 'drop order 14 monitor>A', 'Failed: 1 order got stuck'],
   ['isolation', 'late committed 1 database>ann 3000ms', 'didn’t hear “committed” in time'],
+  [
+    'split-brain',
+    'late answer 1 A>B 1300ms',
+    'The answer reached B 1.3 s late. B passed Bob’s request on to the leader, and got the answer too late',
+  ],
+  ['split-brain', 'late book 1 B>A 1750ms', 'reached A 1.8 s late. B passed Bob’s request on to the leader'],
+  [
+    'split-brain',
+    'late answer 1 B>bob 1300ms',
+    'reached Bob 1.3 s late. A message between Bob and B was late',
+  ],
+  [
+    'crdts',
+    'late list 1 sam>kim 2600ms',
+    '“+ham, −cheese” reached Kim 2.6 s late, but a repeat of it came first.',
+  ],
+  ['latency-is-zero', 'late request 1 phone>server 580ms', 'A message was only slow'],
+  ['network-is-homogeneous', 'late order 2 office>kitchen 1000ms', 'round trip was suddenly slower'],
   ['cascading', 'crash users from 1000ms', 'The users are offline'],
 ])('%s reports only what has happened: %s', async (lesson, ids, expected) => {
   expect((await playSandbox(lesson, ids)).text).toContain(expected);

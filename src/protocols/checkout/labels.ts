@@ -21,7 +21,7 @@ export const checkoutLabels = defineLabels<CheckoutMessages, CheckoutDisk>({
         'buyer' in order ? `order ${order.buyer + 1}` : `${getCustomerName(order.orderNumber)} orders`,
     },
     page: 'page',
-    confirmed: reply('thanks'),
+    confirmed: reply('“thanks”', 'thanks'),
     error: refusal('error'),
     charge: 'charge',
     receipt: reply('receipt'),

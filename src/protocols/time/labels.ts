@@ -28,7 +28,7 @@ const shared: Pick<LabelTables<TimeMessages, TimeDisk>, 'messages' | 'writes' | 
   messages: {
     read: 'read',
     write: { noun: 'write', text: ({ value }) => `write ${formatValue(value)}` },
-    done: reply('done'),
+    done: reply('“done”', 'done'),
     rejected: reply('rejection'),
     value: reply('value', ({ value }) => formatValue(value ?? null)),
     gossip: { noun: 'update', text: formatGossip },
