@@ -2,6 +2,7 @@
 
 import type { DiskOutcome, LinkRules } from './faults/command';
 import type { LogView, Params } from './protocol';
+import type { DropReason } from './trace/entry';
 import type { Json, Micros, NodeId } from './values';
 
 /** Message counts. Invariant: sent + duplicated = delivered + inFlight + held + dropped. */
@@ -62,11 +63,22 @@ export interface NodeView {
   readonly queuedCalls: number;
 }
 
+/** A message that a link or a crashed receiver has lost. */
+export interface LostMessage {
+  readonly kind: string;
+  readonly body: Json;
+  readonly sentAt: Micros;
+  readonly lostAt: Micros;
+  readonly reason: DropReason;
+}
+
 export interface LinkView {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly cut: boolean;
   readonly rules: LinkRules;
+  /** The latest 64, oldest first. They let a spec, which has no trace, say what stopped a request. Empty if untimed. */
+  readonly recentLosses: readonly LostMessage[];
 }
 
 export interface MessageView {

@@ -1,10 +1,11 @@
 /** Says why a finished run of each pizza scenario has ended as it has. Each returns null unless the run proves it. */
 
+import { greatest } from 'd3-array';
 import { findFault } from '#/engine/contracts/find-fault';
 import { describeFault, formatCauses, rankCauses } from '#/engine/contracts/rank-causes';
 import { getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects, hasLostDisk, type RunSnapshot } from '#/engine/contracts/spec';
-import type { FaultPeriod, RunHistory, View } from '#/engine/sim';
+import type { FaultPeriod, Micros, RunHistory, View } from '#/engine/sim';
 import { formatCount, formatDuration } from '#/engine/text';
 import type { AppState } from './app';
 import {
@@ -18,7 +19,7 @@ import {
   type OrderHistory,
 } from './order-outcomes';
 import type { OrdersParams } from './params';
-import { type LedgerEntry, type ReadableFields, SERVER_ROLE } from './types';
+import { isSameOrder, type LedgerEntry, type OrderId, type ReadableFields, SERVER_ROLE } from './types';
 
 const getParams = ({ view }: RunSnapshot) => getRunParams<OrdersParams>(view);
 
@@ -87,44 +88,64 @@ function describeCause(run: RunSnapshot, fault: FaultPeriod): string {
   return `${run.getName(isolated)} ${fault.to === null ? 'is' : 'was'} cut off`;
 }
 
-/** Whether a node crashed when a link to it on the path was already cut, and stayed so, which hid the crash. */
-const isHiddenCrash = ({ faults }: RunSnapshot, path: readonly string[], crash: FaultPeriod): boolean =>
-  crash.kind === 'crash' &&
-  faults.some(
-    ({ kind, nodes, from, to }) =>
-      kind === 'cut' &&
-      nodes.every((node) => path.includes(node)) &&
-      nodes.some((node) => crash.nodes.includes(node)) &&
-      from <= crash.from &&
-      (to ?? Infinity) >= (crash.to ?? Infinity),
-  );
+/** Returns the last message that was lost while the app waited for the order's answer, with its link. */
+function findLastLoss({ view }: RunSnapshot, order: OrderHistory) {
+  const untilUs = findTimeout(order)?.at ?? Infinity;
+  const losses = view.links
+    .flatMap(({ from, to, recentLosses }) => recentLosses.map((loss) => ({ ...loss, from, to })))
+    .filter(({ sentAt }) => order.placedAt <= sentAt && sentAt < untilUs)
+    .filter(({ kind, body, from, to }) =>
+      // A lookup names no order, and serves all that its app has waiting.
+      kind === 'lookup' || kind === 'address'
+        ? [from, to].some((node) => node === order.from)
+        : isSameOrder(body as OrderId, order),
+    );
+  return greatest(losses, ({ lostAt }) => lostAt);
+}
 
 /** Names the fault that kept an order from its answer, as a clause. */
 function findCause(run: RunSnapshot, order: OrderHistory): string | null {
-  const path = [order.from, ...getServers(run, order)];
-  // A confirmation that has been sent outlives its sender.
-  const finishedServer = getParams(run).sends === 'once' ? order.entries[0]?.node : undefined;
-  const faults = run.faults.filter(
-    ({ kind, nodes: [node] }) => kind !== 'crash' || (node !== order.from && node !== finishedServer),
-  );
-  const endedAt = findTimeout(order)?.at ?? null;
-  // An order that is still being repeated has outlasted the faults that were repaired.
-  const startedAt = endedAt === null ? run.view.at + 1 : order.placedAt;
-  // An order that is blocked on its first hop meets no other fault.
-  const fault =
-    findFault({ faults }, path.slice(0, 2), { startedAt, endedAt: startedAt }, Infinity) ??
-    findFault(
-      { faults: faults.filter((other) => !isHiddenCrash(run, path, other)) },
-      path,
-      { startedAt, endedAt },
-      Infinity,
-    ) ??
-    findFault({ faults }, path, { startedAt, endedAt });
-  if (fault) return describeCause(run, fault);
-  const lossy = run.view.links.find(
-    ({ from, to, rules }) => rules.loss > 0 && path.includes(from) && path.includes(to),
-  );
-  return lossy ? `the link ${run.getName(lossy.from)}–${run.getName(lossy.to)} loses messages` : null;
+  function blame(
+    kinds: readonly FaultPeriod['kind'][],
+    nodes: readonly string[],
+    startedAt: Micros,
+    endedAt: Micros,
+  ) {
+    const faults = run.faults.filter(({ kind }) => kinds.includes(kind));
+    const fault = findFault({ faults }, nodes, { startedAt, endedAt });
+    return fault && describeCause(run, fault);
+  }
+
+  const loss = findLastLoss(run, order);
+  if (!loss) {
+    const path = [order.from, ...getServers(run, order)];
+    const endedAt = findTimeout(order)?.at ?? run.view.at;
+    // A crash that loses no message can still erase the order's session key, or the work on it.
+    const forgetful = order.entries.length === 0 ? path.slice(-1) : [];
+    return (
+      blame(['pause', 'delay'], path, order.placedAt, endedAt) ??
+      blame(['crash'], forgetful, order.placedAt, endedAt)
+    );
+  }
+  const { from, to, sentAt, lostAt, reason } = loss;
+  switch (reason) {
+    case 'cut':
+      return blame(['cut'], [from, to], sentAt, lostAt);
+    case 'receiver down':
+      return blame(['crash'], [to], lostAt, lostAt);
+    case 'lost':
+      // A loss that the link has from its scenario has no period.
+      return blame(['loss'], [from, to], sentAt, sentAt) ?? describeLossyLink(run, from, to);
+    case 'queue full':
+    case 'dropped manually':
+      return null;
+  }
+}
+
+/** Names the link by the order of its ends in the scenario, so that both directions are one cause. */
+function describeLossyLink({ view, getName }: RunSnapshot, ...ends: readonly string[]): string {
+  const names = view.nodes.filter(({ id }) => ends.includes(id)).map(({ id }) => getName(id));
+  return `the link ${names.join('–')} loses messages`;
 }
 
 /** Returns the orders that got no answer, or else those whose answer came late. */

@@ -83,6 +83,7 @@ const REASONS: readonly (readonly [scenario: string, Knobs, readonly CommandBuil
   ['network-is-reliable', {}, [fault('partition', 'app', 0)], 'No answer came in time: the link App–Sam is cut.'],
   ['network-is-reliable', { lost: 0 }, [fault('crash', 'app', 150)], 'App is down. It has forgotten its orders, and places no more.'],
   ['network-is-secure', { attack: 'none' }, [fault('crash', 'router', 240)], 'No answer came in time: Router is down.'],
+  ['network-is-secure', { attack: 'none' }, [reboot('kitchen', 240)], 'No answer came in time: Sam was down.'],
   ['topology-does-not-change', { 'book-down': 5 }, [], 'The address book was down, and a phone without a copy can’t order.'],
   ['topology-does-not-change', { 'grace-period': 12 }, [fault('partition', 'new', 9000), fault('crash', 'old', 19_000)], 'No answer came in time: Oak St is cut off.'],
   ['topology-does-not-change', { 'grace-period': 15 }, [() => [{ at: 22_800_001, command: { verb: 'crash', node: nodeId('ben'), disk: 'kept' } }, { at: 26_800_001, command: { verb: 'restart', node: nodeId('ben') } }]], 'Ben was down for a while, and placed no orders then.'],

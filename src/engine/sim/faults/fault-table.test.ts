@@ -71,7 +71,11 @@ function startWith(...commands: readonly Command[]): Simulation {
 /** Leaves out the protocol's own state, in which a node notes that it has restarted. */
 function readState(simulation: Simulation) {
   const { nodes, links, messages } = simulation.view();
-  return { nodes: nodes.map((node) => ({ ...node, state: null, label: null })), links, messages };
+  return {
+    nodes: nodes.map((node) => ({ ...node, state: null, label: null })),
+    links: links.map((link) => ({ ...link, recentLosses: null })),
+    messages,
+  };
 }
 
 const healthy = readState(startWith());

@@ -90,7 +90,7 @@ export function createView(core: Core): View {
   core.names.forEach((from, i) => {
     core.names.forEach((to, j) => {
       const link = core.link(i, j);
-      if (link) links.push({ from, to, cut: link.cut, rules: link.rules });
+      if (link) links.push({ from, to, cut: link.cut, rules: link.rules, recentLosses: link.recentLosses });
     });
   });
   const messages = [

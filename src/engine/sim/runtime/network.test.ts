@@ -196,6 +196,22 @@ describe('a cut link', () => {
     ]);
   });
 
+  it('shows its latest losses in the view, and leaves an earlier view as it was', () => {
+    const script = [{ at: 0, command: { verb: 'cut', links: bothDirections } }] as const;
+    const sends = Array.from({ length: 70 }, (_, i) => [1_000 * (i + 1), 'a', ['send', 'b', 'hi']] as const);
+    const simulation = createScriptedRun(sends, { nodes: 'ab', script });
+    const before = simulation.view();
+    const [forward, back] = simulation.run().view().links;
+    expect(forward?.recentLosses).toHaveLength(64);
+    expect(forward?.recentLosses.at(-1)).toMatchObject({
+      kind: 'hi',
+      sentAt: 70_000,
+      lostAt: 75_000,
+      reason: 'cut',
+    });
+    expect([back?.recentLosses, before.links[0]?.recentLosses]).toEqual([[], []]);
+  });
+
   it('is rejected if the link does not exist', () => {
     const simulation = createScriptedRun([], { nodes: 'ab' });
     expect(simulation.apply({ verb: 'cut', links: [{ from: a, to: a }] })).toBe('No link goes from a to a.');

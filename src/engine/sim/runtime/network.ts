@@ -222,6 +222,9 @@ export function getProgress(message: InFlightMessage, now: Micros): number {
   return span <= 0 ? 1 : Math.min(1, Math.max(0, (until - message.leftAt) / span));
 }
 
+/** Bounds the cost of a run under load, which may lose many thousands of messages. */
+const MAX_RECENT_LOSSES = 64;
+
 /** Records a message as dropped. The caller removes it from the queue. */
 export function dropMessage(
   core: Core,
@@ -231,6 +234,12 @@ export function dropMessage(
   cause: number,
 ): void {
   core.state.counts.dropped++;
+  if (!core.isUntimed) {
+    const link = core.link(message.from, message.to) as LinkState;
+    const { kind, body, sentAt } = message;
+    const loss = { kind, body, sentAt, lostAt: core.state.now, reason };
+    link.recentLosses = [...link.recentLosses.slice(1 - MAX_RECENT_LOSSES), loss];
+  }
   core.emit('dropped', -1, cause, { ...getMessageName(core, message), reason, progress });
 }
 

@@ -11,6 +11,7 @@ import { validateClock, validateDuration, validateLinkRules } from '../faults/va
 import type { Protocol } from '../protocol';
 import { DIGEST_START } from '../trace/digest';
 import { clonePlain, type Json, type Micros, sizeOf } from '../values';
+import type { LostMessage } from '../view';
 import type { UserFaults } from './user-faults';
 
 /** An item in the event queue, which is ordered by (time, sequence number). */
@@ -119,6 +120,8 @@ export interface LinkState {
   busyUntil: Micros;
   /** The departure times of the messages in the bandwidth queue. */
   backlog: Micros[];
+  /** Replaced, never changed, so that checkpoints and views share it. */
+  recentLosses: readonly LostMessage[];
 }
 
 export interface SimulationState {
@@ -328,6 +331,7 @@ const createLink = (rules: LinkState['rules']): LinkState => ({
   cut: false,
   sent: 0,
   sentByKind: {},
+  recentLosses: [],
   lastArrival: 0,
   busyUntil: 0,
   backlog: [],
