@@ -145,7 +145,7 @@ export default defineBrief({
   rematch: {
     attack: { kind: 'race', user: 'Ben', before: ['unchanged', 'later'] },
     safeguards: ['unchanged'],
-    caption: 'Ben’s press read v1, but the lamp is at v2 now. So his write is refused.',
+    caption: 'Ben’s press read v1, but the lamp is at v2 now. So his write saves nothing.',
     ending: [
       { item: LAMP, is: 2 },
       { told: 'refused', user: 'Ben' },

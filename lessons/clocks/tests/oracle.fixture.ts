@@ -6,7 +6,14 @@ const oracle: SceneOracle = (run) => {
   const values = ['A', 'B'].map((replica) => getStoredValue(run, replica));
   const lamps = marks.flatMap((mark) => (mark.type === 'glyph' && mark.node !== 'ann' ? mark.glyph : []));
   const [first, second] = marks.flatMap((mark) =>
-    mark.type === 'token' && mark.key ? Number(mark.text?.replace('−', '-').replace(/[^\d-]/g, '')) : [],
+    mark.type === 'token' && mark.key
+      ? Number(
+          mark.text
+            ?.split(':')[1]
+            ?.replace('−', '-')
+            .replace(/[^\d-]/g, ''),
+        )
+      : [],
   );
   return [
     ...findStoreErrors(run),

@@ -107,7 +107,7 @@ it('shows the write that has lost', () => {
   const write = { write: 'x', value: { request: true } } as const;
   expect(play([write], TWO_USERS, 'request.1 rest').listTraces('db')).toEqual(['overwritten x: 2']);
   expect(play([{ ...write, only: 'higher' }], TWO_USERS, 'request.1 rest').listTraces('db')).toEqual([
-    'refused x: 1',
+    'not saved x: 1',
   ]);
 });
 

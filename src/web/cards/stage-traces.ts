@@ -12,6 +12,7 @@ export interface Trace {
     | 'rolled back'
     | 'undone'
     | 'refused'
+    | 'not saved'
     | 'same key'
     | 'duplicate'
     | 'overwritten'
@@ -40,7 +41,8 @@ function findRefusal(moment: Moment, part: string, event: RunEvent): Trace | und
   }
   if (step.kind !== 'statement' || !('write' in step.card)) return undefined;
   const value = evaluate(step.card.value ?? 1, getActor(event) as Execution);
-  return { label: 'refused', texts: [formatRow(moment, step.item.name, value)] };
+  // The write only changes no row. Whether the user is refused is up to the next steps.
+  return { label: 'not saved', texts: [formatRow(moment, step.item.name, value)] };
 }
 
 function findLostRow(moment: Moment, part: string, event: RunEvent): Trace | undefined {

@@ -78,7 +78,7 @@ function drawComparison(run: SceneRun): Mark[] {
   const second = stamps.findLast(({ value }) => value.call === secondCall);
   const differenceMs = first && second ? (second.value.timestamp.l - first.value.timestamp.l) / 1000 : 0;
   const countDifference = first && second ? second.value.timestamp.c - first.value.timestamp.c : 0;
-  const dx = 104;
+  const dx = 112;
   const verdict = ['beats', 'ties with', 'loses to'][1 + Math.sign(differenceMs || countDifference)] ?? '';
   const drawStamp = (stamp: typeof first, key: string, place: Point, replica: string): Mark =>
     stamp
@@ -107,9 +107,9 @@ function drawComparison(run: SceneRun): Mark[] {
       size: 15,
       tone: lostText ? run.mark(harmed, 'plain') : undefined,
     },
-    drawStamp(first, 'first', [centre - dx, y], 'A'),
+    drawStamp(first, 'came 1st', [centre - dx, y], 'A'),
     { type: 'text', at: [centre, y], size: 15, text: second ? verdict : '' },
-    drawStamp(second, 'then', [centre + dx, y], run.params.roundRobin ? 'B' : 'A'),
+    drawStamp(second, 'came 2nd', [centre + dx, y], run.params.roundRobin ? 'B' : 'A'),
   ];
 }
 
