@@ -9,6 +9,7 @@ import {
   getTotalPerSecond,
   hasWorkers,
   isService,
+  listCallsFrom,
   MAX_CALLS,
   MAX_SIMULATED_PER_SECOND,
   mayCall,
@@ -88,12 +89,19 @@ const DEFAULT_NAMES: Readonly<Record<PartType, string>> = {
   queue: 'Queue',
 };
 
-/** Appends a part, and a call to it. The new part is the last of the result's. */
+/** Appends a part, and a call to it. A cache goes in front of the caller's first read from a database. */
 export function addPart(system: System, type: PartType, callerId: string): System {
   const part = createPart(createId('p', system.parts), createName(DEFAULT_NAMES[type], system.parts), {
     type,
   });
-  return addCall({ ...system, parts: [...system.parts, part] }, callerId, part.id);
+  const next = addCall({ ...system, parts: [...system.parts, part] }, callerId, part.id);
+  const read = listCallsFrom(system, callerId).find(
+    ({ to, effect }) => effect === 'reads' && getPart(system, to).type === 'database',
+  );
+  if (type !== 'cache' || !read) return next;
+  const toCache = { ...(next.calls.at(-1) as Call), skips: read.skips };
+  const fromCache = { ...read, from: part.id, skips: [] };
+  return { ...next, calls: system.calls.flatMap((call) => (call === read ? [toCache, fromCache] : call)) };
 }
 
 /** Whether a part can go, which needs another service for the requests that start at it. */

@@ -96,7 +96,7 @@ function describeTrend(system: System, { type, part }: Trend, faultS: number): s
 }
 
 /** Lists the settings and assumptions that decide this row, so that no protection is hidden. */
-function listAssumptions(system: System, { fault, reasons }: Row): string[] {
+function listAssumptions(system: System, { fault, reasons, measures }: Row): string[] {
   const facts = reasons.flatMap((reason) => reason.facts);
   const notes: string[] = [];
   const failedPart = getFailedPart(fault);
@@ -120,8 +120,9 @@ function listAssumptions(system: System, { fault, reasons }: Row): string[] {
       notes.push(`${getPart(system, fact.part).name} holds a worker for as long as it waits for a call.`);
     if (fact.type === 'queue' && fact.rejectedShare > 0) {
       const { name, queueLimit } = getPart(system, fact.part);
+      const isProtecting = measures?.shares.some(({ served }) => served > 0.5);
       notes.push(
-        `${name} rejects requests at once when ${formatNumber(queueLimit)} are waiting. That spares its callers a longer wait.`,
+        `${name} rejects requests at once when ${formatNumber(queueLimit)} are waiting${isProtecting ? ', which spares its callers a longer wait' : ''}.`,
       );
     }
   }

@@ -58,27 +58,35 @@ function PartVerdicts({ part, rows }: { part: Part; rows: readonly Row[] }) {
   );
 }
 
-function CallLabel({
-  system,
-  call,
-  played,
-  playhead,
-}: Pick<DiagramProps, 'system' | 'played' | 'playhead'> & { call: Call }) {
+function CallLabel({ call, played, playhead }: Pick<DiagramProps, 'played' | 'playhead'> & { call: Call }) {
   const [fromS, toS] = played?.replay?.faultSpan ?? [0, 0];
   const fault = played?.row.fault;
   const isCut = useStore(
     playhead,
     ({ timeS }) => fault?.type === 'cut' && fault.call === call.id && timeS >= fromS && timeS < toS,
   );
-  const siblings = listCallsFrom(system, call.from);
-  const isOrdered = siblings.length > 1 && getPart(system, call.from).type !== 'queue';
   if (isCut) return <CutIcon size={18} />;
   return (
     <>
-      {isOrdered && <span className={styles.order}>{siblings.indexOf(call) + 1}</span>}
       {formatDuration(call.timeoutMs * ms)}
       {call.retries > 0 && <span className={styles.retries}>×{call.retries + 1}</span>}
     </>
+  );
+}
+
+/** Numbers a call at its start, if its caller makes several in turn. */
+function OrderBadge({ system, arrow, isVertical }: { system: System; arrow: Arrow; isVertical: boolean }) {
+  const { call, points } = arrow;
+  const siblings = call ? listCallsFrom(system, call.from) : [];
+  if (!call || siblings.length < 2 || getPart(system, call.from).type === 'queue') return null;
+  const { x, y } = points[0] as Point;
+  return (
+    <g transform={isVertical ? `translate(${x} ${y + 7})` : `translate(${x + 7} ${y})`}>
+      <circle r="8" className={styles.orderDisc} />
+      <text y="4" className={styles.order}>
+        {siblings.indexOf(call) + 1}
+      </text>
+    </g>
   );
 }
 
@@ -93,7 +101,7 @@ function getArrowPaths({ points }: Arrow, isVertical: boolean) {
 export function Diagram({ system, rows, selection, played, playhead, onSelect }: DiagramProps) {
   const viewport = useRef<HTMLDivElement>(null);
   const availableWidth = useElementSize(viewport, 'clientWidth') || 960;
-  const { width, height, scale, boxes, arrows, isVertical } = useMemo(
+  const { width, height, scale, boxes, arrows, isVertical, hasNarrowParts } = useMemo(
     () => layoutDiagram(system, availableWidth),
     [system, availableWidth],
   );
@@ -103,7 +111,11 @@ export function Diagram({ system, rows, selection, played, playhead, onSelect }:
   const getPosition = ({ id }: Part) => (isVertical ? boxes.get(id)?.y : boxes.get(id)?.x) ?? 0;
 
   return (
-    <div ref={viewport} data-part="diagram" className={cx(styles.viewport, isVertical && styles.vertical)}>
+    <div
+      ref={viewport}
+      data-part="diagram"
+      className={cx(styles.viewport, isVertical && styles.vertical, hasNarrowParts && styles.narrow)}
+    >
       <div ref={setStyle(size(scale))} className={styles.sizer}>
         <div ref={setStyle({ ...size(1), scale: String(scale) })} className={styles.diagram}>
           <svg className={styles.arrows} aria-hidden="true">
@@ -114,6 +126,7 @@ export function Diagram({ system, rows, selection, played, playhead, onSelect }:
                 <g key={arrow.id} className={cx(isSelected('call', arrow.id) && styles.selectedArrow)}>
                   <path className={cx(styles.line, isDashed && styles.optional)} d={line} />
                   <path className={styles.head} d={head} />
+                  <OrderBadge system={system} arrow={arrow} isVertical={isVertical} />
                 </g>
               );
             })}
@@ -170,7 +183,7 @@ export function Diagram({ system, rows, selection, played, playhead, onSelect }:
                     disabled={rows === null}
                     onClick={() => onSelect({ type: 'call', id: call.id })}
                   >
-                    <CallLabel system={system} call={call} played={played} playhead={playhead} />
+                    <CallLabel call={call} played={played} playhead={playhead} />
                   </button>
                 ) : (
                   []

@@ -54,7 +54,7 @@ export function CallSettings({ system, call, isExample, onEdit, onCut }: CallSet
         />
         <SettingField
           label={isDelivery ? 'Messages at a time' : 'Bulkhead'}
-          hint={isDelivery ? '0 is one for each worker.' : 'Calls at a time. 0 is no limit.'}
+          hint={isDelivery ? '0 is one for each worker.' : 'Open calls. 0: no limit.'}
           setting="bulkhead"
           value={call.bulkhead}
           onCommit={(bulkhead) => change({ bulkhead })}

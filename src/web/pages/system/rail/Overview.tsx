@@ -95,8 +95,8 @@ export function Overview({
 }: OverviewProps) {
   const legend = (
     <p className={styles.note}>
-      An arrow is a call, and a dashed one is optional. Its label has its place in the order of calls, and its
-      timeout.
+      An arrow is a call, and a dashed one is optional. Its label is its timeout. Calls are made in the order
+      of their numbers.
       {system.calls.some(({ retries }) => retries > 0) && ' “×3” means three tries.'}
     </p>
   );

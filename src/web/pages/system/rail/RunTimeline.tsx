@@ -74,7 +74,6 @@ function PlayButton({ replay, playhead }: PlayheadProps) {
     }));
   return (
     <Button
-      variant="quiet"
       className={styles.play}
       icon={label === 'Pause' ? <PauseIcon size={16} /> : <PlayIcon size={16} />}
       onClick={toggle}
@@ -116,14 +115,12 @@ export function RunTimeline({ system, shares, replay, playhead }: RunTimelinePro
         )}
         {replay && <Scrubber replay={replay} playhead={playhead} />}
       </div>
-      <div className={styles.footer}>
-        {replay && <PlayButton replay={replay} playhead={playhead} />}
-        <p className={styles.legend} aria-hidden="true">
-          <span data-status="served">served in {formatDuration(system.users.slowMs * ms)}</span>
-          <span data-status="slow">slow</span>
-          <span data-status="failed">failed</span>
-        </p>
-      </div>
+      {replay && <PlayButton replay={replay} playhead={playhead} />}
+      <p className={styles.legend} aria-hidden="true">
+        <span data-status="served">served in {formatDuration(system.users.slowMs * ms)}</span>
+        <span data-status="slow">slow</span>
+        <span data-status="failed">failed</span>
+      </p>
     </div>
   );
 }

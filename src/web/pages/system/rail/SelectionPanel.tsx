@@ -41,13 +41,11 @@ const SLOWDOWNS = [2, 3, 5, DEFAULT_SLOWDOWN, 20, 30, 50, 100];
 function getChoiceLabel(system: System, fault: Fault): string {
   switch (fault.type) {
     case 'hangs':
-      return 'Down, and hangs';
+      return 'Down: hangs';
     case 'refuses':
-      return 'Down, and refuses calls';
+      return 'Down: refuses';
     case 'replica':
-      return getPart(system, fault.part).type === 'database'
-        ? 'Only the primary is down'
-        : 'Only one replica is down';
+      return getPart(system, fault.part).type === 'database' ? 'Primary down' : 'One replica down';
     case 'slow':
       return `${fault.factor}× slower`;
     case 'cut':
@@ -60,23 +58,25 @@ function FaultChoices({ system, part, rows, fault, played, onPlay }: SelectionPa
     (a, b) => Number(a.type === 'slow') - Number(b.type === 'slow'),
   );
   return (
-    <div className={styles.rows}>
-      {faults.map((listed) => {
-        const isChosen = listed.type === fault?.type;
-        const choice = isChosen ? fault : listed;
-        const row = findRow(rows, choice) ?? (isChosen ? played?.row : undefined);
-        return (
-          <button
-            key={listed.type}
-            type="button"
-            className={styles.row}
-            aria-pressed={isChosen}
-            onClick={() => onPlay(choice)}
-          >
-            <span>{getChoiceLabel(system, choice)}</span> <VerdictText verdict={row?.verdict} />
-          </button>
-        );
-      })}
+    <>
+      <div className={styles.choices}>
+        {faults.map((listed) => {
+          const isChosen = listed.type === fault?.type;
+          const choice = isChosen ? fault : listed;
+          const row = findRow(rows, choice) ?? (isChosen ? played?.row : undefined);
+          return (
+            <button
+              key={listed.type}
+              type="button"
+              className={styles.choice}
+              aria-pressed={isChosen}
+              onClick={() => onPlay(choice)}
+            >
+              <span>{getChoiceLabel(system, choice)}</span> <VerdictText verdict={row?.verdict} />
+            </button>
+          );
+        })}
+      </div>
       {fault?.type === 'slow' && (
         <CompactSlider
           label="Slowdown"
@@ -90,7 +90,7 @@ function FaultChoices({ system, part, rows, fault, played, onPlay }: SelectionPa
           onRelease={(index) => onPlay({ ...fault, factor: SLOWDOWNS[index] ?? DEFAULT_SLOWDOWN })}
         />
       )}
-    </div>
+    </>
   );
 }
 
@@ -203,21 +203,21 @@ export function SelectionPanel(props: SelectionPanelProps) {
         <h2 ref={heading} tabIndex={-1}>
           {getTitle(system, selection)}
         </h2>
+        {hasTabs && (
+          <Tabs
+            id={id}
+            label="View"
+            className={styles.tabs}
+            tabs={[
+              { value: 'faults', label: selection.type === 'users' ? 'With no fault' : 'If it fails' },
+              { value: 'settings', label: 'Settings' },
+            ]}
+            value={tab}
+            onChange={onTab}
+          />
+        )}
         <IconButton label="Close" icon={<CloseIcon />} onClick={close} />
       </div>
-      {hasTabs && (
-        <Tabs
-          id={id}
-          label="View"
-          className={styles.tabs}
-          tabs={[
-            { value: 'faults', label: selection.type === 'users' ? 'With no fault' : 'If it fails' },
-            { value: 'settings', label: 'Settings' },
-          ]}
-          value={tab}
-          onChange={onTab}
-        />
-      )}
       <div
         key={`${selectionKey} ${hasTabs && tab}`}
         {...(hasTabs && getPanelProps(id, tab, tab))}
