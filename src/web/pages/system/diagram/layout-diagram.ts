@@ -177,7 +177,7 @@ export function layoutDiagram(
   system: System,
   availableWidth: number,
 ): DiagramLayout & { readonly scale: number; readonly hasNarrowParts: boolean } {
-  const fit = (isVertical: boolean, partSize: Size) => {
+  const createLayout = (isVertical: boolean, partSize: Size) => {
     const diagram = layOut(system, isVertical, availableWidth, partSize);
     return {
       ...diagram,
@@ -191,9 +191,9 @@ export function layoutDiagram(
     [true, WIDE_PART],
   ] as const;
   for (const [isVertical, partSize] of availableWidth < NARROW_WIDTH ? [] : candidates) {
-    const diagram = fit(isVertical, partSize);
+    const diagram = createLayout(isVertical, partSize);
     if (diagram.scale >= MIN_SCALE) return diagram;
   }
-  const diagram = fit(true, NARROW_PART);
+  const diagram = createLayout(true, NARROW_PART);
   return { ...diagram, scale: Math.max(MIN_SCALE, diagram.scale) };
 }

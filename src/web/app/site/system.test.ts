@@ -1,0 +1,107 @@
+// @vitest-environment happy-dom
+import { act } from 'react';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { changeKind, changePart } from '#/course/system/edit';
+import { STARTER } from '#/course/system/examples';
+import { encodeSystem, LINK_PREFIX } from '#/course/system/parse-system';
+import { createCall, type System } from '#/course/system/system';
+import { listSaved } from '#/web/pages/system/saved-systems';
+import { clickButtons, getElement } from '#/web/ui/render.fixture';
+import { exposeJobs } from '#/web/workers/jobs';
+import * as jobs from '#/web/workers/system-jobs';
+import { getProgress, openSite, readMain, reload, visit } from './site.fixture';
+
+beforeEach(() => {
+  // The jobs run in this thread, behind a real message channel.
+  vi.stubGlobal('Worker', function createWorker() {
+    const { port1, port2 } = new MessageChannel();
+    exposeJobs(jobs, port2);
+    for (const port of [port1, port2]) (port as unknown as { unref(): void }).unref();
+    return Object.assign(port1, { terminate: () => port1.close() });
+  });
+  onTestFinished(() => void vi.unstubAllGlobals());
+});
+
+const getLink = (system: System) => `/system/${LINK_PREFIX}${encodeSystem(system)}`;
+const listSystems = () => listSaved(getProgress().systems).map(({ system }) => system);
+
+/** Waits for the workers. React only accepts their messages inside `act`. */
+async function waitForText(text: string | RegExp): Promise<void> {
+  const matches = () => (typeof text === 'string' ? readMain().includes(text) : text.test(readMain()));
+  while (!matches() || /Simulating/.test(readMain())) await act(() => new Promise(setImmediate));
+}
+
+function clickInDiagram(name: RegExp): void {
+  const buttons = [...getElement('[data-part=diagram]').querySelectorAll('button')];
+  act(() =>
+    buttons.find((button) => name.test(button.getAttribute('aria-label') ?? button.textContent))?.click(),
+  );
+}
+
+function enter(label: string, value: string): void {
+  const { htmlFor } = [...document.querySelectorAll('label')].find(
+    ({ textContent }) => textContent === label,
+  ) as HTMLLabelElement;
+  const input = document.getElementById(htmlFor) as HTMLInputElement;
+  input.value = value;
+  act(() => void input.dispatchEvent(new Event('change', { bubbles: true })));
+}
+
+test('a shared system is saved only once it is changed, and shows markup as text', async () => {
+  const shared = changePart(STARTER, 'p2', { name: '<img src=x>' });
+  await openSite(getLink(shared));
+  await waitForText('<img src=x> 8 workers If down: all fail');
+  expect(document.querySelector('main img')).toBeNull();
+  expect(listSystems()).toEqual([]);
+
+  clickInDiagram(/→/);
+  enter('Timeout (ms)', '500');
+  await waitForText('Select a box');
+  await reload();
+  await waitForText('500 ms');
+  expect(listSystems()).toMatchObject([{ calls: [{ timeoutMs: 500 }] }]);
+});
+
+test.each([
+  ['a link that is cut short', getLink(STARTER).slice(0, -9), 'cut short or damaged. Ask for it again.'],
+  ['a cycle', getLink({ ...STARTER, calls: [createCall('p1', 'p1')] }), 'is part of a cycle'],
+  ['an absurd number', getLink(changePart(STARTER, 'p1', { workers: 1e15 })), 'from 1 to 10,000'],
+  ['another browser’s address', '/system/?open=1-2', 'This browser has no such system.'],
+])('%s gets a message, and replaces nothing', async (_, address, message) => {
+  await openSite(getLink(STARTER));
+  await waitForText('all fail');
+  clickButtons('More', 'Save as your own');
+  await waitForText('Select a box');
+  await visit(address);
+  await waitForText(message);
+  expect(listSystems()).toEqual([STARTER]);
+});
+
+test('an edit lists what got worse, Undo takes it back, and a number out of range is refused', async () => {
+  await openSite(getLink(STARTER));
+  await waitForText('all fail');
+  clickButtons('More', 'Save as your own');
+  await waitForText('Select a box');
+  clickInDiagram(/→/);
+  enter('Timeout (ms)', '3');
+  expect(readMain()).toContain('Enter a number from 10 to 120,000.');
+  enter('Timeout (ms)', '10');
+  await waitForText(/Last change: \d+ better, [1-9]/);
+  expect(readMain()).toMatch(/Worse ?No fault Open page fails: 0 % → \d\d %/);
+  clickButtons('Undo');
+  await waitForText('Last change');
+  expect(listSystems()).toEqual([STARTER]);
+});
+
+test('a load above the limit is not simulated until the learner divides it', async () => {
+  const large = changePart(changeKind(STARTER, 'k1', { perSecond: 310 }), 'p1', { workers: 40 });
+  await openSite(getLink(large));
+  await waitForText('Too many requests to simulate');
+  const tones = [...document.querySelectorAll<HTMLElement>('[data-verdict]')].map(
+    ({ dataset }) => dataset.verdict,
+  );
+  expect(new Set(tones)).toEqual(new Set(['unknown']));
+  clickButtons('Divide rates and pools by 2');
+  await waitForText('155 per s');
+  expect(listSystems()).toMatchObject([{ parts: [{ workers: 20 }, { workers: 4 }] }]);
+});
