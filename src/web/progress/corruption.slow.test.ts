@@ -41,6 +41,10 @@ const validProgress = {
     { id: 'c', revision: 1, source: null, updatedAtMs: 2 },
     { id: 'd', revision: 2, source: 'cards', updatedAtMs: 3 },
   ],
+  systems: [
+    { id: 'e', revision: 1, source: null, updatedAtMs: 2 },
+    { id: 'f', revision: 3, source: 'shop:text', updatedAtMs: 3 },
+  ],
   drills: {
     order: {
       cases: [{ code: '1.2.3', responses: ['0'], hints: 1, level: 2, updatedAtMs: 4 }],

@@ -6,6 +6,7 @@ import type { SavedRun } from './answer';
 import { deliverAllEvents, FakeBrowser, type Tab } from './fake-browser.fixture';
 import { emptyLessonProgress } from './progress';
 import { saveResponses } from './question-progress';
+import { writeDesign } from './stored-designs';
 
 const createAnswers = (option: string) =>
   ({ count: { answer: { kind: 'responses', responses: [option] }, isCorrect: false, hints: 0 } }) as const;
@@ -100,6 +101,11 @@ const actions: readonly ((tab: Tab, seed: number) => Invariant | Promise<Invaria
   async (tab, seed) => {
     await tab.importRun('cap', { ...createRun(seed), knobs: { loss: seed % 2 } });
     return () => true;
+  },
+  (tab, seed) => {
+    const id = `s${seed}`;
+    tab.updateSystems((systems, updatedAtMs) => writeDesign(systems, { id, source: id, updatedAtMs }));
+    return (otherTab) => otherTab.store.getState().progress.systems.some(({ source }) => source === id);
   },
   (tab, seed) => {
     tab.update('done', (lesson) => ({ ...lesson, isDone: true, quizRestarts: seed }));

@@ -24,9 +24,11 @@ const editPuzzles = (progress: Progress, fields: object) => ({
   ...progress,
   puzzles: mapValuesStable(progress.puzzles, (puzzle) => ({ ...puzzle, ...fields })),
 });
+const withoutSystems = (progress: Progress) => ({ ...progress, systems: undefined });
 const toFirstFormats = (progress: Progress) => ({
   ...editLessons(progress, { prediction: null, storyStepsSeen: 0, isStoryFinished: false }),
   designs: undefined,
+  systems: undefined,
   route,
 });
 const later = (toStored: Release['toStored']): Release => ({ version: VERSION, toStored });
@@ -56,9 +58,10 @@ const releasesWithNewData: Record<string, Release> = {
 const earlierReleases: Record<string, Release> = {
   '1.0': { version: 5, toStored: toFirstFormats },
   '1.2': { version: 6, toStored: toFirstFormats },
-  '2.0': { version: 7, toStored: (progress) => ({ ...progress, route }) },
-  '3.0.0': { version: 7, toStored: (progress) => progress },
-  '3.2.0': { version: 8, toStored: (progress) => progress },
+  '2.0': { version: 7, toStored: (progress) => ({ ...withoutSystems(progress), route }) },
+  '3.0.0': { version: 7, toStored: withoutSystems },
+  '3.2.0': { version: 8, toStored: withoutSystems },
+  '3.2.1': { version: 9, toStored: withoutSystems },
 };
 
 const releases: Record<string, Release> = {
@@ -135,6 +138,22 @@ it.each(Object.entries(earlierReleases))('saves a change only once beside %s', a
   expect(ours.store.getState().warning).toBeNull();
   expect(theirs.getProgress().lessons.raft?.isDone).toBe(release.version === VERSION || undefined);
 });
+
+it.each(Object.entries(earlierReleases))(
+  'keeps its systems beside %s, which has none',
+  async (_, release) => {
+    const { browser, ours, theirs, settle } = await openBoth(release);
+    const system = { id: 'a', revision: 1, source: 'shop:text', updatedAtMs: 1 };
+    ours.updateSystems(() => [system]);
+    await settle();
+    theirs.update(finishRaft);
+    await settle();
+    expect((await browser.open()).store.getState().progress).toMatchObject({
+      systems: [system],
+      lessons: { raft: { isDone: true } },
+    });
+  },
+);
 
 it.each(Object.entries(releasesWithNewData))('keeps what a release with %s wrote', async (_, release) => {
   const { browser, ours } = await openBoth(release);

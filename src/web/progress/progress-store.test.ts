@@ -9,6 +9,7 @@ import {
   KEY_PREFIX,
   PROGRESS_KEY,
   QUARANTINE_KEY,
+  VERSION,
 } from './progress';
 import { createProgressStore } from './progress-store';
 
@@ -160,7 +161,7 @@ describe('unreadable progress', () => {
 
   it('is deleted from all keys at once, and its readable part stays', async () => {
     const browser = createBrowserWith(PROGRESS_KEY, {
-      version: 9,
+      version: VERSION,
       lessons: { cap: { isDone: true }, raft: 1 },
     });
     browser.storage.setItem(QUARANTINE_KEY, '{');

@@ -4,9 +4,11 @@ import {
   emptyLessonProgress,
   emptyProgress,
   hasStartedCourse,
+  KEY_PREFIX,
   type LessonProgress,
-  PROGRESS_KEY,
+  MIN_VERSION,
   type Progress,
+  VERSION,
 } from './progress';
 
 const startedLesson: LessonProgress = { ...emptyLessonProgress, isIntroTouched: true };
@@ -17,7 +19,8 @@ it('agrees with boot.js on whether the course was started', () => {
   const boot = readFileSync(new URL('../app/boot/boot.js', import.meta.url), 'utf8');
   const source = /const STARTED_PATTERN =\s+\/(.+)\/;/.exec(boot)?.[1];
   if (source === undefined) throw new Error('The progress pattern was not found in boot.js.');
-  expect(boot).toContain(`'${PROGRESS_KEY}'`);
+  for (let version = MIN_VERSION; version <= VERSION; version++)
+    expect(boot).toContain(`'${KEY_PREFIX}.${version}'`);
   const matchesBootPattern = (progress: Progress) => new RegExp(source).test(JSON.stringify(progress));
   const cases: Progress['lessons'][] = [
     {},

@@ -13,7 +13,7 @@ import { emptyPuzzleProgress, type PuzzleProgress } from './puzzle-progress';
 import type { StoredDesigns } from './stored-designs';
 
 /** Raise it with each release that changes the format, or a tab of the release before would undo the change. */
-export const VERSION = 9;
+export const VERSION = 10;
 /** The format of 1.0.0. */
 export const MIN_VERSION = 5;
 
