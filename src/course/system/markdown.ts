@@ -16,7 +16,9 @@ export const PART_TYPE_NAMES = {
 } as const;
 
 /** Names are the learner's, or a stranger's, and must not become markup. */
-const escapeMarkup = (text: string) => text.replace(/[\\`*_[\]<>|#&~]/g, '\\$&');
+const escapeMarkup = (text: string) => text.replace(/[\\`*_[\]<>|#&~$]/g, '\\$&');
+/** At the start of a list's item, "- " or "1. " would begin another list. */
+const escapeItem = (text: string) => escapeMarkup(text).replace(/^(\d*)([-+.)])(?=\s)/, '$1\\$2');
 const formatMs = (value: number) => formatDuration(value * ms);
 
 function describePart(part: Part): string {
@@ -58,7 +60,7 @@ export const sortRows = (rows: readonly Row[]): Row[] =>
 export function formatMarkdown(system: System, rows: readonly Row[]): string {
   const { name, kinds, users, parts, calls } = system;
   const formatLine = (cells: readonly string[]) => `| ${cells.map(escapeMarkup).join(' | ')} |`;
-  const formatItems = (items: readonly string[]) => items.map((item) => `- ${escapeMarkup(item)}`).join('\n');
+  const formatItems = (items: readonly string[]) => items.map((item) => `- ${escapeItem(item)}`).join('\n');
   const header = ['Fault', 'Verdict', ...kinds.map((kind) => kind.name), 'After the repair', 'Why'];
   const lines = sortRows(rows).map((row) => {
     const { title, reasons, findings, recovery, assumptions } = createReport(system, row);

@@ -37,7 +37,10 @@ export const cleanName = (name: string): string =>
   name
     .replace(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, ' ')
     .trim()
-    .slice(0, MAX_NAME_LENGTH);
+    .slice(0, MAX_NAME_LENGTH)
+    // The cut can leave a space, or half of a character.
+    .replace(/\p{Surrogate}/gu, '')
+    .trim();
 
 function inRange(field: keyof typeof RANGES) {
   const [min, max] = RANGES[field];
