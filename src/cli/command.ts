@@ -60,7 +60,7 @@ export type CommandEntry = readonly [
 /** Invalid input. The CLI prints the message and exits with 2. */
 export class UsageError extends Error {}
 
-/** `npm run` changes to the project's root, but paths are meant from where it was started. @sideTools */
+/** `npm run` changes to the project's root, but paths are meant from where it was started. */
 export const resolveUserPath = (path: string) => resolve(process.env.INIT_CWD ?? '.', path);
 
 export const getErrorMessage = (error: unknown): string =>

@@ -8,7 +8,8 @@ import { itemKinds } from '#/course/verify/verification-result';
 import { NODE_FAULTS } from '#/engine/scenario/faults';
 
 const count = z.int().min(0);
-const fraction = z.number().min(0).max(1).nullable();
+const share = z.number().min(0).max(1);
+const fraction = share.nullable();
 const measurement = z.number().min(0).nullable();
 const descriptions = z.record(z.string(), z.string());
 const resultValues = z.record(z.string(), z.number());
@@ -338,11 +339,45 @@ const fuzzReportOutput = z.array(
   }),
 );
 
+const systemOutput = z.strictObject({
+  system: z.string(),
+  assumptions: z.array(z.string()).describe('What the model assumes in every row.'),
+  rows: z
+    .array(
+      z.strictObject({
+        fault: z
+          .string()
+          .describe('The type of fault and the id of its part, such as "hangs db", or "none".'),
+        title: z.string(),
+        tone: z.enum(['fine', 'warning', 'harm', 'unknown']),
+        verdict: z.string(),
+        requests: z
+          .array(
+            z.strictObject({
+              name: z.string(),
+              count,
+              served: share,
+              slow: share,
+              failed: share,
+              incomplete: share.describe('The share that was answered without an optional call.'),
+            }),
+          )
+          .describe('One for each kind of request. Empty if the row was not simulated.'),
+        recovery: z.string().nullable(),
+        reasons: z.array(z.string()),
+        findings: z.array(z.string()).describe('Wrong data, backlogs, and doubts about the verdict.'),
+        assumptions: z.array(z.string()).describe('The settings and assumptions that decide this row.'),
+      }),
+    )
+    .describe('The row without a fault, and then the others, worst first.'),
+});
+
 export const outputSchemas = {
   list: listOutput,
   protocol: protocolOutput,
   run: runOutput,
   failures: failuresOutput,
+  system: systemOutput,
   verify: verifyOutput,
   pictures: verifyOutput,
   puzzles: z.array(

@@ -21,6 +21,7 @@ const COMMANDS: readonly CommandEntry[] = [
   ],
   ['run', 'simulate one run of a scenario', () => import('./commands/run')],
   ['failures', 'show what happens when each node fails', () => import('./commands/failures')],
+  ['system', 'print the failure table of a system from “Your system”', () => import('./commands/system')],
   ['verify', 'verify the claims and questions of lessons', () => import('./commands/verify')],
   ['pictures', 'print every frame of a lesson’s pictures', () => import('./commands/pictures')],
   ['puzzles', 'solve, audit and record a lesson’s puzzles', () => import('./commands/puzzles')],
