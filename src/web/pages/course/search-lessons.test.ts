@@ -115,9 +115,20 @@ it.each([
   ['Name the strongest model', '/practice/strongest-model/'],
   ['odd number of nodes', '/learn/raft/#run-three-or-five-servers'],
   ['why 3 or 5 servers', '/learn/raft/#run-three-or-five-servers'],
+  ['my architecture', '/system/'],
+  ['what if my database fails', '/system/'],
+  ['failure mode and effects analysis', '/system/'],
+  ['FMEA', '/system/'],
   ...SIDE_TOOLS.map(({ name, address }) => [name, address]),
 ])('ranks the right page first for "%s"', (query, path) => {
   expect(search(query).matches[0]?.path).toBe(path);
+});
+
+it('lists “Your system” after the lesson that teaches a word, and not in its place', () => {
+  const listPaths = (query: string) => search(query).matches.map(({ path }) => path);
+  expect(listPaths('blast radius').slice(0, 2)).toEqual([expect.stringContaining('/bulkheads/'), '/system/']);
+  for (const query of ['service down', 'failure modes', 'database failure'])
+    expect(listPaths(query)[0], query).toMatch(/^\/learn\//);
 });
 
 it.each([

@@ -109,6 +109,26 @@ const pageEntries = listedPages.flatMap(({ title, description, path }) => {
   ];
 });
 
+/** What readers call the job of “Your system”. With “failure mode” or “service down”, it would outrank their lessons. */
+const SYSTEM_PHRASES = [
+  'my architecture',
+  'architecture diagram',
+  'blast radius',
+  'FMEA',
+  'effects analysis',
+  'what-if analysis',
+  'what if my database fails',
+  'single point of failure',
+  'SPOF',
+  'resilience review',
+];
+
+const systemEntries = SYSTEM_PHRASES.map((phrase) => {
+  const { title, description } = sitePages.system;
+  const passage = { slug: null, title, path: `/${PAGE_PATHS.system}`, section: '', text: description };
+  return toPhraseEntry(passage, phrase, BOOSTS.symptom);
+});
+
 /** A puzzle is also found by its concept and explanation. Its result shows neither, because they give the answer away. */
 function listPuzzleEntries(sections: readonly Section[]): Entry[] {
   const textsByPath = new Map(sections.map(({ path, texts }) => [path, texts]));
@@ -140,6 +160,7 @@ export async function loadSearch(): Promise<(query: string) => SearchResults> {
     ...lessons.flatMap(listLessonEntries),
     ...sections.flatMap(listSectionEntries),
     ...pageEntries,
+    ...systemEntries,
   ]);
   return (query) => {
     // Not in the index, because log lines are full of numbers.
