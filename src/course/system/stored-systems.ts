@@ -8,7 +8,7 @@ import { decodeSystem, SystemError } from './parse-system';
 import type { System } from './system';
 
 /** An entry of the progress. Its source is null once it is deleted or replaced. */
-export interface StoredSystem {
+interface StoredSystem {
   readonly id: string;
   readonly revision: number;
   readonly source: string | null;

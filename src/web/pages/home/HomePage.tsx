@@ -49,8 +49,10 @@ export function HomePage({ demo }: { demo: ReactNode }) {
         The course goes on to retries, transactions and Raft. See{' '}
         <Link to="/course/">{`all ${lessons.length} lessons`}</Link>,{' '}
         <Link to="/play/">play a short game</Link>, or break a whole cluster in{' '}
-        <Link to="/lab/">the Lab</Link>. Then draw <Link to="/system/">your own system</Link>, and see what
-        happens when each part fails.
+        <Link to="/lab/">the Lab</Link>.
+      </p>
+      <p className={styles.more}>
+        Then <Link to="/system/">draw your own system</Link>, and see what happens when each part fails.
       </p>
     </>
   );
