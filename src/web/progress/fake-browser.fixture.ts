@@ -60,6 +60,8 @@ export interface Tab extends ProgressStore {
   readonly storage: StorageView;
   /** Tells the tab that the learner has switched to another one, or closes it. */
   leave(event?: 'visibilitychange' | 'pagehide'): void;
+  /** Returns whether the browser would ask the learner before it closes the tab. */
+  asksBeforeClosing(): boolean;
   /** Delivers the next storage event to this tab. Returns false if none is pending. */
   deliverEvent(): Promise<boolean>;
   /** Imports a file that holds one run, dated now. */
@@ -118,11 +120,12 @@ export class FakeBrowser {
     store.listen(target as never);
     await store.ready;
     const leave = (event = 'pagehide') => void target.dispatchEvent(new Event(event));
+    const asksBeforeClosing = () => !target.dispatchEvent(new Event('beforeunload', { cancelable: true }));
     const importRun = (scenario: string, run: SavedRun) =>
       store.importJson(
         JSON.stringify({ ...emptyProgress, runs: { [scenario]: [{ ...run, savedAtMs: ++this.now }] } }),
       );
-    return { ...store, storage, leave, deliverEvent, importRun };
+    return { ...store, storage, leave, asksBeforeClosing, deliverEvent, importRun };
   }
 }
 

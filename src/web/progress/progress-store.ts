@@ -53,7 +53,7 @@ export const initialState: ProgressState = {
   notice: null,
 };
 
-/** Returns true if closing the page would lose a design or a system. */
+/** Returns true if closing the page would lose a design or a system. @sideTools */
 export const hasUnsavedWork = (state: ProgressState): boolean =>
   (['designs', 'systems'] as const).some(
     (field) => listMissingDesigns(state.progress[field], state.savedProgress[field]).length > 0,

@@ -5,7 +5,6 @@ import { getWinKey, isOwnKey, listSaved } from '#/course/system/stored-systems';
 import { deliverAllEvents, FakeBrowser } from '#/web/progress/fake-browser.fixture';
 import { MAX_ITEMS_AFTER_IMPORT } from '#/web/progress/limits';
 import { emptyProgress, PROGRESS_KEY } from '#/web/progress/progress';
-import { hasUnsavedWork } from '#/web/progress/progress-store';
 
 const named = (name: string) => ({ ...STARTER, name });
 
@@ -180,11 +179,11 @@ it('keeps a system in memory while storage is full, with a warning, and saves it
   tab.addSystem(named('Unsaved'));
   expect(tab.listNames()).toEqual(['Unsaved', 'Saved']);
   expect(tab.store.getState().warning).toMatch(/no room/);
-  expect(hasUnsavedWork(tab.store.getState())).toBe(true);
+  expect(tab.asksBeforeClosing()).toBe(true);
   expect((await openTab(browser)).listNames()).toEqual(['Saved']);
 
   browser.quota = Infinity;
   tab.saveSystem(key, named('Edited'));
-  expect(hasUnsavedWork(tab.store.getState())).toBe(false);
+  expect(tab.asksBeforeClosing()).toBe(false);
   expect((await openTab(browser)).listNames()).toEqual(['Edited', 'Unsaved']);
 });
