@@ -51,6 +51,9 @@ export function HomePage({ demo }: { demo: ReactNode }) {
         <Link to="/play/">play a short game</Link>, or break a whole cluster in{' '}
         <Link to="/lab/">the Lab</Link>.
       </p>
+      <p className={styles.more}>
+        Then <Link to="/system/">draw your own system</Link>, and see what happens when each part fails.
+      </p>
     </>
   );
 }
