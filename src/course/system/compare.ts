@@ -1,10 +1,10 @@
 /** Says what an edit made better and what it made worse, over every row of the table. */
 
-import { max } from 'd3-array';
 import { type Fault, getFaultKey } from './fault';
 import { formatSeconds, formatShare } from './format';
-import { DAMAGE_TYPES, getDamageShare } from './run/damage';
+import { DAMAGE_TYPES } from './run/damage';
 import type { Measures } from './run/measure';
+import type { Shares } from './run/shares';
 import type { System } from './system';
 import type { Row } from './table';
 import { isStuck, type Tone } from './verdict';
@@ -51,62 +51,86 @@ const describeTime = (name: string, value: number): Metric => ({
 });
 
 const DAMAGE_NAMES = {
-  'done twice': 'Done twice',
-  'failed but done': 'Failed, but done',
-  lost: 'Changes lost',
+  'done twice': 'is done twice',
+  'failed but done': 'fails, but is done',
+  lost: 'loses a change',
 };
 
-function listMetrics({ kinds }: System, measures: Measures): Map<string, Metric> {
+/** A shorter start has too few requests to compare. */
+const MIN_START_S = 10;
+
+/** @param startS The length of the fault's start, which must be the same for both rows and include their onsets. */
+function listMetrics({ kinds, parts }: System, measures: Measures, startS: number): Map<string, Metric> {
   const { shares, damage, recovery, backlogs, onset } = measures;
   const metrics = new Map<string, Metric>();
+  const addShare = (key: string, name: string, value: number) =>
+    metrics.set(key, describeShare(name, Math.min(1, value)));
   for (const [index, { id, name }] of kinds.entries()) {
-    const { failed = 0, slow = 0, incomplete = 0 } = shares[index] ?? {};
-    metrics.set(`${id} failed`, describeShare(`${name} fails`, failed));
+    const settled = shares[index] as Shares;
+    const { failed, slow, incomplete } = settled;
+    addShare(`${id} failed`, `${name} fails`, failed);
     // These include the failures, so that an answer in place of a failure never counts as worse.
-    metrics.set(`${id} slow`, describeShare(`${name} is slow or fails`, Math.min(1, failed + slow)));
-    metrics.set(
-      `${id} incomplete`,
-      describeShare(`${name} has no full answer`, Math.min(1, failed + incomplete)),
-    );
+    addShare(`${id} slow`, `${name} is slow or fails`, failed + slow);
+    addShare(`${id} incomplete`, `${name} has no full answer`, failed + incomplete);
+    const early = onset?.shares[index] ?? settled;
+    const weight = (onset?.seconds ?? 0) / startS;
+    const mix = (status: 'failed' | 'slow') => settled[status] + (early[status] - settled[status]) * weight;
+    const when = `in the first ${formatSeconds(startS)}`;
+    addShare(`${id} failed early`, `${name} fails ${when}`, mix('failed'));
+    addShare(`${id} slow early`, `${name} is slow or fails ${when}`, mix('failed') + mix('slow'));
+    for (const type of DAMAGE_TYPES) {
+      const { count = 0, total = 1 } =
+        damage.find((entry) => entry.kind === index && entry.type === type) ?? {};
+      addShare(`${type}/${id}`.replaceAll(' ', '-'), `${name} ${DAMAGE_NAMES[type]}`, count / total);
+    }
   }
-  for (const type of DAMAGE_TYPES)
-    metrics.set(type, describeShare(DAMAGE_NAMES[type], getDamageShare(damage, type)));
-  metrics.set('onset', describeTime('Harm at the start', onset?.seconds ?? 0));
   if (recovery && recovery.type !== 'unknown')
     metrics.set(
-      'recovery',
+      '/recovery',
       describeTime('Recovery', recovery.type === 'stuck' ? Infinity : recovery.seconds),
     );
-  metrics.set(
-    'backlog',
-    describeTime('Backlog drains in', max(backlogs, ({ drainS }) => drainS ?? Infinity) ?? 0),
-  );
+  for (const { id, name } of parts.filter(({ type }) => type === 'queue')) {
+    const backlog = backlogs.find(({ part }) => part === id);
+    const isUnknown = backlog?.drainS === null && !backlog.isEstimate;
+    const drainS = backlog ? (backlog.drainS ?? Infinity) : 0;
+    if (!isUnknown) metrics.set(`/backlog/${id}`, describeTime(`${name} drains in`, drainS));
+  }
   return metrics;
 }
 
 const TONE_RANKS: Readonly<Record<Tone, number>> = { fine: 0, unknown: 1, warning: 2, harm: 3 };
 const getRank = ({ verdict, measures }: Row) =>
-  TONE_RANKS[verdict.tone] + Number(measures !== null && isStuck(measures));
+  TONE_RANKS[verdict.tone] +
+  Number(measures !== null && isStuck(measures)) +
+  Number(Boolean(measures?.trend)) / 2;
+
+/** Returns 1 if a row's verdict got worse, −1 if it got better, and 0 otherwise. To know less is never better. */
+function compareVerdicts(old: Row, row: Row): number {
+  if (row.verdict.tone === 'unknown') return Number(old.verdict.tone !== 'unknown');
+  return Math.sign(getRank(row) - getRank(old));
+}
 
 /** @param direction 1 for what got worse, and −1 for what got better. */
 function listDetails(before: Table, old: Row, after: Table, row: Row, direction: 1 | -1): string[] {
   const details = new Map<string, string>();
   if (old.measures && row.measures) {
-    const oldMetrics = listMetrics(before.system, old.measures);
-    for (const [key, metric] of listMetrics(after.system, row.measures)) {
-      const oldMetric = oldMetrics.get(key);
-      if (
-        !oldMetric ||
-        !((metric.value - oldMetric.value) * direction > Math.max(metric.margin, oldMetric.margin))
-      )
+    const startS = Math.max(MIN_START_S, old.measures.onset?.seconds ?? 0, row.measures.onset?.seconds ?? 0);
+    const oldMetrics = listMetrics(before.system, old.measures, startS);
+    const changedKeys = new Set<string>();
+    for (const [key, metric] of listMetrics(after.system, row.measures, startS)) {
+      // A new kind of request had no harm before, but a time that is missing is unknown.
+      const oldMetric = oldMetrics.get(key) ?? (key.startsWith('/') ? metric : describeShare('', 0));
+      if (!((metric.value - oldMetric.value) * direction > Math.max(metric.margin, oldMetric.margin)))
         continue;
+      changedKeys.add(key);
+      if (key.endsWith(' early') && changedKeys.has(key.replace(' early', ''))) continue;
       const change = `${oldMetric.text} → ${metric.text}`;
       // A kind's later metrics include its failures, and often only repeat them.
       const sameKey = `${key.split(' ')[0]} ${change}`;
       if (!details.has(sameKey)) details.set(sameKey, `${metric.name}: ${change}`);
     }
   }
-  if (details.size === 0 && (getRank(row) - getRank(old)) * direction > 0)
+  if (details.size === 0 && compareVerdicts(old, row) === direction)
     return [`“${old.verdict.label}” → “${row.verdict.label}”`];
   return [...details.values()];
 }

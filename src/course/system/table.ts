@@ -55,6 +55,7 @@ function isNearThreshold({ shares, saturatedPart }: Measures, { tone }: Verdict)
   if (shares.some(({ failed }) => failed > 0.5)) return false;
   return (
     saturatedPart !== null ||
+    tone === 'unknown' ||
     shares.some(
       ({ count, failed, slow }) =>
         (tone === 'fine' && count < MIN_COUNT) ||
@@ -80,7 +81,7 @@ function computeRowWith(
     const faultRun = runFault(system, fault, seed, baseline);
     if (!faultRun) return unknown;
     const measures = measureRun(faultRun, baseline);
-    const verdict = judge(system, measures);
+    const verdict = judge(system, fault, measures);
     onRun?.(faultRun, measures);
     runs.push({ seed, verdict, faultS: measures.faultS, runS: measures.runS });
     if (greatest(runs, (run) => run.verdict.severity)?.seed === seed)

@@ -1,7 +1,8 @@
 /** Sums up a run in a colour and a few words. */
 
-import { max, mean, sum } from 'd3-array';
+import { groups, max, mean } from 'd3-array';
 import { formatList } from '#/engine/text';
+import type { Fault } from './fault';
 import { formatSeconds } from './format';
 import { getDamageShare } from './run/damage';
 import type { Measures } from './run/measure';
@@ -23,6 +24,9 @@ export const FAILING_SHARE = 0.05;
 export const FEW_FAILING_SHARE = 0.01;
 export const SLOW_SHARE = 0.05;
 
+/** Failures that end sooner than this are only a warning. */
+const MIN_HARM_S = 5;
+
 export const isWorking = ({ failed, slow }: Shares): boolean =>
   failed < FEW_FAILING_SHARE && failed + slow < SLOW_SHARE;
 
@@ -41,16 +45,19 @@ function describeKinds(
   status: 'failed' | 'slow',
   isSelected: (shares: Shares) => boolean,
 ): string | null {
-  const kinds = system.kinds.map((kind, index) => ({ kind, shares: shares[index] as Shares }));
-  const selected = kinds.filter((entry) => isSelected(entry.shares));
-  if (selected.length === 0) return null;
-  const total = sum(selected, (entry) => entry.shares.count);
-  const share = sum(selected, (entry) => entry.shares[status] * entry.shares.count) / total;
-  const isAll = selected.every((entry) => describeAmount(entry.shares[status]) === 'all');
-  const text = `${describeAmount(isAll ? 1 : Math.min(share, 0.99))} ${status === 'failed' ? 'fail' : 'slow'}`;
-  return selected.length === kinds.length
-    ? text
-    : `${formatList(selected.map(({ kind }) => kind.name))}: ${text}`;
+  const selected = system.kinds
+    .flatMap(({ name }, index) => {
+      const entry = shares[index] as Shares;
+      return isSelected(entry) ? { name, share: entry[status] } : [];
+    })
+    .sort((a, b) => Number(b.share > 0.5) - Number(a.share > 0.5));
+  // A rare kind that mostly fails must not vanish in a frequent one that mostly works.
+  const texts = groups(selected, ({ share }) => share > 0.5).map(([isMost, kinds], index) => {
+    const amount = describeAmount((isMost ? Math.min : Math.max)(...kinds.map(({ share }) => share)));
+    const text = index > 0 ? amount : `${amount} ${status === 'failed' ? 'fail' : 'slow'}`;
+    return kinds.length === shares.length ? text : `${formatList(kinds.map(({ name }) => name))}: ${text}`;
+  });
+  return texts.join('; ') || null;
 }
 
 /** Whether users were still harmed when the run ended, and nothing was improving. */
@@ -58,7 +65,7 @@ export const isStuck = ({ recovery, laterHarmS }: Measures): boolean =>
   recovery?.type === 'stuck' && laterHarmS > recovery.seconds / 2;
 
 /** Returns the worst that can be said of a run. */
-function findWorst(system: System, measures: Measures): readonly [Tone, string] {
+function findWorst(system: System, fault: Fault | null, measures: Measures): readonly [Tone, string] {
   const { shares, onset, trend, damage, recovery } = measures;
   if (isStuck(measures)) return ['harm', 'outage goes on'];
   const addTrend = (label: string) =>
@@ -69,19 +76,26 @@ function findWorst(system: System, measures: Measures): readonly [Tone, string] 
   if (twiceShare >= FEW_FAILING_SHARE) return ['harm', `${describeAmount(twiceShare)} done twice`];
   const early =
     onset && describeKinds(system, onset.shares, 'failed', ({ failed }) => failed >= FAILING_SHARE);
-  if (early && onset.seconds >= 5) return ['harm', `${early} for ${formatSeconds(onset.seconds)}`];
+  if (early && onset.seconds >= MIN_HARM_S) return ['harm', `${early} for ${formatSeconds(onset.seconds)}`];
+  const later = describeKinds(
+    system,
+    measures.laterShares,
+    'failed',
+    ({ failed }) => failed >= FAILING_SHARE,
+  );
+  if (later && measures.laterHarmS >= MIN_HARM_S) return ['harm', `${later} after the repair`];
   const slow = describeKinds(system, shares, 'slow', (s) => !isWorking(s) && s.slow > s.failed);
   if (slow) return ['warning', addTrend(slow)];
   const few = describeKinds(system, shares, 'failed', (s) => !isWorking(s));
   if (few) return ['warning', addTrend(few)];
   if (trend) return ['warning', 'still getting worse'];
-  if (measures.saturatedPart) return ['warning', 'at its limit'];
-  if (getDamageShare(damage, 'lost') >= FEW_FAILING_SHARE) return ['warning', 'changes are lost'];
+  if (getDamageShare(damage, 'lost') > 0) return ['warning', 'changes are lost'];
   if (measures.laterHarmS > 2) return ['warning', 'harm after the repair'];
   if (measures.backlogs.length > 0) return ['warning', 'a backlog'];
+  if (measures.saturatedPart) return ['warning', 'at its limit'];
   if (onset) {
     const spell =
-      early ?? describeKinds(system, onset.shares, 'slow', ({ slow }) => slow > 0) ?? 'a few fail';
+      early ?? describeKinds(system, onset.shares, 'slow', (s) => s.slow > s.failed) ?? 'a few fail';
     return ['warning', `${spell} for ${formatSeconds(onset.seconds)}`];
   }
   if (getDamageShare(damage, 'failed but done') >= FEW_FAILING_SHARE) return ['warning', 'a few fail'];
@@ -89,14 +103,16 @@ function findWorst(system: System, measures: Measures): readonly [Tone, string] 
   if (recovery?.type === 'stuck') return ['warning', 'never fully back'];
   if (recovery?.type === 'unknown' || shares.some(({ count }) => count === 0))
     return ['unknown', 'partly simulated'];
-  if (shares.some(({ incomplete }) => incomplete >= FAILING_SHARE)) return ['fine', 'served without it'];
-  return ['fine', shares.every(({ served }) => served === 1) ? 'all served' : 'nearly all served'];
+  if (measures.isUntested) return ['unknown', 'too few requests'];
+  if (shares.some(({ incomplete }) => incomplete >= FAILING_SHARE))
+    return fault ? ['fine', 'served without it'] : ['warning', 'optional calls fail'];
+  return ['fine', measures.isAllServed ? 'all served' : 'nearly all served'];
 }
 
 const BASE_SEVERITY: Readonly<Record<Tone, number>> = { fine: 0, unknown: 10, warning: 20, harm: 30 };
 
-export function judge(system: System, measures: Measures): Verdict {
-  const [tone, label] = findWorst(system, measures);
+export function judge(system: System, fault: Fault | null, measures: Measures): Verdict {
+  const [tone, label] = findWorst(system, fault, measures);
   const { shares, onset, damage } = measures;
   const weigh = (all: readonly Shares[]) => mean(all, ({ failed, slow }) => failed + slow / 3) ?? 0;
   const harm = [

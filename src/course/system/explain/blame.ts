@@ -2,9 +2,8 @@
 
 import { greatest } from 'd3-array';
 import { LATENCY_US } from '../protocol';
-import { getOverlapUs } from '../run/load';
+import { getOverlapUs, type Hop } from '../run/load';
 import { isAnswered, listSegments, type Span, type UserRequest } from '../run/spans';
-import type { Call } from '../system';
 
 export interface Cause {
   /** `silent`: nothing came back. `queue`: it waited for a worker, or found the queue full. `work`: the part's own. */
@@ -12,13 +11,15 @@ export interface Cause {
   /** The id of the part that was called. */
   readonly part: string;
   /** The calls that led there, from the first that was asked about. */
-  readonly path: readonly Call[];
+  readonly path: readonly Hop[];
 }
 
 /** Says why an attempt failed, or where its time went before `untilUs`. */
-export function blameAttempt(span: Span, untilUs: number, outerPath: readonly Call[] = []): Cause {
+export function blameAttempt(span: Span, untilUs: number, outerPath: readonly Hop[] = []): Cause {
   const { part, ending } = span;
-  const path = span.call ? [...outerPath, span.call] : outerPath;
+  const path = span.call
+    ? [...outerPath, { call: span.call, caller: (span.parent as Span).part }]
+    : outerPath;
   const endUs = Math.min(span.endedUs, untilUs);
   const hasEnded = span.endedUs <= untilUs;
   if (ending === 'breaker' || ending === 'bulkhead' || ending === 'refusal')
@@ -39,7 +40,7 @@ export function blameAttempt(span: Span, untilUs: number, outerPath: readonly Ca
 export function blameAttempts(
   attempts: readonly Span[],
   untilUs: number,
-  outerPath: readonly Call[] = [],
+  outerPath: readonly Hop[] = [],
 ): Cause {
   const begun = attempts.filter(({ sentUs }, index) => index === 0 || sentUs < untilUs);
   const failed = begun.filter((span) => !isAnswered(span));

@@ -6,7 +6,7 @@ import { FAULT_START_S } from '../protocol';
 import type { Measures } from '../run/measure';
 import { type FaultRun, getKnownUs } from '../run/run-fault';
 import { groupRequests, isHarmed, measureRates, type Shares } from '../run/shares';
-import { createPeriod, type Period } from '../run/spans';
+import { createPeriod, isAnswered, listAttempts, type Period, type Span, sliceSent } from '../run/spans';
 import { type Call, getCall, listCallsFrom } from '../system';
 import { isStuck, isWorking } from '../verdict';
 import { createExplainer, deduplicateFacts, type Fact } from './facts';
@@ -23,13 +23,17 @@ export interface Reason {
 const SHORT_DRAIN_S = 15;
 
 /** Explains the state in which the system settled. */
-function explainSettled({ run, counted, trend }: FaultRun, measures: Measures): Fact[] {
+function explainSettled(faultRun: FaultRun, measures: Measures): Fact[] {
+  const { run, counted, trend } = faultRun;
   const { system, fault } = run;
-  const explainer = createExplainer(run, counted);
-  const harm = explainer
-    .explainRequests(isHarmed, (kind) => !isWorking(measures.shares[kind] as Shares))
-    .flat();
-  const backlogCalls = measures.backlogs.flatMap(({ part }) => listCallsFrom(system, part));
+  const explainer = createExplainer(faultRun, counted);
+  const harm = explainer.explainRequests(isHarmed, (kind) => !isWorking(measures.shares[kind] as Shares));
+  const isBehind = (call: Call) => {
+    const deliveries = sliceSent(listAttempts(run, call.to), counted).filter((span) => span.call === call);
+    const isLate = ({ endedUs, parent }: Span) => endedUs - (parent as Span).doneUs > second;
+    return deliveries.length === 0 || deliveries.some((span) => isLate(span) || !isAnswered(span));
+  };
+  const backlogCalls = measures.backlogs.flatMap(({ part }) => listCallsFrom(system, part)).filter(isBehind);
   const missingCalls = groupRequests(run, counted).flatMap((requests) => {
     const counts = new Map<Call, number>();
     for (const call of requests.flatMap(({ missing }) => missing))
@@ -41,14 +45,21 @@ function explainSettled({ run, counted, trend }: FaultRun, measures: Measures): 
     fault?.type === 'cut' ? [getCall(system, fault.call)] : system.calls.filter((c) => c.to === failedPart);
   const isStillRunning = fault?.type === 'slow' || fault?.type === 'replica';
   const busyPart = trend?.type === 'queue' ? trend.part : measures.saturatedPart;
-  const explainHarmless = () => [
-    ...(isStillRunning ? explainer.describePart(fault.part) : faultCalls.flatMap(explainer.explainCall)),
-    ...(busyPart ? explainer.explainQueue(busyPart) : []),
-  ];
+  const explainFault = () =>
+    isStillRunning ? explainer.describePart(fault.part) : faultCalls.flatMap(explainer.explainCall);
+  // Requests may lose most of their time as they always do, and the fault only adds the rest.
+  const isFaultTold = harm.some(
+    (fact) => fact.type === 'cut' || ('part' in fact && fact.part === failedPart),
+  );
+  // A queue gives its consumer no more than that can handle, so the consumer's load would hide the overload.
+  const isThrottled = (fact: Fact) => fact.type === 'load' && backlogCalls.some(({ to }) => to === fact.part);
   const facts = [
-    ...(harm.length > 0 ? harm : explainHarmless()),
+    ...harm,
+    ...(isFaultTold ? [] : explainFault()),
+    ...(busyPart && harm.length === 0 ? explainer.explainQueue(busyPart) : []),
     ...[...new Set([...missingCalls, ...backlogCalls])].flatMap(explainer.explainCall),
-  ];
+    ...backlogCalls.flatMap(explainer.describeLag),
+  ].filter((fact) => !isThrottled(fact));
   return deduplicateFacts(facts.length === 0 && failedPart ? explainer.describePart(failedPart) : facts);
 }
 
@@ -60,7 +71,7 @@ export function explainRun(faultRun: FaultRun, measures: Measures): Reason[] {
     return {
       phase,
       period,
-      facts: createExplainer(run, period).explainRequests(isHarmed, isSelected).flat(),
+      facts: createExplainer(faultRun, period).explainRequests(isHarmed, isSelected),
     };
   };
   const reasons: Reason[] = [];

@@ -3,9 +3,18 @@
 import { greatest, group, mean, sum } from 'd3-array';
 import { second } from '#/engine/units';
 import { getFailedPart } from '../fault';
-import { type CallRecord, type Load, listCallRecords, measureLoad } from '../run/load';
+import { getDeliveryLimit } from '../protocol/queue';
+import {
+  type CallRecord,
+  getOverlapUs,
+  type Hop,
+  type Load,
+  listCallRecords,
+  measureLoad,
+} from '../run/load';
+import type { FaultRun } from '../run/run-fault';
 import { groupRequests, type RequestTest } from '../run/shares';
-import { listAttempts, type Period, type Run, type Span, sliceSent } from '../run/spans';
+import { getSeconds, isAnswered, listAttempts, type Period, type Span, sliceSent } from '../run/spans';
 import { type Call, findReachable, getPart, hasWorkers, listFallbacks, type RequestKind } from '../system';
 import { blameAttempts, blameRequest, type Cause } from './blame';
 
@@ -15,7 +24,8 @@ export type Fact =
   | { readonly type: 'silent'; readonly part: string; readonly share: number }
   | { readonly type: 'cut'; readonly caller: string; readonly part: string }
   | { readonly type: 'refusal' | 'unused'; readonly part: string }
-  | { readonly type: 'work'; readonly part: string; readonly meanUs: number; readonly p95Us: number }
+  /** `p95Us` is null if there were too few requests to tell. */
+  | { readonly type: 'work'; readonly part: string; readonly meanUs: number; readonly p95Us: number | null }
   | {
       readonly type: 'load';
       readonly part: string;
@@ -43,7 +53,7 @@ export type Fact =
       readonly type: 'breaker' | 'bulkhead';
       readonly call: string;
       readonly caller: string;
-      /** Of the calls. */
+      /** Of the calls. One that lost only its retries doesn't count. */
       readonly share: number;
     }
   | {
@@ -61,6 +71,15 @@ export type Fact =
       readonly waitUs: number | null;
       readonly rejectedShare: number;
     }
+  /** A queue stores `perSecond` messages for a consumer, and has at most `limit` of them out at a time. */
+  | {
+      readonly type: 'lag';
+      readonly call: string;
+      readonly caller: string;
+      readonly perSecond: number;
+      readonly confirmedPerSecond: number;
+      readonly limit: number;
+    }
   /** The kind never calls `avoided`, but needs the workers of `part`. */
   | { readonly type: 'shared'; readonly kind: string; readonly part: string; readonly avoided: string };
 
@@ -76,49 +95,62 @@ function sample<T>(items: readonly T[]): readonly T[] {
   return step <= 1 ? items : Array.from({ length: SAMPLE_SIZE }, (_, i) => items[Math.floor(i * step)] as T);
 }
 
-const getCauseKey = ({ type, part, path }: Cause) => `${type} ${part} ${path.map(({ id }) => id)}`;
+const getCauseKey = ({ type, part, path }: Cause) => `${type} ${part} ${path.map(({ call }) => call.id)}`;
 const getShare = <T>(items: readonly T[], test: (item: T) => boolean) =>
   mean(items, (i) => Number(test(i))) ?? 0;
 const isBlocked = ({ ending }: Span) => ending === 'breaker' || ending === 'bulkhead';
 
-function memoize<Key, Value>(compute: (key: Key) => Value): (key: Key) => Value {
-  const values = new Map<Key, Value>();
-  return (key) => {
-    if (!values.has(key)) values.set(key, compute(key));
-    return values.get(key) as Value;
+function memoize<Key, Value>(compute: (key: Key) => Value, getId: (key: Key) => string = String) {
+  const values = new Map<string, Value>();
+  return (key: Key): Value => {
+    const id = getId(key);
+    if (!values.has(id)) values.set(id, compute(key));
+    return values.get(id) as Value;
   };
 }
 
-/** Drops each fact that was already told. */
-export const deduplicateFacts = (facts: readonly Fact[], told = new Set<string>()): Fact[] =>
-  facts.filter((fact) => {
-    const key = JSON.stringify({ ...fact, isHarmful: undefined });
-    return !told.has(key) && told.add(key);
+/** Drops each fact that was already told. What waits hold stays next to those waits, because its sentence refers to them. */
+export function deduplicateFacts(facts: readonly Fact[]): Fact[] {
+  const getKey = (fact: Fact) => JSON.stringify({ ...fact, isHarmful: undefined });
+  const unique = [...group(facts, getKey).values()].map(([first]) => first as Fact);
+  const findHeld = (wait: Extract<Fact, { type: 'wait' }>) =>
+    unique.filter((fact) => fact.type === 'held' && fact.call === wait.call && fact.part === wait.caller);
+  return unique.flatMap((fact) => {
+    if (fact.type === 'held') return [];
+    return fact.type === 'wait' ? [fact, ...findHeld(fact)] : [fact];
   });
+}
 
-export function createExplainer(run: Run, period: Period) {
+export function createExplainer({ run, repairS }: FaultRun, period: Period) {
   const { system, fault } = run;
   const nowUs = run.nowS * second;
+  const repairUs = repairS * second;
   const getLoad = memoize((part: string): Load => measureLoad(run, part, period));
-  const getRecords = memoize((call: Call): CallRecord[] => listCallRecords(run, call, period));
-  const listSent = (call: Call) =>
-    sliceSent(listAttempts(run, call.to), period).filter((s) => s.call === call);
+  const getRecords = memoize(
+    (hop: Hop): CallRecord[] => listCallRecords(run, hop, period),
+    ({ call, caller }) => `${caller} ${call.id}`,
+  );
+  /** Lists a call's attempts that were open at some time in the period. */
+  const listOpen = (call: Call) =>
+    listAttempts(run, call.to).filter(
+      (span) => span.call === call && span.sentUs < period.toUs && span.endedUs >= period.fromUs,
+    );
 
-  /** Returns the part that makes a call. For a call behind a cache, that is the cache's most frequent caller. */
-  function findCaller(call: Call): string {
-    if (getPart(system, call.from).type !== 'cache') return call.from;
-    const callers = group(listSent(call), ({ parent }) => parent?.part);
-    return greatest(callers, ([, spans]) => spans.length)?.[0] ?? call.from;
-  }
+  /** Lists the parts that made a call. Behind a cache, there can be several. */
+  const listHops = (call: Call): Hop[] =>
+    [...new Set(listOpen(call).map(({ parent }) => (parent as Span).part))].map((caller) => ({
+      call,
+      caller,
+    }));
 
-  function describeSilence(part: string, call: Call | undefined): Fact {
-    if (fault?.type === 'cut' && call) return { type: 'cut', caller: findCaller(call), part };
+  /** Empty after the repair, when only calls from before it are still without an answer. */
+  function describeSilence(part: string, hop: Hop | undefined): Fact[] {
     const sent = sliceSent(listAttempts(run, part), period).filter((span) => !isBlocked(span));
-    return {
-      type: 'silent',
-      part,
-      share: getShare(sent, ({ node, reply }) => node === null || reply === 'crash'),
-    };
+    const share = getShare(sent, ({ node, reply }) => node === null || reply === 'crash');
+    const isDown = fault?.type === 'hangs' && period.toUs <= repairUs;
+    if (share === 0 && !isDown) return [];
+    if (fault?.type === 'cut' && hop) return [{ type: 'cut', caller: hop.caller, part }];
+    return [{ type: 'silent', part, share: sent.length > 0 ? share : 1 }];
   }
 
   function describeWork(part: string): Fact[] {
@@ -140,51 +172,60 @@ export function createExplainer(run: Run, period: Period) {
     return waitUs === null && rejectedShare === 0 ? [] : [{ type: 'queue', part, waitUs, rejectedShare }];
   }
 
-  function describeHits(part: string): Extract<Fact, { type: 'hits' }> {
-    const reads = system.calls.filter(({ to }) => to === part).flatMap(getRecords);
-    return { type: 'hits', part, share: getShare(reads, ({ last }) => last.ending === 'answer') };
+  /** A full queue is always told, because it keeps the waits short. */
+  const describeRejections = (part: string): Fact[] =>
+    getLoad(part).arrivals.some(({ reply }) => reply === 'rejection') ? describeQueue(part) : [];
+
+  function describeHits(part: string): Extract<Fact, { type: 'hits' }>[] {
+    const reads = system.calls
+      .filter(({ to }) => to === part)
+      .flatMap(listHops)
+      .flatMap(getRecords);
+    const share = getShare(reads, ({ last }) => last.ending === 'answer');
+    return reads.length > 0 ? [{ type: 'hits', part, share }] : [];
   }
 
   const isSlowed = (part: string) => (getLoad(part).work?.meanUs ?? 0) > getPart(system, part).workMs * 1500;
 
-  function describeWait(call: Call, isHarmful: boolean): Fact {
-    const records = getRecords(call);
+  function describeWait(hop: Hop, isHarmful: boolean): Fact {
+    const records = getRecords(hop);
     const meanUs = mean(records, ({ waitUs }) => waitUs) ?? null;
     return {
       type: 'wait',
-      call: call.id,
-      caller: findCaller(call),
+      call: hop.call.id,
+      caller: hop.caller,
       meanUs,
       varies: meanUs !== null && getShare(records, (r) => Math.abs(r.waitUs - meanUs) > meanUs / 5) > 0.2,
-      failedShare: getShare(records, ({ isAnswered }) => !isAnswered),
+      failedShare: getShare(records, (record) => !record.isAnswered),
       hasRetries: getShare(records, ({ attempts }) => attempts.length > 1) > 0.5,
       isHarmful,
     };
   }
 
-  const describePolicies = (call: Call): Fact[] =>
+  const describePolicies = (hop: Hop): Fact[] =>
     (['breaker', 'bulkhead'] as const).flatMap((type) => {
-      const share = getShare(getRecords(call), ({ last }) => last.ending === type);
-      return share > 0 ? { type, call: call.id, caller: findCaller(call), share } : [];
+      const share = getShare(getRecords(hop), ({ attempts }) => attempts[0]?.ending === type);
+      return share > 0 ? { type, call: hop.call.id, caller: hop.caller, share } : [];
     });
 
   /** Finds where the attempts of a call that were sent lost most of their time, or why they failed. */
-  function findCallCause(call: Call): Cause | undefined {
-    const sent = listSent(call).filter((span) => !isBlocked(span));
+  function findCallCause({ call, caller }: Hop): Cause | undefined {
+    const sent = listOpen(call).filter((span) => span.parent?.part === caller && !isBlocked(span));
     const blamed = sample(sent).map((span) => ({
       cause: blameAttempts([span], Math.min(nowUs, period.toUs)),
       // A refusal takes no time, but the retries after it do.
-      weight: Math.min(span.endedUs, period.toUs) - span.sentUs + (span.ending === 'answer' ? 0 : 50_000),
+      weight: getOverlapUs(span.sentUs, span.endedUs, period) + (isAnswered(span) ? 0 : 50_000),
     }));
     const groups = group(blamed, ({ cause }) => getCauseKey(cause)).values();
     return greatest(groups, (entries) => sum(entries, ({ weight }) => weight))?.[0]?.cause;
   }
 
   /** Says why a call fails or takes long, without the call itself. Work that takes its usual time needs no words. */
-  function explainSlowCall(call: Call): Fact[] {
-    const cause = findCallCause(call);
-    if (!cause || (cause.type === 'work' && !isSlowed(cause.part))) return [];
-    return explainCause({ ...cause, path: cause.path.slice(1) }, call);
+  function explainSlowCall(hop: Hop): Fact[] {
+    const cause = findCallCause(hop);
+    if (!cause) return [];
+    if (cause.type === 'work' && !isSlowed(cause.part)) return describeRejections(hop.call.to);
+    return explainCause({ ...cause, path: cause.path.slice(1) }, hop);
   }
 
   /** Says why a part's queue is long: what held its workers, and why that took so long. */
@@ -198,8 +239,8 @@ export function createExplainer(run: Run, period: Period) {
     if (load.busy > load.workers * 0.9 && needed !== null && needed < load.workers * 0.8)
       return [...describeLoad(part), ...describeQueue(part)];
     return [
-      ...explainSlowCall(call),
-      describeWait(call, true),
+      ...explainSlowCall({ call, caller: part }),
+      describeWait({ call, caller: part }, true),
       { type: 'held', part, call: call.id, held, workers: load.workers, needed },
       ...describeQueue(part),
     ];
@@ -215,37 +256,38 @@ export function createExplainer(run: Run, period: Period) {
     const source = busiest && getPart(system, busiest.from);
     const facts = isSlowed(part) ? describeWork(part) : [];
     if (source?.type !== 'cache') return facts;
-    const hits = describeHits(source.id);
-    return 1 - hits.share > 1.5 * (1 - source.hitPercent / 100) ? [...facts, hits] : facts;
+    const usualMisses = 1 - source.hitPercent / 100;
+    return [...facts, ...describeHits(source.id).filter(({ share }) => 1 - share > 1.5 * usualMisses)];
   }
 
-  function explainRoot({ type, part }: Cause, call: Call | undefined): Fact[] {
+  function explainRoot({ type, part }: Cause, hop: Hop | undefined): Fact[] {
     switch (type) {
       case 'silent':
-        return [describeSilence(part, call)];
+        return describeSilence(part, hop);
       case 'refusal':
         return [{ type, part }];
       case 'work':
-        return describeWork(part);
+        return [...describeWork(part), ...describeRejections(part)];
       case 'queue':
         return explainQueue(part);
       case 'breaker':
       case 'bulkhead':
-        return call ? explainSlowCall(call) : [];
+        return hop ? explainSlowCall(hop) : [];
     }
   }
 
   /**
    * Tells a cause, and then the calls on its path that matter, from the inside out.
-   * @param outerCall The call before the path, which the caller of this function tells.
+   * @param outerHop The call before the path, which the caller of this function tells.
    */
-  function explainCause(cause: Cause, outerCall?: Call): Fact[] {
-    const calls = cause.path.toReversed();
-    const facts = explainRoot(cause, calls[0] ?? outerCall);
-    for (const [index, call] of calls.entries()) {
-      if (getPart(system, call.from).type === 'cache') facts.push(describeHits(call.from));
-      if (index === 0) facts.push(...describePolicies(call));
-      if (index === 0 || call.isOptional) facts.push(describeWait(call, true));
+  function explainCause(cause: Cause, outerHop?: Hop): Fact[] {
+    const hops = cause.path.toReversed();
+    const facts = explainRoot(cause, hops[0] ?? outerHop);
+    for (const [index, hop] of hops.entries()) {
+      const { from, isOptional } = hop.call;
+      if (getPart(system, from).type === 'cache') facts.push(...describeHits(from));
+      if (index === 0) facts.push(...describePolicies(hop));
+      if (index === 0 || isOptional) facts.push(describeWait(hop, true));
     }
     return facts;
   }
@@ -254,17 +296,15 @@ export function createExplainer(run: Run, period: Period) {
   function describeSharing(kind: RequestKind, cause: Cause, facts: readonly Fact[]): Fact[] {
     const avoided = getFailedPart(fault);
     const isBlamed = facts.some((fact) => 'part' in fact && fact.part === avoided);
-    if (cause.type !== 'queue' || avoided === null || !isBlamed) return [];
+    const isPool = cause.type === 'queue' && hasWorkers(getPart(system, cause.part));
+    if (!isPool || avoided === null || !isBlamed) return [];
     if (findReachable(system, kind.entry, kind.id).has(avoided)) return [];
     return [{ type: 'shared', kind: kind.id, part: cause.part, avoided }];
   }
 
   return {
-    /**
-     * Explains the requests that meet a test, for each kind that is selected by its index.
-     * @returns One list of facts for each main cause. A fact is told only once.
-     */
-    explainRequests(test: RequestTest, isSelected: (kind: number) => boolean): Fact[][] {
+    /** Tells the main causes of the requests that meet a test, for each kind that is selected by its index. */
+    explainRequests(test: RequestTest, isSelected: (kind: number) => boolean): Fact[] {
       const stories = groupRequests(run, period).flatMap((requests, index) => {
         if (!isSelected(index)) return [];
         const causes = sample(requests.filter((r) => test(system, r))).map((r) => blameRequest(r, nowUs));
@@ -276,20 +316,37 @@ export function createExplainer(run: Run, period: Period) {
             return [...facts, ...describeSharing(system.kinds[index] as RequestKind, cause as Cause, facts)];
           });
       });
-      const told = new Set<string>();
-      return stories.map((facts) => deduplicateFacts(facts, told)).filter(({ length }) => length > 0);
+      return deduplicateFacts(stories.flat());
     },
 
     /** Says what becomes of a call that does users no harm. */
     explainCall(call: Call): Fact[] {
-      if (listSent(call).length === 0) return [];
-      const fallbacks = listFallbacks(system, call.to);
-      return [
-        ...explainSlowCall(call),
-        ...describePolicies(call),
-        describeWait(call, false),
-        ...(getFailedPart(fault) === call.to ? fallbacks.flatMap(({ to }) => describeLoad(to)) : []),
-      ];
+      const fallbacks = getFailedPart(fault) === call.to ? listFallbacks(system, call.to) : [];
+      return listHops(call).flatMap((hop) => [
+        ...explainSlowCall(hop),
+        ...describePolicies(hop),
+        describeWait(hop, false),
+        ...fallbacks.flatMap(({ to }) => describeLoad(to)),
+      ]);
+    },
+
+    /** Says how far a consumer is from keeping up with its queue. Empty if it keeps up. */
+    describeLag(call: Call): Fact[] {
+      const countPerSecond = (times: readonly number[]) =>
+        times.filter((us) => us >= period.fromUs && us < period.toUs).length / getSeconds(period);
+      const stored = listAttempts(run, call.from).filter(
+        ({ reply, request }) =>
+          reply === 'answer' && !call.skips.includes((system.kinds[request.kind] as RequestKind).id),
+      );
+      const perSecond = countPerSecond(stored.map(({ doneUs }) => doneUs));
+      const confirmedPerSecond = countPerSecond(
+        listOpen(call)
+          .filter(isAnswered)
+          .map(({ endedUs }) => endedUs),
+      );
+      if (confirmedPerSecond === 0 || confirmedPerSecond >= perSecond * 0.98) return [];
+      const limit = getDeliveryLimit(system, call);
+      return [{ type: 'lag', call: call.id, caller: call.from, perSecond, confirmedPerSecond, limit }];
     },
 
     explainQueue,

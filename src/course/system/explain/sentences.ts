@@ -74,8 +74,10 @@ export function describeFact(system: System, fact: Fact): string {
       return `${getName(fact.part)} refuses connections.`;
     case 'unused':
       return `No request reaches ${getName(fact.part)}.`;
-    case 'work':
-      return `${getName(fact.part)} takes ${formatWait(fact.meanUs)} per request on average, and 1 in 20 takes over ${formatWait(fact.p95Us)}.`;
+    case 'work': {
+      const tail = fact.p95Us === null ? '' : `, and 1 in 20 takes over ${formatWait(fact.p95Us)}`;
+      return `${getName(fact.part)} takes ${formatWait(fact.meanUs)} per request on average${tail}.`;
+    }
     case 'load': {
       const retries =
         fact.retryShare >= 0.1 ? ` Retries make up ${formatShare(fact.retryShare)} of them.` : '';
@@ -95,6 +97,10 @@ export function describeFact(system: System, fact: Fact): string {
       return describeHeld(system, fact);
     case 'queue':
       return describeQueue(system, fact);
+    case 'lag': {
+      const consumer = getName(getCall(system, fact.call).to);
+      return `${getName(fact.caller)} gets ${formatRounded(fact.perSecond)} messages per second, and ${consumer} confirms ${formatRounded(fact.confirmedPerSecond)}, taking up to ${formatNumber(fact.limit)} at a time.`;
+    }
     case 'shared':
       return `${getKind(system, fact.kind).name} never calls ${getName(fact.avoided)}, but needs the workers of ${getName(fact.part)} too.`;
   }

@@ -1,9 +1,9 @@
 /** Counts the requests that left wrong data behind. */
 
 import { group, max } from 'd3-array';
-import type { Call } from '../system';
+import type { Call, System } from '../system';
 import { groupRequests } from './shares';
-import { NEVER, type Period, type Run, type Span, type UserRequest } from './spans';
+import { collectMissing, NEVER, type Period, type Run, type Span, type UserRequest } from './spans';
 
 export const DAMAGE_TYPES = ['done twice', 'failed but done', 'lost'] as const;
 
@@ -55,7 +55,7 @@ interface Finding {
   readonly atUs: number;
 }
 
-function inspectRequest(request: UserRequest): Finding[] {
+function inspectRequest(system: System, request: UserRequest): Finding[] {
   const changes = listChanges(request.tries);
   const findings: Finding[] = [];
   for (const jobs of changes) {
@@ -64,7 +64,9 @@ function inspectRequest(request: UserRequest): Finding[] {
     if (secondUs !== undefined) findings.push({ type: 'done twice', part, atUs: secondUs });
     if (!request.isAnswered) findings.push({ type: 'failed but done', part, atUs: firstUs as number });
   }
-  for (const call of request.missing) {
+  const missing: Call[] = [];
+  if (request.isAnswered) collectMissing(system, request.tries.at(-1) as Span, missing, true);
+  for (const call of missing) {
     if (call.effect === 'reads' || changes.some(([job]) => job?.call === call)) continue;
     if (!isStillWaiting(request.tries, call)) findings.push({ type: 'lost', part: call.to, atUs: 0 });
   }
@@ -82,7 +84,9 @@ export function findDamage(run: Run, period: Period): Damage[] {
   if (run.system.calls.every(({ effect }) => effect === 'reads')) return [];
   return groupRequests(run, { fromUs: 0, toUs: period.toUs }).flatMap((all, kind) => {
     const requests = all.filter(({ endedUs }) => endedUs >= period.fromUs && endedUs !== NEVER);
-    const inspected = requests.map(inspectRequest).filter((findings) => findings.length > 0);
+    const inspected = requests
+      .map((r) => inspectRequest(run.system, r))
+      .filter((findings) => findings.length > 0);
     return DAMAGE_TYPES.flatMap((type) => {
       const damaged = inspected
         .map((list) => list.filter((f) => f.type === type))

@@ -2,7 +2,8 @@
 
 import { mean, quantile } from 'd3-array';
 import type { NodeId } from '#/engine/sim';
-import { LATENCY_US } from '../protocol';
+import { second } from '#/engine/units';
+import { FAULT_START_S, LATENCY_US } from '../protocol';
 import { type Call, getPart } from '../system';
 import {
   getSeconds,
@@ -19,6 +20,15 @@ import {
 export const getOverlapUs = (fromUs: number, toUs: number, period: Period): number =>
   Math.max(0, Math.min(toUs, period.toUs) - Math.max(fromUs, period.fromUs));
 
+/**
+ * Whether the duration of something counts for a period. To require both its ends to lie inside would leave out the
+ * long ones. So it counts where it ends, or at a fault's start, when nothing slow has ended yet, where it begins.
+ */
+function countsFor(period: Period, fromUs: number, toUs: number): boolean {
+  const atUs = period.fromUs === FAULT_START_S * second ? fromUs : toUs;
+  return toUs !== NEVER && atUs >= period.fromUs && atUs < period.toUs;
+}
+
 /** Returns when a job's own work ended. */
 export function getWorkEndUs({ children, doneUs }: Span): number {
   const [first] = children;
@@ -26,7 +36,7 @@ export function getWorkEndUs({ children, doneUs }: Span): number {
 }
 
 export interface Usage {
-  /** Of the replicas that did any work. */
+  /** Of the replicas that were in use. */
   readonly workers: number;
   /** The mean number of those that were busy. */
   readonly busy: number;
@@ -35,7 +45,7 @@ export interface Usage {
 }
 
 export function measureUsage(run: Run, partId: string, period: Period): Usage {
-  const { type, workers } = getPart(run.system, partId);
+  const { type, workers, replicas } = getPart(run.system, partId);
   const nodes = new Set<NodeId | null>();
   let busyUs = 0;
   let isNeeded = false;
@@ -46,8 +56,10 @@ export function measureUsage(run: Run, partId: string, period: Period): Usage {
     nodes.add(job.node);
     isNeeded ||= job.isNeeded;
   }
+  const isOneDown =
+    run.fault?.type === 'replica' && run.fault.part === partId && !nodes.has(`${partId}.1` as NodeId);
   return {
-    workers: workers * Math.max(1, nodes.size),
+    workers: type === 'database' ? workers : workers * (replicas - Number(isOneDown)),
     busy: busyUs / (period.toUs - period.fromUs),
     isNeeded,
   };
@@ -57,11 +69,11 @@ export interface Load extends Usage {
   /** The attempts that arrived. */
   readonly arrivals: readonly Span[];
   readonly perSecond: number;
-  /** Of the jobs that did all their own work in the period. Null if none did. */
-  readonly work: { readonly meanUs: number; readonly p95Us: number } | null;
-  /** The mean time for which a job held its worker, of those that did so within the period. */
+  /** The time of a job's own work. Like the next two, it is null if no job counts for the period. */
+  readonly work: { readonly meanUs: number; readonly p95Us: number | null } | null;
+  /** The mean time for which a job held its worker. */
   readonly holdUs: number | null;
-  /** The mean time in the queue, of the jobs that started in the period. */
+  /** The mean time in the queue. */
   readonly queuedUs: number | null;
   /** The mean number of workers that each call held. Null stands for their own work. */
   readonly held: ReadonlyMap<Call | null, number>;
@@ -75,28 +87,38 @@ export function measureLoad(run: Run, partId: string, period: Period): Load {
   const holdTimes: number[] = [];
   const queueTimes: number[] = [];
   for (const job of attempts) {
-    if (job.startedUs >= period.toUs || job.doneUs <= period.fromUs) continue;
+    if (job.sentUs >= period.toUs) break;
+    if (job.doneUs < period.fromUs) continue;
     for (const { call, fromUs, toUs } of listSegments(job)) {
       const workers = getOverlapUs(fromUs, toUs, period) / (period.toUs - period.fromUs);
-      if (call === null || !isLoop) held.set(call, (held.get(call) ?? 0) + workers);
+      if (workers > 0 && (call === null || !isLoop)) held.set(call, (held.get(call) ?? 0) + workers);
     }
-    if (job.startedUs < period.fromUs || job.reply === 'crash') continue;
-    queueTimes.push(job.startedUs - job.sentUs - LATENCY_US);
-    if (getWorkEndUs(job) <= period.toUs) workTimes.push(getWorkEndUs(job) - job.startedUs);
-    const releasedUs = isLoop ? getWorkEndUs(job) : job.doneUs;
-    if (releasedUs <= period.toUs) holdTimes.push(releasedUs - job.startedUs);
+    if (job.startedUs === NEVER || job.reply === 'crash') continue;
+    const addTime = (times: number[], fromUs: number, toUs: number) => {
+      if (countsFor(period, fromUs, toUs)) times.push(toUs - fromUs);
+    };
+    addTime(queueTimes, job.sentUs + LATENCY_US, job.startedUs);
+    addTime(workTimes, job.startedUs, getWorkEndUs(job));
+    addTime(holdTimes, job.startedUs, isLoop ? getWorkEndUs(job) : job.doneUs);
   }
   const arrivals = sliceSent(attempts, period).filter(({ node }) => node !== null);
   const meanUs = mean(workTimes);
+  const p95Us = workTimes.length >= 20 ? (quantile(workTimes, 0.95) as number) : null;
   return {
     ...measureUsage(run, partId, period),
     arrivals,
     perSecond: arrivals.length / getSeconds(period),
-    work: meanUs === undefined ? null : { meanUs, p95Us: quantile(workTimes, 0.95) as number },
+    work: meanUs === undefined ? null : { meanUs, p95Us },
     holdUs: mean(holdTimes) ?? null,
     queuedUs: mean(queueTimes) ?? null,
     held,
   };
+}
+
+/** A call and the part that makes it. Behind a cache, that is one of the cache's callers. */
+export interface Hop {
+  readonly call: Call;
+  readonly caller: string;
 }
 
 /** One call that a job made, with all its attempts. */
@@ -107,17 +129,26 @@ export interface CallRecord {
   readonly isAnswered: boolean;
 }
 
-/** Lists the calls that began and ended in a period. Each of a queue's deliveries counts as a call. */
-export function listCallRecords(run: Run, call: Call, period: Period): CallRecord[] {
+/** Lists the calls that count for a period. Each of a queue's deliveries counts as a call. */
+export function listCallRecords(run: Run, { call, caller }: Hop, period: Period): CallRecord[] {
+  const isQueue = getPart(run.system, caller).type === 'queue';
   const records: CallRecord[] = [];
-  for (const span of sliceSent(listAttempts(run, call.to), period)) {
-    if (span.call !== call) continue;
-    const parent = span.parent as Span;
-    const attempts = span.isDelivery ? [span] : parent.children.filter((child) => child.call === call);
-    const last = attempts.at(-1) as Span;
-    const isPausing = !span.isDelivery && parent.doneUs === NEVER && parent.children.at(-1) === last;
-    if (attempts[0] !== span || last.endedUs > period.toUs || last.ending === 'crash' || isPausing) continue;
-    records.push({ attempts, last, waitUs: last.endedUs - span.sentUs, isAnswered: isAnswered(last) });
+  for (const job of listAttempts(run, caller)) {
+    if (job.sentUs >= period.toUs) break;
+    if (!isQueue && (job.doneUs < period.fromUs || job.reply === 'crash')) continue;
+    const segments = isQueue
+      ? job.children.map((span) => ({
+          call: span.call,
+          fromUs: span.sentUs,
+          toUs: span.endedUs,
+          attempts: [span],
+        }))
+      : listSegments(job);
+    for (const { call: made, fromUs, toUs, attempts } of segments) {
+      const last = attempts.at(-1) as Span;
+      if (made === call && last.ending !== 'crash' && countsFor(period, fromUs, toUs))
+        records.push({ attempts, last, waitUs: toUs - fromUs, isAnswered: isAnswered(last) });
+    }
   }
   return records;
 }

@@ -1,21 +1,23 @@
 /** Reduces a run to the numbers on which its verdict rests. */
 
-import { max } from 'd3-array';
+import { max, mean, sum } from 'd3-array';
 import { second } from '#/engine/units';
 import { FAULT_START_S } from '../protocol';
-import { hasWorkers, type Part } from '../system';
+import { getDeliveryLimit } from '../protocol/queue';
+import { type Call, hasWorkers, listCallsFrom, type Part } from '../system';
 import { type Damage, findDamage } from './damage';
-import { measureUsage } from './load';
+import { getOverlapUs, measureUsage } from './load';
 import {
   type Baseline,
   type FaultRun,
   getBacklogThreshold,
+  isFaultUntested,
   isQueueGrowing,
   type Recovery,
   type Trend,
 } from './run-fault';
 import { findSpellS, isHarmed, isImpaired, measureRates, measureShares, type Shares } from './shares';
-import { createPeriod } from './spans';
+import { createPeriod, isAnswered, listAttempts, NEVER, type Period, type Run, sliceSent } from './spans';
 
 /** A pool that is this busy can't be told from one whose queue grows slowly. */
 const SATURATED_SHARE = 0.95;
@@ -26,7 +28,7 @@ export interface Backlog {
   /** Its unconfirmed messages when the fault ended, and how fast they were increasing. */
   readonly length: number;
   readonly growthPerSecond: number;
-  /** Seconds from the repair until it is gone. Null if it wasn't shrinking, or if there was no repair. */
+  /** Seconds from the repair until it is gone. Null if it wasn't shrinking, or if the run ended too soon to tell. */
   readonly drainS: number | null;
   /** Whether `drainS` continues a trend beyond the run's end. */
   readonly isEstimate: boolean;
@@ -40,13 +42,32 @@ export interface Measures {
   readonly shares: readonly Shares[];
   /** A spell at the fault's start that was worse than the settled state, as before a failover. */
   readonly onset: { readonly seconds: number; readonly shares: readonly Shares[] } | null;
+  /** Whether no request was slow or failed, from the fault's start on. */
+  readonly isAllServed: boolean;
+  /** Whether the counted requests were too few for any to meet the fault. */
+  readonly isUntested: boolean;
   readonly trend: Trend | null;
-  /** The id of a part that users need, and whose workers were nearly always busy. */
+  /** The id of a part whose workers were nearly always busy, and that users need or that still answers most calls. */
   readonly saturatedPart: string | null;
   readonly damage: readonly Damage[];
   readonly backlogs: readonly Backlog[];
   readonly recovery: Recovery | null;
   readonly laterHarmS: number;
+  /** For each kind, in those seconds after the repair. */
+  readonly laterShares: readonly Shares[];
+}
+
+/** Whether a queue's messages pile up, however few they are: its consumer confirms none, or never has room for more. */
+function isBehind(run: Run, call: Call, period: Period): boolean {
+  const deliveries = listAttempts(run, call.to).filter((span) => span.call === call);
+  const recent = sliceSent(deliveries, period);
+  const open =
+    sum(deliveries, ({ sentUs, endedUs }) => getOverlapUs(sentUs, endedUs, period)) /
+    (period.toUs - period.fromUs);
+  return (
+    (recent.length > 0 && !recent.some(isAnswered)) ||
+    open >= getDeliveryLimit(run.system, call) * SATURATED_SHARE
+  );
 }
 
 function findBacklog(faultRun: FaultRun, { id }: Part, baseline: Baseline | null): Backlog | null {
@@ -58,9 +79,10 @@ function findBacklog(faultRun: FaultRun, { id }: Part, baseline: Baseline | null
   const length = lengths[repairS] ?? 0;
   const threshold = baseline ? getBacklogThreshold(run.system, id, baseline) : Number.POSITIVE_INFINITY;
   const isGrowing = length > 10 && isQueueGrowing(run, id, FAULT_START_S, repairS);
-  if (length <= threshold && !(isGrowing && !baseline?.isStable)) return null;
+  const isStalled = length > 0 && listCallsFrom(run.system, id).some((call) => isBehind(run, call, counted));
+  if (length <= threshold && !isStalled && !(isGrowing && !baseline?.isStable)) return null;
   const backlog = { part: id, length, growthPerSecond: getSlope(fromS, repairS) };
-  if (run.nowS === repairS) return { ...backlog, drainS: null, isEstimate: false };
+  if (run.nowS - repairS < 10) return { ...backlog, drainS: null, isEstimate: false };
   const afterwards = lengths.slice(repairS);
   const peakS = afterwards.indexOf(max(afterwards) ?? 0);
   const goneS = afterwards.findIndex((left, s) => s >= peakS && left <= threshold);
@@ -73,7 +95,13 @@ function findBacklog(faultRun: FaultRun, { id }: Part, baseline: Baseline | null
 function findOnset({ run, counted }: FaultRun): Measures['onset'] {
   if (!run.fault) return null;
   const early = { fromUs: FAULT_START_S * second, toUs: counted.fromUs };
-  const seconds = findSpellS(run, early, isHarmed, measureRates(run, counted, isHarmed));
+  const seconds = findSpellS(
+    run,
+    early,
+    isHarmed,
+    measureRates(run, counted, isHarmed),
+    run.fault.type === 'replica',
+  );
   if (seconds === 0) return null;
   return { seconds, shares: measureShares(run, createPeriod(FAULT_START_S, FAULT_START_S + seconds)) };
 }
@@ -82,21 +110,29 @@ function findOnset({ run, counted }: FaultRun): Measures['onset'] {
 export function measureRun(faultRun: FaultRun, baseline: Baseline | null): Measures {
   const { run, repairS, counted, trend, recovery, laterHarmS } = faultRun;
   const { parts } = run.system;
+  const ended = run.requests.filter(({ endedUs }) => endedUs !== NEVER);
+  const whole = { fromUs: FAULT_START_S * second, toUs: counted.toUs };
   const saturated = parts.filter(hasWorkers).find(({ id }) => {
     const { busy, workers, isNeeded } = measureUsage(run, id, counted);
-    return isNeeded && busy >= workers * SATURATED_SHARE;
+    // Once most optional calls fail, a longer queue changes nothing more for users.
+    const isAwaited =
+      isNeeded || (mean(sliceSent(listAttempts(run, id), counted), (s) => Number(isAnswered(s))) ?? 0) > 0.5;
+    return isAwaited && busy >= workers * SATURATED_SHARE;
   });
   return {
     faultS: repairS - FAULT_START_S,
     runS: run.nowS,
     shares: measureShares(run, counted),
     onset: findOnset(faultRun),
+    isAllServed: measureRates(run, whole, isHarmed).every((rate) => rate === 0),
+    isUntested: isFaultUntested(run, counted),
     trend,
     saturatedPart: saturated?.id ?? null,
     damage: findDamage(run, createPeriod(FAULT_START_S, repairS)),
     backlogs: parts.flatMap((part) => (part.type === 'queue' && findBacklog(faultRun, part, baseline)) || []),
     recovery,
     laterHarmS,
+    laterShares: measureShares({ ...run, requests: ended }, createPeriod(repairS, repairS + laterHarmS)),
   };
 }
 

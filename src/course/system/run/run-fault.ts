@@ -8,10 +8,18 @@ import { ms, second } from '#/engine/units';
 import { type Fault, getFailedPart } from '../fault';
 import { FAULT_START_S } from '../protocol';
 import { USER_PAUSE_MS } from '../protocol/users';
-import { getHealthyPerSecond, getPart, hasWorkers, isService, listFallbacks, type System } from '../system';
+import {
+  getCall,
+  getHealthyPerSecond,
+  getPart,
+  hasWorkers,
+  isService,
+  listFallbacks,
+  type System,
+} from '../system';
 import { getWorkEndUs } from './load';
 import { Recorder } from './recorder';
-import { findSpellS, isHarmed, isImpaired } from './shares';
+import { findSpellS, isHarmed, isImpaired, measureRates, type RequestTest } from './shares';
 import { createPeriod, isAnswered, listAttempts, NEVER, type Period, type Run, sliceSent } from './spans';
 
 export const MIN_FAULT_S = 60;
@@ -120,6 +128,14 @@ function findTrend(run: Run, counted: Period): Trend | null {
   return cache ? { type: 'cache', part: cache.id } : null;
 }
 
+/** Whether the fault concerns a part that gets so few requests that none came in a period. */
+export function isFaultUntested(run: Run, period: Period): boolean {
+  const { system, fault } = run;
+  const part = fault?.type === 'cut' ? getCall(system, fault.call).to : getFailedPart(fault);
+  if (part === null || getHealthyPerSecond(system, part) === 0) return false;
+  return sliceSent(listAttempts(run, part), period).length === 0;
+}
+
 /** Returns the time before which every request has ended, or is at least known to be slow. */
 export function getKnownUs(run: Run): number {
   const nowUs = run.nowS * second;
@@ -161,13 +177,13 @@ function needsDrainTime(run: Run, repairS: number, baseline: Baseline): boolean 
   });
 }
 
-function watchRecovery(recorder: Recorder, baseline: Baseline): Recovery {
+function watchRecovery(recorder: Recorder, baseline: Baseline, wasImpaired: boolean): Recovery {
   const { system, nowS: repairS } = recorder;
   for (let watchedS = CALM_S + 2; ; watchedS += 4) {
     recorder.advance(repairS + watchedS);
     if (recorder.isTooLarge) return { type: 'unknown', seconds: recorder.nowS - repairS };
     const known = { fromUs: repairS * second, toUs: getKnownUs(recorder) };
-    const spellS = findSpellS(recorder, known, isImpaired, baseline.impaired);
+    const spellS = findSpellS(recorder, known, isImpaired, baseline.impaired, wasImpaired);
     const calmS = known.toUs / second - repairS - spellS;
     const isLast = watchedS >= MAX_RECOVERY_S;
     if (calmS >= CALM_S) {
@@ -212,9 +228,13 @@ export function runFault(
   // A cache whose entries outlive the longest fault can't settle either.
   const canSettle = ({ type, part }: Trend) =>
     type !== 'cache' || getPart(system, part).ttlMs < MAX_FAULT_S * 1000;
+  // Until slow work has had time to end, only its shortest jobs would be measured.
+  const slowWorkUs = fault?.type === 'slow' ? getPart(system, fault.part).workMs * fault.factor * ms : 0;
+  const isTooEarly = (counted: Period) =>
+    counted.fromUs < FAULT_START_S * second + 4 * slowWorkUs || isFaultUntested(recorder, counted);
   while (
-    trend &&
-    canSettle(trend) &&
+    (trend ? canSettle(trend) : isTooEarly(getCounted())) &&
+    !recorder.isTooLarge &&
     recorder.nowS < FAULT_START_S + MAX_FAULT_S &&
     recorder.usedBudget < FAULT_BUDGET
   ) {
@@ -224,7 +244,10 @@ export function runFault(
   const repairS = recorder.nowS;
   const settled = { run: recorder, repairS, counted: getCounted(), trend };
   if (!fault || !baseline?.isStable) return { ...settled, recovery: null, laterHarmS: 0 };
-  const recovery = watchRecovery(recorder.repair(), baseline);
+  const isFrequent = (test: RequestTest) =>
+    measureRates(recorder, settled.counted, test).some((rate) => rate > 0.2);
+  const recovery = watchRecovery(recorder.repair(), baseline, isFrequent(isImpaired));
   const afterwards = { fromUs: repairS * second, toUs: getKnownUs(recorder) };
-  return { ...settled, recovery, laterHarmS: findSpellS(recorder, afterwards, isHarmed, baseline.harmed) };
+  const laterHarmS = findSpellS(recorder, afterwards, isHarmed, baseline.harmed, isFrequent(isHarmed));
+  return { ...settled, recovery, laterHarmS };
 }

@@ -128,11 +128,15 @@ export function listSegments(job: Span): Segment[] {
   return segments;
 }
 
-/** Adds the optional calls that an answered attempt went without. Going round a cache loses nothing. */
-export function collectMissing(system: System, { children }: Span, missing: Call[]): void {
-  for (const [index, child] of children.entries()) {
-    if (child.isDelivery || children[index + 1]?.call === child.call) continue;
-    if (isAnswered(child)) collectMissing(system, child, missing);
-    else if (listFallbacks(system, child.part).length === 0) missing.push(child.call as Call);
+/**
+ * Adds the optional calls that an answered attempt went without. Going round a cache loses nothing.
+ * @param hasDeliveries Whether to include what the consumers of its messages went without.
+ */
+export function collectMissing(system: System, span: Span, missing: Call[], hasDeliveries = false): void {
+  for (const [index, child] of span.children.entries()) {
+    if (child.isDelivery ? !hasDeliveries : span.children[index + 1]?.call === child.call) continue;
+    if (isAnswered(child)) collectMissing(system, child, missing, hasDeliveries);
+    else if (!child.isDelivery && listFallbacks(system, child.part).length === 0)
+      missing.push(child.call as Call);
   }
 }
