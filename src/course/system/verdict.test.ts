@@ -89,6 +89,17 @@ it('is red if draining a backlog makes users fail', () => {
   expect(verdict).toMatchObject({ tone: 'harm', label: expect.stringContaining('fail after the repair') });
 });
 
+it('doesn’t say that an outage goes on while the backlog behind it drains', () => {
+  const system = createSystem(
+    4,
+    [app, queue, worker, { ...db, workers: 1, workMs: 100 }],
+    [...queueCalls, createCall('worker', 'db'), createCall('app', 'db', { timeoutMs: 600 })],
+  );
+  const { recovery, laterHarmS } = runCase(system, { type: 'refuses', part: 'worker' }).measures;
+  expect(laterHarmS).toBeGreaterThan(60);
+  expect(recovery?.type).toBe('recovered');
+});
+
 it('counts the long waits for a dead replica, although they end after the failover', () => {
   const system = createSystem(
     5,

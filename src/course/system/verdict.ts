@@ -52,9 +52,9 @@ function describeKinds(
     })
     .sort((a, b) => Number(b.share > 0.5) - Number(a.share > 0.5));
   // A rare kind that mostly fails must not vanish in a frequent one that mostly works.
-  const texts = groups(selected, ({ share }) => share > 0.5).map(([isMost, kinds], index) => {
+  const texts = groups(selected, ({ share }) => share > 0.5).map(([isMost, kinds]) => {
     const amount = describeAmount((isMost ? Math.min : Math.max)(...kinds.map(({ share }) => share)));
-    const text = index > 0 ? amount : `${amount} ${status === 'failed' ? 'fail' : 'slow'}`;
+    const text = `${amount} ${status === 'failed' ? 'fail' : 'slow'}`;
     return kinds.length === shares.length ? text : `${formatList(kinds.map(({ name }) => name))}: ${text}`;
   });
   return texts.join('; ') || null;
@@ -86,10 +86,12 @@ function findWorst(system: System, fault: Fault | null, measures: Measures): rea
   if (later && measures.laterHarmS >= MIN_HARM_S) return ['harm', `${later} after the repair`];
   const slow = describeKinds(system, shares, 'slow', (s) => !isWorking(s) && s.slow > s.failed);
   if (slow) return ['warning', addTrend(slow)];
+  const lostShare = getDamageShare(damage, 'lost');
+  if (lostShare >= FAILING_SHARE) return ['warning', 'changes are lost'];
   const few = describeKinds(system, shares, 'failed', (s) => !isWorking(s));
   if (few) return ['warning', addTrend(few)];
   if (trend) return ['warning', 'still getting worse'];
-  if (getDamageShare(damage, 'lost') > 0) return ['warning', 'changes are lost'];
+  if (lostShare > 0) return ['warning', 'a few changes are lost'];
   if (measures.laterHarmS > 2) return ['warning', 'harm after the repair'];
   if (measures.backlogs.length > 0) return ['warning', 'a backlog'];
   if (measures.saturatedPart) return ['warning', 'at its limit'];

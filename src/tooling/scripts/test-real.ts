@@ -6,6 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { program } from 'commander';
 import { compareDesignModel } from '../real/compare-design-model';
 import { compareIsolationModel } from '../real/compare-isolation-model';
+import { compareSystemModel } from '../real/compare-system-model';
 import { MissingServerError } from '../real/find-programs';
 import {
   EXPERIMENT_SUFFIX,
@@ -113,6 +114,7 @@ checks.push({
   run: () => withTestbed((testbed) => compareIsolationModel(testbed, shouldRecord)),
 });
 checks.push({ slug: 'designs', name: 'model', run: () => withTestbed(compareDesignModel) });
+checks.push({ slug: 'system', name: 'model', run: () => withTestbed(compareSystemModel) });
 
 if (process.platform === 'win32')
   program.error(

@@ -205,7 +205,7 @@ function addLosses(attempt: Message, untilUs: number, losses: Map<string, number
   }
 }
 
-/** Where most of a kind's harmed requests were refused, or lost most time, must be a part that the reason blames. */
+/** Of the tries of the most harmed kind, a fair share must have been refused, or lost most time, at a blamed part. */
 function checkBlame({ system, requests }: TracedRun, { period, facts }: Reason): string[] {
   const blamed = facts.flatMap((fact) =>
     'call' in fact && fact.type !== 'held' ? getCall(system, fact.call).to : fact.part,
@@ -219,9 +219,11 @@ function checkBlame({ system, requests }: TracedRun, { period, facts }: Reason):
   const isHarmed = ({ status }: TracedRequest) => status !== 'served';
   const harmed = greatest(kinds, (all) => getShare(all, isHarmed)) ?? [];
   if (getShare(harmed, isHarmed) < 0.05) return [];
-  const places = harmed.filter(isHarmed).map(({ tries }) => {
+  // The answer that follows a failed try is not what harmed the request.
+  const tries = harmed.filter(isHarmed).flatMap((r) => r.tries.filter((t, index) => index === 0 || !isSuccess(t)));
+  const places = tries.map((attempt) => {
     const losses = new Map<string, number>();
-    for (const attempt of tries) addLosses(attempt, Infinity, losses, true);
+    addLosses(attempt, Infinity, losses, true);
     return greatest(losses, ([, us]) => us)?.[0] as string;
   });
   const isBlamed = (part: string) => blamed.includes(part);

@@ -62,7 +62,11 @@ export function createRandomSystem(seed: number): System {
     const needsCallee = previous.type === 'cache' || previous.type === 'queue';
     const types = ['threads', 'threads', 'loop', 'database'] as const;
     const isPlain = needsCallee || name === names.at(-1);
-    const part = pickPart(pick, name, isPlain ? pick(...types) : pick(...types, 'cache', 'cache', 'queue'));
+    const part = pickPart(
+      pick,
+      name,
+      isPlain ? pick(...types, 'database', 'database') : pick(...types, 'cache', 'cache', 'queue'),
+    );
     const callers = parts.filter((caller) => mayCall(caller, part));
     const first = needsCallee ? previous : pick(...callers);
     for (const from of new Set([first, pick(first, pick(...callers))]))

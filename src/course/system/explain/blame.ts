@@ -15,7 +15,7 @@ export interface Cause {
 }
 
 /** Says why an attempt failed, or where its time went before `untilUs`. */
-export function blameAttempt(span: Span, untilUs: number, outerPath: readonly Hop[] = []): Cause {
+function blameAttempt(span: Span, untilUs: number, outerPath: readonly Hop[] = []): Cause {
   const { part, ending } = span;
   const path = span.call
     ? [...outerPath, { call: span.call, caller: (span.parent as Span).part }]

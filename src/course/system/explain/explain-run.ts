@@ -40,6 +40,10 @@ function explainSettled(faultRun: FaultRun, measures: Measures): Fact[] {
       counts.set(call, (counts.get(call) ?? 0) + 1);
     return [...counts].flatMap(([call, count]) => (count >= requests.length / 20 ? call : []));
   });
+  const lostParts = measures.damage.flatMap(({ type, parts }) => (type === 'lost' ? parts : []));
+  const lostCalls = system.calls.filter(
+    (c) => c.isOptional && c.effect !== 'reads' && lostParts.includes(c.to),
+  );
   const failedPart = getFailedPart(fault);
   const faultCalls =
     fault?.type === 'cut' ? [getCall(system, fault.call)] : system.calls.filter((c) => c.to === failedPart);
@@ -57,7 +61,7 @@ function explainSettled(faultRun: FaultRun, measures: Measures): Fact[] {
     ...harm,
     ...(isFaultTold ? [] : explainFault()),
     ...(busyPart && harm.length === 0 ? explainer.explainQueue(busyPart) : []),
-    ...[...new Set([...missingCalls, ...backlogCalls])].flatMap(explainer.explainCall),
+    ...[...new Set([...missingCalls, ...lostCalls, ...backlogCalls])].flatMap(explainer.explainCall),
     ...backlogCalls.flatMap(explainer.describeLag),
   ].filter((fact) => !isThrottled(fact));
   return deduplicateFacts(facts.length === 0 && failedPart ? explainer.describePart(failedPart) : facts);

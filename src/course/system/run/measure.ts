@@ -92,16 +92,13 @@ function findBacklog(faultRun: FaultRun, { id }: Part, baseline: Baseline | null
   return { ...backlog, drainS, isEstimate: true };
 }
 
-function findOnset({ run, counted }: FaultRun): Measures['onset'] {
+function findOnset({ run, counted }: FaultRun, baseline: Baseline | null): Measures['onset'] {
   if (!run.fault) return null;
   const early = { fromUs: FAULT_START_S * second, toUs: counted.fromUs };
-  const seconds = findSpellS(
-    run,
-    early,
-    isHarmed,
-    measureRates(run, counted, isHarmed),
-    run.fault.type === 'replica',
+  const usualRates = measureRates(run, counted, isHarmed).map((rate, kind) =>
+    Math.max(rate, baseline?.harmed[kind] ?? 0),
   );
+  const seconds = findSpellS(run, early, isHarmed, usualRates, run.fault.type === 'replica');
   if (seconds === 0) return null;
   return { seconds, shares: measureShares(run, createPeriod(FAULT_START_S, FAULT_START_S + seconds)) };
 }
@@ -123,7 +120,7 @@ export function measureRun(faultRun: FaultRun, baseline: Baseline | null): Measu
     faultS: repairS - FAULT_START_S,
     runS: run.nowS,
     shares: measureShares(run, counted),
-    onset: findOnset(faultRun),
+    onset: findOnset(faultRun, baseline),
     isAllServed: measureRates(run, whole, isHarmed).every((rate) => rate === 0),
     isUntested: isFaultUntested(run, counted),
     trend,

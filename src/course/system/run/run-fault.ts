@@ -143,11 +143,11 @@ export function getKnownUs(run: Run): number {
   return recent.find(({ endedUs }) => endedUs === NEVER)?.sentUs ?? nowUs;
 }
 
-/** Whether fewer requests wait for workers, or fewer reads miss a cache, than in the period before. */
+/** Whether fewer requests and messages wait, or fewer reads miss a cache, than in the period before. */
 function isImproving(run: Run, periodS: number): boolean {
   const { system, nowS } = run;
   const countWaiting = (fromS: number) =>
-    sum(system.parts.filter(hasWorkers), ({ id }) => mean(sliceLengths(run, id, fromS, fromS + periodS)));
+    sum(system.parts, ({ id }) => mean(sliceLengths(run, id, fromS, fromS + periodS)));
   const getMissRate = (id: string, fromS: number) =>
     mean(sliceSent(listAttempts(run, id), createPeriod(fromS, fromS + periodS)), (s) =>
       Number(s.reply === 'miss'),
