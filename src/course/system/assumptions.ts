@@ -10,12 +10,12 @@ export const BREAKER_RULE = `Opens for ${formatDuration(CALL_POLICY.breakerOpenU
 
 export const ASSUMPTIONS: readonly string[] = [
   'This is a model to learn from. It doesn’t size servers, and it knows only what you enter.',
-  `One thing fails at a time, for ${MIN_FAULT_S} s. The fault goes on while a queue grows or a cache runs empty, for up to ${MAX_FAULT_S / 60} min. The shares are those of ${COUNTED_S} s near its end.`,
+  `One thing fails at a time, for ${MIN_FAULT_S} s. The fault goes on, for up to ${MAX_FAULT_S / 60} min, if a queue fills up or a cache runs empty in that time. The shares are those of ${COUNTED_S} s near its end.`,
   'A part that is down has crashed with all its replicas, and loses the requests that it held. It either hangs, like a dead host, or refuses connections, like a dead process.',
   'A service makes its calls one after another. It serves its queue in order, and goes on with a request even if the caller has given up.',
   'Requests arrive at random, at a steady rate. Work times have a long tail: 1 in 100 takes over four times the mean.',
   `A call is retried after any failure, with exponential backoff and jitter. Users pause for ${USER_PAUSE_MS / 1000} s before they try again.`,
   'Replicas take turns. Each has its own workers, queue, retry budget, circuit breaker and bulkhead.',
   'An idempotency key stays the same through all retries, also the user’s. A change is never undone.',
-  'Left out: parallel calls, memory, connection pools, locks, autoscaling, read replicas and wrong answers.',
+  'Left out: traffic spikes, parallel calls, memory, connection pools, dead-letter queues, locks, autoscaling, read replicas and wrong answers.',
 ];

@@ -135,19 +135,22 @@ export const removeKind = (system: System, id: string): System => ({
 });
 
 /** Returns the least whole number that brings the users' requests down to what can be simulated. */
-export const getDivisor = (system: System): number =>
-  // Leaves room for the rates that are rounded up to their minimum.
-  Math.ceil(getTotalPerSecond(system) / (MAX_SIMULATED_PER_SECOND - 1));
+export function getDivisor(system: System): number {
+  let divisor = Math.ceil(getTotalPerSecond(system) / MAX_SIMULATED_PER_SECOND);
+  // Small rates are rounded up to their minimum.
+  while (getTotalPerSecond(divideSystem(system, divisor).system) > MAX_SIMULATED_PER_SECOND) divisor++;
+  return divisor;
+}
 
 /**
  * Divides rates, workers, queue limits and bulkheads. Workers are rounded down, so no part gains room unless it would
  * have less than one worker.
- * @returns With the result, the parts that did gain room.
+ * @returns With the result, the parts that did gain room, and those that lost over a tenth of their workers' share.
  */
 export function divideSystem(
   system: System,
   divisor: number,
-): { readonly system: System; readonly roomier: Part[] } {
+): { readonly system: System; readonly roomier: Part[]; readonly tighter: Part[] } {
   const divide = (count: number) => (count === 0 ? 0 : Math.max(1, Math.floor(count / divisor)));
   return {
     system: {
@@ -163,6 +166,9 @@ export function divideSystem(
       })),
       calls: system.calls.map((call) => ({ ...call, bulkhead: divide(call.bulkhead) })),
     },
+    tighter: system.parts.filter(
+      (part) => hasWorkers(part) && divide(part.workers) * divisor < part.workers * 0.9,
+    ),
     roomier: system.parts.filter((part) => hasWorkers(part) && part.workers < divisor),
   };
 }

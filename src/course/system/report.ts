@@ -10,9 +10,10 @@ import type { Damage } from './run/damage';
 import type { Backlog, Measures } from './run/measure';
 import type { Trend } from './run/run-fault';
 import type { Shares } from './run/shares';
+import { getSeconds } from './run/spans';
 import { getPart, getTotalPerSecond, listFallbacks, MAX_SIMULATED_PER_SECOND, type System } from './system';
 import type { Row } from './table';
-import { isStuck } from './verdict';
+import { getSecondsUntilFull, isStuck } from './verdict';
 
 /** Says what became of one kind of request, as in "80 % failed, 20 % slow". */
 export function describeShares({ count, served, slow, failed, incomplete }: Shares): string {
@@ -50,8 +51,18 @@ export function describeRecovery(measures: Measures): string | null {
   }
 }
 
+function describeOnset({ kinds }: System, { seconds, shares }: NonNullable<Measures['onset']>): string {
+  const texts = shares.flatMap((entry, index) =>
+    entry.count > 0 && entry.served < 1 ? `${kinds[index]?.name}: ${describeShares(entry)}.` : [],
+  );
+  return `The first ${formatSeconds(seconds)} are the worst. ${texts.join(' ')}`;
+}
+
 function describeDamage(system: System, { type, kind, count, total, parts, laterCount }: Damage): string {
-  const names = formatList(parts.map((id) => getPart(system, id).name));
+  const isUneven = parts.some((part) => part.count < count);
+  const names = formatList(
+    parts.map((part) => getPart(system, part.id).name + (isUneven ? ` (${formatNumber(part.count)})` : '')),
+  );
   const subject = `${formatNumber(count)} of ${formatNumber(total)} ${system.kinds[kind]?.name} requests`;
   const were = count === 1 ? 'was' : 'were';
   const later = laterCount === count ? '' : ` ${formatNumber(laterCount)} of them`;
@@ -67,15 +78,14 @@ function describeDamage(system: System, { type, kind, count, total, parts, later
 }
 
 function describeBacklog(system: System, row: Row, backlog: Backlog): string {
-  const { length, growthPerSecond, drainS, isEstimate } = backlog;
-  const { name, queueLimit } = getPart(system, backlog.part);
+  const { length, drainS, isEstimate } = backlog;
+  const fullS = getSecondsUntilFull(system, backlog);
+  const { name } = getPart(system, backlog.part);
   const sentences = [
     `About ${formatRounded(length)} messages wait in ${name} after ${formatSeconds(row.measures?.faultS ?? 0)}.`,
   ];
-  if (growthPerSecond > 0 && length < queueLimit)
-    sentences.push(
-      `At this rate, it is full in ${formatSeconds((queueLimit - length) / growthPerSecond)}, and rejects messages.`,
-    );
+  if (fullS !== undefined)
+    sentences.push(`At this rate, it is full in ${formatSeconds(fullS)}, and rejects messages.`);
   if (drainS !== null)
     sentences.push(`They drain in about ${formatSeconds(drainS)}${isEstimate ? ' (extrapolated)' : ''}.`);
   else if (isEstimate) sentences.push('The backlog doesn’t shrink after the repair.');
@@ -90,6 +100,8 @@ function describeTrend(system: System, { type, part }: Trend, faultS: number): s
       return `${start} the queue of ${name} keeps growing.`;
     case 'waits':
       return `${start} requests at ${name} are still piling up while they wait for calls.`;
+    case 'backlog':
+      return `${start} ${name} is filling up, and rejects messages once it is full.`;
     case 'cache':
       return `${start} ${name} loses its entries, and the last from before the fault expires after ${formatSeconds(ttlMs / 1000)}.`;
   }
@@ -130,7 +142,9 @@ function listAssumptions(system: System, { fault, reasons, measures }: Row): str
 }
 
 function describeOtherRuns({ runs, verdict }: Row): string | null {
-  const others = runs.filter((run) => run.verdict.label !== verdict.label);
+  // Times and counts always vary a little.
+  const omitNumbers = (label: string) => label.replace(/\d+/g, '');
+  const others = runs.filter((run) => omitNumbers(run.verdict.label) !== omitNumbers(verdict.label));
   if (others.length === 0) return null;
   const labels = [...new Set(others.map((run) => `“${run.verdict.label}”`))];
   return `Chance decides this: it is the worst of ${runs.length} runs, and ${others.length} ended as ${formatList(labels)}.`;
@@ -151,8 +165,8 @@ export interface Report {
   readonly assumptions: readonly string[];
 }
 
-function getLead({ phase }: Reason, row: Row): string | null {
-  if (phase === 'onset') return `For the first ${formatSeconds(row.measures?.onset?.seconds ?? 0)}`;
+function getLead({ phase, period }: Reason, row: Row): string | null {
+  if (phase === 'onset') return `For the first ${formatSeconds(getSeconds(period))}`;
   if (phase === 'afterwards') return 'After the repair';
   return row.reasons.some((reason) => reason.phase === 'onset') ? 'Then' : null;
 }
@@ -169,6 +183,7 @@ export function createReport(system: System, row: Row): Report {
   }
   const recovery = describeRecovery(measures);
   const findings = [
+    measures.onset && describeOnset(system, measures.onset),
     measures.trend && describeTrend(system, measures.trend, measures.faultS),
     ...measures.damage.map((damage) => describeDamage(system, damage)),
     ...measures.backlogs.map((backlog) => describeBacklog(system, row, backlog)),

@@ -1,13 +1,13 @@
 /** Sums up a run in a colour and a few words. */
 
-import { groups, max, mean } from 'd3-array';
+import { groups, max, mean, min, sum } from 'd3-array';
 import { formatList } from '#/engine/text';
 import type { Fault } from './fault';
 import { formatSeconds } from './format';
 import { getDamageShare } from './run/damage';
-import type { Measures } from './run/measure';
+import type { Backlog, Measures } from './run/measure';
 import type { Shares } from './run/shares';
-import type { System } from './system';
+import { getPart, type System } from './system';
 
 export type Tone = 'fine' | 'warning' | 'harm' | 'unknown';
 
@@ -26,6 +26,8 @@ export const SLOW_SHARE = 0.05;
 
 /** Failures that end sooner than this are only a warning. */
 const MIN_HARM_S = 5;
+/** An outage can easily last this long, so a verdict names a queue that would be full sooner. */
+const SOON_FULL_S = 3600;
 
 export const isWorking = ({ failed, slow }: Shares): boolean =>
   failed < FEW_FAILING_SHARE && failed + slow < SLOW_SHARE;
@@ -64,7 +66,16 @@ function describeKinds(
 export const isStuck = ({ recovery, laterHarmS }: Measures): boolean =>
   recovery?.type === 'stuck' && laterHarmS > recovery.seconds / 2;
 
-/** Returns the worst that can be said of a run. */
+/** Returns the seconds from the fault's end until a backlog would fill its queue. Undefined if it is full, or not growing. */
+export function getSecondsUntilFull(
+  system: System,
+  { part, length, growthPerSecond }: Backlog,
+): number | undefined {
+  const room = getPart(system, part).queueLimit - length;
+  return growthPerSecond > 0 && room > 0 ? room / growthPerSecond : undefined;
+}
+
+/** Returns the worst that can be said of a run, apart from repeated changes. */
 function findWorst(system: System, fault: Fault | null, measures: Measures): readonly [Tone, string] {
   const { shares, onset, trend, damage, recovery } = measures;
   if (isStuck(measures)) return ['harm', 'outage goes on'];
@@ -72,8 +83,6 @@ function findWorst(system: System, fault: Fault | null, measures: Measures): rea
     trend && shares.some(({ failed }) => failed < 0.995) ? `${label}, and getting worse` : label;
   const failing = describeKinds(system, shares, 'failed', ({ failed }) => failed >= FAILING_SHARE);
   if (failing) return ['harm', addTrend(failing)];
-  const twiceShare = getDamageShare(damage, 'done twice');
-  if (twiceShare >= FEW_FAILING_SHARE) return ['harm', `${describeAmount(twiceShare)} done twice`];
   const early =
     onset && describeKinds(system, onset.shares, 'failed', ({ failed }) => failed >= FAILING_SHARE);
   if (early && onset.seconds >= MIN_HARM_S) return ['harm', `${early} for ${formatSeconds(onset.seconds)}`];
@@ -93,7 +102,10 @@ function findWorst(system: System, fault: Fault | null, measures: Measures): rea
   if (trend) return ['warning', 'still getting worse'];
   if (lostShare > 0) return ['warning', 'a few changes are lost'];
   if (measures.laterHarmS > 2) return ['warning', 'harm after the repair'];
-  if (measures.backlogs.length > 0) return ['warning', 'a backlog'];
+  if (measures.backlogs.length > 0) {
+    const fullS = min(measures.backlogs, (backlog) => getSecondsUntilFull(system, backlog)) ?? Infinity;
+    return ['warning', fullS < SOON_FULL_S ? `a backlog, full in ${formatSeconds(fullS)}` : 'a backlog'];
+  }
   if (measures.saturatedPart) return ['warning', 'at its limit'];
   if (onset) {
     const spell =
@@ -101,7 +113,6 @@ function findWorst(system: System, fault: Fault | null, measures: Measures): rea
     return ['warning', `${spell} for ${formatSeconds(onset.seconds)}`];
   }
   if (getDamageShare(damage, 'failed but done') >= FEW_FAILING_SHARE) return ['warning', 'a few fail'];
-  if (twiceShare > 0) return ['warning', 'a few done twice'];
   if (recovery?.type === 'stuck') return ['warning', 'never fully back'];
   if (recovery?.type === 'unknown' || shares.some(({ count }) => count === 0))
     return ['unknown', 'partly simulated'];
@@ -111,10 +122,21 @@ function findWorst(system: System, fault: Fault | null, measures: Measures): rea
   return ['fine', measures.isAllServed ? 'all served' : 'nearly all served'];
 }
 
+/** Adds repeated changes to a verdict. They neither hide other harm, nor hide behind it if they are frequent. */
+function addRepeats([tone, label]: readonly [Tone, string], { damage }: Measures): readonly [Tone, string] {
+  const share = getDamageShare(damage, 'done twice');
+  if (share >= FEW_FAILING_SHARE) {
+    const repeats = `${describeAmount(share)} done twice`;
+    return ['harm', tone === 'harm' || tone === 'warning' ? `${label}; ${repeats}` : repeats];
+  }
+  const count = sum(damage, (entry) => (entry.type === 'done twice' ? entry.count : 0));
+  return count > 0 && tone === 'fine' ? ['warning', `${count} done twice`] : [tone, label];
+}
+
 const BASE_SEVERITY: Readonly<Record<Tone, number>> = { fine: 0, unknown: 10, warning: 20, harm: 30 };
 
 export function judge(system: System, fault: Fault | null, measures: Measures): Verdict {
-  const [tone, label] = findWorst(system, fault, measures);
+  const [tone, label] = addRepeats(findWorst(system, fault, measures), measures);
   const { shares, onset, damage } = measures;
   const weigh = (all: readonly Shares[]) => mean(all, ({ failed, slow }) => failed + slow / 3) ?? 0;
   const harm = [

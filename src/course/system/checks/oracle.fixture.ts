@@ -220,7 +220,9 @@ function checkBlame({ system, requests }: TracedRun, { period, facts }: Reason):
   const harmed = greatest(kinds, (all) => getShare(all, isHarmed)) ?? [];
   if (getShare(harmed, isHarmed) < 0.05) return [];
   // The answer that follows a failed try is not what harmed the request.
-  const tries = harmed.filter(isHarmed).flatMap((r) => r.tries.filter((t, index) => index === 0 || !isSuccess(t)));
+  const tries = harmed
+    .filter(isHarmed)
+    .flatMap((r) => r.tries.filter((t, index) => index === 0 || !isSuccess(t)));
   const places = tries.map((attempt) => {
     const losses = new Map<string, number>();
     addLosses(attempt, Infinity, losses, true);

@@ -7,7 +7,7 @@ import type { Measures } from '../run/measure';
 import { type FaultRun, getKnownUs } from '../run/run-fault';
 import { groupRequests, isHarmed, measureRates, type Shares } from '../run/shares';
 import { createPeriod, isAnswered, listAttempts, type Period, type Span, sliceSent } from '../run/spans';
-import { type Call, getCall, listCallsFrom } from '../system';
+import { type Call, getCall, getPart, listCallsFrom } from '../system';
 import { isStuck, isWorking } from '../verdict';
 import { createExplainer, deduplicateFacts, type Fact } from './facts';
 
@@ -20,7 +20,7 @@ export interface Reason {
 }
 
 /** That a queue takes this long to drain after an outage needs no explanation. */
-const SHORT_DRAIN_S = 15;
+const SHORT_DRAIN_S = 8;
 
 /** Explains the state in which the system settled. */
 function explainSettled(faultRun: FaultRun, measures: Measures): Fact[] {
@@ -40,7 +40,9 @@ function explainSettled(faultRun: FaultRun, measures: Measures): Fact[] {
       counts.set(call, (counts.get(call) ?? 0) + 1);
     return [...counts].flatMap(([call, count]) => (count >= requests.length / 20 ? call : []));
   });
-  const lostParts = measures.damage.flatMap(({ type, parts }) => (type === 'lost' ? parts : []));
+  const lostParts = measures.damage.flatMap(({ type, parts }) =>
+    type === 'lost' ? parts.map(({ id }) => id) : [],
+  );
   const lostCalls = system.calls.filter(
     (c) => c.isOptional && c.effect !== 'reads' && lostParts.includes(c.to),
   );
@@ -79,8 +81,13 @@ export function explainRun(faultRun: FaultRun, measures: Measures): Reason[] {
     };
   };
   const reasons: Reason[] = [];
-  if (measures.onset && measures.shares.every(({ failed }) => failed < 0.5))
-    reasons.push(explainSpell('onset', createPeriod(FAULT_START_S, FAULT_START_S + measures.onset.seconds)));
+  if (measures.onset && measures.shares.every(({ failed }) => failed < 0.5)) {
+    // The time after a failover would blur the numbers.
+    const failoverS =
+      run.fault?.type === 'replica' ? getPart(run.system, run.fault.part).failoverMs / 1000 : Infinity;
+    const seconds = Math.min(measures.onset.seconds, Math.ceil(failoverS));
+    reasons.push(explainSpell('onset', createPeriod(FAULT_START_S, FAULT_START_S + seconds)));
+  }
   reasons.push({ phase: 'settled', period: counted, facts: explainSettled(faultRun, measures) });
   if (isStuck(measures)) {
     const toS = Math.floor(getKnownUs(run) / second);

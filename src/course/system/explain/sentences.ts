@@ -54,8 +54,8 @@ function describeHeld(system: System, { part, held, workers, needed }: FactOf<'h
 }
 
 function describeQueue(system: System, { part, waitUs, rejectedShare }: FactOf<'queue'>): string {
-  const { name } = getPart(system, part);
-  const rejects = `rejects ${formatAmount(rejectedShare)} its requests, because its queue is full`;
+  const { name, type } = getPart(system, part);
+  const rejects = `rejects ${formatAmount(rejectedShare)} its requests, because ${type === 'queue' ? 'it' : 'its queue'} is full`;
   if (waitUs === null) return `${name} ${rejects}.`;
   const waits = `Requests wait ${formatWait(waitUs)} in the queue of ${name}`;
   return rejectedShare > 0 ? `${waits}, and ${formatShare(rejectedShare)} find it full.` : `${waits}.`;

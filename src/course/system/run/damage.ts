@@ -1,6 +1,6 @@
 /** Counts the requests that left wrong data behind. */
 
-import { group, max } from 'd3-array';
+import { group, groups, max } from 'd3-array';
 import type { Call, System } from '../system';
 import { groupRequests } from './shares';
 import { collectMissing, NEVER, type Period, type Run, type Span, type UserRequest } from './spans';
@@ -15,8 +15,8 @@ export interface Damage {
   readonly count: number;
   /** The number of that kind's requests in the period. */
   readonly total: number;
-  /** The ids of the parts whose data it concerns. */
-  readonly parts: readonly string[];
+  /** The parts whose data it concerns, each with the number of those requests, most first. */
+  readonly parts: readonly { readonly id: string; readonly count: number }[];
   /** How many of `count` came about only after the period, from work that was still waiting. */
   readonly laterCount: number;
 }
@@ -79,6 +79,14 @@ const isStillWaiting = (spans: readonly Span[], call: Call): boolean =>
     span.call === call ? span.node !== null && span.reply === null : isStillWaiting(span.children, call),
   );
 
+const countByPart = (requests: readonly (readonly Finding[])[]): Damage['parts'] =>
+  groups(
+    requests.flatMap((findings) => [...new Set(findings.map(({ part }) => part))]),
+    (id) => id,
+  )
+    .map(([id, { length }]) => ({ id, count: length }))
+    .sort((a, b) => b.count - a.count);
+
 /** Inspects the requests that were under way in a period and have ended, with all that they did up to the run's end. */
 export function findDamage(run: Run, period: Period): Damage[] {
   if (run.system.calls.every(({ effect }) => effect === 'reads')) return [];
@@ -97,7 +105,7 @@ export function findDamage(run: Run, period: Period): Damage[] {
         kind,
         count: damaged.length,
         total: requests.length,
-        parts: [...new Set(damaged.flatMap((findings) => findings.map(({ part }) => part)))],
+        parts: countByPart(damaged),
         laterCount: damaged.filter((findings) => findings.every(({ atUs }) => atUs >= period.toUs)).length,
       };
     });

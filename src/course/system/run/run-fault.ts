@@ -15,11 +15,12 @@ import {
   hasWorkers,
   isService,
   listFallbacks,
+  type Part,
   type System,
 } from '../system';
 import { getWorkEndUs } from './load';
 import { Recorder } from './recorder';
-import { findSpellS, isHarmed, isImpaired, measureRates, type RequestTest } from './shares';
+import { findSpellS, groupRequests, isHarmed, isImpaired, measureRates, type RequestTest } from './shares';
 import { createPeriod, isAnswered, listAttempts, NEVER, type Period, type Run, sliceSent } from './spans';
 
 export const MIN_FAULT_S = 60;
@@ -46,9 +47,12 @@ export interface Baseline {
   readonly isStable: boolean;
 }
 
-/** What hadn't settled: a queue for workers grew, waits for calls hadn't reached their end, or a cache ran empty. */
+/**
+ * What hadn't settled: a queue for workers grew, waits for calls hadn't reached their end, a message queue was about
+ * to be full, or a cache ran empty.
+ */
 export interface Trend {
-  readonly type: 'queue' | 'waits' | 'cache';
+  readonly type: 'queue' | 'waits' | 'backlog' | 'cache';
   readonly part: string;
 }
 
@@ -115,11 +119,37 @@ function isCacheEmptying(run: Run, part: string, counted: Period): boolean {
   return unfilled.length > misses.length / 5;
 }
 
+/** Whether a message queue will be full within the longest fault, or hasn't been full for long enough to show the harm. */
+function isFillingUp(run: Run, { id, queueLimit }: Part, counted: Period): boolean {
+  const fromS = counted.fromUs / second;
+  const lengths = sliceLengths(run, id, fromS - 5, run.nowS);
+  const first = lengths[0] ?? 0;
+  const last = lengths.at(-1) ?? 0;
+  const leftS = FAULT_START_S + MAX_FAULT_S - run.nowS;
+  return (
+    isQueueGrowing(run, id, fromS - 5, run.nowS) &&
+    first < queueLimit &&
+    last + ((last - first) / lengths.length) * leftS >= queueLimit
+  );
+}
+
+/** Whether the newest requests have already failed clearly more often than the counted ones. */
+function isHarmRising(run: Run, counted: Period): boolean {
+  const hasFailed: RequestTest = (_, { endedUs, isAnswered }) => endedUs !== NEVER && !isAnswered;
+  const usualRates = measureRates(run, counted, hasFailed);
+  return groupRequests(run, { fromUs: counted.toUs, toUs: NEVER }).some((requests, kind) => {
+    const failed = requests.filter((request) => hasFailed(run.system, request)).length;
+    const expected = (usualRates[kind] ?? 0) * requests.length;
+    return failed > expected + requests.length / 10 + 3 * Math.sqrt(expected + 1);
+  });
+}
+
 function findTrend(run: Run, counted: Period): Trend | null {
   for (const part of run.system.parts) {
     const { id } = part;
     if (hasWorkers(part) && isQueueGrowing(run, id, counted.fromUs / second, run.nowS))
       return { type: 'queue', part: id };
+    if (part.type === 'queue' && isFillingUp(run, part, counted)) return { type: 'backlog', part: id };
     if (isService(part) && hasLongWaits(run, id, counted)) return { type: 'waits', part: id };
   }
   const cache = run.system.parts.find(
@@ -231,7 +261,9 @@ export function runFault(
   // Until slow work has had time to end, only its shortest jobs would be measured.
   const slowWorkUs = fault?.type === 'slow' ? getPart(system, fault.part).workMs * fault.factor * ms : 0;
   const isTooEarly = (counted: Period) =>
-    counted.fromUs < FAULT_START_S * second + 4 * slowWorkUs || isFaultUntested(recorder, counted);
+    counted.fromUs < FAULT_START_S * second + 4 * slowWorkUs ||
+    isFaultUntested(recorder, counted) ||
+    isHarmRising(recorder, counted);
   while (
     (trend ? canSettle(trend) : isTooEarly(getCounted())) &&
     !recorder.isTooLarge &&

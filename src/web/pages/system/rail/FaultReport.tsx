@@ -22,7 +22,7 @@ export function FaultReport({ system, row, replay, playhead }: FaultReportProps)
   return (
     <>
       {row.measures && (
-        <RunTimeline system={system} shares={row.measures.shares} replay={replay} playhead={playhead} />
+        <RunTimeline system={system} measures={row.measures} replay={replay} playhead={playhead} />
       )}
       <div ref={ref} className={styles.report} data-part="report">
         {reasons.map(({ phase, lead, text }) => (

@@ -10,6 +10,7 @@ export function RateNotice({ system, onEdit }: { system: System; onEdit: (system
   const divisor = getDivisor(system);
   const divided = divideSystem(system, divisor);
   const roomier = formatList(divided.roomier.map(({ name }) => name));
+  const tighter = formatList(divided.tighter.map(({ name }) => name));
   return (
     <Notice
       tone="warning"
@@ -21,6 +22,7 @@ export function RateNotice({ system, onEdit }: { system: System; onEdit: (system
         Users send {formatNumber(Math.round(total))} per second, and the limit is {MAX_SIMULATED_PER_SECOND}.
         A smaller copy is only similar, because small pools have longer queues.
         {roomier && ` ${roomier} would keep one worker, and so look stronger than in reality.`}
+        {tighter && ` Workers are rounded down, so ${tighter} would look weaker.`}
       </p>
     </Notice>
   );

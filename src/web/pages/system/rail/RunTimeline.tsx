@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { formatSeconds } from '#/course/system/format';
 import type { Replay } from '#/course/system/replay';
 import { describeShares } from '#/course/system/report';
+import type { Measures } from '#/course/system/run/measure';
 import type { Shares } from '#/course/system/run/shares';
 import type { System } from '#/course/system/system';
 import { formatDuration } from '#/engine/text';
@@ -85,13 +86,14 @@ function PlayButton({ replay, playhead }: PlayheadProps) {
 
 interface RunTimelineProps {
   system: System;
-  shares: readonly Shares[];
+  measures: Measures;
   /** Null until it is ready. The strips keep their room. */
   replay: Replay | null;
   playhead: Playhead;
 }
 
-export function RunTimeline({ system, shares, replay, playhead }: RunTimelineProps) {
+export function RunTimeline({ system, measures, replay, playhead }: RunTimelineProps) {
+  const { shares, onset } = measures;
   const span = replay?.faultSpan;
   const toPercent = (seconds: number) => `${(seconds / (replay?.seconds ?? 1)) * 100}%`;
   return (
@@ -99,7 +101,11 @@ export function RunTimeline({ system, shares, replay, playhead }: RunTimelinePro
       {system.kinds.map(({ id, name }, index) => (
         <div key={id}>
           <p className={styles.shares}>
-            <b>{name}</b> <span>{attachUnits(describeShares(shares[index] as Shares))}</span>
+            <b>{name}</b>{' '}
+            <span>
+              {onset && `After ${formatSeconds(onset.seconds)}: `}
+              {attachUnits(describeShares(shares[index] as Shares))}
+            </span>
           </p>
           {replay ? <Strip counts={replay.requests[index] ?? []} /> : <div className={styles.strip} />}
         </div>
