@@ -1,6 +1,6 @@
 /** Counts the requests that left wrong data behind. */
 
-import { group, groups, max } from 'd3-array';
+import { groups, max } from 'd3-array';
 import type { Call, System } from '../system';
 import { groupRequests } from './shares';
 import { collectMissing, NEVER, type Period, type Run, type Span, type UserRequest } from './spans';
@@ -39,13 +39,23 @@ function deduplicate(attempts: readonly Span[]): Span[] {
 }
 
 /** Lists the changes below some attempts of the same call. Each path of calls is one change. */
-function listChanges(attempts: readonly Span[]): Change[] {
-  const children = attempts.flatMap((attempt) => attempt.children);
-  return [...group(children, ({ call }) => call as Call)].flatMap(([{ effect }, all]) => {
-    const jobs = effect === 'keyed' ? deduplicate(all) : all;
+function listChanges(attempts: readonly Span[], changes: Change[] = []): Change[] {
+  // There are few calls and very many requests, so a search is faster than a map.
+  const byCall: Span[][] = [];
+  for (const { children } of attempts)
+    for (const child of children) {
+      const same = byCall.find(([first]) => first?.call === child.call);
+      if (same) same.push(child);
+      else byCall.push([child]);
+    }
+  for (const all of byCall) {
+    const { effect } = (all[0] as Span).call as Call;
+    const jobs = effect === 'keyed' && all.length > 1 ? deduplicate(all) : all;
     const done = effect === 'reads' ? [] : jobs.filter(({ reply }) => reply === 'answer');
-    return [...(done.length > 0 ? [done] : []), ...listChanges(jobs)];
-  });
+    if (done.length > 0) changes.push(done);
+    listChanges(jobs, changes);
+  }
+  return changes;
 }
 
 interface Finding {
@@ -60,6 +70,7 @@ function inspectRequest(system: System, request: UserRequest): Finding[] {
   const findings: Finding[] = [];
   for (const jobs of changes) {
     const { part } = jobs[0] as Span;
+    if (jobs.length === 1 && request.isAnswered) continue;
     const [firstUs, secondUs] = jobs.map(({ doneUs }) => doneUs).sort((a, b) => a - b);
     if (secondUs !== undefined) findings.push({ type: 'done twice', part, atUs: secondUs });
     if (!request.isAnswered) findings.push({ type: 'failed but done', part, atUs: firstUs as number });
@@ -93,6 +104,7 @@ export function findDamage(run: Run, period: Period): Damage[] {
   return groupRequests(run, { fromUs: 0, toUs: period.toUs }).flatMap((all, kind) => {
     const requests = all.filter(({ endedUs }) => endedUs >= period.fromUs && endedUs !== NEVER);
     const inspected = requests
+      .filter(({ hasTrouble }) => hasTrouble)
       .map((r) => inspectRequest(run.system, r))
       .filter((findings) => findings.length > 0);
     return DAMAGE_TYPES.flatMap((type) => {

@@ -7,13 +7,21 @@ import { createSimulation, MAX_EVENTS } from '../protocol';
 import { REF_SERIES } from '../protocol/attempts';
 import { type SystemRecords, USER_CALL } from '../protocol/types';
 import { type Call, getPart, listCallsFrom, type RequestKind, type System } from '../system';
-import { collectMissing, NEVER, type Run, type Span, type UserRequest } from './spans';
+import { collectMissing, isAnswered, NEVER, type Run, type Span, type UserRequest } from './spans';
 
 /** An attempt that a policy blocks causes no event, so spans need a limit of their own. */
 const MAX_SPANS = 600_000;
 /** The history is read after each step, so that it stays short. */
 const STEP_US = 100 * ms;
 const NONE: readonly never[] = [];
+
+/** Unlike `push`, this reserves no room for more items, and it is much faster than `concat`. */
+function append(spans: readonly Span[], span: Span): Span[] {
+  const longer = new Array<Span>(spans.length + 1);
+  for (let i = 0; i < spans.length; i++) longer[i] = spans[i] as Span;
+  longer[spans.length] = span;
+  return longer;
+}
 
 export class Recorder implements Run {
   readonly requests: UserRequest[] = [];
@@ -102,9 +110,11 @@ export class Recorder implements Run {
   }
 
   private read(event: HistoryEvent): void {
-    if (event.type === 'crashed') return this.readCrash(event.node as NodeId, event.at);
+    if (event.type === 'crashed') return this.readCrash(event.node as NodeId, event.at | 0);
     if (event.type !== 'recorded' || event.record.kind !== 'effect') return;
-    const { at, node } = event;
+    const { node } = event;
+    // Makes the engine store it in each span as a small integer.
+    const at = event.at | 0;
     const { value } = event.record;
     switch (event.record.name as keyof SystemRecords) {
       case 'sent':
@@ -138,6 +148,7 @@ export class Recorder implements Run {
         tries: NONE,
         endedUs: NEVER,
         isAnswered: false,
+        hasTrouble: false,
         missing: NONE,
       });
     const request = parent?.request ?? (this.requests[parentRef] as UserRequest);
@@ -159,9 +170,11 @@ export class Recorder implements Run {
       endedUs: NEVER,
       ending: null,
     };
-    // Unlike `push`, `concat` reserves no room for more.
-    if (parent) parent.children = parent.children.concat(span);
-    else request.tries = request.tries.concat(span);
+    if (parent) parent.children = append(parent.children, span);
+    else request.tries = append(request.tries, span);
+    // After a crash, a queue delivers its unconfirmed messages as if for the first time.
+    if (attempt > 1 || (isDelivery && parent?.children.some((s) => s !== span && s.call === call)))
+      request.hasTrouble = true;
     this.spansBySeries[ref % REF_SERIES]?.push(span);
     this.attempts.get(span.part)?.push(span);
     this.spanCount++;
@@ -183,6 +196,7 @@ export class Recorder implements Run {
     span.endedUs = atUs;
     span.ending = ending;
     const { call, request } = span;
+    if (!isAnswered(span)) request.hasTrouble = true;
     if (call) {
       if (span.isDelivery && ending === 'answer')
         this.unconfirmed.set(call, (this.unconfirmed.get(call) ?? 0) - 1);
@@ -191,9 +205,10 @@ export class Recorder implements Run {
     if (ending !== 'answer' && request.tries.length <= this.system.users.retries) return;
     request.endedUs = atUs;
     request.isAnswered = ending === 'answer';
+    if (!request.isAnswered || !request.hasTrouble) return;
     const missing: Call[] = [];
-    if (request.isAnswered) collectMissing(this.system, span, missing);
-    if (missing.length > 0) request.missing = missing;
+    collectMissing(this.system, span, missing);
+    request.missing = missing;
   }
 
   /** Ends the node's jobs, and the attempts for which it was waiting. */

@@ -45,6 +45,8 @@ export interface UserRequest {
   /** When the user got an answer, or gave up for good. */
   endedUs: number;
   isAnswered: boolean;
+  /** Whether any attempt that was made for it failed or was repeated. Most requests have none, and need no closer look. */
+  hasTrouble: boolean;
   /** The optional calls that its answer went without. */
   missing: readonly Call[];
 }
