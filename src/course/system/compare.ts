@@ -1,11 +1,12 @@
 /** Says what an edit made better and what it made worse, over every row of the table. */
 
+import { getDemand } from './explain/facts';
 import { type Fault, getFaultKey } from './fault';
 import { formatSeconds, formatShare } from './format';
 import { DAMAGE_TYPES } from './run/damage';
 import type { Measures } from './run/measure';
 import type { Shares } from './run/shares';
-import type { System } from './system';
+import { getPart, type System } from './system';
 import type { Row } from './table';
 import { isStuck, type Tone } from './verdict';
 
@@ -52,7 +53,7 @@ const describeTime = (name: string, value: number): Metric => ({
 
 const DAMAGE_NAMES = {
   'done twice': 'is done twice',
-  'failed but done': 'fails, but is done',
+  'failed but done': 'changes data although it fails',
   lost: 'loses a change',
 };
 
@@ -60,7 +61,13 @@ const DAMAGE_NAMES = {
 const MIN_START_S = 10;
 
 /** @param startS The length of the fault's start, which must be the same for both rows and include their onsets. */
-function listMetrics({ kinds, parts }: System, measures: Measures, startS: number): Map<string, Metric> {
+function listMetrics(
+  system: System,
+  { reasons }: Row,
+  measures: Measures,
+  startS: number,
+): Map<string, Metric> {
+  const { kinds, parts } = system;
   const { shares, damage, recovery, backlogs, onset } = measures;
   const metrics = new Map<string, Metric>();
   const addShare = (key: string, name: string, value: number) =>
@@ -95,6 +102,18 @@ function listMetrics({ kinds, parts }: System, measures: Measures, startS: numbe
     const drainS = backlog ? (backlog.drainS ?? Infinity) : 0;
     if (!isUnknown) metrics.set(`/backlog/${id}`, describeTime(`${name} drains in`, drainS));
   }
+  // While everything fails either way, only this shows whether an edit went in the right direction.
+  for (const fact of reasons.find(({ phase }) => phase === 'settled')?.facts ?? []) {
+    const demand = getDemand(fact);
+    if (demand === null || demand < 1 || !('part' in fact)) continue;
+    const name = `${getPart(system, fact.part).name} is overloaded`;
+    metrics.set(`/demand/${fact.part}`, {
+      name,
+      value: demand,
+      text: `${Number(demand.toFixed(1))}×`,
+      margin: demand / 4,
+    });
+  }
   return metrics;
 }
 
@@ -115,9 +134,9 @@ function listDetails(before: Table, old: Row, after: Table, row: Row, direction:
   const details = new Map<string, string>();
   if (old.measures && row.measures) {
     const startS = Math.max(MIN_START_S, old.measures.onset?.seconds ?? 0, row.measures.onset?.seconds ?? 0);
-    const oldMetrics = listMetrics(before.system, old.measures, startS);
+    const oldMetrics = listMetrics(before.system, old, old.measures, startS);
     const changedKeys = new Set<string>();
-    for (const [key, metric] of listMetrics(after.system, row.measures, startS)) {
+    for (const [key, metric] of listMetrics(after.system, row, row.measures, startS)) {
       // A new kind of request had no harm before, but a time that is missing is unknown.
       const oldMetric = oldMetrics.get(key) ?? (key.startsWith('/') ? metric : describeShare('', 0));
       if (!((metric.value - oldMetric.value) * direction > Math.max(metric.margin, oldMetric.margin)))

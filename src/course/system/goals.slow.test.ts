@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { runCase } from './cases.fixture';
+import { compareTables } from './compare';
 import { changeCall, changePart } from './edit';
 import { EXAMPLES, type ExampleId } from './examples';
 import { getFaultKey, listFaults } from './fault';
@@ -59,6 +61,18 @@ describe('the goals', () => {
   it('are not met by retrying harder without the cache', () => {
     const system = editCalls('news', { 'comments-db': { retries: 3 } });
     expect(listMissed('news', system)).toEqual(['hangs cache', 'refuses cache']);
+  });
+
+  it('call a shorter timeout a step forward, although everything still fails', () => {
+    const getTable = (system: System) => ({
+      system,
+      rows: [runCase(system, { type: 'hangs', part: 'recs' })],
+    });
+    const after = getTable(editCalls('shop', { 'app-recs': { timeoutMs: 600 } }));
+    expect(after.rows[0]?.verdict.tone).toBe('harm');
+    expect(compareTables(getTable(EXAMPLES.shop), after).better[0]?.details.join()).toContain(
+      'App is overloaded',
+    );
   });
 
   it('keep an example’s machines and the purpose of its calls', () => {

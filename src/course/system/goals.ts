@@ -32,7 +32,7 @@ export const GOALS: Readonly<Record<ExampleId, Goal>> = {
   shop: {
     situation: 'A shop’s users browse and check out. It can do without Recommendations and Email.',
     text: 'Keep Check out working when an optional service fails.',
-    hint: 'A call can be optional and still hold a worker. How long may App and Orders wait for one, and how many of their workers may wait at once?',
+    hint: 'A call can be optional and still hold a thread. How long may App and Orders wait for one, and how many of their threads may wait at once?',
     lessons: ['timeouts', 'bulkheads'],
     conclusion: 'A call is optional only if waiting for it is cheap, too.',
     isCase: (fault) => ['recs', 'email'].includes(getFailedPart(fault) ?? ''),
@@ -45,7 +45,7 @@ export const GOALS: Readonly<Record<ExampleId, Goal>> = {
     hint: 'After its repair, Database gets far more requests than users send. Where do they come from, and what could limit them?',
     lessons: ['cascading', 'retries'],
     conclusion:
-      'An outage ends only when the load, retries included, falls below what the system can handle.',
+      'An outage ends only when the load, retries included, is below what the system can handle. Retries still hide brief errors, so prefer a retry budget to none.',
     isCase: () => true,
     isMet: (measures) => recoversWithin(measures, 10),
   },
@@ -85,6 +85,7 @@ export interface GoalResult {
   /** The rows that the goal is about. The first is the one without a fault. */
   readonly cases: readonly Row[];
   readonly missed: readonly Row[];
+  readonly conclusion: string;
 }
 
 /** Judges an example's goal by its whole table. */
@@ -98,5 +99,5 @@ export function judgeGoal(id: ExampleId, rows: readonly Row[]): GoalResult {
       verdict.tone !== 'fine' || measures.shares.some(({ incomplete }) => incomplete > MAX_INCOMPLETE_SHARE)
     );
   });
-  return { cases, missed };
+  return { cases, missed, conclusion: goal.conclusion };
 }

@@ -129,7 +129,7 @@ function listAssumptions(system: System, { fault, reasons, measures }: Row): str
     notes.push('The queue keeps the messages that it has stored.');
   for (const fact of facts) {
     if (fact.type === 'held')
-      notes.push(`${getPart(system, fact.part).name} holds a worker for as long as it waits for a call.`);
+      notes.push(`${getPart(system, fact.part).name} holds a thread for as long as it waits for a call.`);
     if (fact.type === 'queue' && fact.rejectedShare > 0) {
       const { name, queueLimit } = getPart(system, fact.part);
       const isProtecting = measures?.shares.some(({ served }) => served > 0.5);

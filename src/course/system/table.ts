@@ -2,7 +2,7 @@
 
 import { greatest } from 'd3-array';
 import { explainRun, type Reason } from './explain/explain-run';
-import type { Fact } from './explain/facts';
+import { type Fact, getDemand } from './explain/facts';
 import { type Fault, listFaults } from './fault';
 import { createBaseline, type Measures, measureRun } from './run/measure';
 import { type Baseline, type FaultRun, runFault } from './run/run-fault';
@@ -41,9 +41,7 @@ function isRecoveryUncertain(system: System, { measures, reasons }: Row): boolea
     system.parts.some(({ type }) => type === 'cache');
   if (!recovery || recovery.type === 'unknown') return false;
   if (recovery.type !== 'stuck') return canAmplify && recovery.seconds > 5;
-  const isFarOverloaded = (fact: Fact) =>
-    (fact.type === 'load' && fact.perSecond > fact.capacity * 1.25) ||
-    (fact.type === 'held' && (fact.needed ?? 0) > fact.workers * 1.25);
+  const isFarOverloaded = (fact: Fact) => (getDemand(fact) ?? 0) > 1.25;
   return !reasons.some(({ phase, facts }) => phase === 'afterwards' && facts.some(isFarOverloaded));
 }
 

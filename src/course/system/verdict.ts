@@ -2,7 +2,7 @@
 
 import { groups, max, mean, min, sum } from 'd3-array';
 import { formatList } from '#/engine/text';
-import type { Fault } from './fault';
+import { type Fault, getFailedPart } from './fault';
 import { formatSeconds } from './format';
 import { getDamageShare } from './run/damage';
 import type { Backlog, Measures } from './run/measure';
@@ -80,7 +80,7 @@ function findWorst(system: System, fault: Fault | null, measures: Measures): rea
   const { shares, onset, trend, damage, recovery } = measures;
   if (isStuck(measures)) return ['harm', 'outage goes on'];
   const addTrend = (label: string) =>
-    trend && shares.some(({ failed }) => failed < 0.995) ? `${label}, and getting worse` : label;
+    trend && shares.some(({ failed }) => failed < 0.995) ? `${label}, getting worse` : label;
   const failing = describeKinds(system, shares, 'failed', ({ failed }) => failed >= FAILING_SHARE);
   if (failing) return ['harm', addTrend(failing)];
   const early =
@@ -117,8 +117,11 @@ function findWorst(system: System, fault: Fault | null, measures: Measures): rea
   if (recovery?.type === 'unknown' || shares.some(({ count }) => count === 0))
     return ['unknown', 'partly simulated'];
   if (measures.isUntested) return ['unknown', 'too few requests'];
-  if (shares.some(({ incomplete }) => incomplete >= FAILING_SHARE))
-    return fault ? ['fine', 'served without it'] : ['warning', 'optional calls fail'];
+  if (shares.some(({ incomplete }) => incomplete >= FAILING_SHARE)) {
+    if (!fault) return ['warning', 'optional calls fail'];
+    const isOptional = system.calls.some((call) => call.isOptional && call.to === getFailedPart(fault));
+    return ['fine', isOptional ? 'served without it' : 'served, in part'];
+  }
   return ['fine', measures.isAllServed ? 'all served' : 'nearly all served'];
 }
 

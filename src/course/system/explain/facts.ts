@@ -83,6 +83,12 @@ export type Fact =
   /** The kind never calls `avoided`, but needs the workers of `part`. */
   | { readonly type: 'shared'; readonly kind: string; readonly part: string; readonly avoided: string };
 
+/** Returns how many times its capacity a part would need, if the fact says so. */
+export function getDemand(fact: Fact): number | null {
+  if (fact.type === 'load') return fact.perSecond / fact.capacity;
+  return fact.type === 'held' && fact.needed !== null ? fact.needed / fact.workers : null;
+}
+
 /** Blaming every request would cost more than the run. */
 const SAMPLE_SIZE = 100;
 /** A cause is told if it is the most frequent, or has this share. */

@@ -44,8 +44,8 @@ function describeWait(system: System, fact: FactOf<'wait'>): string {
 function describeHeld(system: System, { part, held, workers, needed }: FactOf<'held'>): string {
   const { name } = getPart(system, part);
   const count = Math.round(held);
-  let share = `${count < 1 ? 'less than 1' : formatNumber(count)} of the ${formatCount(workers, 'worker')}`;
-  if (count >= workers) share = workers === 1 ? 'the only worker' : `all ${formatNumber(workers)} workers`;
+  let share = `${count < 1 ? 'less than 1' : formatNumber(count)} of the ${formatCount(workers, 'thread')}`;
+  if (count >= workers) share = workers === 1 ? 'the only thread' : `all ${formatNumber(workers)} threads`;
   const demand =
     needed !== null && needed > workers * 1.05
       ? `, which would need ${formatRounded(Math.ceil(needed))}`
@@ -85,8 +85,11 @@ export function describeFact(system: System, fact: Fact): string {
     }
     case 'hits':
       return `${getName(fact.part)} serves ${fact.share === 0 ? 'none of' : formatAmount(fact.share)} its reads.`;
-    case 'wait':
-      return describeWait(system, fact);
+    case 'wait': {
+      // The diagram draws this call from the cache.
+      const isFallback = getCall(system, fact.call).from !== fact.caller;
+      return `${isFallback ? 'When the cache has no answer, ' : ''}${describeWait(system, fact)}`;
+    }
     case 'breaker':
     case 'bulkhead': {
       const policy = fact.type === 'breaker' ? 'circuit breaker' : 'bulkhead';
@@ -102,6 +105,6 @@ export function describeFact(system: System, fact: Fact): string {
       return `${getName(fact.caller)} gets ${formatRounded(fact.perSecond)} messages per second, and ${consumer} confirms ${formatRounded(fact.confirmedPerSecond)}, taking up to ${formatNumber(fact.limit)} at a time.`;
     }
     case 'shared':
-      return `${getKind(system, fact.kind).name} never calls ${getName(fact.avoided)}, but needs the workers of ${getName(fact.part)} too.`;
+      return `${getKind(system, fact.kind).name} never calls ${getName(fact.avoided)}, but needs ${getName(fact.part)} too.`;
   }
 }

@@ -42,8 +42,10 @@ export function CallSettings({ system, call, isExample, onEdit, onCut }: CallSet
           {kinds.length < system.kinds.length && `, and only ${formatList(kinds)} makes it`}.
         </p>
       )}
-      {isDelivery && (
-        <p className={styles.note}>A message that isn’t confirmed within the timeout is delivered again.</p>
+      {getPart(system, call.from).type === 'cache' && (
+        <p className={styles.note}>
+          The cache’s caller makes this call when it gets no entry from the cache.
+        </p>
       )}
       <div className={styles.pair}>
         <SettingField
@@ -53,13 +55,17 @@ export function CallSettings({ system, call, isExample, onEdit, onCut }: CallSet
           onCommit={(timeoutMs) => change({ timeoutMs })}
         />
         <SettingField
-          label={isDelivery ? 'Messages at a time' : 'Bulkhead'}
-          hint={isDelivery ? '0 is one for each worker.' : 'Open calls. 0: no limit.'}
+          label={isDelivery ? 'Messages at a time' : 'Bulkhead (calls)'}
           setting="bulkhead"
           value={call.bulkhead}
           onCommit={(bulkhead) => change({ bulkhead })}
         />
       </div>
+      <p className={styles.note}>
+        {isDelivery
+          ? 'A message that isn’t confirmed within the timeout is delivered again. 0 messages at a time means one for each worker.'
+          : 'A bulkhead limits how many of these calls can wait at the same time. Further calls fail at once. 0 means no limit.'}
+      </p>
       {!isDelivery && (
         <>
           <RetriesField value={call.retries} onChange={(retries) => change({ retries })} />

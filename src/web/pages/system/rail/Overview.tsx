@@ -4,7 +4,7 @@ import { lessons } from 'virtual:lessons';
 import { greatest, group } from 'd3-array';
 import { useState } from 'react';
 import type { ExampleId } from '#/course/system/examples';
-import { describeFault, type Fault, getFailedPart } from '#/course/system/fault';
+import { describeFault, type Fault, getFailedPart, getFaultKey } from '#/course/system/fault';
 import { GOALS, type GoalResult } from '#/course/system/goals';
 import { sortRows } from '#/course/system/markdown';
 import { getPart, type System } from '#/course/system/system';
@@ -116,28 +116,23 @@ export function Overview({
   const harmful = listWorstRows(
     table.rows.filter(({ fault, measures, verdict }) => fault && measures && verdict.tone !== 'fine'),
   );
-  const listed = isOpenGoal
-    ? sortRows(goal.missed).slice(0, LISTED_COUNT)
-    : [...table.rows.slice(0, 1), ...harmful.slice(0, LISTED_COUNT)];
+  const listed = isOpenGoal ? sortRows(goal.missed) : harmful.slice(0, LISTED_COUNT);
+  const renderRow = ({ fault, verdict }: Row) => (
+    <button key={getFaultKey(fault)} type="button" className={styles.row} onClick={() => onFault(fault)}>
+      <span>{attachUnits(describeFault(system, fault))}</span> <VerdictText verdict={verdict} />
+    </button>
+  );
   return (
     <div className={styles.body}>
       <RateNotice system={system} onEdit={onEdit} />
       {guess && table.isDone && (
         <Status className={styles.guess}>{judgeGuess(system, table.rows, guess)}</Status>
       )}
-      {table.isDone && (
+      {!example && table.rows.slice(0, 1).map(renderRow)}
+      {table.isDone && listed.length > 0 && (
         <div className={styles.rows}>
           <h2>{isOpenGoal ? 'These miss the goal' : 'The worst failures'}</h2>
-          {listed.map(({ fault, verdict }) => (
-            <button
-              key={describeFault(system, fault)}
-              type="button"
-              className={styles.row}
-              onClick={() => onFault(fault)}
-            >
-              <span>{attachUnits(describeFault(system, fault))}</span> <VerdictText verdict={verdict} />
-            </button>
-          ))}
+          {listed.map(renderRow)}
         </div>
       )}
       {example ? (

@@ -7,6 +7,7 @@ import {
   removePart,
 } from '#/course/system/edit';
 import {
+  type Call,
   getPart,
   hasWorkers,
   isService,
@@ -50,6 +51,34 @@ const SERVICE_TYPES = [
   { value: 'loop', label: 'Event loop' },
 ] as const;
 
+/** @param part The part at the call's other end. */
+const CallButton = ({
+  call,
+  part,
+  onSelect,
+}: { call: Call; part: Part } & Pick<PartSettingsProps, 'onSelect'>) => (
+  <button type="button" className={styles.row} onClick={() => onSelect({ type: 'call', id: call.id })}>
+    <b>{part.name}</b>{' '}
+    <span>
+      {call.isOptional && 'optional, '}timeout {formatDuration(call.timeoutMs * ms)}
+    </span>
+  </button>
+);
+
+/** What a part's failure does is mostly decided by the calls to it. */
+function CallerList({ system, part, onSelect }: PartSettingsProps) {
+  const calls = system.calls.filter(({ to }) => to === part.id);
+  if (calls.length === 0) return null;
+  return (
+    <div className={styles.rows}>
+      <h3>Change how it is called by</h3>
+      {calls.map((call) => (
+        <CallButton key={call.id} call={call} part={getPart(system, call.from)} onSelect={onSelect} />
+      ))}
+    </div>
+  );
+}
+
 function CallList({ system, part, isExample, onEdit, onSelect }: PartSettingsProps) {
   const calls = listCallsFrom(system, part.id);
   const callees = isExample ? [] : listCallees(system, part);
@@ -63,21 +92,15 @@ function CallList({ system, part, isExample, onEdit, onSelect }: PartSettingsPro
     <div>
       <h3>{CALL_HEADINGS[part.type]}</h3>
       <ol className={styles.calls}>
-        {calls.map(({ id, to, timeoutMs, isOptional }, index) => (
-          <li key={id}>
-            <button type="button" className={styles.row} onClick={() => onSelect({ type: 'call', id })}>
-              <b>{getPart(system, to).name}</b>{' '}
-              <span>
-                {isOptional && 'optional, '}
-                {formatDuration(timeoutMs * ms)}
-              </span>
-            </button>
+        {calls.map((call, index) => (
+          <li key={call.id}>
+            <CallButton call={call} part={getPart(system, call.to)} onSelect={onSelect} />
             {!isExample && part.type !== 'queue' && calls.length > 1 && (
               <IconButton
-                label={`Call ${getPart(system, to).name} earlier`}
+                label={`Call ${getPart(system, call.to).name} earlier`}
                 icon={<MoveUpIcon size={18} />}
                 unavailable={index === 0}
-                onClick={() => onEdit(moveCallUp(system, id))}
+                onClick={() => onEdit(moveCallUp(system, call.id))}
               />
             )}
           </li>
@@ -122,6 +145,7 @@ export function PartSettings(props: PartSettingsProps) {
         <p className={styles.note}>
           Its own work takes {formatDuration(part.workMs * ms)} per request on average. {NOTES[part.type]}
         </p>
+        <CallerList {...props} />
         <CallList {...props} />
         <div className={styles.pair}>{queueLimit}</div>
       </div>
@@ -149,6 +173,7 @@ export function PartSettings(props: PartSettingsProps) {
         {part.type === 'cache' && renderField('Time to live (s)', 'ttlMs', true)}
       </div>
       <CallList {...props} />
+      <CallerList {...props} />
       {canRemovePart(system, part.id) && (
         <ButtonRow>
           <Button variant="quiet" onClick={() => onEdit(removePart(system, part.id))}>

@@ -75,6 +75,8 @@ export function TableStatus({ system, table, goal, nextExample, onFault, onOpen 
             <VerdictLabel tone={isMet ? 'success' : 'failure'}>{isMet ? 'You win' : 'Not yet'}</VerdictLabel>{' '}
             {!isMet && describeMiss(system, goal)}
           </Status>
+          {isMet && <p className={styles.conclusion}>{goal.conclusion}</p>}
+          {goal.missed[0]?.fault === null && <Button onClick={() => onFault(null)}>See why</Button>}
           {isMet && (
             <Button variant="primary" onClick={() => onOpen(nextExample ?? addSystem(STARTER))}>
               {nextExample ? `Next: ${EXAMPLES[nextExample].name}` : 'Enter your own system'}
