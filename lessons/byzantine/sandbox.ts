@@ -82,6 +82,7 @@ export default defineSandbox({
   },
   price: {
     text: 'Every honest server pays',
+    covers: ['an honest order is followed'],
     keptIf: allOf(...allPay),
     failures: [
       say('A server refused to pay', isSplit),

@@ -101,6 +101,7 @@ export default defineSandbox({
   },
   price: {
     text: 'Every chat ends up complete',
+    covers: ['every message reaches every screen'],
     keptIf: not(isIncomplete),
     failures: [
       say('A message never reached one chat', ...isLostForGood),

@@ -66,6 +66,7 @@ export default defineSandbox({
   },
   price: {
     text: 'Nora gets her pizza',
+    covers: ['every step is logged'],
     keptIf: isBaked,
     failures: [say('Nora got no pizza')],
   },

@@ -10,7 +10,12 @@ const timeline = defineTimeline({
     { on: { type: 'sent', kind: 'confirmation' }, isDeciding: true },
   ],
   bars: [
-    { from: { type: 'persisted', node: 'till' }, until: [], label: 'has key {orderNumber}', tone: 'stored' },
+    {
+      from: { type: 'persisted', node: 'till' },
+      until: [],
+      label: 'saved key {orderNumber}',
+      tone: 'stored',
+    },
   ],
   marks: [
     { on: { type: 'invoked', nth: 1 }, label: 'pays' },

@@ -7,8 +7,15 @@ const until = [
   { type: 'delivered', kind: 'error' },
   { type: 'sent', kind: 'rollback' },
   { type: 'crashed' },
+  // A client's only note says that it ignores late rows.
+  { type: 'note' },
 ] as const;
-const done = { from: { type: 'completed', outcome: 'ok' }, until: [], label: 'done', tone: 'plain' } as const;
+const done = {
+  from: { type: 'completed', outcome: 'ok' },
+  until: [{ type: 'crashed' }],
+  label: 'done',
+  tone: 'plain',
+} as const;
 const counts = [
   { on: { ...commits, nth: 2 }, label: '1 again', tone: 'harm', when: [isUpdateLost] },
   { on: commits, label: 'counts {value}', tone: 'ok' },

@@ -82,6 +82,7 @@ export default defineSandbox({
   },
   price: {
     text: 'The pizza and the taco are both cooked',
+    covers: ['every step is logged'],
     keptIf: hasAllLines,
     failures: [say('An order was never cooked')],
   },

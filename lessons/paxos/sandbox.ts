@@ -109,6 +109,7 @@ export default defineSandbox({
   },
   price: {
     text: 'Ann and Bob get an answer',
+    covers: ['a value is chosen'],
     keptIf: not(anyOf(isUnanswered('ann'), isUnanswered('bob'))),
     failures: [
       say('Neither Ann nor Bob got an answer', isUnanswered('ann'), isUnanswered('bob')),

@@ -73,6 +73,7 @@ export default defineSandbox({
   },
   price: {
     text: 'Nora hears that her trip is booked',
+    covers: ['the customer is told the truth'],
     keptIf: wasTold('booked'),
     failures: [
       say('Nora had a booking, but no answer', hasNoAnswer, not(keeps())),

@@ -75,6 +75,7 @@ export default defineSandbox({
   },
   price: {
     text: 'Both screens end up with both buzzes',
+    covers: ['every buzz reaches every screen'],
     keptIf: not(isIncomplete),
     failures: [say('A buzz never reached one screen', ...isLostForGood), say('A screen still lacked a buzz')],
   },

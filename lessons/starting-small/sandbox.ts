@@ -29,13 +29,8 @@ const hasError = run.counts('errors', { atLeast: 1 });
 const isUnanswered = run.counts('unanswered', { atLeast: 1 });
 const hasBlockedWorker = [hasBusyWorker, not(hasTimeout), run.has({ type: 'dropped' })];
 const hasAllPaid = run.counts('paid', 30);
-/** The order is still in a worker's memory, but no timer or message is left to send it again. */
-const isOrderStuck = allOf(
-  isParcelMissing,
-  run.has(lostShip),
-  now.node('shop', { status: 'running', timers: [] }),
-  not(anyOf(...['order', ...CALLS].map(now.waiting))),
-);
+/** A paid order has no parcel, and the harm lasts even once every fault has ended. */
+const isOrderStuck = allOf(isParcelMissing, run.hasStatus('violated'));
 const isOrderLost = [anyOf(isParcelLost, isOrderStuck), not(hasOutbox), run.has(lostShip)];
 const isForgotten = [isParcelLost, run.has(shopCrash), not(...isOrderLost)];
 const isUntested = [not(isCallDisturbed), not(hasSecondTap), not(hasError)];

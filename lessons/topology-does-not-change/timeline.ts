@@ -22,7 +22,7 @@ export default defineTimeline({
     { on: { type: 'sent', kind: 'order' }, label: '' },
   ],
   bars: [
-    { from: { type: 'started', node: 'old' }, until: [], label: 'Sam', tone: 'stored' },
+    { from: { type: 'started', node: 'old' }, until: [], label: 'kitchen', tone: 'stored' },
     { from: { type: 'started', node: 'book' }, until: [], ...elmStreet },
     { from: { type: 'persisted', node: 'book' }, until: [], ...oakStreet },
     { from: { type: 'delivered', kind: 'address', contains: 'old' }, until: crashes, ...elmStreet },

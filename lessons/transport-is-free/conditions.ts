@@ -10,6 +10,9 @@ export const answer = (message: number) => ({ type: 'sent', kind: 'answer', mess
 
 export const isExpensive = run.counts('dollars', { atLeast: 50 });
 export const hasNoNews = run.counts('news', 0);
+export const hasGoneBack = run.hasFacts({ wasOverwritten: true });
+/** The phone's only note. A restarted phone goes back without one, because it has forgotten the newer status. */
+export const goesBack = { type: 'note', node: 'phone' } as const;
 const lostPush = { type: 'dropped', kind: 'change' } as const;
 export const losesPush = run.has(lostPush);
 

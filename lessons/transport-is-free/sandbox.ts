@@ -11,13 +11,21 @@ import {
   second,
   used,
 } from '#/course/author';
-import { answer, isExpensive, losesPush, missesPush, pushesAtOnce, waitsForPoll } from './conditions';
+import {
+  answer,
+  goesBack,
+  hasGoneBack,
+  isExpensive,
+  losesPush,
+  missesPush,
+  pushesAtOnce,
+  waitsForPoll,
+} from './conditions';
 import { shop } from './scenario';
 import timeline from './timeline';
 
 const isConditional = now.params({ hasConditionalPolls: true });
 const isPushing = now.params({ delivery: 'both' });
-const hasGoneBack = run.hasFacts({ wasOverwritten: true });
 const hasNoReport = run.has({ type: 'persisted', key: 'latest' }, 0);
 const isUnseen = run.counts('unseen', { atLeast: 1 });
 const isLate = run.counts('late', { atLeast: 2.1 });
@@ -85,16 +93,35 @@ export default defineSandbox({
   },
   price: {
     text: 'Nora sees all 3 reports within 2 s',
+    covers: ['the latest report is shown'],
     keptIf: isInformed,
     failures: [say('Nora got {news} of 3 reports', not(getsAllNews)), say('News came {late} s late')],
   },
   reasons: [
-    say(
-      'News was held up on its way to Nora. An older update arrived after a newer one, and the phone showed what came last.',
-      hasGoneBack,
-      not(isInformed),
-    ),
-    say('A newer update overtook an older one, and the phone showed what came last.', hasGoneBack),
+    {
+      ...say(
+        'The restarted phone had forgotten the newer status, so it showed an older update that came late.',
+        hasGoneBack,
+        run.has(goesBack, 0),
+      ),
+      unreached:
+        'The sample lacks it: late change 1 tracker>phone 26000ms, crash phone from 33000ms to 34000ms.',
+    },
+    ...[
+      say(
+        'News was held up on its way to Nora. An older update arrived after a newer one, and the phone showed what came last.',
+        hasGoneBack,
+        not(isInformed),
+      ),
+      say('A newer update overtook an older one, and the phone showed what came last.', hasGoneBack),
+    ].map((reason) => ({
+      ...reason,
+      keyMoment: keyMoment(
+        { after: goesBack },
+        'A late update arrives, and Nora sees an old status again.',
+        hasGoneBack,
+      ),
+    })),
     {
       ...say(
         'Your fault held things up, so the run lasted over a minute. The phone kept polling, and each answer is on the bill.',

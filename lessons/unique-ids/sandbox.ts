@@ -26,7 +26,7 @@ const hasOwnRange = now.params({ scheme: 'snowflake', sharesMachineId: false });
 export default defineSandbox({
   replays: 'vanish-an-order',
   attack: ['slider 40'],
-  rules: 'Try to make an order vanish.',
+  rules: 'Try to make a confirmed order vanish.',
   healthy: 'Each ID has the time, a machine ID and a counter. All 20 orders get their own row.',
   scenario,
   variant: { knobs: { orders: 20, scheme: 'snowflake', unique: true } },

@@ -3,16 +3,32 @@ import { isPizzaLost, toVersion } from './conditions';
 
 const PLANS = [
   { value: 'pizza', writer: 'A', tone: 'ok' },
+  { value: 'soup', writer: 'B', tone: 'plain' },
   { value: 'sushi', writer: 'B', tone: 'waiting' },
   { value: 'tacos', writer: 'C', tone: 'stored' },
 ] as const;
 
+const pizza = toVersion('pizza', 'A');
+const soup = toVersion('soup', 'B');
+const sushi = toVersion('sushi', 'B');
+const secondSushi = toVersion('sushi', 'B', 2);
+const tacos = toVersion('tacos', 'C');
+const CONFLICTS = [
+  [pizza, soup],
+  [pizza, sushi],
+  [pizza, secondSushi],
+  [pizza, tacos],
+  [soup, secondSushi],
+  [sushi, tacos],
+  [pizza, soup, secondSushi],
+  [pizza, sushi, tacos],
+];
+
 const update = { type: 'sent', kind: 'replicate' } as const;
-const stores = { type: 'persisted' } as const;
-const storesBoth = (sushiNumber: number) => ({
-  ...stores,
-  contains: [toVersion('pizza', 'A'), toVersion('sushi', 'B', sushiNumber)],
-});
+/** Matches a phone's whole list, so that no bar names only one of several plans. */
+const stores = (...versions: ReturnType<typeof toVersion>[]) =>
+  ({ type: 'persisted', contains: versions }) as const;
+const until = [{ type: 'persisted' }] as const;
 
 /** Shows whether pizza has reached Bob when he chooses, and which version his sushi gets as a result. */
 export default defineTimeline({
@@ -24,16 +40,16 @@ export default defineTimeline({
     { on: update },
   ],
   bars: [
-    ...[1, 2].map((number) => ({
-      from: storesBoth(number),
-      until: [stores],
-      label: 'has both',
+    ...CONFLICTS.map((versions) => ({
+      from: stores(...versions),
+      until,
+      label: `has ${versions.map(({ value }) => value).join(' + ')}`,
       tone: 'plain' as const,
     })),
     ...PLANS.flatMap(({ value, writer, tone }) =>
       [1, 2, 3].map((number) => ({
-        from: { ...stores, contains: toVersion(value, writer, number) },
-        until: [stores],
+        from: stores(toVersion(value, writer, number)),
+        until,
         label: `has ${value}`,
         tone,
       })),
@@ -42,11 +58,11 @@ export default defineTimeline({
   marks: [
     { on: { type: 'delivered', kind: 'choose' }, label: 'picks {value}' },
     {
-      on: { ...stores, node: 'A', nth: 2 },
+      on: { type: 'persisted', node: 'A', nth: 2 },
       label: 'pizza lost',
       tone: 'harm',
-      when: [isPizzaLost, run.has({ ...stores, node: 'A' }, 2)],
+      when: [isPizzaLost, run.has({ type: 'persisted', node: 'A' }, 2)],
     },
-    { on: { ...storesBoth(1), node: 'A' }, label: 'keeps both', tone: 'ok' },
+    { on: { ...stores(pizza, sushi), node: 'A' }, label: 'keeps both', tone: 'ok' },
   ],
 });

@@ -314,6 +314,7 @@ export const solutionEnd = still({
 `;
 
 const ORACLE_SOURCE = `import type { Reasons } from '#/course/results/check-reason.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 /** Checks the stage against the raw history. Rewrite it when you change the scene or the protocol. */
@@ -345,6 +346,9 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+/** Compares the bar that ends each lane with the stage. Rewrite it when you change the bars. */
+export const laneOracle: LaneOracle = ({ label, texts }) => !label || !texts.includes('receipt');
 `;
 
 const renderPage = ({ slug, title }: LessonTemplateOptions) => `---

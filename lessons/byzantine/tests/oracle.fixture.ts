@@ -1,4 +1,5 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -54,3 +55,6 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ node, label, texts }) =>
+  texts.includes(label ? `${node} ${label}` : node) || (!label && texts.includes(`${node}: not in use`));

@@ -1,6 +1,7 @@
 import { sum } from 'd3-array';
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { isTrueFault } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
@@ -61,3 +62,9 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ node, label, texts }) => {
+  const price = texts.find((text) => text.startsWith('$'));
+  // The database's bar begins with the change.
+  return label === (!price || (node === 'database' && price === '$10') ? '' : `has ${price}`);
+};

@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { getClientLinkReasons } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const CLIENTS = { Alice: 'alice', Bob: 'bob' };
@@ -86,3 +87,6 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ node, label, texts }) =>
+  ['alice', 'bob'].includes(node) ? !label : label === texts.find((text) => text.startsWith('$'));

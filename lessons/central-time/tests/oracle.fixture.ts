@@ -1,4 +1,5 @@
 import { findStoreErrors, getStoredValue } from '#/course/results/clock-store-oracle.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
@@ -18,3 +19,5 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ label }) => !label;

@@ -1,4 +1,5 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 type Stored = { readonly tags: readonly string[]; readonly removed: readonly string[] };
@@ -43,3 +44,8 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ label, texts }) => {
+  const index = texts.indexOf('cheese');
+  return label === (index < 0 || texts[index + 1] === 'was back' ? 'no cheese' : 'cheese');
+};

@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { getRegisterReasons } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { getCalls, getStoredValues } from '#/course/results/register-history.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -33,3 +34,9 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ label, texts }) => {
+  const index = texts.indexOf('cheese');
+  const isMissing = index < 0 || ['lost', 'not saved'].includes(texts[index + 1] ?? '');
+  return label === (isMissing ? 'no cheese' : 'has cheese');
+};

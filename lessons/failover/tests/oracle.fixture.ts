@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { isTrueFault } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 type Order = { id: number; number: number };
@@ -55,3 +56,12 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ node, label, texts, marks }) => {
+  if (node === 'shop') return !label;
+  // The mark of an order that only A has belongs to no node. The shop has another if it heard “saved” for a lost one.
+  const count = (tone: string) =>
+    marks.filter((mark) => mark.type === 'token' && mark.text === 'Raj' && mark.tone === tone).length;
+  const isOnlyOnA = count('waiting') > 0 || count('wrong') > 1;
+  return Boolean(label) === (texts.includes('Raj') || (node === 'A' && isOnlyOnA));
+};

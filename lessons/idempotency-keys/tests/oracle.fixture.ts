@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { isTrueFault } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
@@ -52,3 +53,9 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ node, label, allTexts }) => {
+  const saved = allTexts.find((text) => text.endsWith(' saved'));
+  if (node !== 'till' || !saved) return !label;
+  return saved.startsWith('key ') ? `${label} saved` === `saved ${saved}` : label.startsWith('saved key ');
+};

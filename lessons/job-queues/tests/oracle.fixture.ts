@@ -1,4 +1,5 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
@@ -60,3 +61,8 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ node, label, texts }) => {
+  if (node === 'queue') return label === (texts.includes('job hidden') ? 'job hidden' : '');
+  return label === (texts.includes('working') || texts.includes('waiting') ? 'has job' : '');
+};

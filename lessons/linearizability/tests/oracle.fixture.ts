@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { getRegisterReasons } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { getCalls, getStaleReads, getStoredValues } from '#/course/results/register-history.fixture';
 import { isAbout } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
@@ -44,3 +45,8 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ node, label, texts }) => {
+  if (node === 'B') return label === (texts.includes('1') ? 'on' : 'off');
+  return !label || !texts.some((text) => /^(wrote|read) /.test(text));
+};

@@ -1,4 +1,5 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
@@ -51,3 +52,6 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ label, texts }) =>
+  label === (texts.find((text) => text.startsWith('committed ')) ?? '');

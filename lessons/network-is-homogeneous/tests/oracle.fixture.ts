@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { getOrderReasons } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { findOrders, getOrderKey } from '#/course/results/order-history.fixture';
 import { isAbout } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
@@ -46,3 +47,5 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ label }) => !label;

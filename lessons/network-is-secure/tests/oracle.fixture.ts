@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { getOrderReasons } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { findOrders } from '#/course/results/order-history.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -37,3 +38,6 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ label, texts }) =>
+  Boolean(label) === texts.some((text) => text.startsWith('secret '));

@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { getOrderReasons } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { findOrders } from '#/course/results/order-history.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -33,3 +34,8 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ label, texts }) => {
+  const fields = texts.filter((text) => text === 'address' || text === 'deliverTo');
+  return label === (fields.length > 1 ? 'both' : fields[0]);
+};

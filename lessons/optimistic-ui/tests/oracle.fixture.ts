@@ -1,4 +1,5 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
@@ -46,3 +47,9 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ node, label, texts }) => {
+  if (node === 'server') return label === (texts.includes('Happy birthday') ? 'friends see it' : '');
+  const status = texts.find((text) => ['sending', 'sent', 'not sent', 'refused'].includes(text));
+  return label === (status ? `“${status}”` : '');
+};

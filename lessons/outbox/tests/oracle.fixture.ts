@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { isTrueFault } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
@@ -69,3 +70,9 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ node, label, allTexts }) => {
+  // The bar follows Ben's order, which is drawn last.
+  const isInOutbox = allTexts.slice(allTexts.lastIndexOf('Ben')).includes('in outbox');
+  return label === (node === 'shop' && isInOutbox ? 'outbox' : '');
+};

@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { getBallotReasons } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -65,3 +66,12 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ node, label, allTexts }) => {
+  if (!node.startsWith('S')) return !label;
+  // The servers share a lane, which shows the latest acceptance.
+  const accepted = allTexts.flatMap((text) => /^#\d+ (“\w+”)$/.exec(text)?.[1] ?? []);
+  const chosen = allTexts.flatMap((text) => /^Chosen: (Ann|Bob)$/.exec(text)?.[1] ?? []);
+  if (chosen.length === 1) return label === `“${chosen[0]}”`;
+  return label ? accepted.includes(label) : accepted.length === 0;
+};

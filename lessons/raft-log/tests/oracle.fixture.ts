@@ -1,3 +1,4 @@
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { getWriteReasons } from '#/course/results/raft-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -81,3 +82,10 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ node, label, marks }) => {
+  const hasPizza = marks.some(
+    (mark) => mark.type === 'glyph' && mark.node === node && mark.glyph === 'pizza',
+  );
+  return node.startsWith('S') ? (label === 'has pizza') === hasPizza : !label;
+};

@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { getOutageReasons } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const getNames = (posts: unknown) => ((posts ?? []) as { text: string }[]).map(({ text }) => text);
@@ -38,3 +39,6 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ label, texts }) =>
+  label === (texts.find((text) => text.endsWith(' wins')) ?? '');

@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { getOutageReasons } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
@@ -43,3 +44,9 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ label, texts }) => {
+  const chat = texts.filter((text) => ['Pizza?', 'Sushi?', 'OK.'].includes(text));
+  // The bar begins with the first suggestion.
+  return label === (chat.some((text) => text !== 'OK.') ? `${chat[0]} first` : '');
+};

@@ -1,5 +1,6 @@
 import { checkReason, type Reasons } from '#/course/results/check-reason.fixture';
 import { isTrueFault } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -103,3 +104,6 @@ const checkLock: SceneOracle = (run) => {
 const oracle: SceneOracle = (run) => (run.scene === 'lock' ? checkLock(run) : checkReplicas(run));
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ label, texts }) =>
+  label === (texts.includes('I lead') || texts.includes('Need 2 of 3') ? 'leads' : '');

@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { getOrderReasons } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { findOrders, getOrderKey } from '#/course/results/order-history.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -45,3 +46,10 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ node, label, texts, isRunning }) => {
+  if (node === 'new') return !label;
+  if (!label) return !isRunning;
+  if (label === 'kitchen') return texts.includes('Sam') || texts.includes('Leo');
+  return texts.some((text) => text.toLowerCase() === label.toLowerCase());
+};

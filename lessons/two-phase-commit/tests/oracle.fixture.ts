@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { isTrueFault } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -72,3 +73,8 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ node, label, texts }) => {
+  if (node === 'ben') return label === (texts.includes('Is it free or not?') ? 'waits' : '');
+  return label === (texts.some((text) => text.endsWith(' locked')) ? 'locked' : '');
+};

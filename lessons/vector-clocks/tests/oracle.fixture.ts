@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { getRegisterReasons } from '#/course/results/common-reasons.fixture';
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { getStoredValues } from '#/course/results/register-history.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -51,3 +52,10 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ label, texts }) => {
+  const plans = texts.filter(
+    (text, i) => /^(pizza|sushi|tacos)$/.test(text) && /^[ABCv]\d/.test(texts[i + 1] ?? ''),
+  );
+  return label === (plans.length > 0 ? `has ${plans.join(' + ')}` : '');
+};

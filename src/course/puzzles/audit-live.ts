@@ -3,7 +3,7 @@
 import { range } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Case, LivePuzzle, OpeningGoal } from '../schema/puzzle';
-import { type LiveSystem, MAX_PROMISE_LENGTH } from '../schema/sandbox';
+import { type LiveSystem, MAX_PROMISE_LENGTH, type Sandbox } from '../schema/sandbox';
 import type { CasePlays } from './audit-break';
 import { validateCoverage } from './case-coverage';
 import { type GoalPuzzle, toGoalPuzzle } from './harder-goal';
@@ -219,7 +219,20 @@ export function auditLive(loaded: LoadedPuzzle<LivePuzzle>, sweep: Sweep = 'samp
   };
 }
 
-function validatePromises({ isWon, promises, outcome, source }: SandboxResult, judge: Judge, sweep: Sweep) {
+/** Lasting harm must fail the guarantee, or else the price, if that lists its property. */
+function validateHarm({ price }: Sandbox, { isBroken, promises }: SandboxResult, judge: Judge) {
+  if (isBroken) return [];
+  const paidProperties = promises[1]?.failure ? (price?.covers ?? []) : [];
+  return judge
+    .getResult()
+    .properties.filter(({ property, harm }) => harm && !paidProperties.includes(property))
+    .map(
+      ({ property }) =>
+        `The sandbox isn’t broken, although the spec finds lasting harm to “${property}”. Fail the guarantee, or a price that covers it.`,
+    );
+}
+
+function validatePromises({ isWon, promises, outcome, source }: SandboxResult, sweep: Sweep) {
   const hasFailure = promises.some(({ failure }) => failure);
   return [
     ...promises.map(({ text }) => validateLength(text, MAX_PROMISE_LENGTH)),
@@ -229,14 +242,18 @@ function validatePromises({ isWon, promises, outcome, source }: SandboxResult, j
       hasFailure &&
       !source &&
       `Add a reason that explains “${maskNumbers(outcome.text)}”.`,
-    !hasFailure &&
-      judge.getResult().status === 'violated' &&
-      `No promise fails, although the spec says “${maskNumbers(judge.getResult().text)}”`,
   ];
 }
 
-/** Also proves that each promise can fail, because some try must show its failures. */
-export function auditSandbox({ sandbox, module }: LoadedSandbox, sweep: Sweep = 'sample'): LiveAudit {
+/**
+ * Also proves that each promise can fail, because some try must show its failures.
+ * @param findErrors Checks each try's run further, as a test's oracle does.
+ */
+export function auditSandbox(
+  { sandbox, module }: LoadedSandbox,
+  sweep: Sweep = 'sample',
+  findErrors: (judge: Judge) => readonly string[] = () => [],
+): LiveAudit {
   const { reasons, vacuous } = sandbox;
   return audit(
     {
@@ -251,7 +268,11 @@ export function auditSandbox({ sandbox, module }: LoadedSandbox, sweep: Sweep = 
       getResult: (judge) => getSandboxResult(sandbox, judge),
       listShown: ({ promises }) =>
         promises.length === 0 ? [vacuous] : promises.map(({ failure }) => failure),
-      validate: (result, judge) => validatePromises(result, judge, sweep),
+      validate: (result, judge) => [
+        ...validatePromises(result, sweep),
+        ...validateHarm(sandbox, result, judge),
+        ...findErrors(judge),
+      ],
     },
     sweep,
   );

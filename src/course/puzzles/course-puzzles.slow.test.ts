@@ -4,6 +4,7 @@ import { solveBrief } from '../briefs/solve-brief';
 import { SANDBOX_ID } from '../heading-id';
 import { readPlays } from '../node/golden/puzzle-golden';
 import { readCourse } from '../node/read-course';
+import { findLaneErrors } from '../results/lane-oracle.fixture';
 import { auditBreak } from './audit-break';
 import { auditDefend } from './audit-defend';
 import { auditLive, auditSandbox } from './audit-live';
@@ -88,10 +89,20 @@ describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module,
 });
 
 test.each(await loadSandboxes())(
-  'the sandbox of $lesson shows each of its texts for the recorded tries',
+  'the sandbox of $lesson agrees with its spec and stage, and shows each of its texts for the recorded tries',
   (loaded) => {
-    const { problems, plays } = auditSandbox(loaded);
+    const { problems, plays } = auditSandbox(loaded, 'sample', (judge) =>
+      findLaneErrors(loaded.lesson, loaded.sandbox, judge),
+    );
     expect(problems).toEqual([]);
     expect(plays, 'Record the sandbox again').toEqual(readPlays('.', loaded.lesson)[SANDBOX_ID]);
   },
 );
+
+test('the audit rejects lasting harm that fails only a price which doesn’t cover it', async () => {
+  const problems = (await loadSandboxes(['sequential'])).flatMap(({ sandbox, module }) => {
+    const price = sandbox.price && { ...sandbox.price, covers: [] };
+    return auditSandbox({ sandbox: { ...sandbox, price }, module }).problems;
+  });
+  expect(problems).toEqual([expect.stringContaining('lasting harm to “every buzz reaches every screen”')]);
+});

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { sample } from '#/engine/sim/testing/sample.fixture';
+import { findLaneErrors } from '../results/lane-oracle.fixture';
 import { auditLive, auditSandbox } from './audit-live';
 import { loadCoursePuzzles, loadSandboxes } from './course-puzzles.fixture';
 
@@ -15,6 +16,12 @@ test.each(sample(puzzles, 3))('$puzzle.id explains each win and each plain repai
   expect(auditLive(loaded, 'all').problems).toEqual([]);
 });
 
-test.each(sample(sandboxes, 9))('the sandbox of $lesson fails a promise in every harmful try', (loaded) => {
-  expect(auditSandbox(loaded, 'all').problems).toEqual([]);
-});
+test.each(sample(sandboxes, 9))(
+  'the sandbox of $lesson agrees with its spec and stage in every try',
+  (loaded) => {
+    const { problems } = auditSandbox(loaded, 'all', (judge) =>
+      findLaneErrors(loaded.lesson, loaded.sandbox, judge),
+    );
+    expect(problems).toEqual([]);
+  },
+);

@@ -2,9 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { getRoleStates } from '#/engine/contracts/selectors';
 import { type Command, nodeId, type Params } from '#/engine/sim';
 import { findBrokenLaws } from './accounting.fixture';
+import { isRetry } from './calls';
 import { cutDatabaseReplies, database, ms, orders, runChain, stock, web } from './cascade.fixture';
 import type { ClientState } from './client';
 import type { TierState } from './tier';
+import type { Request } from './types';
 
 const countArrivals = ({ tier }: ReturnType<typeof runChain>) =>
   [web, orders, stock, database].map((id) => tier(id).pool.arrived);
@@ -36,6 +38,14 @@ describe('a chain of four tiers', () => {
 });
 
 describe('a database that never replies', () => {
+  it('gets one first try for a call, and retries for the rest, whichever tier has retried', () => {
+    const params = { retries: 1, userRetries: 1, timeoutStepUs: ms(500), userTimeoutUs: ms(2_400) };
+    const { trace } = runChain({ callTimesMs: [0], params, script: [[0, cutDatabaseReplies]] });
+    const retries = trace.flatMap((entry) =>
+      entry.type === 'sent' && entry.to === database ? isRetry(entry.body as unknown as Request) : [],
+    );
+    expect(retries).toEqual([false, ...Array<boolean>(15).fill(true)]);
+  });
   it.each([
     [1, 1],
     [2, 2],

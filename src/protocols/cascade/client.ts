@@ -55,7 +55,7 @@ function sendAttempt(ctx: CascadeContext, state: ClientState, id: number, call: 
   const timeoutUs = getAttemptTimeoutUs(params.userTimeoutUs, call.deadline, now);
   state.attempts++;
   call.isAwaitingReply = true;
-  sendRequest(ctx, state.next, id, call.attempts, timeoutUs);
+  sendRequest(ctx, state.next, { call: id, attempt: call.attempts }, timeoutUs);
 }
 
 function startCall(ctx: CascadeContext, state: ClientState, user: number | null, op: string | null): void {

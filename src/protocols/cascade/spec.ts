@@ -22,6 +22,7 @@ import {
   toPercent,
 } from '../service/traffic-spec';
 import { isGenerating } from '../service/workload';
+import { isRetry } from './calls';
 import { getCapacity, isAwaited } from './observe';
 import { SLOWDOWN_EFFECT, type TierState } from './tier';
 import type { CascadeParams } from './types';
@@ -174,8 +175,7 @@ function explainQueue(view: View): string | null {
   const capacity = getCapacity(database, params);
   const isOverloaded = params.callsPerSecond > capacity;
   const isWasted = queue.length > 0 && Object.values(running).some((job) => !isAwaited(view, job));
-  const isRetrying =
-    params.retries > 0 && queue.filter(({ attempt }) => attempt > 1).length > queue.length / 4;
+  const isRetrying = params.retries > 0 && queue.filter(isRetry).length > queue.length / 4;
   if (isWasted && isRetrying && queue.length > params.queueCapacity / 2)
     return `Retries ${isOverloaded ? 'add to a long queue' : 'keep the queue full'}, so answers come after the caller gave up.`;
   if (params.propagatesDeadline && isOverloaded && rejectedLate > 0)

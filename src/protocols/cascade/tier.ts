@@ -26,7 +26,7 @@ import {
 } from '#/engine/policies/pool';
 import type { Message, NodeId } from '#/engine/sim';
 import { chooseIdBase, createDistribution, sampleDurationUs } from '../service/workload';
-import { BACKOFF_TIMER, sendRequest, TIMEOUT_TIMER, WORK_TIMER } from './calls';
+import { BACKOFF_TIMER, isRetry, sendRequest, TIMEOUT_TIMER, WORK_TIMER } from './calls';
 import type {
   CascadeContext,
   CascadeMessages,
@@ -41,6 +41,7 @@ export interface Job extends PoolJob<number> {
   readonly from: NodeId;
   readonly call: number;
   readonly attempt: number;
+  readonly servesRetry: boolean;
   /** Attempts of the downstream call; 0 while the worker does its own work. */
   attempts: number;
   lastDelayUs: number;
@@ -148,7 +149,8 @@ function sendAttempt(ctx: CascadeContext, state: TierState, job: Job): void {
   const attemptTimeoutUs = getAttemptTimeoutUs(timeoutUs, job.deadline, now);
   state.attempts++;
   job.isAwaitingReply = true;
-  sendRequest(ctx, state.next, job.id, job.attempts, attemptTimeoutUs);
+  const request = { call: job.id, attempt: job.attempts };
+  sendRequest(ctx, state.next, isRetry(job) ? { ...request, servesRetry: true } : request, attemptTimeoutUs);
 }
 
 /** Starts the downstream call, once the worker has done its own work. */
@@ -188,7 +190,7 @@ function handleRequest(
   ctx: CascadeContext,
   state: TierState,
   from: NodeId,
-  { call, attempt, remainingUs }: Request,
+  { call, attempt, servesRetry = false, remainingUs }: Request,
 ): void {
   const arrivedUs = ctx.monotonic();
   const job: Job = {
@@ -198,6 +200,7 @@ function handleRequest(
     from,
     call,
     attempt,
+    servesRetry,
     attempts: 0,
     lastDelayUs: 0,
     isAwaitingReply: false,

@@ -7,6 +7,8 @@ export interface Request {
   /** The caller's call ID, and the attempt number within that call, from 1. */
   readonly call: number;
   readonly attempt: number;
+  /** Set if the caller works for a retry from a tier above it, or from a user. */
+  readonly servesRetry?: boolean;
   /** How long the caller will wait for this attempt. Sent only if deadline propagation is enabled. */
   readonly remainingUs?: Micros;
 }

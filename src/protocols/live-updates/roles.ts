@@ -43,6 +43,7 @@ function handleScreenMessage(
     if (kind !== 'picture') ctx.record({ kind: 'effect', name: 'no news' });
     return;
   }
+  if (update.sequenceNumber < shownNumber) ctx.note('replaces its status with an older one');
   state.current = { sequenceNumber: update.sequenceNumber, at: update.at, text: update.text };
   state.updateCount++;
   state.maxDelayUs = Math.max(state.maxDelayUs, ctx.monotonic() - update.at);

@@ -139,7 +139,10 @@ export const client: TransactionRole<ClientState> = {
   onMessage(ctx, { attempt, report }, message) {
     const { kind, body } = message;
     if (body.id === report?.id) return onReportMessage(ctx, report, message);
-    if (!attempt?.awaited || body.id !== getId(attempt)) return;
+    if (!attempt?.awaited || body.id !== getId(attempt)) {
+      if (kind === 'rows') ctx.note('ignores rows that it no longer waits for');
+      return;
+    }
     const { awaited } = attempt;
     if (kind === 'error') fail(ctx, attempt, awaited, body.error);
     else if (kind === 'rows' && awaited === 'select') {

@@ -528,9 +528,22 @@ describe('a Defend', () => {
     const loaded = await loadCoursePuzzle('cascading', 'recover-without-help');
     open(loaded, { moves: loaded.solution.moves });
     const texts = readAll('test');
+    expect(texts[0]).toMatch(/^Passed: Test: Slow for 2\ss/);
     expect(texts[0]).toMatch(/Errors after 6\ss: 0\s% \(limit 2\s%\), met/);
     click(page.get('[data-part=test]'));
     expect(readAll('test')).toEqual(texts);
+  });
+
+  test('puts a tick beside what was achieved, and not beside the name of a bad day', async () => {
+    const readVisible = () => {
+      const button = page.get('[data-part=test]').cloneNode(true) as HTMLElement;
+      for (const hidden of button.querySelectorAll('.visually-hidden')) hidden.remove();
+      return button.textContent?.trim();
+    };
+    const loaded = await loadCoursePuzzle('cascading', 'stop-the-storm');
+    open(loaded, { moves: loaded.solution.moves });
+    expect(readAll('test')[0]).toMatch(/^Passed/);
+    expect(readVisible()).toMatch(/^Errors after 4\ss: 0\s%/);
   });
 
   test('draws the limit that a defence has missed', () => {

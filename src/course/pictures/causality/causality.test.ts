@@ -54,6 +54,10 @@ it('finds the past and the future of each event of a script, also over several m
     '1, 2, 0|a1 b1|c1 a2|c2',
     '1, 2, 2|a1 c1 b1 b2|a2|',
   ]);
+  const shaded = frames.map(
+    ({ drawing }) => `${drawing.past ? 'past' : ''}|${drawing.future ? 'future' : ''}`,
+  );
+  expect(shaded).toEqual(['|future', '|future', 'past|future', 'past|', 'past|future', 'past|']);
 });
 
 it('puts a write in the past only once a message about it has arrived', () => {

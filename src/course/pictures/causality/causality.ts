@@ -402,6 +402,8 @@ function drawDiagram(
     );
     return Math.max(after + margin, Math.min(before - margin, nominal));
   }
+  const hasEventIn = (relation: Relation) =>
+    source.events.some((event) => relations?.getRelation(event) === relation);
   const cutAt = source.cutTime === undefined ? null : axis(source.cutTime);
   const getMessageTone = ({ start, end, reach }: (typeof source.messages)[number]) => {
     if (reach === 1 && relations?.isPast(end)) return 'stored';
@@ -425,8 +427,8 @@ function drawDiagram(
       from: axis(start.time),
       until: axis(end.time),
     })),
-    ...(relations && { past: getEdges(relations.past, 1) }),
-    ...(relations && isPicked && { future: getEdges(relations.future, -1) }),
+    ...(relations && (!isPicked || hasEventIn('past')) && { past: getEdges(relations.past, 1) }),
+    ...(relations && isPicked && hasEventIn('future') && { future: getEdges(relations.future, -1) }),
     ...(cutAt !== null && { cut: { at: cutAt, crossings: lanes.map((lane) => getCrossing(lane, cutAt)) } }),
     ...(source.outcomes && { outcomes: source.outcomes }),
   };

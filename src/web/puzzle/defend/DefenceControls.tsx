@@ -164,6 +164,15 @@ function ChoiceControl({ state, choice, index }: ControlProps & { choice: Choice
 /** Whether each test's button has its numbers, so that the stage needs no caption. */
 export const hasLimits = ({ trials }: DefendPuzzle): boolean => trials.some(({ limits }) => limits);
 
+/**
+ * A title names a bad day, so a tick before it needs the word “Test”, which the legend has unless there are limits.
+ * A single test needs no name, and its tick stands beside its numbers.
+ */
+function TestTitle({ puzzle, title }: { puzzle: DefendPuzzle; title: string }) {
+  if (puzzle.trials.length === 1) return <VisuallyHidden>{title}</VisuallyHidden>;
+  return attachUnits(hasLimits(puzzle) ? `Test: ${title}` : title);
+}
+
 function TestLimits({ state, index }: Omit<TestProps, 'defence'>) {
   const { puzzle, runs, results, showing } = state;
   const limits = puzzle.trials[index]?.limits;
@@ -217,7 +226,7 @@ export function DefenceControls({ state, hasGrid }: ControlProps & { hasGrid: bo
       <legend className={hasLimits(puzzle) ? 'visually-hidden' : undefined}>Tests</legend>
       {trials.map(({ title }, index) => (
         <TestButton key={title} state={state} defence={showing.defence} index={index}>
-          {attachUnits(title)} <TestLimits state={state} index={index} />
+          <TestTitle puzzle={puzzle} title={title} /> <TestLimits state={state} index={index} />
         </TestButton>
       ))}
     </fieldset>
