@@ -55,7 +55,7 @@ const oracle: SceneOracle = (run) => {
 export default oracle;
 
 export const laneOracle: LaneOracle = ({ node, label, allTexts }) => {
-  const saved = allTexts.find((text) => text.endsWith(' saved'));
+  const saved = allTexts.find((text) => text.endsWith(' saved') && text !== 'no key saved');
   if (node !== 'till' || !saved) return !label;
   return saved.startsWith('key ') ? `${label} saved` === `saved ${saved}` : label.startsWith('saved key ');
 };

@@ -83,9 +83,11 @@ const oracle: SceneOracle = (run) => {
 
 export default oracle;
 
-export const laneOracle: LaneOracle = ({ node, label, marks }) => {
+export const laneOracle: LaneOracle = ({ node, label, texts, marks }) => {
   const hasPizza = marks.some(
     (mark) => mark.type === 'glyph' && mark.node === node && mark.glyph === 'pizza',
   );
+  // A long log only counts its last entries.
+  if (!hasPizza && texts.some((text) => text.endsWith(' more'))) return true;
   return node.startsWith('S') ? (label === 'has pizza') === hasPizza : !label;
 };
