@@ -49,7 +49,8 @@ export default oracle;
 
 export const laneOracle: LaneOracle = ({ node, label, texts, isRunning }) => {
   if (node === 'new') return !label;
-  if (!label) return !isRunning;
+  // A crash ends “still open”, and no event tells when the hairdresser then moves in.
+  if (!label) return !isRunning || (node === 'old' && texts.includes('Hairdresser'));
   if (label === 'kitchen') return texts.includes('Sam') || texts.includes('Leo');
   return texts.some((text) => text.toLowerCase() === label.toLowerCase());
 };
