@@ -43,7 +43,7 @@ export default defineTimeline({
     ...CONFLICTS.map((versions) => ({
       from: stores(...versions),
       until,
-      label: `has ${versions.map(({ value }) => value).join(' + ')}`,
+      label: `has ${versions.map(({ value }) => value).join(', ')}`,
       tone: 'plain' as const,
     })),
     ...PLANS.flatMap(({ value, writer, tone }) =>

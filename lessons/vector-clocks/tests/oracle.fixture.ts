@@ -57,5 +57,5 @@ export const laneOracle: LaneOracle = ({ label, texts }) => {
   const plans = texts.filter(
     (text, i) => /^(pizza|sushi|tacos)$/.test(text) && /^[ABCv]\d/.test(texts[i + 1] ?? ''),
   );
-  return label === (plans.length > 0 ? `has ${plans.join(' + ')}` : '');
+  return label === (plans.length > 0 ? `has ${plans.join(', ')}` : '');
 };

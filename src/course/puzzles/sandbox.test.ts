@@ -39,7 +39,7 @@ test('a paid order that is stuck for ever breaks the shop, whichever message was
 test('a lane names every plan that its phone keeps', async () => {
   const cuts = ['A C', 'B C'].map((link) => `cut ${link} from 190ms to 550ms`);
   const { lastBars } = await play('vector-clocks', 'slider 150', ...cuts);
-  expect(Object.values(lastBars)).toEqual(Array(3).fill('has sushi + tacos'));
+  expect(Object.values(lastBars)).toEqual(Array(3).fill('has sushi, tacos'));
 });
 
 test('the lane oracle finds a bar that the stage contradicts', async () => {
