@@ -95,8 +95,8 @@ export default defineSandbox({
     keptIf: not(anyOf(hasStuckOrder, hasMonitorCrashed)),
     failures: [
       say('Orders stopped while the monitor was down', hasMonitorCrashed),
-      say('1 order got stuck', run.counts('stuckOrders', { atMost: 1 })),
-      say('{stuckOrders} orders got stuck'),
+      say('1 order was late or lost', run.counts('stuckOrders', { atMost: 1 })),
+      say('{stuckOrders} orders were late or lost'),
     ],
   },
   reasons: [
