@@ -23,7 +23,7 @@ it.each([
   ['r,u', false, /chain of several.*follow p → q → s → u/],
   ['r,u', true, /no counter in A2 is larger than in A2 B2 C2/],
   ['q,r,s,u', false, /another line.*You chose q/],
-  ['', false, /smaller number.*left out r. It is ahead in C and p is ahead in A/],
+  ['none', false, /smaller number.*left out r. It is ahead in C and p is ahead in A/],
   ['o,r', false, /^ You chose o, but o happened before p/],
 ])('explains the miss "%s" (messages hidden: %s)', (response, hidesMessages, feedback) => {
   const [answer] = getSkillState({ ...relay, hidesMessages }, [response]).answers;
