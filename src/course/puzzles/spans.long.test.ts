@@ -19,7 +19,7 @@ test.each(sample(puzzles, 3))('$puzzle.id explains each win and each plain repai
 test.each(sample(sandboxes, 9))(
   'the sandbox of $lesson agrees with its spec and stage in every try',
   (loaded) => {
-    const { problems } = auditSandbox(loaded, 'all', (judge) =>
+    const { problems } = auditSandbox(loaded, 'all', {}, (judge) =>
       findLaneErrors(loaded.lesson, loaded.sandbox, judge),
     );
     expect(problems).toEqual([]);
