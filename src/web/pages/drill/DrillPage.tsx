@@ -98,6 +98,9 @@ function Practice({ drill, stored }: { drill: ListedDrill; stored: DrillProgress
   );
 }
 
+// For `load-page.ts`, which every page downloads.
+export { findDrill } from '#/course/drills/drills';
+
 export function DrillPage({ drill }: { drill: ListedDrill }) {
   const progress = useAllProgress();
   const from = new URLSearchParams(useSearch()).get('from');
