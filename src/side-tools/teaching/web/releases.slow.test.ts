@@ -143,6 +143,19 @@ it('keeps and verifies the scores of 3.0.0, from a hand-in and from progress', a
   expect(await gradeRelease('v3-0-0')).toMatchObject([expected, expected]);
 });
 
+it('replays the generated cases of 3.2.1, from a hand-in and from progress', async () => {
+  // Two cases of each of seven drills are solved. If this fails, a name or a seed now gives another case.
+  const expected = {
+    score: 14,
+    unaided: 14,
+    unverified: 0,
+    'maximum score': 14,
+    'cases right': 14,
+    warnings: expect.not.stringMatching(/Not counted|No work on|Missing from the file/),
+  };
+  expect(await gradeRelease('v3-2-1-cases')).toMatchObject([expected, expected]);
+});
+
 const removeTwin = (question: Question): Question =>
   question.kind === 'predict' ? { ...question, twin: undefined } : question;
 
