@@ -201,8 +201,19 @@ function addLosses(attempt: Message, untilUs: number, losses: Map<string, number
     const isCause = isFatal && attempt.ending === 'failure' && made === calls.at(-1);
     if (isCause) add(made.call.to, /breaker|bulkhead/.test(made.ending) ? Infinity : 0);
     if (isCause) for (const part of losses.keys()) if (losses.get(part) !== Infinity) losses.delete(part);
-    for (const child of made.attempts) addLosses(child, waited.toUs, losses, isCause);
+    for (const child of made.attempts) {
+      // All the time of an attempt that had to be repeated was lost to what made it fail.
+      const isWasted = !isCause && child.ending === 'failure' && made.attempts.length > 1;
+      if (isWasted) add(findPlace(child), getOverlap(waited, child.sentUs, child.endedUs));
+      else addLosses(child, waited.toUs, losses, isCause);
+    }
   }
+}
+
+function findPlace(attempt: Message): string {
+  const losses = new Map<string, number>();
+  addLosses(attempt, Infinity, losses, true);
+  return greatest(losses, ([, us]) => us)?.[0] as string;
 }
 
 /** Of the tries of the most harmed kind, a fair share must have been refused, or lost most time, at a blamed part. */
@@ -220,12 +231,10 @@ function checkBlame({ system, requests }: TracedRun, { period, facts }: Reason):
   const harmed = greatest(kinds, (all) => getShare(all, isHarmed)) ?? [];
   if (getShare(harmed, isHarmed) < 0.05) return [];
   // The answer that follows a failed try is not what harmed the request.
-  const tries = harmed.filter(isHarmed).flatMap((r) => r.tries.filter((t, index) => index === 0 || !isSuccess(t)));
-  const places = tries.map((attempt) => {
-    const losses = new Map<string, number>();
-    addLosses(attempt, Infinity, losses, true);
-    return greatest(losses, ([, us]) => us)?.[0] as string;
-  });
+  const tries = harmed
+    .filter(isHarmed)
+    .flatMap((r) => r.tries.filter((t, index) => index === 0 || !isSuccess(t)));
+  const places = tries.map(findPlace);
   const isBlamed = (part: string) => blamed.includes(part);
   return getShare(places, isBlamed) >= 0.25
     ? []

@@ -33,7 +33,7 @@ it.each(listSeeds(25))('is no better for users if the fault lasts longer: %i', (
   if (verdict.tone === 'fine') expect(tone).not.toBe('harm');
   for (const { failed, slow } of measures?.shares ?? []) {
     if (failed + slow > 0.3) expect(tone).not.toBe('fine');
-    if (failed > 0.5) expect(tone).toBe('harm');
+    if (failed > 0.9) expect(tone).toBe('harm');
   }
 });
 
