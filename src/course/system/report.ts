@@ -36,7 +36,8 @@ export function describeRecovery(measures: Measures): string | null {
   const time = formatSeconds(recovery.seconds);
   switch (recovery.type) {
     case 'recovered':
-      if (recovery.seconds <= 1) return 'recovers at once';
+      if (recovery.seconds <= 1)
+        return measures.backlogs.length > 0 ? 'users are served at once' : 'recovers at once';
       return laterHarmS <= 1
         ? `optional calls work again after about ${time}`
         : `recovers after about ${time}`;
