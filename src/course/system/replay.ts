@@ -11,7 +11,7 @@ import { type System, USERS } from './system';
 import type { Row } from './table';
 
 /** Means over one second. */
-export interface PartFrame {
+interface PartFrame {
   /** Workers that do their own work, and workers that wait for a call. */
   readonly working: number;
   readonly blocked: number;

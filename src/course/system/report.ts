@@ -30,7 +30,7 @@ export function describeShares({ count, served, slow, failed, incomplete }: Shar
 }
 
 /** Says what happens after the repair, as in "recovers after about 7 s". Null if there is nothing to say. */
-export function describeRecovery(measures: Measures): string | null {
+function describeRecovery(measures: Measures): string | null {
   const { recovery, laterHarmS } = measures;
   if (!recovery) return null;
   const time = formatSeconds(recovery.seconds);

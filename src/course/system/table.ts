@@ -21,7 +21,7 @@ export interface Row {
   readonly runs: readonly RunSummary[];
 }
 
-export interface RunSummary {
+interface RunSummary {
   readonly seed: number;
   readonly verdict: Verdict;
   readonly faultS: number;

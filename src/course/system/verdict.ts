@@ -22,7 +22,7 @@ export interface Verdict {
 /** From these shares on, a kind of request counts as failing, as failing now and then, or as slow. */
 export const FAILING_SHARE = 0.05;
 export const FEW_FAILING_SHARE = 0.01;
-export const SLOW_SHARE = 0.05;
+const SLOW_SHARE = 0.05;
 
 /** Failures that end sooner than this are only a warning. */
 const MIN_HARM_S = 5;

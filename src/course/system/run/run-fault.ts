@@ -33,7 +33,7 @@ const FAULT_BUDGET = 0.5;
 const CALM_S = 10;
 /** An outage isn't said to go on before this long after the repair. */
 const MIN_STUCK_S = 60;
-export const MAX_RECOVERY_S = 180;
+const MAX_RECOVERY_S = 180;
 
 /** What is normal for a system, from its run without a fault. */
 export interface Baseline {

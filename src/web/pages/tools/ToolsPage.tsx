@@ -16,6 +16,7 @@ const groups = [
   {
     title: 'With the lessons',
     tools: [
+      describePage('system', 'For engineers with an architecture to review'),
       describePage('lab', 'For readers who wonder “what if?”'),
       describePage('review', 'For readers who want to remember'),
       describePage('glossary', 'For readers who meet a new word'),
