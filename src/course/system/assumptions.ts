@@ -15,6 +15,7 @@ export const ASSUMPTIONS: readonly string[] = [
   'A service makes its calls one after another. It serves its queue in order, and goes on with a request even if the caller has given up.',
   'Requests arrive at random, at a steady rate. Work times have a long tail: 1 in 100 takes over four times the mean.',
   `A call is retried after any failure, with exponential backoff and jitter. Users pause for ${USER_PAUSE_MS / 1000} s before they try again.`,
+  'Consumers pull messages when they have room. A message that isn’t confirmed within the timeout comes back, for ever, and blocks no other. An ordered log, in which it would, is not modelled.',
   'Caches and queues handle any number of requests at a time.',
   'Replicas take turns. Each has its own workers, queue, retry budget, circuit breaker and bulkhead.',
   'An idempotency key stays the same through all retries, also the user’s. A change is never undone.',

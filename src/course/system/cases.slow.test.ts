@@ -68,7 +68,7 @@ describe('200 check-outs per second', () => {
     expect(shares[0]?.served).toBeGreaterThan(0.99);
     expect(Math.abs((backlogs[0]?.length ?? 0) - 12_000)).toBeLessThan(400);
     expect(Math.abs((backlogs[0]?.drainS ?? 0) - 240)).toBeLessThan(40);
-    expect(row.verdict).toMatchObject({ tone: 'warning', label: 'a backlog' });
+    expect(row.verdict).toMatchObject({ tone: 'warning', label: 'a backlog, full in 7 min' });
     expect(createReport(CHECKOUT, row).findings.join()).toContain('extrapolated');
   });
 

@@ -13,7 +13,7 @@ import type { Shares } from './run/shares';
 import { getSeconds } from './run/spans';
 import { getPart, getTotalPerSecond, listFallbacks, MAX_SIMULATED_PER_SECOND, type System } from './system';
 import type { Row } from './table';
-import { getSecondsUntilFull, isStuck } from './verdict';
+import { getSecondsUntilFull, isPermanent, isStuck } from './verdict';
 
 /** Says what became of one kind of request, as in "80 % failed, 20 % slow". */
 export function describeShares({ count, served, slow, failed, incomplete }: Shares): string {
@@ -29,15 +29,16 @@ export function describeShares({ count, served, slow, failed, incomplete }: Shar
   return incomplete >= 0.01 ? `${text} (${formatShare(incomplete)} without an optional call)` : text;
 }
 
-/** Says what happens after the repair, as in "recovers after about 7 s". Null if there is nothing to say. */
-function describeRecovery(measures: Measures): string | null {
+/** Says what happens after the repair, as in "recovers after about 7 s". */
+function describeRecovery(measures: Measures): string {
   const { recovery, laterHarmS } = measures;
-  if (!recovery) return null;
+  if (!recovery) return 'recovery isn’t judged, because the system is overloaded even with no fault';
   const time = formatSeconds(recovery.seconds);
   switch (recovery.type) {
     case 'recovered':
+      if (measures.backlogs.some(isPermanent)) return 'users are served, but the backlog stays';
       if (recovery.seconds <= 1)
-        return measures.backlogs.length > 0 ? 'users are served at once' : 'recovers at once';
+        return measures.backlogs.length > 0 ? 'only the backlog is left' : 'recovers at once';
       return laterHarmS <= 1
         ? `optional calls work again after about ${time}`
         : `recovers after about ${time}`;
@@ -54,7 +55,9 @@ function describeRecovery(measures: Measures): string | null {
 
 function describeOnset({ kinds }: System, { seconds, shares }: NonNullable<Measures['onset']>): string {
   const texts = shares.flatMap((entry, index) =>
-    entry.count > 0 && entry.served < 1 ? `${kinds[index]?.name}: ${describeShares(entry)}.` : [],
+    entry.count > 0 && (entry.served < 1 || entry.incomplete > 0)
+      ? `${kinds[index]?.name}: ${describeShares(entry)}.`
+      : [],
   );
   return `The first ${formatSeconds(seconds)} are the worst. ${texts.join(' ')}`;
 }
@@ -70,7 +73,7 @@ function describeDamage(system: System, { type, kind, count, total, parts, later
   const when = laterCount > 0 ? `,${later} after the repair` : '';
   switch (type) {
     case 'done twice':
-      return `${subject} ${were} done more than once by ${names}${when}.`;
+      return `${subject} ${were} done more than once by ${names}${when}. A call was repeated, and had no idempotency key.`;
     case 'failed but done':
       return `${subject} failed, but ${were} done by ${names}${when}.`;
     case 'lost':
@@ -85,16 +88,18 @@ function describeBacklog(system: System, row: Row, backlog: Backlog): string {
   const sentences = [
     `About ${formatRounded(length)} messages wait in ${name} after ${formatSeconds(row.measures?.faultS ?? 0)}.`,
   ];
-  if (fullS !== undefined)
-    sentences.push(`At this rate, it is full in ${formatSeconds(fullS)}, and rejects messages.`);
   if (drainS !== null)
-    sentences.push(`They drain in about ${formatSeconds(drainS)}${isEstimate ? ' (extrapolated)' : ''}.`);
+    sentences.push(
+      `After the repair, they drain in about ${formatSeconds(drainS)}${isEstimate ? ' (extrapolated)' : ''}.`,
+    );
   else if (isEstimate) sentences.push('The backlog doesn’t shrink after the repair.');
+  if (fullS !== undefined)
+    sentences.push(`If this went on, ${name} would be full in ${formatSeconds(fullS)}, and reject messages.`);
   return sentences.join(' ');
 }
 
 function describeTrend(system: System, { type, part }: Trend, faultS: number): string {
-  const { name, ttlMs } = getPart(system, part);
+  const { name } = getPart(system, part);
   const start = `It is still getting worse after ${formatSeconds(faultS)}:`;
   switch (type) {
     case 'queue':
@@ -104,7 +109,7 @@ function describeTrend(system: System, { type, part }: Trend, faultS: number): s
     case 'backlog':
       return `${start} ${name} is filling up, and rejects messages once it is full.`;
     case 'cache':
-      return `${start} ${name} loses its entries, and the last from before the fault expires after ${formatSeconds(ttlMs / 1000)}.`;
+      return `${start} ${name} keeps losing entries. Its misses may overload the system long before it is empty.`;
   }
 }
 
@@ -116,11 +121,15 @@ function listAssumptions(system: System, { fault, reasons, measures }: Row): str
   if (fault?.type === 'replica') {
     const { type, failoverMs } = getPart(system, fault.part);
     const time = formatWait(failoverMs * ms);
-    notes.push(
-      type === 'database'
-        ? `A standby takes over after ${time}, and has every write.`
-        : `Callers keep using the dead replica for ${time}.`,
-    );
+    const isOnlyConsumer =
+      system.kinds.every(({ entry }) => entry !== fault.part) &&
+      system.calls.every(({ from, to }) => to !== fault.part || getPart(system, from).type === 'queue');
+    if (type === 'database' || !isOnlyConsumer)
+      notes.push(
+        type === 'database'
+          ? `A standby takes over after ${time}, and has every write.`
+          : `Callers keep using the dead replica for ${time}.`,
+      );
   }
   if (failedPart && fault?.type !== 'slow' && listFallbacks(system, failedPart).length > 0)
     notes.push(
@@ -129,6 +138,8 @@ function listAssumptions(system: System, { fault, reasons, measures }: Row): str
   if (failedPart && fault?.type !== 'slow' && getPart(system, failedPart).type === 'queue')
     notes.push('The queue keeps the messages that it has stored.');
   for (const fact of facts) {
+    if (fact.type === 'lag')
+      notes.push('A message that fails comes back after its timeout, and blocks no other.');
     if (fact.type === 'held')
       notes.push(`${getPart(system, fact.part).name} holds a thread for as long as it waits for a call.`);
     if (fact.type === 'queue' && fact.rejectedShare > 0) {
@@ -183,8 +194,9 @@ export function createReport(system: System, row: Row): Report {
     return { title, reasons: [], findings: [finding], recovery: null, assumptions: [] };
   }
   const recovery = describeRecovery(measures);
+  const onset = measures.onset ?? measures.incompleteOnset;
   const findings = [
-    measures.onset && describeOnset(system, measures.onset),
+    onset && describeOnset(system, onset),
     measures.trend && describeTrend(system, measures.trend, measures.faultS),
     ...measures.damage.map((damage) => describeDamage(system, damage)),
     ...measures.backlogs.map((backlog) => describeBacklog(system, row, backlog)),
@@ -198,7 +210,7 @@ export function createReport(system: System, row: Row): Report {
       text: reason.facts.map((fact) => describeFact(system, fact)).join(' '),
     })),
     findings: findings.filter((text) => text !== null),
-    recovery: recovery && capitalize(recovery),
+    recovery: row.fault && capitalize(recovery),
     assumptions: listAssumptions(system, row),
   };
 }

@@ -31,6 +31,8 @@ interface RunSummary {
 const SEEDS = [1, 2, 3];
 /** With fewer requests of a kind than this, rare failures may not show in one run. */
 const MIN_COUNT = 100;
+/** A run with this many requests takes seconds. If it shows harm, another seed couldn't make the row less red. */
+const LARGE_RUN_COUNT = 20_000;
 
 /** Whether an overload that can feed itself could have ended, or lasted, by luck. */
 function isRecoveryUncertain(system: System, { measures, reasons }: Row): boolean {
@@ -84,6 +86,7 @@ function computeRowWith(
     runs.push({ seed, verdict, faultS: measures.faultS, runS: measures.runS });
     if (greatest(runs, (run) => run.verdict.severity)?.seed === seed)
       worst = { fault, seed, verdict, measures, reasons: explainRun(faultRun, measures), runs };
+    if (verdict.tone === 'harm' && faultRun.run.requests.length > LARGE_RUN_COUNT) break;
     if (runs.length === 1 && !isNearThreshold(measures, verdict) && !isRecoveryUncertain(system, worst))
       break;
   }

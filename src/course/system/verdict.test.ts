@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { createSystem, runCase } from './cases.fixture';
+import { getDamageShare } from './run/damage';
 import { createCall, createPart, type System } from './system';
 import type { Row } from './table';
 
@@ -125,4 +126,108 @@ it('tells of a full queue, even if its callers lose more time elsewhere', () => 
   const system = createSystem(5, [app, ads], [createCall('app', 'ads', { isOptional: true })]);
   const facts = listFacts(runCase(system, null));
   expect(facts).toContainEqual(expect.objectContaining({ type: 'queue', part: 'ads', waitUs: null }));
+});
+
+it('runs on until a queue that is about to be full has rejected messages', () => {
+  const system = createSystem(10, [app, { ...queue, queueLimit: 590 }, worker], queueCalls);
+  const { verdict, measures } = runCase(system, { type: 'refuses', part: 'worker' });
+  expect(verdict.tone).toBe('harm');
+  expect(measures.shares[0]?.failed).toBe(1);
+});
+
+it('repeats every message whose consumer fails after making its change', () => {
+  const system = createSystem(
+    4,
+    [app, queue, worker, createPart('mail', 'Mail'), db],
+    [
+      createCall('app', 'queue'),
+      createCall('queue', 'worker', { timeoutMs: 30_000 }),
+      createCall('worker', 'mail', { effect: 'changes' }),
+      createCall('worker', 'db'),
+    ],
+  );
+  const { verdict, measures } = runCase(system, { type: 'refuses', part: 'db' });
+  expect(getDamageShare(measures.damage, 'done twice')).toBeGreaterThan(0.9);
+  expect(verdict.label).toMatch(/^a backlog.*done twice$/);
+});
+
+it('gives a consumer’s dead replica no more messages', () => {
+  const system = createSystem(
+    10,
+    [app, queue, { ...worker, replicas: 2, workers: 2, workMs: 100, failoverMs: 60_000 }],
+    queueCalls.with(1, createCall('queue', 'worker', { timeoutMs: 30_000 })),
+  );
+  expect(runCase(system, { type: 'replica', part: 'worker' }).verdict.tone).toBe('fine');
+});
+
+it('names a failover’s outage before the repeats that it causes', () => {
+  const system = createSystem(
+    10,
+    [app, createPart('pay', 'Payments'), { ...db, replicas: 2 }],
+    [createCall('app', 'pay', { effect: 'changes' }), createCall('app', 'db')],
+    { retries: 1 },
+  );
+  expect(runCase(system, { type: 'replica', part: 'db' }).verdict.label).toMatch(
+    /fail for \d+ s; some done twice$/,
+  );
+});
+
+it('counts a failed request only for the parts that it changed', () => {
+  const system = createSystem(
+    10,
+    [app, db, createPart('stock', 'Stock'), createPart('pay', 'Payments')],
+    ['db', 'stock', 'pay'].map((to) => createCall('app', to, { effect: 'changes' })),
+  );
+  const { damage } = runCase(system, { type: 'refuses', part: 'stock' }).measures;
+  const { count = 0, parts } = damage.find(({ type }) => type === 'failed but done') ?? {};
+  expect(count).toBeGreaterThan(500);
+  expect(parts).toEqual([{ id: 'db', count }]);
+});
+
+it('doesn’t take the trough between two waves of long waits for a steady state', () => {
+  const system: System = {
+    ...createSystem(
+      5,
+      [createPart('app', 'App', { workers: 96 }), createPart('pdf', 'PDF')],
+      [createCall('app', 'pdf', { skips: ['page'], timeoutMs: 120_000 })],
+      { patienceMs: 10_000 },
+    ),
+    kinds: [
+      { id: 'page', name: 'Page', perSecond: 5, entry: 'app' },
+      { id: 'export', name: 'Export', perSecond: 1, entry: 'app' },
+    ],
+  };
+  expect(runCase(system, { type: 'hangs', part: 'pdf' }).measures.trend).not.toBeNull();
+});
+
+it('counts the repeats that a backlog causes after the repair', () => {
+  const system = createSystem(
+    4,
+    [app, queue, { ...worker, workers: 20 }, { ...db, workers: 1, workMs: 40 }],
+    [...queueCalls, createCall('worker', 'db'), createCall('app', 'db', { effect: 'changes' })],
+    { patienceMs: 600, retries: 1 },
+  );
+  const { damage } = runCase(system, { type: 'refuses', part: 'worker' }).measures;
+  expect(damage.find(({ type }) => type === 'done twice')?.laterCount).toBeGreaterThan(20);
+});
+
+it('names lost changes beside slow answers', () => {
+  const system = createSystem(
+    4,
+    [app, db],
+    [createCall('app', 'db', { isOptional: true, effect: 'changes' })],
+  );
+  expect(runCase(system, { type: 'hangs', part: 'db' }).verdict.label).toBe('all slow; changes are lost');
+});
+
+it('says that an optional call is skipped until its dead replica is dropped', () => {
+  const fraud = createPart('fraud', 'Fraud', { replicas: 3 });
+  const system = createSystem(
+    20,
+    [app, fraud],
+    [createCall('app', 'fraud', { isOptional: true, timeoutMs: 300 })],
+  );
+  expect(runCase(system, { type: 'replica', part: 'fraud' }).verdict.label).toMatch(
+    /^served, in part for (9|10) s$/,
+  );
 });

@@ -26,11 +26,15 @@ const SLOW_SHARE = 0.05;
 
 /** Failures that end sooner than this are only a warning. */
 const MIN_HARM_S = 5;
+const WORSENING = ', getting worse';
+const CHANGES_LOST = 'changes are lost';
 /** An outage can easily last this long, so a verdict names a queue that would be full sooner. */
 const SOON_FULL_S = 3600;
 
 export const isWorking = ({ failed, slow }: Shares): boolean =>
   failed < FEW_FAILING_SHARE && failed + slow < SLOW_SHARE;
+
+const isFailing = ({ failed }: Shares) => failed >= FAILING_SHARE;
 
 export const NOT_SIMULATED: Verdict = { tone: 'unknown', label: 'not simulated', severity: 10 };
 
@@ -45,18 +49,20 @@ function describeKinds(
   system: System,
   shares: readonly Shares[],
   status: 'failed' | 'slow',
-  isSelected: (shares: Shares) => boolean,
+  isSelected: (shares: Shares, kind: number) => boolean,
+  suffix = '',
 ): string | null {
   const selected = system.kinds
     .flatMap(({ name }, index) => {
       const entry = shares[index] as Shares;
-      return isSelected(entry) ? { name, share: entry[status] } : [];
+      return isSelected(entry, index) ? { name, share: entry[status] } : [];
     })
     .sort((a, b) => Number(b.share > 0.5) - Number(a.share > 0.5));
   // A rare kind that mostly fails must not vanish in a frequent one that mostly works.
   const texts = groups(selected, ({ share }) => share > 0.5).map(([isMost, kinds]) => {
     const amount = describeAmount((isMost ? Math.min : Math.max)(...kinds.map(({ share }) => share)));
-    const text = `${amount} ${status === 'failed' ? 'fail' : 'slow'}`;
+    const words = `${amount} ${status === 'failed' ? 'fail' : 'slow'}`;
+    const text = words === 'all fail' && suffix === WORSENING ? words : words + suffix;
     return kinds.length === shares.length ? text : `${formatList(kinds.map(({ name }) => name))}: ${text}`;
   });
   return texts.join('; ') || null;
@@ -65,6 +71,9 @@ function describeKinds(
 /** Whether users were still harmed when the run ended, and nothing was improving. */
 export const isStuck = ({ recovery, laterHarmS }: Measures): boolean =>
   recovery?.type === 'stuck' && laterHarmS > recovery.seconds / 2;
+
+/** Whether a backlog was watched after the repair, and didn't shrink. */
+export const isPermanent = ({ drainS, isEstimate }: Backlog): boolean => isEstimate && drainS === null;
 
 /** Returns the seconds from the fault's end until a backlog would fill its queue. Undefined if it is full, or not growing. */
 export function getSecondsUntilFull(
@@ -79,38 +88,46 @@ export function getSecondsUntilFull(
 function findWorst(system: System, fault: Fault | null, measures: Measures): readonly [Tone, string] {
   const { shares, onset, trend, damage, recovery } = measures;
   if (isStuck(measures)) return ['harm', 'outage goes on'];
-  const addTrend = (label: string) =>
-    trend && shares.some(({ failed }) => failed < 0.995) ? `${label}, getting worse` : label;
-  const failing = describeKinds(system, shares, 'failed', ({ failed }) => failed >= FAILING_SHARE);
-  if (failing) return ['harm', addTrend(failing)];
-  const early =
-    onset && describeKinds(system, onset.shares, 'failed', ({ failed }) => failed >= FAILING_SHARE);
-  if (early && onset.seconds >= MIN_HARM_S) return ['harm', `${early} for ${formatSeconds(onset.seconds)}`];
-  const later = describeKinds(
-    system,
-    measures.laterShares,
-    'failed',
-    ({ failed }) => failed >= FAILING_SHARE,
-  );
-  if (later && measures.laterHarmS >= MIN_HARM_S) return ['harm', `${later} after the repair`];
-  const slow = describeKinds(system, shares, 'slow', (s) => !isWorking(s) && s.slow > s.failed);
-  if (slow) return ['warning', addTrend(slow)];
+  const worsening = trend ? WORSENING : '';
+  const failing = describeKinds(system, shares, 'failed', isFailing, worsening);
+  // The start and the aftermath are told where they are clearly worse than the steady state.
+  const describeSpell = (spell: readonly Shares[], suffix: string) =>
+    describeKinds(
+      system,
+      spell,
+      'failed',
+      (entry, kind) => {
+        const settled = shares[kind] as Shares;
+        return isFailing(entry) && (!isFailing(settled) || (settled.failed <= 0.5 && entry.failed > 0.5));
+      },
+      suffix,
+    );
+  const spellLength = ` for ${formatSeconds(onset?.seconds ?? 0)}`;
+  const early = onset && describeSpell(onset.shares, spellLength);
+  const phases = [
+    onset && onset.seconds >= MIN_HARM_S && early,
+    failing,
+    measures.laterHarmS >= MIN_HARM_S && describeSpell(measures.laterShares, ' after the repair'),
+  ].filter(Boolean);
+  if (phases.length > 0) return ['harm', phases.join(', then ')];
+  const slow = describeKinds(system, shares, 'slow', (s) => !isWorking(s) && s.slow > s.failed, worsening);
+  if (slow) return ['warning', slow];
   const lostShare = getDamageShare(damage, 'lost');
-  if (lostShare >= FAILING_SHARE) return ['warning', 'changes are lost'];
-  const few = describeKinds(system, shares, 'failed', (s) => !isWorking(s));
-  if (few) return ['warning', addTrend(few)];
+  if (lostShare >= FAILING_SHARE) return ['warning', CHANGES_LOST];
+  const few = describeKinds(system, shares, 'failed', (s) => !isWorking(s), worsening);
+  if (few) return ['warning', few];
   if (trend) return ['warning', 'still getting worse'];
   if (lostShare > 0) return ['warning', 'a few changes are lost'];
   if (measures.laterHarmS > 2) return ['warning', 'harm after the repair'];
+  if (measures.backlogs.some(isPermanent)) return ['warning', 'a backlog that stays'];
   if (measures.backlogs.length > 0) {
     const fullS = min(measures.backlogs, (backlog) => getSecondsUntilFull(system, backlog)) ?? Infinity;
     return ['warning', fullS < SOON_FULL_S ? `a backlog, full in ${formatSeconds(fullS)}` : 'a backlog'];
   }
   if (measures.saturatedPart) return ['warning', 'at its limit'];
   if (onset) {
-    const spell =
-      early ?? describeKinds(system, onset.shares, 'slow', (s) => s.slow > s.failed) ?? 'a few fail';
-    return ['warning', `${spell} for ${formatSeconds(onset.seconds)}`];
+    const spell = early ?? describeKinds(system, onset.shares, 'slow', (s) => s.slow > s.failed, spellLength);
+    return ['warning', spell ?? `a few fail${spellLength}`];
   }
   if (getDamageShare(damage, 'failed but done') >= FEW_FAILING_SHARE) return ['warning', 'a few fail'];
   if (recovery?.type === 'stuck') return ['warning', 'never fully back'];
@@ -122,30 +139,40 @@ function findWorst(system: System, fault: Fault | null, measures: Measures): rea
     const isOptional = system.calls.some((call) => call.isOptional && call.to === getFailedPart(fault));
     return ['fine', isOptional ? 'served without it' : 'served, in part'];
   }
+  if (measures.incompleteOnset)
+    return ['fine', `served, in part for ${formatSeconds(measures.incompleteOnset.seconds)}`];
   return ['fine', measures.isAllServed ? 'all served' : 'nearly all served'];
 }
 
-/** Adds repeated changes to a verdict. They neither hide other harm, nor hide behind it if they are frequent. */
-function addRepeats([tone, label]: readonly [Tone, string], { damage }: Measures): readonly [Tone, string] {
+/** Adds lost and repeated changes to a verdict. They neither hide other harm, nor hide behind it if they are frequent. */
+function addDamage(
+  [tone, worst]: readonly [Tone, string],
+  { damage, shares }: Measures,
+): readonly [Tone, string] {
+  const hasLosses = getDamageShare(damage, 'lost') >= FAILING_SHARE && worst !== CHANGES_LOST;
+  const label = hasLosses ? `${worst}; ${CHANGES_LOST}` : worst;
   const share = getDamageShare(damage, 'done twice');
   if (share >= FEW_FAILING_SHARE) {
     const repeats = `${describeAmount(share)} done twice`;
     return ['harm', tone === 'harm' || tone === 'warning' ? `${label}; ${repeats}` : repeats];
   }
   const count = sum(damage, (entry) => (entry.type === 'done twice' ? entry.count : 0));
-  return count > 0 && tone === 'fine' ? ['warning', `${count} done twice`] : [tone, label];
+  if (count === 0 || tone !== 'fine') return [tone, label];
+  const isIncomplete = shares.some(({ incomplete }) => incomplete >= FAILING_SHARE);
+  return ['warning', `${isIncomplete ? `${label}; ` : ''}${count} done twice`];
 }
 
 const BASE_SEVERITY: Readonly<Record<Tone, number>> = { fine: 0, unknown: 10, warning: 20, harm: 30 };
 
 export function judge(system: System, fault: Fault | null, measures: Measures): Verdict {
-  const [tone, label] = addRepeats(findWorst(system, fault, measures), measures);
+  const [tone, label] = addDamage(findWorst(system, fault, measures), measures);
   const { shares, onset, damage } = measures;
   const weigh = (all: readonly Shares[]) => mean(all, ({ failed, slow }) => failed + slow / 3) ?? 0;
   const harm = [
     weigh(shares),
     onset ? (weigh(onset.shares) * onset.seconds) / measures.faultS : 0,
     getDamageShare(damage, 'done twice'),
+    getDamageShare(damage, 'lost') / 2,
   ];
   const later = isStuck(measures) ? 2 : Math.min(measures.laterHarmS, 100) / 2000;
   return { tone, label, severity: BASE_SEVERITY[tone] + (max(harm) ?? 0) + later };

@@ -23,7 +23,7 @@ import {
   timeout,
 } from 'cockatiel';
 import { type Fault, getFailedPart } from '#/course/system/fault';
-import { getDeliveryLimit, REDELIVERY_MS } from '#/course/system/protocol/queue';
+import { getDeliveryLimit } from '#/course/system/protocol/queue';
 import { CALL_POLICY } from '#/course/system/protocol/service';
 import { USER_PAUSE_MS } from '#/course/system/protocol/users';
 import {
@@ -156,7 +156,7 @@ function createQueue({ system, send, work }: Process, { id, queueLimit }: Part):
     slots: bulkhead(getDeliveryLimit(system, call), queueLimit),
   }));
   const deliver = (call: Call, query: Query): Promise<number> =>
-    send(call.to, query, call.timeoutMs).catch(() => wait(REDELIVERY_MS).then(() => deliver(call, query)));
+    send(call.to, query, call.timeoutMs).catch(() => wait(call.timeoutMs).then(() => deliver(call, query)));
   return async (query) => {
     await work();
     if (consumers.some(({ slots }) => slots.queueSlots === 0)) throw new Error('The queue is full.');

@@ -298,9 +298,9 @@ function findDamageTypes(system: System, { tries, status }: TracedRequest): stri
   return Object.entries(found).flatMap(([type, isFound]) => (isFound ? type : []));
 }
 
-function checkDamage({ system, requests }: TracedRun, { damage }: Measures, repairUs: number): string[] {
+function checkDamage({ system, requests }: TracedRun, { damage }: Measures, recoveredUs: number): string[] {
   const ended = requests.filter(
-    (r) => r.sentUs < repairUs && r.endedUs >= FAULT_START_US && r.endedUs < Infinity,
+    (r) => r.sentUs < recoveredUs && r.endedUs >= FAULT_START_US && r.endedUs < Infinity,
   );
   const found = ended.flatMap((request) =>
     findDamageTypes(system, request).map((type) => `${request.kind} ${type}`),
@@ -377,7 +377,11 @@ export function checkRow(system: System, row: Row, isHealthy: boolean): string[]
     ...checkShares(run, counted, measures.shares),
     ...checkShares(run, early, onset?.shares ?? []),
     ...checkShares(run, later, measures.laterShares),
-    ...checkDamage(run, measures, repairS * second),
+    ...checkDamage(
+      run,
+      measures,
+      (repairS + Math.max(measures.laterHarmS, measures.recovery?.seconds ?? 0)) * second,
+    ),
     ...(verdict.tone === 'fine' ? checkGreen(run, verdict, measures, counted) : []),
     ...(isHealthy ? checkRecovery(run, measures, repairS) : []),
     ...(fault && !hasReason ? ['it has no reason'] : []),

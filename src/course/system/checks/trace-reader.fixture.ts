@@ -76,7 +76,7 @@ function readEntry(system: System, messages: Map<number, Message>, entry: Entry)
   if (type === 'timer set') messages.get(Number(entry.name))?.timers.push({ setUs: at, firedUs: Infinity });
   if (type === 'timer fired')
     Object.assign(messages.get(Number(entry.name))?.timers.at(-1) ?? {}, { firedUs: at });
-  if ((type !== 'sent' && type !== 'delivered') || entry.kind === 'fill') return;
+  if ((type !== 'sent' && type !== 'delivered') || entry.kind === 'fill' || entry.kind === 'poll') return;
   const { from, to, kind } = entry;
   const body = entry.body as unknown as Request;
   const message = messages.get(body.ref);

@@ -1,7 +1,7 @@
 /** Follows a request's spans to where it was refused, or where it lost most of its time. */
 
 import { greatest } from 'd3-array';
-import { LATENCY_US } from '../protocol';
+import { LATENCY_US } from '../protocol/attempts';
 import { getOverlapUs, type Hop } from '../run/load';
 import { isAnswered, listSegments, type Span, type UserRequest } from '../run/spans';
 

@@ -58,7 +58,8 @@ function explainSettled(faultRun: FaultRun, measures: Measures): Fact[] {
     (fact) => fact.type === 'cut' || ('part' in fact && fact.part === failedPart),
   );
   // A queue gives its consumer no more than that can handle, so the consumer's load would hide the overload.
-  const isThrottled = (fact: Fact) => fact.type === 'load' && backlogCalls.some(({ to }) => to === fact.part);
+  const isThrottled = (fact: Fact) =>
+    (fact.type === 'load' || fact.type === 'unused') && backlogCalls.some(({ to }) => to === fact.part);
   const facts = [
     ...harm,
     ...(isFaultTold ? [] : explainFault()),

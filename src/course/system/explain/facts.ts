@@ -243,7 +243,7 @@ export function createExplainer({ run, repairS }: FaultRun, period: Period) {
     const needed = load.holdUs === null ? null : (load.perSecond * load.holdUs) / second;
     // With workers to spare for what arrives now, the queue is left from earlier, and the call is not to blame.
     if (load.busy > load.workers * 0.9 && needed !== null && needed < load.workers * 0.8)
-      return [...describeLoad(part), ...describeQueue(part)];
+      return describeQueue(part);
     return [
       ...explainSlowCall({ call, caller: part }),
       describeWait({ call, caller: part }, true),
@@ -350,7 +350,7 @@ export function createExplainer({ run, repairS }: FaultRun, period: Period) {
           .filter(isAnswered)
           .map(({ endedUs }) => endedUs),
       );
-      if (confirmedPerSecond === 0 || confirmedPerSecond >= perSecond * 0.98) return [];
+      if (confirmedPerSecond >= perSecond * 0.98) return [];
       const limit = getDeliveryLimit(system, call);
       return [{ type: 'lag', call: call.id, caller: call.from, perSecond, confirmedPerSecond, limit }];
     },

@@ -80,7 +80,9 @@ export function describeFact(system: System, fact: Fact): string {
     }
     case 'load': {
       const retries =
-        fact.retryShare >= 0.1 ? ` Retries make up ${formatShare(fact.retryShare)} of them.` : '';
+        fact.retryShare >= 0.1
+          ? ` ${system.users.retries > 0 ? 'Retries by services and users' : 'Retries'} make up ${formatShare(fact.retryShare)} of them.`
+          : '';
       return `${getName(fact.part)} gets ${formatRounded(fact.perSecond)} requests per second, and can handle ${formatRounded(fact.capacity)}.${retries}`;
     }
     case 'hits':
@@ -102,6 +104,8 @@ export function describeFact(system: System, fact: Fact): string {
       return describeQueue(system, fact);
     case 'lag': {
       const consumer = getName(getCall(system, fact.call).to);
+      if (fact.confirmedPerSecond === 0)
+        return `${getName(fact.caller)} gets ${formatRounded(fact.perSecond)} messages per second, and ${consumer} confirms none.`;
       return `${getName(fact.caller)} gets ${formatRounded(fact.perSecond)} messages per second, and ${consumer} confirms ${formatRounded(fact.confirmedPerSecond)}, taking up to ${formatNumber(fact.limit)} at a time.`;
     }
     case 'shared':

@@ -6,6 +6,9 @@ import { sampleDurationUs } from '#/protocols/service/workload';
 import type { Part } from '../system';
 import type { Reply, Request, SystemContext, SystemRecords } from './types';
 
+/** The latency of every link, each way. */
+export const LATENCY_US = 100;
+
 /** Each start of a node numbers its attempts in a series of its own: 128 nodes can start 4 times. */
 export const REF_SERIES = 512;
 const MAX_STARTS = 4;

@@ -4,15 +4,13 @@ import { type Command, defineProtocol, type NodeId, nodeId, type Protocol, Simul
 import { ms, second } from '#/engine/units';
 import type { Fault } from '../fault';
 import { getPart, listCallsFrom, type Part, type System, USERS } from '../system';
-import { listReplicas } from './attempts';
+import { LATENCY_US, listReplicas } from './attempts';
 import { createCache } from './cache';
 import { createQueue } from './queue';
 import { createService, listSentCalls } from './service';
 import type { SystemDisk, SystemMessages, SystemParams, SystemRole } from './types';
 import { createUsers } from './users';
 
-/** The latency of every link, each way. */
-export const LATENCY_US = 100;
 /** Every fault begins at this second, after a healthy start. */
 export const FAULT_START_S = 5;
 /** No run is longer. Its times then stay small integers, which engines store without boxing. */

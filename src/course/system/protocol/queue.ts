@@ -1,13 +1,15 @@
-/** A durable message queue. It answers once it has stored a message, and delivers that to each consumer at least once. */
+/**
+ * A durable message queue from which consumers pull. It answers once it has stored a message. A consumer's replica gets
+ * a message only when it has room for one, and a message that it doesn't confirm within the timeout is offered again.
+ */
 
 import type { NodeId } from '#/engine/sim';
-import { ms } from '#/engine/units';
 import { type Call, getPart, listCallsFrom, type Part, type System } from '../system';
 import {
   createAttempt,
-  createBalancer,
   createTimeouts,
   drawWorkUs,
+  LATENCY_US,
   type RefCounter,
   record,
   sendReply,
@@ -16,19 +18,31 @@ import {
   type Timeouts,
   takeExpired,
 } from './attempts';
-import type { Ending, Request, SystemContext, SystemDisk, SystemRole } from './types';
+import type { Reply, Request, SystemContext, SystemDisk, SystemRole } from './types';
 
-/** How long a delivery that failed keeps its place before it is repeated. */
-export const REDELIVERY_MS = 1000;
+interface Delivery {
+  /** An index into the queue's calls. */
+  readonly consumer: number;
+  readonly offset: number;
+  readonly attempt: number;
+  /** Whether the consumer has reported a failure. The message still waits for its timeout. */
+  hasFailed: boolean;
+}
 
-type Delivery = { readonly consumer: number; readonly offset: number; readonly attempt: number };
+interface ReplicaState {
+  readonly node: NodeId;
+  /** How many more messages it can take. */
+  room: number;
+  lastSentUs: number;
+}
 
 interface ConsumerState {
-  /** The offsets of the messages that wait for their first delivery, from `next` on. */
-  readonly offsets: number[];
+  /** The messages that are on offer, from `next` on. */
+  readonly offers: Delivery[];
   next: number;
-  openCount: number;
-  turn: number;
+  unconfirmedCount: number;
+  /** Those that have polled. The one that has waited longest for a message is first. */
+  readonly replicas: ReplicaState[];
   readonly timeouts: Timeouts;
 }
 
@@ -39,57 +53,90 @@ interface QueueState extends RefCounter {
   readonly open: Record<number, Delivery>;
 }
 
-type TimerData = { stored: number } | { redeliver: Delivery } | { timeouts: number } | null;
+type TimerData = { stored: number } | { timeouts: number };
 
-/** Returns how many messages a queue hands to a consumer at a time. */
-export function getDeliveryLimit(system: System, { to, bulkhead }: Call): number {
-  const { type, workers, replicas } = getPart(system, to);
-  return bulkhead || workers * (type === 'database' ? 1 : replicas);
+/** Returns how many messages one replica of a consumer takes at a time. */
+export const getPrefetch = (system: System, { to, bulkhead }: Call): number =>
+  bulkhead || getPart(system, to).workers;
+
+/** Returns how many messages all replicas of a consumer take at a time. */
+export function getDeliveryLimit(system: System, call: Call): number {
+  const { type, replicas } = getPart(system, call.to);
+  return getPrefetch(system, call) * (type === 'database' ? 1 : replicas);
 }
+
+const createOffer = (consumer: number, offset: number, attempt = 1): Delivery => ({
+  consumer,
+  offset,
+  attempt,
+  hasFailed: false,
+});
 
 export function createQueue(system: System, part: Part): SystemRole<QueueState> {
   const calls = listCallsFrom(system, part.id);
-  const consumers = calls.map((call) => ({
-    callIndex: system.calls.indexOf(call),
-    limit: getDeliveryLimit(system, call),
-    isSkipped: system.kinds.map(({ id }) => call.skips.includes(id)),
-    pickReplica: createBalancer(getPart(system, call.to)),
-  }));
-  const getConsumer = (index: number) => consumers[index] as (typeof consumers)[number];
-  const getConsumerState = (state: QueueState, index: number) => state.consumers[index] as ConsumerState;
+  const callIndexes = calls.map((call) => system.calls.indexOf(call));
+  const isSkipped = (consumer: number, kind: number) =>
+    calls[consumer]?.skips.includes(system.kinds[kind]?.id ?? '');
+  const getConsumer = (state: QueueState, index: number) => state.consumers[index] as ConsumerState;
 
-  function deliver(ctx: SystemContext, state: QueueState, delivery: Delivery): void {
-    const { callIndex, pickReplica } = getConsumer(delivery.consumer);
-    const consumerState = getConsumerState(state, delivery.consumer);
-    const message = ctx.list('messages')?.[delivery.offset] as Request;
-    const request = createAttempt(ctx, state, message, callIndex, delivery.attempt);
-    state.open[request.ref] = delivery;
-    ctx.send(pickReplica(ctx, consumerState.turn++), 'request', request);
-    startTimeout(ctx, consumerState.timeouts, request.ref);
-  }
-
-  function deliverWaiting(ctx: SystemContext, state: QueueState): void {
-    for (const [consumer, consumerState] of state.consumers.entries()) {
-      const { offsets } = consumerState;
-      while (consumerState.openCount < getConsumer(consumer).limit && consumerState.next < offsets.length) {
-        consumerState.openCount++;
-        deliver(ctx, state, { consumer, offset: offsets[consumerState.next++] as number, attempt: 1 });
-      }
+  function deliverOffers(ctx: SystemContext, state: QueueState, index: number): void {
+    const consumer = getConsumer(state, index);
+    const { offers, replicas } = consumer;
+    while (consumer.next < offers.length) {
+      const position = replicas.findIndex(({ room }) => room > 0);
+      if (position < 0) return;
+      const [replica] = replicas.splice(position, 1) as [ReplicaState];
+      replicas.push(replica);
+      replica.room--;
+      replica.lastSentUs = ctx.monotonic();
+      const delivery = offers[consumer.next++] as Delivery;
+      const message = ctx.list('messages')?.[delivery.offset] as Request;
+      const request = createAttempt(ctx, state, message, callIndexes[index] as number, delivery.attempt);
+      state.open[request.ref] = delivery;
+      ctx.send(replica.node, 'request', request);
+      startTimeout(ctx, consumer.timeouts, request.ref);
     }
   }
 
-  function endDelivery(ctx: SystemContext, state: QueueState, ref: number, ending: Ending): void {
+  function handlePoll(
+    ctx: SystemContext,
+    state: QueueState,
+    node: NodeId,
+    index: number,
+    room: number,
+  ): void {
+    const { replicas } = getConsumer(state, index);
+    const replica = replicas.find((known) => known.node === node);
+    if (!replica) replicas.push({ node, room, lastSentUs: 0 });
+    // A poll that has crossed a delivery is out of date.
+    else if (ctx.monotonic() - replica.lastSentUs > 2 * LATENCY_US) replica.room = room;
+    deliverOffers(ctx, state, index);
+  }
+
+  function handleReply(ctx: SystemContext, state: QueueState, from: NodeId, ref: number, reply: Reply): void {
     const delivery = state.open[ref];
     if (!delivery) return;
-    delete state.open[ref];
-    record(ctx, 'ended', [ref, ending]);
-    if (ending !== 'answer') {
-      const redeliver = { ...delivery, attempt: delivery.attempt + 1 };
-      return ctx.after(`redeliver ${ref}`, REDELIVERY_MS * ms, { redeliver });
+    record(ctx, 'ended', [ref, reply]);
+    const consumer = getConsumer(state, delivery.consumer);
+    if (reply === 'answer') {
+      delete state.open[ref];
+      consumer.unconfirmedCount--;
+      ctx.append('confirmed', [delivery.consumer, delivery.offset]);
+    } else delivery.hasFailed = true;
+    if (reply !== 'answer' && reply !== 'failure') return;
+    (consumer.replicas.find(({ node }) => node === from) as ReplicaState).room++;
+    deliverOffers(ctx, state, delivery.consumer);
+  }
+
+  function offerAgain(ctx: SystemContext, state: QueueState, index: number): void {
+    const { timeouts, offers } = getConsumer(state, index);
+    for (const ref of takeExpired(ctx, timeouts, state.open)) {
+      const { offset, attempt, hasFailed } = state.open[ref] as Delivery;
+      delete state.open[ref];
+      if (!hasFailed) record(ctx, 'ended', [ref, 'timeout']);
+      offers.push(createOffer(index, offset, attempt + 1));
     }
-    ctx.append('confirmed', [delivery.consumer, delivery.offset]);
-    getConsumerState(state, delivery.consumer).openCount--;
-    deliverWaiting(ctx, state);
+    deliverOffers(ctx, state, index);
   }
 
   function store(ctx: SystemContext, state: QueueState, ref: number): void {
@@ -97,45 +144,53 @@ export function createQueue(system: System, part: Part): SystemRole<QueueState> 
     delete state.arriving[ref];
     const offset = ctx.list('messages')?.length ?? 0;
     ctx.append('messages', request);
-    for (const [index, { isSkipped }] of consumers.entries())
-      if (!isSkipped[request.kind]) getConsumerState(state, index).offsets.push(offset);
     sendReply(ctx, from, ref, 'answer');
-    deliverWaiting(ctx, state);
+    for (const [index, consumer] of state.consumers.entries()) {
+      if (isSkipped(index, request.kind)) continue;
+      consumer.unconfirmedCount++;
+      consumer.offers.push(createOffer(index, offset));
+      deliverOffers(ctx, state, index);
+    }
   }
 
-  const isFull = (state: QueueState) =>
-    state.consumers.some(({ offsets, next }) => offsets.length - next >= Math.max(1, part.queueLimit));
+  const isFull = ({ consumers }: QueueState) =>
+    consumers.some(({ unconfirmedCount }) => unconfirmedCount >= Math.max(1, part.queueLimit));
 
-  function recover(ctx: SystemContext, { messages = [], confirmed = [] }: Partial<SystemDisk>): QueueState {
-    if (ctx.params.refusingPart !== part.id) ctx.after('resume', 0);
-    return {
-      lastRef: startRefs(ctx),
-      arriving: {},
-      open: {},
-      consumers: calls.map(({ timeoutMs }, index) => {
-        const done = new Set(confirmed.flatMap(([consumer, offset]) => (consumer === index ? offset : [])));
-        const { isSkipped } = getConsumer(index);
-        return {
-          offsets: messages.flatMap(({ kind }, offset) =>
-            isSkipped[kind] || done.has(offset) ? [] : offset,
-          ),
-          next: 0,
-          openCount: 0,
-          turn: 0,
-          timeouts: createTimeouts(index, timeoutMs),
-        };
-      }),
-    };
-  }
+  const recover = (
+    ctx: SystemContext,
+    { messages = [], confirmed = [] }: Partial<SystemDisk>,
+  ): QueueState => ({
+    lastRef: startRefs(ctx),
+    arriving: {},
+    open: {},
+    consumers: calls.map(({ timeoutMs }, index) => {
+      const done = new Set(confirmed.flatMap(([consumer, offset]) => (consumer === index ? offset : [])));
+      const offers = messages.flatMap(({ kind }, offset) =>
+        isSkipped(index, kind) || done.has(offset) ? [] : createOffer(index, offset),
+      );
+      return {
+        offers,
+        next: 0,
+        unconfirmedCount: offers.length,
+        replicas: [],
+        timeouts: createTimeouts(index, timeoutMs),
+      };
+    }),
+  });
 
   return {
     init: (ctx) => recover(ctx, {}),
     onRecover: recover,
     onMessage(ctx, state, { from, kind, body }) {
+      const isRefusing = ctx.params.refusingPart === part.id;
       if (kind === 'fill') return;
+      if (kind === 'poll') {
+        if (!isRefusing) handlePoll(ctx, state, from, callIndexes.indexOf(body.call), body.room);
+        return;
+      }
       const { ref } = body;
-      if (kind !== 'request') return endDelivery(ctx, state, ref, kind);
-      if (ctx.params.refusingPart === part.id) return sendReply(ctx, from, ref, 'refusal');
+      if (kind !== 'request') return handleReply(ctx, state, from, ref, kind);
+      if (isRefusing) return sendReply(ctx, from, ref, 'refusal');
       if (isFull(state)) return sendReply(ctx, from, ref, 'rejection');
       state.arriving[ref] = { from, request: body };
       record(ctx, 'started', ref);
@@ -143,11 +198,8 @@ export function createQueue(system: System, part: Part): SystemRole<QueueState> 
     },
     onTimer(ctx, state, timer) {
       const data = timer.data as TimerData;
-      if (data === null) return deliverWaiting(ctx, state);
-      if ('stored' in data) return store(ctx, state, data.stored);
-      if ('redeliver' in data) return deliver(ctx, state, data.redeliver);
-      const { timeouts } = getConsumerState(state, data.timeouts);
-      for (const ref of takeExpired(ctx, timeouts, state.open)) endDelivery(ctx, state, ref, 'timeout');
+      if ('stored' in data) store(ctx, state, data.stored);
+      else offerAgain(ctx, state, data.timeouts);
     },
   };
 }

@@ -29,6 +29,7 @@ import {
   createBalancer,
   createTimeouts,
   drawWorkUs,
+  listReplicas,
   type RefCounter,
   record,
   sendReply,
@@ -37,7 +38,15 @@ import {
   type Timeouts,
   takeExpired,
 } from './attempts';
-import type { Ending, Reply, Request, SystemContext, SystemRole } from './types';
+import { getPrefetch } from './queue';
+import {
+  type Ending,
+  type Reply,
+  type Request,
+  type SystemContext,
+  type SystemRole,
+  USER_CALL,
+} from './types';
 
 /** The settings of every call's backoff, retry budget and circuit breaker. */
 export const CALL_POLICY = {
@@ -51,6 +60,10 @@ export const CALL_POLICY = {
   breakerOpenUs: 5 * second,
   breakerProbes: 1,
 } as const;
+
+const POLL_TIMER = 'poll';
+/** How often a consumer tells its queues how much room it has. Each reply does so too. */
+const POLL_INTERVAL_US = 250 * ms;
 
 interface Step {
   readonly call: Call;
@@ -88,6 +101,8 @@ interface ServiceState extends RefCounter {
   /** For each attempt that awaits its reply, the ref of its job. */
   readonly open: Record<number, number>;
   readonly steps: readonly StepState[];
+  /** By the index of a call, the jobs that came through it. */
+  readonly jobCounts: number[];
 }
 
 /** Lists the calls that a part makes itself: its own, each followed by those that stand in for a cache. */
@@ -126,9 +141,27 @@ export function createService(system: System, part: Part): SystemRole<ServiceSta
     order: 'first in, first out',
     shedsExpired: false,
   };
+  const subscriptions = system.calls.flatMap((call, index) => {
+    const source = getPart(system, call.from);
+    if (call.to !== part.id || source.type !== 'queue') return [];
+    return { index, queue: listReplicas(source)[0] as NodeId, prefetch: getPrefetch(system, call) };
+  });
+  const pickOwnReplica = createBalancer(part);
   const getStep = (job: Job) => steps[job.step] as Step;
   const getStepState = (state: ServiceState, job: Job) => state.steps[job.step] as StepState;
   const setJobTimer = (ctx: SystemContext, ref: number, delayUs: number) => ctx.after(`${ref}`, delayUs, ref);
+
+  function pollQueues(ctx: SystemContext, { jobCounts }: ServiceState): void {
+    ctx.after(POLL_TIMER, POLL_INTERVAL_US);
+    const isStandby = part.type === 'database' && pickOwnReplica(ctx, 0) !== ctx.self;
+    if (isStandby || ctx.params.refusingPart === part.id) return;
+    for (const { index, queue, prefetch } of subscriptions)
+      ctx.send(queue, 'poll', { call: index, room: prefetch - (jobCounts[index] as number) });
+  }
+
+  function countJob({ jobCounts }: ServiceState, { call }: Request, change: number): void {
+    if (call !== USER_CALL) (jobCounts[call] as number) += change;
+  }
 
   function startQueuedJobs(ctx: SystemContext, state: ServiceState): void {
     for (const { id } of startJobs(state.pool, poolPolicy, ctx.monotonic()).started) {
@@ -142,6 +175,7 @@ export function createService(system: System, part: Part): SystemRole<ServiceSta
     if (ctx.params.refusingPart === part.id) return sendReply(ctx, from, ref, 'refusal');
     if (admitJob(state.pool, poolPolicy, { id: ref, arrivedUs: ctx.monotonic(), deadline: null }) === 'full')
       return sendReply(ctx, from, ref, 'rejection');
+    countJob(state, request, 1);
     state.jobs[ref] = {
       from,
       request,
@@ -162,6 +196,7 @@ export function createService(system: System, part: Part): SystemRole<ServiceSta
 
   function endJob(ctx: SystemContext, state: ServiceState, job: Job, reply: Reply): void {
     delete state.jobs[job.request.ref];
+    countJob(state, job.request, -1);
     sendReply(ctx, job.from, job.request.ref, reply);
     if (part.type !== 'loop') releaseWorker(ctx, state, job);
   }
@@ -246,24 +281,29 @@ export function createService(system: System, part: Part): SystemRole<ServiceSta
   }
 
   return {
-    init: (ctx) => ({
-      lastRef: startRefs(ctx),
-      pool: createPool(ctx.monotonic()),
-      jobs: {},
-      open: {},
-      steps: steps.map(({ call, params }, index) => ({
-        ...createCallerState(params),
-        timeouts: createTimeouts(index, call.timeoutMs),
-        openCalls: 0,
-        // Callers start at different replicas, so that they don't move in step.
-        turn: ctx.choose(1024),
-      })),
-    }),
+    init(ctx) {
+      if (subscriptions.length > 0) ctx.after(POLL_TIMER, 0);
+      return {
+        lastRef: startRefs(ctx),
+        pool: createPool(ctx.monotonic()),
+        jobs: {},
+        open: {},
+        jobCounts: system.calls.map(() => 0),
+        steps: steps.map(({ call, params }, index) => ({
+          ...createCallerState(params),
+          timeouts: createTimeouts(index, call.timeoutMs),
+          openCalls: 0,
+          // Callers start at different replicas, so that they don't move in step.
+          turn: ctx.choose(1024),
+        })),
+      };
+    },
     onMessage(ctx, state, { from, kind, body }) {
       if (kind === 'request') acceptRequest(ctx, state, from, body);
-      else if (kind !== 'fill') endAttempt(ctx, state, body.ref, kind, from);
+      else if (kind !== 'fill' && kind !== 'poll') endAttempt(ctx, state, body.ref, kind, from);
     },
     onTimer(ctx, state, timer) {
+      if (timer.name === POLL_TIMER) return pollQueues(ctx, state);
       const data = timer.data as number | { timeouts: number };
       if (typeof data !== 'number') {
         const { timeouts } = state.steps[data.timeouts] as StepState;

@@ -25,6 +25,8 @@ export type SystemMessages = Record<Reply, { readonly ref: number }> & {
   request: Request;
   /** Stores what a caller has read after a miss. */
   fill: { readonly key: number };
+  /** Tells a queue how many more messages a consumer's replica can take. `call` is an index into the system's calls. */
+  poll: { readonly call: number; readonly room: number };
 };
 
 /** The faults that the simulator has no command for. Each text is an id, or empty. */

@@ -74,7 +74,7 @@ export function createUsers(system: System): SystemRole<UsersState> {
       };
     },
     onMessage(ctx, state, { kind, body }) {
-      if (kind !== 'request' && kind !== 'fill') endTry(ctx, state, body.ref, kind);
+      if (kind !== 'request' && kind !== 'fill' && kind !== 'poll') endTry(ctx, state, body.ref, kind);
     },
     onTimer(ctx, state, timer) {
       const data = timer.data as TimerData;

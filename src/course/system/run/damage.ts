@@ -17,7 +17,7 @@ export interface Damage {
   readonly total: number;
   /** The parts whose data it concerns, each with the number of those requests, most first. */
   readonly parts: readonly { readonly id: string; readonly count: number }[];
-  /** How many of `count` came about only after the period, from work that was still waiting. */
+  /** How many of `count` came about only after the repair. */
   readonly laterCount: number;
 }
 
@@ -79,7 +79,8 @@ function inspectRequest(system: System, request: UserRequest): Finding[] {
   if (request.isAnswered) collectMissing(system, request.tries.at(-1) as Span, missing, true);
   for (const call of missing) {
     if (call.effect === 'reads' || changes.some(([job]) => job?.call === call)) continue;
-    if (!isStillWaiting(request.tries, call)) findings.push({ type: 'lost', part: call.to, atUs: 0 });
+    if (!isStillWaiting(request.tries, call))
+      findings.push({ type: 'lost', part: call.to, atUs: request.endedUs });
   }
   return findings;
 }
@@ -99,7 +100,7 @@ const countByPart = (requests: readonly (readonly Finding[])[]): Damage['parts']
     .sort((a, b) => b.count - a.count);
 
 /** Inspects the requests that were under way in a period and have ended, with all that they did up to the run's end. */
-export function findDamage(run: Run, period: Period): Damage[] {
+export function findDamage(run: Run, period: Period, repairUs: number): Damage[] {
   if (run.system.calls.every(({ effect }) => effect === 'reads')) return [];
   return groupRequests(run, { fromUs: 0, toUs: period.toUs }).flatMap((all, kind) => {
     const requests = all.filter(({ endedUs }) => endedUs >= period.fromUs && endedUs !== NEVER);
@@ -118,7 +119,7 @@ export function findDamage(run: Run, period: Period): Damage[] {
         count: damaged.length,
         total: requests.length,
         parts: countByPart(damaged),
-        laterCount: damaged.filter((findings) => findings.every(({ atUs }) => atUs >= period.toUs)).length,
+        laterCount: damaged.filter((findings) => findings.every(({ atUs }) => atUs >= repairUs)).length,
       };
     });
   });

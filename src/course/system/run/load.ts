@@ -3,7 +3,8 @@
 import { mean, quantile } from 'd3-array';
 import type { NodeId } from '#/engine/sim';
 import { second } from '#/engine/units';
-import { FAULT_START_S, LATENCY_US } from '../protocol';
+import { FAULT_START_S } from '../protocol';
+import { LATENCY_US } from '../protocol/attempts';
 import { type Call, getPart } from '../system';
 import {
   getSeconds,

@@ -16,7 +16,15 @@ import {
   type Recovery,
   type Trend,
 } from './run-fault';
-import { findSpellS, isHarmed, isImpaired, measureRates, measureShares, type Shares } from './shares';
+import {
+  findSpellS,
+  isHarmed,
+  isImpaired,
+  measureRates,
+  measureShares,
+  type RequestTest,
+  type Shares,
+} from './shares';
 import { createPeriod, isAnswered, listAttempts, NEVER, type Period, type Run, sliceSent } from './spans';
 
 /** A pool that is this busy can't be told from one whose queue grows slowly. */
@@ -42,6 +50,8 @@ export interface Measures {
   readonly shares: readonly Shares[];
   /** A spell at the fault's start that was worse than the settled state, as before a failover. */
   readonly onset: { readonly seconds: number; readonly shares: readonly Shares[] } | null;
+  /** Like `onset`, for answers that lacked an optional call. */
+  readonly incompleteOnset: Measures['onset'];
   /** Whether no request was slow or failed, from the fault's start on. */
   readonly isAllServed: boolean;
   /** Whether the counted requests were too few for any to meet the fault. */
@@ -49,6 +59,7 @@ export interface Measures {
   readonly trend: Trend | null;
   /** The id of a part whose workers were nearly always busy, and that users need or that still answers most calls. */
   readonly saturatedPart: string | null;
+  /** From the fault's start until the system has recovered. */
   readonly damage: readonly Damage[];
   readonly backlogs: readonly Backlog[];
   readonly recovery: Recovery | null;
@@ -64,9 +75,16 @@ function isBehind(run: Run, call: Call, period: Period): boolean {
   const open =
     sum(deliveries, ({ sentUs, endedUs }) => getOverlapUs(sentUs, endedUs, period)) /
     (period.toUs - period.fromUs);
+  const { kinds } = run.system;
+  const hasWork = listAttempts(run, call.from).some(
+    ({ reply, doneUs, request, children }) =>
+      reply === 'answer' &&
+      doneUs < period.toUs - second &&
+      !call.skips.includes(kinds[request.kind]?.id ?? '') &&
+      !children.some((child) => child.call === call && isAnswered(child) && child.endedUs < period.toUs),
+  );
   return (
-    (recent.length > 0 && !recent.some(isAnswered)) ||
-    open >= getDeliveryLimit(run.system, call) * SATURATED_SHARE
+    (hasWork && !recent.some(isAnswered)) || open >= getDeliveryLimit(run.system, call) * SATURATED_SHARE
   );
 }
 
@@ -81,7 +99,11 @@ function findBacklog(faultRun: FaultRun, { id }: Part, baseline: Baseline | null
   const isGrowing = length > 10 && isQueueGrowing(run, id, FAULT_START_S, repairS);
   const isStalled = length > 0 && listCallsFrom(run.system, id).some((call) => isBehind(run, call, counted));
   if (length <= threshold && !isStalled && !(isGrowing && !baseline?.isStable)) return null;
-  const backlog = { part: id, length, growthPerSecond: getSlope(fromS, repairS) };
+  const backlog = {
+    part: id,
+    length,
+    growthPerSecond: isQueueGrowing(run, id, fromS, repairS) ? getSlope(fromS, repairS) : 0,
+  };
   if (run.nowS - repairS < 10) return { ...backlog, drainS: null, isEstimate: false };
   const afterwards = lengths.slice(repairS);
   const peakS = afterwards.indexOf(max(afterwards) ?? 0);
@@ -92,13 +114,18 @@ function findBacklog(faultRun: FaultRun, { id }: Part, baseline: Baseline | null
   return { ...backlog, drainS, isEstimate: true };
 }
 
-function findOnset({ run, counted }: FaultRun, baseline: Baseline | null): Measures['onset'] {
+/** @param healthyRates For each kind, the share of requests that meet the test without a fault. */
+function findOnset(
+  { run, counted }: FaultRun,
+  test: RequestTest,
+  healthyRates: readonly number[] = [],
+): Measures['onset'] {
   if (!run.fault) return null;
   const early = { fromUs: FAULT_START_S * second, toUs: counted.fromUs };
-  const usualRates = measureRates(run, counted, isHarmed).map((rate, kind) =>
-    Math.max(rate, baseline?.harmed[kind] ?? 0),
+  const usualRates = measureRates(run, counted, test).map((rate, kind) =>
+    Math.max(rate, healthyRates[kind] ?? 0),
   );
-  const seconds = findSpellS(run, early, isHarmed, usualRates, run.fault.type === 'replica');
+  const seconds = findSpellS(run, early, test, usualRates, run.fault.type === 'replica');
   if (seconds === 0) return null;
   return { seconds, shares: measureShares(run, createPeriod(FAULT_START_S, FAULT_START_S + seconds)) };
 }
@@ -120,12 +147,17 @@ export function measureRun(faultRun: FaultRun, baseline: Baseline | null): Measu
     faultS: repairS - FAULT_START_S,
     runS: run.nowS,
     shares: measureShares(run, counted),
-    onset: findOnset(faultRun, baseline),
+    onset: findOnset(faultRun, isHarmed, baseline?.harmed),
+    incompleteOnset: findOnset(faultRun, (_, { missing }) => missing.length > 0, baseline?.impaired),
     isAllServed: measureRates(run, whole, isHarmed).every((rate) => rate === 0),
     isUntested: isFaultUntested(run, counted),
     trend,
     saturatedPart: saturated?.id ?? null,
-    damage: findDamage(run, createPeriod(FAULT_START_S, repairS)),
+    damage: findDamage(
+      run,
+      createPeriod(FAULT_START_S, repairS + Math.max(laterHarmS, recovery?.seconds ?? 0)),
+      repairS * second,
+    ),
     backlogs: parts.flatMap((part) => (part.type === 'queue' && findBacklog(faultRun, part, baseline)) || []),
     recovery,
     laterHarmS,

@@ -96,11 +96,19 @@ export function isQueueGrowing(run: Run, part: string, fromS: number, toS: numbe
   return (min(last) ?? 0) > 0 && (mean(last) ?? 0) > first * 1.02 + 3;
 }
 
-/** Whether a job has waited for its calls so long that such waits were still piling up when the count began. */
-function hasLongWaits(run: Run, part: string, counted: Period): boolean {
-  const nowUs = run.nowS * second;
-  const settlingUs = counted.fromUs - FAULT_START_S * second;
-  return listAttempts(run, part).some((job) => Math.min(job.doneUs, nowUs) - getWorkEndUs(job) > settlingUs);
+/**
+ * Finds a trend that long waits for calls hide. Such waits pile up for as long as one lasts, and then end in waves, so
+ * a queue can shrink for a minute while it grows from each wave to the next.
+ */
+function findSlowTrend(run: Run, part: string, counted: Period): Trend | null {
+  const { nowS } = run;
+  const longestUs =
+    max(listAttempts(run, part), (job) => Math.min(job.doneUs, nowS * second) - getWorkEndUs(job)) ?? 0;
+  if (2 * longestUs > counted.fromUs - FAULT_START_S * second) return { type: 'waits', part };
+  const waveS = Math.ceil(longestUs / second);
+  if (waveS < COUNTED_S / 2) return null;
+  const getMeanLength = (toS: number) => mean(sliceLengths(run, part, toS - waveS, toS)) ?? 0;
+  return getMeanLength(nowS) > getMeanLength(nowS - waveS) * 1.1 + 3 ? { type: 'queue', part } : null;
 }
 
 /** Whether entries still expire that were stored before the fault, while many misses are not filled. */
@@ -150,7 +158,8 @@ function findTrend(run: Run, counted: Period): Trend | null {
     if (hasWorkers(part) && isQueueGrowing(run, id, counted.fromUs / second, run.nowS))
       return { type: 'queue', part: id };
     if (part.type === 'queue' && isFillingUp(run, part, counted)) return { type: 'backlog', part: id };
-    if (isService(part) && hasLongWaits(run, id, counted)) return { type: 'waits', part: id };
+    const slowTrend = isService(part) && findSlowTrend(run, id, counted);
+    if (slowTrend) return slowTrend;
   }
   const cache = run.system.parts.find(
     ({ id, type }) => type === 'cache' && isCacheEmptying(run, id, counted),
@@ -163,7 +172,14 @@ export function isFaultUntested(run: Run, period: Period): boolean {
   const { system, fault } = run;
   const part = fault?.type === 'cut' ? getCall(system, fault.call).to : getFailedPart(fault);
   if (part === null || getHealthyPerSecond(system, part) === 0) return false;
-  return sliceSent(listAttempts(run, part), period).length === 0;
+  // A consumer that is down asks for no messages.
+  const hasMessages = system.calls.some(
+    ({ from, to }) =>
+      to === part &&
+      getPart(system, from).type === 'queue' &&
+      sliceLengths(run, from, period.fromUs / second, period.toUs / second).every((length) => length > 0),
+  );
+  return !hasMessages && sliceSent(listAttempts(run, part), period).length === 0;
 }
 
 /** Returns the time before which every request has ended, or is at least known to be slow. */
@@ -226,8 +242,8 @@ function watchRecovery(recorder: Recorder, baseline: Baseline, wasImpaired: bool
     } else if (
       watchedS >= MIN_STUCK_S &&
       calmS < 2 &&
-      !isImproving(recorder, 30) &&
-      !isImproving(recorder, 10)
+      // A slow drain shows only over a long time, and one that has just begun only over a short one.
+      ![watchedS / 2, 30, 10].some((periodS) => isImproving(recorder, periodS))
     )
       return { type: 'stuck', seconds: watchedS };
     else if (isLast) return { type: 'recovering', seconds: watchedS };
@@ -255,9 +271,6 @@ export function runFault(
   recorder.advance(FAULT_START_S + Math.max(minFaultS, getShortestFaultS(system, fault)));
   if (recorder.isTooLarge) return null;
   let trend = findTrend(recorder, getCounted());
-  // A cache whose entries outlive the longest fault can't settle either.
-  const canSettle = ({ type, part }: Trend) =>
-    type !== 'cache' || getPart(system, part).ttlMs < MAX_FAULT_S * 1000;
   // Until slow work has had time to end, only its shortest jobs would be measured.
   const slowWorkUs = fault?.type === 'slow' ? getPart(system, fault.part).workMs * fault.factor * ms : 0;
   const isTooEarly = (counted: Period) =>
@@ -265,7 +278,7 @@ export function runFault(
     isFaultUntested(recorder, counted) ||
     isHarmRising(recorder, counted);
   while (
-    (trend ? canSettle(trend) : isTooEarly(getCounted())) &&
+    (trend || isTooEarly(getCounted())) &&
     !recorder.isTooLarge &&
     recorder.nowS < FAULT_START_S + MAX_FAULT_S &&
     recorder.usedBudget < FAULT_BUDGET

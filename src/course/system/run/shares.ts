@@ -58,7 +58,7 @@ const MIN_EXCESS = 2.5;
  * Finds where a spell of bad requests at the start of a period ends. That is the point up to which they most exceed
  * their usual share (a cumulative sum), so a stray one much later doesn't prolong it.
  * @param usualRates For each kind, the share of requests that meet the test anyway.
- * @param isExpected Whether there is a known cause for a spell, so that one request is enough where none is usual.
+ * @param isExpected Whether there is a known cause for a spell, so that one of the first requests is enough where none is usual.
  * @returns Whole seconds from the period's start, or 0 if there is no such spell.
  */
 export function findSpellS(
@@ -72,11 +72,12 @@ export function findSpellS(
     const usual = usualRates[kind] ?? 0;
     const allowance = usual + Math.max(0.02, Math.min(usual, 0.15));
     let excess = 0;
-    let peak = isExpected && usual === 0 ? 0 : MIN_EXCESS;
+    let peak = 0;
     let endUs = period.fromUs;
-    for (const request of requests) {
+    for (const [index, request] of requests.entries()) {
       excess += Number(test(run.system, request)) - allowance;
-      if (excess <= peak) continue;
+      const isFrequent = isExpected && usual === 0 && excess >= (index + 1) / 4;
+      if (excess <= peak || (excess <= MIN_EXCESS && !isFrequent)) continue;
       peak = excess;
       endUs = request.sentUs + 1;
     }

@@ -63,7 +63,7 @@ export function CallSettings({ system, call, isExample, onEdit, onCut }: CallSet
       </div>
       <p className={styles.note}>
         {isDelivery
-          ? 'A message that isn’t confirmed within the timeout is delivered again. 0 messages at a time means one for each worker.'
+          ? 'A message that isn’t confirmed within the timeout is delivered again. Each replica takes at most this many messages at a time. 0 means one for each of its workers.'
           : 'A bulkhead limits how many of these calls can wait at the same time. Further calls fail at once. 0 means no limit.'}
       </p>
       {!isDelivery && (

@@ -8,6 +8,7 @@ import {
 } from '#/course/system/edit';
 import {
   type Call,
+  createPart,
   getPart,
   hasWorkers,
   isService,
@@ -37,7 +38,8 @@ const NOTES = {
   database: 'Each worker runs one query at a time. Further replicas are standbys.',
   cache:
     'After a miss, the caller makes the calls below, and stores the answer here. A cache without calls always answers.',
-  queue: 'It stores each message, and delivers it to every consumer until that consumer confirms it.',
+  queue:
+    'It stores each message. Every consumer pulls it, and gets it again until that consumer confirms it.',
 };
 const CALL_HEADINGS = {
   threads: 'Calls, in order',
@@ -159,7 +161,8 @@ export function PartSettings(props: PartSettingsProps) {
           legendHidden
           value={part.type}
           options={SERVICE_TYPES}
-          onChange={(type) => change({ type })}
+          // Eight threads are few, but eight event loops would be a large machine.
+          onChange={(type) => change({ type, workers: createPart(part.id, part.name, { type }).workers })}
         />
       )}
       <p className={styles.note}>{NOTES[part.type]}</p>

@@ -1,5 +1,11 @@
 import { addKind, changeKind, removeKind } from '#/course/system/edit';
-import { isService, MAX_KINDS, type System, type Users } from '#/course/system/system';
+import {
+  isService,
+  MAX_KINDS,
+  MAX_SIMULATED_PER_SECOND,
+  type System,
+  type Users,
+} from '#/course/system/system';
 import { Button, ButtonRow, PlusIcon, Select } from '#/web/ui';
 import { NameField, RetriesField, SettingField } from './fields';
 import styles from './Rail.module.css';
@@ -45,6 +51,9 @@ export function UserSettings({ system, onEdit }: { system: System; onEdit: (syst
           </div>
         </div>
       ))}
+      <p className={styles.note}>
+        Up to {MAX_SIMULATED_PER_SECOND} requests per second in total are simulated.
+      </p>
       <RateNotice system={system} onEdit={onEdit} />
       {kinds.length < MAX_KINDS && (
         <ButtonRow>
