@@ -13,7 +13,7 @@ import type { Shares } from './run/shares';
 import { getSeconds } from './run/spans';
 import { getPart, getTotalPerSecond, listFallbacks, MAX_SIMULATED_PER_SECOND, type System } from './system';
 import type { Row } from './table';
-import { getSecondsUntilFull, isPermanent, isStuck } from './verdict';
+import { getSecondsUntilFull, isPermanent, isStuck, isWorking } from './verdict';
 
 /** Says what became of one kind of request, as in "80 % failed, 20 % slow". */
 export function describeShares({ count, served, slow, failed, incomplete }: Shares): string {
@@ -26,7 +26,7 @@ export function describeShares({ count, served, slow, failed, incomplete }: Shar
   const text = parts
     .flatMap(([share, word]) => (share > 0 ? `${formatShare(share)} ${word}` : []))
     .join(', ');
-  return incomplete >= 0.01 ? `${text} (${formatShare(incomplete)} without an optional call)` : text;
+  return incomplete >= 0.01 ? `${text} (${formatShare(incomplete)} had to skip an optional call)` : text;
 }
 
 /** Says what happens after the repair, as in "recovers after about 7 s". */
@@ -37,6 +37,8 @@ function describeRecovery(measures: Measures): string {
   switch (recovery.type) {
     case 'recovered':
       if (measures.backlogs.some(isPermanent)) return 'users are served, but the backlog stays';
+      if (recovery.seconds <= 1 && measures.onset && measures.shares.every(isWorking))
+        return 'the repair causes no further harm';
       if (recovery.seconds <= 1)
         return measures.backlogs.length > 0 ? 'only the backlog is left' : 'recovers at once';
       return laterHarmS <= 1
@@ -53,13 +55,28 @@ function describeRecovery(measures: Measures): string {
   }
 }
 
-function describeOnset({ kinds }: System, { seconds, shares }: NonNullable<Measures['onset']>): string {
-  const texts = shares.flatMap((entry, index) =>
-    entry.count > 0 && (entry.served < 1 || entry.incomplete > 0)
-      ? `${kinds[index]?.name}: ${describeShares(entry)}.`
-      : [],
-  );
-  return `The first ${formatSeconds(seconds)} are the worst. ${texts.join(' ')}`;
+/** Tells how the kinds fared that were worse off at the fault's start than later. */
+function describeOnset({ kinds }: System, measures: Measures): string | null {
+  const onset = measures.onset ?? measures.incompleteOnset;
+  const texts = (onset?.shares ?? []).flatMap((early, index) => {
+    const settled = measures.shares[index] as Shares;
+    const isWorse =
+      early.failed > settled.failed ||
+      early.served < settled.served ||
+      (early.served === 1 && early.incomplete > settled.incomplete);
+    return early.count > 0 && isWorse ? `${kinds[index]?.name}: ${describeShares(early)}` : [];
+  });
+  return onset && texts.length > 0
+    ? `In the first ${formatSeconds(onset.seconds)}, ${texts.join('; ')}.`
+    : null;
+}
+
+function describeFragility(
+  system: System,
+  { part, busyShare, maxTries }: NonNullable<Measures['fragility']>,
+): string {
+  const { name } = getPart(system, part);
+  return `${name} is ${formatShare(busyShare)} busy, and some calls to it already time out. Each can be tried ${maxTries} times, which is more than it can handle, so one burst could start an overload that lasts.`;
 }
 
 function describeDamage(system: System, { type, kind, count, total, parts, laterCount }: Damage): string {
@@ -82,12 +99,13 @@ function describeDamage(system: System, { type, kind, count, total, parts, later
 }
 
 function describeBacklog(system: System, row: Row, backlog: Backlog): string {
-  const { length, drainS, isEstimate } = backlog;
+  const { length, peak, drainS, isEstimate } = backlog;
   const fullS = getSecondsUntilFull(system, backlog);
   const { name } = getPart(system, backlog.part);
   const sentences = [
     `About ${formatRounded(length)} messages wait in ${name} after ${formatSeconds(row.measures?.faultS ?? 0)}.`,
   ];
+  if (peak > length * 1.5 + 10) sentences.push(`They peak at ${formatRounded(peak)} later.`);
   if (drainS !== null)
     sentences.push(
       `After the repair, they drain in about ${formatSeconds(drainS)}${isEstimate ? ' (extrapolated)' : ''}.`,
@@ -159,7 +177,7 @@ function describeOtherRuns({ runs, verdict }: Row): string | null {
   const others = runs.filter((run) => omitNumbers(run.verdict.label) !== omitNumbers(verdict.label));
   if (others.length === 0) return null;
   const labels = [...new Set(others.map((run) => `“${run.verdict.label}”`))];
-  return `Chance decides this: it is the worst of ${runs.length} runs, and ${others.length} ended as ${formatList(labels)}.`;
+  return `Chance decides this: of ${runs.length} runs, this one did most harm overall, and ${others.length} ended as ${formatList(labels)}.`;
 }
 
 export interface Report {
@@ -194,9 +212,9 @@ export function createReport(system: System, row: Row): Report {
     return { title, reasons: [], findings: [finding], recovery: null, assumptions: [] };
   }
   const recovery = describeRecovery(measures);
-  const onset = measures.onset ?? measures.incompleteOnset;
   const findings = [
-    onset && describeOnset(system, onset),
+    describeOnset(system, measures),
+    measures.fragility && describeFragility(system, measures.fragility),
     measures.trend && describeTrend(system, measures.trend, measures.faultS),
     ...measures.damage.map((damage) => describeDamage(system, damage)),
     ...measures.backlogs.map((backlog) => describeBacklog(system, row, backlog)),

@@ -48,13 +48,14 @@ function isRecoveryUncertain(system: System, { measures, reasons }: Row): boolea
 }
 
 /** Whether chance could have decided how users fared during the fault. */
-function isNearThreshold({ shares, saturatedPart }: Measures, { tone }: Verdict): boolean {
+function isNearThreshold({ shares, saturatedPart, fragility }: Measures, { tone }: Verdict): boolean {
   const isNear = (share: number, count: number, threshold: number) =>
     // Requests in a queue fail together, so this allows three standard errors of independent ones.
     share > 0 && Math.abs(share - threshold) < 3 * Math.sqrt((threshold * (1 - threshold)) / count);
   if (shares.some(({ failed }) => failed > 0.5)) return false;
   return (
     saturatedPart !== null ||
+    fragility !== null ||
     tone === 'unknown' ||
     shares.some(
       ({ count, failed, slow }) =>

@@ -231,3 +231,38 @@ it('says that an optional call is skipped until its dead replica is dropped', ()
     /^served, in part for (9|10) s$/,
   );
 });
+
+it('is not green while retries could tip a busy part into overload, even if the run survives', () => {
+  const auth = createPart('auth', 'Auth', { workers: 40, workMs: 20 });
+  const system = createSystem(90, [app, auth], [createCall('app', 'auth', { timeoutMs: 800, retries: 2 })], {
+    slowMs: 3000,
+  });
+  const fault = { type: 'slow', part: 'auth', factor: 10 } as const;
+  expect(runCase(system, fault).verdict.label).toBe('may tip into overload');
+  const withBudget = { ...system, calls: system.calls.map((call) => ({ ...call, hasBudget: true })) };
+  expect(runCase(withBudget, fault).verdict.tone).toBe('fine');
+});
+
+it('doesn’t blame a harmless fault for the slow requests that come anyway', () => {
+  const system = createSystem(
+    3,
+    [app, createPart('pay', 'Payments', { workers: 3, workMs: 300 }), queue, worker],
+    [createCall('app', 'pay', { timeoutMs: 10_000 }), ...queueCalls],
+    { patienceMs: 10_000 },
+  );
+  for (const part of ['app', 'queue', 'worker'])
+    expect(runCase(system, { type: 'slow', part, factor: 10 }).measures).toMatchObject({
+      onset: null,
+      laterHarmS: 0,
+    });
+});
+
+it('runs on while a queue grows too slowly to show in one minute', () => {
+  const system = createSystem(
+    40,
+    [createPart('app', 'App', { workers: 32, workMs: 30, queueLimit: 100_000 }), createPart('ads', 'Ads')],
+    [createCall('app', 'ads', { isOptional: true, timeoutMs: 820 })],
+    { patienceMs: 10_000 },
+  );
+  expect(runCase(system, { type: 'hangs', part: 'ads' }).verdict.label).toMatch(/fail|getting worse/);
+});

@@ -26,7 +26,6 @@ const SLOW_SHARE = 0.05;
 
 /** Failures that end sooner than this are only a warning. */
 const MIN_HARM_S = 5;
-const WORSENING = ', getting worse';
 const CHANGES_LOST = 'changes are lost';
 /** An outage can easily last this long, so a verdict names a queue that would be full sooner. */
 const SOON_FULL_S = 3600;
@@ -61,8 +60,7 @@ function describeKinds(
   // A rare kind that mostly fails must not vanish in a frequent one that mostly works.
   const texts = groups(selected, ({ share }) => share > 0.5).map(([isMost, kinds]) => {
     const amount = describeAmount((isMost ? Math.min : Math.max)(...kinds.map(({ share }) => share)));
-    const words = `${amount} ${status === 'failed' ? 'fail' : 'slow'}`;
-    const text = words === 'all fail' && suffix === WORSENING ? words : words + suffix;
+    const text = `${amount} ${status === 'failed' ? 'fail' : 'slow'}${suffix}`;
     return kinds.length === shares.length ? text : `${formatList(kinds.map(({ name }) => name))}: ${text}`;
   });
   return texts.join('; ') || null;
@@ -88,8 +86,9 @@ export function getSecondsUntilFull(
 function findWorst(system: System, fault: Fault | null, measures: Measures): readonly [Tone, string] {
   const { shares, onset, trend, damage, recovery } = measures;
   if (isStuck(measures)) return ['harm', 'outage goes on'];
-  const worsening = trend ? WORSENING : '';
-  const failing = describeKinds(system, shares, 'failed', isFailing, worsening);
+  const worsening = trend && shares.some(({ failed }) => failed < 0.995) ? ', getting worse' : '';
+  const failing = describeKinds(system, shares, 'failed', isFailing);
+  const alsoSlow = describeKinds(system, shares, 'slow', (entry) => !isFailing(entry) && entry.slow > 0.5);
   // The start and the aftermath are told where they are clearly worse than the steady state.
   const describeSpell = (spell: readonly Shares[], suffix: string) =>
     describeKinds(
@@ -106,17 +105,21 @@ function findWorst(system: System, fault: Fault | null, measures: Measures): rea
   const early = onset && describeSpell(onset.shares, spellLength);
   const phases = [
     onset && onset.seconds >= MIN_HARM_S && early,
-    failing,
+    failing && [failing, alsoSlow].filter(Boolean).join('; ') + worsening,
     measures.laterHarmS >= MIN_HARM_S && describeSpell(measures.laterShares, ' after the repair'),
   ].filter(Boolean);
   if (phases.length > 0) return ['harm', phases.join(', then ')];
-  const slow = describeKinds(system, shares, 'slow', (s) => !isWorking(s) && s.slow > s.failed, worsening);
-  if (slow) return ['warning', slow];
+  const isFewFailing = ({ failed }: Shares) => failed >= FEW_FAILING_SHARE;
+  const isSlow = (entry: Shares) => !isWorking(entry) && (entry.slow >= SLOW_SHARE || !isFewFailing(entry));
+  const lesser = [
+    describeKinds(system, shares, 'slow', isSlow),
+    describeKinds(system, shares, 'failed', isFewFailing),
+  ].filter(Boolean);
+  if (lesser.length > 0) return ['warning', lesser.join('; ') + worsening];
   const lostShare = getDamageShare(damage, 'lost');
   if (lostShare >= FAILING_SHARE) return ['warning', CHANGES_LOST];
-  const few = describeKinds(system, shares, 'failed', (s) => !isWorking(s), worsening);
-  if (few) return ['warning', few];
   if (trend) return ['warning', 'still getting worse'];
+  if (measures.fragility) return ['warning', 'may tip into overload'];
   if (lostShare > 0) return ['warning', 'a few changes are lost'];
   if (measures.laterHarmS > 2) return ['warning', 'harm after the repair'];
   if (measures.backlogs.some(isPermanent)) return ['warning', 'a backlog that stays'];
@@ -145,10 +148,7 @@ function findWorst(system: System, fault: Fault | null, measures: Measures): rea
 }
 
 /** Adds lost and repeated changes to a verdict. They neither hide other harm, nor hide behind it if they are frequent. */
-function addDamage(
-  [tone, worst]: readonly [Tone, string],
-  { damage, shares }: Measures,
-): readonly [Tone, string] {
+function addDamage([tone, worst]: readonly [Tone, string], { damage }: Measures): readonly [Tone, string] {
   const hasLosses = getDamageShare(damage, 'lost') >= FAILING_SHARE && worst !== CHANGES_LOST;
   const label = hasLosses ? `${worst}; ${CHANGES_LOST}` : worst;
   const share = getDamageShare(damage, 'done twice');
@@ -158,8 +158,7 @@ function addDamage(
   }
   const count = sum(damage, (entry) => (entry.type === 'done twice' ? entry.count : 0));
   if (count === 0 || tone !== 'fine') return [tone, label];
-  const isIncomplete = shares.some(({ incomplete }) => incomplete >= FAILING_SHARE);
-  return ['warning', `${isIncomplete ? `${label}; ` : ''}${count} done twice`];
+  return ['warning', `${label}; ${count} done twice`];
 }
 
 const BASE_SEVERITY: Readonly<Record<Tone, number>> = { fine: 0, unknown: 10, warning: 20, harm: 30 };

@@ -57,8 +57,10 @@ function describeQueue(system: System, { part, waitUs, rejectedShare }: FactOf<'
   const { name, type } = getPart(system, part);
   const rejects = `rejects ${formatAmount(rejectedShare)} its requests, because ${type === 'queue' ? 'it' : 'its queue'} is full`;
   if (waitUs === null) return `${name} ${rejects}.`;
-  const waits = `Requests wait ${formatWait(waitUs)} in the queue of ${name}`;
-  return rejectedShare > 0 ? `${waits}, and ${formatShare(rejectedShare)} find it full.` : `${waits}.`;
+  const waits = `${name} starts on requests that have waited ${formatWait(waitUs)} in its queue`;
+  return rejectedShare > 0
+    ? `${waits}, and ${formatShare(rejectedShare)} find that queue full.`
+    : `${waits}.`;
 }
 
 export function describeFact(system: System, fact: Fact): string {

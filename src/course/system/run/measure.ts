@@ -4,7 +4,7 @@ import { max, mean, sum } from 'd3-array';
 import { second } from '#/engine/units';
 import { FAULT_START_S } from '../protocol';
 import { getDeliveryLimit } from '../protocol/queue';
-import { type Call, hasWorkers, listCallsFrom, type Part } from '../system';
+import { type Call, hasWorkers, listCallsFrom, type Part, type System } from '../system';
 import { type Damage, findDamage } from './damage';
 import { getOverlapUs, measureUsage } from './load';
 import {
@@ -25,7 +25,16 @@ import {
   type RequestTest,
   type Shares,
 } from './shares';
-import { createPeriod, isAnswered, listAttempts, NEVER, type Period, type Run, sliceSent } from './spans';
+import {
+  createPeriod,
+  isAnswered,
+  listAttempts,
+  NEVER,
+  type Period,
+  type Run,
+  type Span,
+  sliceSent,
+} from './spans';
 
 /** A pool that is this busy can't be told from one whose queue grows slowly. */
 const SATURATED_SHARE = 0.95;
@@ -36,10 +45,21 @@ export interface Backlog {
   /** Its unconfirmed messages when the fault ended, and how fast they were increasing. */
   readonly length: number;
   readonly growthPerSecond: number;
+  /** The most that it held from then on. */
+  readonly peak: number;
   /** Seconds from the repair until it is gone. Null if it wasn't shrinking, or if the run ended too soon to tell. */
   readonly drainS: number | null;
   /** Whether `drainS` continues a trend beyond the run's end. */
   readonly isEstimate: boolean;
+}
+
+/** A part that copes, but wouldn't if all the retries that are allowed were made. */
+interface Fragility {
+  readonly part: string;
+  /** The share of its workers that were busy. */
+  readonly busyShare: number;
+  /** The most attempts that it can get for one call. */
+  readonly maxTries: number;
 }
 
 export interface Measures {
@@ -59,6 +79,7 @@ export interface Measures {
   readonly trend: Trend | null;
   /** The id of a part whose workers were nearly always busy, and that users need or that still answers most calls. */
   readonly saturatedPart: string | null;
+  readonly fragility: Fragility | null;
   /** From the fault's start until the system has recovered. */
   readonly damage: readonly Damage[];
   readonly backlogs: readonly Backlog[];
@@ -66,6 +87,33 @@ export interface Measures {
   readonly laterHarmS: number;
   /** For each kind, in those seconds after the repair. */
   readonly laterShares: readonly Shares[];
+}
+
+/** A pool that is less busy hardly ever builds a queue by chance. */
+const FRAGILE_SHARE = 0.4;
+
+/** Returns how often an attempt can be repeated, by its own caller and by all those before it. */
+function countMaxTries(system: System, { call, parent, isDelivery }: Span): number {
+  if (!call || !parent) return 1 + system.users.retries;
+  if (isDelivery) return 1;
+  return (call.hasBudget ? 1 : 1 + call.retries) * countMaxTries(system, parent);
+}
+
+/**
+ * Finds a metastable state: calls to a busy part already time out, and their retries could overload it. One run can
+ * survive that by luck.
+ */
+function findFragility(run: Run, part: string, period: Period): Fragility | null {
+  const attempts = sliceSent(listAttempts(run, part), period);
+  const late = attempts.filter(
+    ({ ending, node, isDelivery }) => ending === 'timeout' && node !== null && !isDelivery,
+  );
+  if (late.length < Math.max(2, attempts.length / 500)) return null;
+  const { busy, workers } = measureUsage(run, part, period);
+  const busyShare = busy / workers;
+  const maxTries = max(late, (span) => countMaxTries(run.system, span)) ?? 1;
+  const isCoping = busyShare >= FRAGILE_SHARE && busyShare < SATURATED_SHARE;
+  return isCoping && busyShare * maxTries > 1 ? { part, busyShare, maxTries } : null;
 }
 
 /** Whether a queue's messages pile up, however few they are: its consumer confirms none, or never has room for more. */
@@ -102,9 +150,12 @@ function findBacklog(faultRun: FaultRun, { id }: Part, baseline: Baseline | null
   const backlog = {
     part: id,
     length,
+    peak: max(lengths.slice(repairS)) ?? 0,
     growthPerSecond: isQueueGrowing(run, id, fromS, repairS) ? getSlope(fromS, repairS) : 0,
   };
-  if (run.nowS - repairS < 10) return { ...backlog, drainS: null, isEstimate: false };
+  // During an outage that goes on, few messages wait only because few are sent.
+  const isStarved = length <= threshold && faultRun.recovery?.type !== 'recovered';
+  if (run.nowS - repairS < 10 || isStarved) return { ...backlog, drainS: null, isEstimate: false };
   const afterwards = lengths.slice(repairS);
   const peakS = afterwards.indexOf(max(afterwards) ?? 0);
   const goneS = afterwards.findIndex((left, s) => s >= peakS && left <= threshold);
@@ -153,6 +204,7 @@ export function measureRun(faultRun: FaultRun, baseline: Baseline | null): Measu
     isUntested: isFaultUntested(run, counted),
     trend,
     saturatedPart: saturated?.id ?? null,
+    fragility: parts.filter(hasWorkers).flatMap(({ id }) => findFragility(run, id, counted) ?? [])[0] ?? null,
     damage: findDamage(
       run,
       createPeriod(FAULT_START_S, repairS + Math.max(laterHarmS, recovery?.seconds ?? 0)),

@@ -31,6 +31,8 @@ export const COUNTED_S = 30;
 const FAULT_BUDGET = 0.5;
 /** A system has recovered once it has been well for this long. */
 const CALM_S = 10;
+/** A shorter queue comes and goes by chance. */
+const MIN_STANDING_LENGTH = 20;
 /** An outage isn't said to go on before this long after the repair. */
 const MIN_STUCK_S = 60;
 const MAX_RECOVERY_S = 180;
@@ -152,11 +154,20 @@ function isHarmRising(run: Run, counted: Period): boolean {
   });
 }
 
+/** Whether a long queue stands below its limit, where chance can hide a slow growth for a while. */
+function hasStandingQueue(run: Run, part: Part, counted: Period): boolean {
+  const lengths = sliceLengths(run, part.id, counted.fromUs / second, run.nowS);
+  if (!hasWorkers(part) || (min(lengths) ?? 0) <= MIN_STANDING_LENGTH) return false;
+  const isFull = sliceSent(listAttempts(run, part.id), counted).some(({ reply }) => reply === 'rejection');
+  return !isFull && isQueueGrowing(run, part.id, FAULT_START_S, run.nowS);
+}
+
 function findTrend(run: Run, counted: Period): Trend | null {
+  // The longer the fault, the slower the growth that can be told from chance.
+  const fromS = Math.min(counted.fromUs / second, Math.round(run.nowS * 0.6));
   for (const part of run.system.parts) {
     const { id } = part;
-    if (hasWorkers(part) && isQueueGrowing(run, id, counted.fromUs / second, run.nowS))
-      return { type: 'queue', part: id };
+    if (hasWorkers(part) && isQueueGrowing(run, id, fromS, run.nowS)) return { type: 'queue', part: id };
     if (part.type === 'queue' && isFillingUp(run, part, counted)) return { type: 'backlog', part: id };
     const slowTrend = isService(part) && findSlowTrend(run, id, counted);
     if (slowTrend) return slowTrend;
@@ -276,7 +287,8 @@ export function runFault(
   const isTooEarly = (counted: Period) =>
     counted.fromUs < FAULT_START_S * second + 4 * slowWorkUs ||
     isFaultUntested(recorder, counted) ||
-    isHarmRising(recorder, counted);
+    isHarmRising(recorder, counted) ||
+    system.parts.some((part) => hasStandingQueue(recorder, part, counted));
   while (
     (trend || isTooEarly(getCounted())) &&
     !recorder.isTooLarge &&

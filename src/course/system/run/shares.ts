@@ -73,9 +73,17 @@ export function findSpellS(
     const allowance = usual + Math.max(0.02, Math.min(usual, 0.15));
     let excess = 0;
     let peak = 0;
+    let badCount = 0;
+    let failedCount = 0;
     let endUs = period.fromUs;
     for (const [index, request] of requests.entries()) {
-      excess += Number(test(run.system, request)) - allowance;
+      const isBad = test(run.system, request);
+      excess += Number(isBad) - allowance;
+      badCount += Number(isBad);
+      failedCount += Number(isBad && !request.isAnswered);
+      // Slow requests come in bursts anyway, so with no known cause they must be far more than usual.
+      if (!isExpected && failedCount < MIN_EXCESS && badCount < (index + 1) * Math.min(0.6, 0.3 + 4 * usual))
+        continue;
       const isFrequent = isExpected && usual === 0 && excess >= (index + 1) / 4;
       if (excess <= peak || (excess <= MIN_EXCESS && !isFrequent)) continue;
       peak = excess;

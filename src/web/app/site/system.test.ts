@@ -57,6 +57,7 @@ test('a shared system is saved only once it is changed, and shows markup as text
   clickInDiagram(/→/);
   enter('Timeout (ms)', '500');
   await waitForText('Select a box');
+  expect(readMain()).toContain('Timeout (ms)');
   await reload();
   await waitForText('500 ms');
   expect(listSystems()).toMatchObject([{ calls: [{ timeoutMs: 500 }] }]);

@@ -31,6 +31,8 @@ interface SystemFrameProps {
   isWon: boolean;
   nextExample: ExampleId | null;
   onOpen: (key: string) => void;
+  /** Called when the first edit of a shared system has saved it under this key. */
+  onAdopt: (key: string) => void;
 }
 
 export function SystemFrame({
@@ -41,6 +43,7 @@ export function SystemFrame({
   isWon,
   nextExample,
   onOpen,
+  onAdopt,
 }: SystemFrameProps) {
   const table = useTable(system);
   const [undoStack, setUndoStack] = useState<readonly System[]>([]);
@@ -61,10 +64,10 @@ export function SystemFrame({
   }, [example, isMet, isWon, system]);
 
   function edit(next: System): void {
-    if (savedKey === null) return onOpen(addSystem(next));
     setUndoStack([...undoStack, system]);
     setGuess(null);
-    saveSystem(savedKey, next);
+    if (savedKey === null) onAdopt(addSystem(next));
+    else saveSystem(savedKey, next);
   }
 
   function undo(): void {
