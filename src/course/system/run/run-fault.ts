@@ -154,12 +154,18 @@ function isHarmRising(run: Run, counted: Period): boolean {
   });
 }
 
+/** Whether a part's queue can no longer matter during the fault: all its calls are optional, and already fail. */
+const isGivenUp = (run: Run, part: string, counted: Period): boolean =>
+  sliceSent(listAttempts(run, part), counted).every((span) => span.call?.isOptional && !isAnswered(span));
+
 /** Whether a long queue stands below its limit, where chance can hide a slow growth for a while. */
 function hasStandingQueue(run: Run, part: Part, counted: Period): boolean {
   const lengths = sliceLengths(run, part.id, counted.fromUs / second, run.nowS);
   if (!hasWorkers(part) || (min(lengths) ?? 0) <= MIN_STANDING_LENGTH) return false;
   const isFull = sliceSent(listAttempts(run, part.id), counted).some(({ reply }) => reply === 'rejection');
-  return !isFull && isQueueGrowing(run, part.id, FAULT_START_S, run.nowS);
+  return (
+    !isFull && isQueueGrowing(run, part.id, FAULT_START_S, run.nowS) && !isGivenUp(run, part.id, counted)
+  );
 }
 
 function findTrend(run: Run, counted: Period): Trend | null {
@@ -167,7 +173,8 @@ function findTrend(run: Run, counted: Period): Trend | null {
   const fromS = Math.min(counted.fromUs / second, Math.round(run.nowS * 0.6));
   for (const part of run.system.parts) {
     const { id } = part;
-    if (hasWorkers(part) && isQueueGrowing(run, id, fromS, run.nowS)) return { type: 'queue', part: id };
+    if (hasWorkers(part) && isQueueGrowing(run, id, fromS, run.nowS) && !isGivenUp(run, id, counted))
+      return { type: 'queue', part: id };
     if (part.type === 'queue' && isFillingUp(run, part, counted)) return { type: 'backlog', part: id };
     const slowTrend = isService(part) && findSlowTrend(run, id, counted);
     if (slowTrend) return slowTrend;
