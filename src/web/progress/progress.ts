@@ -13,7 +13,7 @@ import { emptyPuzzleProgress, type PuzzleProgress } from './puzzle-progress';
 import type { StoredDesigns } from './stored-designs';
 
 /** Raise it with each release that changes the format, or a tab of the release before would undo the change. */
-export const VERSION = 9;
+export const VERSION = 10;
 /** The format of 1.0.0. */
 export const MIN_VERSION = 5;
 
@@ -78,6 +78,8 @@ export interface Progress {
   readonly exercises: Readonly<Record<string, ExerciseProgress>>;
   /** The learner's designs of cards, oldest first. */
   readonly designs: StoredDesigns;
+  /** What the learner has made and won in “Your system”, oldest first. */
+  readonly systems: StoredDesigns;
   /** Keyed by the puzzle's id, wherever it was played. Plays of removed puzzles are retained. */
   readonly puzzles: Readonly<Record<string, PuzzleProgress>>;
   /** Keyed by the drill's id, or by `<drill's id>/assigned` for the cases of assignments. */
@@ -98,6 +100,7 @@ export const emptyProgress: Progress = {
   practice: {},
   exercises: {},
   designs: [],
+  systems: [],
   puzzles: {},
   drills: {},
   resetAtMs: 0,
