@@ -1,8 +1,4 @@
 // "Safe, or broken?". The slow tests in src/course/dares play every dare's attacks.
-import { encodeDesign } from '../src/course/designs/design-link';
-import { findSideTool } from '../src/course/side-tools';
-import { createDesign, readCase } from '../src/engine/designs/designs.fixture';
-import type { Design } from '../src/engine/designs/schema';
 import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { startIsolatedSite } from './support/isolated-site';
@@ -22,8 +18,6 @@ async function press(page: Page, ...names: (string | RegExp)[]): Promise<void> {
     await button(page, name).press('Enter');
   }
 }
-
-const getCardsPath = (design: Design) => `dare/#cards=${encodeDesign({ name: '<b>Checkout</b>', design })}`;
 
 const headline = (page: Page) => getByPart(page, 'headline');
 
@@ -112,56 +106,4 @@ test('explains damaged links', async ({ page }) => {
     await expect(page.getByText('The attack in this link is cut short')).toBeVisible();
     await expect(button(page, 'Broken')).toBeVisible();
   }
-  await open(page, getCardsPath(readCase('new-key.bug')).slice(0, -20));
-  await expect(page.getByText('This link can’t be opened')).toBeVisible();
-  await open(page, getCardsPath(createDesign([{ read: 'seat' }])));
-  await expect(page.getByText('There is no item “seat”')).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Open in the editor' })).toHaveCount(
-    findSideTool('design-editor') ? 1 : 0,
-  );
-});
-
-test('sends your own design as a dare, which hints lead a colleague to break', async ({ page, axe }) => {
-  const readClipboard = await watchClipboard(page);
-  const design = createDesign([{ call: 'charge', at: 'bank' }, { reply: 'ok' }], {
-    users: ['Ann', 'Bob'].map((name) => ({ name, asks: 'main' })),
-    promises: [{ effect: 'charge', atMost: 1 }],
-  });
-  await open(page, `${getCardsPath(design)}&own`);
-  await expect(page.getByRole('heading', { name: '<b>Checkout</b>' })).toBeVisible();
-  await press(page, /^Ann: send/, 'Send as a dare');
-  await axe('an attack on your own design');
-  await expect.poll(readClipboard).toContain('#cards=');
-  await open(page, (await readClipboard()).replace(/.* /, ''));
-  await press(page, 'Broken', 'Hint', 'Hint');
-  await expect(getByPart(page, 'feedback')).toContainText(/Next is (Ann|Bob): send/);
-  await press(page, 'Let the rest run', SKIP);
-  await expect(headline(page)).toContainText('You broke it');
-  await press(page, 'Send your attack');
-  await expect.poll(readClipboard).toContain('&attack=');
-  await open(page, (await readClipboard()).replace(/.* /, ''));
-  await press(page, SKIP);
-  await expect(getByPart(page, 'feedback')).toContainText(
-    /came with your link.*“charge” happens at most once/,
-  );
-});
-
-test('gives no green to a pass with caveats', async ({ page }) => {
-  await open(page, getCardsPath(createDesign([{ write: 'x', only: 'present' }, { reply: 'ok' }])));
-  await press(page, 'Safe', 'It’s safe');
-  await expect(headline(page)).toContainText('No problem found so far, but the check has gaps');
-  await expect(page.getByText('This card never took effect')).toBeInViewport();
-});
-
-test('plays an outbox with two users, and says that eight are too many', async ({ page }) => {
-  const getOutboxPath = (names: string) => {
-    const users = [...names].map((name) => ({ name, asks: 'order', retries: 'same key' as const }));
-    return `${getCardsPath({ ...readCase('probe-outbox.one-user'), users })}&own`;
-  };
-  await open(page, getOutboxPath('AB'));
-  await press(page, /^A: send/, /^B: send/, 'Let the rest run', SKIP);
-  await expect(getByPart(page, 'feedback')).toContainText('kept every promise');
-  await open(page, getOutboxPath('ABCDEFGH'));
-  await expect(getByPart(page, 'feedback')).toContainText('working out');
-  await expect(getByPart(page, 'feedback')).toContainText('too large to attack by hand');
 });

@@ -1,14 +1,15 @@
-// The addresses of the coding exercises, the fuzzer's page and replaced puzzles, and the code that learners have left.
+// The addresses of the coding exercises, the design editor, the fuzzer's page and replaced puzzles, and the work that learners have left.
 
 import { readFileSync } from 'node:fs';
+import type { Locator } from '@playwright/test';
 import { button, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 
-const readRelease = (name: string) =>
-  readFileSync(new URL(`../src/web/pages/releases/v1-0-0/${name}`, import.meta.url), 'utf8');
+const readRelease = (name: string, release = 'v1-0-0') =>
+  readFileSync(new URL(`../src/web/pages/releases/${release}/${name}`, import.meta.url), 'utf8');
 
-async function download(page: Page, name: string): Promise<string> {
-  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
+async function download(page: Page, name: string, scope: Page | Locator = page): Promise<string> {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(scope, name).click()]);
   expect(file.suggestedFilename()).toMatch(/\.txt$/);
   return readFileSync(await file.path(), 'utf8');
 }
@@ -17,6 +18,7 @@ for (const [path, target] of [
   ['exercises/', 'course/'],
   ['exercises/raft-replication/', 'learn/raft-log/'],
   ['exercises/design/', 'learn/correct/'],
+  ['design/', 'learn/correct/'],
   ['chaos/', 'learn/correct/'],
 ] as const)
   test(`/${path} says that it is retired, and leads to /${target}`, async ({ page, baseURL }) => {
@@ -65,4 +67,19 @@ test('code from 1.0.0 can be downloaded on its page and in the footer', async ({
 test('the code in a link from 1.0.0 can be downloaded', async ({ page }) => {
   await page.goto(/^exercises.*/m.exec(readRelease('links.txt'))?.[0] ?? '');
   expect(await download(page, 'Download the link’s code')).toContain('node.on');
+});
+
+test('a design from 2.0.0 shows as text, and saved designs can be downloaded', async ({ page, axe }) => {
+  await page.goto(/^design.*/m.exec(readRelease('links.txt', 'v2-0-0'))?.[0] ?? '');
+  await expect(page.getByRole('region', { name: 'The design in your link' })).toContainText('Reply “ok”');
+  const buffer = Buffer.from(readRelease('progress.json', 'v2-0-0'));
+  await page
+    .getByLabel('A file with progress')
+    .setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer });
+  await expect(page.getByText('Added from progress.json')).toBeVisible();
+  await page.reload();
+  await expect(button(page.getByRole('main'), 'Download your designs')).toBeVisible();
+  await axe('the retired design editor');
+  for (const role of ['main', 'contentinfo'] as const)
+    expect(await download(page, 'Download your designs', page.getByRole(role))).toContain('- Reply “ok”');
 });

@@ -12,8 +12,6 @@ export const ExitCode = {
   invalidInput: 2,
   /** A budget or bound was reached before there was a verdict. */
   unknown: 3,
-  /** No stated promise is broken, but there is another problem. */
-  otherProblems: 4,
   /** The command itself has failed, so there is no verdict. */
   internalError: 5,
 } as const;

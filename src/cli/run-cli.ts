@@ -35,7 +35,6 @@ Exit codes:
   1  a property, model or claim is violated
   2  invalid input
   3  unknown: a budget ran out, or the input cannot be checked
-  4  no promise of a design is broken, but it has other problems
   5  the command itself failed`;
 
 const defaultEnvironment: Environment = {
@@ -100,7 +99,7 @@ export async function runCli(
         printEarly(lines) {
           if (program.opts().json) return;
           const text = lines.map((line) => `${line.replaceAll('\n', '\\n')}\n`).join('');
-          if (overrides.stream) overrides.stream(escapeOutput(text));
+          if (overrides.stream) overrides.stream(escapeInvisible(text));
           else stdout += text;
         },
         warn(message) {
@@ -117,7 +116,7 @@ export async function runCli(
     if (commanderExitCode === null)
       stderr += `${isUsageError ? '' : 'The run failed: '}${getErrorMessage(error)}\n`;
   }
-  return { stdout: escapeOutput(stdout), stderr: escapeOutput(stderr), exitCode };
+  return { stdout: escapeInvisible(stdout), stderr: escapeInvisible(stderr), exitCode };
 }
 
 /** Returns the arguments that are neither options nor their values. Only --json and --help take no value. */
@@ -138,12 +137,4 @@ function rejectRepeatedOptions(command: Command): void {
       return parse ? parse(text, previous) : text;
     });
   }
-}
-
-/** Keeps the isolates around a design's right-to-left name. A closed pair changes nothing outside itself. */
-function escapeOutput(text: string): string {
-  return text
-    .split(/\u2068([^\n\u2068\u2069]+)\u2069/)
-    .map((part, index) => (index % 2 === 0 ? escapeInvisible(part) : `\u2068${escapeInvisible(part)}\u2069`))
-    .join('');
 }

@@ -4,7 +4,7 @@
  */
 
 /** The tool's folder. */
-export type SideToolId = 'design-editor' | 'history-checker' | 'teaching';
+export type SideToolId = 'history-checker' | 'teaching';
 
 /** A link at the end of a lesson. */
 interface LessonLink {
@@ -27,18 +27,6 @@ interface SideTool {
 }
 
 export const SIDE_TOOLS: readonly SideTool[] = [
-  {
-    id: 'design-editor',
-    name: 'Your own design',
-    address: '/design/',
-    audience: 'For engineers with a flow to review',
-    description:
-      'Put a flow from your work into cards, and see what happens when each part fails. No code is needed.',
-    lessonLinks: [
-      { lesson: 'correct', text: 'Test a design from your own work' },
-      { lesson: 'starting-small', text: 'Test a design from your own work' },
-    ],
-  },
   {
     id: 'history-checker',
     name: 'History checker',

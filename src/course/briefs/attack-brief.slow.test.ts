@@ -5,7 +5,8 @@ import { getFailureKind, isFailure, type Move } from '#/engine/designs/moves';
 import type { Program } from '#/engine/designs/program';
 import { matchesFacts } from '#/engine/designs/promises';
 import { finishSearch } from '#/engine/designs/search/check-design';
-import { listSerialRuns } from '#/engine/designs/verdict/serial-runs';
+import { settle } from '#/engine/designs/settle';
+import { createInitialState } from '#/engine/designs/state';
 import { loadCoursePuzzles } from '../puzzles/course-puzzles.fixture';
 import type { LoadedBrief } from '../puzzles/solution';
 import { type Arrangement, getStartArrangement, parseArrangement } from './arrangement';
@@ -18,6 +19,17 @@ const briefs = (await loadCoursePuzzles()).filter((loaded): loaded is LoadedBrie
 const MAX_REMATCH_MOVES = 18;
 
 const listFailures = (moves: readonly Move[]) => moves.filter(isFailure).map(getFailureKind);
+
+/** Lists a run for each order in which the users can be served, one after another. */
+function listSerialRuns(
+  program: Program,
+  run: ReturnType<typeof settle> = { moves: [], state: createInitialState(program) },
+): (typeof run)[] {
+  const longer = run.state.users.flatMap(({ phase }, user) =>
+    phase === 'new' ? listSerialRuns(program, settle(program, run, { kind: 'request', user })) : [],
+  );
+  return longer.length > 0 ? longer : [run];
+}
 
 describe.each(briefs)('$puzzle.id', ({ puzzle: brief, solution }) => {
   const start = getStartArrangement(brief);

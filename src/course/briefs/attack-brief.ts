@@ -1,9 +1,9 @@
 /** Judges a design for a brief, and chooses the run that the learner watches. */
 
+import { type DesignVerdict, judgePromises } from '#/engine/designs/judge-promises';
 import type { Program } from '#/engine/designs/program';
 import type { Attack } from '#/engine/designs/search/attacks';
 import type { DesignReport } from '#/engine/designs/search/check-design';
-import { type DesignVerdict, judgePromises } from '#/engine/designs/verdict/judge-design';
 import type { Brief } from '../schema/puzzle';
 import type { Arrangement } from './arrangement';
 import { compileBrief } from './compile-brief';

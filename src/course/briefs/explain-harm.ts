@@ -1,19 +1,15 @@
+import { describeRun } from '#/engine/designs/describe-run';
 import { formatProperty } from '#/engine/designs/format-design';
 import type { Program } from '#/engine/designs/program';
 import type { Attack } from '#/engine/designs/search/attacks';
-import { explainAttack } from '#/engine/designs/verdict/problems';
+import { createInitialState } from '#/engine/designs/state';
 import { canonicalJson } from '#/engine/sim';
+import { formatList } from '#/engine/text';
 import type { Deck, Reaction } from '../schema/puzzle';
 import type { Arrangement } from './arrangement';
 import { compileBrief } from './compile-brief';
 
 type BrokenRun = Omit<Attack, 'failures'>;
-
-/** For the two promises that every deck makes. */
-const UNSTATED_REASONS = {
-  completion: 'Each new try ends without the confirmation that would stop the repeats.',
-  success: 'Refusing everyone is no solution. When nothing fails, someone must succeed.',
-};
 
 export interface Harm {
   /** What it means for people, as a headline. */
@@ -31,20 +27,31 @@ export function findReason(promise: Deck['promises'][number], arrangement: Arran
   );
 }
 
-/** Words a broken promise for which no author has words. */
-export const explainOwnHarm = (program: Program, run: BrokenRun): Harm => ({
-  harm: explainAttack(program, run).title,
-  reason: `That breaks this promise: ${formatProperty(run.property)}`,
-});
+const NO_SUCCESS: Harm = {
+  harm: 'No user is told ok',
+  reason: 'Refusing everyone is no solution. When nothing fails, someone must succeed.',
+};
+
+/** Says what a run never finishes: a message if one is left, or else a user's request. */
+function explainUnfinished(program: Program, { moves }: BrokenRun): Harm {
+  const { messages, users } = describeRun(program, moves).events.at(-1)?.state ?? createInitialState(program);
+  const queues = [...new Set(messages.map(({ queue }) => queue))];
+  const user = program.users[users.findIndex(({ phase }) => phase !== 'done')];
+  return {
+    harm:
+      queues.length > 0
+        ? `A message stays in ${formatList(queues)} for ever`
+        : `${user?.name} retries for ever`,
+    reason: 'Each new try ends without the confirmation that would stop the repeats.',
+  };
+}
 
 /** Returns the author's words for a broken promise, with the first reason that fits the design. */
 export function explainHarm(deck: Deck, arrangement: Arrangement, run: BrokenRun): Harm {
   const { property } = run;
-  if (typeof property === 'string')
-    return {
-      harm: explainAttack(compileBrief(deck, arrangement) as Program, run).title,
-      reason: UNSTATED_REASONS[property],
-    };
+  // Every deck makes these two promises, without stating them.
+  if (property === 'success') return NO_SUCCESS;
+  if (property === 'completion') return explainUnfinished(compileBrief(deck, arrangement) as Program, run);
   // A report from a worker has copies of the promises.
   const promise = deck.promises.find((other) => canonicalJson(other.promise) === canonicalJson(property));
   if (!promise) throw new Error(`${deck.id} doesn't promise this: ${formatProperty(property)}`);

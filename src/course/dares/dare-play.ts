@@ -10,16 +10,16 @@ import { compileBrief } from '../briefs/compile-brief';
 import { getFullRules } from '../puzzles/full-rules';
 import type { LoadedBrief, SavedPlay } from '../puzzles/solution';
 import { stripTerms } from '../term-markup';
-import type { BaseDare, Dare } from './dare';
+import type { Dare } from './dare';
 
 /** Ends the attack, and asks for the search's verdict. */
 export const REVEAL = 'reveal';
 
-export const GENERAL_HINT =
+const GENERAL_HINT =
   'Look at each gap between two cards. What if the flow stops there, or another flow gets in between?';
 
-export interface LoadedDare<Kind extends BaseDare = Dare> {
-  readonly dare: Kind;
+export interface LoadedDare {
+  readonly dare: Dare;
   readonly program: Program;
 }
 
@@ -62,7 +62,7 @@ export function splitMoves(moves: readonly string[]) {
   };
 }
 
-const isRightReason = ({ reasons }: BaseDare, index: number): boolean =>
+const isRightReason = ({ reasons }: Dare, index: number): boolean =>
   reasons?.[index] !== undefined && reasons[index].rebuttal === undefined;
 
 /**

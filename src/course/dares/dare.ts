@@ -5,8 +5,8 @@ import type { Brief, Deck, Reason } from '../schema/puzzle';
 
 export const DARES_TITLE = 'Safe, or broken?';
 
-/** What every dare has. A design from the editor has no more than this. */
-export interface BaseDare {
+/** A finished design, with cards and promises in an author's words. */
+export interface Dare extends Deck {
   readonly id: string;
   /** Names a thing in the story, and gives no verdict away. */
   readonly title: string;
@@ -18,11 +18,6 @@ export interface BaseDare {
   readonly explanation: string;
   /** The options for "Why does it hold?". Saved answers are indexes. */
   readonly reasons?: readonly Reason[] | undefined;
-}
-
-/** A dare with cards and promises in an author's words. */
-export interface Dare extends BaseDare, Deck {
-  readonly id: string;
   /** The brief that prepares for it. A prepared dare is offered once that is won, or its solution is shown. */
   readonly briefId: string;
   /** Set if it is a learner's design for that brief, whose words then tell its runs. */
@@ -32,7 +27,5 @@ export interface Dare extends BaseDare, Deck {
   readonly isSafe: boolean;
 }
 
-export const hasDeck = (dare: BaseDare): dare is Dare => 'arrangement' in dare;
-
 /** Returns the id under which a dare is saved among the puzzles. */
-export const getProgressId = ({ id }: BaseDare): string => `dare/${id}`;
+export const getProgressId = ({ id }: Dare): string => `dare/${id}`;

@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 import { CASE_NAMES, createDesign, readCase } from '#/engine/designs/designs.fixture';
 import { DesignError } from '#/engine/designs/schema';
 import { toBase64 } from '#/engine/share-links/base64';
-import { DAMAGED_LINK, decodeDesign, encodeDesign } from './design-link';
+import { DAMAGED_LINK, decodeDesign } from './design-link';
+import { encodeDesign } from './design-link.fixture';
 
 const BLANK_DESIGN = createDesign([{ reply: 'ok' }]);
 

@@ -1,17 +1,16 @@
-/** A named design as a short text, for links and saved work. The text is untrusted, so all sizes are bounded. */
+/** Reads the retired design editor's links and saved work. The text is untrusted, so all sizes are bounded. */
 
-import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
+import { inflateSync, strFromU8 } from 'fflate';
 import { parseDesign } from '#/engine/designs/parse-design';
 import { type Design, DesignError } from '#/engine/designs/schema';
-import { fromBase64, toBase64 } from '#/engine/share-links/base64';
+import { fromBase64 } from '#/engine/share-links/base64';
 import { formatDigest, hashString } from '#/engine/sim/trace/digest';
 
-/** @sideTools */
-export const MAX_DESIGN_NAME_LENGTH = 80;
-/** Less than the progress accepts. Ordinary designs take about 1,000. @sideTools */
-export const MAX_ENCODED_LENGTH = 40_000;
-/** More than the longest design that `parseDesign` accepts. @sideTools */
-export const MAX_DESIGN_BYTES = 1_000_000;
+const MAX_DESIGN_NAME_LENGTH = 80;
+/** Less than the progress accepts. Ordinary designs take about 1,000. */
+const MAX_ENCODED_LENGTH = 40_000;
+/** More than the longest design that `parseDesign` accepts. */
+const MAX_DESIGN_BYTES = 1_000_000;
 
 export interface NamedDesign {
   readonly name: string;
@@ -19,8 +18,7 @@ export interface NamedDesign {
   readonly design: Design;
 }
 
-/** @sideTools */
-export const cleanDesignName = (name: string): string =>
+const cleanDesignName = (name: string): string =>
   name
     .slice(0, MAX_DESIGN_NAME_LENGTH)
     .replace(/[\p{Cc}\p{Bidi_Control}]/gu, ' ')
@@ -29,13 +27,7 @@ export const cleanDesignName = (name: string): string =>
 export const DAMAGED_LINK = 'The link is cut short or damaged. Ask for it again.';
 
 /** Deflate has no checksum, so a changed character often still decodes, to another design. */
-const getChecksum = (packed: string): string => formatDigest(hashString(0, packed));
-
-/** Returns a checksum, a dot, and base64url of the deflated text: a line with the name, followed by the file. */
-export function encodeDesign({ name, design }: NamedDesign): string {
-  const packed = toBase64(deflateSync(strToU8(`${cleanDesignName(name)}\n${JSON.stringify(design)}`)));
-  return `${getChecksum(packed)}.${packed}`;
-}
+export const getChecksum = (packed: string): string => formatDigest(hashString(0, packed));
 
 function unpack(packed: string): NamedDesign {
   const bytes = fromBase64(packed);
@@ -48,12 +40,13 @@ function unpack(packed: string): NamedDesign {
 }
 
 /**
- * Also reads the texts of 1.2.0, which have no checksum.
+ * @param text A checksum, a dot, and base64url of the deflated text: a line with the name, followed by the file. The
+ * texts of 1.2.0 have no checksum.
  * @throws {DesignError} If the text is damaged, too long, or not a design.
  */
 export function decodeDesign(text: string): NamedDesign {
   if (text.length > MAX_ENCODED_LENGTH)
-    throw new DesignError('The link is longer than any that Faultline makes. Ask for the design as a file.');
+    throw new DesignError('The link is longer than any that Faultline makes. Ask for it again.');
   // A link in a sentence often takes the closing punctuation with it.
   const [, checksum, packed = ''] = /^(?:(\w+)\.)?([\w-]+)[).,;:!?'\]]{0,3}$/.exec(text) ?? [];
   if (checksum && checksum !== getChecksum(packed)) throw new DesignError(DAMAGED_LINK);

@@ -81,8 +81,8 @@ function listUsedReads(card: Card): string[] {
   return used;
 }
 
-/** A test of the last step's outcome belongs to the card before it. @sideTools */
-export const isOutcomeTest = (card: Card | undefined): boolean =>
+/** A test of the last step's outcome belongs to the card before it. */
+const isOutcomeTest = (card: Card | undefined): boolean =>
   card !== undefined && 'if' in card && card.if === 'last';
 
 class FlowCompiler {

@@ -2,20 +2,18 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
+import { formatStep } from './format-design';
 import { parseDesign } from './parse-design';
 import type { Card, Design, DesignPromise } from './schema';
+import type { FailureSite } from './search/state-space';
 
 const CASES = new URL('./cases/', import.meta.url);
 
-/** Lists the names for `readCase` in a folder, such as `reported/`. */
-export const listCases = (folder: string): string[] =>
-  readdirSync(new URL(folder, CASES))
-    .filter((file) => file.endsWith('.json'))
-    .map((file) => folder + file.slice(0, -'.json'.length))
-    .sort();
-
-/** The cases that record their `expected` verdict. */
-export const CASE_NAMES = listCases('');
+/** The cases that record their `expected` verdict. Those in `reported/` don't. */
+export const CASE_NAMES = readdirSync(CASES)
+  .filter((file) => file.endsWith('.json'))
+  .map((file) => file.slice(0, -'.json'.length))
+  .sort();
 
 export const readCase = (name: string): Design =>
   parseDesign(readFileSync(new URL(`${name}.json`, CASES), 'utf8'));
@@ -36,6 +34,12 @@ export const createDesign = (steps: readonly Card[], changes: Partial<Design> = 
   promises: [],
   ...changes,
 });
+
+export function formatPlace(place: FailureSite['place']): string {
+  if (typeof place === 'string') return `all flows of ${place}`;
+  if ('store' in place) return `${place.name} in ${place.store}`;
+  return `“${place.flow}”, card ${place.cardNumber} (${formatStep(place)})`;
+}
 
 const fragment = fc.constantFrom<readonly Card[]>(
   [{ write: 'x', value: { request: true } }],

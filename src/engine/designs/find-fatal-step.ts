@@ -10,8 +10,8 @@ import { getActor, listAffected, type RunEvent } from './describe-run';
 import { listExpiries, listFailureMoves, listFreeMoves, type Move } from './moves';
 import { getSlot, type Program } from './program';
 import { isFinished, listFacts, matchesFacts, type Property } from './promises';
+import { settle } from './settle';
 import { countEffects, createInitialState, type Execution, type State } from './state';
-import { settle } from './verdict/serial-runs';
 
 /** Each suspected race costs a replay, and a run can have hundreds of events. */
 const MAX_SUSPECTS = 8;

@@ -13,8 +13,7 @@ export const ANSWER_TEXTS: Readonly<Record<Answer, string>> = {
   nothing: 'has no answer',
 };
 
-/** @sideTools */
-export const OPERATOR_TEXTS: Readonly<Record<Operator, string>> = {
+const OPERATOR_TEXTS: Readonly<Record<Operator, string>> = {
   is: 'is',
   isNot: 'is not',
   isBelow: 'is less than',
@@ -28,12 +27,12 @@ const KEY_TEXTS = {
   run: 'with a new key on each run',
 };
 
-/** @param on What starts the call's flow. A timer has no request of its own. @sideTools */
-export const formatKey = (key: keyof typeof KEY_TEXTS, on: string | undefined): string =>
+/** @param on What starts the call's flow. A timer has no request of its own. */
+const formatKey = (key: keyof typeof KEY_TEXTS, on: string | undefined): string =>
   key === 'request' && on === 'timer' ? 'with the same key on each run' : KEY_TEXTS[key];
 
-/** Returns the same change without a negative number: adding -1 is subtracting 1. @sideTools */
-export const normalizeChange = ({ by, subtracts = false }: CardOf<'change'>) =>
+/** Returns the same change without a negative number: adding -1 is subtracting 1. */
+const normalizeChange = ({ by, subtracts = false }: CardOf<'change'>) =>
   typeof by === 'number' && by < 0 ? { by: -by, subtracts: !subtracts } : { by, subtracts };
 
 function formatOperand(operand: Operand): string {
@@ -66,8 +65,8 @@ function formatAction(card: Card, on: string | undefined): string {
   return 'reply' in card ? `reply “${card.reply}”` : 'stop';
 }
 
-/** Whether a card stops its flow after doing something else. @sideTools */
-export const stopsAfterwards = (card: Card): boolean =>
+/** Whether a card stops its flow after doing something else. */
+const stopsAfterwards = (card: Card): boolean =>
   'stop' in card && card.stop === true && Object.keys(card).length > 1;
 
 /**
@@ -82,13 +81,12 @@ export function formatStep(step: Step): string {
   return formatAction(step.card, step.kind === 'call' ? step.on : undefined);
 }
 
-/** @sideTools */
-export function formatHappened(times: Times | undefined): string {
+function formatHappened(times: Times | undefined): string {
   if (times === 'never') return 'has not happened';
   return times ? `has happened ${times}` : 'has happened';
 }
 
-export function formatFact(fact: Fact): string {
+function formatFact(fact: Fact): string {
   if ('told' in fact) return `${fact.user ?? 'a user'} ${ANSWER_TEXTS[fact.told]}`;
   if ('askedAfter' in fact) return `${fact.user ?? 'a user'} asked after ${fact.askedAfter} was told ok`;
   const owner = fact.user ? ` for ${fact.user}` : '';

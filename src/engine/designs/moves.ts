@@ -36,13 +36,8 @@ export const getFailureKind = ({ kind }: FailureMove): FailureKind =>
 const isUnreachable = (program: Program, execution: Execution): boolean =>
   execution.unreachable.some((part) => part === getStep(program, execution).part);
 
-const isActive = ({ soloUser }: Program, user: number): boolean =>
-  soloUser === undefined || user === soloUser;
-
-const listSubjects = (program: Program, { users }: State): Subject[] =>
-  users.flatMap((state, user) =>
-    isActive(program, user) ? Array.from({ length: state.key + 1 }, (_, key) => ({ user, key })) : [],
-  );
+const listSubjects = ({ users }: State): Subject[] =>
+  users.flatMap((state, user) => Array.from({ length: state.key + 1 }, (_, key) => ({ user, key })));
 
 /** Lists the moves that cost no failure, except for expiries. */
 export function listFreeMoves(program: Program, state: State): Move[] {
@@ -53,7 +48,6 @@ export function listFreeMoves(program: Program, state: State): Move[] {
     else if (isDeadlocked(program, state, execution)) moves.push({ kind: 'deadlock', execution: index });
   }
   for (const [user, { phase }] of state.users.entries()) {
-    if (!isActive(program, user)) continue;
     if (phase === 'new' || phase === 'unsure') moves.push({ kind: 'request', user });
     if (phase === 'unsure' && !program.users[user]?.insists) moves.push({ kind: 'give up', user });
   }
@@ -65,7 +59,7 @@ export function listFreeMoves(program: Program, state: State): Move[] {
       if (queue === on && !awaited.some(({ messageId }) => messageId === id))
         moves.push({ kind: 'deliver', flow, message });
     if (on !== 'timer') continue;
-    for (const subject of needsSubject ? listSubjects(program, state) : [sharedSubject])
+    for (const subject of needsSubject ? listSubjects(state) : [sharedSubject])
       if (
         !awaited.some(
           (other) => other.flow === flow && other.user === subject.user && other.key === subject.key,
@@ -120,8 +114,7 @@ export function listFailureMoves(program: Program, state: State): FailureMove[] 
       moves.push({ kind: 'service crash', service });
   for (const [slot, row] of rows.entries()) {
     if (!row || executions.some(({ locks }) => locks.some((lock) => lock.slot === slot))) continue;
-    const { item, user } = program.slots[slot] as Slot;
-    if (!isActive(program, user)) continue;
+    const { item } = program.slots[slot] as Slot;
     if (row.expires) moves.push({ kind: 'early expiry', slot });
     if (program.design.parts[item.store] === 'cache' && !isReliable(program, item.store))
       moves.push({ kind: 'eviction', slot });

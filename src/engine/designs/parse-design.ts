@@ -8,7 +8,7 @@ import { cardSchemas, DESIGN_VERSION, type Design, DesignError, designSchema } f
 const MAX_CHARACTERS = 200_000;
 /** Also bounds the depth of every recursion over cards. */
 const MAX_CARDS_PER_FLOW = 100;
-/** Far more than a search can finish, and few enough for the editor to draw at once. */
+/** Far more than a search can finish, and few enough to show at once. */
 const MAX_SIZE = 200;
 const NOTES = ['about', 'source', 'expected', 'inPractice'];
 const CARD_KINDS = Object.keys(cardSchemas) as (keyof typeof cardSchemas)[];
@@ -76,8 +76,6 @@ function validateCards(flowName: string, steps: readonly unknown[]): number {
 export function parseDesign(text: string): Design {
   const json = parseJson(text);
   if (!isRecord(json)) throw new DesignError('Write a design as an object with "parts" and "flows".');
-  if ('lessons' in json)
-    throw new DesignError('This is a progress file. Open it under “Your progress”, at the foot of any page.');
   if (typeof json.version === 'number' && json.version > DESIGN_VERSION)
     throw new DesignError(
       `The design has version ${json.version}, and this release reads version ${DESIGN_VERSION}. Update Faultline.`,

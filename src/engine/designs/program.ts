@@ -106,10 +106,6 @@ export interface Program {
   readonly maxNumber: number;
   /** Whether it also promises `success`. A puzzle does, or refusing every request would win it. */
   readonly promisesSuccess?: boolean;
-  /** Whether the search goes on after a broken promise, to find what else is wrong. */
-  readonly passesViolations?: boolean;
-  /** If set, only this user asks, has timers and loses rows. See `splitByUser`. */
-  readonly soloUser?: number;
 }
 
 export const isStep = (instruction: Instruction): instruction is Step => 'cardNumber' in instruction;

@@ -22,7 +22,7 @@ export function lookUp({ items }: Program, { rows, users }: State, name: string,
 }
 
 /** How often a call has happened for a user. Calls for no user count for every user. */
-export function getTimes(state: State, effect: string, user: number): Times {
+function getTimes(state: State, effect: string, user: number): Times {
   const count =
     countEffects(state, effect, NO_USER) + (user === NO_USER ? 0 : countEffects(state, effect, user));
   return (['never', 'once'] as const)[count] ?? 'more than once';
@@ -42,7 +42,7 @@ const hasExpired = ({ slots }: Program, { expiredSlots }: State, name: string, u
     .some((slot) => slot.item.name === name && (!slot.item.per || slot.user === user));
 
 /** @param defaultUser Whom the fact is about, unless it names a user. */
-export function isTrue(program: Program, state: State, fact: Fact, defaultUser: number): boolean {
+function isTrue(program: Program, state: State, fact: Fact, defaultUser: number): boolean {
   const user = fact.user ? program.users.findIndex(({ name }) => name === fact.user) : defaultUser;
   if ('told' in fact) return state.users[user]?.told === fact.told;
   if ('askedAfter' in fact)
@@ -93,9 +93,7 @@ export const isFinished = ({ users, messages }: State): boolean =>
 /** Lists the properties that are broken if a run ends in this state, after this many failures. */
 export function listBrokenAtEnd(program: Program, state: State, failures: number): Property[] {
   const { users } = state;
-  if (users.some(({ phase }) => phase !== 'done')) return ['completion'];
-  if (!isFinished(state))
-    return ['completion', ...(program.passesViolations ? listUnmetPromises(program, state) : [])];
+  if (!isFinished(state)) return ['completion'];
   const needsOk = program.promisesSuccess && failures === 0 && users.length > 0;
   if (needsOk && users.every(({ told }) => told !== 'ok')) return ['success'];
   return listUnmetPromises(program, state);

@@ -5,8 +5,7 @@ import { type Comparison, OPERATORS } from './comparison';
 import { removeBidiControls } from './normalize-name';
 
 export const DESIGN_VERSION = 1;
-/** @sideTools */
-export const MAX_PROMISES = 40;
+const MAX_PROMISES = 40;
 
 export const FAILURE_KINDS = [
   'crash',

@@ -44,8 +44,7 @@ function findSubject({
   return 'ack' in first ? [flow.on, 'mail'] : [undefined, 'chat'];
 }
 
-/** @sideTools */
-export function CardGlyph({ glyph }: { glyph: GlyphName }) {
+function CardGlyph({ glyph }: { glyph: GlyphName }) {
   return (
     <svg className={styles.glyph} viewBox="-13 -13 26 26" aria-hidden="true">
       <SvgShapes shapes={[drawGlyph(glyph, [0, 0], 24, '--blue')]} />

@@ -1,13 +1,12 @@
 /** "Safe, or broken?": the learner guesses, attacks the design by hand, and may change their mind. */
 
 import { type ReactNode, useEffect, useRef } from 'react';
-import { explainHarm, explainOwnHarm } from '#/course/briefs/explain-harm';
+import { explainHarm } from '#/course/briefs/explain-harm';
 import { DARES_TITLE } from '#/course/dares/dare';
 import { getMoveId, type Position, RUN_TO_END } from '#/engine/designs/by-hand/referee';
-import { formatProperty } from '#/engine/designs/format-design';
+import type { DesignVerdict } from '#/engine/designs/judge-promises';
 import type { Property } from '#/engine/designs/promises';
 import { DEFAULT_MAX_FAILURES } from '#/engine/designs/search/check-design';
-import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
 import { formatCount } from '#/engine/text';
 import { TitleBand } from '#/web/puzzle/frame/bands';
 import { PuzzleFrame } from '#/web/puzzle/frame/PuzzleFrame';
@@ -15,11 +14,11 @@ import type { ResultLine } from '#/web/puzzle/frame/ResultSentence';
 import { ShareButton } from '#/web/puzzle/frame/ShareButton';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { hrefTo, useRouteContext } from '#/web/router';
-import { Button, ButtonLink, cx } from '#/web/ui';
+import { Button, ButtonLink } from '#/web/ui';
 import { AttackStage } from './AttackStage';
 import { ChoiceList } from './ChoiceList';
 import { Coverage } from './Coverage';
-import { listDeckRows, listDesignRows } from './card-rows';
+import { listDeckRows } from './card-rows';
 import styles from './Dare.module.css';
 import { getAttackPath } from './dare-link';
 import { GUIDING_HINT } from './dare-machine';
@@ -49,40 +48,28 @@ interface Content extends ResultLine {
 const SLOW = { attacking: { judging: 'slow' } } as const;
 const JUDGING = 'The search is working out what can happen next…';
 
-function renderList(heading: string, lines: readonly string[], className?: string) {
+function renderGoals({ dare, phase }: View) {
+  const harms = [...new Set(dare.promises.map(({ harm }) => harm))];
+  const goal = harms.length > 1 ? 'Make one of these happen:' : 'Make this happen:';
   return (
-    <div className={cx(styles.harms, className)}>
-      {heading}
+    <div className={styles.harms}>
+      {phase.matches('predicting') ? 'The design promises to prevent this:' : goal}
       <ul>
-        {[...new Set(lines)].map((line) => (
-          <li key={line}>{line}</li>
+        {harms.map((harm) => (
+          <li key={harm}>{harm}</li>
         ))}
       </ul>
     </div>
   );
 }
 
-/** A deck names the harms to bring about. Any other design has only its promises. */
-function renderGoals({ deck, program, phase }: View) {
-  const hasStarted = !phase.matches('predicting');
-  if (!deck) {
-    const properties: Property[] = [...program.design.promises, 'completion'];
-    const heading = hasStarted ? 'Break one of these promises:' : 'The design promises this:';
-    return renderList(heading, properties.map(formatProperty), styles.promises);
-  }
-  const harms = deck.promises.map(({ harm }) => harm);
-  if (!hasStarted) return renderList('The design promises to prevent this:', harms);
-  return renderList(new Set(harms).size > 1 ? 'Make one of these happen:' : 'Make this happen:', harms);
-}
-
 function renderQuestion(view: View): Content {
-  const examples = view.program.design.without?.length ? '' : ', such as crashes and lost or late messages';
   return {
     goals: renderGoals(view),
     text: (
       <p>
         <strong>{DARES_TITLE}</strong>{' '}
-        {`It must ${view.deck ? 'also finish its work,' : 'keep its promises'} with any timing and up to ${DEFAULT_MAX_FAILURES} failures${examples}. A timeout skips the remaining cards, unless a card handles it.`}
+        {`It must also finish its work, with any timing and up to ${DEFAULT_MAX_FAILURES} failures, such as crashes and lost or late messages. A timeout skips the remaining cards, unless a card handles it.`}
       </p>
     ),
     controls: (
@@ -201,11 +188,9 @@ function renderEndTools(view: View) {
 }
 
 function renderBroken(view: View, broken: Property): Content {
-  const { deck, saved } = view;
+  const { dare, saved } = view;
   const run = { property: broken, moves: view.moves ?? [] };
-  const { harm, reason } = deck
-    ? explainHarm(deck, deck.arrangement, run)
-    : explainOwnHarm(view.program, run);
+  const { harm, reason } = explainHarm(dare, dare.arrangement, run);
   if (view.phase.matches('sent'))
     return {
       verdict: 'It breaks:',
@@ -223,9 +208,7 @@ function renderBroken(view: View, broken: Property): Content {
       tone: 'failure',
       verdict: 'Not yet',
       headline: `It breaks. ${harm}`,
-      text: (
-        <p>{`This is the search’s attack. ${deck ? '“Broken” counts once you have played an attack yourself.' : reason}`}</p>
-      ),
+      text: <p>This is the search’s attack. “Broken” counts once you have played an attack yourself.</p>,
       controls: (
         <Button variant="primary" onClick={() => view.rewind(0)}>
           Play it yourself
@@ -242,21 +225,13 @@ function renderBroken(view: View, broken: Property): Content {
   };
 }
 
-/** The editor's verdict, where none is recorded, or its attack is too long to show. Only a green one is graded. */
-function renderVerdict(view: View, { headline, caveats, problems, isGreen }: DesignVerdict): Content {
-  const content = {
-    headline,
-    goals: renderList(
-      'The search’s result:',
-      [...problems.map(({ title }) => title), ...caveats],
-      styles.promises,
-    ),
-    action: view.next,
-    tools: renderEndTools(view),
-  };
-  if (view.isOwn || !isGreen) return content;
-  return { ...content, tone: 'success', verdict: 'It’s safe' };
-}
+/** For a search that didn't finish, or whose attack is too long to show. */
+const renderVerdict = (view: View, { headline, caveat }: DesignVerdict): Content => ({
+  headline,
+  text: caveat,
+  action: view.next,
+  tools: renderEndTools(view),
+});
 
 function renderSafe(view: View, verdict: DesignVerdict): Content {
   const { dare, answers } = view;
@@ -267,7 +242,7 @@ function renderSafe(view: View, verdict: DesignVerdict): Content {
       tone: 'success',
       verdict: dare.reasons ? 'Right reason' : 'It’s safe',
       headline,
-      text: `${dare.explanation} ${verdict.caveats.join(' ')}`,
+      text: `${dare.explanation} ${verdict.caveat}`,
       action: view.next,
       tools: renderEndTools(view),
     };
@@ -281,7 +256,7 @@ function renderUnplayable(view: View): Content {
   const { saved } = view;
   return {
     text: view.phase.context.isTooLarge
-      ? 'From here, this design is too large to attack by hand. It needs fewer users or cards.'
+      ? 'From here, this design is too large to attack by hand.'
       : 'These moves can’t be played. The design has changed, or the page needs a reload.',
     controls: (
       <>
@@ -301,10 +276,7 @@ function renderRevealed(view: View): Content {
   const { phase, verdict } = view;
   if (verdict)
     return phase.matches({ revealed: 'reported' }) ? renderVerdict(view, verdict) : renderSafe(view, verdict);
-  return {
-    text: formatSearchStatus(view),
-    controls: !view.deck && <Button onClick={view.undo}>Back to your attack</Button>,
-  };
+  return { text: formatSearchStatus(view) };
 }
 
 function renderContent(view: View): Content {
@@ -320,7 +292,7 @@ function renderContent(view: View): Content {
 
 export function DarePanel(props: DarePanelProps) {
   const state = useDare(props);
-  const { phase, dare, deck, program, source, replay, verdict } = state;
+  const { phase, dare, program, source, replay, verdict } = state;
   const { path } = useRouteContext();
   const view: View = { ...props, ...state, getHref: (to) => hrefTo(path, to) };
   const { goals, controls, tools, ...result } = renderContent(view);
@@ -357,7 +329,7 @@ export function DarePanel(props: DarePanelProps) {
           <AttackStage
             source={source}
             replay={replay}
-            flows={deck ? listDeckRows(deck, deck.arrangement, program) : listDesignRows(program)}
+            flows={listDeckRows(dare, dare.arrangement, program)}
             choices={phase.matches({ attacking: 'choosing' }) ? state.choices : []}
             onMove={state.play}
           >

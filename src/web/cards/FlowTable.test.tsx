@@ -4,7 +4,7 @@ import { Referee } from '#/engine/designs/by-hand/referee';
 import { compileDesign } from '#/engine/designs/compile-design';
 import { describeRun } from '#/engine/designs/describe-run';
 import { createDesign } from '#/engine/designs/designs.fixture';
-import { listDesignRows } from './card-rows';
+import { listStepRows } from './card-rows.fixture';
 import { FlowTable } from './FlowTable';
 import { useReplay } from './use-replay';
 
@@ -13,7 +13,7 @@ const program = compileDesign(createDesign([{ read: 'y' }, { change: 'y', by: 1 
 function EndOfRun({ moveIds }: { moveIds: string }) {
   const { moves } = new Referee(program).replay(moveIds.split(' ')) ?? expect.unreachable();
   const source = { program, run: describeRun(program, moves) };
-  const flow = listDesignRows(program)[0] ?? expect.unreachable();
+  const flow = { service: 'app', trigger: 'on a request', rows: listStepRows(program) };
   return <FlowTable source={source} replay={useReplay(source, true)} flow={flow} flowIndex={0} />;
 }
 

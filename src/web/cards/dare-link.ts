@@ -25,7 +25,6 @@ export function parseDareHash(hash: string) {
     briefId,
     design: fields.get('design'),
     cards: fields.get('cards'),
-    isOwn: fields.has('own'),
     attack: fields.get('attack')?.split(' ').map(renameMove),
   };
 }

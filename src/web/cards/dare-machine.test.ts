@@ -1,13 +1,11 @@
 import { expect, it } from 'vitest';
 import { createActor, fromPromise, waitFor } from 'xstate';
 import { loadDare } from '#/course/dares/dare-play';
-import { loadDesignDare } from '#/course/dares/design-dare';
 import { PREPARED_DARES } from '#/course/dares/prepared-dares';
 import type { SavedPlay } from '#/course/puzzles/solution';
 import { Referee } from '#/engine/designs/by-hand/referee';
-import { createDesign } from '#/engine/designs/designs.fixture';
-import { finishSearch } from '#/engine/designs/search/check-design';
-import { judgePromises } from '#/engine/designs/verdict/judge-design';
+import { judgePromises } from '#/engine/designs/judge-promises';
+import { checkDesign, finishSearch } from '#/engine/designs/search/check-design';
 import { type DareInput, dareMachine } from './dare-machine';
 import { toRuling } from './use-referee';
 
@@ -109,9 +107,11 @@ it('asks why a design is safe until the reason is right', async () => {
   expect(await play(`reveal ${wrong} ${right}`)).toEqual({ revealed: 'safe' });
 });
 
-it('only reports on a design from the editor', async () => {
-  const loaded = loadDesignDare({ name: 'Mine', design: createDesign([{ reply: 'ok' }]) });
-  expect(await start({ loaded, saved: createPlay('reveal') }).search()).toEqual({ revealed: 'reported' });
+it('only reports a search that didn’t finish', async () => {
+  const report = checkDesign(GYM.program, { maxBytes: 1 });
+  const verdict = { status: report.verdict, headline: '', caveat: '', coverage: [], report };
+  const { send } = start({ saved: createPlay('reveal') });
+  expect(await send({ type: 'end search', verdict })).toEqual({ revealed: 'reported' });
 });
 
 it('shows an attack from a link, whatever is saved', async () => {

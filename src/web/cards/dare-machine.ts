@@ -4,13 +4,12 @@
  */
 
 import { assign, fromPromise, setup } from 'xstate';
-import { type BaseDare, hasDeck } from '#/course/dares/dare';
 import { isDareSolved, type LoadedDare, splitMoves } from '#/course/dares/dare-play';
 import { MAX_MOVES } from '#/course/puzzles/play-limits';
 import type { SavedPlay } from '#/course/puzzles/solution';
 import type { Position } from '#/engine/designs/by-hand/referee';
+import type { DesignVerdict } from '#/engine/designs/judge-promises';
 import type { Program } from '#/engine/designs/program';
-import type { DesignVerdict } from '#/engine/designs/verdict/judge-design';
 import { askReferee, type Ruling, toRuling } from './use-referee';
 
 /** The first hint says where to look. The second gives an attack, move by move. */
@@ -19,7 +18,7 @@ export const GUIDING_HINT = 2;
 const SLOW_MS = 400;
 
 export interface DareInput {
-  readonly loaded: LoadedDare<BaseDare>;
+  readonly loaded: LoadedDare;
   /** Whether the learner made the design, and so gives no verdict first. */
   readonly isOwn?: boolean;
   readonly saved: SavedPlay;
@@ -83,10 +82,9 @@ export const dareMachine = setup({
       firstNewEvent !== null &&
       (position.broken.length > 0 || position.moves.length > firstNewEvent),
     hasAttack: ({ context }) => getPlayableAttack(context) !== null,
-    isKnownSafe: ({ context }) => hasDeck(context.loaded.dare) && context.verdict?.status === 'holds',
+    isKnownSafe: ({ context }) => context.verdict?.status === 'holds',
     hasVerdict: ({ context }) => context.verdict !== null,
-    isSolved: ({ context: { loaded, saved } }) =>
-      hasDeck(loaded.dare) && isDareSolved(loaded.dare, saved.moves, null),
+    isSolved: ({ context: { loaded, saved } }) => isDareSolved(loaded.dare, saved.moves, null),
   },
 }).createMachine({
   context: ({ input: { loaded, isOwn = false, saved, sent } }) => ({

@@ -5,7 +5,7 @@ import { compileDesign } from '#/engine/designs/compile-design';
 import { describeRun } from '#/engine/designs/describe-run';
 import { createDesign } from '#/engine/designs/designs.fixture';
 import type { Card, Design } from '#/engine/designs/schema';
-import { listDesignRows } from './card-rows';
+import { listStepRows } from './card-rows.fixture';
 import { getContents } from './create-parts-band';
 import { findKeyStep } from './key-step';
 import { describeHarm } from './stage-harm';
@@ -35,13 +35,9 @@ function play(cards: Card[], overrides: Partial<Design>, ids: string) {
     harm: describeHarm(getMoment(stage, events.length), undefined),
     workers: executions.map((execution) => {
       const { name, inputs } = describeLane(stage, run, execution);
-      const notes = listCells(
-        stage,
-        listDesignRows(program)[0]?.rows ?? [],
-        events,
-        execution.serial,
-      ).flatMap(({ value, hasLock, incident, failure }, row) =>
-        [value, hasLock && 'lock', incident, failure].flatMap((note) => (note ? `${note} @${row}` : [])),
+      const notes = listCells(stage, listStepRows(program), events, execution.serial).flatMap(
+        ({ value, hasLock, incident, failure }, row) =>
+          [value, hasLock && 'lock', incident, failure].flatMap((note) => (note ? `${note} @${row}` : [])),
       );
       return [name, ...inputs, ...notes].join(' / ');
     }),
@@ -59,19 +55,19 @@ it('keeps what each worker has read in sight after it ends, in the order of the 
 it('shows who waits for a lock, and what its holder has not committed', () => {
   const { workers, hasPadlock, listTraces } = play(LOCKED, TWO_USERS, 'request.0 step.0 step.0 request.1');
   expect(hasPadlock).toBe(true);
-  expect(workers).toEqual(['Ann / y: 0 @1 / lock @1', 'Bob / waits @1']);
+  expect(workers).toEqual(['Ann / y: 0 @0 / lock @0', 'Bob / waits @0']);
   expect(listTraces('db')).toEqual(['not committed y: 1']);
 });
 
 it('says that locking a missing row locks nothing', () => {
   const { workers } = play([{ transaction: [{ read: 'x', lock: true }] }], {}, 'request.0 step.0');
-  expect(workers).toEqual(['Ann / no x @1 / nothing locked @1']);
+  expect(workers).toEqual(['Ann / no x @0 / nothing locked @0']);
 });
 
 it('shows no lock where a write only waits for another to commit', () => {
   const cards: Card[] = [{ transaction: [{ change: 'y', by: 1 }] }];
   expect(play(cards, TWO_USERS, 'request.0 step.0 request.1')).toMatchObject({
-    workers: ['Ann', 'Bob / waits @1'],
+    workers: ['Ann', 'Bob / waits @0'],
     hasPadlock: false,
   });
 });

@@ -4,7 +4,6 @@ import { useMachine } from '@xstate/react';
 import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { explainHarm } from '#/course/briefs/explain-harm';
 import { Narrator } from '#/course/briefs/narrator';
-import { hasDeck } from '#/course/dares/dare';
 import { isDareSolved, REVEAL, splitMoves } from '#/course/dares/dare-play';
 import type { SavedPlay } from '#/course/puzzles/solution';
 import { listChoices } from '#/engine/designs/by-hand/choices';
@@ -27,11 +26,9 @@ export function useDare(session: DareSession) {
   useEffect(() => send({ type: 'change play', saved }), [send, saved]);
   const { loaded, position, verdict, firstNewEvent, hintNumber } = phase.context;
   const { dare, program } = loaded;
-  const deck = hasDeck(dare) ? dare : undefined;
 
-  // A design from the editor may take a long search, which would slow the referee down.
-  const needsVerdict = phase.matches('revealed') || (phase.matches('attacking') && (deck || saved.hints > 0));
-  const result = useDesignJob(deck ? 'attackDesign' : 'findProblems', needsVerdict ? program : null);
+  const needsVerdict = phase.matches('revealed') || phase.matches('attacking');
+  const result = useDesignJob('attackDesign', needsVerdict ? program : null);
   useEffect(() => {
     if (result && !(result instanceof Error)) send({ type: 'end search', verdict: result });
   }, [send, result]);
@@ -39,23 +36,22 @@ export function useDare(session: DareSession) {
   const attack = getPlayableAttack(phase.context);
   const shownAttack = phase.matches('revealed') ? attack : null;
   const moves = (shownAttack ?? position)?.moves;
-  const formatValue = useMemo(() => createQuotedFormat(deck?.looks), [deck]);
+  const formatValue = useMemo(() => createQuotedFormat(dare.looks), [dare]);
   const narrator = useMemo(
-    () => deck?.brief && new Narrator(deck.brief, deck.arrangement, program),
-    [deck, program],
+    () => dare.brief && new Narrator(dare.brief, dare.arrangement, program),
+    [dare, program],
   );
   const broken = shownAttack?.property ?? position?.broken[0];
   const source = useMemo(
     () => ({
       program,
-      looks: deck?.looks,
-      brief: deck?.brief,
+      looks: dare.looks,
+      brief: dare.brief,
       run: moves ? (narrator?.describeRun(moves) ?? describeRun(program, moves, formatValue)) : null,
       broken,
-      reaction:
-        deck && moves && broken && explainHarm(deck, deck.arrangement, { property: broken, moves }).reaction,
+      reaction: moves && broken && explainHarm(dare, dare.arrangement, { property: broken, moves }).reaction,
     }),
-    [program, deck, moves, broken, formatValue, narrator],
+    [program, dare, moves, broken, formatValue, narrator],
   );
   const replay = useReplay(source, firstNewEvent === null, firstNewEvent ?? 1);
   const hasReplayEnded = phase.hasTag('replaying') && replay.isFinished;
@@ -76,9 +72,8 @@ export function useDare(session: DareSession) {
   const played = saved.moves.join(' ');
   const isJudged = phase.context.judged?.join(' ') === played;
   const isNewWin =
-    deck &&
     !phase.matches('sent') &&
-    isDareSolved(deck, saved.moves, isJudged ? position : null) &&
+    isDareSolved(dare, saved.moves, isJudged ? position : null) &&
     saved.best?.join(' ') !== played;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a win is saved once, when the referee confirms it.
   useEffect(() => {
@@ -90,7 +85,6 @@ export function useDare(session: DareSession) {
   return {
     phase,
     dare,
-    deck,
     program,
     position,
     choices: position ? listChoices(program, position, formatValue, narrator) : [],
@@ -114,7 +108,7 @@ export function useDare(session: DareSession) {
     /** Goes back to the position after this many moves. */
     rewind: (count: number) => save(position?.moves.slice(0, count).map(getMoveId) ?? []),
     /** Seeing the search's attack counts as all hints. */
-    reveal: () => save([...saved.moves, REVEAL], deck?.isSafe ? saved.hints : GUIDING_HINT),
+    reveal: () => save([...saved.moves, REVEAL], dare.isSafe ? saved.hints : GUIDING_HINT),
     showHint() {
       const number = Math.min(GUIDING_HINT, Math.max(hintNumber + 1, saved.hints));
       send({ type: 'show hint', hintNumber: number });

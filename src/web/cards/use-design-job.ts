@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import type * as designJobs from '#/web/workers/design-jobs';
-import { type RunOptions, WorkerClient } from '#/web/workers/worker-client';
+import { WorkerClient } from '#/web/workers/worker-client';
 
 type DesignJobs = typeof designJobs;
 type JobInput<Name extends keyof DesignJobs> = Parameters<DesignJobs[Name]>[0];
@@ -12,19 +12,6 @@ const client = new WorkerClient<DesignJobs>(
   IDLE_TIMEOUT_MS,
 );
 
-/**
- * Runs a search in the worker, or on the page if the browser has none. For its errors, see `WorkerClient.run`.
- * @sideTools
- */
-export function runDesignJob<Name extends keyof DesignJobs>(
-  job: Name,
-  input: JobInput<Name>,
-  options: RunOptions<DesignJobs[Name]>,
-) {
-  const fallback = async () => (await import('#/web/workers/design-jobs'))[job];
-  return client.run(job, input, { ...options, fallback });
-}
-
 /** Returns a search's result or error, and null until then. Another input, or null, cancels the search. */
 export function useDesignJob<Name extends keyof DesignJobs>(job: Name, input: JobInput<Name> | null) {
   type Result = Awaited<ReturnType<DesignJobs[Name]>> | Error;
@@ -34,7 +21,9 @@ export function useDesignJob<Name extends keyof DesignJobs>(job: Name, input: Jo
     const controller = new AbortController();
     const { signal } = controller;
     const settle = (result: Result) => signal.aborted || setSettled({ input, result });
-    runDesignJob(job, input, { signal }).then(settle, settle);
+    // Without a worker, the search runs on the page.
+    const fallback = async () => (await import('#/web/workers/design-jobs'))[job];
+    client.run(job, input, { signal, fallback }).then(settle, settle);
     return () => controller.abort();
   }, [job, input]);
   return settled?.input === input ? settled.result : null;

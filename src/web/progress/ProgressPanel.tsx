@@ -4,8 +4,8 @@ import { formatImportResult } from './import-progress';
 import { MAX_CHARACTERS } from './limits';
 import styles from './ProgressPanel.module.css';
 import { downloadProgress, ProgressWarning } from './ProgressWarning';
-import { formatSavedCode, SAVED_CODE_FILE } from './saved-code';
-import { getProgressStore, useHasSavedCode, useProgressNotice } from './use-progress';
+import { formatSavedCode, listSavedDesigns, SAVED_CODE_FILE, SAVED_DESIGNS_FILE } from './saved-code';
+import { getProgressStore, useHasSavedCode, useHasSavedDesigns, useProgressNotice } from './use-progress';
 
 /** Lets the learner export, import or delete their progress. */
 export function ProgressPanel() {
@@ -13,6 +13,7 @@ export function ProgressPanel() {
   const [isConfirming, setIsConfirming] = useState(false);
   const notice = useProgressNotice();
   const hasCode = useHasSavedCode();
+  const hasDesigns = useHasSavedDesigns();
   const fileInput = useRef<HTMLInputElement>(null);
   const toast = useToast();
   // The panel is in the footer, where a message would go unnoticed.
@@ -32,6 +33,16 @@ export function ProgressPanel() {
       'text/plain',
     );
     setStatus(describeDownload(SAVED_CODE_FILE));
+  }
+
+  async function exportDesigns(): Promise<void> {
+    // Every page has this panel, and few readers need the decoder.
+    const formatter = await import('#/course/designs/format-saved-designs').catch(() => undefined);
+    if (!formatter)
+      return setStatus('The file couldn’t be made. Check your connection, and reload the page.');
+    const sources = listSavedDesigns(getProgressStore().store.getState().progress);
+    downloadText(SAVED_DESIGNS_FILE, formatter.formatSavedDesigns(sources), 'text/plain');
+    setStatus(describeDownload(SAVED_DESIGNS_FILE));
   }
 
   async function importFile(event: ChangeEvent<HTMLInputElement>): Promise<void> {
@@ -67,6 +78,11 @@ export function ProgressPanel() {
         {hasCode && (
           <Button variant="quiet" onClick={exportCode}>
             Download your code
+          </Button>
+        )}
+        {hasDesigns && (
+          <Button variant="quiet" onClick={() => void exportDesigns()}>
+            Download your designs
           </Button>
         )}
         <Button variant="quiet" onClick={() => setIsConfirming(true)}>

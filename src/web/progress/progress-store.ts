@@ -53,8 +53,8 @@ export const initialState: ProgressState = {
   notice: null,
 };
 
-/** Returns true if closing the page would lose a design or a system. @sideTools */
-export const hasUnsavedWork = (state: ProgressState): boolean =>
+/** Returns true if closing the page would lose a design or a system. */
+const hasUnsavedWork = (state: ProgressState): boolean =>
   (['designs', 'systems'] as const).some(
     (field) => listMissingDesigns(state.progress[field], state.savedProgress[field]).length > 0,
   );
@@ -67,9 +67,7 @@ export interface ProgressStore {
   update(slug: string, updateProgress: (lesson: LessonProgress) => LessonProgress): void;
   /** Applies `update` to the latest checklist, so that edits from two tabs combine. */
   updateChecklist(update: (checklist: Checklist) => Checklist): void;
-  /** Applies `update` to the latest designs, which are all dated before `nowMs`. */
-  updateDesigns(update: (designs: StoredDesigns, nowMs: number) => StoredDesigns): void;
-  /** Like `updateDesigns`. */
+  /** Applies `update` to the latest systems, which are all dated before `nowMs`. */
   updateSystems(update: (systems: StoredDesigns, nowMs: number) => StoredDesigns): void;
   /** Stores an answer with the current time. `key` is `<lesson slug>/<question id>`. */
   addPracticeAnswer(key: string, answer: Omit<PracticeAnswer, 'answeredAtMs'>): void;
@@ -168,8 +166,6 @@ export function createProgressStore(
         const updatedAtMs = nextLogicalTime(progress.checklist.updatedAtMs, nowMs);
         return { ...progress, checklist: { ...update(progress.checklist), updatedAtMs } };
       }),
-    updateDesigns: (update) =>
-      updateProgress((progress, nowMs) => ({ ...progress, designs: update(progress.designs, nowMs) })),
     updateSystems: (update) =>
       updateProgress((progress, nowMs) => ({ ...progress, systems: update(progress.systems, nowMs) })),
     addPracticeAnswer: (key, answer) =>

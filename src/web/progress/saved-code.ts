@@ -1,8 +1,14 @@
-/** Turns the code that a learner wrote for the retired exercises into a text file. */
+/** Turns what a learner made in the retired exercises and the retired design editor into text files. */
 
 import type { Progress } from './progress';
 
 export const SAVED_CODE_FILE = 'faultline-code.txt';
+export const SAVED_DESIGNS_FILE = 'faultline-designs.txt';
+
+/** Lists the texts of the designs that aren't deleted, the newest first. */
+export const listSavedDesigns = ({ designs }: Progress): string[] => [
+  ...new Set(designs.flatMap(({ source }) => source ?? []).reverse()),
+];
 
 const listExercises = ({ exercises }: Progress, only?: string) =>
   Object.entries(exercises).filter(([slug]) => only === undefined || slug === only);

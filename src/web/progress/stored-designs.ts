@@ -35,10 +35,6 @@ export function writeDesign(
   return mergeDesigns(designs, [{ id, revision, source, updatedAtMs }]);
 }
 
-/** @sideTools */
-export const deleteDesign = (designs: StoredDesigns, source: string): StoredDesigns =>
-  designs.map((design) => (design.source === source ? { ...design, source: null } : design));
-
 /** Lists the designs whose text `others` doesn't have. */
 export function listMissingDesigns(designs: StoredDesigns, others: StoredDesigns): StoredDesigns {
   const sources = new Set(others.map(({ source }) => source));

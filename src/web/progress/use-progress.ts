@@ -16,7 +16,7 @@ import {
 } from './progress';
 import { createProgressStore, initialState, type ProgressState, type ProgressStore } from './progress-store';
 import type { PuzzleProgress } from './puzzle-progress';
-import { hasSavedCode } from './saved-code';
+import { hasSavedCode, listSavedDesigns } from './saved-code';
 import type { StorageStatus } from './storage-status';
 
 let instance: ProgressStore | null = null;
@@ -63,6 +63,10 @@ export function useProgressNotice(): string | null {
 
 export function useHasSavedCode(): boolean {
   return useProgress((state) => hasSavedCode(state.progress));
+}
+
+export function useHasSavedDesigns(): boolean {
+  return useProgress((state) => listSavedDesigns(state.progress).length > 0);
 }
 
 export function useStorageStatus(): StorageStatus {

@@ -1,4 +1,4 @@
-/** The addresses of the coding exercises and the fuzzer's page, which 2.0.0 was the last release to have. */
+/** The addresses of the coding exercises and the fuzzer's page, last in 2.0, and of the design editor, last in 3.2. */
 
 export interface RetiredAddress {
   /** Relative to the base. */
@@ -37,6 +37,7 @@ const describeExercise = (exercise: string, lesson: string): RetiredAddress => (
 
 export const RETIRED_PAGES: readonly RetiredAddress[] = [
   { path: 'chaos/', kind: 'fuzzer', lesson: 'correct' },
+  { path: 'design/', kind: 'design', lesson: 'correct', exercise: 'design' },
   { path: 'exercises/', kind: 'exercise' },
   { path: 'exercises/design/', kind: 'design', lesson: 'correct', exercise: 'design' },
   ...LESSONS_WITH_EXERCISE.map((slug) => describeExercise(slug, slug)),

@@ -1,6 +1,6 @@
 import { attackBrief, type BriefAttempt, type BriefResult } from '#/course/briefs/attack-brief';
+import { type DesignVerdict, judgePromises } from '#/engine/designs/judge-promises';
 import type { Program } from '#/engine/designs/program';
-import { type DesignVerdict, judgeDesign, judgePromises } from '#/engine/designs/verdict/judge-design';
 import type { JobContext } from './jobs';
 
 async function finish<Result>(
@@ -20,7 +20,3 @@ export const attackBriefDesign = (attempt: BriefAttempt, context: JobContext): P
 /** Judges a puzzle's design by its promises, with up to two failures. */
 export const attackDesign = (program: Program, context: JobContext): Promise<DesignVerdict> =>
   finish(judgePromises(program), context);
-
-/** Lists a design's problems with up to two failures. It reports the verdict for single failures first. */
-export const findProblems = (program: Program, context: JobContext<DesignVerdict>): Promise<DesignVerdict> =>
-  finish(judgeDesign(program, { onInterim: context.report }), context);

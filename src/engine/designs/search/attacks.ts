@@ -19,7 +19,7 @@ export interface FailureMark extends FailureSite {
 }
 
 /** Returns one round of the cycle in which a run is stuck, which shows why it never finishes. */
-export function findCycle({ graph, states }: StateSpace, state: number): number[] {
+function findCycle({ graph, states }: StateSpace, state: number): number[] {
   const first = graph.outgoing.listEdges(state).find((edge) => graph.labels.get(edge) === FREE);
   if (first === undefined) return [];
   const back = findShortestPaths(graph, states.size, {
@@ -34,7 +34,7 @@ export function findCycle({ graph, states }: StateSpace, state: number): number[
  * Returns a function that finds the simplest path to any of some states: it has the fewest failures, crashes several
  * executions at once only if it must, and then has the fewest moves.
  */
-export function createPathFinder(space: StateSpace) {
+function createPathFinder(space: StateSpace) {
   const { graph, states, searchedFailures } = space;
   const crashes = space.listServiceCrashes();
   const searches = (crashes.length > 0 ? [crashes, []] : [[]]).map((sites) =>

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { compileDesign } from '../compile-design';
 import { describeRun } from '../describe-run';
-import { createDesign, readCase } from '../designs.fixture';
+import { createDesign, formatPlace, readCase } from '../designs.fixture';
 import type { Card, Design } from '../schema';
-import { formatPlace } from '../verdict/coverage';
 import { type CheckOptions, checkDesign } from './check-design';
 
 function check(design: Design, options?: CheckOptions) {

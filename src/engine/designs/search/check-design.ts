@@ -1,13 +1,12 @@
 import type { Bound } from '../apply-move';
 import type { CompiledFlow, Instruction, Program, Step } from '../program';
-import type { Property } from '../promises';
 import type { Answer } from '../schema';
 import { type Attack, createFailureMap, type FailureMark, findShortestAttack } from './attacks';
 import { StateSpace } from './state-space';
 
 export const DEFAULT_MAX_FAILURES = 2;
 /** Leaves room within 256 MB for the passes over the finished graph. */
-export const DEFAULT_MAX_BYTES = 200_000_000;
+const DEFAULT_MAX_BYTES = 200_000_000;
 /** Once a design is known to break, this much more is spent on its failure map. */
 const MAP_BYTES = 30_000_000;
 const STATES_PER_SLICE = 500;
@@ -29,30 +28,24 @@ export interface DesignReport {
   /** The most failures with which every run was explored, or -1. The map covers this many. */
   readonly searchedFailures: number;
   readonly stateCount: number;
-  /** How many random runs were tried beyond `searchedFailures`. Only a survey tries any. */
-  readonly sampleCount: number;
-  /** Null unless it breaks. No attack has fewer failures, unless this one is from a random run. */
+  /** Null unless it breaks. No attack has fewer failures. */
   readonly attack: Attack | null;
-  /** Empty if it breaks without any failure, and in a survey. */
+  /** Empty if it breaks without any failure. */
   readonly failureMap: readonly FailureMark[];
-  /** A flow that doesn't come to rest, if a survey has stopped early because of it. */
-  readonly loopingFlow?: string | undefined;
   readonly bounds: readonly Bound[];
   /** If it holds: the steps that no run reached, or that were refused or rolled back in every run. */
   readonly ineffectiveSteps: readonly Step[];
-  /** If it holds: the properties that some run meets only after an expiry. */
-  readonly delayedProperties: readonly Property[];
   /** If it holds: all that a user can be left with. */
   readonly finalAnswers: readonly Answer[];
 }
 
 /** Explores further layers, until a race is found or the budget is spent. Yields the number of states so far. */
-export function* explore(space: StateSpace, options: CheckOptions): Generator<number> {
+function* explore(space: StateSpace, options: CheckOptions): Generator<number> {
   const { maxFailures = DEFAULT_MAX_FAILURES, maxBytes = DEFAULT_MAX_BYTES, needsMap = true } = options;
   const mapBytes = needsMap ? MAP_BYTES : 0;
   let limitBytes = maxBytes;
   let count = 0;
-  const isDecided = () => !space.program.passesViolations && space.violations.size > 0;
+  const isDecided = () => space.violations.size > 0;
   const hasRace = () => space.searchedFailures <= 0 && isDecided();
   while (space.searchedFailures < maxFailures && !hasRace()) {
     for (const _ of space.exploreLayer()) {
@@ -84,7 +77,7 @@ function isAlwaysRolledBack({ flows }: Program, step: Step): boolean {
   return true;
 }
 
-export function createReport(space: StateSpace, options: CheckOptions): DesignReport {
+function createReport(space: StateSpace, options: CheckOptions): DesignReport {
   const { maxFailures = DEFAULT_MAX_FAILURES, needsMap = true } = options;
   const { program } = space;
   const attack = findShortestAttack(space);
@@ -94,12 +87,10 @@ export function createReport(space: StateSpace, options: CheckOptions): DesignRe
     maxFailures,
     searchedFailures: space.searchedFailures,
     stateCount: space.states.size,
-    sampleCount: 0,
     attack,
     failureMap: needsMap && attack?.failures !== 0 ? createFailureMap(space) : [],
     bounds: [...space.bounds],
     ineffectiveSteps: [],
-    delayedProperties: [],
     finalAnswers: [],
   };
   if (attack || !isComplete) return report;
@@ -109,7 +100,6 @@ export function createReport(space: StateSpace, options: CheckOptions): DesignRe
     ineffectiveSteps: program.steps.filter(
       (step) => !space.effectiveSteps.has(step) || isAlwaysRolledBack(program, step),
     ),
-    delayedProperties: [...space.delayedProperties],
     finalAnswers: [
       ...new Set(space.endings.flatMap((id) => space.states.get(id).users.map(({ told }) => told))),
     ],

@@ -52,22 +52,18 @@ export class StateSpace {
   readonly idleStates = new Set<number>();
   readonly bounds = new Set<Bound>();
   readonly effectiveSteps = new Set<Step>();
-  /** The properties that some run meets only after an expiry. */
-  readonly delayedProperties = new Set<Property>();
   /** The most failures with which every run has been explored. */
   searchedFailures = -1;
 
   private layerStart = INITIAL_STATE;
   private readonly siteIds = new Map<FailureSite['place'], Partial<Record<FailureKind, number>>>();
 
-  /** @param root The state from which paths start. */
   constructor(
     readonly program: Program,
     isReduced = true,
-    private readonly root = createInitialState(program),
   ) {
     this.states = new StateStore(program, isReduced);
-    this.states.add(root);
+    this.states.add(createInitialState(program));
   }
 
   get estimatedBytes(): number {
@@ -79,8 +75,7 @@ export class StateSpace {
     const failures = this.searchedFailures + 1;
     if (failures > 0) yield* this.injectFailures();
     yield* this.exploreFreeMoves(failures);
-    if (failures === 0 && (this.program.passesViolations || this.violations.size === 0))
-      this.checkPossibilities([...this.endings]);
+    if (failures === 0 && this.violations.size === 0) this.checkPossibilities([...this.endings]);
     this.searchedFailures = failures;
   }
 
@@ -100,14 +95,14 @@ export class StateSpace {
         const state = states.get(next);
         const broken = listBrokenInvariants(program, state);
         this.addViolations(next, broken);
-        if (program.passesViolations || broken.length === 0)
+        if (broken.length === 0)
           for (const move of listFreeMoves(program, state)) this.addMove(next, state, move);
         yield;
       }
       endings = findBottomComponents(this.graph, this.layerStart, states.size)
         .flatMap((component) => this.selectQuietest(component))
         .filter((id) => !this.stopsAt(states.get(id)));
-    } while (yield* this.addExpiries(endings, failures));
+    } while (yield* this.addExpiries(endings));
 
     for (const id of endings) {
       this.endings.push(id);
@@ -121,7 +116,7 @@ export class StateSpace {
    */
   getMoves(edges: readonly number[]): Move[] {
     const { program, graph } = this;
-    let state = this.root;
+    let state = createInitialState(program);
     return edges.map((edge) => {
       const label = graph.labels.get(edge);
       const candidates =
@@ -144,7 +139,7 @@ export class StateSpace {
   }
 
   private stopsAt(state: State): boolean {
-    return !this.program.passesViolations && listBrokenInvariants(this.program, state).length > 0;
+    return listBrokenInvariants(this.program, state).length > 0;
   }
 
   private *injectFailures(): Generator<void> {
@@ -186,7 +181,7 @@ export class StateSpace {
   }
 
   /** Lets time pass in states that would otherwise be endings. Returns whether anything new has expired. */
-  private *addExpiries(endings: readonly number[], failures: number): Generator<void, boolean> {
+  private *addExpiries(endings: readonly number[]): Generator<void, boolean> {
     const { program, idleStates } = this;
     const idleBefore = idleStates.size;
     for (const id of endings) {
@@ -195,7 +190,6 @@ export class StateSpace {
       if (expiries.length === 0 || idleStates.has(id)) continue;
       idleStates.add(id);
       this.addViolations(id, listBrokenBeforeExpiry(program, state));
-      for (const property of listBrokenAtEnd(program, state, failures)) this.delayedProperties.add(property);
       for (const move of expiries) this.addMove(id, state, move);
       yield;
     }

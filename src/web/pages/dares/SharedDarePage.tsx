@@ -1,13 +1,13 @@
-/** The design in the address, from a brief or the editor. Without a design, the page lists the prepared dares. */
+/** The design in the address, from a brief. Without a design, the page lists the prepared dares. */
 
 import { useEffect, useState } from 'react';
 import { DARES_TITLE } from '#/course/dares/dare';
 import { GameFrame } from '#/web/pages/puzzles/GameFrame';
+import { RetiredPage } from '#/web/pages/retired/RetiredPage';
 import { useHash } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
 import { Notice } from '#/web/ui';
 import { DareList } from './DareList';
-import { DesignDare } from './DesignDare';
 import { type OpenedLink, openDareLink } from './open-dare-link';
 import { SavedDare } from './SavedDare';
 
@@ -18,7 +18,12 @@ export function SharedDarePage() {
     if (hash) void openDareLink(hash).then((link) => hash === location.hash && setSettled({ hash, link }));
   }, [hash]);
   const link = settled?.hash === hash ? settled.link : undefined;
-  if (typeof link === 'object' && 'named' in link) return <DesignDare key={hash} {...link} />;
+  if (typeof link === 'object' && 'isRetired' in link)
+    return (
+      <GameFrame filter={{ kind: 'dare' }} links={null}>
+        <RetiredPage kind="design" exercise="design" />
+      </GameFrame>
+    );
   return (
     <GameFrame filter={{ kind: 'dare' }} links={null}>
       {typeof link === 'object' ? (

@@ -4,8 +4,8 @@ import { lessonLoaders } from 'virtual:lesson-loaders';
 import { finalBreaks, puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { assert, expect, it } from 'vitest';
-import { loadDesignDare } from '#/course/dares/design-dare';
-import { decodeDesign } from '#/course/designs/design-link';
+import { outlineDesign } from '#/course/designs/design-outline';
+import { formatSavedDesigns } from '#/course/designs/format-saved-designs';
 import { parseCaseCode } from '#/course/drills/case-code';
 import { findDrill } from '#/course/drills/drills';
 import { findCurrent } from '#/course/grading/successors';
@@ -14,7 +14,6 @@ import { linkSavedRun } from '#/course/lab/link-saved-run';
 import { readTry } from '#/course/puzzles/live';
 import { Referee } from '#/engine/designs/by-hand/referee';
 import { checkDesign } from '#/engine/designs/search/check-design';
-import { judge } from '#/engine/designs/verdict/judge.fixture';
 import { decodeLink } from '#/engine/share-links/codec';
 import { openLink } from '#/engine/share-links/open';
 import { formatDigest } from '#/engine/sim';
@@ -24,15 +23,17 @@ import { openLab } from '#/web/lab/test-lab.fixture';
 import { parseEmbedHash } from '#/web/pictures/picture-source';
 import { FakeBrowser } from '#/web/progress/fake-browser.fixture';
 import { parseProgress } from '#/web/progress/parse-progress';
+import { listSavedDesigns } from '#/web/progress/saved-code';
 import { matchRoute } from '#/web/router';
 import { openDareLink } from '../dares/open-dare-link';
 import { RETIRED_PICTURES } from '../embed/retired-pictures';
 import { loadScenario } from '../lab/load-content';
+import { readDesignLink } from '../retired/read-design-link';
 import { readLinkedCode } from '../retired/read-linked-code';
 import { listReleaseLinks, readReleaseFiles } from './releases.fixture';
 
 const progressFiles = readReleaseFiles('progress.json');
-/** The side tools test the links to their own pages. */
+/** The teaching tool tests its own links, and those to cards have their tests below. */
 const links = listReleaseLinks(/^(?!assignment|dare|design)/);
 
 /** Checks that the Lab applies each step of a link that it keeps. Returns what it says about the run. */
@@ -127,15 +128,25 @@ it('replays each linked or saved run exactly, or says what is left out', async (
   `);
 });
 
+async function expectCardsToShow(hash: string): Promise<void> {
+  const link = await readDesignLink(hash);
+  if (!link || typeof link === 'string') throw new Error(link ?? 'The link has no cards.');
+  expect(outlineDesign(link.design)[0]?.entries).not.toEqual([]);
+}
+
 // The links without an attack are their release's solutions.
-it.each(listReleaseLinks(/^dare/))('keeps the verdict of $hash of $release', async ({ hash }) => {
-  const link = await openDareLink(hash);
-  if (typeof link === 'string') throw new Error(link);
-  const { program } = 'named' in link ? loadDesignDare(link.named) : link.loaded;
-  const { attack } = parseDareHash(hash);
-  if (attack) expect(new Referee(program).replay(attack)?.broken.length).toBeGreaterThan(0);
-  else expect(checkDesign(program).verdict).toBe('holds');
-});
+it.each(listReleaseLinks(/^dare/))(
+  'keeps the verdict, or shows the cards, of $hash of $release',
+  async ({ hash }) => {
+    const link = await openDareLink(hash);
+    if (typeof link === 'string') throw new Error(link);
+    if ('isRetired' in link) return expectCardsToShow(hash);
+    const { program } = link.loaded;
+    const { attack } = parseDareHash(hash);
+    if (attack) expect(new Referee(program).replay(attack)?.broken.length).toBeGreaterThan(0);
+    else expect(checkDesign(program).verdict).toBe('holds');
+  },
+);
 
 it('keeps the unfinished cards of a retired brief through a reload and an export', async () => {
   const file = JSON.parse(progressFiles['v1-2-0-briefs'] ?? '');
@@ -214,7 +225,15 @@ it.each(Object.entries(progressFiles))(
   },
 );
 
-it.each(listReleaseLinks(/^design/))('reads the cards in a link of $release', ({ hash }) => {
-  // None has a promise. That of 1.2.0 had accepted a charge without an order, which is now listed.
-  expect(judge(decodeDesign(hash.replace('#cards=', '')).design).status).toBe('has problems');
+it.each(listReleaseLinks(/^design/))('shows the cards in a link of $release', async ({ path, hash }) => {
+  expect(matchRoute(path)).toMatchObject({ page: 'retired', retired: { kind: 'design' } });
+  await expectCardsToShow(hash);
+});
+
+it.each(['v1-2-0', 'v2-0-0'])('puts the saved designs of %s into words', (release) => {
+  const parsed = parseProgress(progressFiles[release] ?? '');
+  assert(parsed.ok);
+  const text = formatSavedDesigns(listSavedDesigns(parsed.progress));
+  expect(text).toContain('on the request');
+  expect(text).not.toContain('can’t be read');
 });

@@ -1,12 +1,12 @@
-/** Says that a page is retired, leads to the lesson on its topic, and offers the learner's code as a file. */
+/** Says that a page is retired, leads to the lesson on its topic, and offers the learner's work as a file. */
 
 import { lessons } from 'virtual:lessons';
-import { findSideTool } from '#/course/side-tools';
 import { Link } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
 import type { RetiredAddress } from '#/web/router/retired-pages';
 import { cx } from '#/web/ui';
 import { RetiredCodeNotice } from './RetiredCodeNotice';
+import { RetiredEditor } from './RetiredEditor';
 import styles from './RetiredPage.module.css';
 
 export const RETIRED_TEXTS: Record<RetiredAddress['kind'], { title: string; description: string }> = {
@@ -15,8 +15,8 @@ export const RETIRED_TEXTS: Record<RetiredAddress['kind'], { title: string; desc
     description: 'You now break and fix each system in its lesson’s puzzles, without writing code.',
   },
   design: {
-    title: 'Designs in JavaScript are retired',
-    description: 'You now build a design from cards, without writing code.',
+    title: 'The design editor is retired',
+    description: 'You now test your own architecture as a diagram, without cards or code.',
   },
   fuzzer: {
     title: 'The fuzzer’s page is retired',
@@ -24,10 +24,9 @@ export const RETIRED_TEXTS: Record<RetiredAddress['kind'], { title: string; desc
   },
 };
 
-export function RetiredPage({ kind, lesson: slug, exercise }: RetiredAddress) {
+export function RetiredPage({ kind, lesson: slug, exercise }: Omit<RetiredAddress, 'path'>) {
   const { title, description } = RETIRED_TEXTS[kind];
   const lesson = lessons.find((other) => other.slug === slug);
-  const editor = findSideTool('design-editor');
   return (
     <>
       <PageHeader title={title}>{description}</PageHeader>
@@ -38,11 +37,7 @@ export function RetiredPage({ kind, lesson: slug, exercise }: RetiredAddress) {
             <code translate="no">npm run lab -- fuzz raft-row</code>.
           </p>
         )}
-        {kind === 'design' && editor && (
-          <p>
-            Try it in <Link to={editor.address}>the design editor</Link>.
-          </p>
-        )}
+        {kind === 'design' && <RetiredEditor />}
         <p>
           {lesson ? 'The lesson on this topic is ' : 'Choose a lesson from '}
           <Link to={lesson ? `/learn/${lesson.slug}/` : '/course/'}>{lesson?.term ?? 'the course'}</Link>.
