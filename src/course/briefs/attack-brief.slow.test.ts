@@ -4,7 +4,7 @@ import { describeRun } from '#/engine/designs/describe-run';
 import { getFailureKind, isFailure, type Move } from '#/engine/designs/moves';
 import type { Program } from '#/engine/designs/program';
 import { matchesFacts } from '#/engine/designs/promises';
-import { finishSearch } from '#/engine/designs/search/check-design';
+import { checkDesign, finishSearch } from '#/engine/designs/search/check-design';
 import { settle } from '#/engine/designs/settle';
 import { createInitialState } from '#/engine/designs/state';
 import { loadCoursePuzzles } from '../puzzles/course-puzzles.fixture';
@@ -101,4 +101,20 @@ it('shows a retry in every attack in which the site retries for ever', () => {
   for (const { moves } of endless)
     expect(moves.filter((move) => move.kind === 'request' && move.user === 1).length).toBeGreaterThan(1);
   for (const run of endless) expect(explainHarm(brief, arrangement, run).harm).toBe('Site retries for ever');
+});
+
+it.each([
+  ['bake-each-order-once', 'stop confirm', 'Ben retries for ever'],
+  ['build-the-fence', 'fenced again yes read', 'No user is told ok'],
+])('in %s, names the unstated promise that "%s" breaks', (id, design, harm) => {
+  const { brief, arrangement, attack: run } = attack(id, design);
+  expect(run && explainHarm(brief, arrangement, run).harm).toBe(harm);
+});
+
+it('names the queue of a message that is never acknowledged', () => {
+  const { puzzle } = briefs.find(({ puzzle }) => puzzle.id === 'print-one-book') as LoadedBrief;
+  const arrangement = getStartArrangement(puzzle).map((ids) => ids.filter((id) => id !== 'ack'));
+  const deck = { ...puzzle, promises: [] };
+  const { attack: run } = checkDesign(compileBrief(deck, arrangement) as Program);
+  expect(run && explainHarm(deck, arrangement, run).harm).toBe('A message stays in Queue for ever');
 });
