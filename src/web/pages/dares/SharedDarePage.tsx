@@ -21,7 +21,7 @@ export function SharedDarePage() {
   if (typeof link === 'object' && 'isRetired' in link)
     return (
       <GameFrame filter={{ kind: 'dare' }} links={null}>
-        <RetiredPage kind="design" exercise="design" />
+        <RetiredPage kind="design" lesson="correct" exercise="design" />
       </GameFrame>
     );
   return (
