@@ -8,7 +8,7 @@ import { loadPage } from '../load-page';
 import { listPaths } from '../prerender';
 
 /** The home page, embeds, and pages that only a link with a fragment or from an old release leads to. */
-const UNLISTED = /^$|^(embed|picture|assignment|exercises|chaos)\//;
+const UNLISTED = /^$|^(embed|picture|assignment|exercises|chaos|design)\//;
 
 /** Reads the titles of lessons and puzzles from their lists, because loading them all takes minutes. */
 async function describePage(path: string) {
