@@ -56,7 +56,7 @@ test('long pages, drills, and links to retired briefs, open offline', async ({ b
   await button(page, 'Try one yourself').click();
   await expect(button(page, 'Causal')).toBeVisible();
   await page.goto('dare/#design=ack+refund&brief=survive-the-worker');
-  await expect(page.locator('h1')).toHaveText('Let a job survive its worker');
+  await expect(page.getByRole('heading', { name: 'Let a job survive its worker' })).toBeVisible();
   await cleanUp();
 });
 
