@@ -1,3 +1,4 @@
+import type { LaneOracle } from '#/course/results/lane-oracle.fixture';
 import { getWriteReasons } from '#/course/results/raft-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -81,3 +82,12 @@ const oracle: SceneOracle = (run) => {
 };
 
 export default oracle;
+
+export const laneOracle: LaneOracle = ({ node, label, texts, marks }) => {
+  const hasPizza = marks.some(
+    (mark) => mark.type === 'glyph' && mark.node === node && mark.glyph === 'pizza',
+  );
+  // A long log only counts its last entries.
+  if (!hasPizza && texts.some((text) => text.endsWith(' more'))) return true;
+  return node.startsWith('S') ? (label === 'has pizza') === hasPizza : !label;
+};

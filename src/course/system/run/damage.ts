@@ -1,9 +1,9 @@
 /** Counts the requests that left wrong data behind. */
 
-import { group, max } from 'd3-array';
-import type { Call } from '../system';
+import { groups, max } from 'd3-array';
+import type { Call, System } from '../system';
 import { groupRequests } from './shares';
-import { NEVER, type Period, type Run, type Span, type UserRequest } from './spans';
+import { collectMissing, NEVER, type Period, type Run, type Span, type UserRequest } from './spans';
 
 export const DAMAGE_TYPES = ['done twice', 'failed but done', 'lost'] as const;
 
@@ -15,8 +15,8 @@ export interface Damage {
   readonly count: number;
   /** The number of that kind's requests in the period. */
   readonly total: number;
-  /** The ids of the parts whose data it concerns. */
-  readonly parts: readonly string[];
+  /** The parts whose data it concerns, each with the number of those requests, most first. */
+  readonly parts: readonly { readonly id: string; readonly count: number }[];
   /** How many of `count` came about only after the period, from work that was still waiting. */
   readonly laterCount: number;
 }
@@ -39,13 +39,23 @@ function deduplicate(attempts: readonly Span[]): Span[] {
 }
 
 /** Lists the changes below some attempts of the same call. Each path of calls is one change. */
-function listChanges(attempts: readonly Span[]): Change[] {
-  const children = attempts.flatMap((attempt) => attempt.children);
-  return [...group(children, ({ call }) => call as Call)].flatMap(([{ effect }, all]) => {
-    const jobs = effect === 'keyed' ? deduplicate(all) : all;
+function listChanges(attempts: readonly Span[], changes: Change[] = []): Change[] {
+  // There are few calls and very many requests, so a search is faster than a map.
+  const byCall: Span[][] = [];
+  for (const { children } of attempts)
+    for (const child of children) {
+      const same = byCall.find(([first]) => first?.call === child.call);
+      if (same) same.push(child);
+      else byCall.push([child]);
+    }
+  for (const all of byCall) {
+    const { effect } = (all[0] as Span).call as Call;
+    const jobs = effect === 'keyed' && all.length > 1 ? deduplicate(all) : all;
     const done = effect === 'reads' ? [] : jobs.filter(({ reply }) => reply === 'answer');
-    return [...(done.length > 0 ? [done] : []), ...listChanges(jobs)];
-  });
+    if (done.length > 0) changes.push(done);
+    listChanges(jobs, changes);
+  }
+  return changes;
 }
 
 interface Finding {
@@ -55,16 +65,19 @@ interface Finding {
   readonly atUs: number;
 }
 
-function inspectRequest(request: UserRequest): Finding[] {
+function inspectRequest(system: System, request: UserRequest): Finding[] {
   const changes = listChanges(request.tries);
   const findings: Finding[] = [];
   for (const jobs of changes) {
     const { part } = jobs[0] as Span;
+    if (jobs.length === 1 && request.isAnswered) continue;
     const [firstUs, secondUs] = jobs.map(({ doneUs }) => doneUs).sort((a, b) => a - b);
     if (secondUs !== undefined) findings.push({ type: 'done twice', part, atUs: secondUs });
     if (!request.isAnswered) findings.push({ type: 'failed but done', part, atUs: firstUs as number });
   }
-  for (const call of request.missing) {
+  const missing: Call[] = [];
+  if (request.isAnswered) collectMissing(system, request.tries.at(-1) as Span, missing, true);
+  for (const call of missing) {
     if (call.effect === 'reads' || changes.some(([job]) => job?.call === call)) continue;
     if (!isStillWaiting(request.tries, call)) findings.push({ type: 'lost', part: call.to, atUs: 0 });
   }
@@ -77,12 +90,23 @@ const isStillWaiting = (spans: readonly Span[], call: Call): boolean =>
     span.call === call ? span.node !== null && span.reply === null : isStillWaiting(span.children, call),
   );
 
+const countByPart = (requests: readonly (readonly Finding[])[]): Damage['parts'] =>
+  groups(
+    requests.flatMap((findings) => [...new Set(findings.map(({ part }) => part))]),
+    (id) => id,
+  )
+    .map(([id, { length }]) => ({ id, count: length }))
+    .sort((a, b) => b.count - a.count);
+
 /** Inspects the requests that were under way in a period and have ended, with all that they did up to the run's end. */
 export function findDamage(run: Run, period: Period): Damage[] {
   if (run.system.calls.every(({ effect }) => effect === 'reads')) return [];
   return groupRequests(run, { fromUs: 0, toUs: period.toUs }).flatMap((all, kind) => {
     const requests = all.filter(({ endedUs }) => endedUs >= period.fromUs && endedUs !== NEVER);
-    const inspected = requests.map(inspectRequest).filter((findings) => findings.length > 0);
+    const inspected = requests
+      .filter(({ hasTrouble }) => hasTrouble)
+      .map((r) => inspectRequest(run.system, r))
+      .filter((findings) => findings.length > 0);
     return DAMAGE_TYPES.flatMap((type) => {
       const damaged = inspected
         .map((list) => list.filter((f) => f.type === type))
@@ -93,7 +117,7 @@ export function findDamage(run: Run, period: Period): Damage[] {
         kind,
         count: damaged.length,
         total: requests.length,
-        parts: [...new Set(damaged.flatMap((findings) => findings.map(({ part }) => part)))],
+        parts: countByPart(damaged),
         laterCount: damaged.filter((findings) => findings.every(({ atUs }) => atUs >= period.toUs)).length,
       };
     });

@@ -8,10 +8,19 @@ import { ms, second } from '#/engine/units';
 import { type Fault, getFailedPart } from '../fault';
 import { FAULT_START_S } from '../protocol';
 import { USER_PAUSE_MS } from '../protocol/users';
-import { getHealthyPerSecond, getPart, hasWorkers, isService, listFallbacks, type System } from '../system';
+import {
+  getCall,
+  getHealthyPerSecond,
+  getPart,
+  hasWorkers,
+  isService,
+  listFallbacks,
+  type Part,
+  type System,
+} from '../system';
 import { getWorkEndUs } from './load';
 import { Recorder } from './recorder';
-import { findSpellS, isHarmed, isImpaired } from './shares';
+import { findSpellS, groupRequests, isHarmed, isImpaired, measureRates, type RequestTest } from './shares';
 import { createPeriod, isAnswered, listAttempts, NEVER, type Period, type Run, sliceSent } from './spans';
 
 export const MIN_FAULT_S = 60;
@@ -38,9 +47,12 @@ export interface Baseline {
   readonly isStable: boolean;
 }
 
-/** What hadn't settled: a queue for workers grew, waits for calls hadn't reached their end, or a cache ran empty. */
+/**
+ * What hadn't settled: a queue for workers grew, waits for calls hadn't reached their end, a message queue was about
+ * to be full, or a cache ran empty.
+ */
 export interface Trend {
-  readonly type: 'queue' | 'waits' | 'cache';
+  readonly type: 'queue' | 'waits' | 'backlog' | 'cache';
   readonly part: string;
 }
 
@@ -107,17 +119,51 @@ function isCacheEmptying(run: Run, part: string, counted: Period): boolean {
   return unfilled.length > misses.length / 5;
 }
 
+/** Whether a message queue will be full within the longest fault, or hasn't been full for long enough to show the harm. */
+function isFillingUp(run: Run, { id, queueLimit }: Part, counted: Period): boolean {
+  const fromS = counted.fromUs / second;
+  const lengths = sliceLengths(run, id, fromS - 5, run.nowS);
+  const first = lengths[0] ?? 0;
+  const last = lengths.at(-1) ?? 0;
+  const leftS = FAULT_START_S + MAX_FAULT_S - run.nowS;
+  return (
+    isQueueGrowing(run, id, fromS - 5, run.nowS) &&
+    first < queueLimit &&
+    last + ((last - first) / lengths.length) * leftS >= queueLimit
+  );
+}
+
+/** Whether the newest requests have already failed clearly more often than the counted ones. */
+function isHarmRising(run: Run, counted: Period): boolean {
+  const hasFailed: RequestTest = (_, { endedUs, isAnswered }) => endedUs !== NEVER && !isAnswered;
+  const usualRates = measureRates(run, counted, hasFailed);
+  return groupRequests(run, { fromUs: counted.toUs, toUs: NEVER }).some((requests, kind) => {
+    const failed = requests.filter((request) => hasFailed(run.system, request)).length;
+    const expected = (usualRates[kind] ?? 0) * requests.length;
+    return failed > expected + requests.length / 10 + 3 * Math.sqrt(expected + 1);
+  });
+}
+
 function findTrend(run: Run, counted: Period): Trend | null {
   for (const part of run.system.parts) {
     const { id } = part;
     if (hasWorkers(part) && isQueueGrowing(run, id, counted.fromUs / second, run.nowS))
       return { type: 'queue', part: id };
+    if (part.type === 'queue' && isFillingUp(run, part, counted)) return { type: 'backlog', part: id };
     if (isService(part) && hasLongWaits(run, id, counted)) return { type: 'waits', part: id };
   }
   const cache = run.system.parts.find(
     ({ id, type }) => type === 'cache' && isCacheEmptying(run, id, counted),
   );
   return cache ? { type: 'cache', part: cache.id } : null;
+}
+
+/** Whether the fault concerns a part that gets so few requests that none came in a period. */
+export function isFaultUntested(run: Run, period: Period): boolean {
+  const { system, fault } = run;
+  const part = fault?.type === 'cut' ? getCall(system, fault.call).to : getFailedPart(fault);
+  if (part === null || getHealthyPerSecond(system, part) === 0) return false;
+  return sliceSent(listAttempts(run, part), period).length === 0;
 }
 
 /** Returns the time before which every request has ended, or is at least known to be slow. */
@@ -127,11 +173,11 @@ export function getKnownUs(run: Run): number {
   return recent.find(({ endedUs }) => endedUs === NEVER)?.sentUs ?? nowUs;
 }
 
-/** Whether fewer requests wait for workers, or fewer reads miss a cache, than in the period before. */
+/** Whether fewer requests and messages wait, or fewer reads miss a cache, than in the period before. */
 function isImproving(run: Run, periodS: number): boolean {
   const { system, nowS } = run;
   const countWaiting = (fromS: number) =>
-    sum(system.parts.filter(hasWorkers), ({ id }) => mean(sliceLengths(run, id, fromS, fromS + periodS)));
+    sum(system.parts, ({ id }) => mean(sliceLengths(run, id, fromS, fromS + periodS)));
   const getMissRate = (id: string, fromS: number) =>
     mean(sliceSent(listAttempts(run, id), createPeriod(fromS, fromS + periodS)), (s) =>
       Number(s.reply === 'miss'),
@@ -161,13 +207,13 @@ function needsDrainTime(run: Run, repairS: number, baseline: Baseline): boolean 
   });
 }
 
-function watchRecovery(recorder: Recorder, baseline: Baseline): Recovery {
+function watchRecovery(recorder: Recorder, baseline: Baseline, wasImpaired: boolean): Recovery {
   const { system, nowS: repairS } = recorder;
   for (let watchedS = CALM_S + 2; ; watchedS += 4) {
     recorder.advance(repairS + watchedS);
     if (recorder.isTooLarge) return { type: 'unknown', seconds: recorder.nowS - repairS };
     const known = { fromUs: repairS * second, toUs: getKnownUs(recorder) };
-    const spellS = findSpellS(recorder, known, isImpaired, baseline.impaired);
+    const spellS = findSpellS(recorder, known, isImpaired, baseline.impaired, wasImpaired);
     const calmS = known.toUs / second - repairS - spellS;
     const isLast = watchedS >= MAX_RECOVERY_S;
     if (calmS >= CALM_S) {
@@ -212,9 +258,15 @@ export function runFault(
   // A cache whose entries outlive the longest fault can't settle either.
   const canSettle = ({ type, part }: Trend) =>
     type !== 'cache' || getPart(system, part).ttlMs < MAX_FAULT_S * 1000;
+  // Until slow work has had time to end, only its shortest jobs would be measured.
+  const slowWorkUs = fault?.type === 'slow' ? getPart(system, fault.part).workMs * fault.factor * ms : 0;
+  const isTooEarly = (counted: Period) =>
+    counted.fromUs < FAULT_START_S * second + 4 * slowWorkUs ||
+    isFaultUntested(recorder, counted) ||
+    isHarmRising(recorder, counted);
   while (
-    trend &&
-    canSettle(trend) &&
+    (trend ? canSettle(trend) : isTooEarly(getCounted())) &&
+    !recorder.isTooLarge &&
     recorder.nowS < FAULT_START_S + MAX_FAULT_S &&
     recorder.usedBudget < FAULT_BUDGET
   ) {
@@ -224,7 +276,10 @@ export function runFault(
   const repairS = recorder.nowS;
   const settled = { run: recorder, repairS, counted: getCounted(), trend };
   if (!fault || !baseline?.isStable) return { ...settled, recovery: null, laterHarmS: 0 };
-  const recovery = watchRecovery(recorder.repair(), baseline);
+  const isFrequent = (test: RequestTest) =>
+    measureRates(recorder, settled.counted, test).some((rate) => rate > 0.2);
+  const recovery = watchRecovery(recorder.repair(), baseline, isFrequent(isImpaired));
   const afterwards = { fromUs: repairS * second, toUs: getKnownUs(recorder) };
-  return { ...settled, recovery, laterHarmS: findSpellS(recorder, afterwards, isHarmed, baseline.harmed) };
+  const laterHarmS = findSpellS(recorder, afterwards, isHarmed, baseline.harmed, isFrequent(isHarmed));
+  return { ...settled, recovery, laterHarmS };
 }

@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { formatSeconds } from '#/course/system/format';
 import type { Replay } from '#/course/system/replay';
 import { describeShares } from '#/course/system/report';
+import type { Measures } from '#/course/system/run/measure';
 import type { Shares } from '#/course/system/run/shares';
 import type { System } from '#/course/system/system';
 import { formatDuration } from '#/engine/text';
@@ -74,7 +75,6 @@ function PlayButton({ replay, playhead }: PlayheadProps) {
     }));
   return (
     <Button
-      variant="quiet"
       className={styles.play}
       icon={label === 'Pause' ? <PauseIcon size={16} /> : <PlayIcon size={16} />}
       onClick={toggle}
@@ -86,13 +86,14 @@ function PlayButton({ replay, playhead }: PlayheadProps) {
 
 interface RunTimelineProps {
   system: System;
-  shares: readonly Shares[];
+  measures: Measures;
   /** Null until it is ready. The strips keep their room. */
   replay: Replay | null;
   playhead: Playhead;
 }
 
-export function RunTimeline({ system, shares, replay, playhead }: RunTimelineProps) {
+export function RunTimeline({ system, measures, replay, playhead }: RunTimelineProps) {
+  const { shares, onset } = measures;
   const span = replay?.faultSpan;
   const toPercent = (seconds: number) => `${(seconds / (replay?.seconds ?? 1)) * 100}%`;
   return (
@@ -100,7 +101,11 @@ export function RunTimeline({ system, shares, replay, playhead }: RunTimelinePro
       {system.kinds.map(({ id, name }, index) => (
         <div key={id}>
           <p className={styles.shares}>
-            <b>{name}</b> <span>{attachUnits(describeShares(shares[index] as Shares))}</span>
+            <b>{name}</b>{' '}
+            <span>
+              {onset && `After ${formatSeconds(onset.seconds)}: `}
+              {attachUnits(describeShares(shares[index] as Shares))}
+            </span>
           </p>
           {replay ? <Strip counts={replay.requests[index] ?? []} /> : <div className={styles.strip} />}
         </div>
@@ -116,14 +121,12 @@ export function RunTimeline({ system, shares, replay, playhead }: RunTimelinePro
         )}
         {replay && <Scrubber replay={replay} playhead={playhead} />}
       </div>
-      <div className={styles.footer}>
-        {replay && <PlayButton replay={replay} playhead={playhead} />}
-        <p className={styles.legend} aria-hidden="true">
-          <span data-status="served">served in {formatDuration(system.users.slowMs * ms)}</span>
-          <span data-status="slow">slow</span>
-          <span data-status="failed">failed</span>
-        </p>
-      </div>
+      {replay && <PlayButton replay={replay} playhead={playhead} />}
+      <p className={styles.legend} aria-hidden="true">
+        <span data-status="served">served in {formatDuration(system.users.slowMs * ms)}</span>
+        <span data-status="slow">slow</span>
+        <span data-status="failed">failed</span>
+      </p>
     </div>
   );
 }
