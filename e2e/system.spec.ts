@@ -56,6 +56,8 @@ test('the keyboard reaches a part, its settings and the way back', async ({ page
   await page.goto('system/');
   await page.getByRole('button', { name: 'Your own' }).press('Enter');
   await page.getByRole('menuitem', { name: 'New system' }).press('Enter');
+  await expect(box(page, 'Database')).toContainText('all fail');
+  await expect(status(page)).toBeAttached();
   await box(page, 'Database').press('Enter');
   await expect(page.getByRole('heading', { name: 'Database' })).toBeFocused();
   await page.keyboard.press('Tab');
