@@ -13,7 +13,9 @@ const report = (page: Page) => page.locator('[data-part=report]');
 
 async function setTimeoutMs(page: Page, call: string, timeoutMs: number): Promise<void> {
   await arrow(page, call).click();
-  await page.getByLabel('Timeout (ms)').fill(String(timeoutMs));
+  // In Firefox, a value that is filled in and not typed causes no `change` event.
+  await page.getByLabel('Timeout (ms)').selectText();
+  await page.keyboard.type(String(timeoutMs));
   await page.keyboard.press('Enter');
 }
 
