@@ -10,7 +10,7 @@ import { type Call, getPart, listCallsFrom, type RequestKind, type System } from
 import { collectMissing, isAnswered, NEVER, type Run, type Span, type UserRequest } from './spans';
 
 /** An attempt that a policy blocks causes no event, so spans need a limit of their own. */
-const MAX_SPANS = 600_000;
+const MAX_SPANS = 500_000;
 /** The history is read after each step, so that it stays short. */
 const STEP_US = 100 * ms;
 const NONE: readonly never[] = [];

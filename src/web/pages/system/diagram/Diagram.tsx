@@ -4,7 +4,15 @@ import { useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { DEFAULT_SLOWDOWN } from '#/course/system/fault';
 import { describeCall } from '#/course/system/markdown';
-import { type Call, getPart, listCallsFrom, type Part, type System, USERS } from '#/course/system/system';
+import {
+  type Call,
+  getCall,
+  getPart,
+  listCallsFrom,
+  type Part,
+  type System,
+  USERS,
+} from '#/course/system/system';
 import type { Row } from '#/course/system/table';
 import { formatDuration, formatNumber } from '#/engine/text';
 import { ms } from '#/engine/units';
@@ -98,12 +106,30 @@ function getArrowPaths({ points }: Arrow, isVertical: boolean) {
   };
 }
 
+/** Lays a system out again only when its shape changes, because that takes longer than all the rest of an edit. */
+function useLayout(system: System, availableWidth: number) {
+  const shape = JSON.stringify([
+    system.parts.map(({ id }) => id),
+    system.calls.map(({ id, from, to, retries }) => [id, from, to, retries > 0]),
+    system.kinds.map(({ entry }) => entry),
+  ]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the shape stands for all that the layout reads.
+  const layout = useMemo(() => layoutDiagram(system, availableWidth), [shape, availableWidth]);
+  return useMemo(() => {
+    const arrows = layout.arrows.map((arrow) => ({
+      ...arrow,
+      call: arrow.call && getCall(system, arrow.id),
+    }));
+    return { ...layout, arrows };
+  }, [layout, system]);
+}
+
 export function Diagram({ system, rows, selection, played, playhead, onSelect }: DiagramProps) {
   const viewport = useRef<HTMLDivElement>(null);
   const availableWidth = useElementSize(viewport, 'clientWidth') || 960;
-  const { width, height, scale, boxes, arrows, isVertical, hasNarrowParts } = useMemo(
-    () => layoutDiagram(system, availableWidth),
-    [system, availableWidth],
+  const { width, height, scale, boxes, arrows, isVertical, hasNarrowParts } = useLayout(
+    system,
+    availableWidth,
   );
   const isSelected = (type: Selection['type'], id?: string) =>
     selection?.type === type && (selection.type === 'users' || selection.id === id);
