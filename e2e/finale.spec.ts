@@ -1,7 +1,7 @@
 // The endings of the game's chapters. play.spec.ts reaches them from their levels, also offline.
 
 import chargeOnce from '../lessons/idempotency-keys/brief';
-import { getDarePath } from '../src/web/cards/dare-link';
+import { getDarePath } from '../src/web/cards/dare/dare-link';
 import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
 import { solveBrief } from './support/cards';
 import { expect, type Page, test } from './support/fixtures';

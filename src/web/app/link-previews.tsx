@@ -6,7 +6,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { getStartArrangement } from '#/course/briefs/arrangement';
 import { compileBrief } from '#/course/briefs/compile-brief';
 import type { Brief } from '#/course/schema/puzzle';
-import { drawOverview } from '#/web/cards/draw-overview';
+import { drawOverview } from '#/web/cards/bands/draw-overview';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import type { Player } from '#/web/player';
 import { createStartPlayer } from '#/web/puzzle/playback/create-start-player';

@@ -24,8 +24,14 @@ import {
   omitHidden,
 } from '#/web/puzzle/live/create-move-editor';
 import { formatSent, isSameMessage } from '#/web/puzzle/live/link-messages';
-import type { FaultEditor, StageAction, StageTool, Target } from '#/web/stage/fault-editor';
-import { formatLink, isDirectionCut, joins, type StageLink, type StageModel } from '#/web/stage/stage-model';
+import type { FaultEditor, StageAction, StageTool, Target } from '#/web/stage/gestures/fault-editor';
+import {
+  formatLink,
+  isDirectionCut,
+  joins,
+  type StageLink,
+  type StageModel,
+} from '#/web/stage/model/stage-model';
 import { findCrashPoints } from './find-crash-points';
 
 const SLOW_FACTOR = 4;

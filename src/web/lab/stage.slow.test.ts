@@ -3,9 +3,9 @@ import { getLessonScenario } from '#/course/results/lesson-results.fixture';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import { second } from '#/engine/units';
 import type { Player } from '#/web/player';
-import { createMotion } from '#/web/stage/draw-motion';
-import { createQueueDrawer } from '#/web/stage/draw-queues';
-import { createStageModel, formatLink, type StageLink } from '#/web/stage/stage-model';
+import { createStageModel, formatLink, type StageLink } from '#/web/stage/model/stage-model';
+import { createMotion } from '#/web/stage/motion/draw-motion';
+import { createQueueDrawer } from '#/web/stage/motion/draw-queues';
 import { openLab, type TestLab } from './test-lab.fixture';
 
 const setUp = (slug: string, variant: Variant = {}) =>

@@ -4,8 +4,8 @@ import type { Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { ms, second } from '#/engine/units';
 import type { Shape } from '#/web/drawing/shapes';
-import { createMotion } from '#/web/stage/draw-motion';
-import { findRoute, formatLink, type StageLink } from '#/web/stage/stage-model';
+import { findRoute, formatLink, type StageLink } from '#/web/stage/model/stage-model';
+import { createMotion } from '#/web/stage/motion/draw-motion';
 import { exportRun } from './export-run';
 import { openLab, type TestLab } from './test-lab.fixture';
 

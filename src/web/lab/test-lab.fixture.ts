@@ -16,10 +16,10 @@ import { loadProtocol } from '#/protocols/load-protocol';
 import { loadScenario } from '#/protocols/scenarios.fixture';
 import { Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
-import { createMotion } from '#/web/stage/draw-motion';
-import type { Target } from '#/web/stage/fault-editor';
-import { findDrag, findTarget } from '#/web/stage/gestures';
-import { createStageModel } from '#/web/stage/stage-model';
+import type { Target } from '#/web/stage/gestures/fault-editor';
+import { findDrag, findTarget } from '#/web/stage/gestures/gestures';
+import { createStageModel } from '#/web/stage/model/stage-model';
+import { createMotion } from '#/web/stage/motion/draw-motion';
 import { addCommand, createLabEditor } from './create-lab-editor';
 
 export class TestLab {

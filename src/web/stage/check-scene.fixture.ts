@@ -6,10 +6,10 @@ import type { Layout } from '#/engine/presentation/scenes';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { getDistance, move } from '#/web/drawing/geometry';
 import { nullTicker, Player } from '#/web/player';
-import { describeStage } from './describe-stage';
-import { describeMark, getTextBox, measureToken } from './draw-marks';
-import { createMotion } from './draw-motion';
-import { createStageModel, findRoute, type StageModel } from './stage-model';
+import { describeMark, getTextBox, measureToken } from './marks/draw-marks';
+import { describeStage } from './model/describe-stage';
+import { createStageModel, findRoute, type StageModel } from './model/stage-model';
+import { createMotion } from './motion/draw-motion';
 
 const LAYOUTS = Object.keys(STAGE_SIZES) as Layout[];
 const MIN_TEXT_SIZE = 14;

@@ -9,12 +9,12 @@ import { dot, getDistance, getNormal, subtract } from '#/web/drawing/geometry';
 import { getOverlap } from '#/web/drawing/place-labels';
 import type { Shape } from '#/web/drawing/shapes';
 import { nullTicker, Player } from '#/web/player';
-import { describeStage } from './describe-stage';
-import { drawMessage } from './draw-message';
-import { createMotion } from './draw-motion';
-import { FrameMonitor } from './frame-monitor';
-import { GLIDE_MS, type Glides, interpolateMark, updateGlides } from './glides';
-import { type Crack, createStageModel, type StageNode } from './stage-model';
+import { describeStage } from './model/describe-stage';
+import { type Crack, createStageModel, type StageNode } from './model/stage-model';
+import { drawMessage } from './motion/draw-message';
+import { createMotion } from './motion/draw-motion';
+import { GLIDE_MS, type Glides, interpolateMark, updateGlides } from './motion/glides';
+import { FrameMonitor } from './pacing/frame-monitor';
 
 async function createRun(slug: string, atUs: number, variant: Variant = {}, commands: TimedCommand[] = []) {
   const scenario = getLessonScenario(slug);

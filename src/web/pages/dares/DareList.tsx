@@ -1,6 +1,6 @@
 import { getProgressId } from '#/course/dares/dare';
 import { PREPARED_DARES } from '#/course/dares/prepared-dares';
-import { getPreparedDarePath } from '#/web/cards/dare-link';
+import { getPreparedDarePath } from '#/web/cards/dare/dare-link';
 import { MarkedLink } from '#/web/pages/puzzles/PuzzleLink';
 import { emptyProgress, getPuzzleMark, useAllProgress } from '#/web/progress';
 import styles from './DareList.module.css';

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { Dare } from '#/course/dares/dare';
 import { type LoadedDare, loadDare } from '#/course/dares/dare-play';
 import { PREPARED_DARES } from '#/course/dares/prepared-dares';
-import { getPreparedDarePath } from '#/web/cards/dare-link';
+import { getPreparedDarePath } from '#/web/cards/dare/dare-link';
 import { GameFrame } from '#/web/pages/puzzles/GameFrame';
 import { Link } from '#/web/router';
 import { SavedDare } from './SavedDare';

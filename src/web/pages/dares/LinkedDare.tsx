@@ -1,8 +1,8 @@
 import { type ComponentProps, useMemo } from 'react';
 import { RUN_TO_END } from '#/engine/designs/by-hand/referee';
-import { DarePanel } from '#/web/cards/DarePanel';
-import { parseDareHash } from '#/web/cards/dare-link';
-import { toRuling, useReferee } from '#/web/cards/use-referee';
+import { DarePanel } from '#/web/cards/dare/DarePanel';
+import { parseDareHash } from '#/web/cards/dare/dare-link';
+import { toRuling, useReferee } from '#/web/cards/dare/use-referee';
 import { useHash } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { Notice, Status } from '#/web/ui';

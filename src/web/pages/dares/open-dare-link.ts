@@ -3,7 +3,7 @@ import type { ComponentProps } from 'react';
 import { loadSharedDare } from '#/course/dares/dare-play';
 import { findCurrent } from '#/course/grading/successors';
 import { MAX_MOVE_LENGTH } from '#/course/puzzles/play-limits';
-import { getDarePath, parseDareHash } from '#/web/cards/dare-link';
+import { getDarePath, parseDareHash } from '#/web/cards/dare/dare-link';
 import { cacheLesson } from '#/web/pages/lesson/lesson-download';
 import { loadPuzzle } from '#/web/pages/puzzles/load-puzzles';
 import { getPuzzlePath } from '#/web/pages/puzzles/puzzle-order';

@@ -25,7 +25,7 @@ import { getCaseCount, testSeed } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
-import { createStageModel } from '#/web/stage/stage-model';
+import { createStageModel } from '#/web/stage/model/stage-model';
 import { loadContent } from './load-content';
 
 /** No parameter takes one of these, whatever its type. */

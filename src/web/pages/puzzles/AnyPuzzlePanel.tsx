@@ -1,5 +1,5 @@
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
-import { LazyBriefPanel } from '#/web/cards/LazyBriefPanel';
+import { LazyBriefPanel } from '#/web/cards/brief/LazyBriefPanel';
 import { PuzzlePanel } from '#/web/puzzle';
 import type { PuzzlePanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { formatGoalQuery } from './use-goal-selection';

@@ -18,7 +18,7 @@ import { decodeLink } from '#/engine/share-links/codec';
 import { openLink } from '#/engine/share-links/open';
 import { formatDigest } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { parseDareHash } from '#/web/cards/dare-link';
+import { parseDareHash } from '#/web/cards/dare/dare-link';
 import { openLab } from '#/web/lab/test-lab.fixture';
 import { parseEmbedHash } from '#/web/pictures/picture-source';
 import { FakeBrowser } from '#/web/progress/fake-browser.fixture';

@@ -7,8 +7,8 @@ import { computeMeasure } from '#/engine/metrics/totals';
 import { isInRange } from '#/engine/results/evaluate-check';
 import { formatNumber } from '#/engine/text';
 import { toneClass } from '#/web/drawing/tones';
+import { usePosition } from '#/web/stage/pacing/use-position';
 import { usePlayer } from '#/web/stage/player-context';
-import { usePosition } from '#/web/stage/use-position';
 import { CloseIcon, cx, VisuallyHidden } from '#/web/ui';
 import styles from './chart.module.css';
 

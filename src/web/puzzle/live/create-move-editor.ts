@@ -16,8 +16,8 @@ import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Micros, NodeId } from '#/engine/sim';
 import { clamp } from '#/web/drawing/geometry';
 import type { Player } from '#/web/player';
-import type { FaultEditor, StageAction } from '#/web/stage/fault-editor';
-import { formatLink, type StageLink, type StageModel } from '#/web/stage/stage-model';
+import type { FaultEditor, StageAction } from '#/web/stage/gestures/fault-editor';
+import { formatLink, type StageLink, type StageModel } from '#/web/stage/model/stage-model';
 import { createFaultTiming, type Edit, type PlayedTry } from './create-fault-timing';
 import { formatSent, listLinkMessages } from './link-messages';
 

@@ -3,7 +3,7 @@
 import { formatNode } from '#/engine/presentation/labels';
 import type { MessageName, Micros } from '#/engine/sim';
 import type { Player } from '#/web/player';
-import { joins, type StageLink, type StageModel } from '#/web/stage/stage-model';
+import { joins, type StageLink, type StageModel } from '#/web/stage/model/stage-model';
 
 const MAX_LISTED_MESSAGES = 8;
 

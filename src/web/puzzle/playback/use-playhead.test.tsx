@@ -5,7 +5,7 @@ import { getLessonScenario } from '#/course/results/lesson-results.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
-import { useFrameMonitor } from '#/web/stage/frame-monitor';
+import { useFrameMonitor } from '#/web/stage/pacing/frame-monitor';
 import { PlayerProvider, usePlayer } from '#/web/stage/player-context';
 import { render } from '#/web/ui/render.fixture';
 import { usePlayhead } from './use-playhead';

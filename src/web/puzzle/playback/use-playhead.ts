@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { Micros } from '#/engine/sim';
 import type { Player } from '#/web/player';
-import { getThinning } from '#/web/stage/frame-monitor';
+import { getThinning } from '#/web/stage/pacing/frame-monitor';
 import type { Playhead } from '#/web/timeline/Timeline';
 
 /** By the stage's thinning. The timeline's canvas costs as much as the stage's, and less moves on it. */

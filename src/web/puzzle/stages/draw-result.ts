@@ -15,11 +15,11 @@ import {
   sumOverlaps,
 } from '#/web/drawing/place-labels';
 import { boxPath, type Colour, path, type Shape } from '#/web/drawing/shapes';
-import { getTailBase, MAX_TAIL_LENGTH, MIN_TAIL_LENGTH, tailPath } from '#/web/stage/draw-marks';
-import { listMarkBoxes, listSceneBoxes, listTextBoxes } from '#/web/stage/mark-boxes';
-import { listWireBoxes, placeTags } from '#/web/stage/place-tags';
+import { getTailBase, MAX_TAIL_LENGTH, MIN_TAIL_LENGTH, tailPath } from '#/web/stage/marks/draw-marks';
+import { listMarkBoxes, listSceneBoxes, listTextBoxes } from '#/web/stage/marks/mark-boxes';
+import { listWireBoxes, placeTags } from '#/web/stage/marks/place-tags';
+import type { StageModel } from '#/web/stage/model/stage-model';
 import type { StageFit } from '#/web/stage/StageView';
-import type { StageModel } from '#/web/stage/stage-model';
 
 type Reaction = NonNullable<PuzzleOutcome['reaction']>;
 

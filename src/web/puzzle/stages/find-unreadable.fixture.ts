@@ -5,11 +5,11 @@ import { clamp, findCrossing, getDistance, interpolate, move, type Segment } fro
 import { type Box, crosses, getBoxGap } from '#/web/drawing/place-labels';
 import { listSegments, listTexts, measureContrasts } from '#/web/drawing/read-shapes.fixture';
 import { group, type Shape } from '#/web/drawing/shapes';
-import { describeMark } from '#/web/stage/draw-marks';
-import { drawBodies, drawCracks, drawStyledMark, drawTags, styleMarks } from '#/web/stage/draw-stage';
-import { getMarkBox } from '#/web/stage/mark-boxes';
-import { placeTags } from '#/web/stage/place-tags';
-import type { Crack, StageModel } from '#/web/stage/stage-model';
+import { describeMark } from '#/web/stage/marks/draw-marks';
+import { drawBodies, drawCracks, drawStyledMark, drawTags, styleMarks } from '#/web/stage/marks/draw-stage';
+import { getMarkBox } from '#/web/stage/marks/mark-boxes';
+import { placeTags } from '#/web/stage/marks/place-tags';
+import type { Crack, StageModel } from '#/web/stage/model/stage-model';
 
 const MIN_CONTRAST = 4.5;
 /** In stage units. The eye can't compare gaps that differ by less. */

@@ -3,9 +3,9 @@
 import type { Play } from '#/course/puzzles/play';
 import type { PuzzleAction } from '#/course/schema/puzzle';
 import type { Box } from '#/web/drawing/place-labels';
-import { measureTag } from '#/web/stage/draw-marks';
-import { placeBesideNode, placeTags } from '#/web/stage/place-tags';
-import type { StageModel } from '#/web/stage/stage-model';
+import { measureTag } from '#/web/stage/marks/draw-marks';
+import { placeBesideNode, placeTags } from '#/web/stage/marks/place-tags';
+import type { StageModel } from '#/web/stage/model/stage-model';
 
 /** A longer label would be wider than its node. */
 const MAX_LABEL_LENGTH = 16;

@@ -15,10 +15,15 @@ import {
 } from '#/web/drawing/geometry';
 import { type Box, getOverlap, grow, moveInside, sumOverlaps } from '#/web/drawing/place-labels';
 import { group, type Shape } from '#/web/drawing/shapes';
-import { drawLostMessage, drawMessage, getLabelOffset, type MessageDrawing } from '#/web/stage/draw-message';
-import { listSceneBoxes } from '#/web/stage/mark-boxes';
-import { listStrokeBoxes, listWireBoxes, placeTags } from '#/web/stage/place-tags';
-import { findRoute, type Route, type StageModel } from '#/web/stage/stage-model';
+import { listSceneBoxes } from '#/web/stage/marks/mark-boxes';
+import { listStrokeBoxes, listWireBoxes, placeTags } from '#/web/stage/marks/place-tags';
+import { findRoute, type Route, type StageModel } from '#/web/stage/model/stage-model';
+import {
+  drawLostMessage,
+  drawMessage,
+  getLabelOffset,
+  type MessageDrawing,
+} from '#/web/stage/motion/draw-message';
 import { placeNodeActions } from './node-actions';
 
 /** The smallest touch target, in CSS pixels. */

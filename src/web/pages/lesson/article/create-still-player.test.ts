@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { now } from '#/course/author';
 import { listSolutionStills } from '#/course/puzzles/solution-stills';
 import { loadPuzzle } from '#/web/pages/puzzles/load-puzzles';
-import { describeStage } from '#/web/stage/describe-stage';
-import { createStageModel } from '#/web/stage/stage-model';
+import { describeStage } from '#/web/stage/model/describe-stage';
+import { createStageModel } from '#/web/stage/model/stage-model';
 import { createStillPlayer } from './create-still-player';
 
 it.each([

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import type { Point } from '#/engine/contracts';
 import { interpolate } from '#/web/drawing/geometry';
 import { drawGlyph, group, path, polylinePath, type Shape } from '#/web/drawing/shapes';
-import { drawToken } from '#/web/stage/draw-marks';
+import { drawToken } from '#/web/stage/marks/draw-marks';
 import { CrowdStage } from './CrowdStage';
 import { formatShopHeadline } from './describe-shop';
 import { type Customer, countFate, type Try } from './serve-customers';

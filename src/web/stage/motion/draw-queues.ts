@@ -1,0 +1,36 @@
+/** Draws a scene's queues, which change more often than the rest of it. */
+
+import { groups } from 'd3-array';
+import type { QueueMark } from '#/engine/contracts/scene';
+import type { Layout } from '#/engine/presentation/scenes';
+import type { View } from '#/engine/sim';
+import { group, type Shape } from '#/web/drawing/shapes';
+import type { Player } from '#/web/player';
+import { drawMark } from '../marks/draw-marks';
+
+/** Equal glyphs become copies, because a crowd of paths takes most of a frame to paint. */
+function drawQueueMarks(marks: readonly QueueMark[]): Shape[] {
+  return groups(marks, ({ at, ...look }) => JSON.stringify(look)).flatMap(([key, equal]): Shape[] => {
+    const mark = equal[0] as QueueMark;
+    const shapes = drawMark(mark);
+    const points = equal.map(({ at }) => at);
+    const isSingleGlyph = mark.type === 'glyph' && shapes.length === 1;
+    return isSingleGlyph
+      ? [{ type: 'copies', points, shapes, size: [mark.size + 2, mark.size + 2], key }]
+      : points.map((at) => group(at, shapes));
+  });
+}
+
+/** Returns a function that draws the scene's queues at the cursor. Its result is the same array until they change. */
+export function createQueueDrawer(player: Player, layout: Layout): () => readonly Shape[] {
+  let last: { readonly view: View; readonly shapes: readonly Shape[] } | undefined;
+  return () => {
+    const view = player.view();
+    if (last?.view === view) return last.shapes;
+    const previous = last;
+    const marks = player.scene.drawQueues?.(player.sceneRun(layout)) ?? [];
+    last = { view, shapes: drawQueueMarks(marks) };
+    // On a slow CPU, reading and painting don't fit into one frame.
+    return (previous && player.store.getState().mode === 'playing' ? previous : last).shapes;
+  };
+}

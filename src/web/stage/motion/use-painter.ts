@@ -1,0 +1,43 @@
+/** Hooks that follow the playback cursor without re-rendering on every animation frame. */
+
+import { useCallback, useLayoutEffect, useRef } from 'react';
+import type { Micros } from '#/engine/sim';
+import { useReducedMotion } from '#/web/ui/use-reduced-motion';
+import { usePlayer } from '../player-context';
+
+/** Returns a getter for the time to draw. If the user prefers reduced motion, it jumps from event to event. */
+function useDisplayCursor(): () => Micros {
+  const player = usePlayer();
+  const prefersReducedMotion = useReducedMotion();
+  return useCallback(
+    () => (prefersReducedMotion ? player.store.getState().at : player.now()),
+    [player, prefersReducedMotion],
+  );
+}
+
+/**
+ * Calls `paint` with the cursor's time on each frame of playback, after each seek and after each render.
+ * @param options.isAnimating Calls it on each animation frame, for what moves while the cursor stands still.
+ * @param options.waitsForFrame During playback, skips the call after a render, which the next frame would paint over.
+ */
+export function usePainter(
+  paint: (at: Micros) => void,
+  { isAnimating = false, waitsForFrame = false } = {},
+): void {
+  const player = usePlayer();
+  const getCursorTime = useDisplayCursor();
+  const paintRef = useRef(paint);
+  useLayoutEffect(() => {
+    paintRef.current = paint;
+    if (!waitsForFrame || player.store.getState().mode !== 'playing') paint(getCursorTime());
+  });
+  useLayoutEffect(() => player.onPaint(() => paintRef.current(getCursorTime())), [player, getCursorTime]);
+  useLayoutEffect(() => {
+    if (!isAnimating) return;
+    let handle = requestAnimationFrame(function paintFrame() {
+      paintRef.current(getCursorTime());
+      handle = requestAnimationFrame(paintFrame);
+    });
+    return () => cancelAnimationFrame(handle);
+  }, [isAnimating, getCursorTime]);
+}
