@@ -71,6 +71,18 @@ test('the keyboard reaches a part, its settings and the way back', async ({ page
   await expect(box(page, 'Database')).toBeFocused();
 });
 
+test('at 400 % zoom, a selection scrolls to its panel, and closing it returns to the box', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 320, height: 225 });
+  await page.goto('system/');
+  await page.getByRole('button', { name: 'Skip the guess' }).click();
+  await box(page, 'App').click();
+  await expect(page.getByRole('heading', { name: 'App' })).toBeInViewport();
+  await page.keyboard.press('Escape');
+  await expect(box(page, 'App')).toBeInViewport();
+});
+
 test('with reduced motion, a failure is shown without playing', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('system/?open=taxi');

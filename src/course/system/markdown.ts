@@ -57,21 +57,28 @@ export const sortRows = (rows: readonly Row[]): Row[] =>
     (a, b) => Number(b.fault === null) - Number(a.fault === null) || b.verdict.severity - a.verdict.severity,
   );
 
-export function formatMarkdown(system: System, rows: readonly Row[]): string {
-  const { name, kinds, users, parts, calls } = system;
-  const formatLine = (cells: readonly string[]) => `| ${cells.map(escapeMarkup).join(' | ')} |`;
-  const formatItems = (items: readonly string[]) => items.map((item) => `- ${escapeItem(item)}`).join('\n');
+/** Puts the whole table into plain words, with one list of cells for each row. */
+export function createTableText(system: System, rows: readonly Row[]) {
+  const { kinds } = system;
   const header = ['Fault', 'Verdict', ...kinds.map((kind) => kind.name), 'After the repair', 'Why'];
   const lines = sortRows(rows).map((row) => {
     const { title, reasons, findings, recovery, assumptions } = createReport(system, row);
     const why = [...reasons.map(({ lead, text }) => (lead ? `${lead}: ${text}` : text)), ...findings];
     if (assumptions.length > 0) why.push(`Assumes: ${assumptions.join(' ')}`);
     const shares = row.measures?.shares.map(describeShares) ?? kinds.map(() => '');
-    return formatLine([title, row.verdict.label, ...shares, recovery ?? '', why.join(' ')]);
+    return [title, row.verdict.label, ...shares, recovery ?? '', why.join(' ')];
   });
+  return { header, lines };
+}
+
+export function formatMarkdown(system: System, rows: readonly Row[]): string {
+  const { name, kinds, users, parts, calls } = system;
+  const formatLine = (cells: readonly string[]) => `| ${cells.map(escapeMarkup).join(' | ')} |`;
+  const formatItems = (items: readonly string[]) => items.map((item) => `- ${escapeItem(item)}`).join('\n');
+  const { header, lines } = createTableText(system, rows);
   return `${[
     `## ${escapeMarkup(name)}: what happens when each part fails`,
-    [formatLine(header), `|${' --- |'.repeat(header.length)}`, ...lines].join('\n'),
+    [formatLine(header), `|${' --- |'.repeat(header.length)}`, ...lines.map(formatLine)].join('\n'),
     '### The system',
     formatItems([
       ...kinds.map(

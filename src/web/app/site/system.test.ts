@@ -3,6 +3,7 @@ import { act } from 'react';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { changeKind, changePart } from '#/course/system/edit';
 import { STARTER } from '#/course/system/examples';
+import { listFaults } from '#/course/system/fault';
 import { encodeSystem, LINK_PREFIX } from '#/course/system/parse-system';
 import { listSaved } from '#/course/system/stored-systems';
 import { createCall, type System } from '#/course/system/system';
@@ -92,6 +93,24 @@ test('an edit lists what got worse, Undo takes it back, and a number out of rang
   clickButtons('Undo');
   await waitForText('Last change');
   expect(listSystems()).toEqual([STARTER]);
+});
+
+test('an edit before the first table is done gets its comparison', async () => {
+  await openSite(getLink(changePart(STARTER, 'p1', { workers: 23 })));
+  expect(readMain()).toContain('Simulating');
+  clickInDiagram(/→/);
+  enter('Timeout (ms)', '10');
+  await waitForText(/Last change: \d+ better, [1-9]/);
+});
+
+test('paper gets every row with its reason', async () => {
+  await openSite(getLink(STARTER));
+  await waitForText('all fail');
+  act(() => void dispatchEvent(new Event('beforeprint')));
+  expect(document.querySelectorAll('main tbody')).toHaveLength(1 + listFaults(STARTER).length);
+  expect(getElement('main table').textContent).toContain('Database doesn’t answer.');
+  act(() => void dispatchEvent(new Event('afterprint')));
+  expect(document.querySelector('main table')).toBeNull();
 });
 
 test('a load above the limit is not simulated until the learner divides it', async () => {

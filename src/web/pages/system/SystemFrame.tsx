@@ -9,8 +9,10 @@ import { judgeGoal } from '#/course/system/goals';
 import { getWinKey } from '#/course/system/stored-systems';
 import type { PartType, System } from '#/course/system/system';
 import { cx } from '#/web/ui';
+import { useIsPrinting } from '#/web/ui/use-is-printing';
 import { Diagram } from './diagram/Diagram';
 import { GoalBand } from './GoalBand';
+import { PrintedTable } from './PrintedTable';
 import { Overview } from './rail/Overview';
 import { type PanelTab, SelectionPanel } from './rail/SelectionPanel';
 import { TableStatus } from './rail/TableStatus';
@@ -56,6 +58,7 @@ export function SystemFrame({
   const played = usePlayedFault(system, fault, table.rows);
   const replay = played?.replay ?? null;
   const playhead = usePlayhead(replay);
+  const isPrinting = useIsPrinting();
   const goal = example && table.isDone ? judgeGoal(example, table.rows) : null;
   const isMet = goal?.missed.length === 0;
 
@@ -148,12 +151,14 @@ export function SystemFrame({
         <Diagram
           system={system}
           rows={isStarted ? table.rows : null}
-          selection={selection}
-          played={played}
+          selection={isPrinting ? null : selection}
+          played={isPrinting ? null : played}
           playhead={playhead}
+          isPrinting={isPrinting}
           onSelect={select}
         />
       </div>
+      {isPrinting && isStarted && <PrintedTable system={system} table={table} />}
       <Toolbar
         system={system}
         savedKey={savedKey}

@@ -1,5 +1,5 @@
 import type { Verdict } from '#/course/system/verdict';
-import { attachUnits, cx } from '#/web/ui';
+import { attachUnits, cx, VisuallyHidden } from '#/web/ui';
 import styles from './VerdictText.module.css';
 
 /** A label of up to this many characters fits one line of a box, so it moves there as a whole. */
@@ -18,11 +18,17 @@ export function VerdictText(props: {
       data-verdict={verdict?.tone ?? 'pending'}
     >
       <span>
-        {condition && <span className={styles.condition}>{condition} </span>}
+        {/* The hidden marks make a voice pause, where the eye sees a box. */}
+        {condition ? (
+          <span className={styles.condition}>{condition} </span>
+        ) : (
+          <VisuallyHidden>: </VisuallyHidden>
+        )}
         <b className={cx((verdict?.label.length ?? 0) <= MAX_UNBROKEN_LENGTH && styles.unbroken)}>
-          {verdict ? attachUnits(verdict.label) : '…'}
+          {verdict ? attachUnits(verdict.label) : <span aria-hidden="true">…</span>}
         </b>
       </span>
+      <VisuallyHidden>{verdict ? '.' : 'not known yet.'}</VisuallyHidden>
     </span>
   );
 }

@@ -25,21 +25,21 @@ export interface TableState {
   readonly rowCount: number;
   readonly isDone: boolean;
   readonly hasFailed: boolean;
-  /** The last finished table before the latest edit. */
+  /** The table from before the latest edit. If that wasn't finished, it is computed after this one. */
   readonly previous: Table | null;
 }
 
 export const findRow = (rows: readonly Row[], fault: Fault | null): Row | undefined =>
   rows.find((row) => getFaultKey(row.fault) === getFaultKey(fault));
 
-export function useTable(system: System): TableState {
+/** Computes a system's rows, unless they are known or `isWanted` is false. */
+function useRows(system: System, isWanted: boolean) {
   const key = getTableKey(system);
   const [job, setJob] = useState({ key, rows: [] as readonly Row[], hasFailed: false });
-  const [finished, setFinished] = useState<readonly (Table & { readonly key: string })[]>([]);
   const getSystem = useEffectEvent(() => system);
 
   useEffect(() => {
-    if (finishedRows.has(key)) return;
+    if (!isWanted || finishedRows.has(key)) return;
     const controller = new AbortController();
     let rows: readonly Row[] = [];
     const onProgress = (row: Row) => {
@@ -54,14 +54,23 @@ export function useTable(system: System): TableState {
       () => controller.signal.aborted || setJob({ key, rows, hasFailed: true }),
     );
     return () => controller.abort();
-  }, [key]);
+  }, [key, isWanted]);
 
   const rows = finishedRows.get(key) ?? (job.key === key ? job.rows : []);
   const rowCount = 1 + listFaults(system).length;
   const isDone = rows.length === rowCount;
-  if (isDone && finished[0]?.key !== key) setFinished([{ key, system, rows }, ...finished.slice(0, 1)]);
-  const previous = finished.find((table) => table.key !== key) ?? null;
-  return { rows, rowCount, isDone, hasFailed: job.key === key && job.hasFailed, previous };
+  return { key, rows, rowCount, isDone, hasFailed: job.key === key && job.hasFailed };
+}
+
+export function useTable(system: System): TableState {
+  const { key, ...table } = useRows(system, true);
+  // The two latest systems whose tables were shown. The one that was opened counts, even if an edit came too soon for that.
+  const [[latest, earlier], setShown] = useState<readonly [System, System?]>([system]);
+  const isLatest = getTableKey(latest) === key;
+  if (table.isDone && !isLatest) setShown([system, latest]);
+  const before = isLatest ? earlier : latest;
+  const old = useRows(before ?? system, before !== undefined && table.isDone);
+  return { ...table, previous: before && old.isDone ? { system: before, rows: old.rows } : null };
 }
 
 /**

@@ -14,7 +14,7 @@ import {
   USERS,
 } from '#/course/system/system';
 import type { Row } from '#/course/system/table';
-import { formatDuration, formatNumber } from '#/engine/text';
+import { formatDuration, formatNumber, formatOrdinal } from '#/engine/text';
 import { ms } from '#/engine/units';
 import { CutIcon, cx } from '#/web/ui';
 import { useElementSize } from '#/web/ui/use-element-size';
@@ -35,8 +35,14 @@ interface DiagramProps {
   selection: Selection | null;
   played: PlayedFault | null;
   playhead: Playhead;
+  isPrinting: boolean;
   onSelect: (selection: Selection) => void;
 }
+
+/** The room on a sheet of A4 or Letter, which can't be measured before it is printed. */
+const PAPER = { width: 680, height: 800 };
+/** Paper shows smaller text than a screen does, so its diagram is laid out for this width and then shrunk. */
+const PAPER_LAYOUT_WIDTH = 900;
 
 /** Returns a ref that sets styles, which the Content Security Policy forbids as an attribute. */
 const setStyle = (style: Partial<CSSStyleDeclaration>) => (element: HTMLElement | null) => {
@@ -46,6 +52,9 @@ const placeAt = ({ x, y }: Point) => ({ left: `${x}px`, top: `${y}px` });
 const placeBox = (box: Box) =>
   setStyle({ ...placeAt(box), width: `${box.width}px`, height: `${box.height}px` });
 
+/** This many characters fit one line of a box. */
+const LINE_LENGTH = 18;
+
 /** Of the two ways to be down, shows the worse, and names it if the other ends differently. */
 function PartVerdicts({ part, rows }: { part: Part; rows: readonly Row[] }) {
   const hangs = findRow(rows, { type: 'hangs', part: part.id })?.verdict;
@@ -54,14 +63,17 @@ function PartVerdicts({ part, rows }: { part: Part; rows: readonly Row[] }) {
   const differ = hangs && refuses && hangs.label !== refuses.label;
   const isRefusalWorse = differ && refuses.severity > hangs.severity;
   const way = isRefusalWorse ? 'If it refuses:' : 'If it hangs:';
+  const condition = differ ? way : 'If down:';
+  const down = isRefusalWorse ? refuses : refuses && hangs;
+  const isOneLine = `${condition} ${down?.label ?? ''}`.length <= LINE_LENGTH;
   return (
     <>
+      <VerdictText className={styles.verdict} condition={condition} verdict={down} />{' '}
       <VerdictText
-        className={styles.verdict}
-        condition={differ ? way : 'If down:'}
-        verdict={isRefusalWorse ? refuses : refuses && hangs}
-      />{' '}
-      <VerdictText className={styles.verdict} condition={`If ${DEFAULT_SLOWDOWN}× slower:`} verdict={slow} />
+        className={cx(styles.verdict, isOneLine && styles.tall)}
+        condition={`If ${DEFAULT_SLOWDOWN}× slower:`}
+        verdict={slow}
+      />
     </>
   );
 }
@@ -82,17 +94,29 @@ function CallLabel({ call, played, playhead }: Pick<DiagramProps, 'played' | 'pl
   );
 }
 
-/** Numbers a call at its start, if its caller makes several in turn. */
+/** Returns a call's number, if its caller makes several in turn. */
+function getOrder(system: System, call: Call): number | null {
+  const siblings = listCallsFrom(system, call.from);
+  return siblings.length < 2 || getPart(system, call.from).type === 'queue'
+    ? null
+    : siblings.indexOf(call) + 1;
+}
+
+function nameCall(system: System, call: Call): string {
+  const order = getOrder(system, call);
+  return describeCall(system, call) + (order === null ? '' : `, made ${formatOrdinal(order)}`);
+}
+
 function OrderBadge({ system, arrow, isVertical }: { system: System; arrow: Arrow; isVertical: boolean }) {
   const { call, points } = arrow;
-  const siblings = call ? listCallsFrom(system, call.from) : [];
-  if (!call || siblings.length < 2 || getPart(system, call.from).type === 'queue') return null;
+  const order = call && getOrder(system, call);
+  if (order === null) return null;
   const { x, y } = points[0] as Point;
   return (
     <g transform={isVertical ? `translate(${x} ${y + 7})` : `translate(${x + 7} ${y})`}>
       <circle r="8" className={styles.orderDisc} />
       <text y="4" className={styles.order}>
-        {siblings.indexOf(call) + 1}
+        {order}
       </text>
     </g>
   );
@@ -124,13 +148,12 @@ function useLayout(system: System, availableWidth: number) {
   }, [layout, system]);
 }
 
-export function Diagram({ system, rows, selection, played, playhead, onSelect }: DiagramProps) {
+export function Diagram({ system, rows, selection, played, playhead, isPrinting, onSelect }: DiagramProps) {
   const viewport = useRef<HTMLDivElement>(null);
   const availableWidth = useElementSize(viewport, 'clientWidth') || 960;
-  const { width, height, scale, boxes, arrows, isVertical, hasNarrowParts } = useLayout(
-    system,
-    availableWidth,
-  );
+  const layout = useLayout(system, isPrinting ? PAPER_LAYOUT_WIDTH : availableWidth);
+  const { width, height, boxes, arrows, isVertical, hasNarrowParts } = layout;
+  const scale = isPrinting ? Math.min(1, PAPER.width / width, PAPER.height / height) : layout.scale;
   const isSelected = (type: Selection['type'], id?: string) =>
     selection?.type === type && (selection.type === 'users' || selection.id === id);
   const size = (factor: number) => ({ width: `${width * factor}px`, height: `${height * factor}px` });
@@ -204,7 +227,7 @@ export function Diagram({ system, rows, selection, played, playhead, onSelect }:
                     type="button"
                     ref={setStyle(placeAt(label))}
                     className={styles.label}
-                    aria-label={describeCall(system, call)}
+                    aria-label={nameCall(system, call)}
                     aria-pressed={isSelected('call', call.id)}
                     disabled={rows === null}
                     onClick={() => onSelect({ type: 'call', id: call.id })}

@@ -174,6 +174,7 @@ export function SelectionPanel(props: SelectionPanelProps) {
   const { system, selection, tab, isExample, onTab, onClose } = props;
   const id = useId();
   const heading = useRef<HTMLHeadingElement>(null);
+  const body = useRef<HTMLDivElement>(null);
   const selectionKey = JSON.stringify(selection);
   const hasTabs = selection.type === 'part' || (selection.type === 'users' && !isExample);
   const findSelected = () =>
@@ -183,12 +184,20 @@ export function SelectionPanel(props: SelectionPanelProps) {
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs for each new selection.
   useEffect(() => {
-    heading.current?.focus({ preventScroll: true });
-    findSelected()?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    // This needs the layout, which the next frame computes anyway. To force it now would double the click's task.
+    const frame = requestAnimationFrame(() => {
+      const title = heading.current;
+      if (!title || body.current?.contains(document.activeElement)) return;
+      title.focus({ preventScroll: true });
+      findSelected()?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+      // A low window, as at a high zoom, has no room for a sheet, so the panel is below the diagram.
+      if (title.getBoundingClientRect().bottom > 0.7 * innerHeight) title.scrollIntoView();
+    });
+    return () => cancelAnimationFrame(frame);
   }, [selectionKey]);
 
   function close(): void {
-    findSelected()?.focus({ preventScroll: true });
+    findSelected()?.focus();
     onClose();
   }
 
@@ -220,6 +229,7 @@ export function SelectionPanel(props: SelectionPanelProps) {
       </div>
       <div
         key={`${selectionKey} ${hasTabs && tab}`}
+        ref={body}
         {...(hasTabs && getPanelProps(id, tab, tab))}
         className={styles.body}
       >

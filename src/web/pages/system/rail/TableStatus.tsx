@@ -6,7 +6,7 @@ import { describeFault, type Fault, getFaultKey } from '#/course/system/fault';
 import type { GoalResult } from '#/course/system/goals';
 import type { System } from '#/course/system/system';
 import { VerdictLabel } from '#/web/puzzle/frame/Headline';
-import { attachUnits, Button, Disclosure, Notice, Status } from '#/web/ui';
+import { attachUnits, Button, Disclosure, Notice, Status, useAnnouncement } from '#/web/ui';
 import { addSystem } from '../saved-systems';
 import type { TableState } from '../use-table';
 import styles from './Rail.module.css';
@@ -47,6 +47,12 @@ function ChangeList({
   );
 }
 
+/** A first table takes seconds, and begins without any action in the frame. */
+function ReadyAnnouncement({ rowCount }: { rowCount: number }) {
+  const read = () => `All ${rowCount} cases are simulated.`;
+  return <span ref={useAnnouncement<HTMLSpanElement>({ read, isUrgent: true })} hidden />;
+}
+
 export function TableStatus({ system, table, goal, nextExample, onFault, onOpen }: TableStatusProps) {
   const { rows, rowCount, isDone, previous } = table;
   if (table.hasFailed)
@@ -69,6 +75,7 @@ export function TableStatus({ system, table, goal, nextExample, onFault, onOpen 
     : 'no clear difference';
   return (
     <div className={styles.status} data-part="table-status">
+      {!goal && !changes && <ReadyAnnouncement rowCount={rowCount} />}
       {goal && (
         <div className={styles.goalStatus}>
           <Status>
