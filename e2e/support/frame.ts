@@ -83,7 +83,7 @@ async function addLiveMove(
   const id = getLiveMoveId(move);
   const pickFault = async (target: Locator, label: string) => {
     await selectInMenu(frame, 'Pick a fault from a list', input);
-    // A click on a link could hit a message that is passing.
+    // A click on a link could hit a message that stands on it.
     await target.press('Enter');
     await findMenuItem(frame.page(), label).press('Enter');
   };
@@ -103,7 +103,7 @@ async function addLiveMove(
     case 'drop': {
       const { from, to } = move.message;
       await input.press(button(frame, 'Drop'));
-      // A click on the link could hit a message that is passing.
+      // A click on the link could hit a message that stands on it.
       await linkTarget(frame, from, to).press('Enter');
       return frame.locator(`[data-item="${id}"]`).press('Enter');
     }

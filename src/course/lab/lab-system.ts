@@ -93,7 +93,6 @@ export function createLabSystem(scenario: Scenario, module: ProtocolModule, link
     extraKnobs: extra.knobs,
     // A link's faults may begin while the scenario sets itself up.
     faultWindow: { fromUs: 0, toUs: Math.max(scenario.stop.atUs, lastStepUs) + maxExtensionUs },
-    editsAtPlayhead: true,
     isContinuous: cluster !== null,
     hasOwnFaults: true,
     extraMoves,

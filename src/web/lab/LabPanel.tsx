@@ -194,7 +194,15 @@ function LabTabs({ run, system, shows }: PartProps) {
 
 export function LabPanel(props: LabPanelProps) {
   const { scenario, module, system, moveIds, onChange, cue, getUrl, hidden = [] } = props;
-  const run = useLiveRun({ system, module, moveIds, onChange, initialCue: cue });
+  const run = useLiveRun({
+    system,
+    module,
+    moveIds,
+    onChange,
+    initialCue: cue,
+    isFreePlay: true,
+    delaysVerdict: true,
+  });
   const { playback } = run;
   const { player } = run.prepared;
   const shows = (part: LabPart) => !hidden.includes(part);

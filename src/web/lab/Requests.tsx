@@ -6,7 +6,6 @@ import { type DelayedCommand, getActionCommands } from '#/engine/scenario/action
 import { nodeId } from '#/engine/sim';
 import { capitalize } from '#/engine/text';
 import { createFaultTiming } from '#/web/puzzle/live/create-fault-timing';
-import { toPlayedTry } from '#/web/puzzle/live/live-parts';
 import type { LiveRun } from '#/web/puzzle/live/use-live-run';
 import { Button, Select, TextField } from '#/web/ui';
 import { addCommand } from './create-lab-editor';
@@ -16,7 +15,7 @@ import styles from './LabPanel.module.css';
 const MAX_VALUE_LENGTH = 8;
 
 function send(run: LiveRun, commands: readonly DelayedCommand[]): void {
-  const atUs = createFaultTiming(toPlayedTry(run)).getNow();
+  const atUs = createFaultTiming(run.playedTry).getNow();
   let moves = run.edits.committedMoves;
   let resumeUs = atUs;
   for (const { afterUs, command } of commands) {

@@ -2,7 +2,7 @@
 
 import { findSeparated, isCut } from '#/course/lab/lab-bars';
 import { endsFault } from '#/course/lab/read-moves';
-import { getSpan, getSpanFrom, getStartUs, isInstant, placeFaults } from '#/course/puzzles/fault-spans';
+import { getSpan, getSpanFrom, isInstant, placeFaults } from '#/course/puzzles/fault-spans';
 import { setUpTry } from '#/course/puzzles/live';
 import {
   addMoves,
@@ -70,7 +70,7 @@ export function createLabEditor(edited: EditedTry): FaultEditor {
   const base = createMoveEditor(edited);
   const timing = createFaultTiming(edited);
   const { delayUs } = getFaultDefaults(system.scenario);
-  const getFromUs = () => (timing.beginsNow() ? timing.getNow() : getStartUs(scenario));
+  const { getFromUs } = timing;
 
   const fault = (label: string, command: Command, getAtUs = getFromUs): StageAction => ({
     tool: 'menu',

@@ -77,10 +77,13 @@ describe('faults', () => {
     ]);
   });
 
-  it('keep a repair when the next one comes after the end', async () => {
+  it('are repaired at the end of a run, but begin at its start', async () => {
     const lab = await setUp('neither');
-    for (let i = 0; i < 3; i++) lab.click(PAYMENT).skip();
-    expect(lab.setup.commands.map(({ command }) => command.verb)).toEqual(['crash', 'restart', 'crash']);
+    const listVerbs = () => lab.setup.commands.map(({ command }) => command.verb);
+    lab.click(PAYMENT).skip().click(PAYMENT);
+    expect(listVerbs()).toEqual(['crash', 'restart']);
+    lab.skip().click(PAYMENT);
+    expect(lab.moveIds).toEqual(['crash payment']);
   });
 
   it('are not made by the button in the browser, which plays the run again', async () => {

@@ -52,7 +52,7 @@ export class TestLab {
       system: this.system,
       player: this.player,
       moves: this.moves,
-      pausedUs: null,
+      beginsNow: this.system.isContinuous === true || !this.player.store.getState().hasEnded,
       play: (moves, atUs) => this.change(moves, atUs),
       preview() {},
     });

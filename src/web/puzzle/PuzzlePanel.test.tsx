@@ -371,11 +371,9 @@ describe('the timeline', () => {
 
   test('lets a target fail again after its repair', () => {
     open(bank, { moves: ['crash C from 0ms to 20ms'] });
+    stepTo('Playhead', '100 ms', -1);
     press('Crash C');
-    expect(saved.moves).toEqual([
-      'crash C from 0ms to 20ms',
-      expect.stringMatching(/^crash C from 2\d\dms$/),
-    ]);
+    expect(saved.moves).toEqual(['crash C from 0ms to 20ms', 'crash C from 100ms']);
   });
 
   test('judges a fault whose end is moved by keyboard', () => {

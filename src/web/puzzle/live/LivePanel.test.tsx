@@ -301,8 +301,44 @@ describe('playback', () => {
     findButton('Crash')?.focus();
     pick();
     expect([isPressed('Crash'), saved.moves]).toEqual([true, ['cut A B']]);
-    playFor(2_800);
     expect(readStage()).not.toBe(held);
+  });
+
+  test('a win puts the tool away and leaves the focus on its link, but a miss keeps the tool', () => {
+    open(bank);
+    clickButtons('Crash', 'Crash C', 'Skip');
+    expect([readHeadline()?.startsWith('Not yet'), isPressed('Crash')]).toEqual([true, true]);
+    clickButtons('Undo', 'Partition');
+    const link = getElement('[data-target="link A B"]');
+    act(() => link.focus());
+    clickButtons('Cut A–B');
+    expect(isPressed('Partition')).toBe(true);
+    clickButtons('Skip');
+    expect([isPressed('Partition'), document.activeElement]).toEqual([false, link]);
+    clickButtons('Partition');
+    expect(isPressed('Partition')).toBe(true);
+  });
+
+  test('with Drop, a tap on a link lists its messages, and spares the one that passes', () => {
+    open(shop);
+    clickButtons('Drop');
+    const { left, top } = getElement('[data-target^=link]').style;
+    for (let i = 0; i < 12; i++) {
+      clickButtons('Play');
+      playFor(100);
+      tap(getElement('[data-part=stage]'), [Number.parseFloat(left), Number.parseFloat(top)], FINGER);
+      expect(saved.moves).toEqual([]);
+    }
+    clickButtons('Drop the receipt');
+    expect(saved.moves).toEqual(['drop receipt 1 payment>browser']);
+  });
+
+  test('a link whose messages have all arrived still lists them, and the run starts again', () => {
+    open(shop, { moves: ['crash browser from 300ms'] });
+    stepTo('Playhead', '280 ms', -1);
+    clickButtons('Drop', 'Faults of link', 'Drop the receipt');
+    expect(saved.moves).toContain('drop receipt 1 payment>browser');
+    expect(readStage()).not.toContain('$10 charged');
   });
 
   test('while paused, a link’s menu leaves out the messages that have arrived', () => {

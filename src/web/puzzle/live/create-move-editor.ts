@@ -1,6 +1,6 @@
 /** Turns gestures on the stage into the moves of a try. Doing a fault again while it holds repairs it. */
 
-import { hasFixedDuration } from '#/course/puzzles/fault-spans';
+import { getDefaultStartUs, hasFixedDuration } from '#/course/puzzles/fault-spans';
 import {
   addMoves,
   type Fault,
@@ -19,7 +19,7 @@ import type { Player } from '#/web/player';
 import type { FaultEditor, StageAction } from '#/web/stage/gestures/fault-editor';
 import { formatLink, type StageLink, type StageModel } from '#/web/stage/model/stage-model';
 import { createFaultTiming, type Edit, type PlayedTry } from './create-fault-timing';
-import { formatSent, listLinkMessages } from './link-messages';
+import { formatSent, isSameMessage, listLinkMessages } from './link-messages';
 
 export interface EditedTry extends PlayedTry {
   readonly player: Player;
@@ -102,10 +102,20 @@ export function createMoveEditor(edited: EditedTry): FaultEditor {
   }
 
   function listDrops(model: StageModel, link: StageLink): StageAction[] {
-    const resumeUs = timing.beginsNow() ? timing.getNow() : undefined;
-    const messages = listLinkMessages(player, model, link, resumeUs ?? 0);
+    const fromUs = timing.getFromUs();
+    const coming = listLinkMessages(
+      player,
+      model,
+      link,
+      fromUs > getDefaultStartUs(system, moves) ? fromUs : 0,
+    );
+    // A link that has nothing left to carry would otherwise ignore the tap.
+    const messages = coming.length > 0 ? coming : listLinkMessages(player, model, link, 0);
     const names = messages.map((sent) => formatSent(player, model, sent));
-    return messages.map(({ from, to, kind, nth }, i) => {
+    return messages.map((sent, i) => {
+      const { at, from, to, kind, nth } = sent;
+      const isOver = at < fromUs && !model.view.messages.some((other) => isSameMessage(other, sent));
+      const resumeUs = isOver ? undefined : timing.getResumeUs();
       const isRepeat = names.slice(0, i).some((earlier) => earlier === names[i]);
       const name = isRepeat ? `${names[i]}, number ${nth}` : names[i];
       const move: Fault = { type: 'drop', message: { from, to, kind, nth } };

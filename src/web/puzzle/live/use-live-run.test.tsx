@@ -1,16 +1,18 @@
 // @vitest-environment happy-dom
 import { act, useState } from 'react';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
 import { readTry } from '#/course/puzzles/live';
 import type { LivePuzzle } from '#/course/schema/puzzle';
 import { ms } from '#/engine/units';
 import { playFor, playUntil, stopClock } from '#/web/ui/browser.fixture';
 import { render } from '#/web/ui/render.fixture';
+import { describeTool } from './describe-tool';
 import { type LiveRun, useLiveRun } from './use-live-run';
 
 const { puzzle, module } = await loadCoursePuzzle<LivePuzzle>('neither', 'pay-in-silence');
-const lab = { ...puzzle, editsAtPlayhead: true, hasOwnFaults: true };
+const lab = { system: { ...puzzle, hasOwnFaults: true }, isFreePlay: true, delaysVerdict: true };
+const later = { ...puzzle, moments: [{ id: 'later', label: 'Later', atUs: 20 * ms }] };
 const parse = (...ids: string[]) => readTry(puzzle, module, ids).moves;
 const CRASH = parse('crash payment from 70ms');
 
@@ -78,7 +80,7 @@ test('Pause between two rounds of an untouched run stops the loop', () => {
 
 test('a tool outlasts its use, but not Reset or Show me', () => {
   open();
-  const pickTool = () => act(() => run.edits.send({ type: 'pick tool', tool: 'crash' }));
+  const pickTool = () => act(() => run.actions.pickTool('crash'));
   pickTool();
   act(() => run.actions.change(CRASH));
   expect(run.edits).toMatchObject({ tool: 'crash', isAiming: false });
@@ -100,7 +102,7 @@ test('leaving the solution by Undo uses up no step', () => {
 });
 
 test('a paused Lab stays where it is through a fault, its removal and Undo', () => {
-  open({ system: lab });
+  open(lab);
   act(() => run.playback.seek(70 * ms));
   for (const change of [
     () => run.actions.change(CRASH, 70 * ms),
@@ -112,9 +114,62 @@ test('a paused Lab stays where it is through a fault, its removal and Undo', () 
   }
 });
 
-test('a drag in the Lab belongs to the moment at which it began', () => {
-  open({ system: lab, initialCue: { atUs: 30 * ms } });
-  act(() => run.actions.preview(CRASH));
-  act(() => run.actions.preview(parse('crash browser')));
-  expect([run.playback.hasEnded, run.playback.pausedUs]).toEqual([true, 30 * ms]);
+describe('picking a tool', () => {
+  const pickTool = () => act(() => run.actions.pickTool('crash'));
+  const readPrompt = () => describeTool(run, 'crash', false).detail;
+  const initialCue = { atUs: 70 * ms };
+
+  test.each([
+    ['a puzzle', {}, 0, 'from the start'],
+    ['a puzzle with its own moment', { system: later }, 20, 'from 20 ms on'],
+    [
+      'a puzzle with short faults',
+      { system: { ...puzzle, faultDurationUs: 30 * ms } },
+      0,
+      'for the first 30 ms',
+    ],
+    ['one with both', { system: { ...later, faultDurationUs: 30 * ms } }, 20, 'from 20 ms to 50 ms'],
+    ['a paused puzzle', { initialCue: { ...initialCue, isPaused: true } }, 70, 'from 70 ms on'],
+    ['free play', { isFreePlay: true }, 70, 'from 70 ms on'],
+    ['the Lab', lab, 70, 'from 70 ms on'],
+  ])('stops %s where the fault will begin, and says when', (_, options, atMs, span) => {
+    open({ initialCue, ...options });
+    pickTool();
+    playFor(5_000);
+    expect([...readPlayback(), readPrompt()]).toEqual(['paused', atMs, `It will be down ${span}.`]);
+  });
+
+  test('goes back to the system’s own moment after the end of free play, and forgets an earlier pause', () => {
+    open({ system: later, isFreePlay: true });
+    act(() => run.playback.seek(70 * ms));
+    act(run.playback.skip);
+    pickTool();
+    expect([...readPlayback(), run.playback.pausedUs]).toEqual(['paused', 20, null]);
+  });
+
+  test('stays at the end of a run that can go on', () => {
+    open({ ...lab, system: { ...lab.system, isContinuous: true }, initialCue: { atUs: Infinity } });
+    pickTool();
+    expect([run.playback.hasEnded, run.playedTry.beginsNow]).toEqual([true, true]);
+  });
+
+  test('names no time while free play runs on', () => {
+    open({ isFreePlay: true });
+    pickTool();
+    act(run.playback.toggle);
+    expect(readPrompt()).toBe('It will be down from now on.');
+  });
+
+  test.each([
+    ['playing', initialCue],
+    ['paused', { ...initialCue, isPaused: true }],
+    ['ended', { atUs: Infinity }],
+  ])('and another, and putting that away, leaves a run %s where it was', (state, cue) => {
+    open({ moveIds: ['crash payment'], initialCue: cue });
+    const [, atMs] = readPlayback();
+    pickTool();
+    act(() => run.actions.pickTool('drop'));
+    act(run.actions.dropTool);
+    expect(readPlayback()).toEqual([state, atMs]);
+  });
 });
