@@ -25,6 +25,13 @@ const isMajorityDown = anyOf(
 );
 const secondWin = { type: 'persisted', key: 'leaderships', nth: 2 } as const;
 const secondYes = { type: 'delivered', kind: 'Vote', contains: true, nth: 2 } as const;
+const yes = { type: 'sent', kind: 'Vote', contains: true } as const;
+const refusal = (from: string) => ({ ...yes, from, contains: false }) as const;
+const secondCrash = { type: 'crashed', node: 'S1', nth: 2 } as const;
+const crashesAfterVoting = run.inOrder({ ...yes, to: 'S2' }, secondCrash);
+const missesVoteRequest = run.has({ type: 'dropped', kind: 'RequestVote', reason: 'receiver down' });
+/** S1 loses its crown, and is then the only voter that the two candidates can reach. */
+const leavesS1AsVoter = ['off disk', 'cut S2 S3', 'crash S1 from 1970ms to 3000ms'];
 const votesTwice = keyMoment(
   { before: secondYes },
   'This term has a leader, but another “yes” is on its way.',
@@ -48,18 +55,114 @@ export default defineSandbox({
       label: 'A winner needs 2 of 3',
       off: { params: { winsAlone: true } },
       attack: ['off majority', 'crash S1', 'cut S2 S3 from 1970ms to 4500ms'],
+      round: {
+        goal: 'The majority rule is off, so a candidate’s own vote is enough.',
+        prompt: 'S1 is down, and S2 and S3 can’t hear each other. Watch who leads.',
+        cures: [
+          {
+            ...say(
+              'S2 and S3 each had only their own vote, so neither won term 2. The price: no leader until they could talk.',
+              run.counts('elections won', 2),
+              run.counts('leader’s term', { atLeast: 3 }),
+            ),
+            keyMoment: keyMoment(
+              { after: { type: 'sent', kind: 'RequestVote', from: 'S3' } },
+              'Each candidate has one vote, and needs two.',
+              hasLeaders(0),
+              run.counts('highest term', 2),
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'once',
       label: 'One vote per term',
       off: { params: { votesAgain: true } },
-      attack: ['off once', 'crash S1', 'delay S2 S3 300ms from 1970ms to 5700ms'],
+      attack: ['off once', 'crash S1', 'delay S2 S3 240ms from 1970ms to 5700ms'],
+      round: {
+        goal: 'A server may now vote twice. Get two leaders in one term.',
+        start: ['off once', 'crash S1', 'delay S2 S3 20ms from 1970ms to 5700ms'],
+        prompt: 'S1 is down. Slow the link between S2 and S3 with the slider.',
+        misses: [
+          say(
+            'S2’s request reached S3 before S3 timed out, so S2 was the only candidate. Can S3 run too?',
+            not(run.has({ type: 'sent', kind: 'RequestVote', from: 'S3' })),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'S2 and S3 each voted for itself, and then for the other. So both had two votes in term 2.',
+              run.has({ ...yes, from: 'S2' }),
+              run.has({ ...yes, from: 'S3' }),
+              run.counts('highest term', 2),
+            ),
+            keyMoment: votesTwice,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'S2 and S3 had each voted for itself, so they refused each other. Neither won term 2, so they had to try again.',
+              run.has(refusal('S2')),
+              run.has(refusal('S3')),
+            ),
+            keyMoment: keyMoment(
+              { after: refusal('S3') },
+              'S3 has voted for itself, so it says “no” to S2.',
+              hasLeaders(0),
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'disk',
       label: 'Votes are saved to disk',
       off: { params: { mutant: 'forgets-vote' } },
-      attack: ['off disk', 'cut S2 S3', 'crash S1 from 1970ms to 3000ms', 'crash S1 from 3800ms to 4100ms'],
+      attack: [...leavesS1AsVoter, 'crash S1 from 3860ms to 4010ms'],
+      round: {
+        goal: 'A restart now erases a server’s vote. Get two leaders in one term.',
+        start: [...leavesS1AsVoter, 'crash S1 from 4600ms to 4750ms'],
+        prompt: 'S2 and S3 both ask S1 for its vote. Drag S1’s short crash to a worse time.',
+        timeline: { ...timeline, untilUs: 5000 * ms },
+        misses: [
+          say('S1 was down when a candidate asked, so it couldn’t vote twice.', missesVoteRequest),
+          say(
+            'S1 crashed only after it had said “yes” to S2 and “no” to S3. Crash it earlier.',
+            run.inOrder(refusal('S1'), secondCrash),
+          ),
+          say(
+            'S1 restarted before it had voted, so it had nothing to forget.',
+            run.inOrder(secondCrash, { ...yes, from: 'S1' }),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'S1 voted for S2, restarted, and forgot that vote. So it voted for S3 too, in the same term.',
+              crashesAfterVoting,
+              run.inOrder(secondCrash, { ...yes, to: 'S3' }),
+            ),
+            keyMoment: votesTwice,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'S1 restarted, found its vote for S2 on its disk, and refused S3.',
+              crashesAfterVoting,
+              run.inOrder(secondCrash, refusal('S1')),
+            ),
+            keyMoment: keyMoment(
+              { after: refusal('S1') },
+              'S1 remembers its vote, so it says “no” to S3.',
+              run.has(secondCrash),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {

@@ -21,10 +21,13 @@ import { findAttack } from '#/course/puzzles/find-attack';
 import type { Judge } from '#/course/puzzles/judge';
 import type { Sweep } from '#/course/puzzles/list-tries';
 import { getLiveResult, judgeTry, readTry, type TryResult } from '#/course/puzzles/live';
+import { formatWithoutSpan, getLiveMoveId, type LiveMove } from '#/course/puzzles/live-moves';
 import { loadSandboxModule } from '#/course/puzzles/load-module';
 import { getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
-import { getSandboxResult } from '#/course/puzzles/sandbox';
+import { surveyHandles } from '#/course/puzzles/round-tracks';
+import { listHeldMoves, loadRound } from '#/course/puzzles/rounds';
+import { getSandboxResult, type LoadedSandbox } from '#/course/puzzles/sandbox';
 import { getTrialResults, type LoadedPuzzle, type Solution } from '#/course/puzzles/solution';
 import type {
   BreakPuzzle,
@@ -54,6 +57,7 @@ interface Report {
 }
 
 interface Options {
+  readonly handles?: boolean;
   readonly record?: true;
   readonly all?: true;
   readonly moves?: string;
@@ -183,12 +187,36 @@ async function reportTry(
   };
 }
 
+/** Prints what dragging each handle of each safeguard's attack does, with a start and an attack to copy. */
+function reportHandles(loaded: LoadedSandbox): Report {
+  const formatTry = (name: string, moves: readonly LiveMove[] | null) =>
+    moves ? [`      ${name}: [${moves.map((move) => `'${getLiveMoveId(move)}'`).join(', ')}],`] : [];
+  const lines = loaded.sandbox.switches.flatMap((safeguard) => {
+    const round = loadRound(loaded, {
+      ...safeguard,
+      round: { goal: '', prompt: '', cures: [], ...safeguard.round, start: undefined },
+    });
+    if (!round) return [`  ${safeguard.id}: its attack isn’t on offer, or lies beyond the axis.`];
+    return [
+      `  ${safeguard.id}: ${safeguard.attack.join(', ')}`,
+      ...surveyHandles(round).flatMap(({ handle, signs, start, attack }) => [
+        `    |${signs}| ${[handle.type, ...listHeldMoves(round.attack, handle).map(formatWithoutSpan)].join(', ')}`,
+        ...formatTry('start', start),
+        ...formatTry('attack', attack),
+      ]),
+    ];
+  });
+  const legend = '  . harmless   # harmful, but stopped by the safeguard   ! harmful even with it';
+  return { lines: [legend, ...lines], problems: [] };
+}
+
 async function reportSandbox(
   sandbox: Sandbox,
   puzzles: readonly Puzzle[],
-  { moves, all }: Options,
+  { moves, all, handles }: Options,
   recorded?: CasePlays,
 ): Promise<Report> {
+  if (handles) return reportHandles(await loadSandboxModule(sandbox));
   if (moves !== undefined) return reportTry(sandbox, moves, (judge) => getSandboxResult(sandbox, judge));
   const { verdict, detail } = await verifySandbox(sandbox, puzzles);
   if (verdict !== 'passed') return { lines: [], problems: [detail] };
@@ -224,6 +252,12 @@ export const configure: ConfigureCommand = (command, context) => {
     .option('--record', 'write the lesson’s solutions.json, tests/plays.json and tests/puzzles.txt')
     .addOption(
       new Option('--all', 'sweep every span of every fault, instead of a sample').conflicts('record'),
+    )
+    .addOption(
+      new Option(
+        '--handles',
+        'for the sandbox: drag each attack’s handles, and suggest each round’s start',
+      ).conflicts('record'),
     )
     .option('--moves <list>', 'play these moves, separated by commas, and print the position')
     .action(async (lesson: string, id: string | undefined, options: Options) => {

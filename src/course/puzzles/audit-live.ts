@@ -3,14 +3,21 @@
 import { range } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Case, LivePuzzle, OpeningGoal } from '../schema/puzzle';
-import { type LiveSystem, MAX_PROMISE_LENGTH, type Sandbox } from '../schema/sandbox';
+import { type LiveSystem, MAX_PROMISE_LENGTH, type Safeguard, type Sandbox } from '../schema/sandbox';
 import type { CasePlays } from './audit-break';
 import { validateCoverage } from './case-coverage';
 import { type GoalPuzzle, toGoalPuzzle } from './harder-goal';
 import type { Judge } from './judge';
 import { findKeyMoment } from './key-moment';
 import { listBlindTries, listGoalTries, listHandles } from './list-goal-tries';
-import { listAuditedTries, listSandboxTries, type Sweep, type SweptTries, type Try } from './list-tries';
+import {
+  listAuditedTries,
+  listSandboxTries,
+  removeRepeats,
+  type Sweep,
+  type SweptTries,
+  type Try,
+} from './list-tries';
 import {
   findSlider,
   getLiveResult,
@@ -22,6 +29,8 @@ import {
   withSliderValue,
 } from './live';
 import { getLiveMoveId } from './live-moves';
+import { createTrack, judgeWithSafeguard, type Track } from './round-tracks';
+import { getRoundResult, type LoadedRound, loadRound, type RoundResult, setSwitch } from './rounds';
 import { getSandboxResult, type LoadedSandbox, listPromises, type SandboxResult } from './sandbox';
 import type { LoadedPuzzle } from './solution';
 
@@ -40,6 +49,12 @@ const GOAL_STEPS = { plain: 40, load: 16 };
 export const TRY_SEPARATOR = ' | ';
 /** Starts the keys of a harder goal's tries, in `CasePlays`. */
 export const HARDER_GOAL_PREFIX = 'harder goal: ';
+
+/** Starts the keys of a round's tries. */
+export const getRoundPrefix = ({ id }: Safeguard): string => `round ${id}: `;
+
+/** False for the keys of a harder goal's or a round's tries. */
+export const isMainPlay = (key: string): boolean => /^(win|miss): /.test(key);
 
 export interface LiveAudit {
   /** What to change. */
@@ -82,7 +97,7 @@ function prependRecorded(
 ): SweptTries {
   const getName = (moves: Try) => moves.map(getLiveMoveId).join(', ');
   const names = Object.entries(recorded).flatMap(([key, tries]) =>
-    key.startsWith(HARDER_GOAL_PREFIX) ? [] : tries.split(TRY_SEPARATOR),
+    isMainPlay(key) ? tries.split(TRY_SEPARATOR) : [],
   );
   // `basic` holds the swept tries by identity.
   const sweptByName = new Map(swept.all.map((moves) => [getName(moves), moves]));
@@ -164,6 +179,26 @@ const auditFirstGoal = (
     sweep,
   );
 
+/** Returns across how many pixels a handle wins, up to `MIN_WINDOW_WIDTH`. `moveBy` is null where it can't go. */
+function measureRange(moveBy: (pixels: number) => Try | null, wins: (moves: Try) => boolean): number {
+  function measure(direction: number, maxPixels: number): number {
+    for (let pixels = 1; pixels <= maxPixels; pixels++) {
+      const moves = moveBy(direction * pixels);
+      if (!moves || !wins(moves)) return pixels - 1;
+    }
+    return maxPixels;
+  }
+  const left = measure(-1, MIN_WINDOW_WIDTH);
+  return left + measure(1, MIN_WINDOW_WIDTH - left);
+}
+
+const validateWindow = (width: number): string[] =>
+  width < MIN_WINDOW_WIDTH
+    ? [
+        `The winning window is ${width} px wide on a phone. Widen it to ${MIN_WINDOW_WIDTH} px, or shorten the axis.`,
+      ]
+    : [];
+
 /** Returns how far the solution's most delicate handle can move and still win, in pixels on a phone. */
 function measureWindow(
   puzzle: GoalPuzzle,
@@ -172,17 +207,9 @@ function measureWindow(
   wins: (moves: Try) => boolean,
 ): number {
   const usPerPixel = (puzzle.faultWindow.toUs - puzzle.faultWindow.fromUs) / PHONE_AXIS_WIDTH;
-  const widths = listHandles(puzzle, module, solution).map(({ atUs, moveTo }) => {
-    function measure(direction: number, maxPixels: number): number {
-      for (let pixels = 1; pixels <= maxPixels; pixels++) {
-        const moves = moveTo(Math.round(atUs + direction * pixels * usPerPixel));
-        if (!moves || !wins(moves)) return pixels - 1;
-      }
-      return maxPixels;
-    }
-    const left = measure(-1, MIN_WINDOW_WIDTH);
-    return left + measure(1, MIN_WINDOW_WIDTH - left);
-  });
+  const widths = listHandles(puzzle, module, solution).map(({ atUs, moveTo }) =>
+    measureRange((pixels) => moveTo(Math.round(atUs + pixels * usPerPixel)), wins),
+  );
   const slider = findSlider(puzzle);
   if (!slider) return Math.min(...widths);
   // Without the tools beside it, the slider is at least as wide as the axis.
@@ -223,12 +250,20 @@ export function auditHarderGoal(
   const problems = [...result.problems];
   const blindWin = listBlindTries(puzzle, module, start).find(wins);
   if (blindWin) problems.push(`A blind move wins: ${blindWin.map(getLiveMoveId).join(', ')}.`);
-  const width = measureWindow(puzzle, module, solution, wins);
-  if (width < MIN_WINDOW_WIDTH)
-    problems.push(
-      `The winning window is ${width} px wide on a phone. Widen it to ${MIN_WINDOW_WIDTH} px, or shorten the axis.`,
-    );
-  return { ...result, problems };
+  return {
+    ...result,
+    problems: [...problems, ...validateWindow(measureWindow(puzzle, module, solution, wins))],
+  };
+}
+
+/** Adds the problems and plays of a harder goal or a round, and keeps the counts. */
+function appendAudit(main: LiveAudit, prefix: string, { problems, plays }: LiveAudit): LiveAudit {
+  const entries = Object.entries(plays).map(([wording, tries]) => [prefix + wording, tries]);
+  return {
+    ...main,
+    problems: [...main.problems, ...problems.map((problem) => prefix + problem)],
+    plays: { ...main.plays, ...Object.fromEntries(entries) },
+  };
 }
 
 /** Audits both goals of a puzzle. The counts are those of the first. */
@@ -240,13 +275,7 @@ export function auditLive(
   const { puzzle, module } = loaded;
   const first = auditFirstGoal(loaded, sweep, recorded);
   if (!puzzle.harderGoal) return first;
-  const { problems, plays } = auditHarderGoal(puzzle, puzzle.harderGoal, module, sweep);
-  const entries = Object.entries(plays).map(([wording, tries]) => [HARDER_GOAL_PREFIX + wording, tries]);
-  return {
-    ...first,
-    problems: [...first.problems, ...problems.map((problem) => HARDER_GOAL_PREFIX + problem)],
-    plays: { ...first.plays, ...Object.fromEntries(entries) },
-  };
+  return appendAudit(first, HARDER_GOAL_PREFIX, auditHarderGoal(puzzle, puzzle.harderGoal, module, sweep));
 }
 
 /** Lasting harm must fail the guarantee, or else the price, if that lists its property. */
@@ -275,15 +304,83 @@ function validatePromises({ isWon, promises, outcome, source }: SandboxResult, s
   ];
 }
 
-/**
- * Also proves that each promise can fail, because some try must show its failures.
- * @param findErrors Checks each try's run further, as a test's oracle does.
- */
+function validateRoundSentence({ round }: LoadedRound, { state, source, isBroken }: RoundResult) {
+  const isFrom = (cases: readonly Case[] = []) => cases.some((one) => one === source);
+  return [
+    state === 'harmless' && !isFrom(round.misses) && 'Add a case to misses: none fits some harmless runs.',
+    state === 'harmless' && isBroken && 'A run that fails the guarantee must count as harm.',
+    state === 'broken' && !source && 'Add a case to breaks: none fits some harmful runs.',
+    state === 'protected' && !isFrom(round.cures) && 'Add a case to cures: none fits some stopped attacks.',
+    state === 'still broken' && !source && 'Add a reason for an attack that gets past the safeguard.',
+  ];
+}
+
+function listRoundTries(loaded: LoadedRound, track: Track | undefined, sweep: Sweep): readonly Try[] {
+  const { safeguard, module, start, attack } = loaded;
+  const steps = GOAL_STEPS[module.meter ? 'load' : 'plain'] * (sweep === 'all' ? 5 : 1);
+  const dragged = range(steps + 1).flatMap((step) => [track?.moveTo(step / steps) ?? start]);
+  return removeRepeats([start, attack, ...dragged]).flatMap((moves) =>
+    judgeWithSafeguard(loaded, moves).state === 'untested'
+      ? [moves]
+      : [moves, setSwitch(safeguard, moves, true)],
+  );
+}
+
+/** Drags a round's handle along its track, with the safeguard off and on. Also proves that a finger can win it. */
+function auditRound(loaded: LoadedRound, sweep: Sweep, findErrors: ErrorFinder): LiveAudit {
+  const { system, module, round, handle } = loaded;
+  const track = handle ? createTrack(loaded, handle) : undefined;
+  const all = listRoundTries(loaded, track, sweep);
+  const result = audit(
+    {
+      system,
+      module,
+      tries: { all, basic: new Set(all) },
+      cases: [...(round.misses ?? []), ...(round.breaks ?? []), ...round.cures],
+      getResult: (judge) => getRoundResult(loaded, judge),
+      listShown: () => [],
+      validate: (judged, judge) => [
+        ...validateRoundSentence(loaded, judged),
+        ...validateHarm(system, judged, judge),
+        ...findErrors(judge, system),
+      ],
+    },
+    sweep,
+  );
+  if (!handle) return result;
+  const width = measureRange(
+    (pixels) => track?.moveTo(track.share + pixels / PHONE_AXIS_WIDTH) ?? null,
+    (moves) => judgeWithSafeguard(loaded, moves).isWon,
+  );
+  return { ...result, problems: [...result.problems, ...validateWindow(width)] };
+}
+
+/** Checks a try's run further, as a test's oracle does. A round's system may have lanes of its own. */
+type ErrorFinder = (judge: Judge, system: Sandbox) => readonly string[];
+
+/** Audits free play, whose counts it returns, and each round. Some try must show each failure of a promise. */
 export function auditSandbox(
-  { sandbox, module }: LoadedSandbox,
+  loaded: LoadedSandbox,
   sweep: Sweep = 'sample',
   recorded: CasePlays = {},
-  findErrors: (judge: Judge) => readonly string[] = () => [],
+  findErrors: ErrorFinder = () => [],
+): LiveAudit {
+  return loaded.sandbox.switches.reduce(
+    (result, safeguard) => {
+      const round = loadRound(loaded, safeguard);
+      return round
+        ? appendAudit(result, getRoundPrefix(safeguard), auditRound(round, sweep, findErrors))
+        : result;
+    },
+    auditFreePlay(loaded, sweep, recorded, findErrors),
+  );
+}
+
+function auditFreePlay(
+  { sandbox, module }: LoadedSandbox,
+  sweep: Sweep,
+  recorded: CasePlays,
+  findErrors: ErrorFinder,
 ): LiveAudit {
   const { reasons, vacuous } = sandbox;
   return audit(
@@ -302,7 +399,7 @@ export function auditSandbox(
       validate: (result, judge) => [
         ...validatePromises(result, sweep),
         ...validateHarm(sandbox, result, judge),
-        ...findErrors(judge),
+        ...findErrors(judge, sandbox),
       ],
     },
     sweep,

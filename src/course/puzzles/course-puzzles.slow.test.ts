@@ -96,8 +96,8 @@ test.each(await loadSandboxes())(
   'the sandbox of $lesson agrees with its spec and stage, and shows each of its texts for the recorded tries',
   (loaded) => {
     const recorded = readPlays('.', loaded.lesson)[SANDBOX_ID];
-    const { problems, plays } = auditSandbox(loaded, 'sample', recorded, (judge) =>
-      findLaneErrors(loaded.lesson, loaded.sandbox, judge),
+    const { problems, plays } = auditSandbox(loaded, 'sample', recorded, (judge, system) =>
+      findLaneErrors(loaded.lesson, system, judge),
     );
     expect(problems).toEqual([]);
     expect(plays, 'Record the sandbox again').toEqual(recorded);

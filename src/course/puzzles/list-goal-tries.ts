@@ -4,6 +4,7 @@ import { groups, range } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Micros } from '#/engine/sim';
 import { ms } from '#/engine/units';
+import type { LiveSystem } from '../schema/sandbox';
 import { getSpan, isValidSpan } from './fault-spans';
 import type { GoalPuzzle } from './harder-goal';
 import { listSliderMoves, removeRepeats, type Try } from './list-tries';
@@ -14,7 +15,11 @@ import { addMoves, type FaultSpan, getMessageId, isLasting } from './live-moves'
 type Handle = { readonly atUs: Micros; moveTo(atUs: Micros): Try | null };
 
 /** Lists the heads of the late messages' arrows. */
-function listHeads(puzzle: GoalPuzzle, module: ProtocolModule, moves: Try): Handle[] {
+export function listHeads(
+  puzzle: LiveSystem & Pick<GoalPuzzle, 'faultWindow'>,
+  module: ProtocolModule,
+  moves: Try,
+): Handle[] {
   return moves.flatMap((move, index) => {
     if (move.type !== 'late') return [];
     const { arrows = [] } = readTryDiagram(puzzle, module, moves) ?? {};

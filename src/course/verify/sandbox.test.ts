@@ -12,6 +12,11 @@ test('accepts a valid sandbox', async () => {
   expect((await verifySandbox(bank, puzzles)).verdict).toBe('passed');
 });
 
+/** Changes the bank's second round. */
+const withRound = (change: object) => ({
+  switches: bank.switches.map((one, i) => (i === 1 ? { ...one, round: { ...one.round, ...change } } : one)),
+});
+
 test.each([
   ['a promise that reads the moves', withGuarantee({ keptIf: not(used('off')) }), 'by what happened'],
   [
@@ -32,23 +37,21 @@ test.each([
     'without faults must keep',
   ],
   [
-    'a switch for the price that decides the guarantee',
-    { switches: [{ ...bank.switches[0], isAboutPrice: true }] },
-    'only without it',
+    'a round that starts with harm',
+    withRound({ start: ['off numbers', 'late cas 1 alice>A 200ms'] }),
+    'must start harmlessly',
   ],
   [
-    'a goal that “Watch it” solves',
-    {
-      harderGoal: {
-        id: 'rob',
-        text: 'Rob it.',
-        hint: 'Cut.',
-        when: [isOverpaid],
-        solution: ['off majority', 'cut A B'],
-      },
-    },
-    'an attack that the page shows',
+    'a round whose start differs in more than one handle',
+    withRound({ start: ['off numbers', 'late cas 1 alice>A 30ms', 'slider 60'] }),
+    'only one time or amount',
   ],
+  [
+    'a round whose start has another switch off',
+    withRound({ start: ['off numbers', 'off majority', 'late cas 1 alice>A 30ms'] }),
+    'the same switches',
+  ],
+  ['a harm that the safeguard doesn’t prevent', withRound({ harm: [not(used('crash'))] }), 'only without it'],
 ])('rejects %s', async (_, change, error) => {
   expect(await verifySandbox({ ...bank, ...change }, puzzles)).toMatchObject({
     verdict: 'failed',

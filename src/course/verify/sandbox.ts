@@ -8,9 +8,10 @@ import { listSwitchSettings } from '../puzzles/list-tries';
 import { judgeTry, parseTry } from '../puzzles/live';
 import { type LiveMove, removeMoves } from '../puzzles/live-moves';
 import { loadSandboxModule } from '../puzzles/load-module';
+import { getRoundResult, isWithinRound, loadRound, setSwitch } from '../puzzles/rounds';
 import { getSandboxResult, type LoadedSandbox, listPromises, withstands } from '../puzzles/sandbox';
 import type { Puzzle } from '../schema/puzzle';
-import { type FixSwitch, type SandboxPromise, sandboxSchema } from '../schema/sandbox';
+import { type Safeguard, type SandboxPromise, sandboxSchema } from '../schema/sandbox';
 import { validateLiveSystem } from './puzzle';
 import { failed, failIfAny, failOnThrow, type VerificationResult } from './verification-result';
 
@@ -44,7 +45,7 @@ function validateHealthyRuns(loaded: LoadedSandbox): readonly string[] {
 
 function validateSwitch(
   loaded: LoadedSandbox,
-  { id, label, attack, isAboutPrice }: FixSwitch,
+  { id, label, attack, isAboutPrice }: Safeguard,
 ): readonly string[] {
   const moves = parseTry(loaded.sandbox, loaded.module, attack) ?? [];
   const withFix = removeMoves(moves, [{ type: 'off', id }]);
@@ -59,6 +60,36 @@ function validateSwitch(
   return [
     `The attack on “${label}” must get through only without it. Off: “${off.outcome.text}”. On: “${on.outcome.text}”.`,
   ];
+}
+
+function validateRound(loaded: LoadedSandbox, safeguard: Safeguard): readonly string[] {
+  const { id, label, attack } = safeguard;
+  if (!attack.includes(`off ${id}`)) return [`Give “${label}” an attack with “off ${id}”.`];
+  const loadedRound = loadRound(loaded, safeguard);
+  if (!loadedRound)
+    return [
+      `The moves of the round of “${label}” must be on offer, and lie on its axis. Its start may differ from its attack in only one time or amount.`,
+    ];
+  const { round, system, module, start, handle } = loadedRound;
+  const judge = (moves: readonly LiveMove[]) => getRoundResult(loadedRound, judgeTry(system, module, moves));
+  const [off, on] = [judge(loadedRound.attack), judge(setSwitch(safeguard, loadedRound.attack, true))];
+  const lateCount = start.filter(({ type }) => type === 'late').length;
+  const cases = [...(round.misses ?? []), ...(round.breaks ?? []), ...round.cures];
+  return [
+    ...validateLiveSystem(system, module, [...(round.harm ?? []), ...cases.flatMap(({ when }) => when)]),
+    (on.state !== 'protected' || on.promises.length === 0) &&
+      `The attack on “${label}” must do harm only without it. Off: “${off.outcome.text}”. On: “${on.outcome.text}”.`,
+    off.promises.every(({ failure }) => !failure) && `The harm without “${label}” must fail a promise.`,
+    round.start &&
+      judge(start).state !== 'harmless' &&
+      `The round of “${label}” must start harmlessly, with it off.`,
+    !isWithinRound(loadedRound, loadedRound.attack) &&
+      `The start and the attack of “${label}” must turn off the same switches.`,
+    // Each late message's head can be dragged.
+    handle &&
+      lateCount !== (handle.type === 'late' ? 1 : 0) &&
+      `In the round of “${label}”, a late message must be the one handle.`,
+  ].filter((error) => typeof error === 'string');
 }
 
 function validateGoal(loaded: LoadedSandbox): readonly string[] {
@@ -104,7 +135,7 @@ export async function verifySandbox(input: unknown, puzzles: readonly Puzzle[]):
       ...validateLiveSystem(sandbox, loaded.module, conditions),
       ...promises.flatMap(validatePromise),
       ...validateHealthyRuns(loaded),
-      ...switches.flatMap((fix) => validateSwitch(loaded, fix)),
+      ...switches.flatMap((fix) => (fix.round ? validateRound : validateSwitch)(loaded, fix)),
       ...validateGoal(loaded),
       ...findDuplicates(
         'goals',

@@ -10,7 +10,7 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { SimulationError } from '#/engine/sim';
 import { SANDBOX_ID } from '../../heading-id';
 import { type CasePlays, getCaseKey } from '../../puzzles/audit-break';
-import { HARDER_GOAL_PREFIX, TRY_SEPARATOR } from '../../puzzles/audit-live';
+import { getRoundPrefix, HARDER_GOAL_PREFIX, isMainPlay, TRY_SEPARATOR } from '../../puzzles/audit-live';
 import { listDeadEndCases, startBreak } from '../../puzzles/break';
 import { findDecidingEvent } from '../../puzzles/deciding-event';
 import { type Defence, formatDefence, getTrialVariant, hasSlider, listDefences } from '../../puzzles/defend';
@@ -23,6 +23,7 @@ import { findFirstKeyMoment, findKeyMoment, type KeyMoment } from '../../puzzles
 import { getLiveResult, judgeTry, parseTry, setUpTry, type TryResult } from '../../puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type PuzzleOutcome } from '../../puzzles/outcome';
 import type { Play } from '../../puzzles/play';
+import { getRoundResult, type LoadedRound, loadRound } from '../../puzzles/rounds';
 import { formatBadge, getSandboxResult, type LoadedSandbox } from '../../puzzles/sandbox';
 import { getTrialResults, type LoadedPuzzle } from '../../puzzles/solution';
 import type { BreakPuzzle, DefendPuzzle, LivePuzzle, Trial } from '../../schema/puzzle';
@@ -186,16 +187,18 @@ const withVerdict = (puzzle: LivePuzzle) => (judge: Judge) => {
   return { ...result, verdict: result.isWon ? 'win' : 'miss' };
 };
 
+/** Lists the plays of a harder goal or a round, by its prefix, or else the others. */
+const listPlays = (plays: CasePlays, prefix?: string): string[] =>
+  Object.entries(plays).flatMap(([key, tries]) =>
+    (prefix ? key.startsWith(prefix) : isMainPlay(key)) ? tries : [],
+  );
+
 export function formatLive({ puzzle, module }: LoadedPuzzle<LivePuzzle>, plays: CasePlays): string[] {
-  const listPlays = (isHarder: boolean) =>
-    Object.entries(plays).flatMap(([key, tries]) =>
-      key.startsWith(HARDER_GOAL_PREFIX) === isHarder ? tries : [],
-    );
   const lines = formatTries(
     puzzle,
     module,
     toHealthyStart(puzzle.healthy),
-    listPlays(false),
+    listPlays(plays),
     withVerdict(puzzle),
   );
   if (!puzzle.harderGoal) return lines;
@@ -209,21 +212,41 @@ export function formatLive({ puzzle, module }: LoadedPuzzle<LivePuzzle>, plays: 
       harder,
       module,
       { label: 'start', moves: start, text: prompt },
-      listPlays(true),
+      listPlays(plays, HARDER_GOAL_PREFIX),
       withVerdict(harder),
     ),
   ];
 }
 
+function formatRound(loaded: LoadedRound, plays: CasePlays): string[] {
+  const { safeguard, round, system, module, handle } = loaded;
+  const prefix = getRoundPrefix(safeguard);
+  const start = { label: handle ? `drag ${handle.type}` : 'watch', moves: system.start, text: round.prompt };
+  return [
+    `## ${prefix}${round.goal}`,
+    ...formatTries(system, module, start, listPlays(plays, prefix), (judge) => {
+      const result = getRoundResult(loaded, judge);
+      return { ...result, verdict: result.state };
+    }),
+  ];
+}
+
 /** @throws {SimulationError} If a recorded move is no longer possible. */
-export const formatSandbox = ({ sandbox, module }: LoadedSandbox, plays: CasePlays): string[] => [
-  `# ${SANDBOX_ID}: ${sandbox.rules}`,
-  ...(sandbox.harderGoal ? [`goal: ${sandbox.harderGoal.text}`, `hint: ${sandbox.harderGoal.hint}`] : []),
-  ...formatTries(sandbox, module, toHealthyStart(sandbox.healthy), Object.values(plays), (judge) => {
-    const result = getSandboxResult(sandbox, judge);
-    return { ...result, verdict: `${formatBadge(result)}${result.isWon ? ', goal' : ''}` };
-  }),
-];
+export function formatSandbox(loaded: LoadedSandbox, plays: CasePlays): string[] {
+  const { sandbox, module } = loaded;
+  return [
+    `# ${SANDBOX_ID}: ${sandbox.rules}`,
+    ...(sandbox.harderGoal ? [`goal: ${sandbox.harderGoal.text}`, `hint: ${sandbox.harderGoal.hint}`] : []),
+    ...formatTries(sandbox, module, toHealthyStart(sandbox.healthy), listPlays(plays), (judge) => {
+      const result = getSandboxResult(sandbox, judge);
+      return { ...result, verdict: `${formatBadge(result)}${result.isWon ? ', goal' : ''}` };
+    }),
+    ...sandbox.switches.flatMap((safeguard) => {
+      const round = loadRound(loaded, safeguard);
+      return round ? formatRound(round, plays) : [];
+    }),
+  ];
+}
 
 function drawTrial(
   loaded: LoadedPuzzle<DefendPuzzle>,

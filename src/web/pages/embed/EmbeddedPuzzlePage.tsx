@@ -17,7 +17,7 @@ import styles from './Embed.module.css';
 
 function EmbeddedPuzzle({ loaded }: { loaded: LoadedPuzzle }) {
   const { presentation, ...tools } = usePuzzleTools(loaded, { isEmbedded: true });
-  useRemovedGoalNotice([getHarderGoal(loaded.puzzle)]);
+  useRemovedGoalNotice([getHarderGoal(loaded.puzzle)?.id]);
   return (
     <>
       <UnsavedPuzzle loaded={loaded} {...tools} renderTitle={(title) => <PageTitle>{title}</PageTitle>} />

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
-import { getFreePlayKey, getGoalKey, getHarderGoal } from '#/course/puzzles/harder-goal';
+import { getGoalKey, getHarderGoal } from '#/course/puzzles/harder-goal';
+import { getFreePlayKey, getRoundKey } from '#/course/puzzles/sandbox-keys';
 import type { HarderGoal } from '#/course/schema/puzzle';
 import { restartLesson } from '#/web/progress/progress';
 import { getProgressStore } from '#/web/progress/use-progress';
@@ -13,8 +14,8 @@ function listPlayKeys({ puzzles, sandbox: { sandbox } }: PreparedLesson): string
   const listGoalKeys = (id: string, goal?: HarderGoal) => (goal ? [getGoalKey(id, goal)] : []);
   return [
     ...puzzles.flatMap(({ puzzle }) => [puzzle.id, ...listGoalKeys(puzzle.id, getHarderGoal(puzzle))]),
-    getFreePlayKey(sandbox.replays),
-    ...listGoalKeys(sandbox.replays, sandbox.harderGoal),
+    ...sandbox.switches.map((safeguard) => getRoundKey(sandbox, safeguard)),
+    getFreePlayKey(sandbox),
   ];
 }
 

@@ -7,7 +7,7 @@ import { neitherLesson } from '#/course/neither-lesson.fixture';
 import { describeSolution } from '#/course/puzzles/describe-solution';
 import { getGoalKey, toLoadedGoal } from '#/course/puzzles/harder-goal';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
-import type { HarderGoal, LivePuzzle, OpeningGoal } from '#/course/schema/puzzle';
+import type { LivePuzzle, OpeningGoal } from '#/course/schema/puzzle';
 import { SavedPuzzle } from '#/web/pages/puzzles/SavedPuzzle';
 import { saveUngradedPlay } from '#/web/pages/puzzles/use-goal-play';
 import { getProgressStore } from '#/web/progress/use-progress';
@@ -21,8 +21,9 @@ import { RestartLesson } from './RestartLesson';
 const lesson = await prepareLesson(neitherLesson);
 const opening = lesson.puzzles[0] as LoadedPuzzle<LivePuzzle>;
 const openingGoal = opening.puzzle.harderGoal as OpeningGoal;
-const sandboxGoal = lesson.sandbox.sandbox.harderGoal as HarderGoal;
 const openingFrame = <SavedPuzzle loaded={opening} isInArticle />;
+
+const FREE_PLAY = '?goal=free-play';
 
 let page: Rendered | undefined;
 
@@ -59,37 +60,34 @@ beforeEach(() => {
   save(opening.puzzle.id, opening.solution.moves);
 });
 
-describe.each([
-  ['an opening', openingFrame, openingGoal, /You win/],
-  ['a sandbox', <Sandbox key="sandbox" />, sandboxGoal, /Goal reached/],
-])('the harder goal of %s', (_, frame, goal, win) => {
+describe('the harder goal of an opening', () => {
   test('is still open after a reload', async () => {
-    await visit(frame);
+    await visit(openingFrame);
     clickButtons('Harder goal');
-    await visit(frame);
-    expect(readRules()).toContain(goal.text);
+    await visit(openingFrame);
+    expect(readRules()).toContain(openingGoal.text);
   });
 
   test('is what Share names and links to', async () => {
-    await visit(frame);
-    expect(await copy('Share')).not.toContain(goal.id);
+    await visit(openingFrame);
+    expect(await copy('Share')).not.toContain(openingGoal.id);
     clickButtons('Harder goal');
     const message = await copy('Share');
-    expect(message).toContain(goal.text);
+    expect(message).toContain(openingGoal.text);
     getProgressStore().reset();
-    await visit(frame, message.split(' ').at(-1));
-    expect(readRules()).toContain(goal.text);
+    await visit(openingFrame, message.split(' ').at(-1));
+    expect(readRules()).toContain(openingGoal.text);
   });
 
   test('starts again with its lesson', async () => {
-    save(getGoalKey(opening.puzzle.id, goal), goal.solution);
-    await visit(frame, `?goal=${goal.id}`);
-    expect(readVerdict()).toMatch(win);
+    save(getGoalKey(opening.puzzle.id, openingGoal), openingGoal.solution);
+    await visit(openingFrame, `?goal=${openingGoal.id}`);
+    expect(readVerdict()).toMatch(/You win/);
     clickButtons('Start this lesson again', 'Start again');
-    expect(readRules()).not.toContain(goal.text);
-    await visit(frame, `?goal=${goal.id}`);
-    expect(readRules()).toContain(goal.text);
-    expect(readVerdict()).not.toMatch(win);
+    expect(readRules()).not.toContain(openingGoal.text);
+    await visit(openingFrame, `?goal=${openingGoal.id}`);
+    expect(readRules()).toContain(openingGoal.text);
+    expect(readVerdict()).not.toMatch(/You win/);
   });
 });
 
@@ -107,10 +105,10 @@ test('saving a harder goal’s first win keeps its verdict, and doesn’t play t
   expect(readVerdict()).toMatch(/You win/);
 });
 
-test('choosing a sandbox’s goal keeps the opening’s goal and the fragment in the address', async () => {
+test('choosing free play keeps the opening’s goal and the fragment in the address', async () => {
   await visit(<Sandbox />, `?goal=${openingGoal.id}#quiz`);
-  clickButtons('Harder goal');
-  expect(location.search + location.hash).toBe(`?goal=${openingGoal.id}&goal=${sandboxGoal.id}#quiz`);
+  clickButtons('Free play');
+  expect(location.search + location.hash).toBe(`?goal=${openingGoal.id}&goal=free-play#quiz`);
 });
 
 test('an embed and a presentation have the goal that is on the screen', async () => {
@@ -129,25 +127,25 @@ test('an embed and a presentation have the goal that is on the screen', async ()
 });
 
 test('a sandbox keeps the learner’s attack, until the lesson starts again', async () => {
-  await visit(<Sandbox />);
+  await visit(<Sandbox />, FREE_PLAY);
   const firstAttack = readParts('fault-bar');
   clickButtons('Reset', 'Crash', 'Crash payment');
   const attack = readParts('fault-bar');
   expect(attack).not.toEqual(firstAttack);
-  await visit(<Sandbox />);
+  await visit(<Sandbox />, '/');
   expect(readParts('fault-bar')).toEqual(attack);
   clickButtons('Start this lesson again', 'Start again');
-  await visit(<Sandbox />);
+  await visit(<Sandbox />, FREE_PLAY);
   expect(readParts('fault-bar')).toEqual(firstAttack);
 });
 
 test('a sandbox that was only reset reopens without faults, until the lesson starts again', async () => {
-  await visit(<Sandbox />);
+  await visit(<Sandbox />, FREE_PLAY);
   clickButtons('Reset');
   await visit(<Sandbox />);
   expect(readParts('fault-bar')).toEqual([]);
   expect(readParts('feedback').join()).not.toContain('doesn’t fit');
   clickButtons('Start this lesson again', 'Start again');
-  await visit(<Sandbox />);
+  await visit(<Sandbox />, FREE_PLAY);
   expect(readParts('fault-bar')).not.toEqual([]);
 });

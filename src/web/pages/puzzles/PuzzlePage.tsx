@@ -24,7 +24,7 @@ interface Props {
 export function PuzzlePage({ listed, loaded, isGuess }: Props) {
   const search = useSearch();
   const isDamaged = hasUnreadableSuffix(search, useHash()) || isGuess;
-  useRemovedGoalNotice([getHarderGoal(loaded.puzzle)]);
+  useRemovedGoalNotice([getHarderGoal(loaded.puzzle)?.id]);
   const [isResultPending, setIsResultPending] = useState(false);
   const filter = findActiveFilter(listed, search);
   const next = findNext(listed, filter);

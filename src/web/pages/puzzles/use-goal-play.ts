@@ -11,7 +11,7 @@ const UNGRADED: PlayGrader = { isWin: () => false, isUnaided };
 export const saveUngradedPlay = (key: string, play: SavedPlay): void =>
   getProgressStore().savePlay(key, play, UNGRADED);
 
-/** Keeps the play of an opening's or its sandbox's harder goal in the learner's progress. Undefined without a goal. */
+/** Keeps the play of an opening's harder goal in the learner's progress. Undefined without a goal. */
 export function useGoalPlay(puzzleId: string, goal: HarderGoal | undefined): GoalPlay | undefined {
   const key = goal ? getGoalKey(puzzleId, goal) : '';
   const play = usePuzzleProgress(key);

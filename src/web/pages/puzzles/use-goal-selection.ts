@@ -1,7 +1,6 @@
-/** Keeps the harder goal that a frame shows in the page's address, so that Back, a reload and a link return to it. */
+/** Keeps the harder goal or round that a frame shows in the page's address, so that Back, a reload and a link return to it. */
 
 import { useEffect, useRef } from 'react';
-import type { HarderGoal } from '#/course/schema/puzzle';
 import type { GoalSelection } from '#/web/puzzle/puzzle-panel-props';
 import { replaceSearch, useSearch } from '#/web/router';
 import { useToast } from '#/web/ui';
@@ -28,28 +27,28 @@ function replaceGoals(removedIds: readonly (string | undefined)[], addedId?: str
 /**
  * Tells the reader if the address names a goal that the page doesn't have. It is a toast, because the link may lead to
  * the middle of a lesson.
- * @param goals Those of all the page's frames.
+ * @param goalIds Those of all the page's frames.
  */
-export function useRemovedGoalNotice(goals: readonly (HarderGoal | undefined)[]): void {
+export function useRemovedGoalNotice(goalIds: readonly (string | undefined)[]): void {
   const toast = useToast();
   const linkedIds = new URLSearchParams(useSearch()).getAll(PARAMETER);
-  const removedIds = linkedIds.filter((id) => goals.every((goal) => goal?.id !== id));
+  const removedIds = linkedIds.filter((id) => !goalIds.includes(id));
   const isShown = useRef(false);
   useEffect(() => {
     if (removedIds.length === 0 || isShown.current) return;
     isShown.current = true;
     toast({
-      text: 'This link’s harder goal has been removed from the course, or its name is damaged. The page opens without it.',
+      text: 'This link’s goal has been removed from the course, or its name is damaged. The page opens without it.',
       action: { label: 'OK', onSelect: () => replaceGoals(removedIds) },
     });
   }, [removedIds, toast]);
 }
 
-/** @param goal That of one frame. It ignores and keeps the address's other goals. */
-export function useGoalSelection(goal: HarderGoal | undefined): GoalSelection {
+/** @param goalIds Those of one frame. It ignores and keeps the address's other goals. */
+export function useGoalSelection(goalIds: readonly (string | undefined)[]): GoalSelection {
   const linkedIds = new URLSearchParams(useSearch()).getAll(PARAMETER);
   return {
-    goalId: linkedIds.find((id) => id === goal?.id),
-    select: (goalId) => replaceGoals([goal?.id], goalId),
+    goalId: linkedIds.find((id) => goalIds.includes(id)),
+    select: (goalId) => replaceGoals(goalIds, goalId),
   };
 }

@@ -20,7 +20,7 @@ interface ToolOptions {
 
 /** @returns Four of the panel's props, and `presentation`, which the caller must render. */
 export function usePuzzleTools(loaded: LoadedPuzzle, { isEmbedded, hasSlimTimeline }: ToolOptions) {
-  const goalSelection = useGoalSelection(hasSlimTimeline ? undefined : getHarderGoal(loaded.puzzle));
+  const goalSelection = useGoalSelection(hasSlimTimeline ? [] : [getHarderGoal(loaded.puzzle)?.id]);
   const { goalId } = goalSelection;
   const { navigate } = useRouteContext();
   const getUrl = useSiteUrl();

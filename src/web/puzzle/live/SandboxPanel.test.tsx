@@ -1,13 +1,16 @@
 // @vitest-environment happy-dom
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { useState } from 'react';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { loadSandboxes } from '#/course/puzzles/course-puzzles.fixture';
 import type { LoadedSandbox } from '#/course/puzzles/sandbox';
+import type { SavedPlay } from '#/course/puzzles/solution';
 import { click, type Rendered, render } from '#/web/ui/render.fixture';
 import { SandboxPanel } from './SandboxPanel';
 
-const bank = (await loadSandboxes(['cap']))[0] as LoadedSandbox;
-const shop = (await loadSandboxes(['bulkheads']))[0] as LoadedSandbox;
+const load = async (slug: string) => (await loadSandboxes([slug]))[0] as LoadedSandbox;
+const [bank, cluster, shop] = await Promise.all([load('cap'), load('raft'), load('bulkheads')]);
 let page: Rendered;
+let plays: Readonly<Record<string, SavedPlay>>;
 
 beforeEach(() => {
   vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }));
@@ -20,11 +23,44 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-function open(winningMoves: readonly string[] | null): void {
-  page = render(<SandboxPanel loaded={bank} winningMoves={winningMoves} getShareUrl={() => 'URL'} />);
+interface Visit {
+  loaded?: LoadedSandbox;
+  goalId?: string;
+  winningMoves?: readonly string[] | null;
+  /** By the end of their keys. */
+  saved?: Readonly<Record<string, Partial<SavedPlay>>>;
+}
+
+const EMPTY: SavedPlay = { moves: [], hints: 0, best: null };
+
+function Page({ loaded = bank, winningMoves = null, saved = {}, ...visit }: Visit) {
+  const [goalId, select] = useState(visit.goalId);
+  const [stored, setStored] = useState(saved);
+  const getName = (key: string) => key.replace(`${loaded.sandbox.replays}/`, '');
+  plays = stored as typeof plays;
+  return (
+    <SandboxPanel
+      loaded={loaded}
+      winningMoves={winningMoves}
+      getPlay={(key) => ({ ...EMPTY, ...stored[getName(key)] })}
+      savePlay={(key, play) => setStored({ ...stored, [getName(key)]: play })}
+      selection={{ goalId, select }}
+      next={<a href="#quiz">To the quiz</a>}
+      getShareUrl={() => 'URL'}
+    />
+  );
+}
+
+function open(visit: Visit = {}): void {
+  page = render(<Page {...visit} />);
 }
 const read = (part: string) => page.get(`[data-part=${part}]`).textContent;
-const readTone = () => page.get('[data-part=panel]').getAttribute('data-tone');
+const readAll = (selector: string) =>
+  [...page.container.querySelectorAll(selector)].map((item) => item.textContent);
+const readBand = () => [read('headline'), ...readAll('[data-part=promises] li')];
+const readSwitches = () =>
+  [...page.container.querySelectorAll('[role=switch]')].map((input) => input.matches(':checked'));
+const flip = () => click(page.get('[role=switch]'));
 function press(name: string): void {
   const buttons = [...page.container.querySelectorAll('button')];
   click(
@@ -34,102 +70,146 @@ function press(name: string): void {
   );
 }
 
+describe('a round', () => {
+  test('plays its attack without the safeguard, and is won once the same attack has failed with it', () => {
+    open();
+    expect([read('headline'), readSwitches()]).toEqual(['Round 1 of 2', [false]]);
+    press('Skip');
+    expect(read('headline')).toBe('Broken');
+    flip();
+    expect(plays['round majority']?.best).toBeNull();
+    expect(page.container.textContent).not.toContain('Next round');
+    press('Skip');
+    expect(readBand()).toEqual(['Protected', 'Kept: At most $100 is paid', 'Failed: Cost: Bob got an error']);
+    expect(read('feedback')).toContain('B got no second approval');
+    expect(plays['round majority']?.best).toEqual(['cut A B', 'cut C B']);
+    press('Next round');
+    expect(read('headline')).toBe('Round 2 of 2');
+    expect(document.activeElement).toBe(page.get('[data-part=goal]'));
+  });
+
+  test('is not won by switching the safeguard on against a harmless attack', () => {
+    open({ goalId: 'round-numbers' });
+    flip();
+    press('Skip');
+    expect(read('headline')).toBe('Not tested');
+    expect(plays['round numbers']?.best).toBeNull();
+  });
+
+  test('leads on to the quiz after the last safeguard', () => {
+    open({ goalId: 'round-numbers' });
+    press('Show me');
+    press('Skip');
+    expect(read('headline')).toBe('Broken');
+    flip();
+    press('Skip');
+    expect(read('action')).toBe('To the quiz');
+  });
+
+  test('lets only its one handle be moved', () => {
+    open({ loaded: cluster, goalId: 'round-disk' });
+    expect(readAll('[data-part=fault-bar]')).toHaveLength(3);
+    expect(readAll('[data-part=fault-bar] input')).toHaveLength(1);
+    expect(page.container.querySelector('[aria-label^=Remove]')).toBeNull();
+  });
+
+  test.each([
+    [['cut B C', 'cut A B'], 'Watch your attack'],
+    // With the majority rule, B would ask C, and the round wouldn't show the rule's price.
+    [['cut A B'], 'B is cut off'],
+  ])('after the win %j, says “%s”', (winningMoves, prompt) => {
+    open({ winningMoves });
+    expect(page.container.textContent).toContain(prompt);
+  });
+
+  test('opens as it was left', () => {
+    const saved = { 'round numbers': { moves: ['off numbers', 'late cas 1 alice>A 200ms'] } };
+    open({ goalId: 'round-numbers', saved });
+    expect(read('headline')).toBe('You broke it');
+  });
+
+  test.each([
+    [['off numbers', 'crash A']],
+    [['off numbers', 'off majority', 'late cas 1 alice>A 200ms']],
+    [['nonsense']],
+  ])('starts again with a notice from %j', (moves) => {
+    open({ goalId: 'round-numbers', saved: { 'round numbers': { moves } } });
+    expect(read('headline')).toBe('Round 2 of 2');
+    expect(read('feedback')).toContain('doesn’t fit this round');
+  });
+});
+
+const won = { moves: ['cut A B', 'cut C B'], best: ['cut A B', 'cut C B'] };
+
 test.each([
-  [['cut A B'], 'You used this attack', 'A–B cut'],
-  [null, 'is an example attack', 'B cut off'],
-  // The safe bank sends no such message.
-  [['drop replicate 1 A>B'], 'Your attack doesn’t fit', 'B cut off'],
-])('after the win %j, it says “%s”', (winningMoves, intro, fault) => {
-  open(winningMoves);
-  expect(read('feedback')).toContain(intro);
-  expect(read('fault-bar')).toBe(fault);
-  press('Skip');
-  expect(read('feedback')).toContain(intro);
+  ['the first round that is left', { 'round majority': won }, 'Round 2 of 2'],
+  ['the first round after a restart', { 'round majority': { ...won, moves: [] } }, 'Round 1 of 2'],
+  ['free play after all rounds', { 'round majority': won, 'round numbers': won }, 'Free play'],
+  ['free play with a saved attack', { 'free play': { moves: ['cut A B', 'off majority'] } }, 'You broke it'],
+])('opens %s', (_, saved, headline) => {
+  open({ saved });
+  expect(read('headline')).toBe(headline);
 });
 
-const readBand = () => [
-  read('headline'),
-  ...[...page.container.querySelectorAll('[data-part=promises] li')].map((item) => item.textContent),
-];
+describe('free play', () => {
+  const goalId = 'free-play';
 
-test('judges the promises once the run has played, and a switch moves the cross', () => {
-  open(null);
-  expect(readBand()).toEqual(['Sandbox', 'At most $100 is paid?', 'Both get a yes or no?']);
-  press('Skip');
-  expect(readBand()).toEqual(['Not broken', 'Kept: At most $100 is paid', 'Failed: Cost: Bob got an error']);
-  click(page.get('[role=switch]'));
-  expect(readBand()).toEqual([
-    'You broke it',
-    'Failed: The bank paid $120, but had only $100',
-    'Kept: Both get a yes or no',
-  ]);
-  expect(read('rules')).toBe(bank.sandbox.rules);
-});
+  test('is one click away from a round, and leads back to it', () => {
+    open();
+    press('Free play');
+    expect(readSwitches()).toEqual([true, true]);
+    press('Back to the rounds');
+    expect(read('headline')).toBe('Round 1 of 2');
+  });
 
-test('offers neither a goal nor help if it has no harder goal', () => {
-  open(null);
-  press('Skip');
-  expect(page.container.textContent).not.toMatch(/Harder goal|Hint|Show me/);
-});
+  test.each([
+    [['cut A B'], 'You used this attack', 'A–B cut'],
+    [null, 'is an example attack', 'B cut off'],
+    // The safe bank sends no such message.
+    [['drop replicate 1 A>B'], 'Your attack doesn’t fit', 'B cut off'],
+  ])('after the win %j, it says “%s”', (winningMoves, intro, fault) => {
+    open({ goalId, winningMoves });
+    expect(read('feedback')).toContain(intro);
+    expect(read('fault-bar')).toBe(fault);
+    press('Skip');
+    expect(read('feedback')).toContain(intro);
+  });
 
-function openShop(moves: readonly string[]) {
-  const play = { moves, hints: 0, best: null };
-  const save = vi.fn();
-  page = render(
-    <SandboxPanel
-      loaded={shop}
-      winningMoves={null}
-      initialFreePlay={play}
-      goalPlay={{ play, save }}
-      getShareUrl={() => 'URL'}
-    />,
-  );
-  return save;
-}
+  test('judges the promises once the run has played, and a switch moves the cross', () => {
+    open({ goalId });
+    expect(readBand()).toEqual(['Free play', 'At most $100 is paid?', 'Both get a yes or no?']);
+    press('Skip');
+    expect(readBand()).toEqual([
+      'Not broken',
+      'Kept: At most $100 is paid',
+      'Failed: Cost: Bob got an error',
+    ]);
+    flip();
+    expect(readBand()).toEqual([
+      'You broke it',
+      'Failed: The bank paid $120, but had only $100',
+      'Kept: Both get a yes or no',
+    ]);
+  });
 
-test('shows no promises for a run in which nobody asks', () => {
-  openShop(['crash customers']);
-  expect(readBand()).toEqual(['Doesn’t count']);
-  expect(read('goal')).toContain(shop.sandbox.vacuous?.text);
-});
+  test('shows no promises for a run in which nobody asks', () => {
+    open({ loaded: shop, saved: { 'free play': { moves: ['crash customers'] } } });
+    expect(readBand()).toEqual(['Doesn’t count']);
+    expect(read('goal')).toContain(shop.sandbox.vacuous?.text);
+  });
 
-test('saves a reached goal only while that goal is open', () => {
-  const { solution, text } = shop.sandbox.harderGoal ?? expect.unreachable();
-  const save = openShop(solution);
-  expect(read('headline')).toBe('Not broken');
-  expect(save).not.toHaveBeenCalled();
-  press('Harder goal');
-  expect([read('headline'), read('rules')]).toEqual(['Goal reached', text]);
-  expect(save).toHaveBeenCalledWith({ moves: solution, hints: 0, best: solution });
-});
+  test('Reset clears the faults, and leaves the switches as they are', () => {
+    open({ goalId });
+    flip();
+    press('Reset');
+    expect(page.container.querySelector('[data-part=fault-bar]')).toBeNull();
+    expect(readSwitches()).toEqual([false, true]);
+  });
 
-test('saves no goal for its shown solution', () => {
-  const save = openShop([]);
-  for (const name of ['Harder goal', 'Show me', 'Skip']) press(name);
-  expect(read('headline')).toContain('A solution');
-  expect(save).not.toHaveBeenCalled();
-});
-
-test('offers the attack of a fix that is off while the run holds, and judges it once it has played', () => {
-  open(null);
-  press('Skip');
-  expect(read('feedback')).not.toContain('Watch it');
-  click(page.container.querySelectorAll('[role=switch]')[1] as HTMLElement);
-  press('Watch it');
-  expect(readTone()).toBeNull();
-  press('Skip');
-  expect(readTone()).toBe('broken');
-  expect(read('feedback')).not.toContain('Watch it');
-});
-
-test('Reset clears the faults, and leaves the switches as they are', () => {
-  open(null);
-  click(page.get('[role=switch]'));
-  press('Reset');
-  expect(page.container.querySelector('[data-part=fault-bar]')).toBeNull();
-  expect(
-    [...page.container.querySelectorAll('[role=switch]')].map((input) =>
-      input.matches(':checked, [aria-checked=true]'),
-    ),
-  ).toEqual([false, true]);
+  test('stays empty after Reset', () => {
+    open({ goalId });
+    press('Reset');
+    expect(plays['free play']?.moves).toEqual(['none']);
+    expect(page.container.querySelector('[data-part=fault-bar]')).toBeNull();
+  });
 });
