@@ -138,7 +138,7 @@ test('the focus stays at an explanation when its button goes', async ({ page }) 
 test('Shift+Tab leads from the quiz to the opening, and never drops the focus', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page);
-  await button(page, /^Step 1: /).focus();
+  await button(page, /^Question 1: /).focus();
   while ((await getByPart(page, 'opening').locator(':focus').count()) === 0) {
     await page.keyboard.press('Shift+Tab');
     // The scroll event, which may remove a cover, comes with the next frame.

@@ -48,7 +48,7 @@ test('replays clicks and slider changes made before hydration', {
 
 test('opens the quiz step that was pressed before hydration', async ({ page }) => {
   const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
-  await button(page, /^Step 2: /).click();
+  await button(page, /^Question 2: /).click();
   unblockScripts();
   await expect(page.locator('[data-step=refund-handler] [data-part=panel]')).toBeVisible();
 });

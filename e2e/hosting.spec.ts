@@ -86,7 +86,7 @@ test.describe('a script that fails to load', () => {
   });
 
   test('the Lab, the quiz and the search each get a message', async ({ page, axe }) => {
-    for (const name of ['LabRun', 'StepPanel', 'search-lessons']) await removeScript(page, name);
+    for (const name of ['LabRun', 'SavedQuestion', 'search-lessons']) await removeScript(page, name);
     await page.goto('lab/#scenario=neither');
     await expect(page.getByText(LOAD_FAILURE)).toBeInViewport();
     await axe('the message', '#load-failure');

@@ -61,7 +61,7 @@ test('starts a quiz and then its lesson again, and keeps the first answer', asyn
   );
   await page.goto('learn/neither/');
   await waitForPage(page);
-  const steps = page.getByRole('navigation', { name: 'Quiz steps' });
+  const steps = page.getByRole('navigation', { name: 'Questions', exact: true });
   await button(steps, 'Result').click();
   await button(page, 'See the recap').click();
   await button(page, 'Restart the questions').click();
@@ -109,12 +109,12 @@ test('a save that fails in the quiz warns there, once', async ({ page }) => {
       throw new DOMException('Full.', 'QuotaExceededError');
     };
   });
-  await button(page, /^Step 2: /).click();
+  await button(page, /^Question 2: /).click();
   await page.locator('[data-option=longer]').click();
   const warning = page.getByText('This browser can’t save your progress.');
   await expect(warning).toBeInViewport({ ratio: 1 });
   await button(page, 'Dismiss').click();
   await page.locator('[data-option=unknown]').click();
-  await expect(button(page, /^Step 2: .*Missed at first$/)).toBeVisible();
+  await expect(button(page, /^Question 2: .*Missed at first$/)).toBeVisible();
   await expect(warning).toHaveCount(0);
 });

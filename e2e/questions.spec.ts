@@ -61,7 +61,7 @@ async function finishQuestion(page: Page, question: Question): Promise<void> {
 test('shows a question and its first option together on a phone', async ({ page }) => {
   await page.setViewportSize(PHONE);
   await openLesson(page, 'vector-clocks');
-  await button(page, /^Step 1: /).click();
+  await button(page, /^Question 1: /).click();
   await expect(getByPart(quizPanel(page), 'rules')).toBeInViewport({ ratio: 1 });
   await expect(quizPanel(page).locator('[data-option]').first()).toBeInViewport({ ratio: 1 });
 });
@@ -74,7 +74,7 @@ for (const slug of sample(lessonSlugs, 3)) {
     await page.setViewportSize(PHONE);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openLesson(page, slug);
-    const steps = page.getByRole('navigation', { name: 'Quiz steps' });
+    const steps = page.getByRole('navigation', { name: 'Questions', exact: true });
     for (const question of quiz) {
       await steps.getByTitle(question.name, { exact: true }).click();
       await finishQuestion(page, question);

@@ -21,7 +21,7 @@ for (const size of [
     await answerIncorrectly(page, pointerDriver(page));
     await answerCorrectly(page, pointerDriver(page));
     await goToNextStep(page, pointerDriver(page));
-    await expect(page.getByRole('region', { name: /^Step 2 of 3: / })).toBeFocused();
+    await expect(page.getByRole('region', { name: /^Question 2 of 3: / })).toBeFocused();
     await expect(quizPanel(page).locator('[data-option]').last()).toBeInViewport({ ratio: 0.99 });
   });
 }
@@ -40,7 +40,7 @@ test('a miss survives a reload, and still leads to its twin', async ({ page }) =
   await answerIncorrectly(page, pointerDriver(page));
   await page.reload();
   await waitForPage(page);
-  await button(page, /^Step 1: /).click();
+  await button(page, /^Question 1: /).click();
   await expect(quizPanel(page)).toHaveAttribute('data-tone', 'failure');
   await answerCorrectly(page, pointerDriver(page));
 });

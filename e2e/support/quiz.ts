@@ -18,7 +18,7 @@ async function answer(
 
 /** Misses the first question of the first lesson. */
 export async function answerIncorrectly(page: Page, input: InputDriver): Promise<void> {
-  await input.press(button(page, /^Step 1: /));
+  await input.press(button(page, /^Question 1: /));
   await answer(page, input, 'zero', 'failure');
 }
 

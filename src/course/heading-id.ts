@@ -17,6 +17,9 @@ export const getPuzzleAnchor = (id: string): string => `puzzle-${id}`;
 /** Returns the HTML id of a puzzle's explanation. */
 export const getExplanationAnchor = (id: string): string => `explanation-${id}`;
 
+/** The HTML id of a lesson's quiz. */
+export const QUIZ_ANCHOR = 'the-quiz';
+
 /** The HTML id of a lesson's main statement. */
 export const STATEMENT_ANCHOR = 'the-statement';
 

@@ -51,13 +51,15 @@ function recordPosition(): void {
   if (history.state?.key === visibleEntryKey) positions.set(visibleEntryKey, measurePosition());
 }
 
-/** Leaves out a puzzle's texts, which load late and change, and folded text, which still has a position. */
+/** Leaves out a puzzle's texts, which change, the steps' bar, which never moves, and folded text. */
 const listLandmarks = () =>
-  [...document.querySelectorAll('main :is(h1, h2, h3, p):not([data-part=panel] *)')].flatMap((element) => {
-    if (element.closest(FOLDED)) return [];
-    const { top, height } = element.getBoundingClientRect();
-    return height > 0 ? { text: element.textContent.slice(0, LANDMARK_TEXT_LENGTH), offset: top } : [];
-  });
+  [...document.querySelectorAll('main :is(h1, h2, h3, p):not([data-part=panel] *, nav *)')].flatMap(
+    (element) => {
+      if (element.closest(FOLDED)) return [];
+      const { top, height } = element.getBoundingClientRect();
+      return height > 0 ? { text: element.textContent.slice(0, LANDMARK_TEXT_LENGTH), offset: top } : [];
+    },
+  );
 
 const findNearest = (landmarks: ReturnType<typeof listLandmarks>, offset: number) =>
   landmarks.toSorted((a, b) => Math.abs(a.offset - offset) - Math.abs(b.offset - offset))[0];
@@ -77,9 +79,9 @@ export function unfold(element: Element | null): void {
 }
 
 /** Scrolls to an element, also if it is folded. */
-export function scrollToElement(element: Element | null): void {
+export function scrollToElement(element: Element | null, behavior: ScrollBehavior = 'auto'): void {
   unfold(element);
-  element?.scrollIntoView();
+  element?.scrollIntoView({ behavior });
 }
 
 function scrollToPosition({ top, landmark, unfoldedIds = [] }: Position): void {

@@ -21,13 +21,11 @@ test('a win opens only its own explanation, and a restart keeps it', async () =>
     'input',
     'change',
   );
-  expect(listCovers().slice(0, 2)).toEqual(['open', 'untouched']);
+  expect(listCovers().slice(0, 2)).toEqual(['open', 'covered']);
   expect(getProgress().lessons.neither?.isIntroTouched).toBe(true);
 
-  click(findButton('Show the explanation', document.querySelectorAll('[data-part=spoiler]')[1]) as Element);
-  expect(listCovers()[1]).toBe('open');
-  click(findButton('Hint', getPuzzle('get-a-receipt')) as Element);
-  expect(listCovers()[1]).toBe('covered');
+  click(findButton('Read why', getPuzzle('pay-in-silence')) as Element);
+  expect(document.activeElement?.id).toBe('explanation-pay-in-silence');
 
   clickButtons('Start this lesson again', 'Keep my progress');
   expect(getProgress().puzzles['pay-in-silence']?.moves).toEqual(['slider 150']);

@@ -72,6 +72,14 @@ describe('lesson page', () => {
   });
 });
 
+function finishQuiz(): void {
+  const finished = { mark: 'revisit', aidedOn: null } as const;
+  getProgressStore().update('neither', (before) => ({
+    ...before,
+    credits: Object.fromEntries(neitherLesson.quiz.map(({ id }) => [id, finished])),
+  }));
+}
+
 describe('puzzles', () => {
   const ids = prepared.puzzles.map(({ puzzle }) => puzzle.id);
   const solve = (id = '') =>
@@ -82,14 +90,6 @@ describe('puzzles', () => {
         { isWin: () => true, isUnaided: () => true },
       ),
     );
-
-  function finishQuiz(): void {
-    const finished = { mark: 'revisit', aidedOn: null } as const;
-    getProgressStore().update('neither', (before) => ({
-      ...before,
-      credits: Object.fromEntries(neitherLesson.quiz.map(({ id }) => [id, finished])),
-    }));
-  }
 
   it('finishes the lesson at the win of its last puzzle', async () => {
     finishQuiz();
@@ -138,16 +138,16 @@ describe('Quiz', () => {
     expect(getStepId()).toBe('slow-request');
   });
 
-  it('offers Skip only on an open step, and leads from the last to the result and the recap', async () => {
+  it('offers Skip only on an open question, and leads from the last to the result and the recap', async () => {
     await openQuiz();
     choose('one');
-    expect(queryAll('[aria-label="Skip this step"]')).toEqual([]);
-    press(/^Step 3/);
+    expect(queryAll('[aria-label="Skip this question"]')).toEqual([]);
+    press(/^Question 3/);
     for (const [i, id] of ['yes', 'yes', 'no'].entries()) {
       if (i > 0) press('Next case');
       choose(id);
     }
-    expect(queryAll('[aria-current=step]')).toEqual([getButton(/^Step 3/)]);
+    expect(queryAll('[aria-current=step]')).toEqual([getButton(/^Question 3/)]);
     press('See your result');
     expect(getPart('step').textContent).toBe('You got 1 of 3 questions right on the first try.');
     expect(queryAll('[data-part=quiz-result] li').map(({ textContent }) => textContent.trim())).toEqual([
@@ -162,9 +162,9 @@ describe('Quiz', () => {
     expect(document.activeElement).toBe(getPart('recap'));
   });
 
-  it('skips steps, saves a question that was finished with help, and leads on', async () => {
+  it('skips questions, saves a question that was finished with help, and leads on', async () => {
     await openQuiz();
-    press('Skip this step');
+    press('Skip this question');
     expect(getStepId()).toBe('refund-handler');
     press('Hint');
     choose('longer');
@@ -175,65 +175,61 @@ describe('Quiz', () => {
     });
     expect(getPart('feedback').querySelector('a')?.hash).toBe('#only-some-errors-prove-that-a-call-failed');
     press('Next question');
-    expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Step 3 of 3/);
+    expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Question 3 of 3/);
   });
 
   it('marks a question after any miss, and leads back to it from the recap', async () => {
     await openQuiz();
-    press(/^Step 1/);
+    press(/^Question 1/);
     choose('zero');
-    press(/^Step 2/);
+    press(/^Question 2/);
     choose('longer');
     choose('unknown');
-    press(/^Step 1/);
+    press(/^Question 1/);
     press('Try a similar case');
     choose('zero');
-    expect(getButton(/^Step 1/).getAttribute('aria-label')).toMatch(/Missed$/);
-    expect(getButton(/^Step 2/).getAttribute('aria-label')).toMatch(/Missed at first$/);
-    press('2 steps to revisit another day');
-    expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Step 1/);
+    expect(getButton(/^Question 1/).getAttribute('aria-label')).toMatch(/Missed$/);
+    expect(getButton(/^Question 2/).getAttribute('aria-label')).toMatch(/Missed at first$/);
+    press('2 tasks to revisit another day');
+    expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Question 1/);
   });
 
-  it('shows a step’s mark only once its run has ended', async () => {
+  it('shows a question’s mark only once its run has ended', async () => {
     // With reduced motion, the run would end at once.
     stubBrowser({ prefersReducedMotion: false });
     await openQuiz();
-    press(/^Step 1/);
-    const getSteps = () => document.querySelector('[aria-label="Quiz steps"]')?.innerHTML;
+    press(/^Question 1/);
+    const getSteps = () => document.querySelector('[aria-label="Questions"]')?.innerHTML;
     const before = getSteps();
     choose('one');
     expect(getSteps()).toBe(before);
     press('Skip to the result');
-    expect(getButton(/^Step 1/).getAttribute('aria-label')).toMatch(/Right$/);
+    expect(getButton(/^Question 1/).getAttribute('aria-label')).toMatch(/Right$/);
   });
 
   it('marks possibilities with a miss, even if the last answer is right', async () => {
     await openQuiz();
-    press(/^Step 3/);
+    press(/^Question 3/);
     for (const [i, id] of ['yes', 'yes', 'no'].entries()) {
       if (i > 0) press('Next case');
       choose(id);
     }
-    expect(getPart('more-practice').textContent).toContain('1 step to revisit');
+    expect(getPart('more-practice').textContent).toContain('1 task to revisit');
   });
 
-  it('leads from the recap to each activity that is left', async () => {
-    await open(
-      <Opening key="opening" puzzle="pay-in-silence">
-        Play.
-      </Opening>,
-      <Quiz key="quiz" />,
-      <Recap key="recap">The fix.</Recap>,
+  it('says at the recap what gives the lesson its tick, without counting what is left', async () => {
+    await openQuiz();
+    const getStatus = () => getPart('recap').querySelector('hgroup p')?.textContent;
+    expect(getStatus()).toMatch(
+      /^You have reached the end\. .* finish its puzzles and its quiz at any time\.$/,
     );
-    press('Solve 4 puzzles');
-    expect(document.activeElement?.id).toBe('puzzle-pay-in-silence');
-    press('Answer 3 questions');
-    expect(document.activeElement?.getAttribute('data-step')).toBe('slow-request');
+    act(() => finishQuiz());
+    expect(getStatus()).toMatch(/ finish its puzzles at any time\.$/);
   });
 
   it('asks an unseen twin in a second pass, and keeps the first answers', async () => {
     await openQuiz();
-    press(/^Step 1/);
+    press(/^Question 1/);
     choose('one');
     press('Restart the questions');
     expect(getPart('quiz').querySelector('[data-part=rules]')?.textContent).toContain('retries twice');
