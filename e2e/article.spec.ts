@@ -6,6 +6,7 @@ import { puzzleSlider } from './support/frame';
 import { openFolds } from './support/lesson-puzzles';
 import { listArticlePuzzleIds, sampleLessonVariants } from './support/lesson-slugs';
 import { quizPanel } from './support/quiz';
+import { goToStep } from './support/steps';
 
 const PHONE = { width: 390, height: 664 };
 const VIEWPORTS = [PHONE, { width: 1366, height: 650 }, { width: 1440, height: 900 }];
@@ -27,12 +28,9 @@ const measureBoxes = (page: Page) =>
     boxes.map((element) => [Math.round(element.getBoundingClientRect().top + scrollY), element.clientHeight]),
   );
 
-/** Scrolls the first explanation's top to a share of the window's height. */
-const scrollExplanationTo = (page: Page, share: number) =>
-  explanation(page).evaluate(
-    (element, share) => scrollBy(0, element.getBoundingClientRect().top - share * innerHeight),
-    share,
-  );
+/** Scrolls the opening's top to some pixels below the window's. */
+const scrollOpeningTo = (page: Page, top: number) =>
+  box(page).evaluate((element, top) => scrollBy(0, element.getBoundingClientRect().top - top), top);
 
 test.use({ viewport: PHONE, contextOptions: { reducedMotion: 'reduce' } });
 
@@ -74,7 +72,6 @@ for (const [slug, viewport] of sampleLessonVariants(VIEWPORTS, 9))
 const reveals: Record<string, (page: Page) => Promise<unknown>> = {
   'a win': (page) => puzzleSlider(frame(page)).press('End'),
   'Show me': (page) => button(frame(page), 'Show me').click(),
-  'its button': (page) => button(page, 'Show the explanation').first().click(),
   'the focus': (page) =>
     explanation(page)
       .getByRole('button')
@@ -85,7 +82,7 @@ const reveals: Record<string, (page: Page) => Promise<unknown>> = {
 
 for (const [cause, reveal] of Object.entries(reveals))
   test(`${cause} reveals an explanation`, async ({ page }) => {
-    // So high that the explanation starts above the middle.
+    // So high that the whole puzzle is in sight, above its explanation.
     await page.setViewportSize({ width: 1440, height: 1400 });
     await open(page);
     await expect(frame(page)).toBeVisible();
@@ -98,17 +95,17 @@ for (const [cause, reveal] of Object.entries(reveals))
 test('scrolling reveals an explanation in its place, and solves nothing', async ({ page, axe }) => {
   await open(page);
   const before = await measureBoxes(page);
-  await scrollExplanationTo(page, 0.55);
+  await scrollOpeningTo(page, 4);
   await axe('hidden explanations');
   await expect(explanation(page)).toHaveCSS('opacity', '0');
   await expect(explanation(page).getByRole('img', { name: /\$10 charged/ })).toHaveCount(1);
-  await scrollExplanationTo(page, 0.45);
+  await scrollOpeningTo(page, -4);
   await expect(explanation(page)).toHaveCSS('opacity', '1');
   expect(await measureBoxes(page)).toEqual(before);
-  await expect(button(page, `Solve ${before.length} puzzles`)).toBeAttached();
+  await expect(getByPart(page, 'steps')).not.toContainText('done');
 });
 
-test('a link reveals only the explanation that it leads to', async ({ page }) => {
+test('a link reveals the explanation that it leads to, and no later one', async ({ page }) => {
   await open(page, '#explanation-pay-twice');
   await expect(explanation(page, 'pay-twice')).toHaveCSS('opacity', '1');
   await expect(explanation(page, 'exactly-once')).toHaveCSS('opacity', '0');
@@ -119,20 +116,11 @@ test('an explanation shows its question again when the reader returns to its uns
 }) => {
   await open(page);
   const question = page.getByText('How can Nora pay, and not know that she has paid?');
-  await scrollExplanationTo(page, 0.3);
+  await scrollOpeningTo(page, -400);
   await expect(question).toBeHidden();
   await page.evaluate(() => scrollTo(0, 0));
   await expect(question).toBeVisible();
   await expect(explanation(page)).toHaveCSS('opacity', '0');
-});
-
-test('the focus stays at an explanation when its button goes', async ({ page }) => {
-  await open(page);
-  await button(page, 'Show the explanation')
-    .first()
-    .evaluate((element) => element.focus({ preventScroll: true }));
-  await scrollExplanationTo(page, 0.3);
-  await expect(explanation(page).locator('..')).toBeFocused();
 });
 
 test('Shift+Tab leads from the quiz to the opening, and never drops the focus', async ({ page }) => {
@@ -141,8 +129,6 @@ test('Shift+Tab leads from the quiz to the opening, and never drops the focus', 
   await button(page, /^Question 1: /).focus();
   while ((await getByPart(page, 'opening').locator(':focus').count()) === 0) {
     await page.keyboard.press('Shift+Tab');
-    // The scroll event, which may remove a cover, comes with the next frame.
-    await page.evaluate(() => new Promise(requestAnimationFrame));
     await expect(page.locator('main :focus')).toBeVisible();
   }
 });
@@ -165,9 +151,7 @@ test('the header leads to the statement', async ({ page }) => {
 
 test('the Tab key skips no puzzle', async ({ page }) => {
   await open(page);
-  await button(page, 'Show the explanation')
-    .last()
-    .evaluate((element) => element.focus({ preventScroll: true }));
+  await explanation(page, 'exactly-once').evaluate((element) => element.focus({ preventScroll: true }));
   await page.keyboard.press('Shift+Tab');
   await expect(box(page, 'exactly-once')).toBeFocused();
   await expect(frame(page, 'exactly-once')).toBeVisible();
@@ -182,18 +166,16 @@ test('says that the puzzles didn’t load, and shows the whole text', async ({ p
   await expect(explanation(page)).toHaveCSS('opacity', '1');
 });
 
-test('the recap leads to what is left, Show me counts, and a restart reopens the lesson', async ({
-  page,
-}) => {
+test('Show me counts towards finishing, and a restart reopens the lesson', async ({ page }) => {
   await open(page);
   const recap = getByPart(page, 'recap');
   await expect(recap.locator('..')).toHaveCSS('opacity', '0');
-  for (const id of listArticlePuzzleIds('neither')) {
-    await button(recap, /^Solve \d puzzles?$/).press('Enter');
+  for (const [i, id] of listArticlePuzzleIds('neither').entries()) {
+    await goToStep(page, `Puzzle ${i + 1}`);
     await expect(box(page, id)).toBeFocused();
     await button(frame(page, id), 'Show me').click();
   }
-  await button(recap, 'Answer 3 questions').click();
+  await goToStep(page, 'Quiz');
   for (const option of ['one', 'unknown', 'no', 'yes', 'no']) {
     await expect(recap).not.toContainText('You have finished');
     await quizPanel(page).locator(`[data-option=${option}]`).press('Enter');
@@ -209,7 +191,8 @@ test('the recap leads to what is left, Show me counts, and a restart reopens the
   await expect(recap.locator('..')).toHaveCSS('opacity', '1');
   await button(page, 'Start this lesson again').click();
   await button(page, 'Start again').press('Enter');
-  await expect(button(recap, 'Answer 3 questions')).toBeAttached();
+  await expect(recap).toContainText('finish its quiz');
+  await page.evaluate(() => scrollTo(0, 0));
   await expect(explanation(page)).toHaveCSS('opacity', '0');
   await expect(explanation(page).getByRole('img', { name: /\$10 charged/ })).toHaveCount(1);
 });
@@ -222,6 +205,6 @@ test.describe('without JavaScript', () => {
     await expect(box(page)).toContainText('although she has paid');
     await expect(explanation(page)).toHaveCSS('opacity', '1');
     await expect(explanation(page).getByRole('img', { name: /\$10 charged/ })).toBeVisible();
-    await expect(button(page, 'Show the explanation')).toHaveCount(0);
+    await expect(page.getByText('How can Nora pay, and not know that she has paid?')).toBeHidden();
   });
 });

@@ -23,7 +23,7 @@ test('the topic is the heading, and Previous and Next lead to the adjacent lesso
   await expect(page.locator('main header')).toContainText('One account, two cash machines');
   await expect(heading).toBeVisible();
   await expect(navLink(page, 'Lessons')).toContainText(
-    `Replication and CAP ${number} of ${lessonSlugs.length}`,
+    `Replication and CAP Lesson ${number} of ${lessonSlugs.length}`,
   );
 
   const [first = '', second = ''] = lessonSlugs;

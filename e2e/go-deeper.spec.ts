@@ -52,9 +52,10 @@ test('a folded puzzle loads once it is opened, with its explanation covered', as
   await getRow(page, 'In production').click();
   await getRow(page, 'Sources').click();
   await expect(getByPart(fold, 'panel')).toHaveCount(0);
-  await expect(getByPart(fold, 'spoiler')).toHaveAttribute('data-state', 'untouched');
   await fold.locator('summary').click();
   await expect(getByPart(fold, 'panel')).toBeVisible();
+  await fold.locator('#puzzle-overdraw').evaluate((puzzle) => puzzle.scrollIntoView());
+  await expect(getByPart(fold, 'spoiler')).toHaveAttribute('data-state', 'covered');
   await axe('Go deeper', '[data-part=fold]');
 });
 

@@ -6,17 +6,17 @@ import { pointerDriver } from './support/input-driver';
 import { revealPuzzle, solveFirstLessonPuzzles } from './support/lesson-puzzles';
 import { listArticlePuzzleIds } from './support/lesson-slugs';
 import { answerCorrectly, answerIncorrectly, goToNextStep, quizPanel } from './support/quiz';
+import { goToStep } from './support/steps';
 
 for (const size of [
   { width: 390, height: 664 },
   { width: 1366, height: 650 },
 ]) {
-  test(`the quiz loads on demand, and keeps each step in view (${size.width} wide)`, async ({ page }) => {
+  test(`the quiz loads on demand, and keeps each question in view (${size.width} wide)`, async ({ page }) => {
     await page.setViewportSize(size);
     await openLesson(page, 'neither');
     await expect(getByPart(page, 'quiz').locator('[data-part=panel]')).toHaveCount(0);
-    const link = page.getByRole('link', { name: 'Go to the quiz' });
-    await link.click();
+    await goToStep(page, 'Quiz');
     await expect(quizPanel(page).locator('[data-option]').last()).toBeInViewport({ ratio: 0.99 });
     await answerIncorrectly(page, pointerDriver(page));
     await answerCorrectly(page, pointerDriver(page));

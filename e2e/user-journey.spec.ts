@@ -1,6 +1,6 @@
 // A learner's whole journeys, by pointer and by keyboard. `webkit.spec.ts` repeats the one through CAP.
 
-import { button, waitForPage, waitForShell, watchClipboard } from './support/actions';
+import { waitForPage, waitForShell, watchClipboard } from './support/actions';
 import { finishCapLesson } from './support/cap-journey';
 import { expect, test } from './support/fixtures';
 import { keyboardDriver, pointerDriver } from './support/input-driver';
@@ -28,7 +28,7 @@ test('a new user completes the first lesson by pointer, returns and shares a run
   // Opening a shared run does not count as progress.
   await recipientPage.goto('learn/neither/');
   await waitForPage(recipientPage);
-  await expect(button(recipientPage, 'Solve 4 puzzles')).toBeAttached();
+  await expect(recipientPage.getByText('finish its puzzles and its quiz')).toBeAttached();
 });
 
 test('a new user completes the first lesson by keyboard, returns and copies a link', {

@@ -30,7 +30,7 @@ async function playOpening(page: PortablePage): Promise<void> {
 async function followLinks(page: PortablePage): Promise<void> {
   // The second visit to the quiz follows a link to the address that the page already has.
   for (const id of ['the-statement', 'the-quiz', 'the-quiz']) {
-    await click(page, `main header a[href="#${id}"]`);
+    await click(page, `main :is(header, [data-part=steps]) a[href="#${id}"]`);
     await expectInView(page, `#${id}`);
   }
 

@@ -59,18 +59,27 @@ function walkLesson(): (string | undefined)[] {
 
 const { slugs } = readCourse('.');
 
-test.each(slugs)('the large buttons of %s lead through every part to the next lesson', async (slug) => {
-  const { quiz }: LessonData = await import(`../../../../lessons/${slug}/lesson.ts`);
-  const [mainPath = ''] = readFileSync(`lessons/${slug}/lesson.mdx`, 'utf8').split('<Recap');
-  await openSite(`/learn/${slug}/`);
-  expect(walkLesson()).toEqual([
-    ...listPlacedIds(mainPath).flatMap((id) => [`puzzle-${id}`, `explanation-${id}`]),
-    SANDBOX_ID,
-    ...quiz.map(({ id }) => id),
-    'quiz-result',
-    'what-to-remember',
-  ]);
-  const next = slugs[slugs.indexOf(slug) + 1];
-  const cards = [...document.querySelectorAll<HTMLAnchorElement>(NEXT_CARD)];
-  expect(cards.map(({ pathname }) => pathname)).toEqual([next ? `/learn/${next}/` : '/course/summary/']);
-});
+test.each(slugs)(
+  'the steps and the large buttons of %s lead through every part to the next lesson',
+  async (slug) => {
+    const { quiz }: LessonData = await import(`../../../../lessons/${slug}/lesson.ts`);
+    const [mainPath = ''] = readFileSync(`lessons/${slug}/lesson.mdx`, 'utf8').split('<Recap');
+    await openSite(`/learn/${slug}/`);
+    const steps = [...document.querySelectorAll<HTMLAnchorElement>('[data-part=steps] a')];
+    expect(steps.map(({ hash }) => document.querySelector(hash)?.id)).toEqual([
+      ...listPlacedIds(mainPath).map((id) => `puzzle-${id}`),
+      SANDBOX_ID,
+      'the-quiz',
+    ]);
+    expect(walkLesson()).toEqual([
+      ...listPlacedIds(mainPath).flatMap((id) => [`puzzle-${id}`, `explanation-${id}`]),
+      SANDBOX_ID,
+      ...quiz.map(({ id }) => id),
+      'quiz-result',
+      'what-to-remember',
+    ]);
+    const next = slugs[slugs.indexOf(slug) + 1];
+    const cards = [...document.querySelectorAll<HTMLAnchorElement>(NEXT_CARD)];
+    expect(cards.map(({ pathname }) => pathname)).toEqual([next ? `/learn/${next}/` : '/course/summary/']);
+  },
+);

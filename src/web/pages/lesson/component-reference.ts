@@ -62,7 +62,7 @@ const docs: ComponentDocs = {
   },
   Explanation: {
     description:
-      'Follows a puzzle. It opens with what all winning runs share, and names the idea, also for a reader who hasn’t played. It is covered until a win or Show me, or until the reader asks for it or scrolls on. Link to it with `#explanation-<id>`.',
+      'Follows a puzzle. It opens with what all winning runs share, and names the idea, also for a reader who hasn’t played. Until a win or Show me, it is covered while its whole puzzle is in sight. After a win, “Read why” leads to it. Link to it with `#explanation-<id>`.',
     reads: [],
     props: {
       of: 'The id of the puzzle before it.',
@@ -202,7 +202,7 @@ const docs: ComponentDocs = {
   },
   Recap: {
     description:
-      'The lesson’s ending, after the Quiz: whether the lesson is finished, its takeaways, the next lesson, and then the bug beside its fix. Every lesson needs one. Like an explanation, it is hidden until the quiz is done, or the reader asks for it or scrolls on. It ends the main path: later sections are folded under “Go deeper”, need titles that stand alone, don’t count as reading time, and can’t be a question’s `section`. They link to its code as `#the-bug-and-its-fix`, and don’t repeat it.',
+      'The lesson’s ending, after the Quiz: whether the lesson is finished, its takeaways, the next lesson, and then the bug beside its fix. Every lesson needs one. Like an explanation, it is covered until the quiz is done, or the reader scrolls on. It ends the main path: later sections are folded under “Go deeper”, need titles that stand alone, don’t count as reading time, and can’t be a question’s `section`. They link to its code as `#the-bug-and-its-fix`, and don’t repeat it.',
     reads: ['quiz'],
     props: {
       children: 'At most two sentences that say where to look for the bug. Then a bug Snippet and its fix.',
