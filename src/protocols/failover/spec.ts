@@ -63,6 +63,7 @@ export const failoverSpec = defineSpec({
       shortfallText: formatShortfall(run, NOUN),
       failovers: failovers.length,
       fastestMs: waitsUs.length > 0 ? Math.min(...waitsUs) / 1000 : 0,
+      slowestMs: Math.max(0, ...waitsUs) / 1000,
       promoted: latest && run.getName(latest.node),
       incomplete: incomplete && { name: run.getName(incomplete.node), count: incomplete.missing.length },
       replicasToWaitFor: params.replicasToWaitFor,
