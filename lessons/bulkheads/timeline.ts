@@ -22,3 +22,15 @@ export const failuresChart = {
     { outcomes: ['failed', 'unknown'], node: 'readers', label: 'reviews', tone: 'stored' },
   ],
 } as const;
+
+/** Shows who pays for trouble with the reviews, and whether they come back after it. */
+export const requestsChart = {
+  ...chart,
+  title: 'Requests/s',
+  max: 80,
+  series: [
+    { outcomes: ['ok'], label: 'served', tone: 'ok' },
+    { outcomes: ['failed', 'unknown'], node: 'readers', label: 'no reviews', tone: 'stored' },
+    { outcomes: ['failed', 'unknown'], node: 'customers', label: 'no pizza', tone: 'waiting' },
+  ],
+} as const;

@@ -73,11 +73,21 @@ describe('a slow dependency', () => {
   it('causes no failures while it is fast', () => {
     expect(run({ heavyFactor: 1 }).failingClients).toEqual([]);
   });
-  it('blocks a worker forever if its reply is lost, because lookups have no timeout', () => {
+  it('blocks a worker forever if its reply is lost, and lookups have no timeout', () => {
     const { blockedWorkers } = run({ heavyFactor: 1 }, [
       [second, { verb: 'cut', links: [{ from: reviews, to: shop }] }],
     ]);
     expect(blockedWorkers).toEqual(['all', 'all', 'all', 'all']);
+  });
+  it('frees the workers after a repair if lookups have a timeout', () => {
+    const links = [{ from: reviews, to: shop }];
+    const countBlocked = (lookupTimeoutUs: number) =>
+      run({ heavyFactor: 1, lookupTimeoutUs }, [
+        [second, { verb: 'cut', links }],
+        [2 * second, { verb: 'heal', links }],
+      ]).blockedWorkers.length;
+    expect(countBlocked(0)).toBe(4);
+    expect(countBlocked(second)).toBeLessThan(4);
   });
 });
 

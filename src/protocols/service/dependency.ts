@@ -1,7 +1,7 @@
 /**
  * The dependency role: a downstream service that heavy requests must query. The calling worker is blocked
- * until it replies. It can be slow but has unlimited capacity, so all queueing happens in the caller. Without
- * a node of this role, the service does heavy work itself.
+ * until it replies, or `lookupTimeoutUs` has passed. It can be slow but has unlimited capacity, so all queueing
+ * happens in the caller. Without a node of this role, the service does heavy work itself.
  */
 
 import type { NodeId } from '#/engine/sim';

@@ -158,7 +158,9 @@ class ServiceMeter implements Meter {
     const job = jobs.get(id);
     if (job === undefined) return;
     jobs.delete(id);
-    listener.onRejection(entry.from, job.event !== entry.event);
+    // A job that has started is rejected only when its lookup times out.
+    if (job.startedAt >= 0) listener.onWorkEnd(entry.from, entry.at - job.startedAt, false);
+    else listener.onRejection(entry.from, job.event !== entry.event);
   }
 
   private onNote(entry: EntryOf<'note'>, listener: LoadListener): void {

@@ -27,6 +27,8 @@ export interface ServiceParams extends CallerParams, ArrivalParams, BulkheadPoli
   readonly slowdown: number;
   /** How many times longer heavy work takes. */
   readonly heavyFactor: number;
+  /** How long a worker waits for the dependency before it rejects the request. 0 waits forever. */
+  readonly lookupTimeoutUs: number;
   /** Makes the service reject every request. */
   readonly rejectsAll: boolean;
 }
@@ -62,6 +64,7 @@ export const DEFAULT_PARAMS: ServiceParams = {
   workDistribution: 'exponential',
   slowdown: 1,
   heavyFactor: 10,
+  lookupTimeoutUs: 0,
   layout: 'shared',
   heavyWorkers: 1,
   rejectsAll: false,

@@ -38,7 +38,14 @@ export function getPoolPolicy(params: ServiceParams, compartment: Compartment): 
   return getCompartmentPolicy(policy, params, compartment);
 }
 
-function rejectJob(ctx: ServiceContext, state: ServerState, job: Job, reason: 'full' | 'late'): void {
+const getLookupTimer = (id: string) => `timeout of ${id}`;
+
+function rejectJob(
+  ctx: ServiceContext,
+  state: ServerState,
+  job: Pick<Job, 'id'>,
+  reason: 'full' | 'late',
+): void {
   const request = state.origins[job.id];
   delete state.origins[job.id];
   if (request !== undefined)
@@ -52,7 +59,7 @@ function rejectJob(ctx: ServiceContext, state: ServerState, job: Job, reason: 'f
 
 /** Starts queued jobs on a compartment's idle workers. */
 function dispatchJobs(ctx: ServiceContext, state: ServerState, compartment: Compartment): void {
-  const { workUs, workDistribution, slowdown, heavyFactor } = ctx.params;
+  const { workUs, workDistribution, slowdown, heavyFactor, lookupTimeoutUs } = ctx.params;
   const { started, shed } = startJobs(
     state.pools[compartment],
     getPoolPolicy(ctx.params, compartment),
@@ -61,7 +68,10 @@ function dispatchJobs(ctx: ServiceContext, state: ServerState, compartment: Comp
   for (const job of shed) rejectJob(ctx, state, job, 'late');
   for (const { id } of started) {
     const request = state.origins[id];
-    if (request?.heavy && sendLookup(ctx, { job: id, call: request.call })) continue;
+    if (request?.heavy && sendLookup(ctx, { job: id, call: request.call })) {
+      if (lookupTimeoutUs > 0) ctx.after(getLookupTimer(id), lookupTimeoutUs, id);
+      continue;
+    }
     const multiplier = slowdown * (request?.heavy ? heavyFactor : 1);
     const meanUs = Math.round(workUs * multiplier);
     ctx.after(
@@ -80,12 +90,22 @@ function completeJob(ctx: ServiceContext, state: ServerState, id: string): void 
   dispatchJobs(ctx, state, request.pool);
 }
 
+/** Stops waiting for the dependency, and frees the worker. */
+function abandonJob(ctx: ServiceContext, state: ServerState, id: string): void {
+  const request = state.origins[id];
+  if (request === undefined || !finishJob(state.pools[request.pool], id, ctx.monotonic())) return;
+  rejectJob(ctx, state, { id }, 'late');
+  dispatchJobs(ctx, state, request.pool);
+}
+
 export const server: ServiceRole<ServerState> = {
   init: (ctx): ServerState => ({ pools: createCompartments(ctx.monotonic()), origins: {}, requests: 0 }),
   onMessage(ctx, state, message) {
     if (message.kind === 'found') {
       const { job, call } = message.body;
-      if (state.origins[job]?.call === call) completeJob(ctx, state, job);
+      if (state.origins[job]?.call !== call) return;
+      if (ctx.params.lookupTimeoutUs > 0) ctx.cancel(getLookupTimer(job));
+      completeJob(ctx, state, job);
       return;
     }
     if (message.kind !== 'request') return;
@@ -102,7 +122,8 @@ export const server: ServiceRole<ServerState> = {
     if (admission !== 'admitted') rejectJob(ctx, state, job, admission);
     dispatchJobs(ctx, state, pool);
   },
-  onTimer: (ctx, state, { name }) => completeJob(ctx, state, name),
+  onTimer: (ctx, state, { name, data }) =>
+    typeof data === 'string' ? abandonJob(ctx, state, data) : completeJob(ctx, state, name),
   describe({ pools }: ServerState) {
     const allPools = Object.values(pools);
     const sum = (count: (pool: Pool) => number): string =>

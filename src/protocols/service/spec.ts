@@ -309,8 +309,9 @@ export const reconnectSpec = defineSpec({
   explain: ({ why }) => why,
 });
 
-/** Counts the workers that are blocked on a lookup that is neither in the network nor at the dependency. */
+/** Counts the workers that wait without a timeout for a lookup that is neither in the network nor at the dependency. */
 function countLostLookups(view: View): number {
+  if (getRunParams<ServiceParams>(view).lookupTimeoutUs > 0) return 0;
   const pending = [
     ...view.messages.filter(({ kind }) => kind === 'lookup' || kind === 'found'),
     ...getRoleNodes(view, 'dependency').flatMap(({ timers }) => timers),
