@@ -18,6 +18,7 @@ import {
   hasJitter,
   hasLongestWait,
   hasNoCall,
+  isDown,
   isFlooded,
   isGrowing,
   NO_LIMIT_SECONDS,
@@ -60,7 +61,6 @@ const listOutcomes = (calls: Limit, time: Limit) =>
     { when: [not(breaks(time))], text: 'In time, with few calls', status: 'ok' },
   ] as const;
 
-const isDown = now.params({ rejectsAll: true });
 const keepCalling = keyMoment(
   28 * second,
   'The service is still down, and the calls keep coming.',

@@ -6,6 +6,7 @@ import {
   hasLongestWait,
   hasNoCall,
   isAllBack,
+  isDown,
   isFlooded,
   isGrowing,
   NO_LIMIT_SECONDS,
@@ -19,6 +20,13 @@ const isBlocked = run.hasFacts({ isBlocked: true });
 const isRepaired = run.hasFacts({ isBlocked: false, isLossy: false, linkDelayMs: 0 });
 const hasNoRetry = run.has({ type: 'sent', kind: 'request', contains: 2 }, 0);
 const hasManyRetries = run.has({ type: 'sent', kind: 'request', contains: 5 }, { atLeast: 50 });
+const hasFewCalls = run.counts('calls', { atMost: 600 });
+const callsTakeTurns = keyMoment(
+  { before: { ...callArrives, nth: 30 } },
+  'The calls come one after another, and each finds room.',
+  hasJitter,
+  not(isFlooded),
+);
 
 export default defineSandbox({
   replays: 'flood-the-service',
@@ -46,21 +54,117 @@ export default defineSandbox({
       id: 'jitter',
       label: 'Jitter',
       off: { knobs: { wait: 'exponential' }, params: { firstCallJitterUs: 0 } },
-      attack: ['off jitter', 'crash service'],
+      attack: ['off jitter', 'delay phones service 1500ms'],
+      round: {
+        goal: 'Without jitter, all phones wait equally long. Flood the service.',
+        start: ['off jitter', 'delay phones service 200ms'],
+        prompt: 'Nothing crashes, but the link is slow for 1 s. Raise its delay with the slider.',
+        misses: [
+          say(
+            'The scores came late, but a phone calls only after 1.5 s without a score. Delay them more.',
+            hasNoCall,
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'All 100 phones missed the same scores, so they called together, and retried together. Only 25 calls fit at once.',
+              run.counts('callsWithoutRoom', { atLeast: 75 }),
+            ),
+            keyMoment: waveIsRejected,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The phones still lost their scores together. But each waited a random time before it called, so all calls found room.',
+              isAllBack,
+              run.counts('calls', 100),
+            ),
+            keyMoment: callsTakeTurns,
+          },
+        ],
+      },
     },
     {
       id: 'doubling',
-      label: 'Doubling',
+      label: 'Waits double',
       off: { knobs: { growth: 0 } },
       attack: ['off doubling', 'slider 16'],
-      isAboutPrice: true,
+      round: {
+        goal: 'The waits are random, but never grow. Make the phones call over 600 times.',
+        start: ['off doubling', 'slider 2'],
+        prompt: 'During an outage, every call fails. Lengthen it with the “Planned outage” slider.',
+        harm: [not(hasFewCalls)],
+        misses: [
+          say('Without an outage, no phone had to call. Move the slider to the right.', hasNoCall),
+          say('The outage ended in time: the phones made only {calls} calls. Make it longer.', isAllBack),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The phones never slowed down, so {callsWhileDown} of their calls hit a service that was down.',
+              run.counts('callsWhileDown', { atLeast: 500 }),
+            ),
+            keyMoment: keyMoment(
+              14 * second,
+              'The service is still down, and the calls keep coming.',
+              isDown,
+            ),
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The waits grew with each failure, so the phones made only {calls} calls. The price: the last phone came back later.',
+              isAllBack,
+              run.counts('seconds', { atLeast: 20 }),
+            ),
+            keyMoment: keyMoment(
+              14 * second,
+              'The service is still down, but the calls have become rarer.',
+              isDown,
+              isGrowing,
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'cap',
-      label: 'Cap on the wait',
+      label: 'Waits are capped at 8 s',
       off: { knobs: { 'longest-wait': NO_LIMIT_SECONDS } },
       attack: ['off cap', 'slider 18'],
-      isAboutPrice: true,
+      round: {
+        goal: 'The waits double after each failure, and now nothing limits them.',
+        prompt: 'The service is down for 18 s. Watch how many phones come back after that.',
+        harm: [not(isAllBack)],
+        breaks: [
+          {
+            ...say(
+              'The service was back, but {offline} phones didn’t know. Their waits had grown so long that they hadn’t called again.',
+              run.counts('offline', { atLeast: 2 }),
+              not(isDown),
+            ),
+            keyMoment: phonesStillWait(30),
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'No phone waited more than 8 s, so all came back soon after the service. The price: more calls during the outage.',
+              isAllBack,
+              run.counts('seconds', { atMost: 27 }),
+              run.counts('callsWhileDown', { atLeast: 430 }),
+            ),
+            keyMoment: keyMoment(
+              { before: { type: 'delivered', kind: 'answer', nth: 100 } },
+              'The last phone has called, and is about to get its scores.',
+              run.counts('offline', 1),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -69,8 +173,8 @@ export default defineSandbox({
     failures: [say('The service was flooded')],
   },
   price: {
-    text: 'Every phone gets back without a retry',
-    keptIf: allOf(isAllBack, hasNoRetry, not(arePhonesOff)),
+    text: 'All phones get back, in 600 calls or fewer',
+    keptIf: allOf(isAllBack, hasFewCalls, not(arePhonesOff)),
     failures: [
       say('Some phones were still offline at the end', anyOf(not(isAllBack), arePhonesOff)),
       say('The phones needed {calls} calls to get back'),
@@ -127,12 +231,7 @@ export default defineSandbox({
         isAllBack,
         hasNoRetry,
       ),
-      keyMoment: keyMoment(
-        { before: { ...callArrives, nth: 30 } },
-        'The calls come one after another, and each finds room.',
-        hasJitter,
-        not(isFlooded),
-      ),
+      keyMoment: callsTakeTurns,
     },
     say(
       'The service was never full. But without doubling, the phones kept failing and never slowed down.',
