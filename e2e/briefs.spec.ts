@@ -84,12 +84,12 @@ test.describe('on a phone', () => {
     await expect.poll(() => readOrder(page)).toEqual(['check', 'begin', 'ticket', 'set', 'commit', 'thank']);
     await page.reload();
     await button(page, 'Attack').tap();
-    await expect(button(page, 'Continue')).toBeInViewport();
+    await expect(button(page, 'Play')).toBeInViewport();
     await expect(page.locator('[data-key-step=fatal]')).toContainText('Save the stock that you read');
     await expect(getByPart(page, 'design-stage')).toBeInViewport({ ratio: 0.99 });
     await expect(getByPart(page, 'step-number').filter({ visible: true })).toHaveCount(9);
     await expect(getByPart(page, 'headline')).toHaveCount(0);
-    await button(page, 'Continue').tap();
+    await button(page, 'Play').tap();
     await expect(page.getByText('Hey, that’s my pizza')).toBeInViewport();
     for (const part of ['headline', 'design-stage'])
       await expect(getByPart(page, part)).toBeInViewport({ ratio: 0.99 });
@@ -124,7 +124,7 @@ test('hides an article’s explanation until the right reason, and then offers a
   const explanation = getByPart(page, 'spoiler').filter({ hasText: 'Reading twice' });
   await buildDesign(frame, 'begin lock set ticket commit thank');
   await attack(frame);
-  await button(frame, 'Now say why it is safe').click();
+  await button(frame, 'Go to part 2').click();
   await button(frame, /one after another/).click();
   await expect(frame).toContainText('They run at the same time');
   await expect(explanation).not.toHaveAttribute('data-state', 'open');

@@ -5,7 +5,7 @@ import { startIsolatedSite } from './support/isolated-site';
 
 test.use({ viewport: { width: 390, height: 664 } });
 
-const SKIP = 'Skip to end';
+const SKIP = 'Skip to the result';
 
 async function open(page: Page, path: string): Promise<void> {
   await page.goto(path);

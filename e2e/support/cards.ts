@@ -21,7 +21,7 @@ export const readOrder = (scope: Scope, flowIndex = 0): Promise<string[]> =>
 export async function attack(scope: Scope, input = pointerDriver(getPage(scope))): Promise<void> {
   await input.press(button(scope, 'Attack'));
   // By key, because the replay may end first, and a click would then wait for the button for ever.
-  await button(scope, 'Skip to end').press('Enter');
+  await button(scope, 'Skip to the result').press('Enter');
   await expect(getByPart(scope, 'headline')).toBeVisible();
 }
 
@@ -64,7 +64,7 @@ export async function solveBrief(
 ): Promise<void> {
   await buildDesign(scope, design, input);
   await attack(scope, input);
-  await input.press(button(scope, 'Now say why it is safe'));
+  await input.press(button(scope, 'Go to part 2'));
   await input.press(
     scope.getByRole('button', { name: reasons.find(({ rebuttal }) => !rebuttal)?.text ?? '' }),
   );

@@ -37,7 +37,7 @@ import { NodeState } from './NodeState';
 import { Requests } from './Requests';
 import { FailureSlider, Settings } from './Settings';
 
-const INVITATION = 'Pick a node to crash it, or use a tool. The fault begins at the time on screen.';
+const PROMPT = 'Pick a node to crash it, or use a tool. The fault begins at the time on screen.';
 
 export interface LabPanelProps {
   /** As a link names it. */
@@ -75,12 +75,10 @@ function describeEnding(result: Result): ReactNode {
 }
 
 /** A suggested repair is for the end of the run. At the start of its fault, it would only remove that. */
-function describeMoment(run: LiveRun, canBreak: boolean): ReactNode {
+function describeMoment(run: LiveRun): ReactNode {
   const { player } = run.prepared;
-  const { moves, tool } = run.edits;
   const { hasEnded, pausedUs } = run.playback;
   if (hasEnded) return describeEnding(player.finalResult());
-  if (canBreak && moves.length === 0 && tool === null) return INVITATION;
   return pausedUs === null ? '' : 'Paused. Press Play to see what happens next.';
 }
 
@@ -91,17 +89,12 @@ function getVerdict({ status, text }: Result): ResultLine {
   return { verdict: status === 'untested' ? 'Not checked' : 'Not broken', headline: '' };
 }
 
-function describeResult(
-  run: LiveRun,
-  ending: Result | null,
-  canBreak: boolean,
-  hasLanes: boolean,
-): ResultLine {
+function describeResult(run: LiveRun, ending: Result | null, hasLanes: boolean): ResultLine {
   const { error } = run.prepared.player;
   if (error !== null)
     return { headline: 'This run stops early', text: `${error} Undo your last change, or press Reset.` };
-  const text = describeActivity(run, hasLanes)?.text ?? describeMoment(run, canBreak);
-  return ending ? { ...getVerdict(ending), text } : { text };
+  const line = describeActivity(run, hasLanes) ?? { text: describeMoment(run) };
+  return ending ? { ...getVerdict(ending), ...line } : line;
 }
 
 interface PartProps {
@@ -211,7 +204,7 @@ export function LabPanel(props: LabPanelProps) {
   // An embed without playback has no way to reach the end.
   const showsEnding = playback.isEndKnown || !shows('playback');
   const ending = showsEnding && player.error === null ? player.finalResult() : null;
-  const result = describeResult(run, ending, shows('faults'), shows('playback') && showsLanes(system, shows));
+  const result = describeResult(run, ending, shows('playback') && showsLanes(system, shows));
   const stage = shows('faults') ? (
     <LiveStage run={run} createEditor={createLabEditor} />
   ) : (
@@ -235,6 +228,7 @@ export function LabPanel(props: LabPanelProps) {
           stage={stage}
           timeline={shows('playback') && <LabTimeline run={run} system={system} shows={shows} />}
           result={result}
+          prompt={shows('faults') ? PROMPT : undefined}
           controls={<LabTabs run={run} system={system} shows={shows} />}
           tools={
             <>

@@ -81,10 +81,10 @@ test('a replay stops on its fatal step, and gives its verdict only at the end', 
   await clickWhenReady('All failures');
   stopClock();
   clickButtons('Too slow');
-  playUntil(() => findButton('Continue'));
+  playUntil(() => findButton('Play'));
   playFor(10_000);
   expect([readParts('caption')[0], readHeadline()]).toEqual([expect.stringMatching(/^Fatal step/), '']);
-  clickButtons('Continue');
+  clickButtons('Play');
   playUntil(readHeadline);
   expect(readHeadline()).toContain('Not yet');
 });
@@ -99,7 +99,7 @@ test('a design that holds wins only with the right reason', async () => {
   pressCard('commit');
   raise('commit', 3);
   expect(readOrder()).toBe('begin insert charge commit receipt');
-  await clickWhenReady('Attack', 'Now say why it is safe', 'A transaction always');
+  await clickWhenReady('Attack', 'Go to part 2', 'A transaction always');
   expect(readMain()).toContain('Not quite. A crash before Commit');
   expect(getSaved()?.best).toBeNull();
   clickButtons('Key and charge');

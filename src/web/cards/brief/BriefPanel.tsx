@@ -13,16 +13,16 @@ import type { ResultLine } from '#/web/puzzle/frame/ResultSentence';
 import { useShare } from '#/web/puzzle/frame/ShareButton';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { hrefTo, useRouteContext } from '#/web/router';
-import { Button, cx, Disclosure, type MenuAction, PlayIcon } from '#/web/ui';
+import { Button, cx, Disclosure, IconButton, type MenuAction, PlayIcon, UndoIcon } from '#/web/ui';
 import { CardBoard } from '../board/CardBoard';
 import { Listing } from '../board/CardView';
 import { type CardMark, listCardMarks, markFatalStep } from '../board/card-marks';
 import { listDeckRows } from '../board/card-rows';
 import { Coverage } from '../Coverage';
 import { getDarePath } from '../dare/dare-link';
-import { ReasonQuestion } from '../ReasonQuestion';
+import { describeQuestion, ReasonQuestion } from '../ReasonQuestion';
 import { DesignOverview, DesignStage } from '../replay/DesignStage';
-import { ReplayControls } from '../replay/ReplayControls';
+import { KeyStepCaption, narrate, ReplayButtons, ReplayStepper } from '../replay/ReplayControls';
 import { revealPanel } from '../reveal-panel';
 import styles from './BriefPanel.module.css';
 import { DareOffer } from './DareOffer';
@@ -38,6 +38,8 @@ interface Content {
   readonly notes?: ReactNode;
 }
 
+const FIRST_PROMPT = 'Attack first. Then you get cards to fix it.';
+
 function getEditorNote(state: BriefState): string | null {
   const { brief, problem, hintNumber, loss } = state;
   if (hintNumber !== null) return `${problem ?? ''} Hint: ${brief.hints[hintNumber - 1]}`.trimStart();
@@ -45,7 +47,7 @@ function getEditorNote(state: BriefState): string | null {
   if (state.isDamaged)
     return 'Your saved design has cards that are no longer on offer. This is the first design.';
   if (state.isSearching) return null;
-  if (state.isNew) return 'This works if you are lucky. Attack it first. Then you get cards to fix it.';
+  if (state.isNew) return 'These cards work if you are lucky.';
   return problem ?? describeLateReply(brief, state.arrangement) ?? loss?.reason ?? null;
 }
 
@@ -53,7 +55,7 @@ function renderEditor(state: BriefState): Content {
   const { isNew, isSearching, problem, editor } = state;
   return {
     layout: isNew || isSearching ? 'cards' : 'tray',
-    result: { text: getEditorNote(state) },
+    result: { text: getEditorNote(state), prompt: isNew ? FIRST_PROMPT : 'Change the cards, then attack.' },
     controls: (
       <>
         {(['up', 'down'] as const).map((direction) => (
@@ -93,7 +95,7 @@ const renderTrayButton = ({ isSolution, send }: BriefState, isPrimary = false) =
 /** Reads the same before a win and a loss. */
 const REPLAY: Content = {
   layout: 'replay',
-  result: { text: 'Will these cards survive this attack?' },
+  result: { prompt: 'Will these cards survive this attack?' },
   controls: null,
 };
 
@@ -108,23 +110,14 @@ function renderLoss(state: BriefState, { harm, reason }: NonNullable<BriefState[
       verdict: 'Not yet',
       tone: 'failure',
       headline: harm,
-      text: isMap ? 'Choose a red mark to watch its run.' : cause,
-      // A replay can fill a phone's screen, so the way on stands above it.
-      action: !isMap && renderTrayButton(state, true),
+      text: !isMap && cause,
+      prompt: isMap ? 'Choose a red mark to watch its run.' : null,
+      action: renderTrayButton(state, true),
     },
-    controls: (
-      <>
-        {isMap && renderTrayButton(state, true)}
-        {!isRace && (
-          <Button
-            className={styles.control}
-            pressed={isMap}
-            onClick={() => state.send({ type: 'toggle map' })}
-          >
-            All failures
-          </Button>
-        )}
-      </>
+    controls: !isRace && (
+      <Button className={styles.control} pressed={isMap} onClick={() => state.send({ type: 'toggle map' })}>
+        All failures
+      </Button>
     ),
   };
 }
@@ -132,7 +125,7 @@ function renderLoss(state: BriefState, { harm, reason }: NonNullable<BriefState[
 function renderQuestion({ brief, wrongAnswers, answer }: BriefState): Content {
   return {
     layout: 'question',
-    result: {},
+    result: { verdict: 'Part 2 of 2', headline: '', ...describeQuestion(brief.reasons, wrongAnswers) },
     controls: (
       <ReasonQuestion id={brief.id} reasons={brief.reasons} answers={wrongAnswers} onAnswer={answer} />
     ),
@@ -167,12 +160,13 @@ function renderSurvival(
     return {
       layout: 'replay',
       result: {
-        verdict: 'It holds:',
+        verdict: 'Part 1 of 2 done:',
         headline,
         text: formatCoverage(verdict),
+        prompt: 'To win, say why.',
         action: (
           <Button variant="primary" className={styles.control} onClick={() => send({ type: 'ask' })}>
-            Now say why it is safe
+            Go to part 2
           </Button>
         ),
       },
@@ -189,6 +183,7 @@ function renderSurvival(
       text: needless.length > 0 && `It also holds without ${formatList(needless, 'or')}.`,
       explanation: { concept: brief.concept, text: brief.explanation },
       action: next,
+      prompt: null,
     },
     notes: renderNotes(state, verdict),
     controls: (
@@ -223,7 +218,7 @@ function renderStage(state: BriefState, layout: Content['layout'], notes: ReactN
   if (layout === 'replay' && source)
     return (
       <DesignStage source={source} replay={replay} flows={listDeckRows(brief, arrangement, source.program)}>
-        <ReplayControls run={source.run} replay={replay} />
+        <KeyStepCaption replay={replay} />
         {notes}
       </DesignStage>
     );
@@ -253,7 +248,12 @@ function useDareItem({ brief, design }: BriefState): MenuAction {
 export default function BriefPanel(props: BriefPanelProps) {
   const state = useBrief(props);
   const { brief, program, source, replay, view, send, isSolution } = state;
-  const { layout, notes, ...content } = renderContent(state, props);
+  const { layout, notes, controls, ...content } = renderContent(state, props);
+  const run = layout === 'replay' ? source?.run : undefined;
+  const result =
+    run && replay.status !== 'ended'
+      ? { ...content.result, text: narrate(run, replay), explanation: undefined }
+      : content.result;
   const dareItem = useDareItem(state);
 
   const ref = useRef<HTMLDivElement>(null);
@@ -290,25 +290,35 @@ export default function BriefPanel(props: BriefPanelProps) {
       <PuzzleFrame
         layout="brief"
         isInArticle={props.isInArticle}
-        band={<PuzzleBand panel={props} result={content.result} keepsRules />}
+        band={<PuzzleBand panel={props} result={result} keepsRules />}
         hasStarted={!state.isNew || isSolution}
         tools={
           <>
-            <Button variant="quiet" unavailable={state.undoStack.length === 0} onClick={state.undo}>
-              Undo
-            </Button>
+            <ReplayButtons replay={run ? replay : null} />
+            <IconButton
+              label="Undo"
+              icon={<UndoIcon />}
+              unavailable={state.undoStack.length === 0}
+              onClick={state.undo}
+            />
             <Button variant="quiet" onClick={state.reset}>
               Reset
             </Button>
           </>
         }
         stage={renderStage(state, layout, notes)}
-        {...content}
+        result={result}
+        prompt={FIRST_PROMPT}
+        controls={
+          <>
+            {run && <ReplayStepper run={run} replay={replay} />}
+            {controls}
+          </>
+        }
         help={
           <HelpButtons
             panel={props}
             title={brief.title}
-            result={content.result}
             onHint={isSolution || (state.result?.rematch && replay.isFinished) ? undefined : state.showHint}
             onShowSolution={isSolution ? undefined : state.showSolution}
             menuItems={source && !isSolution ? [dareItem] : []}

@@ -21,7 +21,7 @@ export function LazyBriefPanel(props: BriefPanelProps) {
       isInArticle={props.isInArticle}
       band={<PuzzleBand panel={props} result={line} />}
       result={line}
-      help={<HelpButtons panel={props} title={props.loaded.puzzle.title} result={line} />}
+      help={<HelpButtons panel={props} title={props.loaded.puzzle.title} />}
     />
   );
   // A prerendered `Suspense` would hydrate after the page, when translated text is no longer restored for it.

@@ -17,8 +17,8 @@ import { hrefTo, useRouteContext } from '#/web/router';
 import { Button, ButtonLink } from '#/web/ui';
 import { listDeckRows } from '../board/card-rows';
 import { Coverage } from '../Coverage';
-import { ReasonQuestion } from '../ReasonQuestion';
-import { ReplayControls } from '../replay/ReplayControls';
+import { describeQuestion, ReasonQuestion } from '../ReasonQuestion';
+import { KeyStepCaption, narrate, ReplayButtons, ReplayStepper } from '../replay/ReplayControls';
 import { revealPanel } from '../reveal-panel';
 import { AttackStage } from './AttackStage';
 import { ChoiceList } from './ChoiceList';
@@ -66,12 +66,7 @@ function renderGoals({ dare, phase }: View) {
 function renderQuestion(view: View): Content {
   return {
     goals: renderGoals(view),
-    text: (
-      <p>
-        <strong>{DARES_TITLE}</strong>{' '}
-        {`It must also finish its work, with any timing and up to ${DEFAULT_MAX_FAILURES} failures, such as crashes and lost or late messages. A timeout skips the remaining cards, unless a card handles it.`}
-      </p>
-    ),
+    text: `It must also finish its work, with any timing and up to ${DEFAULT_MAX_FAILURES} failures, such as crashes and lost or late messages. A timeout skips the remaining cards, unless a card handles it.`,
     controls: (
       <>
         <Button onClick={() => view.commit('impossible')}>Safe</Button>
@@ -108,19 +103,21 @@ function formatPrompt({ saved, isOwn, phase }: View, { moves, isEnding }: Positi
 }
 
 function renderAttack(view: View, position: Position): Content {
-  const { saved, hintNumber } = view;
+  const { saved, hintNumber, source, replay } = view;
   const rewindTo = view.isGuidancePending ? undefined : view.guidance?.rewindTo;
   const canRetry = rewindTo !== undefined || position.isEnding;
   return {
     goals: renderGoals(view),
     text: (
       <>
+        {source.run && narrate(source.run, replay, true)}{' '}
         {hintNumber > 0 && <p>{`Hint: ${formatHint(view)}`}</p>}
-        <div className={styles.prompt}>
-          <strong>{formatPrompt(view, position)}</strong>{' '}
-          <span>{`${formatCount(position.failuresLeft, 'failure')} left`}</span>
-        </div>
       </>
+    ),
+    prompt: (
+      <div className={styles.prompt}>
+        {formatPrompt(view, position)} <span>{`${formatCount(position.failuresLeft, 'failure')} left`}</span>
+      </div>
     ),
     controls: (
       <ChoiceList
@@ -168,7 +165,7 @@ const renderShareButton = (view: View) => (
   />
 );
 
-function renderEndTools(view: View) {
+function renderEndButtons(view: View) {
   const { dare, darePath, position, broken, onRestart } = view;
   return (
     <>
@@ -221,7 +218,7 @@ function renderBroken(view: View, broken: Property): Content {
     headline: harm,
     text: saved.prediction === 'impossible' ? `It only looked safe. ${reason}` : reason,
     action: view.next,
-    tools: renderEndTools(view),
+    controls: renderEndButtons(view),
   };
 }
 
@@ -230,7 +227,7 @@ const renderVerdict = (view: View, { headline, caveat }: DesignVerdict): Content
   headline,
   text: caveat,
   action: view.next,
-  tools: renderEndTools(view),
+  controls: renderEndButtons(view),
 });
 
 function renderSafe(view: View, verdict: DesignVerdict): Content {
@@ -244,10 +241,12 @@ function renderSafe(view: View, verdict: DesignVerdict): Content {
       headline,
       text: `${dare.explanation} ${verdict.caveat}`,
       action: view.next,
-      tools: renderEndTools(view),
+      controls: renderEndButtons(view),
     };
   return {
+    verdict: 'Part 1 of 2 done:',
     headline,
+    ...describeQuestion(reasons, answers),
     controls: <ReasonQuestion id={dare.id} reasons={reasons} answers={answers} onAnswer={view.answer} />,
   };
 }
@@ -295,9 +294,11 @@ export function DarePanel(props: DarePanelProps) {
   const { phase, dare, program, source, replay, verdict } = state;
   const { path } = useRouteContext();
   const view: View = { ...props, ...state, getHref: (to) => hrefTo(path, to) };
-  const { goals, controls, tools, ...result } = renderContent(view);
+  const { goals, controls, tools, ...line } = renderContent(view);
   const hasStarted = !phase.matches('predicting');
   const isReplay = phase.hasTag('replaying') || phase.hasTag('broken');
+  const run = isReplay ? source.run : null;
+  const result = run && replay.status !== 'ended' ? { ...line, text: narrate(run, replay) } : line;
 
   const ref = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each of these changes the layout.
@@ -333,13 +334,19 @@ export function DarePanel(props: DarePanelProps) {
             choices={phase.matches({ attacking: 'choosing' }) ? state.choices : []}
             onMove={state.play}
           >
-            {source.run && <ReplayControls run={source.run} replay={replay} hasButtons={isReplay} />}
+            {run && <KeyStepCaption replay={replay} />}
             {phase.matches('revealed') && verdict?.status === 'holds' && <Coverage verdict={verdict} />}
           </AttackStage>
         }
-        result={result}
-        controls={controls}
-        tools={tools}
+        result={{ prompt: hasStarted ? null : undefined, ...result }}
+        prompt={DARES_TITLE}
+        controls={
+          <>
+            {run && <ReplayStepper run={run} replay={replay} />}
+            {controls}
+          </>
+        }
+        tools={run ? <ReplayButtons replay={replay} /> : tools}
         help={props.isOwn === true && !result.headline && renderShareButton(view)}
       />
     </div>

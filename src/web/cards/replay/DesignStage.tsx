@@ -19,7 +19,7 @@ import type { Wording } from './stage-words';
 export interface DesignStageProps extends StageProps {
   /** One for each of the program's flows. */
   flows: readonly FlowRows[];
-  /** The caption and its controls. */
+  /** Stands below the picture. */
   children?: ReactNode;
 }
 

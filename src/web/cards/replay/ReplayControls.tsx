@@ -1,81 +1,80 @@
+/** The parts of a frame that tell and control a design's run. */
+
+import type { ReactNode } from 'react';
 import type { RunDescription } from '#/engine/designs/describe-run';
-import {
-  Button,
-  ChevronLeftIcon,
-  ChevronRightIcon,
-  cx,
-  IconButton,
-  PauseIcon,
-  PlayIcon,
-  readAloud,
-  useAnnouncement,
-} from '#/web/ui';
+import { PlayButton, SkipButton } from '#/web/puzzle/playback/playback';
+import { ChevronLeftIcon, ChevronRightIcon, cx, IconButton, useAnnouncement } from '#/web/ui';
 import styles from './DesignStage.module.css';
-import { KEY_STEP_LABELS } from './key-step';
+import { KEY_STEP_LABELS, type KeyStep } from './key-step';
 import type { Replay } from './use-replay';
 
-interface ReplayControlsProps {
+interface ReplayProps {
   run: RunDescription;
   replay: Replay;
-  /** In an attack by hand, the learner's moves drive the run. */
-  hasButtons?: boolean;
 }
 
-const PLAY_LABELS = { playing: 'Pause', paused: 'Continue', ended: 'Replay' } as const;
+const renderKeyStep = ({ kind, text }: KeyStep) => (
+  <span data-part="caption" data-key-kind={kind}>
+    <strong className={styles.keyLabel}>{KEY_STEP_LABELS[kind]}</strong> {text}
+  </span>
+);
 
-/** Says what happens in the current event, and steps through the run. */
-export function ReplayControls({ run: { events }, replay, hasButtons = true }: ReplayControlsProps) {
-  const { position, leg, status, keyStep, seek, toggle } = replay;
+/**
+ * Says what happens in the current event, for the frame's sentence.
+ * @param isByHand The learner's moves drive the run, so each event is announced.
+ */
+export function narrate({ events }: RunDescription, replay: Replay, isByHand = false): ReactNode {
+  const { position, leg, status, keyStep } = replay;
+  if (keyStep?.index === position - 1 && !leg) return renderKeyStep(keyStep);
   const event = events[position - 1];
-  const isEnded = status === 'ended';
-  const showsKeyStep = keyStep && (isEnded || (keyStep.index === position - 1 && !leg));
-  // Playback is faster than speech, except where it holds.
-  const isSilent = hasButtons && status === 'playing' && !showsKeyStep;
-  const captionRef = useAnnouncement<HTMLParagraphElement>({
-    read: (caption) => (isSilent ? '' : readAloud(caption)),
-  });
   return (
-    <div
-      className={cx(styles.narration, hasButtons && !replay.isFinished && styles.sticky)}
-      data-part="narration"
+    // Playback is faster than speech, except where it holds.
+    <span
+      className={cx(event?.failure && styles.failure)}
+      aria-hidden={status === 'playing' && !isByHand}
+      data-part="caption"
     >
-      <p className={styles.caption} ref={captionRef} data-part="caption">
-        {showsKeyStep ? (
-          <span>
-            <strong className={styles.keyLabel}>{KEY_STEP_LABELS[keyStep.kind]}</strong> {keyStep.text}
-          </span>
-        ) : (
-          <span className={cx(event?.failure && styles.failure)}>{event?.text}</span>
-        )}
-      </p>
-      {hasButtons && (
-        <div className={styles.buttons}>
-          <Button
-            variant={status === 'paused' ? 'primary' : 'quiet'}
-            data-move="play"
-            icon={status === 'playing' ? <PauseIcon size={14} /> : <PlayIcon size={14} />}
-            onClick={toggle}
-          >
-            {PLAY_LABELS[status]}
-          </Button>
-          <IconButton
-            label="Previous event"
-            icon={<ChevronLeftIcon />}
-            unavailable={position <= 1}
-            onClick={() => seek(isEnded ? position : position - 1)}
-          />
-          <span>{isEnded ? 'End' : `${position} of ${events.length}`}</span>
-          <IconButton
-            label="Next event"
-            icon={<ChevronRightIcon />}
-            unavailable={isEnded}
-            onClick={() => seek(position + 1)}
-          />
-          <Button variant="quiet" unavailable={isEnded} onClick={() => seek(Infinity)}>
-            Skip to end
-          </Button>
-        </div>
-      )}
+      {event?.text}
+    </span>
+  );
+}
+
+/** Stands below the stage at the end of a run, and names the step that the stage marks. */
+export function KeyStepCaption({ replay: { status, keyStep } }: Pick<ReplayProps, 'replay'>) {
+  const ref = useAnnouncement<HTMLParagraphElement>();
+  return (
+    <p ref={ref} className={styles.caption}>
+      {status === 'ended' && keyStep && renderKeyStep(keyStep)}
+    </p>
+  );
+}
+
+/** Steps through the run, among the rail's controls. */
+export function ReplayStepper({ run: { events }, replay: { position, status, seek } }: ReplayProps) {
+  const isEnded = status === 'ended';
+  return (
+    <div className={styles.stepper}>
+      <IconButton
+        label="Previous event"
+        icon={<ChevronLeftIcon />}
+        unavailable={position <= 1}
+        onClick={() => seek(isEnded ? position : position - 1)}
+      />
+      <span>{isEnded ? 'End' : `${position} of ${events.length}`}</span>
+      <IconButton
+        label="Next event"
+        icon={<ChevronRightIcon />}
+        unavailable={isEnded}
+        onClick={() => seek(position + 1)}
+      />
     </div>
   );
 }
+
+/** Begins the toolbar, as in every puzzle. Unavailable without a replay. */
+export const ReplayButtons = ({ replay }: { replay: Replay | null }) => (
+  <>
+    <PlayButton playback={replay && { state: replay.status, toggle: replay.toggle }} />
+    <SkipButton playback={{ state: replay?.status ?? 'ended', skip: () => replay?.seek(Infinity) }} />
+  </>
+);

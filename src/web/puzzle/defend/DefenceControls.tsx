@@ -222,7 +222,7 @@ export function DefenceControls({ state, hasGrid }: ControlProps & { hasGrid: bo
     </OptionButton>
   );
   const tests = listsTrials && (
-    <fieldset className={cx(styles.group, styles.tests)}>
+    <fieldset className={cx(styles.group, styles.tests, hasLimits(puzzle) && styles.withLimits)}>
       <legend className={hasLimits(puzzle) ? 'visually-hidden' : undefined}>Tests</legend>
       {trials.map(({ title }, index) => (
         <TestButton key={title} state={state} defence={showing.defence} index={index}>

@@ -162,7 +162,7 @@ export const StepButton = ({ playback }: { playback: Playback | null }) => (
   />
 );
 
-export const SkipButton = ({ playback: { state, skip } }: { playback: Playback }) => (
+export const SkipButton = ({ playback: { state, skip } }: { playback: Pick<Playback, 'state' | 'skip'> }) => (
   <IconButton label="Skip to the result" icon={<SkipIcon />} unavailable={state === 'ended'} onClick={skip} />
 );
 
