@@ -137,7 +137,7 @@ export function TrialTimeline({ state, isSlim }: { state: DefendState; isSlim: b
   const { attack, movePlayback, player } = runs[0];
   const spec = isSlim || puzzle.viewpoint ? undefined : puzzle.timeline;
   const ownExtent = flow.matches('testing') ? 'played' : 'whole';
-  const extent = flow.matches('choosing') ? 'faint' : ownExtent;
+  const extent = flow.matches('choosing') || flow.matches('concluded') ? 'faint' : ownExtent;
   const { module, solution } = state.loaded;
   const reservedRows = useMemo(
     () => countFaultRows({ puzzle, module, solution }),

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/nursery/noInlineStyles: the piles are never prerendered.
 /** Draws a play on the stage, with a button for each pile of waiting messages. */
 
-import { type CSSProperties, useEffect, useMemo } from 'react';
+import { type CSSProperties, use, useEffect, useMemo } from 'react';
 import { findDecidingEvent, listLostMessages } from '#/course/puzzles/deciding-event';
 import { formatMove } from '#/course/puzzles/describe-play';
 import { createMessageMove, type NetworkMove } from '#/course/puzzles/manual-network';
@@ -18,6 +18,7 @@ import {
   subtract,
 } from '#/web/drawing/geometry';
 import { placeLabel } from '#/web/drawing/place-labels';
+import { PenContext } from '#/web/drawing/pen';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { circlePath, drawGlyph, group, path, polylinePath, type Shape } from '#/web/drawing/shapes';
 import type { Player } from '#/web/player';
@@ -193,6 +194,7 @@ function FittedStage({
   finalPlayer,
 }: FittedStageProps) {
   const { layout, scale } = fit;
+  const { textFactor } = use(PenContext);
   const player = usePlayer();
   const reaction = outcome?.reaction;
   const model = useMemo(
@@ -248,7 +250,7 @@ function FittedStage({
           <span
             style={{
               ...toPixels(move(subtract(tag.at, place.at), place.size, 0.5), scale),
-              fontSize: Math.max(12, 14 * scale),
+              fontSize: Math.max(12, 14 * scale * textFactor),
             }}
           >
             {action.action.label}

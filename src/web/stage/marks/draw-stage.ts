@@ -24,10 +24,10 @@ const CRACK_STEPS = 6;
 
 function drawLink({ segment, bend, isCut, isLossy, delayUs }: StageLink, isIdle: boolean): Shape {
   const curve = curvePath(segment, bend);
-  if (isCut) return path(curve, { stroke: '--plum', width: 3, dash: [1, 8], opacity: 0.9 });
+  if (isCut) return path(curve, { stroke: '--plum', width: 3.1, dash: [1, 8], opacity: 0.9 });
   const dash = isLossy ? ([9, 8] as const) : undefined;
   if (delayUs > 0 || isLossy) return path(curve, { stroke: '--plum', width: 2.5, dash, opacity: 0.9 });
-  return path(curve, { stroke: '--edge', width: 2.5, opacity: isIdle ? 0.14 : 0.55 });
+  return path(curve, { stroke: '--edge', width: 2.5, opacity: isIdle ? 0.22 : 0.8 });
 }
 
 const isBusy = ({ view, scene, sceneRun }: StageModel, link: StageLink) =>

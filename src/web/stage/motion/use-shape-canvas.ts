@@ -1,6 +1,7 @@
-import { useEffect, useRef, useState } from 'react';
+import { use, useEffect, useRef, useState } from 'react';
 import type { Point } from '#/engine/contracts';
 import { createTokenResolver, paintShapes, type TokenResolver } from '#/web/drawing/paint-shapes';
+import { PenContext } from '#/web/drawing/pen';
 import type { Shape } from '#/web/drawing/shapes';
 
 /** Sharper than this costs frames on a phone, and shows no difference in things that move. */
@@ -36,19 +37,20 @@ function useTokenResolver(): TokenResolver {
 export function useShapeCanvas(size: Point, scale: number) {
   const ref = useRef<HTMLCanvasElement>(null);
   const resolve = useTokenResolver();
+  const pen = use(PenContext);
   const pixels = scale * Math.min(MAX_PIXEL_RATIO, devicePixelRatio);
   const [width, height] = size.map((length) => Math.round(length * pixels));
   const painted = useRef<readonly unknown[]>([]);
   function paint(shapes: readonly Shape[]): void {
     const context = ref.current?.getContext('2d');
-    const inputs = [shapes, resolve, width, height];
+    const inputs = [shapes, resolve, pen, width, height];
     if (!context || inputs.every((input, i) => input === painted.current[i])) return;
     painted.current = inputs;
     context.setTransform(pixels, 0, 0, pixels, 0, 0);
     context.clearRect(-1, -1, size[0] + 2, size[1] + 2);
     context.lineCap = 'round';
     context.lineJoin = 'round';
-    paintShapes(context, shapes, resolve);
+    paintShapes(context, shapes, resolve, pen);
   }
   return { props: { ref, width, height }, paint };
 }
