@@ -17,8 +17,8 @@ import {
   move,
   subtract,
 } from '#/web/drawing/geometry';
-import { placeLabel } from '#/web/drawing/place-labels';
 import { PenContext } from '#/web/drawing/pen';
+import { placeLabel } from '#/web/drawing/place-labels';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { circlePath, drawGlyph, group, path, polylinePath, type Shape } from '#/web/drawing/shapes';
 import type { Player } from '#/web/player';
@@ -31,10 +31,10 @@ import { drawFall } from '#/web/stage/motion/draw-losses';
 import { drawMessage } from '#/web/stage/motion/draw-message';
 import { drawTimersAndDials } from '#/web/stage/motion/draw-timers-and-dials';
 import { PlayerProvider, usePlayer } from '#/web/stage/player-context';
+import { Stage } from '#/web/stage/Stage';
 import { type StageFit, StageView, toPixels } from '#/web/stage/StageView';
-import { cx } from '#/web/ui';
+import { attachUnits, cx } from '#/web/ui';
 import { createPlayPlayer } from '../playback/create-play-player';
-import { CaptionedStage } from './CaptionedStage';
 import { withReaction } from './draw-result';
 import { placeNodeActions } from './node-actions';
 import styles from './PlayStage.module.css';
@@ -314,6 +314,21 @@ function FittedStage({
   );
 }
 
+/** Tells the event that the stage marks with the same pin, for the frame's sentence. Nothing if the outcome names none. */
+export function DecidingEvent({ play, outcome }: Pick<PlayStageProps, 'play' | 'outcome'>) {
+  const event = useMemo(() => findDecidingEvent(play, outcome), [play, outcome]);
+  return (
+    event && (
+      <strong className={styles.event} data-part="deciding-event">
+        <span className={styles.pin} aria-hidden="true">
+          !
+        </span>{' '}
+        {attachUnits(event.caption)}
+      </strong>
+    )
+  );
+}
+
 /** Fills its parent, which must have a size. A play that follows from the last by one move is animated. */
 export function PlayStage(props: PlayStageProps) {
   const { play, outcome, isLastMove, onShown } = props;
@@ -334,7 +349,7 @@ export function PlayStage(props: PlayStageProps) {
   const event = useMemo(() => findDecidingEvent(play, outcome), [play, outcome]);
   return (
     <PlayerProvider value={player}>
-      <CaptionedStage caption={event?.caption}>
+      <Stage>
         {(fit) => (
           <FittedStage
             {...props}
@@ -344,7 +359,7 @@ export function PlayStage(props: PlayStageProps) {
             decidingEntry={event?.entry}
           />
         )}
-      </CaptionedStage>
+      </Stage>
     </PlayerProvider>
   );
 }

@@ -2,8 +2,8 @@
 
 import { useMemo } from 'react';
 import type { PuzzleOutcome } from '#/course/puzzles/outcome';
+import { Stage } from '#/web/stage/Stage';
 import { type StageFit, StageView, useMotion, useStageModel } from '#/web/stage/StageView';
-import { CaptionedStage } from './CaptionedStage';
 import { withReaction } from './draw-result';
 import { ResultLayer } from './ResultLayer';
 
@@ -26,5 +26,5 @@ function FittedStage({ fit, hasEnded, reaction }: RunStageProps & { fit: StageFi
 
 /** Needs a `PlayerProvider`, and fills its parent, which must have a size. */
 export const RunStage = (props: RunStageProps) => (
-  <CaptionedStage>{(fit) => <FittedStage {...props} fit={fit} />}</CaptionedStage>
+  <Stage>{(fit) => <FittedStage {...props} fit={fit} />}</Stage>
 );
