@@ -1,4 +1,4 @@
 /** The panel on which puzzles are played. It stores nothing: pages pass the saved play in. */
 
 export { PuzzlePanel } from './PuzzlePanel';
-export { PlayStage } from './stages/PlayStage';
+export { DecidingEvent, PlayStage } from './stages/PlayStage';

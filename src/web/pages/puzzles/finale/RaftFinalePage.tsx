@@ -6,7 +6,7 @@ import { getBreakOutcome } from '#/course/puzzles/outcome';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
 import { usePuzzleProgress } from '#/web/progress/use-progress';
-import { PlayStage } from '#/web/puzzle';
+import { DecidingEvent, PlayStage } from '#/web/puzzle';
 import { PlaybackButtons, useMovePlayback } from '#/web/puzzle/playback/playback';
 import { Button } from '#/web/ui';
 import { FinaleFrame } from './FinaleFrame';
@@ -55,13 +55,19 @@ export function RaftFinalePage({ loaded }: { loaded: LoadedPuzzle<BreakPuzzle> }
     };
   }
 
+  const { text, ...content } = getContent();
   return (
     <FinaleFrame
       levelId={puzzle.id}
       stage={<PlayStage play={play} outcome={outcome} />}
       headline={outcome && { text: outcome.text }}
       isDone={isDone}
-      {...getContent()}
+      text={
+        <>
+          {text} <DecidingEvent play={play} outcome={outcome} />
+        </>
+      }
+      {...content}
     />
   );
 }
