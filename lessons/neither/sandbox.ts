@@ -16,6 +16,7 @@ import {
 import { compactScenario } from './scenario';
 import timeline from './timeline';
 
+const receiptArrives = { type: 'delivered', kind: 'receipt' } as const;
 const hasRetried = run.has(retry);
 const loses = (kind: string, message: number) => run.has({ type: 'dropped', kind, message });
 const losesNothing = run.has({ type: 'dropped' }, 0);
@@ -42,17 +43,101 @@ export default defineSandbox({
   timeline: { ...timeline, untilUs: 560 * ms },
   switches: [
     {
-      id: 'once',
-      label: 'Ask only once',
-      off: { knobs: { retries: 1 } },
-      attack: ['off once', 'drop receipt 1 payment>browser'],
-    },
-    {
       id: 'patience',
       label: 'Longer timeout',
       off: { knobs: { timeout: 200 } },
-      attack: ['off patience', 'slider 150'],
-      isAboutPrice: true,
+      attack: ['off patience', 'late receipt 1 payment>browser 250ms'],
+      round: {
+        goal: 'The browser waits only 200 ms. Make it give up, without losing a message.',
+        start: ['off patience', 'late receipt 1 payment>browser 20ms'],
+        prompt: 'The receipt is a little late. Drag the head of its arrow to the right, to make it later.',
+        harm: [hasGivenUp],
+        // The axis ends before the longer timeout does.
+        timeline: { ...timeline, untilUs: 480 * ms },
+        misses: [
+          say(
+            'The receipt was back after {gap}, and the browser gives up only after 200 ms. Make it later.',
+            waitsForReceipt,
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The browser had given up after 200 ms, so Nora doesn’t know that she has paid.',
+              paysOnce,
+              run.inOrder(givingUp, receiptArrives),
+            ),
+            keyMoment: receiptIsLate,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The browser now waits up to 500 ms, so it still took the receipt. The price: Nora waited {gap}.',
+              waitsForReceipt,
+              paysOnce,
+            ),
+            keyMoment: keyMoment(
+              { before: receiptArrives },
+              'The receipt is late, but the browser is still waiting.',
+              paysOnce,
+              not(run.has(givingUp)),
+            ),
+          },
+        ],
+      },
+    },
+    {
+      id: 'once',
+      label: 'Ask only once',
+      off: { knobs: { retries: 1 } },
+      // On a slower link, the receipt is easier to hit.
+      attack: ['off once', 'slider 100', 'cut browser payment from 140ms to 180ms'],
+      round: {
+        goal: 'After 500 ms of silence, the browser now asks again. Make Nora pay twice.',
+        start: ['off once', 'slider 100', 'cut browser payment from 340ms to 380ms'],
+        prompt: 'The cut loses any message that it touches. Drag the cut along the timeline.',
+        timeline: { ...timeline, untilUs: 740 * ms },
+        misses: [
+          say(
+            'Your cut lost the request, so the retry made the only charge. What if you lose the other message?',
+            loses('charge', 1),
+            paysOnce,
+          ),
+          say(
+            'The receipt was already back when your cut began, so the browser didn’t ask again. Cut earlier.',
+            losesNothing,
+            hasReceipt,
+            not(hasRetried),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'Your cut lost the receipt, but Nora had paid. The browser asked again, and the service charged again.',
+              loses('receipt', 1),
+              hasRetried,
+            ),
+            keyMoment: chargesAgain,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The browser gave up instead of asking again, so Nora paid only once. The price: she doesn’t know that she has paid.',
+              paysOnce,
+              hasGivenUp,
+              not(hasRetried),
+            ),
+            keyMoment: keyMoment(
+              { after: givingUp },
+              'The browser gives up, and sends no second request.',
+              paysOnce,
+              not(hasRetried),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -154,7 +239,7 @@ export default defineSandbox({
     {
       ...say(
         'The receipt came after the browser had given up. Waiting longer helps, but any timeout can be too short.',
-        run.has({ type: 'delivered', kind: 'receipt' }),
+        run.has(receiptArrives),
       ),
       keyMoment: receiptIsLate,
     },
@@ -179,12 +264,4 @@ export default defineSandbox({
       ),
     },
   ],
-  // Adds that a retry doesn't remove the unknown outcome.
-  harderGoal: {
-    id: 'retry-in-silence',
-    text: 'Allow a retry. Make Nora pay once without knowing it.',
-    when: [hasRetried, paysOnce, hasGivenUp],
-    hint: 'The browser must be allowed to ask again. Which one message has to arrive?',
-    solution: ['off once', 'cut browser payment from 85ms'],
-  },
 });
