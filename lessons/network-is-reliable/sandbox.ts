@@ -10,6 +10,7 @@ import {
   ORDER_NUMBERS,
   sendsOnce,
   skipsRepeats,
+  timeout,
 } from './conditions';
 import { liveScenario } from './scenario';
 import timeline from './timeline';
@@ -37,6 +38,18 @@ const isAllConfirmed = allOf(
   ...ORDER_NUMBERS.map((contains) => run.has({ type: 'delivered', kind: 'confirmation', contains })),
 );
 
+const missesOrder = keyMoment(
+  { after: orderLoss },
+  'Sam misses this order, and the app sends no other copy.',
+  run.has(orderLoss),
+);
+const skipsCopy = (number: number) =>
+  keyMoment(
+    { after: secondCopy(number) },
+    `Order #${number} is here again, and Sam only repeats his “OK”.`,
+    hasPizzas(number, 1),
+  );
+
 export default defineSandbox({
   replays: 'lose-one-order',
   attack: ['drop confirmation 1 kitchen>app', 'drop order 3 app>kitchen'],
@@ -53,12 +66,63 @@ export default defineSandbox({
       label: 'App repeats',
       off: { knobs: { sends: 'once' } },
       attack: ['off repeats', 'drop order 2 app>kitchen'],
+      round: {
+        goal: 'The app sends each order only once, as it did at the start.',
+        prompt: 'The network loses order #2. Watch whether Ben gets his pizza.',
+        breaks: [
+          {
+            ...say(
+              'The app heard no “OK” for #2, and gave up. Sam never saw that order, so Ben stays hungry.',
+              hasPizzas(2, 0),
+              hasGivenUp,
+            ),
+            keyMoment: missesOrder,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The app heard no “OK” for #2, so it sent the order again. That copy reached Sam, and Ben got his pizza 150 ms later.',
+              hasOrder(2, { attempts: 2 }),
+              hasPizzas(2, 1),
+            ),
+            keyMoment: keyMoment(
+              { after: timeout(2) },
+              'No “OK” has come, so the app repeats #2.',
+              hasPizzas(2, 0),
+              hasOrder(2, { attempts: 2 }),
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'ids',
       label: 'Sam checks IDs',
       off: { knobs: { deduplication: 'never' } },
-      attack: ['off ids', 'drop confirmation 1 kitchen>app'],
+      attack: ['off ids', 'late confirmation 1 kitchen>app 120ms'],
+      round: {
+        goal: 'Sam now ignores the IDs. Get an extra pizza, without losing a message.',
+        start: ['off ids', 'late confirmation 1 kitchen>app 10ms'],
+        prompt: 'Sam’s “OK” for #1 is a little late. Drag the head of its arrow to the right.',
+        timeline: { ...timeline, untilUs: 400 * ms },
+        misses: [
+          say(
+            'The “OK” was back within 150 ms, so the app didn’t repeat #1. Make the “OK” later.',
+            not(hasRepeated),
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'Order #1 still arrived twice. But Sam knew its ID, so he skipped the baking, and only repeated his “OK”.',
+              arrivesTwice(1),
+              hasPizzas(1, 1),
+            ),
+            keyMoment: skipsCopy(1),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -100,11 +164,7 @@ export default defineSandbox({
     })),
     {
       ...say('The app sends each order only once, so a lost order stays lost.', isAnyLost, sendsOnce),
-      keyMoment: keyMoment(
-        { after: orderLoss },
-        'Sam misses this order, and the app sends no other copy.',
-        run.has(orderLoss),
-      ),
+      keyMoment: missesOrder,
     },
     {
       ...say(
@@ -143,11 +203,7 @@ export default defineSandbox({
         `The app repeated each unconfirmed order. When #${number} arrived again, Sam knew its ID, and didn’t bake it twice.`,
         arrivesTwice(number),
       ),
-      keyMoment: keyMoment(
-        { after: secondCopy(number) },
-        `Order #${number} is here again, and Sam only repeats his “OK”.`,
-        hasPizzas(number, 1),
-      ),
+      keyMoment: skipsCopy(number),
     })),
     say('The app repeated each lost order, until a copy reached Sam.', hasRepeated, skipsRepeats),
     say(
@@ -156,12 +212,4 @@ export default defineSandbox({
     ),
     say('Each “OK” came in time, so nothing was repeated. Try dropping an order, or an “OK”.'),
   ],
-  // Adds that repeats last only as long as the sender's memory.
-  harderGoal: {
-    id: 'sandbox-2',
-    text: 'With both fixes on, lose an order for ever.',
-    when: [isAnyLost, not(sendsOnce), skipsRepeats],
-    hint: 'Where does the app keep an order that has no “OK” yet?',
-    solution: ['drop order 4 app>kitchen', 'crash app from 860ms to 920ms'],
-  },
 });
