@@ -38,13 +38,23 @@ const isUntested = [
   run.counts('trips', 1),
   not(anyOf(asksAgain, used('slider'), disturbed('request'), disturbed('answer'))),
 ];
-/** Either fix alone keeps the chain short. */
-const chainAttack = ['off batches', 'off parallel', 'slider 17000'];
 
 const repeatsRequest = keyMoment(
   { after: { type: 'timer fired', node: 'phone' } },
   'Dishes are missing after 300 ms, so the phone asks again.',
   not(isLoaded),
+);
+
+const travelTogether = keyMoment(
+  { before: { type: 'delivered', kind: 'request' } },
+  'The requests travel together, and none waits for an answer.',
+  run.has({ type: 'sent', kind: 'request' }, { atLeast: 2 }),
+  now.params({ strategy: 'parallel' }),
+);
+const waitsForHalf = keyMoment(
+  { before: { type: 'completed' } },
+  'Nora has 6 dishes, and still waits for the other 6.',
+  run.counts('dishes', 6),
 );
 
 export default defineSandbox({
@@ -62,18 +72,107 @@ export default defineSandbox({
   timeline: { ...timeline, untilUs: 600 * ms },
   settleUs: 8 * second,
   switches: [
-    { id: 'batches', label: 'Batches of 6', off: { params: { batchSize: 1 } }, attack: chainAttack },
+    {
+      id: 'batches',
+      label: 'Batches of 6',
+      off: { params: { batchSize: 1 } },
+      // Either fix alone keeps this chain short.
+      attack: ['off batches', 'off parallel', 'slider 17000'],
+      round: {
+        goal: 'Without batches or parallel requests, the phone loads dish after dish.',
+        prompt: 'Nora is in Sydney again. Watch how many round trips she waits for.',
+        timeline,
+        cures: [
+          {
+            ...say(
+              'The phone asked for 6 dishes at a time, so Nora waited for 2 round trips instead of 12.',
+              run.counts('trips', 2),
+              run.counts('requests', 2),
+            ),
+            keyMoment: keyMoment(
+              { after: { type: 'delivered', kind: 'answer' } },
+              'The first answer brings half of the menu.',
+              run.counts('dishes', 6),
+            ),
+          },
+        ],
+      },
+    },
     {
       id: 'parallel',
       label: 'Parallel requests',
       off: { knobs: { strategy: 'sequential' } },
-      attack: chainAttack,
+      attack: ['off parallel', 'off hedge', 'slider 17000', 'delay phone server 180ms'],
+      round: {
+        goal: 'Batches go one by one, and are never repeated. Make Nora wait over 1 s.',
+        start: ['off parallel', 'off hedge', 'slider 17000', 'delay phone server 30ms'],
+        prompt:
+          'You delay every message between Sydney and London. Drag the slider to make that delay longer.',
+        timeline: { ...timeline, untilUs: 1300 * ms },
+        misses: [
+          say(
+            'Nora waited {wait}. Her 2 round trips are 4 messages in a row, so any delay that you add counts 4 times.',
+            run.counts('trips', 2),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The second request left only when the first answer was back, so Nora paid for your delay 4 times.',
+              run.counts('trips', 2),
+            ),
+            keyMoment: waitsForLastDish,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The phone sent both requests at once, so they travelled at the same time. Nora waited for 1 round trip instead of 2.',
+              run.counts('trips', 1),
+              run.counts('requests', 2),
+            ),
+            keyMoment: travelTogether,
+          },
+        ],
+      },
     },
     {
       id: 'hedge',
       label: 'Ask again after 300 ms',
       off: { params: { hedgeUs: 0 } },
-      attack: ['off hedge', 'drop answer 1 server>phone'],
+      attack: ['off hedge', 'late answer 2 server>phone 1100ms'],
+      round: {
+        goal: 'The phone never asks again. Make Nora wait over 1 s with one late answer.',
+        start: ['off hedge', 'late answer 2 server>phone 200ms'],
+        prompt: 'One of the two answers is a little late. Drag the head of its arrow to the right.',
+        timeline: { ...timeline, untilUs: 1400 * ms },
+        misses: [
+          say(
+            'The menu was complete with its later answer, after {wait}. Drag that answer beyond 1 s.',
+            isLoaded,
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'Half of the menu came quickly, but Nora needs all of it. So she waited as long as the slowest answer took.',
+              isLoaded,
+            ),
+            keyMoment: waitsForHalf,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'After 300 ms, the phone asked again, and the new answer overtook the late one. The price: the server repeated its work.',
+              asksAgain,
+              isLoaded,
+              run.has({ type: 'sent', kind: 'answer' }, 3),
+            ),
+            keyMoment: repeatsRequest,
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -154,11 +253,7 @@ export default defineSandbox({
       unreached:
         'The sample lacks it: slider 20000, drop request 1 phone>server, late request 3 phone>server 600ms.',
     },
-    {
-      ...say('The menu needs every answer. One was very late, and this phone never asks again.', isSlow),
-      unreached:
-        'The sample lacks it: off hedge, delay phone server 210ms, late answer 2 server>phone 600ms.',
-    },
+    say('The menu needs every answer. One was very late, and this phone never asks again.', isSlow),
     {
       ...say(
         'A message was only slow, so asking again made the server repeat its work.',
@@ -181,12 +276,7 @@ export default defineSandbox({
         'No request waited for another, so Nora paid for the distance only once.',
         run.counts('trips', 1),
       ),
-      keyMoment: keyMoment(
-        { before: { type: 'delivered', kind: 'request' } },
-        'The requests travel together, and none waits for an answer.',
-        run.has({ type: 'sent', kind: 'request' }, { atLeast: 2 }),
-        now.params({ strategy: 'parallel' }),
-      ),
+      keyMoment: travelTogether,
     },
   ],
 });
