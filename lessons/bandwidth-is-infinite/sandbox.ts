@@ -48,8 +48,66 @@ export default defineSandbox({
       label: 'Short buffer',
       off: { knobs: { buffer: 100 } },
       attack: ['off buffer', 'slider 200'],
+      round: {
+        goal: 'The buffer has room for 100 pictures again, instead of 6.',
+        prompt: 'The camera sends more than the link can carry. Watch the pictures pile up in the buffer.',
+        cures: [
+          {
+            ...say(
+              'At most 6 pictures could wait, so Sam saw “done” only {late} s late. The price: the full buffer dropped pictures.',
+              hasOverflowed,
+              isSeenInTime,
+            ),
+            keyMoment: dropsPicture,
+          },
+        ],
+      },
     },
-    { id: 'link', label: 'Faster link', off: { knobs: { link: 125 } }, attack: ['off link', 'slider 220'] },
+    {
+      id: 'link',
+      label: 'Faster link',
+      off: { knobs: { link: 125 } },
+      attack: ['off link', 'slider 220'],
+      round: {
+        goal: 'The buffer is short, but the link is the old, slow one. Burn the pizza.',
+        start: ['off link', 'slider 100'],
+        prompt: 'The buffer counts pictures, not seconds. Drag the slider to make each picture larger.',
+        misses: [
+          say(
+            'The link carries 125 kB per second, so no picture of {picture} kB had to wait. Make the pictures larger.',
+            not(exceedsOldLink),
+          ),
+          say(
+            'The link is overloaded, but Sam saw “done” after {late} s, and he has 10 s. Larger pictures take longer to send.',
+            isSeenInTime,
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The buffer was full of {picture} kB pictures. At 125 kB per second, “done” took too long to get through.',
+              isBurnt,
+              hasOverflowed,
+            ),
+            keyMoment: burnsUnseen,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'At 160 kB per second, the link sent the waiting pictures sooner, so “done” took {late} s. It still had to drop some.',
+              hasOverflowed,
+              isSeenInTime,
+            ),
+            keyMoment: keyMoment(
+              { after: { ...doneIsSent, type: 'delivered' } },
+              'The “done” picture arrives before the pizza burns.',
+              not(isBurnt),
+            ),
+          },
+        ],
+      },
+    },
   ],
   guarantee: {
     text: 'Sam takes the pizza out in time',
