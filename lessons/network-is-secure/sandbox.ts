@@ -39,12 +39,81 @@ export default defineSandbox({
   timeline,
   settleUs: 3 * second,
   switches: [
-    { id: 'mac', label: 'MAC', off: { knobs: { mac: false } }, attack: ['off mac', 'slider 6'] },
+    {
+      id: 'mac',
+      label: 'Check the order’s MAC',
+      off: { knobs: { mac: false } },
+      // Not the opening's bit, which the quiz asks about.
+      attack: ['off mac', 'slider 6'],
+      round: {
+        goal: 'The order is still encrypted, but it has no MAC.',
+        prompt: 'Your router flips the sixth bit of the amount. Watch whether Sam notices.',
+        breaks: [
+          {
+            ...say(
+              'Your flipped bit turned the “1” into a “5”. The order still looked valid, and Sam had nothing to check it with.',
+              run.counts('pizzas', 5),
+              ...flipsBit,
+            ),
+            keyMoment: flipsWithoutKey,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Sam computed the MAC of the encrypted order again. It didn’t match the one from Nora, so he noticed your change.',
+              isRejected,
+              usesMac,
+            ),
+            keyMoment: findsWrongMac,
+          },
+        ],
+      },
+    },
     {
       id: 'certificate',
-      label: 'Certificate check',
+      label: 'Check Sam’s certificate',
       off: { knobs: { certificate: false } },
-      attack: ['off certificate', 'action', 'drop order 1 router>kitchen'],
+      // The order is dropped, because the quiz asks what else this router could do with it.
+      attack: ['off certificate', 'action from 20ms', 'drop order 1 router>kitchen'],
+      round: {
+        goal: 'Nora’s phone now trusts any public key. Steal her card number.',
+        start: ['off certificate', 'action from 320ms', 'drop order 1 router>kitchen'],
+        prompt:
+          'Your router drops the order, but you want to read it. Drag the “Fake key” bar along the timeline.',
+        misses: [
+          say(
+            'Sam’s real key had already passed, so you saw only noise. Stopping the order isn’t enough: fake the key earlier.',
+            run.has(routerKey, 0),
+            run.has({ type: 'sent', kind: 'order' }),
+          ),
+          say(
+            'Nora took your key, but you had missed hers, so you share no secret. Start before her key reaches the router.',
+            ...trustsRouter,
+            run.has({ ...routerKey, kind: 'hello' }, 0),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'Nora took your public key for Sam’s. So she shared her secret key with you, and you read her card number.',
+              ...trustsRouter,
+              hasCard,
+            ),
+            keyMoment: encryptsForRouter,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Nora’s phone saw that your key wasn’t signed as Sam’s, so it never sent her card number. The price: she can’t order.',
+              run.hasFacts({ isCertificateRejected: true }),
+              run.has({ type: 'sent', kind: 'order' }, 0),
+            ),
+            keyMoment: offersFalseKey,
+          },
+        ],
+      },
     },
   ],
   guarantee: {
