@@ -1,4 +1,4 @@
-import { allOf, anyOf, defineSandbox, keyMoment, not, now, run, say } from '#/course/author';
+import { allOf, anyOf, defineSandbox, keyMoment, ms, not, now, run, say } from '#/course/author';
 import {
   arrivesTooLate,
   findsOldKitchen,
@@ -43,7 +43,59 @@ export default defineSandbox({
       id: 'drain',
       label: 'Drain Elm St for 7 s',
       off: { knobs: { 'grace-period': 0 } },
-      attack: ['off drain', 'slider 6'],
+      attack: ['off drain', 'late address 1 book>nora 800ms'],
+      round: {
+        goal: 'Elm St closes as soon as Sam moves. Get an order to the hairdresser.',
+        start: ['off drain', 'late address 1 book>nora 50ms'],
+        prompt:
+          'The phone keeps the book’s first answer for 2 s. Drag the head of that arrow to make it later.',
+        timeline: { ...liveMove.timeline, untilUs: 6500 * ms },
+        misses: [
+          say(
+            'Nora’s copy of “Elm St” expired before her second order, so she asked again. The 2 s start when the answer arrives.',
+            hasAllPizzas,
+          ),
+          say(
+            'Too late: the phone had given up its first order, and sent the second to Oak St. Make the answer earlier.',
+            run.has({ type: 'sent', kind: 'order', to: 'old' }, 0),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The answer came late, so its 2 s ended late too. Nora still had “Elm St” when the hairdresser had moved in.',
+              ...usesStaleCopy,
+            ),
+            keyMoment: keepsOldAddress,
+          },
+          {
+            ...say(
+              'The answer still said “Elm St”, but Sam had moved while it travelled. The phone couldn’t know that.',
+              run.inOrder(samMoves, { type: 'delivered', kind: 'address', contains: 'old' }),
+            ),
+            keyMoment: arrivesTooLate,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Nora used the old address, but a second cook was still there, and baked her pizza. The price: Sam ran two kitchens.',
+              hasAllPizzas,
+              bakesAfterMove(2),
+            ),
+            keyMoment: findsOldKitchen(2),
+          },
+          {
+            ...say(
+              'A second cook kept Elm St open, and baked the order that went there. Only your delay cost Nora her first pizza.',
+              run.counts('pizzas', 2),
+              keepsOrderBack,
+              bakesAfterMove(1),
+            ),
+            keyMoment: findsOldKitchen(1),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -128,12 +180,4 @@ export default defineSandbox({
       not(bakesWhileDraining),
     ),
   ],
-  // Adds that a long TTL outlasts an outage of the address book.
-  harderGoal: {
-    id: 'sandbox-2',
-    text: 'Crash the book before 4 s, leave it down, get 3 pizzas.',
-    when: outlivesBook,
-    hint: 'How long can the phone manage with its first answer?',
-    solution: ['slider 7', 'crash book from 2000ms'],
-  },
 });
