@@ -18,7 +18,9 @@ import {
   isExpensive,
   losesPush,
   missesPush,
+  phoneGets,
   pushesAtOnce,
+  shows,
   waitsForPoll,
 } from './conditions';
 import { shop } from './scenario';
@@ -44,6 +46,18 @@ const isUntested = [
   not(anyOf(used('slider'), isPollDisturbed, disturbed('change'))),
 ];
 
+const latePush = { ...phoneGets('on its way'), kind: 'change' };
+const showsOldStatus = keyMoment(
+  { after: goesBack },
+  'A late update arrives, and Nora sees an old status again.',
+  hasGoneBack,
+);
+const sendsNotModified = keyMoment(
+  { after: { type: 'sent', kind: 'not modified' } },
+  'There is no news, so the tracker sends only a tiny “304”.',
+  hasNoReport,
+);
+
 export default defineSandbox({
   replays: 'pay-for-nothing',
   attack: ['crash courier', 'slider 1'],
@@ -56,28 +70,102 @@ export default defineSandbox({
   settleUs: 11 * second,
   switches: [
     {
-      id: 'conditional',
-      label: '304 for no news',
-      off: { params: { hasConditionalPolls: false } },
-      attack: ['off conditional', 'crash courier', 'slider 1'],
-    },
-    {
       id: 'push',
       label: 'Push each change',
       off: { knobs: { delivery: 'poll' } },
       attack: ['off push', 'slider 10'],
-      isAboutPrice: true,
+      round: {
+        goal: 'The tracker now only answers polls. Make Nora’s news at least 8 s late.',
+        start: ['off push', 'slider 1'],
+        prompt: 'Polls cost money. Drag the slider to make the phone ask less often.',
+        harm: [run.counts('late', { atLeast: 8 })],
+        misses: [
+          say(
+            'Each report waited for the next poll, but news was at most {late} s late. Let the phone ask even less often.',
+            getsAllNews,
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The tracker had the news, but had to wait for the next poll. Fewer polls cost less, but Nora knows later.',
+              not(isPushing),
+            ),
+            keyMoment: waitsForPoll('on its way'),
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The tracker sent each report without being asked. News took only {late} s, although the phone polled just as rarely.',
+              isInformed,
+              run.has({ type: 'sent', kind: 'change' }, 3),
+            ),
+            keyMoment: pushesAtOnce,
+          },
+        ],
+      },
+    },
+    {
+      id: 'conditional',
+      label: '304 for no news',
+      off: { params: { hasConditionalPolls: false } },
+      attack: ['off conditional', 'crash courier', 'slider 1'],
+      round: {
+        goal: 'Every poll gets the whole page again, even if nothing has changed.',
+        prompt: 'The courier sends no news, but the phone keeps asking. Watch the bill.',
+        cures: [
+          {
+            ...say(
+              'The tracker had no news, so it answered each poll with a “304” of 0.5 kB instead of 20 kB. The bill was {price}.',
+              hasNoReport,
+              isConditional,
+            ),
+            keyMoment: sendsNotModified,
+          },
+        ],
+      },
     },
     {
       id: 'numbers',
       label: 'Ignore older updates',
       off: { params: { ignoresOlderUpdates: false } },
-      attack: [
-        'off numbers',
-        'slider 9',
-        'cut phone tracker from 8000ms to 13000ms',
-        'delay phone tracker 6000ms from 17000ms to 26000ms',
-      ],
+      attack: ['off numbers', 'late change 1 tracker>phone 22000ms'],
+      round: {
+        goal: 'The phone shows whichever update came last. Make Nora’s status go back.',
+        start: ['off numbers', 'late change 1 tracker>phone 1000ms'],
+        prompt: 'The first push, “on its way”, is a little late. Drag the head of its arrow to the right.',
+        timeline: { ...timeline, untilUs: 45 * second },
+        misses: [
+          say(
+            'The news was late, but Nora had no newer status to lose. Can this push arrive after “nearby”?',
+            run.inOrder(latePush, phoneGets('nearby')),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              '“Nearby” overtook your late push. The phone showed what came last, so Nora saw “on its way” again.',
+              run.inOrder(phoneGets('nearby'), latePush),
+            ),
+            keyMoment: showsOldStatus,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The late push had a lower number than “nearby”, so the phone ignored it. A poll had brought its news, {late} s late.',
+              run.inOrder(phoneGets('nearby'), latePush),
+              getsAllNews,
+            ),
+            keyMoment: keyMoment(
+              { after: latePush },
+              'The old push has arrived, but Nora still sees “nearby”.',
+              shows('nearby'),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -116,11 +204,7 @@ export default defineSandbox({
       say('A newer update overtook an older one, and the phone showed what came last.', hasGoneBack),
     ].map((reason) => ({
       ...reason,
-      keyMoment: keyMoment(
-        { after: goesBack },
-        'A late update arrives, and Nora sees an old status again.',
-        hasGoneBack,
-      ),
+      keyMoment: showsOldStatus,
     })),
     {
       ...say(
@@ -177,11 +261,7 @@ export default defineSandbox({
         hasNoReport,
         isConditional,
       ),
-      keyMoment: keyMoment(
-        { after: { type: 'sent', kind: 'not modified' } },
-        'There is no news, so the tracker sends only a tiny “304”.',
-        hasNoReport,
-      ),
+      keyMoment: sendsNotModified,
     },
     say(
       'The courier sent no report, but each answer was a whole page. More polls would cost more.',
