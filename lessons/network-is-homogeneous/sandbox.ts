@@ -26,6 +26,7 @@ import {
 import scenario, { TIMEOUT_CHANGES } from './scenario';
 import { createTimeline, timeoutOf } from './timeline';
 
+const LANES = { office: 'Office', kitchen: 'Sam', ferry: 'Ferry' };
 const APPS = ['office', 'ferry'];
 const measures = now.params({ timeoutMode: 'adaptive' });
 const hasMargin = now.params(TIMEOUT_CHANGES.margin);
@@ -58,7 +59,7 @@ export default defineSandbox({
   slider: 'ferry-delay',
   action: { label: 'Slow Sam', command: set('workUs', 300 * ms), endCommand: set('workUs', 0) },
   moments: [{ id: 'measured', label: 'after the first order', atUs: 1100 * ms }],
-  timeline: createTimeline({ office: 'Office', kitchen: 'Sam', ferry: 'Ferry' }, [1, 2], 2200 * ms),
+  timeline: createTimeline(LANES, [1, 2], 2200 * ms),
   settleUs: 9 * second,
   switches: [
     {
@@ -66,12 +67,57 @@ export default defineSandbox({
       label: 'Measure each link',
       off: { knobs: { 'timeout-mode': 'fixed' } },
       attack: ['off measure', 'slider 300'],
+      round: {
+        goal: 'Both apps wait a fixed 500 ms again, whatever their link.',
+        prompt: 'The ferry’s link is slow. Watch whether its app waits long enough for Sam’s “OK”.',
+        cures: [
+          {
+            ...say(
+              'The ferry waited up to 1 s for its first “OK”, and measured {slowestMs} ms. Its next timeout then fitted its slow link.',
+              measures,
+              not(hasTimeout),
+            ),
+            keyMoment: answersInTime('ferry', 2),
+          },
+        ],
+      },
     },
     {
       id: 'margin',
-      label: 'Add 400 ms to that',
+      label: 'Extra margin of 400 ms',
       off: { params: { timeoutMarginUs: 0 } },
-      attack: ['off margin', 'action'],
+      attack: ['off margin', 'late confirmation 2 kitchen>ferry 800ms'],
+      round: {
+        goal: 'The timeouts are measured, but have no extra margin. Cause a false alarm.',
+        start: ['off margin', 'late confirmation 2 kitchen>ferry 100ms'],
+        prompt: 'Sam’s second “OK” to the ferry is a little late. Drag the head of its arrow to the right.',
+        timeline: createTimeline(LANES, [1, 2], 2400 * ms),
+        misses: [
+          say(
+            'The ferry measured 300 ms, so it waits 900 ms. This “OK” was back after {slowestMs} ms. Make it later.',
+            not(hasTimeout),
+          ),
+        ],
+        breaks: [
+          sayLate(
+            'ferry',
+            2,
+            say(
+              'The ferry knew only its past answer, so it gave up after 900 ms. Sam had baked, and his “OK” came {gap} later.',
+            ),
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'The ferry added 400 ms to its measured 900 ms. So it was still waiting when the “OK” came, after {slowestMs} ms.',
+              hasMargin,
+              not(hasTimeout),
+            ),
+            keyMoment: answersInTime('ferry', 2),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
