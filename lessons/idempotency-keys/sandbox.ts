@@ -23,6 +23,11 @@ const hasFalseReceipt = run.violates('a receipt means a charge');
 const hasSecondKey = run.has({ type: 'sent', kind: 'order', contains: 2 });
 const deliversOneTry = run.has(tryArrives, 1);
 const serviceCrash = { type: 'crashed', node: 'till' } as const;
+const pressesWithSameKey = keyMoment(
+  { after: { type: 'sent', kind: 'order', nth: 3 } },
+  'Nora presses Pay again, and this try carries key 1 too.',
+  not(hasSecondKey),
+);
 const answersWithoutCharge = keyMoment(
   { after: { type: 'sent', kind: 'confirmation', nth: 2 } },
   'Key 1 is saved, so a second try gets no second charge.',
@@ -63,19 +68,104 @@ export default defineSandbox({
       id: 'same-key',
       label: 'Keep the key',
       off: withSecondPress('pay again'),
-      attack: ['off same-key', 'cut phone till from 160ms to 350ms'],
+      attack: ['off same-key', 'drop confirmation 1 till>phone', 'drop confirmation 2 till>phone'],
+      round: {
+        goal: 'Each press of Pay makes a new key again.',
+        prompt: 'No receipt comes in time, so Nora presses Pay again. Watch which key that try carries.',
+        cures: [
+          {
+            ...say(
+              'Nora’s second press carried key 1 too. Payments had saved that key, so it sent the receipt again, without a charge.',
+              hasGivenUp,
+              paysOnce,
+              hasReceipt,
+              run.inOrder(charge, { ...tryArrives, nth: 3 }),
+            ),
+            keyMoment: pressesWithSameKey,
+          },
+        ],
+      },
     },
     {
       id: 'transaction',
-      label: 'Transaction',
+      label: 'Use one transaction',
       off: { knobs: { 'saves-key': 'before the work' } },
-      attack: ['off transaction', 'crash till from 100ms to 200ms'],
+      attack: ['off transaction', 'crash till from 100ms to 150ms'],
+      round: {
+        goal: 'Payments saves the key first, and charges later. Get Nora a free pizza.',
+        start: ['off transaction', 'crash till from 300ms to 350ms'],
+        prompt: 'Payments crashes, and restarts 50 ms later. Drag the crash to a worse time.',
+        timeline: { ...timeline, untilUs: 480 * ms },
+        misses: [
+          say(
+            'Payments had saved the key and charged before it crashed. Can the crash come between those two writes?',
+            run.inOrder(charge, serviceCrash),
+          ),
+          say(
+            'Payments was back before the first try arrived, so nothing interrupted its two writes. Crash it later.',
+            not(run.has({ type: 'dropped' })),
+            run.inOrder(serviceCrash, tryArrives),
+          ),
+          say(
+            'Payments was down when the first try came, so it saved nothing, and the retry did it all. Crash it a little later.',
+            run.has({ type: 'dropped', kind: 'order' }),
+            paysOnce,
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'The crash came before the commit, so neither the key nor the charge was saved. The retry found no key, and charged once.',
+              run.inOrder(tryArrives, serviceCrash),
+              run.inOrder(serviceCrash, charge),
+              paysOnce,
+            ),
+            keyMoment: keyMoment(
+              { after: serviceCrash },
+              'Payments crashes with no key saved, and $0 charged.',
+              paysNothing,
+              run.has({ type: 'persisted', node: 'till' }, 0),
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'index',
       label: 'Unique index',
       off: { knobs: { 'saves-key': 'after the work' } },
-      attack: ['off index', 'delay phone till 150ms from 0ms to 150ms'],
+      attack: ['off index', 'late order 1 phone>till 170ms'],
+      round: {
+        goal: 'The database now accepts the same key twice. Make Nora pay twice.',
+        start: ['off index', 'late order 1 phone>till 30ms'],
+        prompt: 'Nora’s first try is a little late. Drag the head of its arrow, so that it meets her retry.',
+        timeline: { ...timeline, untilUs: 520 * ms },
+        misses: [
+          say(
+            'The receipt came before the phone had to retry, so there was only one try. Make it later.',
+            deliversOneTry,
+          ),
+          say(
+            'The first try had saved key 1 before the retry arrived. Make it later: a charge takes only 80 ms.',
+            run.inOrder(charge, { ...tryArrives, message: 2 }),
+          ),
+          say(
+            'Too late: the retry had already saved key 1, so the first try found it. Make them arrive closer together.',
+            run.inOrder(charge, { ...tryArrives, message: 1 }),
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'Both tries found no key, but the index let only one of them save key 1. The other got a receipt, and no second charge.',
+              paysOnce,
+              answersRepeat,
+              run.inOrder({ ...tryArrives, nth: 2 }, charge),
+            ),
+            keyMoment: answersWithoutCharge,
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -206,11 +296,7 @@ export default defineSandbox({
         answersRepeat,
         run.has({ type: 'sent', kind: 'order' }, { atLeast: 3 }),
       ),
-      keyMoment: keyMoment(
-        { after: { type: 'sent', kind: 'order', nth: 3 } },
-        'Nora presses Pay again, and this try carries key 1 too.',
-        not(hasSecondKey),
-      ),
+      keyMoment: pressesWithSameKey,
     },
     {
       ...say(
