@@ -29,6 +29,13 @@ const confirmsRepeat = keyMoment(
   isPostedOnce,
 );
 
+const refusesRepeat = keyMoment(
+  { after: { type: 'sent', kind: 'wrong address' } },
+  'The server refuses a comment that friends already see.',
+  isPostedOnce,
+  run.has(closes),
+);
+
 export default defineSandbox({
   replays: 'false-label',
   attack: ['drop confirmation 1 server>phone'],
@@ -55,18 +62,95 @@ export default defineSandbox({
       label: 'Keep trying',
       off: { knobs: { 'after-timeout': 'once' } },
       attack: ['off retry', 'drop confirmation 1 server>phone'],
+      round: {
+        goal: 'Your phone tries only once, and guesses after 1 s of silence.',
+        prompt: 'No answer reaches your phone in time. Compare its label with what your friends see.',
+        cures: [
+          {
+            ...say(
+              'Your phone didn’t guess. It kept saying “sending”, tried again, and changed the label only when the server answered.',
+              isSent,
+              run.has(retry),
+            ),
+            keyMoment: keyMoment(
+              { after: retry },
+              'Your phone tries again, and still says “sending”.',
+              isStillSending,
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'keys',
       label: 'Detect repeats',
       off: { knobs: { deduplication: 'never' } },
-      attack: ['off keys', 'drop confirmation 1 server>phone'],
+      attack: ['off keys', 'late confirmation 1 server>phone 1100ms'],
+      round: {
+        goal: 'Your phone keeps trying, but the server ignores keys. Get two posts.',
+        start: ['off keys', 'late confirmation 1 server>phone 200ms'],
+        prompt: 'The server’s answer is a little late. Drag the head of its arrow to the right.',
+        misses: [
+          say(
+            'The answer came within 1 s, so your phone sent no second try. Make the answer later.',
+            isSent,
+            not(run.has(retry)),
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'The second try had the same key as the first. So the server answered “I have it”, and didn’t post it again.',
+              isPostedOnce,
+              run.has(secondConfirmation),
+            ),
+            keyMoment: confirmsRepeat,
+          },
+        ],
+      },
     },
     {
       id: 'key-first',
-      label: 'Detect after closing',
+      label: 'Check the key first',
       off: { params: { duplicateReply: 'confirmation' } },
-      attack: ['off key-first', 'cut phone server from 300ms to 800ms', 'action from 900ms'],
+      attack: ['off key-first', 'drop confirmation 1 server>phone', 'action from 700ms'],
+      round: {
+        goal: 'Once comments close, the server refuses even a repeat. Get a false label.',
+        start: ['off key-first', 'drop confirmation 1 server>phone', 'action from 1700ms'],
+        prompt: 'The first answer is lost, so your phone retries. Drag “Nora closes” along the timeline.',
+        misses: [
+          say(
+            'Comments closed only after the server had confirmed your retry, so “sent” is true. Close them earlier.',
+            isSent,
+            run.inOrder(secondConfirmation, closes),
+          ),
+          say(
+            'Comments closed before your first try arrived, so “refused” is true. Let the server post it first.',
+            saysRefused,
+            isUnposted,
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The server posted your first try. Then comments closed, and it refused your retry without looking at the key.',
+              saysRefused,
+              isPostedOnce,
+            ),
+            keyMoment: refusesRepeat,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Comments had closed, but the server looked at the key first. It had posted this comment, so it said “I have it” again.',
+              isSent,
+              run.inOrder(closes, secondConfirmation),
+            ),
+            keyMoment: confirmsRepeat,
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -106,12 +190,7 @@ export default defineSandbox({
         hasLied,
         saysRefused,
       ),
-      keyMoment: keyMoment(
-        { after: { type: 'sent', kind: 'wrong address' } },
-        'The server refuses a comment that friends already see.',
-        isPostedOnce,
-        run.has(closes),
-      ),
+      keyMoment: refusesRepeat,
     },
     ...wrongGuesses,
     say('Your phone was down, so you couldn’t write the comment.', hasSentNothing),
