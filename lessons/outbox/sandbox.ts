@@ -37,6 +37,8 @@ import {
 import createTimeline from './timeline';
 
 const timeline = createTimeline(BEN, 2800);
+/** Here the bar decides, and not one message. */
+const overview = { ...timeline, arrows: timeline.arrows.filter(({ isDeciding }) => !isDeciding) };
 
 const isAnnIgnored = [...isUnshipped(ANN), run.has(arrival(ANN))];
 const isLost = run.hasStatus('violated');
@@ -45,6 +47,15 @@ const isAllThanked = run.has({ type: 'completed', outcome: 'ok' }, 2);
 const wasInterrupted = run.hasFacts({ wasInterrupted: true });
 const hasRepeated = run.has({ type: 'sent', kind: 'ship' }, { atLeast: 3 });
 const isUntested = not(anyOf(wasInterrupted, hasRepeated, disturbed('ship'), disturbed('shipped')));
+
+const annIsFirst = run.inOrder(arrival(ANN), { ...arrival(BEN), nth: 1 });
+const sendsAfterRestart = (name: string, number: number) =>
+  keyMoment(
+    { after: telling(number) },
+    `The shop is back, and sends ${name}’s “ship” from the outbox.`,
+    hasOutbox,
+    run.has(shopRestart),
+  );
 
 export default defineSandbox({
   replays: 'keep-bens-money',
@@ -63,26 +74,102 @@ export default defineSandbox({
   faultDurationUs: 300 * ms,
   canResizeFaults: true,
   settleUs: 2 * second,
-  // Here the bar decides, and not one message.
-  timeline: { ...timeline, arrows: timeline.arrows.filter(({ isDeciding }) => !isDeciding) },
+  timeline: overview,
   switches: [
     {
       id: 'outbox',
-      label: 'Outbox',
+      label: 'Use an outbox',
       off: { knobs: { notification: 'after saving' } },
-      attack: ['off outbox', 'crash shop'],
+      attack: ['off outbox', 'crash shop from 1900ms to 2200ms'],
+      round: {
+        goal: 'The shop is back to a dual write: it saves the order, and then sends “ship”.',
+        prompt: 'The shop crashes just after it has saved Ben’s order. Watch whether his lamp leaves.',
+        timeline: { ...overview, untilUs: 3400 * ms },
+        cures: [
+          {
+            ...say(
+              '“Ship” was saved with Ben’s order, so the relay sent it after the restart. The crash cost Ben only his “thanks”.',
+              run.inOrder(saving(BEN), shopCrash),
+              run.inOrder(shopCrash, telling(BEN)),
+              hasParcel(BEN),
+              not(isAllThanked),
+            ),
+            keyMoment: sendsAfterRestart('Ben', BEN),
+          },
+        ],
+      },
     },
     {
       id: 'ignore',
       label: 'Ignore repeats',
       off: { knobs: { deduplicates: false } },
-      attack: ['off ignore', 'drop shipped 1 warehouse>shop'],
+      attack: ['off ignore', 'late shipped 2 warehouse>shop 600ms'],
+      round: {
+        goal: 'The warehouse ships a lamp for every message. Get Ben a second lamp.',
+        start: ['off ignore', 'late shipped 2 warehouse>shop 20ms'],
+        prompt:
+          'The warehouse confirms Ben’s “ship” a little late. Drag the head of that arrow to the right.',
+        timeline: { ...overview, untilUs: 3400 * ms },
+        misses: [
+          say(
+            'The confirmation emptied the outbox before the relay’s next try, which is due after 0.6 s. Make it later.',
+            not(hasRepeated),
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'The relay still sent Ben’s “ship” again. But the warehouse had saved #2, so it only confirmed, and shipped nothing more.',
+              run.has(arrival(BEN), { atLeast: 2 }),
+              not(hasExtra),
+            ),
+            keyMoment: keyMoment(
+              { after: { ...arrival(BEN), nth: 2 } },
+              'Ben’s #2 is here again, and no second lamp leaves.',
+              hasParcel(BEN),
+              not(hasExtra),
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'numbers',
       label: 'Keep every number',
       off: { params: { remembersOnlyHighest: true } },
-      attack: ['off numbers', 'cut shop warehouse from 900ms to 1800ms'],
+      attack: ['off numbers', 'cut shop warehouse from 900ms to 1700ms'],
+      round: {
+        goal: 'The warehouse remembers only its highest order number. Lose Ann’s lamp.',
+        start: ['off numbers', 'cut shop warehouse from 2450ms to 3250ms'],
+        prompt: 'Ann’s order is #1, and Ben’s is #2. Drag the cut, so that his “ship” arrives before hers.',
+        timeline: { ...overview, untilUs: 3400 * ms },
+        misses: [
+          say(
+            'Your cut stopped Ann’s “ship”, but a repeat still arrived before Ben’s. Stop her repeat too, and let his through.',
+            run.has({ type: 'dropped', kind: 'ship', message: 1 }),
+            annIsFirst,
+          ),
+          say(
+            'Ann’s first “ship” got through, so the numbers arrived in order. Move the cut onto that arrow.',
+            annIsFirst,
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'Ann’s #1 still arrived after Ben’s #2. But #1 wasn’t among the saved numbers, so the warehouse shipped her lamp.',
+              not(annIsFirst),
+              hasParcel(ANN),
+            ),
+            keyMoment: keyMoment(
+              { before: arrival(ANN) },
+              'Ann’s #1 is arriving, and only #2 is saved.',
+              hasParcel(BEN),
+              not(hasParcel(ANN)),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -166,12 +253,7 @@ export default defineSandbox({
         run.inOrder(saving(number), shopCrash),
         run.inOrder(shopCrash, telling(number)),
       ),
-      keyMoment: keyMoment(
-        { after: telling(number) },
-        `The shop is back, and sends ${name}’s “ship” from the outbox.`,
-        hasOutbox,
-        run.has(shopRestart),
-      ),
+      keyMoment: sendsAfterRestart(name, number),
     })),
     say('A “thanks” came late or not at all. The shop sends it at most once.', not(isAllThanked)),
     say(
