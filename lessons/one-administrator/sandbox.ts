@@ -1,4 +1,16 @@
-import { allOf, anyOf, defineSandbox, disturbed, not, now, run, say, used } from '#/course/author';
+import {
+  allOf,
+  anyOf,
+  defineSandbox,
+  disturbed,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  used,
+} from '#/course/author';
 import {
   hasAllPizzas,
   hasLostAddress,
@@ -6,11 +18,13 @@ import {
   hasTimeout,
   isNewNameEarly,
   isOldNameLate,
+  lastOldOrder,
   liveRename,
   losesOrder,
   newNameArrives,
   oldNameArrives,
   readsBothNames,
+  samReads,
 } from './rename';
 import { fiveOrders, withDeployTimes } from './scenario';
 
@@ -30,22 +44,100 @@ export default defineSandbox({
   variant: { ...withDeployTimes(2, 3, 3, 2.5), params: { ...fiveOrders, extendsDualRead: true } },
   switches: [
     {
-      id: 'first',
-      label: 'Sam goes first',
-      off: { knobs: { 'kitchen-deploys': 4 } },
-      attack: ['off first', 'slider 0.5'],
-    },
-    {
       id: 'both',
       label: 'Read both names',
       off: { knobs: { 'dual-read': 0 } },
-      attack: ['off both', 'slider 1.3'],
+      attack: ['off both'],
+      round: {
+        goal: 'Sam’s new code reads only “deliverTo”, and he deploys it before the apps.',
+        prompt: 'Sam switches at 2 s, and the apps at 3 s. Watch the orders that arrive in between.',
+        breaks: [
+          {
+            ...say(
+              'Both apps still sent “address”, but Sam had already removed that name. So {lost} pizzas have no address.',
+              isOldNameLate,
+              run.counts('lost', 2),
+            ),
+            keyMoment: oldNameArrives,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Sam’s new code still read “address”, so he understood the last old orders as well as the first new ones.',
+              hasAllPizzas,
+              readsBoth,
+            ),
+            keyMoment: keyMoment(
+              { before: lastOldOrder('phone') },
+              'An “address” is arriving, and Sam reads both names.',
+              samReads(true, true),
+            ),
+          },
+        ],
+      },
+    },
+    {
+      id: 'first',
+      label: 'Sam goes first',
+      off: { knobs: { 'kitchen-deploys': 4 } },
+      attack: ['off first'],
+      round: {
+        goal: 'Sam’s new code reads both names, but he deploys it after the apps.',
+        prompt: 'The apps switch at 3 s, and Sam at 4 s. Watch the first orders that say “deliverTo”.',
+        breaks: [
+          {
+            ...say(
+              'The first “deliverTo” orders met Sam’s old code. Code that reads both names helps only once it runs.',
+              ...isNewNameEarly,
+            ),
+            keyMoment: newNameArrives,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Sam deployed at 2 s, before the apps. So he could read “deliverTo” before any app had sent that name.',
+              hasAllPizzas,
+            ),
+            keyMoment: readsBothNames,
+          },
+        ],
+      },
     },
     {
       id: 'count',
       label: 'Count old orders',
       off: { params: { extendsDualRead: false } },
-      attack: ['off count', 'delay phone kitchen 1780ms'],
+      attack: ['off count', 'late order 3 phone>kitchen 2000ms'],
+      round: {
+        goal: 'Sam removes “address” at a fixed time. Make a pizza lose its address.',
+        start: ['off count', 'late order 3 phone>kitchen 300ms'],
+        prompt: 'The phone’s last “address” order is a little late. Drag the head of its arrow to the right.',
+        // The axis ends before the count is fooled too, as in the last puzzle.
+        timeline: { ...liveRename.timeline, untilUs: 5250 * ms },
+        misses: [
+          say(
+            'That order arrived while Sam still read both names. Where does “both” end on his lane?',
+            hasAllPizzas,
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'The web shop’s last old order restarted Sam’s wait of 2.5 s. So he still read “address” when the late order came.',
+              hasAllPizzas,
+              waitsForSilence,
+              run.inOrder(lastOldOrder('web'), lastOldOrder('phone')),
+            ),
+            keyMoment: keyMoment(
+              { before: lastOldOrder('phone') },
+              'The late “address” is arriving, and Sam still reads both names.',
+              samReads(true, true),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
