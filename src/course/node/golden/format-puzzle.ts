@@ -174,7 +174,7 @@ function formatTries(
     ...initial.marks,
     ...plays.flatMap((tries) => {
       const [first = ''] = tries.split(TRY_SEPARATOR);
-      const { verdict, outcome, reason, runHash, marks } = drawTry(first.split(', '));
+      const { verdict, outcome, reason, runHash, marks } = drawTry(first ? first.split(', ') : []);
       return [`${verdict}: ${formatOutcome(outcome, null)} > ${reason}`, `  #${runHash} ${tries}`, ...marks];
     }),
   ];
