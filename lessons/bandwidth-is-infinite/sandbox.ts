@@ -95,7 +95,7 @@ export default defineSandbox({
         cures: [
           {
             ...say(
-              'At 160 kB per second, the link sent the waiting pictures sooner, so “done” took {late} s. It still had to drop some.',
+              'At 160 kB per second, the link sent the waiting pictures sooner, so “done” took {late} s. The buffer still dropped some.',
               hasOverflowed,
               isSeenInTime,
             ),
