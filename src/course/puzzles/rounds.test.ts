@@ -5,6 +5,7 @@ import { getLiveMoveId, type LiveMove } from './live-moves';
 import { surveyHandles } from './round-tracks';
 import { findHandle, getRoundResult, isWithinRound, type LoadedRound, loadRound } from './rounds';
 import type { LoadedSandbox } from './sandbox';
+import { hasWonSandbox } from './sandbox-keys';
 
 const cluster = (await loadSandboxes(['raft']))[0] as LoadedSandbox;
 const rounds = cluster.sandbox.switches.map((safeguard) => loadRound(cluster, safeguard) as LoadedRound);
@@ -58,4 +59,13 @@ test('the survey suggests a harmless start, and an attack that the safeguard sto
     return getRoundResult(disk, judgeTry(disk.system, disk.module, parse(...ids))).state;
   });
   expect(states).toEqual(['harmless', 'broken']);
+});
+
+test.each([
+  [['round majority', 'round once', 'round disk'], true],
+  [['round majority', 'round once', 'free play'], false],
+  [['sandbox-1'], true],
+])('with wins of %j, the sandbox is won: %s', (names, isWon) => {
+  const keys = names.map((name) => `${cluster.sandbox.replays}/${name}`);
+  expect(hasWonSandbox(cluster.sandbox, (key) => keys.includes(key))).toBe(isWon);
 });

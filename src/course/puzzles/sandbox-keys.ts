@@ -16,3 +16,11 @@ export const listSandboxGoalIds = ({ switches }: Sandbox): string[] => [
 export const getRoundKey = ({ replays }: Sandbox, { id }: Safeguard): string => `${replays}/round ${id}`;
 
 export const getFreePlayKey = ({ replays }: Sandbox): string => `${replays}/free play`;
+
+/** The ids of the sandboxes' harder goals, which rounds have replaced in 4.0. */
+const RETIRED_GOAL_IDS = ['sandbox-1', 'sandbox-2', 'retry-in-silence', 'unconfirmed-price'];
+
+/** True once every round is won. A win of the sandbox's former harder goal counts for them all. */
+export const hasWonSandbox = (sandbox: Sandbox, isWon: (key: string) => boolean): boolean =>
+  sandbox.switches.every((safeguard) => isWon(getRoundKey(sandbox, safeguard))) ||
+  RETIRED_GOAL_IDS.some((id) => isWon(`${sandbox.replays}/${id}`));
