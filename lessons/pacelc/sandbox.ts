@@ -27,6 +27,7 @@ import {
   needsOneReply,
   neverSaved,
   readsOldCopy,
+  replyArrives,
 } from './conditions';
 import scenario, { writeOneReadOne, writeTwoReadTwo } from './scenario';
 import timeline from './timeline';
@@ -57,6 +58,23 @@ const areCitiesUndisturbed = not(
 const isUntested = [not(isReadSlow), areCitiesUndisturbed, not(disturbed('write'))];
 const showsUnconfirmedPrice = [not(hasAnsweredLeo), gets('bob', '$12'), gets('ann', '$12')];
 const readAt = (node: string, at: number) => ({ id: `${node}-reads`, at, node, op: { f: 'read' } });
+const storeReachesDublin = { type: 'delivered', kind: 'store', from: 'singapore', to: 'dublin' } as const;
+const readReachesDublin = { type: 'delivered', kind: 'read', to: 'dublin' } as const;
+const replyToBob = (from: string) => ({ type: 'delivered', kind: 'value', from, to: 'dublin' }) as const;
+/** Leo's write stays in Singapore, and is never confirmed. */
+const strandsWrite = ['off repair', 'drop store 1 singapore>dublin', 'drop store 1 singapore>york'];
+const asksAfterBob = keyMoment(
+  { before: { type: 'delivered', kind: 'read', to: 'york' } },
+  'Bob got $12, but Ann asks New York, which still has $10.',
+  gets('bob', '$12'),
+  not(hasNewPrice('york')),
+);
+/** A round draws only those messages of the reads that it is about. */
+const showReads = (...arrows: typeof timeline.arrows) => ({
+  ...timeline,
+  untilUs: 700 * ms,
+  arrows: [...timeline.arrows.filter(({ on }) => on.kind !== 'value'), ...arrows],
+});
 
 export default defineSandbox({
   replays: 'keep-leo-waiting',
@@ -92,13 +110,94 @@ export default defineSandbox({
       id: 'quorums',
       label: 'Quorums of 2',
       off: writeOneReadOne,
-      attack: ['off quorums', 'delay dublin singapore 200ms'],
+      attack: ['off quorums', 'late store 1 singapore>dublin 200ms'],
+      round: {
+        goal: 'Writes and reads use only one copy. Show Bob $10 after “saved”.',
+        start: ['off quorums', 'late store 1 singapore>dublin 20ms'],
+        prompt: 'Bob reads in Dublin. Drag the head of the arrow that takes $12 there, to make it later.',
+        timeline: showReads({ on: { type: 'sent', kind: 'value', from: 'york' } }),
+        misses: [
+          say(
+            'The $12 reached Dublin {gap} before Bob’s read did. Make it arrive after his read.',
+            run.inOrder(storeReachesDublin, readReachesDublin),
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'The write and Bob’s read both included New York, so he got $12. The price: Leo waited {writeMs} ms, and Bob waited too.',
+              gets('bob', '$12'),
+              run.inOrder({ ...replyArrives, from: 'york' }, { type: 'sent', kind: 'answer', to: 'leo' }),
+              run.has({ ...replyToBob('york'), contains: '$12' }),
+            ),
+            keyMoment: keyMoment(
+              { after: readReachesDublin },
+              'Dublin still has $10, but it asks the other cities first.',
+              not(hasNewPrice('dublin')),
+              hasNewPrice('york'),
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'repair',
       label: 'Read repair',
       off: { params: { writeBack: false } },
-      attack: ['off repair', 'slider 500', 'drop store 1 singapore>dublin', 'drop query 1 dublin>york'],
+      attack: [...strandsWrite, 'cut dublin york from 230ms to 290ms'],
+      round: {
+        goal: 'Read repair is off. Show Bob $12, and then Ann $10.',
+        start: [...strandsWrite, 'cut dublin york from 80ms to 140ms'],
+        prompt: 'Only Singapore has $12. Drag the short cut, so that Bob’s read needs Singapore’s reply.',
+        timeline: showReads(
+          { on: { type: 'sent', kind: 'query' }, label: '' },
+          { on: { type: 'sent', kind: 'value' } },
+        ),
+        misses: [
+          say(
+            'Leo never heard “saved”, so $10 is allowed. New York answered Bob first: can you stop that reply?',
+            gets('bob', '$10'),
+            gets('ann', '$10'),
+            not(isSaved),
+          ),
+          say(
+            'Too late: the cut hit Ann’s read. Leo never heard “saved”, so $10 and then $12 is allowed.',
+            gets('bob', '$10'),
+            gets('ann', '$12'),
+            not(isSaved),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'Bob’s read found $12 in Singapore, but stored it nowhere. Ann’s read used the other two cities, which had $10.',
+              isBackwards,
+              not(hasNewPrice('dublin')),
+              not(hasNewPrice('york')),
+            ),
+            keyMoment: asksAfterBob,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Bob’s read stored $12 in two cities before it answered, so Ann got $12 too. The price: Bob waited {readMs} ms.',
+              gets('bob', '$12'),
+              gets('ann', '$12'),
+              run.inOrder(
+                { type: 'delivered', kind: 'stored', to: 'dublin' },
+                { type: 'completed', node: 'bob' },
+              ),
+            ),
+            keyMoment: keyMoment(
+              { before: { type: 'delivered', kind: 'store', from: 'dublin', to: 'york' } },
+              'Bob waits while his read takes $12 to New York.',
+              not(hasNewPrice('york')),
+              isUnserved('bob'),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -135,12 +234,7 @@ export default defineSandbox({
         'Leo was still waiting for “saved”. One read found the $12, and a later read used only copies without it.',
         isBackwards,
       ),
-      keyMoment: keyMoment(
-        { before: { type: 'delivered', kind: 'read', to: 'york' } },
-        'Bob got $12, but Ann asks New York, which still has $10.',
-        gets('bob', '$12'),
-        not(hasNewPrice('york')),
-      ),
+      keyMoment: asksAfterBob,
     },
     say(
       'Leo’s request never reached Singapore, so $10 is still right. Quorums don’t cover the way to his own city.',
@@ -226,12 +320,4 @@ export default defineSandbox({
     ),
     say('That was luck: R + W is only 2, but $12 reached both customers’ cities in time.'),
   ],
-  // Adds that a write that was never confirmed can still be read.
-  harderGoal: {
-    id: 'unconfirmed-price',
-    text: 'Show Ann and Bob $12, but never let Singapore say “saved”.',
-    when: showsUnconfirmedPrice,
-    hint: 'When do the other cities have the $12, and when does Singapore know that?',
-    solution: ['crash singapore from 150ms'],
-  },
 });
