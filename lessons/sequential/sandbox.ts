@@ -1,6 +1,7 @@
 import { anyOf, defineSandbox, disturbed, keyMoment, ms, not, now, run, say, used } from '#/course/author';
 import {
   agreeOn,
+  annPressesFirst,
   arrivalIn,
   getsNumberOne,
   hasTwoWinners,
@@ -53,19 +54,90 @@ export default defineSandbox({
       label: 'Lisbon numbers all buzzes',
       off: { knobs: { order: 'arrival' } },
       attack: ['off sequencer', 'slider 40'],
+      round: {
+        goal: 'There is no sequencer, so each screen shows the buzzes as they arrive.',
+        prompt: 'Neither city hears of the other’s buzz in time. Watch who wins on each screen.',
+        cures: [
+          {
+            ...say(
+              'Lisbon gave Ben’s buzz number 1, and both screens followed. The price: Ann pressed first, but her buzz had to travel.',
+              ...agreeOn('Ben'),
+              annPressesFirst,
+              not(isIncomplete),
+            ),
+            keyMoment: getsNumberOne('Ben'),
+          },
+        ],
+      },
     },
     {
       id: 'hold',
       label: 'Wait for missing numbers',
       off: { params: { holdsBack: false } },
-      attack: ['off hold', 'drop post 1 Lisbon>Oslo'],
+      attack: ['off hold', 'slider 10', 'late post 1 Lisbon>Oslo 40ms'],
+      round: {
+        goal: 'Oslo no longer waits for a missing number. Get two winners.',
+        start: ['off hold', 'slider 10', 'late post 1 Lisbon>Oslo 2ms'],
+        prompt: 'Lisbon sends number 1, Ann, and then number 2. Drag the head of number 1’s arrow.',
+        timeline: { ...timeline, untilUs: 90 * ms },
+        misses: [
+          say(
+            'Number 1 still reached Oslo before number 2, so both screens put Ann first. Make it later.',
+            ...agreeOn('Ann'),
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'Oslo saw that number 1 was missing, and held number 2 back. The price: its screen stayed empty for longer.',
+              run.counts('released', 1),
+              ...agreeOn('Ann'),
+            ),
+            keyMoment: holdsNumberTwo,
+          },
+        ],
+      },
     },
     {
       id: 'resend',
       label: 'Resend until confirmed',
       off: { params: { resendUs: 0 } },
-      attack: ['off resend', 'drop post 2 Lisbon>Oslo'],
-      isAboutPrice: true,
+      attack: ['off resend', 'cut Oslo Lisbon from 45ms to 65ms'],
+      round: {
+        goal: 'Each message is sent only once. Keep a buzz off a screen for ever.',
+        start: ['off resend', 'cut Oslo Lisbon from 120ms to 140ms'],
+        prompt: 'The link fails for only 20 ms. Drag that cut onto a buzz.',
+        harm: [isIncomplete],
+        misses: [
+          say('Both screens already had both buzzes when the cut began. Cut earlier.', not(isIncomplete)),
+        ],
+        cures: [
+          {
+            ...say(
+              'The cut stopped Ann’s buzz, so Oslo sent it again. It reached both screens, but too late to win.',
+              run.has({ type: 'dropped', kind: 'request' }),
+              ...agreeOn('Ben'),
+            ),
+            keyMoment: keyMoment(
+              { after: { type: 'sent', kind: 'request', nth: 2 } },
+              'Ann’s buzz has no number yet, so Oslo sends it again.',
+              not(now.stores('Lisbon', 'screen', 'Ann')),
+            ),
+          },
+          {
+            ...say(
+              'Oslo never confirmed what the cut had stopped, so Lisbon sent it again. Oslo’s screen was late, but complete.',
+              losesBuzz,
+              not(isIncomplete),
+            ),
+            keyMoment: keyMoment(
+              { after: { type: 'sent', kind: 'post', nth: 3 } },
+              'Oslo’s screen still lacks a buzz, so Lisbon sends it again.',
+              isIncomplete,
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
