@@ -65,6 +65,7 @@ const waitsForProposal = keyMoment(
   not(sees('Bob', PROPOSAL)),
   not(sees('Bob', QUESTION)),
 );
+const losesPostOf = (from: string) => run.has({ ...lostPost, from });
 
 export default defineSandbox({
   replays: 'delete-the-table',
@@ -82,13 +83,98 @@ export default defineSandbox({
       label: 'Wait for causes',
       off: { knobs: { hold: 'arrival' } },
       attack: ['off causes', 'slider 5'],
+      round: {
+        goal: 'The phones don’t wait for causes, but show each message as it arrives.',
+        prompt: 'Ann’s question doesn’t reach Cem in time. Watch what he makes of Bob’s “Yes.”',
+        cures: [
+          {
+            ...say(
+              '“Yes.” depended on Ann’s question, so Cem’s phone held it until the question came. The price: he saw “Yes.” later.',
+              ...cemHeldAnswer,
+              questionFirst,
+            ),
+            keyMoment: waitsForQuestion,
+          },
+        ],
+      },
     },
     {
       id: 'resend',
       label: 'Resend after 8 s',
       off: { params: { resendUs: 0 } },
-      attack: ['off resend', 'drop post 1 Ann>Cem'],
-      isAboutPrice: true,
+      attack: ['off resend', 'cut Ann Cem from 1800ms to 2800ms'],
+      round: {
+        goal: 'Phones wait for causes, but never resend. Make one wait for ever.',
+        start: ['off resend', 'cut Ann Cem from 5500ms to 6500ms'],
+        prompt: 'Ann and Cem lose their link for 1 s. Drag that cut onto a message that “Yes.” depends on.',
+        harm: [isIncomplete, isHolding],
+        misses: [
+          say(
+            'Both questions had already crossed this link, so no cause was missing. Cut earlier.',
+            not(isIncomplete),
+            not(run.has(lostPost)),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The cut stopped both questions. Bob had seen them, so Ann’s and Cem’s phones hold his “Yes.” back for ever.',
+              losesPostOf('Cem'),
+              losesPostOf('Ann'),
+              not(sees('Ann', ANSWER)),
+              not(sees('Cem', ANSWER)),
+            ),
+            keyMoment: waitsForQuestion,
+          },
+          {
+            ...say(
+              'The cut stopped Ann’s question, and nothing sends it again. So Cem’s phone holds “Yes.” back for ever.',
+              losesPostOf('Ann'),
+              not(sees('Cem', ANSWER)),
+            ),
+            keyMoment: waitsForQuestion,
+          },
+          {
+            ...say(
+              'The cut stopped “Delete it?”, which Bob had seen. So Ann’s phone holds his “Yes.” back for ever.',
+              losesPostOf('Cem'),
+              not(sees('Ann', ANSWER)),
+            ),
+            keyMoment: keyMoment(
+              { after: postDelivery(ANSWER, 'Ann') },
+              'Cem’s message is missing, so Ann’s phone holds “Yes.”',
+              not(sees('Ann', PROPOSAL)),
+              not(sees('Ann', ANSWER)),
+            ),
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Cem’s phone hadn’t confirmed Ann’s question, so her phone sent it again. Then his phone could show “Yes.” too.',
+              losesPostOf('Ann'),
+              questionFirst,
+            ),
+            keyMoment: keyMoment(
+              { before: postDelivery(QUESTION) },
+              'The second copy of Ann’s question is about to free “Yes.”',
+              not(sees('Cem', ANSWER)),
+            ),
+          },
+          {
+            ...say(
+              'Ann’s phone hadn’t confirmed “Delete it?”, so Cem’s phone sent it again. Then her phone could show “Yes.” too.',
+              losesPostOf('Cem'),
+              sees('Ann', ANSWER),
+            ),
+            keyMoment: keyMoment(
+              { before: postDelivery(PROPOSAL, 'Ann') },
+              'The second copy of Cem’s question is about to free “Yes.”',
+              not(sees('Ann', ANSWER)),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -215,12 +301,4 @@ export default defineSandbox({
       questionFirst,
     ),
   ],
-  // Adds that causal order isn't a total order.
-  harderGoal: {
-    id: 'sandbox-2',
-    text: 'Stay causal. Show Ann and Cem the full chat in two orders.',
-    when: [...hasTwoOrders, not(isIncomplete)],
-    hint: 'Which two messages could be written without either author seeing the other?',
-    solution: ['delay Ann Cem 1000ms'],
-  },
 });
