@@ -20,6 +20,7 @@ import {
   eatsAlone,
   FOODS,
   FRIENDS,
+  hasInOrder,
   isReplyFirst,
   READS,
   replyFirst,
@@ -31,7 +32,6 @@ import { dinner, sequentialFast } from './scenario';
 import { orderTimeline } from './timeline';
 
 const hasSequencer = now.params({ order: 'first is sequencer' });
-const holdsBack = now.params({ holdsBack: true });
 const isUndecided = anyOf(...FRIENDS.map((name) => chooses({ [name]: null })));
 const isUntested = [not(isUndecided), not(anyOf(used('slider'), disturbed('post'), disturbed('request')))];
 const haveTwoOrders = run.violates('sequential');
@@ -43,6 +43,7 @@ const wasHeldBack = run.counts('released', { atLeast: 1 });
 const losesPost = run.has({ type: 'dropped', kind: 'post' });
 /** On a normal day, Ann's round trip to the sequencer takes 60 ms. */
 const hasWaited = run.counts('wrote', { atLeast: 61 });
+const allPick = (idea: string) => chooses({ Ann: idea, Bob: idea, Cem: idea });
 
 export default defineSandbox({
   replays: 'two-restaurants',
@@ -69,16 +70,70 @@ export default defineSandbox({
   timeline: { ...orderTimeline, untilUs: 440 * ms },
   switches: [
     {
-      id: 'sequencer',
-      label: 'One sequencer',
-      off: { knobs: { consistency: 'causal' } },
-      attack: ['off sequencer', 'delay Ann Bob 50ms'],
-    },
-    {
       id: 'hold',
       label: 'Hold early messages back',
       off: { params: { holdsBack: false } },
       attack: ['off hold', 'off sequencer', 'slider 180'],
+      round: {
+        goal: 'There is no sequencer, and no server holds an early message back.',
+        prompt: 'Bob’s “Sushi?” doesn’t reach Cem in time. Watch what Cem reads above “OK.”',
+        cures: [
+          {
+            ...say(
+              'Cem’s server held “OK.” until “Sushi?” came, so he picked sushi too. That is causal consistency: no reply comes first.',
+              wasHeldBack,
+              hasInOrder('Cem', 'Sushi?', 'OK.'),
+              allPick('Sushi?'),
+            ),
+            keyMoment: keyMoment(
+              { after: { type: 'delivered', kind: 'post', to: 'Cem', contains: 'OK.' } },
+              '“OK.” is here, but Cem’s server waits for “Sushi?”',
+              not(now.stores('Cem', 'screen', 'OK.')),
+              not(now.stores('Cem', 'screen', 'Sushi?')),
+            ),
+          },
+        ],
+        timeline: { ...orderTimeline, untilUs: 280 * ms },
+      },
+    },
+    {
+      id: 'sequencer',
+      label: 'One sequencer',
+      off: { knobs: { consistency: 'causal' } },
+      attack: ['off sequencer', 'delay Ann Bob 50ms from 10ms to 40ms'],
+      round: {
+        goal: 'The chat is causal, but has no sequencer. Give Ann and Bob two orders.',
+        start: ['off sequencer', 'delay Ann Bob 50ms from 100ms to 130ms'],
+        prompt:
+          'The link between Ann and Bob is briefly slow. Drag that delay, so that their suggestions cross.',
+        timeline: { ...orderTimeline, untilUs: 260 * ms },
+        misses: [
+          say(
+            'Bob had “Pizza?” before he wrote “Sushi?”, so causal order put it first for everybody. Delay “Pizza?”.',
+            ...FRIENDS.map((name) => hasInOrder(name, 'Pizza?', 'Sushi?')),
+          ),
+        ],
+        breaks: [
+          {
+            ...differentOrders('Bob'),
+            text: 'Ann and Bob each wrote before seeing the other’s suggestion. Causal consistency lets each server put its own first.',
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Bob’s server numbered “Sushi?” first, and every chat followed. The price: Ann waited {wrote} ms for her own message.',
+              ...FRIENDS.map((name) => hasInOrder(name, 'Sushi?', 'Pizza?')),
+              hasWaited,
+            ),
+            keyMoment: keyMoment(
+              { after: shows('Bob', 'Sushi?') },
+              'The sequencer puts “Sushi?” first, while Ann still waits.',
+              not(now.stores('Ann', 'screen', 'Pizza?')),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -181,12 +236,4 @@ export default defineSandbox({
       ),
     },
   ],
-  // Adds that sequential consistency allows a stale read.
-  harderGoal: {
-    id: 'sandbox-1',
-    text: 'With both switches on, make Ann eat alone.',
-    when: [eatsAlone('Ann'), hasSequencer, holdsBack],
-    hint: 'One order doesn’t mean an up-to-date chat. What has Ann read when she answers?',
-    solution: ['drop post 2 Bob>Ann'],
-  },
 });
