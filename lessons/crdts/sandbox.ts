@@ -22,6 +22,24 @@ const isInSync = allOf(hasAllEdits, not(areDifferent));
 const undoesEdit = anyOf(isLost('ham'), isLost('tea'), isBack);
 const keepsEdits = endsWith('ham', 'tea');
 const hasNoConflict = [keepsEdits, warnsSam, run.inOrder(kimGetsHam, kimAdds)];
+const hasTombstone = now.node('kim', { durable: { list: { removed: ['cheese 0'] } } });
+const leavesSamUnaware = ['off tombstones', 'drop list 1 kim>sam'];
+const oldList = { kind: 'list', from: 'sam', message: 1 } as const;
+const oldListArrives = { type: 'delivered', ...oldList } as const;
+const samConfirms = { type: 'delivered', kind: 'merged', to: 'kim', nth: 1 } as const;
+const cheeseJoinsTea = {
+  type: 'persisted',
+  node: 'kim',
+  contains: ['cheese 0', 'ham sam1', 'tea kim1'],
+} as const;
+const LOOKED_NEW =
+  'An old list reached Kim’s phone after it had erased the tombstone, so the cheese looked new.';
+const meetsNoTombstone = (before: Parameters<typeof run.has>[0]) =>
+  keyMoment(
+    { before },
+    'Kim’s tombstone is gone, and an old list with cheese is arriving.',
+    not(hasTombstone),
+  );
 
 export default defineSandbox({
   replays: 'undo-the-deletion',
@@ -37,15 +55,101 @@ export default defineSandbox({
   switches: [
     {
       id: 'or-set',
-      label: 'OR-set',
+      label: 'Merge as an OR-set',
       off: { knobs: { merge: 'last writer wins' } },
-      attack: ['off or-set', 'drop list 1 kim>sam'],
+      attack: ['off or-set', 'late list 1 kim>sam 800ms'],
+      round: {
+        goal: 'Without the OR-set, the later list wins. Bring the cheese back.',
+        start: ['off or-set', 'late list 1 kim>sam 50ms'],
+        prompt: 'The first arrow takes Kim’s deletion to Sam. Drag its head to make it later.',
+        misses: [
+          say(
+            'The deletion reached Sam {gap} before he added ham, so his list had no cheese. Make it later.',
+            warnsSam,
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'Sam added ham before the deletion reached him. His later list replaced Kim’s, and brought the cheese with it.',
+              isBack,
+              not(warnsSam),
+            ),
+            keyMoment: oldCheeseArrives,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Sam’s list still had the cheese, but Kim’s tombstone named its tag. So her phone took only the ham.',
+              keepsEdits,
+              not(warnsSam),
+            ),
+            keyMoment: keyMoment(
+              { after: kimGetsHam },
+              'Kim’s phone takes the ham, and its tombstone blocks the cheese.',
+              hasTags('kim', 'ham sam1'),
+              hasTombstone,
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'tombstones',
       label: 'Keep tombstones',
       off: { params: { keepsTombstones: false } },
-      attack: ['off tombstones', 'delay kim sam 2000ms'],
+      attack: [...leavesSamUnaware, 'late list 1 sam>kim 1600ms'],
+      round: {
+        goal: 'Phones erase a tombstone once both have it. Bring the cheese back.',
+        start: [...leavesSamUnaware, 'late list 1 sam>kim 50ms'],
+        prompt:
+          'Sam’s first list still has the cheese. Drag the head of its arrow, “old list”, to a worse time.',
+        timeline: {
+          ...timeline,
+          arrows: [
+            { on: { type: 'sent', ...oldList }, label: 'old list', isDeciding: true },
+            ...timeline.arrows.map((arrow) => ({ ...arrow, isDeciding: false })),
+          ],
+          marks: [
+            ...timeline.marks.filter(({ tone }) => tone !== 'harm'),
+            { on: oldListArrives, label: 'it’s back', tone: 'harm', when: [isBack] },
+            {
+              on: samConfirms,
+              label: 'erases tombstone',
+              tone: 'waiting',
+              when: [now.params({ keepsTombstones: false })],
+            },
+          ],
+        },
+        misses: [
+          say(
+            'Kim’s phone still had its tombstone when the old list came, and blocked the cheese. Aim after “erases tombstone”.',
+            not(isBack),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(LOOKED_NEW, isBack, run.inOrder(samConfirms, oldListArrives)),
+            keyMoment: meetsNoTombstone(oldListArrives),
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Kim’s phone kept the tombstone, which blocked the old list’s cheese. The price: both phones store it for ever.',
+              keepsEdits,
+              hasTombstone,
+              now.node('sam', { durable: { list: { removed: ['cheese 0'] } } }),
+            ),
+            keyMoment: keyMoment(
+              { before: oldListArrives },
+              'The old list is arriving, and Kim’s tombstone is still there.',
+              hasTombstone,
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -100,17 +204,11 @@ export default defineSandbox({
       ),
     },
     {
-      ...say(
-        'An old list reached Kim’s phone after it had erased the tombstone, so the cheese looked new.',
-        isBack,
-        usesOrSet,
-      ),
-      keyMoment: keyMoment(
-        { before: { type: 'persisted', node: 'kim', contains: ['cheese 0', 'ham sam1', 'tea kim1'] } },
-        'Kim’s tombstone is gone, and an old list with cheese is arriving.',
-        now.node('kim', { durable: { list: { removed: [] } } }),
-      ),
+      ...say(LOOKED_NEW, isBack, usesOrSet, run.has(cheeseJoinsTea)),
+      keyMoment: meetsNoTombstone(cheeseJoinsTea),
     },
+    { ...say(LOOKED_NEW, isBack, usesOrSet), keyMoment: meetsNoTombstone(oldListArrives) },
+
     {
       ...say('Sam’s list was the later one, so it replaced Kim’s. It still had the cheese.', isBack),
       keyMoment: oldCheeseArrives,
