@@ -47,6 +47,18 @@ const isOnLost = run.has(receives('on'), 0);
 const isUntouched = not(
   anyOf(used('slider'), disturbed('write'), allOf(disturbed('gossip'), not(usesOnlyA))),
 );
+const updateArrives = { type: 'delivered', kind: 'gossip', to: 'B' } as const;
+const countAlone = keyMoment(
+  { after: { type: 'delivered', kind: 'write', nth: 2 } },
+  'A and B each count alone, so both writes have version 1.',
+  ...sharesVersion,
+);
+const rejectsLateOn = keyMoment(
+  { after: receives('on') },
+  'The lamp is already at v1, so A says “no” to the old “on”.',
+  isOnLate,
+  hasRejected,
+);
 
 export default defineSandbox({
   replays: 'ignore-the-off',
@@ -63,22 +75,123 @@ export default defineSandbox({
   settleUs: 1500 * ms,
   switches: [
     {
-      id: 'one',
-      label: 'Write only to A',
-      off: { knobs: { 'both-replicas': true } },
-      attack: ['off one', 'delay A B 60ms', 'slider -100'],
-    },
-    {
       id: 'versions',
       label: 'Use versions',
       off: { params: { timestamps: 'wall clock' } },
       attack: ['off versions', 'off one', 'slider -100'],
+      round: {
+        goal: 'Versions are off, and B takes writes too. So two wall clocks decide.',
+        prompt: 'B’s clock is slow. Watch which timestamp it gives to Ann’s “off”.',
+        cures: [
+          {
+            ...say(
+              'B ignored its slow clock. It had heard that “on” was v1, so it gave “off” v2, and both lamps went off.',
+              run.inOrder(updateArrives, receives('off')),
+              givesVersion(2),
+              hasLamps('off', 'off'),
+            ),
+            keyMoment: keyMoment(
+              { after: receives('off') },
+              'B counts instead of reading its clock: “off” is v2.',
+              givesVersion(2),
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'reject',
       label: 'Reject old versions',
       off: { params: { checksVersions: false } },
-      attack: ['off reject', 'delay ann A 150ms from 394ms to 450ms'],
+      attack: ['off reject', 'late write 1 ann>A 130ms'],
+      round: {
+        goal: 'Replica A numbers the writes, but rejects none. Make “on” replace “off”.',
+        start: ['off reject', 'late write 1 ann>A 10ms'],
+        prompt: 'Ann sends “on”, and then “off”. Drag the head of the “on” arrow to make it later.',
+        timeline: { ...timeline, untilUs: 620 * ms },
+        misses: [
+          say(
+            '“On” still reached A {gap} before “off”, so “off” got the higher version. Make “on” later.',
+            run.inOrder(receives('on'), receives('off')),
+            givesVersion(2),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The old “on” arrived last, so A gave it the highest version. A number says only which write arrived last.',
+              ...isOverwritten,
+              givesVersion(2),
+            ),
+            keyMoment: stampsLateOn,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The late “on” was based on an older version than the lamp’s v1. So A rejected it, and the lamp stayed off.',
+              isOnLate,
+              hasRejected,
+              hasLamps('off', 'off'),
+            ),
+            keyMoment: rejectsLateOn,
+          },
+        ],
+      },
+    },
+    {
+      id: 'one',
+      label: 'Write only to A',
+      off: { knobs: { 'both-replicas': true } },
+      attack: ['off one', 'late gossip 1 A>B 50ms'],
+      round: {
+        goal: 'A and B both give out versions. Get the same version for two writes.',
+        start: ['off one', 'late gossip 1 A>B 1ms'],
+        prompt: 'A’s update tells B that “on” is v1. Drag the head of the “update” arrow to make it later.',
+        timeline: {
+          ...timeline,
+          arrows: [
+            {
+              on: { type: 'sent', kind: 'gossip', from: 'A', message: 1 },
+              label: 'update',
+              isDeciding: true,
+            },
+            ...timeline.arrows,
+          ],
+        },
+        misses: [
+          say(
+            'B heard of v1 before “off” arrived, so it gave “off” v2. Make the update arrive after “off”.',
+            run.inOrder(updateArrives, receives('off')),
+            givesVersion(2),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'B hadn’t heard of A’s v1, so it gave “off” v1 too. The versions can’t tell which write is newer.',
+              ...isUnordered,
+            ),
+            keyMoment: countAlone,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Ann sent both writes to A, which knew its own v1 and gave “off” v2. B only copies, so a late update does no harm.',
+              usesOnlyA,
+              givesVersion(2),
+              hasLamps('off', 'off'),
+            ),
+            keyMoment: keyMoment(
+              { after: receives('off') },
+              'A numbers both writes: “on” is v1, and “off” is v2.',
+              usesOnlyA,
+              givesVersion(2),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -123,11 +236,7 @@ export default defineSandbox({
         'Neither replica had heard of the other’s write, so the versions can’t tell which is newer.',
         ...isUnordered,
       ),
-      keyMoment: keyMoment(
-        { after: { type: 'delivered', kind: 'write', nth: 2 } },
-        'A and B each count alone, so both writes have version 1.',
-        ...sharesVersion,
-      ),
+      keyMoment: countAlone,
     },
     {
       ...say(
@@ -153,12 +262,7 @@ export default defineSandbox({
         isOnLate,
         hasRejected,
       ),
-      keyMoment: keyMoment(
-        { after: receives('on') },
-        'The lamp is already at v1, so A says “no” to the old “on”.',
-        isOnLate,
-        hasRejected,
-      ),
+      keyMoment: rejectsLateOn,
     },
     say('“On” never arrived, so there was nothing to put in order. Try delaying it instead.', isOnLost),
     say(
