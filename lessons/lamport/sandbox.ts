@@ -1,11 +1,13 @@
 import {
   anyOf,
+  choice,
   defineSandbox,
   disturbed,
   keyMoment,
   ms,
   not,
   now,
+  param,
   run,
   say,
   second,
@@ -37,37 +39,123 @@ const isNotAboveCause = run.violates('Lamport timestamps follow causes');
 const isConfused = anyOf(not(isInOrder), isNotAboveCause);
 const isUntouched = not(anyOf(used('slider'), disturbed('job')));
 const STOPPED_ORDER = 'Your fault also stopped an order.';
-const LATE_PIZZA = 'delay shop payment 140ms from 582ms to 650ms';
+const tacoIsCookedFirst = run.inOrder(logs('kitchen', 'taco'), logs('kitchen', 'pizza'));
+const shop = withTacoAfter(100 * ms, 36 * ms);
+const counterRule = choice('counter-rule', 'Add 1 to', param('counterRule'), {
+  options: { larger: 'The larger number', own: 'Its own number' },
+  default: 'larger',
+});
 
 export default defineSandbox({
   replays: 'cook-before-paying',
   attack: ['slider 200'],
   rules: 'Try to put an effect before its cause.',
   healthy: 'Each line gets the larger number plus 1, so every arrow in the log points down.',
-  scenario: withTacoAfter(100 * ms, 36 * ms),
+  scenario: { ...shop, knobs: [...shop.knobs, counterRule] },
   variant: { knobs: { 'payment-clock': 0, sort: 'number' } },
   slider: 'payment-clock',
   timeline,
   settleUs: second,
-  // A switch that is off also removes those above it.
+  // A knob overrides a param, so without counters in the log, the other two switches change nothing.
   switches: [
-    {
-      id: 'larger',
-      label: 'Never count back',
-      off: { params: { counterRule: 'received' } },
-      attack: ['off larger', LATE_PIZZA],
-    },
-    {
-      id: 'sender',
-      label: 'Use received number',
-      off: { params: { counterRule: 'own' } },
-      attack: ['off sender', LATE_PIZZA],
-    },
     {
       id: 'counter',
       label: 'Sort by counter',
-      off: { knobs: { sort: 'clock' }, params: { counterRule: 'larger' } },
+      off: { knobs: { sort: 'clock', 'counter-rule': 'larger' } },
       attack: ['off counter', 'slider 200'],
+      round: {
+        goal: 'The log isn’t sorted by counter, but by each server’s wall clock.',
+        prompt: 'Payment’s clock is wrong. Watch where “paid” lands in the log.',
+        cures: [
+          {
+            ...say(
+              'Payment’s clock was still wrong, but the log ignored it. The pizza’s lines got 1, 2 and 3: ordered, paid, cooked.',
+              not(isClockRight),
+              isInOrder,
+              hasAllLines,
+              not(disturbed('job')),
+            ),
+            keyMoment: countsOn,
+          },
+        ],
+      },
+    },
+    {
+      id: 'larger',
+      label: 'Take the larger number',
+      off: { params: { counterRule: 'received' } },
+      attack: ['off larger', 'late job 1 payment>kitchen 140ms'],
+      round: {
+        goal: 'A server adds 1 only to the received number. Make Kitchen count backwards.',
+        start: ['off larger', 'late job 1 payment>kitchen 10ms'],
+        prompt: 'The pizza and then the taco go to Kitchen. Drag the head of the pizza’s arrow to Kitchen.',
+        timeline: { ...timeline, untilUs: 860 * ms },
+        misses: [
+          say(
+            'The pizza’s 2 still reached Kitchen before the taco’s 3, so Kitchen counted up. Make the pizza later.',
+            run.inOrder(logs('kitchen', 'pizza'), logs('kitchen', 'taco')),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'Kitchen was at 4 when the late pizza brought a 2, and it logged 3. So its last line sorts above its first.',
+              tacoIsCookedFirst,
+              run.counts('number of kitchen', 3),
+            ),
+            keyMoment: countsBackAt('kitchen', 'Kitchen'),
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Kitchen’s own 4 was larger than the late pizza’s 2, so it added 1 to the 4, and logged 5. Its lines stayed in order.',
+              tacoIsCookedFirst,
+              run.counts('number of kitchen', 5),
+            ),
+            keyMoment: keyMoment(
+              { after: logs('kitchen', 'pizza') },
+              'Kitchen adds 1 to its own 4, not to the pizza’s 2.',
+              run.counts('number of kitchen', 5),
+            ),
+          },
+        ],
+      },
+    },
+    {
+      id: 'sender',
+      label: 'Use the received number',
+      off: { params: { counterRule: 'own' } },
+      attack: ['off sender'],
+      round: {
+        goal: 'Each server ignores the number in a message, and counts only its own lines.',
+        prompt: 'Nothing is late, and every clock is right. Watch the numbers of the pizza’s three lines.',
+        breaks: [
+          {
+            ...say(
+              'The pizza was the first line on each server, so all its lines got a 1. The numbers don’t show what caused what.',
+              isNotAboveCause,
+              run.counts('number of kitchen', 2),
+            ),
+            keyMoment: ignoresShop,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Payment received Shop’s 1 and logged 2, and Kitchen then logged 3. Using both numbers makes this a Lamport clock.',
+              isInOrder,
+              run.counts('number of payment', 3),
+              run.counts('number of kitchen', 4),
+            ),
+            keyMoment: keyMoment(
+              { after: logs('payment', 'pizza') },
+              'Payment adds 1 to Shop’s number, so “paid” gets a 2.',
+              run.counts('number of payment', 2),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
