@@ -12,7 +12,7 @@ import {
   say,
   used,
 } from '#/course/author';
-import { annProtests, areDifferent, choiceAt, endsWith, isPizzaLost } from './conditions';
+import { annProtests, areDifferent, choiceAt, endsWith, isPizzaLost, toVersion } from './conditions';
 import scenario, { createWorkload } from './scenario';
 import timeline from './timeline';
 
@@ -50,6 +50,8 @@ function explainUnseen(name: 'Bob' | 'Cem', plan: string, result: string, ...whe
 const HIDDEN_CONFLICT = 'One number always picks a winner, so it hid the conflict.';
 const ONE_NUMBER = 'One number picked a winner, so it hid a conflict between two plans.';
 const OPEN_CONFLICT = 'Neither version dominates, so both stay until somebody chooses.';
+const update = { type: 'sent', kind: 'replicate' } as const;
+const sushiReachesCem = { type: 'delivered', kind: 'replicate', from: 'B', to: 'C' } as const;
 
 export default defineSandbox({
   replays: 'overwrite-unseen',
@@ -69,7 +71,50 @@ export default defineSandbox({
       id: 'vectors',
       label: 'Version vectors',
       off: { knobs: { version: 'last writer wins' } },
-      attack: ['off vectors', 'slider 100'],
+      attack: ['off vectors', 'late replicate 1 B>C 220ms'],
+      round: {
+        goal: 'Each plan has only one number. Make Cem erase sushi without seeing it.',
+        start: ['off vectors', 'late replicate 1 B>C 30ms'],
+        prompt: 'Bob’s sushi is on its way to Cem. Drag that arrow’s head to make it later.',
+        timeline: {
+          ...timeline,
+          untilUs: 420 * ms,
+          arrows: [
+            { on: { ...update, from: 'B', to: 'C' }, isDeciding: true },
+            { on: { ...update, from: 'C', to: 'B' }, isDeciding: true },
+            { on: update },
+          ],
+        },
+        misses: [
+          say(
+            'Sushi reached Cem {gap} before he picked tacos, so he replaced it on purpose. Make it later.',
+            run.inOrder(sushiReachesCem, choiceAt('C')),
+          ),
+        ],
+        breaks: [
+          explainUnseen(
+            'Cem',
+            'sushi',
+            'Both plans got v2, so his name won the tie, and no phone reported a conflict.',
+            isAnyLost,
+            now.stores('B', 'register', toVersion('tacos', 'C', 2)),
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'Cem’s version lacked B1, so he hadn’t seen sushi, and the phones kept both plans. The price: somebody must still choose.',
+              endsWith('sushi', 'tacos'),
+            ),
+            keyMoment: keyMoment(
+              { after: { type: 'delivered', kind: 'replicate', from: 'C', to: 'B' } },
+              'Neither A1 B1 nor A1 C1 dominates, so Bob’s phone keeps both.',
+              now.stores('B', 'register', toVersion('sushi', 'B')),
+              now.stores('B', 'register', toVersion('tacos', 'C')),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
