@@ -3,6 +3,7 @@ import {
   defineSandbox,
   disturbed,
   keyMoment,
+  ms,
   not,
   now,
   run,
@@ -41,19 +42,73 @@ export default defineSandbox({
   slider: 'payment-clock',
   timeline,
   settleUs: second,
-  // With both off, a server has only its wall clock.
+  // A knob overrides a param, so with both off, a server has only its wall clock.
   switches: [
+    {
+      id: 'sender',
+      label: 'Send the timestamp',
+      off: { knobs: { timestamps: 'clock' } },
+      attack: ['off sender', 'slider -200'],
+      round: {
+        goal: 'Messages carry no timestamp, so each server has only its wall clock.',
+        prompt: 'Payment’s clock is slow. Watch which steps land in the backup.',
+        cures: [
+          {
+            ...say(
+              'The order brought Shop’s 1,100, so Payment stamped “1,100 + 1”. The payment stayed out of the backup, like its order.',
+              run.counts('time of payment', 1100),
+              run.counts('count of payment', 1),
+              run.counts('saved', 0),
+            ),
+            keyMoment: keepsOrderTime,
+          },
+        ],
+      },
+    },
     {
       id: 'own',
       label: 'Take the later time',
       off: { params: { timestamps: 'copied' } },
-      attack: ['off own', 'delay shop payment 180ms'],
-    },
-    {
-      id: 'sender',
-      label: 'Send the timestamp',
-      off: { params: { timestamps: 'clock' } },
-      attack: ['off sender', 'slider -200'],
+      attack: ['off own', 'late job 1 payment>kitchen 170ms'],
+      round: {
+        goal: 'Servers only copy the sender’s time. Get a timestamp over 200 ms too early.',
+        start: ['off own', 'late job 1 payment>kitchen 10ms'],
+        prompt: 'Kitchen bakes when the pizza order arrives. Drag the head of the arrow to Kitchen.',
+        timeline: { ...timeline, untilUs: 1_400 * ms },
+        misses: [
+          say(
+            'Kitchen copied Shop’s 1,100, which was only {errorMs} ms too early. Make the order arrive after 1,300 ms.',
+            run.counts('time of kitchen', 1100),
+            not(isInaccurate),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'A copied time stands still while its message travels. So “baked” got Shop’s 1,100, however late it happened.',
+              isInaccurate,
+              run.counts('time of kitchen', 1100),
+            ),
+            keyMoment: copiesOldTime,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Kitchen’s own clock was later than the message’s time, so Kitchen used its clock. “Baked” got the true time.',
+              isBaked,
+              not(hasCounted('kitchen')),
+              run.counts('errorMs', 0),
+            ),
+            keyMoment: keyMoment(
+              { after: logs('kitchen') },
+              'The message’s time is old, so Kitchen uses its own clock.',
+              isBaked,
+              not(hasCounted('kitchen')),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -79,15 +134,12 @@ export default defineSandbox({
       ),
       keyMoment: backsUpPayment,
     },
-    {
-      ...say(
-        'Payment only copied Shop’s time, which doesn’t advance while a message travels. Then the order was lost on its way.',
-        isInaccurate,
-        isCopied,
-        not(isBaked),
-      ),
-      unreached: 'The sample lacks it: off own, late job 1 shop>payment 200ms, crash kitchen.',
-    },
+    say(
+      'Payment only copied Shop’s time, which doesn’t advance while a message travels. Then the order was lost on its way.',
+      isInaccurate,
+      isCopied,
+      not(isBaked),
+    ),
     {
       ...say(
         'Payment used only its own slow clock, so the payment got an earlier timestamp than its order.',
