@@ -1,4 +1,4 @@
-import { allOf, anyOf, defineSandbox, ms, not, now, run, say } from '#/course/author';
+import { allOf, anyOf, defineSandbox, keyMoment, ms, not, now, run, say } from '#/course/author';
 import {
   baked,
   bothHave,
@@ -36,12 +36,70 @@ export default defineSandbox({
   timeline,
   settleUs: 600 * ms,
   switches: [
-    { id: 'wait', label: 'Commit wait', off: { knobs: { wait: 0 } }, attack: ['off wait', 'slider 12'] },
     {
       id: 'hybrid',
       label: 'Hybrid clocks',
       off: { knobs: { timestamps: 'wall clock' } },
-      attack: ['off hybrid', 'off wait', 'slider 6'],
+      attack: ['off hybrid', 'off wait'],
+      round: {
+        goal: 'Hybrid clocks and the commit wait are off, so only wall clocks count.',
+        prompt: 'A’s update reaches B in time, but B’s clock is slow. Watch the timestamp of “cancelled”.',
+        timeline: { ...timeline, untilUs: 44 * ms },
+        cures: [
+          {
+            ...say(
+              'A’s update told B the order’s timestamp, so B gave “cancelled” a later one. That works only if the update comes first.',
+              isUpdateFirst,
+              bothHave('cancelled'),
+            ),
+            keyMoment: keyMoment(
+              { after: cancelArrives },
+              'B counts on from A’s 48, and ignores its own slow clock.',
+              isUpdateFirst,
+              run.has({ type: 'persisted', node: 'B', contains: '48 ms + 2 by B' }),
+            ),
+          },
+        ],
+      },
+    },
+    {
+      id: 'wait',
+      label: 'Commit wait',
+      off: { knobs: { wait: 0 } },
+      attack: ['off wait', 'slider 6', 'cut A B from 26ms to 76ms'],
+      round: {
+        goal: 'The clocks are hybrid, but “done” comes at once. Undo the cancellation.',
+        start: ['off wait', 'slider 6', 'cut A B from 60ms to 110ms'],
+        prompt: 'A and B lose their link for 50 ms. Drag that cut, so that B misses the order’s timestamp.',
+        timeline: { ...timeline, untilUs: 120 * ms },
+        misses: [
+          say(
+            'A’s update reached B before the cut, so B knew which timestamp to beat. Cut earlier.',
+            isUpdateFirst,
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The cut stopped A’s update, and the bank carries no timestamp. So B used its slow clock, and “cancelled” looked older.',
+              isLost,
+              not(isUpdateFirst),
+            ),
+            keyMoment: stampsUnaware,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'A delayed its “done” until even B’s slow clock was past the order’s timestamp. The price: each save took {writeMs} ms.',
+              bothHave('cancelled'),
+              not(isUpdateFirst),
+              not(isQuick),
+            ),
+            keyMoment: hasCaughtUp,
+          },
+        ],
+      },
     },
   ],
   guarantee: {
