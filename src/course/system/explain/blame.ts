@@ -3,7 +3,7 @@
 import { greatest } from 'd3-array';
 import { LATENCY_US } from '../protocol/attempts';
 import { getOverlapUs, type Hop } from '../run/load';
-import { isAnswered, listSegments, type Span, type UserRequest } from '../run/spans';
+import { getLast, listFrom, isAnswered, listSegments, type Span, type UserRequest } from '../run/spans';
 
 export interface Cause {
   /** `silent`: nothing came back. `queue`: it waited for a worker, or found the queue full. `work`: the part's own. */
@@ -27,7 +27,7 @@ function blameAttempt(span: Span, untilUs: number, outerPath: readonly Hop[] = [
   if (ending === 'rejection') return { type: 'queue', part, path };
   const isReplyLost = span.doneUs + LATENCY_US < endUs || (span.reply === 'crash' && span.doneUs <= endUs);
   if (span.node === null || isReplyLost) return { type: 'silent', part, path };
-  if (ending === 'failure' && hasEnded) return blameAttempt(span.children.at(-1) as Span, endUs, path);
+  if (ending === 'failure' && hasEnded) return blameAttempt(getLast(span.firstChild as Span), endUs, path);
   const waited = { fromUs: span.sentUs, toUs: endUs };
   const getTime = ({ fromUs, toUs }: { fromUs: number; toUs: number }) => getOverlapUs(fromUs, toUs, waited);
   const longest = greatest(listSegments(span), getTime);
@@ -51,5 +51,5 @@ export function blameAttempts(
   return blameAttempt(longest as Span, untilUs, outerPath);
 }
 
-export const blameRequest = ({ tries, endedUs }: UserRequest, nowUs: number): Cause =>
-  blameAttempts(tries, Math.min(endedUs, nowUs));
+export const blameRequest = ({ firstTry, endedUs }: UserRequest, nowUs: number): Cause =>
+  blameAttempts(listFrom(firstTry), Math.min(endedUs, nowUs));

@@ -3,7 +3,7 @@
 import { groups, max } from 'd3-array';
 import type { Call, System } from '../system';
 import { groupRequests } from './shares';
-import { collectMissing, NEVER, type Period, type Run, type Span, type UserRequest } from './spans';
+import { collectMissing, listFrom, NEVER, type Period, type Run, type Span, type UserRequest } from './spans';
 
 export const DAMAGE_TYPES = ['done twice', 'failed but done', 'lost'] as const;
 
@@ -42,9 +42,10 @@ function deduplicate(attempts: readonly Span[]): Span[] {
 function listChanges(attempts: readonly Span[], changes: Change[] = []): Change[] {
   // There are few calls and very many requests, so a search is faster than a map.
   const byCall: Span[][] = [];
-  for (const { children } of attempts)
-    for (const child of children) {
-      const same = byCall.find(([first]) => first?.call === child.call);
+  for (const { firstChild } of attempts)
+    for (let child = firstChild; child; child = child.next) {
+      const { call } = child;
+      const same = byCall.find((spans) => spans[0]?.call === call);
       if (same) same.push(child);
       else byCall.push([child]);
     }
@@ -66,7 +67,8 @@ interface Finding {
 }
 
 function inspectRequest(system: System, request: UserRequest): Finding[] {
-  const changes = listChanges(request.tries);
+  const tries = listFrom(request.firstTry);
+  const changes = listChanges(tries);
   const findings: Finding[] = [];
   for (const jobs of changes) {
     const { part } = jobs[0] as Span;
@@ -76,10 +78,10 @@ function inspectRequest(system: System, request: UserRequest): Finding[] {
     if (!request.isAnswered) findings.push({ type: 'failed but done', part, atUs: firstUs as number });
   }
   const missing: Call[] = [];
-  if (request.isAnswered) collectMissing(system, request.tries.at(-1) as Span, missing, true);
+  if (request.isAnswered) collectMissing(system, tries.at(-1) as Span, missing, true);
   for (const call of missing) {
     if (call.effect === 'reads' || changes.some(([job]) => job?.call === call)) continue;
-    if (!isStillWaiting(request.tries, call))
+    if (!isStillWaiting(tries, call))
       findings.push({ type: 'lost', part: call.to, atUs: request.endedUs });
   }
   return findings;
@@ -88,7 +90,7 @@ function inspectRequest(system: System, request: UserRequest): Finding[] {
 /** Whether a job of that call had arrived, and wasn't done when the run ended. */
 const isStillWaiting = (spans: readonly Span[], call: Call): boolean =>
   spans.some((span) =>
-    span.call === call ? span.node !== null && span.reply === null : isStillWaiting(span.children, call),
+    span.call === call ? span.node !== null && span.reply === null : isStillWaiting(listFrom(span.firstChild), call),
   );
 
 const countByPart = (requests: readonly (readonly Finding[])[]): Damage['parts'] =>
@@ -105,7 +107,7 @@ export function findDamage(run: Run, period: Period, repairUs: number): Damage[]
   return groupRequests(run, { fromUs: 0, toUs: period.toUs }).flatMap((all, kind) => {
     const requests = all.filter(({ endedUs }) => endedUs >= period.fromUs && endedUs !== NEVER);
     const inspected = requests
-      .filter(({ hasTrouble }) => hasTrouble)
+      .filter(({ hasTrouble, hasChangingCall }) => hasTrouble && hasChangingCall)
       .map((r) => inspectRequest(run.system, r))
       .filter((findings) => findings.length > 0);
     return DAMAGE_TYPES.flatMap((type) => {

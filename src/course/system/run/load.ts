@@ -1,7 +1,6 @@
 /** Measures the work of one part, or the attempts of one call, in a period. */
 
 import { mean, quantile } from 'd3-array';
-import type { NodeId } from '#/engine/sim';
 import { second } from '#/engine/units';
 import { FAULT_START_S } from '../protocol';
 import { LATENCY_US } from '../protocol/attempts';
@@ -10,6 +9,7 @@ import {
   getSeconds,
   isAnswered,
   listAttempts,
+  listFrom,
   listSegments,
   NEVER,
   type Period,
@@ -31,10 +31,8 @@ function countsFor(period: Period, fromUs: number, toUs: number): boolean {
 }
 
 /** Returns when a job's own work ended. */
-export function getWorkEndUs({ children, doneUs }: Span): number {
-  const [first] = children;
-  return first && !first.isDelivery ? first.sentUs : doneUs;
-}
+export const getWorkEndUs = ({ firstChild, doneUs }: Span): number =>
+  firstChild && !firstChild.isDelivery ? firstChild.sentUs : doneUs;
 
 export interface Usage {
   /** Of the replicas that were in use. */
@@ -47,18 +45,18 @@ export interface Usage {
 
 export function measureUsage(run: Run, partId: string, period: Period): Usage {
   const { type, workers, replicas } = getPart(run.system, partId);
-  const nodes = new Set<NodeId | null>();
+  const failedNode = run.fault?.type === 'replica' && run.fault.part === partId ? `${partId}.1` : null;
+  let isOneDown = failedNode !== null;
   let busyUs = 0;
   let isNeeded = false;
   for (const job of listAttempts(run, partId)) {
+    if (job.sentUs >= period.toUs) break;
     const heldUs = getOverlapUs(job.startedUs, type === 'loop' ? getWorkEndUs(job) : job.doneUs, period);
     if (heldUs === 0) continue;
     busyUs += heldUs;
-    nodes.add(job.node);
+    isOneDown &&= job.node !== failedNode;
     isNeeded ||= job.isNeeded;
   }
-  const isOneDown =
-    run.fault?.type === 'replica' && run.fault.part === partId && !nodes.has(`${partId}.1` as NodeId);
   return {
     workers: type === 'database' ? workers : workers * (replicas - Number(isOneDown)),
     busy: busyUs / (period.toUs - period.fromUs),
@@ -87,6 +85,9 @@ export function measureLoad(run: Run, partId: string, period: Period): Load {
   const workTimes: number[] = [];
   const holdTimes: number[] = [];
   const queueTimes: number[] = [];
+  const addTime = (times: number[], fromUs: number, toUs: number) => {
+    if (countsFor(period, fromUs, toUs)) times.push(toUs - fromUs);
+  };
   for (const job of attempts) {
     if (job.sentUs >= period.toUs) break;
     if (job.doneUs < period.fromUs) continue;
@@ -95,9 +96,6 @@ export function measureLoad(run: Run, partId: string, period: Period): Load {
       if (workers > 0 && (call === null || !isLoop)) held.set(call, (held.get(call) ?? 0) + workers);
     }
     if (job.startedUs === NEVER || job.reply === 'crash') continue;
-    const addTime = (times: number[], fromUs: number, toUs: number) => {
-      if (countsFor(period, fromUs, toUs)) times.push(toUs - fromUs);
-    };
     addTime(queueTimes, job.sentUs + LATENCY_US, job.startedUs);
     addTime(workTimes, job.startedUs, getWorkEndUs(job));
     addTime(holdTimes, job.startedUs, isLoop ? getWorkEndUs(job) : job.doneUs);
@@ -138,7 +136,7 @@ export function listCallRecords(run: Run, { call, caller }: Hop, period: Period)
     if (job.sentUs >= period.toUs) break;
     if (!isQueue && (job.doneUs < period.fromUs || job.reply === 'crash')) continue;
     const segments = isQueue
-      ? job.children.map((span) => ({
+      ? listFrom(job.firstChild).map((span) => ({
           call: span.call,
           fromUs: span.sentUs,
           toUs: span.endedUs,

@@ -29,6 +29,7 @@ import {
   createPeriod,
   isAnswered,
   listAttempts,
+  listFrom,
   NEVER,
   type Period,
   type Run,
@@ -124,15 +125,15 @@ function isBehind(run: Run, call: Call, period: Period): boolean {
     sum(deliveries, ({ sentUs, endedUs }) => getOverlapUs(sentUs, endedUs, period)) /
     (period.toUs - period.fromUs);
   const { kinds } = run.system;
-  const hasWork = listAttempts(run, call.from).some(
-    ({ reply, doneUs, request, children }) =>
+  const hasWork = () => listAttempts(run, call.from).some(
+    ({ reply, doneUs, request, firstChild }) =>
       reply === 'answer' &&
       doneUs < period.toUs - second &&
       !call.skips.includes(kinds[request.kind]?.id ?? '') &&
-      !children.some((child) => child.call === call && isAnswered(child) && child.endedUs < period.toUs),
+      !listFrom(firstChild).some((child) => child.call === call && isAnswered(child) && child.endedUs < period.toUs),
   );
   return (
-    (hasWork && !recent.some(isAnswered)) || open >= getDeliveryLimit(run.system, call) * SATURATED_SHARE
+    (!recent.some(isAnswered) && hasWork()) || open >= getDeliveryLimit(run.system, call) * SATURATED_SHARE
   );
 }
 
@@ -185,14 +186,14 @@ function findOnset(
 export function measureRun(faultRun: FaultRun, baseline: Baseline | null): Measures {
   const { run, repairS, counted, trend, recovery, laterHarmS } = faultRun;
   const { parts } = run.system;
-  const ended = run.requests.filter(({ endedUs }) => endedUs !== NEVER);
+  const later = createPeriod(repairS, repairS + laterHarmS);
+  const ended = sliceSent(run.requests, later).filter(({ endedUs }) => endedUs !== NEVER);
   const whole = { fromUs: FAULT_START_S * second, toUs: counted.toUs };
   const saturated = parts.filter(hasWorkers).find(({ id }) => {
     const { busy, workers, isNeeded } = measureUsage(run, id, counted);
+    if (busy < workers * SATURATED_SHARE) return false;
     // Once most optional calls fail, a longer queue changes nothing more for users.
-    const isAwaited =
-      isNeeded || (mean(sliceSent(listAttempts(run, id), counted), (s) => Number(isAnswered(s))) ?? 0) > 0.5;
-    return isAwaited && busy >= workers * SATURATED_SHARE;
+    return isNeeded || (mean(sliceSent(listAttempts(run, id), counted), (s) => Number(isAnswered(s))) ?? 0) > 0.5;
   });
   return {
     faultS: repairS - FAULT_START_S,
@@ -200,7 +201,7 @@ export function measureRun(faultRun: FaultRun, baseline: Baseline | null): Measu
     shares: measureShares(run, counted),
     onset: findOnset(faultRun, isHarmed, baseline?.harmed),
     incompleteOnset: findOnset(faultRun, (_, { missing }) => missing.length > 0, baseline?.impaired),
-    isAllServed: measureRates(run, whole, isHarmed).every((rate) => rate === 0),
+    isAllServed: !sliceSent(run.requests, whole).some((request) => isHarmed(run.system, request)),
     isUntested: isFaultUntested(run, counted),
     trend,
     saturatedPart: saturated?.id ?? null,
@@ -213,7 +214,7 @@ export function measureRun(faultRun: FaultRun, baseline: Baseline | null): Measu
     backlogs: parts.flatMap((part) => (part.type === 'queue' && findBacklog(faultRun, part, baseline)) || []),
     recovery,
     laterHarmS,
-    laterShares: measureShares({ ...run, requests: ended }, createPeriod(repairS, repairS + laterHarmS)),
+    laterShares: measureShares({ ...run, requests: ended }, later),
   };
 }
 

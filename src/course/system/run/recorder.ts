@@ -6,8 +6,8 @@ import type { Fault } from '../fault';
 import { createSimulation, MAX_EVENTS } from '../protocol';
 import { REF_SERIES } from '../protocol/attempts';
 import { type SystemRecords, USER_CALL } from '../protocol/types';
-import { type Call, getPart, listCallsFrom, type RequestKind, type System } from '../system';
-import { collectMissing, isAnswered, NEVER, type Run, type Span, type UserRequest } from './spans';
+import { type Call, getPart, type RequestKind, type System } from '../system';
+import { collectMissing, getLast, listFrom, isAnswered, NEVER, type Run, type Span, type UserRequest } from './spans';
 
 /** An attempt that a policy blocks causes no event, so spans need a limit of their own. */
 const MAX_SPANS = 500_000;
@@ -15,12 +15,23 @@ const MAX_SPANS = 500_000;
 const STEP_US = 100 * ms;
 const NONE: readonly never[] = [];
 
-/** Unlike `push`, this reserves no room for more items, and it is much faster than `concat`. */
-function append(spans: readonly Span[], span: Span): Span[] {
-  const longer = new Array<Span>(spans.length + 1);
-  for (let i = 0; i < spans.length; i++) longer[i] = spans[i] as Span;
-  longer[spans.length] = span;
-  return longer;
+/** What the recorder keeps for one part. */
+interface PartLog {
+  readonly id: string;
+  readonly attempts: Span[];
+  /** The requests that wait for a worker. */
+  waiting: number;
+}
+
+/** A call, or the users' way to a service, with all that a new span needs to know of it. */
+interface Route {
+  readonly call: Call | null;
+  readonly target: PartLog;
+  readonly isDelivery: boolean;
+  readonly isRequired: boolean;
+  readonly isChanging: boolean;
+  /** For a queue's call, the messages that its consumer hasn't confirmed. */
+  unconfirmed: number;
 }
 
 export class Recorder implements Run {
@@ -36,10 +47,11 @@ export class Recorder implements Run {
   private readonly endFault: (atS: number) => void;
   private readonly spansBySeries: Span[][] = Array.from({ length: REF_SERIES }, () => []);
   private spanCount = 0;
-  /** By part id, the requests that wait for a worker. */
-  private readonly waiting = new Map<string, number>();
-  /** For each call of a queue, the messages that its consumer hasn't confirmed. */
-  private readonly unconfirmed = new Map<Call, number>();
+  private readonly logs = new Map<string, PartLog>();
+  /** By the index of a call, and of a kind. */
+  private readonly callRoutes: readonly Route[];
+  private readonly userRoutes: readonly Route[];
+  private readonly deliveries: readonly Route[];
 
   constructor(
     readonly system: System,
@@ -52,11 +64,26 @@ export class Recorder implements Run {
     });
     this.simulation = simulation;
     this.endFault = repair;
-    for (const { id, type } of system.parts) {
-      this.attempts.set(id, []);
+    for (const { id } of system.parts) {
+      const log: PartLog = { id, attempts: [], waiting: 0 };
+      this.logs.set(id, log);
+      this.attempts.set(id, log.attempts);
       this.queueLengths.set(id, [0]);
-      if (type === 'queue') for (const call of listCallsFrom(system, id)) this.unconfirmed.set(call, 0);
     }
+    const createRoute = (call: Call | null, to: string): Route => {
+      const isDelivery = call !== null && getPart(system, call.from).type === 'queue';
+      return {
+        call,
+        target: this.getLog(to),
+        isDelivery,
+        isRequired: !isDelivery && !call?.isOptional,
+        isChanging: call !== null && call.effect !== 'reads',
+        unconfirmed: 0,
+      };
+    };
+    this.callRoutes = system.calls.map((call) => createRoute(call, call.to));
+    this.userRoutes = system.kinds.map(({ entry }) => createRoute(null, entry));
+    this.deliveries = this.callRoutes.filter(({ isDelivery }) => isDelivery);
   }
 
   /** The share of its limits that the run has used, from 0 to 1. */
@@ -96,17 +123,18 @@ export class Recorder implements Run {
   }
 
   private getQueueLength(part: string): number {
-    let length = this.waiting.get(part) ?? 0;
-    for (const [{ from }, count] of this.unconfirmed) if (from === part) length = Math.max(length, count);
+    let length = this.getLog(part).waiting;
+    for (const { call, unconfirmed } of this.deliveries)
+      if (call?.from === part) length = Math.max(length, unconfirmed);
     return length;
   }
 
   private getSpan(ref: number): Span {
-    return (this.spansBySeries[ref % REF_SERIES] as Span[])[Math.floor(ref / REF_SERIES) - 1] as Span;
+    return (this.spansBySeries[ref % REF_SERIES] as Span[])[((ref / REF_SERIES) | 0) - 1] as Span;
   }
 
-  private countWaiting({ part }: Span, change: number): void {
-    this.waiting.set(part, (this.waiting.get(part) ?? 0) + change);
+  private getLog(part: string): PartLog {
+    return this.logs.get(part) as PartLog;
   }
 
   private read(event: HistoryEvent): void {
@@ -122,11 +150,12 @@ export class Recorder implements Run {
       case 'queued': {
         const span = this.getSpan(value as number);
         span.node = node;
-        return this.countWaiting(span, 1);
+        this.getLog(span.part).waiting++;
+        return;
       }
       case 'started': {
         const span = this.getSpan(value as number);
-        if (span.node !== null) this.countWaiting(span, -1);
+        if (span.node !== null) this.getLog(span.part).waiting--;
         span.node = node;
         span.startedUs = at;
         return;
@@ -138,30 +167,38 @@ export class Recorder implements Run {
     }
   }
 
-  private readSent([ref, parentRef, callIndex, kind, attempt]: SystemRecords['sent'], atUs: number): void {
-    const call = callIndex === USER_CALL ? null : (this.system.calls[callIndex] as Call);
+  // These index their tuples, because to destructure one costs an iterator.
+  private readSent(sent: SystemRecords['sent'], atUs: number): void {
+    const ref = sent[0];
+    const parentRef = sent[1];
+    const callIndex = sent[2];
+    const kind = sent[3];
+    const attempt = sent[4];
+    const route = (callIndex === USER_CALL ? this.userRoutes[kind] : this.callRoutes[callIndex]) as Route;
+    const { call, target, isDelivery } = route;
     const parent = call && this.getSpan(parentRef);
     if (!parent && attempt === 1)
       this.requests.push({
         kind,
         sentUs: atUs,
-        tries: NONE,
+        firstTry: null,
         endedUs: NEVER,
         isAnswered: false,
         hasTrouble: false,
+        hasChangingCall: false,
         missing: NONE,
       });
     const request = parent?.request ?? (this.requests[parentRef] as UserRequest);
-    const isDelivery = call !== null && this.unconfirmed.has(call);
     const span: Span = {
       request,
       parent,
       call,
-      part: call?.to ?? (this.system.kinds[kind] as RequestKind).entry,
+      part: target.id,
       isRetry: attempt > 1 || (!isDelivery && parent?.isRetry === true),
       isDelivery,
-      isNeeded: parent === null || (parent.isNeeded && !isDelivery && !call?.isOptional),
-      children: NONE,
+      isNeeded: parent === null || (parent.isNeeded && route.isRequired),
+      firstChild: null,
+      next: null,
       node: null,
       sentUs: atUs,
       startedUs: NEVER,
@@ -170,45 +207,52 @@ export class Recorder implements Run {
       endedUs: NEVER,
       ending: null,
     };
-    if (parent) parent.children = append(parent.children, span);
-    else request.tries = append(request.tries, span);
+    const first = parent ? parent.firstChild : request.firstTry;
     // After a crash, a queue delivers its unconfirmed messages as if for the first time.
-    if (attempt > 1 || (isDelivery && parent?.children.some((s) => s !== span && s.call === call)))
+    if (attempt > 1 || (isDelivery && first && listFrom(first).some((other) => other.call === call)))
       request.hasTrouble = true;
-    this.spansBySeries[ref % REF_SERIES]?.push(span);
-    this.attempts.get(span.part)?.push(span);
+    if (route.isChanging) request.hasChangingCall = true;
+    if (first) getLast(first).next = span;
+    else if (parent) parent.firstChild = span;
+    else request.firstTry = span;
+    (this.spansBySeries[ref % REF_SERIES] as Span[]).push(span);
+    target.attempts.push(span);
     this.spanCount++;
   }
 
-  private readReply([ref, reply]: SystemRecords['replied'], node: NodeId, atUs: number): void {
-    const span = this.getSpan(ref);
+  private readReply(replied: SystemRecords['replied'], node: NodeId, atUs: number): void {
+    const span = this.getSpan(replied[0]);
     span.node = node;
     span.doneUs = atUs;
-    span.reply = reply;
-    if (reply !== 'answer' || this.unconfirmed.size === 0) return;
-    const { id } = this.system.kinds[span.request.kind] as RequestKind;
-    for (const [call, count] of this.unconfirmed)
-      if (call.from === span.part && !call.skips.includes(id)) this.unconfirmed.set(call, count + 1);
+    span.reply = replied[1];
+    if (span.reply !== 'answer') return;
+    for (const route of this.deliveries) {
+      const { from, skips } = route.call as Call;
+      if (from === span.part && !skips.includes((this.system.kinds[span.request.kind] as RequestKind).id))
+        route.unconfirmed++;
+    }
   }
 
-  private readEnding([ref, ending]: SystemRecords['ended'], atUs: number): void {
-    const span = this.getSpan(ref);
+  private readEnding(ended: SystemRecords['ended'], atUs: number): void {
+    const span = this.getSpan(ended[0]);
+    const ending = ended[1];
     span.endedUs = atUs;
     span.ending = ending;
     const { call, request } = span;
     if (!isAnswered(span)) request.hasTrouble = true;
     if (call) {
       if (span.isDelivery && ending === 'answer')
-        this.unconfirmed.set(call, (this.unconfirmed.get(call) ?? 0) - 1);
+        (this.deliveries.find((route) => route.call === call) as Route).unconfirmed--;
       return;
     }
-    if (ending !== 'answer' && request.tries.length <= this.system.users.retries) return;
+    if (ending !== 'answer' && listFrom(request.firstTry).length <= this.system.users.retries) return;
     request.endedUs = atUs;
     request.isAnswered = ending === 'answer';
     if (!request.isAnswered || !request.hasTrouble) return;
     const missing: Call[] = [];
     collectMissing(this.system, span, missing);
-    request.missing = missing;
+    // A copy has no spare room.
+    if (missing.length > 0) request.missing = missing.slice();
   }
 
   /** Ends the node's jobs, and the attempts for which it was waiting. */
@@ -216,10 +260,10 @@ export class Recorder implements Run {
     const { id } = getPart(this.system, node.slice(0, node.lastIndexOf('.')));
     for (const span of this.attempts.get(id) ?? []) {
       if (span.node !== node) continue;
-      const awaited = span.children.filter(({ ending }) => ending === null);
+      const awaited = listFrom(span.firstChild).filter(({ ending }) => ending === null);
       for (const child of awaited) Object.assign(child, { endedUs: atUs, ending: 'crash' });
       if (span.reply !== null) continue;
-      if (span.startedUs === NEVER) this.countWaiting(span, -1);
+      if (span.startedUs === NEVER) this.getLog(span.part).waiting--;
       span.doneUs = atUs;
       span.reply = 'crash';
     }

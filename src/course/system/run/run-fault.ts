@@ -18,10 +18,9 @@ import {
   type Part,
   type System,
 } from '../system';
-import { getWorkEndUs } from './load';
 import { Recorder } from './recorder';
 import { findSpellS, groupRequests, isHarmed, isImpaired, measureRates, type RequestTest } from './shares';
-import { createPeriod, isAnswered, listAttempts, NEVER, type Period, type Run, sliceSent } from './spans';
+import { createPeriod, isAnswered, listAttempts, listFrom, NEVER, type Period, type Run, sliceSent } from './spans';
 
 export const MIN_FAULT_S = 60;
 export const MAX_FAULT_S = 300;
@@ -104,8 +103,9 @@ export function isQueueGrowing(run: Run, part: string, fromS: number, toS: numbe
  */
 function findSlowTrend(run: Run, part: string, counted: Period): Trend | null {
   const { nowS } = run;
-  const longestUs =
-    max(listAttempts(run, part), (job) => Math.min(job.doneUs, nowS * second) - getWorkEndUs(job)) ?? 0;
+  let longestUs = 0;
+  for (const { firstChild, doneUs } of listAttempts(run, part))
+    if (firstChild) longestUs = Math.max(longestUs, Math.min(doneUs, nowS * second) - firstChild.sentUs);
   if (2 * longestUs > counted.fromUs - FAULT_START_S * second) return { type: 'waits', part };
   const waveS = Math.ceil(longestUs / second);
   if (waveS < COUNTED_S / 2) return null;
@@ -122,7 +122,7 @@ function isCacheEmptying(run: Run, part: string, counted: Period): boolean {
   const misses = sliceSent(listAttempts(run, part), counted).filter(({ ending }) => ending === 'miss');
   const unfilled = misses.filter(({ parent }) =>
     fallbacks.some((call) => {
-      const last = parent?.children.findLast((child) => child.call === call);
+      const last = listFrom(parent?.firstChild ?? null).findLast((child) => child.call === call);
       return last !== undefined && !isAnswered(last);
     }),
   );

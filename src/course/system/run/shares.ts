@@ -1,6 +1,5 @@
 /** Counts what became of users' requests. */
 
-import { mean } from 'd3-array';
 import { second } from '#/engine/units';
 import type { System } from '../system';
 import { getStatus, type Period, type Run, sliceSent, type UserRequest } from './spans';
@@ -48,8 +47,15 @@ export const isImpaired: RequestTest = (system, request) =>
   isHarmed(system, request) || request.missing.length > 0;
 
 /** Returns the share of each kind's requests in a period that meet a test. */
-export const measureRates = (run: Run, period: Period, test: RequestTest): number[] =>
-  groupRequests(run, period).map((requests) => mean(requests, (r) => Number(test(run.system, r))) ?? 0);
+export function measureRates(run: Run, period: Period, test: RequestTest): number[] {
+  const counts = run.system.kinds.map(() => ({ all: 0, met: 0 }));
+  for (const request of sliceSent(run.requests, period)) {
+    const count = counts[request.kind] as (typeof counts)[number];
+    count.all++;
+    if (test(run.system, request)) count.met++;
+  }
+  return counts.map(({ all, met }) => met / Math.max(1, all));
+}
 
 /** Fewer requests than this, beyond the usual share, may be chance. */
 const MIN_EXCESS = 2.5;
@@ -76,15 +82,17 @@ export function findSpellS(
     let badCount = 0;
     let failedCount = 0;
     let endUs = period.fromUs;
-    for (const [index, request] of requests.entries()) {
+    let count = 0;
+    for (const request of requests) {
+      count++;
       const isBad = test(run.system, request);
-      excess += Number(isBad) - allowance;
-      badCount += Number(isBad);
-      failedCount += Number(isBad && !request.isAnswered);
+      excess += (isBad ? 1 : 0) - allowance;
+      if (isBad) badCount++;
+      if (isBad && !request.isAnswered) failedCount++;
       // Slow requests come in bursts anyway, so with no known cause they must be far more than usual.
-      if (!isExpected && failedCount < MIN_EXCESS && badCount < (index + 1) * Math.min(0.6, 0.3 + 4 * usual))
+      if (!isExpected && failedCount < MIN_EXCESS && badCount < count * Math.min(0.6, 0.3 + 4 * usual))
         continue;
-      const isFrequent = isExpected && usual === 0 && excess >= (index + 1) / 4;
+      const isFrequent = isExpected && usual === 0 && excess >= count / 4;
       if (excess <= peak || (excess <= MIN_EXCESS && !isFrequent)) continue;
       peak = excess;
       endUs = request.sentUs + 1;

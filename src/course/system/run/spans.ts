@@ -24,7 +24,10 @@ export interface Span {
   readonly isDelivery: boolean;
   /** Whether a user waits for it, through required calls only. */
   readonly isNeeded: boolean;
-  children: readonly Span[];
+  /** The attempts that its job made are a linked list, because an array for each span would double a run's objects. */
+  firstChild: Span | null;
+  /** The next attempt of the same job, or the user's next try. */
+  next: Span | null;
   /** The replica at which it arrived, if it did. */
   node: NodeId | null;
   readonly sentUs: number;
@@ -41,12 +44,15 @@ export interface UserRequest {
   /** An index into the system's kinds. */
   readonly kind: number;
   readonly sentUs: number;
-  tries: readonly Span[];
+  /** Null only until the recorder has made it. */
+  firstTry: Span | null;
   /** When the user got an answer, or gave up for good. */
   endedUs: number;
   isAnswered: boolean;
   /** Whether any attempt that was made for it failed or was repeated. Most requests have none, and need no closer look. */
   hasTrouble: boolean;
+  /** Whether any of those attempts was of a call that changes data. */
+  hasChangingCall: boolean;
   /** The optional calls that its answer went without. */
   missing: readonly Call[];
 }
@@ -92,6 +98,19 @@ export function sliceSent<T extends { readonly sentUs: number }>(items: readonly
   return items.slice(findFirst(period.fromUs), findFirst(period.toUs));
 }
 
+/** Lists a span and those that follow it: a job's attempts from its `firstChild`, or a user's from the `firstTry`. */
+export function listFrom(first: Span | null): Span[] {
+  const spans: Span[] = [];
+  for (let span = first; span; span = span.next) spans.push(span);
+  return spans;
+}
+
+export function getLast(first: Span): Span {
+  let last = first;
+  while (last.next) last = last.next;
+  return last;
+}
+
 export const listAttempts = (run: Run, part: string): readonly Span[] => run.attempts.get(part) ?? [];
 
 export const isAnswered = ({ ending }: Span): boolean => ending === 'answer' || ending === 'miss';
@@ -118,8 +137,7 @@ export function listSegments(job: Span): Segment[] {
   if (job.startedUs === NEVER) return [];
   let last: Segment = { call: null, fromUs: job.startedUs, toUs: job.doneUs, attempts: [] };
   const segments = [last];
-  for (const child of job.children) {
-    if (child.isDelivery) break;
+  for (let child = job.firstChild; child && !child.isDelivery; child = child.next) {
     if (child.call !== last.call) {
       last.toUs = child.sentUs;
       last = { call: child.call, fromUs: child.sentUs, toUs: job.doneUs, attempts: [] };
@@ -135,8 +153,8 @@ export function listSegments(job: Span): Segment[] {
  * @param hasDeliveries Whether to include what the consumers of its messages went without.
  */
 export function collectMissing(system: System, span: Span, missing: Call[], hasDeliveries = false): void {
-  for (const [index, child] of span.children.entries()) {
-    if (child.isDelivery ? !hasDeliveries : span.children[index + 1]?.call === child.call) continue;
+  for (let child = span.firstChild; child; child = child.next) {
+    if (child.isDelivery ? !hasDeliveries : child.next?.call === child.call) continue;
     if (isAnswered(child)) collectMissing(system, child, missing, hasDeliveries);
     else if (!child.isDelivery && listFallbacks(system, child.part).length === 0)
       missing.push(child.call as Call);
