@@ -6,6 +6,7 @@ import { type Fact, getDemand } from './explain/facts';
 import { type Fault, listFaults } from './fault';
 import { createBaseline, type Measures, measureRun } from './run/measure';
 import { type Baseline, type FaultRun, runFault } from './run/run-fault';
+import { SpanPool } from './run/span-pool';
 import { getTotalPerSecond, MAX_SIMULATED_PER_SECOND, type System } from './system';
 import { FAILING_SHARE, FEW_FAILING_SHARE, judge, NOT_SIMULATED, type Verdict } from './verdict';
 
@@ -67,11 +68,12 @@ function isNearThreshold({ shares, saturatedPart, fragility }: Measures, { tone 
   );
 }
 
-/** @param onRun Gets each run before it is dropped. Only one is held at a time, because they are large. */
+/** @param onRun Gets each run before the next one overwrites it. */
 function computeRowWith(
   system: System,
   fault: Fault | null,
   baseline: Baseline | null,
+  pool: SpanPool,
   onRun?: (run: FaultRun, measures: Measures) => void,
 ): Row {
   const unknown: Row = { fault, seed: 1, verdict: NOT_SIMULATED, measures: null, reasons: [], runs: [] };
@@ -79,7 +81,7 @@ function computeRowWith(
   const runs: RunSummary[] = [];
   let worst = unknown;
   for (const seed of SEEDS) {
-    const faultRun = runFault(system, fault, seed, baseline);
+    const faultRun = runFault(system, fault, seed, baseline, { pool });
     if (!faultRun) return unknown;
     const measures = measureRun(faultRun, baseline);
     const verdict = judge(system, fault, measures);
@@ -95,23 +97,24 @@ function computeRowWith(
 }
 
 /** Computes the row without a fault, and the baseline that the other rows need. That is null if it can't be simulated. */
-export function computeHealthy(system: System): { readonly row: Row; readonly baseline: Baseline | null } {
+export function computeHealthy(system: System, pool = new SpanPool()): { readonly row: Row; readonly baseline: Baseline | null } {
   let baseline: Baseline | null = null;
-  const row = computeRowWith(system, null, null, (run, measures) => {
+  const row = computeRowWith(system, null, null, pool, (run, measures) => {
     const next = createBaseline(run, measures);
     if (!baseline || !next.isStable) baseline = next;
   });
   return { row, baseline: row.measures && baseline };
 }
 
-export function computeRow(system: System, fault: Fault, baseline: Baseline | null): Row {
-  if (baseline) return computeRowWith(system, fault, baseline);
+export function computeRow(system: System, fault: Fault, baseline: Baseline | null, pool = new SpanPool()): Row {
+  if (baseline) return computeRowWith(system, fault, baseline, pool);
   return { fault, seed: 1, verdict: NOT_SIMULATED, measures: null, reasons: [], runs: [] };
 }
 
 /** Yields the row without a fault, and then one for each of `listFaults`. */
 export function* computeTable(system: System): Generator<Row> {
-  const { row, baseline } = computeHealthy(system);
+  const pool = new SpanPool();
+  const { row, baseline } = computeHealthy(system, pool);
   yield row;
-  for (const fault of listFaults(system)) yield computeRow(system, fault, baseline);
+  for (const fault of listFaults(system)) yield computeRow(system, fault, baseline, pool);
 }

@@ -25,7 +25,7 @@ it.each(listSeeds(25))('is no better for users if the fault lasts longer: %i', (
   const { baseline } = computeHealthy(system);
   const { measures, verdict, seed: runSeed } = computeRow(system, fault, baseline);
   const longer = measureRun(
-    runFault(system, fault, runSeed, baseline, (measures?.faultS ?? 0) + 120) as FaultRun,
+    runFault(system, fault, runSeed, baseline, { minFaultS: (measures?.faultS ?? 0) + 120 }) as FaultRun,
     baseline,
   );
   const { tone } = judge(system, fault, longer);

@@ -7,13 +7,13 @@ import { createSimulation, MAX_EVENTS } from '../protocol';
 import { REF_SERIES } from '../protocol/attempts';
 import { type SystemRecords, USER_CALL } from '../protocol/types';
 import { type Call, getPart, type RequestKind, type System } from '../system';
+import { SpanPool } from './span-pool';
 import { collectMissing, getLast, listFrom, isAnswered, NEVER, type Run, type Span, type UserRequest } from './spans';
 
 /** An attempt that a policy blocks causes no event, so spans need a limit of their own. */
 const MAX_SPANS = 500_000;
 /** The history is read after each step, so that it stays short. */
 const STEP_US = 100 * ms;
-const NONE: readonly never[] = [];
 
 /** What the recorder keeps for one part. */
 interface PartLog {
@@ -46,18 +46,20 @@ export class Recorder implements Run {
   private readonly simulation: Simulation;
   private readonly endFault: (atS: number) => void;
   private readonly spansBySeries: Span[][] = Array.from({ length: REF_SERIES }, () => []);
-  private spanCount = 0;
   private readonly logs = new Map<string, PartLog>();
   /** By the index of a call, and of a kind. */
   private readonly callRoutes: readonly Route[];
   private readonly userRoutes: readonly Route[];
   private readonly deliveries: readonly Route[];
 
+  /** @param pool Ends the life of the run that used it before. */
   constructor(
     readonly system: System,
     readonly fault: Fault | null,
     readonly seed: number,
+    private readonly pool = new SpanPool(),
   ) {
+    pool.reset();
     const { simulation, repair } = createSimulation(system, fault, seed, {
       trace: null,
       history: this.history,
@@ -88,7 +90,7 @@ export class Recorder implements Run {
 
   /** The share of its limits that the run has used, from 0 to 1. */
   get usedBudget(): number {
-    return Math.max(this.simulation.index / MAX_EVENTS, this.spanCount / MAX_SPANS);
+    return Math.max(this.simulation.index / MAX_EVENTS, this.pool.spanCount / MAX_SPANS);
   }
 
   /** Simulates up to a whole second, or until the run is too large. */
@@ -177,36 +179,14 @@ export class Recorder implements Run {
     const route = (callIndex === USER_CALL ? this.userRoutes[kind] : this.callRoutes[callIndex]) as Route;
     const { call, target, isDelivery } = route;
     const parent = call && this.getSpan(parentRef);
-    if (!parent && attempt === 1)
-      this.requests.push({
-        kind,
-        sentUs: atUs,
-        firstTry: null,
-        endedUs: NEVER,
-        isAnswered: false,
-        hasTrouble: false,
-        hasChangingCall: false,
-        missing: NONE,
-      });
+    if (!parent && attempt === 1) this.requests.push(this.pool.takeRequest(kind, atUs));
     const request = parent?.request ?? (this.requests[parentRef] as UserRequest);
-    const span: Span = {
-      request,
-      parent,
-      call,
-      part: target.id,
-      isRetry: attempt > 1 || (!isDelivery && parent?.isRetry === true),
-      isDelivery,
-      isNeeded: parent === null || (parent.isNeeded && route.isRequired),
-      firstChild: null,
-      next: null,
-      node: null,
-      sentUs: atUs,
-      startedUs: NEVER,
-      doneUs: NEVER,
-      reply: null,
-      endedUs: NEVER,
-      ending: null,
-    };
+    const span = this.pool.takeSpan(request, parent, atUs);
+    span.call = call;
+    span.part = target.id;
+    span.isRetry = attempt > 1 || (!isDelivery && parent?.isRetry === true);
+    span.isDelivery = isDelivery;
+    span.isNeeded = parent === null || (parent.isNeeded && route.isRequired);
     const first = parent ? parent.firstChild : request.firstTry;
     // After a crash, a queue delivers its unconfirmed messages as if for the first time.
     if (attempt > 1 || (isDelivery && first && listFrom(first).some((other) => other.call === call)))
@@ -217,7 +197,6 @@ export class Recorder implements Run {
     else request.firstTry = span;
     (this.spansBySeries[ref % REF_SERIES] as Span[]).push(span);
     target.attempts.push(span);
-    this.spanCount++;
   }
 
   private readReply(replied: SystemRecords['replied'], node: NodeId, atUs: number): void {

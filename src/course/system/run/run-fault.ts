@@ -20,6 +20,7 @@ import {
 } from '../system';
 import { Recorder } from './recorder';
 import { findSpellS, groupRequests, isHarmed, isImpaired, measureRates, type RequestTest } from './shares';
+import type { SpanPool } from './span-pool';
 import { createPeriod, isAnswered, listAttempts, listFrom, NEVER, type Period, type Run, sliceSent } from './spans';
 
 export const MIN_FAULT_S = 60;
@@ -271,7 +272,7 @@ function watchRecovery(recorder: Recorder, baseline: Baseline, wasImpaired: bool
 /**
  * Simulates one fault and the recovery from it.
  * @param baseline Null only for the run without a fault.
- * @param minFaultS Makes the fault last at least this long.
+ * @param options `minFaultS` makes the fault last at least this long, and `pool` reuses the objects of an earlier run.
  * @returns Null if the run is too large to reach even the shortest fault's end.
  */
 export function runFault(
@@ -279,9 +280,9 @@ export function runFault(
   fault: Fault | null,
   seed: number,
   baseline: Baseline | null,
-  minFaultS = 0,
+  { minFaultS = 0, pool }: { minFaultS?: number; pool?: SpanPool } = {},
 ): FaultRun | null {
-  const recorder = new Recorder(system, fault, seed);
+  const recorder = new Recorder(system, fault, seed, pool);
   const getCounted = () => {
     const toS = recorder.nowS - getLongestWaitS(system);
     return createPeriod(toS - COUNTED_S, toS);

@@ -1,0 +1,84 @@
+import { NEVER, type Span, type UserRequest } from './spans';
+
+type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
+
+const NONE: readonly never[] = [];
+
+const createRequest = (): UserRequest => ({
+  kind: 0,
+  sentUs: 0,
+  firstTry: null,
+  endedUs: NEVER,
+  isAnswered: false,
+  hasTrouble: false,
+  hasChangingCall: false,
+  missing: NONE,
+});
+
+const createSpan = (request: UserRequest): Span => ({
+  request,
+  parent: null,
+  call: null,
+  part: '',
+  isRetry: false,
+  isDelivery: false,
+  isNeeded: false,
+  firstChild: null,
+  next: null,
+  node: null,
+  sentUs: 0,
+  startedUs: NEVER,
+  doneUs: NEVER,
+  reply: null,
+  endedUs: NEVER,
+  ending: null,
+});
+
+/**
+ * The objects of one run, which the next run overwrites. A table's runs have millions of spans, and each lives just
+ * long enough for the garbage collector to copy it twice, and to let the heap grow to several times one run's size.
+ */
+export class SpanPool {
+  private readonly spans: Mutable<Span>[] = [];
+  private readonly requests: Mutable<UserRequest>[] = [];
+  spanCount = 0;
+  private requestCount = 0;
+
+  /** Frees all objects. The run that had them must not be read again. */
+  reset(): void {
+    this.spanCount = 0;
+    this.requestCount = 0;
+  }
+
+  takeRequest(kind: number, sentUs: number): UserRequest {
+    if (this.requestCount === this.requests.length) this.requests.push(createRequest());
+    const request = this.requests[this.requestCount++] as Mutable<UserRequest>;
+    request.kind = kind;
+    request.sentUs = sentUs;
+    request.firstTry = null;
+    request.endedUs = NEVER;
+    request.isAnswered = false;
+    request.hasTrouble = false;
+    request.hasChangingCall = false;
+    request.missing = NONE;
+    return request;
+  }
+
+  /** Returns the span of an attempt that was just sent. The caller sets its call, its part and its flags. */
+  takeSpan(request: UserRequest, parent: Span | null, sentUs: number): Mutable<Span> {
+    if (this.spanCount === this.spans.length) this.spans.push(createSpan(request));
+    const span = this.spans[this.spanCount++] as Mutable<Span>;
+    span.request = request;
+    span.parent = parent;
+    span.firstChild = null;
+    span.next = null;
+    span.node = null;
+    span.sentUs = sentUs;
+    span.startedUs = NEVER;
+    span.doneUs = NEVER;
+    span.reply = null;
+    span.endedUs = NEVER;
+    span.ending = null;
+    return span;
+  }
+}
