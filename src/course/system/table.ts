@@ -68,12 +68,14 @@ function isNearThreshold({ shares, saturatedPart, fragility }: Measures, { tone 
   );
 }
 
+/** Serves all runs of this module. They are made one after another, and a row keeps nothing of them but numbers. */
+const pool = new SpanPool();
+
 /** @param onRun Gets each run before the next one overwrites it. */
 function computeRowWith(
   system: System,
   fault: Fault | null,
   baseline: Baseline | null,
-  pool: SpanPool,
   onRun?: (run: FaultRun, measures: Measures) => void,
 ): Row {
   const unknown: Row = { fault, seed: 1, verdict: NOT_SIMULATED, measures: null, reasons: [], runs: [] };
@@ -97,24 +99,23 @@ function computeRowWith(
 }
 
 /** Computes the row without a fault, and the baseline that the other rows need. That is null if it can't be simulated. */
-export function computeHealthy(system: System, pool = new SpanPool()): { readonly row: Row; readonly baseline: Baseline | null } {
+export function computeHealthy(system: System): { readonly row: Row; readonly baseline: Baseline | null } {
   let baseline: Baseline | null = null;
-  const row = computeRowWith(system, null, null, pool, (run, measures) => {
+  const row = computeRowWith(system, null, null, (run, measures) => {
     const next = createBaseline(run, measures);
     if (!baseline || !next.isStable) baseline = next;
   });
   return { row, baseline: row.measures && baseline };
 }
 
-export function computeRow(system: System, fault: Fault, baseline: Baseline | null, pool = new SpanPool()): Row {
-  if (baseline) return computeRowWith(system, fault, baseline, pool);
+export function computeRow(system: System, fault: Fault, baseline: Baseline | null): Row {
+  if (baseline) return computeRowWith(system, fault, baseline);
   return { fault, seed: 1, verdict: NOT_SIMULATED, measures: null, reasons: [], runs: [] };
 }
 
 /** Yields the row without a fault, and then one for each of `listFaults`. */
 export function* computeTable(system: System): Generator<Row> {
-  const pool = new SpanPool();
-  const { row, baseline } = computeHealthy(system, pool);
+  const { row, baseline } = computeHealthy(system);
   yield row;
-  for (const fault of listFaults(system)) yield computeRow(system, fault, baseline, pool);
+  for (const fault of listFaults(system)) yield computeRow(system, fault, baseline);
 }

@@ -1,6 +1,6 @@
 /**
- * Rebuilds a run from its messages, timers and crashes alone. It shares no code with `run/`, and ignores the records
- * that the roles write. A call that a policy blocks sends nothing, so it is inferred from what the job should have done.
+ * Rebuilds a run from its messages, timers and crashes alone. It shares no code with `run/`, and has
+ * no tracer. A call that a policy blocks sends nothing, so it is inferred from what the job should have done.
  */
 
 import { group } from 'd3-array';

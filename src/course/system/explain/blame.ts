@@ -3,7 +3,7 @@
 import { greatest } from 'd3-array';
 import { LATENCY_US } from '../protocol/attempts';
 import { getOverlapUs, type Hop } from '../run/load';
-import { getLast, listFrom, isAnswered, listSegments, type Span, type UserRequest } from '../run/spans';
+import { getLast, isAnswered, listFrom, listSegments, type Span, type UserRequest } from '../run/spans';
 
 export interface Cause {
   /** `silent`: nothing came back. `queue`: it waited for a worker, or found the queue full. `work`: the part's own. */

@@ -4,14 +4,19 @@ import type { Json, NodeId } from '#/engine/sim';
 import { ms } from '#/engine/units';
 import { sampleDurationUs } from '#/protocols/service/workload';
 import type { Part } from '../system';
-import type { Reply, Request, SystemContext, SystemRecords } from './types';
+import type { Reply, Request, SystemContext, Tracer } from './types';
 
 /** The latency of every link, each way. */
 export const LATENCY_US = 100;
 
 /** Each start of a node numbers its attempts in a series of its own: 128 nodes can start 4 times. */
-export const REF_SERIES = 512;
+const SERIES_BITS = 9;
+const REF_SERIES = 1 << SERIES_BITS;
 const MAX_STARTS = 4;
+
+export const getSeries = (ref: number): number => ref & (REF_SERIES - 1);
+/** Counts from 0. */
+export const getIndexInSeries = (ref: number): number => (ref >> SERIES_BITS) - 1;
 
 export interface RefCounter {
   lastRef: number;
@@ -24,30 +29,28 @@ export function startRefs(ctx: SystemContext): number {
   return ctx.nodes().indexOf(ctx.self) * MAX_STARTS + restarts;
 }
 
-export function record<Name extends keyof SystemRecords>(
-  ctx: SystemContext,
-  name: Name,
-  value: SystemRecords[Name],
-): void {
-  ctx.record({ kind: 'effect', name, value });
-}
-
-/** Numbers and records an attempt. The caller sends it, unless a policy forbids that. */
+/** Numbers and traces an attempt. The caller sends it, unless a policy forbids that. */
 export function createAttempt(
-  ctx: SystemContext,
+  tracer: Tracer | null,
   counter: RefCounter,
   { ref: parent, kind, key }: Pick<Request, 'ref' | 'kind' | 'key'>,
   call: number,
   attempt: number,
 ): Request {
   counter.lastRef += REF_SERIES;
-  const ref = counter.lastRef;
-  record(ctx, 'sent', [ref, parent, call, kind, attempt]);
-  return { ref, parent, call, kind, key };
+  const request = { ref: counter.lastRef, parent, call, kind, key };
+  tracer?.onSent(request, attempt);
+  return request;
 }
 
-export function sendReply(ctx: SystemContext, to: NodeId, ref: number, reply: Reply): void {
-  record(ctx, 'replied', [ref, reply]);
+export function sendReply(
+  ctx: SystemContext,
+  tracer: Tracer | null,
+  to: NodeId,
+  ref: number,
+  reply: Reply,
+): void {
+  tracer?.onReplied(ref, ctx.self, reply);
   ctx.send(to, reply, { ref });
 }
 

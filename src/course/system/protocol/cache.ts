@@ -7,8 +7,8 @@
 import type { NodeId } from '#/engine/sim';
 import { ms, second } from '#/engine/units';
 import { getHealthyPerSecond, listFallbacks, type Part, type System } from '../system';
-import { drawWorkUs, record, sendReply } from './attempts';
-import type { SystemRole } from './types';
+import { drawWorkUs, sendReply } from './attempts';
+import type { SystemRole, Tracer } from './types';
 
 interface CacheState {
   /** When each entry expires, for those that were filled since the start. */
@@ -18,7 +18,7 @@ interface CacheState {
 
 type Read = { readonly from: NodeId; readonly ref: number; readonly key: number };
 
-export function createCache(system: System, part: Part): SystemRole<CacheState> {
+export function createCache(system: System, part: Part, tracer: Tracer | null): SystemRole<CacheState> {
   const hitRate = part.hitPercent / 100;
   const missesPerSecond = getHealthyPerSecond(system, part.id) * (1 - hitRate);
   const entryCount = Math.max(1, Math.round((missesPerSecond * part.ttlMs) / 1000 / hitRate));
@@ -40,15 +40,15 @@ export function createCache(system: System, part: Part): SystemRole<CacheState> 
       if (kind === 'fill') state.expiries[body.key % entryCount] = ctx.monotonic() + ttlUs;
       if (kind !== 'request') return;
       const { ref, key } = body;
-      if (ctx.params.refusingPart === part.id) return sendReply(ctx, from, ref, 'refusal');
-      record(ctx, 'started', ref);
+      if (ctx.params.refusingPart === part.id) return sendReply(ctx, tracer, from, ref, 'refusal');
+      tracer?.onStarted(ref, ctx.self);
       ctx.after(`${ref}`, drawWorkUs(ctx, part, ref), { from, ref, key });
     },
     onTimer(ctx, state, { data }) {
       const { from, ref, key } = data as Read;
       const entry = key % entryCount;
       const expiryUs = state.expiries[entry] ?? (state.hasRestarted ? 0 : getInitialExpiryUs(entry));
-      sendReply(ctx, from, ref, canMiss && expiryUs <= ctx.monotonic() ? 'miss' : 'answer');
+      sendReply(ctx, tracer, from, ref, canMiss && expiryUs <= ctx.monotonic() ? 'miss' : 'answer');
     },
   };
 }

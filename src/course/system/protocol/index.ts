@@ -8,7 +8,7 @@ import { LATENCY_US, listReplicas } from './attempts';
 import { createCache } from './cache';
 import { createQueue } from './queue';
 import { createService, listSentCalls } from './service';
-import type { SystemDisk, SystemMessages, SystemParams, SystemRole } from './types';
+import type { SystemDisk, SystemMessages, SystemParams, SystemRole, Tracer } from './types';
 import { createUsers } from './users';
 
 /** Every fault begins at this second, after a healthy start. */
@@ -18,17 +18,17 @@ const MAX_RUN_S = 1000;
 /** Bounds the time and memory of one run. */
 export const MAX_EVENTS = 1_300_000;
 
-function createRole(system: System, part: Part): SystemRole<unknown> {
-  if (part.type === 'cache') return createCache(system, part);
-  return part.type === 'queue' ? createQueue(system, part) : createService(system, part);
+function createRole(system: System, part: Part, tracer: Tracer | null): SystemRole<unknown> {
+  if (part.type === 'cache') return createCache(system, part, tracer);
+  return part.type === 'queue' ? createQueue(system, part, tracer) : createService(system, part, tracer);
 }
 
-const createProtocol = (system: System): Protocol =>
+const createProtocol = (system: System, tracer: Tracer | null): Protocol =>
   defineProtocol<SystemMessages, SystemParams, SystemDisk>({
     name: 'system',
     roles: Object.fromEntries([
-      [USERS, createUsers(system)],
-      ...system.parts.map((part) => [part.id, createRole(system, part)]),
+      [USERS, createUsers(system, tracer)],
+      ...system.parts.map((part) => [part.id, createRole(system, part, tracer)]),
     ]),
     assumes: ['crash', 'restart', 'cut', 'heal'],
     params: { slowPart: '', slowdown: 1, refusingPart: '', removedNode: '' },
@@ -101,6 +101,7 @@ export function createSimulation(
   fault: Fault | null,
   seed: number,
   options: NonNullable<ConstructorParameters<typeof Simulation>[2]>,
+  tracer: Tracer | null = null,
 ): { readonly simulation: Simulation; repair(atS: number): void } {
   const commands = fault ? getFaultCommands(system, fault) : { start: [], repair: [] };
   const script = commands.start.map((command) => ({ at: FAULT_START_S * second, command }));
@@ -122,7 +123,7 @@ export function createSimulation(
       script,
       stop: { atUs: MAX_RUN_S * second, events: MAX_EVENTS },
     },
-    createProtocol(system),
+    createProtocol(system, tracer),
     options,
   );
   return {

@@ -11,14 +11,13 @@ import {
   drawWorkUs,
   LATENCY_US,
   type RefCounter,
-  record,
   sendReply,
   startRefs,
   startTimeout,
   type Timeouts,
   takeExpired,
 } from './attempts';
-import type { Reply, Request, SystemContext, SystemDisk, SystemRole } from './types';
+import type { Reply, Request, SystemContext, SystemDisk, SystemRole, Tracer } from './types';
 
 interface Delivery {
   /** An index into the queue's calls. */
@@ -72,7 +71,7 @@ const createOffer = (consumer: number, offset: number, attempt = 1): Delivery =>
   hasFailed: false,
 });
 
-export function createQueue(system: System, part: Part): SystemRole<QueueState> {
+export function createQueue(system: System, part: Part, tracer: Tracer | null): SystemRole<QueueState> {
   const calls = listCallsFrom(system, part.id);
   const callIndexes = calls.map((call) => system.calls.indexOf(call));
   const isSkipped = (consumer: number, kind: number) =>
@@ -91,7 +90,7 @@ export function createQueue(system: System, part: Part): SystemRole<QueueState> 
       replica.lastSentUs = ctx.monotonic();
       const delivery = offers[consumer.next++] as Delivery;
       const message = ctx.list('messages')?.[delivery.offset] as Request;
-      const request = createAttempt(ctx, state, message, callIndexes[index] as number, delivery.attempt);
+      const request = createAttempt(tracer, state, message, callIndexes[index] as number, delivery.attempt);
       state.open[request.ref] = delivery;
       ctx.send(replica.node, 'request', request);
       startTimeout(ctx, consumer.timeouts, request.ref);
@@ -116,7 +115,7 @@ export function createQueue(system: System, part: Part): SystemRole<QueueState> 
   function handleReply(ctx: SystemContext, state: QueueState, from: NodeId, ref: number, reply: Reply): void {
     const delivery = state.open[ref];
     if (!delivery) return;
-    record(ctx, 'ended', [ref, reply]);
+    tracer?.onEnded(ref, reply);
     const consumer = getConsumer(state, delivery.consumer);
     if (reply === 'answer') {
       delete state.open[ref];
@@ -133,7 +132,7 @@ export function createQueue(system: System, part: Part): SystemRole<QueueState> 
     for (const ref of takeExpired(ctx, timeouts, state.open)) {
       const { offset, attempt, hasFailed } = state.open[ref] as Delivery;
       delete state.open[ref];
-      if (!hasFailed) record(ctx, 'ended', [ref, 'timeout']);
+      if (!hasFailed) tracer?.onEnded(ref, 'timeout');
       offers.push(createOffer(index, offset, attempt + 1));
     }
     deliverOffers(ctx, state, index);
@@ -144,7 +143,7 @@ export function createQueue(system: System, part: Part): SystemRole<QueueState> 
     delete state.arriving[ref];
     const offset = ctx.list('messages')?.length ?? 0;
     ctx.append('messages', request);
-    sendReply(ctx, from, ref, 'answer');
+    sendReply(ctx, tracer, from, ref, 'answer');
     for (const [index, consumer] of state.consumers.entries()) {
       if (isSkipped(index, request.kind)) continue;
       consumer.unconfirmedCount++;
@@ -190,10 +189,10 @@ export function createQueue(system: System, part: Part): SystemRole<QueueState> 
       }
       const { ref } = body;
       if (kind !== 'request') return handleReply(ctx, state, from, ref, kind);
-      if (isRefusing) return sendReply(ctx, from, ref, 'refusal');
-      if (isFull(state)) return sendReply(ctx, from, ref, 'rejection');
+      if (isRefusing) return sendReply(ctx, tracer, from, ref, 'refusal');
+      if (isFull(state)) return sendReply(ctx, tracer, from, ref, 'rejection');
       state.arriving[ref] = { from, request: body };
-      record(ctx, 'started', ref);
+      tracer?.onStarted(ref, ctx.self);
       ctx.after(`${ref}`, drawWorkUs(ctx, part, ref), { stored: ref });
     },
     onTimer(ctx, state, timer) {

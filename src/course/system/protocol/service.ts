@@ -31,7 +31,6 @@ import {
   drawWorkUs,
   listReplicas,
   type RefCounter,
-  record,
   sendReply,
   startRefs,
   startTimeout,
@@ -45,6 +44,7 @@ import {
   type Request,
   type SystemContext,
   type SystemRole,
+  type Tracer,
   USER_CALL,
 } from './types';
 
@@ -133,7 +133,7 @@ const withParams = (ctx: SystemContext, params: CallerParams) => ({
   note: () => {},
 });
 
-export function createService(system: System, part: Part): SystemRole<ServiceState> {
+export function createService(system: System, part: Part, tracer: Tracer | null): SystemRole<ServiceState> {
   const steps = listSteps(system, part);
   const poolPolicy: PoolPolicy = {
     workers: part.workers,
@@ -165,16 +165,16 @@ export function createService(system: System, part: Part): SystemRole<ServiceSta
 
   function startQueuedJobs(ctx: SystemContext, state: ServiceState): void {
     for (const { id } of startJobs(state.pool, poolPolicy, ctx.monotonic()).started) {
-      record(ctx, 'started', id);
+      tracer?.onStarted(id, ctx.self);
       setJobTimer(ctx, id, drawWorkUs(ctx, part, id));
     }
   }
 
   function acceptRequest(ctx: SystemContext, state: ServiceState, from: NodeId, request: Request): void {
     const { ref } = request;
-    if (ctx.params.refusingPart === part.id) return sendReply(ctx, from, ref, 'refusal');
+    if (ctx.params.refusingPart === part.id) return sendReply(ctx, tracer, from, ref, 'refusal');
     if (admitJob(state.pool, poolPolicy, { id: ref, arrivedUs: ctx.monotonic(), deadline: null }) === 'full')
-      return sendReply(ctx, from, ref, 'rejection');
+      return sendReply(ctx, tracer, from, ref, 'rejection');
     countJob(state, request, 1);
     state.jobs[ref] = {
       from,
@@ -186,7 +186,7 @@ export function createService(system: System, part: Part): SystemRole<ServiceSta
       miss: null,
     };
     if (state.pool.busy < part.workers) startQueuedJobs(ctx, state);
-    else record(ctx, 'queued', ref);
+    else tracer?.onQueued(ref, ctx.self);
   }
 
   function releaseWorker(ctx: SystemContext, state: ServiceState, job: Job): void {
@@ -197,7 +197,7 @@ export function createService(system: System, part: Part): SystemRole<ServiceSta
   function endJob(ctx: SystemContext, state: ServiceState, job: Job, reply: Reply): void {
     delete state.jobs[job.request.ref];
     countJob(state, job.request, -1);
-    sendReply(ctx, job.from, job.request.ref, reply);
+    sendReply(ctx, tracer, job.from, job.request.ref, reply);
     if (part.type !== 'loop') releaseWorker(ctx, state, job);
   }
 
@@ -227,15 +227,15 @@ export function createService(system: System, part: Part): SystemRole<ServiceSta
       if (!tryAcquireBreakerPermit(caller, stepState)) return block(ctx, state, job, 'breaker');
       job.breakerGeneration = getBreakerGeneration(caller, stepState);
     }
-    const request = createAttempt(ctx, state, job.request, callIndex, job.attempts);
+    const request = createAttempt(tracer, state, job.request, callIndex, job.attempts);
     state.open[request.ref] = job.request.ref;
     ctx.send(pickReplica(ctx, stepState.turn++), 'request', request);
     startTimeout(ctx, stepState.timeouts, request.ref);
   }
 
   function block(ctx: SystemContext, state: ServiceState, job: Job, policy: 'breaker' | 'bulkhead'): void {
-    const { ref } = createAttempt(ctx, state, job.request, getStep(job).callIndex, job.attempts);
-    record(ctx, 'ended', [ref, policy]);
+    const { ref } = createAttempt(tracer, state, job.request, getStep(job).callIndex, job.attempts);
+    tracer?.onEnded(ref, policy);
     failCall(ctx, state, job);
   }
 
@@ -257,7 +257,7 @@ export function createService(system: System, part: Part): SystemRole<ServiceSta
     const jobRef = state.open[ref];
     if (jobRef === undefined) return;
     delete state.open[ref];
-    record(ctx, 'ended', [ref, ending]);
+    tracer?.onEnded(ref, ending);
     const job = state.jobs[jobRef] as Job;
     const { params, fallbackCount } = getStep(job);
     const stepState = getStepState(state, job);

@@ -1,4 +1,4 @@
-import type { Context, Role } from '#/engine/sim';
+import type { Context, NodeId, Role } from '#/engine/sim';
 
 export interface Request {
   /** Identifies one attempt in the whole run, and the job that it starts. */
@@ -45,14 +45,17 @@ export interface SystemDisk {
   confirmed: readonly (readonly [consumer: number, offset: number])[];
 }
 
-/** What the roles add to the history. */
-export interface SystemRecords {
-  /** `attempt` counts from 1. */
-  sent: [ref: number, parent: number, call: number, kind: number, attempt: number];
-  queued: number;
-  started: number;
-  replied: [ref: number, reply: Reply];
-  ended: [ref: number, ending: Ending];
+/**
+ * Is told what becomes of each attempt, as it happens. Like `ctx.record`, it is write-only and can't change a run, but
+ * it needs no objects for the millions of facts in a table.
+ */
+export interface Tracer {
+  /** @param attempt Counts from 1. */
+  onSent(request: Request, attempt: number): void;
+  onQueued(ref: number, node: NodeId): void;
+  onStarted(ref: number, node: NodeId): void;
+  onReplied(ref: number, node: NodeId, reply: Reply): void;
+  onEnded(ref: number, ending: Ending): void;
 }
 
 export type SystemContext = Context<SystemMessages, SystemParams, SystemDisk>;

@@ -8,13 +8,12 @@ import {
   createBalancer,
   createTimeouts,
   type RefCounter,
-  record,
   startRefs,
   startTimeout,
   type Timeouts,
   takeExpired,
 } from './attempts';
-import { type Ending, type SystemContext, type SystemRole, USER_CALL } from './types';
+import { type Ending, type SystemContext, type SystemRole, type Tracer, USER_CALL } from './types';
 
 /** How long a user pauses before trying again. */
 export const USER_PAUSE_MS = 1000;
@@ -36,7 +35,7 @@ interface UsersState extends RefCounter {
 
 type TimerData = { arrival: number } | { retry: UserTry } | { timeouts: number };
 
-export function createUsers(system: System): SystemRole<UsersState> {
+export function createUsers(system: System, tracer: Tracer | null): SystemRole<UsersState> {
   const balancers = system.kinds.map(({ entry }) => createBalancer(getPart(system, entry)));
 
   function scheduleArrival(ctx: SystemContext, kind: number, requestCount: number): void {
@@ -46,7 +45,7 @@ export function createUsers(system: System): SystemRole<UsersState> {
   }
 
   function sendTry(ctx: SystemContext, state: UsersState, userTry: UserTry): void {
-    const request = createAttempt(ctx, state, userTry, USER_CALL, userTry.attempt);
+    const request = createAttempt(tracer, state, userTry, USER_CALL, userTry.attempt);
     const pickReplica = balancers[userTry.kind] as (typeof balancers)[number];
     state.open[request.ref] = userTry;
     ctx.send(pickReplica(ctx, (state.turns[userTry.kind] as number)++), 'request', request);
@@ -57,7 +56,7 @@ export function createUsers(system: System): SystemRole<UsersState> {
     const userTry = state.open[ref];
     if (!userTry) return;
     delete state.open[ref];
-    record(ctx, 'ended', [ref, ending]);
+    tracer?.onEnded(ref, ending);
     if (ending === 'answer' || userTry.attempt > system.users.retries) return;
     ctx.after(`retry ${ref}`, USER_PAUSE_MS * ms, { retry: { ...userTry, attempt: userTry.attempt + 1 } });
   }

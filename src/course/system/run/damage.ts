@@ -81,8 +81,7 @@ function inspectRequest(system: System, request: UserRequest): Finding[] {
   if (request.isAnswered) collectMissing(system, tries.at(-1) as Span, missing, true);
   for (const call of missing) {
     if (call.effect === 'reads' || changes.some(([job]) => job?.call === call)) continue;
-    if (!isStillWaiting(tries, call))
-      findings.push({ type: 'lost', part: call.to, atUs: request.endedUs });
+    if (!isStillWaiting(tries, call)) findings.push({ type: 'lost', part: call.to, atUs: request.endedUs });
   }
   return findings;
 }
@@ -90,7 +89,9 @@ function inspectRequest(system: System, request: UserRequest): Finding[] {
 /** Whether a job of that call had arrived, and wasn't done when the run ended. */
 const isStillWaiting = (spans: readonly Span[], call: Call): boolean =>
   spans.some((span) =>
-    span.call === call ? span.node !== null && span.reply === null : isStillWaiting(listFrom(span.firstChild), call),
+    span.call === call
+      ? span.node !== null && span.reply === null
+      : isStillWaiting(listFrom(span.firstChild), call),
   );
 
 const countByPart = (requests: readonly (readonly Finding[])[]): Damage['parts'] =>

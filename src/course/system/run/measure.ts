@@ -125,13 +125,16 @@ function isBehind(run: Run, call: Call, period: Period): boolean {
     sum(deliveries, ({ sentUs, endedUs }) => getOverlapUs(sentUs, endedUs, period)) /
     (period.toUs - period.fromUs);
   const { kinds } = run.system;
-  const hasWork = () => listAttempts(run, call.from).some(
-    ({ reply, doneUs, request, firstChild }) =>
-      reply === 'answer' &&
-      doneUs < period.toUs - second &&
-      !call.skips.includes(kinds[request.kind]?.id ?? '') &&
-      !listFrom(firstChild).some((child) => child.call === call && isAnswered(child) && child.endedUs < period.toUs),
-  );
+  const hasWork = () =>
+    listAttempts(run, call.from).some(
+      ({ reply, doneUs, request, firstChild }) =>
+        reply === 'answer' &&
+        doneUs < period.toUs - second &&
+        !call.skips.includes(kinds[request.kind]?.id ?? '') &&
+        !listFrom(firstChild).some(
+          (child) => child.call === call && isAnswered(child) && child.endedUs < period.toUs,
+        ),
+    );
   return (
     (!recent.some(isAnswered) && hasWork()) || open >= getDeliveryLimit(run.system, call) * SATURATED_SHARE
   );
@@ -193,7 +196,9 @@ export function measureRun(faultRun: FaultRun, baseline: Baseline | null): Measu
     const { busy, workers, isNeeded } = measureUsage(run, id, counted);
     if (busy < workers * SATURATED_SHARE) return false;
     // Once most optional calls fail, a longer queue changes nothing more for users.
-    return isNeeded || (mean(sliceSent(listAttempts(run, id), counted), (s) => Number(isAnswered(s))) ?? 0) > 0.5;
+    return (
+      isNeeded || (mean(sliceSent(listAttempts(run, id), counted), (s) => Number(isAnswered(s))) ?? 0) > 0.5
+    );
   });
   return {
     faultS: repairS - FAULT_START_S,

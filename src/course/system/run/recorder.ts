@@ -1,18 +1,27 @@
-/** Simulates a system step by step, and builds the spans from its history. */
+/** Simulates a system step by step, and builds the spans from what its roles report. */
 
 import { type HistoryEvent, type NodeId, type Simulation, SimulationError } from '#/engine/sim';
 import { ms, second } from '#/engine/units';
 import type { Fault } from '../fault';
 import { createSimulation, MAX_EVENTS } from '../protocol';
-import { REF_SERIES } from '../protocol/attempts';
-import { type SystemRecords, USER_CALL } from '../protocol/types';
+import { getIndexInSeries, getSeries } from '../protocol/attempts';
+import { type Ending, type Reply, type Request, type Tracer, USER_CALL } from '../protocol/types';
 import { type Call, getPart, type RequestKind, type System } from '../system';
 import { SpanPool } from './span-pool';
-import { collectMissing, getLast, listFrom, isAnswered, NEVER, type Run, type Span, type UserRequest } from './spans';
+import {
+  collectMissing,
+  getLast,
+  isAnswered,
+  listFrom,
+  NEVER,
+  type Run,
+  type Span,
+  type UserRequest,
+} from './spans';
 
 /** An attempt that a policy blocks causes no event, so spans need a limit of their own. */
 const MAX_SPANS = 500_000;
-/** The history is read after each step, so that it stays short. */
+/** The limits are checked after each step. */
 const STEP_US = 100 * ms;
 
 /** What the recorder keeps for one part. */
@@ -34,7 +43,7 @@ interface Route {
   unconfirmed: number;
 }
 
-export class Recorder implements Run {
+export class Recorder implements Run, Tracer {
   readonly requests: UserRequest[] = [];
   readonly attempts = new Map<string, Span[]>();
   readonly queueLengths = new Map<string, number[]>();
@@ -42,10 +51,11 @@ export class Recorder implements Run {
   /** Whether the run has outgrown its limits. It then stays at `nowS`. */
   isTooLarge = false;
 
+  /** Has the crashes, of which no role can tell. */
   private readonly history: HistoryEvent[] = [];
   private readonly simulation: Simulation;
   private readonly endFault: (atS: number) => void;
-  private readonly spansBySeries: Span[][] = Array.from({ length: REF_SERIES }, () => []);
+  private readonly spansBySeries: Span[][] = [];
   private readonly logs = new Map<string, PartLog>();
   /** By the index of a call, and of a kind. */
   private readonly callRoutes: readonly Route[];
@@ -60,12 +70,6 @@ export class Recorder implements Run {
     private readonly pool = new SpanPool(),
   ) {
     pool.reset();
-    const { simulation, repair } = createSimulation(system, fault, seed, {
-      trace: null,
-      history: this.history,
-    });
-    this.simulation = simulation;
-    this.endFault = repair;
     for (const { id } of system.parts) {
       const log: PartLog = { id, attempts: [], waiting: 0 };
       this.logs.set(id, log);
@@ -86,6 +90,15 @@ export class Recorder implements Run {
     this.callRoutes = system.calls.map((call) => createRoute(call, call.to));
     this.userRoutes = system.kinds.map(({ entry }) => createRoute(null, entry));
     this.deliveries = this.callRoutes.filter(({ isDelivery }) => isDelivery);
+    const { simulation, repair } = createSimulation(
+      system,
+      fault,
+      seed,
+      { trace: null, history: this.history },
+      this,
+    );
+    this.simulation = simulation;
+    this.endFault = repair;
   }
 
   /** The share of its limits that the run has used, from 0 to 1. */
@@ -108,6 +121,7 @@ export class Recorder implements Run {
   /** Ends the fault now. */
   repair(): this {
     if (!this.isTooLarge) this.endFault(this.nowS);
+    this.readCrashes();
     return this;
   }
 
@@ -119,8 +133,7 @@ export class Recorder implements Run {
       if (!(error instanceof SimulationError)) throw error;
       this.isTooLarge = true;
     }
-    for (const event of this.history) this.read(event);
-    this.history.length = 0;
+    this.readCrashes();
     if (this.usedBudget >= 1) this.isTooLarge = true;
   }
 
@@ -132,50 +145,20 @@ export class Recorder implements Run {
   }
 
   private getSpan(ref: number): Span {
-    return (this.spansBySeries[ref % REF_SERIES] as Span[])[((ref / REF_SERIES) | 0) - 1] as Span;
+    return (this.spansBySeries[getSeries(ref)] as Span[])[getIndexInSeries(ref)] as Span;
   }
 
   private getLog(part: string): PartLog {
     return this.logs.get(part) as PartLog;
   }
 
-  private read(event: HistoryEvent): void {
-    if (event.type === 'crashed') return this.readCrash(event.node as NodeId, event.at | 0);
-    if (event.type !== 'recorded' || event.record.kind !== 'effect') return;
-    const { node } = event;
-    // Makes the engine store it in each span as a small integer.
-    const at = event.at | 0;
-    const { value } = event.record;
-    switch (event.record.name as keyof SystemRecords) {
-      case 'sent':
-        return this.readSent(value as SystemRecords['sent'], at);
-      case 'queued': {
-        const span = this.getSpan(value as number);
-        span.node = node;
-        this.getLog(span.part).waiting++;
-        return;
-      }
-      case 'started': {
-        const span = this.getSpan(value as number);
-        if (span.node !== null) this.getLog(span.part).waiting--;
-        span.node = node;
-        span.startedUs = at;
-        return;
-      }
-      case 'replied':
-        return this.readReply(value as SystemRecords['replied'], node, at);
-      case 'ended':
-        return this.readEnding(value as SystemRecords['ended'], at);
-    }
+  /** The `| 0` makes the engine store it in each span as a small integer. */
+  private get nowUs(): number {
+    return this.simulation.now | 0;
   }
 
-  // These index their tuples, because to destructure one costs an iterator.
-  private readSent(sent: SystemRecords['sent'], atUs: number): void {
-    const ref = sent[0];
-    const parentRef = sent[1];
-    const callIndex = sent[2];
-    const kind = sent[3];
-    const attempt = sent[4];
+  onSent({ ref, parent: parentRef, call: callIndex, kind }: Request, attempt: number): void {
+    const atUs = this.nowUs;
     const route = (callIndex === USER_CALL ? this.userRoutes[kind] : this.callRoutes[callIndex]) as Route;
     const { call, target, isDelivery } = route;
     const parent = call && this.getSpan(parentRef);
@@ -195,16 +178,30 @@ export class Recorder implements Run {
     if (first) getLast(first).next = span;
     else if (parent) parent.firstChild = span;
     else request.firstTry = span;
-    (this.spansBySeries[ref % REF_SERIES] as Span[]).push(span);
+    if (getIndexInSeries(ref) === 0) this.spansBySeries[getSeries(ref)] = [span];
+    else (this.spansBySeries[getSeries(ref)] as Span[]).push(span);
     target.attempts.push(span);
   }
 
-  private readReply(replied: SystemRecords['replied'], node: NodeId, atUs: number): void {
-    const span = this.getSpan(replied[0]);
+  onQueued(ref: number, node: NodeId): void {
+    const span = this.getSpan(ref);
     span.node = node;
-    span.doneUs = atUs;
-    span.reply = replied[1];
-    if (span.reply !== 'answer') return;
+    this.getLog(span.part).waiting++;
+  }
+
+  onStarted(ref: number, node: NodeId): void {
+    const span = this.getSpan(ref);
+    if (span.node !== null) this.getLog(span.part).waiting--;
+    span.node = node;
+    span.startedUs = this.nowUs;
+  }
+
+  onReplied(ref: number, node: NodeId, reply: Reply): void {
+    const span = this.getSpan(ref);
+    span.node = node;
+    span.doneUs = this.nowUs;
+    span.reply = reply;
+    if (reply !== 'answer') return;
     for (const route of this.deliveries) {
       const { from, skips } = route.call as Call;
       if (from === span.part && !skips.includes((this.system.kinds[span.request.kind] as RequestKind).id))
@@ -212,10 +209,9 @@ export class Recorder implements Run {
     }
   }
 
-  private readEnding(ended: SystemRecords['ended'], atUs: number): void {
-    const span = this.getSpan(ended[0]);
-    const ending = ended[1];
-    span.endedUs = atUs;
+  onEnded(ref: number, ending: Ending): void {
+    const span = this.getSpan(ref);
+    span.endedUs = this.nowUs;
     span.ending = ending;
     const { call, request } = span;
     if (!isAnswered(span)) request.hasTrouble = true;
@@ -225,13 +221,21 @@ export class Recorder implements Run {
       return;
     }
     if (ending !== 'answer' && listFrom(request.firstTry).length <= this.system.users.retries) return;
-    request.endedUs = atUs;
+    request.endedUs = span.endedUs;
     request.isAnswered = ending === 'answer';
     if (!request.isAnswered || !request.hasTrouble) return;
     const missing: Call[] = [];
     collectMissing(this.system, span, missing);
     // A copy has no spare room.
     if (missing.length > 0) request.missing = missing.slice();
+  }
+
+  /** Nodes crash only at whole seconds, where a step ends, so nothing has happened to their spans since. */
+  private readCrashes(): void {
+    if (this.history.length === 0) return;
+    for (const { type, node, at } of this.history)
+      if (type === 'crashed') this.readCrash(node as NodeId, at | 0);
+    this.history.length = 0;
   }
 
   /** Ends the node's jobs, and the attempts for which it was waiting. */

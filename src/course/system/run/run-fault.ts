@@ -21,7 +21,16 @@ import {
 import { Recorder } from './recorder';
 import { findSpellS, groupRequests, isHarmed, isImpaired, measureRates, type RequestTest } from './shares';
 import type { SpanPool } from './span-pool';
-import { createPeriod, isAnswered, listAttempts, listFrom, NEVER, type Period, type Run, sliceSent } from './spans';
+import {
+  createPeriod,
+  isAnswered,
+  listAttempts,
+  listFrom,
+  NEVER,
+  type Period,
+  type Run,
+  sliceSent,
+} from './spans';
 
 export const MIN_FAULT_S = 60;
 export const MAX_FAULT_S = 300;
