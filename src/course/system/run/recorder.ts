@@ -69,7 +69,7 @@ export class Recorder implements Run, Tracer {
     readonly seed: number,
     private readonly pool = new SpanPool(),
   ) {
-    pool.reset();
+    pool.assignTo(this);
     for (const { id } of system.parts) {
       const log: PartLog = { id, attempts: [], waiting: 0 };
       this.logs.set(id, log);
@@ -108,6 +108,7 @@ export class Recorder implements Run, Tracer {
 
   /** Simulates up to a whole second, or until the run is too large. */
   advance(toS: number): this {
+    if (this.pool.owner !== this) throw new Error('A later run has taken this run’s spans.');
     while (this.nowS < toS && !this.isTooLarge) {
       for (let us = STEP_US; us <= second && !this.isTooLarge; us += STEP_US)
         this.step(this.nowS * second + us);

@@ -14,6 +14,7 @@ import {
   getPart,
   hasWorkers,
   isService,
+  listCallsFrom,
   listFallbacks,
   type Part,
   type System,
@@ -186,7 +187,8 @@ function findTrend(run: Run, counted: Period): Trend | null {
     if (hasWorkers(part) && isQueueGrowing(run, id, fromS, run.nowS) && !isGivenUp(run, id, counted))
       return { type: 'queue', part: id };
     if (part.type === 'queue' && isFillingUp(run, part, counted)) return { type: 'backlog', part: id };
-    const slowTrend = isService(part) && findSlowTrend(run, id, counted);
+    const slowTrend =
+      isService(part) && listCallsFrom(run.system, id).length > 0 && findSlowTrend(run, id, counted);
     if (slowTrend) return slowTrend;
   }
   const cache = run.system.parts.find(

@@ -1,4 +1,4 @@
-import { NEVER, type Span, type UserRequest } from './spans';
+import { NEVER, type Run, type Span, type UserRequest } from './spans';
 
 type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
 
@@ -41,11 +41,17 @@ const createSpan = (request: UserRequest): Span => ({
 export class SpanPool {
   private readonly spans: Mutable<Span>[] = [];
   private readonly requests: Mutable<UserRequest>[] = [];
+  /**
+   * The run that has them now. While one run is alive, V8 also keeps its optimized code for the simulator and the
+   * recorder, which a full collection between two tables would otherwise discard.
+   */
+  owner: Run | null = null;
   spanCount = 0;
   private requestCount = 0;
 
-  /** Frees all objects. The run that had them must not be read again. */
-  reset(): void {
+  /** Gives all objects to a new run. The one that had them must not be read again. */
+  assignTo(run: Run): void {
+    this.owner = run;
     this.spanCount = 0;
     this.requestCount = 0;
   }
