@@ -31,7 +31,7 @@ const secondCrash = { type: 'crashed', node: 'S1', nth: 2 } as const;
 const crashesAfterVoting = run.inOrder({ ...yes, to: 'S2' }, secondCrash);
 const missesVoteRequest = run.has({ type: 'dropped', kind: 'RequestVote', reason: 'receiver down' });
 /** S1 loses its crown, and is then the only voter that the two candidates can reach. */
-const leavesS1AsVoter = ['off disk', 'cut S2 S3', 'crash S1 from 1970ms to 3000ms'];
+const leavesS1AsVoter = ['off disk', 'cut S2 S3 from 1970ms to 4450ms', 'crash S1 from 1970ms to 3000ms'];
 const votesTwice = keyMoment(
   { before: secondYes },
   'This term has a leader, but another “yes” is on its way.',

@@ -45,6 +45,8 @@ const MAX_HEADS = 60;
 export interface LaneEditor {
   /** True if the heads have rings, and need no resting mouse. */
   readonly showsHeads: boolean;
+  /** True if a goal has chosen the few heads that can be dragged. */
+  readonly hasFixedHeads: boolean;
   /** Undefined if the message can't be made late. */
   editDelay(target: ArrowTarget): DelayEditor | undefined;
   /** Returns what the picked tool does to a message, if anything. */
@@ -300,6 +302,7 @@ export function LaneTargets(props: LaneTargetsProps) {
             className={cx(
               styles.head,
               (target === active || (editor.showsHeads && !drawnUntil)) && styles.ring,
+              editor.hasFixedHeads && styles.handle,
             )}
             style={toPixels(target.segment[1])}
             data-head={target.id}
