@@ -1,4 +1,4 @@
-import { use, useEffect, useRef, useState } from 'react';
+import { type RefObject, use, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Point } from '#/engine/contracts';
 import { createTokenResolver, paintShapes, type TokenResolver } from '#/web/drawing/paint-shapes';
 import { PenContext } from '#/web/drawing/pen';
@@ -29,6 +29,30 @@ function useTokenResolver(): TokenResolver {
 }
 
 /**
+ * Returns a function that runs a task at once, unless a render still waits for its layout. The last such task then runs
+ * after that layout, and before the frame is shown, which is when an observer first reports.
+ */
+function useAfterLayout(ref: RefObject<Element | null>): (task: () => void) => void {
+  const state = useRef<{ isWaiting: boolean; task?: () => void }>({ isWaiting: false });
+  useLayoutEffect(() => {
+    if (!ref.current) return;
+    state.current.isWaiting = true;
+    const observer = new ResizeObserver(() => {
+      observer.disconnect();
+      const { task } = state.current;
+      state.current = { isWaiting: false };
+      task?.();
+    });
+    observer.observe(ref.current);
+    return () => observer.disconnect();
+  });
+  return (task) => {
+    if (state.current.isWaiting) state.current.task = task;
+    else task();
+  };
+}
+
+/**
  * Paints shapes on a canvas, in the page's theme. Only for components that are never prerendered.
  * @param size In the units of the shapes.
  * @param scale CSS pixels per unit.
@@ -38,6 +62,7 @@ export function useShapeCanvas(size: Point, scale: number) {
   const ref = useRef<HTMLCanvasElement>(null);
   const resolve = useTokenResolver();
   const pen = use(PenContext);
+  const afterLayout = useAfterLayout(ref);
   const pixels = scale * Math.min(MAX_PIXEL_RATIO, devicePixelRatio);
   const [width, height] = size.map((length) => Math.round(length * pixels));
   const painted = useRef<readonly unknown[]>([]);
@@ -52,5 +77,9 @@ export function useShapeCanvas(size: Point, scale: number) {
     context.lineJoin = 'round';
     paintShapes(context, shapes, resolve, pen);
   }
-  return { props: { ref, width, height }, paint };
+  // Setting a font or drawing a text forces a layout, so a drag would otherwise need two for each move.
+  return {
+    props: { ref, width, height },
+    paint: (shapes: readonly Shape[]) => afterLayout(() => paint(shapes)),
+  };
 }
