@@ -219,6 +219,20 @@ test.describe('on a touch screen', () => {
   test('a tap drops a message in flight', ({ page }) =>
     dropFlyingReceipt(page, (x, y) => page.touchscreen.tap(x, y)));
 
+  test('a tool stops the run where its fault begins, and after the win a swipe scrolls', async ({ page }) => {
+    const frame = await openArticle(page, 'cap');
+    await expect(stageText(frame)).toContainText('$40');
+    await button(frame, 'Partition').tap();
+    await expect(frame).toContainText('The links will be cut from the start.');
+    await expect(button(frame, 'Play')).toBeVisible();
+    await expect(stageText(frame)).not.toContainText('$40');
+    await nodeTarget(frame, 'B').tap();
+    await skipToResult(frame);
+    await expect(button(frame, 'Partition')).toHaveAttribute('aria-pressed', 'false');
+    expect(await touch(getByPart(frame, 'stage'), 0.5, SWIPE_UP), 'scrolled').toBeGreaterThan(50);
+    await expect(frame).toHaveAttribute('data-tone', 'success');
+  });
+
   test('swipes over the stage and the slider only scroll', async ({ page }) => {
     const frame = await openArticle(page, 'neither');
     for (const target of [getByPart(frame, 'stage'), nodeTarget(frame, 'payment'), puzzleSlider(frame)])
