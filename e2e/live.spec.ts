@@ -100,6 +100,8 @@ test('a mouse crashes a node, draws a cut, and delays a link, which sags', {
   await expect(getByPart(frame, 'feedback')).toHaveText(HELD);
   await page.mouse.up();
   await expect(feedback(frame)).toHaveText(LATE);
+  // The win has put the tool away, and only a tool gives the link a button.
+  await button(frame, 'Delay').click();
   // The page may have scrolled.
   const straight = await getLinkCentre(frame);
   const sagging = await getBox(linkTarget(frame, 'browser', 'payment'));
@@ -183,6 +185,8 @@ test('the keyboard alone crashes, partitions, delays, drops and undoes', { tag: 
     await input.press(button(frame, 'Undo'));
     await expect(feedback(frame)).toContainText(HEALTHY);
   }
+  await expect(link, 'a win has put the tool away').toHaveCount(0);
+  await input.press(button(frame, 'Drop'));
   await expect(link).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(link).toHaveCount(0);
