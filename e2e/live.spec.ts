@@ -180,8 +180,9 @@ test('the keyboard alone crashes, partitions, delays, drops and undoes', { tag: 
     await input.press(button(frame, tool));
     await apply();
     await expect(frame.locator(':focus'), tool).toHaveCount(1);
-    await skipToResult(frame);
+    // The run ends by itself, so a win takes the focused link's button away.
     await expect(feedback(frame)).toHaveText(result);
+    await expect(frame.locator(':focus'), `${tool}, at the end`).toHaveCount(1);
     await input.press(button(frame, 'Undo'));
     await expect(feedback(frame)).toContainText(HEALTHY);
   }

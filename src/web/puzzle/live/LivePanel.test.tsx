@@ -304,17 +304,15 @@ describe('playback', () => {
     expect(readStage()).not.toBe(held);
   });
 
-  test('a win puts the tool away and leaves the focus on its link, but a miss keeps the tool', () => {
+  test('a win puts the tool away, but a miss keeps the tool', () => {
     open(bank);
     clickButtons('Crash', 'Crash C', 'Skip');
     expect([readHeadline()?.startsWith('Not yet'), isPressed('Crash')]).toEqual([true, true]);
     clickButtons('Undo', 'Partition');
-    const link = getElement('[data-target="link A B"]');
-    act(() => link.focus());
     clickButtons('Cut A–B');
     expect(isPressed('Partition')).toBe(true);
     clickButtons('Skip');
-    expect([isPressed('Partition'), document.activeElement]).toEqual([false, link]);
+    expect(isPressed('Partition')).toBe(false);
     clickButtons('Partition');
     expect(isPressed('Partition')).toBe(true);
   });

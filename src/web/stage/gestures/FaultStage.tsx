@@ -9,7 +9,7 @@ import { circlePath, path } from '#/web/drawing/shapes';
 import type { Player } from '#/web/player';
 import { attachUnits, cx, Menu, type MenuEntry, type MenuHandle } from '#/web/ui';
 import { getCrackHandle } from '../marks/place-tags';
-import { formatLink, type StageLink, type StageModel } from '../model/stage-model';
+import { formatLink, type StageModel } from '../model/stage-model';
 import type { Motion } from '../motion/draw-motion';
 import { canTurnClock, placeHands } from '../motion/draw-timers-and-dials';
 import { usePlayer, usePlayerState } from '../player-context';
@@ -69,15 +69,11 @@ function getTargetName(player: Player, target: Target): string {
   }
 }
 
-/** @param focusedKey That link keeps its button when the tool is put away, or the keyboard would lose its place. */
-function listTargets(model: StageModel, tool: StageTool | null, focusedKey?: string): readonly FixedTarget[] {
-  const takesLink = ({ isQuiet }: StageLink) =>
-    tool === 'drop' || tool === 'menu' || (!isQuiet && tool !== null && tool !== 'crash');
+function listTargets(model: StageModel, tool: StageTool | null): readonly FixedTarget[] {
+  const links = model.links.filter(({ isQuiet }) => !isQuiet || tool === 'drop' || tool === 'menu');
   return [
     ...(tool === 'drop' ? [] : model.nodes).map((node) => ({ type: 'node', node }) as const),
-    ...model.links
-      .map((link) => ({ type: 'link', link }) as const)
-      .filter((target) => takesLink(target.link) || getTargetKey(target) === focusedKey),
+    ...(tool === null || tool === 'crash' ? [] : links).map((link) => ({ type: 'link', link }) as const),
     ...model.cracks
       .filter(({ phase }) => phase === 'present')
       .map((crack) => ({ type: 'crack', crack }) as const),
@@ -145,14 +141,8 @@ interface OverlayProps {
   actions: ReturnType<typeof useFaultActions>;
 }
 
-interface TargetButtonProps extends OverlayProps {
-  target: FixedTarget;
-  /** Gets the target's key, or undefined when the focus leaves. */
-  onFocusChange: (key: string | undefined) => void;
-}
-
 /** An invisible button on a target, for keyboards and screen readers. */
-function TargetButton({ target, model, scale, actions, onFocusChange }: TargetButtonProps) {
+function TargetButton({ target, model, scale, actions }: OverlayProps & { target: FixedTarget }) {
   const player = usePlayer();
   const [first, second] = actions.getActions(target);
   if (!first) return null;
@@ -170,8 +160,6 @@ function TargetButton({ target, model, scale, actions, onFocusChange }: TargetBu
       aria-label={hasMenu ? `Faults of ${getTargetName(player, target)}` : first.label}
       aria-haspopup={hasMenu ? 'menu' : undefined}
       data-target={getTargetKey(target)}
-      onFocus={() => onFocusChange(getTargetKey(target))}
-      onBlur={() => onFocusChange(undefined)}
       onClick={(event) => event.detail === 0 && actions.act(target, event.currentTarget)}
     />
   );
@@ -207,7 +195,6 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
   const player = usePlayer();
   const model = useStageModel(fit.layout);
   const [drag, setDrag] = useState<Drag | null>(null);
-  const [focusedKey, setFocusedKey] = useState<string>();
   const { turned } = drag ?? {};
   const drawnModel = useMemo(
     () => previewDrag(adjustModel?.(model) ?? model, turned),
@@ -265,7 +252,7 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
 
   const hovered = hoverPoint && getTarget(hoverPoint);
   const canAct = hovered !== null && actions.getActions(hovered).length > 0;
-  const targets = listTargets(model, tool, focusedKey);
+  const targets = listTargets(model, tool);
   const highlights = [
     ...(tool && isToolNew
       ? targets.filter(({ type }) => tool === 'menu' || type === (tool === 'crash' ? 'node' : 'link'))
@@ -294,12 +281,7 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
         {renderOverlay?.(drawnModel, fit, motion)}
         <TargetsStart tool={isToolNew ? tool : null} />
         {targets.map((target) => (
-          <TargetButton
-            key={getTargetKey(target)}
-            target={target}
-            onFocusChange={setFocusedKey}
-            {...overlay}
-          />
+          <TargetButton key={getTargetKey(target)} target={target} {...overlay} />
         ))}
         {placeHands(model, player.now())
           .filter(({ node }) => canTurnClock(turnableClocks, node))
