@@ -1,4 +1,16 @@
-import { allOf, anyOf, defineSandbox, disturbed, keyMoment, ms, not, now, run, say } from '#/course/author';
+import {
+  allOf,
+  anyOf,
+  defineSandbox,
+  defineTimeline,
+  disturbed,
+  keyMoment,
+  ms,
+  not,
+  now,
+  run,
+  say,
+} from '#/course/author';
 import { shopWithRetries } from '#/protocols/raft/scenarios/puzzles/shop';
 import {
   aliceIsUpset,
@@ -9,13 +21,16 @@ import {
   hasCrashed,
   hasNewLeader,
   hasPizza,
+  hasWon,
   isBobAnswered,
   isSaved,
   isStale,
   leaderLacksPizza,
+  leads,
   losesPizza,
   seesNoOrder,
   seesPizza,
+  storesPizza,
 } from './conditions';
 import { pizzaTimeline, readMarks } from './timeline';
 
@@ -51,6 +66,16 @@ const CLIENTS = [
   { name: 'Alice', node: 'alice', waits: not(isSaved) },
   { name: 'Bob', node: 'bob', waits: not(isBobAnswered) },
 ];
+const cutBegins = { type: 'command', verb: 'cut' } as const;
+const refusesS3 = describeVote('S2', 'S3', false);
+const arrows = pizzaTimeline.arrows.filter(({ on }) => on.kind === 'Vote' || on.contains === 'pizza');
+const timeline = defineTimeline({
+  ...pizzaTimeline,
+  lanes: { alice: 'Alice', S1: 'S1', S2: 'S2', S3: 'S3', bob: 'Bob' },
+  untilUs: 1100 * ms,
+  arrows,
+  marks: [...pizzaTimeline.marks, ...readMarks],
+});
 
 export default defineSandbox({
   replays: 'elect-without-pizza',
@@ -59,26 +84,86 @@ export default defineSandbox({
   healthy: 'S1 saves the order on a majority. It checks with a majority again before it answers Bob.',
   scenario: shopWithRetries,
   slider: 'cut',
-  timeline: {
-    ...pizzaTimeline,
-    lanes: { alice: 'Alice', S1: 'S1', S2: 'S2', S3: 'S3', bob: 'Bob' },
-    untilUs: 1100 * ms,
-    arrows: pizzaTimeline.arrows.filter(({ on }) => on.kind === 'Vote' || on.contains === 'pizza'),
-    marks: [...pizzaTimeline.marks, ...readMarks],
-  },
+  timeline,
   settleUs: 1000 * ms,
   switches: [
     {
       id: 'logs',
       label: 'Voters compare logs',
       off: { params: { logOrder: 'nothing' } },
-      attack: ['off logs', 'cut S1 S3 from 310ms to 600ms'],
+      attack: ['off logs', 'cut S1 S3 from 330ms to 620ms'],
+      round: {
+        goal: 'Servers now vote for any log. Elect a leader that lacks the pizza.',
+        start: ['off logs', 'cut S1 S3 from 520ms to 810ms'],
+        prompt:
+          'While the link S1–S3 is cut, S3 hears nothing from its leader. Drag the cut to a worse time.',
+        timeline: { ...pizzaTimeline, arrows, untilUs: 850 * ms },
+        misses: [
+          say(
+            'The pizza reached S3 before the cut, so every possible winner had it. Can you stop that copy?',
+            run.inOrder(storesPizza('S3'), cutBegins),
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'S2 had the pizza, so it refused to vote for S3’s older log. S3 couldn’t win, and the pizza survived.',
+              ...refusesS3.when,
+              not(hasWon('S3')),
+              seesPizza,
+            ),
+            keyMoment: refusesS3.keyMoment,
+          },
+        ],
+      },
     },
     {
       id: 'reads',
       label: 'Reads ask a majority',
       off: { params: { mutant: 'reads-without-quorum' } },
-      attack: ['off reads', 'delay S1 S2 450ms', 'delay S1 S3 450ms'],
+      attack: ['off reads', 'cut S1 S2', 'cut S1 S3'],
+      round: {
+        goal: 'A leader now answers a read at once, from its own log.',
+        prompt: 'S1 can’t reach the other servers, and they replace it. Watch what it tells Bob.',
+        timeline: {
+          ...timeline,
+          untilUs: 1350 * ms,
+          arrows: [
+            ...arrows,
+            { on: { type: 'sent', kind: 'request', from: 'bob' } },
+            { on: { type: 'sent', kind: 'redirect', to: 'bob' }, label: '' },
+            { on: answer('bob'), label: '', isDeciding: true },
+          ],
+        },
+        breaks: [
+          {
+            ...say(
+              'S3 won term 2 and saved the pizza. S1 still believed that it led, and told Bob “no order”.',
+              isSaved,
+              hasWon('S3'),
+              leads('S1'),
+              seesNoOrder,
+            ),
+            keyMoment: answersFromOldLog,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'S1 got no majority, so it didn’t answer Bob. The price: he had to wait and try again, until S3 showed him the pizza.',
+              not(run.has({ ...answer('bob'), from: 'S1' })),
+              run.has({ ...answer('bob'), from: 'S3' }),
+              seesPizza,
+            ),
+            keyMoment: keyMoment(
+              { before: { type: 'sent', kind: 'request', from: 'bob', to: 'S2' } },
+              'S1 has no majority, so it keeps Bob waiting.',
+              leads('S1'),
+              not(run.has(answer('bob'))),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
