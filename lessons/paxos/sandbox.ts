@@ -3,6 +3,7 @@ import {
   allOf,
   anyOf,
   defineSandbox,
+  defineTimeline,
   disturbed,
   keyMoment,
   ms,
@@ -26,12 +27,13 @@ import {
   isSoldTwice,
   isUnsold,
   keepsPromise,
+  noValueForBob,
   proposal,
   proposesOwnName,
   slowAnn,
 } from './conditions';
 import { backToBack } from './scenario';
-import timeline from './timeline';
+import puzzleTimeline from './timeline';
 
 const promises = now.params({ mutant: 'none' });
 const isDuel = [
@@ -68,6 +70,15 @@ const adoptsAnn = keyMoment(
 const unreached = 'The sample lacks it: crash S1, crash S2.';
 const STALE_ANSWER =
   'An acceptor answered a higher ballot, and then still accepted a lower one. So its answer became false.';
+const annsRetry = { type: 'sent', kind: 'prepare', from: 'ann', contains: 3 } as const;
+const timeline = defineTimeline({
+  ...puzzleTimeline,
+  untilUs: 600 * ms,
+  marks: [
+    { on: { type: 'sent', kind: 'prepare', to: 'S1' }, label: '#{n}' },
+    ...puzzleTimeline.marks.filter(({ on }) => on.type !== 'invoked'),
+  ],
+});
 
 export default defineSandbox({
   replays: 'sell-the-seat-twice',
@@ -78,14 +89,7 @@ export default defineSandbox({
   // A duel needs rejections that are faster than promises, which wait for the disk.
   variant: { params: { diskWriteUs: 30 * ms, backoffUs: 600 * ms } },
   slider: 'latency',
-  timeline: {
-    ...timeline,
-    untilUs: 600 * ms,
-    marks: [
-      { on: { type: 'sent', kind: 'prepare', to: 'S1' }, label: '#{n}' },
-      ...timeline.marks.filter(({ on }) => on.type !== 'invoked'),
-    ],
-  },
+  timeline,
   settleUs: 3 * second,
   switches: [
     {
@@ -93,13 +97,82 @@ export default defineSandbox({
       label: 'Answers are promises',
       off: { params: { mutant: 'promises-nothing' } },
       attack: ['off promises', ...slowAnn],
+      round: {
+        goal: 'An acceptor’s answer now promises nothing. Sell the seat twice.',
+        start: ['off promises', 'delay S1 ann 10ms', 'delay ann S2 10ms', 'delay ann S3 10ms'],
+        prompt: 'Slow Ann’s links with the slider. Her name must arrive at just the wrong moment.',
+        misses: [
+          say(
+            'Ann’s name arrived before Bob’s prepare, so he found it and adopted it. Slow her down more.',
+            hasBobAdopted,
+          ),
+          say(
+            'Too slow: “Bob” was accepted first, and Ann’s lower ballot couldn’t replace it.',
+            run.hasFacts({ owner: 'Bob' }),
+            run.has(annsRejection),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The acceptors told Bob “no value”, and then still accepted “Ann”. So his own name got a majority too.',
+              run.inOrder(noValueForBob, acceptance('Ann')),
+              run.inOrder(acceptance('Ann'), acceptance('Bob')),
+            ),
+            keyMoment: proposesOwnName,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The acceptors had promised Bob’s #2, so they rejected Ann’s #1. Their “no value” stayed true, and only Bob got the seat.',
+              run.has(annsRejection, 3),
+              run.has(acceptance('Ann'), 0),
+              run.returns('bob-books', 'Bob'),
+            ),
+            keyMoment: keepsPromise,
+          },
+        ],
+      },
     },
     {
       id: 'waits',
       label: 'Random wait to retry',
       off: { params: { backoffUs: 0 } },
       attack: ['off waits', 'slider 90'],
-      isAboutPrice: true,
+      round: {
+        goal: 'A rejected customer now retries at once. Keep the seat from being sold.',
+        start: ['off waits'],
+        prompt: 'Slow all links with the slider, until Ann and Bob keep interrupting each other.',
+        harm: [isUnsold],
+        timeline: { ...timeline, untilUs: 1250 * ms },
+        misses: [
+          say(
+            'Ann’s name was accepted before Bob’s prepare arrived, so he didn’t interrupt her. Slow the links more.',
+            run.inOrder(acceptance('Ann'), { type: 'delivered', kind: 'prepare', from: 'bob' }),
+          ),
+          say(
+            'Too slow: Ann’s retry came too late to interrupt Bob, so his name was accepted.',
+            run.inOrder(acceptance('Bob'), { type: 'delivered', kind: 'prepare', from: 'ann', contains: 3 }),
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'Ann was rejected, and waited before she tried again. That gave Bob time to finish. The price: her answer came late.',
+              run.inOrder(annsRejection, acceptance('Bob')),
+              run.inOrder(acceptance('Bob'), annsRetry),
+              run.returns('ann-books', 'Bob'),
+            ),
+            keyMoment: keyMoment(
+              { after: acceptance('Bob') },
+              'Ann is still waiting, so nothing interrupts Bob’s accept.',
+              run.has(annsRejection),
+              not(run.has(annsRetry)),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
