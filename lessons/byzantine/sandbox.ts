@@ -72,7 +72,42 @@ export default defineSandbox({
       id: 'fourth',
       label: 'A fourth server votes',
       off: { knobs: { 'fourth-server': false } },
-      attack: ['off fourth', 'action'],
+      attack: ['off fourth', 'action from 2ms'],
+      round: {
+        goal: 'Server D is left out, so only B and C compare orders. Split them.',
+        start: ['off fourth', 'action from 20ms'],
+        prompt: 'Once it is hacked, A lies to C. Drag “Hack A” to a time at which that matters.',
+        misses: [
+          say(
+            'A had already sent “pay” to both servers when you hacked it, so it told no lie. Hack it earlier.',
+            not(hasLied),
+            ...allPay,
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'B and C each had one “pay” and one “don’t”. In that tie, each obeyed A, so B paid and C didn’t.',
+              hasCHeardLie,
+              not(isMessageMissing),
+              decides('B', true),
+              decides('C', false),
+            ),
+            keyMoment: tellsTwoStories,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'D’s report broke the tie. B, C and D each counted “pay” twice and “don’t” once, so all three paid.',
+              ...allPay,
+              hasLied,
+              not(isMessageMissing),
+            ),
+            keyMoment: outvotesA,
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -173,12 +208,4 @@ export default defineSandbox({
       ...allPay,
     ),
   ],
-  // Adds that the vote assumes that honest messages arrive in time.
-  harderGoal: {
-    id: 'sandbox-2',
-    text: 'Split the four servers without any lie.',
-    when: [isSplit, hasFour, not(hasLied)],
-    hint: 'Silence counts as “don’t”. How many of its three versions must a server miss?',
-    solution: ['cut B C', 'cut B D'],
-  },
 });
