@@ -19,8 +19,10 @@ import {
   hasRoom,
   hasSeat,
   hasStatus,
+  isBenWaiting,
   isHalfBooked,
   isSeatLocked,
+  isSeatSold,
   isSiteDown,
 } from './conditions';
 import { healthyTrip } from './scenario';
@@ -71,6 +73,13 @@ const isUndisturbed = [
     anyOf(...['prepare', 'vote', 'commit'].map(disturbed), ...['site', ...VOTERS].map(crashesBeforeCommit)),
   ),
 ];
+const airlineHearsCommit = { type: 'delivered', kind: 'commit', to: 'airline' } as const;
+const givesUpAfterCommit = (node: string) =>
+  keyMoment(
+    { after: givesUp(node) },
+    `The ${node} gives up, although the site’s log says “commit”.`,
+    hasLogged('commit'),
+  );
 
 export default defineSandbox({
   replays: 'lock-the-last-seat',
@@ -86,15 +95,77 @@ export default defineSandbox({
       id: 'wait',
       label: 'Never give up after “yes”',
       off: { params: { givesUp: true } },
-      attack: ['off wait', 'crash site from 500ms to 2500ms'],
+      attack: ['off wait', 'off ask', 'late commit 1 site>airline 1800ms'],
+      round: {
+        goal: 'Participants give up after 2 s, and never ask. Leave Nora with half a trip.',
+        start: ['off wait', 'off ask', 'late commit 1 site>airline 300ms'],
+        prompt:
+          'The site’s “commit” to the airline is a little late. Drag its arrow’s head to make it later.',
+        timeline: { ...timeline, untilUs: 3200 * ms },
+        misses: [
+          say(
+            '“Commit” arrived within 2 s of the airline’s vote, so the seat was still locked for Nora. Make it later.',
+            hasRoom,
+            hasSeat,
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The hotel committed. But the airline gave up before “commit” came, and sold Nora’s seat to Ben.',
+              hasRoom,
+              run.has(givesUp('airline')),
+              isSeatSold,
+            ),
+            keyMoment: givesUpAfterCommit('airline'),
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The airline kept Nora’s seat locked until “commit” came. The price: Ben had to wait for that too.',
+              hasRoom,
+              hasSeat,
+              run.inOrder(airlineHearsCommit, { type: 'sent', kind: 'result' }),
+            ),
+            keyMoment: keyMoment(
+              { before: airlineHearsCommit },
+              'After more than 2 s, the seat is still locked, and Ben still waits.',
+              isSeatLocked,
+              isBenWaiting,
+            ),
+          },
+        ],
+      },
     },
-    // No run lasts this long.
     {
       id: 'ask',
       label: 'Ask for the decision',
+      // No run lasts this long.
       off: { params: { inquiryIntervalUs: 60 * second } },
       attack: ['off ask', 'drop commit 1 site>airline'],
-      isAboutPrice: true,
+      round: {
+        goal: 'Participants now keep their locks, but never ask the site what it decided.',
+        prompt: 'The site’s “commit” to the airline gets lost. Watch the seat, and Ben.',
+        harm: [isSeatLocked],
+        timeline: { ...timeline, untilUs: 2000 * ms },
+        cures: [
+          {
+            ...say(
+              'After 1 s in doubt, the airline asked the site, which sent “commit” again. That ended the lock, and Ben’s wait.',
+              run.inOrder(airlineAsks, airlineHearsCommit),
+              hasSeat,
+              isBenAnswered,
+            ),
+            keyMoment: keyMoment(
+              { after: airlineAsks },
+              'The airline asks, and the site’s log still says “commit”.',
+              isSeatLocked,
+              hasLogged('commit'),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -123,11 +194,7 @@ export default defineSandbox({
         isHalfBooked,
         run.has(givesUp(node)),
       ),
-      keyMoment: keyMoment(
-        { after: givesUp(node) },
-        `The ${node} gives up, although the site’s log says “commit”.`,
-        hasLogged('commit'),
-      ),
+      keyMoment: givesUpAfterCommit(node),
     })),
     ...VOTERS.map((node) => ({
       ...say(
