@@ -32,6 +32,17 @@ const undoesWholeTrip = [
   keeps(),
   run.has({ type: 'persisted', contains: 'done' }, 2),
 ];
+const findsBegun = keyMoment(
+  { after: { type: 'restarted', node: 'site' } },
+  'The site is back, and its log says only “begun”.',
+  run.hasFacts({ loggedStatus: 'begun' }),
+);
+const ignoresBooking = (to: string, name: string) =>
+  keyMoment(
+    { after: arrival('transaction', to) },
+    `The ${name} has saved “cancelled”, so it ignores “book”.`,
+    run.has({ type: 'persisted', node: to, contains: 'compensated' }),
+  );
 
 export default defineSandbox({
   replays: 'flight-without-hotel',
@@ -48,18 +59,111 @@ export default defineSandbox({
       label: 'Compensations',
       off: { knobs: { compensates: false } },
       attack: ['off cancel', 'crash hotel from 0ms to 1000ms'],
+      round: {
+        goal: 'When a step fails, the site now gives up, and cancels nothing.',
+        prompt: 'The trip is about to fail halfway. Watch what stays booked.',
+        timeline: { ...timeline, untilUs: 2000 * ms },
+        cures: [
+          {
+            ...say(
+              'The hotel didn’t answer in time, so the site cancelled both steps. Nora has no trip, but no useless flight either.',
+              not(hasSiteCrashed),
+              wasTold('cancelled'),
+              keeps(),
+              run.has({ type: 'persisted', node: 'flight', contains: 'done' }),
+              run.inOrder(arrival('compensation', 'hotel'), arrival('compensation', 'flight')),
+            ),
+            keyMoment: keyMoment(
+              { before: arrival('compensation', 'flight') },
+              'The flight is still booked, but “cancel” is on its way.',
+              keeps('flight'),
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'tombstones',
       label: 'Tombstones',
       off: { knobs: { remembers: false } },
-      attack: ['off tombstones', 'slider 1'],
+      attack: ['off tombstones', 'late transaction 1 site>hotel 1400ms'],
+      round: {
+        goal: 'A “cancel” that finds no booking now leaves no trace. Keep a room booked.',
+        start: ['off tombstones', 'late transaction 1 site>hotel 200ms'],
+        prompt: 'The site’s “book” to the hotel is a little late. Drag its arrow’s head to make it later.',
+        timeline: { ...timeline, untilUs: 2000 * ms },
+        misses: [
+          say(
+            'The hotel answered within 1 s, so the site had nothing to cancel. Make “book” later.',
+            wasTold('booked'),
+          ),
+          say(
+            'The trip failed, but “book” still arrived before “cancel”, which undid it. Can “cancel” arrive first?',
+            wasTold('cancelled'),
+            run.inOrder(arrival('transaction', 'hotel'), arrival('compensation', 'hotel')),
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'The hotel saved “cancelled”, although it had no booking yet. The late “book” found that tombstone, and booked nothing.',
+              cancelsFirst('hotel'),
+              run.has({ type: 'persisted', node: 'hotel', contains: 'done' }, 0),
+            ),
+            keyMoment: ignoresBooking('hotel', 'hotel'),
+          },
+        ],
+      },
     },
     {
       id: 'log',
-      label: 'Site’s log',
+      label: 'The site keeps a log',
       off: { knobs: { log: false } },
-      attack: ['off log', 'crash site from 190ms to 600ms'],
+      // A crash between the two steps is the quiz's case, so the learner drags the last answer, and not the crash.
+      attack: ['off log', 'crash site from 700ms to 900ms', 'late done 1 hotel>site 300ms'],
+      round: {
+        goal: 'The site has no log. Book a trip that Nora never hears about.',
+        start: ['off log', 'crash site from 700ms to 900ms', 'late done 1 hotel>site 30ms'],
+        prompt:
+          'The site crashes soon after the hotel’s “booked” arrives. Drag that arrow’s head to make it later.',
+        harm: [hasNoAnswer, keeps('flight', 'hotel')],
+        timeline: {
+          ...timeline,
+          arrows: [
+            { on: { type: 'sent', kind: 'done', from: 'hotel' }, isDeciding: true },
+            ...timeline.arrows,
+          ],
+        },
+        misses: [
+          say(
+            'The site answered Nora before it crashed, so the crash interrupted nothing. Make “booked” later.',
+            wasTold('booked'),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The site crashed before the last “booked” came. Both bookings stand, and Nora doesn’t know that she has them.',
+              hasSiteCrashed,
+            ),
+            keyMoment: keyMoment(
+              { after: siteCrash },
+              'Both steps are done, but the site hasn’t told Nora.',
+              keeps('flight', 'hotel'),
+              hasNoAnswer,
+            ),
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The restarted site found only “begun” in its log, so it cancelled both steps. The price: it undid a complete trip.',
+              ...undoesWholeTrip,
+            ),
+            keyMoment: findsBegun,
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -108,11 +212,7 @@ export default defineSandbox({
         hasSiteCrashed,
         isUndone,
       ),
-      keyMoment: keyMoment(
-        { after: { type: 'restarted', node: 'site' } },
-        'The site is back, and its log says only “begun”.',
-        run.hasFacts({ loggedStatus: 'begun' }),
-      ),
+      keyMoment: findsBegun,
     },
     say('Your fault hit no step of the trip. Try stopping a “book” or its answer.', ...isUntested),
     say('Despite your delay, each answer came within 1 s, so there was nothing to undo.', wasTold('booked')),
@@ -180,11 +280,7 @@ export default defineSandbox({
         hasTombstones,
         cancelsFirst(to),
       ),
-      keyMoment: keyMoment(
-        { after: arrival('transaction', to) },
-        `The ${name} has saved “cancelled”, so it ignores “book”.`,
-        run.has({ type: 'persisted', node: to, contains: 'compensated' }),
-      ),
+      keyMoment: ignoresBooking(to, name),
     })),
     {
       ...say(
@@ -198,12 +294,4 @@ export default defineSandbox({
       ),
     },
   ],
-  // Adds that a saga undoes whatever its log doesn't show as finished.
-  harderGoal: {
-    id: 'sandbox-2',
-    text: 'Crash the site so that it cancels a fully booked trip.',
-    when: undoesWholeTrip,
-    hint: 'What does the site’s log say while the last answer is on its way?',
-    solution: ['crash site from 370ms to 800ms'],
-  },
 });
