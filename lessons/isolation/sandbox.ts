@@ -32,7 +32,23 @@ const takeTurns = [
 ];
 const BOTH_WRITE_ONE = 'Both read 0, and both wrote “set to 1”. Read Committed allows that';
 /** Either fix is enough. */
-const attack = ['off atomic', 'off serializable', 'slider 100'];
+const withoutFixes = ['off atomic', 'off serializable'];
+const attack = [...withoutFixes, 'late commit 1 ann>database 300ms'];
+const bensReadIsOld = run.inOrder(readOf('ben'), commitOf('ann'));
+const losesUpdate = {
+  ...say(
+    'Ben read 0 before Ann had committed. So he wrote “set to 1” over her 1, and got no error.',
+    bensReadIsOld,
+    not(hasRetried),
+  ),
+  keyMoment: commitsOldCount,
+};
+const abortsSecondSale = keyMoment(
+  { before: abort },
+  'One sale has committed, so the database aborts the other.',
+  run.counts('sold', 1),
+  now.waiting('error'),
+);
 
 export default defineSandbox({
   replays: 'miss-a-sale',
@@ -44,8 +60,64 @@ export default defineSandbox({
   slider: 'latency',
   timeline: { ...timeline, untilUs: 1050 * ms },
   switches: [
-    { id: 'atomic', label: 'Atomic update', off: { knobs: { fix: 'none' } }, attack },
-    { id: 'serializable', label: 'Serializable', off: { knobs: { level: 'read committed' } }, attack },
+    {
+      id: 'atomic',
+      label: 'Atomic update',
+      off: { knobs: { fix: 'none' } },
+      attack,
+      round: {
+        goal: 'Atomic updates and Serializable are both off. Make two sales count as one.',
+        start: [...withoutFixes, 'late commit 1 ann>database 20ms'],
+        prompt: 'Ann’s “commit” is a little late. Drag its arrow’s head to make it later.',
+        misses: [
+          say(
+            'Ann committed before Ben read the counter, so he read 1 and wrote 2. Can he read before her commit?',
+            run.inOrder(commitOf('ann'), readOf('ben')),
+            run.counts('counter', 2),
+          ),
+        ],
+        breaks: [losesUpdate],
+        cures: [
+          {
+            ...say(
+              'Ben still read 0, but his write said “add 1”. The database added that to Ann’s 1, and neither had to retry.',
+              bensReadIsOld,
+              run.counts('counter', 2),
+              not(hasRetried),
+            ),
+            keyMoment: keyMoment(
+              { before: { type: 'delivered', kind: 'update', from: 'ben' } },
+              'Ben’s write says “add 1”, so his old read doesn’t matter.',
+              now.waiting({ kind: 'update', from: 'ben' }),
+            ),
+          },
+        ],
+      },
+    },
+    {
+      id: 'serializable',
+      label: 'Serializable',
+      off: { knobs: { level: 'read committed' } },
+      attack,
+      round: {
+        goal: 'Both fixes are off again. Could a stricter isolation level help instead?',
+        prompt: 'Ann’s “commit” is late, as before. Watch what Ben reads, and what he writes.',
+        timeline: { ...timeline, untilUs: 1100 * ms },
+        breaks: [losesUpdate],
+        cures: [
+          {
+            ...say(
+              'Ann committed after Ben had read 0, so the database aborted his sale. The price: he had to start again.',
+              bensReadIsOld,
+              run.has({ ...abort, to: 'ben' }),
+              hasRetried,
+              run.counts('counter', 2),
+            ),
+            keyMoment: abortsSecondSale,
+          },
+        ],
+      },
+    },
   ],
   guarantee: {
     text: 'Every completed sale is counted',
@@ -97,12 +169,7 @@ export default defineSandbox({
         areBothSold,
         run.has(abort),
       ),
-      keyMoment: keyMoment(
-        { before: abort },
-        'One sale has committed, so the database aborts the other.',
-        run.counts('sold', 1),
-        now.waiting('error'),
-      ),
+      keyMoment: abortsSecondSale,
     },
     say(
       'A try was interrupted before its COMMIT, so it had changed nothing, and was safe to repeat.',
@@ -136,12 +203,4 @@ export default defineSandbox({
       not(areBothSold),
     ),
   ],
-  // Adds that a lock outlives the client that took it.
-  harderGoal: {
-    id: 'sandbox-1',
-    text: 'Make Ben wait for Ann’s lock after she has crashed.',
-    when: outlastsAnn,
-    hint: 'Which of Ann’s messages takes the lock, and which frees it?',
-    solution: ['crash ann from 280ms'],
-  },
 });
