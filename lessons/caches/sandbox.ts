@@ -25,7 +25,7 @@ import {
   oldSetComesLast,
 } from './conditions';
 import { createPriceChange } from './scenario';
-import timeline from './timeline';
+import timeline, { crowdTimeline } from './timeline';
 
 const hasLeases = now.params({ design: 'leases' });
 const showsOldPrice = run.counts('outdatedReads', { atLeast: 1 });
@@ -50,6 +50,22 @@ const servesOldPrice = keyMoment(
   'No delete has arrived, so the cache still answers $10.',
   run.has(deletion, 0),
 );
+const refusesOldSet = keyMoment(
+  { after: oldSet },
+  'The late “set $10” has no valid lease, so the cache refuses it.',
+  run.hasFacts({ refusedPrice: 10 }),
+);
+const needsDelete = keyMoment(
+  { after: { type: 'persisted' } },
+  'The price is now $12, and only a delete can tell the cache.',
+  run.counts('price', 12),
+  run.has(deletion, 0),
+);
+
+const expiry = { type: 'timer fired', name: 'expiry' } as const;
+const adminCrash = { type: 'crashed', node: 'admin' } as const;
+/** Widens the gap between Admin's write and its delete, so that a finger can hit it. */
+const slowWrite = ['off ttl', 'delay admin database 50ms'];
 
 export default defineSandbox({
   replays: 'keep-the-old-price',
@@ -69,20 +85,132 @@ export default defineSandbox({
       id: 'leases',
       label: 'Leases',
       off: { knobs: { design: 'write first' } },
-      attack: ['off leases', 'slider 200'],
-    },
-    {
-      id: 'coalescing',
-      label: 'Coalescing',
-      off: { knobs: { coalesces: false } },
-      attack: ['off coalescing', 'off leases'],
-      isAboutPrice: true,
+      attack: ['off leases', 'late set 1 web>cache 200ms'],
+      round: {
+        goal: 'Without leases, the cache accepts every set. Get the old $10 back into it.',
+        start: ['off leases', 'late set 1 web>cache 20ms'],
+        prompt: 'Web’s “set $10” is a little late. Drag its arrow’s head to make it later.',
+        timeline: { ...timeline, untilUs: 900 * ms },
+        misses: [
+          say(
+            '“set $10” arrived before the delete, which removed it. Can the set come last?',
+            isOldPriceDeleted,
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              '“set $10” arrived after the delete. The cache couldn’t tell that this price was old, and stored it.',
+              run.inOrder(deletion, oldSet),
+              hasLateSet,
+            ),
+            keyMoment: oldSetComesLast,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The delete cancelled the lease that Web got with its miss. So the cache refused the late “set $10”.',
+              run.inOrder(deletion, oldSet),
+              run.hasFacts({ refusedPrice: 10 }),
+            ),
+            keyMoment: refusesOldSet,
+          },
+        ],
+      },
     },
     {
       id: 'ttl',
-      label: 'TTL of 1 s',
+      label: 'Entries expire after 1 s',
       off: { knobs: { ttl: 0 } },
-      attack: ['off ttl', 'crash admin from 400ms'],
+      attack: [...slowWrite, 'crash admin from 450ms to 600ms'],
+      round: {
+        goal: 'Leases are on, but entries never expire. Keep $10 cached for ever.',
+        start: [...slowWrite, 'crash admin from 900ms to 1050ms'],
+        prompt: 'Admin writes $12, and then deletes the cached price. Drag Admin’s crash to a worse time.',
+        timeline: {
+          ...timeline,
+          untilUs: 1500 * ms,
+          arrows: [
+            ...timeline.arrows,
+            ...['write', 'written'].map((kind) => ({ on: { type: 'sent', kind }, label: '' }) as const),
+          ],
+        },
+        misses: [
+          say(
+            'Too early: Admin wrote $12 only after its restart. It then sent its delete, so $10 didn’t stay.',
+            run.inOrder(adminCrash, { type: 'sent', kind: 'write' }),
+            run.has(deletion),
+          ),
+          say(
+            'Admin had sent its delete before it crashed. Can it crash between its two steps?',
+            run.inOrder({ type: 'sent', kind: 'delete' }, adminCrash),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'Admin wrote $12, but crashed before it sent the delete. No lease helps with that, and $10 never expires.',
+              run.has(adminCrash),
+              run.has({ type: 'sent', kind: 'delete' }, 0),
+              not(isUnchanged),
+            ),
+            keyMoment: needsDelete,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'No delete came, but the cache dropped $10 when its TTL ran out. Until then, visitors still saw the old price.',
+              run.has(deletion, 0),
+              run.has(expiry),
+              showsOldPrice,
+            ),
+            keyMoment: keyMoment(
+              { after: expiry },
+              'After 1 s, the old $10 expires without any delete.',
+              run.has(deletion, 0),
+            ),
+          },
+        ],
+      },
+    },
+    {
+      id: 'coalescing',
+      label: 'Request coalescing',
+      off: { knobs: { coalesces: false } },
+      attack: ['off coalescing', 'off leases'],
+      round: {
+        goal: 'Coalescing and leases are both off, so no reader waits for another.',
+        prompt: 'Ten visitors come just after the delete. Watch the database.',
+        harm: [isOverloaded],
+        breaks: [
+          {
+            ...say(
+              'All ten visitors found no entry. None knew of the others, so each sent the same query, and that was too many.',
+              isOverloaded,
+              run.has({ type: 'sent', kind: 'query' }, 11),
+            ),
+            keyMoment: crowdFillsDatabase,
+          },
+        ],
+        timeline: { ...crowdTimeline, untilUs: 900 * ms },
+        cures: [
+          {
+            ...say(
+              'Web sent one query for the whole crowd. The other nine visitors waited for its result, and all ten saw $12.',
+              run.counts('queries', 2),
+              servesAll,
+              not(showsOldPrice),
+            ),
+            keyMoment: keyMoment(
+              { before: { type: 'sent', kind: 'row', contains: 12 } },
+              'The database runs one query, and the whole crowd waits for it.',
+              run.has({ type: 'sent', kind: 'query' }, 2),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -133,12 +261,7 @@ export default defineSandbox({
         isCacheStale,
         now.params({ ttlUs: 0 }),
       ),
-      keyMoment: keyMoment(
-        { after: { type: 'persisted' } },
-        'The price is now $12, and only a delete can tell the cache.',
-        run.counts('price', 12),
-        run.has(deletion, 0),
-      ),
+      keyMoment: needsDelete,
     },
     {
       ...say(
@@ -183,7 +306,7 @@ export default defineSandbox({
         'No delete ever reached the cache, so it served the old $10 until the TTL ran out.',
         showsOldPrice,
         run.has(deletion, 0),
-        run.has({ type: 'timer fired', name: 'expiry' }),
+        run.has(expiry),
       ),
       say(
         'The crowd came before any delete had reached the cache, which still had the old $10.',
@@ -211,11 +334,7 @@ export default defineSandbox({
         servesAll,
         run.hasFacts({ removed: 'lease', refusedPrice: 10 }),
       ),
-      keyMoment: keyMoment(
-        { after: oldSet },
-        'The late “set $10” has no valid lease, so the cache refuses it.',
-        run.hasFacts({ refusedPrice: 10 }),
-      ),
+      keyMoment: refusesOldSet,
     },
     say(
       'The cache was down, so Web waited 500 ms, and then served visitors from the database.',
@@ -246,12 +365,4 @@ export default defineSandbox({
       not(run.hasFacts({ refusedPrice: 10 })),
     ),
   ],
-  // Adds that leases protect the database only while the cache answers.
-  harderGoal: {
-    id: 'sandbox-2',
-    text: 'With leases on, overload the database.',
-    when: [hasLeases, isOverloaded],
-    hint: 'Which server tells the other readers to wait, and what else holds them back?',
-    solution: ['off coalescing', 'crash cache'],
-  },
 });
