@@ -37,6 +37,22 @@ const waitsForLongTimeout = [
 const GUARDED_KINDS = ['job', 'heartbeat', 'print', 'printed', 'delete'];
 const isUntested = not(anyOf(hasTimedOut, used('slider'), ...GUARDED_KINDS.map(disturbed)));
 const secondPrint = { type: 'delivered', kind: 'print', nth: 2 } as const;
+const heartbeat = { type: 'delivered', kind: 'heartbeat' } as const;
+const takesOver = [
+  run.inOrder({ type: 'crashed', node: 'A' }, expiry),
+  run.has({ type: 'persisted', key: 'books', contains: { worker: 'B', delivery: 2 } }),
+];
+const handsJobToB = keyMoment(
+  { before: { type: 'delivered', kind: 'job', to: 'B' } },
+  'The 3 s are over, so the queue hands the job to B.',
+  hasTimedOut,
+  now.waiting({ kind: 'job', to: 'B' }),
+);
+const ignoresSecondPrint = keyMoment(
+  { after: secondPrint },
+  'The printer knows this key, and ignores the second “print”.',
+  isRepeated,
+);
 
 export default defineSandbox({
   replays: 'make-ann-wait',
@@ -52,19 +68,89 @@ export default defineSandbox({
       label: 'Short timeout',
       off: { knobs: { timeout: 10 } },
       attack: ['off timeout', 'crash A'],
-      isAboutPrice: true,
+      round: {
+        goal: 'The visibility timeout is back at 10 s, instead of 3 s.',
+        prompt: 'Worker A is about to fail. Watch how long the job stays hidden from B.',
+        harm: [isVeryLate],
+        timeline,
+        cures: [
+          {
+            ...say(
+              'The queue waited through only 3 s of silence before it gave the job to B. Ann had her book after {waitSeconds} s.',
+              ...takesOver,
+            ),
+            keyMoment: handsJobToB,
+          },
+        ],
+      },
     },
     {
       id: 'heartbeats',
       label: 'Heartbeats',
       off: { knobs: { heartbeats: false } },
-      attack: ['off heartbeats', 'off key', 'slider 1'],
+      attack: ['off heartbeats', 'off key'],
+      round: {
+        goal: 'The timeout is 3 s, but there are no heartbeats, and no idempotency key.',
+        prompt: 'Nothing fails, but the work takes 4 s. Watch who has the job.',
+        timeline: { ...timeline, untilUs: 9 * second },
+        breaks: [
+          {
+            ...say(
+              'A was still working when the 3 s ran out. The queue gave the job to B too, and both printed it.',
+              hasTimedOut,
+              not(hasNoOverlap),
+            ),
+            keyMoment: bothHaveTheJob,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Each of A’s heartbeats started the 3 s again. So the job stayed hidden until A deleted it, and B never got it.',
+              run.has(heartbeat),
+              not(hasTimedOut),
+              run.counts('deliveries', 1),
+            ),
+            keyMoment: keyMoment(
+              { after: { ...heartbeat, nth: 2 } },
+              'A heartbeat arrives, and the timeout starts again.',
+              not(hasTimedOut),
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'key',
       label: 'Idempotency key',
       off: { knobs: { key: false } },
-      attack: ['off key', 'drop delete 1 A>queue'],
+      attack: ['off key', 'late delete 1 A>queue 4000ms'],
+      round: {
+        goal: 'Heartbeats are on, but the printer checks no key. Print two books.',
+        start: ['off key', 'late delete 1 A>queue 400ms'],
+        prompt: 'A has printed, and its “delete” is a little late. Drag that arrow’s head to make it later.',
+        timeline: { ...timeline, untilUs: 15 * second },
+        misses: [
+          say(
+            'The “delete” arrived within 3 s of A’s last heartbeat, so the job was still hidden. Make it later.',
+            not(hasTimedOut),
+          ),
+          say(
+            'The timeout ran out, but the “delete” arrived before a worker asked for the job. Make it a little later.',
+            run.counts('deliveries', 1),
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'B still ran the job again, but its “print” had the same key as A’s. So the printer ignored it.',
+              isRepeated,
+              run.has({ type: 'sent', kind: 'print', from: 'B' }),
+            ),
+            keyMoment: ignoresSecondPrint,
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -126,25 +212,15 @@ export default defineSandbox({
     },
     {
       ...say('{lastExpiry} The key stopped a second book.', isRepeated, hasTimedOut),
-      keyMoment: keyMoment(
-        { after: secondPrint },
-        'The printer knows this key, and ignores the second “print”.',
-        isRepeated,
-      ),
+      keyMoment: ignoresSecondPrint,
     },
     {
       ...say(
         'Worker A crashed, but the short timeout ran out after 3 s of silence, and B took over.',
         not(used('off timeout')),
-        run.inOrder({ type: 'crashed', node: 'A' }, expiry),
-        run.has({ type: 'persisted', key: 'books', contains: { worker: 'B', delivery: 2 } }),
+        ...takesOver,
       ),
-      keyMoment: keyMoment(
-        { before: { type: 'delivered', kind: 'job', to: 'B' } },
-        'The 3 s are over, so the queue hands the job to B.',
-        hasTimedOut,
-        now.waiting({ kind: 'job', to: 'B' }),
-      ),
+      keyMoment: handsJobToB,
     },
   ],
 });
