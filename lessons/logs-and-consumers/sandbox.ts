@@ -1,5 +1,14 @@
-import { anyOf, defineSandbox, disturbed, keyMoment, not, now, run, say } from '#/course/author';
-import { hasPaid, isAllPaid, isRepeated, overpaid, payment, repeatReasons, secondBatch } from './conditions';
+import { anyOf, defineSandbox, disturbed, keyMoment, not, now, run, say, second } from '#/course/author';
+import {
+  hasPaid,
+  isAllPaid,
+  isRepeated,
+  overpaid,
+  payment,
+  paymentOf,
+  repeatReasons,
+  secondBatch,
+} from './conditions';
 import { shortLog, timedScenario } from './scenario';
 import timeline from './timeline';
 
@@ -12,6 +21,20 @@ const isUntested = not(
     ...['write', 'written', 'commit'].map(disturbed),
   ),
 );
+const offsetForB = { type: 'sent', kind: 'offset', to: 'B' } as const;
+const resumesAtOffset = [run.inOrder({ ...payment, contains: 'A' }, offsetForB), hasPaid('B')];
+const readsStoredOffset = keyMoment(
+  { before: { type: 'delivered', kind: 'read', from: 'B' } },
+  'B asks the database, whose stored offset says how far A got.',
+  hasPaid('A'),
+  now.waiting({ kind: 'read', from: 'B' }),
+);
+const refusesOldOffset = keyMoment(
+  { before: refusal },
+  'The stored offset has moved while this payment is on its way.',
+  now.waiting('write'),
+  run.has(payment),
+);
 
 export default defineSandbox({
   replays: 'pay-a-refund-twice',
@@ -19,22 +42,79 @@ export default defineSandbox({
   rules: 'Try to get a refund paid twice.',
   healthy: 'A reads the stored offset, and moves it with each of its three payments.',
   scenario: timedScenario,
-  variant: { ...shortLog, knobs: { ...shortLog.knobs, commit: 'conditional' } },
+  variant: { ...shortLog, params: { commit: 'conditional' } },
   slider: 'lost',
   timeline,
-  // The later switch wins, because there is nothing to check without a stored offset.
   switches: [
-    {
-      id: 'check',
-      label: 'Refuse an old offset',
-      off: { knobs: { commit: 'transaction' } },
-      attack: ['off check', 'delay A database 600ms'],
-    },
     {
       id: 'offset',
       label: 'Offset in the database',
+      // A knob overrides the other switch's param, because there is nothing to check without a stored offset.
       off: { knobs: { commit: 'after' } },
-      attack: ['off offset', 'crash A from 1510ms'],
+      attack: ['off offset', 'off check', 'crash A from 1510ms'],
+      round: {
+        goal: 'Only the broker has the offset, and the database checks nothing.',
+        prompt: 'A is about to fail in the middle of its batch. Watch where B starts.',
+        cures: [
+          {
+            ...say(
+              'A saved the offset with each payment. B read it from the database, and paid only the refunds that were left.',
+              ...resumesAtOffset,
+              isAllPaid,
+            ),
+            keyMoment: readsStoredOffset,
+          },
+        ],
+      },
+    },
+    {
+      id: 'check',
+      label: 'Refuse an old offset',
+      off: { params: { commit: 'transaction' } },
+      attack: ['off check', 'crash A from 1700ms', 'late write 2 A>database 3400ms'],
+      round: {
+        goal: 'The database stores the offset, but doesn’t check it. Pay a refund twice.',
+        start: ['off check', 'crash A from 1700ms', 'late write 2 A>database 500ms'],
+        prompt: 'A sends its payment for #1, and crashes. Drag that arrow’s head to make the payment later.',
+        timeline: {
+          ...timeline,
+          untilUs: 6 * second,
+          arrows: [
+            { on: { type: 'sent', kind: 'write', from: 'A', message: 2 }, label: 'pay #1', isDeciding: true },
+            ...timeline.arrows,
+          ],
+        },
+        misses: [
+          say(
+            'A’s payment arrived before B read the offset, so B knew that #1 was paid. Can it arrive after that read?',
+            run.inOrder(paymentOf(1), offsetForB),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'B read offset 1 while A’s payment was still on its way. So B paid #1 too, and the database accepted both.',
+              run.inOrder(offsetForB, paymentOf(1)),
+              run.has(paymentOf(1), 2),
+            ),
+            keyMoment: keyMoment(
+              { after: offsetForB },
+              'The offset still says 1, but A’s payment for #1 is on its way.',
+              now.waiting({ kind: 'write', from: 'A' }),
+            ),
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'A and B each sent a payment for offset 1. The first moved the offset, so the database refused the second.',
+              run.inOrder(offsetForB, paymentOf(1)),
+              run.inOrder(paymentOf(1), refusal),
+            ),
+            keyMoment: refusesOldOffset,
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -66,26 +146,15 @@ export default defineSandbox({
         'A payment arrived after the stored offset had moved, so the database refused it.',
         refusesPayment,
       ),
-      keyMoment: keyMoment(
-        { before: refusal },
-        'The stored offset has moved while this payment is on its way.',
-        now.waiting('write'),
-        run.has(payment),
-      ),
+      keyMoment: refusesOldOffset,
     },
     {
       ...say(
         'B took over, and read from the database how far A had got. It paid only the rest.',
         storesOffset,
-        run.inOrder({ ...payment, contains: 'A' }, { type: 'sent', kind: 'offset', to: 'B' }),
-        hasPaid('B'),
+        ...resumesAtOffset,
       ),
-      keyMoment: keyMoment(
-        { before: { type: 'delivered', kind: 'read', from: 'B' } },
-        'B asks the database, whose stored offset says how far A got.',
-        hasPaid('A'),
-        now.waiting({ kind: 'read', from: 'B' }),
-      ),
+      keyMoment: readsStoredOffset,
     },
     say(
       'Each payment moved the stored offset, so a consumer that asked again learned what was already paid.',
