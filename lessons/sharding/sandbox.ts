@@ -35,7 +35,29 @@ export default defineSandbox({
       id: 'split',
       label: 'Two IDs for video ★',
       off: { knobs: { parts: 1 } },
-      attack: ['off split', 'slider 60'],
+      attack: ['off split', 'slider 80'],
+      round: {
+        goal: 'Video ★ has only one ID, which leads to Shard B. Overload that shard.',
+        start: ['off split'],
+        prompt: 'The site always gets 100 comments per second. Give more of them to ★ with the slider.',
+        misses: [
+          say('Video ★ gets no comments yet, so the three shards share the load evenly.', hasNoHotKey),
+          say(
+            'Shard B gets {busiestPercent} comments per second, and can write 50. Make ★ more popular.',
+            ...isAllSaved,
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'Shards B and C took ★’s comments in turn, so both could keep up. The price: ★’s page must now ask two shards.',
+              ...isAllSaved,
+              readsTwoShards,
+            ),
+            keyMoment: twoShardsShare,
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -101,12 +123,4 @@ export default defineSandbox({
       ...isOnlyUnanswered,
     ),
   ],
-  // Adds that an even load leaves no room for a burst.
-  harderGoal: {
-    id: 'sandbox-1',
-    text: 'With two IDs, make a shard reject a comment.',
-    when: [isSplit, hasOverflowed],
-    hint: 'What happens to the comments on a slow link when it becomes fast again?',
-    solution: ['slider 60', 'delay app shard1 400ms from 0ms to 2500ms'],
-  },
 });
