@@ -1,8 +1,9 @@
-import { allOf, defineSandbox, ms, not, now, run, say, second } from '#/course/author';
+import { allOf, defineSandbox, keyMoment, ms, not, now, run, say, second } from '#/course/author';
 import {
   clockGoesBack,
   findsDatabaseDown,
   hasCheckoutCrashed,
+  hasId,
   isAllConfirmed,
   isOverwritten,
   isRefused,
@@ -22,6 +23,8 @@ const isUntested = [run.counts('repeatedReadings', 0), not(isRefused)];
 /** Either good IDs or the constraint prevent an overwrite, so each attack turns off both. */
 const unguardedRush = ['off unique', 'slider 40'];
 const hasOwnRange = now.params({ scheme: 'snowflake', sharesMachineId: false });
+const differByMachine = [hasId('Nora', '408-1-0'), hasId('Ben', '408-2-0')];
+const rejectsBen = { type: 'sent', kind: 'rejected', contains: 'Ben' } as const;
 
 export default defineSandbox({
   replays: 'vanish-an-order',
@@ -40,18 +43,92 @@ export default defineSandbox({
       label: 'Snowflake IDs',
       off: { knobs: { scheme: 'timestamp' } },
       attack: ['off snowflake', ...unguardedRush],
+      round: {
+        goal: 'An ID is only the millisecond, and there is no constraint. Lose an order.',
+        start: ['off snowflake', 'off unique'],
+        prompt: 'A second has 1,000 IDs. Add orders with the slider, and see how few it takes.',
+        misses: [
+          say(
+            'No two of the {customers} orders came in the same millisecond. Each further order can collide with all the others.',
+            run.counts('repeatedReadings', 0),
+          ),
+        ],
+        cures: [
+          {
+            ...say(
+              'Nora and Ben still ordered in millisecond 408. But each ID now has a machine ID too: 408-1-0 and 408-2-0.',
+              ...differByMachine,
+            ),
+            keyMoment: shareOnlyTheTime,
+          },
+        ],
+      },
     },
     {
       id: 'machine',
-      label: 'Own machine IDs',
+      label: 'Different machine IDs',
       off: { params: { sharesMachineId: true } },
       attack: ['off machine', ...unguardedRush],
+      round: {
+        goal: 'Both checkouts have machine ID 1, and there is still no constraint.',
+        prompt: 'Nora orders at A, and Ben at B, in the same millisecond. Watch their Snowflake IDs.',
+        breaks: [
+          {
+            ...say(
+              'Each checkout has its own counter, and both were at 0. So both made 408-1-0, and Ben’s order replaced Nora’s.',
+              hasId('Nora', '408-1-0'),
+              hasId('Ben', '408-1-0'),
+              run.hasFacts({ lastOverwritten: 'Nora' }),
+            ),
+            keyMoment: shareAnId,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'With machine ID 2, B gave Ben 408-2-0. A can never make that ID, so the checkouts didn’t have to ask each other.',
+              ...differByMachine,
+            ),
+            keyMoment: shareOnlyTheTime,
+          },
+        ],
+      },
     },
     {
       id: 'unique',
       label: 'Unique constraint',
       off: { knobs: { unique: false } },
       attack: ['off snowflake', ...unguardedRush],
+      round: {
+        goal: 'IDs are milliseconds again, and the database accepts an ID twice.',
+        prompt: 'Nora and Ben get the same ID. Watch what the database does with the second order.',
+        breaks: [
+          {
+            ...say(
+              'The database treated Ben’s order as an update of row 408. Nora’s order is gone, and both heard “saved”.',
+              hasId('Ben', '408'),
+              run.hasFacts({ lastOverwritten: 'Nora' }),
+              isAllAccepted,
+            ),
+            keyMoment: shareAnId,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The IDs still collided, but the database refused a second 408, so Nora kept her row. The price: Ben got an error.',
+              hasId('Nora', '408'),
+              hasId('Ben', '408'),
+              run.has(rejectsBen),
+            ),
+            keyMoment: keyMoment(
+              { after: rejectsBen },
+              'Row 408 is Nora’s, so the database rejects Ben’s order.',
+              not(isOverwritten),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -139,12 +216,4 @@ export default defineSandbox({
       keyMoment: shareOnlyTheTime,
     },
   ],
-  // Adds that a generator must stop when its clock goes back.
-  harderGoal: {
-    id: 'sandbox-1',
-    text: 'Make checkout A refuse an order, without crashing it.',
-    when: [isRefused, run.has({ type: 'crashed', node: 'A' }, 0)],
-    hint: 'When could a clock that is set back make A repeat an ID?',
-    solution: ['slider 40', 'action from 420ms'],
-  },
 });
