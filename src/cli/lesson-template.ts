@@ -242,18 +242,19 @@ export default defineTimeline({
 
 const renderSandbox = ({
   slug,
-}: LessonTemplateOptions) => `import { defineSandbox, not, run, say } from '#/course/author';
+}: LessonTemplateOptions) => `import { defineSandbox, keyMoment, not, run, say } from '#/course/author';
 import scenario, { calm, retried } from './scenario';
 import timeline from './timeline';
 
 const chargedTwice = run.hasFacts({ charges: 2 });
 const hasReceipt = run.hasFacts({ response: 'receipt' });
+const retry = { type: 'sent', kind: 'charge', nth: 2 } as const;
 
 // After a change, run: npm run -s lab -- puzzles ${slug} sandbox --record
 export default defineSandbox({
   replays: '${slug}-1',
   attack: ['drop charge 1 browser>payment'],
-  rules: 'WRITE an invitation to attack the fixed system.',
+  rules: 'WRITE the dare for free play.',
   healthy: 'WRITE what the untouched system does.',
   scenario,
   variant: { ...calm, ...retried },
@@ -264,7 +265,22 @@ export default defineSandbox({
       id: 'retry',
       label: 'WRITE a fix',
       off: { params: { retries: 0 } },
-      attack: ['off retry', 'drop charge 1 browser>payment'],
+      attack: ['off retry', 'cut browser payment from 30ms to 60ms'],
+      // To find a fair drag, run: npm run -s lab -- puzzles ${slug} sandbox --handles
+      round: {
+        goal: 'WRITE what is off, and what to achieve.',
+        // The learner drags the one thing in which this differs from the attack.
+        start: ['off retry', 'cut browser payment from 160ms to 190ms'],
+        prompt: 'WRITE what the fault does, and what to drag.',
+        misses: [say('WRITE why this run did no harm, and which way to go.', hasReceipt)],
+        cures: [
+          {
+            ...say('WRITE what this fix did, and its price.', chargedTwice),
+            keyMoment: keyMoment({ after: retry }, 'WRITE what the fix does in this frame.', run.has(retry)),
+          },
+          say('WRITE what this fix did when it cost nothing.', run.has(retry)),
+        ],
+      },
     },
   ],
   // The puzzle guide has the rules for these two promises.
@@ -423,7 +439,7 @@ WRITE what happened to a real system. Cite the source below.
 
 ## WRITE an invitation to attack
 
-WRITE which fixes are installed.
+WRITE which fix each round takes away, and what the reader will find out.
 
 <Sandbox />
 
