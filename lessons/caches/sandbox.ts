@@ -194,7 +194,7 @@ export default defineSandbox({
             keyMoment: crowdFillsDatabase,
           },
         ],
-        timeline: { ...crowdTimeline, untilUs: 900 * ms },
+        timeline: { ...crowdTimeline, bars: timeline.bars, untilUs: 900 * ms },
         cures: [
           {
             ...say(
