@@ -291,6 +291,7 @@ export default defineSandbox({
   },
   price: {
     text: 'WRITE what a retry may cost',
+    covers: ['charged at most once'],
     keptIf: not(chargedTwice),
     failures: [say('WRITE what it cost')],
   },
