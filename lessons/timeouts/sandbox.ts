@@ -21,7 +21,6 @@ import {
 } from './site';
 
 const hasMargin = not(now.params({ minRemainingUs: 0 }));
-const isConnected = run.hasFacts({ isBlocked: false, isLossy: false });
 const wastesWork = run.measures('wasted work', END, { node: 'database', atLeast: 0.01 });
 const skipsWork = run.measures('errors', END, { node: 'database', atLeast: 0.01 });
 const hasLateAnswers = not(...['users', 'web'].map((node) => now.node(node, { state: { lateReplies: 0 } })));
@@ -44,15 +43,62 @@ export default defineSandbox({
   switches: [
     {
       id: 'deadline',
-      label: 'Send the deadline',
+      label: 'Requests carry a deadline',
       off: { knobs: { 'propagate-deadline': false } },
       attack: ['off deadline', 'slider 3'],
+      round: {
+        goal: 'Users leave after 1 s, but their requests don’t tell the database that.',
+        prompt: 'The database is too slow for its users. Watch how many of them it still serves.',
+        cures: [
+          {
+            ...say(
+              'The database skipped requests with too little time left, and so had time to serve {per cent served now} % of its users.',
+              skipsWork,
+              not(wastesWork),
+              not(servesNobody),
+            ),
+            keyMoment: worksForUsers,
+          },
+        ],
+      },
     },
     {
       id: 'margin',
       label: 'Margin of 100 ms',
       off: { params: { minRemainingUs: 0 } },
-      attack: ['off margin', 'slider 3'],
+      attack: ['off margin', 'slider 4'],
+      round: {
+        goal: 'The database skips only requests that are already late. Make it waste work.',
+        start: ['off margin'],
+        prompt: 'Raise “Database slower” step by step, until requests grow old in the queue.',
+        misses: [
+          say(
+            'A request takes {workMs} ms, so the database keeps up, and none gets near its deadline. Slow it down more.',
+            not(isTooSlow),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The oldest request that wasn’t late yet was nearly late. Its user left during the {workMs} ms of work.',
+              wastesWork,
+              skipsWork,
+            ),
+            keyMoment: startsTooLate,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The database started only requests with over 100 ms left. The work took {workMs} ms, so each answer came in time.',
+              skipsWork,
+              not(wastesWork),
+              not(outlastsMargin),
+            ),
+            keyMoment: worksForUsers,
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -154,12 +200,4 @@ export default defineSandbox({
       servesAll,
     ),
   ],
-  // Adds that a margin must cover the work itself.
-  harderGoal: {
-    id: 'sandbox-1',
-    text: 'Waste work, with both fixes on and a healthy network.',
-    when: [hasDeadline, hasMargin, isConnected, not(isDelayed), wastesWork],
-    hint: 'What does a margin of 100 ms assume about the work itself?',
-    solution: ['slider 10'],
-  },
 });
