@@ -1,4 +1,4 @@
-import { allOf, anyOf, defineSandbox, not, now, run, say, second } from '#/course/author';
+import { allOf, anyOf, defineSandbox, keyMoment, not, now, run, say, second } from '#/course/author';
 import {
   allPay,
   complaint,
@@ -54,16 +54,78 @@ export default defineSandbox({
   switches: [
     {
       id: 'breaker',
-      label: 'Breaker',
+      label: 'Circuit breaker',
       off: { knobs: { breaker: false } },
-      attack: ['off breaker', 'crash payments'],
+      attack: ['off breaker', 'delay shop payments 300ms'],
+      round: {
+        goal: 'The shop has only its timeout. Make 50 customers wait for an error.',
+        start: ['off breaker', 'delay shop payments 40ms'],
+        prompt: 'Payments keeps running, but its link is slow for 5 s. Raise the delay with the slider.',
+        misses: [
+          say('Every reply still came within the timeout of 0.5 s. Add more delay.', allPay),
+          say(
+            'Most replies still came in time, and only {failed after a wait} calls timed out. Add a little more delay.',
+            not(nobodyWaits),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The replies came too late, but the shop kept calling. Each new customer blocked a thread for the full 0.5 s.',
+              losesNothing,
+            ),
+            keyMoment: keepsCalling,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Late replies opened the breaker, so {failed at once} calls failed without a wait. The price: a few would have worked.',
+              ...opensForLateReplies,
+            ),
+            keyMoment: keyMoment(
+              { after: { type: 'note', node: 'shop', nth: 30 } },
+              'The breaker is open, so new calls block no thread.',
+              isIn('open'),
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'probe',
-      label: 'Open 1 s, not 60 s',
+      label: 'Probe after 1 s',
       off: { params: LONG_PAUSE },
       attack: ['off probe', 'crash payments'],
-      isAboutPrice: true,
+      round: {
+        goal: 'This breaker has the library’s setting: it stays open for 60 s.',
+        prompt: 'Payments is down for only 5 s. Watch whether customers can pay after that.',
+        harm: staysOpen,
+        breaks: [
+          {
+            ...say(
+              'Payments is back, but an open breaker sends no call, so it can’t notice. Nobody can pay for a minute.',
+              ...staysOpen,
+            ),
+            keyMoment: missesRecovery,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The breaker sent a probe after each pause, until one succeeded. The price: each failed probe made a customer wait.',
+              ...hasOpened,
+              isIn('closed'),
+              hasPaymentsCrashed,
+            ),
+            keyMoment: keyMoment(
+              { before: { type: 'delivered', kind: 'answer', nth: 17 } },
+              'Payments has answered a probe, so the breaker will close.',
+              isIn('half-open'),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -167,12 +229,4 @@ export default defineSandbox({
     ),
     say('Without a breaker, the shop sent every call, and {failed after a wait} timed out.', not(hasBreaker)),
   ],
-  // Adds that a breaker counts a late reply as a failure.
-  harderGoal: {
-    id: 'sandbox-2',
-    text: 'Open the breaker, although every sent call is answered.',
-    when: opensForLateReplies,
-    hint: 'Can a call fail although its reply is on its way?',
-    solution: ['delay shop payments 300ms'],
-  },
 });
