@@ -1,5 +1,18 @@
-import { allOf, anyOf, defineSandbox, keyMoment, not, now, run, say, set, used } from '#/course/author';
 import {
+  allOf,
+  anyOf,
+  defineSandbox,
+  keyMoment,
+  not,
+  now,
+  run,
+  say,
+  second,
+  set,
+  used,
+} from '#/course/author';
+import {
+  databaseAt,
   hasActiveFault,
   hasCallMissedWeb,
   hasKeptCallsOut,
@@ -37,7 +50,40 @@ export default defineSandbox({
       id: 'budget',
       label: 'Retry budget of 10 %',
       off: { params: { budget: false } },
-      attack: ['off budget', 'slider 3'],
+      attack: ['off budget', 'delay stock database 250ms'],
+      round: {
+        goal: 'Every service retries freely. Keep the shop down after your fault ends.',
+        start: ['off budget', 'delay stock database 40ms'],
+        prompt: 'The link from Stock to the database is slow for 2 s. Raise its delay with the slider.',
+        misses: [
+          say('Every answer still came within 400 ms, so no service retried. Add more delay.', hasNoRetry),
+        ],
+        breaks: [
+          {
+            ...say(
+              'Late answers caused retries, and retries filled the database’s queue. Now that queue makes every answer late.',
+              ...isInStorm,
+              hasOverflowed,
+            ),
+            keyMoment: stormGoesOn,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Calls failed during your fault, but each service soon used up its budget. With so few retries, the shop recovered.',
+              isBack,
+              not(hasNoFailure),
+            ),
+            keyMoment: keyMoment(
+              5 * second,
+              'Few retries were allowed, so the database has room again.',
+              not(hasActiveFault),
+              databaseAt(5, 'rate', { atMost: 12 }),
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -131,12 +177,4 @@ export default defineSandbox({
       isBack,
     ),
   ],
-  // Adds that a storm ends once new calls are kept out.
-  harderGoal: {
-    id: 'sandbox-1',
-    text: 'Turn the budget off, overflow the queue, recover.',
-    when: [not(hasBudget), hasOverflowed, isBack],
-    hint: 'What keeps the queue full after the slowdown has ended?',
-    solution: ['off budget', 'slider 3', 'action from 4000ms to 8000ms'],
-  },
 });
