@@ -25,9 +25,10 @@ import {
   raisesFalseAlarm,
   SERVERS,
   stopsOrders,
+  timeoutOf,
 } from './conditions';
 import scenario, { withOrders } from './scenario';
-import { orderTimeline } from './timeline';
+import { orderTimeline, silenceTimeline } from './timeline';
 
 const restartsLate = now.params({ limit: 10 });
 const stopsSoon = now.params({ readinessLimit: 2 });
@@ -44,6 +45,7 @@ const restartsNeedlessly = anyOf(
   ),
 );
 const isStuckUnnoticed = [hasStuckOrder, not(hasMiss), not(hasMonitorCrashed)];
+const slowSecond = ['off patience', 'delay monitor B 150ms from 2000ms to 3000ms'];
 const STUCK = 'During a fault, orders can get stuck.';
 
 /** Returns a reason for each way in which the orders can fare beside a false alarm. */
@@ -69,17 +71,85 @@ export default defineSandbox({
   timeline: orderTimeline,
   switches: [
     {
-      id: 'readiness',
-      label: 'Stop orders soon',
-      off: { params: { readinessLimit: 10 } },
-      attack: ['off readiness', 'crash A'],
-      isAboutPrice: true,
+      id: 'patience',
+      label: 'Dead after 10 misses',
+      off: { knobs: { limit: 3 } },
+      attack: [...slowSecond, 'cut monitor B from 3000ms to 3600ms'],
+      round: {
+        goal: '3 missed answers in a row now mean “dead”. Get B declared dead.',
+        start: [...slowSecond, 'cut monitor B from 4300ms to 4900ms'],
+        prompt: 'The monitor misses B twice during the delay, and twice during the cut. Drag the cut.',
+        timeline: silenceTimeline,
+        misses: [
+          say(
+            'Both faults hit the same answers, so the monitor missed too few. Move the cut to one side.',
+            run.has(timeoutOf('B'), { atMost: 2 }),
+          ),
+          say(
+            'B answered between your faults, so the count began again. Stuck orders don’t count here. Close the gap.',
+            run.has(timeoutOf('B'), { atLeast: 3 }),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'Late answers and lost answers are the same silence. Together they made 3 in a row, although B was running.',
+              isAccused('B'),
+            ),
+            keyMoment: raisesFalseAlarm,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'B answered again long before 10 misses. The monitor only skipped it for a while, and B kept its work.',
+              hasStopped,
+              run.has({ type: 'crashed' }, 0),
+              run.has(timeoutOf('B'), { atMost: 5 }),
+            ),
+            keyMoment: keyMoment(
+              { after: { ...timeoutOf('B'), nth: 3 } },
+              'A third answer is missing, but the monitor keeps asking.',
+              run.counts('declared', 0),
+            ),
+          },
+        ],
+      },
     },
     {
-      id: 'patience',
-      label: 'Restart late',
-      off: { knobs: { limit: 3 } },
-      attack: ['off patience', 'action'],
+      id: 'readiness',
+      label: 'No orders after 2 misses',
+      off: { params: { readinessLimit: 10 } },
+      attack: ['off readiness', 'crash A from 500ms to 7000ms'],
+      round: {
+        goal: 'Patience has a price: a silent server now gets orders until it is “dead”.',
+        prompt: 'This time, A really crashes. Watch its orders while the monitor counts to 10.',
+        harm: [run.counts('stuckOrders', { atLeast: 5 })],
+        breaks: [
+          {
+            ...say(
+              'The monitor took 5 s to call A dead, and sent it orders all that time.',
+              isFound,
+              not(hasFalseAlarm),
+            ),
+            keyMoment: keyMoment(
+              { before: deadVerdict },
+              'A has long been down, but it still gets orders.',
+              run.counts('stuckOrders', { atLeast: 5 }),
+            ),
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The monitor skipped A after 2 misses, so only {stuckOrders} orders got stuck. “Dead” still took 10 misses.',
+              run.inOrder(orderStop, deadVerdict),
+              run.counts('stuckOrders', { atLeast: 2 }),
+            ),
+            keyMoment: stopsOrders,
+          },
+        ],
+      },
     },
   ],
   guarantee: {

@@ -31,6 +31,10 @@ const verdicts = [
   { on: deadVerdict, label: '“{peer} is dead”', tone: 'harm', when: [not(isFound)] },
   { on: deadVerdict, label: '“{peer} is dead”' },
 ] as const;
+const routing = [
+  { on: orderStop, label: 'skips {peer}', tone: 'waiting' },
+  { on: { type: 'persisted', key: 'routing' }, label: 'uses {peer} again', tone: 'ok' },
+] as const;
 
 /** Shows that the monitor's verdict follows from its missed answers alone, whether or not the server is running. */
 const timeline = defineTimeline({
@@ -81,9 +85,11 @@ export const orderTimeline = defineTimeline({
     }),
     { on: { type: 'sent', kind: 'order' }, when: [not(anyOf(hasMiss, disturbed('order')))] },
   ],
-  marks: [
-    ...verdicts,
-    { on: orderStop, label: 'skips {peer}', tone: 'waiting' },
-    { on: { type: 'persisted', key: 'routing' }, label: 'uses {peer} again', tone: 'ok' },
-  ],
+  marks: [...verdicts, ...routing],
+});
+
+/** Shows whether B's missed answers come in a row. */
+export const silenceTimeline = defineTimeline({
+  ...longTimeline,
+  marks: [...longTimeline.marks, ...routing],
 });
