@@ -50,6 +50,9 @@ const keepsOrder = keyMoment(
   'The warehouse misses an order, but the outbox still has it.',
   hasOutbox,
 );
+const beforeRestart = { before: { type: 'restarted', node: 'warehouse' } } as const;
+/** A customer comes every 400 ms, so the first of them has waited for more than 4 s. */
+const hasLongBacklog = run.counts('missing', { atLeast: 12 });
 
 export default defineSandbox({
   ...liveShop,
@@ -65,19 +68,110 @@ export default defineSandbox({
       label: 'Outbox',
       off: { knobs: { outbox: false } },
       attack: ['off outbox', 'crash warehouse'],
+      round: {
+        goal: 'Liveness: every paid order gets a parcel. But this shop has no outbox.',
+        prompt: 'The warehouse misses some orders. Watch whether their parcels ever come.',
+        breaks: [
+          {
+            ...say(
+              'The shop sent each order only once. So the missing parcels aren’t late: they will never come, which violates liveness.',
+              isParcelLost,
+              run.has(lostShip),
+            ),
+            keyMoment: losesOrder,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The outbox sent each order again until the warehouse confirmed it. Some parcels were late, which liveness allows.',
+              run.has(lostShip),
+              run.counts('shipped', 30),
+            ),
+            keyMoment: keepsOrder,
+          },
+        ],
+      },
     },
     {
       id: 'keys',
-      label: 'Keys',
+      label: 'Idempotency keys',
       off: { knobs: { retries: false } },
-      attack: ['off keys', 'delay shop payments 1000ms'],
+      attack: ['off keys', 'delay shop payments 600ms'],
+      round: {
+        goal: 'The shop has no idempotency keys. Violate safety: get a card charged twice.',
+        start: ['off keys', 'delay shop payments 100ms'],
+        prompt: 'The link to Payments is slow for 2 s. Raise its delay with the slider.',
+        misses: [
+          say(
+            'Each receipt came within the shop’s timeout of 1 s, so it repeated no charge. Add more delay.',
+            run.counts('calls', 30),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'Receipts were late, so the shop repeated those charges, and Payments took each for a new one. Waiting can’t undo that.',
+              hasPaidTwice,
+              run.has(firstNote('payments')),
+            ),
+            keyMoment: chargesAgain,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The shop still repeated charges, but Payments knew their keys. No card was charged twice at any moment, so safety holds.',
+              run.counts('calls', { atLeast: 31 }),
+              run.counts('mostCharges', 1),
+            ),
+            keyMoment: keyMoment(
+              { after: firstNote('payments') },
+              'Payments knows this key, and doesn’t charge again.',
+              not(hasPaidTwice),
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'check',
       label: 'Check each order',
       off: { params: { metrics: false } },
       attack: ['off check', 'crash warehouse from 2000ms to 9000ms'],
-      isAboutPrice: true,
+      round: {
+        goal: 'Lamps should ship within 4 s, but the team watches only its dashboard.',
+        prompt: 'The warehouse is down for 7 s. Watch whether the dashboard notices.',
+        harm: [hasOverdueParcel, not(hasCheck)],
+        breaks: [
+          {
+            ...say(
+              'Paid orders waited past their deadline. But every customer got an “ok”, so the dashboard had no error to count.',
+              ...isGreen,
+            ),
+            keyMoment: keyMoment(
+              beforeRestart,
+              'Lamps are overdue, and the dashboard shows 0 errors.',
+              hasLongBacklog,
+              ...isGreen,
+            ),
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The check found charges that had no parcel after 4 s, and raised an alarm. It ships nothing, but now the team knows.',
+              hasOverdueParcel,
+            ),
+            keyMoment: keyMoment(
+              beforeRestart,
+              'The dashboard shows 0 errors, but the check raises an alarm.',
+              hasLongBacklog,
+              ...isGreen,
+            ),
+          },
+        ],
+      },
     },
   ],
   guarantee: {
