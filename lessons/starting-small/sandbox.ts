@@ -40,6 +40,11 @@ const chargesSecondTap = keyMoment(
   'Payments takes a second tap on “Buy” for a new order.',
   not(hasKeys),
 );
+const freesWorker = keyMoment(
+  { after: { type: 'sent', kind: 'error' } },
+  'A worker stops waiting, sends an error, and is free again.',
+  hasTimeout,
+);
 
 export default defineSandbox({
   ...liveShop,
@@ -52,21 +57,98 @@ export default defineSandbox({
   switches: [
     {
       id: 'timeout',
-      label: 'Timeout',
+      label: 'Timeout of 1 s',
       off: { knobs: { timeouts: false } },
       attack: ['off timeout', 'crash payments'],
+      round: {
+        goal: 'This shop has keys, a retry and an outbox, but it skipped the timeout.',
+        prompt: 'Some calls to Payments get no answer. Watch whether the other releases help.',
+        cures: [
+          {
+            ...say(
+              'Each worker stopped waiting after 1 s, so the shop kept selling. The price: {errors} customers saw an error.',
+              hasAllPaid,
+              run.counts('errors', { atLeast: 2 }),
+              run.has({ type: 'dropped', kind: 'charge' }),
+            ),
+            keyMoment: freesWorker,
+          },
+        ],
+      },
     },
     {
       id: 'keys',
-      label: 'Keys',
+      label: 'Idempotency keys',
       off: { knobs: { retries: false } },
       attack: ['off keys', 'delay shop payments 600ms'],
+      round: {
+        goal: 'The retry was released before the keys. Make a customer pay twice.',
+        start: ['off keys', 'delay shop payments 100ms'],
+        prompt: 'Nothing is lost, but the link to Payments is slow for 2 s. Raise its delay with the slider.',
+        misses: [
+          say(
+            'Every receipt came back within 1 s, so the shop never retried. Add more delay.',
+            run.counts('calls', 30),
+          ),
+        ],
+        breaks: [
+          {
+            ...say(
+              'The first charge had worked, and only its receipt was late. The shop retried, and Payments charged the card again.',
+              hasPaidTwice,
+              run.has({ type: 'dropped' }, 0),
+            ),
+            keyMoment: chargesAgain,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'Payments got {calls} charges for 30 orders, but knew each repeat by its key. That is why keys come before the retry.',
+              run.counts('calls', { atLeast: 31 }),
+              hasAllPaid,
+              run.counts('mostCharges', 1),
+            ),
+            keyMoment: keyMoment(
+              { after: firstNote('payments') },
+              'A retry arrives with a known key, so no card is charged.',
+              not(hasPaidTwice),
+            ),
+          },
+        ],
+      },
     },
     {
       id: 'retries',
       label: 'Retry and outbox',
       off: { knobs: { outbox: false }, params: { tries: 1 } },
       attack: ['off retries', 'crash warehouse'],
+      round: {
+        goal: 'The timeout and the keys are released, but no lost order is sent again.',
+        prompt: 'The warehouse is down for 2 s. Watch the dots of the customers who pay in that time.',
+        breaks: [
+          {
+            ...say(
+              'The timeout freed the workers, but it brings no lost order back. {missing} customers paid, and will never get a parcel.',
+              ...isOrderLost,
+              not(hasBusyWorker),
+              run.counts('missing', { atLeast: 2 }),
+            ),
+            keyMoment: losesOrder,
+          },
+        ],
+        cures: [
+          {
+            ...say(
+              'The outbox kept each lost order, and sent it again until the warehouse was back. All 30 customers got one parcel.',
+              run.has(lostShip),
+              run.counts('shipped', 30),
+              not(hasExtraParcel),
+            ),
+            keyMoment: keepsOrder,
+          },
+        ],
+      },
     },
   ],
   guarantee: {
@@ -194,11 +276,7 @@ export default defineSandbox({
         hasError,
         hasKeys,
       ),
-      keyMoment: keyMoment(
-        { after: { type: 'sent', kind: 'error' } },
-        'A worker stops waiting, sends an error, and is free again.',
-        hasTimeout,
-      ),
+      keyMoment: freesWorker,
     },
     say(
       'At the timeout, a waiting worker sends its customer an error. Without keys, you must look up that charge by hand.',
