@@ -79,7 +79,7 @@ export default defineSandbox({
               5 * second,
               'Few retries were allowed, so the database has room again.',
               not(hasActiveFault),
-              databaseAt(5, 'rate', { atMost: 12 }),
+              databaseAt(5, 'rate', { atMost: 16 }),
             ),
           },
         ],
