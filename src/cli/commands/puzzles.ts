@@ -194,7 +194,7 @@ function reportHandles(loaded: LoadedSandbox): Report {
   const lines = loaded.sandbox.switches.flatMap((safeguard) => {
     const round = loadRound(loaded, {
       ...safeguard,
-      round: { goal: '', prompt: '', cures: [], ...safeguard.round, start: undefined },
+      round: { ...safeguard.round, start: undefined },
     });
     if (!round) return [`  ${safeguard.id}: its attack isn’t on offer, or lies beyond the axis.`];
     return [

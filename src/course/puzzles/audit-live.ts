@@ -2,7 +2,7 @@
 
 import { range } from 'd3-array';
 import type { ProtocolModule } from '#/engine/contracts';
-import type { Case, LivePuzzle, OpeningGoal } from '../schema/puzzle';
+import type { Case, LivePuzzle, HarderGoal } from '../schema/puzzle';
 import { type LiveSystem, MAX_PROMISE_LENGTH, type Safeguard, type Sandbox } from '../schema/sandbox';
 import type { CasePlays } from './audit-break';
 import { validateCoverage } from './case-coverage';
@@ -221,7 +221,7 @@ function measureWindow(
 /** Also proves that no blind move wins an opening's harder goal, and that a finger can. */
 export function auditHarderGoal(
   opening: LivePuzzle,
-  goal: OpeningGoal,
+  goal: HarderGoal,
   module: ProtocolModule,
   sweep: Sweep = 'sample',
 ): LiveAudit {
@@ -291,11 +291,10 @@ function validateHarm({ price }: Sandbox, { isBroken, promises }: SandboxResult,
     );
 }
 
-function validatePromises({ isWon, promises, outcome, source }: SandboxResult, sweep: Sweep) {
+function validatePromises({ promises, outcome, source }: SandboxResult, sweep: Sweep) {
   const hasFailure = promises.some(({ failure }) => failure);
   return [
     ...promises.map(({ text }) => validateLength(text, MAX_PROMISE_LENGTH)),
-    isWon && !source && 'Add a reason: none fits some runs that reach the goal.',
     // A reason that only the full sweep shows couldn't be pinned, so the spec's will do there.
     sweep === 'sample' &&
       hasFailure &&

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { disturbed, keyMoment, ms, run, say, sayMissed } from '../author';
-import type { KeyMomentSpec, LivePuzzle, OpeningGoal } from '../schema/puzzle';
+import type { KeyMomentSpec, LivePuzzle, HarderGoal } from '../schema/puzzle';
 import { auditHarderGoal } from './audit-live';
 import { loadCoursePuzzle } from './course-puzzles.fixture';
 import { describeMiss } from './describe-miss';
@@ -81,7 +81,7 @@ describe('a harder goal', () => {
       solution: [`${CUT} from 80ms to 100ms`],
       explanations: [say('The receipt is lost.')],
       misses: [sayMissed(receipt, '{miss}'), say('The request is lost.')],
-    }) as OpeningGoal;
+    }) as HarderGoal;
 
   test.each([
     [300, /^$/],

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { disturbed, ms, used } from '../author';
-import type { LivePuzzle, OpeningGoal } from '../schema/puzzle';
+import type { LivePuzzle, HarderGoal } from '../schema/puzzle';
 import { auditHarderGoal } from './audit-live';
 import { loadCoursePuzzle } from './course-puzzles.fixture';
 import { describeTry } from './describe-try';
@@ -66,7 +66,7 @@ test('a system without lanes doesn’t offer it', () => {
 });
 
 describe('a harder goal', () => {
-  const usual = puzzle.harderGoal as OpeningGoal;
+  const usual = puzzle.harderGoal as HarderGoal;
   const lateGoal = {
     ...usual,
     when: puzzle.goal,

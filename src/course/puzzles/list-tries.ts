@@ -273,9 +273,7 @@ export function listSandboxTries(
 ): SweptTries {
   const attack = parseTry(sandbox, module, sandbox.attack) ?? [];
   const settings = listSwitchSettings(sandbox);
-  const solutions = [sandbox.harderGoal?.solution ?? [], ...sandbox.switches.map((fix) => fix.attack)].map(
-    (ids) => parseTry(sandbox, module, ids) ?? [],
-  );
+  const roundAttacks = sandbox.switches.map((safeguard) => parseTry(sandbox, module, safeguard.attack) ?? []);
   const pairCount = (module.meter ? SPAN_SAMPLE.load : SPAN_SAMPLE.plain) / 2;
   const { all, basic } = combine([
     listDefaultTries(sandbox, module, attack, pairCount),
@@ -293,7 +291,7 @@ export function listSandboxTries(
       basic: new Set([...basic].map(addSetting)),
     };
   });
-  const others = combine([{ all: [attack, ...solutions], basic: new Set() }, ...parts]);
+  const others = combine([{ all: [attack, [], ...roundAttacks], basic: new Set() }, ...parts]);
   const late = listLateTries(sandbox, module, settings, others, sweep).flat();
   return combine([others, { all: late, basic: new Set(late) }]);
 }

@@ -1,12 +1,11 @@
-/** Verifies a sandbox without a sweep: its schema, its names, its promises, its attacks and its harder goal. */
+/** Verifies a sandbox without a sweep: its schema, its names, its promises, its attack and its rounds. */
 
 import { findDuplicates } from '#/engine/analysis/validate-scenario';
 import { flattenIssues, formatIssues } from '#/engine/scenario/schema/format-issues';
-import { getHarderGoal } from '../puzzles/harder-goal';
 import { flattenConditions } from '../puzzles/judge';
 import { listSwitchSettings } from '../puzzles/list-tries';
-import { judgeTry, parseTry } from '../puzzles/live';
-import { type LiveMove, removeMoves } from '../puzzles/live-moves';
+import { judgeTry } from '../puzzles/live';
+import type { LiveMove } from '../puzzles/live-moves';
 import { loadSandboxModule } from '../puzzles/load-module';
 import { getRoundResult, isWithinRound, loadRound, setSwitch } from '../puzzles/rounds';
 import { getSandboxResult, type LoadedSandbox, listPromises, withstands } from '../puzzles/sandbox';
@@ -14,9 +13,6 @@ import type { Puzzle } from '../schema/puzzle';
 import { type Safeguard, type SandboxPromise, sandboxSchema } from '../schema/sandbox';
 import { validateLiveSystem } from './puzzle';
 import { failed, failIfAny, failOnThrow, type VerificationResult } from './verification-result';
-
-/** Switches aside. */
-const MAX_GOAL_MOVES = 3;
 
 const play = ({ sandbox, module }: LoadedSandbox, moves: readonly LiveMove[]) =>
   getSandboxResult(sandbox, judgeTry(sandbox, module, moves));
@@ -41,25 +37,6 @@ function validateHealthyRuns(loaded: LoadedSandbox): readonly string[] {
   if (price && !results.some(({ promises: [, judged] }) => judged && !judged.failure))
     errors.push(`A run without faults must keep “${price.text}”, with some setting of the switches.`);
   return errors;
-}
-
-function validateSwitch(
-  loaded: LoadedSandbox,
-  { id, label, attack, isAboutPrice }: Safeguard,
-): readonly string[] {
-  const moves = parseTry(loaded.sandbox, loaded.module, attack) ?? [];
-  const withFix = removeMoves(moves, [{ type: 'off', id }]);
-  if (withFix.length === moves.length) return [`Give “${label}” an attack of valid moves, with “off ${id}”.`];
-  const [off, on] = [play(loaded, moves), play(loaded, withFix)];
-  const holdsWithFix = !on.isBroken && on.promises.length > 0;
-  const [, price] = off.promises;
-  const failsWithoutFix = isAboutPrice
-    ? !off.isBroken && price?.failure && price.text !== on.promises[1]?.text
-    : off.isBroken;
-  if (holdsWithFix && failsWithoutFix) return [];
-  return [
-    `The attack on “${label}” must get through only without it. Off: “${off.outcome.text}”. On: “${on.outcome.text}”.`,
-  ];
 }
 
 function validateRound(loaded: LoadedSandbox, safeguard: Safeguard): readonly string[] {
@@ -92,28 +69,6 @@ function validateRound(loaded: LoadedSandbox, safeguard: Safeguard): readonly st
   ].filter((error) => typeof error === 'string');
 }
 
-function validateGoal(loaded: LoadedSandbox): readonly string[] {
-  const { sandbox, module } = loaded;
-  if (!sandbox.harderGoal) return [];
-  const { text, solution } = sandbox.harderGoal;
-  const moves = parseTry(sandbox, module, solution);
-  if (!moves) return [`The solution of “${text}” has a move that isn’t on offer.`];
-  if (!play(loaded, moves).isWon) return [`The solution of “${text}” misses it.`];
-  const isFault = ({ type }: LiveMove) => type !== 'off';
-  if (moves.filter(isFault).length > MAX_GOAL_MOVES)
-    return [`“${text}” takes more than ${MAX_GOAL_MOVES} moves. Choose a simpler goal.`];
-  const shownAttacks = [[], sandbox.attack, ...sandbox.switches.map(({ attack }) => attack)];
-  const isGivenAway = shownAttacks.some((ids) => {
-    const faults = (parseTry(sandbox, module, ids) ?? []).filter(isFault);
-    return listSwitchSettings(sandbox).some((setting) => play(loaded, [...faults, ...setting]).isWon);
-  });
-  return isGivenAway
-    ? [
-        `“${text}” takes only switches and an attack that the page shows. Choose a goal that needs a new attack.`,
-      ]
-    : [];
-}
-
 /**
  * @param input The default export of a lesson's `sandbox.ts`.
  * @param puzzles Those of the same lesson.
@@ -123,29 +78,24 @@ export async function verifySandbox(input: unknown, puzzles: readonly Puzzle[]):
   if (!sandbox) return failed(`${formatIssues({ issues: flattenIssues(error.issues) }).join('; ')}.`);
   const loaded = await loadSandboxModule(sandbox);
   return failOnThrow(() => {
-    const { reasons, vacuous, harderGoal, switches, replays, attack } = sandbox;
+    const { reasons, vacuous, switches, replays, attack } = sandbox;
     const promises = listPromises(sandbox);
-    const cases = [...promises.flatMap(({ failures }) => failures), ...reasons, vacuous, harderGoal];
+    const cases = [...promises.flatMap(({ failures }) => failures), ...reasons, vacuous];
     const conditions = [
       ...promises.map(({ keptIf }) => keptIf),
       ...cases.flatMap((item) => item?.when ?? []),
     ];
-    const goals = [...puzzles.map(getHarderGoal), harderGoal];
     const errors = [
       ...validateLiveSystem(sandbox, loaded.module, conditions),
       ...promises.flatMap(validatePromise),
       ...validateHealthyRuns(loaded),
-      ...switches.flatMap((fix) => (fix.round ? validateRound : validateSwitch)(loaded, fix)),
-      ...validateGoal(loaded),
-      ...findDuplicates(
-        'goals',
-        goals.flatMap((goal) => goal?.id ?? []),
-      ),
+      ...switches.flatMap((safeguard) => validateRound(loaded, safeguard)),
+      ...findDuplicates('switches', switches.map(({ id }) => id)),
     ];
     if (!puzzles.some(({ id, kind }) => id === replays && kind === 'live'))
       errors.push(`The lesson has no Live puzzle called ${replays}.`);
     if (!withstands(loaded, attack))
-      errors.push('The attack must be on offer, and neither break the system nor reach a goal.');
+      errors.push('The attack must be on offer, and must not break the system.');
     return failIfAny(errors, `Withstands: ${attack.join(', ')}.`);
   });
 }

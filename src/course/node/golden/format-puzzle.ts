@@ -236,10 +236,9 @@ export function formatSandbox(loaded: LoadedSandbox, plays: CasePlays): string[]
   const { sandbox, module } = loaded;
   return [
     `# ${SANDBOX_ID}: ${sandbox.rules}`,
-    ...(sandbox.harderGoal ? [`goal: ${sandbox.harderGoal.text}`, `hint: ${sandbox.harderGoal.hint}`] : []),
     ...formatTries(sandbox, module, toHealthyStart(sandbox.healthy), listPlays(plays), (judge) => {
       const result = getSandboxResult(sandbox, judge);
-      return { ...result, verdict: `${formatBadge(result)}${result.isWon ? ', goal' : ''}` };
+      return { ...result, verdict: formatBadge(result) };
     }),
     ...sandbox.switches.flatMap((safeguard) => {
       const round = loadRound(loaded, safeguard);

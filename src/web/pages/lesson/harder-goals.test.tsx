@@ -7,7 +7,7 @@ import { neitherLesson } from '#/course/neither-lesson.fixture';
 import { describeSolution } from '#/course/puzzles/describe-solution';
 import { getGoalKey, toLoadedGoal } from '#/course/puzzles/harder-goal';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
-import type { LivePuzzle, OpeningGoal } from '#/course/schema/puzzle';
+import type { LivePuzzle, HarderGoal } from '#/course/schema/puzzle';
 import { SavedPuzzle } from '#/web/pages/puzzles/SavedPuzzle';
 import { saveUngradedPlay } from '#/web/pages/puzzles/use-goal-play';
 import { getProgressStore } from '#/web/progress/use-progress';
@@ -20,7 +20,7 @@ import { RestartLesson } from './RestartLesson';
 
 const lesson = await prepareLesson(neitherLesson);
 const opening = lesson.puzzles[0] as LoadedPuzzle<LivePuzzle>;
-const openingGoal = opening.puzzle.harderGoal as OpeningGoal;
+const openingGoal = opening.puzzle.harderGoal as HarderGoal;
 const openingFrame = <SavedPuzzle loaded={opening} isInArticle />;
 
 const FREE_PLAY = '?goal=free-play';

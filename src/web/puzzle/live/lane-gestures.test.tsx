@@ -5,7 +5,7 @@ import { act } from 'react';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ms } from '#/course/author';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
-import type { LivePuzzle, OpeningGoal } from '#/course/schema/puzzle';
+import type { LivePuzzle, HarderGoal } from '#/course/schema/puzzle';
 import { AXIS_HEIGHT } from '#/web/timeline/draw-axis';
 import { REST_MS } from '#/web/timeline/LaneTargets';
 import { playFor, stubBrowser } from '#/web/ui/browser.fixture';
@@ -265,9 +265,9 @@ describe('the slider of a delay', () => {
 
 describe('a harder goal', () => {
   function openGoal(start?: string[]): void {
-    const usual = shop.puzzle.harderGoal as OpeningGoal;
+    const usual = shop.puzzle.harderGoal as HarderGoal;
     const system = { timeline: { ...shop.puzzle.timeline, untilUs: 400 * ms } };
-    const harderGoal = (start ? { ...usual, system, start } : usual) as OpeningGoal;
+    const harderGoal = (start ? { ...usual, system, start } : usual) as HarderGoal;
     open({ ...shop, puzzle: { ...shop.puzzle, harderGoal } }, { best: [`drop ${RECEIPT}`] });
     clickButtons('Harder goal');
   }

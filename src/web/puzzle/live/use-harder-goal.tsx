@@ -41,8 +41,8 @@ export function useGoalFocus(goalId: string | undefined, select: GoalSelection['
  * @param page Without its `goalPlay` or `goalSelection`, those last as long as the panel.
  * @returns `goal` is undefined until it is chosen.
  */
-export function useHarderGoal<Goal extends HarderGoal>(
-  harderGoal: Goal | undefined,
+export function useHarderGoal(
+  harderGoal: HarderGoal | undefined,
   { goalPlay, goalSelection }: Pick<PuzzlePanelProps, 'goalPlay' | 'goalSelection'>,
 ) {
   const [ownGoalId, selectOwn] = useState<string>();
