@@ -1,0 +1,61 @@
+// A sandbox's rounds, with a real pointer, a real finger and the keyboard.
+import type { Locator } from '@playwright/test';
+import { button, getByPart, waitForPage } from './support/actions';
+import { expect, type Page, test } from './support/fixtures';
+import { feedback } from './support/frame';
+import { revealSandbox } from './support/lesson-puzzles';
+import { getBox, getCentre } from './support/stage';
+import { touchAt } from './support/touch';
+
+async function openRound(page: Page, slug: string, goalId: string): Promise<Locator> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(`learn/${slug}/?goal=${goalId}`);
+  await waitForPage(page);
+  return revealSandbox(page);
+}
+
+test('the keyboard wins a round, which outlasts a reload, and leads to the quiz @slow @firefox', async ({ page }) => {
+  const frame = await openRound(page, 'raft', 'round-disk');
+  const crash = frame.getByRole('slider', { name: 'S1 down: start' });
+  await expect(async () => {
+    await crash.press('ArrowLeft');
+    await expect(feedback(frame)).toContainText('You broke it', { timeout: 300 });
+  }).toPass({ intervals: [0] });
+  await frame.getByRole('switch').press('Space');
+  await expect(feedback(frame)).toContainText('found its vote for S2 on its disk');
+
+  await page.reload();
+  await waitForPage(page);
+  await expect(feedback(await revealSandbox(page))).toContainText('Protected');
+  await getByPart(frame, 'action').getByText('Go to the quiz').press('Enter');
+  await expect(getByPart(page, 'quiz')).toBeInViewport();
+});
+
+test('a link to a round that doesn’t exist opens the first, with a notice', async ({ page }) => {
+  const frame = await openRound(page, 'raft', 'round-gone');
+  await expect(page.getByText('This link’s goal has been removed').first()).toBeVisible();
+  await expect(frame.getByRole('switch', { name: 'A winner needs 2 of 3' })).not.toBeChecked();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test('a finger drags a late message until the bank is robbed, with the lanes open', async ({ page }) => {
+    const frame = await openRound(page, 'cap', 'round-numbers');
+    await expect(getByPart(frame, 'stage')).toBeHidden();
+    await touchAt(page, await getCentre(frame.locator('[data-head]')), { x: 70, y: 0 });
+    await expect(feedback(frame)).toContainText('You broke it');
+    await expect(getByPart(frame, 'stage')).toBeVisible();
+    await frame.getByRole('switch').tap();
+    await expect(feedback(frame)).toContainText('Protected');
+    await button(frame, 'Free play').tap();
+    await expect(frame.getByRole('switch')).toHaveCount(2);
+  });
+
+  test('a finger takes a short fault from beside its bar', async ({ page }) => {
+    const frame = await openRound(page, 'raft', 'round-disk');
+    const { x, y, height } = await getBox(getByPart(frame, 'fault-bar').last());
+    await touchAt(page, { x: x - 8, y: y + height / 2 }, { x: -66, y: 0 });
+    await expect(feedback(frame)).toContainText('You broke it');
+  });
+});
